@@ -20,7 +20,7 @@ export async function firstLoad(
   const paths = new Set<string>();
   context.on('request', (request) => paths.add(new URL(request.url()).pathname));
   await page.goto(url);
-  await page.locator('#scrubber').waitFor();
+  await page.locator('.transport').waitFor();
   await page.waitForTimeout(LATE_MS);
   await page.waitForLoadState('networkidle');
   await context.close();

@@ -104,7 +104,7 @@ export class Opener {
 export const shown = async (page: Page): Promise<void> => {
   await page.waitForFunction(
     () =>
-      document.querySelector('.lab :is(#scrubber, .cardPage)') !== null &&
+      document.querySelector('.lab :is(.transport, .cardPage, .logRoles)') !== null &&
       document.querySelector('[aria-busy="true"], .waiting') === null,
     undefined,
     { timeout: 60_000 },
@@ -128,10 +128,10 @@ export async function follow(page: Page, hash: string): Promise<void> {
 export const drawn = (page: Page): Promise<void> =>
   page.evaluate(() => new Promise<void>((done) => requestAnimationFrame(() => setTimeout(done))));
 
-export const headline = (page: Page) => page.locator('#headline > span').last().textContent();
+export const headline = (page: Page) => page.locator('#headline').textContent();
 export const leaderOn = (page: Page) => page.locator('.verdict').getAttribute('data-leader');
 export const digestOn = (page: Page) => page.locator('.lab').getAttribute('data-digest');
-export const rowOn = async (page: Page) => Number(await page.locator('#scrubber').inputValue());
+export const rowOn = async (page: Page) => Number(await page.locator('.transport').getAttribute('data-row'));
 export const press = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true }).click();
 export const openTab = (page: Page, name: string) => page.locator(`#tab-${name}`).click();
@@ -139,7 +139,7 @@ export const pictureOn = (page: Page) => page.locator('#picture').innerHTML();
 export const countersOn = (page: Page) =>
   page.evaluate(() => (globalThis as unknown as { zablabCounters(): Counters }).zablabCounters());
 
-/** Rows far away come with their window: then it takes a little. */
+/** Needs all traffic. Rows far away come with their window: then it takes a little. */
 export async function goTo(page: Page, row: number): Promise<void> {
   await page.locator('#scrubber').fill(String(row));
   await page.waitForFunction((wanted) => {
@@ -198,8 +198,12 @@ export const textsBelow = (page: Page, pixels: number): Promise<readonly string[
     return [...found];
   }, pixels);
 
-/** The log entries beside a server, such as `red committed`. */
+/** The entries in the row of a server's log, such as `red committed`. */
 export const entriesAt = (page: Page, server: number): Promise<readonly string[]> =>
   page
-    .locator(`#picture [data-plate="${server}"] .entry`)
-    .evaluateAll((all) => all.map((one) => `${one.textContent} ${one.classList[2]}`));
+    .locator(`.logs [data-log="${server}"] .entry`)
+    .evaluateAll((all) => all.map((one) => `${one.textContent} ${one.classList[1]}`));
+
+/** Both sentences below the picture. */
+export const captionOn = async (page: Page): Promise<string> =>
+  (await page.locator('.caption p').allTextContents()).join(' ').trim();

@@ -4,11 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type Address, INTERVENTIONS_MAX, readAddress } from '../../viz/state/address.ts';
 import { AddressBar } from '../../viz/state/addressBar.ts';
 import type { Shown } from '../../viz/state/lab.ts';
-import {
-  branchActions,
-  type BranchContext,
-  type RunOptions,
-} from '../../viz/state/branching.ts';
+import { branchActions, type BranchContext, type RunOptions } from '../../viz/state/branching.ts';
 import { nothingDone, planIn } from '../../viz/state/plan.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { cursorAtRow, type Replay } from '../../viz/trace/replay.ts';

@@ -3,7 +3,7 @@
  * from the marks, so what no layer draws is not among them.
  */
 import { distanceBetween, type Point } from '../../viz/picture/ring.ts';
-import type { Scene } from '../../viz/picture/scene.ts';
+import type { Scene } from '../../viz/picture/traffic.ts';
 
 const CROWNS = { full: 'leads', open: 'is elected', deserted: 'is deserted' };
 const LOOKS: Record<string, string> = { CRASHED: 'is down', ABSENT: 'has not started', PAUSED: 'is paused' };

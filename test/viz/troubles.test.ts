@@ -8,11 +8,11 @@ import { momentOf } from '../../viz/trace/moments.ts';
 import { cursorAtRow } from '../../viz/trace/replay.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { execute } from '../../viz/worker/execute.ts';
-import { type Scene, sceneAt } from '../../viz/picture/scene.ts';
 import { isFull } from '../support/amount.ts';
 import { manyTroubles } from './manyTroubles.ts';
 import { fullStage } from './stage.ts';
 import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
+import { type Scene, sceneAt } from '../../viz/picture/traffic.ts';
 
 const replay = replayOfRun(execute(manyTroubles));
 const { keys, columns, store, lastRow } = replay;

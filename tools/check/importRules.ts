@@ -34,7 +34,21 @@ const oneWay: IForbiddenRuleType[] = Object.entries(mayImport).map(([folder, all
 const layers: Readonly<Record<string, readonly string[]>> = {
   scenarios: ['text', 'story', 'run', 'live', 'analysis', 'client', 'search'],
   cli: ['terminal', 'files', 'output', 'live', 'search', 'commands', 'entries'],
-  viz: ['look', 'trace', 'worker', 'words', 'state', 'parts', 'picture', 'timeline', 'tables', 'experiment', 'bugs', 'learn', 'app'],
+  viz: [
+    'look',
+    'trace',
+    'worker',
+    'words',
+    'state',
+    'parts',
+    'picture',
+    'timeline',
+    'tables',
+    'experiment',
+    'bugs',
+    'learn',
+    'app',
+  ],
 };
 
 const layered: IForbiddenRuleType[] = Object.entries(layers).flatMap(([top, names]) => [
@@ -42,9 +56,11 @@ const layered: IForbiddenRuleType[] = Object.entries(layers).flatMap(([top, name
     name: `${top}/${name} imports only lower layers`,
     severity: 'error' as const,
     from: { path: `^${top}/${name}/` },
-    to: { path: `^${top}/(?!(${names.slice(0, index + 1).join('|')})/)`,
- // A sentence may name the type of the values that it gets.
- ...(name === 'words' && { dependencyTypesNot: ['type-only' as const] }) },
+    to: {
+      path: `^${top}/(?!(${names.slice(0, index + 1).join('|')})/)`,
+      // A sentence may name the type of the values that it gets.
+      ...(name === 'words' && { dependencyTypesNot: ['type-only' as const] }),
+    },
   })),
   {
     name: `each folder of ${top} is a layer`,

@@ -72,4 +72,3 @@ function Screen({ lab }: Props): JSX.Element {
   // One component for all others, so that the picture and the lesson stay when the screen changes.
   return <Player lab={lab} />;
 }
-

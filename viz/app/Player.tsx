@@ -73,10 +73,12 @@ function Subject({ lab }: Props): JSX.Element | null {
   const isStory = !isStaged && ['run', 'tables', 'present'].includes(screen);
   // A story that teaches has its question first, and shows what is violated when that has happened.
   const trouble = isStory ? troubleOf(summary) : null;
-  const isFailure = trouble !== null && (lab.request.value.source.kind !== 'story' || summary.showsBug === true);
+  const isFailure =
+    trouble !== null && (lab.request.value.source.kind !== 'story' || summary.showsBug === true);
   const isDiagnosis = isStory && lab.logs.value !== '';
   const hasEntries = summary.proposals.size > 0 || summary.members.some(({ zxid }) => zxid > 0);
-  const logs = layers.has('logs') && hasEntries && screen !== 'tables' ? <Logs lab={lab} /> : null;
+  const logs =
+    layers.has('logs') && hasEntries && !isStaged && screen !== 'tables' ? <Logs lab={lab} /> : null;
   return (
     <>
       <div class="heading">
@@ -97,7 +99,9 @@ function Subject({ lab }: Props): JSX.Element | null {
           {logs}
           {isFailure ? <FailureCard lab={lab} part="cause" /> : null}
           {trouble !== null && !isFailure ? <FailureCard lab={lab} part="violation" /> : null}
-          {screen === 'present' && isStory && summary.show.headline === 'leader' && !isFailure ? <CurrentLadder lab={lab} /> : null}
+          {screen === 'present' && isStory && summary.show.headline === 'leader' && !isFailure ? (
+            <CurrentLadder lab={lab} />
+          ) : null}
           {isStory && screen !== 'present' ? <Changes lab={lab} /> : null}
           {screen === 'run' || screen === 'tables' ? (
             <Guard lab={lab}>

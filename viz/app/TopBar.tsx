@@ -17,7 +17,8 @@ export function TopBar({ lab }: { readonly lab: Lab }): JSX.Element {
   const own = lab.words.value;
   const screen = lab.screen.value;
   const isPresenting = screen === 'present' && lab.lesson.value === null;
-  const hasStory = lab.lesson.value === null && !isPresenting && !['learn', 'bugs', 'logs', 'compare'].includes(screen);
+  const hasStory =
+    lab.lesson.value === null && !isPresenting && !['learn', 'bugs', 'logs', 'compare'].includes(screen);
   const isNarrow = layout.value === 'narrow';
   return (
     <header class="top">

@@ -77,28 +77,35 @@ function Cause({ lab, summary }: Props): JSX.Element {
   const point = explained?.harm?.row ?? row;
   return (
     <section class="cause">
-      {evidence === undefined || evidence.kind === 'logs' ? null : <EvidenceTable lab={lab} evidence={evidence} />}
+      {evidence === undefined || evidence.kind === 'logs' ? null : (
+        <EvidenceTable lab={lab} evidence={evidence} />
+      )}
       <p class="act">
         <button type="button" onClick={() => act.move('toStart')}>
           {words.value.rooms.museum.stepThrough}
         </button>
         {point === null ? null : (
           <button type="button" id="goToBreach" onClick={() => act.goTo(point)}>
-            {words.value.rooms.properties.goToBreach}
+            {words.value.rooms.museum.toHarm}
           </button>
         )}
       </p>
       <Answer lab={lab} summary={summary} />
       {explained === null ? null : <Story lab={lab} explained={explained} />}
       {unmet === null ? (
-        <Chain lab={lab} chain={explained?.chain ?? summary.lostSession?.lines ?? []} bug={explained?.bug ?? null} />
+        <Chain
+          lab={lab}
+          chain={explained?.chain ?? summary.lostSession?.lines ?? []}
+          bug={explained?.bug ?? null}
+        />
       ) : (
         <Chain lab={lab} chain={before.slice(-LAST_MOMENTS)} title={words.value.rooms.museum.before} />
       )}
       {texts === null ? null : (
         <p class="quiet rule">
-          <b id="breachRule">{words.value.oneAfterTheOther([texts.title])}</b> <span id="breachSentence">{texts.sentence}</span>{' '}
-          <span id="breachWhen">{texts.when}</span> <span id="provenance">{texts.provenance}</span>
+          <b id="breachRule">{words.value.oneAfterTheOther([texts.title])}</b>{' '}
+          <span id="breachSentence">{texts.sentence}</span> <span id="breachWhen">{texts.when}</span>{' '}
+          <span id="provenance">{texts.provenance}</span>
         </p>
       )}
     </section>
@@ -144,7 +151,9 @@ function Bug({ lab, fix: found }: Pick<Props, 'lab'> & { readonly fix: Fix | nul
   return (
     <p class="bug">
       {[...mistakes].map((sentence) => (
-        <span key={sentence} class="mistake">{sentence}</span>
+        <span key={sentence} class="mistake">
+          {sentence}
+        </span>
       ))}
       {issue === undefined ? (
         <span>{text}</span>

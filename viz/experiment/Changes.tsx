@@ -13,7 +13,8 @@ export function Changes({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const all = changesIn(request, own);
   const summary = lab.replay.value?.summary;
   // The workbench edits elections.
-  const isElection = summary?.show.headline === 'leader' && summary.capsule === null && summary.cast.clients.length === 0;
+  const isElection =
+    summary?.show.headline === 'leader' && summary.capsule === null && summary.cast.clients.length === 0;
   const whatIf = !isElection ? null : (
     <button type="button" class="whatIf" onClick={() => lab.act.setView('election')}>
       {own.whatIf}

@@ -24,7 +24,11 @@ export function HandTools({ lab }: { readonly lab: Lab }): JSX.Element | null {
             {(close) => <Sides lab={lab} close={close} />}
           </Sheet>
         )}
-        <button type="button" aria-disabled={state.network.cuts.length === 0} onClick={() => state.network.cuts.length > 0 && act.byHand({ kind: 'heal' })}>
+        <button
+          type="button"
+          aria-disabled={state.network.cuts.length === 0}
+          onClick={() => state.network.cuts.length > 0 && act.byHand({ kind: 'heal' })}
+        >
           {own.heal}
         </button>
         {lab.canUndo.value ? (
@@ -39,7 +43,9 @@ export function HandTools({ lab }: { readonly lab: Lab }): JSX.Element | null {
               role="switch"
               checked={isHalf}
               aria-checked={isHalf}
-              onChange={() => act.ask({ source, seed: null, settings: isHalf ? {} : HALF, interventions: [] })}
+              onChange={() =>
+                act.ask({ source, seed: null, settings: isHalf ? {} : HALF, interventions: [] })
+              }
             />{' '}
             {own.halfIsEnough}
           </label>

@@ -56,7 +56,10 @@ function Ladder({ lab, ladder: { candidates, best, rungs }, absent, isOver }: La
   const rungsIn = (at: number): number => rungs.filter(({ cells }) => cells[at]?.standing !== 'out').length;
   const places = candidates
     .map((_, at) => at)
-    .toSorted((a, b) => Number(candidates[b] === best) - Number(candidates[a] === best) || rungsIn(b) - rungsIn(a) || b - a)
+    .toSorted(
+      (a, b) =>
+        Number(candidates[b] === best) - Number(candidates[a] === best) || rungsIn(b) - rungsIn(a) || b - a,
+    )
     .slice(0, COLUMNS_MAX);
   const lit = rungs.filter(({ standing }) => standing === 'levels' || (isOver && standing === 'decides'));
   const sentences = [
@@ -74,11 +77,13 @@ function Ladder({ lab, ladder: { candidates, best, rungs }, absent, isOver }: La
         <thead>
           <tr>
             <th scope="col">{own.compared}</th>
-            {candidates.map((id, at) => !places.includes(at) ? null : (
-              <th scope="col" key={id} class={id === best ? 'best' : ''}>
-                <ServerName lab={lab} id={id} />
-              </th>
-            ))}
+            {candidates.map((id, at) =>
+              !places.includes(at) ? null : (
+                <th scope="col" key={id} class={id === best ? 'best' : ''}>
+                  <ServerName lab={lab} id={id} />
+                </th>
+              ),
+            )}
           </tr>
         </thead>
         <tbody>
@@ -89,16 +94,26 @@ function Ladder({ lab, ladder: { candidates, best, rungs }, absent, isOver }: La
                 {standing === 'decides' && isOver ? <span> ◀ {own.deciding}</span> : null}
                 {standing === 'levels' ? <span> ◀ {own.levelling}</span> : null}
               </th>
-              {cells.map(({ text, standing: place }, at) => !places.includes(at) ? null : (
-                <td key={candidates[at]} class={place}>
-                  {place === 'out' ? own.out : place === 'behind' && name !== 'round' ? <s>{text}</s> : text}
-                </td>
-              ))}
+              {cells.map(({ text, standing: place }, at) =>
+                !places.includes(at) ? null : (
+                  <td key={candidates[at]} class={place}>
+                    {place === 'out' ? (
+                      own.out
+                    ) : place === 'behind' && name !== 'round' ? (
+                      <s>{text}</s>
+                    ) : (
+                      text
+                    )}
+                  </td>
+                ),
+              )}
             </tr>
           ))}
         </tbody>
       </table>
-      <p><Terms lab={lab} text={lab.words.value.oneAfterTheOther(sentences)} /></p>
+      <p>
+        <Terms lab={lab} text={lab.words.value.oneAfterTheOther(sentences)} />
+      </p>
     </div>
   );
 }

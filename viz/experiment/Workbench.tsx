@@ -136,7 +136,16 @@ function Row({ lab, summary, settings, edit, member }: Editing & { readonly memb
             column={column}
             server={id}
             text={fieldText(settings, member, column)}
-            type={(text) => edit(withField(column === 'zxid' ? inOneEpoch(settings, summary.members, text) : settings, id, column, text))}
+            type={(text) =>
+              edit(
+                withField(
+                  column === 'zxid' ? inOneEpoch(settings, summary.members, text) : settings,
+                  id,
+                  column,
+                  text,
+                ),
+              )
+            }
           />
         </td>
       ))}
@@ -187,7 +196,15 @@ function Field({ lab, column, server, text, type }: FieldProps): JSX.Element {
 /** The same election, from its start, as a question. */
 function homeworkLink({ link }: Lab): string {
   const [page = '', hash = ''] = link.value.split('#');
-  const asked = { view: 'run', preset: 'present', lesson: 'homework', at: 0, selection: null, traffic: false, tables: false } as const;
+  const asked = {
+    view: 'run',
+    preset: 'present',
+    lesson: 'homework',
+    at: 0,
+    selection: null,
+    traffic: false,
+    tables: false,
+  } as const;
   return page + writeAddress({ ...readAddress(hash, ELECTION_STORY), ...asked });
 }
 
@@ -196,12 +213,15 @@ function Tools({ lab, summary, settings, edit }: Editing): JSX.Element {
   const [rung, setRung] = useState<RungName>('zxid');
   const { members } = summary;
   const draw = (): void =>
-    lab.act.ask({
-      source: { kind: 'story', name: ELECTION_STORY },
-      seed: null,
-      settings: randomExample(rung, Math.random),
-      interventions: [],
-    }, 0);
+    lab.act.ask(
+      {
+        source: { kind: 'story', name: ELECTION_STORY },
+        seed: null,
+        settings: randomExample(rung, Math.random),
+        interventions: [],
+      },
+      0,
+    );
   return (
     <>
       <p class="act">
@@ -244,7 +264,13 @@ function Tools({ lab, summary, settings, edit }: Editing): JSX.Element {
           {() => (
             <>
               <p>{own.homeworkHelp}</p>
-              <Handout lab={lab} link={homeworkLink(lab)} name="homework" linkLabel={own.homeworkLink} fileLabel={own.homeworkFile} />
+              <Handout
+                lab={lab}
+                link={homeworkLink(lab)}
+                name="homework"
+                linkLabel={own.homeworkLink}
+                fileLabel={own.homeworkFile}
+              />
             </>
           )}
         </Sheet>

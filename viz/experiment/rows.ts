@@ -38,8 +38,11 @@ export function withField(
 
 /** A zxid that is typed as a bare number is of epoch 1. The other servers get that epoch, too, so that the zxid decides, as it does in tutorials. */
 export function inOneEpoch(settings: Settings, members: readonly Member[], typed: string): Settings {
-  const isFirst = /^[1-9]\d*$/.test(typed.trim()) && members.every(({ epoch, zxid }) => epoch === 0 && zxid === 0);
-  return isFirst ? { ...Object.fromEntries(members.map(({ id }) => [`zxid.${id}`, '1.0'])), ...settings } : settings;
+  const isFirst =
+    /^[1-9]\d*$/.test(typed.trim()) && members.every(({ epoch, zxid }) => epoch === 0 && zxid === 0);
+  return isFirst
+    ? { ...Object.fromEntries(members.map(({ id }) => [`zxid.${id}`, '1.0'])), ...settings }
+    : settings;
 }
 
 /** A server that the workbench has added is just not added; one of the story is removed by a setting. */

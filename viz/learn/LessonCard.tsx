@@ -13,6 +13,7 @@ import { leave, take } from './taking.ts';
 import { Terms } from '../parts/Terms.tsx';
 import { type Steps, useSteps } from './useSteps.ts';
 import { markedByHand } from '../words/serverNames.ts';
+import { Logs } from '../picture/Logs.tsx';
 
 export function LessonCard({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const summary = lab.replay.value?.summary ?? null;
@@ -50,10 +51,15 @@ function Card({ lab, place }: CardProps): JSX.Element {
         </button>
       </header>
       <div aria-live="polite">{standing === 'atStop' ? <Said lab={lab} place={place} /> : null}</div>
-      {standing === 'atStop' ? <Next lab={lab} place={place} goOn={goOn} /> : null}
+      {standing === 'going' ? <Asked lab={lab} place={place} step={place.step} /> : null}
+      {standing !== 'away' && lab.layers.value.has('logs') ? <Logs lab={lab} /> : null}
+      {standing === 'atStop' ? (
+        <div class="next">
+          <Next lab={lab} place={place} goOn={goOn} />
+        </div>
+      ) : null}
       {standing === 'going' ? (
-        <>
-          <Asked lab={lab} place={place} step={place.step} />
+        <div class="next">
           <p class="choices">
             <button type="button" class="strong" onClick={() => steps.goOn(null)}>
               {own.goOn}
@@ -62,7 +68,7 @@ function Card({ lab, place }: CardProps): JSX.Element {
               {own.skip}
             </button>
           </p>
-        </>
+        </div>
       ) : null}
       {standing === 'atStop' && lesson.name === HOMEWORK && place.step > 0 && place.answer !== undefined ? (
         <HandIn lab={lab} name={HOMEWORK} />
@@ -142,7 +148,9 @@ function Next({ lab, place, goOn }: CardProps & Pick<Steps, 'goOn'>): JSX.Elemen
     );
   return (
     <>
-      <p class="question"><Text lab={lab} text={asks ?? ''} /></p>
+      <p class="question">
+        <Text lab={lab} text={asks ?? ''} />
+      </p>
       <p class="choices" role="group" aria-label={asks?.replaceAll('#', '')}>
         {choices.map(({ text }, choice) => (
           <button type="button" key={text} onClick={() => goOn(choice)}>

@@ -9,7 +9,11 @@ export const HOMEWORK = 'homework';
 
 export const isGuess = (name: string): boolean => name === 'guess' || name === HOMEWORK;
 
-export function guessLesson(name: string, { name: story, members, overview }: RunSummary, language: Language): Lesson {
+export function guessLesson(
+  name: string,
+  { name: story, members, overview }: RunSummary,
+  language: Language,
+): Lesson {
   const words = language === 'en' ? english : chinese;
   const first = overview.leading.find(({ established }) => established !== null)?.server;
   const winner = members.find(({ id }) => id === first);

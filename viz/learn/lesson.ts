@@ -111,4 +111,3 @@ export function stopsOf({ steps }: Pick<Part, 'steps'>, run: Run): readonly (num
     stops.push(rowOf(at, stops.length === 0 ? -1 : (stops.at(-1) ?? run.lastRow), run));
   return stops;
 }
-

@@ -25,7 +25,18 @@ import { epochsInChinese } from './course/zh-CN/epochs.ts';
 import { splitBrain } from './course/splitBrain.ts';
 import { splitBrainInChinese } from './course/zh-CN/splitBrain.ts';
 
-const course = { basics, epochs, elections, writes, sizes, catchingUp, splitBrain, faults, sessions, watches };
+const course = {
+  basics,
+  epochs,
+  elections,
+  writes,
+  sizes,
+  catchingUp,
+  splitBrain,
+  faults,
+  sessions,
+  watches,
+};
 
 const chinese: CourseTexts<typeof course> = {
   basics: basicsInChinese,
@@ -75,10 +86,13 @@ export function placeIn(
   if (whole !== undefined && (step === null || found === undefined)) return startOf(whole);
   const [, asked, choice] = /^(\d{1,3})-(\d{1,3})$/.exec(answered) ?? [];
   const answer = asked === undefined ? {} : { answer: { step: Number(asked), choice: Number(choice) } };
-  return found === undefined ? null : { ...found, step: Math.min(step ?? 0, found.part.steps.length - 1), ...answer };
+  return found === undefined
+    ? null
+    : { ...found, step: Math.min(step ?? 0, found.part.steps.length - 1), ...answer };
 }
 
-export const textOf = ({ part, step, answer }: Place): string => `${part.name}.${step}${answer === undefined ? '' : `.${answer.step}-${answer.choice}`}`;
+export const textOf = ({ part, step, answer }: Place): string =>
+  `${part.name}.${step}${answer === undefined ? '' : `.${answer.step}-${answer.choice}`}`;
 
 /** @returns All stops of a lesson, in their order. */
 export const placesOf = (lesson: Lesson): readonly Place[] =>

@@ -57,7 +57,11 @@ export function useSteps(lab: Lab, place: Place): Steps {
   const isAtStop = isOnItsWay && i === stops[step] && !isFlying;
   const standing = isLoading ? 'loading' : isAtStop ? 'atStop' : isOnItsWay ? 'going' : 'away';
   // The layers of the next stop are there while the run goes to it.
-  const { layers = part.layers, headline, hidesResults } = (standing === 'going' ? part.steps[step + 1] : null) ?? (part.steps[step] as Step);
+  const {
+    layers = part.layers,
+    headline,
+    hidesResults,
+  } = (standing === 'going' ? part.steps[step + 1] : null) ?? (part.steps[step] as Step);
   useLayoutEffect(() => {
     const leave = (direction: Direction): void => {
       const to = direction === 'forwards' ? after : before;
@@ -66,7 +70,12 @@ export function useSteps(lab: Lab, place: Place): Steps {
     lab.staging.value =
       standing === 'away'
         ? null
-        : { layers: hidesResults === true && isAtStop ? [...layers, 'noResults'] : layers, headline: standing === 'going' ? null : headline, stops, leave };
+        : {
+            layers: hidesResults === true && isAtStop ? [...layers, 'noResults'] : layers,
+            headline: standing === 'going' ? null : headline,
+            stops,
+            leave,
+          };
   }, [standing, layers.join(), headline, stops, step]);
   useLayoutEffect(
     () => () => {

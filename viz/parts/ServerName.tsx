@@ -4,14 +4,23 @@ import { looks } from '../look/palette.ts';
 import type { Lab } from '../state/lab.ts';
 import { lookOf } from '../trace/serverView.ts';
 
-export function ServerName({ lab, id }: { readonly lab: Pick<Lab, 'shown'>; readonly id: number }): JSX.Element {
+export function ServerName({
+  lab,
+  id,
+}: {
+  readonly lab: Pick<Lab, 'shown'>;
+  readonly id: number;
+}): JSX.Element {
   const server = lab.shown.value?.state.servers.find((one) => one.id === id);
   if (server === undefined) return <>{id}</>;
   const look = lookOf(server);
   const name = look.toLowerCase();
   const { shape, outline } = looks[look];
   return (
-    <span class={`serverName ${shape} ${outline}`} style={`--fill:var(--${name}-fill);--onFill:var(--${name}-ink)`}>
+    <span
+      class={`serverName ${shape} ${outline}`}
+      style={`--fill:var(--${name}-fill);--onFill:var(--${name}-ink)`}
+    >
       {id}
     </span>
   );

@@ -16,9 +16,19 @@ export const askedTerm = signal<{ readonly word: string; readonly button: HTMLEl
 
 const SERVERS = new RegExp(`${SERVER_MARK}(\\d+)`);
 
-export const Terms = ({ text, lab }: { readonly text: string; readonly lab: Pick<Lab, 'shown'> }): JSX.Element => (
+export const Terms = ({
+  text,
+  lab,
+}: {
+  readonly text: string;
+  readonly lab: Pick<Lab, 'shown'>;
+}): JSX.Element => (
   <>
-    {text.split(SERVERS).map((part, index) => (index % 2 === 0 ? <Words text={part} /> : <ServerName lab={lab} id={Number(part)} />))}
+    {text
+      .split(SERVERS)
+      .map((part, index) =>
+        index % 2 === 0 ? <Words text={part} /> : <ServerName lab={lab} id={Number(part)} />,
+      )}
   </>
 );
 

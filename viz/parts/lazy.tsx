@@ -48,4 +48,3 @@ function signalOf<Props>(
   }, failed);
   return loaded;
 }
-

@@ -18,18 +18,27 @@ export function Caption({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const { speech, layers } = lab;
   const { oneAfterTheOther, rooms } = speech.value.words;
   const caption = motion === null ? null : captionOf(motion, shown, speech.value, layers.value);
-  const outcome = motion === null || caption === null || !hasArrived ? [] : [...caption.outcome, ...failedWrite(lab, shown, motion)];
+  const outcome =
+    motion === null || caption === null || !hasArrived
+      ? []
+      : [...caption.outcome, ...failedWrite(lab, shown, motion)];
   const sentences = (all: readonly string[]): string => oneAfterTheOther(all.map(capitalised));
   const hasTraffic = layers.value.has('traffic');
   return (
     // With all traffic, `Announcer` speaks.
-    <div class="caption" tabIndex={0} aria-live={hasTraffic || verbosity.value.value === 'off' ? 'off' : 'polite'}>
+    <div
+      class="caption"
+      tabIndex={0}
+      aria-live={hasTraffic || verbosity.value.value === 'off' ? 'off' : 'polite'}
+    >
       <p id="action" class={caption === null && !hasTraffic ? 'quiet' : ''}>
         <Terms lab={lab} text={caption === null ? restingText(lab, shown) : sentences(caption.action)} />
       </p>
       <p id="outcome">
         <Terms lab={lab} text={sentences(outcome)} />
-        {ofKind(motion?.parts ?? [], 'bug').length === 0 ? null : <b class="bugActs">{rooms.captions.bugActs}</b>}
+        {ofKind(motion?.parts ?? [], 'bug').length === 0 ? null : (
+          <b class="bugActs">{rooms.captions.bugActs}</b>
+        )}
       </p>
     </div>
   );
@@ -51,7 +60,9 @@ function restingText({ speech, layers, screen, staging }: Lab, { replay, i }: Sh
 
 /** A client that gets no session has not sent its value, so only the intervention knows it. */
 function failedWrite({ request, words }: Lab, { replay }: Shown, { parts, to }: Motion): readonly string[] {
-  const done = request.value.interventions.filter((_, at) => (replay.summary.interventions[at] ?? to + 1) <= to);
+  const done = request.value.interventions.filter(
+    (_, at) => (replay.summary.interventions[at] ?? to + 1) <= to,
+  );
   const what = valuesWritten(done).at(-1);
   const hasFailed = paramsIn(parts, 'line.clientFails').some(({ isOpening }) => isOpening);
   return what !== undefined && hasFailed ? [words.value.rooms.captions.notAccepted({ what })] : [];

@@ -201,7 +201,10 @@ function drawNamed(picture: Picture, { motion, flown, speech }: Lab, still: Stil
     const { parts, to } = motion.value;
     if (at.row.t - timeAt(columns, parts.at(-1)?.row ?? to) > LINGER_US) return null;
     const { messages } = captionOf(motion.value, at, speech.value, stage.layers);
-    return { routes: routesOf(messages, scene, { columns, state: at.state, to }), obstacles: obstaclesIn(scene) };
+    return {
+      routes: routesOf(messages, scene, { columns, state: at.state, to }),
+      obstacles: obstaclesIn(scene),
+    };
   });
   return effect(() => {
     const found = routed.value;
@@ -209,7 +212,12 @@ function drawNamed(picture: Picture, { motion, flown, speech }: Lab, still: Stil
   });
 }
 
-function drawTraffic(picture: Picture, lab: Lab, still: Still, options: ReadonlySignal<SceneOptions>): () => void {
+function drawTraffic(
+  picture: Picture,
+  lab: Lab,
+  still: Still,
+  options: ReadonlySignal<SceneOptions>,
+): () => void {
   const code = signal<typeof Traffic | null>(null);
   const load = async (): Promise<void> => {
     code.value = await import('./traffic.ts');
@@ -220,9 +228,14 @@ function drawTraffic(picture: Picture, lab: Lab, still: Still, options: Readonly
     const traffic = code.value;
     if (stage.layers.has('traffic')) {
       if (traffic === null) return void load().catch(() => reportNotLoaded(lab));
-      return traffic.paintTraffic(picture, traffic.movingAt(stage, { i: at.i, us: lab.us.value }, options.value));
+      return traffic.paintTraffic(
+        picture,
+        traffic.movingAt(stage, { i: at.i, us: lab.us.value }, options.value),
+      );
     }
     traffic?.paintTraffic(picture, { focus: null, timers: [], messages: [] });
-    picture.drawTimers(stage.layers.has('sessions') ? sessionMarks(serviceIn(at.state), scene.seats, at.row.t) : []);
+    picture.drawTimers(
+      stage.layers.has('sessions') ? sessionMarks(serviceIn(at.state), scene.seats, at.row.t) : [],
+    );
   });
 }

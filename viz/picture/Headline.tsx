@@ -17,15 +17,24 @@ export function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const { cast, leaders, show } = replay.summary;
   const own = lab.words.value;
   const isPlain = lab.layers.value.has('plain');
-  const words = markingServers(isPlain ? { ...own, leads: own.leadsPlainly, leadsCutOff: own.cutOffPlainly } : own);
+  const words = markingServers(
+    isPlain ? { ...own, leads: own.leadsPlainly, leadsCutOff: own.cutOffPlainly } : own,
+  );
   const verdict = verdictOf(state, cast, leadershipAt(leaders, i), words, hasOutageAt(replay, i));
   const staging = lab.staging.value;
   const [subject, more] = subjectOf(show.headline, shown, markingServers(own.rooms.cluster));
-  const headline = (staging?.headline && markedByHand(staging.headline)) ?? (staging === null ? subject : null) ?? verdict.headline;
+  const headline =
+    (staging?.headline && markedByHand(staging.headline)) ??
+    (staging === null ? subject : null) ??
+    verdict.headline;
   const selection = lab.selection.value;
   const because =
-    (selection?.kind === 'process' && lab.screen.value !== 'tables' ? processNames(shown, own).get(selection.id) : null) ??
-    (subject === undefined ? verdict.because : own.oneAfterTheOther([...(more === undefined ? [] : [more]), verdict.headline]));
+    (selection?.kind === 'process' && lab.screen.value !== 'tables'
+      ? processNames(shown, own).get(selection.id)
+      : null) ??
+    (subject === undefined
+      ? verdict.because
+      : own.oneAfterTheOther([...(more === undefined ? [] : [more]), verdict.headline]));
   return (
     <section class="verdict" data-leader={verdict.leader ?? ''} data-established={verdict.isEstablished}>
       <h2 id="headline">
@@ -41,4 +50,3 @@ export function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {
     </section>
   );
 }
-

@@ -7,7 +7,7 @@ import { countDrawing } from '../state/counters.ts';
 import type { Lab } from '../state/lab.ts';
 import { layout } from '../state/layout.ts';
 import { type LogCell, type LogColumn, logGridOf } from '../trace/logGrid.ts';
-import type { Suspects } from '../trace/protocol.ts';
+import type { RunSummary, Suspects } from '../trace/protocol.ts';
 import { troubleOf } from '../trace/trouble.ts';
 import type { CaptionWords } from '../words/captions.ts';
 import './logs.css';
@@ -18,7 +18,19 @@ interface LogsProps {
   readonly isWhole?: boolean;
 }
 
-const COLUMNS_MAX = { narrow: 4, medium: 4, wide: 5, whole: 24 };
+const WHOLE_COLUMNS_MAX = 24;
+/** The room for the labels of one row. */
+const LETTERS = { narrow: 36, medium: 36, wide: 50 };
+
+/** The same during a whole run, so that columns do not come and go. */
+function columnsFor({ proposals }: RunSummary, letters: number): number {
+  let [longest, left] = [6, 50];
+  for (const { label } of proposals.values()) {
+    longest = Math.max(longest, label.length);
+    if (--left === 0) break;
+  }
+  return Math.floor(letters / (longest + 2));
+}
 
 export function Logs({ lab, isWhole = false }: LogsProps): JSX.Element | null {
   const shown = lab.shown.value;
@@ -30,14 +42,19 @@ export function Logs({ lab, isWhole = false }: LogsProps): JSX.Element | null {
   const { columns, rows, leftOutAfter } = logGridOf(
     { state, i, proposals: replay.summary.proposals },
     {
-      columnsMax: COLUMNS_MAX[isWhole ? 'whole' : layout.value],
+      columnsMax: isWhole ? WHOLE_COLUMNS_MAX : columnsFor(replay.summary, LETTERS[layout.value]),
       hasSessions: isWhole || (!isPlain && lab.staging.value === null && troubleOf(replay.summary) !== null),
       suspects: suspectsIn(lab, i),
     },
   );
   if (columns.length === 0) return isWhole ? <p class="quiet">{words.noEntries}</p> : null;
   const gaps = [...columns.map(({ leftOut }) => leftOut), leftOutAfter].map((count) => (isPlain ? 0 : count));
-  const gap = (place: number): JSX.Element | null => (gaps[place] === 0 ? null : <td class="gap" aria-hidden="true">⋯</td>);
+  const gap = (place: number): JSX.Element | null =>
+    gaps[place] === 0 ? null : (
+      <td class="gap" aria-hidden="true">
+        ⋯
+      </td>
+    );
   const isFirstOfEpoch = (place: number): boolean => columns[place]?.epoch !== columns[place - 1]?.epoch;
   return (
     <div class="logs" tabIndex={0} role="region" aria-label={words.logs}>
@@ -51,12 +68,13 @@ export function Logs({ lab, isWhole = false }: LogsProps): JSX.Element | null {
                 <th scope="col" style={`--epoch:${epochColour(epoch)}`}>
                   <small>{isFirstOfEpoch(place) ? words.epoch(epoch) : null}</small>
                   <span>{zxidAsPair(zxid)}</span>
-                  {isAnswered && rows.some(({ cells }) => cells[place]?.isMarked) ? <small>{words.answered}</small> : null}
+                  {isAnswered && rows.some(({ cells }) => cells[place]?.isMarked) ? (
+                    <small>{words.answered}</small>
+                  ) : null}
                 </th>
               </Fragment>
             ))}
             <Gap count={gaps.at(-1) ?? 0} words={words} />
-            <td />
           </tr>
         </thead>
         <tbody>
@@ -64,6 +82,7 @@ export function Logs({ lab, isWhole = false }: LogsProps): JSX.Element | null {
             <tr key={server} data-log={server}>
               <th scope="row">
                 <ServerName lab={lab} id={server} />
+                {sync === null ? null : <small class="sync">{sync}</small>}
               </th>
               {columns.map((column, place) => (
                 <Fragment key={column.zxid}>
@@ -72,7 +91,6 @@ export function Logs({ lab, isWhole = false }: LogsProps): JSX.Element | null {
                 </Fragment>
               ))}
               {gap(columns.length)}
-              <td class="sync">{isPlain ? null : sync}</td>
             </tr>
           ))}
         </tbody>
@@ -97,13 +115,24 @@ function suspectsIn({ explained, replay, layers }: Lab, i: number): readonly Sus
   if (summary === undefined || row === null || i < row || layers.value.has('plain')) return [];
   const { harm = null, damage } = explained.value ?? {};
   if (damage === undefined)
-    return summary.breach === null && summary.showsBug === true ? [{ servers: summary.cast.servers.map(({ id }) => id), zxid: null }] : [];
+    return summary.breach === null && summary.showsBug === true
+      ? [{ servers: summary.cast.servers.map(({ id }) => id), zxid: null }]
+      : [];
   const { servers, marked } = damage.focus;
   const isAboutData = damage.harm === 'lost' || damage.harm === 'disagree';
-  return [...(harm === null || i < harm.row ? [] : [harm]), ...(isAboutData ? [{ servers, zxid: marked?.zxid ?? null }] : [])];
+  return [
+    ...(harm === null || i < harm.row ? [] : [harm]),
+    ...(isAboutData ? [{ servers, zxid: marked?.zxid ?? null }] : []),
+  ];
 }
 
-const Gap = ({ count, words }: { readonly count: number; readonly words: CaptionWords }): JSX.Element | null =>
+const Gap = ({
+  count,
+  words,
+}: {
+  readonly count: number;
+  readonly words: CaptionWords;
+}): JSX.Element | null =>
   count === 0 ? null : (
     <th scope="col" class="gap" title={words.leftOut(count)}>
       <span aria-hidden="true">{count > 1 ? `+${count}` : ''}</span>
@@ -117,12 +146,23 @@ interface CellProps {
   readonly words: CaptionWords;
 }
 
-function Cell({ column: { proposal, epoch }, cell: { standing, isMarked, isReceived }, words }: CellProps): JSX.Element {
+function Cell({
+  column: { proposal, epoch },
+  cell: { standing, isMarked, isReceived },
+  words,
+}: CellProps): JSX.Element {
   const label = proposal?.label ?? '';
   const colour = colourOf(label);
-  const notes = [standing === null ? '' : words.standings[standing], isReceived ? words.received : '', isMarked ? words.differs : ''];
+  const notes = [
+    standing === null ? '' : words.standings[standing],
+    isReceived ? words.received : '',
+    isMarked ? words.differs : '',
+  ];
   return (
-    <td class={isMarked ? 'marked' : ''} style={`--epoch:${epochColour(epoch)};--entry:${colour === undefined ? 'var(--epoch)' : `var(--${colour})`}`}>
+    <td
+      class={isMarked ? 'marked' : ''}
+      style={`--epoch:${epochColour(epoch)};--entry:${colour === undefined ? 'var(--epoch)' : `var(--${colour})`}`}
+    >
       {standing === null ? (
         <span class={isMarked ? 'absent' : 'unseen'}>{words.missing}</span>
       ) : (

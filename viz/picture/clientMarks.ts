@@ -81,7 +81,10 @@ export function clientMarks(
       name: fitted(typeof client.label === 'string' ? client.label : words.client, width),
       padlock: layers.has('locks') ? padlock : null,
       sign: clientSign(client.label),
-      result: fitted(outcome === 'expired' ? words.sessionExpired : layers.has('noResults') ? '' : resultOf(client), width - AROUND),
+      result: fitted(
+        outcome === 'expired' ? words.sessionExpired : layers.has('noResults') ? '' : resultOf(client),
+        width - AROUND,
+      ),
       x,
       y,
       radius,

@@ -9,8 +9,12 @@ const LENGTH_MIN = 70;
 /** @returns The servers left of the straight line through two points; none unless it has servers on both sides. */
 export function sideOfLine(start: Point, end: Point, seats: Seats): readonly ProcessId[] {
   const servers = [...seats.values()].filter(({ isClient }) => !isClient);
-  const left = servers.filter(({ x, y }) => (end.x - start.x) * (y - start.y) < (end.y - start.y) * (x - start.x));
-  return distanceBetween(start, end) < LENGTH_MIN || left.length === servers.length ? [] : left.map(({ id }) => id);
+  const left = servers.filter(
+    ({ x, y }) => (end.x - start.x) * (y - start.y) < (end.y - start.y) * (x - start.x),
+  );
+  return distanceBetween(start, end) < LENGTH_MIN || left.length === servers.length
+    ? []
+    : left.map(({ id }) => id);
 }
 
 interface Listener {
@@ -27,15 +31,18 @@ export function listenToCuts(svg: SVGSVGElement, { seats, cut }: Listener): () =
   const pointOf = ({ clientX, clientY }: PointerEvent): Point =>
     new DOMPoint(clientX, clientY).matrixTransform(svg.getScreenCTM()?.inverse());
   const stopper = new AbortController();
-  const on = (type: 'pointerdown' | 'pointermove' | 'pointerup' | 'pointercancel', listener: (event: PointerEvent) => void) =>
-    svg.addEventListener(type, listener, { signal: stopper.signal });
+  const on = (
+    type: 'pointerdown' | 'pointermove' | 'pointerup' | 'pointercancel',
+    listener: (event: PointerEvent) => void,
+  ) => svg.addEventListener(type, listener, { signal: stopper.signal });
   const end = (): void => {
     start = null;
     line.remove();
   };
   on('pointerdown', (event) => {
     end();
-    if (event.isPrimary && event.button === 0 && seats() !== null && !svg.classList.contains('zoomed')) start = pointOf(event);
+    if (event.isPrimary && event.button === 0 && seats() !== null && !svg.classList.contains('zoomed'))
+      start = pointOf(event);
   });
   on('pointermove', (event) => {
     const now = pointOf(event);

@@ -83,10 +83,14 @@ const between = (a: Point, b: Point, share: number): Point => ({
   y: a.y + (b.y - a.y) * share,
 });
 
-export function learnerLinkMarks({ servers, network }: ClusterState, seats: Seats): readonly LearnerLinkMark[] {
+export function learnerLinkMarks(
+  { servers, network }: ClusterState,
+  seats: Seats,
+): readonly LearnerLinkMark[] {
   return servers.flatMap(({ id, state, leader, isServing }) => {
     const isLearner = state === 'FOLLOWING' || state === 'OBSERVING';
-    if (!isLearner || leader === null || leader === id || !seats.has(leader) || isCut(network, leader, id)) return [];
+    if (!isLearner || leader === null || leader === id || !seats.has(leader) || isCut(network, leader, id))
+      return [];
     const [start, end] = edges(seatIn(seats, id), seatIn(seats, leader));
     const learner = state === 'FOLLOWING' ? 'following' : 'observing';
     return [{ key: `b${id}`, path: `M${xy(start)}L${xy(end)}`, learner, isServing }];

@@ -48,8 +48,19 @@ export const overlap = (a: Frame, b: Frame): boolean =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 + 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2 + 2;
 
 /** @returns What a label must not cover, by its middle. */
-export function obstaclesIn({ servers, clients, plates, sides, quorums, znodes }: StillScene): readonly Frame[] {
-  const cellBox = (cell: Frame, { x, y }: Point): Frame => ({ ...cell, x: x + cell.x + cell.width / 2, y: y + cell.y });
+export function obstaclesIn({
+  servers,
+  clients,
+  plates,
+  sides,
+  quorums,
+  znodes,
+}: StillScene): readonly Frame[] {
+  const cellBox = (cell: Frame, { x, y }: Point): Frame => ({
+    ...cell,
+    x: x + cell.x + cell.width / 2,
+    y: y + cell.y,
+  });
   return [
     ...servers.flatMap(({ x, y, radius, ballotPlace }) => [
       { x, y, width: 1.8 * radius, height: 1.9 * radius },
@@ -74,7 +85,11 @@ interface Run {
 }
 
 /** Labels rest as near to their receivers as there is room. A message to or from a process that is not drawn is left out. */
-export function routesOf(messages: readonly NamedMessage[], scene: StillScene, { columns, state, to }: Run): readonly Route[] {
+export function routesOf(
+  messages: readonly NamedMessage[],
+  scene: StillScene,
+  { columns, state, to }: Run,
+): readonly Route[] {
   const { seats, wall, frame } = scene;
   const taken = [...obstaclesIn(scene)];
   return messages
@@ -83,16 +98,24 @@ export function routesOf(messages: readonly NamedMessage[], scene: StillScene, {
       const lane = laneBetween(seatIn(seats, message.from), seatIn(seats, message.to));
       const end = columns.ends[message.send] ?? -1;
       const hasEnded = end >= 0 && end <= to;
-      const isStopped = hasEnded ? kindAt(columns, end) !== 'deliver' : isCut(state.network, message.from, message.to);
+      const isStopped = hasEnded
+        ? kindAt(columns, end) !== 'deliver'
+        : isCut(state.network, message.from, message.to);
       const fate = isStopped ? 'stopped' : hasEnded ? 'arrives' : 'late';
-      const atWall = SHARES.findLast((share) => wall?.points.some((point) => distanceBetween(point, pointOn(lane, share)) < 14));
+      const atWall = SHARES.findLast((share) =>
+        wall?.points.some((point) => distanceBetween(point, pointOn(lane, share)) < 14),
+      );
       const reach = fate === 'arrives' ? 1 : fate === 'late' ? 0.6 : (atWall ?? 0.5);
-      const sizes = (place: Point): readonly Frame[] => [message.text, message.arrivedText ?? []].map((text) => boxOf(text, place));
+      const sizes = (place: Point): readonly Frame[] =>
+        [message.text, message.arrivedText ?? []].map((text) => boxOf(text, place));
       const isFree = ({ rest, aside }: Pick<Route, 'rest' | 'aside'>): boolean =>
         sizes(placeOn(lane, rest, aside)).every(
-          (box) => Math.abs(box.x) + box.width / 2 < frame.width / 2 && !taken.some((other) => overlap(box, other)),
+          (box) =>
+            Math.abs(box.x) + box.width / 2 < frame.width / 2 && !taken.some((other) => overlap(box, other)),
         );
-      const place = ASIDES.flatMap((aside) => SHARES.filter((rest) => rest <= reach - (isStopped ? 0.12 : 0)).map((rest) => ({ rest, aside }))).find(isFree) ?? { rest: reach, aside: 0 };
+      const place = ASIDES.flatMap((aside) =>
+        SHARES.filter((rest) => rest <= reach - (isStopped ? 0.12 : 0)).map((rest) => ({ rest, aside })),
+      ).find(isFree) ?? { rest: reach, aside: 0 };
       taken.push(...sizes(placeOn(lane, place.rest, place.aside)));
       return { message, lane, fate, reach, ...place };
     });
@@ -105,7 +128,11 @@ const placeOn = (lane: Lane, share: number, aside: number): Point =>
   towards(pointOn(lane, share), directionFrom(lane.start, lane.end) + Math.PI / 2, aside);
 
 /** @param flown - From 0 to 1. */
-export function namedMarks(routes: readonly Route[], obstacles: readonly Frame[], flown: number): readonly NamedMark[] {
+export function namedMarks(
+  routes: readonly Route[],
+  obstacles: readonly Frame[],
+  flown: number,
+): readonly NamedMark[] {
   const taken = [...obstacles];
   const eased = 1 - (1 - flown) ** 2;
   return routes.map(({ message, lane, fate, reach, rest, aside }) => {

@@ -92,4 +92,3 @@ function paintAround(groups: Groups): void {
   attr(disks, 'display', ({ disk }) => (disk === null ? 'none' : null));
   attr(disks, 'transform', ({ disk }) => (disk === null ? null : placed(disk)));
 }
-

@@ -130,4 +130,3 @@ function paintTimers(layer: Layer, timers: readonly TimerMark[]): void {
   attr(circles, 'transform', (mark) => `${placed(mark)}rotate(-90)`);
   attr(circles, 'stroke-dasharray', ({ turn }) => `${turn} 2`);
 }
-

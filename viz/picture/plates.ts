@@ -6,7 +6,16 @@ import type { ProcessId } from '../../sim/index.ts';
 import type { RunSummary } from '../trace/protocol.ts';
 import { type At, lastEntries, positionOf } from '../trace/entries.ts';
 import type { ServerView } from '../trace/serverView.ts';
-import { type Layout, type PlateRow, plateFrame, type Point, rowHeights, type Seats, seatIn, widthOf } from './ring.ts';
+import {
+  type Layout,
+  type PlateRow,
+  plateFrame,
+  type Point,
+  rowHeights,
+  type Seats,
+  seatIn,
+  widthOf,
+} from './ring.ts';
 import type { Layers } from '../state/lab.ts';
 import type { PictureWords } from '../words/picture.ts';
 import { configOf } from '../trace/members.ts';
@@ -76,9 +85,15 @@ const totalWidth = (row: readonly Content[]): number =>
 /** Where there is little room, facts lose their names, and then the last ones are left out. */
 function fitted(row: readonly Content[], width: number): readonly Content[] {
   if (row.length <= 1 || totalWidth(row) <= width) return row;
-  const short = row.map((one) => ({ ...one, text: one.key === 'zxid' ? one.text.replace('zxid ', '') : one.text }));
+  const short = row.map((one) => ({
+    ...one,
+    text: one.key === 'zxid' ? one.text.replace('zxid ', '') : one.text,
+  }));
   if (totalWidth(short) < totalWidth(row)) return fitted(short, width);
-  return fitted(row.some(({ key }) => key === 'epoch') ? row.filter(({ key }) => key !== 'epoch') : row.slice(0, -1), width);
+  return fitted(
+    row.some(({ key }) => key === 'epoch') ? row.filter(({ key }) => key !== 'epoch') : row.slice(0, -1),
+    width,
+  );
 }
 
 function contentOf(row: PlateRow, server: ServerView, context: Context): readonly Content[] {
@@ -120,7 +135,8 @@ function factsOf(server: ServerView, { summary, layers, words }: Context): reado
     ...(layers.has('rounds') && round !== null ? [content('round', 'fact', words.round({ round }))] : []),
     ...(layers.has('epochs')
       ? [
-          content('epoch', 'fact', words.epoch({ epoch })), content('zxid', 'fact zxid', `zxid ${zxidAsPair(zxid)}`),
+          content('epoch', 'fact', words.epoch({ epoch })),
+          content('zxid', 'fact zxid', `zxid ${zxidAsPair(zxid)}`),
         ]
       : []),
   ];

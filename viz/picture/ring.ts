@@ -67,7 +67,7 @@ const PLATES_MAX = 9;
 const NARROW_LOGS_MAX = 7;
 const EDGE = 4;
 /** The vote of a server is beside it, too. */
-const VOTE_WIDTH = 28;
+const VOTE_WIDTH = 20;
 const CLIENT_ABOVE = 46;
 const CLIENT_BELOW = 56;
 const ZNODES = 62;
@@ -146,7 +146,7 @@ function plateOf({ servers, quorum }: Drawn, layers: Layers, room: Size): Layout
     (row) => wanted[row] && servers.length <= (row === 'log' && !isBeside ? NARROW_LOGS_MAX : PLATES_MAX),
   );
   const share = servers.length <= 3 ? 0.44 : servers.length <= 5 ? 0.37 : 0.27;
-  const width = isBeside ? Math.min(330, 0.25 * room.width) : share * room.width;
+  const width = isBeside ? (hasFacts || wanted.members ? 205 : 165) : share * room.width;
   return {
     isBeside,
     gap: PLATE_GAP + (isBeside && layers.has('votes') ? VOTE_WIDTH : 0),

@@ -8,12 +8,7 @@ import { committingLeaders } from '../trace/leaders.ts';
 import type { Replay } from '../trace/replay.ts';
 import { serviceIn } from '../trace/service.ts';
 import { type ClientMark, clientMarks } from './clientMarks.ts';
-import {
-  type LearnerLinkMark,
-  learnerLinkMarks,
-  type LinkMark,
-  linkMarks,
-} from './linkMarks.ts';
+import { type LearnerLinkMark, learnerLinkMarks, type LinkMark, linkMarks } from './linkMarks.ts';
 import { partitionIn } from './partition.ts';
 import { type PlateMark, plateMarks } from './plates.ts';
 import { type Frame, type Layout, layoutOf, type Seats, type Size } from './ring.ts';
@@ -105,8 +100,12 @@ export function stillAt(
       words,
       width: layout.clientWidth,
     }),
-    servers: serverMarks(state, seats, { committing: committingLeaders(state, config), focused, selected, layers }),
+    servers: serverMarks(state, seats, {
+      committing: committingLeaders(state, config),
+      focused,
+      selected,
+      layers,
+    }),
     plates: plateMarks({ state, proposals: summary.proposals, i, summary, layers, words }, layout, seats),
   };
 }
-

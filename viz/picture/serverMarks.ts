@@ -3,7 +3,14 @@ import type { ProcessId } from '../../sim/index.ts';
 import { type Look, looks, type Outline, type Shape } from '../look/palette.ts';
 import type { Layers } from '../state/lab.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
-import { ballotCastBy, type DiskTrouble, lookOf, type ServerView, type Standing, standingOf } from '../trace/serverView.ts';
+import {
+  ballotCastBy,
+  type DiskTrouble,
+  lookOf,
+  type ServerView,
+  type Standing,
+  standingOf,
+} from '../trace/serverView.ts';
 import { type Point, type Seats, seatIn } from './ring.ts';
 import { bracketsPath, glyphPaths, shapePath } from './shapes.ts';
 
@@ -35,7 +42,11 @@ export interface ServerMark extends Point {
 /** `open`: elected, not established. `full`: established. `deserted`: established, but it has lost its quorum. */
 type Crown = 'open' | 'full' | 'deserted';
 
-const crowns: Readonly<Record<Standing, Crown>> = { elected: 'open', established: 'full', deserted: 'deserted' };
+const crowns: Readonly<Record<Standing, Crown>> = {
+  elected: 'open',
+  established: 'full',
+  deserted: 'deserted',
+};
 
 const BRACKETS_OUTSIDE = 13;
 

@@ -40,10 +40,7 @@ export function movingAt(
   const at = { i, us, focus: focusAt(replay, i) };
   const timers = layers.has('votes') ? timerMarks(state.servers, seats, us) : [];
   return {
-    timers: [
-      ...timers,
-      ...(layers.has('sessions') ? sessionMarks(serviceIn(state), seats, us) : []),
-    ],
+    timers: [...timers, ...(layers.has('sessions') ? sessionMarks(serviceIn(state), seats, us) : [])],
     focus: focusMark(at.focus, seats),
     messages: messageMarks(state, (message) => replay.future(message), seats, at, {
       hasFlight,
@@ -80,4 +77,3 @@ function paintFocus(layer: Layer, { focus }: MovingScene): void {
   attr(paths, 'class', ([name]) => name);
   attr(paths, 'd', ([, path]) => path);
 }
-

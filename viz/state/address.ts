@@ -228,7 +228,8 @@ export function writeAddress(address: Address): string {
   const params = ['learn', 'bugs', 'logs'].includes(address.view)
     ? new URLSearchParams()
     : runParameters(address);
-  if (address.logs !== undefined && (address.view === 'logs' || params.has('file'))) params.set('logs', address.logs);
+  if (address.logs !== undefined && (address.view === 'logs' || params.has('file')))
+    params.set('logs', address.logs);
   if (address.view !== 'run' && address.view !== 'logs') params.set('view', address.view);
   if (address.language !== null) params.set('lang', address.language);
   if (address.theme !== null) params.set('theme', address.theme);

@@ -5,13 +5,7 @@ import type { Address } from './address.ts';
 import type { Motion } from '../trace/motions.ts';
 import { interventionsFor, outcomeRow } from './byHand.ts';
 import type { Act, HandAction, Shown } from './lab.ts';
-import {
-  firstRowAt,
-  hasOutsideRow,
-  type Instant,
-  instantAfter,
-  lastRowOfEvent,
-} from '../trace/instants.ts';
+import { firstRowAt, hasOutsideRow, type Instant, instantAfter, lastRowOfEvent } from '../trace/instants.ts';
 import type { Cursor } from '../trace/pace.ts';
 import type { Replay } from '../trace/replay.ts';
 import type { Words } from '../words/words.ts';
@@ -182,7 +176,10 @@ function byHand(context: BranchContext, action: HandAction): ReturnType<BranchAc
     return null;
   }
   // A session that is opened in the past moves the rows.
-  decide(context, next, { initialRow: ({ columns }) => firstRowAt(columns.times, at.row.t + 1) - 1, isStep: true });
+  decide(context, next, {
+    initialRow: ({ columns }) => firstRowAt(columns.times, at.row.t + 1) - 1,
+    isStep: true,
+  });
   return ({ summary, lastRow }, motions) => {
     const row = summary.interventions.at(-1) ?? -1;
     return row < 0 ? lastRow : outcomeRow(action, row, motions);
@@ -196,8 +193,7 @@ async function interveneHere(context: BranchContext, what: string): Promise<void
   const instant = instantAfter(at.replay.columns, at.i);
   const moment = momentAt(instant.us, await behind(context, instant));
   const slash = moment.behind === undefined ? '' : `/${moment.behind}`;
-  if (context.shown.value === at)
-    intervene(context, `${moment.at}${slash} ${what}`, { held: null });
+  if (context.shown.value === at) intervene(context, `${moment.at}${slash} ${what}`, { held: null });
 }
 
 /** Events of interventions do not count: which those are is only known where one of them has that very time. */

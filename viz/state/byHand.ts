@@ -16,7 +16,11 @@ const OPENING_US = 50_000;
 const at = (us: number, words: string): string => `${momentAt(1_000 * Math.ceil(us / 1_000)).at} ${words}`;
 
 /** @param done - The interventions of the run. @returns Those to add; the last is the action itself. */
-export function interventionsFor(action: HandAction, shown: Shown, done: readonly string[]): readonly string[] {
+export function interventionsFor(
+  action: HandAction,
+  shown: Shown,
+  done: readonly string[],
+): readonly string[] {
   const laterUs = shown.row.t + OPENING_US + 1_000;
   switch (action.kind) {
     case 'write':
@@ -25,9 +29,13 @@ export function interventionsFor(action: HandAction, shown: Shown, done: readonl
       return [at(laterUs, 'heal all')];
     case 'cut': {
       const sides = sidesOf(shown.state)
-        .flatMap((side) => [true, false].map((isIn) => side.filter((id) => action.side.includes(id) === isIn)))
+        .flatMap((side) =>
+          [true, false].map((isIn) => side.filter((id) => action.side.includes(id) === isIn)),
+        )
         .filter((side) => side.length > 0);
-      return sides.length === sidesOf(shown.state).length ? [] : [at(laterUs, `partition ${sides.join('|')}`)];
+      return sides.length === sidesOf(shown.state).length
+        ? []
+        : [at(laterUs, `partition ${sides.join('|')}`)];
     }
     default:
       return [at(laterUs, `${action.kind} ${action.server}`)];
@@ -38,7 +46,11 @@ export function interventionsFor(action: HandAction, shown: Shown, done: readonl
  * Each Write has a client of its own. A real client tries again during an election, so it waits until its server will serve. Without a quorum no session
  * can be opened, so that is done before the fault.
  */
-function writing(id: ProcessId, { replay, state, row, i }: Shown, done: readonly string[]): readonly string[] {
+function writing(
+  id: ProcessId,
+  { replay, state, row, i }: Shown,
+  done: readonly string[],
+): readonly string[] {
   const { cast, overview } = replay.summary;
   const value = colourNames[valuesWritten(done).length % colourNames.length];
   const client = 1 + Math.max(0, ...cast.clientLabels.filter((label) => typeof label === 'number'));
@@ -62,7 +74,8 @@ export function outcomeRow({ kind }: HandAction, from: number, motions: readonly
   const later = motions.filter(({ to }) => to >= from);
   const isOutcome = ({ parts }: Motion): boolean =>
     kind === 'write'
-      ? ofKind(parts, 'proposal', 'forward').length > 0 || parts.some(({ line }) => line?.id === 'line.clientFails')
+      ? ofKind(parts, 'proposal', 'forward').length > 0 ||
+        parts.some(({ line }) => line?.id === 'line.clientFails')
       : kind === 'cut' || (kind === 'kill' && ofKind(parts, 'established').length > 0);
   return (later.find(isOutcome) ?? later.at(-1))?.to ?? from;
 }

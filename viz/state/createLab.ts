@@ -26,7 +26,13 @@ export async function createLab(): Promise<Lab> {
   const { player, ...acts } = actsOn(state, runs);
   loadWantedSpeech(state);
   // A link says whether the tables are open. The first screen has no address of its own, so it plays again when it is loaded again.
-  const linked = computed(() => writeAddress({ ...address.value, tables: state.screen.value === 'tables', traffic: state.layers.value.has('traffic') }));
+  const linked = computed(() =>
+    writeAddress({
+      ...address.value,
+      tables: state.screen.value === 'tables',
+      traffic: state.layers.value.has('traffic'),
+    }),
+  );
   const isFirst = computed(() => state.screen.value === 'start' && isPlain(address.value));
   const firstAddress = (): string =>
     writeAddress({ ...address.value, view: 'learn' }).replace(/view=learn&?/, '');
@@ -217,9 +223,7 @@ type LazyActions = Omit<BranchActions, 'byHand'> & {
 function lazyBranchActions({ notice, words }: LabState, context: BranchContext): LazyActions {
   let loading: Promise<BranchActions> | null = null;
   const load = (): Promise<BranchActions> =>
-    (loading ??= import('./branching.ts').then(({ branchActions }) =>
-      branchActions(context),
-    ));
+    (loading ??= import('./branching.ts').then(({ branchActions }) => branchActions(context)));
   const act = (use: (actions: BranchActions) => void): void => {
     load().then(use, () => {
       loading = null;

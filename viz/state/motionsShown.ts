@@ -14,16 +14,20 @@ export function motionsIn(
   explained: Explained | null,
   stops: readonly number[],
 ): readonly Motion[] {
-  const { proposals, interventions, show, overview, members } = summary;
+  const { proposals, interventions, overview, members } = summary;
   const trouble = troubleOf(summary)?.row ?? null;
   const suspected = [explained?.harm?.zxid, explained?.damage.focus.marked?.zxid];
   const isShown = (zxid: number): boolean => proposals.get(zxid)?.label !== '' || suspected.includes(zxid);
   const writes = ofKind(summary.happenings, 'proposal').filter(({ zxid = 0 }) => isShown(zxid));
-  const isAboutOneWrite = writes.length === 1 && interventions.length + overview.troubles.length === 0 && members.every(({ zxid }) => zxid === 0);
-  const hasData = layers.has('logs') && (stops.length > 0 || trouble !== null || !['locks', 'watches'].includes(show.headline));
-  const ends = [trouble, explained?.harm?.row].flatMap((row) => (row === null || row === undefined || layers.has('plain') ? [] : [row]));
+  const isAboutOneWrite =
+    writes.length === 1 &&
+    interventions.length + overview.troubles.length === 0 &&
+    members.every(({ zxid }) => zxid === 0);
+  const ends = [trouble, explained?.harm?.row].flatMap((row) =>
+    row === null || row === undefined || layers.has('plain') ? [] : [row],
+  );
   return motionsOf(withBug(summary.happenings, explained?.bug?.acts), columns, {
-    detail: !hasData ? 'requests' : isAboutOneWrite ? 'packets' : 'writes',
+    detail: !layers.has('logs') ? 'requests' : isAboutOneWrite ? 'packets' : 'writes',
     hasRounds: layers.has('rounds'),
     isShown,
     stops: [...stops, ...ends].toSorted((a, b) => a - b),
@@ -35,5 +39,11 @@ function withBug(all: readonly Happening[], line: Line | undefined): readonly Ha
   if (line === undefined) return all;
   const { row, node } = line;
   const others = all.filter((one) => one.row !== row || one.kind !== 'other');
-  return others.toSpliced(others.findLastIndex((one) => one.row <= row) + 1, 0, { kind: 'bug', row, node, line, sent: [] });
+  return others.toSpliced(others.findLastIndex((one) => one.row <= row) + 1, 0, {
+    kind: 'bug',
+    row,
+    node,
+    line,
+    sent: [],
+  });
 }

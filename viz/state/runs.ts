@@ -2,14 +2,7 @@
 import { batch } from '@preact/signals';
 import { moment } from '../../scenarios/text/format.ts';
 import type { InitialRow, RunOptions } from './branching.ts';
-import {
-  fieldsOf,
-  nothingDone,
-  type Plan,
-  planIn,
-  type Undoing,
-  showingSame,
-} from './plan.ts';
+import { fieldsOf, nothingDone, type Plan, planIn, type Undoing, showingSame } from './plan.ts';
 import { isMemoryLink } from '../trace/memoryLink.ts';
 import { cursorAtRow, type Replay, replayOf } from '../trace/replay.ts';
 import type { WhatIf } from '../trace/protocol.ts';
@@ -115,18 +108,32 @@ export class Runs {
     if (!isSame) undoing.value = nothingDone;
     // Another story shows its own subject; the first screen and the workbench stay with theirs.
     const { view: before } = address.value;
-    const isKept = before === 'election' ? isSame || isElection(request) : before === 'start' && isSame && address.value.lesson === null;
+    const isKept =
+      before === 'election'
+        ? isSame || isElection(request)
+        : before === 'start' && isSame && address.value.lesson === null;
     const view = isKept ? before : 'run';
-    this.runWith({ ...request, ...fieldsOf(next), ...(!isSame && { logs: undefined }), view, at: null }, { initialRow, isStep: true });
+    this.runWith(
+      { ...request, ...fieldsOf(next), ...(!isSame && { logs: undefined }), view, at: null },
+      { initialRow, isStep: true },
+    );
   }
 
   /** The lists keep the run behind them. The workbench keeps its own election. */
   open(view: Exclude<View, 'run'>): void {
     const { address, undoing, change } = this.state;
     const { language, theme } = address.value;
-    const left = { view, lesson: null, beside: null, selection: null, preset: 'explore', speed: 1, traffic: null, logs: undefined } as const;
-    const isKept =
-      view === 'election' ? isElection(address.value) : view !== 'start';
+    const left = {
+      view,
+      lesson: null,
+      beside: null,
+      selection: null,
+      preset: 'explore',
+      speed: 1,
+      traffic: null,
+      logs: undefined,
+    } as const;
+    const isKept = view === 'election' ? isElection(address.value) : view !== 'start';
     if (isKept) {
       this.bar.hold();
       change(left);
@@ -212,7 +219,11 @@ export class Runs {
         explained.value = found;
         // The harm is known later than the violation, and may come after it.
         const { harm } = found;
-        if (harm !== null && this.pointRow === this.state.cursor.value.i && this.pointRow === replay.value?.summary.breach?.row)
+        if (
+          harm !== null &&
+          this.pointRow === this.state.cursor.value.i &&
+          this.pointRow === replay.value?.summary.breach?.row
+        )
           this.seeker.goTo(harm.row);
       },
       whatIf: (answer) => {

@@ -2,6 +2,7 @@
 import type { Layers, Staging } from './lab.ts';
 import type { Address } from './address.ts';
 import type { RunSummary } from '../trace/protocol.ts';
+import { troubleOf } from '../trace/trouble.ts';
 
 export type Screen =
   | 'start'
@@ -37,15 +38,37 @@ export function layerNamesOf(
   const traffic = hasTraffic ? (['traffic'] as const) : [];
   if (screen === 'start') return new Set(['votes', 'logs', 'actions', 'plain', ...traffic]);
   if (staging !== null)
-    return new Set([...staging.layers, ...traffic, ...(staging.layers.includes('epochs') ? [] : (['plain'] as const))]);
+    return new Set([
+      ...staging.layers,
+      ...traffic,
+      ...(staging.layers.includes('epochs') ? [] : (['plain'] as const)),
+    ]);
   const isAboutLeader = summary?.show.headline === 'leader';
+  const isAboutServers =
+    (summary?.show.headline !== 'locks' && summary?.show.headline !== 'watches') ||
+    troubleOf(summary) !== null;
   const wanted = {
     epochs: screen === 'tables' || (screen === 'election' && isAboutLeader),
     // A class needs to know which servers start when, to say who will lead.
-    starts: screen === 'present' && own.includes('epochs') && summary?.members.some(({ start }) => start !== 0) === true,
-    actions: screen === 'run' && summary?.showsBug === undefined && summary?.capsule === null && summary.lostSession === null && summary.name !== 'reconstruction',
+    starts:
+      screen === 'present' &&
+      own.includes('epochs') &&
+      summary?.members.some(({ start }) => start !== 0) === true,
+    actions:
+      screen === 'run' &&
+      summary?.showsBug === undefined &&
+      summary?.capsule === null &&
+      summary.lostSession === null &&
+      summary.name !== 'reconstruction',
   };
   // The entries of a run that was derived from logs are invented.
-  const drawn = summary?.name === 'reconstruction' ? (['votes', 'epochs'] as const) : own;
-  return new Set([...drawn, ...traffic, ...(['epochs', 'starts', 'actions'] as const).filter((name) => wanted[name])]);
+  const drawn =
+    summary?.name === 'reconstruction'
+      ? (['votes', 'epochs'] as const)
+      : own.filter((name) => name !== 'logs' || isAboutServers);
+  return new Set([
+    ...drawn,
+    ...traffic,
+    ...(['epochs', 'starts', 'actions'] as const).filter((name) => wanted[name]),
+  ]);
 }

@@ -37,11 +37,6 @@ export function Tracks({ scale, tracks, letter, id }: TracksProps): JSX.Element 
           {label}
         </text>
       ))}
-      {tracks.map((track, place) => (
-        <g key={track.key} data-track={track.key} transform={`translate(0,${(place + 1.5) * step + 2})`}>
-          <OneTrack track={track} letter={letter} />
-        </g>
-      ))}
       {scale.stretches
         .filter(({ isCompressed }) => isCompressed)
         .map(({ x, width, fromUs, toUs }) => (
@@ -50,6 +45,12 @@ export function Tracks({ scale, tracks, letter, id }: TracksProps): JSX.Element 
             <text y={step / 2}>{`+${moment(toUs - fromUs, 0)}`}</text>
           </g>
         ))}
+      {/* Last, so that no break cuts a label. */}
+      {tracks.map((track, place) => (
+        <g key={track.key} data-track={track.key} transform={`translate(0,${(place + 1.5) * step + 2})`}>
+          <OneTrack track={track} letter={letter} />
+        </g>
+      ))}
     </g>
   );
 }

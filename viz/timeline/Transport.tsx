@@ -2,10 +2,12 @@
 import type { JSX } from 'preact';
 import { moment } from '../../scenarios/text/format.ts';
 import { RunInWords } from './RunInWords.tsx';
-import { Timeline } from './Timeline.tsx';
+import { lazy } from '../parts/lazy.tsx';
 import { speeds } from '../state/address.ts';
 import { countDrawing } from '../state/counters.ts';
 import type { Lab, Move } from '../state/lab.ts';
+
+const Timeline = lazy(() => import('./Timeline.tsx').then((file) => file.Timeline));
 
 const ICONS = {
   stepBack: 'M15.5 4 7 12l8.5 8 1.6-1.7L10.4 12l6.7-6.3z',
@@ -21,17 +23,17 @@ export function Transport({ lab }: { readonly lab: Lab }): JSX.Element {
   const replay = lab.replay.value;
   const isLesson = lab.staging.value !== null;
   const hasTraffic = lab.layers.value.has('traffic');
-  const form = screen === 'tables' ? 'full' : 'brief';
+  const form = screen === 'tables' && hasTraffic ? 'full' : 'brief';
   countDrawing('transport');
   return (
-    <section class={`transport ${form}`} aria-label={own.position}>
+    <section class={`transport ${form}`} aria-label={own.position} data-row={lab.shown.value?.i}>
       <Buttons lab={lab} />
-      {isLesson ? (
-        <Scrubber lab={lab} />
-      ) : (
+      {hasTraffic ? (
         <Timeline lab={lab} form={form}>
           <Scrubber lab={lab} />
         </Timeline>
+      ) : isLesson ? null : (
+        <Progress lab={lab} />
       )}
       {form === 'full' ? (
         <>
@@ -41,7 +43,12 @@ export function Transport({ lab }: { readonly lab: Lab }): JSX.Element {
         </>
       ) : null}
       <div class="switches">
-        <button type="button" class="trafficToggle" aria-pressed={hasTraffic} onClick={() => lab.act.setTraffic(!hasTraffic)}>
+        <button
+          type="button"
+          class="trafficToggle"
+          aria-pressed={hasTraffic}
+          onClick={() => lab.act.setTraffic(!hasTraffic)}
+        >
           {own.allTraffic}
         </button>
         {screen === 'present' || screen === 'embed' || screen === 'compare' ? null : (
@@ -89,7 +96,6 @@ function Scrubber({ lab }: { readonly lab: Lab }): JSX.Element {
     <input
       type="range"
       id="scrubber"
-      hidden={lab.staging.value !== null}
       aria-label={words.value.position}
       aria-valuetext={words.value.positionText({
         row: at?.i ?? 0,
@@ -103,6 +109,34 @@ function Scrubber({ lab }: { readonly lab: Lab }): JSX.Element {
       value={at?.i ?? 0}
       onInput={({ currentTarget }) => act.goTo(Number(currentTarget.value))}
     />
+  );
+}
+
+/** Goes from motion to motion. Unlike the timeline, it does not give away what comes next. */
+function Progress({ lab }: { readonly lab: Lab }): JSX.Element {
+  const own = lab.words.value;
+  const shown = lab.shown.value;
+  const ends = [...new Set([0, ...lab.motions.value.map(({ to }) => to), shown?.replay.lastRow ?? 0])];
+  const row = lab.motion.value?.to ?? shown?.i ?? 0;
+  const step = ends.findLastIndex((end) => end <= row);
+  const steps = lab.motions.value.length;
+  const text = own.stepOf({ step: Math.min(step, steps), steps });
+  return (
+    <label class="progress">
+      <input
+        type="range"
+        id="steps"
+        aria-label={own.position}
+        aria-valuetext={text}
+        min={0}
+        max={ends.length - 1}
+        value={step}
+        onInput={({ currentTarget }) => lab.act.goTo(ends[Number(currentTarget.value)] ?? 0)}
+      />
+      <span class="quiet" aria-hidden="true">
+        {text}
+      </span>
+    </label>
   );
 }
 
@@ -121,7 +155,14 @@ function Buttons({ lab }: { readonly lab: Lab }): JSX.Element {
   const isAtEnd = !isLesson && shown !== null && shown.i >= shown.replay.lastRow && direction === null;
   // Not `disabled`: a button that loses the focus when it has done its work loses the keyboard user too.
   const button = (move: Move, icon: keyof typeof ICONS, label: string, isUseless = false): JSX.Element => (
-    <button type="button" class={move} title={label} aria-label={label} aria-disabled={isUseless} onClick={() => lab.act.move(move)}>
+    <button
+      type="button"
+      class={move}
+      title={label}
+      aria-label={label}
+      aria-disabled={isUseless}
+      onClick={() => lab.act.move(move)}
+    >
       <svg viewBox="0 0 24 24" aria-hidden="true">
         <path d={ICONS[icon]} />
       </svg>
@@ -136,8 +177,14 @@ function Buttons({ lab }: { readonly lab: Lab }): JSX.Element {
         : direction === 'backwards'
           ? button('playBackwards', 'pause', own.pause)
           : button('playBackwards', 'playBackwards', own.playBackwards, isAtStart)}
-      {direction === 'forwards' ? button('play', 'pause', own.pause) : button('play', 'play', isAtEnd ? own.playFromStart : own.play)}
-      <button type="button" class="strong stepForward" onClick={() => lab.act.move(isAtEnd ? 'toStart' : 'stepForward')}>
+      {direction === 'forwards'
+        ? button('play', 'pause', own.pause)
+        : button('play', 'play', isAtEnd ? own.playFromStart : own.play)}
+      <button
+        type="button"
+        class="strong stepForward"
+        onClick={() => lab.act.move(isAtEnd ? 'toStart' : 'stepForward')}
+      >
         {isAtEnd ? own.fromStart : own.next}
       </button>
     </div>

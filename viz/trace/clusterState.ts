@@ -67,4 +67,3 @@ export function sidesOf(state: ClusterState): readonly (readonly ProcessId[])[] 
   }
   return sides;
 }
-

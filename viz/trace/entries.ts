@@ -68,7 +68,8 @@ export function standingAt(
   return holds(logged, zxid) || cuts.some(({ zxids }) => holds(zxids, zxid)) ? 'truncated' : null;
 }
 
-export const isHeld = (standing: Entry['standing'] | null): boolean => standing !== null && standing !== 'truncated';
+export const isHeld = (standing: Entry['standing'] | null): boolean =>
+  standing !== null && standing !== 'truncated';
 
 /** @returns The history of a server. After a SNAP its log file still has what the snapshot has replaced. */
 export function heldBy({ facts: { log } }: ServerView): ZxidRanges {

@@ -50,8 +50,13 @@ export interface Happening {
 type ParamsOf<Id> = Extract<Line, { readonly id: Id }>['params'];
 
 /** @returns The values of those that have this line. */
-export const paramsIn = <Id extends Line['id']>(parts: readonly Happening[], id: Id): readonly ParamsOf<Id>[] =>
+export const paramsIn = <Id extends Line['id']>(
+  parts: readonly Happening[],
+  id: Id,
+): readonly ParamsOf<Id>[] =>
   parts.flatMap(({ line }) => (line?.id === id ? [line.params as ParamsOf<Id>] : []));
 
-export const ofKind = (parts: readonly Happening[], ...kinds: readonly HappeningKind[]): readonly Happening[] =>
-  parts.filter(({ kind }) => kinds.includes(kind));
+export const ofKind = (
+  parts: readonly Happening[],
+  ...kinds: readonly HappeningKind[]
+): readonly Happening[] => parts.filter(({ kind }) => kinds.includes(kind));

@@ -51,23 +51,32 @@ export function logGridOf(at: At, { columnsMax, hasSessions, suspects }: LogChoi
   const { state } = at;
   const { servers } = state;
   const held = servers.map(heldBy);
-  const sets = [...held, ...servers.flatMap(({ facts, cuts }) => [facts.log.logged, ...cuts.map(({ zxids }) => zxids)])];
+  const sets = [
+    ...held,
+    ...servers.flatMap(({ facts, cuts }) => [facts.log.logged, ...cuts.map(({ zxids }) => zxids)]),
+  ];
   const named = suspects.flatMap(({ zxid }) => (zxid !== null && holds(state.answered, zxid) ? [zxid] : []));
   const all = named.reduce(withZxid, sets.reduce(union, []));
   const standings = new Map(
-    candidatesIn(sets, suspects.flatMap(({ zxid }) => (zxid !== null && holds(all, zxid) ? [zxid] : [])), columnsMax).map(
-      (zxid) => [zxid, servers.map((server, place) => standingAt(server, state, zxid, held[place]))],
-    ),
+    candidatesIn(
+      sets,
+      suspects.flatMap(({ zxid }) => (zxid !== null && holds(all, zxid) ? [zxid] : [])),
+      columnsMax,
+    ).map((zxid) => [zxid, servers.map((server, place) => standingAt(server, state, zxid, held[place]))]),
   );
   const mark = markIn(at, standings, suspects);
   const differs = (zxid: Zxid): boolean => new Set(standings.get(zxid)?.map(isHeld)).size > 1;
   // An entry next to a difference shows up to where the logs agree.
   const rank = (zxid: Zxid): number => {
     if (zxid === mark?.zxid) return 9;
-    const [same, before, after] = [zxid, zxid - 1, zxid + 1].map((one) => standings.get(one)?.map(isHeld).join());
+    const [same, before, after] = [zxid, zxid - 1, zxid + 1].map((one) =>
+      standings.get(one)?.map(isHeld).join(),
+    );
     const isAtEnd = same !== before || same !== after;
     const isWrite = proposalAt(at, zxid)?.label !== '';
-    return Number(isAtEnd && (differs(zxid) || differs(zxid + 1))) + Number(differs(zxid)) + 2 * Number(isWrite);
+    return (
+      Number(isAtEnd && (differs(zxid) || differs(zxid + 1))) + Number(differs(zxid)) + 2 * Number(isWrite)
+    );
   };
   const zxids = [...standings.keys()]
     .filter((zxid) => hasSessions || zxid === mark?.zxid || proposalAt(at, zxid)?.label !== '')
@@ -98,11 +107,16 @@ export function logGridOf(at: At, { columnsMax, hasSessions, suspects }: LogChoi
   };
 }
 
-function candidatesIn(sets: readonly ZxidRanges[], named: readonly Zxid[], columnsMax: number): readonly Zxid[] {
+function candidatesIn(
+  sets: readonly ZxidRanges[],
+  named: readonly Zxid[],
+  columnsMax: number,
+): readonly Zxid[] {
   const zxids = new Set(named);
   for (const { from, to } of sets.flatMap((set) => set.slice(-RANGES_MAX))) {
     zxids.add(from);
-    for (let zxid = Math.max(from, to - Math.max(NEAR_AN_END, columnsMax)); zxid <= to; zxid++) zxids.add(zxid);
+    for (let zxid = Math.max(from, to - Math.max(NEAR_AN_END, columnsMax)); zxid <= to; zxid++)
+      zxids.add(zxid);
   }
   return [...zxids].toSorted((a, b) => a - b);
 }
@@ -112,13 +126,17 @@ function candidatesIn(sets: readonly ZxidRanges[], named: readonly Zxid[], colum
  * the suspects are equal.
  */
 function markIn(
-  { state }: At,
+  at: At,
   standings: ReadonlyMap<Zxid, readonly (Entry['standing'] | null)[]>,
   suspects: readonly Suspects[],
 ): { readonly zxid: Zxid; readonly servers: readonly ProcessId[] } | null {
+  const { state } = at;
+  // A write says more than the opening of a session.
+  const isSession = (zxid: Zxid): number => Number(proposalAt(at, zxid)?.label === '');
+  const zxids = [...standings.keys()].toSorted((a, b) => isSession(a) - isSession(b));
   const places = [
     ...suspects.flatMap(({ servers, zxid }) => (zxid === null ? [] : [{ servers, zxid }])),
-    ...suspects.flatMap(({ servers }) => [...standings.keys()].map((zxid) => ({ servers, zxid }))),
+    ...suspects.flatMap(({ servers }) => zxids.map((zxid) => ({ servers, zxid }))),
   ];
   for (const { servers, zxid } of places) {
     const all = standings.get(zxid) ?? [];

@@ -96,8 +96,11 @@ function continues({ subject, parts }: Group, next: Happening, sinceUs: number, 
     case 'vote':
     case 'join':
       // What follows from the start of one server is one step, as in the usual accounts of an election.
-      if (subject !== 'election' || has('elected', 'established')) return isRecovery && next.kind === 'join' && sinceUs < AT_ONCE_US;
-      return has('round', 'vote', 'join') ? sinceUs < SOON_US : ofKind(parts, 'start').length === 1 && sinceUs < SOON_US;
+      if (subject !== 'election' || has('elected', 'established'))
+        return isRecovery && next.kind === 'join' && sinceUs < AT_ONCE_US;
+      return has('round', 'vote', 'join')
+        ? sinceUs < SOON_US
+        : ofKind(parts, 'start').length === 1 && sinceUs < SOON_US;
     case 'elected':
       return subject === 'election' && sinceUs < SAME_ELECTION_US;
     case 'established':
@@ -110,7 +113,8 @@ function continues({ subject, parts }: Group, next: Happening, sinceUs: number, 
     case 'bug':
       return next.row === parts.at(-1)?.row;
     case 'other':
-      if (subject !== 'other') return sinceUs < AT_ONCE_US && ASIDES.test(next.line?.id ?? '') && !has('other');
+      if (subject !== 'other')
+        return sinceUs < AT_ONCE_US && ASIDES.test(next.line?.id ?? '') && !has('other');
       return sinceUs === 0 && parts.length < LINES_MAX && isSameKindOfLine(parts, next);
     default:
       return subject === 'write' && detail !== 'packets' && continuesWrite(parts, next, sinceUs);
@@ -151,7 +155,10 @@ function endOf({ parts }: Group, columns: Columns): number {
   const arrivals = parts
     .flatMap(({ sent }) => sent.map(({ send }) => columns.ends[send] ?? -1))
     .filter((row) => row > last && timeAt(columns, row) - timeAt(columns, last) < SOON_US);
-  return lastRowOfEvent(columns, arrivals.reduce((a, b) => Math.max(a, b), last));
+  return lastRowOfEvent(
+    columns,
+    arrivals.reduce((a, b) => Math.max(a, b), last),
+  );
 }
 
 /** @returns The motion that row `i` is in, or the last before it. */

@@ -73,4 +73,3 @@ function fidelityText({ fidelity, zablab }: CapsuleFacts, words: Speech['words']
 /** @returns What a screen reader hears of it. */
 export const breachAnnouncement = ({ title, sentence, when }: BreachTexts, { words }: Speech): string =>
   words.oneAfterTheOther([title, sentence, when]);
-

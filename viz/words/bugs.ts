@@ -15,6 +15,7 @@ export const museumInEnglish = {
   },
   standings: { open: 'Open in ZooKeeper', fixed: 'Fixed', invented: 'Invented: a rule is left out' },
   stepThrough: 'See how it came about',
+  toHarm: 'To the harm',
   withFix: 'Run with the fix',
   before: 'What happened before',
   lostSession: (p: { client: string; time: string }) => `${p.client} lost its session at ${p.time}`,

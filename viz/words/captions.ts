@@ -20,7 +20,8 @@ export const captionsInEnglish = {
   silence: (p: Hop) => `${does(p, 'hear')} nothing from ${p.server} for too long`,
   disconnected: (p: Hop) => `${does(p, 'lose')} the connection to ${p.server}`,
   stepsDown: (p: { server: number }) => `${p.server} steps down: no quorum follows it any more`,
-  voteForThemselves: (p: Servers) => `${p.servers.length === 1 ? 'It' : 'Each'} votes for itself, and is LOOKING for a leader`,
+  voteForThemselves: (p: Servers) =>
+    `${p.servers.length === 1 ? 'It' : 'Each'} votes for itself, and is LOOKING for a leader`,
   sendsVote: (p: Hop) => `${p.server} sends its vote to ${names(p)}`,
   voteReaches: (p: Hop) => `The vote for ${p.server} reaches ${names(p)}`,
   sendsRound: (p: Hop & { round: number }) => `${p.server} sends ${names(p)} a vote of round ${p.round}`,
@@ -54,13 +55,18 @@ export const captionsInEnglish = {
   },
   forwards: (p: Carried) => `${p.server} passes ${p.what} to the leader, ${names(p)}`,
   proposes: (p: Carried) =>
-    p.servers.length === 0 ? `${p.server} writes ${p.what} to its log` : `${p.server} sends ${p.what} to ${names(p)}`,
+    p.servers.length === 0
+      ? `${p.server} writes ${p.what} to its log`
+      : `${p.server} sends ${p.what} to ${names(p)}`,
   acknowledge: (p: Carried) => `${does(p, 'report')} to ${p.server} that ${p.what} is on disk (ACK)`,
   announces: (p: Carried) => `${p.server} reports to ${names(p)} that ${p.what} is committed (COMMIT)`,
-  answers: (p: { server: number; client: string; what: string }) => `${p.server} answers ${p.client}: ${p.what}`,
-  notifies: (p: { server: number; client: string; what: string }) => `${p.server} informs ${p.client} about ${p.what}`,
+  answers: (p: { server: number; client: string; what: string }) =>
+    `${p.server} answers ${p.client}: ${p.what}`,
+  notifies: (p: { server: number; client: string; what: string }) =>
+    `${p.server} informs ${p.client} about ${p.what}`,
   committed: (p: { what: string } & SideStanding) => `${p.what} is confirmed: ${share(p)} have it`,
-  notCounted: (p: { what: string } & SideStanding) => `${share(p)} have ${p.what}, but the leader does not know that yet`,
+  notCounted: (p: { what: string } & SideStanding) =>
+    `${share(p)} have ${p.what}, but the leader does not know that yet`,
   notConfirmed: (p: { what: string } & SideStanding) =>
     `${p.what} is not confirmed: only ${share(p)} ${p.running === 1 ? 'has' : 'have'} it`,
   notAccepted: (p: { what: string }) => `${p.what} is not saved: a write needs a leader with a quorum`,
@@ -85,7 +91,12 @@ export const captionsInEnglish = {
   // The logs.
   logs: 'Logs',
   epoch: (epoch: number) => `epoch ${epoch}`,
-  purposes: { createSession: 'session opened', closeSession: 'session closed', refused: 'refused request', write: 'write' },
+  purposes: {
+    createSession: 'session opened',
+    closeSession: 'session closed',
+    refused: 'refused request',
+    write: 'write',
+  },
   standings: { proposed: 'proposed', committed: 'committed', truncated: 'removed' },
   noEntries: 'All logs are empty.',
   missing: 'missing',

@@ -1,6 +1,5 @@
 /** Words that the page starts with: English. Sentences about a run are in `scenarios/text`. */
 import { clusterInEnglish } from './picture.ts';
-import { minimapInEnglish } from './timeline.ts';
 import { captionsInEnglish } from './captions.ts';
 import { pageInEnglish } from './page.ts';
 
@@ -8,7 +7,6 @@ export const coreWordsInEnglish = {
   ...pageInEnglish,
   rooms: {
     cluster: clusterInEnglish,
-    minimap: minimapInEnglish,
     captions: captionsInEnglish,
   },
 };

@@ -18,6 +18,7 @@ export const pageInEnglish = {
   tables: 'Tables',
   cutOffPlainly: (p: { leader: number }) => `Server ${p.leader} leads, but cannot commit writes`,
   back: 'Back',
+  stepOf: (p: { step: number; steps: number }) => `step ${p.step} of ${p.steps}`,
   replay: 'Replay',
   next: 'Next',
   fromStart: 'From the start',

@@ -21,6 +21,7 @@ import { termsInEnglish } from './terms.ts';
 import { museumInEnglish } from './bugs.ts';
 import { outsideInEnglish } from './outside.ts';
 import { electionInEnglish } from './election.ts';
+import { minimapInEnglish } from './timeline.ts';
 
 export const panelWordsInEnglish = {
   lessons: lessonsInEnglish,
@@ -28,6 +29,7 @@ export const panelWordsInEnglish = {
   runText: runTextInEnglish,
   compare: compareInEnglish,
   console: consoleInEnglish,
+  minimap: minimapInEnglish,
   votes: votesInEnglish,
   why: whyInEnglish,
   spaceTime: spaceTimeInEnglish,

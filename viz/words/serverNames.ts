@@ -10,9 +10,11 @@ const TAG = '.000731';
 const TAGGED = /(\d+)\.000731/g;
 
 function tagged(value: unknown, isServer: boolean): unknown {
-  if (typeof value === 'number') return isServer && Number.isInteger(value) ? Number(`${value}${TAG}`) : value;
+  if (typeof value === 'number')
+    return isServer && Number.isInteger(value) ? Number(`${value}${TAG}`) : value;
   if (Array.isArray(value)) return value.map((one) => tagged(one, isServer));
-  if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype) return value;
+  if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype)
+    return value;
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, tagged(one, KEYS.test(key))]));
 }
 
@@ -27,7 +29,9 @@ export const markingServers = <Words extends object>(words: Words): Words =>
   Object.fromEntries(
     Object.entries(words).map(([key, word]) => [
       key,
-      typeof word === 'function' ? (values: unknown) => withServers(word as (values: unknown) => string, values) : word,
+      typeof word === 'function'
+        ? (values: unknown) => withServers(word as (values: unknown) => string, values)
+        : word,
     ]),
   ) as Words;
 

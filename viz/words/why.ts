@@ -57,5 +57,4 @@ export const whyInEnglish = {
 
   // Why did 3 win?
   whyDidWin: (p: { leader: number }) => `Why did ${p.leader} win?`,
-
 };

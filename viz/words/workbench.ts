@@ -21,7 +21,8 @@ export const settingsInEnglish = {
   decidedBy: 'about the',
   askClass: 'Ask the class',
   homework: 'Set as homework',
-  homeworkHelp: 'Students open this link or file, say who will lead, and hand in a link or a file with their answer.',
+  homeworkHelp:
+    'Students open this link or file, say who will lead, and hand in a link or a file with their answer.',
   homeworkLink: 'Link for students',
   homeworkFile: 'Save a file for students',
   save: 'Save',
@@ -47,7 +48,12 @@ export const settingsInEnglish = {
   out: 'out',
   absent: (p: { servers: readonly number[]; why: 'notStarted' | 'down' | 'cutOff' | 'late' }) => {
     const was = p.servers.length === 1 ? 'was' : 'were';
-    const why = { notStarted: 'had not started', down: `${was} down`, cutOff: `${was} cut off`, late: 'came too late' };
+    const why = {
+      notStarted: 'had not started',
+      down: `${was} down`,
+      cutOff: `${was} cut off`,
+      late: 'came too late',
+    };
     return `${names(p.servers)} ${why[p.why]}, and had no part in it`;
   },
   notShown: (p: { count: number }) => `${p.count} more servers have worse votes`,

@@ -15,6 +15,7 @@ import type { AssertionError } from '../../sim/index.ts';
 import type { Breach, Explained } from '../trace/protocol.ts';
 import { type Columns, timeAt } from '../trace/columns.ts';
 import type { HarmSeen } from '../../scenarios/run/harm/harm.ts';
+import type { PageRecording } from './recording.ts';
 
 interface Happened {
   readonly run: ZabRun;
@@ -85,8 +86,13 @@ export async function explainBreach(
     scenario,
     story,
     begin,
-    columns,
-  }: { readonly scenario: ResolvedScenario; readonly story?: Scenario; readonly begin: () => ZabRun; readonly columns: Columns },
+    recording,
+  }: {
+    readonly scenario: ResolvedScenario;
+    readonly story?: Scenario;
+    readonly begin: () => ZabRun;
+    readonly recording: PageRecording;
+  },
   { failure, isExpected }: Breach,
 ): Promise<Explained> {
   const [{ inquire, isBuiltIn }, { fixOf }, { storyToPaste }] = await Promise.all([
@@ -107,7 +113,7 @@ export async function explainBreach(
     bug: explanation.bug ?? null,
     damage: { ...damage, headline },
     harms: others,
-    harm: firstHarm === null || !isBuiltIn(failure) ? null : placeOf(firstHarm, columns),
+    harm: firstHarm === null || !isBuiltIn(failure) ? null : placeOf(firstHarm, recording.columns()),
     fix: fixOf(scenario, mistake),
     needs,
     story: isPasted ? storyToPaste(story, failure).join('\n') : null,
@@ -115,7 +121,10 @@ export async function explainBreach(
 }
 
 function placeOf(harm: HarmSeen, columns: Columns): Explained['harm'] {
-  const row = Math.max(0, columns.events.findLastIndex((event) => event > 0 && event <= harm.event));
+  const row = Math.max(
+    0,
+    columns.events.findLastIndex((event) => event > 0 && event <= harm.event),
+  );
   switch (harm.name) {
     case 'split-brain':
       return { row, servers: harm.leaders.map(({ server }) => server), zxid: harm.zxid };

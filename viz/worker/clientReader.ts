@@ -30,7 +30,12 @@ export class ClientReader {
     if (row.kind === 'proposed') {
       const { record } = row.data;
       const earlier = this.proposals.get(record.zxid) ?? null;
-      this.proposals.set(record.zxid, { ...logEntryOf(record), purpose: purposeOf(record), row: row.i, earlier });
+      this.proposals.set(record.zxid, {
+        ...logEntryOf(record),
+        purpose: purposeOf(record),
+        row: row.i,
+        earlier,
+      });
     }
     if (row.kind === 'configurationLoaded' || row.kind === 'configurationSeen')
       for (const one of [row.data.active, row.data.pending ?? row.data.active])

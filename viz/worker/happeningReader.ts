@@ -1,5 +1,5 @@
 /** Watches a whole run for what is worth a caption, and finds the messages that belong to it. */
-import { isHousekeeping, requestOf } from '../../model/client/outcomes/replies.ts';
+import { isHousekeeping } from '../../model/client/outcomes/replies.ts';
 import type { Line } from '../../scenarios/index.ts';
 import type { Operation } from '../trace/clientView.ts';
 import type { Happening, HappeningKind, Sent } from '../trace/happening.ts';
@@ -54,7 +54,8 @@ export class HappeningReader {
     const sent = { send: msg, from: peer, to: node };
     if (data.type === 'ack') this.acks.get(data.zxid)?.push(sent);
     else if (data.type === 'notification') this.arrived.set(`vote ${peer}>${node}`, sent);
-    else if (['answer', 'clientReply', 'watchEvent'].includes(data.type)) this.arrived.set(`reply ${node}`, sent);
+    else if (['answer', 'clientReply', 'watchEvent'].includes(data.type))
+      this.arrived.set(`reply ${node}`, sent);
   }
 
   private noteSend(row: Extract<KnownRow, { kind: 'send' }>): void {
@@ -93,14 +94,20 @@ export class HappeningReader {
   }
 
   private noteRequest(kind: 'request' | 'forward', row: KnownRow, operation: Operation): void {
-    const request = requestOf(operation);
-    if (!isHousekeeping(request) && !request.type.endsWith('Session') && !this.isInBurst && this.all.length < DETAILS_MAX)
+    const request = operation.type === 'service' ? operation.request : operation;
+    if (
+      !isHousekeeping(request) &&
+      !request.type.endsWith('Session') &&
+      !this.isInBurst &&
+      this.all.length < DETAILS_MAX
+    )
       this.add(kind, row, { operation, sent: [{ send: row.i, from: row.node, to: row.peer }] });
   }
 
   private noteLine(row: KnownRow, line: Line): void {
     const arrived = (name: string): Sent[] => [this.arrived.get(name) ?? []].flat();
-    const add = (kind: HappeningKind, more: Partial<Open> = {}): Open => this.add(kind, row, { line, ...more });
+    const add = (kind: HappeningKind, more: Partial<Open> = {}): Open =>
+      this.add(kind, row, { line, ...more });
     switch (line.id) {
       case 'line.voteChanged':
       case 'line.roundAdopted':
@@ -116,7 +123,8 @@ export class HappeningReader {
       case 'line.syncDecided': {
         const { mode, committed, outstanding, learner, maxCommittedLog, peerZxid, zxid } = line.params;
         // The first snapshot of a fresh ensemble is empty.
-        const hasData = mode === 'SNAP' ? maxCommittedLog + peerZxid + (zxid % 2 ** 32) > 0 : committed + outstanding > 0;
+        const hasData =
+          mode === 'SNAP' ? maxCommittedLog + peerZxid + (zxid % 2 ** 32) > 0 : committed + outstanding > 0;
         if (hasData || mode === 'TRUNC') this.waiting.set(`sync ${learner}`, add('sync'));
         return;
       }

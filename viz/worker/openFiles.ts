@@ -29,7 +29,11 @@ export async function openFiles([first, ...others]: readonly [File, ...File[]]):
       failure ??= error;
     }
   if (logs.length === 0) throw failure;
-  return { address: logViewOf(timelineOf(logs)).map((one) => one.join('=')).join('&') };
+  return {
+    address: logViewOf(timelineOf(logs))
+      .map((one) => one.join('='))
+      .join('&'),
+  };
 }
 
 /** Where a tar archive has its signature. */

@@ -71,7 +71,9 @@ export function evidenceView<Node>(
     make(
       'td',
       { class: standing },
-      ...(standing === 'missing' ? [] : [make('b', {}, session === undefined ? text || words.noChange : words.sessions[session]), ' ']),
+      ...(standing === 'missing'
+        ? []
+        : [make('b', {}, session === undefined ? text || words.noChange : words.sessions[session]), ' ']),
       make('small', {}, words.standings[standing]),
     );
   const lines = rows.map(({ name, isMarked, cells }) =>

@@ -78,7 +78,10 @@ export function evidenceIn({ world }: ZabRun, { kind, servers: ids, marked }: Fo
   ].toSorted((a, b) => a - b);
   const differs = (zxid: Zxid): boolean => new Set(logs.map((log) => log.get(zxid)?.standing)).size > 1;
   // A property may name an entry that all have, such as the first after a gap.
-  const wrong = marked === null ? undefined : [marked.zxid, ...zxids].find((zxid) => differs(zxid) || logs.every((log) => !log.has(zxid)));
+  const wrong =
+    marked === null
+      ? undefined
+      : [marked.zxid, ...zxids].find((zxid) => differs(zxid) || logs.every((log) => !log.has(zxid)));
   const middle = marked === null ? zxids.length : zxids.indexOf(wrong ?? marked.zxid);
   const first = Math.max(0, Math.min(zxids.length - ROWS_MAX, middle - Math.floor(ROWS_MAX / 2)));
   const rows = zxids.slice(first, first + ROWS_MAX).map((zxid) => ({

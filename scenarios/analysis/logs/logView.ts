@@ -50,8 +50,8 @@ function chartOf(timeline: Timeline): RoleChart {
       .map(({ server, bars }) => ({ name: String(server.id ?? server.name), bars: since(bars) })),
     outages: since(timeline.outages.map(({ from, to }) => ({ from, to: to ?? endAt }))),
     sentences: [leaders, elections, outages, troubles, knownBugs, notes].flatMap((statements) =>
-        statements.slice(-SENTENCES_MAX).map(cited),
-      ),
+      statements.slice(-SENTENCES_MAX).map(cited),
+    ),
     advice: advice.slice(0, SENTENCES_MAX),
   };
 }

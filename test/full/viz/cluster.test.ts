@@ -5,8 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { resolveScenario } from '../../../scenarios/index.ts';
 import { legendOf } from '../../../viz/picture/legendEntries.ts';
 import { sidesText } from '../../../viz/picture/partition.ts';
-import { drawWhole, pictureIn } from '../../../viz/picture/painter.ts';
-import { plain, type SceneOptions, sceneAt } from '../../../viz/picture/scene.ts';
+import { pictureIn } from '../../../viz/picture/painter.ts';
+import { plain, type SceneOptions } from '../../../viz/picture/scene.ts';
 import { processNames } from '../../../viz/picture/serverText.ts';
 import { clientRow, messageRows, serverRow } from '../../../viz/tables/servers/serverRows.ts';
 import { kindAt } from '../../../viz/trace/columns.ts';
@@ -20,6 +20,7 @@ import { busyRun } from '../../viz/busyRun.ts';
 import { manyTroubles } from '../../viz/manyTroubles.ts';
 import { allLayers, fullStage } from '../../viz/stage.ts';
 import { replayOfRun, replayOfStory } from '../../../tools/generate/gallery/replays.ts';
+import { drawWhole, sceneAt } from '../../../viz/picture/traffic.ts';
 
 const troubles = replayOfRun(execute(manyTroubles));
 const split = replayOfStory('split-brain');

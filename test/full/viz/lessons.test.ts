@@ -6,11 +6,12 @@ import { legsTo, type Part, rowOf, stopsOf } from '../../../viz/learn/lesson.ts'
 import { lessons, placeIn, placesOf, textOf } from '../../../viz/learn/lessons.ts';
 import { requestOf } from '../../../viz/learn/taking.ts';
 import type { Size } from '../../../viz/picture/ring.ts';
-import { sceneAt, stageOf } from '../../../viz/picture/scene.ts';
+import { stageOf } from '../../../viz/picture/scene.ts';
 import { clusterInEnglish } from '../../../viz/words/picture.ts';
 import { cursorAtRow } from '../../../viz/trace/replay.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 import { notDrawn, untrueOf } from '../../viz/sceneFacts.ts';
+import { sceneAt } from '../../../viz/picture/traffic.ts';
 
 /** The room of the picture in a lesson, in its own units. */
 const ROOMS: Record<string, Size> = {

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { resolveScenario, stories } from '../../../scenarios/index.ts';
 import { laneBetween, pointOn } from '../../../viz/picture/lane.ts';
 import { CENTRE, directionFrom, distanceBetween, seatIn } from '../../../viz/picture/ring.ts';
-import { plain, type Scene, type SceneOptions, sceneAt } from '../../../viz/picture/scene.ts';
+import { plain, type SceneOptions } from '../../../viz/picture/scene.ts';
 import { cursorAtRow, type Replay, replayOf } from '../../../viz/trace/replay.ts';
 import { execute } from '../../../viz/worker/execute.ts';
 import { oneIn } from '../../support/amount.ts';
@@ -13,6 +13,7 @@ import { busyRun } from '../../viz/busyRun.ts';
 import { manyTroubles } from '../../viz/manyTroubles.ts';
 import { fullStage } from '../../viz/stage.ts';
 import { ranOf, replayOfStory } from '../../../tools/generate/gallery/replays.ts';
+import { type Scene, sceneAt } from '../../../viz/picture/traffic.ts';
 
 const scenarios = [
   ...oneIn(8, stories).map((story) => resolveScenario(story)),

@@ -4,12 +4,13 @@ import { readFileSync } from 'node:fs';
 import { parseHTML } from 'linkedom';
 import type { Cursor } from '../../../viz/trace/pace.ts';
 import type { Replay } from '../../../viz/trace/replay.ts';
-import { drawWhole, pictureIn } from '../../../viz/picture/painter.ts';
+import { pictureIn } from '../../../viz/picture/painter.ts';
 import { svgFile } from '../../../viz/picture/standalone.ts';
-import { plain, type SceneOptions, sceneAt, stageOf } from '../../../viz/picture/scene.ts';
+import { plain, type SceneOptions, stageOf } from '../../../viz/picture/scene.ts';
 import type { Theme } from '../../../viz/look/palette.ts';
 import { english } from './allWords.ts';
 import { replayOfStory } from './replays.ts';
+import { drawWhole, sceneAt } from '../../../viz/picture/traffic.ts';
 
 /** One picture. */
 export interface GalleryEntry {

@@ -157,7 +157,11 @@ function Side({ lab, name, focus, picture }: SideProps): JSX.Element {
     <section class="compared" aria-label={name} tabIndex={0}>
       <h3>{name}</h3>
       {replay === null ? null : <Outcome lab={lab} summary={replay.summary} />}
-      {isOfTrees ? <EvidenceTable lab={lab} evidence={damage?.evidence ?? atEnd} /> : focus === null ? null : <Logs lab={lab} />}
+      {isOfTrees ? (
+        <EvidenceTable lab={lab} evidence={damage?.evidence ?? atEnd} />
+      ) : focus === null ? null : (
+        <Logs lab={lab} />
+      )}
       <Headline lab={lab} />
       <ClusterPanel lab={lab} id={picture} />
     </section>

@@ -161,7 +161,7 @@ async function walk(
     const ran = new Promise<Replay | null>((done) => whenRun(lab, done));
     const form = { client: speaker.client, path: one, data: '', isEphemeral: false };
     await lab.act.interveneHere(requestWords('delete', form, speaker.through), {
-      plays: false
+      plays: false,
     });
     const replay = await ran;
     if (replay === null) break;

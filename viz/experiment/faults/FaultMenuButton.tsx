@@ -13,7 +13,10 @@ export function FaultMenuButton({ lab }: { readonly lab: Lab }): JSX.Element {
   const wasWanted = useRef(false);
   const { selection, request, plan, words } = lab;
   const hasDone = request.value.interventions.length > 0 || plan.value.branches.length > 1;
-  wasWanted.current ||= isPressed.value || (lab.screen.value === 'tables' && (hasDone || selection.value !== null)) || selection.value?.kind === 'message';
+  wasWanted.current ||=
+    isPressed.value ||
+    (lab.screen.value === 'tables' && (hasDone || selection.value !== null)) ||
+    selection.value?.kind === 'message';
   useEffect(() => (isPressed.value ? focusWhenDrawn() : undefined), [isPressed.value]);
   if (wasWanted.current) return <Faults lab={lab} />;
   return (

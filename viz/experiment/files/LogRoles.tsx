@@ -12,7 +12,8 @@ export function Diagnosis({ lab }: { readonly lab: Lab }): JSX.Element {
   const chart = useMemo(() => chartFromLink(link), [link]);
   if (chart === null) return <p role="alert">{own.badLogsLink}</p>;
   const { verdict, advice = [], sentences, zeroAt } = chart;
-  const items = (all: RoleChart['sentences']) => all.map((text, index) => <li key={index}>{text[language]}</li>);
+  const items = (all: RoleChart['sentences']) =>
+    all.map((text, index) => <li key={index}>{text[language]}</li>);
   return (
     <section class="diagnosis">
       <h2>{verdict[language]}</h2>

@@ -24,7 +24,11 @@ export function pictureFile({ shown, us, layers, words, screen }: Lab): Blob | n
   const isElection = elected >= 0 && at.replay.store.has(elected);
   const cursor = isElection ? cursorAtRow(at.replay, elected) : { i: at.i, us: us.peek() };
   const scene = sceneAt(stage, cursor, plain);
-  drawWhole(pictureIn(svg), stage.layers.has('traffic') ? scene : { ...scene, focus: null, timers: [], messages: [] }, stage.words);
+  drawWhole(
+    pictureIn(svg),
+    stage.layers.has('traffic') ? scene : { ...scene, focus: null, timers: [], messages: [] },
+    stage.words,
+  );
   const title = document.querySelector('#headline > span:last-child')?.textContent ?? own.picture;
   return new Blob([svgFile(svg, { title, theme: 'light', sheets: [sheet] })], { type: 'image/svg+xml' });
 }

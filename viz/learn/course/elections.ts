@@ -48,7 +48,10 @@ const late = {
       says: '#1, #2 and #3 vote for #3. They do not decide yet: they wait 200 ms for a better vote.',
       scene: ['1,2,3 votes for 3', '4 has not started'],
       asks: '#4 starts 180 ms later. Who will lead?',
-      choices: [wrong(3, '#3 would lead if #4 came after the 200 ms.'), right(4, 'Its vote arrives in time.')],
+      choices: [
+        wrong(3, '#3 would lead if #4 came after the 200 ms.'),
+        right(4, 'Its vote arrives in time.'),
+      ],
     },
     {
       at: { line: 'leaderActive', by: 4 },

@@ -32,14 +32,17 @@ const numbers = {
       scene: ['1,2,3: blue committed', '1,2,3: 1.3'],
       asks: '#3 crashes, and the others elect a new leader. How does the next zxid begin?',
       choices: [
-        wrong('with 1, as before', '#3 may have given out more of those numbers, which the others never saw.'),
+        wrong(
+          'with 1, as before',
+          '#3 may have given out more of those numbers, which the others never saw.',
+        ),
         right('with 2', 'Each new leader begins a new epoch.'),
       ],
     },
     {
       at: 'end',
       headline: 'A new leader, a new epoch',
-      says: '#2 leads epoch 2, whose counter starts again: "green" is 2.2. So two leaders never give out the same zxid. A zxid is two whole numbers, not a decimal: the tenth entry comes after the ninth, and a later epoch comes after all of an earlier one.',
+      says: '#2 leads epoch 2, whose counter starts again: "green" is 2.2. A zxid is not a decimal: the epoch counts first, then the counter, as a whole number.',
       scene: ['2 leads', '1,2: green committed', '1,2: epoch 2', '3: epoch 1'],
     },
   ],

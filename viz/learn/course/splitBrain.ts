@@ -70,7 +70,10 @@ const real = {
       scene: ['2 is down', '3 leads'],
       asks: '#3 and #4 save a value. Then #1 and #2, cut off from them, start. May these two elect a leader?',
       choices: [
-        wrong('Yes', 'They are two of the old three, but #2 knows of the change, so they also need a quorum of the new voters.'),
+        wrong(
+          'Yes',
+          'They are two of the old three, but #2 knows of the change, so they also need a quorum of the new voters.',
+        ),
         right('No', '#2 knows of the change, so they also need a quorum of the new voters.'),
       ],
     },

@@ -15,7 +15,10 @@ export function attempt(
   act.together(() => {
     act.setLesson(name);
     act.setPreset('explore');
-    act.ask({ source: { kind: 'story', name: story }, seed: null, settings: {}, interventions: [] }, ({ lastRow }) => lastRow);
+    act.ask(
+      { source: { kind: 'story', name: story }, seed: null, settings: {}, interventions: [] },
+      ({ lastRow }) => lastRow,
+    );
     act.setView(view);
   }, entry);
 }

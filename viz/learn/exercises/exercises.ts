@@ -122,7 +122,8 @@ export const exercises = [
       { text: '2 leads at the end', isMet: (run) => leadersAtEnd(run).join() === '2' },
       {
         text: '1, 2 and 3 start together',
-        isMet: ({ members }) => members.filter(({ id, start, isObserver }) => id <= 3 && start === 0 && !isObserver).length === 3,
+        isMet: ({ members }) =>
+          members.filter(({ id, start, isObserver }) => id <= 3 && start === 0 && !isObserver).length === 3,
       },
     ],
   },

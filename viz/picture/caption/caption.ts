@@ -30,11 +30,16 @@ export interface Context extends Pick<Shown, 'replay' | 'state' | 'i'> {
   readonly isPlain: boolean;
 }
 
-export const nodesOf = (parts: readonly Happening[]): readonly ProcessId[] => ascending(parts.map(({ node }) => node));
+export const nodesOf = (parts: readonly Happening[]): readonly ProcessId[] =>
+  ascending(parts.map(({ node }) => node));
 
-export const ascending = (ids: readonly ProcessId[]): readonly ProcessId[] => [...new Set(ids)].toSorted((a, b) => a - b);
+export const ascending = (ids: readonly ProcessId[]): readonly ProcessId[] =>
+  [...new Set(ids)].toSorted((a, b) => a - b);
 
-export function groupedBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): readonly [Key, Item[]][] {
+export function groupedBy<Item, Key>(
+  items: readonly Item[],
+  keyOf: (item: Item) => Key,
+): readonly [Key, Item[]][] {
   const groups = new Map<Key, Item[]>();
   for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
   return [...groups];

@@ -31,7 +31,9 @@ export function captionOf(
     tell: (line) => withServers(speech.tell, line).replace(LAST_ZXID, ''),
     clientName(id) {
       const label = shown.state.clients.find((client) => client.id === id)?.label;
-      return label === undefined || !layers.has('clients') ? captions.aClient : clientText(label, cluster.client);
+      return label === undefined || !layers.has('clients')
+        ? captions.aClient
+        : clientText(label, cluster.client);
     },
     isPlain: layers.has('plain'),
   };
@@ -40,13 +42,22 @@ export function captionOf(
     subject === 'sync'
       ? syncCaption(parts, context, (items) => list(items, speech.language))
       : { election: electionCaption, write: writeCaption }[subject](parts, context);
-  const after = [...outcome, ...ofKind(parts, 'other').flatMap(({ line }) => (line === null ? [] : [context.tell(line)]))];
-  return action.length === 0 ? { action: after, outcome: [], messages } : { action, outcome: after, messages };
+  const after = [
+    ...outcome,
+    ...ofKind(parts, 'other').flatMap(({ line }) => (line === null ? [] : [context.tell(line)])),
+  ];
+  return action.length === 0
+    ? { action: after, outcome: [], messages }
+    : { action, outcome: after, messages };
 }
 
 const REMOVED_MAX = 3;
 
-function syncCaption(parts: readonly Happening[], context: Context, listed: (items: readonly string[]) => string): Caption {
+function syncCaption(
+  parts: readonly Happening[],
+  context: Context,
+  listed: (items: readonly string[]) => string,
+): Caption {
   const { words, state, replay, i, isPlain } = context;
   const syncs = ofKind(parts, 'sync').flatMap(({ sent, line }) =>
     line?.id === 'line.syncDecided' ? [{ sent, ...line.params }] : [],
@@ -55,7 +66,10 @@ function syncCaption(parts: readonly Happening[], context: Context, listed: (ite
     const server = state.servers.find((one) => one.id === id);
     const cut = paramsIn(parts, 'line.truncated').flatMap((one) => (one.server === id ? one.removed : []));
     const at = { state, proposals: replay.summary.proposals, i };
-    const writes = server === undefined ? [] : lastEntries(server, at, 8).filter(({ standing }) => standing === 'truncated');
+    const writes =
+      server === undefined
+        ? []
+        : lastEntries(server, at, 8).filter(({ standing }) => standing === 'truncated');
     const zxids = writes.length > 0 ? writes.map(({ zxid }) => zxid) : cut;
     return listed(zxids.slice(-REMOVED_MAX).map((zxid) => entryName(zxid, context)));
   };
@@ -65,7 +79,10 @@ function syncCaption(parts: readonly Happening[], context: Context, listed: (ite
   );
   return {
     action: groupedBy(syncs, ({ mode }) => mode).map(([mode, same]) =>
-      words.sync[mode]({ server: same[0]?.server ?? 0, servers: ascending(same.map(({ learner }) => learner)) }),
+      words.sync[mode]({
+        server: same[0]?.server ?? 0,
+        servers: ascending(same.map(({ learner }) => learner)),
+      }),
     ),
     outcome: [
       ...removals.map(([what, servers]) => words.remove({ servers, what })),
@@ -73,7 +90,11 @@ function syncCaption(parts: readonly Happening[], context: Context, listed: (ite
       ...leaderTexts(parts, context),
     ],
     messages: syncs.flatMap(({ sent, mode, committed, outstanding, zxid }) => {
-      const detail = { DIFF: `+${committed + outstanding}`, SNAP: words.allData, TRUNC: isPlain ? '' : words.after(zxidAsPair(zxid)) }[mode];
+      const detail = {
+        DIFF: `+${committed + outstanding}`,
+        SNAP: words.allData,
+        TRUNC: isPlain ? '' : words.after(zxidAsPair(zxid)),
+      }[mode];
       return sent.map((one) => ({ ...one, look: 'plain', text: detail === '' ? [mode] : [mode, detail] }));
     }),
   };
@@ -84,21 +105,30 @@ function otherCaption(parts: readonly Happening[], context: Context): Caption {
   const own = ofKind(parts, 'other', 'bug');
   const said = own.flatMap(({ line }) => (line === null ? [] : [tell(line)]));
   const messages = own.flatMap((one) =>
-    paramsIn([one], 'told.watchFired').flatMap(({ event }) => named([one], shortened(withoutZeros(event.path), 14))),
+    paramsIn([one], 'told.watchFired').flatMap(({ event }) =>
+      named([one], shortened(withoutZeros(event.path), 14)),
+    ),
   );
   if (messages.length > 0) {
-    const action = groupedBy(messages, ({ from, text }) => `${from} ${text.join()}`).map(([, [first, ...others]]) =>
-      words.notifies({
-        server: first?.from ?? 0,
-        client: [first, ...others].map((one) => clientName(one?.to ?? 0)).join(', '),
-        what: first?.text.join() ?? '',
-      }),
+    const action = groupedBy(messages, ({ from, text }) => `${from} ${text.join()}`).map(
+      ([, [first, ...others]]) =>
+        words.notifies({
+          server: first?.from ?? 0,
+          client: [first, ...others].map((one) => clientName(one?.to ?? 0)).join(', '),
+          what: first?.text.join() ?? '',
+        }),
     );
-    return { action, outcome: own.slice(0, 1).flatMap(({ line }) => (line === null ? [] : [tell(line)])), messages };
+    return {
+      action,
+      outcome: own.slice(0, 1).flatMap(({ line }) => (line === null ? [] : [tell(line)])),
+      messages,
+    };
   }
   const sides = paramsIn(own, 'line.partitioned').length === 0 ? [] : sidesOf(state);
   const outcome = sides.map((servers) =>
     words.side({ servers, ...standingOfSide(servers, state.servers, replay.summary.cast.config) }),
   );
-  return sides.length > 1 ? { action: [words.cut], outcome, messages } : { action: said, outcome: [], messages };
+  return sides.length > 1
+    ? { action: [words.cut], outcome, messages }
+    : { action: said, outcome: [], messages };
 }

@@ -4,7 +4,15 @@ import type { Vote } from '../../../model/server/vote.ts';
 import { zxidAsPair } from '../../../model/zxid.ts';
 import { type Happening, ofKind, paramsIn } from '../../trace/happening.ts';
 import { ballotCastBy } from '../../trace/serverView.ts';
-import { ascending, type Caption, type Context, groupedBy, type NamedMessage, nodesOf, shareOf } from './caption.ts';
+import {
+  ascending,
+  type Caption,
+  type Context,
+  groupedBy,
+  type NamedMessage,
+  nodesOf,
+  shareOf,
+} from './caption.ts';
 
 export function electionCaption(parts: readonly Happening[], context: Context): Caption {
   const { words } = context;
@@ -20,7 +28,9 @@ export function electionCaption(parts: readonly Happening[], context: Context): 
   ];
   const leaders = leaderTexts(parts, context);
   const looking = nodesOf(ofKind(parts, 'start', 'loss')).filter((id) =>
-    context.state.servers.some((one) => one.id === id && one.state === 'LOOKING' && ballotCastBy(one)?.leader === id),
+    context.state.servers.some(
+      (one) => one.id === id && one.state === 'LOOKING' && ballotCastBy(one)?.leader === id,
+    ),
   );
   const isOpen = all.length + leaders.length === 0 && looking.length > 0;
   const outcome = [
@@ -29,18 +39,25 @@ export function electionCaption(parts: readonly Happening[], context: Context): 
     ...leaders,
   ];
   const otherwise = ofKind(parts, 'elected').length > 0 ? [words.noBetterVote] : [];
-  return { action: action.length > 0 ? action : otherwise, outcome, messages: all.flatMap((one) => one.messages) };
+  return {
+    action: action.length > 0 ? action : otherwise,
+    outcome,
+    messages: all.flatMap((one) => one.messages),
+  };
 }
 
 function lossTexts(parts: readonly Happening[], { words, tell }: Context): readonly string[] {
   const reasonOf = ({ line }: Happening): string =>
-    line?.id === 'line.leaderLost' ? `${line.params.leader} ${line.params.reason.replace('reset', 'closed')}` : '';
+    line?.id === 'line.leaderLost'
+      ? `${line.params.leader} ${line.params.reason.replace('reset', 'closed')}`
+      : '';
   return groupedBy(ofKind(parts, 'loss'), reasonOf).flatMap(([key, losses]) => {
     const hop = { server: Number.parseInt(key, 10), servers: nodesOf(losses) };
     if (key.endsWith('timeout')) return [words.silence(hop)];
     if (key.endsWith('closed')) return [words.disconnected(hop)];
     return losses.slice(0, 2).flatMap(({ line, node }) => {
-      const hasLostQuorum = line?.id === 'line.steppedDown' && line.params.reason === 'notSufficientFollowers';
+      const hasLostQuorum =
+        line?.id === 'line.steppedDown' && line.params.reason === 'notSufficientFollowers';
       return line === null ? [] : [hasLostQuorum ? words.stepsDown({ server: node }) : tell(line)];
     });
   });
@@ -63,7 +80,12 @@ function voteCaptions(parts: readonly Happening[], context: Context): readonly C
       sent.map((one): NamedMessage => {
         const title = words.voteFor(server);
         const text = isPlain ? [title] : [title, `zxid ${zxidAsPair(after.zxid)}`];
-        return { ...one, look: 'vote', text, arrivedText: [title, comparison(after, before, decidedBy, context)] };
+        return {
+          ...one,
+          look: 'vote',
+          text,
+          arrivedText: [title, comparison(after, before, decidedBy, context)],
+        };
       }),
     );
     const share = shareOf(votersOf(server, context), context);
@@ -92,11 +114,20 @@ function comparison(better: Vote, worse: Vote, rung: string, { words, isPlain }:
 /** @returns The servers that the picture shows on the side of a candidate. */
 const votersOf = (candidate: number, { state }: Context): readonly number[] =>
   state.servers
-    .filter((one) => one.isUp && !one.isLeaving && (one.state === 'LOOKING' ? ballotCastBy(one)?.leader : one.leader) === candidate)
+    .filter(
+      (one) =>
+        one.isUp &&
+        !one.isLeaving &&
+        (one.state === 'LOOKING' ? ballotCastBy(one)?.leader : one.leader) === candidate,
+    )
     .map(({ id }) => id);
 
 /** A server that changes its vote, too, gets only that message. */
-function roundCaptions(parts: readonly Happening[], votes: readonly Caption[], { words }: Context): readonly Caption[] {
+function roundCaptions(
+  parts: readonly Happening[],
+  votes: readonly Caption[],
+  { words }: Context,
+): readonly Caption[] {
   const voters = votes.flatMap(({ messages }) => messages.map(({ to }) => to));
   const roundOf = (one: Happening): number => paramsIn([one], 'line.roundAdopted')[0]?.round ?? 0;
   return groupedBy(ofKind(parts, 'round'), roundOf).map(([round, all]) => {
@@ -118,7 +149,9 @@ function joinCaptions(parts: readonly Happening[], { words }: Context): readonly
     .map(([server, all]) => ({
       action: [words.reportsLeading({ server, servers: nodesOf(all) })],
       outcome: [words.follow({ server, servers: nodesOf(all) })],
-      messages: all.flatMap(({ sent }) => sent.map((one) => ({ ...one, look: 'plain', text: [words.itLeads(server)] }))),
+      messages: all.flatMap(({ sent }) =>
+        sent.map((one) => ({ ...one, look: 'plain', text: [words.itLeads(server)] })),
+      ),
     }));
 }
 

@@ -29,7 +29,10 @@ export function writeCaption(parts: readonly Happening[], context: Context): Cap
     return {
       ...hop,
       action: [...(requests.length > SENTENCES_MAX ? [] : asked), ...hop.action],
-      outcome: [...hop.outcome, ...said(replies.filter((one) => hop.outcome.length === 0 || resultOf(one) !== 'OK'))],
+      outcome: [
+        ...hop.outcome,
+        ...said(replies.filter((one) => hop.outcome.length === 0 || resultOf(one) !== 'OK')),
+      ],
     };
   if (requests.length === 0) {
     const messages = replies.slice(0, SENTENCES_MAX).flatMap((one) => named([one], resultOf(one)));
@@ -48,12 +51,16 @@ export function writeCaption(parts: readonly Happening[], context: Context): Cap
 
 function hopCaption(parts: readonly Happening[], context: Context): Caption | null {
   const { words } = context;
-  const kind = (['proposal', 'forward', 'commit', 'announcement'] as const).find((one) => ofKind(parts, one).length > 0);
+  const kind = (['proposal', 'forward', 'commit', 'announcement'] as const).find(
+    (one) => ofKind(parts, one).length > 0,
+  );
   if (kind === undefined) return null;
   const all = ofKind(parts, kind);
   const own = all.filter(({ node }) => node === all[0]?.node);
   const zxids = own.flatMap(({ zxid }) => zxid ?? []);
-  const labels = own.map(({ zxid, operation }) => (zxid === undefined ? labelOf(operation) : entryName(zxid, context)));
+  const labels = own.map(({ zxid, operation }) =>
+    zxid === undefined ? labelOf(operation) : entryName(zxid, context),
+  );
   const what = labels.length > 2 ? words.writes(labels.length) : labels.join(', ');
   const title = { proposal: null, forward: null, commit: 'ACK', announcement: 'COMMIT' }[kind];
   const lanes = groupedBy(named(own, what, title), ({ from, to }) => `${from}>${to}`);
@@ -74,9 +81,17 @@ function hopCaption(parts: readonly Happening[], context: Context): Caption | nu
 /** Several words would run into the sentence. */
 const quoted = (label: string): string => (label.includes(' ') ? `"${label}"` : label);
 
-export const named = (parts: readonly Happening[], what: string, title: string | null = null): readonly NamedMessage[] =>
+export const named = (
+  parts: readonly Happening[],
+  what: string,
+  title: string | null = null,
+): readonly NamedMessage[] =>
   parts.flatMap(({ sent }) =>
-    sent.map((one) => ({ ...one, look: colourOf(what) ?? 'plain', text: title === null ? [what] : [title, what] })),
+    sent.map((one) => ({
+      ...one,
+      look: colourOf(what) ?? 'plain',
+      text: title === null ? [what] : [title, what],
+    })),
   );
 
 export function entryName(zxid: number, { replay, i, words }: Context): string {
@@ -104,14 +119,18 @@ function labelOf(operation: Operation | undefined): string {
   if (operation?.type === 'set') return writing(operation.path, operation.value).label;
   const request = operation?.type === 'service' ? operation.request : operation;
   if (request === undefined) return '';
-  return request.type !== 'sync' && 'path' in request ? shortened(withoutZeros(request.path), LABEL_MAX) : request.type;
+  return request.type !== 'sync' && 'path' in request
+    ? shortened(withoutZeros(request.path), LABEL_MAX)
+    : request.type;
 }
 
 function requestText({ node, sent, operation }: Happening, { words, tell, clientName }: Context): string {
   const what =
     operation?.type === 'service'
       ? tell({ id: 'client.request', params: operation } as unknown as Line)
-      : words.operations[operation?.type === 'set' || operation?.type === 'get' ? operation.type : 'sync'](labelOf(operation));
+      : words.operations[operation?.type === 'set' || operation?.type === 'get' ? operation.type : 'sync'](
+          labelOf(operation),
+        );
   return words.asks({ client: clientName(node), server: sent[0]?.to ?? 0, what });
 }
 
@@ -122,5 +141,7 @@ function resultOf({ line }: Happening): string {
     return line.params.operation.type === 'get' ? shortened(line.params.value ?? 'NONODE', LABEL_MAX) : 'OK';
   if (line?.id !== 'told.requestAnswered') return 'OK';
   const { error, body } = line.params.reply;
-  return body?.type === 'data' && (body.data ?? '') !== '' ? shortened(textOf(body.data ?? ''), LABEL_MAX) : error;
+  return body?.type === 'data' && (body.data ?? '') !== ''
+    ? shortened(textOf(body.data ?? ''), LABEL_MAX)
+    : error;
 }

@@ -15,6 +15,7 @@ export const museumInChinese: typeof museumInEnglish = {
   },
   standings: { open: 'ZooKeeper 中尚未修复', fixed: '已修复', invented: '虚构：去掉了一条规则' },
   stepThrough: '看看是怎样发生的',
+  toHarm: '回到损害处',
   withFix: '修复后再运行',
   before: '此前发生的事',
   lostSession: ({ client, time }) => `${client} 在 ${time} 失去了会话`,

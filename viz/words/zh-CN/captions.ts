@@ -38,9 +38,16 @@ export const captionsInChinese: CaptionWords = {
   upToDate: (p) => `${names(p)} 已追上`,
   aClient: '客户端',
   asks: (p) => `${p.client} 请求 ${p.server}：${p.what}`,
-  operations: { set: (what) => `保存 ${what}`, get: (what) => `读取 ${what}`, sync: () => '追上 Leader（sync）' },
+  operations: {
+    set: (what) => `保存 ${what}`,
+    get: (what) => `读取 ${what}`,
+    sync: () => '追上 Leader（sync）',
+  },
   forwards: (p) => `${p.server} 把 ${p.what} 转给 Leader ${names(p)}`,
-  proposes: (p) => (p.servers.length === 0 ? `${p.server} 把 ${p.what} 写入日志` : `${p.server} 把 ${p.what} 发给 ${names(p)}`),
+  proposes: (p) =>
+    p.servers.length === 0
+      ? `${p.server} 把 ${p.what} 写入日志`
+      : `${p.server} 把 ${p.what} 发给 ${names(p)}`,
   acknowledge: (p) => `${names(p)} 向 ${p.server} 确认 ${p.what} 已写入磁盘（ACK）`,
   announces: (p) => `${p.server} 通知 ${names(p)}：${p.what} 已提交（COMMIT）`,
   answers: (p) => `${p.server} 答复 ${p.client}：${p.what}`,

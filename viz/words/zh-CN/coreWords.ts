@@ -1,6 +1,5 @@
 /** Words that the page starts with: Chinese. */
 import { clusterInChinese } from './picture.ts';
-import { minimapInChinese } from './timeline.ts';
 import { captionsInChinese } from './captions.ts';
 import type { CoreWords } from '../coreWords.ts';
 import { pageInChinese } from './page.ts';
@@ -9,7 +8,6 @@ export const coreWordsInChinese: CoreWords = {
   ...pageInChinese,
   rooms: {
     cluster: clusterInChinese,
-    minimap: minimapInChinese,
     captions: captionsInChinese,
   },
 };

@@ -20,6 +20,7 @@ export const pageInChinese: typeof pageInEnglish = {
   tables: '表格',
   cutOffPlainly: ({ leader }) => `服务器 ${leader} 是 Leader，但无法提交写入`,
   back: '上一步',
+  stepOf: ({ step, steps }) => `第 ${step} 步，共 ${steps} 步`,
   replay: '重放',
   next: '下一步',
   fromStart: '从头开始',

@@ -22,6 +22,7 @@ import { museumInChinese } from './bugs.ts';
 import { outsideInChinese } from './outside.ts';
 import { electionInChinese } from './election.ts';
 import type { PanelWords } from '../panelWords.ts';
+import { minimapInChinese } from './timeline.ts';
 
 export const panelWordsInChinese: PanelWords = {
   lessons: lessonsInChinese,
@@ -29,6 +30,7 @@ export const panelWordsInChinese: PanelWords = {
   runText: runTextInChinese,
   compare: compareInChinese,
   console: consoleInChinese,
+  minimap: minimapInChinese,
   votes: votesInChinese,
   why: whyInChinese,
   spaceTime: spaceTimeInChinese,

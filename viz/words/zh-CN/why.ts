@@ -54,5 +54,4 @@ export const whyInChinese: typeof whyInEnglish = {
   lastProcessed: '领导者最后的 zxid',
 
   whyDidWin: ({ leader }) => `为什么是 ${leader} 当选？`,
-
 };

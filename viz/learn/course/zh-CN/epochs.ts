@@ -27,7 +27,7 @@ export const epochsInChinese: CourseTexts<typeof epochs> = {
         },
         {
           headline: '新的 Leader，新的纪元',
-          says: '#2 领导纪元 2，计数器从头开始：“green” 是 2.2。所以两任 Leader 绝不会发出同一个 zxid。zxid 是两个整数，不是小数：第十个条目在第九个之后，较晚的纪元在较早纪元的所有条目之后。',
+          says: '#2 领导纪元 2，计数器从头开始：“green” 是 2.2。zxid 不是小数：先比纪元，再按整数比计数器。',
         },
       ],
     },

@@ -14,7 +14,7 @@ import {
 import { capsuleOfOwn } from '../../scenarios/search/capsule/capsule.ts';
 import { zab } from '../../model/index.ts';
 import { assert } from '../../sim/index.ts';
-import { breachAnnouncement, breachTexts, stepBackIn } from '../../viz/words/breachTexts.ts';
+import { breachAnnouncement, breachTexts } from '../../viz/words/breachTexts.ts';
 import { momentOf } from '../../viz/trace/moments.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { momentText } from '../../viz/tables/why/momentTexts.ts';
@@ -67,9 +67,6 @@ describe('a link to a failure', () => {
     expect(chain.length).toBeGreaterThan(1);
     for (const line of chain) expect(rowAt(replay.store, line.row).t).toBe(line.atUs);
     expect(values).not.toBeNull();
-    const back = stepBackIn(chain, breach.row);
-    expect(back).toEqual(chain.at(-2));
-    expect(stepBackIn(chain, chain[0]?.row ?? 0)).toBeNull();
   });
 
   it('says what broke, with the values that show it, when, and what run this is', async () => {

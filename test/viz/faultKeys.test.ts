@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Selection } from '../../viz/state/address.ts';
 import type { Shown } from '../../viz/state/lab.ts';
-import { isPartitionOpen, whyNot } from '../../viz/experiment/faults/menuState.ts';
+import { whyNot } from '../../viz/experiment/faults/menuState.ts';
 import { runKeyAction } from '../../viz/experiment/faults/faultKeys.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
@@ -30,7 +30,6 @@ beforeEach(() => vi.stubGlobal('document', { querySelector: () => null }));
 afterEach(() => {
   vi.unstubAllGlobals();
   whyNot.value = null;
-  isPartitionOpen.value = false;
 });
 
 describe('a key', () => {
@@ -56,9 +55,7 @@ describe('a key', () => {
     expect(whyNot.value).toBeNull();
   });
 
-  it('takes back, does again, and opens the editor of partitions', () => {
+  it('takes back, and does again', () => {
     expect([pressAt(0, 'z'), pressAt(0, 'Z', null, true)]).toEqual([['undo'], ['redo']]);
-    pressAt(0, 'x');
-    expect(isPartitionOpen.value).toBe(true);
   });
 });

@@ -1,72 +1,108 @@
-/** What plays is one run: another that comes meanwhile is not moved by it. */
-import { signal } from '@preact/signals';
+/** The player: one motion and then it waits, or with all traffic a cursor that flows. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Direction } from '../../viz/state/lab.ts';
-import { playerOn } from '../../viz/state/playing.ts';
-import type { Cursor } from '../../viz/trace/pace.ts';
-import { cursorAtRow, type Replay } from '../../viz/trace/replay.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { readAddress } from '../../viz/state/address.ts';
+import { Playing } from '../../viz/state/playing.ts';
+import { Seeker } from '../../viz/state/seeker.ts';
+import { labState } from '../../viz/state/state.ts';
+import { cursorAtRow } from '../../viz/trace/replay.ts';
+import { loadSpeech } from '../../viz/words/speech.ts';
+
+const speech = await loadSpeech('en', false);
 
 /** Frames of the screen, drawn when the test says so. */
-let frames: FrameRequestCallback[] = [];
+const frames = new Map<number, FrameRequestCallback>();
+let [nowMs, handles] = [0, 0];
 
 beforeEach(() => {
-  frames = [];
+  frames.clear();
+  vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   vi.stubGlobal('matchMedia', () => ({ matches: false }));
-  vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) => frames.push(frame));
-  vi.stubGlobal('cancelAnimationFrame', (handle: number) => {
-    frames[handle - 1] = () => undefined;
+  vi.stubGlobal(
+    'requestAnimationFrame',
+    (frame: FrameRequestCallback) => frames.set(++handles, frame) && handles,
+  );
+  vi.stubGlobal('cancelAnimationFrame', (handle: number) => frames.delete(handle));
+});
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+function wait(ms: number): void {
+  for (const end = nowMs + ms; nowMs < end; ) {
+    nowMs += 100;
+    const due = [...frames.values()];
+    frames.clear();
+    for (const frame of due) frame(nowMs);
+  }
+}
+
+function playerOf(hash: string) {
+  const state = labState(readAddress(hash, 'fresh-five'), speech);
+  state.replay.value = replayOfStory('fresh-five');
+  const playing = new Playing(state, new Seeker(state, () => undefined));
+  return { ...state, move: playing.move.bind(playing), ends: state.motions.value.map(({ to }) => to) };
+}
+
+describe('motion by motion', () => {
+  it('Next plays one motion and waits; pressed meanwhile, it ends that motion', () => {
+    const { cursor, flown, move, ends } = playerOf('#story=fresh-five');
+    move('stepForward');
+    wait(60_000);
+    expect([cursor.value.i, flown.value]).toEqual([ends[0], 1]);
+    move('stepForward');
+    wait(500);
+    expect([flown.value > 0 && flown.value < 1, cursor.value.i < (ends[1] ?? 0)]).toEqual([true, true]);
+    move('stepForward');
+    wait(60_000);
+    expect(cursor.value.i).toBe(ends[1]);
+  });
+
+  it('Back goes to the motion before, and Replay plays the same one again', () => {
+    const { cursor, flown, motion, move, ends } = playerOf('#story=fresh-five');
+    move('toEnd');
+    move('stepBack');
+    move('stepBack');
+    expect(cursor.value.i).toBe(ends[3]);
+    const shown = motion.value;
+    move('replay');
+    expect([flown.value, motion.value, cursor.value.i]).toEqual([0, shown, shown?.at]);
+    wait(60_000);
+    expect([flown.value, cursor.value.i]).toEqual([1, ends[3]]);
+  });
+
+  it('Play shows all motions, and stops at the end', () => {
+    const { cursor, playing, replay, move } = playerOf('#story=fresh-five');
+    move('play');
+    wait(3_000);
+    expect(playing.value).toBe('forwards');
+    wait(15_000);
+    expect([playing.value, cursor.value.i]).toEqual([null, replay.value?.lastRow]);
   });
 });
-afterEach(() => vi.unstubAllGlobals());
 
-function drawFrame(): void {
-  const due = frames.splice(0, frames.length);
-  for (const frame of due) frame(performance.now() + 100);
-}
+it('with all traffic the cursor moves with the frames of the screen, until it is stopped', () => {
+  const { cursor, playing, move } = playerOf('#story=fresh-five&traffic=1');
+  move('play');
+  wait(100);
+  const { i } = cursor.value;
+  expect([playing.value, i > 0]).toEqual(['forwards', true]);
+  move('play');
+  wait(100);
+  expect([playing.value, cursor.value.i]).toEqual([null, i]);
+});
 
-function stageOf(run: Replay) {
-  const replay = signal<Replay | null>(run);
-  const cursor = signal<Cursor>(cursorAtRow(run, 0));
-  const playing = signal<Direction | null>(null);
-  const goTo = (row: number): void => {
-    cursor.value = cursorAtRow(replay.peek() ?? run, row);
-  };
-  const { move } = playerOn({
-    replay,
-    cursor,
-    playing,
-    speed: () => 1,
-    server: () => 1,
-    goTo,
-    show(_run, to) {
-      cursor.value = to;
-      return true;
-    },
-  });
-  return { replay, cursor, playing, move };
-}
-
-describe('playing', () => {
-  it('moves the cursor with the frames of the screen, until it is stopped', () => {
-    const { cursor, playing, move } = stageOf(replayOfStory('fresh-five'));
+it.each(['0', '1'])(
+  'stops when another run is shown, and leaves its cursor where it came (traffic=%s)',
+  (traffic) => {
+    const { replay, cursor, playing, move } = playerOf(`#story=fresh-five&traffic=${traffic}`);
     move('play');
-    drawFrame();
-    const { i } = cursor.value;
-    expect([playing.value, i > 0]).toEqual(['forwards', true]);
-    move('play');
-    drawFrame();
-    expect([playing.value, cursor.value.i]).toEqual([null, i]);
-  });
-
-  it('stops when another run is shown, and leaves its cursor where it came', () => {
-    const { replay, cursor, playing, move } = stageOf(replayOfStory('fresh-five'));
-    move('play');
-    drawFrame();
+    wait(100);
     const other = replayOfStory('observers');
     replay.value = other;
     cursor.value = cursorAtRow(other, 5);
-    drawFrame();
+    wait(5_000);
     expect([playing.value, cursor.value.i]).toEqual([null, 5]);
-  });
-});
+  },
+);

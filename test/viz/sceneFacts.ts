@@ -4,11 +4,19 @@
  */
 import { distanceBetween, type Point } from '../../viz/picture/ring.ts';
 import type { Scene } from '../../viz/picture/traffic.ts';
+import { zxidAsPair } from '../../model/zxid.ts';
+import type { LogGrid } from '../../viz/trace/logGrid.ts';
 
 const CROWNS = { full: 'leads', open: 'is elected', deserted: 'is deserted' };
 const LOOKS: Record<string, string> = { CRASHED: 'is down', ABSENT: 'has not started', PAUSED: 'is paused' };
 
-function factsOf(scene: Scene): Set<string> {
+/** The picture, and the lined-up logs beside it. */
+export type Seen = Scene & { readonly logs: LogGrid | null };
+
+const labelsIn = (logs: LogGrid | null): readonly string[] =>
+  logs?.columns.map(({ zxid, proposal }) => proposal?.label ?? zxidAsPair(zxid)) ?? [];
+
+function factsOf(scene: Seen): Set<string> {
   const { servers, plates, links, learnerLinks, sides, clients, znodes, timers } = scene;
   const facts: string[] = [];
   const serverAtEndOf = (path: string) => {
@@ -23,12 +31,17 @@ function factsOf(scene: Scene): Set<string> {
     if (shape === 'hexagon') facts.push(`${id} observes`);
   }
   if (servers.every(({ crown }) => crown === null)) facts.push('no leader');
-  for (const { id, cells } of plates) {
-    const entries = cells.filter(({ look }) => look.startsWith('entry'));
-    facts.push(...cells.filter((cell) => !entries.includes(cell)).map(({ text }) => `${id}: ${text}`));
-    facts.push(...entries.map(({ text, look }) => `${id}: ${text} ${look.split(' ')[1]}`));
-    if (entries.length > 0) facts.push(`${id}: last is ${entries.at(-1)?.text}`);
-  }
+  for (const { id, cells } of plates)
+    facts.push(
+      ...cells.map(
+        ({ look, text }) =>
+          `${id}: ${look.startsWith('entry') ? 'last is ' : ''}${text.replace('zxid ', '')}`,
+      ),
+    );
+  for (const { server, cells } of scene.logs?.rows ?? [])
+    facts.push(
+      ...labelsIn(scene.logs).map((label, place) => `${server}: ${label} ${cells[place]?.standing}`),
+    );
   facts.push(...links.map(({ state, key }) => `${state} ${key}`));
   facts.push(...learnerLinks.map(({ key, path }) => `${key.slice(1)} follows ${serverAtEndOf(path)}`));
   facts.push(`sides ${sides.map(({ members }) => members.join(',')).join('|')}`);
@@ -44,7 +57,7 @@ function factsOf(scene: Scene): Set<string> {
 }
 
 /** @param claims - `1,2 runs` is about both servers, and `!` says that a sentence is false for each. */
-export function untrueOf(claims: readonly string[], scene: Scene): string[] {
+export function untrueOf(claims: readonly string[], scene: Seen): string[] {
   const facts = factsOf(scene);
   return claims.filter((claim) => {
     const [, not = '', subjects = '', rest = ''] = /^(!?)([\w,]+)(.*)$/.exec(claim) ?? [];
@@ -53,9 +66,11 @@ export function untrueOf(claims: readonly string[], scene: Scene): string[] {
 }
 
 /** @returns The values in quotes, zxids, znodes and clients that a text names and the picture lacks. */
-export function notDrawn(text: string, { plates, znodes, clients }: Scene): string[] {
+export function notDrawn(text: string, { plates, znodes, clients, logs }: Seen): string[] {
   const drawn = [
-    ...plates.flatMap(({ cells }) => cells.map((cell) => cell.text)),
+    ...plates.flatMap(({ cells }) => cells.map((cell) => cell.text.replace('zxid ', ''))),
+    ...labelsIn(logs),
+    ...(logs?.columns.map(({ zxid }) => zxidAsPair(zxid)) ?? []),
     ...znodes.cells.flatMap((cell) => [cell.text, cell.key.replace(/-0+(?=\d)/, '-')]),
     ...clients.map(({ name }) => name),
   ];

@@ -6,8 +6,9 @@ import { stageOf } from '../../viz/picture/scene.ts';
 import { clusterInEnglish } from '../../viz/words/picture.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 
-export const allLayers: Layers = new Set(
-  layerNames.filter((name) => name !== 'starts' && name !== 'members'),
-);
+export const allLayers: Layers = new Set([
+  ...layerNames.filter((name) => name !== 'starts' && name !== 'members'),
+  'traffic',
+]);
 
 export const fullStage = (replay: Replay, room?: Size) => stageOf(replay, clusterInEnglish, allLayers, room);

@@ -108,7 +108,8 @@ describe('the picture', () => {
     expect(linksAt(after('line.bridged'), 'cut')).toEqual(['1-5', '1-6', '2-5', '2-6', '4-5', '4-6']);
     expect(linksAt(after('line.ring'), 'cut')).toHaveLength(9);
     expect(linksAt(after('line.flapping'), 'cut')).toEqual(['1-5']);
-    expect(linksAt(after('line.partitioned'), 'cut')).toHaveLength(9);
+    // The wall stands for the links between the sides.
+    expect(linksAt(after('line.partitioned'), 'cut')).toEqual([]);
     expect(
       sceneOf(after('line.partitioned')).sides.map(({ running, hasQuorum }) => [running, hasQuorum]),
     ).toEqual([

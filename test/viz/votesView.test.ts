@@ -1,13 +1,10 @@
-/** The votes that the page shows are those of the model, and its ladder says what the row of the comparison says. */
+/** The votes that the page shows are those of the model. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareVotes, isSameVote, type Server, type VoteCompared } from '../../model/index.ts';
+import { isSameVote, type Server } from '../../model/index.ts';
 import { beginRun, resolveScenario, serverAt, storyNamed } from '../../scenarios/index.ts';
 import { Trace } from '../../sim/index.ts';
 import { known, rowAt } from '../../viz/trace/rows.ts';
-import type { Compared } from '../../viz/trace/serverView.ts';
-import { comparisonNear } from '../../viz/tables/votes/comparisons.ts';
-import { ladderOf } from '../../viz/tables/votes/ladder.ts';
 import { votesView } from '../../viz/tables/votes/votesView.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
@@ -76,9 +73,9 @@ describe.each(names)('%s', (name) => {
       const row = known(rowAt(replay.store, i));
       if (row.kind === 'voteCompared' && row.data.from !== row.node) last.set(row.node, i);
       if (i % 13 !== 0) continue;
-      expect(viewAt(i).ladder?.row ?? -1).toBe(Math.max(-1, ...last.values()));
+      expect(viewAt(i).comparison?.row ?? -1).toBe(Math.max(-1, ...last.values()));
       for (const { id } of replay.summary.cast.servers)
-        expect(viewAt(i, id).ladder?.row ?? null).toBe(last.get(id) ?? null);
+        expect(viewAt(i, id).comparison?.row ?? null).toBe(last.get(id) ?? null);
     }
   });
 
@@ -93,23 +90,6 @@ describe.each(names)('%s', (name) => {
       { numRuns: 25 },
     );
   });
-  it('walks from comparison to comparison of a server and back', () => {
-    for (const { id } of replay.summary.cast.servers) {
-      const there: number[] = [];
-      for (let at = comparisonNear(replay, id, -1, 'after'); at !== null; ) {
-        there.push(at);
-        at = comparisonNear(replay, id, at, 'after');
-      }
-      const back: number[] = [];
-      for (let at = comparisonNear(replay, id, replay.lastRow + 1, 'before'); at !== null; ) {
-        back.push(at);
-        at = comparisonNear(replay, id, at, 'before');
-      }
-      expect(back.reverse()).toEqual(there);
-      for (const at of there) expect(viewAt(at, id).ladder?.row).toBe(at);
-    }
-  });
-
   it('never counts more voters than there are, nor a quorum with fewer than it takes', () => {
     for (let i = 0; i <= replay.lastRow; i += 11)
       for (const { tally } of viewAt(i).rows) {
@@ -118,88 +98,5 @@ describe.each(names)('%s', (name) => {
         expect(tally.isQuorum).toBe(tally.count >= tally.needed);
         for (const { weight, total } of tally.groups) expect(weight).toBeLessThanOrEqual(total);
       }
-  });
-});
-
-describe('the ladder', () => {
-  const vote = fc.record({ leader: fc.integer({ min: 1, max: 5 }), zxid: fc.nat(3), peerEpoch: fc.nat(2) });
-  const majority = { kind: 'majority', voters: [1, 2, 3, 4, 5] } as const;
-  const hierarchy = {
-    kind: 'hierarchical',
-    voters: [1, 2, 3, 4, 5],
-    groups: [{ group: 1, members: [1, 2, 3, 4, 5].map((sid) => ({ sid, weight: sid < 4 ? 1 : 0 })) }],
-  } as const;
-
-  const comparedBy = (
-    mine: VoteCompared['mine'],
-    theirs: NonNullable<VoteCompared['mine']>,
-    isWeighted: boolean,
-  ): Compared => {
-    const { isBetter, decidedBy } = compareVotes(theirs, mine, {
-      quorum: isWeighted ? hierarchy : majority,
-      variants: {},
-    });
-    const common = {
-      kind: 'voteCompared',
-      from: 2,
-      round: 1,
-      logicalClock: 1,
-      against: 'proposal',
-      row: 9,
-    } as const;
-    return { ...common, mine, theirs, decidedBy, accepted: isBetter };
-  };
-
-  it('has one rung that decides unless the votes are equal; all above are equal, all below not looked at', () => {
-    fc.assert(
-      fc.property(fc.option(vote), vote, fc.boolean(), (mine, theirs, isWeighted) => {
-        const compared = comparedBy(mine, theirs, isWeighted);
-        const { rungs, outcome, decidedBy } = ladderOf(1, compared);
-        const standings = rungs.map(({ standing }) => standing);
-        const deciding = standings.indexOf('decides');
-        expect(deciding < 0).toBe(decidedBy === 'none');
-        const above = deciding < 0 ? standings : standings.slice(0, deciding);
-        expect(above.every((standing) => standing === 'equal')).toBe(true);
-        const below = deciding < 0 ? [] : standings.slice(deciding + 1);
-        expect(below.every((standing) => standing === 'notLookedAt')).toBe(true);
-        expect(outcome === 'theirs').toBe(compared.accepted);
-        const { sign, mine: own } = rungs[deciding] ?? { sign: '', mine: null };
-        expect(own === null || sign === (outcome === 'theirs' ? '<' : '>')).toBe(true);
-      }),
-    );
-  });
-
-  it('stops at the round when the vote heard is of an older one', () => {
-    const compared: Compared = {
-      ...comparedBy({ leader: 1, zxid: 0, peerEpoch: 0 }, { leader: 5, zxid: 9, peerEpoch: 9 }, false),
-      round: 1,
-      logicalClock: 2,
-      decidedBy: 'round',
-      accepted: false,
-    };
-    const { rungs, outcome } = ladderOf(1, compared);
-    expect(outcome).toBe('mine');
-    expect(rungs.map(({ name, standing }) => [name, standing])).toEqual([
-      ['round', 'decides'],
-      ['peerEpoch', 'notLookedAt'],
-      ['zxid', 'notLookedAt'],
-      ['sid', 'notLookedAt'],
-    ]);
-  });
-
-  it('says of a variant that it passes over a rung, and that it keeps a worse vote', () => {
-    const [mine, theirs] = [
-      { leader: 1, zxid: 5, peerEpoch: 1 },
-      { leader: 2, zxid: 3, peerEpoch: 1 },
-    ];
-    const ignoring = ladderOf(1, { ...comparedBy(mine, theirs, false), decidedBy: 'sid', accepted: true });
-    expect(ignoring.rungs.map(({ standing }) => standing)).toEqual([
-      'equal',
-      'equal',
-      'passedOver',
-      'decides',
-    ]);
-    const kept = ladderOf(1, { ...comparedBy(theirs, mine, false), accepted: false });
-    expect(kept.outcome).toBe('kept');
   });
 });

@@ -7,7 +7,7 @@ import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import { clientAfter } from './clientView.ts';
 import type { ClusterState } from './clusterState.ts';
 import { historyAfter, withLogChange } from './logState.ts';
-import { networkAfter, withoutConnectionsOf } from './networkState.ts';
+import { networkAfter } from './networkState.ts';
 import { type KnownRow, known } from './rows.ts';
 import {
   type Facts,
@@ -64,15 +64,13 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
       });
     case 'kill':
     case 'powerOff':
-    case 'exit': {
-      const network = withoutConnectionsOf(before.network, node);
-      return withServer({ ...before, network }, node, ({ hasPower }) => ({
+    case 'exit':
+      return withServer(before, node, ({ hasPower }) => ({
         ...withoutRole,
         isUp: false,
         isPaused: false,
         hasPower: hasPower && row.kind !== 'powerOff',
       }));
-    }
     case 'pause':
       return change({ isPaused: true });
     case 'resume':

@@ -2,7 +2,8 @@
 import { epochOf, type Zxid } from '../../model/zxid.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { type At, type Entry, heldBy, isHeld, type Proposal, proposalAt, standingAt } from './entries.ts';
-import type { Suspects } from './protocol.ts';
+import type { Explained, RunSummary, Suspects } from './protocol.ts';
+import { troubleOf } from './trouble.ts';
 import type { ServerView } from './serverView.ts';
 import { common, holds, sizeOf, union, withZxid, type ZxidRanges } from './zxidRanges.ts';
 
@@ -57,25 +58,27 @@ export function logGridOf(at: At, { columnsMax, hasSessions, suspects }: LogChoi
   ];
   const named = suspects.flatMap(({ zxid }) => (zxid !== null && holds(state.answered, zxid) ? [zxid] : []));
   const all = named.reduce(withZxid, sets.reduce(union, []));
+  const standingsOf = (zxid: Zxid) =>
+    servers.map((server, place) => standingAt(server, state, zxid, held[place]));
+  const candidates = candidatesIn(
+    sets,
+    suspects.flatMap(({ zxid }) => zxid ?? []),
+    columnsMax,
+  );
   const standings = new Map(
-    candidatesIn(
-      sets,
-      suspects.flatMap(({ zxid }) => (zxid !== null && holds(all, zxid) ? [zxid] : [])),
-      columnsMax,
-    ).map((zxid) => [zxid, servers.map((server, place) => standingAt(server, state, zxid, held[place]))]),
+    candidates.filter((zxid) => holds(all, zxid)).map((zxid) => [zxid, standingsOf(zxid)]),
   );
   const mark = markIn(at, standings, suspects);
-  const differs = (zxid: Zxid): boolean => new Set(standings.get(zxid)?.map(isHeld)).size > 1;
-  // An entry next to a difference shows up to where the logs agree.
+  const holders = (zxid: Zxid): string =>
+    (standings.get(zxid) ?? standingsOf(zxid)).map((standing) => Number(isHeld(standing))).join('');
+  const differs = (zxid: Zxid): boolean => /01|10/.test(holders(zxid));
+  // The entries on both sides of the place at which logs part say most.
   const rank = (zxid: Zxid): number => {
     if (zxid === mark?.zxid) return 9;
-    const [same, before, after] = [zxid, zxid - 1, zxid + 1].map((one) =>
-      standings.get(one)?.map(isHeld).join(),
-    );
-    const isAtEnd = same !== before || same !== after;
-    const isWrite = proposalAt(at, zxid)?.label !== '';
+    const isAtEnd = holders(zxid) !== holders(zxid - 1) || holders(zxid) !== holders(zxid + 1);
+    const isAtDifference = isAtEnd && (differs(zxid) || differs(zxid + 1));
     return (
-      Number(isAtEnd && (differs(zxid) || differs(zxid + 1))) + Number(differs(zxid)) + 2 * Number(isWrite)
+      2 * Number(isAtDifference) + Number(differs(zxid)) + 2 * Number(proposalAt(at, zxid)?.label !== '')
     );
   };
   const zxids = [...standings.keys()]
@@ -114,7 +117,7 @@ function candidatesIn(
 ): readonly Zxid[] {
   const zxids = new Set(named);
   for (const { from, to } of sets.flatMap((set) => set.slice(-RANGES_MAX))) {
-    zxids.add(from);
+    zxids.add(from).add(to + 1);
     for (let zxid = Math.max(from, to - Math.max(NEAR_AN_END, columnsMax)); zxid <= to; zxid++)
       zxids.add(zxid);
   }
@@ -150,11 +153,23 @@ function markIn(
   return null;
 }
 
-function isReceived({ sync, received }: ServerView, zxid: Zxid): boolean {
-  const last = received.at(-1);
-  if (sync === null || last === undefined || last.row < sync.row) return false;
-  return zxid <= last.to && (last.how === 'SNAP' ? zxid > sync.peerZxid : zxid > last.after);
-}
+const isReceived = ({ received }: ServerView, zxid: Zxid): boolean =>
+  received !== null && holds([received], zxid);
 
 const syncOf = ({ sync }: ServerView): LogGrid['rows'][number]['sync'] =>
   sync === null || sync.rule === 'equal' ? null : sync.mode;
+
+/** @returns Where to look for damage at row `i`. Before the violation, a difference is none yet. */
+export function suspectsAt(i: number, summary: RunSummary, explained: Explained | null): readonly Suspects[] {
+  const row = troubleOf(summary)?.row ?? null;
+  if (row === null || i < row) return [];
+  const all = { servers: summary.cast.servers.map(({ id }) => id), zxid: null };
+  if (explained === null) return summary.breach === null && summary.showsBug === true ? [all] : [];
+  const { harm, damage } = explained;
+  const { servers, marked } = damage.focus;
+  const isAboutData = damage.harm === 'lost' || damage.harm === 'disagree';
+  return [
+    ...(harm === null || i < harm.row ? [] : [harm]),
+    ...(isAboutData ? [{ servers, zxid: marked?.zxid ?? null }] : []),
+  ];
+}

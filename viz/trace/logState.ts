@@ -1,8 +1,17 @@
 /** Changes of the logs: synchronisation, removed transactions, commits. */
 import type { ClusterState } from './clusterState.ts';
 import { type KnownRow } from './rows.ts';
-import type { Cut, Facts, Received, ServerView, Sync } from './serverView.ts';
-import { noZxids, sizeOf, type ZxidRanges, zxidRangesOf, union, without, withZxid } from './zxidRanges.ts';
+import type { Cut, Facts, ServerView, Sync } from './serverView.ts';
+import {
+  noZxids,
+  sizeOf,
+  type ZxidRange,
+  type ZxidRanges,
+  zxidRangesOf,
+  union,
+  without,
+  withZxid,
+} from './zxidRanges.ts';
 
 /** @returns The state after `row` of a server; the very same one if the row says nothing of the history. */
 export function historyAfter(before: ClusterState, row: KnownRow): ClusterState {
@@ -12,19 +21,11 @@ export function historyAfter(before: ClusterState, row: KnownRow): ClusterState 
       return { ...before, committed: withZxid(before.committed, row.data.zxid) };
     case 'leaderActive':
       return { ...before, committed: union(before.committed, logOf(before, node).applied) };
-    case 'deliver':
-      return row.data.type === 'ack' ? withAck(before, node, row.peer, row.data.zxid) : before;
-    case 'learnerDropped':
-      return changed(before, node, ({ acks }) => ({
-        acks: acks.filter(({ learner }) => learner !== row.data.learner),
-      }));
     case 'syncDecided': {
       return changed(before, row.data.learner, () => ({ sync: { ...row.data, row: i, leader: node } }));
     }
     case 'syncReceived':
-      return changed(before, node, ({ sync, received }) => ({
-        received: [...received, ...receivedBy(sync, i)].slice(-RECEIVED_MAX),
-      }));
+      return changed(before, node, ({ sync }) => ({ received: receivedBy(sync) }));
     case 'truncated': {
       const cut: Cut = { row: i, zxids: zxidRangesOf(row.data.removed), why: 'TRUNC' };
       return changed(before, node, ({ cuts }) => ({ cuts: withCut(cuts, cut) }));
@@ -33,9 +34,6 @@ export function historyAfter(before: ClusterState, row: KnownRow): ClusterState 
       return before;
   }
 }
-
-/** A server that is synchronised again and again shows how it got the last of what it has. */
-const RECEIVED_MAX = 16;
 
 function changed(
   before: ClusterState,
@@ -51,21 +49,11 @@ function changed(
 const logOf = ({ servers }: ClusterState, id: number) =>
   servers.find((server) => server.id === id)?.facts.log ?? { applied: noZxids };
 
-function withAck(before: ClusterState, leader: number, learner: number, zxid: number): ClusterState {
-  return changed(before, leader, ({ state, acks }) => ({
-    acks: state === 'LEADING' ? [...acks.filter((ack) => ack.learner !== learner), { learner, zxid }] : acks,
-  }));
-}
-
 /** After a TRUNC it may be sent more, as after a DIFF. */
-function receivedBy(sync: Sync | null, row: number): readonly Received[] {
-  if (sync === null) return [];
-  const { mode, peerZxid, zxid, committed, maxCommittedLog } = sync;
-  if (mode === 'SNAP') return [{ row, how: 'SNAP', after: 0, to: zxid }];
-  if (committed === 0) return [];
-  return mode === 'DIFF'
-    ? [{ row, how: 'DIFF', after: peerZxid, to: zxid }]
-    : [{ row, how: 'DIFF', after: zxid, to: maxCommittedLog }];
+function receivedBy(sync: Sync | null): ZxidRange | null {
+  if (sync === null || (sync.mode !== 'SNAP' && sync.committed === 0)) return null;
+  const { mode, peerZxid, zxid, maxCommittedLog } = sync;
+  return mode === 'TRUNC' ? { from: zxid + 1, to: maxCommittedLog } : { from: peerZxid + 1, to: zxid };
 }
 
 /** What is cut for another reason than before was lost in the same event, or had come back meanwhile. */

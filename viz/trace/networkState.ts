@@ -12,8 +12,6 @@ export interface NetworkState {
   readonly cuts: readonly string[];
   /** Directions with a latency of their own. */
   readonly slow: readonly string[];
-  /** Pairs that have an election connection: `smaller-larger`. */
-  readonly connections: readonly string[];
 }
 
 export interface InFlight {
@@ -31,7 +29,7 @@ interface HeldMessage {
   readonly direction: string;
 }
 
-export const quietNetwork: NetworkState = { inFlight: [], held: [], cuts: [], slow: [], connections: [] };
+export const quietNetwork: NetworkState = { inFlight: [], held: [], cuts: [], slow: [] };
 
 export const directionKey = (from: ProcessId, to: ProcessId): string => `${from}>${to}`;
 export const pairKey = (a: ProcessId, b: ProcessId): string => `${Math.min(a, b)}-${Math.max(a, b)}`;
@@ -73,10 +71,6 @@ export function networkAfter(before: NetworkState, traceRow: TraceRow): NetworkS
       const isFreed = (one: HeldMessage) => one.name === name && one.direction === direction;
       return { ...before, held: before.held.filter((one) => !isFreed(one)) };
     }
-    case 'connectionEstablished':
-      return { ...before, connections: added(before.connections, pairKey(row.node, row.data.peer)) };
-    case 'connectionLost':
-      return { ...before, connections: removed(before.connections, pairKey(row.node, row.data.peer)) };
     default:
       return before;
   }
@@ -115,11 +109,6 @@ export function withoutLost(before: NetworkState, ends: Int32Array, i: number): 
   };
   if (before.inFlight.every(isThere)) return before;
   return { ...before, inFlight: before.inFlight.filter(isThere), held: before.held.filter(isThere) };
-}
-
-export function withoutConnectionsOf(before: NetworkState, id: ProcessId): NetworkState {
-  const connections = before.connections.filter((pair) => !pair.split('-').includes(String(id)));
-  return { ...before, connections };
 }
 
 const added = (all: readonly string[], one: string): readonly string[] =>

@@ -2,7 +2,7 @@
 import type { Phase, ServerState, Vote, VoteCompared, ZabObservation, Zxid } from '../../model/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Look } from '../look/palette.ts';
-import { noZxids, type ZxidRanges } from './zxidRanges.ts';
+import { noZxids, type ZxidRange, type ZxidRanges } from './zxidRanges.ts';
 import type { TimerView } from './timerView.ts';
 import type { Membership } from '../../model/configuration/membership.ts';
 
@@ -53,12 +53,10 @@ export interface ServerView {
   readonly compared: Compared | null;
   /** How its leader has decided to bring it up to date. */
   readonly sync: Sync | null;
-  /** What synchronisations have brought it, oldest first. Kept for the rest of the run. */
-  readonly received: readonly Received[];
+  /** What that has brought it. */
+  readonly received: ZxidRange | null;
   /** What it had in its log, and has no longer. Kept for the rest of the run. */
   readonly cuts: readonly Cut[];
-  /** Of a leader: up to where each learner has acknowledged. */
-  readonly acks: readonly Ack[];
 }
 
 export interface Compared extends VoteCompared {
@@ -70,24 +68,11 @@ export interface Sync extends Omit<Extract<ZabObservation, { kind: 'syncDecided'
   readonly leader: ProcessId;
 }
 
-export interface Received {
-  readonly row: number;
-  readonly how: 'DIFF' | 'SNAP';
-  /** The last that it had before. */
-  readonly after: Zxid;
-  readonly to: Zxid;
-}
-
 export interface Cut {
   readonly row: number;
   readonly zxids: ZxidRanges;
   /** `lost`: the power failed, or the disk did. */
   readonly why: 'TRUNC' | 'lost';
-}
-
-interface Ack {
-  readonly learner: ProcessId;
-  readonly zxid: Zxid;
 }
 
 export interface HeardVote {
@@ -171,7 +156,7 @@ export const undecided = {
   isFinalizing: false,
   outside: [],
   sync: null,
-  acks: [],
+  received: null,
 } as const satisfies Partial<ServerView>;
 
 /** What becomes of a server that has no part in anything. */
@@ -196,7 +181,6 @@ export const notStarted = (member: Pick<ServerView, 'id' | 'isObserver' | 'isSta
   facts: noFacts,
   compared: null,
   candidacy: null,
-  received: [],
   cuts: [],
   ratePpm: 1_000_000,
   ...withoutRole,

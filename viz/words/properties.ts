@@ -28,10 +28,7 @@ export const propertiesInEnglish = {
     `Properties in this run: ${p.held} held, ${p.notExercised} not exercised, ${p.broken} violated. It reaches ${p.reached} of ${p.places} situations.`,
   jumpToBreach: 'Go to the violation',
   jumpTo: (p: { time: string }) => `Go to ${p.time}`,
-  stepBack: 'Previous step',
-  explaining: 'Looking for the cause …',
   withValues: (p: { sentence: string; values: string }) => `${p.sentence.replace(/\.$/, '')} (${p.values}).`,
-  tableOf: (p: { group: string }) => `Properties: ${p.group}`,
   property: 'Property',
 
   // The card about what broke, and where a failure comes from.

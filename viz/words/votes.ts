@@ -1,37 +1,5 @@
 /** Words of the panel Votes: English. */
 import { list } from '../../scenarios/text/format.ts';
-import type { Ladder, RungName } from '../tables/votes/ladder.ts';
-
-const rungs: Readonly<Record<RungName, string>> = {
-  round: 'round',
-  weight: 'weight',
-  peerEpoch: 'peerEpoch',
-  zxid: 'zxid',
-  sid: 'sid',
-};
-
-function outcome({ server, from, mine, theirs, outcome, decidedBy, rungs: all }: Ladder): string {
-  const rung = all.find(({ standing }) => standing === 'decides');
-  const [better, worse] = outcome === 'mine' ? [rung?.mine, rung?.theirs] : [rung?.theirs, rung?.mine];
-  const numbers = rung === undefined ? '' : ` (${better ?? '–'} against ${worse ?? '–'})`;
-  switch (outcome) {
-    case 'same':
-      return `Both votes are for ${theirs}: ${server} keeps its vote and counts ${from} as a voter for ${theirs}.`;
-    case 'kept':
-      return `The received vote is better, but a variant makes ${server} keep its own.`;
-    case 'theirs':
-      if (mine === null)
-        return `${server} is an observer and proposes no server, so any vote is better: it takes the vote for ${theirs}.`;
-      if (theirs === mine)
-        return `The received vote is better${numbers}: ${server} adopts it and still votes for ${theirs}.`;
-      return `The received vote is better${numbers}: ${server} now votes for ${theirs} instead of ${mine}.`;
-    case 'mine':
-      if (decidedBy === 'round')
-        return `The received vote is from an older round${numbers}, so it is ignored.`;
-      if (decidedBy === 'weight0') return `${theirs} has weight 0, so no server may vote for it.`;
-      return `Its own vote is better${numbers}: ${server} still votes for ${mine ?? 'none'}.`;
-  }
-}
 
 export const votesInEnglish = {
   looking: (p: { servers: readonly number[] }) =>
@@ -93,35 +61,7 @@ export const votesInEnglish = {
     votes: (p: { time: string }) => `for votes; resends its own at ${p.time}`,
   },
 
-  // The ladder.
-  ladder: 'Last comparison of votes',
-  ladderOf: (p: { server: number; from: number }) =>
-    `Server ${p.server} compares its own vote with the one from ${p.from}`,
-  noLadder: (p: { server: number | null }) =>
-    p.server === null ? 'No votes have been compared yet.' : `Server ${p.server} has compared no votes yet.`,
-  fresh: (p: { server: number; round: string }) =>
-    `${p.server} has just moved to round ${p.round}: it drops the votes it had and proposes itself again.`,
-  compared: 'Compared',
-  mine: (p: { server: number }) => `own (${p.server})`,
-  theirs: (p: { from: number }) => `received (${p.from})`,
-  result: 'Result',
-  rungs,
-  standings: {
-    equal: 'equal, compare the next',
-    notLookedAt: 'not compared',
-    passedOver: 'differs, but a variant ignores it',
-  },
-  decided: {
-    theirs: 'decides: the received vote is better',
-    mine: 'decides: its own vote is better',
-    kept: 'decides: the received vote is better, but a variant ignores it',
-    same: 'equal',
-  },
-  outcome,
   toComparison: 'Go to this comparison',
-  atComparison: 'This comparison is the current row',
-  previous: (p: { server: number }) => `Server ${p.server}: previous comparison`,
-  next: (p: { server: number }) => `Server ${p.server}: next comparison`,
 
   // outofelection.
   outside: (p: { count: number }) =>

@@ -20,7 +20,7 @@ import { busyRun } from '../../viz/busyRun.ts';
 import { manyTroubles } from '../../viz/manyTroubles.ts';
 import { allLayers, fullStage } from '../../viz/stage.ts';
 import { replayOfRun, replayOfStory } from '../../../tools/generate/gallery/replays.ts';
-import { drawWhole, sceneAt } from '../../../viz/picture/traffic.ts';
+import { drawWhole, paintTraffic, sceneAt } from '../../../viz/picture/traffic.ts';
 
 const troubles = replayOfRun(execute(manyTroubles));
 const split = replayOfStory('split-brain');
@@ -45,7 +45,7 @@ function easel(replay: Replay) {
       const scene = sceneAt(stage, cursorAtRow(replay, i), options);
       drawWhole(picture, scene, stage.words);
     },
-    move: (us: number, i: number) => picture.move(sceneAt(stage, { i, us })),
+    move: (us: number, i: number) => paintTraffic(picture, sceneAt(stage, { i, us })),
   };
 }
 
@@ -107,7 +107,7 @@ describe('the picture', () => {
   const at = (replay: Replay, i: number, options: Partial<SceneOptions> = {}) =>
     sceneAt(stages.get(replay) ?? fullStage(replay), cursorAtRow(replay, i), { ...plain, ...options });
 
-  it('has a wall between the sides of a partition, and counts what waits at it', () => {
+  it('has a wall between the sides of a partition, at which one message of each lane waits', () => {
     const before = at(split, rowOf(split, 'line.partitioned') - 1);
     expect(before.wall).toBeNull();
     const later = at(split, rowOf(split, 'line.epochProposed'));
@@ -116,7 +116,7 @@ describe('the picture', () => {
     const across = replay.store
       .stateAfter(i)
       .network.inFlight.filter(({ from, to }) => from <= 5 && to <= 5 && sideOf(from) !== sideOf(to));
-    expect(later.wall?.waiting).toBe(across.length);
+    expect(later.wall).not.toBeNull();
     expect(across.length).toBeGreaterThan(0);
     expect(later.links.filter(({ cross }) => cross !== null)).toEqual([]);
     const small = later.messages.filter(({ isWaiting }) => isWaiting);

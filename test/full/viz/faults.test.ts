@@ -22,17 +22,9 @@ import {
   isolate,
   linkActions,
   newAddress,
-  partition,
   processActions,
 } from '../../../viz/experiment/faults/faultActions.ts';
 import { messageName } from '../../../viz/picture/messageLook.ts';
-import {
-  firstSides,
-  membersOf,
-  namesIn,
-  type Sides,
-  sideText,
-} from '../../../viz/experiment/faults/sides.ts';
 import type { ClusterState } from '../../../viz/trace/clusterState.ts';
 import { lastRowOfEvent } from '../../../viz/trace/instants.ts';
 import { manyTroubles } from '../../viz/manyTroubles.ts';
@@ -193,78 +185,4 @@ describe('what is typed', () => {
     for (const text of ['', '200', 'fast', '1ms..', '-1ms', '3ms..1ms', '1 ms', '1ms; kill 3', '1ms kill'])
       expect(isLatency(text)).toBe(false);
   });
-});
-
-describe('a partition in the editor', () => {
-  const { servers } = atEnd;
-  const { config } = quiet.summary.cast;
-
-  it('begins with the selected server alone', () => {
-    const sides = firstSides(servers, 3);
-    expect(membersOf(sides, 'A')).toEqual([3]);
-    expect(membersOf(sides, 'B')).toEqual([1, 2, 4, 5]);
-    expect(membersOf(firstSides(servers, null), 'A')).toEqual([1]);
-  });
-
-  it('says of each side whether it has a quorum, as the model counts it', () => {
-    const sides: Sides = new Map([
-      [1, 'A'],
-      [2, 'A'],
-      [3, 'B'],
-      [4, 'B'],
-      [5, 'B'],
-    ]);
-    expect(sideText('A', sides, servers, config)).toEqual({
-      name: 'A',
-      running: 2,
-      total: 5,
-      hasQuorum: false,
-    });
-    expect(sideText('B', sides, servers, config)).toMatchObject({
-      running: 3,
-      hasQuorum: true,
-    });
-    const down = stateAfter('kill 4').servers;
-    expect(sideText('B', sides, down, config)).toMatchObject({
-      running: 2,
-      hasQuorum: false,
-    });
-  });
-
-  it('cuts the links between the sides, and a server on both sides reaches all', () => {
-    const sides: Sides = new Map([
-      [1, 'A'],
-      [2, 'A'],
-      [3, 'B'],
-      [4, 'B'],
-      [5, 'both'],
-    ]);
-    expect(namesIn(sides)).toEqual(['A', 'B']);
-    expect(namesIn(new Map([...sides, [3, 'both'], [4, 'A']]))).toEqual(['A']);
-    const words = partition([membersOf(sides, 'A'), membersOf(sides, 'B')]);
-    expect(words).toBe('partition 1,2,5|3,4,5');
-    const { cuts } = factsOf(stateAfter(words));
-    expect(cuts.filter((cut) => cut.includes(5))).toEqual([]);
-    expect(cuts).toHaveLength(8);
-    expect(sideText('A', sides, servers, config)).toMatchObject({ running: 3, hasQuorum: true });
-  });
-
-  it('counts weights and groups, not heads', () => {
-    const weighted = replayOfStory('weights');
-    const { cast } = weighted.summary;
-    const state = weighted.store.stateAfter(weighted.lastRow);
-    const all: Sides = new Map(state.servers.map(({ id }) => [id, 'A']));
-    expect(sideText('A', all, state.servers, cast.config).total).toBe(cast.quorum.voters.length);
-  });
-});
-
-it('every message has a name of its own kind', () => {
-  const replay = replayOfStory('one-write');
-  const names = new Set<string>();
-  for (let i = 0; i <= replay.lastRow; i += 3)
-    for (const { message } of replay.store.stateAfter(i).network.inFlight) names.add(messageName(message));
-  expect([...names]).toEqual(
-    expect.arrayContaining(['notification 3', 'PROPOSAL 1.1', 'ACK 1.1', 'LEADERINFO']),
-  );
-  for (const name of names) expect(name).not.toBe('');
 });

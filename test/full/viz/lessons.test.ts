@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { given } from '../../support/given.ts';
 import { replayOfRun } from '../../../tools/generate/gallery/replays.ts';
-import { legsTo, type Part, rowOf, stopsOf } from '../../../viz/learn/lesson.ts';
+import { type Part, stopsOf } from '../../../viz/learn/lesson.ts';
 import { lessons, placeIn, placesOf, textOf } from '../../../viz/learn/lessons.ts';
 import { requestOf } from '../../../viz/learn/taking.ts';
 import type { Size } from '../../../viz/picture/ring.ts';
@@ -12,6 +12,10 @@ import { cursorAtRow } from '../../../viz/trace/replay.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 import { notDrawn, untrueOf } from '../../viz/sceneFacts.ts';
 import { sceneAt } from '../../../viz/picture/traffic.ts';
+import { motionsIn } from '../../../viz/state/motionsShown.ts';
+import { layerNamesOf } from '../../../viz/state/screens.ts';
+import { logGridOf } from '../../../viz/trace/logGrid.ts';
+import { motionFaults } from '../../viz/motionFaults.ts';
 
 /** The room of the picture in a lesson, in its own units. */
 const ROOMS: Record<string, Size> = {
@@ -24,7 +28,12 @@ function scenesOf(part: Part, room: Size, layers?: Part['layers']) {
   const stops = stopsOf(part, replay);
   const scenes = part.steps.map((step, at) => {
     const stage = stageOf(replay, clusterInEnglish, new Set(layers ?? step.layers ?? part.layers), room);
-    return sceneAt(stage, cursorAtRow(replay, stops[at] ?? 0));
+    const i = stops[at] ?? 0;
+    const state = { state: replay.store.stateAfter(i), i, proposals: replay.summary.proposals };
+    const logs = stage.layers.has('logs')
+      ? logGridOf(state, { columnsMax: 4, hasSessions: false, suspects: [] })
+      : null;
+    return { ...sceneAt(stage, cursorAtRow(replay, i)), logs };
   });
   return { replay, stops, scenes };
 }
@@ -44,17 +53,16 @@ describe.each(parts)('the part $name', (part) => {
     expect(wrong).toEqual([]);
   });
 
-  it('has a verdict within 5 s of an answer, after one to three captions that each come', () => {
+  it('goes from stop to stop in one to ten motions, which agree with their captions', () => {
     const { replay, stops } = scenesOf(part, { width: 900, height: 560 });
-    part.steps.slice(1).forEach((step, at) => {
-      const [from, to] = [stops[at] ?? 0, stops[at + 1] ?? 0];
-      const legs = legsTo(step, from, to, replay);
-      expect([1, 2, 3]).toContain(step.way?.length);
-      expect(legs.reduce((sum, { ms }) => sum + ms, 0)).toBeLessThan(4_500);
-      const rows = [from, ...legs.map(({ row }) => row)];
-      expect(rows, step.headline).toEqual([...new Set(rows)].toSorted((a, b) => a - b));
-      for (const { until = 'end' } of step.way ?? []) expect(rowOf(until, from, replay)).not.toBeNull();
-    });
+    const rows = stops.map((stop) => given(stop));
+    const layers = layerNamesOf('present', replay.summary, { staging: part, hasTraffic: false });
+    const ends = motionsIn(replay, layers, null, rows).map(({ to }) => to);
+    const counts = rows
+      .slice(1)
+      .map((row, at) => ends.filter((end) => end > given(rows[at]) && end <= row).length);
+    expect(counts.filter((count) => count < 1 || count > 10)).toEqual([]);
+    expect(Object.values(ROOMS).flatMap((room) => motionFaults(replay, room, layers, rows))).toEqual([]);
   });
 
   it('leads on from each step, with one right choice and a reply of its own for each', () => {
@@ -62,7 +70,7 @@ describe.each(parts)('the part $name', (part) => {
       expect([press, asks].filter(Boolean)).toHaveLength(step === part.steps.length - 1 ? 0 : 1);
       expect(choices === undefined).toBe(asks === undefined);
       expect(inChinese(part, step).says).toMatch(/[\u4e00-\u9fff]/);
-      expect([says.length < 180, scene.length > 0]).toEqual([true, true]);
+      expect([says.replaceAll('#', '').length < 220, scene.length > 0]).toEqual([true, true]);
       expect(choices?.filter(({ isRight }) => isRight).length ?? 1).toBe(1);
       expect(new Set(choices?.map(({ reply }) => reply)).size).toBe(choices?.length ?? 0);
     });
@@ -82,6 +90,12 @@ it('the comparison finds a value that is not drawn, and a claim that is false', 
     '3,4 leads',
     '!4 leads',
   ]);
+});
+
+it('no lesson names or draws an epoch or a zxid before the lesson that explains them', () => {
+  const [first, second] = lessons.en;
+  expect(JSON.stringify(first?.parts.map(({ layers, steps }) => [layers, steps]))).not.toMatch(/epoch|zxid/);
+  expect(second?.name).toBe('epochs');
 });
 
 it('the first lesson begins with one server', () => {

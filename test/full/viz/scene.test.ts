@@ -115,7 +115,7 @@ describe.each(runs)('the picture of %s', (_name, ran) => {
     for (let i = 0; i <= lastRow; i += stride) {
       const scene = sceneAt(stage, { i, us: columns.times[i] ?? 0 });
       expect(JSON.stringify(scene)).not.toMatch(/NaN|Infinity/);
-      for (const { path, glyph, outline } of scene.servers) expect([path, glyph, outline]).not.toContain('');
+      for (const { path, outline } of scene.servers) expect([path, outline]).not.toContain('');
       for (const { turn } of scene.timers) expect(turn >= 0 && turn <= 1).toBe(true);
     }
   });
@@ -177,22 +177,19 @@ describe('the picture shows what the trace says', () => {
     expect(crowns.at(-1)).toBe('- - - full -');
   });
 
-  it('draws a server hollow until it serves, and says when it synchronises', () => {
+  it('draws a server hollow until it serves', () => {
     const replay = replayOfStory('one-write');
     const seen = new Set<string>();
     for (let i = 0; i <= replay.lastRow; i++) {
-      for (const mark of sceneOf(replay, i).servers)
-        seen.add(`${mark.look} ${mark.tally === null ? mark.lower : ''} ${mark.isHollow}`);
+      for (const mark of sceneOf(replay, i).servers) seen.add(`${mark.look} ${mark.isHollow}`);
     }
     expect([...seen].sort()).toEqual([
-      'ABSENT  false',
-      'FOLLOWING  false',
-      'FOLLOWING  true',
-      'FOLLOWING sync true',
-      'LEADING  false',
-      'LEADING  true',
-      'LEADING sync true',
-      'LOOKING  false',
+      'ABSENT false',
+      'FOLLOWING false',
+      'FOLLOWING true',
+      'LEADING false',
+      'LEADING true',
+      'LOOKING false',
     ]);
   });
 

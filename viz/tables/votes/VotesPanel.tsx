@@ -2,7 +2,6 @@
 import type { JSX } from 'preact';
 import type { Lab, Shown } from '../../state/lab.ts';
 import { Panel } from '../../parts/Panel.tsx';
-import { LadderBlock } from './LadderBlock.tsx';
 import { type Standing, type VoteRow, votesView } from './votesView.ts';
 import { VoteTable } from './VoteTable.tsx';
 import './votes.css';
@@ -25,12 +24,19 @@ function Votes({ lab, shown }: { readonly lab: Lab; readonly shown: Shown }): JS
   const selection = lab.selection.value;
   const isServer = selection?.kind === 'process' && cast.servers.some(({ id }) => id === selection.id);
   const selected = isServer ? selection.id : null;
-  const { rows, standing, ladder } = votesView(state, cast.config, selected);
+  const { rows, standing, comparison } = votesView(state, cast.config, selected);
   return (
     <>
       <StandingTold lab={lab} standing={standing} i={i} />
       <VoteTable lab={lab} rows={rows} selected={selected} />
-      <LadderBlock lab={lab} shown={shown} ladder={ladder} selected={selected} />
+      {comparison === null ? null : (
+        <p class="standing lastCompared">
+          {lab.speech.value.tell({ id: 'line.voteCompared', params: comparison })}{' '}
+          <button type="button" onClick={() => lab.act.goTo(comparison.row)}>
+            {lab.words.value.rooms.votes.toComparison}
+          </button>
+        </p>
+      )}
       <OutsideBlock lab={lab} rows={rows} />
     </>
   );

@@ -13,13 +13,13 @@ import {
 } from '../../trace/serverView.ts';
 import { configOf, type QuorumConfig } from '../../trace/members.ts';
 import { tallyOf } from '../../trace/tally.ts';
-import { type Ladder, ladderOf } from './ladder.ts';
 
 export interface VotesView {
   readonly rows: readonly VoteRow[];
   readonly standing: Standing;
   /** Of the selected server, else the latest of all; null: no comparison yet. */
-  readonly ladder: Ladder | null;
+  /** The last comparison of two votes, by the selected server if there is one. */
+  readonly comparison: (Compared & { readonly server: ProcessId }) | null;
 }
 
 export type Standing =
@@ -74,7 +74,7 @@ export const votesView = (
 ): VotesView => ({
   rows: servers.map((server) => rowOf(server, config)),
   standing: standingOf(servers, lastElection),
-  ladder: ladderIn(servers, selected),
+  comparison: lastComparison(servers, selected),
 });
 
 function rowOf(server: ServerView, config: QuorumConfig): VoteRow {
@@ -141,11 +141,12 @@ function standingOf(servers: readonly ServerView[], election: Election | null): 
   return election === null ? { kind: 'nothing' } : { kind: 'decided', election };
 }
 
-function ladderIn(servers: readonly ServerView[], selected: ProcessId | null): Ladder | null {
-  const isWanted = ({ id }: ServerView): boolean => selected === null || id === selected;
-  const asked = servers.some(isWanted) ? servers.filter(isWanted) : servers;
-  let last: { readonly id: ProcessId; readonly compared: Compared } | null = null;
-  for (const { id, compared } of asked)
-    if (compared !== null && compared.row > (last?.compared.row ?? -1)) last = { id, compared };
-  return last === null ? null : ladderOf(last.id, last.compared);
-}
+const lastComparison = (
+  servers: readonly ServerView[],
+  selected: ProcessId | null,
+): VotesView['comparison'] =>
+  servers
+    .flatMap(({ id, compared }) =>
+      compared === null || (selected ?? id) !== id ? [] : [{ ...compared, server: id }],
+    )
+    .toSorted((a, b) => b.row - a.row)[0] ?? null;

@@ -24,10 +24,7 @@ export const propertiesInChinese: typeof propertiesInEnglish = {
     `这次运行中 ${held} 个性质成立，${notExercised} 个未经检验，${broken} 个被破坏；${places} 种情形中遇到了 ${reached} 种。`,
   jumpToBreach: '跳到被破坏的时刻',
   jumpTo: ({ time }) => `跳到 ${time}`,
-  stepBack: '上一步',
-  explaining: '正在查找原因……',
   withValues: ({ sentence, values }) => `${sentence.replace(/。$/, '')}（${values}）。`,
-  tableOf: ({ group }) => `性质：${group}`,
   property: '性质',
 
   goToBreach: '跳到此刻',

@@ -1,28 +1,6 @@
 /** Words of the panel Votes: Chinese. */
 import { list } from '../../../scenarios/text/format.ts';
-import type { Ladder } from '../../tables/votes/ladder.ts';
 import type { votesInEnglish } from '../votes.ts';
-
-function outcome({ server, from, mine, theirs, outcome, decidedBy, rungs }: Ladder): string {
-  const rung = rungs.find(({ standing }) => standing === 'decides');
-  const [better, worse] = outcome === 'mine' ? [rung?.mine, rung?.theirs] : [rung?.theirs, rung?.mine];
-  const numbers = rung === undefined ? '' : `（${better ?? '–'} 对 ${worse ?? '–'}）`;
-  switch (outcome) {
-    case 'same':
-      return `两张选票相同，都投 ${theirs}：${server} 不作改变，${from} 算作 ${theirs} 的一票。`;
-    case 'kept':
-      return `收到的选票更优，但有一个变体让 ${server} 保留自己的选票。`;
-    case 'theirs':
-      if (mine === null)
-        return `${server} 是观察者，不提名任何人，所以任何选票都更优：它采用投给 ${theirs} 的这一张。`;
-      if (theirs === mine) return `收到的选票更优${numbers}：${server} 采用它，仍投 ${theirs}。`;
-      return `收到的选票更优${numbers}：${server} 从此改投 ${theirs}，不再投 ${mine}。`;
-    case 'mine':
-      if (decidedBy === 'round') return `收到的选票属于更早的轮次${numbers}：不论内容，一律丢弃。`;
-      if (decidedBy === 'weight0') return `${theirs} 的权重为 0：谁也不能投它。`;
-      return `自己的选票更优${numbers}：${server} 仍投 ${mine ?? '无'}。`;
-  }
-}
 
 export const votesInChinese: typeof votesInEnglish = {
   looking: (p) => `${list(p.servers, 'zh-CN')} 正在寻找领导者。`,
@@ -69,32 +47,7 @@ export const votesInChinese: typeof votesInEnglish = {
     votes: (p) => `等选票；${p.time} 再次发出自己的选票`,
   },
 
-  // The ladder.
-  ladder: '最近一次选票比较',
-  ladderOf: (p) => `服务器 ${p.server} 把自己的选票与 ${p.from} 发来的选票相比`,
-  noLadder: (p) => (p.server === null ? '还没有比较过选票。' : `服务器 ${p.server} 还没有比较过选票。`),
-  fresh: (p) => `${p.server} 刚刚进入第 ${p.round} 轮：此前收到的选票作废，它从提名自己重新开始。`,
-  compared: '比较项',
-  mine: (p) => `自己的（${p.server}）`,
-  theirs: (p) => `收到的（${p.from}）`,
-  result: '结果',
-  rungs: { round: '轮次 round', weight: '权重', peerEpoch: 'peerEpoch', zxid: 'zxid', sid: 'sid' },
-  standings: {
-    equal: '相等：看下一级',
-    notLookedAt: '没有看',
-    passedOver: '不同，但有变体不看这一级',
-  },
-  decided: {
-    theirs: '由此决定：收到的更优',
-    mine: '由此决定：自己的更优',
-    kept: '由此决定：收到的更优，但被变体忽略',
-    same: '相等',
-  },
-  outcome,
   toComparison: '转到这次比较',
-  atComparison: '当前行就是这次比较',
-  previous: (p) => `${p.server} 的上一次`,
-  next: (p) => `${p.server} 的下一次`,
 
   // outofelection.
   outside: (p) => `outofelection：已有领导者的服务器的选票（${p.count}）`,

@@ -110,8 +110,7 @@ export function routesOf(
         [message.text, message.arrivedText ?? []].map((text) => boxOf(text, place));
       const isFree = ({ rest, aside }: Pick<Route, 'rest' | 'aside'>): boolean =>
         sizes(placeOn(lane, rest, aside)).every(
-          (box) =>
-            Math.abs(box.x) + box.width / 2 < frame.width / 2 && !taken.some((other) => overlap(box, other)),
+          (box) => isWithin(box, frame) && !taken.some((other) => overlap(box, other)),
         );
       const place = ASIDES.flatMap((aside) =>
         SHARES.filter((rest) => rest <= reach - (isStopped ? 0.12 : 0)).map((rest) => ({ rest, aside })),
@@ -121,8 +120,12 @@ export function routesOf(
     });
 }
 
+const isWithin = ({ x, y, width, height }: Frame, frame: Frame): boolean =>
+  Math.abs(x) + width / 2 < frame.width / 2 &&
+  Math.abs(y - frame.y - frame.height / 2) + height / 2 < frame.height / 2;
+
 const SHARES = Array.from({ length: 24 }, (_, k) => 0.96 - 0.04 * k);
-const ASIDES = [0, 26, -26, 52, -52, 78, -78];
+const ASIDES = [0, 26, -26, 52, -52, 78, -78, 104, -104, 130, -130];
 
 const placeOn = (lane: Lane, share: number, aside: number): Point =>
   towards(pointOn(lane, share), directionFrom(lane.start, lane.end) + Math.PI / 2, aside);

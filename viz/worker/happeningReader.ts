@@ -13,8 +13,6 @@ const kinds: Readonly<Partial<Record<Line['id'], HappeningKind>>> = {
   'line.started': 'start',
   'line.leaderLost': 'loss',
   'line.steppedDown': 'loss',
-  'line.roundAdopted': 'round',
-  'line.voteChanged': 'vote',
   'line.leaderActive': 'established',
   'line.roundStarted': 'sequel',
   'line.waiting': 'sequel',
@@ -109,9 +107,16 @@ export class HappeningReader {
     const add = (kind: HappeningKind, more: Partial<Open> = {}): Open =>
       this.add(kind, row, { line, ...more });
     switch (line.id) {
-      case 'line.voteChanged':
       case 'line.roundAdopted':
-        return void add(kinds[line.id] ?? 'vote', { sent: arrived(`vote ${line.params.from}>${row.node}`) });
+        return void add('round', { sent: arrived(`vote ${line.params.from}>${row.node}`) });
+      case 'line.voteChanged': {
+        const { from, after, isObserver } = line.params;
+        const isSilent = isObserver || after === null || after.leader === row.node;
+        return void add(
+          isSilent ? 'sequel' : 'vote',
+          isSilent ? {} : { sent: arrived(`vote ${from}>${row.node}`) },
+        );
+      }
       case 'line.elected':
       case 'line.joined': {
         const { state, leader } = line.params;

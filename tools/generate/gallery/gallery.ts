@@ -8,7 +8,7 @@ export const entries: readonly GalleryEntry[] = [
     {
       name: 'red-and-blue',
       caption:
-        'In a partition, 5 and 1 have only proposed "red", so it is hollow. 2, 3 and 4 are a quorum, and have committed "blue".',
+        'In a partition, 5 and 1 have only proposed "red", so it is hollow. 2, 3 and 4 are a quorum: 4 has sent "blue" to 2 and 3, and committed it.',
       story: 'why-a-quorum',
     },
     lineOf('line.healed', null, -1),
@@ -26,10 +26,11 @@ export const entries: readonly GalleryEntry[] = [
     {
       name: 'tally',
       caption:
-        'Server 3 has the votes of 1, 2 and 3, a quorum, so its ring is closed. It waits 200 ms for a better vote.',
+        '1 and 2 have compared the vote of 3 with their own. It has the votes of 1, 2 and 3, a quorum. It waits 200 ms for a better vote.',
       story: 'fresh-five',
     },
     lineOf('line.waiting', 3),
+    { layers: ['votes', 'epochs'] },
   ),
   clusterEntry(
     {

@@ -6,11 +6,20 @@ import type { Cursor } from '../../../viz/trace/pace.ts';
 import type { Replay } from '../../../viz/trace/replay.ts';
 import { pictureIn } from '../../../viz/picture/painter.ts';
 import { svgFile } from '../../../viz/picture/standalone.ts';
-import { plain, type SceneOptions, stageOf } from '../../../viz/picture/scene.ts';
+import { stageOf } from '../../../viz/picture/scene.ts';
 import type { Theme } from '../../../viz/look/palette.ts';
 import { english } from './allWords.ts';
 import { replayOfStory } from './replays.ts';
 import { drawWhole, sceneAt } from '../../../viz/picture/traffic.ts';
+import { captionOf } from '../../../viz/picture/caption/captionOf.ts';
+import { namedMarks, obstaclesIn, routesOf } from '../../../viz/picture/namedMarks.ts';
+import { paintNamed } from '../../../viz/picture/paintNamed.ts';
+import type { Layers } from '../../../viz/state/lab.ts';
+import { motionsIn } from '../../../viz/state/motionsShown.ts';
+import { motionAt } from '../../../viz/trace/motions.ts';
+import { loadSpeech } from '../../../viz/words/speech.ts';
+
+const speech = await loadSpeech('en', true);
 
 /** One picture. */
 export interface GalleryEntry {
@@ -74,11 +83,8 @@ export const lineOf =
 export function clusterEntry(
   { name, caption, story }: { readonly name: string; readonly caption: string; readonly story: string },
   moment: Moment,
-  more: {
-    readonly themes?: readonly Theme[];
-    readonly options?: Partial<SceneOptions>;
-    readonly layers?: readonly LayerName[];
-  } = {},
+  /** With `layers`, it shows the motion that has led there, as the player does. Without, all traffic. */
+  more: { readonly themes?: readonly Theme[]; readonly layers?: readonly LayerName[] } = {},
 ): GalleryEntry {
   const replay = replayOfStory(story);
   const cursor = moment(replay);
@@ -90,14 +96,16 @@ export function clusterEntry(
     themes: more.themes ?? ['light'],
     styles: ['viz/picture/picture.css'],
     draw(svg) {
-      const stage = stageOf(replay, english.rooms.cluster, more.layers && new Set(more.layers));
-      const scene = sceneAt(stage, cursor, { ...plain, ...more.options });
-      // Chosen layers are about data, not about messages.
-      drawWhole(
-        pictureIn(svg),
-        more.layers === undefined ? scene : { ...scene, messages: [] },
-        english.rooms.cluster,
-      );
+      const layers: Layers = new Set(more.layers ?? [...replay.summary.show.layers, 'traffic']);
+      const stage = stageOf(replay, english.rooms.cluster, layers);
+      const [picture, scene] = [pictureIn(svg), sceneAt(stage, cursor)];
+      const motion = motionAt(motionsIn(replay, layers, null, []), cursor.i);
+      if (more.layers === undefined || motion === null) return drawWhole(picture, scene, stage.words);
+      const shown = { replay, i: cursor.i, state: replay.store.stateAfter(cursor.i) };
+      const { messages } = captionOf(motion, shown, speech, layers);
+      const routes = routesOf(messages, scene, { ...shown, columns: replay.columns, to: motion.to });
+      picture.draw(scene, stage.words);
+      paintNamed(picture, namedMarks(routes, obstaclesIn(scene), 1));
     },
   };
 }

@@ -15,10 +15,10 @@ const numbers = {
   layers: ['votes', 'epochs', 'logs'],
   steps: [
     {
-      at: { line: 'clientAnswered', skip: 1 },
+      at: { line: 'clientAnswered' },
       headline: 'Each entry has a number',
       says: '#3 is the first leader, and its time in office is epoch 1. It numbers each entry of the log with a zxid: the epoch, then a counter. "red" is 1.2; the first entry opened the session of the client.',
-      scene: ['3 leads', '1,3: red committed', '1,2,3: epoch 1'],
+      scene: ['3 leads', '1,3: red committed', '1,2,3: last is red', '1,2,3: epoch 1'],
       asks: 'The client writes blue. Which zxid does that get?',
       choices: [
         right('1.3', 'The epoch stays, and the counter grows.'),

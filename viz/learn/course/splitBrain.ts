@@ -67,7 +67,7 @@ const real = {
       at: { line: 'killed', by: 2 },
       headline: 'A real bug',
       says: 'The voters are changing from #1, #2 and #3 to #3 and #4. #2 has agreed to that, and has crashed. Its disk notes the change as pending: the dashed list.',
-      scene: ['2 is down', '3 leads'],
+      scene: ['2 is down', '2: 3,4'],
       asks: '#3 and #4 save a value. Then #1 and #2, cut off from them, start. May these two elect a leader?',
       choices: [
         wrong(
@@ -80,7 +80,7 @@ const real = {
     {
       at: 'end',
       headline: 'ZooKeeper lets them',
-      says: '#2 was started twice, and the first start deleted its note. So the old voters and the new ones each have a quorum, and share no server. #2 leads without "x=1", which was confirmed. This bug, restart-forgets-pending, is open in ZooKeeper.',
+      says: '#2 was started twice, and the first start deleted its note. So the old voters and the new ones each have a quorum. #2 leads without "x=1", which was confirmed. This bug is still open in ZooKeeper.',
       scene: ['2,3 leads', '3,4: x=1 committed', '!2: x=1 committed'],
     },
   ],

@@ -46,9 +46,9 @@ export function captionOf(
     ...outcome,
     ...ofKind(parts, 'other').flatMap(({ line }) => (line === null ? [] : [context.tell(line)])),
   ];
-  return action.length === 0
-    ? { action: after, outcome: [], messages }
-    : { action, outcome: after, messages };
+  if (action.length > 0) return { action, outcome: after, messages };
+  const line = parts[0]?.line ?? null;
+  return { action: after.length > 0 || line === null ? after : [context.tell(line)], outcome: [], messages };
 }
 
 const REMOVED_MAX = 3;

@@ -53,7 +53,7 @@ const real: Texts['parts'][2] = {
     },
     {
       headline: 'ZooKeeper 却允许了',
-      says: '#2 启动了两次，第一次启动删掉了那条记录。于是新旧投票者各有一个法定人数，彼此没有共同的服务器。#2 成了 Leader，却没有已确认的 “x=1”。这个缺陷叫 restart-forgets-pending，在 ZooKeeper 中尚未修复。',
+      says: '#2 启动了两次，第一次启动删掉了那条记录。于是新旧投票者各有一个法定人数。#2 成了 Leader，却没有已确认的 “x=1”。这个缺陷在 ZooKeeper 中尚未修复。',
     },
   ],
 };

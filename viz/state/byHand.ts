@@ -10,8 +10,10 @@ import type { Motion } from '../trace/motions.ts';
 import type { HandAction, Shown } from './lab.ts';
 import { valuesWritten, WRITTEN_PATH } from './requests.ts';
 
-/** Time enough to open a session. A fault comes this much later, so that a later Write can open one before it. */
+/** Time enough to open a session. */
 const OPENING_US = 50_000;
+/** An action comes this much later: a later Write can open a session before it, and it does not join the motion that has just ended. */
+const DELAY_US = OPENING_US + 1_000;
 
 const at = (us: number, words: string): string => `${momentAt(1_000 * Math.ceil(us / 1_000)).at} ${words}`;
 
@@ -21,7 +23,7 @@ export function interventionsFor(
   shown: Shown,
   done: readonly string[],
 ): readonly string[] {
-  const laterUs = shown.row.t + OPENING_US + 1_000;
+  const laterUs = shown.row.t + DELAY_US;
   switch (action.kind) {
     case 'write':
       return writing(action.server, shown, done);
@@ -59,14 +61,17 @@ function writing(
     ({ server, followers, isEstablished }) => isEstablished && (server.id === id || followers.includes(id)),
   );
   const isServing = state.servers.some((one) => one.id === id && one.isServing);
-  if (isServing && (cast.isStandalone || leader?.canCommit === true)) return [at(row.t + 1, write)];
+  if (isServing && (cast.isStandalone || leader?.canCommit === true)) return [at(row.t + DELAY_US, write)];
   const next = overview.looks.find((look) => look.server === id && look.isServing && look.row > i);
   if (next !== undefined && (leader === undefined || !isServing))
     return [at(timeAt(replay.columns, next.row) + OPENING_US, write)];
   const open = overview.troubles.filter(({ from, to }) => from <= i && (to === null || to > i));
   const faultUs = Math.max(0, ...open.map(({ from }) => timeAt(replay.columns, from)));
-  if (!isServing || faultUs < OPENING_US) return [at(row.t + 1, write)];
-  return [at(faultUs - OPENING_US, `open ${id} client ${client}`), at(row.t + 1, `${write} session kept`)];
+  if (!isServing || faultUs < OPENING_US) return [at(row.t + DELAY_US, write)];
+  return [
+    at(faultUs - OPENING_US, `open ${id} client ${client}`),
+    at(row.t + DELAY_US, `${write} session kept`),
+  ];
 }
 
 /** @param from - The row of the action. @returns The row at which its outcome can be told. A cut waits at once, so that both sides can be written to. */

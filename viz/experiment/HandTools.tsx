@@ -1,6 +1,7 @@
 /** Cut and Heal without dragging, Undo, and the switch that makes half of the servers a quorum. */
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
 import { ServerName } from '../parts/ServerName.tsx';
 import { Sheet } from '../parts/Sheet.tsx';
 import type { Lab } from '../state/lab.ts';
@@ -15,7 +16,11 @@ export function HandTools({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const { source, settings } = lab.request.value;
   const isHalf = settings['variants'] === HALF.variants;
   const isStart = lab.screen.value === 'start';
+  // Heal stays once it has appeared, so that it keeps the focus.
+  const wasCut = useRef(false);
   if (state === undefined) return null;
+  const isCut = state.network.cuts.length > 0;
+  wasCut.current ||= isCut;
   return (
     <div class="handTools">
       <div class="act">
@@ -24,13 +29,11 @@ export function HandTools({ lab }: { readonly lab: Lab }): JSX.Element | null {
             {(close) => <Sides lab={lab} close={close} />}
           </Sheet>
         )}
-        <button
-          type="button"
-          aria-disabled={state.network.cuts.length === 0}
-          onClick={() => state.network.cuts.length > 0 && act.byHand({ kind: 'heal' })}
-        >
-          {own.heal}
-        </button>
+        {wasCut.current ? (
+          <button type="button" aria-disabled={!isCut} onClick={() => isCut && act.byHand({ kind: 'heal' })}>
+            {own.heal}
+          </button>
+        ) : null}
         {lab.canUndo.value ? (
           <button type="button" onClick={() => act.undo()}>
             {own.undo}

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ProcessId } from '../../../sim/index.ts';
+import { lessMotion } from '../../state/director.ts';
 import type { Lab, Shown } from '../../state/lab.ts';
 import { picked } from '../../tables/data/picked.ts';
 import type { ClientLabel } from '../../trace/clientText.ts';
@@ -22,9 +23,6 @@ interface RequestFormProps {
   readonly through: ProcessId | null;
   readonly close: () => void;
 }
-
-/** Who wants less motion steps through the run instead. */
-const hasMotion = (): boolean => !matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 /** A znode that no story has. */
 const FIRST_PATH = '/test';
@@ -90,7 +88,7 @@ export function RequestForm({ lab, at, clients, through, close }: RequestFormPro
             onClick={() => {
               if (!canAsk(name, form)) return;
               close();
-              void lab.act.interveneHere(requestWords(name, form, through), { plays: hasMotion() });
+              void lab.act.interveneHere(requestWords(name, form, through), { plays: !lessMotion().matches });
             }}
           >
             {own.requests[name]}

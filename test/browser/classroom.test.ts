@@ -19,7 +19,7 @@ const isInView = (page: Page, selector: string): Promise<boolean> =>
       return top >= 0 && bottom <= floor && right <= innerWidth;
     });
 
-it('a first visit fits its window, and in Present the answer and the faults do not move the picture', async () => {
+it('a first visit fits its window, and in Present the answer and a selected server do not move the picture', async () => {
   await opener.onPage(
     '',
     async (page) => {
@@ -42,9 +42,10 @@ it('a first visit fits its window, and in Present the answer and the faults do n
       await page.locator('#answer').waitFor();
       await page.locator('#picture [data-process="3"]').click();
       await shown(page);
-      await expect.poll(() => isInView(page, '.menuRow')).toBe(true);
+      await page.locator('#because', { hasText: 'LEADING' }).waitFor();
+      expect(await isInView(page, '#because')).toBe(true);
       expect(await page.locator('#picture').boundingBox()).toEqual(box);
-      expect(await page.locator('.mapFuture').isVisible()).toBe(true);
+      expect(await page.locator('#steps').isVisible()).toBe(true);
     },
     { width: 844, height: 390, isMotionReduced: true },
   );

@@ -4,7 +4,7 @@ import { addressWith, goTo, Opener, press } from './opener.ts';
 
 it('cuts a client off with a click, and lists sessions in the console', async () => {
   const opener = await Opener.start();
-  await opener.onPage('#story=session-survives', async (page) => {
+  await opener.onPage('#story=session-survives&traffic=1', async (page) => {
     await goTo(page, Math.floor(Number(await page.locator('#scrubber').getAttribute('max')) * 0.8));
     await page.locator('.faultMenuButton button').click();
     await page.locator('#target').selectOption('s4');

@@ -5,6 +5,9 @@ import { FIRST_LOAD_KB_MAX, firstLoad } from '../../bench/browser/firstLoad.ts';
 import { prepare, violationsHere } from './access.ts';
 import {
   addressWith,
+  captionOn,
+  captionSays,
+  dragCut,
   entriesAt,
   follow,
   headline,
@@ -22,26 +25,30 @@ beforeAll(async () => {
   opener = await Opener.start();
 });
 
-/** Controls and words outside the picture, and the picture's share of the window. */
+/** Controls and words outside the picture and its caption, and the share of the window that these two have. */
 const measure = (page: Page) =>
   page.evaluate(() => {
-    const isCounted = (one: Element) => one.checkVisibility() && one.closest('#picture, .unseen') === null;
+    const isCounted = (one: Element) =>
+      one.checkVisibility() && one.closest('#picture, .caption, .unseen') === null;
     const controls = [...document.querySelectorAll('button, a, input, select, summary')].filter(isCounted);
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     let text = '';
     while (walker.nextNode() !== null)
       if (isCounted(walker.currentNode.parentElement as Element))
         text += ` ${walker.currentNode.textContent}`;
-    const { width, height, bottom } = (document.querySelector('#picture') as Element).getBoundingClientRect();
+    const boxes = [...document.querySelectorAll('#picture, .caption')].map((one) =>
+      one.getBoundingClientRect(),
+    );
+    const bottom = Math.max(...boxes.map((box) => box.bottom));
     return {
       controls: controls.length,
       words: text.match(/\p{L}{2,}/gu)?.length ?? 0,
-      share: (width * height) / (innerWidth * innerHeight),
+      share: boxes.reduce((sum, { width, height }) => sum + width * height, 0) / (innerWidth * innerHeight),
       isInView: bottom <= innerHeight && document.documentElement.scrollHeight <= innerHeight,
     };
   });
 
-it('has at most 15 controls and 60 words, a picture of half the window, and nothing that axe finds', async () => {
+it('has at most 15 controls and 45 words beside a captioned picture of half the window, and nothing that axe finds', async () => {
   await opener.onPage(
     '',
     async (page) => {
@@ -54,10 +61,11 @@ it('has at most 15 controls and 60 words, a picture of half the window, and noth
         await expect.poll(() => textsBelow(page, 12)).toEqual([]);
         const { controls, words, share, isInView } = await measure(page);
         expect(
-          [controls <= 15, words <= 60, share >= 0.5, isInView],
+          [controls <= 15, words <= 45, share >= 0.5, isInView],
           `${controls} ${words} ${share}`,
         ).toEqual([true, true, true, true]);
       }
+      expect((await captionOn(page)).match(/\p{L}{2,}/gu)?.length).toBeLessThanOrEqual(25);
       // With less motion it stands still.
       expect(await page.getByRole('button', { name: 'Pause', exact: true }).count()).toBe(0);
       await prepare(page);
@@ -89,7 +97,9 @@ it('Write and Kill act at once, by keyboard; the tables are one press away, and 
     '',
     async (page) => {
       await pressByKeyboard(page, 'Write through server 1');
-      await expect.poll(() => entriesAt(page, 5)).toEqual(['red committed']);
+      await expect.poll(() => entriesAt(page, 1)).toEqual(['red committed']);
+      await page.keyboard.press('End');
+      expect(await entriesAt(page, 5)).toEqual(['red committed']);
       await pressByKeyboard(page, 'Kill server 3');
       await expect.poll(() => headline(page)).toBe('Server 5 leads');
       expect(await entriesAt(page, 3)).toEqual(['red committed']);
@@ -107,6 +117,22 @@ it('Write and Kill act at once, by keyboard; the tables are one press away, and 
       await page.reload();
       await shown(page);
       expect(await page.locator('#tab-votes').isVisible()).toBe(true);
+    },
+    { isMotionReduced: true },
+  );
+});
+
+it('three gestures show why a minority cannot write', async () => {
+  await opener.onPage(
+    '',
+    async (page) => {
+      await page.keyboard.press('End');
+      await dragCut(page, [2, 3], [4, 5]);
+      await captionSays(page, '3 and 4: 2 of 5, no quorum');
+      await press(page, 'Write through server 3');
+      await captionSays(page, 'red is not confirmed: only 2 of 5 have it');
+      await expect.poll(() => entriesAt(page, 4)).toEqual(['red proposed']);
+      expect(await entriesAt(page, 5)).toEqual([]);
     },
     { isMotionReduced: true },
   );

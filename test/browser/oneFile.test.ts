@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser } from 'playwright-core';
 import { folderWith, zablab } from '../cli/terminal.ts';
-import { follow, leaderOn, Opener, press, rowOn, shown } from './opener.ts';
+import { follow, goTo, leaderOn, Opener, press, rowOn, shown } from './opener.ts';
 
 const folder = folderWith({});
 let browser: Browser;
@@ -35,7 +35,9 @@ describe('a run in one file', () => {
     });
     await page.goto(pathToFileURL(path).href);
     await shown(page);
-    expect(await leaderOn(page)).toBe('4');
+    expect(await rowOn(page)).toBe(0);
+    await page.keyboard.press('End');
+    await expect.poll(() => leaderOn(page)).toBe('4');
     await press(page, 'Tables');
     await page.locator('#tab-log').click(); // Its code is loaded later in the page of many files.
     await shown(page);
@@ -43,7 +45,7 @@ describe('a run in one file', () => {
     await page.keyboard.press('c');
     await page.waitForFunction(() => location.hash.includes('kill+4'));
     await shown(page);
-    await press(page, 'To the start (Home)');
+    await goTo(page, 0);
     expect(await rowOn(page)).toBe(0);
 
     await follow(page, '#lesson=try-four');

@@ -2,22 +2,27 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
+import { expect } from 'vitest';
 import { launchBrowser } from '../../bench/browser/launch.ts';
 import { type Served, serve } from '../../bench/browser/serve.ts';
 import type { Counters } from '../../viz/state/counters.ts';
 
 const folder = resolve(import.meta.dirname, '../../dist/page');
 
-export interface OpenOptions extends Pick<BrowserContextOptions, 'forcedColors'> {
+export interface OpenOptions extends Pick<BrowserContextOptions, 'forcedColors' | 'hasTouch'> {
   readonly width?: number;
   readonly height?: number;
   readonly isMotionReduced?: boolean;
 }
 
+type Point = Readonly<Record<'x' | 'y', number>>;
+type Neighbours = readonly [number, number];
+
 /** The first story at its end, with all controls. */
 export const WITH_TABLES = '#story=fresh-five&tables=1';
 
-const newContext = (browser: Browser): Promise<BrowserContext> => browser.newContext({ locale: 'en-US' });
+const newContext = (browser: Browser, options: BrowserContextOptions = {}): Promise<BrowserContext> =>
+  browser.newContext({ locale: 'en-US', ...options });
 
 let started: Promise<Opener> | null = null;
 
@@ -59,10 +64,11 @@ export class Opener {
   async onPage(
     hash: string,
     look: (page: Page) => Promise<void>,
-    { width = 1280, height = 800, isMotionReduced = false, ...media }: OpenOptions = {},
+    { width = 1280, height = 800, isMotionReduced = false, hasTouch = false, ...media }: OpenOptions = {},
   ): Promise<void> {
-    const page = await this.context.newPage();
-    const devTools = await this.context.newCDPSession(page);
+    const context = hasTouch ? await newContext(this.browser, { hasTouch }) : this.context;
+    const page = await context.newPage();
+    const devTools = await context.newCDPSession(page);
     await Promise.all([
       page.setViewportSize({ width, height }),
       page.emulateMedia({ reducedMotion: isMotionReduced ? 'reduce' : 'no-preference', ...media }),
@@ -203,6 +209,39 @@ export const entriesAt = (page: Page, server: number): Promise<readonly string[]
   page
     .locator(`.logs [data-log="${server}"] .entry`)
     .evaluateAll((all) => all.map((one) => `${one.textContent} ${one.classList[1]}`));
+
+/** The centre of a server in the window. */
+async function centreOf(page: Page, server: number): Promise<Point> {
+  const box = await page.locator(`#picture [data-process="${server}"] .body`).boundingBox();
+  if (box === null) throw new Error(`server ${server} is not drawn`);
+  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+}
+
+/** A line across the ring, from between two neighbours to between two others. */
+export async function lineBetween(
+  page: Page,
+  from: Neighbours,
+  to: Neighbours,
+): Promise<readonly [Point, Point]> {
+  const between = async ([one, other]: Neighbours): Promise<Point> => {
+    const [a, b] = [await centreOf(page, one), await centreOf(page, other)];
+    return { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
+  };
+  return [await between(from), await between(to)];
+}
+
+export async function dragCut(page: Page, from: Neighbours, to: Neighbours): Promise<void> {
+  const [start, end] = await lineBetween(page, from, to);
+  await page.mouse.move(start.x, start.y);
+  await page.mouse.down();
+  await page.mouse.move(end.x, end.y, { steps: 3 });
+  await page.mouse.up();
+}
+
+/** Waits for a sentence below the picture. */
+export async function captionSays(page: Page, text: string | RegExp): Promise<void> {
+  await expect.poll(() => captionOn(page)).toMatch(text);
+}
 
 /** Both sentences below the picture. */
 export const captionOn = async (page: Page): Promise<string> =>

@@ -1,5 +1,6 @@
 /** A bug of the museum and a recording: each opens on its damage. */
 import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { prepare, violationsHere } from '../../browser/access.ts';
 import { Opener, press, pressByKeyboard, shown } from '../../browser/opener.ts';
@@ -9,7 +10,22 @@ beforeAll(async () => {
   opener = await Opener.start();
 });
 
-it('a card opens on the damage, with the entry marked, and "Run with the fix" ends in a verdict', async () => {
+/** The marked cells of the logs, each with its row and column. */
+const markedOn = (page: Page): Promise<readonly string[]> =>
+  page.locator('.logs td.marked').evaluateAll((cells: HTMLTableCellElement[]) =>
+    cells.map((cell) => {
+      const column = cell.closest('table')?.rows[0]?.cells[cell.cellIndex]?.querySelector('span');
+      return `server ${cell.parentElement?.dataset['log']}, ${column?.textContent}`;
+    }),
+  );
+
+it('the logs mark the entry that the headline is about', async () => {
+  await opener.onPage('#story=zookeeper-3911', async (page) => {
+    await expect.poll(() => markedOn(page)).toEqual(['server 1, 1.2']);
+  });
+});
+
+it('a card opens on the damage, and "Run with the fix" ends in a verdict', async () => {
   await opener.onPage(
     '',
     async (page) => {
@@ -18,14 +34,8 @@ it('a card opens on the damage, with the entry marked, and "Run with the fix" en
       await page
         .getByRole('heading', { name: 'Server 1 accepts leader 2 before 1.2 (x=1) is on its disk' })
         .waitFor();
-      expect(await page.locator('.evidence .marked th').textContent()).toBe('▶ 1.2');
-      expect(
-        await page
-          .locator('.evidence .marked td')
-          .evaluateAll((all) => all.map((cell) => cell.getAttribute('class'))),
-      ).toEqual(['missing', 'applied']);
       await page.getByRole('link', { name: 'ZOOKEEPER-3911' }).waitFor();
-      await page.locator('.breach').getByText('No, it is logged only after UPTODATE.').waitFor();
+      await page.locator('section.cause').getByText('No, it is logged only after UPTODATE.').waitFor();
       await pressByKeyboard(page, 'Run with the fix');
       await page.getByRole('heading', { name: '✓ With the fix, the same story passes' }).waitFor();
       await shown(page);
@@ -57,7 +67,8 @@ it('a recording that is dropped opens at the lost session, with a track for each
     }, text);
     await page.getByRole('heading', { name: /lost its session at/ }).waitFor();
     await shown(page);
-    expect(await page.locator('[data-track^="c"]').count()).toBeGreaterThan(0);
+    await press(page, 'Tables');
+    await expect.poll(() => page.locator('[data-track^="c"]').count()).toBeGreaterThan(0);
     const labels = () => page.locator('.mapTime').allTextContents();
     const whole = await labels();
     await pressByKeyboard(page, 'Zoom the timeline in');

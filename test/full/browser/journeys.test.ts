@@ -2,6 +2,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { containsQuorum } from '../../../model/index.ts';
 import { readAddress } from '../../../viz/state/address.ts';
+import { motionsIn } from '../../../viz/state/motionsShown.ts';
+import { layerNamesOf } from '../../../viz/state/screens.ts';
 import { leadershipAt } from '../../../viz/trace/leadership.ts';
 import { chinese } from '../../../tools/generate/gallery/allWords.ts';
 import { english } from '../../../tools/generate/gallery/allWords.ts';
@@ -10,6 +12,7 @@ import { findAlternatives } from '../../../viz/worker/whatIf.ts';
 import { digestOf, doneAt, replayAt, requestIn, stepsFrom, verdictIn } from '../../browser/inNode.ts';
 import {
   addressWith,
+  captionOn,
   digestOn,
   drawn,
   focusIn,
@@ -21,6 +24,7 @@ import {
   openTab,
   pictureOn,
   press,
+  pressByKeyboard,
   rowOn,
   shown,
   tabTo,
@@ -44,18 +48,37 @@ const establishedRow = (): number => {
 
 describe('the keyboard alone', () => {
   it('leads from the start to the first leader, and stays on the button that it presses', async () => {
-    await opener.onPage('#story=fresh-five', async (page) => {
-      await tabTo(page, english.toStart);
-      await page.keyboard.press('Enter');
-      expect([await rowOn(page), await focusIn(page)]).toEqual([0, english.toStart]);
-      await tabTo(page, english.nextKey);
+    const layers = layerNamesOf('run', freshFive.summary, { staging: null, hasTraffic: false });
+    const ends = motionsIn(freshFive, layers, null, []).map(({ to }) => to);
+    await opener.onPage(
+      `#story=fresh-five&at=${freshFive.lastRow}`,
+      async (page) => {
+        await tabTo(page, english.fromStart);
+        await page.keyboard.press('Enter');
+        expect([await rowOn(page), await focusIn(page)]).toEqual([0, english.next]);
+        const heard: (string | null)[] = [];
+        for (const row of ends) {
+          await page.keyboard.press('Enter');
+          const { headline: said, leader, isEstablished } = verdictIn(freshFive, row);
+          expect([await rowOn(page), await headline(page)]).toEqual([row, said]);
+          expect(await leaderOn(page)).toBe(leader === null ? '' : String(leader));
+          expect(await focusIn(page)).toBe(english.next);
+          heard.push(said);
+          if (isEstablished) break;
+        }
+        expect(heard).toEqual([english.noLeader, english.noLeader, english.leads({ leader: 3, epoch: 1 })]);
+      },
+      { isMotionReduced: true },
+    );
+  });
+
+  it('with all traffic, also stops where the leader is elected and not yet established', async () => {
+    await opener.onPage('#story=fresh-five&traffic=1', async (page) => {
       const heard: (string | null)[] = [];
       for (const row of stepsFrom(freshFive, 'key').slice(1)) {
-        await page.keyboard.press('Enter');
-        const { headline: said, leader, isEstablished } = verdictIn(freshFive, row);
+        await page.keyboard.press('Shift+ArrowRight');
+        const { headline: said, isEstablished } = verdictIn(freshFive, row);
         expect([await rowOn(page), await headline(page)]).toEqual([row, said]);
-        expect(await leaderOn(page)).toBe(leader === null ? '' : String(leader));
-        expect(await focusIn(page)).toBe(english.nextKey);
         if (heard.at(-1) !== said) heard.push(said);
         if (isEstablished) break;
       }
@@ -69,7 +92,7 @@ describe('the keyboard alone', () => {
 
   it('steps by events, by one server, along a message, and to either end', async () => {
     const { steps, lastRow } = freshFive;
-    await opener.onPage('#story=fresh-five&at=0', async (page) => {
+    await opener.onPage('#story=fresh-five&at=0&traffic=1', async (page) => {
       const walk = async (key: string, next: (i: number) => number, times: number): Promise<void> => {
         for (let k = 0; k < times; k++) {
           const expected = next(await rowOn(page));
@@ -125,7 +148,7 @@ describe('playing', () => {
   it('goes at the pace of the run, either way, pauses where it is, and stops at its ends', async () => {
     const { pace } = freshFive;
     await opener.onPage(
-      '#story=fresh-five&at=0',
+      '#story=fresh-five&at=0&traffic=1',
       async (page) => {
         await opener.pauseClock(page);
         await page.keyboard.press('Space');
@@ -154,7 +177,7 @@ describe('playing', () => {
   it('goes in steps where less motion is asked for', async () => {
     const rows = stepsFrom(freshFive, 'detail');
     await opener.onPage(
-      '#story=fresh-five&at=0&speed=2',
+      '#story=fresh-five&at=0&speed=2&tables=1',
       async (page) => {
         await opener.pauseClock(page);
         await page.keyboard.press('Space');
@@ -232,38 +255,21 @@ describe('what is done to a run', () => {
     const { quorum } = freshFive.summary.cast;
     await opener.onPage(`#story=fresh-five&at=${at}`, async (page) => {
       await page.keyboard.press('x');
-      const dialog = page.getByRole('dialog');
-      await dialog.waitFor();
       const sides = { A: [2, 3], B: [1, 4, 5] } as const;
-      for (const [name, members] of Object.entries(sides))
-        for (const id of members) {
-          const radio = dialog
-            .getByRole('group', { name: new RegExp(`^Server ${id},`) })
-            .getByLabel(name, { exact: true });
-          await radio.focus();
-          await page.keyboard.press('Space');
-        }
-      const running = new Set(
-        freshFive.store.stateAfter(at).servers.flatMap(({ id, isUp }) => (isUp ? [id] : [])),
-      );
-      const said = Object.entries(sides).map(([name, members]) => {
-        const up = members.filter((id) => running.has(id));
-        const hasQuorum = containsQuorum(quorum, up);
-        return `${name} ${up.length} ${hasQuorum}`;
-      });
-      const texts = (await dialog.locator('.sideTexts p').allTextContents()).slice(0, 2);
-      expect(
-        texts.map(
-          (text) => `${/\b[AB]\b/.exec(text)?.[0]} ${/\d/.exec(text)?.[0]} ${!text.includes('no quorum')}`,
-        ),
-      ).toEqual(said);
-      await dialog.getByRole('button', { name: faults.apply }).focus();
-      await page.keyboard.press('Enter');
+      for (const id of sides.A) await pressByKeyboard(page, english.startOf({ server: id }));
+      await pressByKeyboard(page, english.cut);
       const hash = await addressWith(page, /do=\S+ partition /);
       await shown(page);
       const run = replayAt(hash);
       expect(await digestOn(page)).toBe(digestOf(hash));
+      await page.locator('#outcome', { hasText: 'quorum' }).waitFor();
       expect(await rowOn(page)).toBe(doneAt(run));
+      const { servers } = run.store.stateAfter(doneAt(run));
+      for (const members of Object.values(sides)) {
+        const up = members.filter((id) => servers.some((one) => one.id === id && one.isUp));
+        const standing = containsQuorum(quorum, up) ? 'a quorum' : 'no quorum';
+        expect(await captionOn(page)).toContain(`${members.at(-1)}: ${up.length} of 5, ${standing}`);
+      }
       const cuts = run.store.stateAfter(await rowOn(page)).network.cuts;
       expect([...cuts].toSorted()).toEqual(
         sides.A.flatMap((a) => sides.B.flatMap((b) => [`${a}>${b}`, `${b}>${a}`])).toSorted(),
@@ -278,7 +284,7 @@ describe('what is done to a run', () => {
 
   it('is taken back by the Back button of the browser too, and so is another story', async () => {
     const at = establishedRow();
-    await opener.onPage(`#story=fresh-five&at=${at}&sel=s3`, async (page) => {
+    await opener.onPage(`#story=fresh-five&at=${at}&sel=s3&tables=1`, async (page) => {
       const before = await digestOn(page);
       await press(page, faults.pause);
       await addressWith(page, /do=\S+ pause 3/);

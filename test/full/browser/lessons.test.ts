@@ -6,6 +6,8 @@ import { termsInEnglish as terms } from '../../../viz/words/terms.ts';
 import { lessonsInEnglish as own } from '../../../viz/words/lessons.ts';
 import { oneIn } from '../../support/amount.ts';
 import {
+  captionOn,
+  drawn,
   entriesAt,
   follow,
   headline,
@@ -13,6 +15,7 @@ import {
   Opener,
   press,
   pressByKeyboard,
+  rowOn,
   shown,
   textsBelow,
 } from '../../browser/opener.ts';
@@ -22,10 +25,22 @@ beforeAll(async () => {
   opener = await Opener.start();
 });
 
-/** Without motion the run is at the next step at once. */
+/** With less motion, each motion ends at once. */
 const options = { isMotionReduced: true };
 
 const says = (page: Page, text: string) => page.locator('.lesson').getByText(text).waitFor();
+
+const unmarked = (text = ''): string => text.replaceAll('#', '');
+
+/** Plays one motion after the other, until the lesson is at a stop. */
+async function toStop(page: Page, goOn = () => pressByKeyboard(page, own.goOn)): Promise<void> {
+  for (;;) {
+    await drawn(page);
+    await page.locator('.lesson .next').waitFor();
+    if ((await page.locator('.lesson .says').count()) > 0) return;
+    await goOn();
+  }
+}
 
 it('the first lesson is taken by keyboard alone, and each answer has its reply', async () => {
   await opener.onPage(
@@ -41,11 +56,13 @@ it('the first lesson is taken by keyboard alone, and each answer has its reply',
       await page.goBack();
       await pressByKeyboard(page, `1. ${lessons.en[0]?.title}`);
       await pressByKeyboard(page, 'Yes');
-      await says(page, `${own.wrong} The value is on disk`);
+      await toStop(page);
+      await says(page, `${own.yourAnswer} Yes. ${own.wrong} ${own.answerIs} No. The value is on disk`);
       await pressByKeyboard(page, own.goOn);
       await says(page, 'Each keeps its own copy');
       await pressByKeyboard(page, 'Yes');
-      await says(page, `${own.right} It asks another server.`);
+      await toStop(page);
+      await says(page, `${own.right} ${own.answerIs} Yes. It asks another server.`);
       // Something else, and back.
       await page.keyboard.press('2');
       await page.keyboard.press('c');
@@ -68,9 +85,13 @@ it('a remote control leads through a lesson to its end, with no text below 20 px
         await page.getByRole('button', { name: lesson.title }).click();
         for (const [at, { part, step }] of placesOf(lesson).entries()) {
           if (at > 0) await page.keyboard.press('PageDown');
-          await says(page, part.steps[step]?.says ?? '');
+          await toStop(page, async () => {
+            expect(await textsBelow(page, 20)).toEqual([]);
+            await page.keyboard.press('PageDown');
+          });
+          await says(page, unmarked(part.steps[step]?.says));
           expect([await headline(page), await textsBelow(page, 20)]).toEqual([
-            part.steps[step]?.headline,
+            unmarked(part.steps[step]?.headline),
             [],
           ]);
         }
@@ -82,21 +103,23 @@ it('a remote control leads through a lesson to its end, with no text below 20 px
   );
 });
 
-it('an answer has its verdict within 5 s; Play, Skip and an earlier link lead on as well', async () => {
+it('an answer plays one motion, which then waits; Play and Skip lead to the verdict, and PageUp back', async () => {
   await opener.onPage('#lesson=quorum.3', async (page) => {
     await says(page, 'Will 5 confirm it?');
     await opener.pauseClock(page);
     await press(page, 'No');
-    await page.clock.runFor(500);
-    await says(page, '5 and 1 write red to their logs.');
-    await page.clock.runFor(4_400);
-    await says(page, `${own.right} A write needs a quorum, too.`);
+    await page.clock.runFor(1_500);
+    await says(page, `${own.yourAnswer} No.`);
+    const waiting = [await rowOn(page), await captionOn(page)];
+    await page.clock.runFor(5_000);
+    expect([await rowOn(page), await captionOn(page)]).toEqual(waiting);
+    await press(page, 'Play');
+    await page.clock.runFor(20_000);
+    await says(page, `${own.right} ${own.answerIs} No. A write needs a quorum, too.`);
     expect(await entriesAt(page, 1)).toEqual(['red proposed']);
     await page.keyboard.press('PageUp');
     await page.clock.runFor(200);
-    await says(page, 'Will 5 confirm it?');
-    await press(page, 'Play');
-    await page.clock.runFor(200);
+    expect(await page.locator('.lesson .says').count()).toBe(0);
     await press(page, own.skip);
     await page.clock.runFor(200);
     await says(page, 'stays hollow');
@@ -116,6 +139,7 @@ it('explains a word that is pressed, and asks who will lead before it shows it',
       await says(page, 'Which server leads first?');
       expect(await leaderOn(page)).toBe('');
       await press(page, '5');
+      await toStop(page);
       await says(page, own.right);
       expect(await leaderOn(page)).toBe('5');
 

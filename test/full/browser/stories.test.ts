@@ -14,7 +14,7 @@ import {
 } from '../../../scenarios/index.ts';
 import { Trace } from '../../../sim/index.ts';
 import { oneIn } from '../../support/amount.ts';
-import { digestOn, follow, headline, leaderOn, Opener } from '../../browser/opener.ts';
+import { digestOn, follow, goTo, headline, leaderOn, Opener } from '../../browser/opener.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -89,6 +89,7 @@ it('every story has the leader, digest, rows and servers that it has in Node, wh
       const following = follow(page, `#story=${story.name}&tab=servers`);
       const { result, lastRow, moments } = inNode(story);
       await following;
+      await goTo(page, lastRow);
       expect([await digestOn(page), await leaderOn(page)], story.name).toEqual([
         result.digest,
         result.leader === null ? '' : String(result.leader),

@@ -81,10 +81,12 @@ it('a panel in a tab is drawn while that tab is open, and at no other time', asy
         await openTab(page, tab);
         await shown(page);
       });
-      expect(opening, tab).toEqual({ drawn: { [tab]: 1 }, steps: 0 });
-      const { drawn: times } = await costOf(page, () => press(page, /^One step forward/));
+      // The panel Log is a frame around the logs, which alone follow the cursor.
+      const moving = { [tab === 'log' ? 'logs' : tab]: 1 };
+      expect(opening, tab).toEqual({ drawn: { [tab]: 1, ...moving }, steps: 0 });
+      const { drawn: times } = await costOf(page, () => press(page, 'Next'));
       // What it says of the run does not change with the cursor.
-      expect(times, tab).toEqual(tab === 'about' ? always : { ...always, [tab]: 1 });
+      expect(times, tab).toEqual(tab === 'about' ? always : { ...always, ...moving });
     }
   });
 });
@@ -115,7 +117,7 @@ it('between two rows only the picture moves', async () => {
 it('a seek in a long run reads the window that it comes to, once', async () => {
   const { store } = replayAt('#story=five-elections');
   const [, second = 0] = store.firsts;
-  await opener.onPage('#story=five-elections', async (page) => {
+  await opener.onPage('#story=five-elections&traffic=1&at=99999999', async (page) => {
     const stepsTo = async (row: number) => (await costOf(page, () => goTo(page, row))).steps;
     expect(await stepsTo(100)).toBe(101);
     expect(await stepsTo(second + 900)).toBe(901);

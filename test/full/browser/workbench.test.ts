@@ -54,7 +54,7 @@ it('"zxids 8, 8, 8, 7, 7; 3 and 5 are down; who leads?" is posed by keyboard, as
       await expect.poll(() => decidedOn(page)).toBe('peerEpoch');
 
       await press(page, 'Save');
-      expect(await saved(page, 'Save the picture (SVG)')).toMatch(/^<svg.*>3\.1</s);
+      expect(await saved(page, 'Save the picture (SVG)')).toMatch(/^<svg.*>zxid 3\.1</s);
       expect(await saved(page, 'Save as a story (YAML)')).toContain('3.1');
       expect(await saved(page, 'Save as one HTML file')).toMatch(
         /name="zablab-address" content="[^"]*zxid\.1=3\.1/,
@@ -65,6 +65,7 @@ it('"zxids 8, 8, 8, 7, 7; 3 and 5 are down; who leads?" is posed by keyboard, as
       await page.getByText('Which server leads first?').waitFor();
       expect([await leaderOn(page), await page.locator('.electionLadder').count()]).toEqual(['', 0]);
       await press(page, '2');
+      await press(page, 'Skip');
       await page.getByText('2 has an earlier epoch than 1.').waitFor();
       expect(await decidedOn(page)).toBe('peerEpoch');
     },
@@ -72,9 +73,57 @@ it('"zxids 8, 8, 8, 7, 7; 3 and 5 are down; who leads?" is posed by keyboard, as
   );
 });
 
-it('draws an example for a rung, and adds and removes servers', async () => {
+it('a case is set as homework, and the link that a student hands in shows question, answer and verdict', async () => {
+  const options = { isMotionReduced: true };
+  const links = { set: '', handedIn: '' };
+  const hashIn = async (page: Page, label: string) => new URL(await page.getByLabel(label).inputValue()).hash;
+  await opener.onPage(
+    '#view=election&story=all-at-once',
+    async (page) => {
+      await page.getByLabel('Server 2: Last zxid').fill('8');
+      await addressWith(page, 'zxid.2=8');
+      await shown(page);
+      expect(await leaderOn(page)).toBe('2');
+      await pressByKeyboard(page, 'Set as homework');
+      links.set = await hashIn(page, 'Link for students');
+    },
+    options,
+  );
+  await opener.onPage(
+    links.set,
+    async (page) => {
+      await page.getByText('Which server leads first?').waitFor();
+      expect([await leaderOn(page), await page.getByLabel('Link to hand in').count()]).toEqual(['', 0]);
+      await pressByKeyboard(page, '5');
+      await pressByKeyboard(page, 'Skip');
+      await page.getByLabel('Link to hand in').waitFor();
+      // The first answer counts.
+      await page.keyboard.press('Home');
+      await pressByKeyboard(page, '2');
+      await pressByKeyboard(page, 'Skip');
+      links.handedIn = await hashIn(page, 'Link to hand in');
+    },
+    options,
+  );
+  await opener.onPage(links.handedIn, async (page) => {
+    expect(await page.locator('.reply.wrong p').allTextContents()).toEqual([
+      'Which server leads first?',
+      'You said: 5. ✗ Not quite. The answer: 2. 5 has an older zxid than 2.',
+    ]);
+    expect([await leaderOn(page), await digestOn(page)]).toEqual(['2', digestOf(links.set)]);
+  });
+});
+
+it('draws an example for a rung without its winner, and adds and removes servers', async () => {
   await opener.onPage('#view=election&story=all-at-once', async (page) => {
     await press(page, 'Random example');
+    await addressWith(page, 'zxid.');
+    await shown(page);
+    expect([await leaderOn(page), await page.locator('.electionLadder[data-decided]').count()]).toEqual([
+      '',
+      0,
+    ]);
+    await page.keyboard.press('End');
     await expect.poll(() => decidedOn(page)).toBe('zxid');
     await press(page, 'Reset');
     await press(page, 'Add an observer');

@@ -1,0 +1,181 @@
+/** Split brain by hand, on the first screen: cut, write on both sides, heal. */
+import type { Page } from 'playwright-core';
+import { beforeAll, expect, it } from 'vitest';
+import {
+  addressWith,
+  captionOn,
+  captionSays,
+  dragCut,
+  entriesAt,
+  headline,
+  lineBetween,
+  Opener,
+  press,
+  pressByKeyboard,
+  rowOn,
+  shown,
+} from '../../browser/opener.ts';
+
+let opener: Opener;
+beforeAll(async () => {
+  opener = await Opener.start();
+});
+
+const atOnce = { isMotionReduced: true };
+
+const logsOf = (page: Page, servers: readonly number[]): Promise<readonly string[]> =>
+  Promise.all(servers.map(async (server) => (await entriesAt(page, server)).join(', ')));
+
+/** A gesture plays to its outcome, where the page waits. */
+async function outcomeIs(page: Page, text: string | RegExp): Promise<void> {
+  await captionSays(page, text);
+  await page.getByRole('button', { name: 'Pause', exact: true }).waitFor({ state: 'detached' });
+  expect(await captionOn(page)).toMatch(text);
+}
+
+/** After a cut between the leader with 4, and the others. */
+async function writeOnBothSidesAndHeal(page: Page, use: (page: Page, name: string) => Promise<void>) {
+  await outcomeIs(page, '3 and 4: 2 of 5, no quorum');
+  await use(page, 'Write through server 3');
+  await outcomeIs(page, 'red is not confirmed: only 2 of 5 have it');
+  await shown(page);
+  expect(await logsOf(page, [1, 2, 3, 4, 5])).toEqual(['', '', 'red proposed', 'red proposed', '']);
+  await use(page, 'Write through server 1');
+  await outcomeIs(page, 'blue is confirmed: 3 of 5 have it');
+  await use(page, 'Heal');
+  const [kept, repaired] = ['blue committed', 'red truncated, blue committed'];
+  await expect.poll(() => logsOf(page, [1, 2, 3, 4, 5])).toEqual([kept, kept, repaired, repaired, kept]);
+  expect(await page.locator('.lab').getAttribute('data-screen')).toBe('start');
+}
+
+it('with the mouse, and in motion: only the side with a quorum confirms a write, and all keep that one', async () => {
+  await opener.onPage('#view=start&speed=4', async (page) => {
+    await captionSays(page, 'Your turn');
+    await dragCut(page, [2, 3], [4, 5]);
+    await writeOnBothSidesAndHeal(page, press);
+  });
+});
+
+it('by keyboard alone', async () => {
+  await opener.onPage(
+    '',
+    async (page) => {
+      await page.keyboard.press('End');
+      for (const name of ['Cut the network', 'Server 3', 'Server 4', 'Cut'])
+        await pressByKeyboard(page, name);
+      await writeOnBothSidesAndHeal(page, pressByKeyboard);
+    },
+    atOnce,
+  );
+});
+
+it('by touch, on a phone', async () => {
+  await opener.onPage(
+    '',
+    async (page) => {
+      await page.keyboard.press('End');
+      const [start, end] = await lineBetween(page, [2, 3], [4, 5]);
+      const devTools = await page.context().newCDPSession(page);
+      await devTools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [start] });
+      for (const share of [0.25, 0.5, 0.75, 1]) {
+        const point = { x: start.x + share * (end.x - start.x), y: start.y + share * (end.y - start.y) };
+        await devTools.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [point] });
+      }
+      await devTools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+      await writeOnBothSidesAndHeal(page, (_, name) => page.getByRole('button', { name, exact: true }).tap());
+    },
+    { ...atOnce, width: 390, height: 664, hasTouch: true },
+  );
+});
+
+it('a cut while the first election still plays leads to the same sentence', async () => {
+  await opener.onPage('#view=start&speed=4', async (page) => {
+    await page.locator('.verdict[data-established="true"]').waitFor();
+    await dragCut(page, [2, 3], [4, 5]);
+    await outcomeIs(page, '3 and 4:');
+    await press(page, 'Write through server 3');
+    await outcomeIs(page, /red is not (?:confirmed|saved)/);
+  });
+});
+
+it('"Half is enough" ends with red on one side and blue on the other', async () => {
+  await opener.onPage(
+    '',
+    async (page) => {
+      await page.getByRole('switch', { name: 'Half is enough' }).check();
+      await page.locator('#picture [data-process="5"]').waitFor({ state: 'detached' });
+      await shown(page);
+      await dragCut(page, [2, 3], [4, 1]);
+      await outcomeIs(page, '3 and 4: 2 of 4, a quorum');
+      await press(page, 'Write through server 3');
+      await outcomeIs(page, 'red is confirmed: 2 of 4 have it');
+      await press(page, 'Write through server 1');
+      await outcomeIs(page, 'blue is confirmed: 2 of 4 have it');
+      const [red, blue] = ['red committed', 'blue committed'];
+      expect(await logsOf(page, [1, 2, 3, 4])).toEqual([blue, blue, red, red]);
+      expect(await headline(page)).toMatch(/^Split brain/);
+    },
+    atOnce,
+  );
+});
+
+it('a Write right after another has a motion of its own', async () => {
+  await opener.onPage(
+    '',
+    async (page) => {
+      await page.keyboard.press('End');
+      for (const colour of ['red', 'blue']) {
+        await press(page, 'Write through server 3');
+        await outcomeIs(page, `${colour} is confirmed`);
+      }
+      expect(await captionOn(page)).not.toContain('red');
+    },
+    atOnce,
+  );
+});
+
+it.each([
+  ['a follower that is cut off from its leader', false],
+  ['a minority that is LOOKING', true],
+])('a Write through %s has a sentence on its outcome', async (_, isLooking) => {
+  await opener.onPage(
+    '',
+    async (page) => {
+      await page.keyboard.press('End');
+      await dragCut(page, [2, 3], [5, 1]);
+      await outcomeIs(page, '1 and 2: 2 of 5, no quorum');
+      if (isLooking) await page.keyboard.press('End');
+      await page.locator(`#picture [data-process="1"].${isLooking ? 'LOOKING' : 'FOLLOWING'}`).waitFor();
+      await press(page, 'Write through server 1');
+      await addressWith(page, /write 1/);
+      await outcomeIs(page, /red is not (?:saved|confirmed): /);
+      await shown(page);
+      expect(await logsOf(page, [1, 2, 3, 4, 5])).toEqual(['', '', '', '', '']);
+    },
+    atOnce,
+  );
+});
+
+it.each(['', '#story=one-write', '#view=election&story=all-at-once'])(
+  'at "%s", a click on a server changes neither the screen nor the place of the picture',
+  async (hash) => {
+    await opener.onPage(
+      hash,
+      async (page) => {
+        const look = async () => [
+          await page.locator('.lab').getAttribute('data-screen'),
+          await page.locator('#picture').boundingBox(),
+          await page.locator('#picture [data-process="2"] .body').boundingBox(),
+          await page.locator('main :is(button, select, input):not(.term)').count(),
+          await rowOn(page),
+        ];
+        const before = await look();
+        await page.locator('#picture [data-process="2"] .id').click({ force: true });
+        await page.locator('#picture [data-process="2"][aria-pressed="true"]').waitFor();
+        await shown(page);
+        expect(await look()).toEqual(before);
+      },
+      atOnce,
+    );
+  },
+);

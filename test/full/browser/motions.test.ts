@@ -1,0 +1,118 @@
+/** What the browser draws while a motion plays, frame by frame. */
+import type { Page } from 'playwright-core';
+import { beforeAll, expect, it } from 'vitest';
+import { captionOn, Opener, pictureOn, press, rowOn } from '../../browser/opener.ts';
+
+let opener: Opener;
+beforeAll(async () => {
+  opener = await Opener.start();
+});
+
+/** A motion takes 1.3 s. */
+const FRAMES = { count: 8, everyMs: 150, restMs: 200 };
+
+const frameOn = (page: Page) =>
+  page.evaluate(() => {
+    const texts = [...document.querySelectorAll('#picture text')]
+      .filter(
+        (one) =>
+          one.textContent !== '' && one.checkVisibility({ opacityProperty: true, visibilityProperty: true }),
+      )
+      .map((one) => ({ one, box: one.getBoundingClientRect() }))
+      .filter(({ box }) => box.width > 0);
+    // The box of a text is higher than its letters, so the lines of one label touch.
+    const overlaps = texts.flatMap((a, at) =>
+      texts
+        .slice(at + 1)
+        .filter(
+          (b) =>
+            a.one.parentElement !== b.one.parentElement &&
+            Math.min(a.box.right, b.box.right) > Math.max(a.box.left, b.box.left) &&
+            Math.min(a.box.bottom, b.box.bottom) > Math.max(a.box.top, b.box.top),
+        )
+        .map((b) => `"${a.one.textContent}" and "${b.one.textContent}"`),
+    );
+    const labels = [...document.querySelectorAll<SVGGElement>('#picture .named > g[data-way]')];
+    const action = document.querySelector('#action');
+    return {
+      overlaps,
+      action: action?.textContent ?? '',
+      servers: [...(action?.querySelectorAll('.serverName') ?? [])].map((one) => one.textContent),
+      outcome: document.querySelector('#outcome')?.textContent ?? '',
+      drawn: document.querySelector('#picture .ways .line')?.getAttribute('stroke-dasharray'),
+      labels: labels.map((one) => ({
+        way: one.dataset['way'] ?? '',
+        text: one.querySelector('text')?.textContent ?? '',
+      })),
+    };
+  });
+
+/** @returns What the labels of the next motion said, and its outcome. */
+async function watchMotion(page: Page): Promise<string> {
+  await press(page, 'Next');
+  const frames = [];
+  for (let count = 0; count < FRAMES.count; count++) {
+    await page.clock.runFor(FRAMES.everyMs);
+    frames.push(await frameOn(page));
+  }
+  await page.clock.runFor(FRAMES.restMs);
+  const end = await frameOn(page);
+  for (const { overlaps, action, servers, labels } of [...frames, end]) {
+    expect(overlaps, action).toEqual([]);
+    for (const { way, text } of labels) {
+      // Clients have no number in a caption.
+      const ends = way.split('>').filter((id) => Number(id) <= 5);
+      expect(servers, `${way} under "${action}"`).toEqual(expect.arrayContaining(ends));
+      const [, candidate] = /^vote for (\d+)$/.exec(text) ?? [];
+      expect(action).toMatch(
+        candidate === undefined ? text : new RegExp(`${candidate} sends its vote|vote for ${candidate}`),
+      );
+    }
+  }
+  const flying = frames.filter(({ labels }) => labels.length > 0);
+  expect(flying.map(({ outcome }) => outcome).join(''), end.action).toBe('');
+  expect(new Set(flying.map(({ drawn }) => drawn)).size, 'each frame is another').toBe(flying.length);
+  const said = flying.at(-1)?.labels.map(({ way, text }) => `${way} ${text}`) ?? [];
+  return `${said.toSorted().join(', ')}: ${end.outcome}`;
+}
+
+it.each([
+  { stop: 'quorum.4', seen: /^4>2 blue, 4>3 blue: blue is confirmed/m },
+  { stop: 'newest.0', seen: /^1>2 vote for 1, 1>3 vote for 1: 1 has the newer zxid/m },
+  { stop: 'newest.1', seen: /^1>2 DIFF, 1>3 DIFF: 2 and 3 are up to date/m },
+])(
+  'from $stop, each message is named by the caption, no texts overlap, and the outcome waits for the arrival',
+  async ({ stop, seen }) => {
+    await opener.onPage(`#lesson=${stop}`, async (page) => {
+      const says = page.locator('.lesson .says');
+      await says.waitFor();
+      await opener.pauseClock(page);
+      const motions = [];
+      do motions.push(await watchMotion(page));
+      while ((await says.count()) === 0);
+      expect(motions.join('\n')).toMatch(seen);
+    });
+  },
+);
+
+it('Replay plays the same motion again, and Back returns to the one before', async () => {
+  await opener.onPage('#story=fresh-five', async (page) => {
+    await opener.pauseClock(page);
+    const after = async (button: string, ms = 1_500) => {
+      await press(page, button);
+      await page.clock.runFor(ms);
+      return { row: await rowOn(page), caption: await captionOn(page), picture: await pictureOn(page) };
+    };
+    const [, second, third] = [await after('Next'), await after('Next'), await after('Next')];
+    expect((await after('Replay', 500)).row).toBeLessThan(third.row);
+    const again = await frameOn(page);
+    expect([again.labels.length > 0, again.outcome]).toEqual([true, '']);
+    expect(third.caption).toContain(again.action);
+    await page.clock.runFor(1_000);
+    expect([await rowOn(page), await captionOn(page)]).toEqual([third.row, third.caption]);
+    expect(await after('Back')).toEqual(second);
+    // Back also leaves a motion that still plays.
+    await after('Next', 500);
+    expect(await after('Back')).toEqual(second);
+  });
+});

@@ -17,7 +17,7 @@ const headlinesOn = (page: Page) => page.locator('.compared .verdictLine').allTe
 describe('two runs side by side', () => {
   it('have one clock, and the page says where they part', async () => {
     const { columns } = replayOfStory('fresh-five', {}, ['6s kill 3']);
-    await opener.onPage('#story=fresh-five&do=6s+kill+3', async (page) => {
+    await opener.onPage('#story=fresh-five&do=6s+kill+3&at=999999&traffic=1', async (page) => {
       await press(page, own.compare);
       await shown(page);
       await page.getByText('Both runs pass; they end with different states').waitFor();
@@ -43,7 +43,7 @@ describe('two runs side by side', () => {
 });
 
 it('the console does what the shell does, and it is in the link', async () => {
-  await opener.onPage('#story=fresh-five', async (page) => {
+  await opener.onPage('#story=fresh-five&at=999999', async (page) => {
     await press(page, own.injectFault);
     await page.locator('details.commands summary').click();
     const type = async (line: string, answer: string): Promise<void> => {
@@ -76,7 +76,7 @@ describe('in a hall', () => {
 
   it('the picture takes more than 60 % of the height, and never moves', async () => {
     await opener.onPage(
-      '#story=split-brain&preset=present&at=0',
+      '#story=split-brain&preset=present&at=0&traffic=1',
       async (page) => {
         const places = new Set<string>();
         for (const row of [0, 400, 900, 1_500, 2_500, 3_500, 5_000, 6_080]) {
@@ -95,7 +95,7 @@ describe('in a hall', () => {
   it('a remote control goes from key moment to key moment', async () => {
     const { steps } = replayOfStory('split-brain');
     await opener.onPage(
-      '#story=split-brain&preset=present&at=0',
+      '#story=split-brain&preset=present&at=0&traffic=1',
       async (page) => {
         await page.keyboard.press('PageDown');
         expect(await rowOn(page)).toBe(steps.next(0, 'key'));

@@ -141,8 +141,12 @@ export function namedMarks(
   return routes.map(({ message, lane, fate, reach, rest, aside }) => {
     const isOver = flown >= 1;
     const text = (isOver && fate === 'arrives' ? message.arrivedText : undefined) ?? message.text;
-    const box = boxOf(text, placeOn(lane, rest * eased, aside * eased));
-    const hasRoom = !taken.some((other) => overlap(box, other));
+    const boxAt = (share: number): Frame => boxOf(text, placeOn(lane, rest * share, aside * share));
+    const isFree = (one: Frame): boolean => !taken.some((other) => overlap(one, other));
+    // Between neighbours there is room only at the end of the way: the label waits there for its arrow.
+    const ahead = [eased, ...[0.5, 0.75, 1].filter((share) => share > eased)].map(boxAt);
+    const box = ahead.find(isFree) ?? boxAt(eased);
+    const hasRoom = isFree(box);
     if (hasRoom) taken.push(box);
     return {
       ...box,

@@ -16,7 +16,7 @@ export function motionsIn(
 ): readonly Motion[] {
   const { proposals, interventions, overview, members } = summary;
   const trouble = troubleOf(summary)?.row ?? null;
-  const suspected = [explained?.harm?.zxid, explained?.damage.focus.marked?.zxid];
+  const suspected = layers.has('plain') ? [] : [explained?.harm?.zxid, explained?.damage.focus.marked?.zxid];
   const isShown = (zxid: number): boolean => proposals.get(zxid)?.label !== '' || suspected.includes(zxid);
   const writes = ofKind(summary.happenings, 'proposal').filter(({ zxid = 0 }) => isShown(zxid));
   const isAboutOneWrite =

@@ -150,6 +150,13 @@ function markIn(
     if (lacking.length > 0 && (lacking.length < servers.length || isLost))
       return { zxid, servers: isDue ? lacking : servers.filter((id) => holders.includes(id)) };
   }
+  // Equal logs can still differ in what is on disk.
+  for (const { servers, zxid } of suspects) {
+    const suspected = state.servers.filter(({ id }) => servers.includes(id));
+    const lacking = suspected.filter(({ facts }) => zxid !== null && !holds(facts.log.logged, zxid));
+    if (zxid !== null && lacking.length > 0 && lacking.length < suspected.length)
+      return { zxid, servers: lacking.map(({ id }) => id) };
+  }
   return null;
 }
 

@@ -29,7 +29,7 @@ interface Props {
 export function App({ lab }: Props): JSX.Element {
   useEffect(() => listenToKeys(lab), [lab]);
   useEffect(() => listenToDrops(lab), [lab]);
-  const { language, theme, replay, progress, words, lesson } = lab;
+  const { language, theme, replay, progress, words } = lab;
   const screen = lab.screen.value;
   const root = document.documentElement;
   root.lang = language.value;
@@ -44,7 +44,7 @@ export function App({ lab }: Props): JSX.Element {
   }, [isList, screen === 'compare']);
   return (
     <div
-      class={`lab ${layout.value}${lesson.value === null ? '' : ' learning'}`}
+      class={`lab ${layout.value}`}
       data-screen={screen}
       aria-busy={progress.value !== null}
       data-digest={replay.value?.summary.digest}

@@ -2,6 +2,7 @@
  * The one layout in which a run is shown. Left: what it is about, and the logs. Right: the picture and its caption. What the left column has follows from
  * the run: a question, a lesson, a failure, a diagnosis or the workbench.
  */
+import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Changes } from '../experiment/Changes.tsx';
@@ -66,6 +67,7 @@ export function Player({ lab }: Props): JSX.Element {
 }
 
 function Subject({ lab }: Props): JSX.Element | null {
+  const isAtStart = useComputed(() => lab.shown.value?.i === 0).value;
   const summary = lab.replay.value?.summary;
   if (summary === undefined) return null;
   const [screen, layers, lesson] = [lab.screen.value, lab.layers.value, lab.lesson.value];
@@ -79,6 +81,9 @@ function Subject({ lab }: Props): JSX.Element | null {
   const hasEntries = summary.proposals.size > 0 || summary.members.some(({ zxid }) => zxid > 0);
   const logs =
     layers.has('logs') && hasEntries && !isStaged && screen !== 'tables' ? <Logs lab={lab} /> : null;
+  const question = isStory && !isFailure && summary.asks !== null ? <Question lab={lab} /> : null;
+  // On a phone, what is below the picture is not on the first screen.
+  const asksFirst = question !== null && isAtStart && layout.value === 'narrow';
   return (
     <>
       <div class="heading">
@@ -89,12 +94,13 @@ function Subject({ lab }: Props): JSX.Element | null {
         ) : null}
         {isFailure ? <FailureCard lab={lab} part="harm" /> : null}
         <Headline lab={lab} />
+        {asksFirst ? question : null}
       </div>
       {screen === 'embed' ? null : (
         <div class="aside">
           {lesson === null ? null : <LessonCard lab={lab} />}
           {screen === 'election' ? <Workbench lab={lab} /> : null}
-          {isStory && !isFailure && summary.asks !== null ? <Question lab={lab} /> : null}
+          {asksFirst ? null : question}
           {layers.has('actions') || screen === 'tables' ? <HandTools lab={lab} /> : null}
           {logs}
           {isFailure ? <FailureCard lab={lab} part="cause" /> : null}

@@ -14,7 +14,8 @@ const TERMS = new RegExp(
 /** The word that was pressed last, and where; null: its explanation is closed. */
 export const askedTerm = signal<{ readonly word: string; readonly button: HTMLElement } | null>(null);
 
-const SERVERS = new RegExp(`${SERVER_MARK}(\\d+)`);
+/** A line could break after a server too. */
+const SERVERS = new RegExp(`${SERVER_MARK}(\\d+)([.,:;?。，、：；？]?)`);
 
 export const Terms = ({
   text,
@@ -24,11 +25,16 @@ export const Terms = ({
   readonly lab: Pick<Lab, 'shown'>;
 }): JSX.Element => (
   <>
-    {text
-      .split(SERVERS)
-      .map((part, index) =>
-        index % 2 === 0 ? <Words text={part} /> : <ServerName lab={lab} id={Number(part)} />,
-      )}
+    {text.split(SERVERS).map((part, index, parts) =>
+      index % 3 === 0 ? (
+        <Words text={part} />
+      ) : index % 3 === 2 ? null : (
+        <span class="serverInText">
+          <ServerName lab={lab} id={Number(part)} />
+          {parts[index + 1]}
+        </span>
+      ),
+    )}
   </>
 );
 

@@ -39,7 +39,8 @@ export function Transport({ lab }: { readonly lab: Lab }): JSX.Element {
         <>
           <Clock lab={lab} />
           <Speed lab={lab} />
-          {replay === null ? null : <RunInWords lab={lab} replay={replay} />}
+          {/* Its words come with those of the timeline. */}
+          {replay === null || !lab.speech.value.isComplete ? null : <RunInWords lab={lab} replay={replay} />}
         </>
       ) : null}
       <div class="switches">

@@ -57,7 +57,7 @@ export function Logs({ lab, isWhole = false }: LogsProps): JSX.Element | null {
     );
   const isFirstOfEpoch = (place: number): boolean => columns[place]?.epoch !== columns[place - 1]?.epoch;
   return (
-    <div class="logs" tabIndex={0} role="region" aria-label={words.logs}>
+    <div class="logs" tabIndex={0} role="group" aria-label={words.logs}>
       <table>
         <thead class={isPlain ? 'plain' : ''}>
           <tr>

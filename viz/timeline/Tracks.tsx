@@ -59,7 +59,7 @@ export function Tracks({ scale, tracks, letter, id }: TracksProps): JSX.Element 
 function zigzag(top: number, bottom: number): string {
   const points = Array.from(
     { length: Math.ceil((bottom - top) / 5) + 2 },
-    (_, k) => [k % 2 === 0 ? -2 : 2, top - 2 + 5 * k] as const,
+    (_, k) => [k % 2 === 0 ? -2 : 2, top + 5 * k] as const,
   );
   const edge = (shift: number): readonly string[] => points.map(([x, y]) => `${x + shift},${y}`);
   return `M${[...edge(-4), ...edge(4).toReversed()].join('L')}Z`;

@@ -1,7 +1,11 @@
 /** The page is accessible: axe finds nothing in any combination of layout, run, theme, language and window. */
+import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
-import { accessDimensions, prepare, violationsOn } from '../../browser/access.ts';
-import { Opener } from '../../browser/opener.ts';
+import { capsuleToLink } from '../../../scenarios/index.ts';
+import { accessDimensions, prepare, violationsHere, violationsOn } from '../../browser/access.ts';
+import { Opener, shown } from '../../browser/opener.ts';
+import { capsuleNamed } from '../../capsules/capsules.ts';
+import { textOf } from '../../incidents/corpus.ts';
 import { isFull, oneIn } from '../../support/amount.ts';
 import { everyCombination, pairwise } from '../../support/pairwise.ts';
 
@@ -24,4 +28,76 @@ it.each(accessDimensions.place)('axe finds nothing in %s', async (place) => {
     }
     expect(found).toEqual({});
   });
+});
+
+interface Part {
+  readonly hash: string;
+  readonly open?: (page: Page) => Promise<void>;
+  /** The part is there when this is. */
+  readonly selector: string;
+}
+
+const click = (selector: string) => (page: Page) => page.locator(selector).first().click();
+
+async function openLogs(page: Page): Promise<void> {
+  await page.locator('button.opens.menu').click();
+  await page.locator('input[type="file"]').setInputFiles(
+    [1, 2, 3].map((id) => ({
+      name: `zk${id}.log`,
+      mimeType: 'text/plain',
+      buffer: Buffer.from(textOf(`incidents/partial-partition/zk${id}.log`)),
+    })),
+  );
+  await page.locator('.diagnosis').waitFor({ timeout: 120_000 });
+  await page.keyboard.press('Escape');
+}
+
+const parts: Readonly<Record<string, Part>> = {
+  'the sheet that cuts the network': {
+    hash: 'view=start',
+    async open(page) {
+      await click('button.cutSheet')(page);
+      await click('.sheet.cutSheet [aria-pressed]')(page);
+    },
+    selector: '.sheet.cutSheet [aria-pressed="true"]',
+  },
+  'the sheet of homework': {
+    hash: 'story=fresh-five&view=election',
+    open: click('button.homeworkSheet'),
+    selector: '.sheet.homeworkSheet .copying',
+  },
+  'the menu': { hash: 'story=one-write', open: click('button.menu'), selector: '.sheet.menu .saving' },
+  'a lesson between two stops': {
+    hash: 'lesson=quorum.3&preset=present',
+    open: click('.lesson .choices button'),
+    selector: '.lesson .reply',
+  },
+  'a wrong answer': { hash: 'lesson=quorum.4.3-0&preset=present', selector: '.reply.wrong' },
+  'a right answer and the ladder': {
+    hash: 'lesson=newest.1.0-0&preset=present',
+    selector: '.lesson:has(.reply.right) .decides',
+  },
+  'a failure': { hash: `run=${capsuleToLink(capsuleNamed('half-is-a-quorum'))}`, selector: '#chainBox' },
+  'the lined-up logs': { hash: 'story=old-leader-truncated&tab=log', selector: '.logs .entry.truncated' },
+  'the diagnosis of logs': { hash: 'story=one-write', open: openLogs, selector: '.diagnosis' },
+};
+
+const looks = [
+  { look: 'theme=light&lang=en', width: 1_440, height: 900 },
+  { look: 'theme=dark&lang=zh-CN', width: 390, height: 664 },
+];
+
+it.each(Object.entries(parts))('axe finds nothing in %s, light and dark', async (_name, part) => {
+  for (const { look, ...size } of looks)
+    await opener.onPage(
+      `#${part.hash}&${look}`,
+      async (page) => {
+        await prepare(page);
+        await part.open?.(page);
+        await page.locator(part.selector).first().waitFor();
+        await shown(page);
+        expect(await violationsHere(page), look).toEqual([]);
+      },
+      { ...size, isMotionReduced: true },
+    );
 });

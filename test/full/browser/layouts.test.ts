@@ -15,7 +15,7 @@ import { tabs } from '../../../viz/state/address.ts';
 import { oneIn } from '../../support/amount.ts';
 import { pairwise } from '../../support/pairwise.ts';
 import { chinese, english } from '../../../tools/generate/gallery/allWords.ts';
-import { drawn, follow, Opener, rowOn, textsBelow } from '../../browser/opener.ts';
+import { drawn, follow, Opener, openMenu, rowOn, shown, textsBelow } from '../../browser/opener.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -30,6 +30,7 @@ const places: readonly string[] = [
   'preset=present',
   'preset=embed',
   'tables=0',
+  'traffic=1',
   'view=start',
   'view=election',
 ];
@@ -103,6 +104,52 @@ it('no place scrolls sideways in any window, and all that can be pressed or read
   });
 }, 240_000);
 
+/** Whether all of it is in the window, above the transport, and covered by nothing. */
+const isWhollySeen = (page: Page, selector: string): Promise<boolean> =>
+  page.locator(selector).evaluate((part) => {
+    const { top, bottom, left, width } = part.getBoundingClientRect();
+    return [top + 2, bottom - 2].every((y) => part.contains(document.elementFromPoint(left + width / 2, y)));
+  });
+
+const ladder = ['.electionLadder .decides', '.electionLadder p'];
+
+it.each([
+  [390, 664, 'story=split-brain', ['#asks']],
+  [390, 664, 'story=split-brain&at=900', ['#headline', '[data-process="3"] .body', '.caption']],
+  [390, 664, 'lesson=quorum.3&preset=present', ['.pictureBox', '.lesson .next']],
+  [390, 664, 'lesson=newest.1&preset=present', ladder],
+  [390, 664, 'story=fresh-five&preset=present&at=1200', ['.pictureBox', '.caption', ...ladder]],
+  [844, 390, 'story=split-brain&at=900', ['#headline', '[data-process="3"] .body', '.caption']],
+  [1_280, 720, 'lesson=rounds.1&preset=present', ['.caption', ...ladder]],
+  [1_280, 720, 'story=fresh-five&preset=present&at=1200', ['.caption', ...ladder]],
+])('a window of %i × %i shows what matters of %s without scrolling', async (width, height, hash, parts) => {
+  await opener.onPage(
+    `#${hash}`,
+    async (page) => {
+      for (const part of [...parts, '.stepForward'])
+        await expect.poll(() => isWhollySeen(page, part), { message: part, timeout: 20_000 }).toBe(true);
+    },
+    { width, height, isMotionReduced: true },
+  );
+});
+
+it('on a phone, no line of the menu is cut off, and it scrolls to its last button', async () => {
+  await opener.onPage(
+    '#story=one-write',
+    async (page) => {
+      await openMenu(page);
+      await page.locator('.sheet.menu .saving').waitFor();
+      await shown(page);
+      expect(await page.locator('.sheet.menu').evaluate((menu) => menu.scrollWidth - menu.clientWidth)).toBe(
+        0,
+      );
+      await page.locator('.sheet.menu .help').focus();
+      expect(await isWhollySeen(page, '.sheet.menu .help')).toBe(true);
+    },
+    { width: 390, height: 664 },
+  );
+});
+
 /** Text twice as large leaves half the room in both directions: that is what zoom does to a window. */
 it('twice as large, everything is still there, and the transport leaves room for it', async () => {
   await opener.onPage(
@@ -114,7 +161,7 @@ it('twice as large, everything is still there, and the transport leaves room for
         const bar = await page.locator('.transport').boundingBox();
         expect(bar?.y, place).toBeGreaterThan(400 * 0.4);
         expect(await page.locator('.transport button:visible').count(), place).toBeGreaterThanOrEqual(
-          place.startsWith('tab=') ? 8 : 1,
+          place.startsWith('tab=') ? 6 : 5,
         );
       }
       const devTools = await page.context().newCDPSession(page);
@@ -284,7 +331,7 @@ it.each(oneIn(2, languages, 1))(
     run.world.trace = trace;
     run.advance(scenario.run.untilUs);
     const text = new Map([...narrateAll(scenario, trace.rows())].map((line) => [line.row, line]));
-    await opener.onPage(`#story=fresh-five&at=${from}&lang=${language}`, async (page) => {
+    await opener.onPage(`#story=fresh-five&at=${from}&traffic=1&lang=${language}`, async (page) => {
       await opener.pauseClock(page);
       const rows = new Set<number>();
       for (let step = 0; step < 20; step++) {
@@ -296,7 +343,7 @@ it.each(oneIn(2, languages, 1))(
         const time = moment(trace.row(row)?.t ?? -1);
         const words = language === 'en' ? english : chinese;
         expect(await page.locator('#live').textContent()).toBe(
-          words.rooms.why.announced({ time, text: tell(line, language) }),
+          words.announced({ time, text: tell(line, language) }),
         );
         rows.add(row);
       }

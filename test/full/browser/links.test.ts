@@ -58,14 +58,13 @@ describe('a link to a failure', () => {
       const shownText = await items.allTextContents();
       expect(shownText.map((one) => one.replace(/ ◀ .*/, ''))).toEqual(expect.arrayContaining(text));
       expect(shownText.filter((one) => one.includes('◀ Here the bug acts'))).toHaveLength(1);
-      expect(await page.locator('.breach pre').textContent()).toMatch(/^zablab: .*^steps:/ms);
+      expect(await page.locator('.cause pre').textContent()).toMatch(/^zablab: .*^steps:/ms);
       const picture = await pictureOn(page);
-      const steps = chain.map(({ row }) => row).filter((row) => row < breach.row);
-      for (const row of [...new Set(steps)].toReversed()) {
-        await press(page, english.rooms.properties.stepBack);
+      for (const [place, { row }] of [...chain.entries()].toReversed()) {
+        await items.nth(place).click();
         expect(await rowOn(page)).toBe(row);
       }
-      await press(page, english.rooms.properties.goToBreach);
+      await press(page, english.rooms.museum.toHarm);
       expect([await rowOn(page), (await pictureOn(page)) === picture]).toEqual([breach.row, true]);
       expect(await page.locator('#provenance').textContent()).toContain(
         english.rooms.properties.recorded({ zablab: capsule.zablab }),
@@ -152,6 +151,19 @@ describe('a link of another version', () => {
       expect(await alert.isVisible()).toBe(false);
       await addressWith(page, digest);
     });
+  });
+});
+
+it('a link without the key `traffic` shows all traffic if it has a digest; one that the page writes shows what was shown', async () => {
+  const { digest } = replayAt('').summary;
+  const seen = async (page: Page) => [await rowOn(page), await page.locator('#scrubber').count()];
+  await opener.onPage(`#story=fresh-five&at=150&tables=0&digest=${digest}`, async (page) => {
+    expect(await seen(page)).toEqual([150, 1]);
+    await follow(page, '#story=fresh-five&at=151');
+    await addressWith(page, 'digest=');
+    await page.reload();
+    await shown(page);
+    expect(await seen(page)).toEqual([151, 0]);
   });
 });
 
@@ -245,7 +257,7 @@ describe('what means harm', () => {
         'at=3&preset=%3Cb%3E&tab=__proto__&lang=../../x&theme=url(x)': 3,
         'at=4&digest=zzz&trail=1e9-x&v=%3Cb%3E': 4,
       };
-      let at = lastRow;
+      let at = await rowOn(page);
       for (const [hash, row] of Object.entries(odd)) {
         await follow(page, `#story=fresh-five&${hash}`);
         at = row ?? at;

@@ -1,10 +1,12 @@
-/** Links, at length: every failure that is kept opens at its breach, and a run of a thousand hours has an end. */
+/** Links, at length: every failure that is kept opens at its harm, and a run of a thousand hours has an end. */
 import { beforeAll, expect, it } from 'vitest';
 import { capsuleToLink, storyNamed } from '../../../scenarios/index.ts';
 import { packed } from '../../../scenarios/story/link/packed.ts';
 import { english } from '../../../tools/generate/gallery/allWords.ts';
+import { explainBreach } from '../../../viz/worker/breach.ts';
+import { runStory } from '../../../viz/worker/runStory.ts';
 import { capsuleNamed, capsuleNames } from '../../capsules/capsules.ts';
-import { replayAt } from '../../browser/inNode.ts';
+import { requestIn } from '../../browser/inNode.ts';
 import { digestOn, follow, Opener, rowOn, shown } from '../../browser/opener.ts';
 
 let opener: Opener;
@@ -12,14 +14,18 @@ beforeAll(async () => {
   opener = await Opener.start();
 });
 
-it('every failure that is kept opens at its breach', async () => {
+it('every failure that is kept opens at its harm', async () => {
   await opener.onPage('', async (page) => {
     for (const name of capsuleNames) {
       const hash = `#run=${capsuleToLink(capsuleNamed(name))}`;
       await follow(page, hash);
-      const { breach, digest } = replayAt(hash).summary;
-      expect([await rowOn(page), await digestOn(page)], name).toEqual([breach?.row, digest]);
+      const executed = runStory(requestIn(hash));
+      const { breach, digest } = executed.summary;
+      if (breach === null) throw new Error(`nothing breaks in ${name}`);
+      const { harm } = await explainBreach(executed, breach);
       await page.locator('#chainBox .momentList button').first().waitFor();
+      await expect.poll(() => rowOn(page), { message: name, timeout: 20_000 }).toBe((harm ?? breach).row);
+      expect(await digestOn(page), name).toBe(digest);
     }
   });
 });
@@ -41,7 +47,7 @@ it('a failure that says it is millions of events long is given up in time', asyn
 it('a run of a thousand hours is shown as far as a page can hold it, and says so', async () => {
   await opener.onPage('#story=fresh-five', async (page) => {
     await page.evaluate(() => {
-      location.hash = '#until=1000h';
+      location.hash = '#until=1000h&traffic=1';
     });
     await page.locator('.lab[aria-busy="true"]').waitFor();
     await page.locator('.lab[aria-busy="false"]').waitFor({ timeout: 600_000 });

@@ -1,21 +1,30 @@
 /** Votes, logs and znodes on the page: what they show is computed in Node; they are used with the keyboard, and with a pointer. */
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
+import { zxidAsPair } from '../../../model/zxid.ts';
+import { logGridOf } from '../../../viz/trace/logGrid.ts';
 import { known, rowAt } from '../../../viz/trace/rows.ts';
-import { logView, zxidOf } from '../../../viz/tables/log/logView.ts';
-import { cellText } from '../../../viz/tables/log/cellText.ts';
 import { votesView } from '../../../viz/tables/votes/votesView.ts';
 import { english } from '../../../tools/generate/gallery/allWords.ts';
 import { prepare, violationsHere } from '../../browser/access.ts';
 import { digestOf, replayAt } from '../../browser/inNode.ts';
-import { addressWith, digestOn, drawn, Opener, press, rowOn, shown } from '../../browser/opener.ts';
+import {
+  addressWith,
+  digestOn,
+  drawn,
+  entriesAt,
+  Opener,
+  press,
+  rowOn,
+  shown,
+} from '../../browser/opener.ts';
 
 let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
 
-const { votes, log, data, faults } = english.rooms;
+const { votes, captions, data, faults } = english.rooms;
 
 const textsOf = (page: Page, selector: string): Promise<readonly string[]> =>
   page.locator(selector).allTextContents();
@@ -24,55 +33,42 @@ it('votes: a press on a server selects it, and its last comparison is shown and 
   const hash = '#story=weights&at=842&tab=votes';
   const { store, summary } = replayAt(hash);
   await opener.onPage(hash, async (page) => {
-    const view = votesView(store.stateAfter(842), summary.cast.config, 4);
-    await page.getByRole('button', { name: /^4/ }).click();
-    await drawn(page);
-    const { ladder, rows } = view;
-    expect(ladder?.decidedBy).toBe('weight0');
-    expect(await page.locator('.ladder caption').textContent()).toBe(
-      votes.ladderOf({ server: 4, from: ladder?.from ?? 0 }),
-    );
-    const rungs = ladder?.rungs.map(({ standing }) => standing) ?? [];
-    expect(await textsOf(page, '.ladder .notLookedAt .result')).toEqual(
-      rungs.filter((standing) => standing === 'notLookedAt').map(() => votes.standings.notLookedAt),
-    );
+    const state = store.stateAfter(842);
+    const { rows } = votesView(state, summary.cast.config, 4);
+    await page.locator('.voteTable').getByRole('button', { name: /^4/ }).click();
+    await addressWith(page, 'sel=s4');
     expect(await textsOf(page, '.voteTable tbody .leader')).toEqual(
       rows.map(({ vote }) => String(vote?.leader ?? '')),
     );
     await page.getByRole('button', { name: votes.toComparison }).click();
     await drawn(page);
-    expect(await rowOn(page)).toBe(ladder?.row);
-    await page.getByRole('button', { name: votes.next({ server: 4 }) }).click();
-    await drawn(page);
+    expect(await rowOn(page)).toBe(state.servers.find(({ id }) => id === 4)?.compared?.row);
     const row = known(rowAt(store, await rowOn(page)));
     expect([row.kind, row.node]).toEqual(['voteCompared', 4]);
   });
 });
 
-it('logs: every cell says what it is; arrow keys go from cell to cell, and a cut one leads to the row that cut it', async () => {
+it('logs: every cell says what it is, and an entry that was truncated is missing on the other servers', async () => {
   const hash = '#story=old-leader-truncated&tab=log';
-  const { store, lastRow } = replayAt(hash);
-  const view = logView(store.stateAfter(lastRow), zxidOf(rowAt(store, lastRow)));
-  const labels = view.rows.flatMap(({ cells }) =>
-    cells.map((cell) => (cell === null ? '' : cellText(cell, english))),
+  const { store, lastRow, summary } = replayAt(hash);
+  const { columns, rows } = logGridOf(
+    { state: store.stateAfter(lastRow), i: lastRow, proposals: summary.proposals },
+    { columnsMax: 24, hasSessions: true, suspects: [] },
   );
-  const cutAt = view.rows.at(-1)?.cells.at(-1)?.cutAt;
+  const lost = columns.findIndex(({ zxid }) => zxidAsPair(zxid) === '1.3');
+  expect(rows.map(({ cells }) => cells[lost]?.standing)).toEqual([null, null, 'truncated']);
   await opener.onPage(hash, async (page) => {
-    const cells = page.locator('[data-cell]');
-    expect(await cells.evaluateAll((all) => all.map((cell) => cell.getAttribute('aria-label')))).toEqual(
-      labels,
+    const logs = page.getByRole('group', { name: captions.logs, exact: true });
+    expect(await logs.locator('thead th[style] > span').allTextContents()).toEqual(
+      columns.map(({ zxid }) => zxidAsPair(zxid)),
     );
-    await page.locator('[data-cell][tabindex="0"]').focus();
-    for (const key of ['Home', 'End', 'ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
-    expect(await page.evaluate(() => document.activeElement?.getAttribute('aria-label'))).toBe(
-      log.states.cut,
-    );
-    expect(await rowOn(page)).toBe(lastRow);
-    await page.getByRole('button', { name: log.toCut }).click();
-    await drawn(page);
-    expect(await rowOn(page)).toBe(cutAt);
-    await page.getByRole('button', { name: log.hex }).click();
-    expect(await page.locator('.pickedCell').textContent()).toContain('0x100000003');
+    for (const { server, cells } of rows)
+      expect(await textsOf(page, `.logs [data-log="${server}"] td:not(.gap)`)).toEqual(
+        cells.map(({ standing }) =>
+          expect.stringContaining(standing === null ? captions.missing : captions.standings[standing]),
+        ),
+      );
+    expect(await entriesAt(page, 3)).toContain(`${columns[lost]?.proposal?.label} truncated`);
   });
 });
 

@@ -64,8 +64,11 @@ it('logs: every cell says what it is, and an entry that was truncated is missing
     );
     for (const { server, cells } of rows)
       expect(await textsOf(page, `.logs [data-log="${server}"] td:not(.gap)`)).toEqual(
-        cells.map(({ standing }) =>
-          expect.stringContaining(standing === null ? captions.missing : captions.standings[standing]),
+        cells.map(
+          ({ standing }) =>
+            expect.stringContaining(
+              standing === null ? captions.missing : captions.standings[standing],
+            ) as string,
         ),
       );
     expect(await entriesAt(page, 3)).toContain(`${columns[lost]?.proposal?.label} truncated`);

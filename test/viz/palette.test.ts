@@ -55,9 +55,7 @@ describe('states stay apart for those who see colours otherwise', () => {
 });
 
 describe('no state rests on colour alone', () => {
-  it('no two states share their sign, or their shape and outline both', () => {
-    const signs = lookNames.map((look) => looks[look].glyph);
-    expect(new Set(signs).size).toBe(signs.length);
+  it('no two states share both their shape and their outline', () => {
     const drawn = lookNames.map((look) => `${looks[look].shape} ${looks[look].outline}`);
     expect(new Set(drawn).size).toBe(drawn.length);
   });

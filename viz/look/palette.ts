@@ -1,5 +1,5 @@
 /**
- * What each state looks like: a colour, and beside it a shape, an outline and a letter, so that nothing rests on colour alone.
+ * What each state looks like: a colour, and beside it a shape and an outline, so that nothing rests on colour alone.
  * The colours are those that stay furthest apart under normal, protan, deutan and tritan vision.
  */
 import type { ServerState } from '../../model/index.ts';
@@ -8,8 +8,7 @@ import type { ServerState } from '../../model/index.ts';
 export type Look = ServerState | 'STANDALONE' | 'PAUSED' | 'CRASHED' | 'ABSENT';
 export type Shape = 'circle' | 'pentagon' | 'hexagon' | 'square';
 export type Outline = 'dotted' | 'thin' | 'thick' | 'double' | 'dashed';
-/** Letters come from fonts; everything else is a path, because fonts differ from machine to machine. */
-export type Glyph = '?' | 'F' | 'L' | 'O' | 'S' | 'cross' | 'bars' | 'dash';
+export type Glyph = 'cross' | 'bars';
 
 interface Colour {
   readonly fill: string;
@@ -20,7 +19,7 @@ interface Colour {
 export interface Token {
   readonly shape: Shape;
   readonly outline: Outline;
-  readonly glyph: Glyph;
+  readonly glyph?: Glyph;
   readonly light: Colour;
   readonly dark: Colour;
 }
@@ -32,35 +31,30 @@ export const looks: Readonly<Record<Look, Token>> = {
   LOOKING: {
     shape: 'circle',
     outline: 'dotted',
-    glyph: '?',
     light: { fill: '#C8831C', ink: black },
     dark: { fill: '#F9912A', ink: black },
   },
   FOLLOWING: {
     shape: 'circle',
     outline: 'thin',
-    glyph: 'F',
     light: { fill: '#557FC5', ink: black },
     dark: { fill: '#5FACEB', ink: black },
   },
   LEADING: {
     shape: 'pentagon',
     outline: 'thick',
-    glyph: 'L',
     light: { fill: '#1F631C', ink: white },
     dark: { fill: '#B2F3A8', ink: black },
   },
   OBSERVING: {
     shape: 'hexagon',
     outline: 'thin',
-    glyph: 'O',
     light: { fill: '#65016E', ink: white },
     dark: { fill: '#D84A9E', ink: black },
   },
   STANDALONE: {
     shape: 'circle',
     outline: 'thick',
-    glyph: 'S',
     light: { fill: '#1F631C', ink: white },
     dark: { fill: '#B2F3A8', ink: black },
   },
@@ -81,7 +75,6 @@ export const looks: Readonly<Record<Look, Token>> = {
   ABSENT: {
     shape: 'circle',
     outline: 'dashed',
-    glyph: 'dash',
     light: { fill: '#FFFFFF', ink: '#565F6A' },
     dark: { fill: '#0F141A', ink: '#A3AFBD' },
   },

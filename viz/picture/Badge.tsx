@@ -1,4 +1,4 @@
-/** The state of a server as a small icon with shape, colour and letter. */
+/** The state of a server as a small icon with shape and colour. */
 import type { JSX } from 'preact';
 import type { Look } from '../look/palette.ts';
 import './badge.css';

@@ -6,8 +6,8 @@ import { ServerName } from '../parts/ServerName.tsx';
 import { countDrawing } from '../state/counters.ts';
 import type { Lab } from '../state/lab.ts';
 import { layout } from '../state/layout.ts';
-import { type LogCell, type LogColumn, logGridOf } from '../trace/logGrid.ts';
-import type { RunSummary, Suspects } from '../trace/protocol.ts';
+import { type LogCell, type LogColumn, logGridOf, suspectsAt } from '../trace/logGrid.ts';
+import type { RunSummary } from '../trace/protocol.ts';
 import { troubleOf } from '../trace/trouble.ts';
 import type { CaptionWords } from '../words/captions.ts';
 import './logs.css';
@@ -44,7 +44,7 @@ export function Logs({ lab, isWhole = false }: LogsProps): JSX.Element | null {
     {
       columnsMax: isWhole ? WHOLE_COLUMNS_MAX : columnsFor(replay.summary, LETTERS[layout.value]),
       hasSessions: isWhole || (!isPlain && lab.staging.value === null && troubleOf(replay.summary) !== null),
-      suspects: suspectsIn(lab, i),
+      suspects: isPlain ? [] : suspectsAt(i, replay.summary, lab.explained.value),
     },
   );
   if (columns.length === 0) return isWhole ? <p class="quiet">{words.noEntries}</p> : null;
@@ -108,24 +108,6 @@ export function Logs({ lab, isWhole = false }: LogsProps): JSX.Element | null {
   );
 }
 
-/** Before the violation, a difference is no damage yet. */
-function suspectsIn({ explained, replay, layers }: Lab, i: number): readonly Suspects[] {
-  const summary = replay.value?.summary;
-  const row = summary === undefined ? null : (troubleOf(summary)?.row ?? null);
-  if (summary === undefined || row === null || i < row || layers.value.has('plain')) return [];
-  const { harm = null, damage } = explained.value ?? {};
-  if (damage === undefined)
-    return summary.breach === null && summary.showsBug === true
-      ? [{ servers: summary.cast.servers.map(({ id }) => id), zxid: null }]
-      : [];
-  const { servers, marked } = damage.focus;
-  const isAboutData = damage.harm === 'lost' || damage.harm === 'disagree';
-  return [
-    ...(harm === null || i < harm.row ? [] : [harm]),
-    ...(isAboutData ? [{ servers, zxid: marked?.zxid ?? null }] : []),
-  ];
-}
-
 const Gap = ({
   count,
   words,
@@ -148,7 +130,7 @@ interface CellProps {
 
 function Cell({
   column: { proposal, epoch },
-  cell: { standing, isMarked, isReceived },
+  cell: { standing, isMarked, isReceived, isOnlyInMemory },
   words,
 }: CellProps): JSX.Element {
   const label = proposal?.label ?? '';
@@ -170,6 +152,7 @@ function Cell({
           {label === '' ? words.purposes[proposal?.purpose ?? 'write'] : label}
         </span>
       )}
+      {isOnlyInMemory ? <span class="absent">{words.notOnDisk}</span> : null}
       <span class="unseen">{notes.map((note) => (note === '' ? '' : `, ${note}`))}</span>
     </td>
   );

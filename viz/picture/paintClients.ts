@@ -9,12 +9,12 @@ import { attr, type Layer, text } from './attributes.ts';
 
 const outcomePaths: Readonly<Record<Outcome, string | null>> = {
   idle: null,
-  waits: glyphPaths.dots ?? null,
+  waits: glyphPaths.dots,
   answered: TICK_PATH,
-  failed: glyphPaths.cross ?? null,
-  expired: glyphPaths.cross ?? null,
-  paused: glyphPaths.bars ?? null,
-  dead: glyphPaths.cross ?? null,
+  failed: glyphPaths.cross,
+  expired: glyphPaths.cross,
+  paused: glyphPaths.bars,
+  dead: glyphPaths.cross,
 };
 
 export function paintClients(links: Layer, layer: Layer, clients: readonly ClientMark[]): void {

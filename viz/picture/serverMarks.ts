@@ -80,7 +80,7 @@ export function serverMarks(
       shape,
       outline,
       path: shapePath(shape, radius),
-      sign: look === 'ABSENT' ? null : (glyphPaths[glyph] ?? null),
+      sign: glyph === undefined ? null : glyphPaths[glyph],
       isHollow: server.isUp && !isLooking && !server.isServing,
       crown: standing === null ? null : crowns[standing],
       isFocused: at.focused === id,

@@ -29,11 +29,10 @@ function polygonPath(corners: number, radius: number, first: number): string {
   return `M${points.map(xy).join('L')}Z`;
 }
 
-/** Glyphs that are not letters, in a box from −1 to 1. */
-export const glyphPaths: Readonly<Partial<Record<Glyph | 'dots', string>>> = {
+/** In a box from −1 to 1. */
+export const glyphPaths: Readonly<Record<Glyph | 'dots', string>> = {
   cross: 'M-0.7,-0.7L0.7,0.7M-0.7,0.7L0.7,-0.7',
   bars: 'M-0.4,-0.75V0.75M0.4,-0.75V0.75',
-  dash: 'M-0.6,0H0.6',
   dots: 'M-0.6,0H-0.59M0,0H0.01M0.6,0H0.61',
 };
 

@@ -1,6 +1,5 @@
 /** The headline: who leads at the cursor, whether writes can be committed, and why; or how far an election is. */
 import type { ProcessId } from '../../sim/index.ts';
-import type { Look } from '../look/palette.ts';
 import type { Cast, ClusterState } from '../trace/clusterState.ts';
 import { type LeaderNow, leadersIn } from '../trace/leaders.ts';
 import type { Leadership } from '../trace/leadership.ts';
@@ -16,7 +15,6 @@ export interface Verdict {
   readonly isEstablished: boolean;
   /** Whether some leader can commit writes now. */
   readonly canCommit: boolean;
-  readonly badge: { readonly look: Look; readonly fill: 'solid' | 'hollow' };
   readonly headline: string;
   readonly because: string;
 }
@@ -54,20 +52,21 @@ export function verdictOf(
   return noLeader(headline, isBereft ? words.ledUntilNow({ leader: lastLeader, ...measure }) : votes);
 }
 
-const noLeader = (
-  headline: string,
-  because: string,
-  badge: Verdict['badge'] = { look: 'LOOKING', fill: 'solid' },
-): Verdict => ({ leader: null, isEstablished: false, canCommit: false, badge, headline, because });
+const noLeader = (headline: string, because: string): Verdict => ({
+  leader: null,
+  isEstablished: false,
+  canCommit: false,
+  headline,
+  because,
+});
 
 function standaloneVerdict(alone: ServerView, words: Words): Verdict {
   const look = lookOf(alone);
-  const fill = alone.isServing ? 'solid' : 'hollow';
   const headline = alone.isServing
     ? words.runsAlone({ server: alone.id })
     : `${words.startOf({ server: alone.id })}: ${words.looks[look]}`;
   const canCommit = alone.isServing && !alone.isPaused;
-  return { ...noLeader(headline, words.runsAloneBecause, { look, fill }), canCommit };
+  return { ...noLeader(headline, words.runsAloneBecause), canCommit };
 }
 
 /** Two leaders that commit writes independently of each other. No correct ensemble gets here. */
@@ -75,7 +74,6 @@ const splitBrain = (leaders: readonly LeaderNow[], words: Words): Verdict => ({
   leader: null,
   isEstablished: true,
   canCommit: true,
-  badge: { look: 'LEADING', fill: 'solid' },
   headline: words.splitBrain({ leaders: leaders.map(({ server }) => server.id) }),
   because: words.splitBrainBecause({
     leaders: leaders.map(({ server, followers }) => ({ leader: server.id, followers })),
@@ -116,7 +114,6 @@ function leaderVerdict(
       leader: id,
       isEstablished,
       canCommit,
-      badge: { look: 'LEADING', fill: canCommit ? 'solid' : 'hollow' },
       headline: canCommit ? words.leads({ leader: id, epoch }) : words.leadsCutOff({ leader: id, epoch }),
       because: because + suffix,
     };
@@ -127,7 +124,6 @@ function leaderVerdict(
     leader: id,
     isEstablished,
     canCommit,
-    badge: { look: 'LEADING', fill: 'hollow' },
     headline: words.elected({ leader: id }),
     because: (id === leader ? next : words.electedAlone(measure)) + suffix,
   };

@@ -1,4 +1,5 @@
 /** Playback controls: buttons, speed, timeline and scrubber. */
+import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { moment } from '../../scenarios/text/format.ts';
 import { RunInWords } from './RunInWords.tsx';
@@ -24,9 +25,10 @@ export function Transport({ lab }: { readonly lab: Lab }): JSX.Element {
   const isLesson = lab.staging.value !== null;
   const hasTraffic = lab.layers.value.has('traffic');
   const form = screen === 'tables' && hasTraffic ? 'full' : 'brief';
+  const row = useComputed(() => lab.shown.value?.i);
   countDrawing('transport');
   return (
-    <section class={`transport ${form}`} aria-label={own.position} data-row={lab.shown.value?.i}>
+    <section class={`transport ${form}`} aria-label={own.position} data-row={row}>
       <Buttons lab={lab} />
       {hasTraffic ? (
         <Timeline lab={lab} form={form}>

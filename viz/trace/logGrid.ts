@@ -23,6 +23,8 @@ export interface LogCell {
   /** The last synchronisation has brought it. */
   readonly isReceived: boolean;
   readonly isMarked: boolean;
+  /** It is marked because it is not on disk. */
+  readonly isOnlyInMemory: boolean;
 }
 
 export interface LogGrid {
@@ -102,7 +104,13 @@ export function logGridOf(at: At, { columnsMax, hasSessions, suspects }: LogChoi
       const cells = zxids.map((zxid) => {
         const standing = standings.get(zxid)?.[place] ?? null;
         const isMarked = zxid === mark?.zxid && mark.servers.includes(server.id);
-        return { standing, isMarked, isReceived: isHeld(standing) && isReceived(server, zxid) };
+        const isOnlyInMemory = isMarked && mark.isAboutDisk === true && isHeld(standing);
+        return {
+          standing,
+          isMarked,
+          isOnlyInMemory,
+          isReceived: isHeld(standing) && isReceived(server, zxid),
+        };
       });
       const isChanged = cells.some((cell) => cell.isReceived || cell.standing === 'truncated');
       return { server: server.id, cells, sync: isChanged ? syncOf(server) : null };
@@ -132,7 +140,7 @@ function markIn(
   at: At,
   standings: ReadonlyMap<Zxid, readonly (Entry['standing'] | null)[]>,
   suspects: readonly Suspects[],
-): { readonly zxid: Zxid; readonly servers: readonly ProcessId[] } | null {
+): { readonly zxid: Zxid; readonly servers: readonly ProcessId[]; readonly isAboutDisk?: true } | null {
   const { state } = at;
   // A write says more than the opening of a session.
   const isSession = (zxid: Zxid): number => Number(proposalAt(at, zxid)?.label === '');
@@ -155,7 +163,7 @@ function markIn(
     const suspected = state.servers.filter(({ id }) => servers.includes(id));
     const lacking = suspected.filter(({ facts }) => zxid !== null && !holds(facts.log.logged, zxid));
     if (zxid !== null && lacking.length > 0 && lacking.length < suspected.length)
-      return { zxid, servers: lacking.map(({ id }) => id) };
+      return { zxid, servers: lacking.map(({ id }) => id), isAboutDisk: true };
   }
   return null;
 }

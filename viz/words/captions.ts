@@ -99,6 +99,7 @@ export const captionsInEnglish = {
   },
   standings: { proposed: 'proposed', committed: 'committed', truncated: 'removed' },
   noEntries: 'All logs are empty.',
+  notOnDisk: 'not on disk',
   missing: 'missing',
   received: 'just received',
   answered: 'answered',

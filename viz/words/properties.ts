@@ -32,7 +32,6 @@ export const propertiesInEnglish = {
   property: 'Property',
 
   // The card about what broke, and where a failure comes from.
-  goToBreach: 'Go there',
   chain: (p: { count: number }) => (p.count === 1 ? 'Cause, in 1 step' : `Cause, in ${p.count} steps`),
   holds: (p: { property: string }) => `Not violated here: ${p.property}`,
   notChecked: (p: { property: string }) => `Only its own test can check this in another run: ${p.property}`,

@@ -36,7 +36,7 @@ it.each(bugStories.map(({ name }) => name))(
     );
     const equal = columns.filter(({ isAnswered }, place) => {
       const cells = rows.flatMap((row) => row.cells[place] ?? []);
-      const has = cells.map(({ standing }) => isHeld(standing));
+      const has = cells.map(({ standing, isOnlyInMemory }) => isHeld(standing) && !isOnlyInMemory);
       // An answered write that no server has differs from what its client knows.
       return (
         cells.some(({ isMarked }) => isMarked) && new Set(has).size === 1 && !(isAnswered && has[0] === false)

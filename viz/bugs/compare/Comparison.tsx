@@ -10,7 +10,9 @@ import type { RunSummary } from '../../trace/protocol.ts';
 import { isSameRun } from '../../state/requests.ts';
 import { useMistake } from '../../parts/useMistake.ts';
 import { shownIn } from '../../state/plan.ts';
-import { Badge } from '../../picture/Badge.tsx';
+import { Caption } from '../../picture/Caption.tsx';
+import { Terms } from '../../parts/Terms.tsx';
+import { markingServers } from '../../words/serverNames.ts';
 import { ClusterPanel } from '../../picture/ClusterPanel.tsx';
 import { leadershipAt } from '../../trace/leadership.ts';
 import { changesIn } from '../../experiment/Changes.tsx';
@@ -164,6 +166,7 @@ function Side({ lab, name, focus, picture }: SideProps): JSX.Element {
       )}
       <Headline lab={lab} />
       <ClusterPanel lab={lab} id={picture} />
+      {picture === 'picture' ? <Caption lab={lab} /> : <div class="caption" />}
     </section>
   );
 }
@@ -190,10 +193,12 @@ function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {
   if (shown === null) return <p class="verdictLine">…</p>;
   const { state, replay, i } = shown;
   const { cast, leaders } = replay.summary;
-  const { badge, headline } = verdictOf(state, cast, leadershipAt(leaders, i), lab.words.value);
+  const { headline } = verdictOf(state, cast, leadershipAt(leaders, i), markingServers(lab.words.value));
   return (
     <p class="verdictLine">
-      <Badge {...badge} /> <b>{headline}</b>
+      <b>
+        <Terms lab={lab} text={headline} />
+      </b>
     </p>
   );
 }

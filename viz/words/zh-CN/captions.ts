@@ -78,6 +78,7 @@ export const captionsInChinese: CaptionWords = {
   purposes: { createSession: '会话建立', closeSession: '会话关闭', refused: '被拒的请求', write: '写入' },
   standings: { proposed: '已提议', committed: '已提交', truncated: '已删除' },
   noEntries: '所有日志都是空的。',
+  notOnDisk: '不在磁盘上',
   missing: '缺失',
   received: '刚收到',
   answered: '已答复',

@@ -27,7 +27,6 @@ export const propertiesInChinese: typeof propertiesInEnglish = {
   withValues: ({ sentence, values }) => `${sentence.replace(/。$/, '')}（${values}）。`,
   property: '性质',
 
-  goToBreach: '跳到此刻',
   chain: ({ count }) => `原因，共 ${count} 步`,
   holds: ({ property }) => `这里没有被破坏：${property}`,
   notChecked: ({ property }) => `在别的运行中，只有它自己的测试才能检查：${property}`,

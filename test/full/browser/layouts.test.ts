@@ -94,6 +94,8 @@ it('no place scrolls sideways in any window, and all that can be pressed or read
       await page.setViewportSize({ width: Number(width), height: WIDTHS[Number(width)] ?? 0 });
       await follow(page, `#${run}&${place}`);
       const thumbs = width === '390' ? await tooSmall(page, 44, '.transport .buttons') : [];
+      // A new size is noticed in one frame, and drawn in the next.
+      await drawn(page);
       await drawn(page);
       const small = await textsBelow(page, width === '1440' && place === 'preset=present' ? 20 : 12);
       for (const wrong of [...(await sideways(page)), ...(await tooSmall(page, 24)), ...thumbs, ...small])

@@ -24,7 +24,6 @@ import {
   newAddress,
   processActions,
 } from '../../../viz/experiment/faults/faultActions.ts';
-import { messageName } from '../../../viz/picture/messageLook.ts';
 import type { ClusterState } from '../../../viz/trace/clusterState.ts';
 import { lastRowOfEvent } from '../../../viz/trace/instants.ts';
 import { manyTroubles } from '../../viz/manyTroubles.ts';

@@ -104,15 +104,14 @@ function Letters({
         const { look, isHollow, start, server } = band;
         const at = isVertical ? { x: start.x, y: start.y + 12 } : { x: start.x + 12, y: start.y };
         const { glyph } = looks[look];
-        const path = glyphPaths[glyph];
         const name = `letter ${look.toLowerCase()} ${isHollow ? 'hollow' : 'solid'}`;
         const key = `${server} ${xy(start)}`;
-        return path === undefined ? (
+        return glyph === undefined ? (
           <text class={name} key={key} x={at.x} y={at.y}>
-            {glyph}
+            {look === 'LOOKING' ? '?' : look[0]}
           </text>
         ) : (
-          <path class={name} key={key} d={path} transform={`translate(${xy(at)}) scale(4.5)`} />
+          <path class={name} key={key} d={glyphPaths[glyph]} transform={`translate(${xy(at)}) scale(4.5)`} />
         );
       })}
     </>

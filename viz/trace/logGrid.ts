@@ -145,10 +145,9 @@ function markIn(
   // A write says more than the opening of a session.
   const isSession = (zxid: Zxid): number => Number(proposalAt(at, zxid)?.label === '');
   const zxids = [...standings.keys()].toSorted((a, b) => isSession(a) - isSession(b));
-  const places = [
-    ...suspects.flatMap(({ servers, zxid }) => (zxid === null ? [] : [{ servers, zxid }])),
-    ...suspects.flatMap(({ servers }) => zxids.map((zxid) => ({ servers, zxid }))),
-  ];
+  const places = suspects.flatMap(({ servers, zxid }) =>
+    [...(zxid === null ? [] : [zxid]), ...zxids].map((one) => ({ servers, zxid: one })),
+  );
   for (const { servers, zxid } of places) {
     const all = standings.get(zxid) ?? [];
     const holders = state.servers.filter((_, place) => isHeld(all[place] ?? null)).map(({ id }) => id);
@@ -159,7 +158,7 @@ function markIn(
       return { zxid, servers: isDue ? lacking : servers.filter((id) => holders.includes(id)) };
   }
   // Equal logs can still differ in what is on disk.
-  for (const { servers, zxid } of suspects) {
+  for (const { servers, zxid } of suspects.filter(({ isAboutLoss }) => isAboutLoss === true)) {
     const suspected = state.servers.filter(({ id }) => servers.includes(id));
     const lacking = suspected.filter(({ facts }) => zxid !== null && !holds(facts.log.logged, zxid));
     if (zxid !== null && lacking.length > 0 && lacking.length < suspected.length)
@@ -185,6 +184,6 @@ export function suspectsAt(i: number, summary: RunSummary, explained: Explained 
   const isAboutData = damage.harm === 'lost' || damage.harm === 'disagree';
   return [
     ...(harm === null || i < harm.row ? [] : [harm]),
-    ...(isAboutData ? [{ servers, zxid: marked?.zxid ?? null }] : []),
+    ...(isAboutData ? [{ servers, zxid: marked?.zxid ?? null, isAboutLoss: damage.harm === 'lost' }] : []),
   ];
 }

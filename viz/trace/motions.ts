@@ -113,6 +113,8 @@ function continues({ subject, parts }: Group, next: Happening, sinceUs: number, 
     case 'bug':
       return next.row === parts.at(-1)?.row;
     case 'other':
+      // The picture changes only when the end of a session is committed.
+      if (next.line?.id === 'told.expiryCommitted') return subject === 'other' && sinceUs < AT_ONCE_US;
       if (subject !== 'other')
         return sinceUs < AT_ONCE_US && ASIDES.test(next.line?.id ?? '') && !has('other');
       return sinceUs === 0 && parts.length < LINES_MAX && isSameKindOfLine(parts, next);

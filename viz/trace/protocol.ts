@@ -268,6 +268,8 @@ export interface Breach {
 export interface Suspects {
   readonly servers: readonly ProcessId[];
   readonly zxid: number | null;
+  /** Then it matters what is on disk, too. */
+  readonly isAboutLoss?: boolean;
 }
 
 /** What happened before it, found by running it again. */

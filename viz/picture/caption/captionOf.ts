@@ -124,6 +124,8 @@ function otherCaption(parts: readonly Happening[], context: Context): Caption {
       messages,
     };
   }
+  const committed = own.findIndex(({ line }) => line?.id === 'told.expiryCommitted');
+  if (committed > 0) return { action: said.slice(0, committed), outcome: said.slice(committed), messages };
   const sides = paramsIn(own, 'line.partitioned').length === 0 ? [] : sidesOf(state);
   const outcome = sides.map((servers) =>
     words.side({ servers, ...standingOfSide(servers, state.servers, replay.summary.cast.config) }),

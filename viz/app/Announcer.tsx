@@ -9,7 +9,6 @@ import { weightAt } from '../trace/columns.ts';
 import type { Replay } from '../trace/replay.ts';
 import {
   breachRow,
-  brokenAt,
   passedBreach,
   announcementAt,
   verdictAnnouncement,
@@ -20,6 +19,7 @@ import type { Lab, Shown } from '../state/lab.ts';
 import type { RunSummary } from '../trace/protocol.ts';
 import type { Speech } from '../words/speech.ts';
 import { verbosity } from '../state/preferences.ts';
+import { brokenAt } from '../words/propertyLabel.ts';
 
 const REST_MS = 300;
 const PLAYING_MS = 2_000;

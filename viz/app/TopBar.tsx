@@ -7,6 +7,7 @@ import { lazy } from '../parts/lazy.tsx';
 import { Sheet } from '../parts/Sheet.tsx';
 import { StoryChoice } from './StoryChoice.tsx';
 import { layout } from '../state/layout.ts';
+import { Legend } from '../picture/Legend.tsx';
 import './topBar.css';
 
 const Files = lazy(() => import('../experiment/files/FilesMenu.tsx').then(({ FilesMenu }) => FilesMenu));
@@ -57,6 +58,7 @@ export function TopBar({ lab }: { readonly lab: Lab }): JSX.Element {
             {isNarrow || isPresenting ? <StoryChoice lab={lab} /> : null}
             <Look lab={lab} />
             <Files lab={lab} />
+            {screen === 'tables' ? null : <Legend lab={lab} />}
             <button
               type="button"
               class="help"

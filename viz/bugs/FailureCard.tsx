@@ -143,10 +143,10 @@ function Bug({ lab, fix: found }: Pick<Props, 'lab'> & { readonly fix: Fix | nul
         Math.max(0, firstRowAt(columns.times, us + 1) - 1),
       );
     });
-  const [issue] = fix.bug.names.filter((name) => /^ZOOKEEPER-\d+$/.test(name));
-  const text = bugText(fix.bug, lab.language.value);
   // A variant can have several JIRA ids.
   const named = fix.bug.fix === 'switchedOn' ? fix.bug.names.slice(0, 1) : fix.bug.names;
+  const [issue] = named.filter((name) => /^ZOOKEEPER-\d+$/.test(name));
+  const text = bugText({ ...fix.bug, names: named }, lab.language.value);
   const mistakes = new Set(named.flatMap((name) => mistakeOf(name, lab.language.value) ?? []));
   return (
     <p class="bug">

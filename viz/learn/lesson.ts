@@ -36,7 +36,7 @@ export interface Part extends Partial<Pick<RunRequest, 'settings' | 'interventio
 }
 
 /** The first such key moment after the one before, or one of the ends of the run. */
-export type Moment =
+type Moment =
   | 'start'
   | 'end'
   | {
@@ -90,7 +90,7 @@ const FOLLOWERS_US = 4_000;
 type Run = Pick<Replay, 'keys' | 'columns' | 'lastRow'>;
 
 /** @returns Null if the run has no such moment after row `before`. */
-export function rowOf(moment: Moment, before: number, { keys, columns, lastRow }: Run): number | null {
+function rowOf(moment: Moment, before: number, { keys, columns, lastRow }: Run): number | null {
   if (moment === 'start' || moment === 'end') return moment === 'start' ? 0 : lastRow;
   const { line, by, skip = 0, isJustBefore } = moment;
   const found = keys.filter(

@@ -61,7 +61,7 @@ export function useSteps(lab: Lab, place: Place): Steps {
     layers = part.layers,
     headline,
     hidesResults,
-  } = (standing === 'going' ? part.steps[step + 1] : null) ?? (part.steps[step] as Step);
+  } = part.steps[standing === 'going' ? Math.min(step + 1, part.steps.length - 1) : step] as Step;
   useLayoutEffect(() => {
     const leave = (direction: Direction): void => {
       const to = direction === 'forwards' ? after : before;

@@ -10,6 +10,7 @@ import { ofKind, paramsIn } from '../trace/happening.ts';
 import type { Motion } from '../trace/motions.ts';
 import { withServers } from '../words/serverNames.ts';
 import { captionOf } from './caption/captionOf.ts';
+import { brokenAt } from '../words/propertyLabel.ts';
 
 export function Caption({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const hasArrived = useComputed(() => lab.flown.value >= 1).value;
@@ -22,6 +23,7 @@ export function Caption({ lab }: { readonly lab: Lab }): JSX.Element | null {
     motion === null || caption === null || !hasArrived
       ? []
       : [...caption.outcome, ...failedWrite(lab, shown, motion)];
+  const broken = motion === null || !hasArrived ? null : brokenAt(shown, speech.value);
   const sentences = (all: readonly string[]): string => oneAfterTheOther(all.map(capitalised));
   const hasTraffic = layers.value.has('traffic');
   return (
@@ -39,6 +41,7 @@ export function Caption({ lab }: { readonly lab: Lab }): JSX.Element | null {
         {ofKind(motion?.parts ?? [], 'bug').length === 0 ? null : (
           <b class="bugActs">{rooms.captions.bugActs}</b>
         )}
+        {broken === null ? null : <b class="bugActs">{broken}</b>}
       </p>
     </div>
   );

@@ -33,7 +33,7 @@ type Entry = LegendEntry & { readonly isNeeded: boolean };
 export function legendOf(cast: Cast, run: Occurrences, layers: Layers, words: Words): readonly LegendGroup[] {
   return [
     servers(cast, run, words),
-    messages(run, words.rooms.legend),
+    ...(layers.has('traffic') ? [messages(run, words.rooms.legend)] : []),
     others(cast, run, layers, words.rooms.legend),
   ].map(({ title, entries }) => ({
     title,
@@ -122,14 +122,18 @@ function others(
       { icon: cellIcon('members active', '1–3'), text: own.voters, isNeeded: layers.has('members') },
       { icon: cellIcon('members pending', '1–5'), text: own.pendingVoters, isNeeded: layers.has('members') },
       { icon: ballotIcon, text: own.ownVote, isNeeded: hasElection },
-      { icon: waitIcon, text: own.waits, isNeeded: hasElection },
-      { icon: finalizeIcon, text: own.finalizes, isNeeded: kinds.has('finalizeWaitStart') },
+      { icon: waitIcon, text: own.waits, isNeeded: hasElection && layers.has('traffic') },
+      {
+        icon: finalizeIcon,
+        text: own.finalizes,
+        isNeeded: kinds.has('finalizeWaitStart') && layers.has('traffic'),
+      },
       { icon: learnerLinkIcon, text: own.follows, isNeeded: kinds.has('learnerConnects') },
       { icon: slowIcon, text: own.slow, isNeeded: kinds.has('fault delay') },
       { icon: cutIcon, text: own.cut, isNeeded: kinds.has('linkCut') },
       { icon: oneWayIcon, text: own.oneWay, isNeeded: kinds.has('linkCut') },
       { icon: wallIcon, text: own.wall, isNeeded: kinds.has('linkCut') },
-      { icon: hereIcon, text: own.here, isNeeded: true },
+      { icon: hereIcon, text: own.here, isNeeded: layers.has('traffic') },
       { icon: selectedIcon, text: own.selected, isNeeded: true },
       { icon: clientIcon, text: own.clientMark, isNeeded: clients.length > 0 },
       {

@@ -106,6 +106,8 @@ export function routesOf(
         wall?.points.some((point) => distanceBetween(point, pointOn(lane, share)) < 14),
       );
       const reach = fate === 'arrives' ? 1 : fate === 'late' ? 0.6 : (atWall ?? 0.5);
+      // The head of the arrow stays in view.
+      if (fate === 'arrives') taken.push({ ...pointOn(lane, 0.97), width: 22, height: 22 });
       const sizes = (place: Point): readonly Frame[] =>
         [message.text, message.arrivedText ?? []].map((text) => boxOf(text, place));
       const isFree = ({ rest, aside }: Pick<Route, 'rest' | 'aside'>): boolean =>

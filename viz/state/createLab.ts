@@ -155,19 +155,7 @@ function actsOn(state: LabState, runs: Runs): Act & { readonly player: Playing }
       runs.open(view);
     },
     together: (changes, entry = 'push') => runs.together(changes, entry),
-    setView: (view) => change({ view }),
-    setTables(choice) {
-      tables.set(choice);
-      const { view, preset } = address.value;
-      const next = {
-        tables: choice === 'open',
-        traffic: null,
-        view: view === 'start' ? view : 'run',
-        preset: preset === 'lab' ? 'explore' : preset,
-      } as const;
-      runs.together(() => change(next), view === 'election' ? 'push' : 'replace');
-    },
-    select: (selection) => change({ selection }),
+    ...viewActions(state, runs),
     setSpeed(speed) {
       const direction = state.playing.value;
       change({ speed });
@@ -175,12 +163,6 @@ function actsOn(state: LabState, runs: Runs): Act & { readonly player: Playing }
       player.stop();
       move(direction === 'forwards' ? 'play' : 'playBackwards');
     },
-    setLanguage: (language) => change({ language }),
-    setTheme: (theme) => change({ theme }),
-    setPreset: (preset) => change({ preset, view: address.value.view === 'election' ? 'election' : 'run' }),
-    openTab: (tab) => change({ tab, tables: true, view: 'run' }),
-    setLesson: (lesson) => change({ lesson }),
-    compare: (beside) => change({ beside }),
     ask(wanted, initialRow) {
       player.stop();
       runs.ask(wanted, initialRow ?? null);
@@ -204,6 +186,30 @@ function actsOn(state: LabState, runs: Runs): Act & { readonly player: Playing }
     fetch: (i) => runs.fetch(i),
   };
 }
+
+/** What changes how a run is shown, and not the run or the cursor. */
+const viewActions = ({ address, change }: LabState, runs: Runs) =>
+  ({
+    setView: (view) => change({ view }),
+    setTables(choice) {
+      tables.set(choice);
+      const { view, preset } = address.value;
+      const next = {
+        tables: choice === 'open',
+        traffic: null,
+        view: view === 'start' ? view : 'run',
+        preset: preset === 'lab' ? 'explore' : preset,
+      } as const;
+      runs.together(() => change(next), view === 'election' ? 'push' : 'replace');
+    },
+    select: (selection) => change({ selection }),
+    setLanguage: (language) => change({ language }),
+    setTheme: (theme) => change({ theme }),
+    setPreset: (preset) => change({ preset, view: address.value.view === 'election' ? 'election' : 'run' }),
+    openTab: (tab) => change({ tab, tables: true, view: 'run' }),
+    setLesson: (lesson) => change({ lesson }),
+    compare: (beside) => change({ beside }),
+  }) satisfies Partial<Act>;
 
 async function untilShown({ progress }: LabState): Promise<void> {
   let stop = (): void => undefined;

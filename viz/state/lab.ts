@@ -9,7 +9,6 @@ import type { StoryTitle } from '../../scenarios/story/builtIn/story.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import type { LayerName } from '../../scenarios/story/words/show.ts';
 import type { Motion } from '../trace/motions.ts';
-import type { Screen } from './screens.ts';
 import type { Plan } from './plan.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
 import type { Instant } from '../trace/instants.ts';
@@ -30,6 +29,18 @@ export type HandAction =
   | { readonly kind: 'kill' | 'start' | 'write'; readonly server: ProcessId }
   | { readonly kind: 'cut'; readonly side: readonly ProcessId[] }
   | { readonly kind: 'heal' };
+
+export type Screen =
+  | 'start'
+  | 'run'
+  | 'tables'
+  | 'present'
+  | 'embed'
+  | 'compare'
+  | 'election'
+  | 'learn'
+  | 'bugs'
+  | 'logs';
 
 export type Direction = 'forwards' | 'backwards';
 

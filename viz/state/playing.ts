@@ -64,7 +64,9 @@ export class Playing {
   private play(run: Replay, direction: Direction): void {
     const { cursor, playing, address, layers, staging } = this.state;
     this.stop();
-    const isOver = direction === 'forwards' && cursor.value.i >= run.lastRow && staging.value === null;
+    const end =
+      (layers.value.has('traffic') ? undefined : this.state.motions.value.at(-1)?.to) ?? run.lastRow;
+    const isOver = direction === 'forwards' && cursor.value.i >= end && staging.value === null;
     if (isOver) this.seeker.goTo(0);
     if (isOver && !run.store.has(0)) return;
     if (!layers.value.has('traffic')) return direction === 'forwards' ? this.director.playUntil() : undefined;

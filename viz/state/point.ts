@@ -6,7 +6,7 @@ import type { Replay } from '../trace/replay.ts';
 import { troubleOf } from '../trace/trouble.ts';
 import type { Address } from './address.ts';
 import { isPlain } from './requests.ts';
-import type { Screen } from './screens.ts';
+import type { Screen } from './lab.ts';
 
 export function pointOf({ summary, columns, lastRow }: Replay, address: Address, screen: Screen): number {
   // Two servers have exchanged votes, and the third is about to start.

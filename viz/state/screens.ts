@@ -1,20 +1,8 @@
 /** Which screen an address asks for, and the layers of its picture. */
-import type { Layers, Staging } from './lab.ts';
+import type { Layers, Screen, Staging } from './lab.ts';
 import type { Address } from './address.ts';
 import type { RunSummary } from '../trace/protocol.ts';
 import { troubleOf } from '../trace/trouble.ts';
-
-export type Screen =
-  | 'start'
-  | 'run'
-  | 'tables'
-  | 'present'
-  | 'embed'
-  | 'compare'
-  | 'election'
-  | 'learn'
-  | 'bugs'
-  | 'logs';
 
 /** @param remembered - The choice of this browser, for an address that makes none. */
 export function screenOf({ view, preset, beside, tables }: Address, remembered: 'open' | 'closed'): Screen {

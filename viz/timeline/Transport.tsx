@@ -119,11 +119,10 @@ function Scrubber({ lab }: { readonly lab: Lab }): JSX.Element {
 function Progress({ lab }: { readonly lab: Lab }): JSX.Element {
   const own = lab.words.value;
   const shown = lab.shown.value;
-  const ends = [...new Set([0, ...lab.motions.value.map(({ to }) => to), shown?.replay.lastRow ?? 0])];
+  const ends = [0, ...lab.motions.value.map(({ to }) => to)];
   const row = lab.motion.value?.to ?? shown?.i ?? 0;
   const step = ends.findLastIndex((end) => end <= row);
-  const steps = lab.motions.value.length;
-  const text = own.stepOf({ step: Math.min(step, steps), steps });
+  const text = own.stepOf({ step, steps: ends.length - 1 });
   return (
     <label class="progress">
       <input
@@ -155,7 +154,9 @@ function Buttons({ lab }: { readonly lab: Lab }): JSX.Element {
   const direction = lab.playing.value;
   const isLesson = lab.staging.value !== null;
   const isAtStart = !isLesson && (shown?.i ?? 0) <= 0;
-  const isAtEnd = !isLesson && shown !== null && shown.i >= shown.replay.lastRow && direction === null;
+  const lastStep = lab.layers.value.has('traffic') ? undefined : lab.motions.value.at(-1)?.to;
+  const isAtEnd =
+    !isLesson && shown !== null && shown.i >= (lastStep ?? shown.replay.lastRow) && direction === null;
   // Not `disabled`: a button that loses the focus when it has done its work loses the keyboard user too.
   const button = (move: Move, icon: keyof typeof ICONS, label: string, isUseless = false): JSX.Element => (
     <button

@@ -1,4 +1,4 @@
-/** The kind of moment that a line describes. The list and the timeline mark it with the same sign. */
+/** The kind of moment that a line describes. The timeline has a sign for each. */
 import type { Line } from '../../scenarios/index.ts';
 import { troubleIn } from '../../scenarios/run/narration/faultRow.ts';
 
@@ -18,14 +18,9 @@ type MomentKind =
 export interface Moment {
   readonly line: Line;
   readonly kind: MomentKind;
-  /** The server that is elected or established. */
-  readonly label: string;
 }
 
-export function momentOf(line: Line): Moment {
-  const kind = kindOf(line);
-  return { line, kind, label: kind === 'elected' || kind === 'established' ? String(line.node) : '' };
-}
+export const momentOf = (line: Line): Moment => ({ line, kind: kindOf(line) });
 
 function kindOf(line: Line): MomentKind {
   switch (line.id) {

@@ -21,17 +21,9 @@ export interface Pace {
   cursorAt(ms: number): Cursor;
 }
 
-/**
- * @param rest - How long row i stays on the screen, in milliseconds.
- * @param travel - How long the way takes between two rows that rest.
- * @param slow - Rows that send a message whose way takes longer.
- */
-export function paceOf(
-  columns: Columns,
-  rest: (i: number) => number = (i) => REST_MS[weightAt(columns, i)],
-  travel: (us: number) => number = travelMs,
-  slow: ReadonlySet<number> = requestsAndReplies(columns),
-): Pace {
+export function paceOf(columns: Columns): Pace {
+  const rest = (i: number): number => REST_MS[weightAt(columns, i)];
+  const slow = requestsAndReplies(columns);
   const last = columns.length - 1;
   const timeOf = (i: number): number => timeAt(columns, i);
   /** When row i happens, in milliseconds of playing. */
@@ -41,7 +33,7 @@ export function paceOf(
     while (to < last && rest(to) === 0) to++;
     const [fromUs, toUs] = [timeOf(from), timeOf(to)];
     const leavesMs = startOf(from) + rest(from);
-    const msPerUs = toUs === fromUs ? 0 : travel(toUs - fromUs) / (toUs - fromUs);
+    const msPerUs = toUs === fromUs ? 0 : travelMs(toUs - fromUs) / (toUs - fromUs);
     for (let i = from + 1; i <= to; i++) starts[i] = leavesMs + (timeOf(i) - fromUs) * msPerUs;
     from = to;
   }
@@ -95,7 +87,7 @@ function slowDown(starts: Float64Array, columns: Columns, sends: ReadonlySet<num
 }
 
 /** By the logarithm of the time. */
-export const travelMs = (us: number): number => 140 * Math.log10(1 + us / 100);
+const travelMs = (us: number): number => 140 * Math.log10(1 + us / 100);
 
 /** @returns The last index whose start is not after `ms`. */
 function lastAtMost(starts: Float64Array, ms: number): number {

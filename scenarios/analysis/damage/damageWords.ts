@@ -48,5 +48,5 @@ export const damageInEnglish = {
     isSwitchedOn: boolean;
     fix: string | null;
   }): string =>
-    `${list(p.names, 'en')}, ${p.isSwitchedOn ? 'switched on in' : 'in'} ZooKeeper ${p.release}${p.fix === null ? '' : `; ${p.fix}`}`,
+    `${list(p.names, 'en')}, ${p.isSwitchedOn ? 'switched on in the model of' : 'in'} ZooKeeper ${p.release}${p.fix === null ? '' : `; ${p.fix}`}`,
 };

@@ -24,6 +24,9 @@ function reason(
   if (decidedBy === 'peerEpoch') return `${size} ${epoch} ${sign} ${mine.peerEpoch}`;
   const same = `same ${epoch}`;
   if (decidedBy === 'zxid') return `${same}, ${size} zxid ${zxid(theirs.zxid)} ${sign} ${zxid(mine.zxid)}`;
+  // A variant may compare ids before the data.
+  if (decidedBy === 'sid' && (theirs.peerEpoch !== mine.peerEpoch || theirs.zxid !== mine.zxid))
+    return `${size} id ${theirs.leader} ${sign} ${mine.leader}, whatever their data`;
   if (decidedBy === 'sid')
     return `${same}, same zxid ${zxid(theirs.zxid)}, ${size} id ${theirs.leader} ${sign} ${mine.leader}`;
   return 'the votes are equal';

@@ -122,7 +122,7 @@ const quorum = {
       ],
     },
     {
-      at: { line: 'leaderActive', by: 4 },
+      at: { line: 'clientAsks', skip: 1, isJustBefore: true },
       headline: 'Two of five cannot save a write',
       says: '"red" stays hollow on #1 and #5: proposed, never confirmed. The other three have elected #4.',
       scene: ['1,5: red proposed', '!2,3,4: red proposed', '4 leads', 'sides 1,5|2,3,4'],

@@ -45,7 +45,9 @@ export function writeCaption(parts: readonly Happening[], context: Context): Cap
   return {
     action: [...asked, ...(more > 0 ? [words.more(more)] : [])],
     outcome: said(replies),
-    messages: requests.slice(0, SENTENCES_MAX).flatMap((one) => named([one], labelOf(one.operation))),
+    messages: requests
+      .slice(0, SENTENCES_MAX)
+      .flatMap((one) => named([one], labelOf(one.operation), verbOf(one.operation))),
   };
 }
 
@@ -123,6 +125,12 @@ function labelOf(operation: Operation | undefined): string {
     ? shortened(withoutZeros(request.path), LABEL_MAX)
     : request.type;
 }
+
+/** As in zkCli. A value needs none. */
+const verbOf = (operation: Operation | undefined): string | null =>
+  operation?.type === 'service' && 'path' in operation.request && operation.request.type !== 'sync'
+    ? operation.request.type.replace(/^getChildren2?$/, 'ls').replace(/Data$|2$|Container$|TTL$/, '')
+    : null;
 
 function requestText({ node, sent, operation }: Happening, { words, tell, clientName }: Context): string {
   const what =

@@ -1,12 +1,10 @@
 /** The list of rows. Only visible rows are in the document; the current row is kept in view. */
 import type { JSX } from 'preact';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Line } from '../../../scenarios/index.ts';
 import { moment } from '../../../scenarios/text/format.ts';
 import type { Lab, Shown } from '../../state/lab.ts';
 import { layout } from '../../state/layout.ts';
 import { nodeAt, timeAt, weightAt } from '../../trace/columns.ts';
-import { momentOf } from '../../trace/moments.ts';
 import { placeIn } from './filterRows.ts';
 import { rowText, since } from './rowText.ts';
 import { drawnRows, type ListBox, placeAfterKey, rowsSeen, scrollHeightPx, scrollToSee } from './windowed.ts';
@@ -180,21 +178,9 @@ function EventRow(props: EventRowProps): JSX.Element {
         {whoseRow(lab, shown, row)}
       </span>
       <span role="gridcell" class="what" title={text ?? ''}>
-        <Sign line={store.lineOf(row)} />
         <span class="sentence">{text ?? lab.words.value.rooms.events.onItsWay}</span>
       </span>
     </div>
-  );
-}
-
-/** Of a key moment the sign that it has in the list of moments. */
-function Sign({ line }: { readonly line: Line | null }): JSX.Element | null {
-  if (line?.weight !== 'key') return null;
-  const { kind, label } = momentOf(line);
-  return (
-    <i class={`tick ${kind}`} aria-hidden="true">
-      {label}
-    </i>
   );
 }
 

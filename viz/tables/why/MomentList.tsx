@@ -16,7 +16,7 @@ interface MomentButtonProps {
 }
 
 export function MomentButton({ lab, line, isCurrent = false, note = '' }: MomentButtonProps): JSX.Element {
-  const { kind, label } = momentOf(line);
+  const isFault = ['fault', 'broken'].includes(momentOf(line).kind);
   return (
     <button
       type="button"
@@ -24,10 +24,7 @@ export function MomentButton({ lab, line, isCurrent = false, note = '' }: Moment
       onClick={() => lab.act.goTo(line.row)}
     >
       <span class="time">{moment(line.atUs)}</span>
-      <i class={`tick ${kind}`} aria-hidden="true">
-        {label}
-      </i>
-      <span class="sentence">
+      <span class={isFault ? 'sentence fault' : 'sentence'}>
         {momentText(line, lab.speech.value)}
         {note === '' ? null : <b> ◀ {note}</b>}
       </span>

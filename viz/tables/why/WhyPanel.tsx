@@ -7,7 +7,7 @@ import { Panel } from '../../parts/Panel.tsx';
 import { clientText } from '../../trace/clientText.ts';
 import { MomentButton, MomentList } from './MomentList.tsx';
 import { RowButton } from './RowButton.tsx';
-import { brokenAt } from './announcements.ts';
+import { brokenAt } from '../../words/propertyLabel.ts';
 import { type SyncBounds, type Why, whyAt } from './why.ts';
 import './why.css';
 import { useEffect, useState } from 'preact/hooks';

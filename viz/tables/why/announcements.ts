@@ -1,6 +1,6 @@
 /** Announcements for screen readers, with the same sentences as on the page. */
 import { moment } from '../../../scenarios/text/format.ts';
-import { propertyLabel } from '../../words/propertyLabel.ts';
+import { brokenAt } from '../../words/propertyLabel.ts';
 import type { Shown } from '../../state/lab.ts';
 import type { Replay } from '../../trace/replay.ts';
 import { hasOutageAt, leadershipAt } from '../../trace/leadership.ts';
@@ -14,13 +14,6 @@ export function announcementAt(shown: Shown, speech: Speech): string {
   const sentences = [linesAt(shown, speech), ...(broken === null ? [] : [broken])];
   const text = sentences.length === 1 ? (sentences[0] ?? '') : words.oneAfterTheOther(sentences);
   return words.announced({ time: moment(shown.row.t), text });
-}
-
-/** @returns What broke at that very row; null: nothing did. */
-export function brokenAt({ replay, i }: Pick<Shown, 'replay' | 'i'>, speech: Speech): string | null {
-  const { breach } = replay.summary;
-  if (breach === null || breach.row !== i) return null;
-  return speech.words.brokenHere({ property: propertyLabel(breach.property, speech) });
 }
 
 /** @returns −1: nothing broke. */

@@ -33,5 +33,5 @@ export const damageInChinese: typeof damageInEnglish = {
     `${name} = ${value}（默认：${usual}）${isTiming ? '，各步骤的时间按它安排' : ''}`,
   empty: '所有日志都是空的。',
   bug: ({ names, release, isSwitchedOn, fix }) =>
-    `${list(names, 'zh-CN')}，${isSwitchedOn ? `在 ZooKeeper ${release} 中手动开启` : `出现在 ZooKeeper ${release}`}${fix === null ? '' : `；${fix}`}`,
+    `${list(names, 'zh-CN')}，${isSwitchedOn ? `在 ZooKeeper ${release} 的模型中手动开启` : `出现在 ZooKeeper ${release}`}${fix === null ? '' : `；${fix}`}`,
 };

@@ -25,6 +25,8 @@ function reason(
   if (decidedBy === 'peerEpoch') return `纪元${size}：${theirs.peerEpoch} ${sign} ${mine.peerEpoch}`;
   const same = `纪元同为 ${theirs.peerEpoch}`;
   if (decidedBy === 'zxid') return `${same}，zxid ${size}：${zxid(theirs.zxid)} ${sign} ${zxid(mine.zxid)}`;
+  if (decidedBy === 'sid' && (theirs.peerEpoch !== mine.peerEpoch || theirs.zxid !== mine.zxid))
+    return `不论数据如何，编号${size}：${theirs.leader} ${sign} ${mine.leader}`;
   if (decidedBy === 'sid')
     return `${same}，zxid 同为 ${zxid(theirs.zxid)}，编号${size}：${theirs.leader} ${sign} ${mine.leader}`;
   return '两票相同';

@@ -66,7 +66,8 @@ describe('ticks', () => {
 
   it('name who is elected and who is established, and show commits and ends', () => {
     const moments = keys.map(momentOf);
-    const labels = (kind: string) => moments.filter((one) => one.kind === kind).map(({ label }) => label);
+    const labels = (kind: string) =>
+      moments.filter((one) => one.kind === kind).map(({ line }) => String(line.node));
     expect(labels('established')).toEqual(
       rowsTold('line.leaderActive').map((row) => String(rowAt(store, row).node)),
     );

@@ -1,9 +1,10 @@
 /** The lined-up logs: their columns, their gaps, and what a synchronisation does to them. */
 import { expect, it } from 'vitest';
 import { zxidAsPair } from '../../model/zxid.ts';
-import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 import { logGridOf } from '../../viz/trace/logGrid.ts';
 import { given } from '../support/given.ts';
+import { runStory } from '../../viz/worker/runStory.ts';
 
 /** `■` committed, `□` proposed, `✗` removed, `·` missing, `+` just received. */
 function gridOf(story: string, line: string | null, hasSessions = false) {
@@ -46,4 +47,29 @@ it('of 700 entries shows where the logs part and where they end, and counts the 
 
 it('says of an entry without a value what it is', () => {
   expect(gridOf('one-write', null, true).columns).toEqual(['1.1 createSession', '1.2 x=1']);
+});
+
+it('shows each server its own entry where two leaders have used one zxid, and marks that', () => {
+  const {
+    store,
+    summary,
+    lastRow: i,
+  } = replayOfRun(
+    runStory({
+      source: { kind: 'story', name: 'half-is-a-quorum' },
+      seed: null,
+      settings: {},
+      interventions: ['1s write 2 /colour=red', '2s write 4 /colour=blue client 2'],
+    }),
+  );
+  const { rows } = logGridOf(
+    { state: store.stateAfter(i), i, proposals: summary.proposals },
+    { columnsMax: 1, hasSessions: false, suspects: [{ servers: [2, 4], zxid: null }] },
+  );
+  expect(rows.map(({ cells: [cell] }) => `${cell?.proposal?.label}${cell?.isMarked ? '!' : ''}`)).toEqual([
+    'red',
+    'red!',
+    'blue',
+    'blue!',
+  ]);
 });

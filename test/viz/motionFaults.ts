@@ -123,7 +123,7 @@ export function contradictions(
   if (count !== undefined && layers.has('votes') && !layers.has('members') && ballots !== Number(count))
     faults.push(`shows ${ballots} ballots`);
   for (const [, members = '', running, total] of text.matchAll(
-    /((?:#\d+(?:, | and )?)+): (\d+) of (\d+), (?:a|no) quorum/g,
+    /((?:#\d+(?:, | and )?)+): (\d+) of (\d+)(?: running)?, (?:a|no) quorum/g,
   )) {
     const side = scene.sides.find((one) => one.members.join() === idsIn(members).join());
     if (side?.running !== Number(running) || side.total !== Number(total)) faults.push('a side differs');

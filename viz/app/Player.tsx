@@ -81,7 +81,8 @@ function Subject({ lab }: Props): JSX.Element | null {
   const hasEntries = summary.proposals.size > 0 || summary.members.some(({ zxid }) => zxid > 0);
   const logs =
     layers.has('logs') && hasEntries && !isStaged && screen !== 'tables' ? <Logs lab={lab} /> : null;
-  const question = isStory && !isFailure && summary.asks !== null ? <Question lab={lab} /> : null;
+  const question =
+    isStory && !isFailure && lesson === null && summary.asks !== null ? <Question lab={lab} /> : null;
   // On a phone, what is below the picture is not on the first screen.
   const asksFirst = question !== null && isAtStart && layout.value === 'narrow';
   return (

@@ -51,7 +51,9 @@ function Card({ lab, place }: CardProps): JSX.Element {
         </button>
       </header>
       <div aria-live="polite">{standing === 'atStop' ? <Said lab={lab} place={place} /> : null}</div>
-      {standing === 'going' ? <Asked lab={lab} place={place} step={place.step} /> : null}
+      {standing === 'going' || (lesson.name === HOMEWORK && place.answer !== undefined) ? (
+        <Asked lab={lab} place={place} step={place.step} />
+      ) : null}
       {standing !== 'away' && lab.layers.value.has('logs') ? <Logs lab={lab} /> : null}
       {standing === 'atStop' ? (
         <div class="next">
@@ -138,7 +140,9 @@ function Next({ lab, place, goOn }: CardProps & Pick<Steps, 'goOn'>): JSX.Elemen
   const { lesson, part, step } = place;
   const { press, asks, choices } = part.steps[step] as Step;
   if ((press ?? asks) === undefined && part === lesson.parts.at(-1)) return <End lab={lab} place={place} />;
-  if (choices === undefined)
+  // Homework keeps its first answer.
+  const isAnswered = lesson.name === HOMEWORK && place.answer !== undefined;
+  if (choices === undefined || isAnswered)
     return (
       <p class="choices">
         <button type="button" class="strong" onClick={() => goOn(null)}>

@@ -2,7 +2,6 @@
 import { useComputed } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Direction, Lab } from '../state/lab.ts';
-import { HOMEWORK } from './guess.ts';
 import { type Step, stopsOf } from './lesson.ts';
 import { indexOf, lessons, type Place, placesOf, textOf } from './lessons.ts';
 import { finish } from './progress.ts';
@@ -87,9 +86,7 @@ export function useSteps(lab: Lab, place: Place): Steps {
   return {
     standing,
     goOn(choice) {
-      // Homework keeps its first answer.
-      const isKept = lesson.name === HOMEWORK && place.answer !== undefined;
-      if (choice !== null && !isKept) act.setLesson(textOf({ ...place, answer: { step, choice } }));
+      if (choice !== null) act.setLesson(textOf({ ...place, answer: { step, choice } }));
       act.move('stepForward');
     },
     skip: () => act.goTo(stops[step + 1] ?? i),

@@ -10,7 +10,7 @@ import { ofKind, paramsIn } from '../trace/happening.ts';
 import type { Motion } from '../trace/motions.ts';
 import { withServers } from '../words/serverNames.ts';
 import { captionOf } from './caption/captionOf.ts';
-import { brokenAt } from '../words/propertyLabel.ts';
+import { propertyLabel } from '../words/propertyLabel.ts';
 
 export function Caption({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const hasArrived = useComputed(() => lab.flown.value >= 1).value;
@@ -23,7 +23,13 @@ export function Caption({ lab }: { readonly lab: Lab }): JSX.Element | null {
     motion === null || caption === null || !hasArrived
       ? []
       : [...caption.outcome, ...failedWrite(lab, shown, motion)];
-  const broken = motion === null || !hasArrived ? null : brokenAt(shown, speech.value);
+  const { breach } = shown.replay.summary;
+  const warnings = [
+    ...(ofKind(motion?.parts ?? [], 'bug').length === 0 ? [] : [rooms.captions.bugActs]),
+    ...(motion !== null && hasArrived && breach?.row === shown.i
+      ? [rooms.captions.violates(propertyLabel(breach.property, speech.value))]
+      : []),
+  ];
   const sentences = (all: readonly string[]): string => oneAfterTheOther(all.map(capitalised));
   const hasTraffic = layers.value.has('traffic');
   return (
@@ -38,17 +44,15 @@ export function Caption({ lab }: { readonly lab: Lab }): JSX.Element | null {
       </p>
       <p id="outcome">
         <Terms lab={lab} text={sentences(outcome)} />
-        {ofKind(motion?.parts ?? [], 'bug').length === 0 ? null : (
-          <b class="bugActs">{rooms.captions.bugActs}</b>
-        )}
-        {broken === null ? null : <b class="bugActs">{broken}</b>}
+        {warnings.length === 0 ? null : <b class="bugActs">{oneAfterTheOther(warnings)}</b>}
       </p>
     </div>
   );
 }
 
 /** A value such as `red`, and the name of a client, keep their case. */
-const capitalised = (text: string): string => text.replace(/^client\b/, 'Client');
+const capitalised = (text: string): string =>
+  text.replace(/^(?:client|votes)\b/, (word) => word.replace(/^./, (first) => first.toUpperCase()));
 
 function restingText({ speech, layers, screen, staging }: Lab, { replay, i }: Shown): string {
   const { words, tell } = speech.value;

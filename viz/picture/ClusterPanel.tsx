@@ -16,8 +16,6 @@ import { namedMarks, obstaclesIn, routesOf } from './namedMarks.ts';
 import { paintNamed } from './paintNamed.ts';
 import { sessionMarks } from './timerMarks.ts';
 import './cluster.css';
-import { lazyZoom } from './lazyZoom.ts';
-import { Legend } from './Legend.tsx';
 import { operable } from './operate.ts';
 import { type Picture, pictureIn } from './painter.ts';
 import { sidesText } from './partition.ts';
@@ -27,7 +25,6 @@ import type { Layers } from '../state/lab.ts';
 import { type SceneOptions, type Stage, stageOf, stillAt, type StillScene } from './scene.ts';
 import { processNames } from './serverText.ts';
 import { Toolbar } from './Toolbar.tsx';
-import type { Zoom } from './zoom.ts';
 
 interface ClusterPanelProps {
   readonly lab: Lab;
@@ -37,7 +34,7 @@ interface ClusterPanelProps {
 
 export function ClusterPanel({ lab, id = 'picture' }: ClusterPanelProps): JSX.Element {
   const svg = useRef<SVGSVGElement>(null);
-  const view = useMemo<View>(() => ({ showsQuiet: signal(false), zoom: signal(null), seats: new Map() }), []);
+  const view = useMemo<View>(() => ({ showsQuiet: signal(false), seats: new Map() }), []);
   // In the same frame as all else: the first picture is whole.
   useLayoutEffect(() => (svg.current === null ? undefined : paint(svg.current, lab, view)), [lab, view]);
   return (
@@ -46,16 +43,7 @@ export function ClusterPanel({ lab, id = 'picture' }: ClusterPanelProps): JSX.El
         <svg id={id} class="picture" role="group" aria-label={lab.words.value.picture} ref={svg} />
       </div>
       <Sides lab={lab} />
-      {lab.screen.value === 'tables' ? (
-        <Toolbar
-          lab={lab}
-          showsQuiet={view.showsQuiet}
-          zoom={view.zoom}
-          seatOf={(one) => view.seats.get(one) ?? null}
-        >
-          <Legend lab={lab} />
-        </Toolbar>
-      ) : null}
+      {lab.screen.value === 'tables' ? <Toolbar lab={lab} showsQuiet={view.showsQuiet} /> : null}
     </figure>
   );
 }
@@ -75,7 +63,6 @@ function Sides({ lab }: { readonly lab: Lab }): JSX.Element {
 
 interface View {
   readonly showsQuiet: Signal<boolean>;
-  readonly zoom: Signal<Zoom | null>;
   /** As they were drawn last. */
   seats: Seats;
 }
@@ -129,13 +116,10 @@ function paint(svg: SVGSVGElement, lab: Lab, view: View): () => void {
   const { shown, words, selection, layers } = lab;
   const box = svg.parentElement as HTMLElement;
   const picture = pictureIn(svg);
-  const zoom = lazyZoom(svg, picture.content);
-  view.zoom.value = zoom;
   const operated = operable(svg, picture.content, {
     selection: () => selection.value,
     select: (picked) => lab.act.select(picked),
     act: (server, kind) => lab.act.byHand({ kind, server }),
-    arrive: (seat) => zoom.show(seat),
   });
   const motion = lessMotion();
   const hasFlight = signal(!motion.matches);
@@ -183,7 +167,6 @@ function paint(svg: SVGSVGElement, lab: Lab, view: View): () => void {
     for (const stop of stops) stop();
     operated.release();
     motion.removeEventListener('change', onMotion);
-    view.zoom.value = null;
     svg.replaceChildren();
   };
 }

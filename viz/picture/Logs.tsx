@@ -20,7 +20,7 @@ interface LogsProps {
 
 const WHOLE_COLUMNS_MAX = 24;
 /** The room for the labels of one row. */
-const LETTERS = { narrow: 36, medium: 36, wide: 50 };
+const LETTERS = { narrow: 36, medium: 36, wide: 44 };
 
 /** The same during a whole run, so that columns do not come and go. */
 function columnsFor({ proposals }: RunSummary, letters: number): number {
@@ -129,8 +129,8 @@ interface CellProps {
 }
 
 function Cell({
-  column: { proposal, epoch },
-  cell: { standing, isMarked, isReceived, isOnlyInMemory },
+  column: { epoch },
+  cell: { standing, proposal, isMarked, isReceived, isOnlyInMemory },
   words,
 }: CellProps): JSX.Element {
   const label = proposal?.label ?? '';

@@ -41,8 +41,7 @@ export function listenToCuts(svg: SVGSVGElement, { seats, cut }: Listener): () =
   };
   on('pointerdown', (event) => {
     end();
-    if (event.isPrimary && event.button === 0 && seats() !== null && !svg.classList.contains('zoomed'))
-      start = pointOf(event);
+    if (event.isPrimary && event.button === 0 && seats() !== null) start = pointOf(event);
   });
   on('pointermove', (event) => {
     const now = pointOf(event);

@@ -37,12 +37,17 @@ export function labelPlaces(
       1_000 *
       probesOf(place).filter((probe) => outlines.some((outline) => polygonContains(outline, probe))).length,
   );
+  // A label stays on its side of the wall, also beyond the ends of that.
+  const [start = { x: 0, y: 0 }, end = start] = [wall[0], wall.at(-1)];
+  const isLeft = (point: Point): boolean =>
+    (end.x - start.x) * (point.y - start.y) < (end.y - start.y) * (point.x - start.x);
   const servers = sides.flatMap(({ members }) => members);
   return sides.map(({ members }) => {
     const others = servers.filter((seat) => !members.includes(seat));
     const costs = places.map((place, at) => {
       const own = nearest(place, members);
-      const misleading = nearest(place, others) < own ? 2_000 : 0;
+      const isBeyond = sides.length === 2 && isLeft(place) !== isLeft(middleOf(members));
+      const misleading = isBeyond || nearest(place, others) < own ? 2_000 : 0;
       return own + misleading + (crossed[at] ?? 0) + covered(around(place, WIDTH, HEIGHT), taken);
     });
     const best = places[costs.indexOf(Math.min(...costs))] ?? { x: 0, y: 0 };
@@ -50,6 +55,11 @@ export function labelPlaces(
     return best;
   });
 }
+
+const middleOf = (seats: readonly Seat[]): Point => ({
+  x: seats.reduce((sum, { x }) => sum + x, 0) / seats.length,
+  y: seats.reduce((sum, { y }) => sum + y, 0) / seats.length,
+});
 
 const around = ({ x, y }: Point, width: number, height: number): Frame => ({
   x: x - width / 2,

@@ -34,6 +34,7 @@ export interface Route {
 
 const LINE = 21;
 const PADDING = 16;
+const LABELS_MAX = 6;
 const DOT = 16;
 
 const boxOf = (text: readonly string[], { x, y }: Point): Frame => ({
@@ -94,7 +95,10 @@ export function routesOf(
   const taken = [...obstaclesIn(scene)];
   return messages
     .filter((one) => seats.has(one.from) && seats.has(one.to))
-    .map((message): Route => {
+    .map((named, index, all): Route => {
+      // Of very many messages, a few labels stand for all.
+      const isLabelled = all.length <= LABELS_MAX || index % Math.ceil(all.length / 3) === 0;
+      const message = isLabelled ? named : { ...named, text: [], arrivedText: [] };
       const lane = laneBetween(seatIn(seats, message.from), seatIn(seats, message.to));
       const end = columns.ends[message.send] ?? -1;
       const hasEnded = end >= 0 && end <= to;
@@ -127,7 +131,7 @@ const isWithin = ({ x, y, width, height }: Frame, frame: Frame): boolean =>
   Math.abs(y - frame.y - frame.height / 2) + height / 2 < frame.height / 2;
 
 const SHARES = Array.from({ length: 24 }, (_, k) => 0.96 - 0.04 * k);
-const ASIDES = [0, 26, -26, 52, -52, 78, -78, 104, -104, 130, -130];
+const ASIDES = [0, ...[26, 52, 78, 104, 130, 170, 210].flatMap((aside) => [aside, -aside])];
 
 const placeOn = (lane: Lane, share: number, aside: number): Point =>
   towards(pointOn(lane, share), directionFrom(lane.start, lane.end) + Math.PI / 2, aside);
@@ -148,7 +152,7 @@ export function namedMarks(
     // Between neighbours there is room only at the end of the way: the label waits there for its arrow.
     const ahead = [eased, ...[0.5, 0.75, 1].filter((share) => share > eased)].map(boxAt);
     const box = ahead.find(isFree) ?? boxAt(eased);
-    const hasRoom = isFree(box);
+    const hasRoom = text.length > 0 && isFree(box);
     if (hasRoom) taken.push(box);
     return {
       ...box,

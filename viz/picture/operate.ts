@@ -14,8 +14,6 @@ interface Listener {
   readonly selection: () => Selection;
   select(selection: Selection): void;
   act(server: ProcessId, action: ServerAction): void;
-  /** The keyboard has come to a server or client. */
-  arrive(seat: Seat): void;
 }
 
 /** @param content - What was drawn. */
@@ -55,8 +53,6 @@ export function operable(svg: SVGSVGElement, content: SVGGElement, listener: Lis
     elementOf(current)?.setAttribute('tabindex', '-1');
     current = picked.id;
     elementOf(current)?.setAttribute('tabindex', '0');
-    const seat = order.find(({ id }) => id === picked.id);
-    if (seat !== undefined) listener.arrive(seat);
   };
   svg.addEventListener('click', onClick);
   svg.addEventListener('keydown', onKey);

@@ -34,7 +34,7 @@ export function paintServers(layer: Layer, servers: readonly ServerMark[]): void
   );
   text(ids, ({ id }) => id);
   const signs = groups.select('.stateSign');
-  attr(signs, 'd', ({ sign }) => sign);
+  attr(signs, 'd', ({ sign }) => sign ?? '');
   attr(signs, 'transform', ({ radius }) => `translate(0,${radius * 0.5})scale(${radius * 0.24})`);
   attr(
     groups.select('.crown'),

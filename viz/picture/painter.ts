@@ -20,7 +20,7 @@ export interface Picture {
   readonly drawTimers: (timers: readonly TimerMark[]) => void;
   /** For the painters of messages. */
   readonly layers: Readonly<Record<(typeof LAYERS)[number], Layer>>;
-  /** What is moved and scaled to zoom. */
+  /** The parent of all layers. */
   readonly content: SVGGElement;
 }
 

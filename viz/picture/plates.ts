@@ -41,7 +41,7 @@ export interface PlateMark extends Point {
 }
 
 interface Context extends At {
-  readonly summary: Pick<RunSummary, 'cast' | 'members'>;
+  readonly summary: Pick<RunSummary, 'cast' | 'members' | 'occurrences'>;
   readonly layers: Layers;
   readonly words: PictureWords;
 }
@@ -131,6 +131,9 @@ function factsOf(server: ServerView, { summary, layers, words }: Context): reado
   const round = server.round > 0 ? server.round : lives <= 1 ? first : null;
   const hasWeight = quorum.kind === 'hierarchical' && !isObserver;
   return [
+    ...(summary.occurrences.releases.size > 1 && server.release !== undefined
+      ? [content('release', 'fact', server.release)]
+      : []),
     ...(hasWeight ? [content('weight', 'fact', words.weight({ weight: weightOf(quorum, id) }))] : []),
     ...(layers.has('rounds') && round !== null ? [content('round', 'fact', words.round({ round }))] : []),
     ...(layers.has('epochs')

@@ -182,7 +182,7 @@ function byHand(context: BranchContext, action: HandAction): ReturnType<BranchAc
   });
   return ({ summary, lastRow }, motions) => {
     const row = summary.interventions.at(-1) ?? -1;
-    return row < 0 ? lastRow : outcomeRow(action, row, motions);
+    return row < 0 ? lastRow : outcomeRow(action, row, motions, summary);
   };
 }
 

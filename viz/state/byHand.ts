@@ -4,7 +4,10 @@ import type { ProcessId } from '../../sim/index.ts';
 import { colourNames } from '../look/palette.ts';
 import { sidesOf } from '../trace/clusterState.ts';
 import { timeAt } from '../trace/columns.ts';
-import { ofKind } from '../trace/happening.ts';
+import type { Happening } from '../trace/happening.ts';
+import { leadershipAt } from '../trace/leadership.ts';
+import { momentOf } from '../trace/moments.ts';
+import type { RunSummary } from '../trace/protocol.ts';
 import { leadersIn } from '../trace/leaders.ts';
 import type { Motion } from '../trace/motions.ts';
 import type { HandAction, Shown } from './lab.ts';
@@ -74,13 +77,35 @@ function writing(
   ];
 }
 
-/** @param from - The row of the action. @returns The row at which its outcome can be told. A cut waits at once, so that both sides can be written to. */
-export function outcomeRow({ kind }: HandAction, from: number, motions: readonly Motion[]): number {
+/**
+ * @param from - The row of the action.
+ * @returns The row at which its outcome can be told. A cut waits at once, so that both sides can be written to. Nothing but a write, which may have to wait,
+ * plays on through another fault.
+ */
+export function outcomeRow(
+  action: HandAction,
+  from: number,
+  motions: readonly Motion[],
+  summary: RunSummary,
+): number {
   const later = motions.filter(({ to }) => to >= from);
-  const isOutcome = ({ parts }: Motion): boolean =>
-    kind === 'write'
-      ? ofKind(parts, 'proposal', 'forward').length > 0 ||
-        parts.some(({ line }) => line?.id === 'line.clientFails')
-      : kind === 'cut' || (kind === 'kill' && ofKind(parts, 'established').length > 0);
-  return (later.find(isOutcome) ?? later.at(-1))?.to ?? from;
+  const has = (isWanted: (part: Happening) => boolean) =>
+    later.findIndex(({ parts }) => parts.some(isWanted));
+  if (action.kind === 'write') {
+    const isOwn = ({ row, zxid, kind, operation, line, node }: Happening): boolean =>
+      row >= from &&
+      (summary.proposals.get(zxid ?? 0)?.written?.path === WRITTEN_PATH ||
+        (kind === 'forward' && operation?.type === 'set' && operation.path === WRITTEN_PATH) ||
+        (line?.id === 'line.clientFails' && node === summary.cast.clients.at(-1)));
+    return later.at(has(isOwn))?.to ?? from;
+  }
+  const hasLed = action.kind === 'kill' && leadershipAt(summary.leaders, from - 1).leader === action.server;
+  if (action.kind === 'cut' || (action.kind === 'kill' && !hasLed)) return later[0]?.to ?? from;
+  const fault = has(
+    ({ row, line }) => row > (later[0]?.to ?? 0) && line !== null && momentOf(line).kind === 'fault',
+  );
+  const ends = [fault - 1, hasLed ? has(({ kind }) => kind === 'established') : -1].filter(
+    (index) => index >= 0,
+  );
+  return later[Math.min(later.length - 1, ...ends)]?.to ?? from;
 }

@@ -24,5 +24,5 @@ export function pointOf({ summary, columns, lastRow }: Replay, address: Address,
   // A story that teaches asks its question first, also if it is about a violation.
   const teaches = address.source.kind === 'story' && summary.showsBug === undefined;
   const trouble = teaches ? null : (troubleOf(summary)?.row ?? null);
-  return trouble ?? (screen === 'run' && summary.asks !== null ? 0 : lastRow);
+  return trouble ?? (screen === 'run' && summary.asks !== null && address.lesson === null ? 0 : lastRow);
 }

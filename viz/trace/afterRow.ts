@@ -71,6 +71,8 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
         isPaused: false,
         hasPower: hasPower && row.kind !== 'powerOff',
       }));
+    case 'recovered':
+      return change({ release: row.data.release });
     case 'pause':
       return change({ isPaused: true });
     case 'resume':

@@ -8,7 +8,9 @@ import { firstOf, holds, lastOf, union, without, type ZxidRanges } from './zxidR
 export interface Proposal extends LogEntry {
   readonly row: number;
   readonly purpose: Purpose;
-  /** A standalone server that has lost a transaction uses its zxid again. */
+  /** One bit for each server that has logged it, by `bitOf`. */
+  readonly loggedBy: number;
+  /** A zxid is used again by a standalone server that has lost a transaction, or by two leaders of one epoch. */
   readonly earlier: Proposal | null;
 }
 
@@ -43,7 +45,7 @@ export function lastEntries(
   let lookedAt = 0;
   for (const zxid of descending(all)) {
     if (entries.length >= count || ++lookedAt > LOOKED_AT_MAX) break;
-    const { label = '', written = null } = proposalAt({ proposals, i }, zxid) ?? {};
+    const { label = '', written = null } = proposalAt({ proposals, i }, zxid, server.id) ?? {};
     if (label === '') continue;
     const standing = standingAt(server, state, zxid, held) ?? 'truncated';
     entries.unshift({ zxid, label, written, standing });
@@ -84,11 +86,19 @@ function isCommitted({ isStandalone, facts: { log } }: ServerView, state: Cluste
   return isKnown && (isStandalone || holds(state.committed, zxid));
 }
 
-/** @returns Null for a transaction from before the run. */
-export function proposalAt({ proposals, i }: Omit<At, 'state'>, zxid: Zxid): Proposal | null {
-  let proposal = proposals.get(zxid);
-  while (proposal !== undefined && proposal.row > i && proposal.earlier !== null) proposal = proposal.earlier;
-  return proposal ?? null;
+export const bitOf = (server: number): number => 1 << (server % 32);
+
+/** @returns The last proposal of this zxid, or the last that this server has logged. Null for a transaction from before the run. */
+export function proposalAt(
+  { proposals, i }: Omit<At, 'state'>,
+  zxid: Zxid,
+  server?: number,
+): Proposal | null {
+  let last = proposals.get(zxid) ?? null;
+  while (last !== null && last.row > i && last.earlier !== null) last = last.earlier;
+  let own = server === undefined ? null : last;
+  while (own !== null && (own.loggedBy & bitOf(server ?? 0)) === 0) own = own.earlier;
+  return own ?? last;
 }
 
 function* descending(set: ZxidRanges): Generator<Zxid> {

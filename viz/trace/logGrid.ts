@@ -10,7 +10,7 @@ import { common, holds, sizeOf, union, withZxid, type ZxidRanges } from './zxidR
 export interface LogColumn {
   readonly zxid: Zxid;
   readonly epoch: number;
-  /** Null: it was on a disk before the run. */
+  /** The last of this zxid. */
   readonly proposal: Proposal | null;
   /** How many entries are left out before it. */
   readonly leftOut: number;
@@ -20,6 +20,8 @@ export interface LogColumn {
 export interface LogCell {
   /** Null: the server never had it. */
   readonly standing: Entry['standing'] | null;
+  /** Null: it was on a disk before the run. */
+  readonly proposal: Proposal | null;
   /** The last synchronisation has brought it. */
   readonly isReceived: boolean;
   readonly isMarked: boolean;
@@ -107,6 +109,7 @@ export function logGridOf(at: At, { columnsMax, hasSessions, suspects }: LogChoi
         const isOnlyInMemory = isMarked && mark.isAboutDisk === true && isHeld(standing);
         return {
           standing,
+          proposal: proposalAt(at, zxid, server.id),
           isMarked,
           isOnlyInMemory,
           isReceived: isHeld(standing) && isReceived(server, zxid),
@@ -151,6 +154,12 @@ function markIn(
   for (const { servers, zxid } of places) {
     const all = standings.get(zxid) ?? [];
     const holders = state.servers.filter((_, place) => isHeld(all[place] ?? null)).map(({ id }) => id);
+    const labelOf = (id: ProcessId): string | undefined => proposalAt(at, zxid, id)?.label;
+    // Two leaders of one epoch give the same zxid to different entries.
+    const odd = servers.filter(
+      (id) => holders.includes(id) && holders.some((other) => labelOf(other) !== labelOf(id)),
+    );
+    if (odd.length > 0) return { zxid, servers: odd };
     const lacking = servers.filter((id) => !holders.includes(id));
     const isDue = holds(state.committed, zxid) || holds(state.answered, zxid);
     const isLost = holds(state.answered, zxid) && suspects.some((one) => one.zxid === zxid);

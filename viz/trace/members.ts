@@ -1,6 +1,6 @@
 /** Who votes. Each server has its own configuration, and they differ while the members change. */
 import { isQuorumOf, type QuorumCounter } from '../../model/protocol/leading/acknowledgements.ts';
-import { containsQuorum } from '../../model/configuration/quorum.ts';
+import { containsQuorum, weightOf } from '../../model/configuration/quorum.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ServerView } from './serverView.ts';
 
@@ -39,6 +39,8 @@ export interface SideStanding {
   readonly running: number;
   readonly total: number;
   readonly hasQuorum: boolean;
+  /** The same two as weights, if votes differ in weight. */
+  readonly weight?: readonly [number, number];
 }
 
 /** Counts by the configuration of that side, so both sides of a split brain have a quorum. */
@@ -54,5 +56,13 @@ export function standingOfSide(
   const up = own.filter(({ isUp }) => isUp).map(({ id }) => id);
   const running = up.filter((id) => voters.includes(id));
   const hasQuorum = isQuorumOf({ config }, running) && hasPendingQuorum(reference, up);
-  return { running: running.length, total: voters.length, hasQuorum };
+  const sum = (ids: readonly ProcessId[]): number =>
+    ids.reduce((all, id) => all + weightOf(config.quorum, id), 0);
+  const isWeighted = voters.some((id) => weightOf(config.quorum, id) !== 1);
+  return {
+    running: running.length,
+    total: voters.length,
+    hasQuorum,
+    ...(isWeighted && { weight: [sum(running), sum(voters)] }),
+  };
 }

@@ -113,8 +113,7 @@ function continues({ subject, parts }: Group, next: Happening, sinceUs: number, 
     case 'bug':
       return next.row === parts.at(-1)?.row;
     case 'other':
-      // The picture changes only when the end of a session is committed.
-      if (next.line?.id === 'told.expiryCommitted') return subject === 'other' && sinceUs < AT_ONCE_US;
+      if (FOLLOW_UPS.includes(next.line?.id ?? '')) return subject === 'other' && sinceUs < AT_ONCE_US;
       if (subject !== 'other')
         return sinceUs < AT_ONCE_US && ASIDES.test(next.line?.id ?? '') && !has('other');
       return sinceUs === 0 && parts.length < LINES_MAX && isSameKindOfLine(parts, next);
@@ -122,6 +121,9 @@ function continues({ subject, parts }: Group, next: Happening, sinceUs: number, 
       return subject === 'write' && detail !== 'packets' && continuesWrite(parts, next, sinceUs);
   }
 }
+
+/** Only with these does the picture show what the line before them has begun. */
+export const FOLLOW_UPS: readonly string[] = ['told.expiryCommitted', 'line.recovered'];
 
 const LINES_MAX = 5;
 

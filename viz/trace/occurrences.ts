@@ -9,12 +9,14 @@ export interface Occurrences {
   readonly messages: ReadonlySet<ZabMessage['type']>;
   /** Some server starts later than the first. */
   readonly hasLateStart: boolean;
+  readonly releases: ReadonlySet<string>;
 }
 
 /** Collects them row by row. */
 export class OccurrencesFound {
   private readonly kinds = new Set<string>();
   private readonly messages = new Set<ZabMessage['type']>();
+  private readonly releases = new Set<string>();
   private firstStartUs: number | null = null;
   private hasLateStart = false;
 
@@ -22,6 +24,7 @@ export class OccurrencesFound {
     this.kinds.add(row.kind);
     if (row.kind === 'send') this.messages.add(row.data.type);
     else if (row.kind === 'fault') this.kinds.add(`fault ${row.data.kind}`);
+    else if (row.kind === 'recovered') this.releases.add(row.data.release);
     else if (row.kind === 'start') {
       this.firstStartUs ??= row.t;
       this.hasLateStart ||= row.t > this.firstStartUs;
@@ -29,7 +32,7 @@ export class OccurrencesFound {
   }
 
   read(): Occurrences {
-    const { kinds, messages, hasLateStart } = this;
-    return { kinds, messages, hasLateStart };
+    const { kinds, messages, hasLateStart, releases } = this;
+    return { kinds, messages, hasLateStart, releases };
   }
 }

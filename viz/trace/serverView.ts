@@ -18,6 +18,8 @@ export interface ServerView {
   /** A killed process leaves its machine running. */
   readonly hasPower: boolean;
   readonly lives: number;
+  /** As it has last started. */
+  readonly release?: string;
   /** Null when it is down. */
   readonly state: ServerState | null;
   /** Null when it is down. */

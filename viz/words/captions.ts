@@ -10,32 +10,43 @@ export interface Servers {
 export type Hop = Servers & { readonly server: number };
 export type Carried = Hop & { readonly what: string };
 
-const names = ({ servers }: Servers): string => list(servers, 'en');
+const names = ({ servers }: Servers): string =>
+  servers.length > 8 ? `${servers.length} servers` : list(servers, 'en');
 /** `1 votes`, `1 and 2 vote`. */
 const does = (p: Servers, verb: string): string => `${names(p)} ${verb}${p.servers.length === 1 ? 's' : ''}`;
 const share = ({ running, total }: SideStanding): string => `${running} of ${total}`;
+const weighed = (p: SideStanding): string =>
+  p.weight === undefined ? share(p) : `weight ${p.weight.join(' of ')}`;
+const votes = (p: SideStanding): string =>
+  p.weight === undefined ? `${share(p)} votes` : `votes of ${weighed(p)}`;
 
 export const captionsInEnglish = {
   start: (p: Servers) => does(p, 'start'),
   silence: (p: Hop) => `${does(p, 'hear')} nothing from ${p.server} for too long`,
   disconnected: (p: Hop) => `${does(p, 'lose')} the connection to ${p.server}`,
   stepsDown: (p: { server: number }) => `${p.server} steps down: no quorum follows it any more`,
-  voteForThemselves: (p: Servers) =>
-    `${p.servers.length === 1 ? 'It' : 'Each'} votes for itself, and is LOOKING for a leader`,
+  voteForThemselves: (p: Servers & { isNamed: boolean }) =>
+    `${p.servers.length > 1 ? (p.isNamed ? `Each of ${names(p)}` : 'Each') : p.isNamed ? names(p) : 'It'} votes for itself, and is LOOKING for a leader`,
   sendsVote: (p: Hop) => `${p.server} sends its vote to ${names(p)}`,
   voteReaches: (p: Hop) => `The vote for ${p.server} reaches ${names(p)}`,
   sendsRound: (p: Hop & { round: number }) => `${p.server} sends ${names(p)} a vote of round ${p.round}`,
   adoptRound: (p: Servers & { round: number }) => `${does(p, 'move')} to round ${p.round}`,
-  changeVotes: (p: Hop & { rung: DecidingRung; isPlain: boolean }) => {
-    const newer = p.isPlain ? 'newer data' : p.rung === 'zxid' ? 'the newer zxid' : 'the later epoch';
+  changeVotes: (p: Hop & { rung: DecidingRung; isPlain: boolean; isSnapshot: boolean }) => {
+    const newer = p.isPlain
+      ? p.isSnapshot
+        ? 'a newer snapshot of the data'
+        : 'newer data'
+      : p.rung === 'zxid'
+        ? 'the newer zxid'
+        : 'the later epoch';
     const why = p.rung === 'sid' ? `the larger ${p.isPlain ? 'number' : 'id'}` : newer;
     return `${p.server} has ${why}, so ${does(p, 'vote')} for it`;
   },
-  tooFewVotes: (p: SideStanding) => `${share(p)} votes are not a quorum: no leader yet`,
-  enoughVotes: (p: SideStanding) => `${share(p)} votes are a quorum, unless a better vote comes in time`,
+  tooFewVotes: (p: SideStanding) => `${votes(p)} are not a quorum: no leader yet`,
+  enoughVotes: (p: SideStanding) => `${votes(p)} are a quorum, unless a better vote comes in time`,
   noBetterVote: 'No better vote comes',
   elected: (p: { server: number }) => `${p.server} is elected by a quorum`,
-  leadsByVotes: (p: { server: number } & SideStanding) => `With ${share(p)} votes, ${p.server} leads`,
+  leadsByVotes: (p: { server: number } & SideStanding) => `With ${votes(p)}, ${p.server} leads`,
   leads: (p: { server: number }) => `A quorum has the data of ${p.server}, so it leads`,
   reportsLeading: (p: Hop) => `${p.server} reports to ${names(p)} that it leads`,
   follow: (p: Hop) => `${does(p, 'follow')} ${p.server}: a leader with a quorum stays`,
@@ -69,11 +80,17 @@ export const captionsInEnglish = {
     `${share(p)} have ${p.what}, but the leader does not know that yet`,
   notConfirmed: (p: { what: string } & SideStanding) =>
     `${p.what} is not confirmed: only ${share(p)} ${p.running === 1 ? 'has' : 'have'} it`,
+  cannotReach: (p: Carried) => `${p.what} is not confirmed: ${p.server} cannot reach the leader`,
   notAccepted: (p: { what: string }) => `${p.what} is not saved: a write needs a leader with a quorum`,
   writes: (count: number) => `${count} writes`,
   cut: 'The network is cut',
-  side: (p: Servers & SideStanding) => `${names(p)}: ${share(p)}, ${p.hasQuorum ? 'a quorum' : 'no quorum'}`,
+  side: (p: Servers & SideStanding & { isWhole: boolean }) =>
+    `${names(p)}: ${weighed(p)}${p.isWhole ? '' : ' running'}, ${p.hasQuorum ? 'a quorum' : 'no quorum'}`,
+  stillRun: (p: SideStanding) => `Still running: ${weighed(p)}, ${p.hasQuorum ? 'a quorum' : 'no quorum'}`,
+  stillSplit: (p: Servers) =>
+    `${names(p)} still lead, each with its own data: that does not undo a split brain`,
   more: (count: number) => `And ${count} more`,
+  violates: (property: string) => `This violates the rule "${property}"`,
   bugActs: 'The bug acts here',
   ends: 'The run ends here.',
   tryIt: 'Your turn: kill a server, write, or drag a line across the ring to cut the network.',

@@ -40,10 +40,6 @@ export interface Tie {
 }
 
 export const clusterInEnglish = {
-  toolbar: 'Zoom',
-  zoomIn: 'Zoom in',
-  zoomOut: 'Zoom out',
-  fit: 'Show all',
   quiet: 'Pings',
   quietHelp: 'Also show pings and handshakes',
   client: 'client',
@@ -54,7 +50,10 @@ export const clusterInEnglish = {
   startsAt: (p: { time: string }) => `starts at ${p.time}`,
   starts: { never: 'stays down', later: 'starts later' },
   /** In two lines. */
-  side: (p: SideStanding) => [`${p.running} of ${p.total}`, p.hasQuorum ? 'quorum' : 'no quorum'],
+  side: (p: SideStanding) => [
+    p.weight === undefined ? `${p.running} of ${p.total}` : `weight ${p.weight.join('/')}`,
+    p.hasQuorum ? 'quorum' : 'no quorum',
+  ],
   noVote: 'no vote',
   quorums: {
     active: (p: Measure) => `quorum: ${p.needed} of ${p.total}${p.unit === 'groups' ? ' groups' : ''}`,

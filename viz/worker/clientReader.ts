@@ -6,15 +6,20 @@ import type { ProcessId } from '../../sim/index.ts';
 import { seenIn } from '../../sim/trace.ts';
 import { type ClientView, clientStanding } from '../trace/clientView.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
-import type { Proposal } from '../trace/entries.ts';
+import { bitOf, type Proposal } from '../trace/entries.ts';
 import type { ClientMoment, SessionFrom, SessionLook } from '../trace/overview.ts';
 import type { KnownRow } from '../trace/rows.ts';
 
 /** More marks than pixels show nothing more. */
 const REQUESTS_MAX = 5_000;
 
+interface Open extends Proposal {
+  loggedBy: number;
+  readonly earlier: Open | null;
+}
+
 export class ClientReader {
-  readonly proposals = new Map<Zxid, Proposal>();
+  readonly proposals = new Map<Zxid, Open>();
   readonly sessions: SessionFrom[] = [];
   readonly moments: ClientMoment[] = [];
   /** The lists of voters that servers have had or seen. */
@@ -35,7 +40,14 @@ export class ClientReader {
         purpose: purposeOf(record),
         row: row.i,
         earlier,
+        loggedBy: bitOf(row.node),
       });
+    }
+    if (row.kind === 'appended') {
+      let own = this.proposals.get(row.data.zxid) ?? null;
+      const label = own === null || own.earlier === null ? own?.label : logEntryOf(row.data.record).label;
+      while (own !== null && own.label !== label) own = own.earlier;
+      if (own !== null) own.loggedBy |= bitOf(row.node);
     }
     if (row.kind === 'configurationLoaded' || row.kind === 'configurationSeen')
       for (const one of [row.data.active, row.data.pending ?? row.data.active])

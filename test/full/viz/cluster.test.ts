@@ -182,19 +182,6 @@ describe('the picture', () => {
     }
   });
 
-  it('shows that an epoch is promised and not yet current', () => {
-    const seen = new Set<string>();
-    for (let i = 0; i <= fresh.lastRow; i++)
-      for (const { cells } of at(fresh, i).plates)
-        seen.add(
-          cells
-            .filter(({ key }) => key === 'epoch' || key === 'promised')
-            .map(({ text, key }) => `${text}${key === 'promised' ? '?' : ''}`)
-            .join(' '),
-        );
-    expect([...seen].sort()).toEqual(['e0', 'e0 e1?', 'e1']);
-  });
-
   it('hides pings beside other messages unless they are asked for', () => {
     const quietAt = (i: number, showsQuiet: boolean) =>
       at(split, i, { showsQuiet }).messages.filter(

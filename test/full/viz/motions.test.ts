@@ -36,7 +36,10 @@ it.each(bugStories.map(({ name }) => name))(
     );
     const equal = columns.filter(({ isAnswered }, place) => {
       const cells = rows.flatMap((row) => row.cells[place] ?? []);
-      const has = cells.map(({ standing, isOnlyInMemory }) => isHeld(standing) && !isOnlyInMemory);
+      const has = cells.map(
+        ({ standing, isOnlyInMemory, proposal }) =>
+          isHeld(standing) && !isOnlyInMemory && (proposal?.label ?? ''),
+      );
       // An answered write that no server has differs from what its client knows.
       return (
         cells.some(({ isMarked }) => isMarked) && new Set(has).size === 1 && !(isAnswered && has[0] === false)
@@ -45,6 +48,6 @@ it.each(bugStories.map(({ name }) => name))(
     expect(equal).toEqual([]);
     const isLost = explained?.harm?.zxid !== undefined && explained.harm.zxid !== null;
     expect(!isLost || rows.some(({ cells }) => cells.some(({ isMarked }) => isMarked))).toBe(true);
-    expect(motionFaults(replay, { width: 800, height: 540 })).toEqual([]);
+    expect(motionFaults(replay, { width: 775, height: 620 })).toEqual([]);
   },
 );

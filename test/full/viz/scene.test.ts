@@ -210,7 +210,8 @@ describe('the picture shows what the trace says', () => {
       [[1, 2], false],
       [[3, 4, 5], true],
     ]);
-    expect(split?.links.filter(({ state }) => state === 'cut')).toHaveLength(6);
+    // The wall stands for the six links between the sides.
+    expect([split?.wall === null, split?.links]).toEqual([false, []]);
     expect(scenes.at(-1)?.sides).toEqual([]);
   });
 

@@ -7,13 +7,14 @@ import { clientText } from '../../trace/clientText.ts';
 import { lastEntries } from '../../trace/entries.ts';
 import { type Happening, ofKind, paramsIn } from '../../trace/happening.ts';
 import { standingOfSide } from '../../trace/members.ts';
-import type { Motion } from '../../trace/motions.ts';
+import { FOLLOW_UPS, type Motion } from '../../trace/motions.ts';
 import { markingServers, withServers } from '../../words/serverNames.ts';
 import type { Speech } from '../../words/speech.ts';
 import { sidesOf } from '../../trace/clusterState.ts';
 import { ascending, type Caption, type Context, groupedBy, nodesOf } from './caption.ts';
 import { electionCaption, leaderTexts } from './election.ts';
 import { entryName, named, writeCaption } from './write.ts';
+import { committingLeaders } from '../../trace/leaders.ts';
 
 /** Replies end with the zxid of their server. */
 const LAST_ZXID = / ?[(\uff08][^(\uff08]*\d\.\d+[)\uff09]$/;
@@ -124,13 +125,35 @@ function otherCaption(parts: readonly Happening[], context: Context): Caption {
       messages,
     };
   }
-  const committed = own.findIndex(({ line }) => line?.id === 'told.expiryCommitted');
-  if (committed > 0) return { action: said.slice(0, committed), outcome: said.slice(committed), messages };
+  const sequel = own.findIndex(({ line }) => FOLLOW_UPS.includes(line?.id ?? ''));
+  if (sequel > 0) return { action: said.slice(0, sequel), outcome: said.slice(sequel), messages };
+  const running = state.servers.filter(({ isUp }) => isUp).map(({ id }) => id);
   const sides = paramsIn(own, 'line.partitioned').length === 0 ? [] : sidesOf(state);
   const outcome = sides.map((servers) =>
-    words.side({ servers, ...standingOfSide(servers, state.servers, replay.summary.cast.config) }),
+    words.side({
+      servers,
+      isWhole: servers.every((id) => running.includes(id)),
+      ...standingOfSide(servers, state.servers, replay.summary.cast.config),
+    }),
   );
   return sides.length > 1
     ? { action: [words.cut], outcome, messages }
-    : { action: said, outcome: [], messages };
+    : { action: said, outcome: consequences(own, running, context), messages };
+}
+
+/** What a crash or a repair means for the ensemble. */
+function consequences(
+  parts: readonly Happening[],
+  running: readonly number[],
+  { words, state, replay }: Context,
+): readonly string[] {
+  const { config, servers } = replay.summary.cast;
+  const leaders = committingLeaders(state, config);
+  if (paramsIn(parts, 'line.healed').length > 0 && leaders.length > 1)
+    return [words.stillSplit({ servers: leaders })];
+  const isCrash = parts.some(
+    ({ line, node }) => /killed|poweredOff/.test(line?.id ?? '') && servers.some(({ id }) => id === node),
+  );
+  const isTold = isCrash && servers.length > 1 && state.network.cuts.length === 0;
+  return isTold ? [words.stillRun(standingOfSide(running, state.servers, config))] : [];
 }

@@ -1,7 +1,7 @@
 /** The caption of a step of an election: who starts or loses its leader, whose vote wins and why, and who leads. */
 import { compareVotes } from '../../../model/protocol/election/voteOrder.ts';
 import type { Vote } from '../../../model/server/vote.ts';
-import { zxidAsPair } from '../../../model/zxid.ts';
+import { counterOf, zxidAsPair } from '../../../model/zxid.ts';
 import { type Happening, ofKind, paramsIn } from '../../trace/happening.ts';
 import { ballotCastBy } from '../../trace/serverView.ts';
 import {
@@ -34,7 +34,14 @@ export function electionCaption(parts: readonly Happening[], context: Context): 
   );
   const isOpen = all.length + leaders.length === 0 && looking.length > 0;
   const outcome = [
-    ...(isOpen ? [words.voteForThemselves({ servers: looking })] : []),
+    ...(isOpen
+      ? [
+          words.voteForThemselves({
+            servers: looking,
+            isNamed: looking.length < nodesOf(ofKind(parts, 'start', 'loss')).length,
+          }),
+        ]
+      : []),
     ...all.flatMap((one) => one.outcome),
     ...leaders,
   ];
@@ -67,7 +74,10 @@ function lossTexts(parts: readonly Happening[], { words, tell }: Context): reado
 function voteCaptions(parts: readonly Happening[], context: Context): readonly Caption[] {
   const { words, replay, state, isPlain } = context;
   const joiners = joinCaptions(parts, context).flatMap(({ messages }) => messages.map(({ to }) => to));
-  const changes = groupedBy(ofKind(parts, 'vote'), ({ node }) => node).flatMap(([server, own]) => {
+  const changes = groupedBy(
+    parts.filter(({ line }) => line?.id === 'line.voteChanged'),
+    ({ node }) => node,
+  ).flatMap(([server, own]) => {
     const votes = paramsIn(own, 'line.voteChanged');
     const [before, after] = [votes[0]?.before ?? null, votes.at(-1)?.after ?? null];
     if (before === null || after === null || after.leader === server || joiners.includes(server)) return [];
@@ -94,7 +104,13 @@ function voteCaptions(parts: readonly Happening[], context: Context): readonly C
       action: [messages.every(({ from }) => from === server) ? words.sendsVote(hop) : words.voteReaches(hop)],
       outcome: [
         ...groupedBy(all, ({ decidedBy }) => decidedBy).map(([rung, same]) =>
-          words.changeVotes({ server, servers: ascending(same.map((one) => one.server)), rung, isPlain }),
+          words.changeVotes({
+            server,
+            servers: ascending(same.map((one) => one.server)),
+            rung,
+            isPlain,
+            isSnapshot: counterOf(same[0]?.after.zxid ?? 1) === 0,
+          }),
         ),
         ...(isOpen ? [share.hasQuorum ? words.enoughVotes(share) : words.tooFewVotes(share)] : []),
       ],

@@ -75,7 +75,7 @@ function hopCaption(parts: readonly Happening[], context: Context): Caption | nu
   const isBlocked = messages.some(({ from, to }) => isCut(context.state.network, from, to));
   return {
     action: kind === 'commit' && servers.length === 0 ? [] : [say(hop)],
-    outcome: last !== undefined ? fateOf(last, messages, context) : isBlocked ? [words.notAccepted(hop)] : [],
+    outcome: last !== undefined ? fateOf(last, messages, context) : isBlocked ? [words.cannotReach(hop)] : [],
     messages,
   };
 }

@@ -3,22 +3,33 @@ import { list } from '../../../scenarios/text/format.ts';
 import type { SideStanding } from '../../trace/members.ts';
 import type { CaptionWords, Servers } from '../captions.ts';
 
-const names = ({ servers }: Servers): string => list(servers, 'zh-CN');
+const names = ({ servers }: Servers): string =>
+  servers.length > 8 ? `${servers.length} 台服务器` : list(servers, 'zh-CN');
 const share = ({ running, total }: SideStanding): string => `${total} 台中有 ${running} 台`;
-const votes = ({ running, total }: SideStanding): string => `${total} 票中的 ${running} 票`;
+const weighed = ({ running, total, weight }: SideStanding): string =>
+  weight === undefined ? `${total} 台中的 ${running} 台` : `权重 ${weight[1]} 中的 ${weight[0]}`;
+const votes = (p: SideStanding): string =>
+  p.weight === undefined ? `${p.total} 票中的 ${p.running} 票` : `选票（${weighed(p)}）`;
 
 export const captionsInChinese: CaptionWords = {
   start: (p) => `${names(p)} 启动`,
   silence: (p) => `${names(p)} 太久没有收到 ${p.server} 的消息`,
   disconnected: (p) => `${names(p)} 与 ${p.server} 的连接断开`,
   stepsDown: (p) => `${p.server} 卸任：跟随它的已不够法定人数`,
-  voteForThemselves: (p) => `${p.servers.length === 1 ? '它' : '各自'}投票给自己，处于 LOOKING 状态`,
+  voteForThemselves: (p) =>
+    `${p.isNamed ? `${names(p)} ` : p.servers.length === 1 ? '它' : ''}${p.servers.length === 1 ? '' : '各自'}投票给自己，处于 LOOKING 状态`,
   sendsVote: (p) => `${p.server} 把选票发给 ${names(p)}`,
   voteReaches: (p) => `投给 ${p.server} 的选票到达 ${names(p)}`,
   sendsRound: (p) => `${p.server} 把第 ${p.round} 轮的选票发给 ${names(p)}`,
   adoptRound: (p) => `${names(p)} 进入第 ${p.round} 轮`,
   changeVotes: (p) => {
-    const newer = p.isPlain ? '的数据更新' : p.rung === 'zxid' ? '的 zxid 更新' : '的纪元更晚';
+    const newer = p.isPlain
+      ? p.isSnapshot
+        ? '的数据快照更新'
+        : '的数据更新'
+      : p.rung === 'zxid'
+        ? '的 zxid 更新'
+        : '的纪元更晚';
     return `${p.server} ${p.rung === 'sid' ? '的编号更大' : newer}，所以 ${names(p)} 改投它`;
   },
   tooFewVotes: (p) => `${votes(p)}不够法定人数：还没有 Leader`,
@@ -55,11 +66,16 @@ export const captionsInChinese: CaptionWords = {
   committed: (p) => `${p.what} 已确认：${share(p)}有它`,
   notCounted: (p) => `${share(p)}有 ${p.what}，但 Leader 还不知道`,
   notConfirmed: (p) => `${p.what} 没有得到确认：${p.total} 台中只有 ${p.running} 台有它`,
+  cannotReach: (p) => `${p.what} 没有得到确认：${p.server} 联系不到 Leader`,
   notAccepted: (p) => `${p.what} 没有保存：写入需要一个拥有法定人数的 Leader`,
   writes: (count) => `${count} 次写入`,
   cut: '网络被切断',
-  side: (p) => `${names(p)}：${p.total} 台中的 ${p.running} 台，${p.hasQuorum ? '够' : '不够'}法定人数`,
+  side: (p) =>
+    `${names(p)}：${weighed(p)}${p.isWhole ? '' : '在运行'}，${p.hasQuorum ? '够' : '不够'}法定人数`,
+  stillRun: (p) => `仍在运行：${weighed(p)}，${p.hasQuorum ? '够' : '不够'}法定人数`,
+  stillSplit: (p) => `${names(p)} 仍然各自领导，各有各的数据：这并不能消除脑裂`,
   more: (count) => `另有 ${count} 条`,
+  violates: (property) => `这违反了规则“${property}”`,
   bugActs: '缺陷在这里起作用',
   ends: '运行到此结束。',
   tryIt: '轮到你了：杀死一台服务器、写入，或者拖一条线穿过圆环来切断网络。',

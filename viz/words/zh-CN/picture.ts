@@ -34,10 +34,6 @@ const outcomes: Readonly<Record<Outcome, string | null>> = {
 const entryStandings = { proposed: '已提议', committed: '已提交', truncated: '已截断' };
 
 export const clusterInChinese: typeof clusterInEnglish = {
-  toolbar: '图',
-  zoomIn: '放大',
-  zoomOut: '缩小',
-  fit: '显示全图',
   quiet: '心跳',
   quietHelp: '同时显示 ping 和握手',
   client: '客户端',
@@ -47,7 +43,10 @@ export const clusterInChinese: typeof clusterInEnglish = {
   round: ({ round }) => `第 ${round} 轮`,
   startsAt: ({ time }) => `${time} 启动`,
   starts: { never: '不启动', later: '稍后启动' },
-  side: ({ running, total, hasQuorum }) => [`${total} 台中 ${running} 台`, hasQuorum ? '过半' : '未过半'],
+  side: ({ running, total, hasQuorum, weight }) => [
+    weight === undefined ? `${total} 台中 ${running} 台` : `权重 ${weight.join('/')}`,
+    hasQuorum ? '过半' : '未过半',
+  ],
   noVote: '无票',
   quorums: {
     active: (p) => `法定人数：${p.total} ${p.unit === 'groups' ? '组' : '台'}中 ${p.needed}`,

@@ -1,0 +1,45 @@
+/** An action by hand ends with a sentence about itself, also in the middle of a story that has faults and clients of its own. */
+import { expect, it } from 'vitest';
+import { replayOfRun } from '../../../tools/generate/gallery/replays.ts';
+import { interventionsFor, outcomeRow } from '../../../viz/state/byHand.ts';
+import type { HandAction } from '../../../viz/state/lab.ts';
+import { motionsIn } from '../../../viz/state/motionsShown.ts';
+import { rowAt } from '../../../viz/trace/rows.ts';
+import { runStory } from '../../../viz/worker/runStory.ts';
+import { given } from '../../support/given.ts';
+import { layersOf, textOf } from '../../viz/motionFaults.ts';
+
+/** @returns The caption with which the last action ends. */
+function outcomeOf(name: string, steps: number, ...actions: readonly HandAction[]): string {
+  const play = (interventions: readonly string[]) => {
+    const replay = replayOfRun(
+      runStory({ source: { kind: 'story', name }, seed: null, settings: {}, interventions }),
+    );
+    return { replay, interventions, motions: motionsIn(replay, layersOf(replay), null, []) };
+  };
+  let run = play([]);
+  let i = given(run.motions[steps - 1]).to;
+  for (const action of actions) {
+    const { replay, interventions } = run;
+    const shown = { replay, i, row: rowAt(replay.store, i), state: replay.store.stateAfter(i) };
+    run = play([...interventions, ...interventionsFor(action, shown, interventions)]);
+    const { summary } = run.replay;
+    i = outcomeRow(action, given(summary.interventions.at(-1)), run.motions, summary);
+  }
+  return textOf(run.replay, given(run.motions.find(({ to }) => to === i)));
+}
+
+const write = (server: number) => ({ kind: 'write', server }) as const;
+const cut = (...side: readonly number[]) => ({ kind: 'cut', side }) as const;
+
+it.each([
+  ['fresh-five', 5, [cut(1), write(1)], 'red is not confirmed: #1 cannot reach the leader'],
+  ['paused-leader', 4, [write(3)], 'red'],
+  ['observers', 2, [{ kind: 'kill', server: 1 }], '#1 is killed. Still running: 2 of 3, a quorum'],
+  ['fresh-five', 5, [{ kind: 'kill', server: 3 }], '#5 leads'],
+  ['fresh-five', 1, [cut(3, 4)], '#1, #2 and #5: 1 of 5 running, no quorum'],
+  ['weights', 2, [cut(3, 4)], '#3 and #4: weight 1 of 3, no quorum'],
+  ['half-is-a-quorum', 4, [{ kind: 'heal' }], 'does not undo a split brain'],
+] as const)('%s after %i steps: %j', (name, steps, actions, sentence) => {
+  expect(outcomeOf(name, steps, ...actions)).toContain(sentence);
+});

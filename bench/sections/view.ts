@@ -40,7 +40,7 @@ async function open({ served, browser }: Bench, hash: string): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
   const page = await context.newPage();
   await page.goto(`${served.url}${hash === '' ? '' : `${hash}&tables=1`}`);
-  await page.locator('#scrubber').waitFor({ timeout: 120_000 });
+  await page.locator(hash === '' ? '#steps' : '#scrubber').waitFor({ timeout: 120_000 });
   return page;
 }
 
@@ -79,10 +79,8 @@ async function interactive(bench: Bench): Promise<readonly Row[]> {
   ];
 }
 
-const eventsOn = async (page: Page): Promise<number> => {
-  const text = (await page.locator('#where').textContent()) ?? '';
-  return Number(/event [\d,]+ of ([\d,]+)/.exec(text)?.[1]?.replaceAll(',', '') ?? '0');
-};
+const eventsOn = async (page: Page): Promise<number> =>
+  Number(await page.locator('.lab').getAttribute('data-events'));
 
 /** Three clients that wait for nothing, on links that take their time. */
 const crowded: Scenario = {
@@ -143,12 +141,7 @@ async function seeking(bench: Bench): Promise<readonly Row[]> {
   const events = await eventsOn(page);
   const values = await page.evaluate(async () => {
     const scrubber = document.querySelector<HTMLInputElement>('#scrubber') as HTMLInputElement;
-    const shown = () =>
-      Number(
-        /row ([\d,]+) of/
-          .exec(document.querySelector('#where')?.textContent ?? '')?.[1]
-          ?.replaceAll(',', '') ?? '-1',
-      );
+    const shown = () => Number(document.querySelector('.transport')?.getAttribute('data-row'));
     const frame = () => new Promise<number>((done) => requestAnimationFrame(done));
     const last = Number(scrubber.max);
     const times: number[] = [];

@@ -47,6 +47,7 @@ export function App({ lab }: Props): JSX.Element {
       class={`lab ${layout.value}`}
       data-screen={screen}
       aria-busy={progress.value !== null}
+      data-events={replay.value?.summary.events}
       data-digest={replay.value?.summary.digest}
     >
       {screen === 'embed' ? null : <TopBar lab={lab} />}

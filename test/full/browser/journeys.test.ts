@@ -268,7 +268,9 @@ describe('what is done to a run', () => {
       for (const members of Object.values(sides)) {
         const up = members.filter((id) => servers.some((one) => one.id === id && one.isUp));
         const standing = containsQuorum(quorum, up) ? 'a quorum' : 'no quorum';
-        expect(await captionOn(page)).toContain(`${members.at(-1)}: ${up.length} of 5, ${standing}`);
+        expect(await captionOn(page)).toContain(
+          `${members.at(-1)}: ${up.length} of 5${up.length < members.length ? ' running' : ''}, ${standing}`,
+        );
       }
       const cuts = run.store.stateAfter(await rowOn(page)).network.cuts;
       expect([...cuts].toSorted()).toEqual(

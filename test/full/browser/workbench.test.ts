@@ -99,7 +99,9 @@ it('a case is set as homework, and the link that a student hands in shows questi
       await page.getByLabel('Link to hand in').waitFor();
       // The first answer counts.
       await page.keyboard.press('Home');
-      await pressByKeyboard(page, '2');
+      await page.getByText('You said:').waitFor();
+      expect(await page.getByRole('button', { name: '2', exact: true }).count()).toBe(0);
+      await pressByKeyboard(page, 'Continue');
       await pressByKeyboard(page, 'Skip');
       links.handedIn = await hashIn(page, 'Link to hand in');
     },

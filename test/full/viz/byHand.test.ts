@@ -35,7 +35,7 @@ const cut = (...side: readonly number[]) => ({ kind: 'cut', side }) as const;
 it.each([
   ['fresh-five', 5, [cut(1), write(1)], 'red is not confirmed: #1 cannot reach the leader'],
   ['paused-leader', 4, [write(3)], 'red'],
-  ['observers', 2, [{ kind: 'kill', server: 1 }], '#1 is killed. Still running: 2 of 3, a quorum'],
+  ['observers', 5, [{ kind: 'kill', server: 1 }], '#1 is killed. Still running: 2 of 3, a quorum'],
   ['fresh-five', 5, [{ kind: 'kill', server: 3 }], '#5 leads'],
   ['fresh-five', 1, [cut(3, 4)], '#1, #2 and #5: 1 of 5 running, no quorum'],
   ['weights', 2, [cut(3, 4)], '#3 and #4: weight 1 of 3, no quorum'],

@@ -3,7 +3,6 @@ import { computed, effect, type ReadonlySignal, type Signal, signal } from '@pre
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { countDrawing } from '../state/counters.ts';
-import { timeAt } from '../trace/columns.ts';
 import type * as Traffic from './traffic.ts';
 import type { Lab, Shown } from '../state/lab.ts';
 import { isProjector } from '../state/layout.ts';
@@ -173,16 +172,13 @@ function paint(svg: SVGSVGElement, lab: Lab, view: View): () => void {
 
 type Still = ReadonlySignal<{ readonly at: Shown; readonly stage: Stage; readonly scene: StillScene } | null>;
 
-/** Long after they have arrived, messages would only distract. */
-const LINGER_US = 400_000;
-
 function drawNamed(picture: Picture, { motion, flown, speech }: Lab, still: Still): () => void {
   const routed = computed(() => {
     if (still.value === null || motion.value === null) return null;
     const { at, stage, scene } = still.value;
     const { columns } = at.replay;
-    const { parts, to } = motion.value;
-    if (at.row.t - timeAt(columns, parts.at(-1)?.row ?? to) > LINGER_US) return null;
+    const { to } = motion.value;
+    if (at.i > to) return null;
     const { messages } = captionOf(motion.value, at, speech.value, stage.layers);
     return {
       routes: routesOf(messages, scene, { columns, state: at.state, to }),

@@ -144,7 +144,7 @@ export function namedMarks(
 ): readonly NamedMark[] {
   const taken = [...obstacles];
   const eased = 1 - (1 - flown) ** 2;
-  return routes.map(({ message, lane, fate, reach, rest, aside }) => {
+  const marks = routes.map(({ message, lane, fate, reach, rest, aside }): NamedMark => {
     const isOver = flown >= 1;
     const text = (isOver && fate === 'arrives' ? message.arrivedText : undefined) ?? message.text;
     const boxAt = (share: number): Frame => boxOf(text, placeOn(lane, rest * share, aside * share));
@@ -165,4 +165,6 @@ export function namedMarks(
       stop: isOver && fate === 'stopped' ? pointOn(lane, reach) : null,
     };
   });
+  // Dots are drawn first, so that none covers a label.
+  return marks.toSorted((a, b) => Math.sign(a.text.length) - Math.sign(b.text.length));
 }

@@ -45,7 +45,7 @@ export const clusterInChinese: typeof clusterInEnglish = {
   starts: { never: '不启动', later: '稍后启动' },
   side: ({ running, total, hasQuorum, weight }) => [
     weight === undefined ? `${total} 台中 ${running} 台` : `权重 ${weight.join('/')}`,
-    hasQuorum ? '过半' : '未过半',
+    hasQuorum ? '够法定人数' : '不够法定人数',
   ],
   noVote: '无票',
   quorums: {

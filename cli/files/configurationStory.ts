@@ -1,7 +1,15 @@
 /** Configuration files as a story: the ensemble starts, and the machine of its leader is lost for a minute. */
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
-import { type Notice, notice, ofKind, withPlace } from '../../scenarios/analysis/configuration/notices.ts';
+import { releaseMeant } from '../../model/nearestRelease.ts';
+import { rulesOf } from '../../model/release.ts';
+import {
+  distinct,
+  type Notice,
+  notice,
+  ofKind,
+  withPlace,
+} from '../../scenarios/analysis/configuration/notices.ts';
 import { type ErrorId, surfaceOf } from '../../model/configuration/zooCfg/index.ts';
 import {
   type ReadConfiguration,
@@ -30,7 +38,7 @@ import { tell } from '../terminal/language/message.ts';
 import type { KnownSettings } from '../../scenarios/analysis/logs/timeline.ts';
 import { InputError, StoryFileError } from '../terminal/errors.ts';
 import { type Changes, keyAndValue, settingsOf } from './changes.ts';
-import { asText, type InputFile, readWith } from './inputFile.ts';
+import { asText, chunksOf, type InputFile, readWith } from './inputFile.ts';
 import { joinShown } from '../terminal/oneLine.ts';
 
 export interface Configuration {
@@ -95,7 +103,12 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
   };
   try {
     const release = settingsOf(changes).filter((setting) => keyAndValue(setting)[0] === 'release');
-    const { warnings } = resolveScenario(applySettings({ ...scenario, ensemble: named }, release));
+    const { warnings, run } = resolveScenario(applySettings({ ...scenario, ensemble: named }, release));
+    const withPort = configuration.sources.flat().find((line) => /^server\..*;/.test(line.text));
+    const all =
+      withPort === undefined || rulesOf(releaseMeant(run.ensemble.release)).knowsReconfig
+        ? notices
+        : distinct([...notices, notice('failure', withPort, 'portInOldList')]);
     const ignored = [
       ...new Set(
         warnings.flatMap(({ problem }) => (problem.id === 'zooCfg.keyIgnored' ? [problem.params.key] : [])),
@@ -108,14 +121,17 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
       const lines = others.map((warning) =>
         tellWarning({ path: [], problem: warning.problem, within: null }, language, ...placeOf(warning)),
       );
-      const open = wanted === 'judged' ? [] : ofKind(notices, 'failure', 'unread', 'doubt');
+      const open = wanted === 'judged' ? [] : ofKind(all, 'failure', 'unread', 'doubt');
       return [
         ...open.map((one) => withPlace(one)[language]),
         ...new Set(lines),
+        ...files
+          .filter(isUnreadableForJava)
+          .map((file) => tell({ id: 'zooCfg.savedOddly', params: { path: file.shown } }, language)),
         ...(keys === '' ? [] : [together]),
       ];
     };
-    return { scenario, configuration, warningsIn };
+    return { scenario, configuration: { ...configuration, notices: all }, warningsIn };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     if (error.path[0] !== 'ensemble') throw error;
@@ -138,6 +154,14 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
     }
     throw new StoryFileError(file, new ScenarioError([], error.problem, { position }));
   }
+}
+
+/** Java reads the bytes of a byte order mark as letters. Before a comment they do no harm. */
+function isUnreadableForJava({ path }: InputFile): boolean {
+  if (!/\.(?:cfg|properties)$/.test(path) || statSync(path, { throwIfNoEntry: false })?.isFile() !== true)
+    return false;
+  const [first] = chunksOf(path, path);
+  return /^(?:\xff\xfe|\xfe\xff|\xef\xbb\xbf\w)/.test(first?.toString('latin1', 0, 4) ?? '');
 }
 
 /** @returns What configuration files add to logs; nothing without any. */

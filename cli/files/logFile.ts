@@ -108,6 +108,7 @@ export async function readLog({ shown, chunks }: OpenStream): Promise<ReadLog> {
   }
   const log = reader.end();
   if (log.isMixed) throw new InputError({ id: 'wrong.mixedLog', params: { path: shown } });
+  if (log.isReversed) throw new InputError({ id: 'wrong.reversedLog', params: { path: shown } });
   if (log.isZooKeeper) return log;
   throw new InputError({ id: 'wrong.foreignLog', params: { path: shown } });
 }

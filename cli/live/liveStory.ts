@@ -60,7 +60,7 @@ export const printWarning = (line: string, { io }: Context): void => io.stderr.w
 
 async function storyNamed(
   word: string,
-  judged: Judged,
+  typed: Changes & Judged,
   context: Context,
   warn: (line: string) => void,
 ): Promise<Placed> {
@@ -74,7 +74,7 @@ async function storyNamed(
     const { scenario, positionOf } = storyIn(input);
     for (const warning of resolveScenario(scenario).warnings)
       warn(tellWarning(warning, language, word, null));
-    for (const warning of ignoredInStory(scenario, judged)) warn(context.text(warning));
+    for (const warning of ignoredInStory(scenario, typed)) warn(context.text(warning));
     return {
       scenario: { ...scenario, ...fastSurroundings, until: '1000h' },
       // Steps of `--do` come after those of the file.
@@ -85,7 +85,7 @@ async function storyNamed(
     };
   }
   const { configurationStory } = await import('../files/configurationStory.ts');
-  const { scenario, warningsIn } = configurationStory([input]);
+  const { scenario, warningsIn } = configurationStory([input], typed);
   for (const line of warningsIn(language, 'all')) warn(line);
   return unplaced({ ...servingStory({}), ensemble: scenario.ensemble });
 }

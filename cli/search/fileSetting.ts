@@ -44,7 +44,8 @@ export async function fileSetting(
     release: release ?? bug?.release,
     set: [...set, ...ofBug],
   };
-  const story = input.kind === 'program' ? null : applySettings(ownStory(input), settingsOf(changes));
+  const story =
+    input.kind === 'program' ? null : applySettings(ownStory(input, changes), settingsOf(changes));
   const { ensemble } = resolveScenario(story ?? programStory(changes)).run;
   return {
     ...limits,
@@ -95,8 +96,8 @@ async function codeSetting(
 }
 
 /** A `zoo.cfg` has no steps: its servers only start. */
-function ownStory(input: Input): Scenario {
-  const { kind, scenario } = storyIn(input);
+function ownStory(input: Input, changes: Changes): Scenario {
+  const { kind, scenario } = storyIn(input, changes);
   if (scenario.recorded !== undefined)
     throw new InputError({ id: 'wrong.fuzzRecording', params: { path: input.shown } });
   if (kind !== 'configuration') return scenario;

@@ -6,7 +6,8 @@ import { folderWith, zablab } from '../cli/terminal.ts';
 type Fields = Record<string, unknown>;
 type Case = [name: string, text: string, found: string[]];
 
-const noticesIn = (text: string) => readConfiguration([{ name: 'file', text }], () => null).notices;
+const noticesIn = (text: string) =>
+  readConfiguration([{ name: 'file', text }], () => null).notices.filter(({ id }) => id !== 'notKept');
 function expectFound(_name: string, text: string, found: string[]): void {
   expect([...new Set(noticesIn(text).map(({ kind, id }) => `${kind} ${id}`))]).toEqual(found);
 }
@@ -14,6 +15,12 @@ function expectFound(_name: string, text: string, found: string[]): void {
 const IDS = [1, 2, 3];
 const listOf = (host: (id: number) => string): string =>
   IDS.map((id) => `server.${id}=${host(id)}:2888:3888;2181`).join(' ');
+const declared = (names: string): Fields => Object.fromEntries(names.split(' ').map((name) => [name, null]));
+const withJava = (JVMFLAGS: string, more: Fields = {}): string =>
+  compose((id) => ({
+    environment: { ZOO_MY_ID: id, ZOO_SERVERS: listOf((one) => `n${one}`), JVMFLAGS },
+    ...more,
+  }));
 const compose = (more: (id: number) => Fields, root: Fields = {}, others: Fields = {}): string => {
   const services = IDS.map((id): [string, Fields] => [
     `n${id}`,
@@ -23,7 +30,12 @@ const compose = (more: (id: number) => Fields, root: Fields = {}, others: Fields
       ...more(id),
     },
   ]);
-  return JSON.stringify({ services: { ...Object.fromEntries(services), ...others }, ...root });
+  return JSON.stringify({
+    services: { ...Object.fromEntries(services), ...others },
+    volumes: declared('d d1 d2 d3 l1 l2 l3 log'),
+    networks: declared('a b1 b2 b3'),
+    ...root,
+  });
 };
 const each = (more: Fields): string => compose(() => more);
 const OPEN = ['unsimulated unknownKeys'];
@@ -35,27 +47,63 @@ it.each<Case>([
       restart: 'always',
       mem_limit: '1g',
       ports: [`218${id}:2181`, 8080],
-      volumes: [`d${id}:/data`, './logs:/logs'],
+      volumes: [`d${id}:/data`, `l${id}:/datalog`, './logs:/logs'],
       tmpfs: '/tmp',
       networks: ['a', `b${id}`],
       'x-note': 1,
     })),
     [],
   ],
+  [
+    'snapshots on a volume, and logs on none',
+    compose((id) => ({ volumes: [`d${id}:/data`] })),
+    ['risk halfKept'],
+  ],
+  [
+    'a volume that is not declared',
+    compose((id) => ({ volumes: [`other${id}:/logs`] })),
+    ['failure notDeclared'],
+  ],
+  ['a network that is not declared', each({ networks: ['other'] }), ['failure notDeclared']],
+  ['one container_name', each({ container_name: 'zk' }), ['failure sameName']],
+  [
+    'a port on which it does not listen',
+    compose((id) => ({ ports: [`218${id}:218${id}`] })),
+    ['risk publishedInVain'],
+  ],
+  ['a heap that fits', withJava('-Xms512m -Xmx1G', { mem_limit: '2g' }), []],
+  ['a heap without a unit', withJava('-Xmx1024'), ['failure heapTooSmall']],
+  ['a first heap above the largest', withJava('-Xms2g -Xmx1g'), ['failure heapOrder']],
+  ['a heap above the limit', withJava('-Xmx4g', { mem_limit: '256m' }), ['risk heapOverLimit']],
+  [
+    'clients on the loopback address',
+    compose((id) => ({
+      environment: { ZOO_MY_ID: id, ZOO_SERVERS: listOf((one) => `n${one}`).replaceAll(';', ';localhost:') },
+    })),
+    ['risk localClients'],
+  ],
   ['tmpfs', each({ tmpfs: '/datalog:size=1g' }), ['risk dataInMemory']],
   ['tmpfs as a volume', each({ volumes: [{ type: 'tmpfs', target: '/data' }] }), ['risk dataInMemory']],
   [
     'one folder',
-    compose((id) => ({ volumes: [id === 1 ? './d/:/data' : './d:/data'] })),
+    compose((id) => ({ volumes: [id === 1 ? './d/:/data' : './d:/data', `l${id}:/datalog`] })),
     ['failure sharedData'],
   ],
-  ['one volume for the logs', each({ volumes: ['log:/datalog'] }), ['failure sharedData']],
+  [
+    'one volume for the logs',
+    compose((id) => ({ volumes: [`d${id}:/data`, 'log:/datalog'] })),
+    ['failure sharedData'],
+  ],
   [
     'one volume on each machine',
-    each({ volumes: ['d:/data'], deploy: { placement: { constraints: ['a'] } } }),
+    each({ volumes: ['d:/data', 'log:/datalog'], deploy: { placement: { constraints: ['a'] } } }),
     [],
   ],
-  ['read-only data', compose((id) => ({ volumes: [`d${id}:/data:ro,z`] })), ['failure readOnlyData']],
+  [
+    'read-only data',
+    compose((id) => ({ volumes: [`d${id}:/data:ro,z`, `l${id}:/datalog`] })),
+    ['failure readOnlyData'],
+  ],
   ['one published port', each({ ports: [{ published: 2181, target: 2181 }] }), ['failure publishedTwice']],
   ['one port of three addresses', compose((id) => ({ ports: [`127.0.0.${id}:2181:2181`] })), []],
   ['a range to choose from', each({ ports: ['2181-2183:2181'] }), []],
@@ -156,6 +204,11 @@ it.each<Case>([
     'memory',
     pods(mounts('v'), { volumes: [{ name: 'v', emptyDir: { medium: 'Memory' } }] }),
     ['risk dataInMemory'],
+  ],
+  [
+    'memory in thousandths of a byte',
+    pods({ ...mounts('kept'), resources: { limits: { memory: '512m' } } }),
+    ['failure milliBytes'],
   ],
   ['one claim', pods(mounts('v'), claim), ['failure sharedData']],
   [

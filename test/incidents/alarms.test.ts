@@ -35,6 +35,27 @@ describe('beside a line that shows service', () => {
   });
 
   it.each([
+    ['a pasted answer of srvr', 'This ZooKeeper instance is not currently serving requests\n', 'unknown'],
+    [
+      'a client that Netty refuses',
+      line('09:00:05', 'INFO', 'Closing connection to /a because the server is not ready'),
+      'unknown',
+    ],
+    [
+      'the end of a thread in 3.4',
+      line('09:00:05', 'INFO', 'Thread SyncThread:1 exits, error code 1'),
+      'problem',
+    ],
+    [
+      'many sessions that expire at once',
+      line('09:00:05', 'INFO', 'Expiring session 0x1, timeout of 6000ms exceeded').repeat(30),
+      'unknown',
+    ],
+  ])('%s is not healthy', (_, last, answer) => {
+    expect(report(serves, last).answer).toBe(answer);
+  });
+
+  it.each([
     ['an unknown warning', line('09:00:01', 'WARN', 'The moon is late'), '"The moon is late"'],
     [
       'an unknown error, with its innermost exception',
@@ -253,6 +274,27 @@ describe('a gap in a log is not an outage', () => {
   });
 });
 
+describe('a leader', () => {
+  const leads = line('09:00:00', 'INFO', 'Have quorum of supporters, sids: [1, 2]; zxid: 0x200000000');
+
+  it('leads until its log writer dies', () => {
+    const dies = line('09:05:00', 'ERROR', 'Severe unrecoverable error, from thread : SyncThread:1');
+    expect(report(leads).leaders[0]?.text.en).toMatch(/ on$/);
+    expect(report(leads, dies).leaders[0]?.text.en).toMatch(/ to 09:05:00/);
+  });
+
+  it('with the epoch of another is named', () => {
+    const { answer, verdict } = reportOf(
+      timelineFrom([
+        ['1.log', leads + serves],
+        ['3.log', (leads + serves).replaceAll('myid:1', 'myid:3')],
+      ]),
+    );
+    expect(answer).toBe('unknown');
+    expect(verdict.en).toContain('servers 1 and 3 have both led epoch 2');
+  });
+});
+
 describe('zablab diagnose --strict', () => {
   const directory = unpacked('broken');
   afterAll(() => rmSync(directory, { recursive: true }));
@@ -266,6 +308,13 @@ describe('zablab diagnose --strict', () => {
     join(directory, 'script'),
     'server.1=zk:2888:3888\nstart.sh: line 7: /opt/zookeeper/bin/x: No such file or directory\n',
   );
+
+  it('refuses a log with its newest line first', async () => {
+    const lines = textOf('broken/healthy-ensemble/zk1.log').trim().split('\n');
+    writeFileSync(join(directory, 'reversed.log'), lines.toReversed().join('\n'));
+    const { code, err } = await zablab(['diagnose', 'reversed.log'], { directory });
+    expect([code, err]).toEqual([2, expect.stringContaining('newest line first')]);
+  });
 
   it.each([
     ['script', 'problem', 1],

@@ -1,5 +1,6 @@
 /** Removes lines from recorded logs, and finds what the report then says that did not happen. */
 import fc from 'fast-check';
+import { shownMs } from '../../scenarios/analysis/logs/outages.ts';
 import { reportOf } from '../../scenarios/analysis/logs/report.ts';
 import { namesIn } from './corpus.ts';
 import { type Logs, logsOf, timelineFrom } from './reading.ts';
@@ -74,10 +75,12 @@ export function untruthsIn(logs: Logs, whole: Logs, truth: Truth): readonly stri
           !truth.leaders.some((real) => real.id === (id ?? real.id) && real.epoch === (epoch ?? real.epoch)),
       )
       .map(({ id, epoch }) => `leader ${id} of epoch ${epoch}`),
-    ...timeline.outages.flatMap(({ from, to }, place) =>
-      (to ?? timeline.endAt) - from < SLACK_MS ||
+    ...timeline.outages.flatMap((outage, place) =>
+      shownMs(outage) < SLACK_MS ||
       truth.outages.some(
-        (real) => from > timeOf(real.from) - SLACK_MS && (to ?? timeline.endAt) < timeOf(real.to) + SLACK_MS,
+        (real) =>
+          outage.from > timeOf(real.from) - SLACK_MS &&
+          outage.from + shownMs(outage) < timeOf(real.to) + SLACK_MS,
       )
         ? []
         : `outage ${report.outages[place]?.text.en}`,

@@ -52,6 +52,7 @@ async function readLog(file: File): Promise<ReadLog> {
   const decoder = new TextDecoder();
   for await (const chunk of chunksOf(file)) reader.read(decoder.decode(chunk, { stream: true }));
   const log = reader.end();
+  if (log.isReversed) throw new ScenarioError([], { id: 'file.reversedLog', params: {} });
   if (log.isZooKeeper && !log.isMixed) return log;
   throw new ScenarioError([], { id: log.isMixed ? 'file.mixedLog' : 'file.foreignLog', params: {} });
 }

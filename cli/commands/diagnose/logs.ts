@@ -2,6 +2,7 @@
 import { deriveStory } from '../../../scenarios/analysis/logs/deriveStory.ts';
 import type { ReadLog } from '../../../scenarios/analysis/logs/logReader.ts';
 import { logTopics as topics } from '../../../scenarios/analysis/logs/conclusion.ts';
+import { shownMs } from '../../../scenarios/analysis/logs/outages.ts';
 import { type LogReport, reportOf } from '../../../scenarios/analysis/logs/report.ts';
 import type { Statement } from '../../../scenarios/analysis/logs/statement.ts';
 import { isoTime } from '../../../scenarios/analysis/logs/time.ts';
@@ -140,14 +141,14 @@ function timelineDocument(
     leaders: reigns.flatMap(({ id, epoch, from, to }, index) =>
       id === null ? [] : { id, epoch, from: time(from), to: time(to), ...proof(report.leaders[index]) },
     ),
-    outages: outages.map(({ from, to, cause, isEndUnknown = false }, index) => ({
-      from: time(from),
-      to: time(to),
-      fromMs: from - fromAt,
-      untilMs: to === null ? null : to - fromAt,
-      lastedMs: (to ?? endAt) - from,
-      endUnknown: isEndUnknown,
-      cause,
+    outages: outages.map((outage, index) => ({
+      from: time(outage.from),
+      to: time(outage.to),
+      fromMs: outage.from - fromAt,
+      untilMs: outage.to === null ? null : outage.to - fromAt,
+      lastedMs: shownMs(outage),
+      endUnknown: outage.isEndUnknown ?? false,
+      cause: outage.cause,
       ...proof(report.outages[index]),
     })),
     clocks: servers.filter(({ aheadMs }) => aheadMs !== 0).map(({ id, aheadMs }) => ({ id, aheadMs })),

@@ -65,7 +65,8 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
   const setting = input === null ? fuzzSetting(typed) : await fileSetting(input, typed, io);
   const queue = redisAddress(typed.queue, io.env);
   const subject = await subjectOf(setting.options);
-  const story = input === null || input.kind === 'program' ? null : storyIn(input);
+  const story =
+    input === null || input.kind === 'program' ? null : storyIn(input, { release: setting.release });
   const about: About = {
     subject: input?.kind !== 'program' ? 'search' : setting.isInvariant === true ? 'invariant' : 'program',
     shown: setting.file ?? context.text(recordMessage('record.search')),

@@ -40,11 +40,14 @@ export const english = {
   'wrong.severalDatabases': (p: { path: string }) =>
     `${p.path}: there are several databases here, and one myid: move copies elsewhere, or pass the folder of each server`,
   'wrong.mixedLog': (p: { path: string }) => `${p.path}: ${filesInEnglish['file.mixedLog']()}`,
+  'wrong.reversedLog': (p: { path: string }) => `${p.path}: ${filesInEnglish['file.reversedLog']()}`,
   'wrong.foreignLog': (p: { path: string }) => `${p.path}: ${filesInEnglish['file.foreignLog']()}`,
   'wrong.oneInstant': (p: { path: string }) =>
     `${p.path}: this is the output of mntr or srvr, which shows one instant: pass the logs of the servers`,
   'wrong.configuration': (p: { place: string; texts: Required<LocalText> }) => `${p.place}: ${p.texts.en}`,
   'zooCfg.title': () => 'The machine of the leader is lost for a minute',
+  'zooCfg.savedOddly': (p: { path: string }) =>
+    `${p.path}: warning: ZooKeeper cannot read a file with this byte order mark. On the servers, save it as UTF-8 without one`,
   'zooCfg.notSimulated': (p: { path: string; keys: string }) => `${p.path}: not simulated: ${p.keys}`,
   'wrong.storySetting': (p: { key: string }) =>
     `--set ${p.key} does not apply here: it is for a single story, as in "zablab run STORY"`,

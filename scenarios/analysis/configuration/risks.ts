@@ -1,6 +1,10 @@
 /** What is dangerous about a configuration, whatever happens to it. */
 import { isLoopback, isSameHost, isWildcard } from '../../../model/configuration/zooCfg/address.ts';
 import { readZooCfg } from '../../../model/configuration/zooCfg/index.ts';
+import { readerOf } from '../../../model/configuration/zooCfg/propertyNames.ts';
+import { isMembershipKey } from '../../../model/configuration/zooCfg/readSettings.ts';
+import { isSettingKey } from '../../../model/configuration/zooCfg/settings.ts';
+import { nearestKey } from '../../text/mistakes/zooCfgWords.ts';
 import { duration } from '../../text/format.ts';
 import type { Release } from '../../../model/release.ts';
 import { type Notice, notice, ofKind } from './notices.ts';
@@ -50,6 +54,18 @@ export function noticesOf({ lines, id }: Settings): readonly Notice[] {
   const commented = lines.filter(
     (line) => /^(?:dataDir|dataLogDir|forceSync)$/.test(keyOf(line)) && /\s#/.test(valueOf(line)),
   );
+  const local = lines.find((line) =>
+    isLoopback(
+      keyOf(line) === 'clientPortAddress'
+        ? valueOf(line)
+        : (/^server\..*;\s*(.+):\d+$/.exec(line.text)?.[1] ?? 'other'),
+    ),
+  );
+  const secure = lineWith(lines, 'secureClientPort');
+  const misspelt = lines.flatMap((line) => {
+    const meant = /[=:]/.test(line.text) ? keyMeantBy(keyOf(line)) : null;
+    return meant === null || lineWith(lines, meant) !== undefined ? [] : { line, key: keyOf(line), meant };
+  });
   return [
     ...(hasPort
       ? []
@@ -61,7 +77,23 @@ export function noticesOf({ lines, id }: Settings): readonly Notice[] {
       ? [notice('unsimulated', wildcard, 'wildcardReconfig')]
       : []),
     ...commented.map((line) => notice('risk', line, 'comment', { key: keyOf(line) })),
+    ...(secure !== undefined && lineWith(lines, 'serverCnxnFactory')?.text.includes('Netty') !== true
+      ? [notice('unsimulated', secure, 'secureWithoutNetty')]
+      : []),
+    ...(local !== undefined && servers.some((line) => !isLoopback(hostOf(line)))
+      ? [notice('risk', local, 'localClients')]
+      : []),
+    ...misspelt.slice(0, 1).map(({ line }) => notice('risk', line, 'misspelt', { keys: misspelt })),
   ];
+}
+
+/** @returns The key of ZooKeeper that a line has missed by a letter or two, by its case, or by a `zookeeper.` before it. */
+function keyMeantBy(key: string): string | null {
+  if (key === 'version' || isSettingKey(key) || isMembershipKey(key) || readerOf(key) !== 'none') return null;
+  const nearest = nearestKey(key);
+  return nearest !== null && (key.endsWith(nearest) || Math.abs(key.length - nearest.length) <= 2)
+    ? nearest
+    : null;
 }
 
 /** The runs have disks that keep what was synced. With such a risk, their power failure shows nothing. */

@@ -68,11 +68,31 @@ export const english = {
     `admin.serverPort is ${p.port}, which the server already uses: the AdminServer does not start. Give it another port`,
   eachAlone: (p: { count: number }) =>
     `These ${p.count} containers do not list each other: each runs alone, with data of its own. Only the first was judged`,
+  heapOverLimit: () =>
+    'The heap may grow beyond the memory of its container, which is then killed. Lower -Xmx, or raise the limit',
+  halfKept: (p: Folder) =>
+    `${p.key} (${p.path}) has no volume in this file, unlike the other folder of data: after "compose down" the server has only a part of its data. Mount a volume there`,
+  publishedInVain: (p: { name: string; port: number }) =>
+    `${p.name} publishes its port ${p.port}, on which it does not listen. The number after the colon must be its client port`,
+  localClients: () =>
+    'The client port listens only on the loopback address: clients on other machines or in other containers cannot connect',
+  misspelt: (p: { keys: readonly { key: string; meant: string }[] }) =>
+    `ZooKeeper ignores keys that it does not know, and keeps its defaults: ${p.keys.map(({ key, meant }) => `write ${meant} for ${key}`).join(', ')}`,
   comment: (p: { key: string }) =>
     `zoo.cfg has no comments at the end of a line: the text after "#" is part of ${p.key}. Give it a line of its own`,
 
   // What cannot work
   invalid: (p: { why: Required<LocalText> }) => `the server does not start: ${p.why.en}`,
+  heapTooSmall: () =>
+    'the server does not start with so small a heap. -Xmx counts bytes: add a unit, as in -Xmx1024m',
+  heapOrder: () => 'Java does not start if -Xms is larger than -Xmx',
+  sameName: (p: Names) => `${list(p.names, 'en')} have the same container_name, which Compose refuses`,
+  notDeclared: (p: { name: string; key: string }) =>
+    `Compose refuses this file: add ${p.name} to its top-level "${p.key}"`,
+  selectorDiffers: () => 'Kubernetes refuses a workload whose selector does not match the labels of its pods',
+  valueNotText: (p: { name: string }) =>
+    `Kubernetes takes only text as the value of ${p.name}: put it in quotes`,
+  milliBytes: () => 'in Kubernetes, "m" means thousandths of a byte, so the pod does not start. Write "Mi"',
   listSyntax: (p: { image: keyof typeof syntax }): string => syntax[p.image],
   portInOldList: () => 'release 3.4 does not start with ";PORT" in the list of servers. Remove it',
   variableMissing: (p: { name: string }) => `the container exits without ${p.name}. Set it`,
@@ -139,6 +159,8 @@ export const english = {
     `only the first ensemble was judged: pass ${list(p.names, 'en')} in another file`,
   notSimulated: (p: { key: string }) =>
     `with ${p.key} a quorum depends on files that zablab does not check. The logs of all servers show whether it forms`,
+  secureWithoutNetty: () =>
+    'with secureClientPort a server starts only if it uses Netty. Add serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory, unless Java gets that with -D',
   wildcardReconfig: () =>
     'with reconfigEnabled the servers adopt one list, and 0.0.0.0 in it leads each of them to itself. zablab does not simulate that: list host names, and set quorumListenOnAllIPs=true',
 
@@ -146,6 +168,7 @@ export const english = {
   containers: (p: { count: number }) => `These files start ${p.count} containers of ZooKeeper`,
   assumedServers: (p: { ids: readonly number[] }) =>
     `No container here is server ${p.ids.join(', ')}: the same settings on other machines were assumed`,
+  notKept: () => 'No volume is named for the data: they survive a restart, but not "compose down"',
   anonymousLogin: () =>
     "Older builds of Bitnami's image exit unless ALLOW_ANONYMOUS_LOGIN or ZOO_ENABLE_AUTH is yes",
   purgeMisspelt: () =>

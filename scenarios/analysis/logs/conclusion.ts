@@ -1,4 +1,5 @@
 /** From the statements about logs to their answer, their headline, and what to do first. */
+import { shownMs } from './outages.ts';
 import { ENDS } from './roles.ts';
 import { proofOfService } from './service.ts';
 import { seconds, type Statement, type Texts } from './statement.ts';
@@ -44,7 +45,7 @@ export function conclusionOf(timeline: Timeline, topics: Topics, waits: readonly
   )
     return { answer: 'healthy', verdict: healthOf(timeline), advice: [], fetch: [] };
   const { advice, fetch } = adviceOf(timeline, topics);
-  const ofNotes = topics.notes.flatMap((note) => note.advice ?? []).slice(-2);
+  const ofNotes = adviceIn(topics.notes).slice(-2);
   return {
     answer: 'unknown',
     verdict: doubtOf(topics),
@@ -53,6 +54,10 @@ export function conclusionOf(timeline: Timeline, topics: Topics, waits: readonly
   };
 }
 
+const adviceIn = (statements: readonly Statement[]): readonly Texts[] => [
+  ...new Map(statements.flatMap((one) => one.advice ?? []).map((one) => [one.en, one])).values(),
+];
+
 function adviceOf(timeline: Timeline, topics: Topics): Pick<Conclusion, 'advice' | 'fetch'> {
   const { losses, exits, troubles, elections, outages, knownBugs, unknown } = topics;
   const absent = (ids: readonly number[]): readonly number[] =>
@@ -60,9 +65,7 @@ function adviceOf(timeline: Timeline, topics: Topics): Pick<Conclusion, 'advice'
   const advised = [losses, exits, troubles, elections, knownBugs, unknown].flatMap((some) =>
     some.toReversed(),
   );
-  const advice = [
-    ...new Map(advised.flatMap((one) => one.advice ?? []).map((one) => [one.en, one])).values(),
-  ];
+  const advice = adviceIn(advised);
   const needed = absent(advised.flatMap(({ needs = [] }) => needs));
   // The cause of an exit is in the log of that server.
   const isExplained = exits.length > 0 || (troubles.length > 0 && elections.length + outages.length === 0);
@@ -79,18 +82,14 @@ function fetchAdvice(fetch: readonly number[], { servers, stints }: Timeline): r
 const briefOf = ({ brief, text }: Statement): Texts => brief ?? text;
 
 /** @returns The headline, if the logs show a fault. Lost data and a server that exited come first. */
-function problemOf(
-  { outages, endAt, reigns }: Timeline,
-  topics: Topics,
-  waits: readonly Wait[],
-): Texts | null {
+function problemOf({ outages, reigns }: Timeline, topics: Topics, waits: readonly Wait[]): Texts | null {
   const headline = (some: readonly Statement[]): Texts | undefined =>
     some.slice(-1).map((last) => logText('headline', { what: briefOf(last), more: some.length - 1 }))[0];
   const first = headline(topics.losses) ?? headline(topics.exits);
   if (first !== undefined) return first;
   const trouble = headline(topics.troubles);
   if (outages.length > 0) {
-    const lasted = seconds(outages.reduce((sum, { from, to }) => sum + (to ?? endAt) - from, 0));
+    const lasted = seconds(outages.reduce((sum, outage) => sum + shownMs(outage), 0));
     const isAtLeast = outages.some(
       ({ isEndUnknown, earliestAt }) => isEndUnknown ?? earliestAt !== undefined,
     );

@@ -36,6 +36,8 @@ export interface ReadLog {
   readonly isCut: boolean;
   /** The lines of several servers alternate, and those about roles do not say whose they are. Then it has no streams. */
   readonly isMixed: boolean;
+  /** Its newest line is first, as a search in a store of logs gives them. */
+  readonly isReversed: boolean;
 }
 
 interface OpenStream {
@@ -70,6 +72,8 @@ const STEP_BACK_MS = 60_000;
 export const DISORDER_MS = 1_000;
 /** Logs that follow each other in a file do not switch this often between two lines of the same second. */
 const SWITCHES_MAX = 2;
+/** Threads swap a few lines. */
+const REVERSED_MIN = 2;
 /** A reason is on the next line, or after some lines of other servers. */
 const REASON_WITHIN = 6;
 
@@ -94,6 +98,8 @@ export class LogReader {
   private span: [number, number] | null = null;
   private isZooKeeper = false;
   private isCut = false;
+  /** How often an event is earlier, or later, than the one before it. */
+  private readonly steps = { back: 0, ahead: 0 };
   private endsWithReturn: boolean | undefined;
 
   constructor(file: string) {
@@ -140,6 +146,7 @@ export class LogReader {
       span,
       isCut,
       isMixed,
+      isReversed: this.steps.back > Math.max(REVERSED_MIN, 3 * this.steps.ahead),
       isZooKeeper: this.isZooKeeper || isMixed || all.some(({ events }) => events.length > 0),
     };
   }
@@ -247,6 +254,7 @@ export class LogReader {
     const isNamed = noteId(stream, unescaped(line));
     if (before !== null && before !== stream.id && Math.abs(at - stream.at) < DISORDER_MS) stream.switches++;
     stream.hasUnnamedRole ||= !isNamed && (kind === 'established' || kind === 'following');
+    if (stream.at > 0 && at !== stream.at) this.steps[at < stream.at ? 'back' : 'ahead']++;
     stream.at = at;
     stream.lastLine = this.lines + 1;
     const repeating = REPEATING[kind];

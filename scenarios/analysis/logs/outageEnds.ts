@@ -2,7 +2,8 @@
 import { type LogEnsemble, stintsAround } from './logEnsemble.ts';
 import type { LogEvent } from './logEvent.ts';
 import type { Reign } from './reigns.ts';
-import { epochOfZxid, lastAtOf, type Stint } from './roles.ts';
+import { LATE_MS, WAIT_FIRST_MS } from './repeats.ts';
+import { ENDS, epochOfZxid, lastAtOf, type Stint } from './roles.ts';
 import { showsWaiting } from './waits.ts';
 
 interface Claimed {
@@ -14,8 +15,11 @@ interface Claimed {
 
 const SLACK_MS = 1_000;
 
-/** @returns The last time at which it is seen, if its end is not. */
-export function asFarAsShown(outage: Claimed, ensemble: LogEnsemble): number | null {
+/** @returns The last time at which it is seen, and whether no line that is due before its end is missing. */
+export function asFarAsShown(
+  outage: Claimed,
+  ensemble: LogEnsemble,
+): { readonly seenAt: number; readonly isWhole: boolean } {
   const { from, to, before, after } = outage;
   const [sinceAt, untilAt] = [Math.max(from, before?.to ?? from), to ?? ensemble.endAt + 1];
   const events = ensemble.events.between(from, untilAt);
@@ -32,25 +36,33 @@ export function asFarAsShown(outage: Claimed, ensemble: LogEnsemble): number | n
     ),
     ...stints
       .flatMap((stint) => (isNextEpoch ? [] : brokenOffAt(stint, untilAt)))
-      .filter((at) => at >= from && at < untilAt - 2 * SLACK_MS),
+      .filter((at) => at >= from - WAIT_FIRST_MS - LATE_MS && at < untilAt - 2 * SLACK_MS),
     ...events.filter(isService).map(({ at }) => at),
     ...progressIn(events, outage),
   ].reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
   const joiningMs = 2 * ensemble.initLimit * ensemble.tickTime;
   let seenAt = Math.min(sinceAt, doubtAt);
   let dueAt = seenAt + (to === null ? ensemble.tickTime + SLACK_MS : joiningMs);
-  for (const { kind, at, lastAt, quietMs } of events.filter(
+  /** When the next line of each is due. */
+  const witnesses = new Map<number | null, number>();
+  for (const { kind, id, at, lastAt, quietMs } of events.filter(
     (one) => showsWaiting(one) || (one.kind === 'start' && to !== null),
   )) {
     if (at > doubtAt || at > dueAt) break;
+    const isLooking = ['election', 'vote', 'voteTimeout', 'cannotDial'].includes(kind);
+    const nextAt = Math.max(at, lastAt) + (isLooking ? quietMs : joiningMs);
+    dueAt = Math.max(dueAt, nextAt);
+    // A server that shows up later, or after a silence, does not tell what happened until then.
+    const ownDueAt = witnesses.get(id) ?? 0;
+    if (
+      at > Math.max(ownDueAt, seenAt + ensemble.tickTime + SLACK_MS) ||
+      ensemble.observers.includes(id ?? -1)
+    )
+      continue;
+    witnesses.set(id, Math.max(ownDueAt, ENDS.includes(kind) ? at + quietMs : nextAt));
     seenAt = Math.max(seenAt, lastAt > doubtAt ? at : lastAt);
-    dueAt = Math.max(
-      dueAt,
-      Math.max(at, lastAt) +
-        (['election', 'vote', 'voteTimeout', 'cannotDial'].includes(kind) ? quietMs : joiningMs),
-    );
   }
-  return Number.isFinite(doubtAt) || untilAt > dueAt ? seenAt : null;
+  return { seenAt, isWhole: !Number.isFinite(doubtAt) && untilAt <= dueAt };
 }
 
 /** A server has taken a role, which no line shows to have failed, and which is not under the next leader. */

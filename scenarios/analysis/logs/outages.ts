@@ -25,6 +25,8 @@ export interface LogOutage {
   readonly to: number | null;
   /** `to` is only the last line that shows it. */
   readonly isEndUnknown?: true;
+  /** Of one without `to`: the last line that shows it. */
+  readonly shownUntil?: number;
   /** It may have begun as early as this: all logs are silent in between. */
   readonly earliestAt?: number;
   readonly cause: OutageCause;
@@ -34,6 +36,8 @@ export interface LogOutage {
   /** The lines that give its beginning and its cause. */
   readonly proofs: readonly LogEvent[];
 }
+
+export const shownMs = ({ from, to, shownUntil = from }: LogOutage): number => (to ?? shownUntil) - from;
 
 type Beginning = Pick<LogOutage, 'from' | 'earliestAt' | 'cause' | 'proofs'>;
 
@@ -76,8 +80,8 @@ export function outagesOf(ensemble: LogEnsemble, reigns: readonly Reign[]): read
   });
   return [...firstOutage(ensemble, reigns[0] ?? null), ...between].flatMap((outage) => {
     if (outage.from >= (outage.to ?? ensemble.endAt + 1)) return [];
-    const end = asFarAsShown(outage, ensemble);
-    if (end === null) return outage;
+    const { seenAt: end, isWhole } = asFarAsShown(outage, ensemble);
+    if (isWhole) return outage.to === null ? { ...outage, shownUntil: end } : outage;
     const isShown = end - outage.from > (outage.before === null ? SLOW_START_MS / 3 : 0);
     return isShown ? { ...outage, to: end, isEndUnknown: true, after: null } : [];
   });
@@ -239,8 +243,10 @@ function withoutOwnEnd(
     return null;
   const firstAt = Math.min(...starts.map(({ at }) => at));
   const lastAt = Math.max(...starts.map((start) => start.lastAt).filter((at) => at <= firstAt));
+  // The last line of one server says little about when it stopped.
+  const quietMs = starts.length < ensemble.blocking ? ensemble.tickTime : QUIET_MS;
   return {
-    ...(firstAt - lastAt > QUIET_MS ? { from: firstAt, earliestAt: lastAt } : { from: lastAt }),
+    ...(firstAt - lastAt > quietMs ? { from: firstAt, earliestAt: lastAt } : { from: lastAt }),
     cause: 'restarted',
     proofs: starts.slice(0, 2),
   };

@@ -194,11 +194,33 @@ function setEnd(reign: Reign, next: Reign | undefined, ensemble: LogEnsemble): v
     Number.isFinite(limit) ||
     (loss !== null &&
       (lost.size >= ensemble.blocking || refusalOf(ensemble, reign.id, loss.at) !== undefined));
-  if (!isOver) return;
+  if (!isOver) {
+    reign.endProof = deathOf(reign) ?? null;
+    reign.to = reign.endProof?.lastAt ?? null;
+    return;
+  }
   const restarts = reign.learners.flatMap(({ end }) =>
     end?.kind === 'start' && end.at <= limit ? [end] : [],
   );
   const lastLearner = reign.own === null ? restarts.at(-1) : undefined;
   reign.endProof = loss ?? ownEnd ?? lastLearner ?? next?.proof ?? null;
   reign.to = loss?.at ?? Math.max(reign.knownAt, reign.endProof?.lastAt ?? limit);
+}
+
+/** A leader whose process has ended, or one of whose threads has died, leads no longer. */
+const deathOf = ({ own, knownAt }: Reign): LogEvent | undefined =>
+  own?.server.alarms.find(
+    ({ lastAt, alarm }) =>
+      lastAt > knownAt && (alarm.exits || /^Severe unrecoverable| exits, error code/.test(alarm.message)),
+  );
+
+/** @returns Two servers that have each logged that they lead one and the same epoch. */
+export function rivalsIn(reigns: readonly Reign[]): readonly [Reign, Reign] | null {
+  const byEpoch = new Map<number | null, Reign>();
+  for (const reign of reigns.filter(({ proof, id }) => proof?.kind === 'established' && id !== null)) {
+    const other = byEpoch.get(reign.epoch);
+    if (other !== undefined && other.id !== reign.id && reign.epoch !== null) return [other, reign];
+    byEpoch.set(reign.epoch, reign);
+  }
+  return null;
 }

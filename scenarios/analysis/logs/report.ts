@@ -2,10 +2,11 @@
 import { alarmsOf } from './alarms/statements.ts';
 import { type Conclusion, conclusionOf, type Topics } from './conclusion.ts';
 import { InTime } from './inTime.ts';
+import type { LogEvent } from './logEvent.ts';
 import { lossesOf } from './losses.ts';
 import { proofOfService } from './service.ts';
-import type { LogOutage, OutageCause } from './outages.ts';
-import type { Reign } from './reigns.ts';
+import { type LogOutage, type OutageCause, shownMs } from './outages.ts';
+import { type Reign, rivalsIn } from './reigns.ts';
 import { ENDS, isId } from './roles.ts';
 import { clockOf, seconds, type Statement, stated, type Texts } from './statement.ts';
 import type { Timeline } from './timeline.ts';
@@ -40,12 +41,13 @@ export function reportOf(timeline: Timeline): LogReport {
     lossesOf(timeline),
     troublesOf(timeline, waits),
   ];
+  const notes = notesOf(timeline, clock);
   const topics: Topics = {
     losses,
     exits: alarms.exits,
     leaders: reigns.map((reign) => leaderOf(reign, clock)),
     elections,
-    outages: outages.map((outage) => outageOf(outage, timeline, clock)),
+    outages: outages.map((outage) => outageOf(outage, clock)),
     troubles: [...found.filter(({ isDoubt }) => isDoubt !== true), ...emptied, ...alarms.troubles],
     knownBugs: knownBugsOf(timeline),
     unknown: [
@@ -53,12 +55,14 @@ export function reportOf(timeline: Timeline): LogReport {
         .filter(isUntold)
         .map(({ server, lost }) => stated('shown', [lost?.end], logText('untold', { server }))),
       ...unseenOf(timeline, own),
+      ...notes.filter(({ isDoubt }) => isDoubt),
       ...alarms.unknown.filter(({ isDoubt }) => isDoubt),
       ...found.filter(({ isDoubt }) => isDoubt),
       ...unexplainedOf(timeline),
+      ...(losses.length > 0 ? [] : rivalsOf(reigns)),
       ...alarms.unknown.filter(({ isDoubt }) => isDoubt !== true),
     ],
-    notes: [...alarms.notes, ...notesOf(timeline, clock)],
+    notes: [...alarms.notes, ...notes.filter(({ isDoubt }) => isDoubt !== true)],
   };
   return { ...topics, ...conclusionOf(timeline, topics, own) };
 }
@@ -106,6 +110,13 @@ function unseenOf(timeline: Timeline, waits: readonly Wait[]): readonly Statemen
   ];
 }
 
+function rivalsOf(reigns: readonly Reign[]): readonly Statement[] {
+  const [first, second] = rivalsIn(reigns) ?? [];
+  if (first === undefined || second === undefined) return [];
+  const said = logText('rivals', { first, second });
+  return [stated('shown', [first.proof, second.proof], said, { advice: logText('rivals.advice') })];
+}
+
 function leaderOf(reign: Reign, clock: Clock): Statement {
   const { proof, endProof } = reign;
   return stated(
@@ -145,11 +156,14 @@ function waitOf(wait: Wait, clock: Clock): Statement {
   });
 }
 
-function outageOf(outage: LogOutage, { endAt }: Timeline, clock: Clock): Statement {
-  const { from, to, proofs, after } = outage;
-  const lasted = seconds((to ?? endAt) - from);
+function outageOf(outage: LogOutage, clock: Clock): Statement {
+  const { proofs, after } = outage;
+  const lasted = seconds(shownMs(outage));
   return stated('inferred', [proofs[0], after?.proof], logText('outage', { ...outage, clock, lasted }));
 }
+
+/** So many clients do not end at once by themselves. */
+const isMassExpiry = ({ times, at, lastAt }: LogEvent): boolean => times >= 20 && lastAt - at < 10_000;
 
 function notesOf(
   { servers, outages, isLimitAssumed, events: all }: Timeline,
@@ -185,7 +199,7 @@ function notesOf(
           'shown',
           [expired[0]],
           logText('expired', { sessions, at: clock(expired[0]?.at ?? 0), ms: expired[0]?.amount ?? 0 }),
-          { advice: logText('expired.advice') },
+          { advice: logText('expired.advice'), isDoubt: expired.some(isMassExpiry) },
         ),
     ];
   });

@@ -226,7 +226,7 @@ function describeLearner(
   const isStale =
     stillLooks ||
     stint.served?.kind === 'session' ||
-    (named?.kind !== 'disconnected' && (synced?.at ?? 0) - namedAt > 2 * NEAR_MS && stint.begin !== null);
+    (named?.kind !== 'disconnected' && (synced?.at ?? servedAt) - namedAt > 2 * NEAR_MS);
   stint.leader = leader === stint.server.id || isStale ? null : leader;
   stint.isJoiner = vote?.word === 'LEADING';
   stint.hasElected = vote?.word === 'LOOKING';
@@ -234,12 +234,13 @@ function describeLearner(
   const isNew =
     transaction !== undefined &&
     stint.served !== null &&
-    (transaction.lastAt >= stint.served.at || (transaction.zxid ?? 0) % 4_294_967_296 === 1);
+    (transaction.lastAt >= stint.served.at + (stint.served === synced ? NEAR_MS : 0) ||
+      (transaction.zxid ?? 0) % 4_294_967_296 === 1);
   // Where lines are missing, the name may be of one leader and the epoch of the next.
   const isOfLeader = (epoch: number | null, at = 0): boolean =>
     stint.leader === null ||
     naming.some((one) => Math.abs(one.at - at) < NEAR_MS && known.idsByHost.get(one.word ?? '') === leader) ||
-    (vote?.leader === leader && epoch === (vote.epoch ?? 0) + Number(!stint.isJoiner));
+    (vote?.leader === leader && epoch === (vote.epoch ?? 0) + Number(stint.hasElected));
   const epochs = [
     [epochAfter(stint, next), next?.events[0]?.at],
     [isNew ? epochOfZxid(transaction.zxid) : null, transaction?.at],

@@ -79,6 +79,10 @@ export const english = {
     const who = p.id === null ? 'an unnamed server' : `server ${p.id}`;
     return `${who} led${p.epoch === null ? '' : ` epoch ${p.epoch}`} from ${p.from === null ? `before ${p.clock(p.knownAt)}` : p.clock(p.from)}${p.to === null ? ' on' : ` to ${p.clock(p.to)}`}`;
   },
+  rivals: (p: { first: Reign; second: Reign }) =>
+    `servers ${p.first.id} and ${p.second.id} have both led epoch ${p.first.epoch}, which cannot happen in one ensemble that keeps its data`,
+  'rivals.advice': () =>
+    'Check that these logs are of one ensemble, that all servers have the same list, and that no data directory was emptied',
   election: (p: { at: string; id: number | null; cause: keyof typeof causes }) =>
     `${p.at} ${p.id === null ? 'the leader' : `leader ${p.id}`} ${causes[p.cause]}`,
   checkPauses: () => 'Look for a long garbage collection, swapping or a frozen machine at the leader',

@@ -83,7 +83,7 @@ const BY_TEXT: readonly (readonly [FileKind, RegExp])[] = [
   ],
   ['configuration', /^[ \t]*(?:tickTime|initLimit|syncLimit|dataDir|clientPort|server\.\d+)[ \t]*=/m],
   // Compose files, Kubernetes manifests and Helm values.
-  ['configuration', /^(?:services|apiVersion|replicaCount):/m],
+  ['configuration', /^(?:services|apiVersion|replicaCount|zookeeper|persistence|fullnameOverride):/m],
   ['configuration', /^\s*image:.*zookeeper|^[ \t]*(?:tickTime|initLimit|syncLimit)[ \t:]+\d+\s*$/m],
   ['history', /\s:invoke[\s,}]/],
   // Lines that were pasted without their times.

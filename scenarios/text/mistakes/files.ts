@@ -29,6 +29,7 @@ export const filesInEnglish = {
   'file.archive': () => 'this is a tar archive: unpack it, and open the logs of one ensemble',
   'file.mixedLog': () =>
     'the lines of several servers are mixed here, and do not say whose they are: pass the log of each server, or one with prefixes',
+  'file.reversedLog': () => 'this log has its newest line first: export it with the oldest first',
   'file.foreignLog': () =>
     'this log has no message of a ZooKeeper server: pass the log of a server, at level INFO',
   'file.otherTrace': (p: { known: string }) =>

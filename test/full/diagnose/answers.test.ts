@@ -33,6 +33,16 @@ const folder = folderWith({
   'image.yaml': compose('example.org/zookeeper', 'MYID: #'),
   'ports.cfg': plain.replaceAll(/=[bc]:/g, '=a:'),
   'plain.cfg': plain,
+  'misspelt.cfg': `${plain}forcesync=no\nzookeeper.snapCount=5\nrequireClientAuthScheme=sasl\n`,
+  'secure.cfg': `${plain}secureClientPort=2281\n`,
+  'netty.cfg': `${plain}secureClientPort=2281\nserverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory\n`,
+  'marked.cfg': `\uFEFF${plain}`,
+  'ported.cfg': plain.replaceAll(':3888', ':3888;2181'),
+  'bitnami.yaml': compose(
+    'bitnami/zookeeper:3.7.0',
+    'ZOO_SERVER_ID: #, ZOO_SERVERS: "a:2888:3888,b:2888:3888,c:2888:3888"',
+  ),
+  'values.yaml': 'zookeeper:\n  enabled: true\n  replicas: 3\n',
   'secret.cfg': SECRETS + plain,
   'comment.cfg': SECRETS + plain.replace(':3888', ':3888 # hush7'),
   'space.cfg': plain.replace(':3888', ':3888 '),
@@ -56,6 +66,10 @@ it.each<[string, number, object]>([
     3,
     { answer: 'unknown', sound: false, unknown: [containing('ZOO_PURGE')], risks: [], faults: [] },
   ],
+  ['secure.cfg', 3, { answer: 'unknown', unknown: [containing('only if it uses Netty')] }],
+  ['bitnami.yaml', 1, { cause: containing('ALLOW_ANONYMOUS_LOGIN') }],
+  ['ported.cfg --release 3.4.14', 1, { cause: containing('release 3.4 does not start') }],
+  ['netty.cfg', 0, { answer: 'healthy' }],
   ['image.yaml', 3, { answer: 'unknown', servers: null, risks: [], fetch: [containing('zoo.cfg and myid')] }],
 ])('%s exits with %d', async (file, code, expected) => {
   const result = await command(`diagnose ${file} --strict --json`);
@@ -70,8 +84,28 @@ it.each([
   ['measure variable.yaml --runs 1 --strict', 3],
   ['check image.yaml', 2],
   ['diagnose image.yaml', 0],
+  ['fuzz space.cfg --release 3.4.14 --runs 2 --workers 1', 0],
+  ['fuzz space.cfg --release 3.4.14 --exec true --runs 1', 3],
 ])('%s exits with %d', async (line, code) => {
   expect((await command(line)).code).toBe(code);
+});
+
+it('a key that is nearly right is a risk', async () => {
+  const { answer, advice } = await documentOf('diagnose misspelt.cfg');
+  expect(answer).toBe('problem');
+  expect((advice as string[])[0]).toMatch(
+    /: write forceSync for forcesync, write snapCount for zookeeper.snapCount$/,
+  );
+});
+
+it('a byte order mark before a key is named', async () => {
+  expect((await command('diagnose marked.cfg')).err).toContain(
+    'cannot read a file with this byte order mark',
+  );
+});
+
+it('the values of a chart get advice for Helm', async () => {
+  expect(await command('diagnose values.yaml')).toMatchObject({ code: 2, err: containing('helm template') });
 });
 
 it('`measure` says what its figures leave out', async () => {

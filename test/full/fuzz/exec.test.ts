@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { readRecorded } from '../../../scenarios/index.ts';
 import { errorsIn } from '../../../scenarios/search/exec/errorMessage.ts';
 import { sitesOf } from '../../../scenarios/search/exec/sites.ts';
 import { client, laboratory, node } from '../../fuzz/execHost.ts';
@@ -28,6 +29,18 @@ it('finds the lost reply of the example, and keeps a recording that explains it'
   expect(readFileSync(join(path, 'j.xml'), 'utf8')).toMatch(
     new RegExp(`<failure message="Wrong result: .*2 jobs.*${sentence}`),
   );
+}, 60_000);
+
+it("keeps a client's password out of its report and its recordings", async () => {
+  const { found, path } = laboratory();
+  const report = await found(client('logsIn'), '--faults', 'loseReply', '--workers', '2');
+  const { recording = '' } = report.failures[0] ?? {};
+  const { recorded = [] } = readRecorded(readFileSync(join(path, recording), 'utf8')).story;
+  const sent = recorded
+    .map((input) => ('bytes' in input ? Buffer.from(input.bytes, 'base64url') : ''))
+    .join('');
+  expect(sent).toContain('ann:');
+  expect(sent + JSON.stringify(report)).not.toContain('hunter2');
 }, 60_000);
 
 it('passes the corrected example', async () => {

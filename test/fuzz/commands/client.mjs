@@ -48,6 +48,10 @@ const commands = {
     await create('/fixture');
     await create('/a');
   },
+  async logsIn() {
+    client.addAuthInfo('digest', Buffer.from('ann:hunter2'));
+    await create('/a');
+  },
   async persists() {
     await persist(() => create('/a'));
   },

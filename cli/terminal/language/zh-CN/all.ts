@@ -29,10 +29,13 @@ export const chinese: Translation<typeof english> = {
   'wrong.severalDatabases': (p) =>
     `${p.path}：这里有多个数据库，却只有一个 myid：请把副本移到别处，或分别传入各服务器的目录`,
   'wrong.mixedLog': (p) => `${p.path}：${filesInChinese['file.mixedLog']()}`,
+  'wrong.reversedLog': (p) => `${p.path}：${filesInChinese['file.reversedLog']()}`,
   'wrong.foreignLog': (p) => `${p.path}：${filesInChinese['file.foreignLog']()}`,
   'wrong.oneInstant': (p) => `${p.path}：这是 mntr 或 srvr 的输出，只反映一个瞬间：请传入各服务器的日志`,
   'wrong.configuration': (p) => `${p.place}：${p.texts['zh-CN']}`,
   'zooCfg.title': () => '领导者所在的机器停机一分钟',
+  'zooCfg.savedOddly': (p) =>
+    `${p.path}：警告：ZooKeeper 无法读取带这种字节顺序标记的文件。在服务器上请存为不带该标记的 UTF-8`,
   'zooCfg.notSimulated': (p) => `${p.path}：未模拟：${p.keys}`,
   'wrong.storySetting': (p) => `--set ${p.key} 在此不适用：它用于单个故事，如 “zablab run 故事”`,
   'wrong.changedRecord': (p) => `${p.option}：${p.path} 是已记录的运行，不能改动：请给出它的故事`,

@@ -13,8 +13,17 @@ import {
 } from '../sourced.ts';
 import { PLACEHOLDER, templateError, toolOf } from '../templates.ts';
 import { configurationText } from '../texts.ts';
-import { keyNotices, type Layered, networksOf, publishedTwice, storesOf } from './composeService.ts';
+import {
+  keyNotices,
+  type Layered,
+  networksOf,
+  portsInVain,
+  publishedTwice,
+  refusals,
+  storesOf,
+} from './composeService.ts';
 import { type Mount, start, type Volume } from './container.ts';
+import { heapNotices } from './heap.ts';
 import { imageLike, imageNamed, isSetting, isZooKeeper } from './images.ts';
 import type { Found } from './members.ts';
 import type { Field } from './yamlFields.ts';
@@ -139,6 +148,8 @@ export function ofCompose(
     const isOurs =
       (isLike || !isClient) &&
       own.entries.length > 0 &&
+      // Without "services" above it, this may be a part of the values of a chart.
+      (services !== root || image !== '' || field('build').isThere || field('extends').isThere) &&
       (isZooKeeper(image) || isStarted || isNamed || isLike);
     return isOurs
       ? [
@@ -166,9 +177,25 @@ export function ofCompose(
     services.entries.filter(([name]) => !names.includes(name)),
     ({ text }) => substituted(text, variables),
   );
+  const textOf = ({ text }: Field): string => substituted(text, variables);
+  const refused = refusals(all, [...earlier, root, ...later], textOf);
   return all.flatMap((service) => {
+    const { field, image, env } = service;
+    const limit = field('mem_limit').isThere
+      ? field('mem_limit')
+      : field('deploy', 'resources', 'limits', 'memory');
     const [found, count] = [containerOf(service, root, near, variables), replicasOf(service)];
-    const one = { ...found, notices: [...found.notices, ...ofPorts, ...keyNotices(service, found, names)] };
+    const one = {
+      ...found,
+      notices: [
+        ...found.notices,
+        ...ofPorts,
+        ...refused,
+        ...portsInVain(service, found, textOf),
+        ...heapNotices(image, env, limit),
+        ...keyNotices(service, found, names),
+      ],
+    };
     return Array.from({ length: Number.isInteger(count) ? Math.max(0, count) : 1 }, () => one);
   });
 }

@@ -47,7 +47,7 @@ export function storesOf(root: Field, service: Layered, text: Text): readonly St
     ...rootStore(one.place, 'memory'),
     at: text(one).replace(/:.*/, ''),
   }));
-  return [rootStore(root.place, null), ...volumes, ...memory];
+  return [rootStore(root.place, 'project'), ...volumes, ...memory];
 }
 
 function publishedBy(service: Omit<Layered, 'field'>, text: Text) {
@@ -169,4 +169,58 @@ export function keyNotices(
       },
     ),
   ];
+}
+
+/** @param roots - All files that were passed. @returns What Compose refuses before it starts anything. */
+export function refusals(
+  servers: readonly Layered[],
+  roots: readonly Field[],
+  text: Text,
+): readonly Notice[] {
+  const canDeclare = roots.every((root) => root.at('services').isThere && !root.at('include').isThere);
+  const undeclared = (key: string, name: string, { place }: Field): readonly Notice[] =>
+    !canDeclare ||
+    !/^\w[\w.-]+$/.test(name) ||
+    roots.some((root) => root.at(key).entries.some(([other]) => other === name))
+      ? []
+      : [notice('failure', place, 'notDeclared', { name, key })];
+  const all = servers.flatMap((server) => {
+    const own = server.field('container_name');
+    const names = servers
+      .filter(({ field }) => text(field('container_name')) === text(own))
+      .map(({ name }) => name);
+    const networks = server.field('networks');
+    return [
+      ...(own.isThere && names.length > 1 ? [notice('failure', own.place, 'sameName', { names })] : []),
+      ...itemsOf(server, 'volumes').flatMap((one) =>
+        undeclared(
+          'volumes',
+          one.at('type').text === 'volume'
+            ? text(one.at('source'))
+            : (/^(.*?):\//.exec(text(one))?.[1] ?? ''),
+          one,
+        ),
+      ),
+      ...[...networks.entries.map(([key]) => key), ...networks.items.map(text)]
+        .filter((name) => name !== 'default')
+        .flatMap((name) => undeclared('networks', name, networks)),
+    ];
+  });
+  return all.slice(0, 1);
+}
+
+/** A client port is often counted up on both sides of the colon, and not in the settings. */
+export function portsInVain(service: Layered, { lines }: Started, text: Text): readonly Notice[] {
+  const targets = itemsOf(service, 'ports').map((one) => ({
+    one,
+    port: /:(\d+)(?:\/tcp)?$/.exec(text(one))?.[1] ?? text(one.at('target')),
+  }));
+  const settings = (lines ?? []).map((line) => line.text).join('\n');
+  const own = [...settings.matchAll(/(?:[cC]lientPort\s*=\s*|;(?:\S*:)?)(\d+)/g)].map(([, port]) => port);
+  if (own.length === 0 || targets.some(({ port }) => own.includes(port))) return [];
+  return targets
+    .filter(({ port }) => /^\d?218\d$/.test(port))
+    .map(({ one, port }) =>
+      notice('risk', one.place, 'publishedInVain', { name: service.name, port: Number(port) }),
+    );
 }

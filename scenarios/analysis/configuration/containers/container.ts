@@ -330,7 +330,9 @@ function javaLines(machine: Running, file: Lines): Lines {
     [...option.text.matchAll(/-Dzookeeper\.([\w.]+=[^\s"']+)/g)].map(([, entry = '']) => made(entry, option)),
   );
   return lastOfEach(lines).filter(
-    (line) => readerOf(keyOf(line)) === 'model' && lineWith(file, keyOf(line)) === undefined,
+    (line) =>
+      (readerOf(keyOf(line)) === 'model' || keyOf(line) === 'serverCnxnFactory') &&
+      lineWith(file, keyOf(line)) === undefined,
   );
 }
 

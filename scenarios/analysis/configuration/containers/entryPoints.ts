@@ -48,13 +48,14 @@ export function writtenBy(image: Image, env: Environment, release: string | null
     return made(`${key}=${found.value}`, found);
   });
   const isOld = /^3\.4\b/.test(release ?? '');
-  const own = RULES[image.family]({ env, list: env.get(image.servers), isOld, place });
+  const own = RULES[image.family]({ env, list: env.get(image.servers), isOld, release, place });
   return { ...own, lines: lastOfEach([...defaultLines(image.defaults, place), ...lines, ...own.lines]) };
 }
 
 interface Input {
   readonly env: Environment;
   readonly list: Variable | undefined;
+  readonly release: string | null;
   /** Of release 3.4. */
   readonly isOld: boolean;
   readonly place: Place;
@@ -90,7 +91,7 @@ const RULES: Readonly<Record<Image['family'], (input: Input) => Written>> = {
     };
   },
 
-  bitnami({ env, list, isOld, place }) {
+  bitnami({ env, list, isOld, release, place }) {
     const at = list ?? place;
     const entries = wordsOf(list, /[;,\s]+/);
     const hasIds = list?.value.includes('::') === true;
@@ -115,9 +116,13 @@ const RULES: Readonly<Record<Image['family'], (input: Input) => Written>> = {
     const isOpen = ['ALLOW_ANONYMOUS_LOGIN', 'ZOO_ENABLE_AUTH'].some((name) =>
       /^(?:1|yes|true)$/i.test(env.get(name)?.value ?? ''),
     );
+    // The last builds of 3.9 no longer ask for it.
+    const closed = /^3\.[4-7]\b/.test(release ?? '')
+      ? notice('failure', place, 'variableMissing', { name: 'ALLOW_ANONYMOUS_LOGIN=yes' })
+      : notice(release?.startsWith('3.8') === true ? 'unsimulated' : 'note', null, 'anonymousLogin');
     return {
       lines: [...(entries.length > 1 || !isKnown(list?.value ?? '') ? servers : []), ...keys],
-      notices: [...(isWrong ? [problem] : []), ...(isOpen ? [] : [notice('note', null, 'anonymousLogin')])],
+      notices: [...(isWrong ? [problem] : []), ...(isOpen ? [] : [closed])],
     };
   },
 

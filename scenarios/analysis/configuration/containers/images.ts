@@ -97,6 +97,7 @@ const confluent: Image = {
     ZOOKEEPER_CLIENT_PORT: 'clientPort',
     ZOOKEEPER_CLIENT_PORT_ADDRESS: 'clientPortAddress',
     ZOOKEEPER_SECURE_CLIENT_PORT: 'secureClientPort',
+    ZOOKEEPER_SERVER_CNXN_FACTORY: 'serverCnxnFactory',
     ZOOKEEPER_TICK_TIME: 'tickTime',
     ZOOKEEPER_INIT_LIMIT: 'initLimit',
     ZOOKEEPER_SYNC_LIMIT: 'syncLimit',

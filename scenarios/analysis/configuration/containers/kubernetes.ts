@@ -4,10 +4,11 @@ import { UNKNOWN } from '../shell/words.ts';
 import { type Environment, made, refuseOversize, type Variable } from '../sourced.ts';
 import { PLACEHOLDER, templateError } from '../templates.ts';
 import { type Container, prepare, start, type Volume } from './container.ts';
+import { heapNotices } from './heap.ts';
 import { imageLike, imageNamed, isSetting, isZooKeeper } from './images.ts';
 import type { Found } from './members.ts';
 import { listedHosts } from './otherKeys.ts';
-import { keyNotices, storesOf } from './podSpec.ts';
+import { keyNotices, refusals, storesOf } from './podSpec.ts';
 import type { Field } from './yamlFields.ts';
 
 interface Pod {
@@ -196,6 +197,8 @@ function podOf(field: Field, pod: Pod): Found {
   const notices = [
     ...unread,
     ...started.notices.filter(({ kind }) => unread.length === 0 || kind !== 'failure'),
+    ...refusals(field, pod),
+    ...heapNotices(container.image, container.env, field.at('resources', 'limits', 'memory')),
     ...nameNotices(pod, started.lines),
     ...(started.lines === null ? [] : keyNotices(field, pod, { ...started, stores }, peersOf(pod))),
   ];

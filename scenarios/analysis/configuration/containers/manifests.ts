@@ -15,7 +15,7 @@ import { ofCompose } from './compose.ts';
 import { writtenBy } from './entryPoints.ts';
 import { imageLike, releaseOfImage } from './images.ts';
 import { ofKubernetes } from './kubernetes.ts';
-import { ensembleAmong, type Found } from './members.ts';
+import { ensembleAmong, type Found, type Member } from './members.ts';
 import { isOfOperator, writtenByOperator } from './operator.ts';
 import { storageNotices } from './storage.ts';
 import { documentsOf, type Field } from './yamlFields.ts';
@@ -31,7 +31,9 @@ export interface Deployment {
 
 /** Compose, Kubernetes, and the values of a Helm chart. */
 export const isManifest = (text: string): boolean =>
-  /^[ \t]*(?:\{\s*)?"?(?:services|apiVersion|replicaCount|image)"?[ \t]*:/m.test(text);
+  /^[ \t]*(?:\{\s*)?"?(?:services|apiVersion|replicaCount|image|zookeeper|persistence|fullnameOverride)"?[ \t]*:/m.test(
+    text,
+  );
 
 const IS_ZOO_CFG = /^[ \t]*(?:tickTime|initLimit|syncLimit|dataDir|clientPort)[ \t]*=/m;
 const IS_LIST = /^[ \t]*server\.\d+[ \t]*=/m;
@@ -122,7 +124,8 @@ function ofContainers(
   const read = found.flatMap((one) => (one.lines === null ? [] : [{ ...one, lines: one.lines }]));
   const [first] = found;
   if (ofKind(notices, 'unread').length === 0 && read.length === found.length) {
-    const ensemble = ensembleAmong(read);
+    notices.push(...read.flatMap(localClientsOf));
+    const ensemble = ensembleAmong(read.map(withoutLoopback));
     notices.push(...storageNotices(read));
     // What a container would do with a list that it refuses is of no interest.
     if (!notices.some(({ id }) => id === 'listSyntax' || id === 'variableMissing'))
@@ -155,3 +158,19 @@ function ofContainers(
       found.length > 1 ? [...notices, notice('note', null, 'containers', { count: found.length })] : notices,
   };
 }
+
+/** Each container has a loopback address of its own, which is not so in the runs. */
+const OWN_LOOPBACK = /^(server\..*;)(?:localhost|127\.0\.0\.1):/;
+
+const localClientsOf = ({ lines, sharesNetwork }: Member): readonly Notice[] =>
+  lines
+    .filter(({ text }) => !sharesNetwork && OWN_LOOPBACK.test(text))
+    .map((line) => notice('risk', line, 'localClients'));
+
+const withoutLoopback = (member: Member): Member =>
+  member.sharesNetwork
+    ? member
+    : {
+        ...member,
+        lines: member.lines.map((line) => ({ ...line, text: line.text.replace(OWN_LOOPBACK, '$1') })),
+      };

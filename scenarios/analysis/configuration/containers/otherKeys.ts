@@ -34,9 +34,11 @@ export const listedHosts = (lines: readonly SourcedLine[] | null): readonly stri
 /** With less, the JVM may be killed before it serves. */
 const MEMORY_MIN = 128_000_000;
 
-/** @param limit - Such as `512m` or `1Gi`. */
-export function isEnoughMemory({ text }: Field): boolean {
-  const [, count, unit = ''] = /^([\d.]+)\s*([kmgt]?)i?b?$/i.exec(text) ?? [];
-  const factor = { k: 1e3, m: 1e6, g: 1e9, t: 1e12 }[unit.toLowerCase()] ?? 1;
-  return text === '' || Number(count) === 0 || Number(count) * factor >= MEMORY_MIN;
+/** @param size - Such as `512m` or `1Gi`. @returns NaN for any other text. */
+export function bytesOf(size: string): number {
+  const [, count, unit = ''] = /^([\d.]+)\s*([kmgt]?)i?b?$/i.exec(size) ?? [];
+  return Number(count) * ({ k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40 }[unit.toLowerCase()] ?? 1);
 }
+
+export const isEnoughMemory = ({ text }: Field): boolean =>
+  text === '' || bytesOf(text) === 0 || bytesOf(text) >= MEMORY_MIN;

@@ -1,5 +1,5 @@
 /** What a pod has besides its settings: volumes, probes and other keys. */
-import type { Notice } from '../notices.ts';
+import { type Notice, notice } from '../notices.ts';
 import type { Started } from './container.ts';
 import { imageNamed, releaseOfImage } from './images.ts';
 import { always, isEnoughMemory, type KeyRules, listedHosts, otherKeys } from './otherKeys.ts';
@@ -133,4 +133,22 @@ export function keyNotices(
     readinessProbe: (probe) => isLiveness(probe) || (startsUnready && asksStatus(probe)),
   };
   return otherKeys([...spec.entries, ...container.entries], rules);
+}
+
+/** @returns What keeps Kubernetes from starting the pod. */
+export function refusals(container: Field, { workload }: Specified): readonly Notice[] {
+  const labels = workload.at('spec', 'template', 'metadata', 'labels');
+  const selector = workload.at('spec', 'selector', 'matchLabels');
+  const memory = container.at('resources', 'limits', 'memory');
+  return [
+    ...(selector.entries.some(([key, { text }]) => labels.at(key).text !== text)
+      ? [notice('failure', selector.place, 'selectorDiffers')]
+      : []),
+    ...container
+      .at('env')
+      .items.filter((one) => ['number', 'boolean'].includes(typeof one.at('value').value))
+      .slice(0, 1)
+      .map((one) => notice('failure', one.place, 'valueNotText', { name: one.at('name').text })),
+    ...(/^\d{1,9}m$/.test(memory.text) ? [notice('failure', memory.place, 'milliBytes')] : []),
+  ];
 }

@@ -8,7 +8,7 @@ export interface Store {
   readonly at: string;
   readonly place: Place;
   /** What the data end with; null if they last. */
-  readonly endsWith: 'memory' | 'pod' | 'container' | null;
+  readonly endsWith: 'memory' | 'pod' | 'container' | 'project' | null;
   readonly isReadOnly: boolean;
   /** Equal for containers that mount the same folder; null if no other can. */
   readonly source: string | null;
@@ -66,6 +66,10 @@ export function storageNotices(all: readonly Stored[]): readonly Notice[] {
       if (endsWith === 'memory') return notice('risk', place, 'dataInMemory', { key, path });
       if (endsWith === 'container') return notice('risk', place, 'dataWithoutVolume', { key, path });
       if (endsWith === 'pod') return notice('risk', place, 'ephemeralData');
+      if (endsWith === 'project')
+        return foldersOf(one).some(({ store }) => store.endsWith === null)
+          ? notice('risk', place, 'halfKept', { key, path })
+          : notice('note', null, 'notKept');
       const names = all
         .filter((other) => identity !== null && foldersOf(other).some((its) => its.identity === identity))
         .map(({ name }) => name);

@@ -50,9 +50,23 @@ export const chinese: Translation<typeof english> = {
   lostWithPower: () => '断电：数据没有持久保存，已应答的写入可能丢失',
   adminPort: (p) => `admin.serverPort 为 ${p.port}，服务器已占用该端口：AdminServer 无法启动。请换一个端口`,
   eachAlone: (p) => `这 ${p.count} 个容器没有互相列出：各自单机运行，数据互不相通。只判断了第一个`,
+  heapOverLimit: () => '堆可能超出容器的内存，届时容器会被杀死。请调低 -Xmx，或提高内存限制',
+  halfKept: (p) =>
+    `${p.key}（${p.path}）在此文件中没有卷，而另一个数据目录有：执行 “compose down” 后服务器只剩部分数据。请在该处挂载卷`,
+  publishedInVain: (p) => `${p.name} 发布了端口 ${p.port}，但并未监听该端口。冒号后的数字应为其客户端端口`,
+  localClients: () => '客户端端口只监听回环地址：其他机器或容器中的客户端无法连接',
+  misspelt: (p) =>
+    `ZooKeeper 会忽略不认识的键，并沿用默认值：${p.keys.map(({ key, meant }) => `请把 ${key} 写成 ${meant}`).join('，')}`,
   comment: (p) => `zoo.cfg 不支持行尾注释：“#” 之后的文字是 ${p.key} 的一部分。请把它单独写成一行`,
 
   invalid: (p) => `服务器无法启动：${p.why['zh-CN']}`,
+  heapTooSmall: () => '堆这么小，服务器无法启动。-Xmx 以字节计：请加上单位，如 -Xmx1024m',
+  heapOrder: () => '-Xms 大于 -Xmx 时 Java 无法启动',
+  sameName: (p) => `${p.names.join('、')} 的 container_name 相同，Compose 会拒绝`,
+  notDeclared: (p) => `Compose 会拒绝此文件：请把 ${p.name} 加到顶层的 “${p.key}” 中`,
+  selectorDiffers: () => '工作负载的 selector 与其 Pod 的标签不匹配，Kubernetes 会拒绝',
+  valueNotText: (p) => `Kubernetes 只接受文本作为 ${p.name} 的值：请加上引号`,
+  milliBytes: () => '在 Kubernetes 中 “m” 表示千分之一字节，因此 Pod 无法启动。请写 “Mi”',
   listSyntax: (p) => syntax[p.image],
   portInOldList: () => '服务器列表中带有 “;端口” 时，3.4 版无法启动。请删去它',
   variableMissing: (p) => `缺少 ${p.name} 时容器会退出。请设置它`,
@@ -104,11 +118,14 @@ export const chinese: Translation<typeof english> = {
   otherEnsemble: (p) => `只判断了第一个集群：请把 ${p.names.join('、')} 放在另一个文件中传入`,
   notSimulated: (p) =>
     `设置 ${p.key} 后，能否形成法定人数取决于 zablab 不检查的文件。所有服务器的日志可以说明这一点`,
+  secureWithoutNetty: () =>
+    '设置 secureClientPort 后，服务器只有使用 Netty 才能启动。除非已用 -D 传给 Java，否则请添加 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory',
   wildcardReconfig: () =>
     '启用 reconfigEnabled 后各服务器采用同一份列表，其中的 0.0.0.0 会让每台服务器连向自己。zablab 不模拟这种情况：请列出主机名，并设置 quorumListenOnAllIPs=true',
 
   containers: (p) => `这些文件启动 ${p.count} 个 ZooKeeper 容器`,
   assumedServers: (p) => `这里没有哪个容器是服务器 ${p.ids.join('、')}：已假定其他机器上的设置相同`,
+  notKept: () => '没有为数据指定卷：数据在重启后仍在，但执行 “compose down” 后会丢失',
   anonymousLogin: () =>
     '较早构建的 Bitnami 镜像要求 ALLOW_ANONYMOUS_LOGIN 或 ZOO_ENABLE_AUTH 为 yes，否则会退出',
   purgeMisspelt: () => '公开发布的 start-zookeeper 拼错了 --purge_interval 对应的键，因此该参数不起作用',

@@ -2,7 +2,13 @@
 import { textOf } from '../../../../model/znodes/wire/utf8.ts';
 import { scannerOf } from '../scanner.ts';
 import { type AlarmName, knownAlarms } from './known.ts';
-import { BARE_MESSAGE, ROUTINE_EXCEPTION, routineMessages, SKIPPED_PROPOSAL } from './routine.ts';
+import {
+  BARE_MESSAGE,
+  CLOSED_HANDSHAKE,
+  ROUTINE_EXCEPTION,
+  routineMessages,
+  SKIPPED_PROPOSAL,
+} from './routine.ts';
 
 export interface Alarm {
   /** Null: unknown. */
@@ -14,6 +20,8 @@ export interface Alarm {
   readonly exception: string;
   /** The process ends. */
   readonly exits: boolean;
+  /** No logger has written it, so it has the time of the line before it. */
+  readonly isPasted?: true;
 }
 
 const names = Object.keys(knownAlarms) as readonly AlarmName[];
@@ -122,14 +130,21 @@ export class Entry {
       (this.found.has('cannotLoad') && this.header.includes('[main'));
     if (name === null && !exits && this.isRoutine()) return null;
     const [message, exception] = [quoted(this.message()), quoted(this.exception)];
-    return { name, isError: !isInfo && !this.levelName().startsWith('W'), message, exception, exits };
+    return {
+      name,
+      isError: !isInfo && !this.levelName().startsWith('W'),
+      message,
+      exception,
+      exits,
+      ...(this.level === null && exception === '' && { isPasted: true }),
+    };
   }
 
   private isRoutine(): boolean {
     const { exception, header, level } = this;
     const isKnownBug = exception.includes('NullPointerException') && this.frames.has(IN_SYNC);
     if (exception !== '' && !isKnownBug && !ROUTINE_EXCEPTION.test(exception)) return false;
-    if (SKIPPED_PROPOSAL.test(header)) return false;
+    if (SKIPPED_PROPOSAL.test(header) || CLOSED_HANDSHAKE.test(header.slice(-200) + exception)) return false;
     let isListed = level === null;
     scanRoutine(header, () => {
       isListed = true;

@@ -347,7 +347,7 @@ const table = {
   },
   missingFile: { texts: ['(No such file or directory)', 'NoSuchFileException'], isGeneral: true },
   threadEnded: { texts: ['Severe unrecoverable error'], also: 'Socket closed', passes: true, isDoubt: true },
-  threadDied: { texts: ['Severe unrecoverable error'] },
+  threadDied: { texts: ['Severe unrecoverable error', ' exits, error code '], isInfo: true },
   // Clients.
   clientAhead: { texts: ['as it has seen zxid'], isInfo: true },
   connections: { texts: ['Too many connections'] },
@@ -361,7 +361,9 @@ const table = {
       'ZooKeeperServer not running',
       'is not currently serving requests',
       'java.io.IOException: ZK down',
+      'because the server is not ready',
     ],
+    isInfo: true,
     passes: true,
     isDoubt: true,
   },

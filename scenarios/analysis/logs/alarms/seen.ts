@@ -26,6 +26,8 @@ export class SeenAlarms {
   add(seen: LogAlarm): void {
     const { name, exits, exception, message, isError } = seen.alarm;
     const { last } = this;
+    // After the error of a thread, a line of level INFO says that it has ended.
+    if (name === 'threadDied' && !isError && last !== null && seen.at - last.lastAt < EXIT_WITHIN_MS) return;
     const isAfterCause =
       last !== null &&
       seen.at - last.lastAt < EXIT_WITHIN_MS &&

@@ -38,7 +38,7 @@ function topicOf({ alarm, lastAt }: LogAlarm, server: LogServer, ensemble: LogEn
   const { name, exits } = alarm;
   if (server.isDouble && name === 'cannotBind') return null;
   // Threads report a failure a moment after it is over. The line of an exit may have no time.
-  const overAt = exits ? lastAt + 1 : lastAt - 1_000;
+  const overAt = exits || alarm.isPasted ? lastAt + 1 : lastAt - 1_000;
   if (name !== null && knownAlarms[name].passes && servesAfter(server, overAt, ensemble)) return null;
   // A Compose log has the lines of other services, too.
   const isForeign =

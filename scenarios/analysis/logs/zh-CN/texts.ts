@@ -65,6 +65,9 @@ export const chinese: Translation<typeof english> = {
     const who = p.id === null ? '一台未被提及的服务器' : `服务器 ${p.id} `;
     return `${who}${p.epoch === null ? '担任领导者' : `领导纪元 ${p.epoch}`}，自 ${p.clock(p.from ?? p.knownAt)}${p.from === null ? ' 之前' : ' '}起${p.to === null ? '' : `，至 ${p.clock(p.to)}`}`;
   },
+  rivals: (p) =>
+    `服务器 ${p.first.id} 和 ${p.second.id} 都领导过纪元 ${p.first.epoch}；在数据未丢失的同一个集群中，这不可能发生`,
+  'rivals.advice': () => '确认这些日志属于同一个集群、所有服务器的列表相同，并且没有数据目录被清空',
   election: (p) => `${p.at} 领导者${p.id === null ? '' : ` ${p.id} `}${causes[p.cause]}`,
   checkPauses: () => '检查领导者是否有长时间的垃圾回收、内存交换或机器卡死',
   checkNetwork: () => '检查当时领导者与其他服务器之间的网络',

@@ -28,6 +28,7 @@ export const filesInChinese: Translation<typeof filesInEnglish> = {
   'file.archive': () => '这是一个 tar 归档：请先解包，再打开其中一个集群的日志',
   'file.mixedLog': () =>
     '这里混有多台服务器的日志行，且无法分辨各属于哪一台：请分别传入各服务器的日志，或传入带前缀的日志',
+  'file.reversedLog': () => '这份日志把最新的行排在最前：请按从旧到新的顺序导出',
   'file.foreignLog': () => '这份日志中没有 ZooKeeper 服务器的消息：请传入服务器的 INFO 级别日志',
   'file.otherTrace': (p) =>
     `这份轨迹不是 zablab ${p.known} 写成的，其中的故事可能得到另一次运行：请用 “zablab diff” 比较`,

@@ -1,7 +1,7 @@
 /** Configuration files as a story: the ensemble starts, and the machine of its leader is lost for a minute. */
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
-import { releaseMeant } from '../../model/nearestRelease.ts';
+import { type NamedRelease, releaseMeant } from '../../model/nearestRelease.ts';
 import { rulesOf } from '../../model/release.ts';
 import {
   distinct,
@@ -18,6 +18,7 @@ import {
 import {
   type Beside,
   ConfigurationError,
+  type SourcedLine,
   type TextFile,
 } from '../../scenarios/analysis/configuration/sourced.ts';
 import {
@@ -104,11 +105,7 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
   try {
     const release = settingsOf(changes).filter((setting) => keyAndValue(setting)[0] === 'release');
     const { warnings, run } = resolveScenario(applySettings({ ...scenario, ensemble: named }, release));
-    const withPort = configuration.sources.flat().find((line) => /^server\..*;/.test(line.text));
-    const all =
-      withPort === undefined || rulesOf(releaseMeant(run.ensemble.release)).knowsReconfig
-        ? notices
-        : distinct([...notices, notice('failure', withPort, 'portInOldList')]);
+    const all = withOldList(configuration, run.ensemble.release);
     const ignored = [
       ...new Set(
         warnings.flatMap(({ problem }) => (problem.id === 'zooCfg.keyIgnored' ? [problem.params.key] : [])),
@@ -137,23 +134,35 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
     if (error.path[0] !== 'ensemble') throw error;
     const [file, position] = placeOf(error);
     const line = configuration.sources[Number(error.path[2] ?? 0)]?.[(error.within?.line ?? 0) - 1];
-    const isOfZooKeeper =
-      error.problem.id.startsWith('zooCfg.') && surfaceOf(error.problem.id as ErrorId) !== 'model';
-    const isExplained =
-      ofKind(notices, 'unread').length > 0 ||
-      ofKind(notices, 'failure').some(({ id }) => id !== 'noClientPort');
-    if (isExplained)
-      throw new NoEnsembleError(
-        notices.filter(({ id }) => id !== 'noClientPort'),
-        shown,
-      );
-    // The mistake is in a line that an image writes, and that the user never sees.
-    if (isOfZooKeeper && line?.indent === null) {
-      const why = inEachLanguage((language) => say(error.problem, language));
-      throw new NoEnsembleError([notice('failure', line, 'invalid', { why }), ...notices], shown);
-    }
-    throw new StoryFileError(file, new ScenarioError([], error.problem, { position }));
+    throw (
+      refusalOf(error, line, notices, shown) ??
+      new StoryFileError(file, new ScenarioError([], error.problem, { position }))
+    );
   }
+}
+
+/** @returns Null for a mistake in a line that the user has written. */
+function refusalOf(
+  { problem }: ScenarioError,
+  line: SourcedLine | undefined,
+  notices: readonly Notice[],
+  shown: string,
+): NoEnsembleError | null {
+  const others = notices.filter(({ id }) => id !== 'noClientPort');
+  if (ofKind(others, 'unread', 'failure').length > 0) return new NoEnsembleError(others, shown);
+  const isOfZooKeeper = problem.id.startsWith('zooCfg.') && surfaceOf(problem.id as ErrorId) !== 'model';
+  // The mistake is in a line that an image writes, and that the user never sees.
+  if (!isOfZooKeeper || line?.indent !== null) return null;
+  const why = inEachLanguage((language) => say(problem, language));
+  return new NoEnsembleError([notice('failure', line, 'invalid', { why }), ...notices], shown);
+}
+
+/** The model takes a client port in the list of each release. */
+function withOldList({ sources, notices }: ReadConfiguration, release: NamedRelease): readonly Notice[] {
+  const withPort = sources.flat().find((line) => /^server\..*;/.test(line.text));
+  return withPort === undefined || rulesOf(releaseMeant(release)).knowsReconfig
+    ? notices
+    : distinct([...notices, notice('failure', withPort, 'portInOldList')]);
 }
 
 /** Java reads the bytes of a byte order mark as letters. Before a comment they do no harm. */

@@ -53,6 +53,7 @@ const usual = new Set([
     'healthy-standalone',
     'rolling-restart',
     'reconfig-add-server',
+    'reconfig-remove-leader',
   ].flatMap((name) => alarmsIn(logsOf(name, 'broken'))),
   ...namesIn('incidents')
     .flatMap((name) => (name === 'wrong-myid' ? [] : alarmsIn(logsOf(name))))

@@ -165,8 +165,6 @@ export function ofCompose(
         ]
       : [];
   });
-  const replicasOf = ({ field }: Service): number =>
-    Number(field('deploy', 'replicas').text || field('scale').text || 1);
   refuseOversize(
     all.reduce((sum, one) => sum + (replicasOf(one) || 0), 0),
     root.place,
@@ -180,10 +178,6 @@ export function ofCompose(
   const textOf = ({ text }: Field): string => substituted(text, variables);
   const refused = refusals(all, [...earlier, root, ...later], textOf);
   return all.flatMap((service) => {
-    const { field, image, env } = service;
-    const limit = field('mem_limit').isThere
-      ? field('mem_limit')
-      : field('deploy', 'resources', 'limits', 'memory');
     const [found, count] = [containerOf(service, root, near, variables), replicasOf(service)];
     const one = {
       ...found,
@@ -192,13 +186,19 @@ export function ofCompose(
         ...ofPorts,
         ...refused,
         ...portsInVain(service, found, textOf),
-        ...heapNotices(image, env, limit),
+        ...heapNotices(service.image, service.env, memoryOf(service)),
         ...keyNotices(service, found, names),
       ],
     };
     return Array.from({ length: Number.isInteger(count) ? Math.max(0, count) : 1 }, () => one);
   });
 }
+
+const replicasOf = ({ field }: Service): number =>
+  Number(field('deploy', 'replicas').text || field('scale').text || 1);
+
+const memoryOf = ({ field }: Service): Field =>
+  field('mem_limit').isThere ? field('mem_limit') : field('deploy', 'resources', 'limits', 'memory');
 
 interface Service extends Layered {
   readonly own: Field;

@@ -37,7 +37,9 @@ const MEMORY_MIN = 128_000_000;
 /** @param size - Such as `512m` or `1Gi`. @returns NaN for any other text. */
 export function bytesOf(size: string): number {
   const [, count, unit = ''] = /^([\d.]+)\s*([kmgt]?)i?b?$/i.exec(size) ?? [];
-  return Number(count) * ({ k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40 }[unit.toLowerCase()] ?? 1);
+  return (
+    Number(count) * ({ k: 0x400, m: 0x10_0000, g: 0x4000_0000, t: 0x100_0000_0000 }[unit.toLowerCase()] ?? 1)
+  );
 }
 
 export const isEnoughMemory = ({ text }: Field): boolean =>

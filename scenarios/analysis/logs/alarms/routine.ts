@@ -103,7 +103,8 @@ export const routineMessages: readonly string[] = [
 export const SKIPPED_PROPOSAL = /Got zxid 0x([0-9a-f]+)[0-9a-f]{8} expected 0x\1[0-9a-f]{8}\b/;
 
 /** A peer that refuses a certificate closes the connection, and the reason may be in its log alone. */
-export const CLOSED_HANDSHAKE = /writing challenge.*Socket is closed/s;
+export const CLOSED_HANDSHAKE =
+  /writing challenge(?!.*(?:EOFException|Connection reset|timed out|Broken pipe|Socket closed))/s;
 
 /** This message says nothing, so its exception decides alone. */
 export const BARE_MESSAGE = /^Unexpected [Ee]xception:?$/;

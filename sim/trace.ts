@@ -51,6 +51,8 @@ interface Chunk {
 export class Trace {
   /** Index of the first row kept. */
   readonly firstRow: number;
+  /** If it is set, it gets the connection of each row that sends or delivers a message on one. */
+  connections: Map<number, number> | null = null;
   private count = 0;
   private chunk = NO_CHUNK;
   private readonly chunks: Chunk[] = [];

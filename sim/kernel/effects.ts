@@ -148,6 +148,7 @@ function send(world: AnyWorld, process: Process, id: ConnectionId, message: unkn
   if (!(isInitiator ? connection.isInitiatorOpen : connection.isAcceptorOpen)) return;
   const to = isInitiator ? connection.acceptor : connection.initiator;
   const row = world.addRow(process, 'send', to, world.currentRow, message);
+  world.trace?.connections?.set(row, id);
   sendSegment(world, connection, process.id, EVENT.message, '', message, row);
 }
 

@@ -33,7 +33,7 @@ const oneWay: IForbiddenRuleType[] = Object.entries(mayImport).map(([folder, all
 /** The folders of `scenarios`, `cli` and `viz`, lowest first. Each may import only those before it. */
 const layers: Readonly<Record<string, readonly string[]>> = {
   scenarios: ['text', 'story', 'run', 'live', 'analysis', 'client', 'search'],
-  cli: ['terminal', 'files', 'output', 'live', 'search', 'commands', 'entries'],
+  cli: ['terminal', 'files', 'output', 'live', 'real', 'search', 'commands', 'entries'],
   viz: [
     'look',
     'trace',

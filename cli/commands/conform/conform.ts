@@ -1,4 +1,4 @@
-/** `zablab conform`: checks whether recordings of a real ZooKeeper agree with the model. */
+/** `zablab conform`: checks whether a real ZooKeeper, recorded or running, agrees with the model. */
 import { basename } from 'node:path';
 import {
   type Conformity,
@@ -7,11 +7,12 @@ import {
   type Recording,
   type ServiceConformity,
   serviceConformityOf,
+  storyNamed,
 } from '../../../scenarios/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { finding } from '../../output/strict.ts';
-import { exitCodeOf } from '../../terminal/errors.ts';
+import { exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { openFile, readWith } from '../../files/inputFile.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
@@ -20,13 +21,21 @@ import { Progress } from '../../terminal/progress.ts';
 import { readRecordings } from '../../files/recordingFile.ts';
 import { wrap } from '../../terminal/width.ts';
 import { conformCommand } from './declaration.ts';
+import { playMessage } from './realTexts.ts';
 import { conformMessage } from './texts.ts';
 
 type ConformOptions = OptionsOf<typeof conformCommand>;
 
 /** @returns The exit code: 0 if everything agrees, 1 if something does not. */
-export function conform([file]: Words, options: ConformOptions, context: Context): number {
-  const recorded = readWith(openFile(file, conformCommand.argument.takes, context.io), readRecordings);
+export async function conform(words: Words, options: ConformOptions, context: Context): Promise<number> {
+  const [[file, ...more], { real }] = [words, options];
+  if (real !== undefined)
+    return await (await import('./realStories.ts')).conformStories(words, { ...options, real }, context);
+  const option = Object.keys(conformCommand.options).find((name) => name !== 'json' && name in options);
+  if (option !== undefined) throw new InputError(playMessage('real.onlyWith', { option: `--${option}` }));
+  if (more.length > 0 || storyNamed(file) !== undefined)
+    throw new InputError(playMessage('real.oneRecording'));
+  const recorded = readWith(openFile(file, ['realRecording'], context.io), readRecordings);
   const report = new Report(file, options, context);
   return recorded.type === 'elections'
     ? conformElections(recorded.elections, report)

@@ -1,23 +1,39 @@
-import type { Declaration } from '../arguments/declaration.ts';
-import { json } from '../arguments/sharedOptions.ts';
+import { type Declaration, valued } from '../arguments/declaration.ts';
+import { json, reportOptions, storyOptions } from '../arguments/sharedOptions.ts';
 
 export const conformCommand = {
   name: 'conform',
   group: 'find',
-  title: 'compare recordings of a real ZooKeeper with the model',
+  title: 'play stories on real ZooKeeper servers, and compare them with the model',
   argument: {
-    usage: '<file>',
-    max: 1,
-    takes: ['realRecording'],
+    usage: '<story …|recording>',
+    max: Number.POSITIVE_INFINITY,
+    takes: ['realRecording', 'story', 'capsule'],
     missing: { id: 'wrong.recordingForgotten', params: {} },
   },
   options: {
+    real: valued(
+      'PATH',
+      '/usr/share/java/zookeeper.jar',
+      'an installation of ZooKeeper, or a class path; needs Linux, Java and a C compiler',
+    ),
+    out: valued('FOLDER', 'played', "keep each story here, with its packets and the servers' logs and disks"),
+    ...storyOptions,
+    release: { ...storyOptions.release, text: 'release of the model (default: that of the real servers)' },
+    bugs: {
+      ...storyOptions.bugs,
+      text: 'as-released (default): with the bugs that are open in every release; fixed: without them',
+    },
+    ...reportOptions,
     json: {
       ...json,
-      text: 'print one JSON document: {cases, agreeing, differences}, or for the answers of a server {sequences, steps, agreeing, differences}',
+      text: 'print one JSON document: {release, counts, stories}; for a recording {cases, agreeing, differences}, or for the answers of a server {sequences, steps, agreeing, differences}',
     },
   },
   examples: {
+    'zablab conform one-write --real /usr/share/java/zookeeper.jar': "on Debian's servers",
+    'zablab conform ack-outlives-log --real /opt/zookeeper --out played':
+      'confirm a bug, and keep what a maintainer needs',
     'zablab conform elections.ndjson.gz': 'check every case of a recording (one JSON object per line)',
     'zablab conform tree.ndjson.gz': 'compare every answer and event that the clients of one server received',
     'zablab conform sessions.ndjson.gz': 'compare how long sessions outlived their clients',
@@ -27,6 +43,10 @@ export const conformCommand = {
     {
       heading: 'When a case agrees',
       rows: [
+        [
+          'a story',
+          'each vote, packet and reply is equal, and at the end each role, epoch, log and znode; there is one seed',
+        ],
         [
           'most cases',
           'at least one of the seeds 0 to 255 gives every recorded leader, state, zxid, epoch file, sync mode and node',
@@ -46,5 +66,6 @@ export const conformCommand = {
   exitCodes: {
     0: 'everything agrees',
     1: 'something differs: the first different field of each case or step is printed',
+    3: 'a story has a step that real servers cannot play',
   },
 } as const satisfies Declaration;

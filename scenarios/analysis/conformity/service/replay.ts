@@ -29,7 +29,7 @@ export const sequenceDifferences = ({ steps }: Sequence, settings: Settings): re
       for (const cut of cuts)
         if (isDue(cut, index, step, counterOf(replay.zxid))) replay.disconnect(cut.client);
       const [recorded, simulated] = [step.recorded, replay.take(step)].map((fields) =>
-        comparable(fields, step, mode, replay.names),
+        comparable(fields, step.type === 'request' ? step.request : null, mode, replay.names),
       );
       const [first] = fieldDifferences(recorded, simulated);
       if (first === undefined) return null;

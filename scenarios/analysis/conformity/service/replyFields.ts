@@ -1,9 +1,9 @@
 /** What the model answers, in the words of a recording. Times are left out: they were not recorded. */
 import { CONFIG_PATH } from '../../../../model/configuration/membership.ts';
 import type { PartResult, ReplyBody } from '../../../../model/znodes/requests/reply.ts';
+import type { Request } from '../../../../model/znodes/requests/request.ts';
 import type { Acl, Stat } from '../../../../model/znodes/tree/znode.ts';
 import type { Keyed } from '../shapes.ts';
-import type { Step } from './readSequence.ts';
 import type { ServerMode } from './recordedServers.ts';
 
 export function replyFieldsOf(body: ReplyBody | null): Keyed {
@@ -58,11 +58,10 @@ const REQUEST_KEYS = ['seq', 'i', 'c', 'op', 'args', 'label'];
  */
 export function comparable(
   fields: Keyed,
-  step: Step,
+  request: Request | null,
   mode: ServerMode,
-  names: ReadonlyMap<unknown, string>,
+  names: Pick<ReadonlyMap<unknown, string>, 'get'>,
 ): unknown {
-  const request = step.type === 'request' ? step.request : null;
   const parts = request?.type === 'multiRead' ? request.parts : [];
   // A real server sends these in the order of Java's hashes, and recordings have some of them sorted.
   const isSet = (key: string, parent: string): boolean =>

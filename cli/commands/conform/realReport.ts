@@ -1,0 +1,110 @@
+/** What is said of one story that was played on real servers: on the screen, in JSON, and in the record of reports. */
+import type { Outcome } from '../../../scenarios/analysis/conformity/lockstep/outcome.ts';
+import type { Script } from '../../../scenarios/analysis/conformity/lockstep/script.ts';
+import { type About, type Judged, judged, localText } from '../../output/report/record.ts';
+import type { Context } from '../../terminal/context.ts';
+import type { CliMessage } from '../../terminal/language/message.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
+import { wrap } from '../../terminal/width.ts';
+import { playMessage } from './realTexts.ts';
+
+export interface Played {
+  readonly about: About;
+  /** The words after `zablab` that play it again. */
+  readonly command: readonly string[];
+  readonly script: Script;
+  /** That of the real servers. */
+  readonly release: string;
+  /** A message says why there is none. */
+  readonly outcome: Outcome | CliMessage;
+  /** The folder of `--out`. */
+  readonly kept: string | null;
+}
+
+const LOSSES_SHOWN = 3;
+
+const outcomeOf = ({ outcome }: Played): Outcome | null => ('compared' in outcome ? outcome : null);
+
+export function answerOf({ outcome }: Played): readonly ['agrees' | 'differs' | 'unplayed', CliMessage] {
+  if (!('compared' in outcome)) return ['unplayed', outcome];
+  const { difference, compared } = outcome;
+  if (difference !== null) return ['differs', playMessage('real.differs', difference)];
+  return compared.votes + compared.packets + compared.replies === 0
+    ? ['unplayed', playMessage('real.nothing')]
+    : ['agrees', playMessage('real.agrees', compared)];
+}
+
+export const wasHelped = (played: Played): boolean => (outcomeOf(played)?.helps.length ?? 0) > 0;
+
+function harmsOf(played: Played): readonly CliMessage[] {
+  const all = outcomeOf(played)?.harms ?? [];
+  const hidden = all.filter(({ name }) => name === 'lost-write').slice(LOSSES_SHOWN);
+  return all.flatMap((harm) => {
+    if (harm === hidden[0]) return playMessage('real.moreHarms', { more: hidden.length });
+    return hidden.includes(harm) ? [] : playMessage('real.harm', { release: played.release, harm });
+  });
+}
+
+/** One for each server and kind. */
+function helpsOf(played: Played): readonly CliMessage[] {
+  const all = outcomeOf(played)?.helps ?? [];
+  return all.flatMap((help) => {
+    const same = all.filter(({ server, kind }) => server === help.server && kind === help.kind);
+    return same[0] === help ? playMessage('real.help', { ...help, times: same.length }) : [];
+  });
+}
+
+export function printPlayed(played: Played, context: Context): void {
+  const { stdout } = context.io;
+  const [paint, [answer, message]] = [context.paint(stdout), answerOf(played)];
+  const print = (said: CliMessage, colour = (line: string): string => line): void => {
+    for (const [index, line] of wrap(oneLine(context.text(said)), stdout.columns - 4).entries())
+      stdout.write(`${index === 0 ? '  ' : '    '}${colour(line)}\n`);
+  };
+  stdout.write(`${paint.cyan(oneLine(played.about.shown))}\n`);
+  print(message, { agrees: paint.green, differs: paint.red, unplayed: paint.yellow }[answer]);
+  for (const harm of harmsOf(played)) print(harm, paint.bold);
+  for (const help of helpsOf(played)) print(help);
+  if (played.kept !== null) print(playMessage('real.kept', { path: played.kept }));
+}
+
+/** A harm that both sides have is no failure: the question is whether they agree. */
+export function recordOf(played: Played, context: Context): Judged {
+  const [answer, message] = answerOf(played);
+  const entry = { kind: 'finding', name: 'agreement' } as const;
+  const outcome = answer === 'differs' ? 'bad' : 'missed';
+  return judged(
+    played.about,
+    {
+      account: [
+        answer === 'agrees' ? { ...entry, outcome: 'seen' } : { ...entry, outcome, text: localText(message) },
+      ],
+      summary: context.text(message),
+      warnings: [...harmsOf(played), ...helpsOf(played)].map((one) => ({ sentence: context.text(one) })),
+      endedAtUs: outcomeOf(played)?.difference?.atUs ?? played.script.untilUs,
+      command: played.command,
+    },
+    context,
+  );
+}
+
+export function documentOf(played: Played, context: Context): object {
+  const { about, script, release, kept } = played;
+  const { difference = null, compared = null, harms = [], helps = [] } = outcomeOf(played) ?? {};
+  const [answer, message] = answerOf(played);
+  return {
+    story: about.shown,
+    answer,
+    text: context.text(message),
+    model: { release: script.ensemble.release, bugs: script.ensemble.bugs ?? 'fixed' },
+    obstacles: script.obstacles,
+    compared,
+    difference,
+    harms: harms.map((harm) => ({
+      ...harm,
+      text: context.text(playMessage('real.harm', { release, harm })),
+    })),
+    helps,
+    out: kept,
+  };
+}

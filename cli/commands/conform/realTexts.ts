@@ -1,0 +1,126 @@
+/** What `zablab conform --real` prints. */
+import type { RealHarm } from '../../../scenarios/analysis/conformity/lockstep/harms.ts';
+import type {
+  Compared,
+  Help,
+  PlayedDifference,
+} from '../../../scenarios/analysis/conformity/lockstep/outcome.ts';
+import { pair } from '../../../scenarios/analysis/conformity/lockstep/packets.ts';
+import { type Obstacle, SERVERS_MAX } from '../../../scenarios/analysis/conformity/lockstep/script.ts';
+import { count, duration, list, moment } from '../../../scenarios/index.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
+import { chinese } from './zh-CN/realTexts.ts';
+
+const obstacles: Readonly<Record<Obstacle, string>> = {
+  oldRelease: 'the player speaks only with releases from 3.6 on',
+  mixedReleases: 'its servers have different releases',
+  manyServers: `it has more than ${SERVERS_MAX} servers`,
+  outsideClients: 'it is a recording of clients from outside',
+  clocks: 'it changes a clock',
+  flippedBytes: 'it flips a byte on a disk',
+  countedErrors: 'a disk fails a given number of times',
+  otherSettings: 'a server is started with other settings',
+  wrongAddresses: 'a server has a wrong id or address',
+  rollover: 'it shortens the counter of an epoch',
+  laterRound: 'a server begins in a later round of elections',
+  impliedSnapshot: 'a disk begins with a snapshot whose znodes are not given',
+  randomSnapshots: 'it reaches snapCount, and real servers choose the moment of that snapshot at random',
+  readOnly: 'it has servers in read-only mode',
+  unusualRequest: 'a step is not one request of the client protocol',
+};
+
+const helps: Readonly<Record<Help['kind'], string>> = {
+  syncEarly: 'its disk finished before that of the model',
+  extraSync: 'its disk finished a write or sync that the model does not have',
+  threadEarly: 'its commit thread went on before that of the model',
+  timerEarly: 'a timer that was due fired before that of the model',
+  timeoutEarly: 'a connection was closed a few milliseconds before its timeout',
+  acksSwapped: 'ACKs of two threads were put in the order of the model',
+  pingSkipped: 'a ping of the model was left out',
+};
+
+const fields: Readonly<Record<string, string>> = {
+  up: 'whether it runs',
+  state: 'its role',
+  zxid: 'its last zxid',
+  log: 'its log',
+};
+
+function differenceOf({ about, server, peer, field, recorded, simulated }: PlayedDifference): string {
+  const other = peer === null ? 'a client' : `server ${peer}`;
+  const sides = (show: (value: PlayedDifference['recorded']) => string): string =>
+    `ZooKeeper: ${show(recorded)}; the model: ${show(simulated)}`;
+  const plain = sides((value) => (value === null || value === '' ? 'nothing' : String(value)));
+  const either = (yes: string, no: string): string => sides((value) => (value === true ? yes : no));
+  switch (about) {
+    case 'packet':
+    case 'reply':
+      return `what server ${server} sends to ${other}. ${plain}`;
+    case 'vote':
+      return `the vote of server ${server}. ${plain}`;
+    case 'dial':
+      return `the leader to which server ${server} connects. ${plain}`;
+    case 'accept':
+      return `a connection from ${other} to server ${server}. ${either('accepted', 'refused')}`;
+    case 'close':
+      return `the connection of server ${server} with ${other}. ${either('it closes it', 'it keeps it')}`;
+    case 'exit':
+      return `the process of server ${server}. ${either('it exits', 'it runs on')}`;
+    case 'state':
+      return `server ${server} at the end, in ${fields[field] ?? field}. ${plain}`;
+  }
+}
+
+function harmOf(harm: RealHarm): string {
+  switch (harm.name) {
+    case 'split-brain': {
+      const [first, second] = harm.leaders;
+      return harm.zxid === null
+        ? `servers ${first.server} and ${second.server} both led epoch ${first.epoch}`
+        : `server ${first.server} committed ${pair(harm.zxid)} after server ${second.server} had become the leader of epoch ${second.epoch} without it`;
+    }
+    case 'lost-write':
+      return `${harm.path} = ${harm.value} was answered and is gone${harm.isEverywhere ? '' : ` on server ${list(harm.servers, 'en')}`}`;
+    case 'different-data':
+      return `clients read different data: ${harm.path} is ${harm.values[0] ?? 'absent'} on server ${harm.servers[0]}, and ${harm.values[1] ?? 'absent'} on server ${harm.servers[1]}`;
+    case 'outage':
+      return `no write could succeed for another ${duration(harm.lastedUs)}, although server ${list(harm.servers, 'en')} ran and their messages passed at once`;
+    case 'exit':
+      return `server ${harm.server} has exited with code ${harm.code}`;
+  }
+}
+
+export const english = {
+  'real.heading': (p: { release: string; model: string; isFixed: boolean }) =>
+    `ZooKeeper ${p.release} against the model of ${p.model}, ${p.isFixed ? 'with its open bugs fixed' : 'as released'}`,
+  'real.playing': (p: { name: string }) => `playing ${p.name}`,
+  'real.agrees': (p: Compared) =>
+    `agrees in ${count(p.votes, 'vote')}, ${count(p.packets, 'packet')} and ${count(p.replies, 'reply', 'replies')}; at the end in the role, epochs and log of ${count(p.servers, 'server')}, and the znodes of ${p.trees}`,
+  'real.differs': (p: PlayedDifference) => `differs at ${moment(p.atUs)} in ${differenceOf(p)}`,
+  'real.unplayable': (p: { obstacles: readonly Obstacle[] }) =>
+    `cannot be played: ${p.obstacles.map((one) => obstacles[one]).join('; ')}`,
+  'real.stuck': (p: { server: number; error: string | null }) =>
+    `cannot be played: server ${p.server} ${p.error === null ? 'never comes to rest' : `does not start: ${p.error}`}`,
+  'real.nothing': () => 'no verdict: no server sends anything in this story',
+  'real.harm': (p: { release: string; harm: RealHarm }) => `On ZooKeeper ${p.release}, ${harmOf(p.harm)}`,
+  'real.moreHarms': (p: { more: number }) => `and ${count(p.more, 'more write')}`,
+  'real.help': (p: Help & { times: number }) =>
+    `helped server ${p.server} at ${moment(p.atUs)}${p.times > 1 ? ` and ${count(p.times - 1, 'more time')}` : ''}: ${helps[p.kind]}`,
+  'real.kept': (p: { path: string }) => `story, packets, logs and disks: ${p.path}`,
+  'real.total': (p: {
+    stories: number;
+    agreeing: number;
+    helped: number;
+    differing: number;
+    unplayed: number;
+  }) =>
+    `${count(p.stories, 'story', 'stories')}: ${p.agreeing} ${p.agreeing === 1 ? 'agrees' : 'agree'} (${p.helped} with help), ${p.differing} ${p.differing === 1 ? 'differs' : 'differ'}, ${p.unplayed} without a verdict`,
+  'real.unknownRelease': (p: { release: string }) =>
+    `the model has no release of the line of ZooKeeper ${p.release}: choose one with --release`,
+  'real.cannotWrite': (p: { path: string; code: string }) =>
+    `${p.path}: this folder cannot be written (${p.code})`,
+  'real.onlyWith': (p: { option: string }) => `${p.option} needs --real`,
+  'real.oneRecording': () => 'conform takes one recording, or stories with --real PATH',
+};
+
+export const playMessage = messagesOf(english, chinese);

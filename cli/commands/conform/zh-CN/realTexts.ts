@@ -1,0 +1,109 @@
+import type { RealHarm } from '../../../../scenarios/analysis/conformity/lockstep/harms.ts';
+import type { Help, PlayedDifference } from '../../../../scenarios/analysis/conformity/lockstep/outcome.ts';
+import { pair } from '../../../../scenarios/analysis/conformity/lockstep/packets.ts';
+import { type Obstacle, SERVERS_MAX } from '../../../../scenarios/analysis/conformity/lockstep/script.ts';
+import { duration, list, moment, type Translation } from '../../../../scenarios/index.ts';
+import type { english } from '../realTexts.ts';
+
+const obstacles: Readonly<Record<Obstacle, string>> = {
+  oldRelease: '只能与 3.6 及以后的版本通信',
+  mixedReleases: '各服务器的版本不同',
+  manyServers: `服务器多于 ${SERVERS_MAX} 台`,
+  outsideClients: '这是外部客户端的录制',
+  clocks: '它改变了时钟',
+  flippedBytes: '它翻转了磁盘上的字节',
+  countedErrors: '磁盘按给定次数出错',
+  otherSettings: '有服务器以不同的设置启动',
+  wrongAddresses: '有服务器的 id 或地址有误',
+  rollover: '它缩短了纪元的计数器',
+  laterRound: '有服务器从较晚的选举轮次开始',
+  impliedSnapshot: '磁盘一开始就有快照，但未给出其中的 znode',
+  randomSnapshots: '它达到了 snapCount，而真实服务器随机选择快照的时刻',
+  readOnly: '有服务器处于只读模式',
+  unusualRequest: '有一步不是客户端协议中的单个请求',
+};
+
+const helps: Readonly<Record<Help['kind'], string>> = {
+  syncEarly: '其磁盘比模型的更早完成',
+  extraSync: '其磁盘完成了一次模型中没有的写入或同步',
+  threadEarly: '其提交线程比模型的更早继续',
+  timerEarly: '一个已到期的定时器比模型的更早触发',
+  timeoutEarly: '一条连接在超时前几毫秒被关闭',
+  acksSwapped: '两个线程的 ACK 被排成模型中的顺序',
+  pingSkipped: '略去了模型的一次 ping',
+};
+
+const fields: Readonly<Record<string, string>> = {
+  up: '是否在运行',
+  state: '角色',
+  zxid: '最后的 zxid',
+  log: '日志',
+};
+
+function differenceOf({ about, server, peer, field, recorded, simulated }: PlayedDifference): string {
+  const other = peer === null ? '客户端' : `服务器 ${peer} `;
+  const sides = (show: (value: PlayedDifference['recorded']) => string): string =>
+    `ZooKeeper：${show(recorded)}；模型：${show(simulated)}`;
+  const plain = sides((value) => (value === null || value === '' ? '无' : String(value)));
+  const either = (yes: string, no: string): string => sides((value) => (value === true ? yes : no));
+  switch (about) {
+    case 'packet':
+    case 'reply':
+      return `服务器 ${server} 发给${other}的内容。${plain}`;
+    case 'vote':
+      return `服务器 ${server} 的选票。${plain}`;
+    case 'dial':
+      return `服务器 ${server} 连接的领导者。${plain}`;
+    case 'accept':
+      return `${other}到服务器 ${server} 的连接。${either('接受', '拒绝')}`;
+    case 'close':
+      return `服务器 ${server} 与${other}的连接。${either('关闭', '保持')}`;
+    case 'exit':
+      return `服务器 ${server} 的进程。${either('退出', '继续运行')}`;
+    case 'state':
+      return `结束时服务器 ${server}：${fields[field] ?? field}。${plain}`;
+  }
+}
+
+function harmOf(harm: RealHarm): string {
+  switch (harm.name) {
+    case 'split-brain': {
+      const [first, second] = harm.leaders;
+      return harm.zxid === null
+        ? `服务器 ${first.server} 和 ${second.server} 都领导过纪元 ${first.epoch}`
+        : `服务器 ${second.server} 在没有 ${pair(harm.zxid)} 的情况下成为纪元 ${second.epoch} 的领导者之后，服务器 ${first.server} 仍提交了它`;
+    }
+    case 'lost-write':
+      return `${harm.path} = ${harm.value} 已得到应答，却${harm.isEverywhere ? '' : `在服务器 ${list(harm.servers, 'zh-CN')} 上`}丢失了`;
+    case 'different-data':
+      return `客户端读到不同的数据：${harm.path} 在服务器 ${harm.servers[0]} 上为 ${harm.values[0] ?? '不存在'}，在服务器 ${harm.servers[1]} 上为 ${harm.values[1] ?? '不存在'}`;
+    case 'outage':
+      return `服务器 ${list(harm.servers, 'zh-CN')} 在运行且消息即时送达，但又过了 ${duration(harm.lastedUs)} 仍没有写入能够成功`;
+    case 'exit':
+      return `服务器 ${harm.server} 已退出，退出码为 ${harm.code}`;
+  }
+}
+
+export const chinese: Translation<typeof english> = {
+  'real.heading': (p) =>
+    `ZooKeeper ${p.release} 对比 ${p.model} 的模型（${p.isFixed ? '未修复的缺陷视为已修复' : '与发布时相同'}）`,
+  'real.playing': (p) => `正在运行 ${p.name}`,
+  'real.agrees': (p) =>
+    `一致：${p.votes} 张选票、${p.packets} 个数据包和 ${p.replies} 个应答；结束时 ${p.servers} 台服务器的角色、纪元和日志，以及 ${p.trees} 台的 znode`,
+  'real.differs': (p) => `在 ${moment(p.atUs)} 出现不同：${differenceOf(p)}`,
+  'real.unplayable': (p) => `无法运行：${p.obstacles.map((one) => obstacles[one]).join('；')}`,
+  'real.stuck': (p) =>
+    `无法运行：服务器 ${p.server} ${p.error === null ? '始终没有静止下来' : `无法启动：${p.error}`}`,
+  'real.nothing': () => '没有结论：这个故事中没有服务器发送任何内容',
+  'real.harm': (p) => `在 ZooKeeper ${p.release} 上，${harmOf(p.harm)}`,
+  'real.moreHarms': (p) => `另有 ${p.more} 次写入`,
+  'real.help': (p) =>
+    `在 ${moment(p.atUs)} 协助了服务器 ${p.server}${p.times > 1 ? `（另有 ${p.times - 1} 次）` : ''}：${helps[p.kind]}`,
+  'real.kept': (p) => `故事、数据包、日志和磁盘：${p.path}`,
+  'real.total': (p) =>
+    `${p.stories} 个故事：${p.agreeing} 个一致（${p.helped} 个经过协助），${p.differing} 个不同，${p.unplayed} 个没有结论`,
+  'real.unknownRelease': (p) => `模型没有 ZooKeeper ${p.release} 这一系列的版本：请用 --release 选择一个`,
+  'real.cannotWrite': (p) => `${p.path}：无法写入此文件夹（${p.code}）`,
+  'real.onlyWith': (p) => `${p.option} 需要与 --real 一起使用`,
+  'real.oneRecording': () => 'conform 只接受一份录制数据，或与 --real PATH 一起接受多个故事',
+};

@@ -1,0 +1,112 @@
+/** The data directory of a real server, and what a power failure does to it. */
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import type { Zxid } from '../../model/index.ts';
+
+/** Source: `FileTxnLog`. A record has a checksum, a length, a transaction with its zxid, and one more byte. */
+const [HEADER_BYTES, LENGTH_AT, ZXID_AT, FRAME_BYTES] = [16, 8, 24, 13];
+
+interface Logged {
+  readonly file: string;
+  readonly offset: number;
+  readonly zxid: Zxid;
+}
+
+const zxidOf = (name: string): Zxid => Number.parseInt(name.slice(name.indexOf('.') + 1), 16);
+const nameOf = ({ file, offset, zxid }: Logged): string => `${file} ${offset} ${zxid}`;
+
+export class DataFiles {
+  private readonly id: number;
+  private readonly data: string;
+  private readonly files: string;
+  /** Snapshots and records. */
+  private readonly synced = new Set<string>();
+
+  constructor(id: number, folder: string, first: ReadonlyMap<string, Uint8Array | string>) {
+    this.id = id;
+    this.data = join(folder, 'data');
+    this.files = join(this.data, 'version-2');
+    this.wipe();
+    if (first.size > 0) mkdirSync(this.files);
+    for (const [name, content] of first) {
+      writeFileSync(join(this.files, name), content);
+      this.noteSync(name);
+    }
+  }
+
+  wipe(): void {
+    rmSync(this.data, { recursive: true, force: true });
+    mkdirSync(this.data, { recursive: true });
+    writeFileSync(join(this.data, 'myid'), `${this.id}\n`);
+    this.synced.clear();
+  }
+
+  /** The first start of a new ensemble trusts its empty database by this file. */
+  markAsNew(): void {
+    writeFileSync(join(this.data, 'initialize'), '');
+  }
+
+  epoch(name: 'acceptedEpoch' | 'currentEpoch'): number | null {
+    const path = join(this.files, name);
+    return existsSync(path) ? Number(readFileSync(path, 'utf8')) : null;
+  }
+
+  zxids(): readonly Zxid[] {
+    return this.records().map(({ zxid }) => zxid);
+  }
+
+  noteSync(name: string): void {
+    this.synced.add(name.replace(/\.tmp$/, ''));
+    if (name.startsWith('log.')) for (const record of this.recordsIn(name)) this.synced.add(nameOf(record));
+  }
+
+  isSynced(zxid: Zxid): boolean {
+    const record = this.records().findLast((one) => one.zxid === zxid);
+    return record !== undefined && this.synced.has(nameOf(record));
+  }
+
+  /** Removes what was never synced, beyond what the disk of the model has kept. @returns What is gone. */
+  losePower(kept: { readonly log: Zxid; readonly snapshot: Zxid }): readonly (string | Zxid)[] {
+    const snapshots = this.names('snapshot.').filter(
+      (name) => !this.synced.has(name) && zxidOf(name) > kept.snapshot,
+    );
+    const records = this.records().filter(
+      (record) => !this.synced.has(nameOf(record)) && record.zxid > kept.log,
+    );
+    for (const name of snapshots) rmSync(join(this.files, name));
+    for (const { file, offset } of records.toReversed())
+      if (offset === HEADER_BYTES) rmSync(join(this.files, file));
+      else truncateSync(join(this.files, file), offset);
+    return [...snapshots, ...records.map(({ zxid }) => zxid)];
+  }
+
+  private names(prefix: string): readonly string[] {
+    const all = existsSync(this.files) ? readdirSync(this.files) : [];
+    return all.filter((name) => name.startsWith(prefix)).sort((a, b) => zxidOf(a) - zxidOf(b));
+  }
+
+  private records(): readonly Logged[] {
+    return this.names('log.').flatMap((file) => this.recordsIn(file));
+  }
+
+  private recordsIn(file: string): readonly Logged[] {
+    const path = join(this.files, file);
+    const bytes = existsSync(path) ? readFileSync(path) : Buffer.alloc(0);
+    const records: Logged[] = [];
+    for (let offset = HEADER_BYTES; offset + ZXID_AT + 8 <= bytes.length; ) {
+      const length = bytes.readInt32BE(offset + LENGTH_AT);
+      if (length <= 0 || offset + FRAME_BYTES + length > bytes.length) break;
+      records.push({ file, offset, zxid: Number(bytes.readBigInt64BE(offset + ZXID_AT)) });
+      offset += FRAME_BYTES + length;
+    }
+    return records;
+  }
+}

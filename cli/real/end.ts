@@ -1,0 +1,186 @@
+/** A real server's end of a connection on the quorum or the client port. What it sends is compared with what the model sends there. */
+import type { Socket } from 'node:net';
+import type { RealClient } from '../../scenarios/analysis/conformity/lockstep/clients.ts';
+import {
+  type Frame,
+  PING,
+  readLengthFrame,
+  readPacket,
+} from '../../scenarios/analysis/conformity/lockstep/packets.ts';
+import { onFrames } from './loopback.ts';
+import type { RealServer } from './server.ts';
+import { type Differs, LAG_US, type Stage } from './stage.ts';
+
+interface Sent {
+  readonly key: string;
+  readonly atUs: number;
+}
+
+/** What was sent this shortly before the end of a connection may not have left a thread of the model. */
+const LAST_US = 50_000;
+
+const isAck = ({ key }: Sent): boolean => key.startsWith('ACK ');
+const isOfNewLeader = (sent: Sent): boolean => isAck(sent) && sent.key.endsWith('.0');
+
+export class End {
+  readonly server: RealServer;
+  readonly peer: number;
+  socket: Socket | null = null;
+  /** The model has closed it, or its process is gone. */
+  isOver = false;
+  /** When the real server closed it. */
+  closedAtUs: number | null = null;
+  /** When the player last passed something to it. */
+  heardAtUs = 0;
+  private readonly stage: Stage;
+  private readonly client: RealClient | null;
+  /** Without pings, whose times are not compared. */
+  private readonly ofModel: Sent[] = [];
+  private readonly real: (Sent & Frame)[] = [];
+  /** What the player has not passed on, with pings. */
+  private readonly waiting: (Sent & Frame)[] = [];
+  private equal = 0;
+
+  /** @param client - Null on the quorum port. */
+  constructor(server: RealServer, peer: number, client: RealClient | null, stage: Stage) {
+    this.server = server;
+    this.peer = peer;
+    this.client = client;
+    this.stage = stage;
+  }
+
+  get hasWaiting(): boolean {
+    return this.waiting.some(({ key }) => key !== PING);
+  }
+
+  attach(socket: Socket): void {
+    const { stage, client, server } = this;
+    this.socket = socket;
+    socket.on('close', () => {
+      this.closedAtUs = stage.nowUs;
+      if (!this.isOver) stage.write(`real  ${this.name()} closed`);
+    });
+    onFrames(socket, client === null ? readPacket : readLengthFrame, ({ bytes, key }) => {
+      const frame = { bytes, key: client?.keyOf(bytes) ?? key, atUs: stage.nowUs };
+      if (client === null) this.waiting.push(frame);
+      if (key === PING) return;
+      this.real.push(frame);
+      stage.write(`real  ${this.name()} ${frame.key}`);
+      stage.witness.notePacket(server.id, key);
+    });
+    server.wake();
+  }
+
+  /** Gives the server bytes from the other end. */
+  write(bytes: readonly Uint8Array[]): void {
+    if (bytes.length === 0) return;
+    this.socket?.write(Buffer.concat(bytes));
+    this.heardAtUs = this.stage.nowUs;
+    this.server.wake();
+  }
+
+  /** The server reads the end of the connection. */
+  hangUp(): void {
+    this.isOver = true;
+    this.socket?.destroy();
+    this.server.wake();
+  }
+
+  noteOfModel(key: string): void {
+    this.ofModel.push({ key, atUs: this.stage.nowUs });
+    this.stage.write(`model ${this.name()} ${key}`);
+  }
+
+  /** @returns The packet with this number, after the pings before it. @throws Differs unless it is the model's. */
+  async take(index: number): Promise<readonly Uint8Array[]> {
+    await this.expect(index);
+    const frame = this.real[index] as Sent & Frame;
+    if (this.client === null) this.stage.write(`pass  ${this.name()} ${frame.key}`);
+    return this.takeWaiting(this.waiting.indexOf(frame) + 1);
+  }
+
+  /** @returns Nothing if the next packet is no ping. */
+  async takePing(): Promise<readonly Uint8Array[]> {
+    await this.server.until(() => this.waiting.length > 0, 'none');
+    if (this.waiting[0]?.key === PING) return this.takeWaiting(1);
+    this.stage.help(this.server.id, 'pingSkipped');
+    return [];
+  }
+
+  takeWaiting(count = this.waiting.length): readonly Uint8Array[] {
+    return this.waiting.splice(0, count).map(({ bytes }) => bytes);
+  }
+
+  /** @throws Differs if one side has long since done what the other has not. */
+  async checkLag(): Promise<void> {
+    if (this.socket === null || this.isOver || !this.server.isInStep) return;
+    this.checkSurplus(LAG_US);
+    const { nowUs } = this.stage;
+    if (nowUs - (this.closedAtUs ?? nowUs) > LAG_US)
+      throw this.stage.differs('close', this.server.id, this.client === null ? this.peer : null, [
+        true,
+        false,
+      ]);
+    if (nowUs - (this.ofModel[this.equal]?.atUs ?? nowUs) > LAG_US) await this.expect(this.equal);
+  }
+
+  /** @throws Differs if the real server has sent what the model has not. */
+  checkSurplus(lagUs = LAST_US): void {
+    if (this.isOver) return;
+    this.compare();
+    const extra = this.real[this.ofModel.length];
+    if (extra !== undefined && this.server.isInStep && this.stage.nowUs - extra.atUs > lagUs)
+      throw this.difference(this.ofModel.length);
+  }
+
+  /** @throws Differs if the real server keeps the connection. */
+  async expectClosed(): Promise<void> {
+    if (this.socket === null || (await this.server.until(() => this.closedAtUs !== null))) return;
+    throw this.stage.differs('close', this.server.id, this.client === null ? this.peer : null, [false, true]);
+  }
+
+  private async expect(index: number): Promise<void> {
+    const hasCome = (): boolean => this.compare() > index;
+    if (!(await this.server.until(hasCome, this.closedAtUs === null ? 'all' : 'none')))
+      throw this.difference(this.equal);
+  }
+
+  /** @returns How many are equal so far. */
+  private compare(): number {
+    for (;;) {
+      const [wanted, found] = [this.ofModel[this.equal], this.real[this.equal]];
+      if (wanted === undefined || found === undefined) return this.equal;
+      if (wanted.key !== found.key) {
+        if (!this.mayOvertake(wanted, found)) throw this.difference(this.equal);
+        const later = this.real.slice(this.equal).find(({ key }) => key === wanted.key);
+        if (later === undefined) return this.equal;
+        for (const list of [this.real, this.waiting])
+          list.splice(list.indexOf(found), 0, ...list.splice(list.indexOf(later), 1));
+        this.stage.help(this.server.id, 'acksSwapped');
+      }
+      this.equal++;
+      this.stage.compared[this.client === null ? 'packets' : 'replies']++;
+    }
+  }
+
+  /** A follower answers UPTODATE with a second ACK of the leader's first zxid. Another thread acknowledges proposals meanwhile. */
+  private mayOvertake(wanted: Sent, found: Sent): boolean {
+    return (
+      isAck(wanted) &&
+      isAck(found) &&
+      isOfNewLeader(wanted) !== isOfNewLeader(found) &&
+      this.real.slice(0, this.equal).some(isOfNewLeader)
+    );
+  }
+
+  private difference(index: number): Differs {
+    const sides = [this.real[index]?.key ?? null, this.ofModel[index]?.key ?? null] as const;
+    return this.client === null
+      ? this.stage.differs('packet', this.server.id, this.peer, sides)
+      : this.stage.differs('reply', this.server.id, null, sides);
+  }
+
+  private name(): string {
+    return `${this.server.id}→${this.client === null ? '' : 'client '}${this.peer}`;
+  }
+}

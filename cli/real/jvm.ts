@@ -1,0 +1,129 @@
+/** One process of a real server, with `shim.c` in it. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { closeSync, openSync, readdirSync, readSync } from 'node:fs';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Duplex } from 'node:stream';
+import { type Installation, SHIM } from './installation.ts';
+
+/** The lines that `shim.c` obeys. 1 is yes. */
+export type Order =
+  /** Sets the clock. Ends the waits that are due by `waitsMs`, and the reads by `readsMs`: all, or that with a peer at `port`. */
+  | readonly ['time', ms: number, waitsMs: number, readsMs: number, port: number]
+  /** The bits are 1 for appends, 2 for small files, 4 for snapshots and 8 for syncs. */
+  | readonly ['fail', bits: number, isFull: number]
+  /** From now on each append and each sync waits for a `finish`. */
+  | readonly ['holdDisk', yes: number]
+  | readonly ['finish', isLog: number]
+  | readonly ['holdCommits', yes: number];
+
+export const LOG_FILE = 'zookeeper.log';
+
+/** A small process that starts quickly, and writes nothing outside its folder. */
+const OPTIONS =
+  '-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -XX:+DisableAttachMechanism'.split(' ');
+
+const SLEEPING = 'S'.charCodeAt(0);
+const stat = Buffer.alloc(64);
+
+export class Jvm {
+  /** The files for which a thread waits, in that order. `log.append` is any write to the log. */
+  readonly waitsFor: string[] = [];
+  /** Undefined while it runs; null if it was killed. */
+  exitCode: number | null | undefined;
+  readonly ended: Promise<void>;
+  private readonly child: ChildProcess;
+  private readonly channel: Duplex;
+  private readonly answers: (() => void)[] = [];
+  /** By thread: its open file in /proc. */
+  private readonly threads = new Map<string, number>();
+  private busy: string | null = null;
+
+  /** @param folder - Two below that of the installation. @param start - The time, and what `fail` takes. */
+  constructor(
+    { java, classPath }: Installation,
+    folder: string,
+    properties: Readonly<Record<string, string | number | boolean>>,
+    start: readonly number[],
+    onActivity: () => void,
+  ) {
+    const log = openSync(join(folder, LOG_FILE), 'a');
+    const defines = Object.entries(properties).map(([key, value]) => `-D${key}=${value}`);
+    this.child = spawn(
+      java,
+      [
+        ...OPTIONS,
+        ...defines,
+        '-cp',
+        classPath,
+        'org.apache.zookeeper.server.quorum.QuorumPeerMain',
+        './zoo.cfg',
+      ],
+      {
+        cwd: folder,
+        env: { LD_PRELOAD: `../../${SHIM}`, ZABLAB_START: start.join(' '), TZ: 'UTC', LC_ALL: 'C.UTF-8' },
+        stdio: ['ignore', log, log, 'pipe'],
+        // Ctrl-C would begin a shutdown that waits for the clock.
+        detached: true,
+      },
+    );
+    closeSync(log);
+    this.channel = (this.child.stdio[3] as Duplex).on('error', onActivity);
+    createInterface(this.channel)
+      .on('error', onActivity)
+      .on('line', (line) => {
+        onActivity();
+        if (line === 'done') this.answers.shift()?.();
+        else this.waitsFor.push(line.slice('waits '.length));
+      });
+    this.ended = new Promise((resolve) => {
+      const end = (code: number | null): void => {
+        this.exitCode = code;
+        this.waitsFor.length = 0;
+        for (const file of this.threads.values()) closeSync(file);
+        this.threads.clear();
+        for (const answer of this.answers.splice(0)) answer();
+        this.channel.destroy();
+        onActivity();
+        resolve();
+      };
+      this.child.once('exit', end).once('error', () => end(null));
+    });
+  }
+
+  get isRunning(): boolean {
+    return this.exitCode === undefined;
+  }
+
+  async tell(...order: Order): Promise<void> {
+    if (!this.isRunning) return;
+    await new Promise<void>((resolve) => {
+      this.answers.push(resolve);
+      this.channel.write(`${order.join(' ')}\n`);
+    });
+  }
+
+  kill(): void {
+    this.child.kill('SIGKILL');
+  }
+
+  /** Whether each of its threads sleeps, those of the compiler too. One may wake another while they are looked at. */
+  isAsleep(): boolean {
+    try {
+      if (this.busy !== null && !this.sleeps(this.busy)) return false;
+      this.busy = readdirSync(`/proc/${this.child.pid}/task`).find((thread) => !this.sleeps(thread)) ?? null;
+      return this.busy === null;
+    } catch {
+      // A thread, or the process, has just ended.
+      this.busy = null;
+      return false;
+    }
+  }
+
+  private sleeps(thread: string): boolean {
+    const file = this.threads.get(thread) ?? openSync(`/proc/${this.child.pid}/task/${thread}/stat`, 'r');
+    this.threads.set(thread, file);
+    const length = readSync(file, stat, 0, stat.length, 0);
+    return stat[stat.lastIndexOf(')', length - 1) + 2] === SLEEPING;
+  }
+}

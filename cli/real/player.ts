@@ -1,0 +1,153 @@
+/** Makes real servers follow the cues of one run. docs/real.md says how, and decision 0052 why. */
+import { setImmediate } from 'node:timers/promises';
+import type { Cue, CueOf } from '../../scenarios/analysis/conformity/lockstep/cue.ts';
+import type { Script } from '../../scenarios/analysis/conformity/lockstep/script.ts';
+import { Connections } from './connections.ts';
+import { RealServer } from './server.ts';
+import { configOf, relocated } from './settings.ts';
+import type { Stage } from './stage.ts';
+import { Votes } from './votes.ts';
+
+/** This often, real timers that the model has not fired do so, and what only one side has done is looked for. */
+const SWEEP_US = 250_000;
+/** A real timer must be overdue by this much for that. */
+const OVERDUE_MS = 50;
+/** After a pause, the model fires the timers that are overdue in an order of its own. */
+const RESUMING_US = 100_000;
+/** For each tick, a leader of the model counts a read as timed out this much early: see `hasTimedOut`. */
+const DRIFT_US = 5_000;
+
+export class Player {
+  readonly stage: Stage;
+  readonly servers: ReadonlyMap<number, RealServer>;
+  readonly votes: ReadonlyMap<number, Votes>;
+  readonly connections: Connections;
+  private readonly script: Script;
+  private sweepAtUs = SWEEP_US;
+
+  constructor(script: Script, folder: string, stage: Stage) {
+    const { ensemble, cues } = script;
+    const skipsAcl = cues.some(
+      (cue) => cue.do === 'request' && cue.message.type === 'ask' && 'isSuperuser' in cue.message.request,
+    );
+    const servers = ensemble.servers.map(
+      (member) => new RealServer(member, ensemble, folder, stage, skipsAcl),
+    );
+    const { minSessionTimeout, maxSessionTimeout, tickTime } = configOf(ensemble);
+    this.script = script;
+    this.stage = stage;
+    this.servers = new Map(servers.map((server) => [server.id, server]));
+    this.votes = new Map(servers.map((server) => [server.id, new Votes(server, stage)]));
+    this.connections = new Connections(stage, this.servers, {
+      sessions: new Map(),
+      timeoutOf: (ms) =>
+        Math.min(Math.max(ms, minSessionTimeout ?? 2 * tickTime), maxSessionTimeout ?? 20 * tickTime),
+      relocated: (list) => relocated(list, stage.network),
+      onRequest: (request) => stage.witness.noteRequest(request),
+      onReply: (request, reply) => stage.witness.noteReply(request, reply),
+    });
+  }
+
+  /** @throws Differs at the first difference. */
+  async play(): Promise<void> {
+    const { stage, script } = this;
+    for (const server of this.servers.values())
+      await stage.network.proxyFor(server.id, (dial) =>
+        dial.port === 'quorum'
+          ? this.connections.onDial(server, dial)
+          : this.votes.get(server.id)?.onDial(dial),
+      );
+    for (const cue of script.cues) {
+      await this.advance(cue.atUs);
+      await this.follow(cue);
+    }
+    await this.advance(script.untilUs);
+    for (const server of this.servers.values()) {
+      await server.catchUp();
+      for (const end of this.connections.endsOf(server)) end.checkSurplus();
+    }
+  }
+
+  private async advance(toUs: number): Promise<void> {
+    const { stage } = this;
+    stage.signal.throwIfAborted();
+    while (this.sweepAtUs < toUs) {
+      stage.nowUs = this.sweepAtUs;
+      this.sweepAtUs += SWEEP_US;
+      for (const server of this.servers.values())
+        if (server.isInStep) await server.fire('all', { dueMs: stage.nowMs - OVERDUE_MS });
+      for (const server of this.servers.values()) await server.rest();
+      for (const votes of this.votes.values()) votes.checkSurplus();
+      await this.connections.checkLag();
+    }
+    stage.nowUs = toUs;
+  }
+
+  private async follow(cue: Cue): Promise<void> {
+    const [{ stage }, server] = [this, this.servers.get(cue.node)];
+    if (cue.do === 'timer') return server && (await this.fire(server, cue));
+    if ('connection' in cue) return await this.connections.follow(cue);
+    if (server === undefined) return;
+    switch (cue.do) {
+      case 'start':
+        return server.start();
+      case 'kill':
+      case 'exit':
+      case 'powerOff':
+        return await this.stop(server, cue);
+      case 'pause':
+      case 'resume':
+        stage.write(`${cue.do} ${server.id}`);
+        server.isPaused = cue.do === 'pause';
+        if (!server.isPaused) this.sweepAtUs = Math.max(this.sweepAtUs, stage.nowUs + RESUMING_US);
+        return;
+      case 'holdCommits':
+      case 'releaseCommits':
+        return await server.holdCommits(cue.do === 'holdCommits');
+      case 'cut':
+      case 'heal':
+        return stage.setCut(server.id, cue.peer, cue.do === 'cut');
+      case 'castVote':
+        return this.votes.get(server.id)?.noteOfModel(cue.key);
+      case 'receiveVote':
+        return await this.passVote(cue);
+      default:
+        return await server.onDisk(cue);
+    }
+  }
+
+  private async passVote({ node, peer, key, life }: CueOf<'receiveVote'>): Promise<void> {
+    const bytes = await this.votes.get(peer)?.take(key, life, node);
+    this.stage.write(`pass  ${peer}→${node} ${key}`);
+    if (bytes === undefined || (await this.votes.get(node)?.receive(peer, bytes)) !== true)
+      throw this.stage.differs('accept', node, peer, [false, true]);
+  }
+
+  private async fire(server: RealServer, { connection, losesQuorum }: CueOf<'timer'>): Promise<void> {
+    const [{ stage }, { syncLimit, tickTime }] = [this, this.script.ensemble];
+    for (const end of losesQuorum ? this.connections.endsOf(server) : []) {
+      const leftUs = end.heardAtUs + syncLimit * tickTime * 1_000 - stage.nowUs;
+      if (!this.servers.has(end.peer) || leftUs < 0 || leftUs > syncLimit * DRIFT_US) continue;
+      stage.help(server.id, 'timeoutEarly');
+      end.hangUp();
+      await setImmediate();
+    }
+    if (connection === null) await server.fire('waits');
+    else await server.fire('reads', { port: connection === 0 ? 0 : this.connections.portOf(connection) });
+  }
+
+  private async stop(server: RealServer, cue: Cue): Promise<void> {
+    const { stage } = this;
+    await server.rest();
+    this.votes.get(server.id)?.checkSurplus();
+    for (const end of this.connections.endsOf(server)) {
+      end.checkSurplus();
+      end.isOver = true;
+    }
+    stage.write(`${cue.do} ${server.id}`);
+    if (cue.do === 'exit' && !(await server.exits()))
+      throw stage.differs('exit', server.id, null, [false, true]);
+    await server.kill();
+    if (cue.do === 'powerOff') server.losePower(cue);
+  }
+}

@@ -1,0 +1,281 @@
+/** A real server over all its starts: it is brought to rest before each input, and its clock and disk move only when it is told. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setImmediate, setTimeout } from 'node:timers/promises';
+import type { EnsembleConfig, EnsembleServer } from '../../model/index.ts';
+import type { CueOf, DiskCue } from '../../scenarios/analysis/conformity/lockstep/cue.ts';
+import { firstDiskOf } from '../../scenarios/analysis/conformity/lockstep/firstDisk.ts';
+import { pair } from '../../scenarios/analysis/conformity/lockstep/packets.ts';
+import { DataFiles } from './dataFiles.ts';
+import { Jvm, LOG_FILE, type Order } from './jvm.ts';
+import { configOf, propertiesOf, settingFiles } from './settings.ts';
+import { type Stage, Stuck } from './stage.ts';
+
+/** By the clock on the wall, on a busy machine. */
+const REST_WITHIN_MS = 120_000;
+/** Java waits this often for 10 ms before it exits. */
+const EXIT_WAITS = 100;
+const NEVER = -1;
+const APPEND = 'log.append';
+const BITS: Readonly<Record<string, number>> = { append: 1, write: 2, save: 4, sync: 8 };
+
+export class RealServer {
+  readonly id: number;
+  readonly files: DataFiles;
+  /** How often it was started. */
+  life = 0;
+  isPaused = false;
+  holdsCommits = false;
+  /** The code with which its last process has ended by itself. */
+  exitCode: number | null = null;
+  /** What must be done whenever it has come to rest. @returns Whether that has woken it. */
+  whenAtRest: () => Promise<boolean> = async () => await Promise.resolve(false);
+  private readonly stage: Stage;
+  private readonly folder: string;
+  private readonly properties: ReturnType<typeof propertiesOf>;
+  private jvm: Jvm | null = null;
+  private isAwake = false;
+  private isStarting = false;
+  private clockMs = 0;
+  /** Operations of the model's disk that are under way. */
+  private diskWork = 0;
+  private failing: readonly [bits: number, isFull: number] = [0, 0];
+
+  constructor(
+    member: EnsembleServer,
+    ensemble: EnsembleConfig,
+    folder: string,
+    stage: Stage,
+    skipsAcl: boolean,
+  ) {
+    const config = configOf(ensemble, member);
+    this.id = member.id;
+    this.stage = stage;
+    this.folder = join(folder, String(member.id));
+    mkdirSync(this.folder, { recursive: true });
+    for (const [name, text] of Object.entries(settingFiles(this.id, config, stage.network)))
+      writeFileSync(join(this.folder, name), text);
+    this.files = new DataFiles(this.id, this.folder, firstDiskOf(member, ensemble));
+    if (config.isNewEnsemble && !config.dbAutocreate) this.files.markAsNew();
+    this.properties = propertiesOf(this.id, config, stage.network, skipsAcl);
+  }
+
+  get isRunning(): boolean {
+    return this.jvm?.isRunning === true;
+  }
+
+  /** Whether the model has had the time to do all that this server has done. */
+  get isInStep(): boolean {
+    return this.isRunning && !this.isPaused && this.diskWork === 0 && !this.holdsCommits;
+  }
+
+  /** Does not wait, so that several servers start side by side. */
+  start(): void {
+    const { installation, network, nowMs } = this.stage;
+    this.stage.write(`start ${this.id}`);
+    this.jvm = new Jvm(
+      installation,
+      this.folder,
+      this.properties,
+      [nowMs, ...this.failing],
+      () => network.activity++,
+    );
+    this.life++;
+    this.clockMs = nowMs;
+    this.exitCode = null;
+    [this.isAwake, this.isStarting] = [true, true];
+  }
+
+  async kill(): Promise<void> {
+    this.jvm?.kill();
+    await this.jvm?.ended;
+    this.jvm = null;
+    [this.isPaused, this.holdsCommits, this.diskWork] = [false, false, 0];
+  }
+
+  /** @returns Whether its process ends by itself. */
+  async exits(): Promise<boolean> {
+    await this.until(() => !this.isRunning, 'disk');
+    for (let waits = 1; waits <= EXIT_WAITS && this.isRunning; waits++) {
+      const ms = this.clockMs + 10 * waits;
+      await this.tell('time', ms, ms, NEVER, 0);
+      await this.rest();
+    }
+    if (this.isRunning) return false;
+    this.exitCode = this.jvm?.exitCode ?? null;
+    this.stage.write(`real  ${this.id} exits with ${this.exitCode}`);
+    return true;
+  }
+
+  /** Something has been sent to it. */
+  wake(): void {
+    this.isAwake = true;
+  }
+
+  /** Waits until all its threads sleep, twice in a row, and all that it has sent has arrived. */
+  async rest(): Promise<void> {
+    const { network, signal } = this.stage;
+    const limit = performance.now() + REST_WITHIN_MS;
+    for (let calm = 0; this.isAwake && this.jvm !== null; ) {
+      signal.throwIfAborted();
+      const before = network.activity;
+      const isAsleep = !this.jvm.isRunning || this.jvm.isAsleep();
+      await (isAsleep ? setImmediate().then(setImmediate) : setTimeout(1));
+      if (performance.now() > limit) throw new Stuck(this.id, null);
+      calm = isAsleep && before === network.activity ? calm + 1 : 0;
+      if (calm < 2) continue;
+      calm = 0;
+      this.isAwake = await this.whenAtRest();
+    }
+    if (this.isStarting) await this.started();
+  }
+
+  /** Brings it to rest, and sets its clock. No timer fires. */
+  async catchUp(): Promise<void> {
+    await this.rest();
+    if (this.clockMs === this.stage.nowMs) return;
+    this.clockMs = this.stage.nowMs;
+    await this.jvm?.tell('time', this.clockMs, NEVER, NEVER, 0);
+  }
+
+  /** @param port - Of the peer whose read times out; 0: of any. */
+  async fire(what: 'waits' | 'reads' | 'all', { port = 0, dueMs = this.stage.nowMs } = {}): Promise<void> {
+    await this.rest();
+    this.clockMs = this.stage.nowMs;
+    await this.tell(
+      'time',
+      this.clockMs,
+      what === 'reads' ? NEVER : dueMs,
+      what === 'waits' ? NEVER : dueMs,
+      port,
+    );
+  }
+
+  /** Waits for what the model has done, and helps if it must. @param helps - Which help it may get. @returns Whether it has happened. */
+  async until(hasHappened: () => boolean, helps: 'all' | 'disk' | 'none' = 'all'): Promise<boolean> {
+    const holds = async (): Promise<boolean> => {
+      // A thread that was woken may not have run yet when all seem to sleep.
+      for (let looks = 0; looks < 4 && !hasHappened(); looks++) {
+        if (looks > 1) await setTimeout(1);
+        this.wake();
+        await this.rest();
+      }
+      return hasHappened();
+    };
+    if (await holds()) return true;
+    if (helps === 'none' || this.isPaused) return false;
+    while (await this.syncEarly()) if (await holds()) return true;
+    if (helps === 'disk' || !this.isRunning) return false;
+    if (this.holdsCommits) {
+      this.stage.help(this.id, 'threadEarly');
+      await this.holdCommits(false);
+      if (await holds()) return true;
+    }
+    await this.fire('waits');
+    if (!(await holds())) return false;
+    this.stage.help(this.id, 'timerEarly');
+    return true;
+  }
+
+  /** @returns Whether a thread has waited for the disk. */
+  async syncEarly(): Promise<boolean> {
+    const hasWaited = await this.finishOne();
+    if (hasWaited) this.stage.help(this.id, 'syncEarly');
+    return hasWaited;
+  }
+
+  async holdCommits(isHeld: boolean): Promise<void> {
+    if (isHeld === this.holdsCommits) return;
+    await this.catchUp();
+    this.holdsCommits = isHeld;
+    this.stage.write(`${isHeld ? 'hold ' : 'go on'} ${this.id} CommitProcessor`);
+    await this.tell('holdCommits', Number(isHeld));
+  }
+
+  async onDisk(cue: DiskCue): Promise<void> {
+    switch (cue.do) {
+      case 'wipe':
+        this.failing = [0, 0];
+        return this.files.wipe();
+      case 'diskBegins':
+        this.diskWork++;
+        return;
+      case 'diskFails': {
+        const all = [...cue.operations, ...(cue.isFull ? ['append', 'write', 'save'] : [])];
+        this.failing = [all.reduce((bits, name) => bits | (BITS[name] ?? 0), 0), Number(cue.isFull)];
+        await this.rest();
+        return await this.tell('fail', ...this.failing);
+      }
+      case 'diskEnds':
+        return await this.finishAsModel(cue);
+    }
+  }
+
+  losePower(kept: CueOf<'powerOff'>): void {
+    for (const lost of this.files.losePower(kept))
+      this.stage.write(`lost  ${this.id} ${typeof lost === 'number' ? pair(lost) : lost}`);
+  }
+
+  /** From now on its disk and its threads take no time. */
+  async setFree(): Promise<void> {
+    await this.holdCommits(false);
+    await this.tell('holdDisk', 0);
+    while (await this.finishOne());
+  }
+
+  private async finishAsModel({
+    operation,
+    synced,
+    isIdle,
+  }: DiskCue & { readonly do: 'diskEnds' }): Promise<void> {
+    this.diskWork = Math.max(0, this.diskWork - 1);
+    if (operation !== 'append' && operation !== 'sync') return;
+    await this.catchUp();
+    const append = async (): Promise<boolean> =>
+      this.jvm?.waitsFor.includes(APPEND) === true && (await this.finishOne(true));
+    if (operation === 'append') return void (await append());
+    if (synced !== null) while (!this.files.isSynced(synced) && (await this.finishOne(true)));
+    else if (!(await this.finishOne(false))) {
+      await append();
+      await this.finishOne(true);
+    }
+    while (this.diskWork === 0 && isIdle && (await this.finishOne())) this.stage.help(this.id, 'extraSync');
+  }
+
+  /** Lets the first thread go on that waits for the log, for another file, or for any. @returns Whether there was one. */
+  private async finishOne(isLog?: boolean): Promise<boolean> {
+    await this.rest();
+    const waitsFor = this.jvm?.waitsFor ?? [];
+    const index = waitsFor.findIndex(
+      (name) => (isLog ?? name.startsWith('log.')) === name.startsWith('log.'),
+    );
+    const [name] = index < 0 ? [] : waitsFor.splice(index, 1);
+    if (name === undefined) return false;
+    this.stage.write(`disk  ${this.id} ${name === APPEND ? 'append' : `sync ${name}`}`);
+    this.files.noteSync(name);
+    await this.tell('finish', Number(name.startsWith('log.')));
+    await this.rest();
+    return true;
+  }
+
+  private async tell(...order: Order): Promise<void> {
+    await this.jvm?.tell(...order);
+    this.wake();
+  }
+
+  /** What a start writes takes no time in the model. */
+  private async started(): Promise<void> {
+    this.isStarting = false;
+    await this.jvm?.tell('holdDisk', Number(!this.stage.isFree));
+    const error =
+      /^.*(?:NoClassDefFoundError|Could not find or load|BindException|Could not create the Java|cannot be preloaded).*/m.exec(
+        this.life > 1
+          ? ''
+          : readFileSync(join(this.folder, LOG_FILE), 'utf8').replaceAll(
+              /^.*Unable to load jetty[^]*?\n(?=\d)/gm,
+              '',
+            ),
+      );
+    if (error !== null) throw new Stuck(this.id, error[0]);
+  }
+}

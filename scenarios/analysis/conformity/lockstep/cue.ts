@@ -1,0 +1,50 @@
+/** What a player must do, or wait for, to make real servers follow one run of the model. Plain data. */
+import type { Zxid } from '../../../../model/index.ts';
+import type { ClientMessage } from '../../../../model/server/message.ts';
+import type { DiskOperationKind } from '../../../../sim/disk/operation.ts';
+
+export type Port = 'quorum' | 'client';
+
+/** `node` is a server, or a client where the cue is about its end of a connection. */
+export type Cue = { readonly atUs: number; readonly node: number } & (ProcessCue | DiskCue | NetworkCue);
+
+type ProcessCue =
+  | { readonly do: 'start' | 'kill' | 'pause' | 'resume' | 'holdCommits' | 'releaseCommits' }
+  /** `code` is null where the server refuses to start. */
+  | { readonly do: 'exit'; readonly code: number | null }
+  /** Of what was not synced, the disk keeps the log and the snapshots up to these. */
+  | { readonly do: 'powerOff'; readonly log: Zxid; readonly snapshot: Zxid }
+  /** `connection` is that of a read which times out; 0 for any read, and null for any other timer. */
+  | { readonly do: 'timer'; readonly connection: number | null; readonly losesQuorum: boolean };
+
+export type DiskCue =
+  | { readonly do: 'wipe' | 'diskBegins' }
+  | { readonly do: 'diskFails'; readonly operations: readonly DiskOperationKind[]; readonly isFull: boolean }
+  /** `synced` is the last transaction, if this was a sync of the log. `isIdle`: the disk gets no more work for now. */
+  | {
+      readonly do: 'diskEnds';
+      readonly operation: DiskOperationKind;
+      readonly synced: Zxid | null;
+      readonly isIdle: boolean;
+    };
+
+export type NetworkCue =
+  | { readonly do: 'cut' | 'heal'; readonly peer: number }
+  | { readonly do: 'castVote'; readonly key: string }
+  /** `life` counts the starts of the sender. */
+  | { readonly do: 'receiveVote'; readonly peer: number; readonly life: number; readonly key: string }
+  | ConnectionCue;
+
+export type ConnectionCue = { readonly connection: number } & (
+  | { readonly do: 'dial'; readonly peer: number; readonly port: Port }
+  | { readonly do: 'accept' | 'connected' | 'refused' | 'close' | 'receivePing' }
+  /** `isOrderly`: the other end has closed it, and did not die. */
+  | { readonly do: 'closed'; readonly isOrderly: boolean }
+  | { readonly do: 'send'; readonly key: string }
+  /** `index` counts what the other end has sent, without pings. `session` is the one that a client is given. */
+  | { readonly do: 'receive'; readonly index: number; readonly session: string | null }
+  /** `exists`: a `write` finds its znode, so it is a setData. */
+  | { readonly do: 'request'; readonly message: ClientMessage; readonly exists: boolean }
+);
+
+export type CueOf<Verb extends Cue['do']> = Cue & { readonly do: Verb };

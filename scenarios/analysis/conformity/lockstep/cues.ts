@@ -1,0 +1,249 @@
+/** Turns the rows of a run into cues. */
+import type { LogRecord } from '../../../../model/server/database/record.ts';
+import type { ClientMessage, QuorumPacket, ZabItem, ZabMessage } from '../../../../model/server/message.ts';
+import type { Request } from '../../../../model/znodes/requests/request.ts';
+import type { DiskOperationKind } from '../../../../sim/disk/operation.ts';
+import type { DiskFault } from '../../../../sim/faults/fault.ts';
+import type { TraceRow } from '../../../../sim/index.ts';
+import { modelReplyKey } from './clients.ts';
+import type { Cue, Port } from './cue.ts';
+import { modelPacketKey, modelVoteKey } from './packets.ts';
+
+/** The fields that rows of the kernel and of the protocol have, as far as they are read here. */
+interface Fields {
+  readonly connection: number;
+  readonly port: Port | 'election';
+  readonly reason: string;
+  readonly from: number;
+  readonly to: number;
+  readonly code: number;
+  readonly timer: string;
+  readonly key: number;
+  readonly operation: DiskOperationKind;
+  readonly zxid: number;
+  readonly snapshot: number | null;
+  readonly unsynced: string;
+  readonly record: LogRecord;
+}
+
+export const fieldsOf = (row: TraceRow | undefined): Partial<Fields> => row?.data ?? {};
+
+/** A commit that waits longer for its thread was put off by the story. */
+const HAND_OVER_US_MAX = 900;
+/** A thread that works with the disk goes on within this many rows. */
+const NEXT_WORK_ROWS = 40;
+
+type Without<Union, Key extends string> = Union extends unknown ? Omit<Union, Key> : never;
+type Action = Without<Cue, 'atUs' | 'node'>;
+
+interface Known {
+  readonly port: Port;
+  /** By end: how many packets it has sent, without pings. */
+  readonly sent: Map<number, number>;
+  readonly asked: Map<number, Request>;
+  session: string;
+}
+
+export class Cues {
+  private readonly rows: readonly TraceRow[];
+  private readonly servers: ReadonlySet<number>;
+  private readonly connectionOf: ReadonlyMap<number, number>;
+  private readonly lastLogged: (server: number) => number;
+  private readonly connections = new Map<number, Known>();
+  /** By the row that sends: the number of the packet, or of the life of the voter. */
+  private readonly numbers = new Map<number, number>();
+  private readonly lives = new Map<number, number>();
+  private readonly running = new Set<number>();
+  /** Events after which the commit thread is slow, and the rows at which it goes on. */
+  private readonly slowCommits = new Map<number, number>();
+  private readonly held = new Map<number, number>();
+  /** Writes that found their znode, by session and number. */
+  private readonly updates = new Set<string>();
+  private readonly failing = new Map<number, { operations: readonly DiskOperationKind[]; isFull: boolean }>();
+
+  /** @param connectionOf - By the row that sends. @param lastLogged - At the end of the run. */
+  constructor(
+    rows: readonly TraceRow[],
+    servers: ReadonlySet<number>,
+    connectionOf: ReadonlyMap<number, number>,
+    lastLogged: (server: number) => number,
+  ) {
+    this.rows = rows;
+    this.servers = servers;
+    this.connectionOf = connectionOf;
+    this.lastLogged = lastLogged;
+    for (const row of rows) {
+      const [cause, { record }] = [rows[row.cause], fieldsOf(row)];
+      const isCommit = row.kind === 'handOver' && (row.data as ZabItem).type === 'committed';
+      if (isCommit && cause !== undefined && row.t - cause.t > HAND_OVER_US_MAX)
+        this.slowCommits.set(cause.event, row.i);
+      if (row.kind === 'proposed' && record?.txn.type === 'set' && record.txn.body?.type === 'setData')
+        this.updates.add(`${record.txn.session} ${record.cxid}`);
+    }
+  }
+
+  all(): readonly Cue[] {
+    return this.rows.flatMap((row): readonly Cue[] => {
+      const { t: atUs, kind } = row;
+      const { from = 0, to = 0 } = fieldsOf(row);
+      if (kind === 'linkCut' || kind === 'linkHeal')
+        return [{ atUs, node: from, do: kind === 'linkCut' ? 'cut' : 'heal', peer: to }];
+      const actions = [
+        ...(this.servers.has(row.node) ? [this.ofThread(row), ...this.ofProcess(row), this.ofDisk(row)] : []),
+        this.ofConnection(row),
+      ];
+      return actions.flatMap((action) => (action === null ? [] : { atUs, node: row.node, ...action }));
+    });
+  }
+
+  private ofThread({ event, node, i }: TraceRow): Action | null {
+    if (this.held.get(node) === i) {
+      this.held.delete(node);
+      return { do: 'releaseCommits' };
+    }
+    const until = this.slowCommits.get(event);
+    if (until === undefined || this.held.has(node)) return null;
+    this.slowCommits.delete(event);
+    this.held.set(node, until);
+    return { do: 'holdCommits' };
+  }
+
+  private ofProcess(row: TraceRow): readonly Action[] {
+    const { kind, node } = row;
+    switch (kind) {
+      case 'recovered':
+      case 'bootRefused':
+        if (this.running.has(node)) return [];
+        this.running.add(node);
+        this.lives.set(node, (this.lives.get(node) ?? 0) + 1);
+        return [{ do: 'start' }];
+      case 'kill':
+      case 'exit':
+      case 'powerOff':
+        this.held.delete(node);
+        return this.running.delete(node) || kind === 'powerOff' ? [this.endOf(row)] : [];
+      case 'pause':
+      case 'resume':
+        return [{ do: kind }];
+      case 'timerFire': {
+        const { timer = '', key = 0 } = fieldsOf(this.rows[row.cause]);
+        const connection = timer === 'learnerRead' ? key : timer === 'leaderRead' ? 0 : null;
+        const losesQuorum = fieldsOf(this.rows[row.i + 1]).reason === 'notSufficientFollowers';
+        return [{ do: 'timer', connection, losesQuorum }];
+      }
+      case 'post': {
+        const item = row.data as ZabItem;
+        return item.type === 'envelope' ? [{ do: 'castVote', key: modelVoteKey(item.notification) }] : [];
+      }
+      default:
+        return [];
+    }
+  }
+
+  private endOf(row: TraceRow): Action {
+    const { kind, node, i } = row;
+    if (kind === 'kill') return { do: 'kill' };
+    if (kind === 'exit') {
+      const isRefused = this.sameEvent(row, -1).some((other) => other.kind === 'bootRefused');
+      return { do: 'exit', code: isRefused ? null : (fieldsOf(row).code ?? 0) };
+    }
+    const next = fieldsOf(
+      this.rows.find((one) => one.i > i && one.node === node && one.kind === 'recovered'),
+    );
+    const log = fieldsOf(row).unsynced === 'lost' ? -1 : (next.zxid ?? this.lastLogged(node));
+    return {
+      do: 'powerOff',
+      log,
+      snapshot: next.snapshot === undefined ? Number.MAX_SAFE_INTEGER : (next.snapshot ?? -1),
+    };
+  }
+
+  private sameEvent({ i, event }: TraceRow, step: 1 | -1): readonly TraceRow[] {
+    const found: TraceRow[] = [];
+    for (let at = i + step; this.rows[at]?.event === event; at += step) found.push(this.rows[at] as TraceRow);
+    return found;
+  }
+
+  private ofDisk(row: TraceRow): Action | null {
+    const { kind, node, i } = row;
+    if (kind === 'diskWrite') return { do: 'diskBegins' };
+    if (kind === 'diskFault') return this.ofDiskFault(node, row.data as DiskFault);
+    if (kind !== 'diskDone') return null;
+    const synced = fieldsOf(this.sameEvent(row, 1).find((other) => other.kind === 'logSynced')).zxid ?? null;
+    const isIdle = !this.rows
+      .slice(i, i + NEXT_WORK_ROWS)
+      .some((other) => other.node === node && other.kind === 'diskWrite');
+    return { do: 'diskEnds', operation: fieldsOf(row).operation ?? 'sync', synced, isIdle };
+  }
+
+  private ofDiskFault(node: number, fault: DiskFault): Action | null {
+    if (fault.kind === 'slow' || fault.kind === 'flip') return null;
+    if (fault.kind === 'wipe') {
+      this.failing.delete(node);
+      return { do: 'wipe' };
+    }
+    const { operations = [], isFull = false } = this.failing.get(node) ?? {};
+    const now = {
+      operations:
+        fault.kind === 'fail'
+          ? [...operations, ...fault.operations]
+          : fault.kind === 'repair'
+            ? []
+            : operations,
+      isFull: fault.kind === 'fill' || (isFull && fault.kind !== 'free'),
+    };
+    this.failing.set(node, now);
+    return { do: 'diskFails', ...now };
+  }
+
+  private ofConnection(row: TraceRow): Action | null {
+    if (row.kind === 'send') return this.ofSend(row);
+    if (row.kind === 'deliver') return this.ofDelivery(row);
+    const { connection = -1, port = 'election', reason } = fieldsOf(row);
+    if (row.kind === 'open' && port === 'election') this.connections.delete(connection);
+    else if (row.kind === 'open' && port !== 'election') {
+      this.connections.set(connection, { port, sent: new Map(), asked: new Map(), session: '' });
+      return { do: 'dial', connection, port, peer: row.peer };
+    }
+    if (!this.connections.has(connection)) return null;
+    if (row.kind === 'closed') return { do: 'closed', connection, isOrderly: reason === 'closed' };
+    if (row.kind === 'accepted') return { do: 'accept', connection };
+    return row.kind === 'connected' || row.kind === 'refused' || row.kind === 'close'
+      ? { do: row.kind, connection }
+      : null;
+  }
+
+  private ofSend({ i, node, data }: TraceRow): Action | null {
+    const [message, connection] = [data as ZabMessage, this.connectionOf.get(i) ?? -1];
+    if (message.type === 'notification') this.numbers.set(i, this.lives.get(node) ?? 0);
+    const known = this.connections.get(connection);
+    if (known === undefined || message.type === 'ping') return null;
+    if (message.type === 'ask') known.asked.set(message.xid, message.request);
+    if (message.type === 'connectResponse') known.session = message.session;
+    if (!this.servers.has(node)) return null;
+    const index = known.sent.get(node) ?? 0;
+    this.numbers.set(i, index);
+    known.sent.set(node, index + 1);
+    const key =
+      known.port === 'quorum'
+        ? modelPacketKey(message as QuorumPacket)
+        : modelReplyKey(message as ClientMessage, known.asked);
+    return { do: 'send', connection, key };
+  }
+
+  private ofDelivery({ msg, peer, data }: TraceRow): Action | null {
+    const [message, connection] = [data as ZabMessage, this.connectionOf.get(msg) ?? -1];
+    const number = this.numbers.get(msg) ?? 0;
+    if (message.type === 'notification')
+      return { do: 'receiveVote', peer, life: number, key: modelVoteKey(message) };
+    const known = this.connections.get(connection);
+    if (known === undefined) return null;
+    if (message.type === 'ping') return { do: 'receivePing', connection };
+    if (!this.servers.has(peer)) {
+      const exists = message.type === 'clientRequest' && this.updates.has(`${known.session} ${message.cxid}`);
+      return { do: 'request', connection, message: message as ClientMessage, exists };
+    }
+    const session = message.type === 'sessionOpened' ? (message.session?.id ?? null) : null;
+    return { do: 'receive', connection, index: number, session };
+  }
+}

@@ -1,0 +1,142 @@
+/** One run of the model, prepared for real servers: its cues, what each server is at its end, and why it cannot be played. */
+import { asServer, type EnsembleConfig, type Zxid, znodesOf } from '../../../../model/index.ts';
+import type { StoredRecord } from '../../../../model/server/database/database.ts';
+import type { ZabMessage } from '../../../../model/server/message.ts';
+import { textOf } from '../../../../model/znodes/wire/utf8.ts';
+import type { DiskFault, Fault } from '../../../../sim/faults/fault.ts';
+import { Trace, type TraceRow } from '../../../../sim/index.ts';
+import type { ZabRun } from '../../../run/runWith.ts';
+import type { ResolvedScenario } from '../../../story/resolve/resolved.ts';
+import { type RecorderView, recorderView, type ZabWorld } from '../recorderView.ts';
+import type { Cue } from './cue.ts';
+import { Cues, fieldsOf } from './cues.ts';
+
+/** By path, without `/zookeeper`. Null: the znode may not be read. */
+export type Znodes = ReadonlyMap<string, { readonly data: string; readonly mzxid: Zxid } | null>;
+
+/** What a server shows of itself. */
+export interface ServerView extends RecorderView {
+  readonly log: readonly Zxid[];
+}
+
+export interface Script {
+  readonly ensemble: EnsembleConfig;
+  readonly cues: readonly Cue[];
+  readonly untilUs: number;
+  readonly ends: ReadonlyMap<number, ServerView & { readonly znodes: Znodes | null }>;
+  /** Empty if it can be played. */
+  readonly obstacles: readonly Obstacle[];
+}
+
+export type Obstacle =
+  | 'oldRelease'
+  | 'mixedReleases'
+  | 'manyServers'
+  | 'outsideClients'
+  | 'clocks'
+  | 'flippedBytes'
+  | 'countedErrors'
+  | 'otherSettings'
+  | 'wrongAddresses'
+  | 'rollover'
+  | 'laterRound'
+  | 'impliedSnapshot'
+  | 'randomSnapshots'
+  | 'readOnly'
+  | 'unusualRequest';
+
+/** Each takes about 100 MB. */
+export const SERVERS_MAX = 9;
+/** Servers of a story write no snapshot by count before half of `snapCount`. */
+const SNAP_COUNT = 100_000;
+
+/** @param run - At time 0. It is at its end afterwards. */
+export function scriptOf({ run: story }: ResolvedScenario, run: ZabRun): Script {
+  const { ensemble, untilUs } = story;
+  const [{ world }, trace, connections] = [run, new Trace(), new Map<number, number>()];
+  const ids = new Set(ensemble.servers.map(({ id }) => id));
+  const hasSnapshot = [...ids].some((id) =>
+    Object.keys(world.diskOf(id).contents.files).some((name) => !/\.0$/.test(name)),
+  );
+  trace.connections = connections;
+  world.trace = trace;
+  run.advance(untilUs);
+  const rows = [...trace.rows()];
+  const ends = new Map(
+    [...ids].map((id) => [
+      id,
+      { ...recorderView(world, id, false), log: logOf(world, id), znodes: znodesAt(world, id) },
+    ]),
+  );
+  const proposals = rows.filter(({ kind }) => kind === 'proposed').length;
+  const found: readonly (Obstacle | false)[] = [
+    /^3\.[45]\./.test(ensemble.release) && 'oldRelease',
+    ids.size > SERVERS_MAX && 'manyServers',
+    story.inputs !== undefined && 'outsideClients',
+    ensemble.counterMax !== undefined && 'rollover',
+    hasSnapshot && 'impliedSnapshot',
+    proposals > (ensemble.snapCount ?? SNAP_COUNT) / 2 && 'randomSnapshots',
+    ensemble.readOnlyMode === true && 'readOnly',
+    ...ensemble.servers.flatMap(({ id, release = ensemble.release, logicalClock = 0, myid = id, zooCfg }) => [
+      release !== ensemble.release && ('mixedReleases' as const),
+      logicalClock > 0 && ('laterRound' as const),
+      (myid !== id || (zooCfg?.misaddressed ?? []).length + (zooCfg?.wrongQuorumPorts ?? []).length > 0) &&
+        ('wrongAddresses' as const),
+    ]),
+    ...rows.map(obstacleIn),
+  ];
+  const cues = new Cues(rows, ids, connections, (id) => ends.get(id)?.log.at(-1) ?? -1).all();
+  return { ensemble, cues, untilUs, ends, obstacles: [...new Set(found.filter((one) => one !== false))] };
+}
+
+function obstacleIn(row: TraceRow): Obstacle | false {
+  switch (row.kind) {
+    case 'clockChange':
+      return 'clocks';
+    case 'diskFault': {
+      const fault = row.data as DiskFault;
+      return fault.kind === 'flip'
+        ? 'flippedBytes'
+        : fault.kind === 'fail' && fault.times !== undefined && 'countedErrors';
+    }
+    case 'fault': {
+      const fault = row.data as Fault;
+      const keys = 'argument' in fault ? Object.keys(fault.argument ?? {}) : [];
+      return keys.includes('release')
+        ? 'mixedReleases'
+        : keys.some((key) => !key.endsWith('Ms')) && 'otherSettings';
+    }
+    case 'send': {
+      const message = row.data as ZabMessage;
+      return (
+        message.type === 'ask' && ['malformed', 'unknown'].includes(message.request.type) && 'unusualRequest'
+      );
+    }
+    case 'proposed': {
+      const { txn } = fieldsOf(row).record ?? {};
+      return txn?.type === 'set' && txn.body?.type === 'multi' && 'unusualRequest';
+    }
+    default:
+      return false;
+  }
+}
+
+function logOf(world: ZabWorld, id: number): readonly Zxid[] {
+  const { log } = world.diskOf(id).contents;
+  return Array.from({ length: log.length }, (_, index) => (log.at(index) as StoredRecord).record.zxid);
+}
+
+function znodesAt(world: ZabWorld, id: number): Znodes | null {
+  const server = asServer(world.stateOf(id));
+  if (server === null) return null;
+  const { nodes } = znodesOf(server.database.tree);
+  const found = new Map<string, { data: string; mzxid: Zxid }>();
+  const paths = [''];
+  for (const path of paths) {
+    const znode = nodes.get(path || '/');
+    if (znode === undefined || path === '/zookeeper') continue;
+    if (path !== '') found.set(path, { data: textOf(znode.data ?? ''), mzxid: znode.mzxid });
+    for (const name of znode.children.keys()) paths.push(`${path}/${name}`);
+  }
+  return found;
+}

@@ -11,6 +11,8 @@ export interface Installation {
   /** The program itself, and not a script that starts it. */
   readonly java: string;
   readonly classPath: string;
+  /** The same for each server. */
+  readonly options: readonly string[];
   /** As it calls itself: `3.8.0`. */
   readonly release: string;
   /** The folder with `SHIM`, in which stories are played. */
@@ -20,18 +22,26 @@ export interface Installation {
 export const SHIM = 'shim.so';
 
 const LAYOUT = '%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n';
-/** Before the installation's own on the class path, so each server writes its log to its output. */
+/** Each server writes its log to its output. */
 const LOGGING = {
   'logback.xml': `<configuration><appender name="out" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>${LAYOUT}</pattern></encoder></appender><root level="INFO"><appender-ref ref="out"/></root></configuration>`,
   'log4j.properties': `log4j.rootLogger=INFO, out\nlog4j.appender.out=org.apache.log4j.ConsoleAppender\nlog4j.appender.out.layout=org.apache.log4j.PatternLayout\nlog4j.appender.out.layout.ConversionPattern=${LAYOUT}`,
-  'simplelogger.properties': [
-    'showDateTime=true',
-    'dateTimeFormat=yyyy-MM-dd HH:mm:ss,SSS',
-    'showShortLogName=true',
-  ]
-    .map((line) => `org.slf4j.simpleLogger.${line}`)
-    .join('\n'),
 };
+
+/** For a small process that starts quickly, and writes nothing outside its folder, which is two below these files. */
+const OPTIONS = [
+  ...'-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -XX:+DisableAttachMechanism'.split(
+    ' ',
+  ),
+  '-Dlogback.configurationFile=../../logback.xml',
+  '-Dlog4j.configuration=file:../../log4j.properties',
+  ...['showDateTime=true', 'dateTimeFormat=yyyy-MM-dd HH:mm:ss,SSS', 'showShortLogName=true'].map(
+    (setting) => `-Dorg.slf4j.simpleLogger.${setting}`,
+  ),
+];
+
+/** The first server lists the classes that it loads here. */
+export const CLASS_LIST = 'classes.txt';
 
 /** @param path - A folder, a jar or a class path. @param folder - An empty one. @throws InputError that names what is missing. */
 export function openInstallation(
@@ -45,7 +55,7 @@ export function openInstallation(
     .filter(Boolean)
     .flatMap((entry) => entriesOf(entry, directory));
   for (const [name, text] of Object.entries(LOGGING)) writeFileSync(join(folder, name), `${text}\n`);
-  const classPath = [folder, ...entries, ...loggerFor(entries)].join(':');
+  const classPath = [...entries, ...loggerFor(entries)].join(':');
   const own = env['JAVA_HOME'] ? join(env['JAVA_HOME'], 'bin', 'java') : '';
   const asked = spawnSync(
     existsSync(own) ? own : 'java',
@@ -65,7 +75,25 @@ export function openInstallation(
   const release = /^\d+\.\d+\.\d+/m.exec(asked.stdout)?.[0];
   if (release === undefined) throw new InputError(realMessage('real.noZooKeeper', { path }));
   compileShim(folder, env);
-  return { java: join(home, 'bin', 'java'), classPath, release, folder };
+  return { java: join(home, 'bin', 'java'), classPath, options: OPTIONS, release, folder };
+}
+
+/** After the first story. @returns One whose servers start in half the time, with an archive of their classes, if Java can make one. */
+export function withArchive(installation: Installation): Installation {
+  const { java, classPath, options, folder } = installation;
+  const archive = `-XX:SharedArchiveFile=${join(folder, 'classes.jsa')}`;
+  if (options.includes(archive) || !existsSync(join(folder, CLASS_LIST))) return installation;
+  spawnSync(
+    java,
+    ['-Xshare:dump', '-XX:-UsePerfData', `-XX:SharedClassListFile=${CLASS_LIST}`, archive, '-cp', classPath],
+    {
+      cwd: folder,
+      env: {},
+      stdio: 'ignore',
+    },
+  );
+  // Java starts without an archive that is missing.
+  return { ...installation, options: [...options, archive] };
 }
 
 /** An installation has its jars in `lib`, and old ones also beside it. Any other folder holds classes. */

@@ -1,10 +1,10 @@
 /** One process of a real server, with `shim.c` in it. */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { closeSync, openSync, readdirSync, readSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Duplex } from 'node:stream';
-import { type Installation, SHIM } from './installation.ts';
+import { CLASS_LIST, type Installation, SHIM } from './installation.ts';
 
 /** The lines that `shim.c` obeys. 1 is yes. */
 export type Order =
@@ -18,10 +18,6 @@ export type Order =
   | readonly ['holdCommits', yes: number];
 
 export const LOG_FILE = 'zookeeper.log';
-
-/** A small process that starts quickly, and writes nothing outside its folder. */
-const OPTIONS =
-  '-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -XX:+DisableAttachMechanism'.split(' ');
 
 const SLEEPING = 'S'.charCodeAt(0);
 const stat = Buffer.alloc(64);
@@ -41,7 +37,7 @@ export class Jvm {
 
   /** @param folder - Two below that of the installation. @param start - The time, and what `fail` takes. */
   constructor(
-    { java, classPath }: Installation,
+    { java, classPath, options, folder: root }: Installation,
     folder: string,
     properties: Readonly<Record<string, string | number | boolean>>,
     start: readonly number[],
@@ -49,10 +45,14 @@ export class Jvm {
   ) {
     const log = openSync(join(folder, LOG_FILE), 'a');
     const defines = Object.entries(properties).map(([key, value]) => `-D${key}=${value}`);
+    const list = join(root, CLASS_LIST);
+    const listing = existsSync(list) ? [] : [`-XX:DumpLoadedClassList=${list}`];
+    closeSync(openSync(list, 'a'));
     this.child = spawn(
       java,
       [
-        ...OPTIONS,
+        ...options,
+        ...listing,
         ...defines,
         '-cp',
         classPath,

@@ -15,6 +15,7 @@ import { type Stage, Stuck } from './stage.ts';
 const REST_WITHIN_MS = 120_000;
 /** Java waits this often for 10 ms before it exits. */
 const EXIT_WAITS = 100;
+const LOOK_MS_MAX = 10;
 const NEVER = -1;
 const APPEND = 'log.append';
 const BITS: Readonly<Record<string, number>> = { append: 1, write: 2, save: 4, sync: 8 };
@@ -116,11 +117,13 @@ export class RealServer {
   async rest(): Promise<void> {
     const { network, signal } = this.stage;
     const limit = performance.now() + REST_WITHIN_MS;
-    for (let calm = 0; this.isAwake && this.jvm !== null; ) {
+    for (let calm = 0, looks = 0; this.isAwake && this.jvm !== null; ) {
       signal.throwIfAborted();
       const before = network.activity;
       const isAsleep = !this.jvm.isRunning || this.jvm.isAsleep();
-      await (isAsleep ? setImmediate().then(setImmediate) : setTimeout(1));
+      await (isAsleep
+        ? setImmediate().then(setImmediate)
+        : setTimeout(Math.min(1 + looks++ / 8, LOOK_MS_MAX)));
       if (performance.now() > limit) throw new Stuck(this.id, null);
       calm = isAsleep && before === network.activity ? calm + 1 : 0;
       if (calm < 2) continue;

@@ -114,7 +114,12 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   explain: { story: 'half.yaml | ack-outlives-log', capsule: 'ephemeral.zsim', recording: 'program.ndjson' },
   shrink: { story: 'half.yaml', capsule: 'ephemeral.zsim', recording: 'program.ndjson' },
   'check-history': { history: 'stale.ndjson | overlaps.ndjson', registers: 'registers.edn | overlaps.edn' },
-  conform: { realRecording: 'recorded.ndjson' },
+  conform: {
+    realRecording: 'recorded.ndjson',
+    // Without `--real` each option is refused. test/full/real has their effects.
+    story: 'half.yaml',
+    capsule: 'ephemeral.zsim',
+  },
   list: { none: '' },
   diff: {
     story: 'half.yaml sound.yaml',

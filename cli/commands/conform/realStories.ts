@@ -11,7 +11,7 @@ import { type PreparedRun, prepareRun } from '../../files/prepareRun.ts';
 import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
 import { accountOfAll } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
-import { type Installation, openInstallation } from '../../real/installation.ts';
+import { type Installation, openInstallation, withArchive } from '../../real/installation.ts';
 import { playStory } from '../../real/playStory.ts';
 import { Stuck } from '../../real/stage.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
@@ -110,6 +110,7 @@ async function playAll(
   const { release: model = release, bugs } = wanted[0]?.prepared.resolved.run.ensemble ?? {};
   const heading = playMessage('real.heading', { release, model, isFixed: bugs !== 'as-released' });
   io.stdout.write(`${context.paint(io.stdout).bold(context.text(heading))}\n`);
+  let ready = installation;
   for (const { word, found, prepared } of wanted) {
     progress.show(context.text(playMessage('real.playing', { name: word })));
     const [script, folder] = [
@@ -117,8 +118,9 @@ async function playAll(
       join(installation.folder, 'story'),
     ];
     const isPlayable = script.obstacles.length === 0;
+    if (isPlayable) ready = withArchive(ready);
     const outcome = isPlayable
-      ? await playStory(script, installation, folder, signal)
+      ? await playStory(script, ready, folder, signal)
           .catch((error: unknown) => {
             if (error instanceof Stuck) return playMessage('real.stuck', error);
             throw error;

@@ -88,7 +88,7 @@ it('serve takes its servers and settings from a zoo.cfg', async () => {
   expect(read('cfg.ndjson')).toContain('"zooCfg":"tickTime=700\\ndataDir=/data');
 });
 
-const withoutEnsemble = ['list', 'check-history', 'replay', 'report', 'worker', 'conform'];
+const withoutEnsemble = ['list', 'check-history', 'replay', 'report', 'worker'];
 
 it.each([
   ...['servers', 'release', 'seed', 'set'].map((key) => [key, withoutEnsemble] as const),

@@ -1,0 +1,87 @@
+/** `conform --real` as a command: its reports, what it keeps, and that it leaves nothing behind. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { binary, folderWith, repository, zablab } from '../../cli/terminal.ts';
+import { DEBIAN, played } from './played.ts';
+
+const folder = folderWith({});
+afterAll(() => folder.remove());
+const textOf = (path: string): string => readFileSync(join(folder.path, path), 'utf8');
+
+it('shim.c compiles without a warning', () => {
+  const words = [
+    '-Wall',
+    '-Wextra',
+    '-Werror',
+    '-O2',
+    '-shared',
+    '-fPIC',
+    '-o',
+    join(folder.path, 'shim.so'),
+  ];
+  const { status, stderr } = spawnSync('cc', [...words, join(repository, 'cli/real/shim.c')], {
+    encoding: 'utf8',
+  });
+  expect([status, stderr]).toEqual([0, '']);
+});
+
+it('keeps the story, the packets, the logs and the disks, and writes JUnit', async () => {
+  const { code, stories } = await played(
+    ['one-write', 'rolling-upgrade', '--out', 'kept', '--junit', 'j.xml'],
+    folder.path,
+  );
+  expect([code, ...stories.map(({ answer }) => answer)]).toEqual([3, 'agrees', 'unplayed']);
+  expect(textOf('kept/one-write/packets.txt')).toMatch(/real +3→1 PROPOSAL 1\.2 create/);
+  expect(textOf('kept/one-write/3/zookeeper.log')).toContain('Have quorum of supporters');
+  expect(textOf('kept/one-write/story.yaml')).toContain('3.8.0');
+  expect(textOf('j.xml')).toMatch(/agrees in \d+ votes[^]*different releases/);
+  const disks = await zablab(['diagnose', '1', '2', '3', '--release', '3.8.0'], {
+    directory: join(folder.path, 'kept/one-write'),
+  });
+  expect(disks.code).toBe(0);
+});
+
+it.each([
+  ['Java', { PATH: '/nowhere' }, DEBIAN, 'needs Java'],
+  ['a compiler', { ...process.env, CC: '/nowhere/cc' }, DEBIAN, 'needs a C compiler'],
+  ['ZooKeeper', process.env, '.', 'no ZooKeeper was found in .'],
+])('without %s, one line says so', async (_, env, real, line) => {
+  const { code, out, err } = await zablab(['conform', 'one-write', '--real', real, '--lang', 'en'], {
+    directory: folder.path,
+    env,
+  });
+  expect([code, out, err.split('\n')]).toEqual([2, '', [expect.stringContaining(line), '']]);
+});
+
+const processesIn = (path: string): readonly string[] =>
+  readdirSync('/proc').filter((id) => {
+    try {
+      return readlinkSync(`/proc/${id}/cwd`).startsWith(`${path}/`);
+    } catch {
+      return false;
+    }
+  });
+
+it.each(['SIGINT', 'SIGKILL'] as const)('no server outlives %s', async (signal) => {
+  const temporary = join(folder.path, signal);
+  mkdirSync(temporary);
+  const child = spawn(
+    process.execPath,
+    [binary, 'conform', 'five-elections', 'fresh-five', '--real', DEBIAN, '--junit', 'gone.xml'],
+    {
+      cwd: folder.path,
+      env: { ...process.env, TMPDIR: temporary },
+      stdio: 'ignore',
+    },
+  );
+  const exited = once(child, 'exit');
+  await expect.poll(() => processesIn(temporary).length).toBeGreaterThan(2);
+  child.kill(signal);
+  const [code] = (await exited) as [number | null];
+  await expect.poll(() => processesIn(temporary)).toEqual([]);
+  expect(existsSync(join(folder.path, 'gone.xml'))).toBe(false);
+  expect([code, readdirSync(temporary).length]).toEqual(signal === 'SIGINT' ? [130, 0] : [null, 1]);
+});

@@ -19,7 +19,6 @@ const alike: ReadonlyMap<string, Release> = new Map([
   ['3.8.1', '3.8.0'],
   ['3.8.2', '3.8.4'],
   ['3.8.3', '3.8.4'],
-  ['3.8.6', '3.8.5'],
 ]);
 
 /** @returns Null if `name` is not a version, or no release of its line (3.8 of 3.8.3) is known. For a line, its newest. */

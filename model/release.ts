@@ -18,6 +18,7 @@ export const releases = [
   '3.8.0',
   '3.8.4',
   '3.8.5',
+  '3.8.6',
   '3.9.3',
   '3.9.4',
   '3.9.5',
@@ -239,6 +240,8 @@ const of385: ReleaseRules = {
   deletesEmptyLog: false,
 };
 
+const of386: ReleaseRules = { ...of385, name: '3.8.6' };
+
 const of380: ReleaseRules = {
   ...of385,
   name: '3.8.0',
@@ -348,6 +351,7 @@ const rules: Readonly<Record<Release, ReleaseRules>> = {
   '3.8.0': of380,
   '3.8.4': of384,
   '3.8.5': of385,
+  '3.8.6': of386,
   '3.9.3': of393,
   '3.9.4': of394,
   '3.9.5': of39,

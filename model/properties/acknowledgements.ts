@@ -84,7 +84,7 @@ export const historyBeforeNewLeader = {
 } as const satisfies PropertyRecord;
 
 /**
- * Followers that log a DIFF without applying it promise nothing: those of 3.4.14 to 3.8.5, and of the variants that take the steps of these
+ * Followers that log a DIFF without applying it promise nothing: those of 3.4.14 to 3.8.6, and of the variants that take the steps of these
  * releases. A history that has not even reached the log is for other properties to report.
  *
  * Source: ZOOKEEPER-3023; `Learner.syncWithLeader` since 3.9.3.

@@ -5,7 +5,7 @@ import { type PropertyRecord, statelessCheck } from './record.ts';
 /**
  * Every `badState` counts, in every release: what real servers merely log as a warning in the course of an undisturbed run is not observed as
  * one (the first proposal after a synchronisation; the first of an epoch; a late ACK; the second ACK of NEWLEADER). So those that are left
- * are bugs, of a variant or of a release: 3.8.0 takes the ACK of a proposal for that of NEWLEADER (ZOOKEEPER-4685), and up to 3.8.5 a
+ * are bugs, of a variant or of a release: 3.8.0 takes the ACK of a proposal for that of NEWLEADER (ZOOKEEPER-4685), and up to 3.8.6 a
  * COMMIT before UPTODATE finds no proposal (ZOOKEEPER-4394).
  *
  * Source: `ShouldNotBeTriggered` and `CheckDuringAction` of the TLA+ specifications, with their five classes.

@@ -146,6 +146,7 @@ const rules: Readonly<Record<Release, ServiceRules>> = {
   '3.8.0': of380,
   '3.8.4': of384,
   '3.8.5': of385,
+  '3.8.6': of385,
   '3.9.3': of393,
   '3.9.4': of395,
   '3.9.5': of395,

@@ -6,7 +6,7 @@
  */
 import { assert, AssertionError, type ConnectionId } from '../../../sim/index.ts';
 import { type LogRecord, recordOf, type Txn } from '../../server/database/record.ts';
-import { findHandler, leaderRole, editProposals } from '../../server/roles/leaderState.ts';
+import { leaderRole, editProposals } from '../../server/roles/leaderState.ts';
 import { queueItem } from '../leading/packetsToLearner.ts';
 import { stepDown } from '../leading/stepDown.ts';
 import { see } from '../membership/change.ts';
@@ -23,11 +23,14 @@ import { operationClass } from '../../server/sessions/operationClass.ts';
 import { passToSyncProcessor } from './syncProcessor.ts';
 import { OWN } from '../../server/sessions/sessionTracker.ts';
 
-/** @param connection - The learner that passed the request on; 0: a client of this server. */
+/**
+ * A write is proposed even if the learner that passed it on is gone by now: `LearnerHandler.run` only queues it.
+ *
+ * @param connection - That learner; 0: a client of this server.
+ */
 export function onSubmitted(self: Server, request: Request, connection: ConnectionId, out: ZabOutbox): void {
   if (self.role.kind === 'standalone') return prepareAlone(self, request, out);
   if (operationClass(request.operation) !== 'write') return onRead(self, request, connection, out);
-  if (connection !== 0 && findHandler(self, connection) === undefined) return; // Its learner is gone, and the client with it.
   const zxid = nextZxid(self, out);
   if (zxid === null) return; // The request is lost without an answer.
   const txn = txnOf(self, request, connection, zxid, out);

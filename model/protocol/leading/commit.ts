@@ -16,6 +16,7 @@ import { counterOf, type Zxid } from '../../zxid.ts';
 import { counts, isQuorumOf } from './acknowledgements.ts';
 import type { LeaderRole, Outstanding, Proposals } from '../../server/roles/leaderRole.ts';
 import { editProposals, leaderRole } from '../../server/roles/leaderState.ts';
+import { setReconfig } from '../../server/roles/reconfigState.ts';
 import { queueItem } from './packetsToLearner.ts';
 
 /** A server has logged a proposal. Proposals are committed strictly in their order. */
@@ -61,11 +62,17 @@ function observeUnknown({ outstanding }: Proposals, peer: number, zxid: Zxid, ou
 function tryToCommit(self: Server, index: number, proposal: Outstanding, out: ZabOutbox): boolean {
   const { record, acks, joint } = proposal;
   if (!(joint === null ? isQuorumOf(self, acks) : hasJointQuorum(self, joint, acks))) return false;
+  const { waiter } = self.reconfig;
+  // `Leader.propose` holds the leader's lock while it writes the pending configuration.
+  if (waiter?.kind === 'propose') {
+    setReconfig(self, { waiter: { ...waiter, delaysCommit: true } });
+    return false;
+  }
   if (joint === null || !isReconfig(record) || index > 0) {
     commit(self, index, undefined, out);
     return true;
   }
-  if (self.reconfig.waiter?.kind === 'commit') return false;
+  if (waiter?.kind === 'commit') return false;
   const next = membershipIn(record);
   const designated = designate(self, next, acks, leaderRole(self).proposals.outstanding.slice(1));
   if (!storeActive(self, next, { kind: 'commit', designated }, out)) commitReconfig(self, designated, out);
@@ -94,7 +101,7 @@ export function commitReconfig(self: Server, designated: number, out: ZabOutbox)
 }
 
 /** Later proposals may have their quorums already: they need fewer, or have waited for the files. */
-function commitFollowing(self: Server, out: ZabOutbox): void {
+export function commitFollowing(self: Server, out: ZabOutbox): void {
   for (;;) {
     const role = leaderRole(self);
     const [oldest] = role.proposals.outstanding;

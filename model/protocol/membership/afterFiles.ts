@@ -1,6 +1,6 @@
 /** The configuration files are written: the thread that waited for them continues. */
 import { assertNever } from '../../../sim/index.ts';
-import { commitReconfig } from '../leading/commit.ts';
+import { commitFollowing, commitReconfig } from '../leading/commit.ts';
 import { establishWith } from '../leading/packetsFromLearner.ts';
 import { readAgain } from '../learning/packetsFromLeader.ts';
 import { propose } from '../processors/prepProcessor.ts';
@@ -12,7 +12,8 @@ export function afterFiles(self: Server, waiter: Waiter, out: ZabOutbox): void {
   switch (waiter.kind) {
     case 'propose':
       out.resume('prep');
-      return propose(self, waiter.record, out);
+      propose(self, waiter.record, out);
+      return waiter.delaysCommit === true ? commitFollowing(self, out) : undefined;
     case 'commit':
       return commitReconfig(self, waiter.designated, out);
     case 'establish':

@@ -38,7 +38,8 @@ export interface FileWrite {
 
 /** The thread that waits for the configuration files, and what it does then. */
 export type Waiter =
-  | { readonly kind: 'propose'; readonly record: LogRecord }
+  /** `delaysCommit`: an earlier proposal has got its quorum meanwhile. */
+  | { readonly kind: 'propose'; readonly record: LogRecord; readonly delaysCommit?: true }
   | { readonly kind: 'commit' | 'establish'; readonly designated: number }
   | { readonly kind: 'learner' };
 

@@ -95,7 +95,7 @@ function hasOwnId({ id, config }: Server, myid: number, out: ZabOutbox): boolean
  * Source: `ZooKeeperServerMain.runFromConfig`, `ZooKeeperServer.startdata`, `setupRequestProcessors`.
  */
 export function startStandalone(self: Server, out: ZabOutbox): void {
-  self.role = { kind: 'standalone', hzxid: self.database.lastProcessedZxid };
+  self.role = { kind: 'standalone', hzxid: self.database.lastProcessedZxid, servesFromUs: self.elapsedUs };
   // `ZooKeeperServer.loadData` writes it, as for a leader.
   if (self.release.snapshotAsItLeads) saveSnapshot(self, 'started', out);
   out.listen(CLIENT_PORT);

@@ -24,7 +24,7 @@ export type Role =
   | LearnerRole
   | LeaderRole
   /** A server alone: it serves from its start on, and knows no election. `hzxid`: the last zxid given out. */
-  | { readonly kind: 'standalone'; readonly hzxid: Zxid };
+  | { readonly kind: 'standalone'; readonly hzxid: Zxid; readonly servesFromUs: number };
 
 /** One call of `FastLeaderElection.lookForLeader`. Null in the role until it begins: what arrives before waits, and counts. */
 export interface Election {

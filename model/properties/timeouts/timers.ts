@@ -129,10 +129,11 @@ function halfTickUs({ config, release }: Readonly<Server>, { step }: LeaderRole)
 }
 
 function ofSessions({ service, config }: Readonly<Server>, timers: Timers): Mistake | null {
-  const { tracker, local, lagging, abandoned } = service;
+  const { tracker, local, lagging, abandoned, containerCheck } = service;
+  const checkUs = containerCheck === 'shortened' ? ANY_LENGTH : config.process.containerCheckIntervalMs * 1_000;
   return (
     compared(timers, EXPIRY, tracker === null ? OFF : ANY_LENGTH) ??
-    compared(timers, CONTAINERS, tracker === null ? OFF : config.process.containerCheckIntervalMs * 1_000) ??
+    compared(timers, CONTAINERS, tracker === null ? OFF : checkUs) ??
     compared(timers, LOCAL_EXPIRY, local === null ? OFF : ANY_LENGTH) ??
     compared(timers, LAG, lagging.length === 0 ? OFF : ANY_LENGTH) ??
     compared(timers, NEXT_CONTAINER, abandoned.length === 0 ? OFF : ANY_LENGTH) ??

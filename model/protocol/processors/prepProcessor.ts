@@ -137,7 +137,7 @@ function prepareAlone(self: Server, request: Request, out: ZabOutbox): void {
 function nextZxidAlone(self: Server): Zxid {
   assert(self.role.kind === 'standalone', 'only a server alone counts its own zxids');
   const zxid: Zxid = self.role.hzxid + 1;
-  self.role = { kind: 'standalone', hzxid: zxid };
+  self.role = { kind: 'standalone', hzxid: zxid, servesFromUs: self.role.servesFromUs };
   return zxid;
 }
 

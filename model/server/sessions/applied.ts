@@ -5,6 +5,7 @@
  */
 import { resultAt, znodesFor } from '../configZnode.ts';
 import { dropClient, findClient } from './connection.ts';
+import { alignContainerCheck } from './containers.ts';
 import type { LogRecord, ServiceTxn } from '../database/record.ts';
 import type { Request, ServiceOperation } from '../message.ts';
 import { answerRead } from '../../znodes/requests/answerRead.ts';
@@ -35,7 +36,9 @@ export function onServiceApplied(self: Server, record: LogRecord, out: ZabOutbox
   const { outstanding, watches } = self.service;
   if (outstanding.records.length > 0) setService(self, { outstanding: withoutApplied(outstanding, zxid) });
   if (watches !== noWatches) fireWatches(self, application, out);
-  if (txn.type === 'service') noteSession(self, record, txn, out);
+  if (txn.type !== 'service') return;
+  noteSession(self, record, txn, out);
+  alignContainerCheck(self, application.tree, out);
 }
 
 export function fireWatches(self: Server, application: Application, out: ZabOutbox): void {

@@ -1,7 +1,7 @@
 /**
  * The leader deletes containers that have lost their last child, and znodes whose time to live is over.
  *
- * Source: `ContainerManager.checkContainers`, `getCandidates`.
+ * Source: `ContainerManager.start`, `checkContainers`, `getCandidates`; `LeaderZooKeeperServer.startup`.
  */
 import { Backlog } from '../../../sim/index.ts';
 import { znodesOf } from '../database/tree.ts';
@@ -10,15 +10,26 @@ import { pathsInOrder } from '../../znodes/requests/hashOrder.ts';
 import type { Server } from '../server.ts';
 import type { DataTree } from '../../znodes/tree/dataTree.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import { armContainerCheck, NEXT_CONTAINER, setService } from './serviceState.ts';
+import { armContainerCheck, CONTAINERS, NEXT_CONTAINER, setService } from './serviceState.ts';
 import { NO_SESSION } from './sessionId.ts';
 
 /** `znode.container.maxPerMinute` is 10,000. */
 const BETWEEN_DELETIONS_US = 6_000;
 
+/** ZooKeeper's timer runs since the leader began to serve. That begins to matter with the first znode that it could delete. */
+export function alignContainerCheck(self: Server, { containers, ttls }: DataTree, out: ZabOutbox): void {
+  const { role, service, config } = self;
+  if (containers.size + ttls.size === 0 || service.containerCheck !== 'idle' || service.tracker === null) return;
+  if ((role.kind !== 'leading' && role.kind !== 'standalone') || config.process.isOldRecording) return;
+  const intervalUs = config.process.containerCheckIntervalMs * 1_000;
+  out.setTimer(CONTAINERS, intervalUs - ((self.elapsedUs - role.servesFromUs) % intervalUs));
+  setService(self, { containerCheck: 'shortened' });
+}
+
 export function onContainerCheck(self: Server, out: ZabOutbox): void {
   if (self.service.tracker === null) return;
   armContainerCheck(self, out);
+  if (self.service.containerCheck === 'shortened') setService(self, { containerCheck: 'regular' });
   if (!isServing(self) || self.service.abandoned.length > 0) return;
   const paths = abandoned(znodesOf(self.database.tree), Math.floor(self.clockUs / 1_000));
   if (self.config.process.isOldRecording) for (const path of paths) deleteContainer(path, out);

@@ -30,6 +30,11 @@ export interface ServiceState {
   readonly lagging: Backlog<{ readonly record: LogRecord; readonly dueUs: number }>;
   /** Of a leader: containers that its last check found, and that it has not begun to delete. */
   readonly abandoned: Backlog<string>;
+  /**
+   * Of a leader: the timer of that check. `idle`: it runs since the first session, and has had nothing to look at. `shortened`: it ends at a
+   * whole number of intervals since the leader began to serve. `regular`: it began at such a time.
+   */
+  readonly containerCheck: 'idle' | 'shortened' | 'regular';
 }
 
 export const noService: ServiceState = {
@@ -41,6 +46,7 @@ export const noService: ServiceState = {
   isReadOnly: false,
   lagging: Backlog.empty(),
   abandoned: Backlog.empty(),
+  containerCheck: 'idle',
 };
 
 interface Serving {
@@ -64,8 +70,9 @@ export function setService(self: Pick<Serving, 'service'>, changes: Partial<Serv
     isReadOnly = before.isReadOnly,
     lagging = before.lagging,
     abandoned = before.abandoned,
+    containerCheck = before.containerCheck,
   } = changes;
-  self.service = { tracker, local, outstanding, touched, watches, isReadOnly, lagging, abandoned };
+  self.service = { tracker, local, outstanding, touched, watches, isReadOnly, lagging, abandoned, containerCheck };
 }
 
 export const EXPIRY = 'sessionExpiry';
@@ -93,6 +100,7 @@ export function takeOverSessions(self: Serving, out: ZabOutbox): void {
   if (sessions.size + containers.size + ttls.size === 0 || isOn(self.config, 'sessions-not-taken-over'))
     return;
   trackerOf(self, out);
+  setService(self, { containerCheck: 'regular' });
 }
 
 /** @returns The tracker of a leader. With the first session it begins to wait for the next full tick. */

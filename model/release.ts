@@ -156,7 +156,7 @@ export interface ReleaseRules {
   readonly readsSuffixes: boolean;
   /** The checksums of a snapshot that a start verifies: after the znodes, the digest (3.6.0) and the last zxid (3.9.0). Only for data directories. */
   readonly snapshotSeals: 1 | 2 | 3;
-  /** Whether a start whose currentEpoch is too low reads `currentEpoch.tmp` (ZOOKEEPER-4269; 3.5.10, 3.6.3, 3.7.1). Only for data directories. */
+  /** Whether a start whose currentEpoch is too low reads `currentEpoch.tmp` (ZOOKEEPER-4269; 3.5.10, 3.6.3, 3.7.1). */
   readonly adoptsEpochTmp: boolean;
   /** Whether a start deletes a last log of no bytes (ZOOKEEPER-2332; 3.9.3). Only for data directories. */
   readonly deletesEmptyLog: boolean;

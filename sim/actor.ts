@@ -165,8 +165,10 @@ export interface Outbox<V extends Vocabulary> {
    * Replaces the value of a named cell, atomically.
    *
    * @param when - `afterSuccess`: it fails if an operation that is still under way does, as if the process had waited for those.
+   * `byRename`: the value is written to the cell `NAME.tmp`, and renamed when the next sync completes. If the process ends before, the cell
+   * keeps its old value, and the later writes of cells have not happened. Any later write of the cell removes `NAME.tmp`.
    */
-  write(cell: string, value: V['stored'], when?: 'afterSuccess'): Ticket;
+  write(cell: string, value: V['stored'], when?: 'afterSuccess' | 'byRename'): Ticket;
   /** Writes a snapshot file whole. */
   save(file: string, value: V['stored']): Ticket;
   /** Writes a snapshot file that no `sync` makes durable: it is so when the operating system writes it back, 30 s later. */

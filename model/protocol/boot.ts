@@ -156,6 +156,7 @@ function readDisk(
   self.currentEpoch = epochCell(disk, 'currentEpoch') ?? epochOfLog;
   self.acceptedEpoch = epochCell(disk, 'acceptedEpoch') ?? epochOfLog;
   adoptMarkedEpoch(self, disk, epochOfLog, out);
+  adoptTemporaryEpoch(self, disk, epochOfLog, out);
   mendForVariants(self, epochOfLog);
   if (epochOfLog > self.currentEpoch || self.currentEpoch > self.acceptedEpoch)
     return refuse('epochsInconsistent', out);
@@ -189,6 +190,15 @@ function adoptMarkedEpoch(
   self.currentEpoch = epochOfLog;
   out.write('currentEpoch', epochOfLog);
   out.write('updatingEpoch', 0);
+  out.sync();
+}
+
+/** The process died after its snapshot, and before it had renamed the file with the epoch into place (ZOOKEEPER-4269). */
+function adoptTemporaryEpoch(self: Server, disk: DiskContents<ZabStored>, epochOfLog: number, out: ZabOutbox): void {
+  const epoch = epochCell(disk, 'currentEpoch.tmp');
+  if (!self.release.adoptsEpochTmp || epoch === undefined || epochOfLog <= self.currentEpoch) return;
+  self.currentEpoch = epoch;
+  out.write('currentEpoch', epoch);
   out.sync();
 }
 
@@ -251,7 +261,7 @@ function refuse(reason: BootRefusal, out: ZabOutbox, exitCode = 1): false {
 
 function epochCell(
   disk: DiskContents<ZabStored>,
-  name: 'currentEpoch' | 'acceptedEpoch' | 'updatingEpoch',
+  name: 'currentEpoch' | 'currentEpoch.tmp' | 'acceptedEpoch' | 'updatingEpoch',
 ): number | undefined {
   const value = disk.cells[name];
   return typeof value === 'number' ? value : undefined;

@@ -147,7 +147,29 @@ function writeBack<Stored>(disk: Disk<Stored>, untilUs: number): Disk<Stored> {
 
 /** @returns The disk as if the operation with this ticket, and all after it, had never been asked for. */
 export function withoutOperationsFrom<Stored>(disk: Disk<Stored>, ticket: Ticket): Disk<Stored> {
-  const left = disk.unsynced.toJSON().filter((operation) => operation.ticket < ticket);
+  return withUnsynced(
+    disk,
+    disk.unsynced.toJSON().filter((operation) => operation.ticket < ticket),
+  );
+}
+
+/** @returns The cell in which a value is before it is renamed into place. */
+export const temporaryCell = (name: string): string => `${name}.tmp`;
+
+/** @returns The disk of a process that has ended before it could rename a cell into place, or begin with the next one. */
+export function withoutRenames<Stored>(disk: Disk<Stored>): Disk<Stored> {
+  const operations = disk.unsynced.toJSON();
+  const index = operations.findIndex(({ awaitsRename }) => awaitsRename === true);
+  const first = operations[index];
+  if (first === undefined) return disk;
+  return withUnsynced(disk, [
+    ...operations.slice(0, index),
+    { ...first, name: temporaryCell(first.name), awaitsRename: false },
+    ...operations.slice(index + 1).filter(({ kind }) => kind !== 'write'),
+  ]);
+}
+
+function withUnsynced<Stored>(disk: Disk<Stored>, left: readonly UnsyncedOperation<Stored>[]): Disk<Stored> {
   return {
     contents: left.reduce(applyOperation, disk.durable),
     durable: disk.durable,
@@ -219,13 +241,15 @@ function applyOtherOperation<Stored>(
       );
     }
     case 'write':
-      return withCells(contents, withEntry(cells, name, value), markName(unreadableCells, name, isDamaged));
+      return withCells(
+        contents,
+        withEntry(withoutEntry(cells, temporaryCell(name)), name, value),
+        markName(unreadableCells, name, isDamaged),
+      );
     case 'save':
       return withFiles(contents, withEntry(files, name, value), markName(unreadableFiles, name, isDamaged));
-    case 'remove': {
-      const { [name]: _removed, ...others } = files;
-      return withFiles(contents, others, markName(unreadableFiles, name, false));
-    }
+    case 'remove':
+      return withFiles(contents, withoutEntry(files, name), markName(unreadableFiles, name, false));
   }
 }
 
@@ -278,6 +302,12 @@ export function markName(marked: readonly string[], name: string, isMarked: bool
   if (marked.includes(name) === isMarked) return marked;
   if (!isMarked) return marked.filter((other) => other !== name);
   return [...marked, name].sort((a, b) => (a < b ? -1 : 1));
+}
+
+function withoutEntry<T>(record: Readonly<Record<string, T>>, name: string): Readonly<Record<string, T>> {
+  if (!Object.hasOwn(record, name)) return record;
+  const { [name]: _removed, ...others } = record;
+  return others;
 }
 
 /** Tuned: a literal with a spread and a computed name is slow. Only `__proto__` needs one: it cannot be assigned. */

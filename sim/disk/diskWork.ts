@@ -17,14 +17,15 @@ export function changeDisk(
   name: string,
   length: number,
   value: unknown,
-  isNeverSynced = false,
+  manner?: 'neverSynced' | 'byRename',
 ): void {
   const failed = countFailure(process, kind);
   if (!failed)
     process.disk = applyToDisk(process.disk, {
       ticket,
       atUs: world.nowUs,
-      isNeverSynced,
+      isNeverSynced: manner === 'neverSynced',
+      awaitsRename: manner === 'byRename',
       kind,
       name,
       length,

@@ -12,6 +12,8 @@ export interface UnsyncedOperation<Stored> {
   readonly atUs: number;
   /** A file that its process never syncs: no sync of others makes it durable. */
   readonly isNeverSynced: boolean;
+  /** A cell that has its new value for good only when a sync covers it. */
+  readonly awaitsRename?: boolean;
   readonly kind: Exclude<DiskOperationKind, 'sync'>;
   /** Cell or file name; empty for the log. */
   readonly name: string;

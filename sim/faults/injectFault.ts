@@ -2,7 +2,7 @@
 import type { ProcessId } from '../actor.ts';
 import { assertNever } from '../assert.ts';
 import { EVENT, type PendingEvent } from '../kernel/event.ts';
-import { losePower, writtenBack } from '../disk/disk.ts';
+import { losePower, withoutRenames, writtenBack } from '../disk/disk.ts';
 import { disturbDisk } from './diskFaults.ts';
 import type { Fault, FaultOf, Target, Unsynced } from './fault.ts';
 import { flap } from './flap.ts';
@@ -123,7 +123,7 @@ function kill(world: AnyWorld, process: Process): void {
 
 function powerOff(world: AnyWorld, process: Process, unsynced: Unsynced): void {
   if (!process.isHostUp) return;
-  const before = writtenBack(process.disk, world.nowUs);
+  const before = withoutRenames(writtenBack(process.disk, world.nowUs));
   const { length } = before.unsynced;
   const reached = unsynced === 'lost' || length === 0 ? 0 : reachedDisk(world, process.id, length);
   const { disk, lost, torn } = losePower(before, reached, unsynced === 'torn');

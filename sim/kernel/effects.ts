@@ -86,11 +86,11 @@ function applyOtherEffect(world: AnyWorld, process: Process, kind: OtherEffect, 
     case 'write':
       if (first === 1 && isFailing(world, process))
         return completeLater(world, process, 'write', second, true);
-      return changeDisk(world, process, 'write', second, name, 0, payload);
+      return changeDisk(world, process, 'write', second, name, 0, payload, first === 2 ? 'byRename' : undefined);
     case 'save':
       return changeDisk(world, process, 'save', second, name, 0, payload);
     case 'saveUnsynced':
-      return changeDisk(world, process, 'save', second, name, 0, payload, true);
+      return changeDisk(world, process, 'save', second, name, 0, payload, 'neverSynced');
     case 'remove':
       return changeDisk(world, process, 'remove', second, name, 0, undefined);
     case 'sync':

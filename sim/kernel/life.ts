@@ -11,6 +11,7 @@ import { failureReported } from '../disk/disk.ts';
 import { probeLater } from '../network/keepAlive.ts';
 import { EVENT } from './event.ts';
 import { lookupsAtStart } from '../network/names.ts';
+import { withoutRenames } from '../disk/disk.ts';
 import { abandonSave } from '../disk/diskWork.ts';
 import { NOTHING_DRAWN, type Process } from './process.ts';
 import type { AnyWorld } from './anyWorld.ts';
@@ -57,6 +58,7 @@ export function beginLife(world: AnyWorld, process: Process, argument: unknown):
 export function endLife(world: AnyWorld, process: Process, peers: 'reset' | 'silent'): void {
   const { id } = process;
   if (peers === 'reset') abandonSave(world, process);
+  process.disk = withoutRenames(process.disk);
   process.state = null;
   process.isPaused = false;
   process.timers = [];

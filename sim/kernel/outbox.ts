@@ -116,8 +116,8 @@ export class EffectOutbox implements Outbox<Vocabulary> {
     return this.addDiskOperation('truncate', length, '', null);
   }
 
-  write(cell: string, value: unknown, when?: 'afterSuccess'): Ticket {
-    return this.addDiskOperation('write', when === undefined ? 0 : 1, cell, value);
+  write(cell: string, value: unknown, when?: 'afterSuccess' | 'byRename'): Ticket {
+    return this.addDiskOperation('write', when === undefined ? 0 : when === 'afterSuccess' ? 1 : 2, cell, value);
   }
 
   save(file: string, value: unknown): Ticket {

@@ -56,7 +56,7 @@ export function joinEpoch(self: Server, sid: number, lastAccepted: number, out: 
     needed: neededForQuorum(self.config.quorum),
   });
   const isForgotten = isOn(self.config, 'forget-accepted-epoch');
-  if (!isForgotten) out.write('acceptedEpoch', promised);
+  if (!isForgotten) out.write('acceptedEpoch', promised, 'byRename');
   setLeader(self, { epoch: promised, step: 'storingAcceptedEpoch', ticket: out.sync() });
   return false;
 }
@@ -89,7 +89,7 @@ export function joinEpochAck(
 /** The epoch is accepted by a quorum: it is stored as current. The threads of the learners need not wait for that. */
 export function finishElection(self: Server, out: ZabOutbox): void {
   const role = leaderRole(self);
-  if (!isOn(self.config, 'forget-current-epoch')) out.write('currentEpoch', role.epoch);
+  if (!isOn(self.config, 'forget-current-epoch')) out.write('currentEpoch', role.epoch, 'byRename');
   setLeader(self, { isElectionFinished: true, step: 'storingCurrentEpoch', ticket: out.sync() });
 }
 

@@ -118,7 +118,7 @@ export function onLeaderInfo(self: Server, { epoch }: PacketOf<'leaderInfo'>, ou
     self.acceptedEpoch = epoch;
     return answerEpoch(self, next, out);
   }
-  out.write('acceptedEpoch', epoch);
+  out.write('acceptedEpoch', epoch, 'byRename');
   setLearner(self, { stage: next, ticket: out.sync() });
 }
 

@@ -1,6 +1,6 @@
 /**
  * The files of a server's configurations: `zoo.cfg.dynamic.<version>`, the line of `zoo.cfg` that names it, and `zoo.cfg.dynamic.next`. Each is
- * replaced atomically and synced before the next is begun, so a crash can fall between any two.
+ * synced and renamed into place before the next is begun, so a crash can fall between any two.
  *
  * Source: `QuorumPeerConfig.writeDynamicConfig`, `editStaticConfig`, `parse`; `QuorumPeerMain.runFromConfig`.
  */
@@ -114,7 +114,7 @@ function writeOne(self: Server, out: ZabOutbox): void {
   // `finishWrites` does not wait for the writes before. If one of them fails, a restart needs the pending configuration.
   const isGuarded = self.reconfig.underWay.length > 0 && !isOn(self.config, 'config-write-may-fail');
   const tickets = isNeeded
-    ? [out.write(name, { type: 'configFile', membership, source: self.config.source }), out.sync()]
+    ? [out.write(name, { type: 'configFile', membership, source: self.config.source }, 'byRename'), out.sync()]
     : [isGuarded ? out.write(name, 0, 'afterSuccess') : out.write(name, 0)];
   const underWay = [...self.reconfig.underWay, ...tickets.map((ticket) => ({ ticket, isNeeded }))];
   setReconfig(self, { writes, underWay });

@@ -111,7 +111,7 @@ function takeStep(self: Server, step: NewLeaderStep, out: ZabOutbox): number | n
         self.currentEpoch = stage.epoch;
         return null;
       }
-      out.write('currentEpoch', stage.epoch);
+      out.write('currentEpoch', stage.epoch, 'byRename');
       return out.sync();
     case 'startPipeline':
       editSyncProcessor(self).isBroken = false;

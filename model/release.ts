@@ -73,6 +73,8 @@ export interface ReleaseRules {
   readonly reloadsUnlessRunning: boolean;
   /** Whether a server whose log cannot be written exits (until 3.4.8); later releases end its role (ZOOKEEPER-1907, 2247). */
   readonly exitsWithoutLog: boolean;
+  /** Whether the log writer of a follower dies when it acknowledges to a leader that is gone (3.7.0 to 3.9.2; ZOOKEEPER-4409). */
+  readonly ackNeedsSocket: boolean;
   /** Records that the log writer syncs at once, at most. */
   readonly batchMax: number;
   /** Whether a start with the marker `updatingEpoch` adopts the epoch of the last zxid (3.4.6 to 3.4.14). */
@@ -158,7 +160,7 @@ export interface ReleaseRules {
   readonly snapshotSeals: 1 | 2 | 3;
   /** Whether a start whose currentEpoch is too low reads `currentEpoch.tmp` (ZOOKEEPER-4269; 3.5.10, 3.6.3, 3.7.1). */
   readonly adoptsEpochTmp: boolean;
-  /** Whether a start deletes a last log of no bytes (ZOOKEEPER-2332; 3.9.3). Only for data directories. */
+  /** Whether a last log of no bytes is deleted; before, the log cannot be read then (ZOOKEEPER-2332; 3.9.3). */
   readonly deletesEmptyLog: boolean;
   /** Whether a start refuses snapshots in `dataLogDir`, and logs outside it (ZOOKEEPER-2967; 3.4.12, 3.5.4). Only for data directories. */
   readonly checksFolders: boolean;
@@ -177,6 +179,7 @@ const of39: ReleaseRules = {
   databaseAtEnd: 'drainedFirst',
   reloadsUnlessRunning: false,
   exitsWithoutLog: false,
+  ackNeedsSocket: false,
   batchMax: 1_000,
   honoursEpochMark: false,
   halfSnapshotKept: false,
@@ -236,6 +239,7 @@ const of385: ReleaseRules = {
   findsOrphans: true,
   newLeaderSteps: ['snapshotIfNeeded', 'startPipeline', 'logAll', 'epoch', 'ack'],
   databaseAtEnd: 'notDrained',
+  ackNeedsSocket: true,
   snapshotSeals: 2,
   deletesEmptyLog: false,
 };
@@ -251,10 +255,10 @@ const of380: ReleaseRules = {
 
 const of384: ReleaseRules = { ...of380, name: '3.8.4' };
 const of37: ReleaseRules = { ...of380, name: '3.7.2' };
-const of36: ReleaseRules = { ...of380, name: '3.6.4' };
+const of36: ReleaseRules = { ...of380, name: '3.6.4', ackNeedsSocket: false };
 
 const of35: ReleaseRules = {
-  ...of380,
+  ...of36,
   name: '3.5.9',
   newLeaderSteps: ['snapshotIfNeeded', 'epoch', 'ack'],
   connectRetryMs: 1_000,

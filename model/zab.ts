@@ -62,6 +62,7 @@ import type { ZabMessage } from './server/message.ts';
 import { CLIENT_PORT, QUORUM_PORT } from './configuration/ports.ts';
 import { onQueued, onSynced } from './protocol/processors/commitProcessor.ts';
 import { catchUp, onCommitArrived } from './protocol/processors/lag.ts';
+import { onAppendFailed } from './protocol/processors/logFile.ts';
 import { onOwnRequest, onSubmitted } from './protocol/processors/prepProcessor.ts';
 import { onEndOfLog, onFlushed, onSnapshotWritten, onToLog } from './protocol/processors/syncProcessor.ts';
 import { copyServer, newServer, type Server, type ZabProcess } from './server/server.ts';
@@ -231,6 +232,7 @@ function onDisk(
     const waiter = onFileDone(self, ticket, failed, out);
     return waiter === null ? undefined : afterFiles(self, waiter, out);
   }
+  if (failed && operation === 'append') onAppendFailed(self);
   const isFlush = syncProcessor.flushing?.ticket === ticket;
   const isOfRole = 'ticket' in role && role.ticket === ticket;
   if (!isFlush && !isOfRole) {

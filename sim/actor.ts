@@ -157,8 +157,13 @@ export interface Outbox<V extends Vocabulary> {
    */
   setTimer(timer: string, delayUs: number, key?: number): void;
   cancelTimer(timer: string, key?: number): void;
-  /** Appends a record to the log. Like every disk operation: visible at once, durable after a later `sync` completes. */
-  append(record: V['stored']): Ticket;
+  /**
+   * Appends a record to the log. Like every disk operation: visible at once, durable after a later `sync` completes.
+   *
+   * @param emptyFile - For a record that begins a new file, which is created even on a full disk. The cell of this name is 1 if the append
+   * is the first to fail, and 0 again once such an append succeeds.
+   */
+  append(record: V['stored'], emptyFile?: string): Ticket;
   /** Cuts the log to its first `length` records. */
   truncate(length: number): Ticket;
   /**

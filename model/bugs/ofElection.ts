@@ -93,7 +93,7 @@ export const ofElection = {
       'Observers count towards the quorums that choose and accept a new epoch, although they have no vote.',
     history: { introduced: ['3.4.0'], fixed: ['3.4.13', '3.5.4', '3.6.0'] },
     release: '3.4.9',
-    fix: { order: 14, rules: ['observersJoinEpoch', 'observersAckHistory'] },
+    fix: { order: 15, rules: ['observersJoinEpoch', 'observersAckHistory'] },
   },
   'ZOOKEEPER-1144': {
     title: "the leader's own ACK does not start it",

@@ -13,7 +13,7 @@ export const ofReleases = {
       'A starting server never joins the running leader if the running servers report different votes for that leader.',
     history: { seenIn: '3.4.0', fixed: ['3.4.6', '3.5.0'] },
     release: '3.4.5',
-    fix: { order: 15, rules: ['votesOfEpoch', 'votesHaveVersion', 'wholeVotesCompared'] },
+    fix: { order: 16, rules: ['votesOfEpoch', 'votesHaveVersion', 'wholeVotesCompared'] },
     isScored: true,
   },
   'ZOOKEEPER-3104': {
@@ -38,12 +38,19 @@ export const ofReleases = {
     release: '3.8.0',
     fix: { order: 8, rules: ['newLeaderSteps'], from: ['3.8.0'], to: '3.8.5' },
   },
+  'ZOOKEEPER-4409': {
+    sentence:
+      'The thread that writes the log of a follower dies when it acknowledges to a leader that is gone, so transactions in its queue are applied but never logged, and a restart loses them.',
+    history: { introduced: ['3.7.0'], fixed: ['3.9.3'] },
+    release: '3.8.0',
+    fix: { order: 11, rules: ['ackNeedsSocket'] },
+  },
   'ZOOKEEPER-4925': {
     sentence:
       'A follower leaves the transactions that it catches up on out of its list of recent commits, so as leader it makes other servers skip or truncate them.',
     history: { introduced: ['3.9.3'], fixed: ['3.9.4'] },
     release: '3.9.3',
-    fix: { order: 11, rules: ['committedLogFilledInSync', 'gapsRefused', 'committedLogExtra'] },
+    fix: { order: 12, rules: ['committedLogFilledInSync', 'gapsRefused', 'committedLogExtra'] },
   },
   // In 3.4.11 as part of ZOOKEEPER-2774.
   'ZOOKEEPER-1366': {
@@ -51,7 +58,7 @@ export const ofReleases = {
       'A new leader measures its wait for followers by the wall clock, so it waits that much longer if the clock is set back.',
     history: { seenIn: '3.4.0', fixed: ['3.4.11', '3.5.1', '3.6.0'] },
     release: '3.4.9',
-    fix: { order: 16, rules: ['waitsByWallClock'] },
+    fix: { order: 17, rules: ['waitsByWallClock'] },
   },
   'ZOOKEEPER-2872': {
     sentence:
@@ -65,7 +72,7 @@ export const ofReleases = {
       'A server that connects to a host which does not answer holds up its votes to all other servers until that attempt times out.',
     history: { seenIn: '3.2.0', fixed: ['3.5.8', '3.6.1', '3.7.0'] },
     release: '3.5.7',
-    fix: { order: 20, rules: ['dialBlocks'] },
+    fix: { order: 21, rules: ['dialBlocks'] },
   },
   'ZOOKEEPER-3829': {
     sentence:
@@ -74,36 +81,42 @@ export const ofReleases = {
     ids: [3814, 3830, 3842],
     release: '3.5.8',
     profile: 'reconfig',
-    fix: { order: 22, rules: ['seesWhenDisabled'] },
+    fix: { order: 23, rules: ['seesWhenDisabled'] },
   },
   'ZOOKEEPER-4846': {
     sentence:
       'A restarting server that replays a create on a snapshot does not notice that the znode exists already, if its parent does not list it.',
     history: { seenIn: '3.3.0', fixed: ['3.8.5', '3.9.4'] },
-    fix: { order: 12, rules: ['findsOrphans'] },
+    fix: { order: 13, rules: ['findsOrphans'] },
   },
   'ZOOKEEPER-1506': {
     sentence:
       'A server looks up the host names of the others only as it starts, so it keeps connecting to an address that has changed.',
     history: { seenIn: '3.3.0', fixed: ['3.4.7', '3.5.1', '3.6.0'] },
-    fix: { order: 17, rules: ['looksUpNames'] },
+    fix: { order: 18, rules: ['looksUpNames'] },
   },
   'ZOOKEEPER-2164': {
     sentence:
       'A server that lists itself as 0.0.0.0 gives that address to the others, which then cannot connect back to it.',
     history: { introduced: ['3.5.0'], fixed: ['3.5.8', '3.6.1', '3.7.0'] },
-    fix: { order: 18, rules: ['skipsWildcards'] },
+    fix: { order: 19, rules: ['skipsWildcards'] },
   },
   'ZOOKEEPER-1633': {
     sentence: 'A server closes election connections from servers of 3.5, whose first message it cannot read.',
     history: { seenIn: '3.4.0', fixed: ['3.4.6', '3.5.0'] },
-    fix: { order: 19, rules: ['handshake'], from: ['3.4.5'], to: '3.4.9' },
+    fix: { order: 20, rules: ['handshake'], from: ['3.4.5'], to: '3.4.9' },
+  },
+  'ZOOKEEPER-2332': {
+    sentence:
+      'A server whose newest log is an empty file, as after a full disk, cannot read its log, so it neither votes nor starts.',
+    history: { seenIn: '3.4.5', fixed: ['3.9.3'] },
+    fix: { order: 24, rules: ['deletesEmptyLog'] },
   },
   // That issue added a feature, and shortened the wait with it.
   'ZOOKEEPER-3140': {
     sentence:
       'A follower whose leader does not listen yet waits a second before it tries again, so no leader is established if initLimit × tickTime is a second or less.',
     history: { seenIn: '3.3.0', fixed: ['3.6.0'] },
-    fix: { order: 21, rules: ['connectRetryMs', 'connectWithinSyncLimit'] },
+    fix: { order: 22, rules: ['connectRetryMs', 'connectWithinSyncLimit'] },
   },
 } as const satisfies Record<string, DescribedBug>;

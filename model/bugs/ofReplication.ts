@@ -185,7 +185,7 @@ export const ofReplication = {
     history: { seenIn: '3.4.3', fixed: ['3.4.6', '3.5.0'] },
     needsRelease: true,
     release: '3.4.5',
-    fix: { order: 13, rules: ['observersMissCommits'] },
+    fix: { order: 14, rules: ['observersMissCommits'] },
   },
   'no-trunc': {
     title: 'a learner never truncates its log',

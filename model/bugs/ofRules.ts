@@ -129,10 +129,6 @@ export const ofRules = {
     sentence: 'A server ignores the file currentEpoch.tmp, which a crash has left with its new epoch.',
     history: { seenIn: '3.4.5', fixed: ['3.5.10', '3.6.3', '3.7.1', '3.8.0'] },
   },
-  deletesEmptyLog: {
-    sentence: 'A server does not start if its last log is an empty file, as after a full disk.',
-    history: { seenIn: '3.4.5', fixed: ['3.9.3'] },
-  },
   checksFolders: {
     sentence: 'A server ignores logs and snapshots that are in the wrong folder, and starts without them.',
     history: { seenIn: '3.4.5', fixed: ['3.4.12', '3.5.4', '3.6.0'] },

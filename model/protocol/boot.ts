@@ -20,6 +20,7 @@ import { emptyTree } from '../server/database/tree.ts';
 import { lookForLeader } from './election/lookForLeader.ts';
 import { writeConfigZnode } from '../server/configZnode.ts';
 import { loadConfigurations } from './membership/files.ts';
+import { EMPTY_LOG } from './processors/logFile.ts';
 import { isMember } from '../configuration/membership.ts';
 import type { ZabStored } from '../server/message.ts';
 import type { BootRefusal } from '../server/recoveryObservation.ts';
@@ -141,6 +142,7 @@ function readDisk(
   const refusal =
     refusalOf(self, disk) ?? (cannotReadLog(self, newestZxid(self.snapshots), out) ? 'recordTooLarge' : null);
   if (refusal !== null) return refuse(refusal, out);
+  if (disk.cells[EMPTY_LOG] === 1) out.write(EMPTY_LOG, 0);
   if (self.log.length < disk.log.length) out.truncate(self.log.length);
   const isFresh = self.snapshots.length === 0 && self.log.length === 0;
   self.isUntrusted = isFresh && isUntrusted;
@@ -194,7 +196,12 @@ function adoptMarkedEpoch(
 }
 
 /** The process died after its snapshot, and before it had renamed the file with the epoch into place (ZOOKEEPER-4269). */
-function adoptTemporaryEpoch(self: Server, disk: DiskContents<ZabStored>, epochOfLog: number, out: ZabOutbox): void {
+function adoptTemporaryEpoch(
+  self: Server,
+  disk: DiskContents<ZabStored>,
+  epochOfLog: number,
+  out: ZabOutbox,
+): void {
   const epoch = epochCell(disk, 'currentEpoch.tmp');
   if (!self.release.adoptsEpochTmp || epoch === undefined || epochOfLog <= self.currentEpoch) return;
   self.currentEpoch = epoch;
@@ -245,6 +252,7 @@ function refusalOf(self: Server, disk: DiskContents<ZabStored>): BootRefusal | n
   if (self.snapshots.length === 0 && disk.log.length > 0 && needsSnapshot) return 'logWithoutSnapshot';
   if (disk.unreadableCells.some((name) => name === 'currentEpoch' || name === 'acceptedEpoch'))
     return 'epochUnreadable';
+  if (disk.cells[EMPTY_LOG] === 1 && !self.release.deletesEmptyLog) return 'logEmpty';
   const damaged = disk.unreadableRecords;
   if (damaged.length === 0) return null;
   if ((damaged[0] as number) < disk.log.length - 1) return 'logCorrupt';

@@ -7,6 +7,7 @@
 import { assert } from '../../sim/index.ts';
 import { fromSnapshot, refusedInReplay, replayed, restored } from '../server/database/database.ts';
 import { lookForLeader } from './election/lookForLeader.ts';
+import { hasRetry } from './processors/logFile.ts';
 import { editSyncProcessor } from '../server/roles/syncProcessorState.ts';
 import { takeRandom } from '../server/random.ts';
 import {
@@ -43,6 +44,7 @@ export function endRole(self: Server, ending: Ending, when: 'now' | 'atTheNextLo
 export function leaveRole(self: Server, out: ZabOutbox): void {
   const ending = endingOf(self);
   const { databaseAtEnd } = self.release;
+  if (hasEmptyLog(self)) return stopAtEmptyLog(self, out);
   if (ending.discardsDatabase && !reload(self)) return stopLooking(self, out);
   if (!ending.wasRunning) {
     if (self.release.reloadsUnlessRunning) reload(self);
@@ -53,7 +55,7 @@ export function leaveRole(self: Server, out: ZabOutbox): void {
   if (!ending.isLeader && databaseAtEnd === 'replayedFirst') fastForward(self, out);
   const { waitingCount, batch, flushing, isBroken } = self.syncProcessor;
   const isIdle = waitingCount === 0 && batch.length === 0 && flushing === null;
-  if (isIdle || isBroken) return onDrained(self, out);
+  if ((isIdle || isBroken) && !hasRetry(self)) return onDrained(self, out);
   editSyncProcessor(self).isEnding = true;
   out.post('sync', { type: 'endOfLog' });
 }
@@ -65,6 +67,7 @@ function endingOf({ ending }: Server): Ending {
 
 /** The sync processor has written all that was handed to it, or has died. */
 export function onDrained(self: Server, out: ZabOutbox): void {
+  if (hasEmptyLog(self)) return stopAtEmptyLog(self, out);
   // Each election then fails before it begins, as in `stopLooking`.
   if (cannotReadLog(self, self.database.lastProcessedZxid, out)) return leaveForElection(self, out);
   const { databaseAtEnd } = self.release;
@@ -131,6 +134,15 @@ function observeGap(self: Server, zxid: Zxid, out: ZabOutbox): void {
 /** The database cannot be loaded: each election fails before it begins, and the server never votes again. Source: `QuorumPeer.run`. */
 function stopLooking(self: Server, out: ZabOutbox): void {
   observeGap(self, self.log.last()?.record.zxid ?? 0, out);
+  leaveForElection(self, out);
+}
+
+const hasEmptyLog = ({ syncProcessor: { isBroken, failure } }: Server): boolean =>
+  isBroken && failure?.hasEmptyFile === true;
+
+/** The same where a file of the log has no header (ZOOKEEPER-2332). Source: `FileTxnLog.FileTxnIterator.goToNextLog`. */
+function stopAtEmptyLog(self: Server, out: ZabOutbox): void {
+  out.observe({ kind: 'logUnreadable' });
   leaveForElection(self, out);
 }
 

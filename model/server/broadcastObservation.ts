@@ -73,6 +73,16 @@ export const broadcastEvents = {
       count,
     },
   },
+  logWriterDied: {
+    description:
+      'The log writer of a follower has died because its leader is gone. What waits for it is never logged (ZOOKEEPER-4409).',
+    fields: { zxid: transaction('the last transaction that it has logged') },
+  },
+  logUnreadable: {
+    description:
+      'A server cannot read its log, whose newest file is empty, and never votes again (ZOOKEEPER-2332).',
+    fields: {},
+  },
   /** The server does what its release does about it. */
   badState: {
     plainName: 'protocolViolation',

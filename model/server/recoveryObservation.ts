@@ -36,6 +36,7 @@ const bootRefusals = [
   'logWithoutSnapshot',
   'logGap', // The log lacks transactions between two of one epoch (3.9.4).
   'logCorrupt', // A record inside the log cannot be read.
+  'logEmpty', // The newest file of the log has no bytes (until 3.9.3).
   'noValidSnapshot',
   'epochUnreadable', // A file `currentEpoch` or `acceptedEpoch` holds no number.
   'myidTaken', // Its `myid` is that of another server.

@@ -117,8 +117,23 @@ export interface SyncProcessor {
   readonly isBroken: boolean;
   /** Up to here the file has what memory says it has: every append before has completed. */
   readonly soundLength: number;
+  /** What an I/O error has left behind; null if there was none. */
+  readonly failure: LogFailure | null;
+  /** The thread of a former role has died with records in its queue: those that it would have acknowledged on this connection. */
+  readonly dead: { readonly connection: ConnectionId } | null;
   /** The faults that keep the thread waiting, by name. */
   readonly stalls: readonly string[];
+}
+
+export interface LogFailure {
+  /** How many appends have failed, of a write that is still under way. They are its last ones. */
+  readonly failedAppends: number;
+  /** Records that could not be written, and are still in the buffer of the file. */
+  readonly buffered: readonly StoredRecord[];
+  /** Whether the end of the role has tried to write them. */
+  readonly isRetried: boolean;
+  /** The newest file of the log has no bytes, and the release cannot read such a log. */
+  readonly hasEmptyFile: boolean;
 }
 
 /** A client's connection here. */
@@ -307,6 +322,8 @@ const newSyncProcessor: SyncProcessor = {
   followsGap: false,
   isEnding: false,
   isBroken: false,
+  failure: null,
+  dead: null,
   soundLength: 0,
   stalls: [],
 };

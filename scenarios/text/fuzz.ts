@@ -7,6 +7,7 @@ export const refusals: Readonly<Record<BootRefusal, string>> = {
   epochsInconsistent: 'its epoch files are older than its log',
   recordTooLarge: 'a transaction in its log is too large',
   logWithoutSnapshot: 'it has a log but no snapshot',
+  logEmpty: 'the newest file of its log is empty',
   logGap: 'transactions are missing in its log',
   logCorrupt: 'its log is damaged',
   myidTaken: 'its myid is that of another server',

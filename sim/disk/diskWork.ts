@@ -35,6 +35,24 @@ export function changeDisk(
   completeLater(world, process, kind, ticket, failed);
 }
 
+/** Notes in a cell whether the append that comes next leaves its new file empty. A process that has had an error creates none. */
+export function createLogFile(world: AnyWorld, process: Process, ticket: Ticket, name: string): void {
+  const { condition, contents } = process.disk;
+  const isEmpty = failsNow(condition, 'append');
+  if (condition.isLogBroken || isEmpty === (contents.cells[name] === 1)) return;
+  process.disk = applyToDisk(process.disk, {
+    ticket,
+    atUs: world.nowUs,
+    isNeverSynced: false,
+    awaitsRename: false,
+    kind: 'write',
+    name,
+    length: 0,
+    value: Number(isEmpty),
+    isDamaged: false,
+  });
+}
+
 export function sync(world: AnyWorld, process: Process, ticket: Ticket): void {
   completeLater(world, process, 'sync', ticket, countFailure(process, 'sync'));
 }

@@ -9,7 +9,7 @@ import { block, clear, post, resume } from './channels.ts';
 import { newConnection } from '../network/connectionState.ts';
 import { closeEnd, sendSegment } from '../network/sendSegments.ts';
 import { subjectOfSegment } from '../randomness/decisions.ts';
-import { changeDisk, completeLater, isFailing, sync } from '../disk/diskWork.ts';
+import { changeDisk, completeLater, createLogFile, isFailing, sync } from '../disk/diskWork.ts';
 import { EVENT } from './event.ts';
 import { keepAlive } from '../network/keepAlive.ts';
 import { drawLatency, isConstant } from '../network/latency.ts';
@@ -80,13 +80,23 @@ function applyOtherEffect(world: AnyWorld, process: Process, kind: OtherEffect, 
       process.listening = process.listening.filter((port) => port !== name);
       return;
     case 'append':
-      return changeDisk(world, process, 'append', second, name, 0, payload);
+      if (name !== '') createLogFile(world, process, second, name);
+      return changeDisk(world, process, 'append', second, '', 0, payload);
     case 'truncate':
       return changeDisk(world, process, 'truncate', second, name, first, undefined);
     case 'write':
       if (first === 1 && isFailing(world, process))
         return completeLater(world, process, 'write', second, true);
-      return changeDisk(world, process, 'write', second, name, 0, payload, first === 2 ? 'byRename' : undefined);
+      return changeDisk(
+        world,
+        process,
+        'write',
+        second,
+        name,
+        0,
+        payload,
+        first === 2 ? 'byRename' : undefined,
+      );
     case 'save':
       return changeDisk(world, process, 'save', second, name, 0, payload);
     case 'saveUnsynced':

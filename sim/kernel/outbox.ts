@@ -108,8 +108,8 @@ export class EffectOutbox implements Outbox<Vocabulary> {
     return ticket;
   }
 
-  append(record: unknown): Ticket {
-    return this.addDiskOperation('append', 0, '', record);
+  append(record: unknown, emptyFile = ''): Ticket {
+    return this.addDiskOperation('append', 0, emptyFile, record);
   }
 
   truncate(length: number): Ticket {
@@ -117,7 +117,12 @@ export class EffectOutbox implements Outbox<Vocabulary> {
   }
 
   write(cell: string, value: unknown, when?: 'afterSuccess' | 'byRename'): Ticket {
-    return this.addDiskOperation('write', when === undefined ? 0 : when === 'afterSuccess' ? 1 : 2, cell, value);
+    return this.addDiskOperation(
+      'write',
+      when === undefined ? 0 : when === 'afterSuccess' ? 1 : 2,
+      cell,
+      value,
+    );
   }
 
   save(file: string, value: unknown): Ticket {

@@ -100,6 +100,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     recordTooLarge: true,
     logWithoutSnapshot: true,
     logGap: true,
+    logEmpty: true,
     logCorrupt: true,
     noValidSnapshot: true,
     myidTaken: true,
@@ -324,6 +325,8 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     version: next.version,
   })),
   fastForwarded: [1, 3].map((count) => ({ kind: 'fastForwarded', from: z(3), to: z(3 + count), count })),
+  logWriterDied: [{ kind: 'logWriterDied', zxid: z(3) }],
+  logUnreadable: [{ kind: 'logUnreadable' }],
   badState: all<Of<'badState'>['what']>({
     proposalGap: true,
     commitMismatch: true,

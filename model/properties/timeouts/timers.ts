@@ -130,7 +130,8 @@ function halfTickUs({ config, release }: Readonly<Server>, { step }: LeaderRole)
 
 function ofSessions({ service, config }: Readonly<Server>, timers: Timers): Mistake | null {
   const { tracker, local, lagging, abandoned, containerCheck } = service;
-  const checkUs = containerCheck === 'shortened' ? ANY_LENGTH : config.process.containerCheckIntervalMs * 1_000;
+  const checkUs =
+    containerCheck === 'shortened' ? ANY_LENGTH : config.process.containerCheckIntervalMs * 1_000;
   return (
     compared(timers, EXPIRY, tracker === null ? OFF : ANY_LENGTH) ??
     compared(timers, CONTAINERS, tracker === null ? OFF : checkUs) ??

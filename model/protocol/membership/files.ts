@@ -114,7 +114,10 @@ function writeOne(self: Server, out: ZabOutbox): void {
   // `finishWrites` does not wait for the writes before. If one of them fails, a restart needs the pending configuration.
   const isGuarded = self.reconfig.underWay.length > 0 && !isOn(self.config, 'config-write-may-fail');
   const tickets = isNeeded
-    ? [out.write(name, { type: 'configFile', membership, source: self.config.source }, 'byRename'), out.sync()]
+    ? [
+        out.write(name, { type: 'configFile', membership, source: self.config.source }, 'byRename'),
+        out.sync(),
+      ]
     : [isGuarded ? out.write(name, 0, 'afterSuccess') : out.write(name, 0)];
   const underWay = [...self.reconfig.underWay, ...tickets.map((ticket) => ({ ticket, isNeeded }))];
   setReconfig(self, { writes, underWay });

@@ -4,9 +4,8 @@
  *
  * Source: `SyncRequestProcessor`, `FileTxnLog.append`, `commit`, `rollLog`; `SendAckRequestProcessor`, `AckRequestProcessor`.
  */
-import { assert, Backlog, type ConnectionId, type Ticket } from '../../../sim/index.ts';
+import { assert, Backlog, type ConnectionId } from '../../../sim/index.ts';
 import type { StallCommand } from '../../client/faults/clientFault.ts';
-import type { StoredRecord } from '../../server/database/database.ts';
 import type { LogRecord } from '../../server/database/record.ts';
 import { saveRest, saveSnapshot } from '../../server/database/snapshots.ts';
 import { onDrained } from '../endRole.ts';
@@ -18,6 +17,7 @@ import type { Server } from '../../server/server.ts';
 import { isOn } from '../../bugs/variants.ts';
 import type { ZabOutbox } from '../../server/vocabulary.ts';
 import { isServing } from '../../server/serving.ts';
+import { appendToLog, forgetUnsound, hasRetry, setFailure, writeBuffered } from './logFile.ts';
 import { editSyncProcessor } from '../../server/roles/syncProcessorState.ts';
 
 /** @returns The pending proposals of a follower with one more, which is on its way to the log. Source: `FollowerZooKeeperServer.logRequest`. */
@@ -46,6 +46,7 @@ export function onToLog(self: Server, item: ToLog, out: ZabOutbox): void {
   const writer = editSyncProcessor(self);
   writer.waitingCount--;
   if (writer.isBroken) return; // The thread has died; what is handed to it is never written.
+  if (item.connection === writer.dead?.connection) return;
   writer.batch = writer.batch.push(item);
   const { record } = item;
   out.observe({ kind: 'appended', zxid: record.zxid, record });
@@ -66,21 +67,6 @@ function flush(self: Server, out: ZabOutbox): void {
   const writer = editSyncProcessor(self);
   writer.batch = Backlog.empty<ToLog>();
   writer.flushing = { ticket, records: batch };
-}
-
-/** Writes one record to the file. */
-export function appendToLog(self: Server, record: LogRecord, out: ZabOutbox): Ticket {
-  const { opensFile, followsGap } = self.syncProcessor;
-  const before = self.log.last();
-  const isAgain = before !== undefined && record.zxid <= before.record.zxid;
-  const repeats = isAgain || (!opensFile && before?.repeats === true);
-  const stored: StoredRecord = { type: 'stored', record, opensFile, followsGap, repeats };
-  self.log = self.log.append(stored);
-  const writer = editSyncProcessor(self);
-  writer.logCount++;
-  writer.opensFile = false;
-  writer.followsGap = false;
-  return out.append(stored);
 }
 
 const isLong = ({ config, syncProcessor }: Server): boolean =>
@@ -111,8 +97,8 @@ export function onFlushed(self: Server, failed: boolean, out: ZabOutbox): void {
   assert(flushing !== null, 'a flush that completes was begun');
   editSyncProcessor(self).flushing = null;
   if (failed && self.release.exitsWithoutLog) return out.exit(11);
-  // Its main thread waits for this error, and then ends the process (`ZooKeeperServerShutdownHandler`).
-  if (failed && self.role.kind === 'standalone' && !isOn(self.config, 'ZOOKEEPER-2247')) return out.exit(11);
+  if (failed && self.role.kind === 'standalone' && !isOn(self.config, 'ZOOKEEPER-2247'))
+    return shutDown(self, out);
   if (self.syncProcessor.stalls.length === 0) out.resume('sync');
   if (failed) breakDown(self, out);
   else {
@@ -120,8 +106,36 @@ export function onFlushed(self: Server, failed: boolean, out: ZabOutbox): void {
     const items = flushing.records.toJSON();
     out.observe({ kind: 'logSynced', zxid: items.at(-1)?.record.zxid ?? 0, count: items.length });
     if (!isOn(self.config, 'ack-before-sync')) for (const item of items) acknowledge(self, item, out);
+    if (self.release.ackNeedsSocket) dieWithoutSocket(self, items.at(-1), out);
   }
   endIfDrained(self, out);
+}
+
+/**
+ * The main thread of a server alone waits for this error, flushes once more, and ends the process with code 0.
+ *
+ * Source: `ZooKeeperServerShutdownHandler`, `ZooKeeperServerMain.main` ("Exiting normally").
+ */
+function shutDown(self: Server, out: ZabOutbox): void {
+  if (self.syncProcessor.failure !== null) {
+    forgetUnsound(self, out);
+    writeBuffered(self, out);
+  }
+  out.exit(0);
+}
+
+/**
+ * The follower has closed the socket for these acknowledgements, and has set it to null. The thread dies of that, and what is in its queue is
+ * never logged, although the commit processor may have applied it (ZOOKEEPER-4409).
+ *
+ * Source: `Learner.closeSockSync`, `SendAckRequestProcessor.flush`.
+ */
+function dieWithoutSocket(self: Server, last: ToLog | undefined, out: ZabOutbox): void {
+  if (last === undefined || self.syncProcessor.waitingCount === 0) return;
+  const { connection, record } = last;
+  if (connection === 0 || connection === acknowledgedOn(self)) return;
+  editSyncProcessor(self).dead = { connection };
+  out.observe({ kind: 'logWriterDied', zxid: record.zxid });
 }
 
 /**
@@ -133,16 +147,6 @@ function breakDown(self: Server, out: ZabOutbox): void {
   const writer = editSyncProcessor(self);
   writer.isBroken = true;
   writer.batch = Backlog.empty<ToLog>();
-}
-
-/** What was appended and may not be there is no part of the log. */
-export function forgetUnsound(self: Server, out: ZabOutbox): void {
-  const { soundLength } = self.syncProcessor;
-  if (self.log.length <= soundLength) return;
-  for (let at = soundLength; at < self.log.length; at++)
-    if (self.log.at(at)?.followsGap === true) editSyncProcessor(self).followsGap = true;
-  self.log = self.log.truncate(soundLength);
-  out.truncate(soundLength);
 }
 
 /** The next processor: a leader counts its own acknowledgement, a follower sends one, a server alone commits. */
@@ -178,8 +182,20 @@ export function onEndOfLog(self: Server, out: ZabOutbox): void {
 function endIfDrained(self: Server, out: ZabOutbox): void {
   const { isEnding, flushing, waitingCount, batch } = self.syncProcessor;
   if (!isEnding || flushing !== null || waitingCount > 0 || batch.length > 0) return;
+  if (hasRetry(self)) return flushAgain(self, out);
   editSyncProcessor(self).isEnding = false;
   onDrained(self, out);
+}
+
+/** The thread that stops the log writer flushes once more. Source: `SyncRequestProcessor.shutdown`. */
+function flushAgain(self: Server, out: ZabOutbox): void {
+  const items = (self.syncProcessor.failure?.buffered ?? []).map(
+    ({ record }): ToLog => ({ type: 'toLog', record, connection: 0 }),
+  );
+  const written = writeBuffered(self, out) ?? 0;
+  setFailure(self, { isRetried: true });
+  const ticket = self.config.forceSync ? out.sync() : written;
+  editSyncProcessor(self).flushing = { ticket, records: Backlog.from(items) };
 }
 
 /** A snapshot that cannot be written ends the process. */

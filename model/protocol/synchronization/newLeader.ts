@@ -15,7 +15,8 @@ import {
   synchronizingWith,
 } from '../../server/roles/learnerState.ts';
 import { wake } from '../../server/wake.ts';
-import { appendToLog, logRequest } from '../processors/syncProcessor.ts';
+import { appendToLog } from '../processors/logFile.ts';
+import { logRequest } from '../processors/syncProcessor.ts';
 import { editSyncProcessor } from '../../server/roles/syncProcessorState.ts';
 import { takeRandom } from '../../server/random.ts';
 import { type NewLeaderStep, rulesOf } from '../../release.ts';

@@ -31,6 +31,7 @@ import {
   synchronizingWith,
 } from '../../server/roles/learnerState.ts';
 import { loseLeader } from '../learning/loseLeader.ts';
+import { writeLeftOver } from '../processors/logFile.ts';
 import { writeConfigZnode } from '../../server/configZnode.ts';
 import type { PacketOf, QuorumPacket } from '../../server/message.ts';
 import type { SyncMode } from '../../server/recoveryObservation.ts';
@@ -110,6 +111,7 @@ function truncate(self: Server, epoch: number, zxid: Zxid, out: ZabOutbox): void
     self.needsSnapshot = true;
     return loseLeader(self, 'needsSnapshot', out);
   }
+  writeLeftOver(self, out); // The file is closed before it is cut.
   const index = firstAtLeast(self.log, zxid);
   const first = self.log.at(index)?.record.zxid;
   if (first === undefined) {

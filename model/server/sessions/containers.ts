@@ -19,7 +19,8 @@ const BETWEEN_DELETIONS_US = 6_000;
 /** ZooKeeper's timer runs since the leader began to serve. That begins to matter with the first znode that it could delete. */
 export function alignContainerCheck(self: Server, { containers, ttls }: DataTree, out: ZabOutbox): void {
   const { role, service, config } = self;
-  if (containers.size + ttls.size === 0 || service.containerCheck !== 'idle' || service.tracker === null) return;
+  if (containers.size + ttls.size === 0 || service.containerCheck !== 'idle' || service.tracker === null)
+    return;
   if ((role.kind !== 'leading' && role.kind !== 'standalone') || config.process.isOldRecording) return;
   const intervalUs = config.process.containerCheckIntervalMs * 1_000;
   out.setTimer(CONTAINERS, intervalUs - ((self.elapsedUs - role.servesFromUs) % intervalUs));

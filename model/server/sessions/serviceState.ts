@@ -72,7 +72,17 @@ export function setService(self: Pick<Serving, 'service'>, changes: Partial<Serv
     abandoned = before.abandoned,
     containerCheck = before.containerCheck,
   } = changes;
-  self.service = { tracker, local, outstanding, touched, watches, isReadOnly, lagging, abandoned, containerCheck };
+  self.service = {
+    tracker,
+    local,
+    outstanding,
+    touched,
+    watches,
+    isReadOnly,
+    lagging,
+    abandoned,
+    containerCheck,
+  };
 }
 
 export const EXPIRY = 'sessionExpiry';

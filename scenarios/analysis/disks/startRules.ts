@@ -48,7 +48,7 @@ export function startRulesOf(
   const [release, modelled] = [releaseAsked(named), releaseMeant(named)];
   const rules = rulesOf(modelled);
   // The nearest modelled release may be on the other side of a change: 3.9.3 for 3.9.2.
-  const isChanged = (rule: keyof typeof ofRules): boolean =>
+  const isChanged = (rule: keyof typeof ofRules | 'ZOOKEEPER-2332'): boolean =>
     !(hasBug(rule, release) ?? hasBug(rule, modelled));
   const { unknown } = serviceRulesOf(modelled);
   return {
@@ -57,7 +57,7 @@ export function startRulesOf(
     snapshotSeals: rules.snapshotSeals,
     adoptsEpochTmp: isChanged('adoptsEpochTmp'),
     honoursEpochMark: !isChanged('honoursEpochMark'),
-    deletesEmptyLog: isChanged('deletesEmptyLog'),
+    deletesEmptyLog: isChanged('ZOOKEEPER-2332'),
     checksFolders: isChanged('checksFolders'),
     gapsRefused: isChanged('gapsRefused'),
     needsSnapshot:

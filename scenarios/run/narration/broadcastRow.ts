@@ -46,6 +46,10 @@ export function narrateBroadcast(
     }
     case 'fastForwarded':
       return ['key', { id: 'line.fastForwarded', params: { server, ...observation } }];
+    case 'logWriterDied':
+      return ['key', { id: 'line.logWriterDied', params: { server, ...observation } }];
+    case 'logUnreadable':
+      return ['key', { id: 'line.logUnreadable', params: { server, ...observation } }];
     case 'badState':
       return ['key', { id: 'line.badState', params: { server, ...observation } }];
     default:

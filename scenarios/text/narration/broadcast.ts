@@ -67,5 +67,9 @@ export const broadcastInEnglish = {
     const what = p.count === 1 ? zxid(p.to) : `${count(p.count, 'transaction')}, up to ${zxid(p.to)},`;
     return `${p.server} applies ${what} from its log, committed or not, so its next vote includes ${p.count === 1 ? 'it' : 'them'}`;
   },
+  'line.logWriterDied': (p: Seen<'logWriterDied'>) =>
+    `${p.server}'s log writer dies as it acknowledges ${zxid(p.zxid)} to a leader that is gone: the rest of its queue is never logged`,
+  'line.logUnreadable': (p: Seen<'logUnreadable'>) =>
+    `${p.server} cannot read its log, whose newest file is empty, so it takes no part in elections`,
   'line.badState': (p: Seen<'badState'>) => badState(p),
 };

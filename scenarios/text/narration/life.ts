@@ -21,6 +21,7 @@ const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = 
   logWithoutSnapshot: `it has a log but no snapshot. Restore the snapshot, or ${REFILL}`,
   logGap: `transactions are missing in the middle of its log. To repair it, ${REFILL}`,
   logCorrupt: `a record inside its log cannot be read. To repair it, ${REFILL}`,
+  logEmpty: 'the newest file of its log is empty. Delete that file',
   epochUnreadable: `an epoch file contains no number. Restore the right file, or ${REFILL}`,
   myidTaken:
     'its myid is that of another server, whose election address it cannot bind. Correct the file myid',

@@ -9,6 +9,7 @@ export const refusals: Readonly<Record<BootRefusal, string>> = {
   epochsInconsistent: '纪元文件落后于日志',
   recordTooLarge: '日志中的事务太大',
   logWithoutSnapshot: '有日志却没有快照',
+  logEmpty: '最新的日志文件是空的',
   logGap: '日志中缺少事务',
   logCorrupt: '日志已损坏',
   myidTaken: '它的 myid 属于另一台服务器',

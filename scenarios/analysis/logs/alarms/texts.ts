@@ -1,4 +1,5 @@
 /** What each known error or warning means, and what to do. */
+import { releasesFixing } from '../../../../model/bugs/affected.ts';
 import type { AlarmName } from './known.ts';
 
 export type AlarmTexts = Readonly<Record<AlarmName, readonly [meaning: string, advice: string]>>;
@@ -228,7 +229,7 @@ export const english: AlarmTexts = {
   ],
   ackAfterLoss: [
     'its log writer died when it acknowledged to a leader that was gone (ZOOKEEPER-4409)',
-    'Upgrade to 3.9.3 or later, for ZOOKEEPER-4409',
+    `Upgrade to ${releasesFixing(['ZOOKEEPER-4409']).join(' or ')} or later, for ZOOKEEPER-4409`,
   ],
   script: [
     'a start script fails',

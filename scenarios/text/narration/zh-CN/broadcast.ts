@@ -51,5 +51,8 @@ export const broadcastInChinese: Translation<typeof broadcastInEnglish> = {
   'line.delivered': (p) => `服务器 ${p.server} 应用 ${zxid(p.zxid)}：${txnText(p.txn)}`,
   'line.fastForwarded': (p) =>
     `服务器 ${p.server} 从日志中应用 ${p.count === 1 ? zxid(p.to) : `${p.count} 个事务（到 ${zxid(p.to)} 为止）`}，不论是否已提交：下一次投票会包含${p.count === 1 ? '它' : '它们'}`,
+  'line.logWriterDied': (p) =>
+    `服务器 ${p.server} 的日志写入线程向已失去的领导者确认 ${zxid(p.zxid)} 时终止：队列中其余的事务不会写入日志`,
+  'line.logUnreadable': (p) => `服务器 ${p.server} 的最新日志文件是空的，日志无法读取，因此它不再参加选举`,
   'line.badState': (p) => badState(p),
 };

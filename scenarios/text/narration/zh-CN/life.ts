@@ -13,6 +13,7 @@ const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = 
   logWithoutSnapshot: `有日志，但没有快照。请恢复快照，或${REFILL}`,
   logGap: `日志中间缺少事务。要修复，请${REFILL}`,
   logCorrupt: `日志中间有一条记录无法读取。要修复，请${REFILL}`,
+  logEmpty: '最新的日志文件是空的。请删除该文件',
   epochUnreadable: `纪元文件里没有数字。请恢复正确的文件，或${REFILL}`,
   myidTaken: '它的 myid 属于另一台服务器，无法绑定那台的选举地址。请改正 myid 文件',
   notAMember: '它的配置中没有它自己。请给它一份列有现任成员和它自己的 zoo.cfg',

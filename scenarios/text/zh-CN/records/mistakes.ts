@@ -169,6 +169,10 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   'ZOOKEEPER-1506': '服务器只在启动时解析其他服务器的主机名，于是地址变化后仍一直连接旧地址。',
   'ZOOKEEPER-2164': '把自己写成 0.0.0.0 的服务器把这个地址告诉其他服务器，它们便无法回连。',
   'ZOOKEEPER-1633': '服务器读不懂 3.5 的服务器发来的第一条消息，于是关闭它们的选举连接。',
+  'ZOOKEEPER-4409':
+    '跟随者的日志写入线程向已失去的领导者发送确认时终止，队列中的事务已被应用却从未写入日志，重启后就会丢失。',
+  'ZOOKEEPER-2332':
+    '如果最新的日志是空文件（例如磁盘写满之后），服务器无法读取日志，既不能投票，也不能启动。',
   'ZOOKEEPER-3140':
     '领导者尚未监听时，跟随者要等一秒才重试；如果 initLimit × tickTime 不超过一秒，就永远无法确立领导者。',
   leaderCheckedIn: '加入同一轮中已作出决定的服务器时，服务器却在其他轮次的选票中等待领导者的确认。',
@@ -194,7 +198,6 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   readsSuffixes: '服务器忽略名称带后缀的快照和日志，例如压缩的快照。',
   snapshotSeals: '服务器不校验较新版本附加在快照末尾的最后 zxid。',
   adoptsEpochTmp: '服务器忽略崩溃后留下的、含有新纪元的 currentEpoch.tmp 文件。',
-  deletesEmptyLog: '如果最后一个日志是空文件（例如磁盘写满之后），服务器无法启动。',
   checksFolders: '服务器忽略放错目录的日志和快照，在缺少它们的情况下启动。',
   connectLimited: '即使 initLimit 已过，跟随者仍要尝试连接领导者五次。',
   truncatesEpochOnly: '跟随者的最后一个 zxid 只是标记纪元的开始，领导者却让它截断日志。',

@@ -16,7 +16,7 @@ it('shows the SNAP that left a stale log on a later leader, and the restart of i
   const story = join(repository, 'scenarios/stories/openBugs/snap-keeps-log.yaml');
   const { out } = await zablab(['explain', story]);
   expect(out).toMatch(
-    /7\.012 s {2}▶ 3 replaces its database with 2's[^]*4 loads snapshot[^]*3 sends 4 a DIFF/,
+    /8\.012 s {2}▶ 3 replaces its database with 2's[^]*4 loads snapshot[^]*3 sends 4 a DIFF/,
   );
 });
 

@@ -1,6 +1,14 @@
 /** The four harms, and the way to them from a violated rule. */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { bugStories, playStory, resolveScenario, type Scenario, type Shrunk } from '../../scenarios/index.ts';
+import {
+  bugStories,
+  playStory,
+  readStory,
+  resolveScenario,
+  type Scenario,
+  type Shrunk,
+} from '../../scenarios/index.ts';
 import { harmWordsIn } from '../../scenarios/analysis/damage/inquiry.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { ofStories } from '../../scenarios/search/subjects/stories.ts';
@@ -121,7 +129,7 @@ it('a violation from which no harm follows says how often that was tried', () =>
 });
 
 it('a story is made longer for a harm that comes after its end', () => {
-  const story = bugStories.find(({ name }) => name === 'zookeeper-2099') as Scenario;
+  const story = readStory(readFileSync('test/fuzz/gapInDiff.yaml', 'utf8')).scenario;
   const shrunk = shrunkOf(story, 'any');
   expect(shrunk.harms).toEqual(['different-data']);
   expect(harmsIn(shrunk.story).map(({ name }) => name)).toEqual(['different-data']);

@@ -107,11 +107,11 @@ describe('a follower that loses its leader', () => {
     expect([talk.said('delivered'), historyOf(talk), talk.waiting('commit')]).toEqual([[], ['1.1'], []]);
   });
 
-  it('believes its disk if that fails meanwhile; with ZOOKEEPER-4541 its memory', () => {
+  it('believes its disk if that fails meanwhile, and again at the last flush; with ZOOKEEPER-4541 its memory', () => {
     const fails = (config: Partial<EnsembleConfig>): Talk => {
       const talk = leaderSays(servingFollower(ensemble(3, config)), ...history(txns(1, 1, 1)));
       while (talk.waiting('commit').length > 0) talk.takes('commit');
-      return leaderHangsUp(talk).takes('sync').diskDone({ failed: 'sync' });
+      return leaderHangsUp(talk).takes('sync').diskDone({ failed: 'sync' }).diskDone({ failed: 'sync' });
     };
     const seen = (talk: Talk) => [isLooking(talk), logOf(talk), historyOf(talk), votes(talk)];
     expect(seen(fails({}))).toEqual([true, [], [], '0.0']);

@@ -117,6 +117,7 @@ describe('the first difference of two recordings', () => {
               ticket: 1,
               isDamaged: false,
               isNeverSynced: false,
+              awaitsRename: false,
               atUs: 100,
               kind: 'append',
               name: '',

@@ -45,6 +45,25 @@ const appends =
   };
 const sync: Act = (out) => void out.sync();
 
+describe('a cell that is renamed into place', () => {
+  const renames: Act = (out) => {
+    out.write('epoch', 2, 'byRename');
+    out.write('mark', 0);
+    out.append('a');
+    out.sync();
+  };
+  const acts = { 0: ((out) => void out.write('epoch', 1)) satisfies Act, 100: renames };
+
+  it('keeps its old value if the process ends before the sync does, and later cells are not written', () => {
+    const { cells, log } = nextLife(acts, 600, 'kill');
+    expect([cells, log]).toEqual([{ epoch: 1, 'epoch.tmp': 2 }, ['a']]);
+  });
+
+  it.each(['kill', 'lost'] as const)('has its new value after the sync: %s', (end) => {
+    expect(nextLife(acts, 2 * MS, end).cells).toEqual({ epoch: 2, mark: 0 });
+  });
+});
+
 describe('a disk', () => {
   it('does one thing after the other, each in its time, and answers with the ticket of each', () => {
     const { heard } = play(

@@ -21,6 +21,6 @@ steps:
   - { at: 2s, cut: [2, 3], for: 1s }
   - { at: 2s, kill: 1 }
   - { at: 4s, reconfig: { members: [1, 2, 3, 4], through: 3, by: 1 } }
-  - { at: 4.01s, restart: 3 }
+  - { after: proposed by 3 with epoch 3, restart: 3 }
 breaks: [a leader is established]
 until: 34s

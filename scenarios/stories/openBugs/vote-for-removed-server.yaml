@@ -24,6 +24,6 @@ steps:
   - { at: 1s, start: 1 }
   - { at: 2s, reconfig: { members: [2, 4, 5], through: 2, by: 2 } }
   - { at: 2.07s, reconfig: { add: [3], remove: [2], through: 2, by: 2 } }
-  - { at: 2.08s, restart: [2, 3] }
+  - { after: 3rd proposed by 2, restart: [2, 3] }
 breaks: [a leader is established]
 until: 32s

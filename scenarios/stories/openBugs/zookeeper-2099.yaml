@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 2
 title:
   en: A DIFF from disk skips a gap
   zh-CN: 取自磁盘的 DIFF 跳过了缺口
@@ -8,24 +8,27 @@ asks:
     get?
   zh-CN: 服务器 3 曾靠 SNAP 追上进度，所以日志里有缺口。后来它成为领导者，而观察者 4 还停在缺口之前。4 会收到什么？
 answer:
-  en: A DIFF from that log. 4 goes from 1.3 to 3.1, and never gets the transactions between them.
-  zh-CN: 取自该日志的 DIFF。4 从 1.3 直接到了 3.1，始终得不到两者之间的事务。
+  en: A DIFF from that log. 4 serves clients with /c, and never gets the answered write to /b.
+  zh-CN: 取自该日志的 DIFF。4 带着 /c 为客户端提供服务，却始终得不到已应答的 /b 写入。
 source: ZOOKEEPER-2099, LearnerHandler.syncFollower
-ensemble: { servers: 4, observers: [4], tickTime: 200, variants: [ZOOKEEPER-2099] }
+ensemble: { servers: 4, observers: [4], tickTime: 500, variants: [ZOOKEEPER-2099] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
-bugs: fixed
 steps:
   - { at: 0s, start: all }
-  - { at: 500ms, write: { through: 3, path: /x, value: '1' } }
-  - { at: 1s, partition: [[2, 1], [3, 4]] }
-  - { at: 1s, restart: 2 }
-  - { at: 2.2s, write: { through: 1, path: /x, value: '1' } }
-  - { at: 3s, partition: [[4], [1, 2, 3]] }
-  - { at: 3s, restart: 2 }
-  - { at: 4s, write: { through: 2, path: /x, value: '1' } }
-  - { at: 5s, partition: [[2], [1, 3, 4]] }
-decisions:
-  - '1→2 dial quorum #1: 2ms'
+  - { at: 1s, write: { through: 3, path: /a, value: '1' } }
+  - { at: 2s, kill: 4 }
+  - { at: 2s, partition: [[3], [1, 2, 4]] }
+  - { at: 6s, restart: 2 }
+  - { at: 8s, write: { through: 1, path: /b, value: '1' } }
+  - { at: 9s, restart: 2 }
+  - { at: 11s, heal: all }
+  - { at: 13s, write: { through: 2, path: /c, value: '1' } }
+  - { at: 14s, kill: 2 }
+  - { at: 16s, start: 4 }
+expect:
+  - { answered: all }
+  - { value: { at: 4, path: /b, is: null } }
+  - { value: { at: 4, path: /c, is: '1' } }
 breaks: [total order, prefix consistency, history consistency, restart equals memory]
-until: 7s
+until: 18s

@@ -217,13 +217,13 @@ export const directedRecovery: readonly Directed[] = [
     ]),
   },
   {
-    // 1 applies 1.4, for others have it, and then cannot log it. It continues after 1.4.
+    // 1 applies two writes, for others have them. The sync of the first fails, and the second is never logged.
     variant: 'ZOOKEEPER-4882',
     story: story(3, 0, [
       atMs(1_000, writes(3, 2)),
       atMs(2_000, slows(1, 30)),
       atMs(2_000, fails(1)),
-      atMs(2_010, writes(3)),
+      atMs(2_010, writes(3, 2)),
       atMs(5_000, writes(3)),
     ]),
   },
@@ -234,7 +234,7 @@ export const directedRecovery: readonly Directed[] = [
       atMs(1_000, writes(3, 2)),
       atMs(2_000, slows(1, 300)),
       atMs(2_000, fails(1)),
-      atMs(2_010, writes(3)),
+      atMs(2_010, writes(3, 2)),
       atMs(2_100, kill(3)),
       atMs(5_000, writes(2)),
     ]),

@@ -1,0 +1,207 @@
+/** Stories in which unmodified servers did what the model once did not. Each expects what they did. */
+import { describe, expect, it } from 'vitest';
+import type { StoredRecord } from '../../model/server/database/database.ts';
+import { zxidAsPair } from '../../model/zxid.ts';
+import {
+  applySettings,
+  beginRun,
+  type ResolvedScenario,
+  resolveScenario,
+  runScenario,
+  type Scenario,
+  storyNamed,
+} from '../../scenarios/index.ts';
+import { Trace } from '../../sim/index.ts';
+import { given } from '../support/given.ts';
+
+function played(story: Scenario, settings: Readonly<Record<string, string>> = {}) {
+  const trace = new Trace(0);
+  const scenario = resolveScenario(applySettings(story, settings));
+  const result = runScenario(scenario, { trace });
+  const rows = [...trace.rows()];
+  return {
+    unmet: result.expectations.filter(({ met }) => !met).length,
+    violated: result.properties
+      .filter(({ mood, held }) => mood !== 'sometimes' && !held)
+      .map(({ name }) => name),
+    of: (kind: string, server: number) =>
+      rows
+        .filter((row) => row.kind === kind && row.node === server)
+        .map(({ data, t }) => ({ ...(data as object), t })),
+    logOf: (server: number) => logAtEnd(scenario, server),
+  };
+}
+
+function logAtEnd(scenario: ResolvedScenario, server: number): readonly string[] {
+  const run = beginRun(scenario);
+  run.advance(scenario.run.untilUs);
+  const { log } = run.world.diskOf(server).contents;
+  return Array.from({ length: log.length }, (_, at) => zxidAsPair((log.at(at) as StoredRecord).record.zxid));
+}
+
+const named = (name: string): Scenario => given(storyNamed(name));
+
+const storyOf = (ensemble: object, until: string, ...steps: readonly object[]): Scenario =>
+  ({
+    zablab: 2,
+    ensemble: { servers: 3, tickTime: 500, release: '3.9.5', ...ensemble },
+    network: { latency: '1ms' },
+    disk: { sync: '1ms' },
+    steps: [{ at: '0s', start: 'all' }, ...steps],
+    until,
+  }) as Scenario;
+
+const write = (at: string, path: string, through = 3) => ({
+  at,
+  write: { path, value: '1', through, session: 'kept' },
+});
+
+describe('a follower that loses its leader during a sync of its log', () => {
+  it.each(['3.7.2', '3.8.0', '3.8.6'])('never logs its queue in %s (ZOOKEEPER-4409)', (release) => {
+    const { unmet, logOf } = played(named('log-writer-dies'), { release });
+    expect([unmet, logOf(1)]).toEqual([0, ['1.1', '1.2', '1.3', '1.6']]);
+  });
+
+  it.each(['3.6.4', '3.9.3', '3.9.5'])('logs it in %s', (release) => {
+    const { violated, logOf } = played(named('log-writer-dies'), { release });
+    expect([violated, logOf(1)]).toEqual([[], ['1.1', '1.2', '1.3', '1.4', '1.5', '1.6']]);
+  });
+});
+
+it.each(['3.4.14', '3.8.0', '3.9.5'])('%s commits a forwarded write whose follower is gone', (release) => {
+  expect(played(named('request-outlives-learner'), { release })).toMatchObject({ unmet: 0, violated: [] });
+});
+
+it('a new file of the log replaces one of the same name', () => {
+  expect(played(named('log-file-replaced')).logOf(2)).toEqual(['1.1', '1.2']);
+});
+
+describe('a write of the log that fails', () => {
+  const full = (lasting: string) =>
+    storyOf(
+      {},
+      '5s',
+      write('1s', '/a'),
+      { at: '1.5s', slowDisk: 1, latency: '20ms', operations: ['append'], for: '600ms' },
+      { at: '2s', fillDisk: 1, for: lasting },
+      write('2s', '/x'),
+      write('3s', '/b'),
+      { at: '4s', restart: 1 },
+    );
+  const whole = ['1.1', '1.2', '1.3', '1.4'];
+
+  it.each(['as-released', 'fixed'])('is tried again when the role ends, with bugs %s', (bugs) => {
+    const { violated, logOf, of } = played(full('50ms'), { bugs });
+    expect([violated, logOf(1), of('bootRefused', 1)]).toEqual([[], whole, []]);
+  });
+
+  it('is written with the next record if the release does not stop its log writer', () => {
+    expect(played(full('50ms'), { release: '3.8.0' }).logOf(1)).toEqual(whole);
+  });
+
+  it('is written once if the second try fails, too', () => {
+    for (const bugs of ['as-released', 'fixed'])
+      expect(played(full('500ms'), { bugs }).logOf(1)).toEqual(whole);
+  });
+
+  it('loses what was queued after it', () => {
+    const { logOf, of } = played(named('full-disk-leaves-gap'));
+    expect(logOf(1)).toEqual(['1.1', '1.2', '1.3', '1.5']);
+    expect(of('bootRefused', 1)).toMatchObject([{ reason: 'logGap' }]);
+  });
+
+  it.each([
+    ['3.4.5', 11],
+    ['3.4.14', 0],
+    ['3.8.0', 0],
+    ['3.9.5', 0],
+  ])('ends a standalone server of %s with code %i', (release, code) => {
+    const story = storyOf(
+      { servers: 1, standalone: true, release },
+      '3s',
+      { at: '1s', fillDisk: 1 },
+      write('2s', '/q', 1),
+    );
+    expect(played(story).of('exit', 1)).toMatchObject([{ code }]);
+  });
+});
+
+describe('an empty file of the log', () => {
+  it.each(['3.4.14', '3.8.0', '3.8.6'])('stops %s, also after a restart (ZOOKEEPER-2332)', (release) => {
+    const { of } = played(named('empty-log-after-full-disk'), { release });
+    expect(of('logUnreadable', 1)).toHaveLength(1);
+    expect(of('learnerActive', 1)).toHaveLength(1);
+    expect(of('bootRefused', 1)).toMatchObject([{ reason: 'logEmpty' }]);
+  });
+
+  it('does not stop 3.9.3', () => {
+    const { of } = played(named('empty-log-after-full-disk'), { release: '3.9.3' });
+    expect([of('logUnreadable', 1), of('bootRefused', 1)]).toEqual([[], []]);
+  });
+
+  it('is deleted by an upgrade', () => {
+    const story = named('empty-log-after-full-disk');
+    const upgraded = {
+      ...story,
+      steps: [...story.steps, { at: '3s', start: 1, release: '3.9.5' }],
+    } as Scenario;
+    expect(played(upgraded).of('learnerActive', 1)).toHaveLength(2);
+  });
+});
+
+describe('a file that is renamed into place', () => {
+  const slow = (at: string, server: number) => ({
+    at,
+    slowDisk: server,
+    latency: '100ms',
+    operations: ['sync'],
+  });
+  const removal = { at: '1.5s', reconfig: { remove: [2], through: 3, by: 2 } };
+
+  it.each(['kill', 'powerOff'])('has the old epoch after a %s during its sync', (fault) => {
+    const crash = [slow('0.1s', 2), { at: '0.25s', [fault]: 2 }, { at: '0.26s', start: 2 }];
+    const { of } = played(storyOf({}, '2s', ...crash));
+    expect(of('epochProposed', 3)[0]?.t).toBeLessThan(250_000);
+    expect(of('recovered', 2).at(-1)).toMatchObject({ t: 260_000, acceptedEpoch: 0 });
+  });
+
+  it('has the old configuration after a kill during its sync', () => {
+    const restart = { after: 'configurationWritten by 1 with file zooCfg', wait: '50ms', restart: 1 };
+    const { of } = played(storyOf({ servers: 4 }, '3s', slow('1s', 1), removal, restart));
+    const [first, second] = of('configurationLoaded', 1) as readonly { readonly version?: number }[];
+    expect(second?.version).toBe(given(first).version);
+  });
+
+  it.each([
+    ['3.5.9', [{ reason: 'epochsInconsistent' }]],
+    ['3.8.0', []],
+  ])('leaves a snapshot ahead of the epoch, at which %s refuses %j (ZOOKEEPER-4269)', (release, refusals) => {
+    const story = storyOf({ release }, '4s', { at: '0.1s', kill: 1 }, { at: '2s', start: 1 }, slow('2s', 1), {
+      after: 'snapshotTaken by 1',
+      wait: release === '3.5.9' ? '50ms' : '150ms',
+      restart: 1,
+    });
+    const { of } = played(story);
+    expect(of('bootRefused', 1)).toMatchObject(refusals);
+    if (refusals.length === 0) expect(of('recovered', 1).at(-1)).toMatchObject({ currentEpoch: 1 });
+  });
+
+  it('keeps a leader from committing while it is the pending configuration', () => {
+    const late = { at: '1.4s', slowDisk: [1, 2], latency: '20ms', operations: ['sync'] };
+    const opened = { at: '1.1s', exists: { path: '/', through: 3, by: 2 } };
+    const steps = [write('1s', '/a'), opened, late, slow('1.4s', 3), write('1.499s', '/x'), removal];
+    const { of } = played(storyOf({}, '3s', ...steps));
+    const [, proposed] = of('proposed', 3).filter(({ t }) => t >= 1_499_000);
+    const [committed] = of('committed', 3).filter(({ t }) => t >= 1_499_000);
+    expect(proposed?.t).toBeGreaterThan(1_600_000);
+    expect(committed?.t).toBe(proposed?.t);
+  });
+});
+
+it('containers are checked a minute after the leader began to serve', () => {
+  const { of } = played(named('containers'));
+  const sinceUs = given(of('leaderActive', 3)[0]).t;
+  const deletion = given(of('proposed', 3).find(({ t }) => t > 55_000_000));
+  expect(deletion.t - sinceUs).toBeGreaterThanOrEqual(60_000_000);
+  expect(deletion.t - sinceUs).toBeLessThan(60_001_000);
+});

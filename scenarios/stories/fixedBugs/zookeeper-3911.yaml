@@ -15,6 +15,6 @@ disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }
   - { at: 300ms, write: { through: 1, path: /x, value: '1' } }
-  - { at: 310ms, fillDisk: 1, for: 10ms }
+  - { at: 310ms, fillDisk: 1, for: 1s }
 breaks: [history before NEWLEADER]
 until: 3s

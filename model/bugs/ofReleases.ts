@@ -43,7 +43,8 @@ export const ofReleases = {
       'The thread that writes the log of a follower dies when it acknowledges to a leader that is gone, so transactions in its queue are applied but never logged, and a restart loses them.',
     history: { introduced: ['3.7.0'], fixed: ['3.9.3'] },
     release: '3.8.0',
-    fix: { order: 11, rules: ['ackNeedsSocket'] },
+    // Before that of ZOOKEEPER-4712, which often hides it: the next election then waits for the log writer.
+    fix: { order: 10, rules: ['ackNeedsSocket'] },
   },
   'ZOOKEEPER-4925': {
     sentence:

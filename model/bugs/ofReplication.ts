@@ -72,7 +72,7 @@ export const ofReplication = {
     history: { introduced: ['3.4.12', '3.5.4'], fixed: ['3.9.3'] },
     ids: [4541],
     release: '3.8.5',
-    fix: { order: 10, rules: ['databaseAtEnd'] },
+    fix: { order: 11, rules: ['databaseAtEnd'] },
   },
   'ZOOKEEPER-3642': {
     title: 'an interrupted SNAP leaves memory ahead of the disk',

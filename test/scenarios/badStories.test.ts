@@ -39,15 +39,15 @@ const mistakes: Readonly<Record<string, readonly (readonly [string, string])[]>>
     ],
     [
       withEnsemble('servers: 5, release: ▲3.8.3'),
-      'ensemble.release: unknown release "3.8.3": use 3.8.4, which has the same elections and replication, or write "~3.8.3" for the nearest (known: 3.4.5, 3.4.9, 3.4.14, 3.5.5, 3.5.6, 3.5.7, 3.5.8, 3.5.9, 3.6.4, 3.7.2, 3.8.0, 3.8.4, 3.8.5, 3.9.3, 3.9.4, 3.9.5)',
+      'ensemble.release: unknown release "3.8.3": use 3.8.4, which has the same elections and replication, or write "~3.8.3" for the nearest (known: 3.4.5, 3.4.9, 3.4.14, 3.5.5, 3.5.6, 3.5.7, 3.5.8, 3.5.9, 3.6.4, 3.7.2, 3.8.0, 3.8.4, 3.8.5, 3.8.6, 3.9.3, 3.9.4, 3.9.5)',
     ],
     [
       withEnsemble('servers: 5, release: ▲3.5.10'),
-      'ensemble.release: unknown release "3.5.10": use 3.5.9, the nearest known release, which may differ, or write "~3.5.10" for the nearest (known: 3.4.5, 3.4.9, 3.4.14, 3.5.5, 3.5.6, 3.5.7, 3.5.8, 3.5.9, 3.6.4, 3.7.2, 3.8.0, 3.8.4, 3.8.5, 3.9.3, 3.9.4, 3.9.5)',
+      'ensemble.release: unknown release "3.5.10": use 3.5.9, the nearest known release, which may differ, or write "~3.5.10" for the nearest (known: 3.4.5, 3.4.9, 3.4.14, 3.5.5, 3.5.6, 3.5.7, 3.5.8, 3.5.9, 3.6.4, 3.7.2, 3.8.0, 3.8.4, 3.8.5, 3.8.6, 3.9.3, 3.9.4, 3.9.5)',
     ],
     [
       withEnsemble('servers: 5, release: ▲newest'),
-      'ensemble.release: unknown release "newest" (known: 3.4.5, 3.4.9, 3.4.14, 3.5.5, 3.5.6, 3.5.7, 3.5.8, 3.5.9, 3.6.4, 3.7.2, 3.8.0, 3.8.4, 3.8.5, 3.9.3, 3.9.4, 3.9.5)',
+      'ensemble.release: unknown release "newest" (known: 3.4.5, 3.4.9, 3.4.14, 3.5.5, 3.5.6, 3.5.7, 3.5.8, 3.5.9, 3.6.4, 3.7.2, 3.8.0, 3.8.4, 3.8.5, 3.8.6, 3.9.3, 3.9.4, 3.9.5)',
     ],
     [
       withEnsemble('servers: 5, variants: [▲half-is-quorum]'),

@@ -183,7 +183,7 @@ describe('a file that is renamed into place', () => {
     });
     const { of } = played(story);
     expect(of('bootRefused', 1)).toMatchObject(refusals);
-    if (refusals.length === 0) expect(of('recovered', 1).at(-1)).toMatchObject({ currentEpoch: 1 });
+    expect(of('recovered', 1).at(-1)).toMatchObject({ currentEpoch: refusals.length === 0 ? 1 : 0 });
   });
 
   it('keeps a leader from committing while it is the pending configuration', () => {

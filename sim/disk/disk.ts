@@ -154,7 +154,7 @@ export function withoutOperationsFrom<Stored>(disk: Disk<Stored>, ticket: Ticket
 }
 
 /** @returns The cell in which a value is before it is renamed into place. */
-export const temporaryCell = (name: string): string => `${name}.tmp`;
+const temporaryCell = (name: string): string => `${name}.tmp`;
 
 /** @returns The disk of a process that has ended before it could rename a cell into place, or begin with the next one. */
 export function withoutRenames<Stored>(disk: Disk<Stored>): Disk<Stored> {

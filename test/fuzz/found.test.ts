@@ -34,7 +34,7 @@ function played(one: Scenario, server: number, ...kinds: readonly ZabObservation
 }
 
 describe('found by fuzzing', () => {
-  it('a promised epoch that was not synced before a kill is not promised again, and may be lost with the power', () => {
+  it('a promised epoch that was not synced before a kill is not on disk; it is promised again, and then survives the power', () => {
     const promise = story({
       ensemble: { servers: 3, tickTime: 200 },
       disk: { sync: '30ms' },
@@ -51,9 +51,9 @@ describe('found by fuzzing', () => {
     expect(broken).toBeNull();
     expect(seen.slice(0, 4)).toMatchObject([
       { kind: 'recovered', acceptedEpoch: 0 },
-      { kind: 'recovered', acceptedEpoch: 1 },
-      { kind: 'epochAccepted', epoch: 1, currentEpoch: null },
       { kind: 'recovered', acceptedEpoch: 0 },
+      { kind: 'epochAccepted', epoch: 1, currentEpoch: 0 },
+      { kind: 'recovered', acceptedEpoch: 1 },
     ]);
   });
 

@@ -20,6 +20,11 @@ const corrections: readonly (readonly [RegExp, Correction])[] = [
   [/^run fresh-five .*--do /, { empty: ['expectations'] }],
   // The seeds of the default profile were never promised: they change as the search improves.
   [/^fuzz --json --runs 2 --set tickTime=500/, { hasOtherDigest: true }],
+  // Server 2 is killed during the sync of its epoch, and now keeps the old one.
+  [
+    /^fuzz --json --profile network --search phases --servers 3 --runs 2 --shard 1\/2/,
+    { hasOtherDigest: true },
+  ],
   // It is continued to a harm, for which all servers start.
   [/^shrink buggy\.yaml --servers 4/, { types: { 'story.steps[].start': 'string' } }],
 ];

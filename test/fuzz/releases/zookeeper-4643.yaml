@@ -14,3 +14,6 @@ steps:
 until: 2.5s
 breaks:
   - truncation durability
+  - nothing answered is lost
+  - leader completeness
+  - contiguity

@@ -157,16 +157,23 @@ export interface Outbox<V extends Vocabulary> {
    */
   setTimer(timer: string, delayUs: number, key?: number): void;
   cancelTimer(timer: string, key?: number): void;
-  /** Appends a record to the log. Like every disk operation: visible at once, durable after a later `sync` completes. */
-  append(record: V['stored']): Ticket;
+  /**
+   * Appends a record to the log. Like every disk operation: visible at once, durable after a later `sync` completes.
+   *
+   * @param emptyFile - For a record that begins a new file, which is created even on a full disk. The cell of this name is 1 if the append
+   * is the first to fail, and 0 again once such an append succeeds.
+   */
+  append(record: V['stored'], emptyFile?: string): Ticket;
   /** Cuts the log to its first `length` records. */
   truncate(length: number): Ticket;
   /**
    * Replaces the value of a named cell, atomically.
    *
    * @param when - `afterSuccess`: it fails if an operation that is still under way does, as if the process had waited for those.
+   * `byRename`: the value is written to the cell `NAME.tmp`, and renamed when the next sync completes. If the process ends before, the cell
+   * keeps its old value, and the later writes of cells have not happened. Any later write of the cell removes `NAME.tmp`.
    */
-  write(cell: string, value: V['stored'], when?: 'afterSuccess'): Ticket;
+  write(cell: string, value: V['stored'], when?: 'afterSuccess' | 'byRename'): Ticket;
   /** Writes a snapshot file whole. */
   save(file: string, value: V['stored']): Ticket;
   /** Writes a snapshot file that no `sync` makes durable: it is so when the operating system writes it back, 30 s later. */

@@ -72,7 +72,7 @@ export const ofReplication = {
     history: { introduced: ['3.4.12', '3.5.4'], fixed: ['3.9.3'] },
     ids: [4541],
     release: '3.8.5',
-    fix: { order: 10, rules: ['databaseAtEnd'] },
+    fix: { order: 11, rules: ['databaseAtEnd'] },
   },
   'ZOOKEEPER-3642': {
     title: 'an interrupted SNAP leaves memory ahead of the disk',
@@ -185,7 +185,7 @@ export const ofReplication = {
     history: { seenIn: '3.4.3', fixed: ['3.4.6', '3.5.0'] },
     needsRelease: true,
     release: '3.4.5',
-    fix: { order: 13, rules: ['observersMissCommits'] },
+    fix: { order: 14, rules: ['observersMissCommits'] },
   },
   'no-trunc': {
     title: 'a learner never truncates its log',

@@ -20,6 +20,7 @@ import { emptyTree } from '../server/database/tree.ts';
 import { lookForLeader } from './election/lookForLeader.ts';
 import { writeConfigZnode } from '../server/configZnode.ts';
 import { loadConfigurations } from './membership/files.ts';
+import { EMPTY_LOG } from './processors/logFile.ts';
 import { isMember } from '../configuration/membership.ts';
 import type { ZabStored } from '../server/message.ts';
 import type { BootRefusal } from '../server/recoveryObservation.ts';
@@ -95,7 +96,7 @@ function hasOwnId({ id, config }: Server, myid: number, out: ZabOutbox): boolean
  * Source: `ZooKeeperServerMain.runFromConfig`, `ZooKeeperServer.startdata`, `setupRequestProcessors`.
  */
 export function startStandalone(self: Server, out: ZabOutbox): void {
-  self.role = { kind: 'standalone', hzxid: self.database.lastProcessedZxid };
+  self.role = { kind: 'standalone', hzxid: self.database.lastProcessedZxid, servesFromUs: self.elapsedUs };
   // `ZooKeeperServer.loadData` writes it, as for a leader.
   if (self.release.snapshotAsItLeads) saveSnapshot(self, 'started', out);
   out.listen(CLIENT_PORT);
@@ -141,6 +142,7 @@ function readDisk(
   const refusal =
     refusalOf(self, disk) ?? (cannotReadLog(self, newestZxid(self.snapshots), out) ? 'recordTooLarge' : null);
   if (refusal !== null) return refuse(refusal, out);
+  if (disk.cells[EMPTY_LOG] === 1) out.write(EMPTY_LOG, 0);
   if (self.log.length < disk.log.length) out.truncate(self.log.length);
   const isFresh = self.snapshots.length === 0 && self.log.length === 0;
   self.isUntrusted = isFresh && isUntrusted;
@@ -156,6 +158,7 @@ function readDisk(
   self.currentEpoch = epochCell(disk, 'currentEpoch') ?? epochOfLog;
   self.acceptedEpoch = epochCell(disk, 'acceptedEpoch') ?? epochOfLog;
   adoptMarkedEpoch(self, disk, epochOfLog, out);
+  adoptTemporaryEpoch(self, disk, epochOfLog, out);
   mendForVariants(self, epochOfLog);
   if (epochOfLog > self.currentEpoch || self.currentEpoch > self.acceptedEpoch)
     return refuse('epochsInconsistent', out);
@@ -189,6 +192,20 @@ function adoptMarkedEpoch(
   self.currentEpoch = epochOfLog;
   out.write('currentEpoch', epochOfLog);
   out.write('updatingEpoch', 0);
+  out.sync();
+}
+
+/** The process died after its snapshot, and before it had renamed the file with the epoch into place (ZOOKEEPER-4269). */
+function adoptTemporaryEpoch(
+  self: Server,
+  disk: DiskContents<ZabStored>,
+  epochOfLog: number,
+  out: ZabOutbox,
+): void {
+  const epoch = epochCell(disk, 'currentEpoch.tmp');
+  if (!self.release.adoptsEpochTmp || epoch === undefined || epochOfLog <= self.currentEpoch) return;
+  self.currentEpoch = epoch;
+  out.write('currentEpoch', epoch);
   out.sync();
 }
 
@@ -235,6 +252,7 @@ function refusalOf(self: Server, disk: DiskContents<ZabStored>): BootRefusal | n
   if (self.snapshots.length === 0 && disk.log.length > 0 && needsSnapshot) return 'logWithoutSnapshot';
   if (disk.unreadableCells.some((name) => name === 'currentEpoch' || name === 'acceptedEpoch'))
     return 'epochUnreadable';
+  if (disk.cells[EMPTY_LOG] === 1 && !self.release.deletesEmptyLog) return 'logEmpty';
   const damaged = disk.unreadableRecords;
   if (damaged.length === 0) return null;
   if ((damaged[0] as number) < disk.log.length - 1) return 'logCorrupt';
@@ -251,7 +269,7 @@ function refuse(reason: BootRefusal, out: ZabOutbox, exitCode = 1): false {
 
 function epochCell(
   disk: DiskContents<ZabStored>,
-  name: 'currentEpoch' | 'acceptedEpoch' | 'updatingEpoch',
+  name: 'currentEpoch' | 'currentEpoch.tmp' | 'acceptedEpoch' | 'updatingEpoch',
 ): number | undefined {
   const value = disk.cells[name];
   return typeof value === 'number' ? value : undefined;

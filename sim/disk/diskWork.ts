@@ -17,14 +17,15 @@ export function changeDisk(
   name: string,
   length: number,
   value: unknown,
-  isNeverSynced = false,
+  manner?: 'neverSynced' | 'byRename',
 ): void {
   const failed = countFailure(process, kind);
   if (!failed)
     process.disk = applyToDisk(process.disk, {
       ticket,
       atUs: world.nowUs,
-      isNeverSynced,
+      isNeverSynced: manner === 'neverSynced',
+      awaitsRename: manner === 'byRename',
       kind,
       name,
       length,
@@ -32,6 +33,24 @@ export function changeDisk(
       isDamaged: false,
     });
   completeLater(world, process, kind, ticket, failed);
+}
+
+/** Notes in a cell whether the append that comes next leaves its new file empty. A process that has had an error creates none. */
+export function createLogFile(world: AnyWorld, process: Process, ticket: Ticket, name: string): void {
+  const { condition, contents } = process.disk;
+  const isEmpty = failsNow(condition, 'append');
+  if (condition.isLogBroken || isEmpty === (contents.cells[name] === 1)) return;
+  process.disk = applyToDisk(process.disk, {
+    ticket,
+    atUs: world.nowUs,
+    isNeverSynced: false,
+    awaitsRename: false,
+    kind: 'write',
+    name,
+    length: 0,
+    value: Number(isEmpty),
+    isDamaged: false,
+  });
 }
 
 export function sync(world: AnyWorld, process: Process, ticket: Ticket): void {

@@ -28,7 +28,9 @@ export async function endOf(player: Player, script: Script): Promise<Pick<Outcom
     if (found !== null)
       differences.push({ ...found, about: 'state', server, peer: null, atUs: script.untilUs });
   };
-  for (const server of servers.filter(({ isInStep, isRunning }) => isInStep || !isRunning)) {
+  for (const server of servers.filter(
+    ({ isInStep, isRunning, hasSpun }) => isInStep || !(isRunning || hasSpun),
+  )) {
     const model = script.ends.get(server.id);
     if (model !== undefined) note(server.id, viewDifference(await viewOf(server, stage.network), model));
     stage.compared.servers++;

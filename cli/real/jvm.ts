@@ -15,7 +15,8 @@ export type Order =
   /** From now on each append and each sync waits for a `finish`. */
   | readonly ['holdDisk', yes: number]
   | readonly ['finish', isLog: number]
-  | readonly ['holdCommits', yes: number];
+  /** The bits are 1 for the thread that commits, 2 for the one that prepares requests, and 4 for the log writer. */
+  | readonly ['holdThreads', bits: number];
 
 export const LOG_FILE = 'zookeeper.log';
 

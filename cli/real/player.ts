@@ -85,6 +85,8 @@ export class Player {
 
   private async follow(cue: Cue): Promise<void> {
     const [{ stage }, server] = [this, this.servers.get(cue.node)];
+    // What it is sent has no effect. If the model makes it send something, that is a difference.
+    if (server?.hasSpun === true && ['accept', 'receiveVote'].includes(cue.do)) return;
     if (cue.do === 'timer') return server && (await this.fire(server, cue));
     if ('connection' in cue) return await this.connections.follow(cue);
     if (server === undefined) return;
@@ -101,9 +103,8 @@ export class Player {
         server.isPaused = cue.do === 'pause';
         if (!server.isPaused) this.sweepAtUs = Math.max(this.sweepAtUs, stage.nowUs + RESUMING_US);
         return;
-      case 'holdCommits':
-      case 'releaseCommits':
-        return await server.holdCommits(cue.do === 'holdCommits');
+      case 'hold':
+        return await server.hold(cue.threads);
       case 'cut':
       case 'heal':
         return stage.setCut(server.id, cue.peer, cue.do === 'cut');
@@ -144,6 +145,7 @@ export class Player {
       end.checkSurplus();
       end.isOver = true;
     }
+    if ('log' in cue) await server.writeUpTo(cue.log);
     stage.write(`${cue.do} ${server.id}`);
     if (cue.do === 'exit' && !(await server.exits()))
       throw stage.differs('exit', server.id, null, [false, true]);

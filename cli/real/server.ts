@@ -1,9 +1,14 @@
 /** A real server over all its starts: it is brought to rest before each input, and its clock and disk move only when it is told. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate, setTimeout } from 'node:timers/promises';
-import type { EnsembleConfig, EnsembleServer } from '../../model/index.ts';
-import type { CueOf, DiskCue } from '../../scenarios/analysis/conformity/lockstep/cue.ts';
+import type { EnsembleConfig, EnsembleServer, Zxid } from '../../model/index.ts';
+import {
+  type CueOf,
+  type DiskCue,
+  type Thread,
+  threads,
+} from '../../scenarios/analysis/conformity/lockstep/cue.ts';
 import { firstDiskOf } from '../../scenarios/analysis/conformity/lockstep/firstDisk.ts';
 import { pair } from '../../scenarios/analysis/conformity/lockstep/packets.ts';
 import { DataFiles } from './dataFiles.ts';
@@ -16,6 +21,8 @@ const REST_WITHIN_MS = 120_000;
 /** Java waits this often for 10 ms before it exits. */
 const EXIT_WAITS = 100;
 const LOOK_MS_MAX = 10;
+/** A server that logs this much without a rest is in a loop. */
+const SPIN_BYTES = 2_000_000;
 const NEVER = -1;
 const APPEND = 'log.append';
 const BITS: Readonly<Record<string, number>> = { append: 1, write: 2, save: 4, sync: 8 };
@@ -26,7 +33,9 @@ export class RealServer {
   /** How often it was started. */
   life = 0;
   isPaused = false;
-  holdsCommits = false;
+  private held = 0;
+  /** It wrote errors without end, and was killed for that. */
+  hasSpun = false;
   /** The code with which its last process has ended by itself. */
   exitCode: number | null = null;
   /** What must be done whenever it has come to rest. @returns Whether that has woken it. */
@@ -40,6 +49,8 @@ export class RealServer {
   private clockMs = 0;
   /** Operations of the model's disk that are under way. */
   private diskWork = 0;
+  /** Of files other than the log, which the model has yet to finish. */
+  private earlySyncs = 0;
   private failing: readonly [bits: number, isFull: number] = [0, 0];
 
   constructor(
@@ -67,7 +78,7 @@ export class RealServer {
 
   /** Whether the model has had the time to do all that this server has done. */
   get isInStep(): boolean {
-    return this.isRunning && !this.isPaused && this.diskWork === 0 && !this.holdsCommits;
+    return this.isRunning && !this.isPaused && this.diskWork === 0 && this.held === 0;
   }
 
   /** Does not wait, so that several servers start side by side. */
@@ -83,7 +94,7 @@ export class RealServer {
     );
     this.life++;
     this.clockMs = nowMs;
-    this.exitCode = null;
+    [this.exitCode, this.hasSpun] = [null, false];
     [this.isAwake, this.isStarting] = [true, true];
   }
 
@@ -91,7 +102,7 @@ export class RealServer {
     this.jvm?.kill();
     await this.jvm?.ended;
     this.jvm = null;
-    [this.isPaused, this.holdsCommits, this.diskWork] = [false, false, 0];
+    [this.isPaused, this.held, this.diskWork, this.earlySyncs] = [false, 0, 0, 0];
   }
 
   /** @returns Whether its process ends by itself. */
@@ -117,6 +128,7 @@ export class RealServer {
   async rest(): Promise<void> {
     const { network, signal } = this.stage;
     const limit = performance.now() + REST_WITHIN_MS;
+    let logBytes: number | undefined;
     for (let calm = 0, looks = 0; this.isAwake && this.jvm !== null; ) {
       signal.throwIfAborted();
       const before = network.activity;
@@ -124,6 +136,8 @@ export class RealServer {
       await (isAsleep
         ? setImmediate().then(setImmediate)
         : setTimeout(Math.min(1 + looks++ / 8, LOOK_MS_MAX)));
+      if (looks > 50 && this.logBytes() - (logBytes ??= this.logBytes()) > SPIN_BYTES)
+        return await this.endSpin();
       if (performance.now() > limit) throw new Stuck(this.id, null);
       calm = isAsleep && before === network.activity ? calm + 1 : 0;
       if (calm < 2) continue;
@@ -169,9 +183,9 @@ export class RealServer {
     if (helps === 'none' || this.isPaused) return false;
     while (await this.syncEarly()) if (await holds()) return true;
     if (helps === 'disk' || !this.isRunning) return false;
-    if (this.holdsCommits) {
+    if (this.held !== 0) {
       this.stage.help(this.id, 'threadEarly');
-      await this.holdCommits(false);
+      await this.hold([]);
       if (await holds()) return true;
     }
     await this.fire('waits');
@@ -182,17 +196,19 @@ export class RealServer {
 
   /** @returns Whether a thread has waited for the disk. */
   async syncEarly(): Promise<boolean> {
+    if (this.jvm?.waitsFor[0]?.startsWith('log.') === false) this.earlySyncs++;
     const hasWaited = await this.finishOne();
     if (hasWaited) this.stage.help(this.id, 'syncEarly');
     return hasWaited;
   }
 
-  async holdCommits(isHeld: boolean): Promise<void> {
-    if (isHeld === this.holdsCommits) return;
+  async hold(wanted: readonly Thread[]): Promise<void> {
+    const bits = wanted.reduce((sum, thread) => sum | (1 << threads.indexOf(thread)), 0);
+    if (bits === this.held) return;
     await this.catchUp();
-    this.holdsCommits = isHeld;
-    this.stage.write(`${isHeld ? 'hold ' : 'go on'} ${this.id} CommitProcessor`);
-    await this.tell('holdCommits', Number(isHeld));
+    this.held = bits;
+    this.stage.write(`hold  ${this.id} ${wanted.join(' ') || 'nothing'}`);
+    await this.tell('holdThreads', bits);
   }
 
   async onDisk(cue: DiskCue): Promise<void> {
@@ -214,6 +230,12 @@ export class RealServer {
     }
   }
 
+  /** Before a crash. What the model appends is in its file at once, and a real server may still have it in a buffer. */
+  async writeUpTo(zxid: Zxid): Promise<void> {
+    while ((this.files.zxids().at(-1) ?? 0) < zxid && (await this.finishOne(true)))
+      this.stage.help(this.id, 'syncEarly');
+  }
+
   losePower(kept: CueOf<'powerOff'>): void {
     for (const lost of this.files.losePower(kept))
       this.stage.write(`lost  ${this.id} ${typeof lost === 'number' ? pair(lost) : lost}`);
@@ -221,7 +243,7 @@ export class RealServer {
 
   /** From now on its disk and its threads take no time. */
   async setFree(): Promise<void> {
-    await this.holdCommits(false);
+    await this.hold([]);
     await this.tell('holdDisk', 0);
     while (await this.finishOne());
   }
@@ -230,14 +252,17 @@ export class RealServer {
     operation,
     synced,
     isIdle,
+    hasFailed,
   }: DiskCue & { readonly do: 'diskEnds' }): Promise<void> {
     this.diskWork = Math.max(0, this.diskWork - 1);
     if (operation !== 'append' && operation !== 'sync') return;
     await this.catchUp();
     const append = async (): Promise<boolean> =>
       this.jvm?.waitsFor.includes(APPEND) === true && (await this.finishOne(true));
-    if (operation === 'append') return void (await append());
+    // A thread learns of a failed append when it syncs.
+    if (operation === 'append') return void (hasFailed || (await append()));
     if (synced !== null) while (!this.files.isSynced(synced) && (await this.finishOne(true)));
+    else if (this.earlySyncs > 0) this.earlySyncs--;
     else if (!(await this.finishOne(false))) {
       await append();
       await this.finishOne(true);
@@ -259,6 +284,16 @@ export class RealServer {
     await this.tell('finish', Number(name.startsWith('log.')));
     await this.rest();
     return true;
+  }
+
+  private logBytes(): number {
+    return statSync(join(this.folder, LOG_FILE)).size;
+  }
+
+  private async endSpin(): Promise<void> {
+    this.stage.help(this.id, 'spinEnded');
+    await this.kill();
+    this.hasSpun = true;
   }
 
   private async tell(...order: Order): Promise<void> {

@@ -10,6 +10,7 @@
 #include <netinet/in.h>
 #include <poll.h>
 #include <pthread.h>
+#include <sched.h>
 #include <semaphore.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,6 +28,9 @@ enum { LOG_HEADER_BYTES = 16 };
 /* What the two clocks show at time 0 of a story. A deadline tells by its size which clock it is of. */
 static const long long MONOTONIC_MS = 3600000, WALL_MS = 1700000000000;
 
+/* Linux keeps 15 letters of a name. */
+static const char *const THREADS[] = {"CommitProcessor", "ProcessThread(", "SyncThread:"};
+
 /* A thread that waits for a time: on a condition, or else for a socket. */
 static struct sleeper {
   int is_used, is_woken, socket, alarm;
@@ -36,10 +40,10 @@ static struct sleeper {
 } sleepers[SLEEPERS_MAX];
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static pthread_cond_t commits_go_on = PTHREAD_COND_INITIALIZER;
+static pthread_cond_t thread_goes_on = PTHREAD_COND_INITIALIZER;
 static sem_t log_goes_on, file_goes_on;
 static _Atomic long long now_ms;
-static _Atomic int holds_disk, holds_commits, failing, failure;
+static _Atomic int holds_disk, held_threads, failing, failure;
 
 static int (*next_clock_gettime)(clockid_t, struct timespec *);
 static int (*next_cond_wait)(pthread_cond_t *, pthread_mutex_t *);
@@ -62,6 +66,13 @@ int gettimeofday(struct timeval *time, void *zone) {
   return 0;
 }
 
+/* Java naps so while it waits for its own threads. The player must not take that for rest. */
+int nanosleep(const struct timespec *length, struct timespec *left) {
+  (void)length;
+  (void)left;
+  return sched_yield();
+}
+
 static struct sleeper *fall_asleep(struct sleeper wanted) {
   pthread_mutex_lock(&lock);
   struct sleeper *place = sleepers;
@@ -82,19 +93,23 @@ static int get_up(struct sleeper *sleeper) {
   return is_woken;
 }
 
-static void wait_if_commits_are_held(pthread_mutex_t *mutex) {
-  char thread[16];
-  if (!holds_commits || prctl(PR_GET_NAME, thread) != 0 || strcmp(thread, "CommitProcessor") != 0) return;
+static void wait_if_held(pthread_mutex_t *mutex) {
+  char name[16];
+  int bit = 0;
+  if (held_threads == 0 || prctl(PR_GET_NAME, name) != 0) return;
+  for (int index = 0; index < 3; index++)
+    if (strncmp(name, THREADS[index], strlen(THREADS[index])) == 0) bit = 1 << index;
+  if (!(held_threads & bit)) return;
   pthread_mutex_unlock(mutex);
   pthread_mutex_lock(&lock);
-  while (holds_commits) next_cond_wait(&commits_go_on, &lock);
+  while (held_threads & bit) next_cond_wait(&thread_goes_on, &lock);
   pthread_mutex_unlock(&lock);
   pthread_mutex_lock(mutex);
 }
 
 int pthread_cond_wait(pthread_cond_t *condition, pthread_mutex_t *mutex) {
   int result = next_cond_wait(condition, mutex);
-  wait_if_commits_are_held(mutex);
+  wait_if_held(mutex);
   return result;
 }
 
@@ -105,7 +120,7 @@ int pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mutex, co
   struct sleeper *self = fall_asleep((struct sleeper){.due_ms = due_ms, .condition = condition, .mutex = mutex});
   next_cond_wait(condition, mutex);
   int is_due = get_up(self);
-  wait_if_commits_are_held(mutex);
+  wait_if_held(mutex);
   return is_due ? ETIMEDOUT : 0;
 }
 
@@ -175,11 +190,6 @@ static void wait_for_disk(const char *name) {
   while (sem_wait(is_log(name) ? &log_goes_on : &file_goes_on) != 0) continue;
 }
 
-static int fails(int operation) {
-  if (failing & operation) errno = failure;
-  return failing & operation;
-}
-
 /* Nothing is synced: at a power failure the player removes what has not passed here. */
 int fsync(int file) {
   char path[PATH_BYTES];
@@ -194,9 +204,10 @@ int fdatasync(int file) { return fsync(file); }
 ssize_t write(int file, const void *bytes, size_t count) {
   char path[PATH_BYTES];
   const char *name = file > PLAYER && (holds_disk || failing) ? name_of(file, path) : "";
-  if (name[0] != 0 && fails(is_log(name) ? APPEND : strncmp(name, "snapshot.", 9) == 0 ? SAVE : WRITE)) return -1;
-  if (is_log(name) && count > LOG_HEADER_BYTES) wait_for_disk("log.append");
-  return next_write(file, bytes, count);
+  int is_failing = name[0] != 0 && failing & (is_log(name) ? APPEND : strncmp(name, "snapshot.", 9) == 0 ? SAVE : WRITE);
+  if (is_log(name) && (is_failing || count > LOG_HEADER_BYTES)) wait_for_disk("log.append");
+  if (is_failing) errno = failure;
+  return is_failing ? -1 : next_write(file, bytes, count);
 }
 
 /* The player */
@@ -214,10 +225,10 @@ static void obey(const char *line) {
     holds_disk = number;
   } else if (sscanf(line, "finish %d", &number) == 1) {
     sem_post(number ? &log_goes_on : &file_goes_on);
-  } else if (sscanf(line, "holdCommits %d", &number) == 1) {
+  } else if (sscanf(line, "holdThreads %d", &number) == 1) {
     pthread_mutex_lock(&lock);
-    holds_commits = number;
-    pthread_cond_broadcast(&commits_go_on);
+    held_threads = number;
+    pthread_cond_broadcast(&thread_goes_on);
     pthread_mutex_unlock(&lock);
   }
 }

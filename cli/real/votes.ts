@@ -72,9 +72,15 @@ export class Votes {
   /** @throws Differs if the server has sent a vote that the model has not cast by now. */
   checkSurplus(): void {
     const { life, id, isInStep } = this.server;
-    for (const [key, { atUs }] of isInStep ? this.sentIn(life) : [])
-      if (!this.ofModel.has(`${life} ${key}`) && this.stage.nowUs - atUs > LAG_US)
+    const sent = isInStep ? [...this.sentIn(life)] : [];
+    for (const [index, [key, { atUs }]] of sent.entries()) {
+      if (this.ofModel.has(`${life} ${key}`) || this.stage.nowUs - atUs <= LAG_US) continue;
+      // One thread answers votes while another ends the role.
+      if (key.startsWith('LOOKING') || index === sent.length - 1)
         throw this.stage.differs('vote', id, null, [key, null]);
+      this.stage.help(id, 'answerDropped');
+      this.noteOfModel(key);
+    }
   }
 
   private sentIn(life: number): Map<string, Sent> {

@@ -21,6 +21,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   countedErrors: 'a disk fails a given number of times',
   otherSettings: 'a server is started with other settings',
   wrongAddresses: 'a server has a wrong id or address',
+  newAddress: 'a reconfig gives a server another address',
   rollover: 'it shortens the counter of an epoch',
   laterRound: 'a server begins in a later round of elections',
   impliedSnapshot: 'a disk begins with a snapshot whose znodes are not given',
@@ -32,10 +33,12 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
 const helps: Readonly<Record<Help['kind'], string>> = {
   syncEarly: 'its disk finished before that of the model',
   extraSync: 'its disk finished a write or sync that the model does not have',
-  threadEarly: 'its commit thread went on before that of the model',
+  threadEarly: 'one of its threads went on before that of the model',
   timerEarly: 'a timer that was due fired before that of the model',
   timeoutEarly: 'a connection was closed a few milliseconds before its timeout',
   acksSwapped: 'ACKs of two threads were put in the order of the model',
+  spinEnded: 'it logged one error again and again, and was killed',
+  answerDropped: 'its answer to a vote, from a role that was ending, was left out',
   pingSkipped: 'a ping of the model was left out',
 };
 

@@ -15,7 +15,7 @@ disk: { sync: 10ms }
 bugs: fixed
 steps:
   - { at: 0s, start: [2, 4, 5, 6] }
-  - { at: 0s, pause: 2, for: 1s }
+  - { at: 0s, pause: 2, for: 1012ms }
   - { at: 1s, reconfig: { add: [6], through: 5, by: 3 } }
   - { at: 1s, powerOff: 6 }
 breaks: [configurations form a chain]

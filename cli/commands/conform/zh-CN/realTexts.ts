@@ -15,6 +15,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   countedErrors: '磁盘按给定次数出错',
   otherSettings: '有服务器以不同的设置启动',
   wrongAddresses: '有服务器的 id 或地址有误',
+  newAddress: 'reconfig 给服务器换了地址',
   rollover: '它缩短了纪元的计数器',
   laterRound: '有服务器从较晚的选举轮次开始',
   impliedSnapshot: '磁盘一开始就有快照，但未给出其中的 znode',
@@ -26,10 +27,12 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
 const helps: Readonly<Record<Help['kind'], string>> = {
   syncEarly: '其磁盘比模型的更早完成',
   extraSync: '其磁盘完成了一次模型中没有的写入或同步',
-  threadEarly: '其提交线程比模型的更早继续',
+  threadEarly: '其某个线程比模型的更早继续',
   timerEarly: '一个已到期的定时器比模型的更早触发',
   timeoutEarly: '一条连接在超时前几毫秒被关闭',
   acksSwapped: '两个线程的 ACK 被排成模型中的顺序',
+  spinEnded: '它不停地记录同一个错误，因此被终止',
+  answerDropped: '略去了它在角色即将结束时对选票的回复',
   pingSkipped: '略去了模型的一次 ping',
 };
 

@@ -3,13 +3,21 @@ import type { Zxid } from '../../../../model/index.ts';
 import type { ClientMessage } from '../../../../model/server/message.ts';
 import type { DiskOperationKind } from '../../../../sim/disk/operation.ts';
 
+/** The threads that a story can keep waiting. */
+export const threads = ['commit', 'prep', 'log'] as const;
+export type Thread = (typeof threads)[number];
+
 export type Port = 'quorum' | 'client';
 
 /** `node` is a server, or a client where the cue is about its end of a connection. */
 export type Cue = { readonly atUs: number; readonly node: number } & (ProcessCue | DiskCue | NetworkCue);
 
 type ProcessCue =
-  | { readonly do: 'start' | 'kill' | 'pause' | 'resume' | 'holdCommits' | 'releaseCommits' }
+  | { readonly do: 'start' | 'pause' | 'resume' }
+  /** The process of the model has written its log up to here. */
+  | { readonly do: 'kill'; readonly log: Zxid }
+  /** The others go on. */
+  | { readonly do: 'hold'; readonly threads: readonly Thread[] }
   /** `code` is null where the server refuses to start. */
   | { readonly do: 'exit'; readonly code: number | null }
   /** Of what was not synced, the disk keeps the log and the snapshots up to these. */
@@ -26,6 +34,7 @@ export type DiskCue =
       readonly operation: DiskOperationKind;
       readonly synced: Zxid | null;
       readonly isIdle: boolean;
+      readonly hasFailed: boolean;
     };
 
 export type NetworkCue =

@@ -1,12 +1,19 @@
 /** Turns the rows of a run into cues. */
 import type { LogRecord } from '../../../../model/server/database/record.ts';
-import type { ClientMessage, QuorumPacket, ZabItem, ZabMessage } from '../../../../model/server/message.ts';
+import type {
+  ClientMessage,
+  Notification,
+  QuorumPacket,
+  ZabItem,
+  ZabMessage,
+} from '../../../../model/server/message.ts';
 import type { Request } from '../../../../model/znodes/requests/request.ts';
 import type { DiskOperationKind } from '../../../../sim/disk/operation.ts';
 import type { DiskFault } from '../../../../sim/faults/fault.ts';
 import type { TraceRow } from '../../../../sim/index.ts';
 import { modelReplyKey } from './clients.ts';
-import type { Cue, Port } from './cue.ts';
+import type { Cue, Port, Thread } from './cue.ts';
+import { type Hold, holdsIn } from './holds.ts';
 import { modelPacketKey, modelVoteKey } from './packets.ts';
 
 /** The fields that rows of the kernel and of the protocol have, as far as they are read here. */
@@ -23,13 +30,12 @@ interface Fields {
   readonly zxid: number;
   readonly snapshot: number | null;
   readonly unsynced: string;
+  readonly failed: boolean;
   readonly record: LogRecord;
 }
 
 export const fieldsOf = (row: TraceRow | undefined): Partial<Fields> => row?.data ?? {};
 
-/** A commit that waits longer for its thread was put off by the story. */
-const HAND_OVER_US_MAX = 900;
 /** A thread that works with the disk goes on within this many rows. */
 const NEXT_WORK_ROWS = 40;
 
@@ -53,10 +59,13 @@ export class Cues {
   /** By the row that sends: the number of the packet, or of the life of the voter. */
   private readonly numbers = new Map<number, number>();
   private readonly lives = new Map<number, number>();
+  /** Deliveries of votes: those still in a socket, and by the row that has put them into a queue. */
+  private unread: TraceRow[] = [];
+  private readonly queued = new Map<number, TraceRow>();
   private readonly running = new Set<number>();
-  /** Events after which the commit thread is slow, and the rows at which it goes on. */
-  private readonly slowCommits = new Map<number, number>();
-  private readonly held = new Map<number, number>();
+  /** By the event before which they begin. */
+  private readonly holds = new Map<number, Hold[]>();
+  private held: readonly Hold[] = [];
   /** Writes that found their znode, by session and number. */
   private readonly updates = new Set<string>();
   private readonly failing = new Map<number, { operations: readonly DiskOperationKind[]; isFull: boolean }>();
@@ -72,11 +81,10 @@ export class Cues {
     this.servers = servers;
     this.connectionOf = connectionOf;
     this.lastLogged = lastLogged;
+    for (const hold of holdsIn(rows))
+      this.holds.set(hold.event, [...(this.holds.get(hold.event) ?? []), hold]);
     for (const row of rows) {
-      const [cause, { record }] = [rows[row.cause], fieldsOf(row)];
-      const isCommit = row.kind === 'handOver' && (row.data as ZabItem).type === 'committed';
-      if (isCommit && cause !== undefined && row.t - cause.t > HAND_OVER_US_MAX)
-        this.slowCommits.set(cause.event, row.i);
+      const { record } = fieldsOf(row);
       if (row.kind === 'proposed' && record?.txn.type === 'set' && record.txn.body?.type === 'setData')
         this.updates.add(`${record.txn.session} ${record.cxid}`);
     }
@@ -89,23 +97,25 @@ export class Cues {
       if (kind === 'linkCut' || kind === 'linkHeal')
         return [{ atUs, node: from, do: kind === 'linkCut' ? 'cut' : 'heal', peer: to }];
       const actions = [
-        ...(this.servers.has(row.node) ? [this.ofThread(row), ...this.ofProcess(row), this.ofDisk(row)] : []),
+        ...(this.servers.has(row.node)
+          ? [...this.ofThreads(row), ...this.ofProcess(row), this.ofDisk(row)]
+          : []),
         this.ofConnection(row),
       ];
       return actions.flatMap((action) => (action === null ? [] : { atUs, node: row.node, ...action }));
     });
   }
 
-  private ofThread({ event, node, i }: TraceRow): Action | null {
-    if (this.held.get(node) === i) {
-      this.held.delete(node);
-      return { do: 'releaseCommits' };
-    }
-    const until = this.slowCommits.get(event);
-    if (until === undefined || this.held.has(node)) return null;
-    this.slowCommits.delete(event);
-    this.held.set(node, until);
-    return { do: 'holdCommits' };
+  private ofThreads({ event, node, i }: TraceRow): readonly Action[] {
+    const threadsOf = (): readonly Thread[] => [
+      ...new Set(this.held.flatMap((hold) => (hold.node === node ? hold.thread : []))),
+    ];
+    const before = threadsOf().join();
+    // While a thread is held for one item, later ones wait with it.
+    const added = (this.holds.get(event) ?? []).filter(({ thread }) => !threadsOf().includes(thread));
+    this.holds.delete(event);
+    this.held = [...this.held, ...added].filter(({ until }) => until !== i);
+    return threadsOf().join() === before ? [] : [{ do: 'hold', threads: threadsOf() }];
   }
 
   private ofProcess(row: TraceRow): readonly Action[] {
@@ -120,7 +130,8 @@ export class Cues {
       case 'kill':
       case 'exit':
       case 'powerOff':
-        this.held.delete(node);
+        this.held = this.held.filter((hold) => hold.node !== node);
+        this.unread = this.unread.filter((one) => one.node !== node);
         return this.running.delete(node) || kind === 'powerOff' ? [this.endOf(row)] : [];
       case 'pause':
       case 'resume':
@@ -131,9 +142,22 @@ export class Cues {
         const losesQuorum = fieldsOf(this.rows[row.i + 1]).reason === 'notSufficientFollowers';
         return [{ do: 'timer', connection, losesQuorum }];
       }
+      case 'deliver':
+        if ((row.data as ZabMessage).type === 'notification') this.unread.push(row);
+        return [];
       case 'post': {
         const item = row.data as ZabItem;
-        return item.type === 'envelope' ? [{ do: 'castVote', key: modelVoteKey(item.notification) }] : [];
+        if (item.type !== 'envelope') return [];
+        const index = this.unread.findIndex((one) => one.node === node && one.data === item.notification);
+        if (index < 0) return [{ do: 'castVote', key: modelVoteKey(item.notification) }];
+        this.queued.set(row.i, this.unread.splice(index, 1)[0] as TraceRow);
+        return [];
+      }
+      // A real server reads a vote at once, so it gets it when the thread of the model does.
+      case 'handOver': {
+        const { msg = -1, peer = 0, data } = this.queued.get(row.cause) ?? {};
+        const life = this.numbers.get(msg) ?? 0;
+        return msg < 0 ? [] : [{ do: 'receiveVote', peer, life, key: modelVoteKey(data as Notification) }];
       }
       default:
         return [];
@@ -142,7 +166,6 @@ export class Cues {
 
   private endOf(row: TraceRow): Action {
     const { kind, node, i } = row;
-    if (kind === 'kill') return { do: 'kill' };
     if (kind === 'exit') {
       const isRefused = this.sameEvent(row, -1).some((other) => other.kind === 'bootRefused');
       return { do: 'exit', code: isRefused ? null : (fieldsOf(row).code ?? 0) };
@@ -151,6 +174,7 @@ export class Cues {
       this.rows.find((one) => one.i > i && one.node === node && one.kind === 'recovered'),
     );
     const log = fieldsOf(row).unsynced === 'lost' ? -1 : (next.zxid ?? this.lastLogged(node));
+    if (kind === 'kill') return { do: 'kill', log };
     return {
       do: 'powerOff',
       log,
@@ -173,7 +197,13 @@ export class Cues {
     const isIdle = !this.rows
       .slice(i, i + NEXT_WORK_ROWS)
       .some((other) => other.node === node && other.kind === 'diskWrite');
-    return { do: 'diskEnds', operation: fieldsOf(row).operation ?? 'sync', synced, isIdle };
+    return {
+      do: 'diskEnds',
+      operation: fieldsOf(row).operation ?? 'sync',
+      synced,
+      isIdle,
+      hasFailed: fieldsOf(row).failed === true,
+    };
   }
 
   private ofDiskFault(node: number, fault: DiskFault): Action | null {
@@ -234,8 +264,6 @@ export class Cues {
   private ofDelivery({ msg, peer, data }: TraceRow): Action | null {
     const [message, connection] = [data as ZabMessage, this.connectionOf.get(msg) ?? -1];
     const number = this.numbers.get(msg) ?? 0;
-    if (message.type === 'notification')
-      return { do: 'receiveVote', peer, life: number, key: modelVoteKey(message) };
     const known = this.connections.get(connection);
     if (known === undefined) return null;
     if (message.type === 'ping') return { do: 'receivePing', connection };

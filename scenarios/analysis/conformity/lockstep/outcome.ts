@@ -25,7 +25,9 @@ export interface Help {
     | 'timerEarly'
     | 'timeoutEarly'
     | 'acksSwapped'
-    | 'pingSkipped';
+    | 'pingSkipped'
+    | 'answerDropped'
+    | 'spinEnded';
 }
 
 /** How many of each were equal. */

@@ -1,5 +1,7 @@
 /** One run of the model, prepared for real servers: its cues, what each server is at its end, and why it cannot be played. */
 import { asServer, type EnsembleConfig, type Zxid, znodesOf } from '../../../../model/index.ts';
+import { configurationOf } from '../../../../model/configuration/configuration.ts';
+import { membershipText } from '../../../../model/configuration/membership.ts';
 import type { StoredRecord } from '../../../../model/server/database/database.ts';
 import type { ZabMessage } from '../../../../model/server/message.ts';
 import { textOf } from '../../../../model/znodes/wire/utf8.ts';
@@ -38,6 +40,7 @@ export type Obstacle =
   | 'countedErrors'
   | 'otherSettings'
   | 'wrongAddresses'
+  | 'newAddress'
   | 'rollover'
   | 'laterRound'
   | 'impliedSnapshot'
@@ -83,10 +86,23 @@ export function scriptOf({ run: story }: ResolvedScenario, run: ZabRun): Script 
       (myid !== id || (zooCfg?.misaddressed ?? []).length + (zooCfg?.wrongQuorumPorts ?? []).length > 0) &&
         ('wrongAddresses' as const),
     ]),
+    changesAddress(ensemble, rows) && 'newAddress',
     ...rows.map(obstacleIn),
   ];
   const cues = new Cues(rows, ids, connections, (id) => ends.get(id)?.log.at(-1) ?? -1).all();
   return { ensemble, cues, untilUs, ends, obstacles: [...new Set(found.filter((one) => one !== false))] };
+}
+
+/** The real servers keep the addresses that the player has given them. */
+function changesAddress(ensemble: EnsembleConfig, rows: readonly TraceRow[]): boolean {
+  const texts = rows.flatMap((row) => {
+    const { txn } = (row.kind === 'proposed' ? fieldsOf(row).record : undefined) ?? {};
+    return txn?.type === 'service' && txn.body.type === 'reconfig' ? (txn.body.data ?? '') : [];
+  });
+  const lines =
+    [membershipText(configurationOf(ensemble).membership), ...texts].join('\n').match(/^server\..*/gm) ?? [];
+  const distinct = [...new Set(lines.map((line) => line.replace(/:(?:participant|observer)/, '')))];
+  return new Set(distinct.map((line) => line.replace(/=.*/, ''))).size < distinct.length;
 }
 
 function obstacleIn(row: TraceRow): Obstacle | false {

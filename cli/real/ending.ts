@@ -66,7 +66,7 @@ export async function endOf(player: Player, script: Script): Promise<Pick<Outcom
   return { difference: differences[0] ?? null, harms };
 }
 
-/** Whether a quorum of the first configuration runs, and each of them reaches each. */
+/** Whether servers that all reach each other are a quorum, by the configuration of one of them. */
 function hasQuorum({ stage }: Player, { ensemble }: Script, active: readonly RealServer[]): boolean {
   const ids = active.map(({ id }) => id);
   const groups = ids.reduce<readonly (readonly number[])[]>(
@@ -78,7 +78,11 @@ function hasQuorum({ stage }: Player, { ensemble }: Script, active: readonly Rea
     ],
     [[]],
   );
-  return groups.some((group) => containsQuorum(configOf(ensemble).quorum, group));
+  return active.some((server) => {
+    const voters = server.voters();
+    const quorum = voters === null ? configOf(ensemble).quorum : ({ kind: 'majority', voters } as const);
+    return groups.some((group) => group.includes(server.id) && containsQuorum(quorum, group));
+  });
 }
 
 /** Lets the clocks run. @returns Null if no server opens a session in time. */

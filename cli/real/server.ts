@@ -1,6 +1,6 @@
 /** A real server over all its starts: it is brought to rest before each input, and its clock and disk move only when it is told. */
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import type { EnsembleConfig, EnsembleServer, Zxid } from '../../model/index.ts';
 import {
@@ -117,6 +117,15 @@ export class RealServer {
     this.exitCode = this.jvm?.exitCode ?? null;
     this.stage.write(`real  ${this.id} exits with ${this.exitCode}`);
     return true;
+  }
+
+  /** @returns The voters in the dynamic file that its `zoo.cfg` names now; null without one, or with groups. */
+  voters(): readonly number[] | null {
+    const [, name] =
+      /^dynamicConfigFile=(.+)/m.exec(readFileSync(join(this.folder, 'zoo.cfg'), 'utf8')) ?? [];
+    const text = name === undefined ? '' : readFileSync(resolve(this.folder, name), 'utf8');
+    const voters = [...text.matchAll(/^server\.(\d+)=.*:participant/gm)].map(([, id]) => Number(id));
+    return voters.length === 0 || /^group\./m.test(text) ? null : voters;
   }
 
   /** Something has been sent to it. */

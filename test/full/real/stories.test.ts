@@ -36,7 +36,7 @@ const harms: Readonly<Record<string, RegExp>> = {
   'observer-loses-write': /\/x = 1 was answered and is gone/,
   'zookeeper-2099': /\/b = 1 was answered and is gone on server 4/,
   'zookeeper-1549': /\/ghost is absent on server 1/,
-  'epoch-by-old-quorum-five': /both led epoch 2/,
+  'old-quorum-still-needed': /no write could succeed/,
   'full-disk-leaves-gap': /different data|exited/,
 };
 

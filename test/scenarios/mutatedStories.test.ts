@@ -130,6 +130,12 @@ function isBusy(action: Action<unknown>): boolean {
     : false;
 }
 
+it('a recorded expiry needs the id of a session', () => {
+  const recorded = [{ t: 3, connection: 2, server: 1, expire: 'zablab' }];
+  const story = { zablab: 2, ensemble: { servers: 1 }, steps: [{ at: '0s', start: 'all' }], recorded };
+  expect(errorOf(() => resolveScenario(checkScenario(story)))).toMatch(/expire.*"zablab"/);
+});
+
 describe('a randomly changed story', () => {
   it('is a story or gets an error line; never anything else', () => {
     fc.assert(

@@ -48,6 +48,8 @@ function faultsOf(
 ): readonly LiveFault[] {
   const path = ['recorded', index];
   if ('server' in input) requireServer(input.server, cast, [...path, 'server']);
+  if ('expire' in input && !/^0x[0-9a-f]+$/i.test(input.expire))
+    throw new ScenarioError([...path, 'expire'], { id: 'error.badSession', params: { found: input.expire } });
   try {
     return faults.of(liveInput(input, [...path]), input.t);
   } catch (error) {

@@ -1,11 +1,12 @@
 /** Real servers of 3.8.0 that were broken in many ways: the answer from their whole logs, and from what is left when lines are removed. */
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { reportOf } from '../../scenarios/analysis/logs/report.ts';
 import { isFull } from '../support/amount.ts';
 import { namesIn, textOf } from './corpus.ts';
 import { type Logs, logsOf, timelineFrom } from './reading.ts';
-import { anyRemainder, type Truth, untruthsIn } from './untruths.ts';
+import { anyRemainder, remainderOf, type Truth, untruthsIn } from './untruths.ts';
 
 const headlines: Readonly<Record<string, RegExp>> = {
   'accepted-epoch-too-high': /Server 1: it cannot join: it has accepted a later epoch/,
@@ -107,4 +108,14 @@ describe.each([
       { numRuns: isFull ? 4_000 : 150 },
     );
   });
+});
+
+it('nor with the cuts that once made it wrong', () => {
+  for (const line of readFileSync(new URL('cuts.ndjson', import.meta.url), 'utf8')
+    .trim()
+    .split('\n')) {
+    const [folder, name, cuts] = JSON.parse(line) as [string, string, []];
+    const logs = logsOf(name, folder);
+    expect(untruthsIn(remainderOf(logs, cuts), logs, truthIn(folder, name)), line).toEqual([]);
+  }
 });

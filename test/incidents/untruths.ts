@@ -13,6 +13,23 @@ export interface Truth {
   readonly lostWrites?: number;
 }
 
+interface Cut {
+  readonly holes?: readonly (readonly [from: number, length: number])[];
+  readonly share?: number;
+  readonly seed?: number;
+}
+
+export const remainderOf = (logs: Logs, cuts: readonly Cut[]): Logs =>
+  logs.map(([file, text], place) => {
+    const { holes = [], share = 0, seed = 0 } = cuts[place] ?? {};
+    const kept = text.split('\n').filter((_, at, all) => {
+      const where = (100 * at) / all.length;
+      const draw = (Math.imul(at + 1, 2 * seed + 0x9e3779b1) >>> 9) % 100;
+      return draw >= share && !holes.some(([from, length]) => where >= from && where < from + length / 2);
+    });
+    return [file, kept.join('\n')];
+  });
+
 /** Of each log: a beginning and an end, some holes, and a share of single lines are removed. Or all of it. */
 export const anyRemainder = (logs: Logs): fc.Arbitrary<() => Logs> => {
   const percent = fc.integer({ min: 0, max: 100 });
@@ -22,16 +39,7 @@ export const anyRemainder = (logs: Logs): fc.Arbitrary<() => Logs> => {
     seed: fc.nat(9_999),
   });
   return fc.array(anyCut, { minLength: logs.length, maxLength: logs.length }).map((cuts) => {
-    const left = (): Logs =>
-      logs.map(([file, text], place) => {
-        const { holes = [], share = 0, seed = 0 } = cuts[place] ?? {};
-        const kept = text.split('\n').filter((_, at, all) => {
-          const where = (100 * at) / all.length;
-          const draw = (Math.imul(at + 1, 2 * seed + 0x9e3779b1) >>> 9) % 100;
-          return draw >= share && !holes.some(([from, length]) => where >= from && where < from + length / 2);
-        });
-        return [file, kept.join('\n')];
-      });
+    const left = (): Logs => remainderOf(logs, cuts);
     return Object.assign(left, { toString: () => JSON.stringify(cuts) });
   });
 };

@@ -67,8 +67,8 @@ export function reignsOf(ensemble: LogEnsemble): readonly Reign[] {
       other.server.id === stint.leader &&
       isLearner(other) &&
       other.end === null &&
-      at - (other.begin?.at ?? 0) < NEAR_MS;
-    if (stintsAround(ensemble, at, at).some(followsToo)) stint.leader = null;
+      at - ((other.begin ?? other.served)?.at ?? 0) < NEAR_MS;
+    if (stintsAround(ensemble, at, at + NEAR_MS).some(followsToo)) stint.leader = null;
     const near = [
       ...owned.before(at, NEAR),
       ...owned.between(at, at + JOINING_MAX_MS).slice(0, NEAR),

@@ -13,6 +13,8 @@ export interface Played {
   /** The words after `zablab` that play it again. */
   readonly command: readonly string[];
   readonly script: Script;
+  /** Properties that the story lists as violated, and that hold in the model of this release. */
+  readonly unseen: readonly string[];
   /** That of the real servers. */
   readonly release: string;
   /** A message says why there is none. */
@@ -45,6 +47,10 @@ function harmsOf(played: Played): readonly CliMessage[] {
   });
 }
 
+/** Otherwise "agrees" would seem to confirm a bug that did not happen. */
+const doubtsOf = ({ unseen: [property], script }: Played): readonly CliMessage[] =>
+  property === undefined ? [] : [playMessage('real.unseen', { property, release: script.ensemble.release })];
+
 /** One for each server and kind. */
 function helpsOf(played: Played): readonly CliMessage[] {
   const all = outcomeOf(played)?.helps ?? [];
@@ -64,7 +70,7 @@ export function printPlayed(played: Played, context: Context): void {
   stdout.write(`${paint.cyan(oneLine(played.about.shown))}\n`);
   print(message, { agrees: paint.green, differs: paint.red, unplayed: paint.yellow }[answer]);
   for (const harm of harmsOf(played)) print(harm, paint.bold);
-  for (const help of helpsOf(played)) print(help);
+  for (const note of [...doubtsOf(played), ...helpsOf(played)]) print(note);
   if (played.kept !== null) print(playMessage('real.kept', { path: played.kept }));
 }
 
@@ -80,7 +86,9 @@ export function recordOf(played: Played, context: Context): Judged {
         answer === 'agrees' ? { ...entry, outcome: 'seen' } : { ...entry, outcome, text: localText(message) },
       ],
       summary: context.text(message),
-      warnings: [...harmsOf(played), ...helpsOf(played)].map((one) => ({ sentence: context.text(one) })),
+      warnings: [...harmsOf(played), ...doubtsOf(played), ...helpsOf(played)].map((one) => ({
+        sentence: context.text(one),
+      })),
       endedAtUs: outcomeOf(played)?.difference?.atUs ?? played.script.untilUs,
       command: played.command,
     },
@@ -98,6 +106,7 @@ export function documentOf(played: Played, context: Context): object {
     text: context.text(message),
     model: { release: script.ensemble.release, bugs: script.ensemble.bugs ?? 'fixed' },
     obstacles: script.obstacles,
+    unseen: played.unseen,
     compared,
     difference,
     harms: harms.map((harm) => ({

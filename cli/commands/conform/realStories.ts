@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { releaseNamed } from '../../../model/nearestRelease.ts';
 import { scriptOf } from '../../../scenarios/analysis/conformity/lockstep/script.ts';
-import { writeStory } from '../../../scenarios/index.ts';
+import { resultOf, writeStory } from '../../../scenarios/index.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type PreparedRun, prepareRun } from '../../files/prepareRun.ts';
@@ -113,10 +113,9 @@ async function playAll(
   let ready = installation;
   for (const { word, found, prepared } of wanted) {
     progress.show(context.text(playMessage('real.playing', { name: word })));
-    const [script, folder] = [
-      scriptOf(prepared.resolved, prepared.begin()),
-      join(installation.folder, 'story'),
-    ];
+    const [run, folder] = [prepared.begin(), join(installation.folder, 'story')];
+    const script = scriptOf(prepared.resolved, run);
+    const { properties } = resultOf(prepared.resolved, run);
     const isPlayable = script.obstacles.length === 0;
     if (isPlayable) ready = withArchive(ready);
     const outcome = isPlayable
@@ -137,6 +136,9 @@ async function playAll(
       },
       command: ['conform', word, '--real', options.real, ...wordsOf(options)],
       script,
+      unseen: (prepared.scenario.breaks ?? []).filter((name) =>
+        properties.some((one) => one.name === name && one.held),
+      ),
       release,
       outcome,
       kept:

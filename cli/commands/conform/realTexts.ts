@@ -106,6 +106,8 @@ export const english = {
     `cannot be played: server ${p.server} ${p.error === null ? 'never comes to rest' : `does not start: ${p.error}`}`,
   'real.nothing': () => 'no verdict: no server sends anything in this story',
   'real.harm': (p: { release: string; harm: RealHarm }) => `On ZooKeeper ${p.release}, ${harmOf(p.harm)}`,
+  'real.unseen': (p: { property: string; release: string }) =>
+    `the story is written to violate "${p.property}", and does not in the model of ${p.release}: this run does not confirm that`,
   'real.moreHarms': (p: { more: number }) => `and ${count(p.more, 'more write')}`,
   'real.help': (p: Help & { times: number }) =>
     `helped server ${p.server} at ${moment(p.atUs)}${p.times > 1 ? ` and ${count(p.times - 1, 'more time')}` : ''}: ${helps[p.kind]}`,

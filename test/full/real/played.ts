@@ -2,7 +2,7 @@ import { zablab } from '../../cli/terminal.ts';
 
 export const DEBIAN = '/usr/share/java/zookeeper.jar';
 
-export interface PlayedStory {
+interface PlayedStory {
   readonly story: string;
   readonly answer: 'agrees' | 'differs' | 'unplayed';
   readonly text: string;

@@ -37,7 +37,7 @@ const harms: Readonly<Record<string, RegExp>> = {
   'zookeeper-2099': /\/b = 1 was answered and is gone on server 4/,
   'zookeeper-1549': /\/ghost is absent on server 1/,
   'old-quorum-still-needed': /no write could succeed/,
-  'full-disk-leaves-gap': /different data|exited/,
+  'full-disk-leaves-gap': /\/y = 1 was answered and is gone on server 1/,
 };
 
 it('agree, and real servers show their harms', async () => {

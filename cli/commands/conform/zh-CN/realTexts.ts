@@ -99,6 +99,8 @@ export const chinese: Translation<typeof english> = {
     `无法运行：服务器 ${p.server} ${p.error === null ? '始终没有静止下来' : `无法启动：${p.error}`}`,
   'real.nothing': () => '没有结论：这个故事中没有服务器发送任何内容',
   'real.harm': (p) => `在 ZooKeeper ${p.release} 上，${harmOf(p.harm)}`,
+  'real.unseen': (p) =>
+    `这个故事本应违反 “${p.property}”，但在 ${p.release} 的模型中没有违反：本次运行不能证实这一点`,
   'real.moreHarms': (p) => `另有 ${p.more} 次写入`,
   'real.help': (p) =>
     `在 ${moment(p.atUs)} 协助了服务器 ${p.server}${p.times > 1 ? `（另有 ${p.times - 1} 次）` : ''}：${helps[p.kind]}`,

@@ -37,7 +37,7 @@ export type DiskCue =
       readonly hasFailed: boolean;
     };
 
-export type NetworkCue =
+type NetworkCue =
   | { readonly do: 'cut' | 'heal'; readonly peer: number }
   | { readonly do: 'castVote'; readonly key: string }
   /** `life` counts the starts of the sender. */

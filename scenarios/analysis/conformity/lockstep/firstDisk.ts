@@ -35,11 +35,8 @@ export function firstDiskOf(
   member: EnsembleServer,
   ensemble: EnsembleConfig,
 ): ReadonlyMap<string, Uint8Array | string> {
-  const { log, cells = {}, files = {} } = initialDiskOf(member, ensemble);
-  const records = Array.from(
-    { length: log?.length ?? 0 },
-    (_, index) => (log?.at(index) as StoredRecord).record,
-  );
+  const { log, cells, files } = initialDiskOf(member, ensemble);
+  const records = Array.from({ length: log.length }, (_, index) => (log.at(index) as StoredRecord).record);
   const all = new Map<string, Uint8Array | string>(
     Object.entries(cells).map(([name, epoch]) => [name, JSON.stringify(epoch)]),
   );

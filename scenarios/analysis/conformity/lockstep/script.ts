@@ -59,7 +59,7 @@ export function scriptOf({ run: story }: ResolvedScenario, run: ZabRun): Script 
   const [{ world }, trace, connections] = [run, new Trace(), new Map<number, number>()];
   const ids = new Set(ensemble.servers.map(({ id }) => id));
   const hasSnapshot = [...ids].some((id) =>
-    Object.keys(world.diskOf(id).contents.files).some((name) => !/\.0$/.test(name)),
+    Object.keys(world.diskOf(id).contents.files).some((name) => !name.endsWith('.0')),
   );
   trace.connections = connections;
   world.trace = trace;

@@ -28,7 +28,7 @@ export function listenToCuts(svg: SVGSVGElement, { seats, cut }: Listener): () =
   const line = svg.ownerDocument.createElementNS('http://www.w3.org/2000/svg', 'path');
   line.setAttribute('class', 'wall dragged');
   let start: Point | null = null;
-  const pointOf = ({ clientX, clientY }: PointerEvent): Point =>
+  const pointOf = ({ clientX, clientY }: PointerEvent | Touch): Point =>
     new DOMPoint(clientX, clientY).matrixTransform(svg.getScreenCTM()?.inverse());
   const stopper = new AbortController();
   const on = (
@@ -50,6 +50,18 @@ export function listenToCuts(svg: SVGSVGElement, { seats, cut }: Listener): () =
     line.setAttribute('d', `M${xy(start)}L${xy(now)}`);
     svg.append(line);
   });
+  // Chromium takes a quick cut for a fling, and ignores the next tap, unless the page has used all of its moves.
+  svg.addEventListener(
+    'touchmove',
+    (event) => {
+      const [finger, second] = event.touches;
+      if (start === null || finger === undefined || second !== undefined || !event.cancelable) return;
+      const { x, y } = pointOf(finger);
+      const isUpright = Math.abs(y - start.y) > Math.abs(x - start.x);
+      if (!isUpright || !getComputedStyle(svg).touchAction.includes('pan-y')) event.preventDefault();
+    },
+    { signal: stopper.signal, passive: false },
+  );
   on('pointerup', (event) => {
     const side = start === null ? [] : sideOfLine(start, pointOf(event), seats() ?? new Map());
     end();

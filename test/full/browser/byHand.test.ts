@@ -76,12 +76,17 @@ it('by touch, on a phone', async () => {
       await page.keyboard.press('End');
       const [start, end] = await lineBetween(page, [2, 3], [4, 5]);
       const devTools = await page.context().newCDPSession(page);
-      await devTools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [start] });
-      for (const share of [0.25, 0.5, 0.75, 1]) {
-        const point = { x: start.x + share * (end.x - start.x), y: start.y + share * (end.y - start.y) };
-        await devTools.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [point] });
-      }
-      await devTools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+      // As quick as a fling, however busy the machine is.
+      let timestamp = Date.now() / 1000;
+      const touch = (type, ...touchPoints) =>
+        devTools.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp: (timestamp += 0.008) });
+      await touch('touchStart', start);
+      for (const share of [0.25, 0.5, 0.75, 1])
+        await touch('touchMove', {
+          x: start.x + share * (end.x - start.x),
+          y: start.y + share * (end.y - start.y),
+        });
+      await touch('touchEnd');
       await writeOnBothSidesAndHeal(page, (_, name) => page.getByRole('button', { name, exact: true }).tap());
     },
     { ...atOnce, width: 390, height: 664, hasTouch: true },

@@ -28,13 +28,13 @@ type ConformOptions = OptionsOf<typeof conformCommand>;
 
 /** @returns The exit code: 0 if everything agrees, 1 if something does not. */
 export async function conform(words: Words, options: ConformOptions, context: Context): Promise<number> {
-  const [[file, ...more], { real }] = [words, options];
+  const [[file, argument], { real }] = [words, options];
   if (real !== undefined)
     return await (await import('./realStories.ts')).conformStories(words, { ...options, real }, context);
   const option = Object.keys(conformCommand.options).find((name) => name !== 'json' && name in options);
   if (option !== undefined) throw new InputError(playMessage('real.onlyWith', { option: `--${option}` }));
-  if (more.length > 0 || storyNamed(file) !== undefined)
-    throw new InputError(playMessage('real.oneRecording'));
+  if (argument !== undefined || storyNamed(file) !== undefined)
+    throw new InputError(playMessage('real.oneRecording', { argument }));
   const recorded = readWith(openFile(file, ['realRecording'], context.io), readRecordings);
   const report = new Report(file, options, context);
   return recorded.type === 'elections'

@@ -125,7 +125,8 @@ export const english = {
   'real.cannotWrite': (p: { path: string; code: string }) =>
     `${p.path}: this folder cannot be written (${p.code})`,
   'real.onlyWith': (p: { option: string }) => `${p.option} needs --real`,
-  'real.oneRecording': () => 'conform takes one recording, or stories with --real PATH',
+  'real.oneRecording': (p: { argument: string | undefined }) =>
+    `${p.argument === undefined ? '' : `unexpected argument "${p.argument}": `}conform takes one recording, or stories with --real PATH`,
 };
 
 export const playMessage = messagesOf(english, chinese);

@@ -110,5 +110,6 @@ export const chinese: Translation<typeof english> = {
   'real.unknownRelease': (p) => `模型没有 ZooKeeper ${p.release} 这一系列的版本：请用 --release 选择一个`,
   'real.cannotWrite': (p) => `${p.path}：无法写入此文件夹（${p.code}）`,
   'real.onlyWith': (p) => `${p.option} 需要与 --real 一起使用`,
-  'real.oneRecording': () => 'conform 只接受一份录制数据，或与 --real PATH 一起接受多个故事',
+  'real.oneRecording': (p) =>
+    `${p.argument === undefined ? '' : `“${p.argument}” 是多余的：`}conform 只接受一份录制数据，或与 --real PATH 一起接受多个故事`,
 };

@@ -13,6 +13,9 @@ import {
 } from '../../scenarios/index.ts';
 import { Trace } from '../../sim/index.ts';
 import { given } from '../support/given.ts';
+import { recordOf } from '../../model/server/database/record.ts';
+import { emptyTree, readTree, withTransaction } from '../../model/server/database/tree.ts';
+import type { TransactionBody } from '../../model/znodes/tree/transaction.ts';
 
 function played(story: Scenario, settings: Readonly<Record<string, string>> = {}) {
   const trace = new Trace(0);
@@ -196,6 +199,19 @@ describe('a file that is renamed into place', () => {
     expect(proposed?.t).toBeGreaterThan(1_600_000);
     expect(committed?.t).toBe(proposed?.t);
   });
+
+  it('keeps a leader from proposing while it is the configuration that is committed', () => {
+    const added = { at: '1s', reconfig: { add: [4], through: 3, by: 3 } };
+    const steps = [
+      write('800ms', '/a'),
+      { at: '1s', slowDisk: 3, latency: '20ms' },
+      added,
+      write('1.15s', '/b'),
+    ];
+    const { of } = played(storyOf({ spare: [4] }, '2s', ...steps));
+    const [activated] = of('configurationActivated', 3).filter(({ t }) => t > 1_150_000);
+    expect(of('proposed', 3).at(-1)?.t).toBeGreaterThan(given(activated).t);
+  });
 });
 
 it('containers are checked a minute after the leader began to serve', () => {
@@ -204,4 +220,28 @@ it('containers are checked a minute after the leader began to serve', () => {
   const deletion = given(of('proposed', 3).find(({ t }) => t > 55_000_000));
   expect(deletion.t - sinceUs).toBeGreaterThanOrEqual(60_000_000);
   expect(deletion.t - sinceUs).toBeLessThan(60_001_000);
+});
+
+describe('a write on a server whose znodes differ from those of the leader', () => {
+  const creation = {
+    type: 'create',
+    path: '/x',
+    data: 'new',
+    acl: [],
+    parentCreations: 1,
+    isEphemeral: false,
+  } as const;
+  const record = (zxid: number, value: string, body?: TransactionBody) =>
+    recordOf(zxid, 0, { type: 'set', session: '', path: '/x', value, ...(body && { body }) });
+
+  it('does not replace a znode that it is to create', () => {
+    const kept = withTransaction(emptyTree(), record(1, 'old'));
+    const tree = withTransaction(kept, record(2, 'new', creation));
+    expect([readTree(tree, '/x'), tree.hash]).toEqual(['old', kept.hash]);
+  });
+
+  it('does not create a znode that it is to set', () => {
+    const set = { type: 'setData', path: '/x', data: 'new', version: 1 } as const;
+    expect(readTree(withTransaction(emptyTree(), record(2, 'new', set)), '/x')).toBeNull();
+  });
 });

@@ -75,7 +75,9 @@ function tryToCommit(self: Server, index: number, proposal: Outstanding, out: Za
   if (waiter?.kind === 'commit') return false;
   const next = membershipIn(record);
   const designated = designate(self, next, acks, leaderRole(self).proposals.outstanding.slice(1));
-  if (!storeActive(self, next, { kind: 'commit', designated }, out)) commitReconfig(self, designated, out);
+  // This thread holds the leader's lock while it writes the files, so nothing is proposed meanwhile.
+  if (storeActive(self, next, { kind: 'commit', designated }, out)) out.block('prep');
+  else commitReconfig(self, designated, out);
   return false;
 }
 
@@ -114,6 +116,7 @@ export function finishCommit(self: Server, out: ZabOutbox): void {
   const { waiter } = self.reconfig;
   if (waiter?.kind !== 'commit') return;
   finishWrites(self, out);
+  out.resume('prep');
   commitReconfig(self, waiter.designated, out);
 }
 

@@ -11,7 +11,7 @@ import { queueItem } from '../leading/packetsToLearner.ts';
 import { stepDown } from '../leading/stepDown.ts';
 import { see } from '../membership/change.ts';
 import { isReconfig, membershipIn } from '../../znodes/requests/readMembership.ts';
-import { pendingOf } from '../../server/roles/reconfigState.ts';
+import { pendingOf, type Waiter } from '../../server/roles/reconfigState.ts';
 import type { Request, ZabItem } from '../../server/message.ts';
 import { isWrite, type WriteRequest } from '../../znodes/requests/request.ts';
 import type { Server } from '../../server/server.ts';
@@ -22,6 +22,8 @@ import { counterOf, epochOf, makeZxid, type Zxid } from '../../zxid.ts';
 import { operationClass } from '../../server/sessions/operationClass.ts';
 import { passToSyncProcessor } from './syncProcessor.ts';
 import { OWN } from '../../server/sessions/sessionTracker.ts';
+import { commitFollowing } from '../leading/commit.ts';
+import { finishWrites } from '../membership/files.ts';
 
 /**
  * A write is proposed even if the learner that passed it on is gone by now: `LearnerHandler.run` only queues it.
@@ -43,6 +45,21 @@ function seeAndPropose(self: Server, record: LogRecord, out: ZabOutbox): void {
   if (isReconfig(record) && see(self, membershipIn(record), 'proposal', { kind: 'propose', record }, out))
     out.block('prep');
   else propose(self, record, out);
+}
+
+/** The new configuration is on disk. */
+export function proposeStored(self: Server, waiter: Waiter & { kind: 'propose' }, out: ZabOutbox): void {
+  out.resume('prep');
+  propose(self, waiter.record, out);
+  if (waiter.delaysCommit === true) commitFollowing(self, out);
+}
+
+/** Another thread needs the leader's lock: a proposal that holds it while it writes its file is made first. */
+export function finishProposal(self: Server, out: ZabOutbox): void {
+  const { waiter } = self.reconfig;
+  if (waiter?.kind !== 'propose') return;
+  finishWrites(self, out);
+  proposeStored(self, waiter, out);
 }
 
 /** No client waits for it. */

@@ -18,9 +18,11 @@ import type { ZabOutbox } from '../../server/vocabulary.ts';
 import { epochOf, type Zxid } from '../../zxid.ts';
 import { chooseSync, snapshot, type SyncContext, type SyncDecision } from './chooseSync.ts';
 import { mapped } from '../../../sim/data/mapped.ts';
+import { finishProposal } from '../processors/prepProcessor.ts';
 
 /** @returns The handler, forwarding from now on. */
 export function syncFollower(self: Server, handler: LearnerHandler, out: ZabOutbox): LearnerHandler {
+  finishProposal(self, out);
   finishCommit(self, out);
   const decision = withFixes(self, handler, decide(self, handler.peerZxid));
   const newLeader = newLeaderPacket(self);

@@ -13,7 +13,7 @@ import {
 import { type DataTree, emptyTree as emptyDataTree } from '../../znodes/tree/dataTree.ts';
 import { epochOf, type Zxid } from '../../zxid.ts';
 import { type HashWords, hashText, type LogRecord } from './record.ts';
-import { applyCreateOrSet, creation } from '../../znodes/requests/createOrSet.ts';
+import { applyCreateOrSet } from '../../znodes/requests/createOrSet.ts';
 import { bytesOf, textOf } from '../../znodes/wire/utf8.ts';
 
 export interface Tree {
@@ -99,12 +99,14 @@ export function withTransaction(tree: Tree, record: LogRecord, bugs?: ReplayBugs
       break;
     }
     case 'set': {
-      const { session, path, value, timeMs = 0 } = txn;
-      const data = bytesOf(value);
-      const body = txn.body ?? creation(path, data, -1);
-      const before = znodesOf(tree);
-      service = applyCreateOrSet(before, { zxid, timeMs, session, cxid: record.cxid, body }, path, data);
-      if (body.type === 'error') break;
+      const { session, path, value, timeMs = 0, body } = txn;
+      const [before, cxid] = [znodesOf(tree), record.cxid];
+      service =
+        body === undefined
+          ? applyCreateOrSet(before, { zxid, timeMs, session, cxid }, path, bytesOf(value))
+          : applyTransaction(before, { zxid, timeMs, session, cxid, body }, bugs);
+      // A server that has lost a transaction, or kept one too many, cannot apply all that follow.
+      if (body !== undefined && (service.result.results?.at(-1) ?? service.result).error !== 'OK') break;
       const old = service.result.type === 'create' ? undefined : before.nodes.get(path);
       if (old !== undefined && old.data !== null) hash = toggled(hash, path, textOf(old.data), old.mzxid);
       hash = toggled(hash, path, value, zxid);

@@ -29,28 +29,23 @@ function checkCreateWithParents(check: Check, path: string, data: Bytes | null):
   return { body: { type: 'multi', bodies: [...before, child.body] }, outstanding: child.outstanding };
 }
 
-/**
- * Afterwards the znode has the data, even in a tree that differs from the one that the leader checked: one from a fuzzy snapshot, or of a
- * server that has lost a transaction.
- */
+/** Of a `write` that is on disk before the run, which no leader has checked. Afterwards the znode has the data. */
 export function applyCreateOrSet(
   tree: DataTree,
-  transaction: Transaction,
+  transaction: Omit<Transaction, 'body'>,
   path: string,
   data: Bytes,
 ): Application {
-  const { body } = transaction;
-  const applied = applyTransaction(tree, transaction);
-  const { error } = applied.result.results?.at(-1) ?? applied.result;
-  if (error === 'OK' || body.type === 'error') return applied;
+  const applied = applyTransaction(tree, { ...transaction, body: creation(path, data, -1) });
+  if (applied.result.error === 'OK') return applied;
   const bodies: TransactionBody[] = [
     ...pathsDownTo(path).map((missing) => creation(missing, null, 0)),
-    { type: 'setData', path, data, version: body.type === 'setData' ? body.version : 0 },
+    { type: 'setData', path, data, version: 0 },
   ];
   return applyTransaction(applied.tree, { ...transaction, body: { type: 'multi', bodies } });
 }
 
-export const creation = (path: string, data: Bytes | null, parentCreations: number): TransactionBody => ({
+const creation = (path: string, data: Bytes | null, parentCreations: number): TransactionBody => ({
   type: 'create',
   path,
   data,

@@ -116,3 +116,8 @@ describe('a crowded story', () => {
 it('a story that does not break the property is not shrunk', () => {
   expect(shrinkStory(crowded, 'integrity')).toBeNull();
 });
+
+it('keeps the release, so that the short story fails on the servers that were asked about', () => {
+  const story = { ...crowded, ensemble: { ...crowded.ensemble, release: '3.8.0' } } as Scenario;
+  expect(shrunk(story, brokenBy(story) ?? 'nothing').story.ensemble.release).toBe('3.8.0');
+});

@@ -10,6 +10,7 @@ import { isConstant } from './deliveries.ts';
 import { smaller } from './roundNumbers.ts';
 import { type Renaming, renameInStep } from './renameServers.ts';
 import type { Search, Trying } from './search.ts';
+import { DEFAULT_RELEASE } from '../../../model/index.ts';
 
 export function* simplifyConfiguration(search: Search): Trying {
   yield* dropTexts(search);
@@ -141,7 +142,9 @@ function* dropSettings(search: Search): Trying {
         if (yield* search.take(withEnsemble(search.story, { [key]: less }), 2)) break;
   }
   yield* search.take(withEnsemble(search.story, { groups: undefined, weights: undefined }));
-  yield* search.take(withEnsemble(search.story, { release: undefined }));
+  // Another release stays: what is shortened without it may not fail in it.
+  if (search.story.ensemble.release === DEFAULT_RELEASE)
+    yield* search.take(withEnsemble(search.story, { release: undefined }));
 }
 
 function* dropObservers(search: Search): Trying {

@@ -79,13 +79,21 @@ export class Connections {
         await own?.server.catchUp();
         return own?.write(bytes ?? []);
       }
+      case 'accept':
+        return own === undefined || cue.isEarly ? undefined : await this.change(cue.do, connection, own);
       case 'request':
+        // A real server closes a connection that it has accepted before it served.
+        if (own?.socket === null && !own.isOver) {
+          this.stage.help(own.server.id, 'acceptedLate');
+          await this.change('accept', connection, own);
+        }
         await own?.server.catchUp();
         return own?.write(client === null ? [] : [client.frameOf(cue.message, cue.exists)]);
       case 'closed':
         if (cue.isOrderly && other?.isOver === true) await other.expectClosed();
         own?.checkSurplus();
         await own?.server.catchUp();
+        if (client === null) await own?.server.finishAppend();
         own?.hangUp();
         return await setImmediate();
       default:

@@ -74,12 +74,12 @@ export class DataFiles {
   }
 
   /** Removes what was never synced, beyond what the disk of the model has kept. @returns What is gone. */
-  losePower(kept: { readonly log: Zxid; readonly snapshot: Zxid }): readonly (string | Zxid)[] {
+  losePower(kept: { readonly log: readonly Zxid[]; readonly snapshot: Zxid }): readonly (string | Zxid)[] {
     const snapshots = this.names('snapshot.').filter(
       (name) => !this.synced.has(name) && zxidOf(name) > kept.snapshot,
     );
     const records = this.records().filter(
-      (record) => !this.synced.has(nameOf(record)) && record.zxid > kept.log,
+      (record) => !this.synced.has(nameOf(record)) && !kept.log.includes(record.zxid),
     );
     for (const name of snapshots) rmSync(join(this.files, name));
     for (const { file, offset } of records.toReversed())

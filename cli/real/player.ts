@@ -145,7 +145,7 @@ export class Player {
       end.checkSurplus();
       end.isOver = true;
     }
-    if ('log' in cue) await server.writeUpTo(cue.log);
+    if ('log' in cue) await server.writeUpTo(cue.log.at(-1) ?? 0);
     stage.write(`${cue.do} ${server.id}`);
     if (cue.do === 'exit' && !(await server.exits()))
       throw stage.differs('exit', server.id, null, [false, true]);

@@ -49,6 +49,7 @@ export class RealServer {
   private clockMs = 0;
   /** Operations of the model's disk that are under way. */
   private diskWork = 0;
+  private isAppending = false;
   /** Of files other than the log, which the model has yet to finish. */
   private earlySyncs = 0;
   private failing: readonly [bits: number, isFull: number] = [0, 0];
@@ -102,7 +103,7 @@ export class RealServer {
     this.jvm?.kill();
     await this.jvm?.ended;
     this.jvm = null;
-    [this.isPaused, this.held, this.diskWork, this.earlySyncs] = [false, 0, 0, 0];
+    [this.isPaused, this.isAppending, this.held, this.diskWork, this.earlySyncs] = [false, false, 0, 0, 0];
   }
 
   /** @returns Whether its process ends by itself. */
@@ -227,6 +228,7 @@ export class RealServer {
         return this.files.wipe();
       case 'diskBegins':
         this.diskWork++;
+        this.isAppending ||= cue.operation === 'append';
         return;
       case 'diskFails': {
         const all = [...cue.operations, ...(cue.isFull ? ['append', 'write', 'save'] : [])];
@@ -243,6 +245,13 @@ export class RealServer {
   async writeUpTo(zxid: Zxid): Promise<void> {
     while ((this.files.zxids().at(-1) ?? 0) < zxid && (await this.finishOne(true)))
       this.stage.help(this.id, 'syncEarly');
+  }
+
+  /** Before an input that may end its role: it then reads its log, in which the model has what it is appending. */
+  async finishAppend(): Promise<void> {
+    if (!this.isAppending) return;
+    await this.rest();
+    if (this.jvm?.waitsFor.includes(APPEND) === true) await this.finishOne(true);
   }
 
   losePower(kept: CueOf<'powerOff'>): void {
@@ -264,6 +273,7 @@ export class RealServer {
     hasFailed,
   }: DiskCue & { readonly do: 'diskEnds' }): Promise<void> {
     this.diskWork = Math.max(0, this.diskWork - 1);
+    this.isAppending &&= operation !== 'append';
     if (operation !== 'append' && operation !== 'sync') return;
     await this.catchUp();
     const append = async (): Promise<boolean> =>

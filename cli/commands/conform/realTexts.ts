@@ -39,6 +39,7 @@ const helps: Readonly<Record<Help['kind'], string>> = {
   acksSwapped: 'ACKs of two threads were put in the order of the model',
   spinEnded: 'it logged one error again and again, and was killed',
   answerDropped: 'its answer to a vote, from a role that was ending, was left out',
+  acceptedLate: 'it got the connection of a client only when it had begun to serve',
   pingSkipped: 'a ping of the model was left out',
 };
 

@@ -78,7 +78,7 @@ it('by touch, on a phone', async () => {
       const devTools = await page.context().newCDPSession(page);
       // As quick as a fling, however busy the machine is.
       let timestamp = Date.now() / 1000;
-      const touch = (type, ...touchPoints) =>
+      const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...touchPoints: (typeof start)[]) =>
         devTools.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp: (timestamp += 0.008) });
       await touch('touchStart', start);
       for (const share of [0.25, 0.5, 0.75, 1])

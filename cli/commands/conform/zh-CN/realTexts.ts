@@ -33,6 +33,7 @@ const helps: Readonly<Record<Help['kind'], string>> = {
   acksSwapped: '两个线程的 ACK 被排成模型中的顺序',
   spinEnded: '它不停地记录同一个错误，因此被终止',
   answerDropped: '略去了它在角色即将结束时对选票的回复',
+  acceptedLate: '一个客户端的连接在它开始服务之后才交给它',
   pingSkipped: '略去了模型的一次 ping',
 };
 

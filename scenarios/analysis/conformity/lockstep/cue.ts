@@ -14,19 +14,20 @@ export type Cue = { readonly atUs: number; readonly node: number } & (ProcessCue
 
 type ProcessCue =
   | { readonly do: 'start' | 'pause' | 'resume' }
-  /** The process of the model has written its log up to here. */
-  | { readonly do: 'kill'; readonly log: Zxid }
+  /** The process of the model has written this log. */
+  | { readonly do: 'kill'; readonly log: readonly Zxid[] }
   /** The others go on. */
   | { readonly do: 'hold'; readonly threads: readonly Thread[] }
   /** `code` is null where the server refuses to start. */
   | { readonly do: 'exit'; readonly code: number | null }
-  /** Of what was not synced, the disk keeps the log and the snapshots up to these. */
-  | { readonly do: 'powerOff'; readonly log: Zxid; readonly snapshot: Zxid }
+  /** Of what was not synced, the disk keeps these records, and the snapshots up to this one. */
+  | { readonly do: 'powerOff'; readonly log: readonly Zxid[]; readonly snapshot: Zxid }
   /** `connection` is that of a read which times out; 0 for any read, and null for any other timer. */
   | { readonly do: 'timer'; readonly connection: number | null; readonly losesQuorum: boolean };
 
 export type DiskCue =
-  | { readonly do: 'wipe' | 'diskBegins' }
+  | { readonly do: 'wipe' }
+  | { readonly do: 'diskBegins'; readonly operation: DiskOperationKind }
   | { readonly do: 'diskFails'; readonly operations: readonly DiskOperationKind[]; readonly isFull: boolean }
   /** `synced` is the last transaction, if this was a sync of the log. `isIdle`: the disk gets no more work for now. */
   | {
@@ -46,7 +47,9 @@ type NetworkCue =
 
 export type ConnectionCue = { readonly connection: number } & (
   | { readonly do: 'dial'; readonly peer: number; readonly port: Port }
-  | { readonly do: 'accept' | 'connected' | 'refused' | 'close' | 'receivePing' }
+  /** `isEarly`: that of a client, before the server serves, which it does when the first request arrives. */
+  | { readonly do: 'accept'; readonly isEarly: boolean }
+  | { readonly do: 'connected' | 'refused' | 'close' | 'receivePing' }
   /** `isOrderly`: the other end has closed it, and did not die. */
   | { readonly do: 'closed'; readonly isOrderly: boolean }
   | { readonly do: 'send'; readonly key: string }

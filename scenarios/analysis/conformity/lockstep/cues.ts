@@ -1,4 +1,5 @@
 /** Turns the rows of a run into cues. */
+import type { Zxid } from '../../../../model/index.ts';
 import type { LogRecord } from '../../../../model/server/database/record.ts';
 import type {
   ClientMessage,
@@ -13,7 +14,7 @@ import type { DiskFault } from '../../../../sim/faults/fault.ts';
 import type { TraceRow } from '../../../../sim/index.ts';
 import { modelReplyKey } from './clients.ts';
 import type { Cue, Port, Thread } from './cue.ts';
-import { type Hold, holdsIn } from './holds.ts';
+import { type Hold, holdsIn, nextOf } from './holds.ts';
 import { modelPacketKey, modelVoteKey } from './packets.ts';
 
 /** The fields that rows of the kernel and of the protocol have, as far as they are read here. */
@@ -21,6 +22,7 @@ interface Fields {
   readonly connection: number;
   readonly port: Port | 'election';
   readonly reason: string;
+  readonly phase: string;
   readonly from: number;
   readonly to: number;
   readonly code: number;
@@ -29,7 +31,6 @@ interface Fields {
   readonly operation: DiskOperationKind;
   readonly zxid: number;
   readonly snapshot: number | null;
-  readonly unsynced: string;
   readonly failed: boolean;
   readonly record: LogRecord;
 }
@@ -41,6 +42,9 @@ const NEXT_WORK_ROWS = 40;
 
 type Without<Union, Key extends string> = Union extends unknown ? Omit<Union, Key> : never;
 type Action = Without<Cue, 'atUs' | 'node'>;
+
+/** What the disk of a server has after the instant of a row. It is asked in the order of time. */
+type LogAfter = (row: TraceRow) => readonly Zxid[];
 
 interface Known {
   readonly port: Port;
@@ -54,7 +58,7 @@ export class Cues {
   private readonly rows: readonly TraceRow[];
   private readonly servers: ReadonlySet<number>;
   private readonly connectionOf: ReadonlyMap<number, number>;
-  private readonly lastLogged: (server: number) => number;
+  private readonly logAfter: LogAfter;
   private readonly connections = new Map<number, Known>();
   /** By the row that sends: the number of the packet, or of the life of the voter. */
   private readonly numbers = new Map<number, number>();
@@ -70,17 +74,17 @@ export class Cues {
   private readonly updates = new Set<string>();
   private readonly failing = new Map<number, { operations: readonly DiskOperationKind[]; isFull: boolean }>();
 
-  /** @param connectionOf - By the row that sends. @param lastLogged - At the end of the run. */
+  /** @param connectionOf - By the row that sends. */
   constructor(
     rows: readonly TraceRow[],
     servers: ReadonlySet<number>,
     connectionOf: ReadonlyMap<number, number>,
-    lastLogged: (server: number) => number,
+    logAfter: LogAfter,
   ) {
     this.rows = rows;
     this.servers = servers;
     this.connectionOf = connectionOf;
-    this.lastLogged = lastLogged;
+    this.logAfter = logAfter;
     for (const hold of holdsIn(rows))
       this.holds.set(hold.event, [...(this.holds.get(hold.event) ?? []), hold]);
     for (const row of rows) {
@@ -173,7 +177,7 @@ export class Cues {
     const next = fieldsOf(
       this.rows.find((one) => one.i > i && one.node === node && one.kind === 'recovered'),
     );
-    const log = fieldsOf(row).unsynced === 'lost' ? -1 : (next.zxid ?? this.lastLogged(node));
+    const log = this.logAfter(row);
     if (kind === 'kill') return { do: 'kill', log };
     return {
       do: 'powerOff',
@@ -190,7 +194,7 @@ export class Cues {
 
   private ofDisk(row: TraceRow): Action | null {
     const { kind, node, i } = row;
-    if (kind === 'diskWrite') return { do: 'diskBegins' };
+    if (kind === 'diskWrite') return { do: 'diskBegins', operation: fieldsOf(row).operation ?? 'sync' };
     if (kind === 'diskFault') return this.ofDiskFault(node, row.data as DiskFault);
     if (kind !== 'diskDone') return null;
     const synced = fieldsOf(this.sameEvent(row, 1).find((other) => other.kind === 'logSynced')).zxid ?? null;
@@ -237,10 +241,20 @@ export class Cues {
     }
     if (!this.connections.has(connection)) return null;
     if (row.kind === 'closed') return { do: 'closed', connection, isOrderly: reason === 'closed' };
-    if (row.kind === 'accepted') return { do: 'accept', connection };
+    if (row.kind === 'accepted')
+      return { do: 'accept', connection, isEarly: port === 'client' && this.servesBefore(row, connection) };
     return row.kind === 'connected' || row.kind === 'refused' || row.kind === 'close'
       ? { do: row.kind, connection }
       : null;
+  }
+
+  private servesBefore(accepted: TraceRow, connection: number): boolean {
+    const next = nextOf(accepted, this.rows, (row) =>
+      row.kind === 'deliver'
+        ? this.connectionOf.get(row.msg) === connection
+        : fieldsOf(row).phase === 'broadcast' || fieldsOf(row).connection === connection,
+    );
+    return next?.kind === 'phaseChanged';
   }
 
   private ofSend({ i, node, data }: TraceRow): Action | null {

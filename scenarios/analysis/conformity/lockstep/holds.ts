@@ -24,12 +24,16 @@ export function holdsIn(rows: readonly TraceRow[]): readonly Hold[] {
   return rows.flatMap((row) => {
     const thread = row.kind === 'post' ? THREADS[(row.data as ZabItem).type] : undefined;
     if (thread === undefined) return [];
-    const until = thread === 'log' ? endOfBatch(row, rows) : endOfWait(row, handOvers.get(row.i), rows);
-    return until === null ? [] : { node: row.node, thread, event: row.event, until };
+    const until =
+      thread === 'log' ? endOfBatch(row, rows) : endOfWait(thread, row, handOvers.get(row.i), rows);
+    // A real server hands an item from thread to thread at once, when it gets the input.
+    const cause = rows[row.cause];
+    const { event } = (thread === 'log' && cause?.kind === 'handOver' && rows[cause.cause]) || row;
+    return until === null ? [] : { node: row.node, thread, event, until };
   });
 }
 
-function nextOf(
+export function nextOf(
   { i, node }: TraceRow,
   rows: readonly TraceRow[],
   isWanted: (row: TraceRow) => boolean,
@@ -40,9 +44,18 @@ function nextOf(
 }
 
 /** What a thread never gets is dropped at the end of its role. */
-function endOfWait(post: TraceRow, handOver: TraceRow | undefined, rows: readonly TraceRow[]): number | null {
-  if (handOver !== undefined) return handOver.t - post.t > HAND_OVER_US_MAX ? handOver.i : null;
-  return nextOf(post, rows, ({ kind }) => kind === 'stateChanged' || kind === 'boot')?.i ?? rows.length;
+function endOfWait(
+  thread: Thread,
+  post: TraceRow,
+  handOver: TraceRow | undefined,
+  rows: readonly TraceRow[],
+): number | null {
+  if (handOver === undefined)
+    return nextOf(post, rows, ({ kind }) => kind === 'stateChanged' || kind === 'boot')?.i ?? rows.length;
+  const isOvertaken =
+    thread === 'prep' &&
+    nextOf(post, rows, ({ kind, i }) => kind === 'committed' || i === handOver.i) !== handOver;
+  return isOvertaken || handOver.t - post.t > HAND_OVER_US_MAX ? handOver.i : null;
 }
 
 /** A real log writer syncs the first record that it gets. That of the model may get more first. */

@@ -27,6 +27,7 @@ export interface Help {
     | 'acksSwapped'
     | 'pingSkipped'
     | 'answerDropped'
+    | 'acceptedLate'
     | 'spinEnded';
 }
 

@@ -61,6 +61,7 @@ export function scriptOf({ run: story }: ResolvedScenario, run: ZabRun): Script 
   const hasSnapshot = [...ids].some((id) =>
     Object.keys(world.diskOf(id).contents.files).some((name) => !name.endsWith('.0')),
   );
+  const again = run.fork();
   trace.connections = connections;
   world.trace = trace;
   run.advance(untilUs);
@@ -89,7 +90,10 @@ export function scriptOf({ run: story }: ResolvedScenario, run: ZabRun): Script 
     changesAddress(ensemble, rows) && 'newAddress',
     ...rows.map(obstacleIn),
   ];
-  const cues = new Cues(rows, ids, connections, (id) => ends.get(id)?.log.at(-1) ?? -1).all();
+  const cues = new Cues(rows, ids, connections, ({ t, node }) => {
+    again.advance(t);
+    return logOf(again.world, node);
+  }).all();
   return { ensemble, cues, untilUs, ends, obstacles: [...new Set(found.filter((one) => one !== false))] };
 }
 

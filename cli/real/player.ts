@@ -43,7 +43,7 @@ export class Player {
       timeoutOf: (ms) =>
         Math.min(Math.max(ms, minSessionTimeout ?? 2 * tickTime), maxSessionTimeout ?? 20 * tickTime),
       relocated: (list) => relocated(list, stage.network),
-      onRequest: (request) => stage.witness.noteRequest(request),
+      onRequest: (request, session) => stage.witness.noteRequest(request, session),
       onReply: (request, reply) => stage.witness.noteReply(request, reply),
     });
   }

@@ -42,7 +42,7 @@ describe('harm', () => {
     const witness = new Witness();
     const request = { type: 'create', path: '/x', data: '1', acl: [], flags } as const;
     witness.noteReply(request, { zxid, error: 'OK', body: { type: 'path', path: '/x' } });
-    if (isDeleted) witness.noteRequest({ type: 'delete', path: '/x', version: -1 });
+    if (isDeleted) witness.noteRequest({ type: 'delete', path: '/x', version: -1 }, 'a');
     return witness.lostWrites(new Map([[1, new Map(found && [['/x', found]])]])).length;
   }
 
@@ -53,6 +53,20 @@ describe('harm', () => {
   it('and not if it is there, was overwritten, is ephemeral, or may have been deleted', () => {
     const kept = [lost(0, { data: '1', mzxid: zxid }), lost(0, { data: '2', mzxid: zxid + 1 })];
     expect([...kept, lost(1, undefined), lost(0, undefined, true)]).toEqual([0, 0, 0, 0]);
+  });
+
+  it.each([
+    ['the same session', 'a', 1],
+    ['another session', 'b', 0],
+  ])('a write that an earlier one of %s overwrites', (_, session, count) => {
+    const witness = new Witness();
+    const set = (data: string) => ({ type: 'setData', path: '/x', data, version: -1 }) as const;
+    const later = set('new');
+    witness.noteRequest(set('old'), session);
+    witness.noteRequest(later, 'a');
+    witness.noteReply(later, { zxid, error: 'OK', body: null });
+    const tree = new Map([['/x', { data: 'old', mzxid: zxid + 1 }]]);
+    expect(witness.lostWrites(new Map([[1, tree]]))).toHaveLength(count);
   });
 
   it('a late commit is split brain only if the new leader lacks it', () => {

@@ -82,7 +82,7 @@ export interface ClientSide {
   readonly timeoutOf: (askedMs: number) => number;
   /** @returns A list of servers, with the addresses of the real ones. */
   readonly relocated: (list: string) => string;
-  readonly onRequest: (request: SentRequest) => void;
+  readonly onRequest: (request: SentRequest, session: string) => void;
   readonly onReply: (request: SentRequest, reply: Reply) => void;
 }
 
@@ -156,7 +156,7 @@ export class RealClient {
 
   private ask(xid: number, request: SentRequest, isShort: boolean): Uint8Array {
     this.asked.push({ xid, request, isShort });
-    this.side.onRequest(request);
+    this.side.onRequest(request, this.session?.session ?? NEW_SESSION);
     return requestFrame(xid, request);
   }
 }

@@ -33,8 +33,16 @@ export type RealHarm =
   /** Its process has ended by itself, and was not started again with success. */
   | { readonly name: 'exit'; readonly server: number; readonly code: number };
 
+interface Write {
+  readonly request: SentRequest;
+  readonly path: string;
+  readonly value: string;
+}
+
 export class Witness {
-  private readonly answered = new Map<string, { readonly value: string; readonly zxid: Zxid }>();
+  /** Each write that was asked for, in that order. */
+  private readonly asked: (Write & { readonly session: string })[] = [];
+  private readonly answered = new Map<string, Write & { readonly zxid: Zxid }>();
   /** Znodes that may be gone for a good reason. */
   private readonly passing = new Set<string>();
   private readonly proposed = new Map<number, number>();
@@ -44,9 +52,12 @@ export class Witness {
     readonly zxid: Zxid;
   }[] = [];
 
-  noteRequest(request: SentRequest): void {
-    for (const part of request.type === 'multi' ? request.parts : [request])
+  noteRequest(request: SentRequest, session: string): void {
+    for (const part of request.type === 'multi' ? request.parts : [request]) {
       if (part.type === 'delete') this.passing.add(part.path);
+      if ('data' in part && 'path' in part)
+        this.asked.push({ request, session, path: part.path, value: textOf(part.data ?? '') });
+    }
   }
 
   noteReply(request: SentRequest, { error, zxid, body }: Reply): void {
@@ -60,7 +71,7 @@ export class Witness {
       // Only plain and sequential znodes last.
       if ('flags' in part && part.flags !== 0 && part.flags !== 2) this.passing.add(path);
       if (zxid >= (this.answered.get(path)?.zxid ?? 0))
-        this.answered.set(path, { value: textOf(part.data ?? ''), zxid });
+        this.answered.set(path, { request, path, value: textOf(part.data ?? ''), zxid });
     }
   }
 
@@ -90,7 +101,8 @@ export class Witness {
 
   /** @param trees - Each was read through a new session, so it has all that its leader had committed. */
   lostWrites(trees: ReadonlyMap<number, Znodes>): readonly RealHarm[] {
-    return [...this.answered].flatMap(([path, { value, zxid }]) => {
+    return [...this.answered].flatMap(([path, write]) => {
+      const { value, zxid } = write;
       const lacks = (tree: Znodes): boolean => {
         const znode = tree.get(path);
         if (znode === undefined)
@@ -98,12 +110,23 @@ export class Witness {
             !this.passing.has(path) &&
             ![...tree].some(([above, one]) => one === null && path.startsWith(`${above}/`))
           );
-        return znode !== null && (znode.mzxid < zxid || (znode.mzxid === zxid && znode.data !== value));
+        if (znode === null) return false;
+        if (znode.mzxid > zxid) return this.isOnlyOlder(znode.data, write);
+        return znode.mzxid < zxid || znode.data !== value;
       };
       const servers = [...trees].flatMap(([server, tree]) => (lacks(tree) ? server : []));
       return servers.length === 0 || path.startsWith('/zookeeper/')
         ? []
         : { name: 'lost-write', path, value, servers, isEverywhere: servers.length === trees.size };
     });
+  }
+
+  /** Whether this other value was asked for only by the same session, and before the write. */
+  private isOnlyOlder(data: string, { request, path, value }: Write): boolean {
+    const place = this.asked.findLastIndex((one) => one.request === request);
+    const places = this.asked.flatMap((one, index) => (one.path === path && one.value === data ? index : []));
+    const isOlder = (index: number): boolean =>
+      index < place && this.asked[index]?.session === this.asked[place]?.session;
+    return data !== value && places.length > 0 && places.every(isOlder);
   }
 }

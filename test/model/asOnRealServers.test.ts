@@ -212,6 +212,14 @@ describe('a file that is renamed into place', () => {
     const [activated] = of('configurationActivated', 3).filter(({ t }) => t > 1_150_000);
     expect(of('proposed', 3).at(-1)?.t).toBeGreaterThan(given(activated).t);
   });
+
+  it('keeps a leader from answering a vote while it is the pending configuration', () => {
+    const opened = { at: '1.2s', exists: { path: '/', through: 3, by: 2 } };
+    const steps = [{ at: '0s', kill: 4 }, opened, slow('1.4s', 3), removal, { at: '1.52s', start: 4 }];
+    const { of } = played(storyOf({ servers: 4 }, '3s', ...steps));
+    const joined = of('stateChanged', 4).filter(({ t }) => t > 1_520_000);
+    expect(joined[0]?.t).toBeGreaterThan(1_600_000);
+  });
 });
 
 it('containers are checked a minute after the leader began to serve', () => {

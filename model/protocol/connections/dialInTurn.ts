@@ -42,7 +42,7 @@ export const isDialling = ({ turnsToDial }: Readonly<Server>, dialler: Dialler):
   turnsToDial.some((turn) => turn.dialler === dialler);
 
 /** In 3.5 and 3.6.0 a dial also holds the lock of the configuration, which the election needs for each vote. */
-const holdsUpElection = ({ release, turnsToDial }: Readonly<Server>): boolean =>
+export const holdsUpElection = ({ release, turnsToDial }: Readonly<Server>): boolean =>
   release.dialBlocks === 'election' && turnsToDial.length > 0;
 
 /** Gives the lock to one thread after the other, until one has to wait for an answer. */

@@ -19,6 +19,7 @@ import {
   setReconfig,
   type Waiter,
 } from '../../server/roles/reconfigState.ts';
+import { holdsUpElection } from '../connections/dialInTurn.ts';
 
 const ZOO_CFG = 'zoo.cfg';
 const NEXT = 'zoo.cfg.dynamic.next';
@@ -94,6 +95,8 @@ export function writeFiles(
 ): void {
   finishWrites(self, out);
   setReconfig(self, { writes, waiter });
+  // The writer holds `QV_LOCK`, which the thread that receives votes needs for each.
+  if (waiter !== null) out.block('receiver');
   writeOne(self, out);
 }
 
@@ -101,7 +104,9 @@ export function writeFiles(
 export function finishWrites(self: Server, out: ZabOutbox): Waiter | null {
   while (self.reconfig.writes.length > 0) writeOne(self, out);
   const { waiter } = self.reconfig;
-  if (waiter !== null) setReconfig(self, { waiter: null });
+  if (waiter === null) return null;
+  setReconfig(self, { waiter: null });
+  if (!holdsUpElection(self)) out.resume('receiver');
   return waiter;
 }
 

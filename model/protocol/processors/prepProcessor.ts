@@ -124,7 +124,7 @@ function txnOf(
   }
 }
 
-export function propose(self: Server, record: LogRecord, out: ZabOutbox): void {
+function propose(self: Server, record: LogRecord, out: ZabOutbox): void {
   const role = leaderRole(self);
   const proposals = editProposals(self);
   const { outstanding } = proposals;

@@ -18,6 +18,6 @@ disk: { sync: 1ms }
 steps:
   - { at: 0s, start: [1, 2, 3, 4, 5] }
   - { at: 500ms, reconfig: { members: [3, 4, 5], through: 3, by: 1 } }
-  - { after: 2nd configurationWritten by 3, pause: 3, for: 700ms }
+  - { after: 2nd configurationWritten by 3, pause: 3, for: 650ms }
 breaks: [leadership uniqueness]
 until: 3s

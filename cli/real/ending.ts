@@ -32,6 +32,8 @@ export async function endOf(player: Player, script: Script): Promise<Pick<Outcom
     ({ isInStep, isRunning, hasSpun }) => isInStep || !(isRunning || hasSpun),
   )) {
     const model = script.ends.get(server.id);
+    // A leader that serves no clients does not say what it is.
+    if (model?.state === 'leader' && script.ensemble.leaderServes === false) continue;
     if (model !== undefined) note(server.id, viewDifference(await viewOf(server, stage.network), model));
     stage.compared.servers++;
   }

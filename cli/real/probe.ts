@@ -75,11 +75,7 @@ async function readTree(
     if (replies === undefined) return null;
     paths = paths.flatMap((path, index) => {
       const [own, below] = [replies[2 * index]?.body, replies[2 * index + 1]?.body];
-      if (path !== '/')
-        znodes.set(
-          path,
-          own?.type === 'data' ? { data: textOf(own.data ?? ''), mzxid: own.stat.mzxid } : null,
-        );
+      znodes.set(path, own?.type === 'data' ? { data: textOf(own.data ?? ''), mzxid: own.stat.mzxid } : null);
       const names = below?.type === 'children' ? below.children.toSorted() : [];
       return names
         .map((name) => `${path === '/' ? '' : path}/${name}`)

@@ -27,6 +27,9 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   impliedSnapshot: 'a disk begins with a snapshot whose znodes are not given',
   randomSnapshots: 'it reaches snapCount, and real servers choose the moment of that snapshot at random',
   readOnly: 'it has servers in read-only mode',
+  forcedExpiry: 'an "expire" step ends a session within the servers; let its client be silent instead',
+  aclOfAddress: 'an ACL names an IP address, and real clients have other addresses than those of the model',
+  writeWithParents: 'a "write" step also creates the parents of its znode; create them in steps before it',
   unusualRequest: 'a step is not one request of the client protocol',
 };
 
@@ -88,7 +91,7 @@ function harmOf(harm: RealHarm): string {
     case 'different-data':
       return `clients read different data: ${harm.path} is ${harm.values[0] ?? 'absent'} on server ${harm.servers[0]}, and ${harm.values[1] ?? 'absent'} on server ${harm.servers[1]}`;
     case 'outage':
-      return `no write could succeed for another ${duration(harm.lastedUs)}, although server ${list(harm.servers, 'en')} ran and their messages passed at once`;
+      return `no write could succeed for another ${duration(harm.lastedUs)}, although ${harm.servers.length === 1 ? 'server' : 'servers'} ${list(harm.servers, 'en')} ran and their messages passed at once`;
     case 'exit':
       return `server ${harm.server} has exited with code ${harm.code}`;
   }

@@ -3,7 +3,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { binary, folderWith, repository, zablab } from '../../cli/terminal.ts';
 import { DEBIAN, played } from './played.ts';
 
@@ -84,4 +84,23 @@ it.each(['SIGINT', 'SIGKILL'] as const)('no server outlives %s', async (signal) 
   await expect.poll(() => processesIn(temporary)).toEqual([]);
   expect(existsSync(join(folder.path, 'gone.xml'))).toBe(false);
   expect([code, readdirSync(temporary).length]).toEqual(signal === 'SIGINT' ? [130, 0] : [null, 1]);
+});
+
+it.each([
+  ['data on the root', '', 'set: { path: /, data: root }', 'agrees in'],
+  [
+    'a leader that serves no clients',
+    ', leaderServes: false',
+    "write: { path: /x, value: '1', through: 1 }",
+    'log of 2 servers',
+  ],
+  ['a write with parents', '', "write: { path: /a/b, value: '1' }", 'creates the parents'],
+  ['an ACL with an address', '', "create: { path: /a, acl: 'ip:127.0.0.1:cdrwa' }", 'names an IP address'],
+  ['a forced expiry', '', 'expire: all', 'an "expire" step'],
+])('%s is neither a difference nor a harm', async (_, settings, step, text) => {
+  const story = `zablab: 2\nensemble: { servers: 3${settings} }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, ${step} }\n`;
+  const own = folderWith({ 'story.yaml': story });
+  onTestFinished(() => own.remove());
+  const { stories } = await played(['story.yaml'], own.path);
+  expect(stories).toMatchObject([{ text: expect.stringContaining(text), harms: [] }]);
 });

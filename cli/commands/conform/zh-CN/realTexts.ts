@@ -21,6 +21,9 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   impliedSnapshot: '磁盘一开始就有快照，但未给出其中的 znode',
   randomSnapshots: '它达到了 snapCount，而真实服务器随机选择快照的时刻',
   readOnly: '有服务器处于只读模式',
+  forcedExpiry: '“expire” 步骤在服务器内部结束会话；请改为让其客户端保持沉默',
+  aclOfAddress: 'ACL 指定了 IP 地址，而真实客户端的地址与模型中的不同',
+  writeWithParents: '“write” 步骤同时创建了其 znode 的父节点；请在之前的步骤中先创建它们',
   unusualRequest: '有一步不是客户端协议中的单个请求',
 };
 
@@ -65,7 +68,7 @@ function differenceOf({ about, server, peer, field, recorded, simulated }: Playe
     case 'exit':
       return `服务器 ${server} 的进程。${either('退出', '继续运行')}`;
     case 'state':
-      return `结束时服务器 ${server}：${fields[field] ?? field}。${plain}`;
+      return `结束时服务器 ${server} 的状态（${fields[field] ?? field}）。${plain}`;
   }
 }
 

@@ -108,7 +108,7 @@ export class Witness {
         if (znode === undefined)
           return (
             !this.passing.has(path) &&
-            ![...tree].some(([above, one]) => one === null && path.startsWith(`${above}/`))
+            ![...tree].some(([above, one]) => one === null && (above === '/' || path.startsWith(`${above}/`)))
           );
         if (znode === null) return false;
         if (znode.mzxid > zxid) return this.isOnlyOlder(znode.data, write);

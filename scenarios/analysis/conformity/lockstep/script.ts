@@ -46,6 +46,9 @@ export type Obstacle =
   | 'impliedSnapshot'
   | 'randomSnapshots'
   | 'readOnly'
+  | 'forcedExpiry'
+  | 'aclOfAddress'
+  | 'writeWithParents'
   | 'unusualRequest';
 
 /** Each takes about 100 MB. */
@@ -128,13 +131,20 @@ function obstacleIn(row: TraceRow): Obstacle | false {
     }
     case 'send': {
       const message = row.data as ZabMessage;
-      return (
-        message.type === 'ask' && ['malformed', 'unknown'].includes(message.request.type) && 'unusualRequest'
-      );
+      if (message.type !== 'ask') return false;
+      const { request } = message;
+      if (['malformed', 'unknown'].includes(request.type)) return 'unusualRequest';
+      const parts = request.type === 'multi' ? request.parts : [request];
+      const acls = parts.flatMap((part) => ('acl' in part ? (part.acl ?? []) : []));
+      return acls.some(({ scheme }) => scheme === 'ip') && 'aclOfAddress';
     }
+    case 'command':
+      return (
+        (row.data as { readonly command: { readonly do: string } }).command.do === 'expire' && 'forcedExpiry'
+      );
     case 'proposed': {
       const { txn } = fieldsOf(row).record ?? {};
-      return txn?.type === 'set' && txn.body?.type === 'multi' && 'unusualRequest';
+      return txn?.type === 'set' && txn.body?.type === 'multi' && 'writeWithParents';
     }
     default:
       return false;
@@ -155,7 +165,7 @@ function znodesAt(world: ZabWorld, id: number): Znodes | null {
   for (const path of paths) {
     const znode = nodes.get(path || '/');
     if (znode === undefined || path === '/zookeeper') continue;
-    if (path !== '') found.set(path, { data: textOf(znode.data ?? ''), mzxid: znode.mzxid });
+    found.set(path || '/', { data: textOf(znode.data ?? ''), mzxid: znode.mzxid });
     for (const name of znode.children.keys()) paths.push(`${path}/${name}`);
   }
   return found;

@@ -102,5 +102,6 @@ it.each([
   const own = folderWith({ 'story.yaml': story });
   onTestFinished(() => own.remove());
   const { stories } = await played(['story.yaml'], own.path);
-  expect(stories).toMatchObject([{ text: expect.stringContaining(text), harms: [] }]);
+  expect(stories[0]?.text).toContain(text);
+  expect(stories[0]?.harms).toEqual([]);
 });

@@ -88,7 +88,7 @@ export class Connections {
           await this.change('accept', connection, own);
         }
         await own?.server.catchUp();
-        return own?.write(client === null ? [] : [client.frameOf(cue.message, cue.exists)]);
+        return own?.write(client === null ? [] : [client.frameOf(cue.message, cue.creates)]);
       case 'closed':
         if (cue.isOrderly && other?.isOver === true) await other.expectClosed();
         own?.checkSurplus();

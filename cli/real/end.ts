@@ -163,8 +163,9 @@ export class End {
     }
   }
 
-  /** A follower answers UPTODATE with a second ACK of the leader's first zxid. Another thread acknowledges proposals meanwhile. */
+  /** One thread of a follower acknowledges proposals. Others forward requests, and answer UPTODATE with a second ACK of the leader's first zxid. */
   private mayOvertake(wanted: Sent, found: Sent): boolean {
+    if ([wanted, found].some(({ key }) => key === 'REQUEST')) return [wanted, found].some(isAck);
     return (
       isAck(wanted) &&
       isAck(found) &&

@@ -32,10 +32,12 @@ export async function endOf(player: Player, script: Script): Promise<Pick<Outcom
     ({ isInStep, isRunning, hasSpun }) => isInStep || !(isRunning || hasSpun),
   )) {
     const model = script.ends.get(server.id);
-    // A leader that serves no clients does not say what it is.
-    if (model?.state === 'leader' && script.ensemble.leaderServes === false) continue;
-    if (model !== undefined) note(server.id, viewDifference(await viewOf(server, stage.network), model));
-    stage.compared.servers++;
+    if (model === undefined) continue;
+    // A leader that serves no clients does not say what it is, so only its disk is compared.
+    const isSilent = model.state === 'leader' && script.ensemble.leaderServes === false;
+    const shown = isSilent ? ({ ...model, state: 'looking', zxid: null } as const) : model;
+    note(server.id, viewDifference(await viewOf(server, stage.network), shown));
+    if (!isSilent) stage.compared.servers++;
   }
   // Otherwise the servers now commit what the model has not.
   const isAtRest =

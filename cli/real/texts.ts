@@ -9,7 +9,7 @@ export const english = {
     `--real needs a C compiler with the headers of glibc: install gcc and libc6-dev, or set CC${p.why === '' ? '' : ` (${p.why})`}`,
   'real.noPath': (p: { path: string }) => `--real: ${p.path} does not exist`,
   'real.noZooKeeper': (p: { path: string }) =>
-    `--real: no ZooKeeper was found in ${p.path}: pass the folder of an installation, or a class path such as /usr/share/java/zookeeper.jar`,
+    `--real: no ZooKeeper was found in ${p.path || '""'}: pass the folder of an installation, or a class path such as /usr/share/java/zookeeper.jar`,
 };
 
 export const realMessage = messagesOf(english, chinese);

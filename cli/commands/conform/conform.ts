@@ -33,9 +33,10 @@ export async function conform(words: Words, options: ConformOptions, context: Co
     return await (await import('./realStories.ts')).conformStories(words, { ...options, real }, context);
   const option = Object.keys(conformCommand.options).find((name) => name !== 'json' && name in options);
   if (option !== undefined) throw new InputError(playMessage('real.onlyWith', { option: `--${option}` }));
-  if (argument !== undefined || storyNamed(file) !== undefined)
-    throw new InputError(playMessage('real.oneRecording', { argument }));
-  const recorded = readWith(openFile(file, ['realRecording'], context.io), readRecordings);
+  const isFile = argument === undefined && storyNamed(file) === undefined;
+  const input = isFile ? openFile(file, ['realRecording', 'story', 'capsule'], context.io) : null;
+  if (input?.kind !== 'realRecording') throw new InputError(playMessage('real.oneRecording', { argument }));
+  const recorded = readWith(input, readRecordings);
   const report = new Report(file, options, context);
   return recorded.type === 'elections'
     ? conformElections(recorded.elections, report)

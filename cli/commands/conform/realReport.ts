@@ -1,5 +1,5 @@
 /** What is said of one story that was played on real servers: on the screen, in JSON, and in the record of reports. */
-import type { Outcome } from '../../../scenarios/analysis/conformity/lockstep/outcome.ts';
+import { mayBeOfLag, type Outcome } from '../../../scenarios/analysis/conformity/lockstep/outcome.ts';
 import type { Script } from '../../../scenarios/analysis/conformity/lockstep/script.ts';
 import { type About, type Judged, judged, localText } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -15,6 +15,8 @@ export interface Played {
   readonly script: Script;
   /** Properties that the story lists as violated, and that hold in the model of this release. */
   readonly unseen: readonly string[];
+  /** Those that it lists, and that are violated there. */
+  readonly violated: readonly string[];
   /** That of the real servers. */
   readonly release: string;
   /** A message says why there is none. */
@@ -27,10 +29,16 @@ const LOSSES_SHOWN = 3;
 
 const outcomeOf = ({ outcome }: Played): Outcome | null => ('compared' in outcome ? outcome : null);
 
-export function answerOf({ outcome }: Played): readonly ['agrees' | 'differs' | 'unplayed', CliMessage] {
+export function answerOf({
+  outcome,
+  script,
+}: Played): readonly ['agrees' | 'differs' | 'unplayed', CliMessage] {
   if (!('compared' in outcome)) return ['unplayed', outcome];
   const { difference, compared } = outcome;
-  if (difference !== null) return ['differs', playMessage('real.differs', difference)];
+  if (difference !== null)
+    return mayBeOfLag(difference, script)
+      ? ['unplayed', playMessage('real.lagged', difference)]
+      : ['differs', playMessage('real.differs', difference)];
   return compared.votes + compared.packets + compared.replies === 0
     ? ['unplayed', playMessage('real.nothing')]
     : ['agrees', playMessage('real.agrees', compared)];
@@ -47,9 +55,14 @@ function harmsOf(played: Played): readonly CliMessage[] {
   });
 }
 
-/** Otherwise "agrees" would seem to confirm a bug that did not happen. */
-const doubtsOf = ({ unseen: [property], script }: Played): readonly CliMessage[] =>
-  property === undefined ? [] : [playMessage('real.unseen', { property, release: script.ensemble.release })];
+/** Otherwise "agrees" would seem to confirm a bug that did not happen, or say nothing of one that harms no client. */
+function notesOf(played: Played): readonly CliMessage[] {
+  const { unseen, violated, script } = played;
+  if (unseen[0] !== undefined)
+    return [playMessage('real.unseen', { property: unseen[0], release: script.ensemble.release })];
+  const isHarmless = answerOf(played)[0] === 'agrees' && harmsOf(played).length === 0;
+  return isHarmless ? violated.map((property) => playMessage('real.violated', { property })) : [];
+}
 
 /** One for each server and kind. */
 function helpsOf(played: Played): readonly CliMessage[] {
@@ -70,7 +83,7 @@ export function printPlayed(played: Played, context: Context): void {
   stdout.write(`${paint.cyan(oneLine(played.about.shown))}\n`);
   print(message, { agrees: paint.green, differs: paint.red, unplayed: paint.yellow }[answer]);
   for (const harm of harmsOf(played)) print(harm, paint.bold);
-  for (const note of [...doubtsOf(played), ...helpsOf(played)]) print(note);
+  for (const note of [...notesOf(played), ...helpsOf(played)]) print(note);
   if (played.kept !== null) print(playMessage('real.kept', { path: played.kept }));
 }
 
@@ -86,7 +99,7 @@ export function recordOf(played: Played, context: Context): Judged {
         answer === 'agrees' ? { ...entry, outcome: 'seen' } : { ...entry, outcome, text: localText(message) },
       ],
       summary: context.text(message),
-      warnings: [...harmsOf(played), ...doubtsOf(played), ...helpsOf(played)].map((one) => ({
+      warnings: [...harmsOf(played), ...notesOf(played), ...helpsOf(played)].map((one) => ({
         sentence: context.text(one),
       })),
       endedAtUs: outcomeOf(played)?.difference?.atUs ?? played.script.untilUs,
@@ -107,6 +120,7 @@ export function documentOf(played: Played, context: Context): object {
     model: { release: script.ensemble.release, bugs: script.ensemble.bugs ?? 'fixed' },
     obstacles: script.obstacles,
     unseen: played.unseen,
+    violated: played.violated,
     compared,
     difference,
     harms: harms.map((harm) => ({

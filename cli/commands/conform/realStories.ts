@@ -116,6 +116,10 @@ async function playAll(
     const [run, folder] = [prepared.begin(), join(installation.folder, 'story')];
     const script = scriptOf(prepared.resolved, run);
     const { properties } = resultOf(prepared.resolved, run);
+    const listed = (isHeld: boolean): readonly string[] =>
+      (prepared.scenario.breaks ?? []).filter((name) =>
+        properties.some((one) => one.name === name && one.held === isHeld),
+      );
     const isPlayable = script.obstacles.length === 0;
     if (isPlayable) ready = withArchive(ready);
     const outcome = isPlayable
@@ -136,9 +140,8 @@ async function playAll(
       },
       command: ['conform', word, '--real', options.real, ...wordsOf(options)],
       script,
-      unseen: (prepared.scenario.breaks ?? []).filter((name) =>
-        properties.some((one) => one.name === name && one.held),
-      ),
+      unseen: listed(true),
+      violated: listed(false),
       release,
       outcome,
       kept:

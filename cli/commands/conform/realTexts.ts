@@ -7,7 +7,7 @@ import type {
 } from '../../../scenarios/analysis/conformity/lockstep/outcome.ts';
 import { pair } from '../../../scenarios/analysis/conformity/lockstep/packets.ts';
 import { type Obstacle, SERVERS_MAX } from '../../../scenarios/analysis/conformity/lockstep/script.ts';
-import { count, duration, list, moment } from '../../../scenarios/index.ts';
+import { count, duration, list, moment, propertyName, say } from '../../../scenarios/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/realTexts.ts';
 
@@ -29,7 +29,6 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   readOnly: 'it has servers in read-only mode',
   forcedExpiry: 'an "expire" step ends a session within the servers; let its client be silent instead',
   aclOfAddress: 'an ACL names an IP address, and real clients have other addresses than those of the model',
-  writeWithParents: 'a "write" step also creates the parents of its znode; create them in steps before it',
   unusualRequest: 'a step is not one request of the client protocol',
 };
 
@@ -39,7 +38,7 @@ const helps: Readonly<Record<Help['kind'], string>> = {
   threadEarly: 'one of its threads went on before that of the model',
   timerEarly: 'a timer that was due fired before that of the model',
   timeoutEarly: 'a connection was closed a few milliseconds before its timeout',
-  acksSwapped: 'ACKs of two threads were put in the order of the model',
+  acksSwapped: 'packets of two of its threads were put in the order of the model',
   spinEnded: 'it logged one error again and again, and was killed',
   answerDropped: 'its answer to a vote, from a role that was ending, was left out',
   acceptedLate: 'it got the connection of a client only when it had begun to serve',
@@ -52,6 +51,16 @@ const fields: Readonly<Record<string, string>> = {
   zxid: 'its last zxid',
   log: 'its log',
 };
+
+const titleOf = (property: string): string => say(propertyName(property), 'en');
+
+function endOf({ servers, trees }: Compared): string {
+  if (servers === 0) return 'no server was compared at the end, as each was paused or busy';
+  const views = `at the end in the role, epochs and log of ${count(servers, 'server')}`;
+  return trees === 0
+    ? `${views}; znodes were not compared, as work was under way or no server opened a session`
+    : `${views}, and the znodes of ${trees}`;
+}
 
 function differenceOf({ about, server, peer, field, recorded, simulated }: PlayedDifference): string {
   const other = peer === null ? 'a client' : `server ${peer}`;
@@ -87,7 +96,7 @@ function harmOf(harm: RealHarm): string {
         : `server ${first.server} committed ${pair(harm.zxid)} after server ${second.server} had become the leader of epoch ${second.epoch} without it`;
     }
     case 'lost-write':
-      return `${harm.path} = ${harm.value} was answered and is gone${harm.isEverywhere ? '' : ` on server ${list(harm.servers, 'en')}`}`;
+      return `${harm.path} = ${harm.value} was answered and is gone${harm.isEverywhere ? '' : ` on ${harm.servers.length === 1 ? 'server' : 'servers'} ${list(harm.servers, 'en')}`}${harm.found === null ? '' : `: clients read ${JSON.stringify(harm.found)}`}`;
     case 'different-data':
       return `clients read different data: ${harm.path} is ${harm.values[0] ?? 'absent'} on server ${harm.servers[0]}, and ${harm.values[1] ?? 'absent'} on server ${harm.servers[1]}`;
     case 'outage':
@@ -102,16 +111,20 @@ export const english = {
     `ZooKeeper ${p.release} against the model of ${p.model}, ${p.isFixed ? 'with its open bugs fixed' : 'as released'}`,
   'real.playing': (p: { name: string }) => `playing ${p.name}`,
   'real.agrees': (p: Compared) =>
-    `agrees in ${count(p.votes, 'vote')}, ${count(p.packets, 'packet')} and ${count(p.replies, 'reply', 'replies')}; at the end in the role, epochs and log of ${count(p.servers, 'server')}, and the znodes of ${p.trees}`,
+    `agrees in ${count(p.votes, 'vote')}, ${count(p.packets, 'packet')} and ${count(p.replies, 'reply', 'replies')}; ${endOf(p)}`,
   'real.differs': (p: PlayedDifference) => `differs at ${moment(p.atUs)} in ${differenceOf(p)}`,
   'real.unplayable': (p: { obstacles: readonly Obstacle[] }) =>
     `cannot be played: ${p.obstacles.map((one) => obstacles[one]).join('; ')}`,
   'real.stuck': (p: { server: number; error: string | null }) =>
     `cannot be played: server ${p.server} ${p.error === null ? 'never comes to rest' : `does not start: ${p.error}`}`,
+  'real.lagged': (p: PlayedDifference) =>
+    `cannot be played beyond ${moment(p.atUs)}: server ${p.server} lags, and a real server cannot be made to apply its commits late`,
   'real.nothing': () => 'no verdict: no server sends anything in this story',
   'real.harm': (p: { release: string; harm: RealHarm }) => `On ZooKeeper ${p.release}, ${harmOf(p.harm)}`,
   'real.unseen': (p: { property: string; release: string }) =>
-    `the story is written to violate "${p.property}", and does not in the model of ${p.release}: this run does not confirm that`,
+    `the story is written to violate "${titleOf(p.property)}", and does not in the model of ${p.release}: this run does not confirm that`,
+  'real.violated': (p: { property: string }) =>
+    `with these steps the model violates "${titleOf(p.property)}"; clients of the real servers saw no harm`,
   'real.moreHarms': (p: { more: number }) => `and ${count(p.more, 'more write')}`,
   'real.help': (p: Help & { times: number }) =>
     `helped server ${p.server} at ${moment(p.atUs)}${p.times > 1 ? ` and ${count(p.times - 1, 'more time')}` : ''}: ${helps[p.kind]}`,

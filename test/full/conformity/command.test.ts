@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
-import { folderWith, zablab } from '../../cli/terminal.ts';
+import { folderWith, repository, zablab } from '../../cli/terminal.ts';
 import { electionLines, rawOfKind } from '../../conformity/recordings.ts';
 
 const agreeing = rawOfKind('one follower stopped, then resumed');
@@ -149,6 +149,9 @@ describe('bad input', () => {
 
   it('no file, two files, an unknown option', async () => {
     expect((await conform()).err).toMatch(/^zablab: missing recording/);
+    expect((await conform(join(repository, 'scenarios/stories/openBugs/zookeeper-2099.yaml'))).err).toMatch(
+      /stories with --real PATH/,
+    );
     expect((await conform('a', 'b')).err).toMatch(/unexpected argument "b"/);
     expect((await conform('a', '--sed')).err).toMatch(/unknown option "--sed"/);
   });

@@ -94,8 +94,20 @@ it.each([
     "write: { path: /x, value: '1', through: 1 }",
     'log of 2 servers',
   ],
-  ['a write with parents', '', "write: { path: /a/b, value: '1' }", 'creates the parents'],
+  ['a write with parents', '', "write: { path: /a/b, value: '1' }", 'and the znodes of 3'],
   ['an ACL with an address', '', "create: { path: /a, acl: 'ip:127.0.0.1:cdrwa' }", 'names an IP address'],
+  [
+    'requests that a follower forwards between its ACKs',
+    '',
+    "write: { path: /x, value: '1', count: 400, window: 20, through: 2 }",
+    'and the znodes of 3',
+  ],
+  [
+    'a server that lags at the end',
+    '',
+    "lag: 2, upTo: 3s }\n  - { at: 3s, write: { path: /y, value: '2', through: 3 } }\nuntil: 3.1s\n#",
+    'server 2 lags',
+  ],
   ['a forced expiry', '', 'expire: all', 'an "expire" step'],
 ])('%s is neither a difference nor a harm', async (_, settings, step, text) => {
   const story = `zablab: 2\nensemble: { servers: 3${settings} }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, ${step} }\n`;
@@ -104,4 +116,13 @@ it.each([
   const { stories } = await played(['story.yaml'], own.path);
   expect(stories[0]?.text).toContain(text);
   expect(stories[0]?.harms).toEqual([]);
+});
+
+it('names the violation of a story that harms no client', async () => {
+  const { stories } = await played(['config-write-fails']);
+  expect(stories[0]).toMatchObject({
+    answer: 'agrees',
+    harms: [],
+    violated: ['configuration never goes back'],
+  });
 });

@@ -1,8 +1,12 @@
 import type { RealHarm } from '../../../../scenarios/analysis/conformity/lockstep/harms.ts';
-import type { Help, PlayedDifference } from '../../../../scenarios/analysis/conformity/lockstep/outcome.ts';
+import type {
+  Compared,
+  Help,
+  PlayedDifference,
+} from '../../../../scenarios/analysis/conformity/lockstep/outcome.ts';
 import { pair } from '../../../../scenarios/analysis/conformity/lockstep/packets.ts';
 import { type Obstacle, SERVERS_MAX } from '../../../../scenarios/analysis/conformity/lockstep/script.ts';
-import { duration, list, moment, type Translation } from '../../../../scenarios/index.ts';
+import { duration, list, moment, propertyName, say, type Translation } from '../../../../scenarios/index.ts';
 import type { english } from '../realTexts.ts';
 
 const obstacles: Readonly<Record<Obstacle, string>> = {
@@ -23,7 +27,6 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   readOnly: '有服务器处于只读模式',
   forcedExpiry: '“expire” 步骤在服务器内部结束会话；请改为让其客户端保持沉默',
   aclOfAddress: 'ACL 指定了 IP 地址，而真实客户端的地址与模型中的不同',
-  writeWithParents: '“write” 步骤同时创建了其 znode 的父节点；请在之前的步骤中先创建它们',
   unusualRequest: '有一步不是客户端协议中的单个请求',
 };
 
@@ -33,7 +36,7 @@ const helps: Readonly<Record<Help['kind'], string>> = {
   threadEarly: '其某个线程比模型的更早继续',
   timerEarly: '一个已到期的定时器比模型的更早触发',
   timeoutEarly: '一条连接在超时前几毫秒被关闭',
-  acksSwapped: '两个线程的 ACK 被排成模型中的顺序',
+  acksSwapped: '两个线程的数据包被排成模型中的顺序',
   spinEnded: '它不停地记录同一个错误，因此被终止',
   answerDropped: '略去了它在角色即将结束时对选票的回复',
   acceptedLate: '一个客户端的连接在它开始服务之后才交给它',
@@ -46,6 +49,16 @@ const fields: Readonly<Record<string, string>> = {
   zxid: '最后的 zxid',
   log: '日志',
 };
+
+const titleOf = (property: string): string => say(propertyName(property), 'zh-CN');
+
+function endOf({ servers, trees }: Compared): string {
+  if (servers === 0) return '结束时每台服务器都已暂停或正忙，因此没有比较';
+  const views = `结束时 ${servers} 台服务器的角色、纪元和日志`;
+  return trees === 0
+    ? `${views}；没有比较 znode，因为仍有工作在进行，或没有服务器建立会话`
+    : `${views}，以及 ${trees} 台的 znode`;
+}
 
 function differenceOf({ about, server, peer, field, recorded, simulated }: PlayedDifference): string {
   const other = peer === null ? '客户端' : `服务器 ${peer} `;
@@ -81,7 +94,7 @@ function harmOf(harm: RealHarm): string {
         : `服务器 ${second.server} 在没有 ${pair(harm.zxid)} 的情况下成为纪元 ${second.epoch} 的领导者之后，服务器 ${first.server} 仍提交了它`;
     }
     case 'lost-write':
-      return `${harm.path} = ${harm.value} 已得到应答，却${harm.isEverywhere ? '' : `在服务器 ${list(harm.servers, 'zh-CN')} 上`}丢失了`;
+      return `${harm.path} = ${harm.value} 已得到应答，却${harm.isEverywhere ? '' : `在服务器 ${list(harm.servers, 'zh-CN')} 上`}丢失了${harm.found === null ? '' : `：客户端读到 ${JSON.stringify(harm.found)}`}`;
     case 'different-data':
       return `客户端读到不同的数据：${harm.path} 在服务器 ${harm.servers[0]} 上为 ${harm.values[0] ?? '不存在'}，在服务器 ${harm.servers[1]} 上为 ${harm.values[1] ?? '不存在'}`;
     case 'outage':
@@ -95,16 +108,18 @@ export const chinese: Translation<typeof english> = {
   'real.heading': (p) =>
     `ZooKeeper ${p.release} 对比 ${p.model} 的模型（${p.isFixed ? '未修复的缺陷视为已修复' : '与发布时相同'}）`,
   'real.playing': (p) => `正在运行 ${p.name}`,
-  'real.agrees': (p) =>
-    `一致：${p.votes} 张选票、${p.packets} 个数据包和 ${p.replies} 个应答；结束时 ${p.servers} 台服务器的角色、纪元和日志，以及 ${p.trees} 台的 znode`,
+  'real.agrees': (p) => `一致：${p.votes} 张选票、${p.packets} 个数据包和 ${p.replies} 个应答；${endOf(p)}`,
   'real.differs': (p) => `在 ${moment(p.atUs)} 出现不同：${differenceOf(p)}`,
   'real.unplayable': (p) => `无法运行：${p.obstacles.map((one) => obstacles[one]).join('；')}`,
   'real.stuck': (p) =>
     `无法运行：服务器 ${p.server} ${p.error === null ? '始终没有静止下来' : `无法启动：${p.error}`}`,
+  'real.lagged': (p) =>
+    `无法运行到 ${moment(p.atUs)} 之后：服务器 ${p.server} 滞后，而真实服务器无法被要求推迟应用提交`,
   'real.nothing': () => '没有结论：这个故事中没有服务器发送任何内容',
   'real.harm': (p) => `在 ZooKeeper ${p.release} 上，${harmOf(p.harm)}`,
   'real.unseen': (p) =>
-    `这个故事本应违反 “${p.property}”，但在 ${p.release} 的模型中没有违反：本次运行不能证实这一点`,
+    `这个故事本应违反 “${titleOf(p.property)}”，但在 ${p.release} 的模型中没有违反：本次运行不能证实这一点`,
+  'real.violated': (p) => `模型在这些步骤中违反了 “${titleOf(p.property)}”；真实服务器的客户端没有看到损害`,
   'real.moreHarms': (p) => `另有 ${p.more} 次写入`,
   'real.help': (p) =>
     `在 ${moment(p.atUs)} 协助了服务器 ${p.server}${p.times > 1 ? `（另有 ${p.times - 1} 次）` : ''}：${helps[p.kind]}`,

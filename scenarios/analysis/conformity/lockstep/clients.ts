@@ -101,8 +101,8 @@ export class RealClient {
     this.side = side;
   }
 
-  /** @param exists - Whether the znode of a `write` does. */
-  frameOf(message: ClientMessage, exists: boolean): Uint8Array {
+  /** @param creates - As in the cue. */
+  frameOf(message: ClientMessage, creates: readonly string[] | null): Uint8Array {
     const { sessions, timeoutOf, relocated } = this.side;
     switch (message.type) {
       case 'openSession': {
@@ -117,7 +117,7 @@ export class RealClient {
         });
       }
       case 'clientRequest':
-        return this.ask(message.cxid, requestOf(message.operation, exists), true);
+        return this.ask(message.cxid, requestOf(message.operation, creates), true);
       case 'ask': {
         const request = message.request as SentRequest;
         if (request.type !== 'reconfig')
@@ -161,13 +161,16 @@ export class RealClient {
   }
 }
 
-function requestOf(operation: Operation, exists: boolean): SentRequest {
+function requestOf(operation: Operation, creates: readonly string[] | null): SentRequest {
   switch (operation.type) {
     case 'set': {
       const [path, data] = [operation.path, bytesOf(operation.value)];
-      return exists
+      const create = (each: string) =>
+        ({ type: 'create', path: each, data: each === path ? data : null, acl: OPEN_ACL, flags: 0 }) as const;
+      if (creates === null) return create(path);
+      return creates.length === 0
         ? { type: 'setData', path, data, version: -1 }
-        : { type: 'create', path, data, acl: OPEN_ACL, flags: 0 };
+        : { type: 'multi', parts: creates.map(create) };
     }
     case 'get':
       return { type: 'getData', path: operation.path, watch: false };

@@ -55,8 +55,8 @@ export type ConnectionCue = { readonly connection: number } & (
   | { readonly do: 'send'; readonly key: string }
   /** `index` counts what the other end has sent, without pings. `session` is the one that a client is given. */
   | { readonly do: 'receive'; readonly index: number; readonly session: string | null }
-  /** `exists`: a `write` finds its znode, so it is a setData. */
-  | { readonly do: 'request'; readonly message: ClientMessage; readonly exists: boolean }
+  /** `creates`: the znodes that a `write` does not find, parents first; null: only its own. */
+  | { readonly do: 'request'; readonly message: ClientMessage; readonly creates: readonly string[] | null }
 );
 
 export type CueOf<Verb extends Cue['do']> = Cue & { readonly do: Verb };

@@ -70,8 +70,8 @@ export class Cues {
   /** By the event before which they begin. */
   private readonly holds = new Map<number, Hold[]>();
   private held: readonly Hold[] = [];
-  /** Writes that found their znode, by session and number. */
-  private readonly updates = new Set<string>();
+  /** What each write has created, by session and number. */
+  private readonly created = new Map<string, readonly string[]>();
   private readonly failing = new Map<number, { operations: readonly DiskOperationKind[]; isFull: boolean }>();
 
   /** @param connectionOf - By the row that sends. */
@@ -89,8 +89,14 @@ export class Cues {
       this.holds.set(hold.event, [...(this.holds.get(hold.event) ?? []), hold]);
     for (const row of rows) {
       const { record } = fieldsOf(row);
-      if (row.kind === 'proposed' && record?.txn.type === 'set' && record.txn.body?.type === 'setData')
-        this.updates.add(`${record.txn.session} ${record.cxid}`);
+      if (row.kind !== 'proposed' || record?.txn.type !== 'set') continue;
+      const { body, session } = record.txn;
+      const parts = body?.type === 'multi' ? body.bodies : [body];
+      if (body?.type === 'multi' || body?.type === 'setData')
+        this.created.set(
+          `${session} ${record.cxid}`,
+          parts.flatMap((part) => (part?.type === 'create' ? part.path : [])),
+        );
     }
   }
 
@@ -282,8 +288,9 @@ export class Cues {
     if (known === undefined) return null;
     if (message.type === 'ping') return { do: 'receivePing', connection };
     if (!this.servers.has(peer)) {
-      const exists = message.type === 'clientRequest' && this.updates.has(`${known.session} ${message.cxid}`);
-      return { do: 'request', connection, message: message as ClientMessage, exists };
+      const key = message.type === 'clientRequest' ? `${known.session} ${message.cxid}` : '';
+      const creates = this.created.get(key) ?? null;
+      return { do: 'request', connection, message: message as ClientMessage, creates };
     }
     const session = message.type === 'sessionOpened' ? (message.session?.id ?? null) : null;
     return { do: 'receive', connection, index: number, session };

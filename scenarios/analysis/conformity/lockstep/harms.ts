@@ -13,12 +13,13 @@ export type RealHarm =
       readonly leaders: readonly [Leadership, Leadership];
       readonly zxid: Zxid | null;
     }
-  /** `servers` lack it, and `isEverywhere` if they are all whose znodes could be read. */
+  /** `servers` lack it, the first of them has `found` instead, and `isEverywhere` if they are all whose znodes could be read. */
   | {
       readonly name: 'lost-write';
       readonly path: string;
       readonly value: string;
       readonly servers: readonly number[];
+      readonly found: string | null;
       readonly isEverywhere: boolean;
     }
   /** Null: that server has no such znode. */
@@ -115,9 +116,10 @@ export class Witness {
         return znode.mzxid < zxid || znode.data !== value;
       };
       const servers = [...trees].flatMap(([server, tree]) => (lacks(tree) ? server : []));
+      const found = trees.get(servers[0] ?? 0)?.get(path)?.data ?? null;
       return servers.length === 0 || path.startsWith('/zookeeper/')
         ? []
-        : { name: 'lost-write', path, value, servers, isEverywhere: servers.length === trees.size };
+        : { name: 'lost-write', path, value, servers, found, isEverywhere: servers.length === trees.size };
     });
   }
 

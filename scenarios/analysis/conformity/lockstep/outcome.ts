@@ -2,7 +2,7 @@
 import type { Difference } from '../difference.ts';
 import type { RealHarm } from './harms.ts';
 import { pair } from './packets.ts';
-import type { ServerView, Znodes } from './script.ts';
+import type { Script, ServerView, Znodes } from './script.ts';
 
 /** `recorded` is what the real server did, and `simulated` what the model did; null: nothing. */
 export interface PlayedDifference extends Difference {
@@ -48,6 +48,14 @@ export interface Outcome {
   /** Empty after a difference before the end. */
   readonly harms: readonly RealHarm[];
 }
+
+/** Whether the difference is in what a server has applied, after it has lagged in the model. */
+export const mayBeOfLag = (
+  { about, field, server, atUs }: PlayedDifference,
+  { lagsFromUs }: Script,
+): boolean =>
+  (about === 'reply' || (about === 'state' && /^(?:zxid$|\/)/.test(field))) &&
+  atUs >= (lagsFromUs.get(server) ?? Number.POSITIVE_INFINITY);
 
 /** @returns The first field in which a server differs at the end of a story. */
 export function viewDifference(real: ServerView, model: ServerView): Difference | null {

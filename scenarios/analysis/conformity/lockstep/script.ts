@@ -4,6 +4,7 @@ import { configurationOf } from '../../../../model/configuration/configuration.t
 import { membershipText } from '../../../../model/configuration/membership.ts';
 import type { StoredRecord } from '../../../../model/server/database/database.ts';
 import type { ZabMessage } from '../../../../model/server/message.ts';
+import { LAG } from '../../../../model/server/sessions/serviceState.ts';
 import { textOf } from '../../../../model/znodes/wire/utf8.ts';
 import type { DiskFault, Fault } from '../../../../sim/faults/fault.ts';
 import { Trace, type TraceRow } from '../../../../sim/index.ts';
@@ -26,6 +27,8 @@ export interface Script {
   readonly cues: readonly Cue[];
   readonly untilUs: number;
   readonly ends: ReadonlyMap<number, ServerView & { readonly znodes: Znodes | null }>;
+  /** By server: when it first put off a commit. A real one cannot be made to. */
+  readonly lagsFromUs: ReadonlyMap<number, number>;
   /** Empty if it can be played. */
   readonly obstacles: readonly Obstacle[];
 }
@@ -48,7 +51,6 @@ export type Obstacle =
   | 'readOnly'
   | 'forcedExpiry'
   | 'aclOfAddress'
-  | 'writeWithParents'
   | 'unusualRequest';
 
 /** Each takes about 100 MB. */
@@ -97,7 +99,10 @@ export function scriptOf({ run: story }: ResolvedScenario, run: ZabRun): Script 
     again.advance(t);
     return logOf(again.world, node);
   }).all();
-  return { ensemble, cues, untilUs, ends, obstacles: [...new Set(found.filter((one) => one !== false))] };
+  const lags = rows.filter((row) => row.kind === 'timerSet' && fieldsOf(row).timer === LAG);
+  const lagsFromUs = new Map(lags.toReversed().map(({ node, t }) => [node, t]));
+  const obstacles = [...new Set(found.filter((one) => one !== false))];
+  return { ensemble, cues, untilUs, ends, lagsFromUs, obstacles };
 }
 
 /** The real servers keep the addresses that the player has given them. */
@@ -142,10 +147,6 @@ function obstacleIn(row: TraceRow): Obstacle | false {
       return (
         (row.data as { readonly command: { readonly do: string } }).command.do === 'expire' && 'forcedExpiry'
       );
-    case 'proposed': {
-      const { txn } = fieldsOf(row).record ?? {};
-      return txn?.type === 'set' && txn.body?.type === 'multi' && 'writeWithParents';
-    }
     default:
       return false;
   }

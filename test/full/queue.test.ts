@@ -4,6 +4,9 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { redisAddress } from '../../cli/search/queue/address.ts';
+import { connect } from '../../cli/search/queue/connection.ts';
+import { loadPackages } from '../../cli/search/queue/packages.ts';
 import { binary, folderWith } from '../cli/host.ts';
 import { freePort } from '../support/freePort.ts';
 
@@ -170,6 +173,19 @@ describe('zablab fuzz --queue', () => {
       'NOREPLICAS',
       'NOREPLICAS',
     ]);
+  });
+
+  it('does not give up because the lock of a job was evicted', async () => {
+    const address = redisAddress((await startRedis()).address, {});
+    const connection = await connect(address!, await loadPackages(), 1_000, {} as never);
+    onTestFinished(() => connection.close());
+    for (let times = 0; times < 3; times++) {
+      await sleep(1_100);
+      connection.onError(new Error('could not renew lock for job 1'));
+      connection.onError(new Error('ERR another'));
+    }
+    const lost = await connection.lost.catch((error: unknown) => error);
+    expect(JSON.stringify(lost)).toContain('ERR another');
   });
 
   it('names a database that does not exist, and a server without TLS', async () => {

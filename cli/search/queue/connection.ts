@@ -48,7 +48,8 @@ export async function connect(
   const onError = (error: unknown): void => {
     last = error;
     if (isFinal(error)) lose(problemOf(error, address));
-    else if (state === 'ready' && repeats.add(textOf(error))) lose(refusalOf(error, address));
+    else if (state === 'ready' && !isOfLostJob(error) && repeats.add(textOf(error)))
+      lose(refusalOf(error, address));
   };
   client.on('error', onError);
   client.on('close', () => {
@@ -113,6 +114,10 @@ const textOf = (error: unknown): string => (error instanceof Error ? error.messa
 
 const isFinal = (error: unknown): boolean =>
   /^(?:OOM|NOAUTH|WRONGPASS|NOPERM|READONLY)\b/.test(textOf(error));
+
+/** Redis has evicted a job or its lock. BullMQ says so for as long as the chunk runs, and the campaign adds it again. */
+const isOfLostJob = (error: unknown): boolean =>
+  /^(?:could not renew lock|Missing (?:key|lock)|Lock mismatch) for job /.test(textOf(error));
 
 /** Quotes what Redis has answered. */
 function refusalOf(error: unknown, { shown: queue }: RedisAddress): InputError {

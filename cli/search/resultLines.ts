@@ -292,10 +292,10 @@ function textsOfInquiry({
   sought = 'outage',
 }: InquiryRecord): readonly unknown[] {
   return [
-    ...[...(harms ?? []).map(({ text }) => text), ...(damage === null ? [] : [damage])].flatMap((text) => [
-      text.en,
-      text['zh-CN'],
-    ]),
+    ...[
+      ...(harms === null ? [] : harms).map(({ text }) => text),
+      ...(damage === null ? [] : [damage]),
+    ].flatMap((text) => [text.en, text['zh-CN']]),
     ...(mistake === null
       ? []
       : [

@@ -185,3 +185,11 @@ describe.each(Object.entries(samples))('a damaged %s', (kind, all) => {
     expect(faults).toEqual([]);
   });
 });
+
+it('results whose failure lacks its harms are answered or refused', async () => {
+  const whole = await writtenBy(
+    'fuzz --bug half-is-a-quorum --servers 4 --runs 12 --workers 1 --results FILE',
+  )();
+  expect(whole.toString()).toContain('"harms":');
+  expect(await faultOf(REPORT, Buffer.from(whole.toString().replaceAll('"harms":', '"other":')))).toBeNull();
+});

@@ -177,7 +177,8 @@ describe('zablab fuzz --queue', () => {
 
   it('does not give up because the lock of a job was evicted', async () => {
     const address = redisAddress((await startRedis()).address, {});
-    const connection = await connect(address!, await loadPackages(), 1_000, {} as never);
+    if (address === null) throw new Error('no address');
+    const connection = await connect(address, await loadPackages(), 1_000, {} as never);
     onTestFinished(() => connection.close());
     for (let times = 0; times < 3; times++) {
       await sleep(1_100);

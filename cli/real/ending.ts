@@ -20,7 +20,10 @@ const STEP_US_MAX = 100_000;
 /** Servers that answer each other's votes without end never settle. */
 const ROUNDS_MAX = 40;
 
-export async function endOf(player: Player, script: Script): Promise<Pick<Outcome, 'difference' | 'harms'>> {
+export async function endOf(
+  player: Player,
+  script: Script,
+): Promise<Pick<Outcome, 'difference' | 'harms' | 'hasZnodes'>> {
   const { stage, connections } = player;
   const servers = [...player.servers.values()];
   const differences: PlayedDifference[] = [];
@@ -67,7 +70,7 @@ export async function endOf(player: Player, script: Script): Promise<Pick<Outcom
       exitCode === null ? [] : ({ name: 'exit', server: id, code: exitCode } as const),
     ),
   ];
-  return { difference: differences[0] ?? null, harms };
+  return { difference: differences[0] ?? null, harms, hasZnodes: (later?.size ?? 0) > 0 };
 }
 
 /** Whether servers that all reach each other are a quorum, by the configuration of one of them. */

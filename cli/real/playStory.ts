@@ -30,7 +30,8 @@ export async function playStory(
     await player.play();
     return { ...(await endOf(player, script)), compared, helps };
   } catch (error) {
-    if (error instanceof Differs) return { difference: error.difference, compared, helps, harms: [] };
+    if (error instanceof Differs)
+      return { difference: error.difference, compared, helps, harms: [], hasZnodes: false };
     throw error;
   } finally {
     const lines = stage.lines.map((line) => `${line}\n`).join('');

@@ -189,6 +189,14 @@ describe('a file that is renamed into place', () => {
     expect(of('recovered', 1).at(-1)).toMatchObject({ currentEpoch: refusals.length === 0 ? 1 : 0 });
   });
 
+  it('keeps a leader from pinging while it is a configuration, so that its followers leave', () => {
+    const stalled = { ...slow('1.5s', 3), latency: '3s' };
+    const opened = { at: '1.1s', exists: { path: '/', through: 3, by: 2 } };
+    const { of, violated } = played(storyOf({}, '4.4s', opened, stalled, removal));
+    expect(of('leaderLost', 1)).toMatchObject([{ reason: 'timeout' }]);
+    expect(violated).toEqual([]);
+  });
+
   it('keeps a leader from committing while it is the pending configuration', () => {
     const late = { at: '1.4s', slowDisk: [1, 2], latency: '20ms', operations: ['sync'] };
     const opened = { at: '1.1s', exists: { path: '/', through: 3, by: 2 } };

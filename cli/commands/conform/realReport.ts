@@ -61,7 +61,8 @@ function notesOf(played: Played): readonly CliMessage[] {
   if (unseen[0] !== undefined)
     return [playMessage('real.unseen', { property: unseen[0], release: script.ensemble.release })];
   const isHarmless = answerOf(played)[0] === 'agrees' && harmsOf(played).length === 0;
-  return isHarmless ? violated.map((property) => playMessage('real.violated', { property })) : [];
+  const hasZnodes = outcomeOf(played)?.hasZnodes ?? false;
+  return isHarmless ? violated.map((property) => playMessage('real.violated', { property, hasZnodes })) : [];
 }
 
 /** One for each server and kind. */

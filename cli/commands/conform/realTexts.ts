@@ -123,8 +123,8 @@ export const english = {
   'real.harm': (p: { release: string; harm: RealHarm }) => `On ZooKeeper ${p.release}, ${harmOf(p.harm)}`,
   'real.unseen': (p: { property: string; release: string }) =>
     `the story is written to violate "${titleOf(p.property)}", and does not in the model of ${p.release}: this run does not confirm that`,
-  'real.violated': (p: { property: string }) =>
-    `with these steps the model violates "${titleOf(p.property)}"; clients of the real servers saw no harm`,
+  'real.violated': (p: { property: string; hasZnodes: boolean }) =>
+    `with these steps the model violates "${titleOf(p.property)}"; ${p.hasZnodes ? 'clients of the real servers saw no harm' : "the harm is not known, because no real server's znodes could be read at the end"}`,
   'real.moreHarms': (p: { more: number }) => `and ${count(p.more, 'more write')}`,
   'real.help': (p: Help & { times: number }) =>
     `helped server ${p.server} at ${moment(p.atUs)}${p.times > 1 ? ` and ${count(p.times - 1, 'more time')}` : ''}: ${helps[p.kind]}`,

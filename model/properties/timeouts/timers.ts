@@ -99,10 +99,11 @@ function ofLeader(server: Readonly<Server>, timers: Timers): Mistake | null {
     if (mistake !== null) return mistake;
     if (!hasOwnDeadlines(server, role, handler)) return { timer: LEARNER_READ, why: 'notSet' };
   }
-  return (
-    compared(timers, QUORUM_WAIT, quorumWaitUs(server, role)) ??
-    compared(timers, 'leaderLoop', halfTickUs(server, role))
-  );
+  const mistake = compared(timers, 'leaderLoop', halfTickUs(server, role));
+  // A half tick that has waited for the files of a configuration follows them at once.
+  const isOverdue =
+    mistake !== null && role.step === 'broadcast' && compared(timers, 'leaderLoop', 0) === null;
+  return compared(timers, QUORUM_WAIT, quorumWaitUs(server, role)) ?? (isOverdue ? null : mistake);
 }
 
 function learnerReadUs(server: Readonly<Server>, { step }: LearnerHandler): number {
@@ -123,8 +124,9 @@ function quorumWaitUs(server: Readonly<Server>, { step, isQuorumFormed }: Leader
 }
 
 /** After its zxids have rolled over, a leader leaves its role at the next half tick. */
-function halfTickUs({ config, release }: Readonly<Server>, { step }: LeaderRole): number {
+function halfTickUs({ config, release, reconfig }: Readonly<Server>, { step }: LeaderRole): number {
   if (step !== 'broadcast') return step === 'closing' ? UNKNOWN : OFF;
+  if (reconfig.waiter?.delaysHalfTick === true) return OFF;
   return release.quorumSeenAtTick ? ANY_LENGTH : Math.floor(config.tickTime / 2) * 1_000;
 }
 

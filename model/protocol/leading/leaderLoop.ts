@@ -5,7 +5,7 @@
  */
 import { withLastProcessed } from '../../server/database/database.ts';
 import { leaveRole } from '../endRole.ts';
-import { hasPendingQuorum } from '../../server/roles/reconfigState.ts';
+import { hasPendingQuorum, setReconfig } from '../../server/roles/reconfigState.ts';
 import type { ZabItem } from '../../server/message.ts';
 import { startServing } from '../../server/serving.ts';
 import { containsQuorum } from '../../configuration/quorum.ts';
@@ -55,6 +55,10 @@ const halfTickUs = (self: Server): number => Math.floor(self.config.tickTime / 2
 export function onHalfTick(self: Server, out: ZabOutbox): void {
   const role = leaderRole(self);
   if (role.step === 'closing') return leaveRole(self, out); // The zxids have rolled over.
+  const { waiter } = self.reconfig;
+  // The loop needs the leader's lock, which a proposal or a commit holds while it writes the files of a configuration.
+  if (waiter?.kind === 'propose' || waiter?.kind === 'commit')
+    return setReconfig(self, { waiter: { ...waiter, delaysHalfTick: true } });
   const tick = role.tickSkip ? role.tick : role.tick + 1;
   if (self.syncProcessor.isBroken && !isOn(self.config, 'ZOOKEEPER-2247'))
     return stepDown(self, 'internalError', out);

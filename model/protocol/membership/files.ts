@@ -107,6 +107,7 @@ export function finishWrites(self: Server, out: ZabOutbox): Waiter | null {
   if (waiter === null) return null;
   setReconfig(self, { waiter: null });
   if (!holdsUpElection(self)) out.resume('receiver');
+  if (waiter.delaysHalfTick === true) out.setTimer('leaderLoop', 0);
   return waiter;
 }
 

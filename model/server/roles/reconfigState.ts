@@ -36,12 +36,14 @@ export interface FileWrite {
   readonly membership: Membership;
 }
 
-/** The thread that waits for the configuration files, and what it does then. */
-export type Waiter =
-  /** `delaysCommit`: an earlier proposal has got its quorum meanwhile. */
+/** The thread that waits for the configuration files, and what it does then. `delaysHalfTick`: the leader's loop waits for its lock. */
+export type Waiter = {
+  readonly delaysHalfTick?: true;
+} /** `delaysCommit`: an earlier proposal has got its quorum meanwhile. */ & (
   | { readonly kind: 'propose'; readonly record: LogRecord; readonly delaysCommit?: true }
   | { readonly kind: 'commit' | 'establish'; readonly designated: number }
-  | { readonly kind: 'learner' };
+  | { readonly kind: 'learner' }
+);
 
 const NONE: readonly never[] = [];
 

@@ -126,3 +126,56 @@ it('names the violation of a story that harms no client', async () => {
     violated: ['configuration never goes back'],
   });
 });
+
+const playedText = async (story: string) => {
+  const own = folderWith({ 'story.yaml': `zablab: 2\nnetwork: { latency: 1ms }\n${story}` });
+  onTestFinished(() => own.remove());
+  const words = ['conform', 'story.yaml', '--real', DEBIAN, '--lang', 'en'];
+  const { code, out } = await zablab(words, { directory: own.path, env: process.env });
+  return { code, text: out.replaceAll(/\s+/g, ' ') };
+};
+
+it('confirms an outage that begins while the leader writes a configuration', async () => {
+  const { code, text } = await playedText(`
+ensemble: { servers: 3, spare: [5, 6], reconfigEnabled: true, tickTime: 200, maxNotificationInterval: 400 }
+disk: { sync: 10ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 250ms, restart: [2, 5] }
+  - { at: 400ms, reconfig: { add: [5], remove: [2], through: 3, by: 3 } }
+  - { at: 450ms, partition: [[3], [1, 2, 5, 6]] }
+until: 4s
+`);
+  expect(text).toContain('no write could succeed');
+  expect(code).toBe(0);
+});
+
+it('agrees that followers leave a leader whose disk stalls on a configuration', async () => {
+  const { code } = await playedText(`
+ensemble: { servers: 3, tickTime: 500 }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1.1s, exists: { path: /, through: 3, by: 2 } }
+  - { at: 1.5s, slowDisk: 3, latency: 3s, operations: [sync] }
+  - { at: 1.5s, reconfig: { remove: [2], through: 3, by: 2 } }
+until: 4.4s
+`);
+  expect(code).toBe(0);
+});
+
+it('does not say "no harm" if no znode could be read', async () => {
+  const { text } = await playedText(`
+ensemble: { servers: 4, tickTime: 500 }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, failDisk: 1, operations: [write], for: 500ms }
+  - { at: 1s, reconfig: { remove: [2], through: 4, by: 2 } }
+  - { at: 2s, restart: 1 }
+  - { at: 2.9s, kill: all }
+breaks: [configuration never goes back]
+until: 3s
+`);
+  expect(text).toContain('the harm is not known');
+});

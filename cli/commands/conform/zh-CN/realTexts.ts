@@ -119,7 +119,8 @@ export const chinese: Translation<typeof english> = {
   'real.harm': (p) => `在 ZooKeeper ${p.release} 上，${harmOf(p.harm)}`,
   'real.unseen': (p) =>
     `这个故事本应违反 “${titleOf(p.property)}”，但在 ${p.release} 的模型中没有违反：本次运行不能证实这一点`,
-  'real.violated': (p) => `模型在这些步骤中违反了 “${titleOf(p.property)}”；真实服务器的客户端没有看到损害`,
+  'real.violated': (p) =>
+    `模型在这些步骤中违反了 “${titleOf(p.property)}”；${p.hasZnodes ? '真实服务器的客户端没有看到损害' : '结束时无法读取任何真实服务器的 znode，因此不知道是否有损害'}`,
   'real.moreHarms': (p) => `另有 ${p.more} 次写入`,
   'real.help': (p) =>
     `在 ${moment(p.atUs)} 协助了服务器 ${p.server}${p.times > 1 ? `（另有 ${p.times - 1} 次）` : ''}：${helps[p.kind]}`,

@@ -47,6 +47,8 @@ export interface Outcome {
   readonly helps: readonly Help[];
   /** Empty after a difference before the end. */
   readonly harms: readonly RealHarm[];
+  /** Whether the znodes of a server could be read at the end. Without them a lost write is not seen. */
+  readonly hasZnodes: boolean;
 }
 
 /** Whether the difference is in what a server has applied, after it has lagged in the model. */

@@ -57,8 +57,11 @@ describe('a joiner that is restarted while the change that needs it is pending',
     expect(await failureOf({ leader: 'none' })).toBeUndefined();
   });
 
-  it('is counted by name in a search of the model', () => {
-    const { played, verdict } = fuzzCase({ profile: 'reconfig' }, '1/126');
+  it.each([
+    ['one refuses', '1/126'],
+    ['all refuse', 'a/2298'],
+  ])('is counted by name in a search of the model, if %s', (_, seed) => {
+    const { played, verdict } = fuzzCase({ profile: 'reconfig' }, seed);
     expect([played.failure, verdict]).toMatchObject([null, { because: { id: 'fuzz.lostMember' } }]);
   });
 });

@@ -154,13 +154,14 @@ export function leaderlessIn(description: RunDescription, run: ZabRun): Failure 
 /**
  * A server that is restarted before it has learnt that it is a member exits, until an operator gives it the configuration.
  *
- * @returns Those that a running server counts as voters, now or after its pending change.
+ * @returns Those that a running server counts as voters, now or after its pending change. If none runs, all of them.
  *
  * Source: `QuorumPeer.start`.
  */
 export function lostMembersOf(run: ZabRun): readonly ProcessId[] {
   const { world } = run;
-  const voters = serversOf(world.ids, world.states()).flatMap((server) =>
+  const running = serversOf(world.ids, world.states());
+  const voters = running.flatMap((server) =>
     server.config.reconfigEnabled
       ? [...server.config.quorum.voters, ...(pendingOf(server)?.quorum.voters ?? [])]
       : [],
@@ -168,7 +169,7 @@ export function lostMembersOf(run: ZabRun): readonly ProcessId[] {
   const { exits } = chronicleOf(run);
   const refuses = (id: ProcessId): boolean =>
     !world.isUp(id) && exits.findLast(({ server }) => server === id)?.refusal === 'notAMember';
-  return world.ids.filter((id) => voters.includes(id) && refuses(id));
+  return world.ids.filter((id) => (running.length === 0 || voters.includes(id)) && refuses(id));
 }
 
 const serversOf = (ids: readonly ProcessId[], states: ZabStates): readonly Readonly<Server>[] =>

@@ -152,7 +152,8 @@ function reasonOf(run: ZabRun, { core }: Settled): Message {
 function lostMember(run: ZabRun, core: readonly ProcessId[], running: readonly ProcessId[]): Message | null {
   const states = run.world.states();
   const lost = lostMembersOf(run).filter((id) => core.includes(id));
-  if (leaderOf(running, states) !== null || missingMembers(running, states) === null) return null;
+  const isBlocked = running.length === 0 ? lost.length > 0 : missingMembers(running, states) !== null;
+  if (leaderOf(running, states) !== null || !isBlocked) return null;
   return missingMembers([...running, ...lost], states) === null
     ? { id: 'fuzz.lostMember', params: {} }
     : null;

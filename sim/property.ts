@@ -36,6 +36,8 @@ export interface Knowledge<Known, State> {
   copy(known: Known): Known;
   /** @param event - Number of the event, which a run always passes. All observations of one event come with the same states. */
   note(known: Known, seen: SeenObservation, states: ProcessStates<State>, event?: number): void;
+  /** As that of a property. */
+  forget?(known: Known, before: number): void;
 }
 
 export interface PropertyDefinition<Ghost, State, Known = null, Also = null> {
@@ -62,6 +64,8 @@ export interface PropertyDefinition<Ghost, State, Known = null, Also = null> {
   ): Finding | null;
   /** Of `eventually`: the virtual time by which something owed must have come true; Infinity while nothing is owed. */
   deadlineUs?(ghost: Ghost): number;
+  /** Frees what it knows of the time before a position that the protocol defines, in all copies of the ghost: see `Run.forget`. */
+  forget?(ghost: Ghost, before: number): void;
 }
 
 /** A property whose ghost only it understands. */
@@ -82,6 +86,7 @@ export interface Property<State> {
     also?: unknown,
   ): Finding | null;
   deadlineUs(ghost: unknown): number;
+  forget?(ghost: unknown, before: number): void;
 }
 
 /** Hides the type of the ghost, so that properties of different ghosts fit in one list. */
@@ -101,6 +106,7 @@ const blankProperty = () => ({
   alsoKnows: null,
   countsCases: false,
   deadlineUs: () => Number.POSITIVE_INFINITY,
+  forget: () => {},
 });
 
 /** What became of a property in one run. */

@@ -8,7 +8,7 @@ import { assert } from './assert.ts';
 import type { Fault } from './faults/fault.ts';
 import { Monitors } from './replay/monitors.ts';
 import { eventsBefore, type Plan, PlanProgress, type PlanStep } from './plan.ts';
-import type { Property, PropertyVerdict } from './property.ts';
+import type { Knowledge, Property, PropertyVerdict } from './property.ts';
 import type { SeenObservation } from './kernel/seenObservation.ts';
 import type { World } from './world.ts';
 
@@ -49,7 +49,11 @@ export interface RunSetting<State, V extends Vocabulary, Expectation> {
   describe?(expectation: Expectation, world: World<State, V>, run: Run<State, V, Expectation>): unknown;
   /** Describes why an expectation that is met says nothing about the run: plain data, or null. */
   doubt?(expectation: Expectation, run: Run<State, V, Expectation>): unknown;
+  /** Called after every 16,384th event, to free memory. It must not change what happens. */
+  readonly tidy?: ((run: Run<State, V, Expectation>) => void) | undefined;
 }
+
+const TIDY_MASK = 16_383;
 
 export class Run<State, V extends Vocabulary, Expectation> {
   readonly world: World<State, V>;
@@ -188,6 +192,11 @@ export class Run<State, V extends Vocabulary, Expectation> {
     this.monitors = Monitors.begin([], this.world.token);
   }
 
+  /** The properties free what they know of the time before a position. Earlier forks of this run can no longer be continued. */
+  forget(before: number): void {
+    this.monitors.forget(before);
+  }
+
   /** How many properties that must hold are broken so far: cheap to ask after each event. */
   get breachCount(): number {
     return this.monitors.breachCount;
@@ -196,6 +205,11 @@ export class Run<State, V extends Vocabulary, Expectation> {
   /** @returns What a property of this run knows; undefined where no property has this name. Not to be changed. */
   ghostOf(name: string): unknown {
     return this.monitors.ghostOf(name);
+  }
+
+  /** @returns What several properties know together; undefined if none of them uses it. Not to be changed. */
+  knownOf<Known>(knowledge: Knowledge<Known, State>): Readonly<Known> | undefined {
+    return this.monitors.knownOf(knowledge);
   }
 
   /** The steps of the plan that have not happened yet, or not as often as they should. */
@@ -283,6 +297,7 @@ export class Run<State, V extends Vocabulary, Expectation> {
     if (nowUs > this.monitors.deadlineUs) this.checkDeadlines();
     if (seen.length > 0) this.noteObservations();
     if (this.anchored !== null) this.noteAnchor(this.anchored);
+    if ((this.world.eventCount & TIDY_MASK) === 0) this.setting.tidy?.(this);
   }
 
   private noteAnchor(anchored: AnchoredSteps): void {

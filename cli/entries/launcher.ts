@@ -29,7 +29,14 @@ function load(name: string): unknown {
   const exports = {};
   loaded.set(name, exports);
   (script.runInThisContext() as Part)(exports, load, filename, (address) => import(address));
+  makeFast(exports);
   return exports;
+}
+
+/** Tuned: V8 keeps an object with hundreds of fields as a hash table, until a field is read through it as a prototype. */
+function makeFast(exports: object): void {
+  const heir = Object.create(exports) as Record<string, unknown>;
+  for (const _name in heir) break;
 }
 
 /** The cache may be missing, or the folder read-only. Then each start compiles. */

@@ -9,6 +9,7 @@ import {
   type Position,
   replayCapsule,
   type ResolvedScenario,
+  type RunParts,
   resolveScenario,
   resultOf,
   type Scenario,
@@ -26,7 +27,7 @@ export interface PreparedRun {
   /** The story with the changes applied. It can be saved and run again. */
   readonly scenario: Scenario;
   readonly resolved: ResolvedScenario;
-  readonly begin: () => ZabRun;
+  readonly begin: (parts?: Pick<RunParts, 'forgets'>) => ZabRun;
   /** Whether the story, as it was written, takes a change. */
   readonly accepts: (change: Setting) => boolean;
   /** The file the story was read from; null for a built-in story. */
@@ -70,7 +71,7 @@ function withClaim(
 /** Runs a story without printing it. @throws An input error if the story or a change is wrong. */
 export function accountOfStory(found: FoundStory, changes: Changes): Account {
   const { resolved, begin } = prepareRun(found, changes);
-  const run = begin();
+  const run = begin({ forgets: true });
   run.advance(resolved.run.untilUs);
   return resultOf(resolved, run).account;
 }
@@ -124,7 +125,7 @@ export function prepareStory(scenario: Scenario, origin: Origin): PreparedRun {
   return {
     scenario,
     resolved,
-    begin: () => beginRun(resolved),
+    begin: (parts) => beginRun(resolved, parts),
     accepts: (change) => isAccepted(scenario, change),
     path,
     warnedAt: resolved.warnings.map(positionOf),

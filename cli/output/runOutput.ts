@@ -19,7 +19,7 @@ import { outputLines, sentenceLines } from './outputLine.ts';
 import { ensembleText, stillOnTexts, storyBugTexts } from './releaseText.ts';
 import type { Advice } from './remedy.ts';
 import { type Repeated, Repeats } from './repeats.ts';
-import { StaleReadLog } from './staleReads.ts';
+import { onlyWrites, StaleReadLog } from './staleReads.ts';
 import type { MainFailure } from './storyRecord.ts';
 import type { TypedRun } from './suggestions.ts';
 import { UNBROKEN_SPACE, wrap } from '../terminal/width.ts';
@@ -45,6 +45,7 @@ export class RunOutput {
   private readonly paint: Paint;
   private readonly narration: Narration;
   private readonly repeats = new Repeats();
+  private readonly mayRead: boolean;
   private leftOut = 0;
 
   constructor(about: About, output: Output, context: Context) {
@@ -53,6 +54,7 @@ export class RunOutput {
     this.context = context;
     this.paint = context.paint(output);
     this.narration = beginNarration(about.scenario);
+    this.mayRead = !onlyWrites(about.scenario);
   }
 
   begin(): void {
@@ -97,7 +99,7 @@ export class RunOutput {
 
   row(row: TraceRow): void {
     const line = narrate(this.narration, row);
-    this.staleReads.note(this.narration.requests, row);
+    if (this.mayRead) this.staleReads.note(this.narration.requests, row);
     if (line === null) return;
     if (this.about.isDetailed) this.line(line);
     else if (line.weight !== 'key') this.leftOut++;

@@ -1,5 +1,5 @@
 /** The stale reads of a run, and its znodes with two holders, in its summary and in its document. */
-import { zxidAsHex } from '../../model/index.ts';
+import { type ClientCommand, zxidAsHex } from '../../model/index.ts';
 import type { Requests } from '../../model/client/outcomes/requests.ts';
 import { byResult, type ResolvedScenario, type RunResult } from '../../scenarios/index.ts';
 import { clientLabel } from '../../scenarios/run/narration/processes.ts';
@@ -15,6 +15,16 @@ import { staleMessage } from './staleReadTexts.ts';
 /** In the document; as many again after a `sync`. */
 const KEPT_MAX = 100;
 const SHOWN_MAX = 3;
+
+/** Whether the clients of a story have only `write` steps, so that nothing can be stale or held. */
+export const onlyWrites = ({ run }: ResolvedScenario): boolean =>
+  run.inputs === undefined &&
+  run.steps.every(
+    ({ action }) =>
+      action.do !== 'fault' ||
+      action.fault.kind !== 'command' ||
+      (action.fault.command as ClientCommand).do === 'write',
+  );
 
 export class StaleReadLog {
   private readonly finder = new StaleReads();

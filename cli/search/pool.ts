@@ -1,9 +1,9 @@
 /** The threads of a campaign, from a library (docs/decisions/0008). */
 import { setImmediate } from 'node:timers/promises';
-import { setFlagsFromString } from 'node:v8';
 import type { Tinypool } from 'tinypool';
 import type { Shrunk } from '../../scenarios/index.ts';
 import type { Subject } from '../../scenarios/search/subject.ts';
+import { tuneEngine } from '../terminal/engineSettings.ts';
 import { stopThreads } from './code/supervisor.ts';
 import { runChunk, shrinkFailure } from './fuzzChunk.ts';
 import type { ChunkResult, ChunkTask, ShrinkTask } from './fuzzTask.ts';
@@ -61,23 +61,14 @@ export function poolOfThisThread(
 const isCode = (options: SubjectOptions | null): options is SubjectOptions =>
   options !== null && 'code' in options;
 
-/** Half of the CPU time of a default search would go to V8's compiler (docs/decisions/0015). Only commands start a pool. */
-function optimiseLater(): void {
-  setFlagsFromString(
-    process.versions.node.startsWith('20.')
-      ? '--interrupt-budget=400000 --max-inlined-bytecode-size-cumulative=200'
-      : '--invocation-count-for-turbofan=60000',
-  );
-}
-
 /** Threads start with the first task that needs them. */
 export function startPool(workers: number): WorkerPool {
   const ofCode = poolOfThisThread((options) => subjectOf(options as SubjectOptions), workers);
   let started: Promise<Tinypool> | null = null;
   // The package is an ES module, which the bundled command can load only this way.
   const threads = (): Promise<Tinypool> =>
-    (started ??= import('tinypool').then((tinypool) => {
-      optimiseLater();
+    (started ??= import('tinypool').then(async (tinypool) => {
+      await tuneEngine('shortRuns');
       return new tinypool.Tinypool({
         filename: entryOfThread('poolWorker'),
         // With a name, the file is loaded before the first task.

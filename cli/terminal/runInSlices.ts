@@ -2,10 +2,12 @@
 import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import { type Run, Trace, type TraceRow, type Vocabulary } from '../../sim/index.ts';
+import { tuneEngine } from './engineSettings.ts';
 
+const LONG_RUN_EVENTS = 4_000;
 const SLICE_MS = 50;
-/** Reading the clock takes as long as an event, so it is not read after each. */
-const EVENTS_BETWEEN_LOOKS = 256;
+/** Reading the clock takes as long as an event, so it is not read after each. Rows that are read this soon are cheap to collect. */
+const EVENTS_BETWEEN_LOOKS = 1_024;
 
 export interface Listeners {
   /** Called with every row, in order. Null makes the run several times as fast. */
@@ -22,7 +24,12 @@ export async function runInSlices<State, V extends Vocabulary, Expectation>(
   untilUs: number,
   listeners: Listeners,
 ): Promise<boolean> {
+  let isTuned = false;
   while (!slice(run, untilUs, listeners.onRow)) {
+    if (!isTuned && run.world.eventCount > LONG_RUN_EVENTS) {
+      isTuned = true;
+      await tuneEngine('longRun');
+    }
     listeners.onSlice();
     await setImmediate();
     if (listeners.isInterrupted()) return false;
@@ -36,23 +43,16 @@ function slice<State, V extends Vocabulary, Expectation>(
   untilUs: number,
   onRow: Listeners['onRow'],
 ): boolean {
-  const trace = onRow === null ? null : new Trace(run.world.rowCount);
-  run.world.trace = trace;
-  const isOver = stepUntil(run, untilUs, performance.now() + SLICE_MS);
-  if (trace !== null && onRow !== null) for (const row of trace.rows()) onRow(row);
-  return isOver;
-}
-
-function stepUntil<State, V extends Vocabulary, Expectation>(
-  run: Run<State, V, Expectation>,
-  untilUs: number,
-  pauseAtMs: number,
-): boolean {
-  for (let events = 1; ; events++) {
-    if (!run.step(untilUs)) {
-      run.advance(untilUs);
-      return true;
-    }
-    if (events % EVENTS_BETWEEN_LOOKS === 0 && performance.now() >= pauseAtMs) return false;
+  const pauseAtMs = performance.now() + SLICE_MS;
+  for (;;) {
+    const trace = onRow === null ? null : new Trace(run.world.rowCount);
+    run.world.trace = trace;
+    let events = 0;
+    while (events < EVENTS_BETWEEN_LOOKS && run.step(untilUs)) events++;
+    const isOver = events < EVENTS_BETWEEN_LOOKS;
+    if (isOver) run.advance(untilUs);
+    if (trace !== null && onRow !== null)
+      for (let i = trace.firstRow; i < run.world.rowCount; i++) onRow(trace.row(i) as TraceRow);
+    if (isOver || performance.now() >= pauseAtMs) return isOver;
   }
 }

@@ -1,5 +1,6 @@
 /** What a server acknowledges is on its disk, whatever happens to its power; and in its memory before it serves. */
 import { type Disk, type Finding, HELD, type ProcessStates } from '../../sim/index.ts';
+import { listsOf } from '../../sim/disk/entries.ts';
 import type { Snapshot, StoredRecord } from '../server/database/database.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import type { ReleaseRules } from '../release.ts';
@@ -141,7 +142,7 @@ function lacking(
   const stored = disk.durable.cells['currentEpoch'];
   if (stored !== epoch) return { rows: [row], values: { server, leader, epoch, stored } };
   if (owed === undefined || owed.leader !== leader) return HELD;
-  const synced = lastKept(disk, state.release);
+  const synced = lastKept(disk, state.release, owed.zxid);
   if (synced >= owed.zxid) return HELD;
   return { rows: [owed.row, row], values: { server, leader, epoch, zxid: owed.zxid, synced } };
 }
@@ -156,12 +157,13 @@ const lastLogged = ({ durable }: Disk<unknown>): Zxid =>
 
 /**
  * @returns Zxid of the last transaction that survives a power failure: in the log, or if that ends before it, in a snapshot. Where a release does
- * not sync its snapshots, it is enough that they are written.
+ * not sync its snapshots, it is enough that they are written. The search ends at `enough`.
  */
-function lastKept(disk: Disk<unknown>, { snapshotSynced }: ReleaseRules): Zxid {
+function lastKept(disk: Disk<unknown>, { snapshotSynced }: ReleaseRules, enough: Zxid): Zxid {
   let zxid = lastLogged(disk);
-  for (const file of Object.values((snapshotSynced ? disk.durable : disk.contents).files)) {
-    const last = (file as Snapshot).tree.history.last()?.zxid ?? 0;
+  const files = listsOf((snapshotSynced ? disk.durable : disk.contents).files).values;
+  for (let place = files.length - 1; place >= 0 && zxid < enough; place--) {
+    const last = (files[place] as Snapshot).tree.history.last()?.zxid ?? 0;
     if (last > zxid) zxid = last;
   }
   return zxid;

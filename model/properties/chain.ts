@@ -10,8 +10,9 @@ import type { Zxid } from '../zxid.ts';
 /** One transaction. Versions of a chain share storage. */
 export interface Link {
   readonly record: LogRecord;
-  /** Over the history up to and with this transaction, as `Tree.historyHash`. */
-  readonly hash: HashWords;
+  /** Over the history up to and with this transaction, as the two words of `Tree.historyHash`. */
+  readonly hash: number;
+  readonly hash2: number;
   /** Row of the trace in which it first appears. */
   readonly row: number;
 }
@@ -26,10 +27,21 @@ const NOTHING: HashWords = [0, 0];
 export const emptyChain = (): Chain => SharedLog.empty<Link>();
 
 /** @returns The hash of the first `length` transactions. */
-const hashAt = (chain: Chain, length: number): HashWords => chain.at(length - 1)?.hash ?? NOTHING;
+function hashAt(chain: Chain, length: number): HashWords {
+  const link = chain.at(length - 1);
+  return link === undefined ? NOTHING : [link.hash, link.hash2];
+}
 
-export const linked = (chain: Chain, record: LogRecord, row: number): Chain =>
-  chain.append({ record, hash: extended(hashAt(chain, chain.length), record), row });
+export function linked(chain: Chain, record: LogRecord, row: number): Chain {
+  const words = extended(hashAt(chain, chain.length), record);
+  return chain.append({ record, hash: words[0], hash2: words[1], row });
+}
+
+/** @returns From where on both can be read, with the transaction before. What is forgotten was the same in both: see `forgetting.ts`. */
+export function keptFrom({ history }: History, chain: Chain): number {
+  const start = Math.max(history.start, chain.start);
+  return start === 0 ? 0 : start + 1;
+}
 
 /** @returns The chain with what `history` has after it; the chain must be a beginning of it. */
 export function linkedAll(chain: Chain, { history }: History, row: number): Chain {
@@ -43,10 +55,12 @@ export const isSameRecord = (a: LogRecord, b: LogRecord): boolean =>
   a === b || (a.zxid === b.zxid && a.hash === b.hash && a.hash2 === b.hash2);
 
 /** @returns Whether a history begins with the first `length` transactions of a chain. It costs what the history has beyond them. */
-export function beginsWith({ history, historyHash }: History, chain: Chain, length: number): boolean {
+export function beginsWith(tree: History, chain: Chain, length: number): boolean {
+  const { history, historyHash } = tree;
   if (history.length < length) return false;
-  let hash = hashAt(chain, length);
-  for (let index = length; index < history.length; index++)
+  const from = Math.max(length, keptFrom(tree, chain));
+  let hash = hashAt(chain, from);
+  for (let index = from; index < history.length; index++)
     hash = extended(hash, history.at(index) as LogRecord);
   return isSameHash(hash, historyHash);
 }
@@ -65,8 +79,9 @@ export function commonLength(history: History, chain: Chain): number {
 }
 
 /** @returns Index of the first transaction in which the two differ; the length of the shorter one, if they do not. */
-export function firstDifference({ history }: History, chain: Chain): number {
-  let index = 0;
+export function firstDifference(tree: History, chain: Chain): number {
+  const { history } = tree;
+  let index = keptFrom(tree, chain);
   while (index < chain.length && index < history.length && isSameAt(history, chain, index)) index++;
   return index;
 }
@@ -85,8 +100,9 @@ export function countUpTo<T>(list: SharedLog<T>, zxid: Zxid, zxidOf: (element: T
   const last = list.last();
   if (last === undefined || zxidOf(last) <= zxid) return list.length;
   const count = list.length - (zxidOf(last) - zxid);
-  if (count > 0 && zxidOf(list.at(count - 1) as T) === zxid) return count;
-  let low = 0;
+  const guess = count > 0 ? list.at(count - 1) : undefined;
+  if (guess !== undefined && zxidOf(guess) === zxid) return count;
+  let low = list.start;
   let high = list.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
@@ -95,6 +111,17 @@ export function countUpTo<T>(list: SharedLog<T>, zxid: Zxid, zxidOf: (element: T
   }
   return low;
 }
+
+/** Frees the elements before a zxid, except for the last few. */
+export function forgetUpTo<T>(list: SharedLog<T>, zxid: Zxid, zxidOf: (element: T) => Zxid): void {
+  list.forget(countUpTo(list, zxid, zxidOf) - FORGET_MARGIN);
+}
+
+const FORGET_MARGIN = 8;
+
+export const forgetLinks = (chain: Chain, zxid: Zxid): void => forgetUpTo(chain, zxid, zxidOfLink);
+export const forgetRecords = (records: SharedLog<LogRecord>, zxid: Zxid): void =>
+  forgetUpTo(records, zxid, zxidOfRecord);
 
 const zxidOfRecord = ({ zxid }: LogRecord): Zxid => zxid;
 const zxidOfLink = ({ record }: Link): Zxid => record.zxid;

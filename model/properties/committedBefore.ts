@@ -3,7 +3,6 @@
  * that ran alone writes. Clients have their answers to them, so no leader may lack them.
  */
 import type { ProcessId, ProcessStates } from '../../sim/index.ts';
-import type { LogRecord } from '../server/database/record.ts';
 import type { Tree } from '../server/database/tree.ts';
 import { priorRecord } from '../server/initialDisk.ts';
 import { isQuorum } from './reference/quorums.ts';
@@ -55,7 +54,8 @@ export const lackedOf = (before: CommittedBefore, { history }: Tree): Zxid | nul
  * A disk of a story may leave out what came before its last epoch: a later transaction from before the run stands for all before it. These
  * come first in each history.
  */
-function reaches(history: Iterable<LogRecord>, zxid: Zxid): boolean {
+function reaches(history: Tree['history'], zxid: Zxid): boolean {
+  if (history.start > 0) return true; // It is as the history of an earlier leader, which was judged.
   for (const record of history) {
     if (!isSameRecord(record, priorRecord(record.zxid))) return false;
     if (record.zxid >= zxid) return true;

@@ -1,6 +1,7 @@
 /** What most properties know of a run: what leaders have proposed, what is committed, and what each server has delivered. */
 import type { Knowledge, SeenObservation } from '../../sim/index.ts';
 import type { ZabProcess } from '../server/server.ts';
+import { forgetLinks, forgetRecords } from './chain.ts';
 import { type Committed, COMMITTING, type Lost, nothingCommitted, noteCommitted } from './committed.ts';
 import { noProposals, noteProposals, PROPOSING, type Proposals } from './proposals.ts';
 import { copySequences, type Delivered, follow, noSequences, SERVING, type Sequences } from './sequences.ts';
@@ -40,6 +41,11 @@ export const course: Knowledge<Course, ZabProcess> = {
     noteProposals(course.proposals, seen, states);
     course.lost = noteCommitted(course.committed, seen, states);
     course.delivered = follow(course.sequences, seen, states);
+  },
+  forget({ sequences, proposals, committed }, zxid) {
+    forgetLinks(sequences.longest, zxid);
+    forgetLinks(committed.committed, zxid);
+    for (let one = proposals.newest; one !== undefined; one = one.older) forgetRecords(one.proposed, zxid);
   },
 };
 

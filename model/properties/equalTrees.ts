@@ -2,6 +2,7 @@ import { HELD, SharedLog } from '../../sim/index.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
 import type { Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
+import { countUpTo, forgetUpTo } from './chain.ts';
 import { check, type PropertyRecord } from './record.ts';
 
 /** What the first server to apply a transaction came to, with the row that says so. */
@@ -44,30 +45,22 @@ export const equalTrees = {
     watches: ['treeChanged'],
     init: () => ({ trees: SharedLog.empty(), highest: [] }),
     copy: ({ trees, highest }) => ({ trees, highest: highest.slice() }),
+    forget: ({ trees }, zxid) => forgetUpTo(trees, zxid, zxidOfTree),
     observe(ghost, { data, process, row }) {
       const { zxid, hash } = data as Changed;
       const { trees, highest } = ghost;
       if (zxid < (highest[process] ?? 0)) return null;
       setFor(highest, process, zxid);
-      const place = placeOf(zxid, trees);
+      const place = countUpTo(trees, zxid - 1, zxidOfTree);
       const first = trees.at(place);
       if (first?.zxid === zxid)
         return first.hash === hash ? HELD : { rows: [first.row, row], values: { server: process, zxid } };
-      const tree = { zxid, hash, row };
-      ghost.trees =
-        first === undefined ? trees.append(tree) : SharedLog.from(trees.toJSON().toSpliced(place, 0, tree));
+      const later = trees.toArray(place);
+      ghost.trees = trees.truncate(place).append({ zxid, hash, row });
+      for (const tree of later) ghost.trees = ghost.trees.append(tree);
       return null;
     },
   }),
 } as const satisfies PropertyRecord;
 
-/** @returns How many trees have a lower zxid. */
-function placeOf(zxid: Zxid, trees: Ghost['trees']): number {
-  let low = 0;
-  for (let high = trees.length; low < high; ) {
-    const middle = (low + high) >> 1;
-    if ((trees.at(middle) as FirstTree).zxid < zxid) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const zxidOfTree = ({ zxid }: FirstTree): Zxid => zxid;

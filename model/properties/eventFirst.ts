@@ -133,9 +133,10 @@ function onNotified(
   { zxid, type, path }: WatchEvent,
   row: number,
 ): Finding | null {
-  const { last } = before;
+  const { caller, last, hasPersistent } = before;
   const watched = without(before.watched, path, endedBy[type]);
-  setFor(clients, client, { ...before, watched, former: without(before.former, path, endedBy[type]) });
+  const former = without(before.former, path, endedBy[type]);
+  setFor(clients, client, { caller, last, watched, former, hasPersistent });
   if (last === null || zxid <= 0) return null;
   if (zxid > last.zxid) return HELD;
   return { rows: [last.row, row], values: { client, answered: last.zxid, zxid } };

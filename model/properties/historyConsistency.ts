@@ -8,9 +8,11 @@ import {
   type Chain,
   emptyChain,
   firstDifference,
+  forgetLinks,
   indexInChain,
   isSameRecord,
   linked,
+  linksUpTo,
   rebased,
 } from './chain.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
@@ -70,6 +72,12 @@ export const historyConsistency = {
     ],
     init: () => ({ newest: undefined, places: [] }),
     copy: ({ newest, places }) => ({ newest, places: places.slice() }),
+    forget(ghost, zxid) {
+      // The next epoch is made of the newest, so that cannot be one that failed long ago.
+      while (ghost.newest !== undefined && !holds(ghost.newest.chain, zxid))
+        ghost.newest = ghost.newest.older;
+      for (let one = ghost.newest; one !== undefined; one = one.older) forgetLinks(one.chain, zxid);
+    },
     observe(ghost, { kind, process, row, data }, states) {
       const observation = data as ZabObservation;
       switch (observation.kind) {
@@ -91,6 +99,9 @@ export const historyConsistency = {
     },
   }),
 } as const satisfies PropertyRecord;
+
+const holds = (chain: Chain, zxid: number): boolean =>
+  chain.at(linksUpTo(chain, zxid) - 1)?.record.zxid === zxid;
 
 function beginEpoch(
   ghost: Ghost,

@@ -8,6 +8,8 @@ interface Leadership {
   readonly leader: number;
   /** Row of the trace in which it was established. */
   readonly row: number;
+  /** Of this epoch and those before. */
+  readonly highest: number;
   readonly before: Leadership | undefined;
 }
 
@@ -45,10 +47,11 @@ export const leadershipUniqueness = {
         ZabObservation,
         { readonly kind: 'epochEstablished' | 'leaderActive' }
       >;
-      let known = ghost.newest;
+      const highest = ghost.newest?.highest ?? -1;
+      let known = epoch > highest ? undefined : ghost.newest;
       while (known !== undefined && known.epoch !== epoch) known = known.before;
       if (known === undefined) {
-        ghost.newest = { epoch, leader, row, before: ghost.newest };
+        ghost.newest = { epoch, leader, row, highest: Math.max(highest, epoch), before: ghost.newest };
         return held;
       }
       if (known.leader === leader) return held;

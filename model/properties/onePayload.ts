@@ -4,7 +4,7 @@ import type { LogRecord } from '../server/database/record.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { isStandalone } from '../server/server.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
-import { countUpTo, isSameRecord } from './chain.ts';
+import { countUpTo, forgetUpTo, isSameRecord } from './chain.ts';
 import { twoPayloads } from './harm.ts';
 import { check, type PropertyRecord } from './record.ts';
 
@@ -26,6 +26,10 @@ interface Ghost {
 
 const zxidOfEntry = ({ record }: Entry): Zxid => record.zxid;
 
+function forget({ newest }: Ghost, zxid: Zxid): void {
+  for (let one = newest; one !== undefined; one = one.older) forgetUpTo(one.entries, zxid, zxidOfEntry);
+}
+
 /**
  * Source: the ghost map from zxid to payload: "one leader per epoch" seen from its effect, and sharper. ZOOKEEPER-335 and 1277 break it.
  */
@@ -41,6 +45,7 @@ export const onePayloadAZxid = {
     watches: ['proposed'],
     init: () => ({ newest: undefined }),
     copy: ({ newest }) => ({ newest }),
+    forget,
     observe(ghost, { process, row, data }, states) {
       if (isStandalone(states.stateOf(process))) return null;
       const { record } = data as Extract<ZabObservation, { readonly kind: 'proposed' }>;
@@ -61,6 +66,7 @@ export const logMatching = {
     watches: ['appended'],
     init: () => ({ newest: undefined }),
     copy: ({ newest }) => ({ newest }),
+    forget,
     observe(ghost, { process, row, data }, states) {
       if (isStandalone(states.stateOf(process))) return null;
       const { record } = data as Extract<ZabObservation, { readonly kind: 'appended' }>;

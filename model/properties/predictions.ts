@@ -13,6 +13,8 @@ import {
   type Caller,
   noteRequests,
   OF_SESSIONS,
+  placeOf,
+  putInPlace,
   type RequestEvent,
   requests,
 } from '../client/outcomes/requests.ts';
@@ -55,7 +57,8 @@ interface Watching {
 }
 
 export interface Predictions extends Refusing {
-  watching: readonly Watching[];
+  /** In the order of their callers' ids. Edited in place, so `copy` slices it. */
+  watching: Watching[];
   /** The results of the last row: a violation, `HELD`, or null. */
   readonly latest: { reply: Finding | null; event: Finding | null; order: Finding | null };
 }
@@ -83,7 +86,12 @@ export const predictions: Knowledge<Predictions, ZabProcess> = {
     hasProofs: false,
     latest: { reply: null, event: null, order: null },
   }),
-  copy: (known) => ({ ...known, view: requests.copy(known.view), latest: { ...known.latest } }),
+  copy: (known) => ({
+    ...known,
+    view: requests.copy(known.view),
+    watching: known.watching.slice(),
+    latest: { ...known.latest },
+  }),
   note(known, seen, states) {
     const { latest, view } = known;
     latest.reply = null;
@@ -156,11 +164,11 @@ function onOrdering(known: Predictions, seen: SeenObservation, states: ProcessSt
     if (isOvertaken) latest.order = { rows: [seen.row], values: { server: seen.process, zxid } };
     else if (record?.txn.type === 'service' && record.cxid !== 0 && changes.length > 0) latest.order ??= HELD;
   }
-  if (watching.length === 0) return;
-  known.watching = watching.map((one) => {
+  for (let place = 0; place < watching.length; place++) {
+    const one = watching[place] as Watching;
     const watcher = one.watcher === null ? null : advanced(one.watcher, known);
-    return watcher === one.watcher ? one : withWatcher(one, watcher, Math.min(one.dueUs, seen.atUs));
-  });
+    if (watcher !== one.watcher) watching[place] = withWatcher(one, watcher, Math.min(one.dueUs, seen.atUs));
+  }
 }
 
 const withWatcher = (
@@ -201,7 +209,8 @@ function onStepAnswered(known: Predictions, answered: Answered, { process, row }
 
 function onRequestEvent(known: Predictions, event: RequestEvent, seen: SeenObservation): void {
   const { caller } = event;
-  const watching = known.watching.find((one) => one.caller.id === caller.id);
+  const found = known.watching[placeOf(known.watching, caller.id)];
+  const watching = found?.caller.id === caller.id ? found : undefined;
   const watcher = watching === undefined ? newWatcher : watching.watcher;
   switch (event.kind) {
     case 'asked': {
@@ -239,8 +248,7 @@ function onSession(
 ): void {
   const isOutside = caller.id >= 0;
   if (state === 'connected' && isReadOnlyIn(seen.data as SessionObservation)) {
-    forget(known, caller);
-    known.watching = [...known.watching, withWatcher({ caller, isReadOnly: true }, null, seen.atUs)];
+    putInPlace(known.watching, withWatcher({ caller, isReadOnly: true }, null, seen.atUs));
   } else if (state === 'connected' && (isOutside || watching?.isReadOnly === true)) {
     // After a read-only server, a client sets watches again that were not followed.
     if (watching !== undefined) keep(known, caller, watching.watcher, seen);
@@ -293,12 +301,11 @@ function judged(
 }
 
 function keep(known: Predictions, caller: Caller, watcher: Watcher | null, { atUs }: SeenObservation): void {
-  forget(known, caller);
-  const isIdle = watcher?.watches.size === 0 && watcher.resuming === 0;
-  if (!isIdle)
-    known.watching = [...known.watching, withWatcher({ caller, isReadOnly: false }, watcher, atUs)];
+  if (watcher?.watches.size === 0 && watcher.resuming === 0) forget(known, caller);
+  else putInPlace(known.watching, withWatcher({ caller, isReadOnly: false }, watcher, atUs));
 }
 
-function forget(known: Predictions, { id }: Caller): void {
-  known.watching = known.watching.filter(({ caller }) => caller.id !== id);
+function forget({ watching }: Predictions, { id }: Caller): void {
+  const place = placeOf(watching, id);
+  if (watching[place]?.caller.id === id) watching.splice(place, 1);
 }

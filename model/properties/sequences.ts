@@ -12,7 +12,7 @@ import type { LogRecord } from '../server/database/record.ts';
 import type { Tree } from '../server/database/tree.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
-import { areComparable, type Chain, emptyChain, isSameRecord, linked } from './chain.ts';
+import { areComparable, type Chain, emptyChain, isSameRecord, keptFrom, linked } from './chain.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 
 /** The observations that `follow` needs. */
@@ -104,7 +104,7 @@ function begin(
   const { history } = tree;
   const { length } = history;
   const agrees = areComparable(tree, ghost.longest);
-  const known = agrees ? Math.min(ghost.longest.length, length) : 0;
+  const known = agrees ? Math.min(ghost.longest.length, length) : keptFrom(tree, ghost.longest);
   const records: LogRecord[] = [];
   for (let index = known; index < length; index++) records.push(history.at(index) as LogRecord);
   if (agrees) for (const record of records) ghost.longest = linked(ghost.longest, record, row);

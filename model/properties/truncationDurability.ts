@@ -2,7 +2,7 @@ import { type Finding, HELD, type ProcessStates, SharedLog } from '../../sim/ind
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
-import { type Chain, commonLength, countUpTo, linksUpTo } from './chain.ts';
+import { type Chain, commonLength, countUpTo, forgetUpTo, linksUpTo } from './chain.ts';
 import { COMMITTING } from './committed.ts';
 import { type Course, course } from './course.ts';
 import { treeOf } from './sequences.ts';
@@ -50,6 +50,7 @@ export const truncationDurability = {
     ],
     init: () => ({ has: [], commits: SharedLog.empty<Commit>() }),
     copy: ({ has, commits }) => ({ has: has.slice(), commits }),
+    forget: ({ commits }, zxid) => forgetUpTo(commits, zxid, zxidOfCommit),
     knows: course,
     observe(ghost, seen, states, { committed: { committed } }) {
       const { process, row } = seen;

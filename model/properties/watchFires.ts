@@ -30,12 +30,17 @@ export const watchFires = {
     observe(ghost, { kind }, states, { watching, view }, quiet) {
       const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
       if (!wasOwed && watching.length === 0) return null;
-      ghost.deadlineUs = Number.POSITIVE_INFINITY;
-      for (const { caller, dueUs } of watching)
-        if (dueUs !== Number.POSITIVE_INFINITY && canReceive(caller, quiet, states))
-          ghost.deadlineUs = Math.min(ghost.deadlineUs, Math.max(dueUs, quiet.sinceUs) + 2 * quiet.boundUs);
-      const isReceived = kind === 'watchFired' || kind === 'relayed';
-      return wasOwed && isReceived && view.latest[0]?.kind === 'notified' ? HELD : null;
+      const isReceived = (kind === 'watchFired' || kind === 'relayed') && view.latest[0]?.kind === 'notified';
+      // An event that arrives makes no deadline earlier, so the search ends at a client that still has the same one.
+      const earliestUs = wasOwed && isReceived ? ghost.deadlineUs : 0;
+      let deadlineUs = Number.POSITIVE_INFINITY;
+      for (let place = 0; place < watching.length && deadlineUs > earliestUs; place++) {
+        const { caller, dueUs } = watching[place] as (typeof watching)[number];
+        const ownUs = Math.max(dueUs, quiet.sinceUs) + 2 * quiet.boundUs;
+        if (ownUs < deadlineUs && canReceive(caller, quiet, states)) deadlineUs = ownUs;
+      }
+      ghost.deadlineUs = deadlineUs;
+      return wasOwed && isReceived ? HELD : null;
     },
     deadlineUs: ({ deadlineUs }) => deadlineUs,
   }),

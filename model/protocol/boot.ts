@@ -4,6 +4,7 @@
  * Source: `QuorumPeer.start`, `loadDataBase`, `startLeaderElection`; `FileTxnSnapLog.restore`; alone, `ZooKeeperServerMain.runFromConfig`.
  */
 import type { DiskContents, SharedLog } from '../../sim/index.ts';
+import { listsOf } from '../../sim/disk/entries.ts';
 import type { EnsembleServer, StartArgument } from '../configuration/configuration.ts';
 import {
   emptyDatabase,
@@ -234,20 +235,24 @@ function writeWhatIsMissing(self: Server, disk: DiskContents<ZabStored>, out: Za
 /** Oldest first, without those that cannot be read: their checksums tell. */
 function readSnapshots(disk: DiskContents<ZabStored>): readonly Snapshot[] {
   const snapshots: Snapshot[] = [];
-  for (const [name, value] of Object.entries(disk.files)) {
-    if (disk.unreadableFiles.includes(name) || typeof value === 'number' || value.type !== 'snapshot')
-      continue;
+  const { names, values } = listsOf(disk.files);
+  let isSorted = true;
+  for (let place = 0; place < values.length; place++) {
+    const value = values[place];
+    if (typeof value !== 'object' || value.type !== 'snapshot') continue;
+    if (disk.unreadableFiles.length > 0 && disk.unreadableFiles.includes(names[place] as string)) continue;
+    isSorted &&= newestZxid(snapshots) <= value.zxid;
     snapshots.push(value);
   }
-  return snapshots.sort((a, b) => a.zxid - b.zxid);
+  return isSorted ? snapshots : snapshots.sort((a, b) => a.zxid - b.zxid);
 }
 
-const newestZxid = (snapshots: readonly Snapshot[]): Zxid => Math.max(...snapshots.map(({ zxid }) => zxid));
+const newestZxid = (oldestFirst: readonly Snapshot[]): Zxid =>
+  oldestFirst.at(-1)?.zxid ?? Number.NEGATIVE_INFINITY;
 
 /** A damaged last record is the end of the log; one before it is fatal. */
 function refusalOf(self: Server, disk: DiskContents<ZabStored>): BootRefusal | null {
-  const hasSnapshotFiles = Object.keys(disk.files).length > 0;
-  if (self.snapshots.length === 0 && hasSnapshotFiles) return 'noValidSnapshot';
+  if (self.snapshots.length === 0 && Object.keys(disk.files).length > 0) return 'noValidSnapshot';
   const needsSnapshot = self.release.startsWithSnapshot && !trustsEmptySnapshot(self);
   if (self.snapshots.length === 0 && disk.log.length > 0 && needsSnapshot) return 'logWithoutSnapshot';
   if (disk.unreadableCells.some((name) => name === 'currentEpoch' || name === 'acceptedEpoch'))

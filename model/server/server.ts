@@ -3,7 +3,7 @@ import { Backlog, type ConnectionId, SharedLog, type Ticket } from '../../sim/in
 import type { Client } from '../client/clientState.ts';
 import type { Configuration } from '../configuration/configuration.ts';
 import { type Database, emptyDatabase, type Snapshot, type StoredRecord } from './database/database.ts';
-import type { LeaderRole } from './roles/leaderRole.ts';
+import { copyLeader, type LeaderRole } from './roles/leaderRole.ts';
 import type { LearnerRole } from './roles/learnerRole.ts';
 import { isMember } from '../configuration/membership.ts';
 import { type ReconfigState, reconfigStateOf } from './roles/reconfigState.ts';
@@ -249,7 +249,7 @@ export const copyServer = (server: Server): Server => ({
   isUntrusted: server.isUntrusted,
   needsSnapshot: server.needsSnapshot,
   syncProcessor: server.syncProcessor,
-  role: server.role,
+  role: server.role.kind === 'leading' ? copyLeader(server.role) : server.role,
   contacts: server.contacts.slice(),
   currentVote: server.currentVote,
   logicalClock: server.logicalClock,

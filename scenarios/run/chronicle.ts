@@ -168,11 +168,20 @@ function noteCommand(chronicle: Chronicle, command: ClientCommand): void {
   for (let index = 0; index < command.count; index++) count(chronicle, writtenPath(command, index), 'asked');
 }
 
+const NO_WRITES: WriteCount = { asked: 0, answered: 0, refused: 0 };
+
+/** Most paths are written once, and share these. Index: `answered`. */
+const FIRST_WRITES: readonly WriteCount[] = [0, 1].map((answered) => ({ asked: 1, answered, refused: 0 }));
+
 function count(chronicle: Chronicle, path: string, what: keyof WriteCount): void {
-  const { asked, answered, refused } = chronicle.writes.get(path) ?? { asked: 0, answered: 0, refused: 0 };
+  const { asked, answered, refused } = chronicle.writes.get(path) ?? NO_WRITES;
   const counted = { asked, answered, refused };
   counted[what]++;
-  chronicle.writes = chronicle.writes.replace(path, counted);
+  const isFirst = counted.asked === 1 && counted.refused === 0;
+  chronicle.writes = chronicle.writes.replace(
+    path,
+    (isFirst ? FIRST_WRITES[counted.answered] : undefined) ?? counted,
+  );
 }
 
 /** One write keeps its path; of several each has its number after it. */

@@ -45,6 +45,7 @@ export const partRules: OptionRules<RunParts> = {
   properties: areProperties,
   isUnchecked: isBoolean,
   skipsOutages: isBoolean,
+  forgets: isBoolean,
 };
 
 /** @returns The run at time 0: nothing has happened yet. */

@@ -2,7 +2,8 @@
  * Adds to the result of a run what ZooKeeper's known bugs have to do with it: the bug behind each violation, and whether the outcome depends on
  * bugs that are open in every release. `knownBug.ts` finds the bugs, by running the story again with their fixes.
  */
-import { openBugs } from '../../model/index.ts';
+import { type ClientCommand, openBugs } from '../../model/index.ts';
+import type { Fault } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { isBehind, knownBugBehind, openBugsBehind } from './knownBug.ts';
 import { byResult } from './propertyResults.ts';
@@ -47,9 +48,24 @@ export function withOpenBugs(scenario: ResolvedScenario, whole: RunResult): RunR
 }
 
 /** All of them need a server that comes back, or a disk that fails. */
-const mayMatter = ({ run }: ResolvedScenario, { events }: RunResult): boolean =>
-  events <= EVENTS_MAX &&
-  run.steps.some(({ action }) => action.do === 'fault' && action.fault.kind !== 'start');
+function mayMatter({ run }: ResolvedScenario, result: RunResult): boolean {
+  const faults = run.steps.flatMap(({ action }) =>
+    action.do === 'fault' && action.fault.kind !== 'start' ? action.fault : [],
+  );
+  if (result.events > EVENTS_MAX || faults.length === 0) return false;
+  return !faults.every(isPlainRequest) || !isCalm(result);
+}
+
+const isPlainRequest = (fault: Fault): boolean =>
+  fault.kind === 'command' && ['write', 'read', 'sync'].includes((fault.command as ClientCommand).do);
+
+/** One leader served throughout, and each learner joined it once and lost nothing. Slow links or the first disks can prevent that. */
+const isCalm = ({ elections, outages, syncs, isOk }: RunResult): boolean =>
+  isOk &&
+  elections.length <= 1 &&
+  outages.every(({ cause, untilUs }) => cause.kind === 'firstElection' && untilUs !== null) &&
+  syncs.every(({ mode }) => mode !== 'TRUNC') &&
+  new Set(syncs.map(({ learner }) => learner)).size === syncs.length;
 
 /** Where the servers are in the end, what was expected, and what broke. */
 const outcomeOf = ({ leader, servers, expectations, properties }: RunResult): string =>

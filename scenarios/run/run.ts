@@ -1,7 +1,10 @@
 /** Runs a story and checks the built-in properties. */
 import { properties, type ZabProcess } from '../../model/index.ts';
-import type { Property, Trace } from '../../sim/index.ts';
-import type { ResolvedScenario } from '../story/resolve/resolved.ts';
+import { disturbanceIn } from '../../model/client/faults/clientFault.ts';
+import { forgetting } from '../../model/properties/forgetting.ts';
+import { hindranceOf } from '../../sim/faults/fault.ts';
+import type { Fault, Property, Trace } from '../../sim/index.ts';
+import type { Expectation, ResolvedScenario, RunDescription } from '../story/resolve/resolved.ts';
 import { foundInstead } from './expectations/foundInstead.ts';
 import { requireKnownEvents, unseenWarning, withUnseen } from './watchedEvents.ts';
 import { factsOf, type RunResult } from './runResult.ts';
@@ -31,8 +34,28 @@ export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts: RunPart
   const { properties: own = [], isUnchecked = false, skipsOutages = false } = parts;
   const recording = skipsOutages ? [chronicleProperty] : [...recorders, effectsProperty];
   requireKnownEvents(own);
-  return runWith([...(isUnchecked ? [] : checking), ...recording, ...own], scenario, parts, foundInstead);
+  const forgets = parts.forgets === true && own.length === 0 && !readsThePast(scenario.run);
+  const tidy = forgets
+    ? forgetting<Expectation>(scenario.run.ensemble.servers.map(({ id }) => id))
+    : undefined;
+  return runWith(
+    [...(isUnchecked ? [] : checking), ...recording, ...own],
+    scenario,
+    parts,
+    foundInstead,
+    tidy,
+  );
 }
+
+/** A damaged disk sends a server back to an older snapshot. A trigger may damage one, and an invented bug may cut what is committed. */
+const mayGoBack = (fault: Fault): boolean => hindranceOf(fault) === 'data' || disturbanceIn(fault) !== null;
+
+const readsThePast = ({ ensemble, steps, inputs = [] }: RunDescription): boolean =>
+  ensemble.variants.length > 0 ||
+  inputs.some(({ fault }) => mayGoBack(fault)) ||
+  steps.some(({ action }) =>
+    action.do === 'fault' ? mayGoBack(action.fault) : action.expectation.kind === 'log',
+  );
 
 /** What became of a run that has come to its end, or as far as it has come. */
 export function resultOf(scenario: ResolvedScenario, run: ZabRun): RunResult {
@@ -45,7 +68,7 @@ export function resultOf(scenario: ResolvedScenario, run: ZabRun): RunResult {
 /** Runs a story from its beginning to its end. */
 export function runScenario(scenario: ResolvedScenario, options: RunOptions = {}): RunResult {
   const own = (options.properties ?? []).map(withUnseen);
-  const run = beginRun(scenario, { properties: own.map(({ watched }) => watched) });
+  const run = beginRun(scenario, { properties: own.map(({ watched }) => watched), forgets: true });
   if (options.trace !== undefined) run.world.trace = options.trace;
   const { untilUs } = scenario.run;
   for (let atUs = PROGRESS_US; atUs < untilUs; atUs += PROGRESS_US) {

@@ -38,6 +38,8 @@ export interface RunParts {
   readonly isUnchecked?: boolean;
   /** Records neither outages nor the effects of steps, which take a twentieth of the time. */
   readonly skipsOutages?: boolean;
+  /** The story runs as it is written, without added faults or earlier forks. So old transactions can be forgotten, unless it asks about them. */
+  readonly forgets?: boolean;
 }
 
 /** What every run keeps for its result. */
@@ -51,8 +53,9 @@ export const recorders: readonly Property<ZabProcess>[] = [chronicleProperty, ou
 export function runWith(
   properties: readonly Property<ZabProcess>[],
   { run }: Pick<ResolvedScenario, 'run'>,
-  parts: Omit<RunParts, 'properties' | 'isUnchecked' | 'skipsOutages'> = {},
+  parts: Omit<RunParts, 'properties' | 'isUnchecked' | 'skipsOutages' | 'forgets'> = {},
   explain: typeof foundInstead | null = null,
+  tidy?: (run: ZabRun) => void,
 ): ZabRun {
   const { anchors } = parts;
   const world = createWorld(run, parts);
@@ -66,6 +69,7 @@ export function runWith(
   return Run.begin<ZabProcess, ZabVocabulary, Expectation>(world, {
     plan: run.steps,
     properties,
+    tidy,
     ...(run.inputs === undefined ? {} : { inputs: run.inputs }),
     ...(anchors === undefined ? {} : { anchors }),
     judge: (expectation, at, running) => isMet(expectation, run, instantOf(at, running)),

@@ -75,6 +75,19 @@ export class SharedLog<T> {
     return length >= this.length ? this : new SharedLog(this.shelves, Math.max(0, length));
   }
 
+  /** Index of the first record that is not forgotten. */
+  get start(): number {
+    const { shelves } = this;
+    if (shelves[0]?.[0]?.length !== 0) return 0;
+    let low = 0;
+    for (let high = (this.length + MASK) >> BITS; low < high; ) {
+      const middle = (low + high) >> 1;
+      if (shelves[middle >> BITS]?.[middle & MASK]?.length === 0) low = middle + 1;
+      else high = middle;
+    }
+    return Math.min(low << BITS, this.length);
+  }
+
   /** Frees the memory of records that nothing will read again, in all versions: `at` finds nothing there. Up to 63 of them stay. */
   forget(before: number): void {
     const { shelves } = this;

@@ -10,27 +10,23 @@
 import { assert } from '../assert.ts';
 import { equalValues } from './equalValues.ts';
 
-type Node<T> = Leaf<T> | Branch<T> | Bucket<T>;
+type Node<T> = Leaf<T> | Branch<T>;
 
 interface Leaf<T> {
-  readonly kind: 'leaf';
   readonly hash: number;
   readonly key: string;
   readonly value: T;
 }
 
-/** Bit n of `ways` is set when something lies under the five bits n of the hash; `nodes` has one for each bit, in their order. */
-interface Branch<T> {
-  readonly kind: 'branch';
-  readonly ways: number;
-  readonly nodes: readonly Node<T>[];
-}
+/**
+ * Bit n of `ways` is set when something lies under the five bits n of the hash; there is one node for each bit, in their order. Below the
+ * last level, `ways` is 0, and the nodes are leaves with the same 32 bits, in the order of code units.
+ *
+ * Tuned: it is one list, because each write copies a few branches, and a large map keeps one for each four keys.
+ */
+type Branch<T> = readonly [ways: number, ...nodes: Node<T>[]];
 
-/** Two or more keys with the same 32 bits, in the order of code units. */
-interface Bucket<T> {
-  readonly kind: 'bucket';
-  readonly leaves: readonly Leaf<T>[];
-}
+const isBranch = Array.isArray as unknown as <T>(node: Node<T> | undefined) => node is Branch<T>;
 
 const BITS_PER_LEVEL = 5;
 const HASH_BITS = 32;
@@ -60,7 +56,7 @@ export class SharedMap<T> {
     const hash = hashOf(key);
     const old = find(this.root, key, hash);
     if (old !== undefined && equalValues(old.value, value)) return this;
-    const root = put(this.root, { kind: 'leaf', hash, key, value }, 0);
+    const root = put(this.root, { hash, key, value }, 0);
     return new SharedMap(root, old === undefined ? this.size + 1 : this.size);
   }
 
@@ -68,7 +64,7 @@ export class SharedMap<T> {
   replace(key: string, value: T): SharedMap<T> {
     const hash = hashOf(key);
     const isNew = find(this.root, key, hash) === undefined;
-    return new SharedMap(put(this.root, { kind: 'leaf', hash, key, value }, 0), this.size + (isNew ? 1 : 0));
+    return new SharedMap(put(this.root, { hash, key, value }, 0), this.size + (isNew ? 1 : 0));
   }
 
   /** @returns The version without this key; this very one, if there is no such key. */
@@ -110,87 +106,76 @@ function hashOf(key: string): number {
 
 function find<T>(root: Node<T> | undefined, key: string, hash: number): Leaf<T> | undefined {
   let node = root;
-  for (let depthBits = 0; node?.kind === 'branch'; depthBits += BITS_PER_LEVEL) {
+  for (let depthBits = 0; isBranch(node); depthBits += BITS_PER_LEVEL) {
+    if (depthBits >= HASH_BITS) return leavesOf(node).find((leaf) => leaf.key === key);
     const way = wayAt(hash, depthBits);
-    node = (node.ways & way) === 0 ? undefined : node.nodes[indexOf(node, way)];
+    if ((node[0] & way) === 0) return undefined;
+    node = node[indexOf(node, way)] as Node<T>;
   }
-  if (node?.kind === 'bucket') return node.leaves.find((leaf) => leaf.key === key);
-  return node?.key === key ? node : undefined;
+  return node?.hash === hash && node.key === key ? node : undefined;
 }
+
+const leavesOf = <T>(bucket: Branch<T>): Leaf<T>[] => bucket.slice(1) as Leaf<T>[];
+const bucketOf = <T>(leaves: Leaf<T>[]): Branch<T> => [0, ...leaves.sort(byKey)];
 
 /** @returns The node with `leaf` in it, in place of one with its key. */
 function put<T>(node: Node<T> | undefined, leaf: Leaf<T>, depthBits: number): Node<T> {
   if (node === undefined) return leaf;
-  switch (node.kind) {
-    case 'leaf':
-      return node.key === leaf.key ? leaf : apart(node, leaf, depthBits);
-    case 'bucket': {
-      const others = node.leaves.filter(({ key }) => key !== leaf.key);
-      return { kind: 'bucket', leaves: [...others, leaf].sort(byKey) };
-    }
-    case 'branch': {
-      const way = wayAt(leaf.hash, depthBits);
-      const index = indexOf(node, way);
-      if ((node.ways & way) === 0) return branch(node.ways | way, node.nodes.toSpliced(index, 0, leaf));
-      const nodes = node.nodes.slice(); // Faster than `with`.
-      nodes[index] = put(nodes[index], leaf, depthBits + BITS_PER_LEVEL);
-      return branch(node.ways, nodes);
-    }
-  }
+  if (!isBranch(node))
+    return node.hash === leaf.hash && node.key === leaf.key ? leaf : apart(node, leaf, depthBits);
+  if (depthBits >= HASH_BITS)
+    return bucketOf([...leavesOf(node).filter(({ key }) => key !== leaf.key), leaf]);
+  const way = wayAt(leaf.hash, depthBits);
+  const index = indexOf(node, way);
+  if ((node[0] & way) === 0) return withWays(node.toSpliced(index, 0, leaf), node[0] | way);
+  return withNode(node, index, put(node[index] as Node<T>, leaf, depthBits + BITS_PER_LEVEL));
+}
+
+/** @param copy - Of a branch, with a node more or less. */
+function withWays<T>(copy: (number | Node<T>)[], ways: number): Branch<T> {
+  copy[0] = ways;
+  return copy as unknown as Branch<T>;
+}
+
+function withNode<T>(branch: Branch<T>, index: number, node: Node<T>): Branch<T> {
+  const copy = branch.slice(); // Faster than `with`.
+  copy[index] = node;
+  return copy as unknown as Branch<T>;
 }
 
 /** @returns What holds two leaves with different keys: branches as long as their hashes agree. */
 function apart<T>(one: Leaf<T>, other: Leaf<T>, depthBits: number): Node<T> {
-  if (depthBits >= HASH_BITS) return { kind: 'bucket', leaves: [one, other].sort(byKey) };
+  if (depthBits >= HASH_BITS) return bucketOf([one, other]);
   const way = wayAt(one.hash, depthBits);
   const otherWay = wayAt(other.hash, depthBits);
-  if (way === otherWay) return branch(way, [apart(one, other, depthBits + BITS_PER_LEVEL)]);
-  return branch(way | otherWay, way >>> 0 < otherWay >>> 0 ? [one, other] : [other, one]);
+  if (way === otherWay) return [way, apart(one, other, depthBits + BITS_PER_LEVEL)];
+  return way >>> 0 < otherWay >>> 0 ? [way | otherWay, one, other] : [way | otherWay, other, one];
 }
 
 /** @returns The node without `leaf`, which it holds; a leaf that is left alone takes the place of what held it. */
 function without<T>(node: Node<T> | undefined, leaf: Leaf<T>, depthBits: number): Node<T> | undefined {
   assert(node !== undefined, 'what is deleted is there');
-  switch (node.kind) {
-    case 'leaf':
-      return undefined;
-    case 'bucket': {
-      const leaves = node.leaves.filter((other) => other !== leaf);
-      return leaves.length === 1 ? leaves[0] : { kind: 'bucket', leaves };
-    }
-    case 'branch': {
-      const way = wayAt(leaf.hash, depthBits);
-      const index = indexOf(node, way);
-      const below = without(node.nodes[index], leaf, depthBits + BITS_PER_LEVEL);
-      const ways = below === undefined ? node.ways ^ way : node.ways;
-      const nodes = below === undefined ? node.nodes.toSpliced(index, 1) : node.nodes.with(index, below);
-      return nodes.length === 1 && nodes[0]?.kind === 'leaf' ? nodes[0] : branch(ways, nodes);
-    }
-  }
+  if (!isBranch(node)) return undefined;
+  const isBucket = depthBits >= HASH_BITS;
+  const way = isBucket ? 0 : wayAt(leaf.hash, depthBits);
+  const index = isBucket ? node.indexOf(leaf) : indexOf(node, way);
+  const below = without(node[index] as Node<T>, leaf, depthBits + BITS_PER_LEVEL);
+  const left =
+    below === undefined ? withWays(node.toSpliced(index, 1), node[0] ^ way) : withNode(node, index, below);
+  return left.length === 2 && !isBranch(left[1]) ? left[1] : left;
 }
 
 function collect<T>(node: Node<T> | undefined, leaves: Leaf<T>[]): void {
-  if (node === undefined) return;
-  switch (node.kind) {
-    case 'leaf':
-      leaves.push(node);
-      return;
-    case 'bucket':
-      leaves.push(...node.leaves);
-      return;
-    case 'branch':
-      for (const below of node.nodes) collect(below, leaves);
-      return;
-  }
+  if (isBranch(node))
+    for (let index = 1; index < node.length; index++) collect(node[index] as Node<T>, leaves);
+  else if (node !== undefined) leaves.push(node);
 }
-
-const branch = <T>(ways: number, nodes: readonly Node<T>[]): Branch<T> => ({ kind: 'branch', ways, nodes });
 
 /** @returns The bit of the way that this hash takes at this depth. */
 const wayAt = (hash: number, depthBits: number): number => 1 << ((hash >>> depthBits) & 31);
 
-/** @returns How many ways are taken before this one. */
-const indexOf = ({ ways }: Branch<unknown>, way: number): number => countBits(ways & (way - 1));
+/** @returns Where in a branch the node of a way is. */
+const indexOf = (branch: Branch<unknown>, way: number): number => 1 + countBits(branch[0] & (way - 1));
 
 function countBits(word: number): number {
   const pairs = word - ((word >>> 1) & 0x55555555);

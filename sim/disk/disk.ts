@@ -5,6 +5,7 @@
 import type { Ticket, UnsyncedOperation } from './operation.ts';
 import { Backlog } from '../data/backlog.ts';
 import { withFailureReported, type DiskCondition, HEALTHY } from './diskCondition.ts';
+import { withEntry, withOneOfMany, withoutEntry } from './entries.ts';
 import { SharedLog } from '../data/sharedLog.ts';
 
 /** What a process finds on its disk when it boots. */
@@ -247,7 +248,11 @@ function applyOtherOperation<Stored>(
         markName(unreadableCells, name, isDamaged),
       );
     case 'save':
-      return withFiles(contents, withEntry(files, name, value), markName(unreadableFiles, name, isDamaged));
+      return withFiles(
+        contents,
+        withOneOfMany(files, name, value),
+        markName(unreadableFiles, name, isDamaged),
+      );
     case 'remove':
       return withFiles(contents, withoutEntry(files, name), markName(unreadableFiles, name, false));
   }
@@ -302,18 +307,4 @@ export function markName(marked: readonly string[], name: string, isMarked: bool
   if (marked.includes(name) === isMarked) return marked;
   if (!isMarked) return marked.filter((other) => other !== name);
   return [...marked, name].sort((a, b) => (a < b ? -1 : 1));
-}
-
-function withoutEntry<T>(record: Readonly<Record<string, T>>, name: string): Readonly<Record<string, T>> {
-  if (!Object.hasOwn(record, name)) return record;
-  const { [name]: _removed, ...others } = record;
-  return others;
-}
-
-/** Tuned: a literal with a spread and a computed name is slow. Only `__proto__` needs one: it cannot be assigned. */
-function withEntry<T>(record: Readonly<Record<string, T>>, name: string, value: T): Record<string, T> {
-  if (name === '__proto__' || Object.hasOwn(record, '__proto__')) return { ...record, [name]: value };
-  const copy: Record<string, T> = Object.assign({}, record);
-  copy[name] = value;
-  return copy;
 }

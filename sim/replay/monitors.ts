@@ -141,6 +141,16 @@ export class Monitors<State> {
     this.updateDeadlines([...timed.keys()]);
   }
 
+  forget(before: number): void {
+    const { properties, knowledge } = this.watched;
+    for (const [index, { ghost }] of this.monitors.entries()) properties[index]?.forget?.(ghost, before);
+    for (const [index, { known }] of this.learnt.entries()) knowledge[index]?.forget?.(known, before);
+  }
+
+  knownOf<Known>(knowledge: Knowledge<Known, State>): Readonly<Known> | undefined {
+    return this.learnt[this.watched.knowledge.indexOf(knowledge)]?.known as Known | undefined;
+  }
+
   verdicts(): readonly PropertyVerdict[] {
     return this.watched.properties.map(({ name, mood }, index) => {
       const { found, cases: exercised } = this.monitors[index] as Monitor;

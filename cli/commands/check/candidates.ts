@@ -19,6 +19,7 @@ import { type CampaignOptions, fuzzSetting, limitsOf, RUNS_MAX, wallTime } from 
 import { type Shard, shardOf, WHOLE } from '../../search/shard.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
+import { isReported } from '../../output/report/reports.ts';
 import { capsuleCandidate } from './checkCapsule.ts';
 import { type Candidate, skippedCandidate } from './checkResult.ts';
 import { codeCandidate, hasProgram } from './checkProgram.ts';
@@ -68,7 +69,11 @@ export async function selection(
   const setting = { changes, until, search, page };
   const builtIn = noBuiltIn
     ? []
-    : builtInStories(paths.length === 0 && search === null ? changes : {}, page, context);
+    : builtInStories(
+        paths.length === 0 && search === null ? changes : {},
+        { page, isOnlyCounted: typed.detail !== true && !isReported(typed, context) },
+        context,
+      );
   // Shards take turns with stories and files, and each does its part of every search.
   const isOwn = (index: number): boolean => index % shard.count === shard.index - 1;
   const candidates = builtIn.filter((_, index) => isOwn(index));
@@ -114,13 +119,17 @@ function requireValid(changes: Changes): void {
 }
 
 /** Their digests are pinned by the tests of zablab, so they run only once. */
-const builtInStories = (changes: Changes, page: string | null, context: Context): readonly Candidate[] =>
+const builtInStories = (
+  changes: Changes,
+  shown: { readonly page: string | null; readonly isOnlyCounted: boolean },
+  context: Context,
+): readonly Candidate[] =>
   stories.map((story) => {
     const find = () => openInput(story.name, STORY_KINDS, context.io);
     return storyCandidate(
       { shown: story.name, folder: null },
       find,
-      { isRepeated: false, page, changes },
+      { isRepeated: false, ...shown, changes },
       context,
     );
   });

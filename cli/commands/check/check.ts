@@ -57,6 +57,7 @@ import {
 import type { Output } from '../../terminal/io.ts';
 import { checkDocument } from './checkDocument.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
+import { tuneEngine } from '../../terminal/engineSettings.ts';
 import { padEnd, unbroken, widthOf, wrap } from '../../terminal/width.ts';
 import type { checkCommand } from './declaration.ts';
 import { checkMessage } from './texts.ts';
@@ -84,6 +85,7 @@ export async function check(
   const lines = forLines(context, options);
   const reports = new Reports(options, files, context);
   try {
+    await tuneEngine('shortRuns');
     const done = await checkAll(
       candidates,
       { ...options, output: lines.io.stdout },

@@ -25,6 +25,8 @@ import { checkMessage } from './texts.ts';
 interface StoryOptions {
   /** Runs it a second time and compares the digests. */
   readonly isRepeated: boolean;
+  /** If it passes, it is only counted. So the bug behind an expected violation is not looked for, which takes dozens of runs. */
+  readonly isOnlyCounted?: boolean;
   /** Address of the page for links; null: none. */
   readonly page: string | null;
   readonly changes: Changes;
@@ -34,7 +36,7 @@ interface StoryOptions {
 export function storyCandidate(
   file: Pick<About, 'shown' | 'folder'>,
   find: () => Input,
-  { isRepeated, page, changes }: StoryOptions,
+  { isRepeated, isOnlyCounted = false, page, changes }: StoryOptions,
   context: Context,
 ): Candidate {
   const about = { ...file, subject: 'story', changes: wordsOf(changes) } as const;
@@ -44,8 +46,8 @@ export function storyCandidate(
       const input = find();
       const found = storyIn(input, changes);
       const prepared = prepareRun(found, changes);
-      const result = await runOnce(prepared, isInterrupted);
-      const again = isRepeated && result !== null ? await runOnce(prepared, isInterrupted) : result;
+      const result = await runOnce(prepared, isInterrupted, !isOnlyCounted);
+      const again = isRepeated && result !== null ? await runOnce(prepared, isInterrupted, false) : result;
       if (result === null || again === null) return null;
       const digests = [result.digest, again.digest];
       const differs: readonly Remark[] =
@@ -95,10 +97,12 @@ function withConfiguration(result: RunResult, { account, outcomes }: JudgedConfi
 async function runOnce(
   { resolved, begin }: PreparedRun,
   isInterrupted: () => boolean,
+  namesExpected: boolean,
 ): Promise<RunResult | null> {
-  const run = begin();
+  const run = begin({ forgets: true });
   const listeners = { onRow: null, onSlice: () => {}, isInterrupted };
   if (!(await runInSlices(run, resolved.run.untilUs, listeners))) return null;
   const whole = resultOf(resolved, run);
-  return whole.isOk ? withKnownBugs(resolved, whole) : withOpenBugs(resolved, whole);
+  if (!whole.isOk) return withOpenBugs(resolved, whole);
+  return namesExpected ? withKnownBugs(resolved, whole) : whole;
 }

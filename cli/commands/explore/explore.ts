@@ -1,6 +1,5 @@
 /** `zablab explore`: every order of what can happen from the end of a story on, within a bound. */
 import { setImmediate } from 'node:timers/promises';
-import { setFlagsFromString } from 'node:v8';
 import {
   type Account,
   badIn,
@@ -18,6 +17,7 @@ import {
   ScenarioError,
   writeCapsule,
 } from '../../../scenarios/index.ts';
+import { tuneEngine } from '../../terminal/engineSettings.ts';
 import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
@@ -53,8 +53,7 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
   const { scenario: story, fallbackName } = withChanges(found, options);
   const folder = new FailureFolder(options.out ?? DEFAULT_FOLDER, io);
   const saved = options.save === undefined ? null : new SearchFile(options.save, io);
-  // While the search goes deeper, all worlds are kept. V8 would conclude that later ones live long too, which halves the speed.
-  setFlagsFromString('--no-allocation-site-pretenuring');
+  await tuneEngine('exploration');
   // Into the depth is fastest. If that finds something, a search by levels finds the shortest way there.
   const deep = new Exploration(story, bound, { waitingMax: 0, withinUs: withinOf(options.within) });
   saved?.resume(deep);

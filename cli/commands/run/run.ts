@@ -187,7 +187,7 @@ async function execute(
   };
   const narrator = new RunOutput(about, output, context);
   const progress = new Progress(io.stderr, output.isTTY);
-  const running = begin();
+  const running = begin({ forgets: true });
   const { untilUs } = resolved.run;
   resolved.warnings.forEach((warning, index) =>
     io.stderr.write(`${oneLine(tellWarning(warning, language, word, warnedAt[index]))}\n`),

@@ -23,6 +23,10 @@ interface OpenReport {
   readonly file: OutputFile;
 }
 
+/** Whether anything is written besides the text on the screen. */
+export const isReported = (options: ReportOptions, { io }: Context): boolean =>
+  options.json === true || formatNames.some((format) => options[format] !== undefined) || isOnGitHub(io.env);
+
 /** Opened before the first run, so that a path that cannot be written is reported at once. */
 export class Reports {
   private readonly open: OpenReport[] = [];

@@ -283,17 +283,21 @@ function queueOf({ queues }: Requests, id: number, process: ProcessId): Queue {
   return { caller, waiting: Backlog.empty() };
 }
 
-function keep({ queues }: Requests, queue: Queue): void {
-  const place = placeOf(queues, queue.caller.id);
-  if (queues[place]?.caller.id === queue.caller.id) queues[place] = queue;
-  else queues.splice(place, 0, queue);
+const keep = ({ queues }: Requests, queue: Queue): void => putInPlace(queues, queue);
+
+/** Puts an element into a list in the order of its callers' ids, instead of the one with the same caller. */
+export function putInPlace<T extends Pick<Queue, 'caller'>>(list: T[], element: T): void {
+  const place = placeOf(list, element.caller.id);
+  if (list[place]?.caller.id === element.caller.id) list[place] = element;
+  else list.splice(place, 0, element);
 }
 
-function placeOf(queues: readonly Queue[], id: number): number {
+/** @returns How many elements of such a list have a caller with a lower id. */
+export function placeOf(queues: readonly Pick<Queue, 'caller'>[], id: number): number {
   let low = 0;
   for (let high = queues.length; low < high; ) {
     const middle = (low + high) >> 1;
-    if ((queues[middle] as Queue).caller.id < id) low = middle + 1;
+    if ((queues[middle] as Pick<Queue, 'caller'>).caller.id < id) low = middle + 1;
     else high = middle;
   }
   return low;

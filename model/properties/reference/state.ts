@@ -27,7 +27,8 @@ export interface Node {
 
 interface Children {
   readonly names: SharedMap<true>;
-  readonly pzxid: number;
+  /** Null: no child has changed since the znode was created. */
+  readonly pzxid: number | null;
   readonly cversion: number;
   /** The number of the next sequential child. */
   readonly sequence: number;
@@ -54,6 +55,14 @@ export const SEQUENCE_MAX = 2_147_483_647;
 
 export const OPEN: readonly Acl[] = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 
+const NO_CHILDREN: Children = {
+  names: SharedMap.empty(),
+  pzxid: null,
+  cversion: 0,
+  sequence: 0,
+  hasLostEphemeral: false,
+};
+
 export const newNode = (
   data: string | null,
   acl: readonly Acl[],
@@ -68,13 +77,10 @@ export const newNode = (
   aversion: 0,
   acl,
   session,
-  children: {
-    names: SharedMap.empty(),
-    pzxid: stamp.zxid,
-    cversion: (2 * (counters?.sequence ?? 0)) | 0,
-    sequence: counters?.sequence ?? 0,
-    hasLostEphemeral: false,
-  },
+  children:
+    counters === undefined
+      ? NO_CHILDREN
+      : { ...NO_CHILDREN, cversion: (2 * counters.sequence) | 0, sequence: counters.sequence },
 });
 
 /** The children that a server starts with were never created, and `cversion` is lower by their number. */
@@ -105,7 +111,7 @@ export const statOf = ({ data, created, modified, version, aversion, session, ch
   ephemeralOwner: session,
   dataLength: data?.length ?? 0,
   numChildren: children.names.size,
-  pzxid: children.pzxid,
+  pzxid: children.pzxid ?? created.zxid,
 });
 
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';

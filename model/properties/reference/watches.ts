@@ -78,7 +78,7 @@ export function missedAt({ nodes }: State, path: string, kinds: number, since: n
   const missed: Change[] = [];
   if ((kinds & EXIST) !== 0) missed.push({ type: 'NodeCreated', path });
   if ((kinds & DATA) !== 0 && node.modified.zxid > since) missed.push({ type: 'NodeDataChanged', path });
-  if ((kinds & CHILD) !== 0 && node.children.pzxid > since)
+  if ((kinds & CHILD) !== 0 && (node.children.pzxid ?? node.created.zxid) > since)
     missed.push({ type: 'NodeChildrenChanged', path });
   return missed;
 }

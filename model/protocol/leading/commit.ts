@@ -37,9 +37,7 @@ export function processAck(self: Server, sid: number, zxid: Zxid, out: ZabOutbox
   let proposal = before;
   if (isCounted && !before.acks.includes(sid)) {
     proposal = { record, acks: [...before.acks, sid], joint };
-    const changed = outstanding.slice();
-    changed[index] = proposal;
-    editProposals(self).outstanding = changed;
+    outstanding[index] = proposal;
     const needed = neededForQuorum(self.config.quorum);
     out.observe({ kind: 'ackCounted', learner: sid, zxid, voters: proposal.acks, needed });
   }
@@ -127,7 +125,8 @@ function commit(self: Server, index: number, designated: number | undefined, out
   const { record, acks: voters } = outstanding[index] as Outstanding;
   const { zxid } = record;
   proposals.lastCommitted = zxid;
-  proposals.outstanding = index === 0 ? outstanding.slice(1) : outstanding.toSpliced(index, 1);
+  if (index === 0) outstanding.shift();
+  else outstanding.splice(index, 1);
   proposals.toBeApplied = proposals.toBeApplied.push(record);
   if (pendingSyncs.length > 0) proposals.pendingSyncs = pendingSyncs.filter((sync) => sync.zxid !== zxid);
   out.observe({ kind: 'committed', zxid, record, voters });

@@ -52,7 +52,7 @@ export function lead(self: Server, leadingVoteSet: readonly number[], out: ZabOu
     tick: 0,
     tickSkip: true,
     handlers: [],
-    proposals: noProposals,
+    proposals: noProposals(),
   };
   out.observe({ kind: 'phaseChanged', phase: 'discovery' });
   out.observe({ kind: 'leaderStarts', currentEpoch, acceptedEpoch, zxid });

@@ -127,13 +127,12 @@ function txnOf(
 function propose(self: Server, record: LogRecord, out: ZabOutbox): void {
   const role = leaderRole(self);
   const proposals = editProposals(self);
-  const { outstanding } = proposals;
   proposals.hzxid = record.zxid;
   proposals.lastProposed = record.zxid;
   const acks = isOn(self.config, 'own-ack-at-proposal') ? [self.id] : NONE;
   const pending = pendingOf(self);
   const joint = pending === null ? null : [self.config.quorum, pending.quorum];
-  proposals.outstanding = outstanding.toSpliced(outstanding.length, 0, { record, acks, joint });
+  proposals.outstanding.push({ record, acks, joint });
   out.observe({ kind: 'proposed', record, epoch: role.epoch });
   const item: ZabItem = { type: 'packet', packet: { type: 'proposal', record } };
   for (const handler of role.handlers)

@@ -21,20 +21,26 @@ export function forgetOld({ log, snapshots, database }: Readonly<Server>): void 
   const newestFirst = snapshots.toSorted((a, b) => b.zxid - a.zxid);
   const oldestKept = newestFirst[SNAPSHOTS_KEPT - 1];
   if (oldestKept === undefined) return;
-  log.forget(beginOfFiles(log, oldestKept.zxid));
-  for (const snapshot of newestFirst.slice(SNAPSHOTS_KEPT))
-    (snapshot as { tree: Snapshot['tree'] }).tree = emptyTree();
+  log.forget(beginOfFiles(log, oldestKept.zxid, 2));
+  newestFirst.slice(SNAPSHOTS_KEPT).forEach(forgetTree);
 }
 
-/** @returns Index of the first record of a file that begins at or before `zxid`, and before which there are two newer files. */
-function beginOfFiles(log: Server['log'], zxid: number): number {
+const NO_TREE = emptyTree();
+
+/** Its file stays, but no start may read it. */
+export function forgetTree(snapshot: Snapshot): void {
+  (snapshot as { tree: Snapshot['tree'] }).tree = NO_TREE;
+}
+
+/** @returns Index of the first record of a file that begins at or before `zxid`, and is followed by at least this many files. */
+export function beginOfFiles(log: Server['log'], zxid: number, newer: number): number {
   let files = 0;
   for (let index = log.length - 1; index >= 0; index--) {
     const stored = log.at(index);
     if (stored === undefined) return 0;
     if (!stored.opensFile) continue;
     files++;
-    if (files > 2 && stored.record.zxid <= zxid) return index;
+    if (files > newer && stored.record.zxid <= zxid) return index;
   }
   return 0;
 }

@@ -95,8 +95,8 @@ export interface Proposals {
   readonly hzxid: Zxid;
   readonly lastProposed: Zxid;
   readonly lastCommitted: Zxid;
-  /** Proposed and not committed, by zxid; dense. */
-  readonly outstanding: readonly Outstanding[];
+  /** Proposed and not committed, by zxid; dense. Edited in place, and copied with the server: there can be thousands. */
+  readonly outstanding: Outstanding[];
   /** Committed and not yet applied here. */
   readonly toBeApplied: Backlog<LogRecord>;
   /** Syncs of learners that wait for a commit. */
@@ -110,11 +110,42 @@ export interface Outstanding {
   readonly joint: readonly QuorumSystem[] | null;
 }
 
-export const noProposals: Proposals = {
+export const noProposals = (): Proposals => ({
   hzxid: 0,
   lastProposed: 0,
   lastCommitted: 0,
   outstanding: [],
   toBeApplied: Backlog.empty<LogRecord>(),
   pendingSyncs: [],
-};
+});
+
+/** @returns A copy. See `leaderState.ts`. */
+export const leaderWith = (before: LeaderRole, proposals: Proposals): LeaderRole => ({
+  kind: 'leading',
+  leadingVoteSet: before.leadingVoteSet,
+  step: before.step,
+  ticket: before.ticket,
+  epoch: before.epoch,
+  connecting: before.connecting,
+  electing: before.electing,
+  newLeaderAcks: before.newLeaderAcks,
+  isElectionFinished: before.isElectionFinished,
+  isQuorumFormed: before.isQuorumFormed,
+  hasHandedOver: before.hasHandedOver,
+  quorumWaitEndsUs: before.quorumWaitEndsUs,
+  servesFromUs: before.servesFromUs,
+  stateSummary: before.stateSummary,
+  tick: before.tick,
+  tickSkip: before.tickSkip,
+  handlers: before.handlers,
+  proposals,
+});
+
+export const proposalsWith = (
+  { hzxid, lastProposed, lastCommitted, toBeApplied, pendingSyncs }: Proposals,
+  outstanding: Outstanding[],
+): Proposals => ({ hzxid, lastProposed, lastCommitted, outstanding, toBeApplied, pendingSyncs });
+
+/** @returns The role of a copy of the leader. */
+export const copyLeader = (role: LeaderRole): LeaderRole =>
+  leaderWith(role, proposalsWith(role.proposals, role.proposals.outstanding.slice()));

@@ -9,7 +9,13 @@ import { assert, type ConnectionId } from '../../../sim/index.ts';
 import type { LearnerDroppedReason } from '../broadcastObservation.ts';
 import type { Editable, Server } from '../server.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import type { LeaderRole, LearnerHandler, Proposals } from './leaderRole.ts';
+import {
+  type LeaderRole,
+  type LearnerHandler,
+  leaderWith,
+  type Proposals,
+  proposalsWith,
+} from './leaderRole.ts';
 import { withChanges } from '../../withChanges.ts';
 
 /** Read time-out of a learner's socket, and the time-out of a thread that waits for a quorum; its key is the connection. */
@@ -24,26 +30,7 @@ export function leaderRole(self: Server): LeaderRole {
 /** Gives the leader a copy of its role. @returns The copy, which is the leader's until the next call. */
 function editLeader(self: Server): Editable<LeaderRole> {
   const before = leaderRole(self);
-  self.role = {
-    kind: 'leading',
-    leadingVoteSet: before.leadingVoteSet,
-    step: before.step,
-    ticket: before.ticket,
-    epoch: before.epoch,
-    connecting: before.connecting,
-    electing: before.electing,
-    newLeaderAcks: before.newLeaderAcks,
-    isElectionFinished: before.isElectionFinished,
-    isQuorumFormed: before.isQuorumFormed,
-    hasHandedOver: before.hasHandedOver,
-    quorumWaitEndsUs: before.quorumWaitEndsUs,
-    servesFromUs: before.servesFromUs,
-    stateSummary: before.stateSummary,
-    tick: before.tick,
-    tickSkip: before.tickSkip,
-    handlers: before.handlers,
-    proposals: before.proposals,
-  };
+  self.role = leaderWith(before, before.proposals);
   return self.role;
 }
 
@@ -54,8 +41,7 @@ export function setLeader(self: Server, changes: Partial<LeaderRole>): void {
 /** As `editLeader`, of its proposals. */
 export function editProposals(self: Server): Editable<Proposals> {
   const role = editLeader(self);
-  const { hzxid, lastProposed, lastCommitted, outstanding, toBeApplied, pendingSyncs } = role.proposals;
-  role.proposals = { hzxid, lastProposed, lastCommitted, outstanding, toBeApplied, pendingSyncs };
+  role.proposals = proposalsWith(role.proposals, role.proposals.outstanding);
   return role.proposals;
 }
 

@@ -42,9 +42,8 @@ export function onServiceApplied(self: Server, record: LogRecord, out: ZabOutbox
 }
 
 export function fireWatches(self: Server, application: Application, out: ZabOutbox): void {
-  const { service, clients } = self;
-  const idsOf = (name: string) =>
-    clients.find(({ connection }) => String(connection) === name)?.holder?.ids ?? [];
+  const { service } = self;
+  const idsOf = (name: string) => findClient(self, Number(name))?.holder?.ids ?? [];
   const { watches, deliveries } = fire(service.watches, inOrder(self, application), {
     settings: settingsOf(self),
     idsOf,

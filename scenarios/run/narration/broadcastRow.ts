@@ -29,11 +29,13 @@ export function narrateBroadcast(
         isAlone(narration) && notesOf(narration, server).proposals.includes(observation.zxid);
       return [weightIf(isReported), { id: 'line.logSynced', params: { server, ...observation } }];
     }
-    case 'acked':
-      return ['detail', { id: 'line.acked', params: { server, ...observation, ...unsynced(narration) } }];
+    case 'acked': {
+      const { kind, leader, zxid } = observation;
+      return ['detail', { id: 'line.acked', params: { server, kind, leader, zxid, ...unsynced(narration) } }];
+    }
     case 'ackCounted': {
       const { learner, zxid, voters } = observation;
-      const params = { ...measureOf(narration, server), server, learner, zxid, voters };
+      const params = { server, learner, zxid, voters, ...measureOf(narration, server) };
       return ['detail', { id: 'line.ackCounted', params }];
     }
     case 'committed':
@@ -73,7 +75,7 @@ function committed(
     weightIf(isReported),
     {
       id: 'line.committed',
-      params: { ...measureOf(narration, server), ...unsynced(narration), server, zxid, voters },
+      params: { server, zxid, voters, ...measureOf(narration, server), ...unsynced(narration) },
     },
   ];
 }

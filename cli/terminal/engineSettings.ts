@@ -1,0 +1,46 @@
+/** Settings of V8 (docs/decisions/0015). They hold for a whole process, so they are changed only in that of the command. */
+
+type Setting = readonly [changed: string, original: string];
+
+const isNode20 = process.versions.node.startsWith('20.');
+
+const optimiseLater: Setting = isNode20
+  ? [
+      '--interrupt-budget=400000 --max-inlined-bytecode-size-cumulative=200',
+      '--interrupt-budget=67584 --max-inlined-bytecode-size-cumulative=920',
+    ]
+  : ['--invocation-count-for-turbofan=60000', '--invocation-count-for-turbofan=3000'];
+
+/** V8 would conclude from some long-lived objects that later ones from the same line live long, too. */
+const noPretenuring: Setting = ['--no-allocation-site-pretenuring', '--allocation-site-pretenuring'];
+
+const settings = {
+  /** Half of the CPU time of a few thousand short runs would go to the compiler. */
+  shortRuns: [optimiseLater],
+  /** The heap would grow to four times what is in use. */
+  longRun: [
+    noPretenuring,
+    ['--heap-growing-percent=50', '--heap-growing-percent=0'],
+    ['--max-inlined-bytecode-size-cumulative=200', '--max-inlined-bytecode-size-cumulative=920'],
+  ],
+  /** While the search goes deeper, all worlds are kept. */
+  exploration: [noPretenuring],
+} as const satisfies Record<string, readonly Setting[]>;
+
+let isOwnProcess = false;
+
+/** Says that the process runs the command and nothing else. */
+export function claimProcess(): void {
+  isOwnProcess = true;
+}
+
+/** Code that is loaded after this cannot use its cache, so call it as late as possible. */
+export async function tuneEngine(work: keyof typeof settings): Promise<void> {
+  if (!isOwnProcess) return;
+  const { setFlagsFromString } = await import('node:v8');
+  for (const [changed] of settings[work]) setFlagsFromString(changed);
+  // The launcher writes its cache at the exit, and V8 accepts that only with the same settings.
+  process.prependOnceListener('exit', () => {
+    for (const [, original] of settings[work]) setFlagsFromString(original);
+  });
+}

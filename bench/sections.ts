@@ -13,6 +13,7 @@ import { history } from './sections/history.ts';
 import { incident } from './sections/incident.ts';
 import { kernelCopying, kernelHeadless, kernelRecorded, kernelTraced } from './sections/kernel.ts';
 import { local } from './sections/local.ts';
+import { growthOfStories, memoryOfStories } from './sections/longRuns.ts';
 import { memory, memoryOfEnsemble } from './sections/memory.ts';
 import { seek } from './sections/seek.ts';
 import { view } from './sections/view.ts';
@@ -67,6 +68,12 @@ export const sections: readonly Section[] = [
     name: 'growth-ensemble',
     title: 'Growth of a broadcast: headless, all properties watched',
     measure: growthOfEnsemble,
+  },
+  { name: 'growth-stories', title: 'Growth of stories, all properties watched', measure: growthOfStories },
+  {
+    name: 'memory-stories',
+    title: 'Kept in memory: a long story, all properties watched',
+    measure: memoryOfStories,
   },
   {
     name: 'fuzz',

@@ -7,18 +7,21 @@
 import { listsOf } from '../../sim/disk/entries.ts';
 import type { Disk, ProcessId, Run, SharedLog } from '../../sim/index.ts';
 import { newestSnapshot, type Snapshot, type StoredRecord } from '../server/database/database.ts';
-import { beginOfFiles, forgetTree } from '../server/database/forget.ts';
+import { firstNeeded, forgetTree } from '../server/database/forget.ts';
 import type { Tree } from '../server/database/tree.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import type { ZabVocabulary } from '../server/vocabulary.ts';
 import type { Zxid } from '../zxid.ts';
 import { areComparable, type Chain, forgetRecords } from './chain.ts';
 import { course } from './course.ts';
+import { checkedLength, restartEqualsMemory } from './restartEqualsMemory.ts';
 
 /** Shorter histories are kept whole. */
 const KEPT_MIN = 1_000;
 
 const lastOf = ({ history }: Tree): Zxid => history.last()?.zxid ?? 0;
+const lastChecked = ({ durable: { log } }: Disk<unknown>, checked: number): Zxid =>
+  (log.at(Math.min(checked, log.length) - 1) as StoredRecord | undefined)?.record.zxid ?? 0;
 const snapshotsOn = ({ durable }: Disk<unknown>) => listsOf(durable.files).values as readonly Snapshot[];
 const isPartOf = (tree: Tree, chain: Chain): boolean =>
   tree.history.length <= chain.length && areComparable(tree, chain);
@@ -38,7 +41,9 @@ export function forgetting<Expectation>(
     const disks = ids.map((id) => world.diskOf(id));
     const settled = Math.min(
       ...servers.map(({ database }) => lastOf(database.tree)),
-      ...disks.map(({ durable }) => (durable.log.last() as StoredRecord | undefined)?.record.zxid ?? 0),
+      ...ids.map((id) =>
+        lastChecked(world.diskOf(id), checkedLength(run.ghostOf(restartEqualsMemory.name), id)),
+      ),
     );
     const bases = disks.flatMap(
       (disk) => newestSnapshot(snapshotsOn(disk).filter(({ zxid }) => zxid <= settled)) ?? [],
@@ -53,7 +58,7 @@ export function forgetting<Expectation>(
     forgotten = before;
     for (const [index, { log, database }] of servers.entries()) {
       const [disk, base] = [disks[index] as Disk<unknown>, bases[index] as Snapshot];
-      const first = beginOfFiles(log, before - 1, 0);
+      const first = firstNeeded(log, before);
       for (const one of [log, disk.contents.log, disk.durable.log] as SharedLog<unknown>[])
         one.forget(first - 1);
       database.committedLog.records.forget(database.committedLog.start);

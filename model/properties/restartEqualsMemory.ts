@@ -111,6 +111,10 @@ function noteAck(
 
 const diskOf = (ghost: Ghost, server: number): OnDisk => ghost.disks[server] ?? UNKNOWN;
 
+/** @returns How many records of a server's log the check has looked at. */
+export const checkedLength = (ghost: unknown, server: number): number =>
+  diskOf(ghost as Ghost, server).checked;
+
 /** A disk that has lost what was synced owes nothing now; other properties show whether that does harm. */
 function noteDamage(ghost: Ghost, server: number, fault: DiskFault): void {
   if (fault.kind === 'wipe') setFor(ghost.disks, server, undefined);

@@ -36,7 +36,7 @@ export function processAck(self: Server, sid: number, zxid: Zxid, out: ZabOutbox
   const isCounted = joint === null ? counts(self, sid) : joint.some((quorum) => isVoter(quorum, sid));
   let proposal = before;
   if (isCounted && !before.acks.includes(sid)) {
-    proposal = { record, acks: [...before.acks, sid], joint };
+    proposal = { record, acks: before.acks.toSpliced(before.acks.length, 0, sid), joint }; // A spread would keep room for 17.
     outstanding[index] = proposal;
     const needed = neededForQuorum(self.config.quorum);
     out.observe({ kind: 'ackCounted', learner: sid, zxid, voters: proposal.acks, needed });

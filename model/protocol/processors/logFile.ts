@@ -29,13 +29,34 @@ export function appendToLog(self: Server, record: LogRecord, out: ZabOutbox): Ti
   const before = self.log.last();
   const isAgain = before !== undefined && record.zxid <= before.record.zxid;
   const repeats = isAgain || (!opensFile && before?.repeats === true);
-  const stored: StoredRecord = { type: 'stored', record, opensFile, followsGap, repeats };
+  const stored: StoredRecord =
+    opensFile || followsGap || repeats
+      ? { type: 'stored', record, opensFile, followsGap, repeats }
+      : plainlyStored(record);
   self.log = self.log.append(stored);
   const writer = editSyncProcessor(self);
   writer.logCount++;
   writer.opensFile = false;
   writer.followsGap = false;
   return opensFile && !self.release.deletesEmptyLog ? out.append(stored, EMPTY_LOG) : out.append(stored);
+}
+
+/** The last entries of all logs, by the low bits of their zxids: servers that log the same share them. It is not state. */
+const lastStored: (StoredRecord | undefined)[] = Array.from({ length: 256 }, () => undefined);
+
+function plainlyStored(record: LogRecord): StoredRecord {
+  const place = record.zxid & (lastStored.length - 1);
+  const known = lastStored[place];
+  if (known?.record === record) return known;
+  const stored: StoredRecord = {
+    type: 'stored',
+    record,
+    opensFile: false,
+    followsGap: false,
+    repeats: false,
+  };
+  lastStored[place] = stored;
+  return stored;
 }
 
 /** A file is named after its first zxid, and opened for overwriting: if the newest one has that name, its records are gone. */

@@ -196,8 +196,9 @@ function fileWith(
   let beginsWithIt: number | null = null;
   for (let index = log.length - 1; index >= 0; index--) {
     const stored = log.at(index);
-    // Forgotten: `forgetOld`.
-    if (stored === undefined) return null;
+    // The rest of this file is forgotten: see `database/forget.ts`.
+    if (stored === undefined)
+      return (log.at(index + 1)?.record.zxid ?? zxid) < zxid ? { index: index + 1, laterFiles: files } : null;
     const { record, opensFile } = stored;
     if (!opensFile) continue;
     if (record.zxid < zxid) return { index, laterFiles: files };

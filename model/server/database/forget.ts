@@ -2,7 +2,7 @@
  * What an ensemble that serves for days need not remember: what a start and a learner no longer read. Nothing that happens changes.
  */
 import type { Server } from '../server.ts';
-import type { Snapshot } from './database.ts';
+import { firstAtLeast, type Snapshot } from './database.ts';
 import { emptyTree } from './tree.ts';
 
 /** A power failure can take the newest one. */
@@ -32,8 +32,14 @@ export function forgetTree(snapshot: Snapshot): void {
   (snapshot as { tree: Snapshot['tree'] }).tree = NO_TREE;
 }
 
+/** @returns Index of the first record that a start or a synchronisation from `zxid` on can need. */
+export function firstNeeded(log: Server['log'], zxid: number): number {
+  const index = firstAtLeast(log, zxid) - 1;
+  return log.at(index)?.repeats === true ? beginOfFiles(log, zxid - 1, 0) : index;
+}
+
 /** @returns Index of the first record of a file that begins at or before `zxid`, and is followed by at least this many files. */
-export function beginOfFiles(log: Server['log'], zxid: number, newer: number): number {
+function beginOfFiles(log: Server['log'], zxid: number, newer: number): number {
   let files = 0;
   for (let index = log.length - 1; index >= 0; index--) {
     const stored = log.at(index);

@@ -1,0 +1,73 @@
+/** What a story costs at ten times its size, and what a long one keeps. */
+import { beginRun, resolveScenario, runScenario, type Scenario } from '../../scenarios/index.ts';
+import { keptBytes, measureInTurns, ratios, type Subject } from '../measure.ts';
+import { atMost, type Row, row } from '../row.ts';
+
+const ROUNDS = 3;
+
+const storyOf = (steps: readonly object[], seconds: number, settings: object = {}) =>
+  resolveScenario({
+    zablab: 2,
+    ensemble: { servers: 3, ...settings },
+    steps: [{ at: '0s', start: 'all' }, ...steps],
+    until: `${seconds}s`,
+  } as Scenario);
+
+const restarts = (times: number) =>
+  storyOf([{ every: '2s', from: '1s', times, restart: 'leader' }], 2 * times + 2);
+
+const underWay = (window: number) =>
+  storyOf([{ at: '1s', write: { path: '/x', value: 'v', count: 2 * window, window } }], 30);
+
+const watchers = (length: number) =>
+  storyOf(
+    [
+      { at: '1s', create: { path: '/a' } },
+      ...Array.from({ length }, (_, client) => ({ at: '2s', watch: { path: '/a', by: `c${client}` } })),
+      { every: '20ms', from: '3s', times: 500, set: { path: '/a', data: 'v' } },
+    ],
+    15,
+  );
+
+function tenTimes(what: string, story: typeof restarts, size: number): Row {
+  const subject = (of: number): Subject => ({
+    count: 1,
+    prepare() {
+      const scenario = story(of);
+      return () => void runScenario(scenario);
+    },
+  });
+  const { small, large } = measureInTurns({ small: subject(size), large: subject(10 * size) }, ROUNDS);
+  return row(
+    `${(10 * size).toLocaleString('en')} ${what}, against a tenth`,
+    '×',
+    ratios(small, large),
+    atMost(12),
+  );
+}
+
+export const growthOfStories = (): readonly Row[] => [
+  tenTimes('restarts of the leader', restarts, 400),
+  tenTimes('writes under way', underWay, 1_000),
+  tenTimes('watchers of a znode', watchers, 25),
+];
+
+/** Frequent snapshots keep the share of what is not yet forgotten small. @returns Bytes for each write of the last 100,000. */
+function keptByWrite(pathOf: (second: number) => string): number {
+  const steps = Array.from({ length: 120 }, (_, second) => ({
+    at: `${second + 1}s`,
+    write: { path: pathOf(second), value: 'v', count: 1_000, window: 100 },
+  }));
+  const run = beginRun(storyOf(steps, 121, { snapCount: 2_000 }), { forgets: true });
+  run.advance(20_999_999);
+  const before = keptBytes();
+  run.advance(121_000_000);
+  const bytes = (keptBytes() - before) / 100_000;
+  if (run.breachCount > 0) throw new Error('a property is violated');
+  return bytes;
+}
+
+export const memoryOfStories = (): readonly Row[] => [
+  row('a write to a znode that exists', 'bytes', [keptByWrite(() => '/x')]),
+  row('a new znode', 'bytes', [keptByWrite((second) => `/x${second}-`)], atMost(1_000)),
+];

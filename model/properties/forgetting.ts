@@ -1,72 +1,110 @@
 /**
  * What a long run need not remember, if no fault will damage a disk (docs/decisions/0053).
  *
- * What all servers have synced and applied is never cut, so no start goes back beyond a snapshot that is older than that. Before the oldest of these
- * snapshots, all servers have the same history, and neither they nor the checks read it again.
+ * A transaction is settled once every server has applied it, and would have it again after a power failure. No server goes back beyond that, so
+ * the checks forget what is settled. The servers forget what lies before the snapshots from which they would start.
  */
 import { listsOf } from '../../sim/disk/entries.ts';
 import type { Disk, ProcessId, Run, SharedLog } from '../../sim/index.ts';
 import { newestSnapshot, type Snapshot, type StoredRecord } from '../server/database/database.ts';
 import { firstNeeded, forgetTree } from '../server/database/forget.ts';
-import type { Tree } from '../server/database/tree.ts';
-import { asServer, type ZabProcess } from '../server/server.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import { emptyTree, extended, isSameHash, type Tree } from '../server/database/tree.ts';
+import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import type { ZabVocabulary } from '../server/vocabulary.ts';
 import type { Zxid } from '../zxid.ts';
-import { areComparable, type Chain, forgetRecords } from './chain.ts';
+import { areComparable, type Chain, countUpTo, forgetRecords, linksUpTo } from './chain.ts';
 import { course } from './course.ts';
 import { checkedLength, restartEqualsMemory } from './restartEqualsMemory.ts';
 
-/** Shorter histories are kept whole. */
-const KEPT_MIN = 1_000;
+/** So many settled transactions stay, and shorter histories are kept whole. */
+const KEPT_MIN = 500;
+
+const NO_SNAPSHOT: Snapshot = { type: 'snapshot', zxid: 0, tree: emptyTree() };
+
+/** A server, its disk, and the snapshot that it would start from if all that is not settled were lost. */
+interface Member {
+  readonly server: Readonly<Server>;
+  readonly disk: Disk<unknown>;
+  readonly base: Snapshot;
+}
 
 const lastOf = ({ history }: Tree): Zxid => history.last()?.zxid ?? 0;
-const lastChecked = ({ durable: { log } }: Disk<unknown>, checked: number): Zxid =>
-  (log.at(Math.min(checked, log.length) - 1) as StoredRecord | undefined)?.record.zxid ?? 0;
+const zxidOfStored = ({ record }: StoredRecord): Zxid => record.zxid;
+const logOn = ({ durable }: Disk<unknown>) => durable.log as SharedLog<StoredRecord>;
 const snapshotsOn = ({ durable }: Disk<unknown>) => listsOf(durable.files).values as readonly Snapshot[];
-const isPartOf = (tree: Tree, chain: Chain): boolean =>
-  tree.history.length <= chain.length && areComparable(tree, chain);
 
 /** @returns A function that frees memory of one run, whenever it is called. It does nothing while a server is down, or after a violation. */
 export function forgetting<Expectation>(
   ids: readonly ProcessId[],
 ): (run: Run<ZabProcess, ZabVocabulary, Expectation>) => void {
-  let forgotten: Zxid = 0;
+  const agreeing = new WeakSet<Snapshot>();
+  const forgotten = { byChecks: 0, byServers: 0 };
   return (run) => {
     const { world } = run;
     const longest = run.knownOf(course)?.sequences.longest;
-    if (longest === undefined || longest.length < KEPT_MIN || run.breachCount > 0) return;
     const servers = ids.flatMap((id) => asServer(world.stateOf(id)) ?? []);
-    if (servers.length < ids.length || !servers.every(({ database }) => isPartOf(database.tree, longest)))
-      return;
-    const disks = ids.map((id) => world.diskOf(id));
+    if (longest === undefined || servers.length < ids.length || run.breachCount > 0) return;
+    const checks = run.ghostOf(restartEqualsMemory.name);
     const settled = Math.min(
-      ...servers.map(({ database }) => lastOf(database.tree)),
-      ...ids.map((id) =>
-        lastChecked(world.diskOf(id), checkedLength(run.ghostOf(restartEqualsMemory.name), id)),
+      ...servers.map((server) =>
+        lastCheckedOf(server, world.diskOf(server.id), checkedLength(checks, server.id)),
       ),
     );
-    const bases = disks.flatMap(
-      (disk) => newestSnapshot(snapshotsOn(disk).filter(({ zxid }) => zxid <= settled)) ?? [],
-    );
-    const before = Math.min(...bases.map(({ tree }) => lastOf(tree)));
-    if (
-      bases.length < ids.length ||
-      before <= forgotten ||
-      !bases.every(({ tree }) => isPartOf(tree, longest))
-    )
-      return;
-    forgotten = before;
-    for (const [index, { log, database }] of servers.entries()) {
-      const [disk, base] = [disks[index] as Disk<unknown>, bases[index] as Snapshot];
-      const first = firstNeeded(log, before);
-      for (const one of [log, disk.contents.log, disk.durable.log] as SharedLog<unknown>[])
-        one.forget(first - 1);
-      database.committedLog.records.forget(database.committedLog.start);
-      for (const snapshot of snapshotsOn(disk))
-        if (snapshot.zxid < base.zxid) forgetTree(snapshot);
-        else forgetRecords(snapshot.tree.history, before);
-      forgetRecords(database.tree.history, before);
+    const before = longest.at(linksUpTo(longest, settled) - KEPT_MIN)?.record.zxid ?? 0;
+    if (before <= forgotten.byChecks) return;
+    const members = servers.map((server): Member => {
+      const disk = world.diskOf(server.id);
+      const base = newestSnapshot(snapshotsOn(disk).filter(({ zxid }) => zxid <= settled)) ?? NO_SNAPSHOT;
+      return { server, disk, base };
+    });
+    for (const member of members) {
+      if (!hasAll(member, longest, settled) || !(agreeing.has(member.base) || baseAgrees(member))) return;
+      agreeing.add(member.base);
     }
+    forgotten.byChecks = before;
     run.forget(before);
+    const oldest = Math.min(...members.map(({ base }) => lastOf(base.tree)));
+    if (oldest <= forgotten.byServers) return;
+    forgotten.byServers = oldest;
+    for (const member of members) forgetBefore(member, oldest);
   };
+}
+
+/** @returns The last transaction that a server has applied and synced, and that the check of restarts has seen on its disk. */
+function lastCheckedOf({ database }: Readonly<Server>, disk: Disk<unknown>, checked: number): Zxid {
+  const log = logOn(disk);
+  return Math.min(lastOf(database.tree), log.at(Math.min(checked, log.length) - 1)?.record.zxid ?? 0);
+}
+
+/** @returns Whether its memory agrees with the longest sequence, and its log has as much between its snapshot and a zxid. */
+function hasAll({ server, disk, base }: Member, longest: Chain, zxid: Zxid): boolean {
+  const { tree } = server.database;
+  const log = logOn(disk);
+  const logged = countUpTo(log, zxid, zxidOfStored) - countUpTo(log, base.zxid, zxidOfStored);
+  return (
+    tree.history.length <= longest.length &&
+    areComparable(tree, longest) &&
+    base.tree.history.length + logged === linksUpTo(longest, zxid)
+  );
+}
+
+/** @returns Whether the history in its memory begins with that of its snapshot. */
+function baseAgrees({ server, base }: Member): boolean {
+  const { history, historyHash } = server.database.tree;
+  if (base.tree.history.length < history.start) return false;
+  let hash = base.tree.historyHash;
+  for (let index = base.tree.history.length; index < history.length; index++)
+    hash = extended(hash, history.at(index) as LogRecord);
+  return isSameHash(hash, historyHash);
+}
+
+function forgetBefore({ server: { log, database }, disk, base }: Member, zxid: Zxid): void {
+  const first = firstNeeded(log, zxid);
+  for (const one of [log, disk.contents.log, disk.durable.log]) one.forget(first - 1);
+  database.committedLog.records.forget(database.committedLog.start);
+  for (const snapshot of snapshotsOn(disk))
+    if (snapshot.zxid < base.zxid) forgetTree(snapshot);
+    else forgetRecords(snapshot.tree.history, zxid);
+  forgetRecords(database.tree.history, zxid);
 }

@@ -98,6 +98,15 @@ describe('a run that forgets', () => {
     expect(result.properties.find(({ name }) => name === 'nothing answered is lost')?.held).toBe(false);
   });
 
+  it.each([
+    ['SNAP', 'tooOld', 300],
+    ['DIFF', 'onDisk', 100_000],
+  ])('sends a %s to a server that has missed much', (mode, rule, snapCount) => {
+    const steps = [...first, { at: '4s', kill: 2 }, { ...first[1], at: '5s' }, { at: '8s', start: 2 }];
+    const { result } = compared({ ensemble: { ...ensemble, snapCount }, steps, until: '10s' });
+    expect([result.verdict, result.syncs.at(-1)]).toMatchObject(['passed', { mode, rule }]);
+  });
+
   it('does so on a standalone server', () => {
     const steps = [...first, { at: '4s', powerOff: 1, for: '100ms' }, { ...first[1], at: '5s' }];
     expect(compared({ ensemble: { ...ensemble, servers: 1 }, steps, until: '8s' }).forgotten).toBeGreaterThan(

@@ -165,7 +165,7 @@ export function onTruncated(
 function observeReplaced(self: Server, mode: 'SNAP' | 'TRUNC', before: Database, out: ZabOutbox): void {
   const { tree, lastProcessedZxid: zxid } = self.database;
   const [old, now] = [before.tree.history, tree.history];
-  let common = 0;
+  let common = Math.min(Math.max(old.start, now.start), old.length, now.length); // What is forgotten was the same.
   while (common < old.length && common < now.length && old.at(common)?.hash === now.at(common)?.hash)
     common++;
   out.observe({ kind: 'databaseReplaced', mode, zxid, before: old.length, after: now.length, common });

@@ -165,6 +165,23 @@ Where it cannot predict, it abstains, and the reply or event does not count as a
 | a client sets its watches again on a new connection | until the next reply, each event needs a watch and a change; persistent watches, and watches for a znode that came and went, may miss changes |
 | before 3.9.0, a client mixes kinds of watches on one path, or removes a persistent watch | predicts no more events for that client |
 
+## What a long run keeps
+
+\`run\`, \`check\` and \`runScenario\` forget old transactions, in the checks and in the servers. A transaction is settled once every server has applied it
+and would have it again after a power failure. Nothing goes back beyond that, so verdicts and digests do not change.
+
+| what is kept | how much |
+|---|---|
+| by the checks: transactions with their rows and acknowledgements | those that are not settled, and about 500 more |
+| by the servers: logs, histories and the trees of snapshots | from the oldest snapshot that one of them would start from: up to about \`snapCount\` transactions |
+| states of the reference server | the last 2,000 |
+| znodes, sessions, and a count of the writes to each path | all; [the size of a znode](evidence.md#speed) |
+| elections, synchronisations, outages and names of snapshots | all |
+
+Nothing more is forgotten while a server is down or has never started, or after a violation. A story keeps everything if it damages or loses a disk, has
+a fault of a client or a trigger, names a bug in \`variants\`, expects a \`log\`, or runs with properties of your own. So do searches, programs and the page.
+\`beginRun(scenario, { forgets: true })\` forgets, too: do not add faults to such a run, and do not continue an earlier fork of it.
+
 ## Situations
 
 These happen in some runs only. \`expect: { reached: [stepped down] }\` asks for one. A search for

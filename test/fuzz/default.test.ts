@@ -24,7 +24,7 @@ const chunkOf = (typed: Parameters<typeof fuzzSetting>[0], count: number) =>
   runChunk({ campaign: '1', from: 0, count, stop: newStop() }, subjectFor(typed));
 
 it('exercises every property, and violates none', async () => {
-  const { failures, fault, exercised = {} } = await chunkOf({}, isFull ? 1_000 : 120);
+  const { failures, fault, exercised = {} } = await chunkOf({}, isFull ? 1_000 : 220);
   expect({ failures, fault }).toEqual({ failures: [], fault: null });
   const idle = properties.filter(({ name, mood }) => mood !== 'sometimes' && !((exercised[name] ?? 0) > 0));
   expect(idle.map(({ name }) => name)).toEqual([]);

@@ -37,7 +37,12 @@ describe.each(Object.entries(servers))('the state of a server that is %s', (_rol
     const self = make();
     const copy = copyServer(self);
     expect(Object.keys(copy)).toEqual(Object.keys(self));
-    const inPlace = { contacts: [] }; // A server edits it, so each copy has its own.
+    const inPlace = { contacts: [], role: null }; // A server edits parts of them, so each copy has its own.
+    expect(copy.role).toEqual(self.role);
+    const [own, copied] = [self, copy].map(({ role }) =>
+      role.kind === 'leading' ? role.proposals.outstanding : role,
+    );
+    expect(own === copied).toBe(self.role.kind !== 'leading');
     expect(copy.contacts).toEqual(self.contacts);
     expect(copy.contacts).not.toBe(self.contacts);
     const shared = { ...self, ...inPlace };

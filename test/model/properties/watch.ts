@@ -182,7 +182,7 @@ export class Watch {
       tick: 0,
       tickSkip: true,
       handlers: [],
-      proposals: noProposals,
+      proposals: noProposals(),
     };
     return this;
   }

@@ -25,6 +25,8 @@ const corrections: readonly (readonly [RegExp, Correction])[] = [
     /^fuzz --json --profile network --search phases --servers 3 --runs 2 --shard 1\/2/,
     { hasOtherDigest: true },
   ],
+  // A leader's half tick falls into the writing of a configuration, and now waits for it.
+  [/^fuzz --json --profile reconfig --runs 2 /, { hasOtherDigest: true }],
   // It is continued to a harm, for which all servers start.
   [/^shrink buggy\.yaml --servers 4/, { types: { 'story.steps[].start': 'string' } }],
 ];

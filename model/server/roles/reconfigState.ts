@@ -36,14 +36,15 @@ export interface FileWrite {
   readonly membership: Membership;
 }
 
-/** The thread that waits for the configuration files, and what it does then. `delaysHalfTick`: the leader's loop waits for its lock. */
-export type Waiter = {
-  readonly delaysHalfTick?: true;
-} /** `delaysCommit`: an earlier proposal has got its quorum meanwhile. */ & (
+/** The thread that waits for the configuration files, and what it does then. */
+type WaitingThread =
+  /** `delaysCommit`: an earlier proposal has got its quorum meanwhile. */
   | { readonly kind: 'propose'; readonly record: LogRecord; readonly delaysCommit?: true }
   | { readonly kind: 'commit' | 'establish'; readonly designated: number }
-  | { readonly kind: 'learner' }
-);
+  | { readonly kind: 'learner' };
+
+/** `delaysHalfTick`: the leader's loop waits for the lock that the thread holds. */
+export type Waiter = WaitingThread & { readonly delaysHalfTick?: true };
 
 const NONE: readonly never[] = [];
 

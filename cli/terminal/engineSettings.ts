@@ -2,32 +2,33 @@
 
 type Setting = readonly [changed: string, original: string];
 
-const isNode20 = process.versions.node.startsWith('20.');
+const hasMaglev = Number.parseInt(process.versions.node, 10) >= 24;
 
-const optimiseLater: Setting = isNode20
-  ? [
-      '--interrupt-budget=400000 --max-inlined-bytecode-size-cumulative=200',
-      '--interrupt-budget=67584 --max-inlined-bytecode-size-cumulative=920',
-    ]
-  : ['--invocation-count-for-turbofan=60000', '--invocation-count-for-turbofan=3000'];
+const inlineLess: Setting = [
+  '--max-inlined-bytecode-size-cumulative=200',
+  '--max-inlined-bytecode-size-cumulative=920',
+];
+
+/** Only with Maglev, V8's cheaper compiler, which bridges the wait. */
+const optimiseLater: Setting = [
+  '--invocation-count-for-turbofan=60000',
+  '--invocation-count-for-turbofan=3000',
+];
 
 /** V8 would conclude from some long-lived objects that later ones from the same line live long, too. */
 const noPretenuring: Setting = ['--no-allocation-site-pretenuring', '--allocation-site-pretenuring'];
 
 const settings = {
   /** Half of the CPU time of a few thousand short runs would go to the compiler. */
-  shortRuns: [optimiseLater],
+  shortRuns: [hasMaglev ? optimiseLater : inlineLess],
   /** The heap would grow to four times what is in use. */
-  longRun: [
-    noPretenuring,
-    ['--heap-growing-percent=50', '--heap-growing-percent=0'],
-    ['--max-inlined-bytecode-size-cumulative=200', '--max-inlined-bytecode-size-cumulative=920'],
-  ],
+  longRun: [noPretenuring, ['--heap-growing-percent=50', '--heap-growing-percent=0'], inlineLess],
   /** While the search goes deeper, all worlds are kept. */
   exploration: [noPretenuring],
 } as const satisfies Record<string, readonly Setting[]>;
 
 let isOwnProcess = false;
+const applied = new Set<keyof typeof settings>();
 
 /** Says that the process runs the command and nothing else. */
 export function claimProcess(): void {
@@ -36,7 +37,8 @@ export function claimProcess(): void {
 
 /** Code that is loaded after this cannot use its cache, so call it as late as possible. */
 export async function tuneEngine(work: keyof typeof settings): Promise<void> {
-  if (!isOwnProcess) return;
+  if (!isOwnProcess || applied.has(work)) return;
+  applied.add(work);
   const { setFlagsFromString } = await import('node:v8');
   for (const [changed] of settings[work]) setFlagsFromString(changed);
   // The launcher writes its cache at the exit, and V8 accepts that only with the same settings.

@@ -6,7 +6,7 @@
  */
 import { listsOf } from '../../sim/disk/entries.ts';
 import type { Disk, ProcessId, Run, SharedLog } from '../../sim/index.ts';
-import { newestSnapshot, type Snapshot, type StoredRecord } from '../server/database/database.ts';
+import { byZxid, newestSnapshot, type Snapshot, type StoredRecord } from '../server/database/database.ts';
 import { firstNeeded, forgetTree } from '../server/database/forget.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import { emptyTree, extended, isSameHash, type Tree } from '../server/database/tree.ts';
@@ -55,7 +55,8 @@ export function forgetting<Expectation>(
     if (before <= forgotten.byChecks) return;
     const members = servers.map((server): Member => {
       const disk = world.diskOf(server.id);
-      const base = newestSnapshot(snapshotsOn(disk).filter(({ zxid }) => zxid <= settled)) ?? NO_SNAPSHOT;
+      const old = snapshotsOn(disk).filter(({ zxid }) => zxid <= settled);
+      const base = newestSnapshot(old.sort(byZxid)) ?? NO_SNAPSHOT;
       return { server, disk, base };
     });
     for (const member of members) {

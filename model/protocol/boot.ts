@@ -7,6 +7,7 @@ import type { DiskContents, SharedLog } from '../../sim/index.ts';
 import { listsOf } from '../../sim/disk/entries.ts';
 import type { EnsembleServer, StartArgument } from '../configuration/configuration.ts';
 import {
+  byZxid,
   emptyDatabase,
   fromSnapshot,
   refusedInReplay,
@@ -244,7 +245,7 @@ function readSnapshots(disk: DiskContents<ZabStored>): readonly Snapshot[] {
     isSorted &&= newestZxid(snapshots) <= value.zxid;
     snapshots.push(value);
   }
-  return isSorted ? snapshots : snapshots.sort((a, b) => a.zxid - b.zxid);
+  return isSorted ? snapshots : snapshots.sort(byZxid);
 }
 
 const newestZxid = (oldestFirst: readonly Snapshot[]): Zxid =>

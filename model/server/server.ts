@@ -187,7 +187,7 @@ export interface Server {
   acceptedEpoch: number; //             f.p, durable
   currentEpoch: number; //              f.a, durable
   log: SharedLog<StoredRecord>; //      h_f, as written to the file; durable once synced
-  snapshots: readonly Snapshot[]; //    as written to their files, in the order of writing
+  snapshots: readonly Snapshot[]; //    as written to their files, in the order of their zxids
   /** Volatile, as all that follows. Kept over an election. */
   database: Database;
   /** The database was empty at the start, and nothing says that this is right (ZOOKEEPER-261). */

@@ -92,12 +92,10 @@ export const withLastProcessed = (database: Database, zxid: Zxid): Database => (
   committedLog: database.committedLog,
 });
 
-/** @returns The newest snapshot of which the disk has all, or null. */
-export function newestSnapshot(snapshots: readonly Snapshot[]): Snapshot | null {
-  let newest: Snapshot | null = null;
-  for (const snapshot of snapshots) if (newest === null || snapshot.zxid >= newest.zxid) newest = snapshot;
-  return newest;
-}
+export const byZxid = (a: Snapshot, b: Snapshot): number => a.zxid - b.zxid;
+
+/** @param snapshots - In the order of their zxids. */
+export const newestSnapshot = (snapshots: readonly Snapshot[]): Snapshot | null => snapshots.at(-1) ?? null;
 
 /**
  * @returns The database as a boot rebuilds it: the newest snapshot, then the log after it, committed or not.

@@ -27,7 +27,9 @@ export function saveSnapshot(
 }
 
 function keep(self: Server, snapshot: Snapshot): void {
-  self.snapshots = [...self.snapshots.filter(({ zxid }) => zxid !== snapshot.zxid), snapshot];
+  const { snapshots } = self;
+  const place = snapshots.findLastIndex(({ zxid }) => zxid < snapshot.zxid) + 1;
+  self.snapshots = snapshots.toSpliced(place, snapshots[place]?.zxid === snapshot.zxid ? 1 : 0, snapshot);
 }
 
 /** @returns The ticket of the rest of a snapshot, where znodes have changed since it was begun; null: it is complete. */

@@ -29,15 +29,28 @@ const watchers = (length: number) =>
     15,
   );
 
+const watchersApart = (length: number) =>
+  storyOf(
+    Array.from({ length }, (_, client) => [
+      { at: '1s', create: { path: `/a${client}` } },
+      { at: '2s', watch: { path: `/a${client}`, by: `c${client}` } },
+      { every: '200ms', from: '3s', times: 50, set: { path: `/a${client}`, data: 'v' } },
+    ]).flat(),
+    15,
+  );
+
 function tenTimes(what: string, story: typeof restarts, size: number): Row {
-  const subject = (of: number): Subject => ({
-    count: 1,
+  const subject = (of: number, count: number): Subject => ({
+    count,
     prepare() {
       const scenario = story(of);
-      return () => void runScenario(scenario);
+      return () => {
+        for (let played = 0; played < count; played++) runScenario(scenario);
+      };
     },
   });
-  const { small, large } = measureInTurns({ small: subject(size), large: subject(10 * size) }, ROUNDS);
+  // Both take about as long, so the compiler weighs the same in both.
+  const { small, large } = measureInTurns({ small: subject(size, 10), large: subject(10 * size, 1) }, ROUNDS);
   return row(
     `${(10 * size).toLocaleString('en')} ${what}, against a tenth`,
     '×',
@@ -50,6 +63,7 @@ export const growthOfStories = (): readonly Row[] => [
   tenTimes('restarts of the leader', restarts, 400),
   tenTimes('writes under way', underWay, 1_000),
   tenTimes('watchers of a znode', watchers, 25),
+  tenTimes('watchers, each of its own znode', watchersApart, 25),
 ];
 
 /** Frequent snapshots keep the share of what is not yet forgotten small. @returns Bytes for each write of the last 100,000. */

@@ -31,9 +31,10 @@ import { judgeExpiry, judgeProposal, judgeReadOnly, type Refusing } from './refu
 import { permits, READ } from './reference/permissions.ts';
 import { indexAfter, type Step, stepAt } from './reference/order.ts';
 import { type Judgement, judgeAuth, judgeRead, judgeWrite } from './reference/replies.ts';
-import { isOrdinary } from './reference/state.ts';
+import { isOrdinary, parentOf } from './reference/state.ts';
 import {
   advanced,
+  isUnconcerned,
   type Judged,
   judgeSecrecy,
   newWatcher,
@@ -158,16 +159,32 @@ function onOrdering(known: Predictions, seen: SeenObservation, states: ProcessSt
       );
   }
   if (known.isBroken || (committedZxid === before && known.modesCoexist === modesCoexist)) return;
+  const paths: string[] = [];
   for (let index = indexAfter(steps, before); index < steps.length; index++) {
     const { zxid, record, changes, isOvertaken } = steps.at(index) as Step;
     if (zxid > committedZxid) break;
     if (isOvertaken) latest.order = { rows: [seen.row], values: { server: seen.process, zxid } };
     else if (record?.txn.type === 'service' && record.cxid !== 0 && changes.length > 0) latest.order ??= HELD;
+    if (watching.length > 0) for (const { path } of changes) addWithParents(paths, path);
   }
+  if (watching.length === 0) return;
+  const oldestZxid = steps.at(0)?.zxid ?? 0;
+  const isAllKnown =
+    known.modesCoexist === modesCoexist &&
+    stepAt(steps, before) !== null &&
+    stepAt(steps, committedZxid) !== null;
   for (let place = 0; place < watching.length; place++) {
     const one = watching[place] as Watching;
-    const watcher = one.watcher === null ? null : advanced(one.watcher, known);
+    if (one.watcher === null || (isAllKnown && isUnconcerned(one.watcher, paths, oldestZxid))) continue;
+    const watcher = advanced(one.watcher, known, before);
     if (watcher !== one.watcher) watching[place] = withWatcher(one, watcher, Math.min(one.dueUs, seen.atUs));
+  }
+}
+
+function addWithParents(paths: string[], path: string): void {
+  for (let above = path; ; above = parentOf(above)) {
+    paths.push(above);
+    if (above === '/') return;
   }
 }
 

@@ -12,6 +12,30 @@ function canReceive(caller: Caller, quiet: Readonly<QuietTail>, states: ProcessS
   return connectedUs !== null && (id < 0 || connectedUs > quiet.sinceUs) && isNear(caller, quiet, states);
 }
 
+type Watching = Predictions['watching'][number];
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+const deadlineOf = ({ dueUs }: Watching, quiet: Readonly<QuietTail>): number =>
+  Math.max(dueUs, quiet.sinceUs) + 2 * quiet.boundUs;
+
+/** @param earliestUs - No deadline is earlier. */
+function longestWaiting(
+  watching: readonly Watching[],
+  quiet: Readonly<QuietTail>,
+  earliestUs: number,
+): Watching | null {
+  let first: Watching | null = null;
+  let dueUs = NEVER;
+  for (const one of watching) {
+    if (one.dueUs >= dueUs) continue;
+    first = one;
+    dueUs = one.dueUs;
+    if (deadlineOf(one, quiet) <= earliestUs) break;
+  }
+  return first;
+}
+
 /** Also for a client that sends nothing but pings. `events match the reference` notices a missing event only at the next reply. */
 export const watchFires = {
   name: 'a watch fires',
@@ -23,23 +47,27 @@ export const watchFires = {
   violatedBy: ['watch-gap'],
   check: check<{ deadlineUs: number }, Predictions, QuietTail>({
     watches: [...DISTURBING, ...OF_SESSIONS, 'command', 'relayClosed', 'delivered', 'phaseChanged'],
-    init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
+    init: () => ({ deadlineUs: NEVER }),
     copy: ({ deadlineUs }) => ({ deadlineUs }),
     knows: predictions,
     alsoKnows: quietTail,
     observe(ghost, { kind }, states, { watching, view }, quiet) {
-      const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
+      const wasOwed = ghost.deadlineUs !== NEVER;
       if (!wasOwed && watching.length === 0) return null;
       const isReceived = (kind === 'watchFired' || kind === 'relayed') && view.latest[0]?.kind === 'notified';
       // An event that arrives makes no deadline earlier, so the search ends at a client that still has the same one.
       const earliestUs = wasOwed && isReceived ? ghost.deadlineUs : 0;
-      let deadlineUs = Number.POSITIVE_INFINITY;
-      for (let place = 0; place < watching.length && deadlineUs > earliestUs; place++) {
-        const { caller, dueUs } = watching[place] as (typeof watching)[number];
-        const ownUs = Math.max(dueUs, quiet.sinceUs) + 2 * quiet.boundUs;
-        if (ownUs < deadlineUs && canReceive(caller, quiet, states)) deadlineUs = ownUs;
-      }
-      ghost.deadlineUs = deadlineUs;
+      const first = longestWaiting(watching, quiet, earliestUs);
+      // Tuned: `canReceive` is slow, and nearly always true.
+      const owed =
+        first === null || canReceive(first.caller, quiet, states)
+          ? first
+          : longestWaiting(
+              watching.filter(({ caller, dueUs }) => dueUs < NEVER && canReceive(caller, quiet, states)),
+              quiet,
+              earliestUs,
+            );
+      ghost.deadlineUs = owed === null ? NEVER : deadlineOf(owed, quiet);
       return wasOwed && isReceived ? HELD : null;
     },
     deadlineUs: ({ deadlineUs }) => deadlineUs,

@@ -42,7 +42,7 @@ export interface Watcher {
   readonly watches: Watches;
   /** The zxid of its last reply. */
   readonly seen: number;
-  /** All events up to this zxid have been received, except for those in `due`, which have this zxid. */
+  /** All events up to this zxid have been received, except for those in `due`, which have this zxid. Or `ALL_COMMITTED`. */
   readonly checked: number;
   readonly due: readonly Change[];
   /** How many replies come until its watches are known to be set again. */
@@ -57,6 +57,9 @@ export interface Watcher {
 
 /** A watcher of null: its events are no longer predicted. */
 export type Judged = readonly [watcher: Watcher | null, judgement: Judgement];
+
+/** No event is due. The watcher then stays as it is while commits do not concern it. */
+const ALL_COMMITTED = -1;
 
 const UNKNOWN: Judged = [null, null];
 
@@ -85,12 +88,30 @@ export function judgeSecrecy(steps: Steps, event: WatchEvent, asker: Asker | nul
   return isSecret ? { expected: 'no event', got: textOf(event) } : null;
 }
 
-/** @returns The watcher with the events that it must receive next, of what is committed. */
+/**
+ * @param paths - Of the znodes that a commit has changed, and of all above them.
+ * @param oldestZxid - Of the steps that are kept.
+ * @returns Whether `advanced` would change nothing.
+ */
+export function isUnconcerned(watcher: Watcher, paths: readonly string[], oldestZxid: number): boolean {
+  const { watches, checked, due, resuming } = watcher;
+  if (resuming > 0) return false;
+  if (checked !== ALL_COMMITTED) return due.length > 0 && checked >= oldestZxid;
+  for (const path of paths) if (kindsAt(watches, path) !== 0) return false;
+  return true;
+}
+
+/**
+ * @param before - What was committed before this row.
+ * @returns The watcher with the events that it must receive next, of what is committed.
+ */
 export function advanced(
   watcher: Watcher,
   { steps, committedZxid, modesCoexist }: Committed,
+  before = committedZxid,
 ): Watcher | null {
-  const { watches, seen, checked, resuming } = watcher;
+  const { watches, seen, resuming } = watcher;
+  const checked = watcher.checked === ALL_COMMITTED ? before : watcher.checked;
   const last = stepAt(steps, committedZxid);
   if (last === null || (watcher.mixesModes && !modesCoexist)) return null;
   if (watches.size === 0) return watcher.due.length === 0 ? watcher : { ...watcher, due: [] };
@@ -105,10 +126,10 @@ export function advanced(
     if (due.some((one) => mayHear(one, watcher.asker) !== true)) return null;
     if (due.length > 0) return withDue(watcher, zxid, due);
   }
-  return committedZxid > checked ? withDue(watcher, committedZxid, watcher.due) : watcher;
+  return withDue(watcher, checked > committedZxid ? checked : ALL_COMMITTED, watcher.due);
 }
 
-/** Tuned: this runs for each client at each commit, and a spread is several times slower than a literal. */
+/** Tuned: this runs for each event, and a spread is several times slower than a literal. */
 function withDue(watcher: Watcher, checked: number, due: readonly Change[]): Watcher {
   const { watches, seen, resuming, deletedTwice, mixesModes, asker } = watcher;
   return { watches, seen, checked, due, resuming, deletedTwice, mixesModes, asker };

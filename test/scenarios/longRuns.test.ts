@@ -122,3 +122,21 @@ describe('a run that forgets', () => {
     expect(played({ ensemble, steps: [...first, step], until: '5s' }, true).forgotten).toBe(0);
   });
 });
+
+it('judges each event of many watchers, of which a commit concerns only some', () => {
+  const trees = ['/a', '/b', '/c', '/d'];
+  const steps = trees.flatMap((top, index) => [
+    { at: '1s', create: { path: top } },
+    { at: '1.1s', create: { path: `${top}/x` } },
+    { at: '1.2s', create: { path: `${top}/x/y` } },
+    { at: '2s', watch: { path: top, below: true, by: `above${index}` } },
+    { at: '2s', watch: { path: `${top}/x/y`, by: `own${index}` } },
+    { at: '2s', children: { path: `${top}/x`, watch: true, by: `parent${index}` } },
+    { every: '100ms', from: `${3_000 + 20 * index}ms`, times: 10, set: { path: `${top}/x/y`, data: 'v' } },
+    { at: '5s', delete: { path: `${top}/x/y` } },
+  ]);
+  const story = { ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }, ...steps], until: '6s' };
+  const { verdict, properties } = played(story, true).result;
+  const cases = properties.find(({ name }) => name === 'a watch fires')?.exercised;
+  expect([verdict, cases]).toEqual(['passed', trees.length * (11 + 11 + 1)]);
+});

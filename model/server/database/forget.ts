@@ -18,11 +18,10 @@ export function forgetOld({ log, snapshots, database }: Readonly<Server>): void 
   const { tree, committedLog } = database;
   committedLog.records.forget(committedLog.start);
   tree.history.forget(tree.history.length - HISTORY_KEPT);
-  const newestFirst = snapshots.toSorted((a, b) => b.zxid - a.zxid);
-  const oldestKept = newestFirst[SNAPSHOTS_KEPT - 1];
+  const oldestKept = snapshots.at(-SNAPSHOTS_KEPT);
   if (oldestKept === undefined) return;
   log.forget(beginOfFiles(log, oldestKept.zxid, 2));
-  newestFirst.slice(SNAPSHOTS_KEPT).forEach(forgetTree);
+  snapshots.slice(0, -SNAPSHOTS_KEPT).forEach(forgetTree);
 }
 
 const NO_TREE = emptyTree();

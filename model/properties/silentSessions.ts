@@ -117,7 +117,7 @@ function setDeadline(
   for (const { session, timeoutMs, activeUs } of ghost.sessions) {
     const waitMs = 2 * timeoutMs + (initLimit + syncLimit + 1) * tickTime;
     const deadlineUs = Math.max(activeUs, quiet.sinceUs, ghost.changedUs) + waitMs * 1_000;
-    if (deadlineUs >= ghost.deadlineUs || pinging.includes(session)) continue;
+    if (deadlineUs >= ghost.deadlineUs || pinging.has(session)) continue;
     ghost.first = session;
     ghost.deadlineUs = deadlineUs;
   }
@@ -133,14 +133,14 @@ function leaderOf(
 }
 
 /** @returns The sessions of clients of a story that run and can reach a server. */
-function pingingSessions(states: ProcessStates<ZabProcess>): readonly string[] {
-  const sessions: string[] = [];
+function pingingSessions(states: ProcessStates<ZabProcess>): ReadonlySet<string> {
+  const sessions = new Set<string>();
   for (const id of states.ids) {
     const client = states.stateOf(id);
     if (client?.kind !== 'client' || states.isPaused(id)) continue;
     const session = client.handle?.session?.id;
     if (session !== undefined && client.servers.some((server) => states.isLinked(id, server)))
-      sessions.push(session);
+      sessions.add(session);
   }
   return sessions;
 }

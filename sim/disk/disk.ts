@@ -134,16 +134,20 @@ export function writtenBack<Stored>(disk: Disk<Stored>, nowUs: number): Disk<Sto
 }
 
 function writeBack<Stored>(disk: Disk<Stored>, untilUs: number): Disk<Stored> {
-  const isOld = ({ atUs }: UnsyncedOperation<Stored>): boolean => atUs <= untilUs;
-  const operations = disk.unsynced.toJSON();
-  const left = operations.filter((operation) => !isOld(operation));
-  return {
-    contents: disk.contents,
-    durable: operations.filter(isOld).reduce(applyOperation, disk.durable),
-    unsynced: Backlog.from(left),
-    hasNeverSynced: left.some(({ isNeverSynced }) => isNeverSynced),
-    condition: disk.condition,
-  };
+  const { contents, condition } = disk;
+  let { durable, unsynced, hasNeverSynced } = disk;
+  let tookNeverSynced = false;
+  for (
+    let oldest = unsynced.first();
+    oldest !== undefined && oldest.atUs <= untilUs;
+    oldest = unsynced.first()
+  ) {
+    durable = applyOperation(durable, oldest);
+    tookNeverSynced ||= oldest.isNeverSynced;
+    unsynced = unsynced.rest();
+  }
+  if (tookNeverSynced) hasNeverSynced = unsynced.toJSON().some(({ isNeverSynced }) => isNeverSynced);
+  return { contents, durable, unsynced, hasNeverSynced, condition };
 }
 
 /** @returns The disk as if the operation with this ticket, and all after it, had never been asked for. */

@@ -1,5 +1,5 @@
 /** Work for a disk: what it changes at once, whether it fails, and when it completes. */
-import { applyToDisk, withCondition, withoutOperationsFrom } from './disk.ts';
+import { applyToDisk, withCondition, withoutOperationsFrom, writtenBack } from './disk.ts';
 import type { DiskOperationKind, Ticket, UnsyncedOperation } from './operation.ts';
 import { conditionAfter, failsNow, HEALTHY } from './diskCondition.ts';
 import { EVENT } from '../kernel/event.ts';
@@ -19,6 +19,8 @@ export function changeDisk(
   value: unknown,
   manner?: 'neverSynced' | 'byRename',
 ): void {
+  // Without syncs the list would only grow. While the disk is busy, an old operation may still be abandoned.
+  if (process.diskBusyUntilUs <= world.nowUs) process.disk = writtenBack(process.disk, world.nowUs);
   const failed = countFailure(process, kind);
   if (!failed)
     process.disk = applyToDisk(process.disk, {

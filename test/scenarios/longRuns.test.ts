@@ -123,6 +123,33 @@ describe('a run that forgets', () => {
   });
 });
 
+it('a disk without syncs keeps only the operations of the last 30 s', () => {
+  const write = { every: '1s', from: '1s', times: 90, write: { path: '/a', value: '0' } };
+  const steps = [{ at: '0s', start: 'all' }, write];
+  const story = { zablab: 2, ensemble: { servers: 1, forceSync: false }, steps, until: '91s' };
+  const run = beginRun(resolveScenario(story as Scenario));
+  run.advance(91_000_000);
+  const { unsynced, durable } = run.world.namedProcess(1).disk;
+  expect([unsynced.first()?.atUs > 59_000_000, durable.log.length > 50]).toEqual([true, true]);
+});
+
+it.each([
+  [[], 'passed'],
+  [['watch-fires-again'], 'failed'],
+])('judges the events of a client that returns after many writes: %j', (variants, verdict) => {
+  const steps = [
+    { at: '0s', start: 'all' },
+    { at: '1s', create: { path: '/b', through: 3 } },
+    { at: '1.5s', get: { path: '/b', watch: true, by: 'idle', through: 1 } },
+    { at: '2s', write: { path: '/a', value: '0', count: WRITES, window: 50, through: 3 } },
+    { at: '5s', kill: 1 },
+    { every: '100ms', from: '9s', times: 2, set: { path: '/b', data: 'x' } },
+  ];
+  const { result } = played({ ensemble: { servers: 3, variants }, steps, until: '10s' }, true);
+  const cases = result.properties.find(({ name }) => name === 'events match the reference')?.exercised;
+  expect([result.verdict, cases > 0]).toEqual([verdict, true]);
+});
+
 it('judges each event of many watchers, of which a commit concerns only some', () => {
   const trees = ['/a', '/b', '/c', '/d'];
   const steps = trees.flatMap((top, index) => [

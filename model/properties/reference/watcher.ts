@@ -115,7 +115,9 @@ export function advanced(
   const last = stepAt(steps, committedZxid);
   if (last === null || (watcher.mixesModes && !modesCoexist)) return null;
   if (watches.size === 0) return watcher.due.length === 0 ? watcher : { ...watcher, due: [] };
-  if (stepAt(steps, resuming > 0 ? seen : checked) === null) return null;
+  const isKnown =
+    resuming > 0 ? stepAt(steps, seen) !== null || isTooOld(steps, seen) : stepAt(steps, checked) !== null;
+  if (!isKnown) return null;
   if (resuming > 0) return last.state.isRestricted ? null : withDue(watcher, checked, missed(watcher, last));
   if (watcher.due.length > 0) return watcher;
   for (let index = indexAfter(steps, checked); index < steps.length; index++) {
@@ -128,6 +130,9 @@ export function advanced(
   }
   return withDue(watcher, checked > committedZxid ? checked : ALL_COMMITTED, watcher.due);
 }
+
+/** Whether the step of a zxid is no longer kept. */
+const isTooOld = (steps: Steps, zxid: number): boolean => zxid < (steps.at(0)?.zxid ?? 0);
 
 /** Tuned: this runs for each event, and a spread is several times slower than a literal. */
 function withDue(watcher: Watcher, checked: number, due: readonly Change[]): Watcher {
@@ -196,12 +201,13 @@ function onResumingEvent(watcher: Watcher, event: WatchEvent, committed: Committ
   return [advanced(next, committed), 'held'];
 }
 
-/** @returns Whether some state since the client's last reply gives a reason for an event. */
+/** @returns Whether some state since the client's last reply gives a reason for an event, or may have given one. */
 function hasHappened(
   { watches, seen }: Watcher,
   event: Change,
   { steps, committedZxid }: Committed,
 ): boolean {
+  if (isTooOld(steps, seen)) return true;
   const kinds = kindsAt(watches, event.path);
   const end = indexAfter(steps, committedZxid);
   for (let index = Math.max(0, indexAfter(steps, seen) - 1); index < end; index++) {

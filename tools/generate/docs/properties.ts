@@ -161,14 +161,16 @@ Where it cannot predict, it abstains, and the reply or event does not count as a
 | disks have transactions before the run | starts from the history of the first leader |
 | servers disagree about the order, or a committed write is lost | predicts nothing more; other properties report this |
 | a server is read-only, or more than 2,000 transactions behind | predicts of its replies only that a read-only server refuses writes, and no more events for that client |
+| a client has not received an event 2,000 transactions later, for example because it is paused | predicts no more events for that client |
 | a watch meets a znode that its client may not read, or is set again after an ACL has hidden any znode | predicts no more events for that client, and checks that none shows what it may not read |
-| a client sets its watches again on a new connection | until the next reply, each event needs a watch and a change; persistent watches, and watches for a znode that came and went, may miss changes |
+| a client sets its watches again on a new connection | until the next reply, each event needs a watch and, unless its last reply is 2,000 transactions old, a change; persistent watches, and watches for a znode that came and went, may miss changes |
 | before 3.9.0, a client mixes kinds of watches on one path, or removes a persistent watch | predicts no more events for that client |
 
 ## What a long run keeps
 
 \`run\`, \`check\` and \`runScenario\` forget old transactions, in the checks and in the servers. A transaction is settled once every server has applied it
-and would have it again after a power failure. Nothing goes back beyond that, so verdicts and digests do not change.
+and would have it again after a power failure. With \`forceSync: false\` that takes 30 s.
+Nothing goes back beyond that, so verdicts and digests do not change.
 
 | what is kept | how much |
 |---|---|
@@ -178,7 +180,7 @@ and would have it again after a power failure. Nothing goes back beyond that, so
 | znodes, sessions, and a count of the writes to each path | all; [the size of a znode](evidence.md#speed) |
 | elections, synchronisations, outages and names of snapshots | all |
 
-Nothing more is forgotten while a server is down or has never started, or after a violation. A story keeps everything if it damages or loses a disk, has
+Nothing more is forgotten while a server is down or has never started, even if it is no member, or after a violation. A story keeps everything if it damages or loses a disk, has
 a fault of a client or a trigger, names a bug in \`variants\`, expects a \`log\`, or runs with properties of your own. So do searches, programs and the page.
 \`beginRun(scenario, { forgets: true })\` forgets, too: do not add faults to such a run, and do not continue an earlier fork of it.
 

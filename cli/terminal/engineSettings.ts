@@ -18,11 +18,16 @@ const optimiseLater: Setting = [
 /** V8 would conclude from some long-lived objects that later ones from the same line live long, too. */
 const noPretenuring: Setting = ['--no-allocation-site-pretenuring', '--allocation-site-pretenuring'];
 
+/** The heap would grow to four times what is in use. */
+const smallHeap: Setting = ['--heap-growing-percent=100', '--heap-growing-percent=0'];
+
+/** So few young objects survive that further threads only add CPU time. */
+const oneScavenger: Setting = ['--no-parallel-scavenge', '--parallel-scavenge'];
+
 const settings = {
   /** Half of the CPU time of a few thousand short runs would go to the compiler. */
   shortRuns: [hasMaglev ? optimiseLater : inlineLess],
-  /** The heap would grow to four times what is in use. */
-  longRun: [noPretenuring, ['--heap-growing-percent=50', '--heap-growing-percent=0'], inlineLess],
+  longRun: [noPretenuring, smallHeap, oneScavenger, inlineLess],
   /** While the search goes deeper, all worlds are kept. */
   exploration: [noPretenuring],
 } as const satisfies Record<string, readonly Setting[]>;

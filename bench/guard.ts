@@ -4,21 +4,21 @@
  */
 import pc from 'picocolors';
 import { fuzzCase, seedOfCase } from '../scenarios/index.ts';
-import { measureInTurns, ratios, spreadOf, type Subject } from './measure.ts';
+import { measureInTurns, type Subject } from './measure.ts';
 import { busyRun, ensembleRun, leadingProcess } from './workloads/ensemble.ts';
 import { passingLatency, passingWorld } from './workloads/passing.ts';
 import { yardstick } from './yardstick.ts';
 
 /**
- * How many events of a bare heap loop take as long as one of each, as this program printed it on an Intel Xeon. Write new
+ * How many events of a bare heap loop take as long as one of each, as this program printed it on an AMD EPYC with Node 20. Write new
  * values here when a change is meant to move them.
  */
 const RECORDED = {
-  kernel: 2.6,
-  broadcast: 10.9,
-  idle: 57,
-  leaderReplaced: 2_900,
-  randomRuns: 82_000,
+  kernel: 3.1,
+  broadcast: 25,
+  idle: 87,
+  leaderReplaced: 5_400,
+  randomRuns: 150_000,
 };
 
 type Name = keyof typeof RECORDED;
@@ -31,11 +31,10 @@ const TITLES: Readonly<Record<Name, string>> = {
   randomRuns: 'a random run of the profile everything',
 };
 
-/** From this multiple of the recorded value on a row is marked. Rounds on a busy machine differ by a fifth. */
-const SLOW = 1.5;
-/** Rounds that only warm up, beside the first. Until then the compiler's threads add to the CPU time of each row. */
-const COLD_ROUNDS = 8;
-const ROUNDS = 17;
+/** From this multiple of the recorded value on a row is marked, so that a loss of a fifth is. */
+const SLOW = 1.15;
+/** The fastest round counts: neighbours and the compiler only ever add time, and to the bare loop less than to the others. */
+const ROUNDS = 50;
 const PENDING = 100;
 const WIDTH = 10;
 
@@ -93,10 +92,10 @@ const rates = measureInTurns(
 console.log(pc.bold('Speed: how many events of a bare loop take as long'));
 console.log(`${'now'.padStart(WIDTH)}${'recorded'.padStart(WIDTH)}`);
 for (const [name, title] of Object.entries(TITLES) as [Name, string][]) {
-  const { median } = spreadOf(ratios(rates.bare, rates[name]).slice(COLD_ROUNDS));
+  const now = Math.max(...rates.bare) / Math.max(...rates[name]);
   const recorded = RECORDED[name];
-  const note = median > SLOW * recorded ? pc.yellow('  slower: see npm run bench') : '';
-  console.log(`${text(median)}${text(recorded)}  ${title}${note}`);
+  const note = now > SLOW * recorded ? pc.yellow('  slower: see npm run bench') : '';
+  console.log(`${text(now)}${text(recorded)}  ${title}${note}`);
 }
 
 function text(events: number): string {

@@ -127,10 +127,11 @@ it('a disk without syncs keeps only the operations of the last 30 s', () => {
   const write = { every: '1s', from: '1s', times: 90, write: { path: '/a', value: '0' } };
   const steps = [{ at: '0s', start: 'all' }, write];
   const story = { zablab: 2, ensemble: { servers: 1, forceSync: false }, steps, until: '91s' };
-  const run = beginRun(resolveScenario(story as Scenario));
+  const run = beginRun(resolveScenario(story));
   run.advance(91_000_000);
-  const { unsynced, durable } = run.world.namedProcess(1).disk;
-  expect([unsynced.first()?.atUs > 59_000_000, durable.log.length > 50]).toEqual([true, true]);
+  // `diskOf` would write back by itself.
+  const { unsynced, durable } = run.world['namedProcess'](1).disk;
+  expect([(unsynced.first()?.atUs ?? 0) > 59_000_000, durable.log.length > 50]).toEqual([true, true]);
 });
 
 it.each([
@@ -147,7 +148,7 @@ it.each([
   ];
   const { result } = played({ ensemble: { servers: 3, variants }, steps, until: '10s' }, true);
   const cases = result.properties.find(({ name }) => name === 'events match the reference')?.exercised;
-  expect([result.verdict, cases > 0]).toEqual([verdict, true]);
+  expect([result.verdict, (cases ?? 0) > 0]).toEqual([verdict, true]);
 });
 
 it('judges each event of many watchers, of which a commit concerns only some', () => {

@@ -31,8 +31,8 @@ const TITLES: Readonly<Record<Name, string>> = {
   randomRuns: 'a random run of the profile everything',
 };
 
-/** From this multiple of the recorded value on a row is marked, so that a loss of a fifth is. */
-const SLOW = 1.15;
+/** From this multiple of the recorded value on a row is marked. Runs differ by up to a tenth, and a loss of a fifth must show. */
+const SLOW = 1.12;
 /** The fastest round counts: neighbours and the compiler only ever add time, and to the bare loop less than to the others. */
 const ROUNDS = 50;
 const PENDING = 100;

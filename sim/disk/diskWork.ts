@@ -8,6 +8,9 @@ import type { Process } from '../kernel/process.ts';
 import type { DiskProfile } from '../kernel/worldSetting.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 
+/** So many unsynced operations stay, however old: `explore` tells states apart by them, and not by the time. */
+const SHORT_LIST = 64;
+
 /** What fails has no effect: it is not visible either. */
 export function changeDisk(
   world: AnyWorld,
@@ -20,7 +23,8 @@ export function changeDisk(
   manner?: 'neverSynced' | 'byRename',
 ): void {
   // Without syncs the list would only grow. While the disk is busy, an old operation may still be abandoned.
-  if (process.diskBusyUntilUs <= world.nowUs) process.disk = writtenBack(process.disk, world.nowUs);
+  if (process.disk.unsynced.length > SHORT_LIST && process.diskBusyUntilUs <= world.nowUs)
+    process.disk = writtenBack(process.disk, world.nowUs);
   const failed = countFailure(process, kind);
   if (!failed)
     process.disk = applyToDisk(process.disk, {

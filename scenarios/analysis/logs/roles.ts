@@ -214,9 +214,14 @@ function describeLearner(
       ['connected', 'disconnected', 'cannotConnect'].includes(kind) && known.idsByHost.has(word),
   );
   const named = naming.findLast(({ at }) => at <= (stint.served?.at ?? at)) ?? naming[0];
+  // A release that logs its phases also logs its connection. Where that line is missing, later votes may be, too.
+  const mayLackVotes =
+    vote?.word === 'LOOKING' && stint.served?.kind === 'serving' && first(stint, 'connected') === undefined;
   // A session alone may have been opened under a later leader.
   const isVoteValid =
-    stint.served?.kind !== 'session' && (stint.served?.kind !== 'disconnected' || isSince(stint));
+    !mayLackVotes &&
+    stint.served?.kind !== 'session' &&
+    (stint.served?.kind !== 'disconnected' || isSince(stint));
   const leader = known.idsByHost.get(named?.word ?? '') ?? (isVoteValid ? vote?.leader : null) ?? null;
   const [namedAt, servedAt] = [(named ?? stint.begin)?.at ?? 0, stint.served?.at ?? 0];
   const stillLooks = stint.events.some(

@@ -1,6 +1,6 @@
 /** A row for each server of the story. Each edit runs at once; input that is refused stays, to be corrected. */
 import type { JSX } from 'preact';
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { impossibleIn } from '../../scenarios/story/impossibleDisks.ts';
 import type { Lab } from '../state/lab.ts';
 import type { Member, RunSummary } from '../trace/protocol.ts';
@@ -176,8 +176,14 @@ interface FieldProps {
 function Field({ lab, column, server, text, type }: FieldProps): JSX.Element {
   const own = lab.words.value.rooms.settings;
   const [typed, setTyped] = useState<string | null>(null);
+  const input = useRef<HTMLInputElement>(null);
+  // A run that ends after the focus came here changes the text, and the browser then drops the selection.
+  useLayoutEffect(() => {
+    if (typed === null && document.activeElement === input.current) input.current?.select();
+  }, [text, typed]);
   return (
     <input
+      ref={input}
       inputMode="decimal"
       autocomplete="off"
       maxLength={20}

@@ -139,3 +139,18 @@ it('draws an example for a rung without its winner, and adds and removes servers
     await addressWith(page, /^(?!.*start\.2).*start\.1=never/);
   });
 });
+
+it('what is typed replaces the text of a field, also if a run has changed that text since it got the focus', async () => {
+  await opener.onPage('#view=election&story=all-at-once', async (page) => {
+    // In one task, so that the run ends after the focus has moved on.
+    await page.getByLabel('Server 1: Last zxid').evaluate((zxid: HTMLInputElement) => {
+      zxid.value = '3.1';
+      zxid.dispatchEvent(new Event('input'));
+      document.querySelector<HTMLElement>('[aria-label="Server 1: Epoch"]')?.focus();
+    });
+    const epoch = page.getByLabel('Server 1: Epoch');
+    await expect.poll(() => epoch.inputValue(), { timeout: 20_000 }).toBe('3');
+    await page.keyboard.type('12');
+    expect(await epoch.inputValue()).toBe('12');
+  });
+});

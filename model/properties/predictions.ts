@@ -168,14 +168,11 @@ function onOrdering(known: Predictions, seen: SeenObservation, states: ProcessSt
     if (watching.length > 0) for (const { path } of changes) addWithParents(paths, path);
   }
   if (watching.length === 0) return;
-  const oldestZxid = steps.at(0)?.zxid ?? 0;
-  const isAllKnown =
-    known.modesCoexist === modesCoexist &&
-    stepAt(steps, before) !== null &&
-    stepAt(steps, committedZxid) !== null;
+  const last = stepAt(steps, committedZxid);
+  const isAllKnown = known.modesCoexist === modesCoexist && stepAt(steps, before) !== null && last !== null;
   for (let place = 0; place < watching.length; place++) {
     const one = watching[place] as Watching;
-    if (one.watcher === null || (isAllKnown && isUnconcerned(one.watcher, paths, oldestZxid))) continue;
+    if (one.watcher === null || (isAllKnown && isUnconcerned(one.watcher, paths, steps, last))) continue;
     const watcher = advanced(one.watcher, known, before);
     if (watcher !== one.watcher) watching[place] = withWatcher(one, watcher, Math.min(one.dueUs, seen.atUs));
   }

@@ -55,6 +55,7 @@ export const silentSessionsEnd = {
       } else if (before.length === 0) return null;
       else if (kind === 'command' || kind === 'sessionChanged') noteClient(ghost, seen, known);
       if (ghost.sessions === before && kind !== 'phaseChanged' && !isDisturbance(seen)) return null;
+      if (kind === 'sessionChanged' && connectsOtherThan(first, known)) return null;
       setDeadline(ghost, known, quiet, states);
       const hasEnded =
         first !== null && !known.isBroken && ghost.sessions.every(({ session }) => session !== first);
@@ -99,6 +100,12 @@ function noteClient(
   // Half a timeout ahead, so that most requests change nothing here.
   const active = { session: before.session, timeoutMs, activeUs: atUs + timeoutMs * 500 };
   ghost.sessions = ghost.sessions.map((one) => (one === before ? active : one));
+}
+
+/** A client that connects only postpones the end of its own session. */
+function connectsOtherThan(session: string | null, { view }: Readonly<Predictions>): boolean {
+  const [event] = view.latest;
+  return event?.kind === 'session' && event.state === 'connected' && event.caller.session !== session;
 }
 
 /** A packet that a fault has delayed can renew a session once more, so it gets two timeouts. */

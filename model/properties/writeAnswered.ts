@@ -115,6 +115,7 @@ function changesOldest({ oldestUs, oldest }: Ghost, event: RequestEvent): boolea
 function findOldest(ghost: Ghost, queues: readonly Queue[]): void {
   ghost.oldestUs = Number.POSITIVE_INFINITY;
   for (const queue of queues) {
+    if (queue.waiting.length === 0) continue;
     const sentUs = oldestWriteUs(queue);
     const { id } = queue.caller;
     if (sentUs >= ghost.oldestUs || ghost.excused.includes(id) || ghost.stranded.includes(id)) continue;

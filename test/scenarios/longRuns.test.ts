@@ -168,3 +168,15 @@ it('judges each event of many watchers, of which a commit concerns only some', (
   const cases = properties.find(({ name }) => name === 'a watch fires')?.exercised;
   expect([verdict, cases]).toEqual(['passed', trees.length * (11 + 11 + 1)]);
 });
+
+it('judges the event of each watcher that has reconnected and asked nothing since', () => {
+  const paths = ['/a', '/b', '/c', '/d'];
+  const steps = paths.flatMap((path, index) => [
+    { at: '1s', exists: { path, watch: true, by: `c${index}` } },
+    { at: `${8 + index}s`, create: { path } },
+  ]);
+  const all = [{ at: '0s', start: 'all' }, { at: '2s', restart: 'leader' }, ...steps];
+  const { verdict, properties } = played({ ensemble: { servers: 3 }, steps: all, until: '13s' }, true).result;
+  const cases = properties.find(({ name }) => name === 'a watch fires')?.exercised;
+  expect([verdict, cases]).toEqual(['passed', paths.length]);
+});

@@ -90,13 +90,14 @@ export function judgeSecrecy(steps: Steps, event: WatchEvent, asker: Asker | nul
 
 /**
  * @param paths - Of the znodes that a commit has changed, and of all above them.
- * @param oldestZxid - Of the steps that are kept.
+ * @param last - The step of that commit.
  * @returns Whether `advanced` would change nothing.
  */
-export function isUnconcerned(watcher: Watcher, paths: readonly string[], oldestZxid: number): boolean {
-  const { watches, checked, due, resuming } = watcher;
-  if (resuming > 0) return false;
-  if (checked !== ALL_COMMITTED) return due.length > 0 && checked >= oldestZxid;
+export function isUnconcerned(watcher: Watcher, paths: readonly string[], steps: Steps, last: Step): boolean {
+  const { watches, seen, checked, due, resuming } = watcher;
+  if (resuming > 0) {
+    if (last.state.isRestricted || !canResume(steps, seen)) return false;
+  } else if (checked !== ALL_COMMITTED) return due.length > 0 && !isTooOld(steps, checked);
   for (const path of paths) if (kindsAt(watches, path) !== 0) return false;
   return true;
 }
@@ -115,8 +116,7 @@ export function advanced(
   const last = stepAt(steps, committedZxid);
   if (last === null || (watcher.mixesModes && !modesCoexist)) return null;
   if (watches.size === 0) return watcher.due.length === 0 ? watcher : { ...watcher, due: [] };
-  const isKnown =
-    resuming > 0 ? stepAt(steps, seen) !== null || isTooOld(steps, seen) : stepAt(steps, checked) !== null;
+  const isKnown = resuming > 0 ? canResume(steps, seen) : stepAt(steps, checked) !== null;
   if (!isKnown) return null;
   if (resuming > 0) return last.state.isRestricted ? null : withDue(watcher, checked, missed(watcher, last));
   if (watcher.due.length > 0) return watcher;
@@ -133,6 +133,9 @@ export function advanced(
 
 /** Whether the step of a zxid is no longer kept. */
 const isTooOld = (steps: Steps, zxid: number): boolean => zxid < (steps.at(0)?.zxid ?? 0);
+
+const canResume = (steps: Steps, seen: number): boolean =>
+  isTooOld(steps, seen) || stepAt(steps, seen) !== null;
 
 /** Tuned: this runs for each event, and a spread is several times slower than a literal. */
 function withDue(watcher: Watcher, checked: number, due: readonly Change[]): Watcher {

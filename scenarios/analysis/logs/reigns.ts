@@ -134,8 +134,10 @@ function newReign(stint: Stint): Reign {
   const before = election?.before;
   const hasJustLost = before?.end?.kind === 'lostLeader' && before.leader !== id;
   const isQuick = (begin?.at ?? 0) - (election?.begin?.at ?? 0) < SAME_ELECTION_MS;
-  const isFresh = stint.hasElected || (stint.isJoiner && hasVoted && isQuick && hasJustLost);
   const knownAt = servedAt(stint);
+  // A leader does not wait for an observer.
+  const isLate = stint.role === 'observing' && knownAt - (begin?.at ?? 0) > SAME_ELECTION_MS;
+  const isFresh = !isLate && (stint.hasElected || (stint.isJoiner && hasVoted && isQuick && hasJustLost));
   return {
     id,
     epoch: served && epoch,

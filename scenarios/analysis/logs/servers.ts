@@ -149,11 +149,17 @@ function exchangesOf({
   const repeated = new Set<string>();
   let proposed: number | undefined;
   let isComplete = false;
+  /** `missing`: the line of the last election is not in the log, so the next may repeat its vote. */
+  let election: 'none' | 'running' | 'missing' = 'none';
   for (const { kind, at, peer, leader, word, zxid } of events) {
     // Before a rotated log begins, its server may have sent the same vote already.
     isComplete ||= kind === 'start' || kind === 'lostLeader' || kind === 'lostQuorum';
-    if (kind === 'election' && zxid === proposed) repeated.add(`vote ${id} ${zxid}`);
-    if (kind === 'election') proposed = zxid;
+    if (kind === 'election' && (zxid === proposed || election === 'missing'))
+      repeated.add(`vote ${id} ${zxid}`);
+    if (kind === 'election') [proposed, election] = [zxid, 'running'];
+    const endsElection = kind === 'following' || kind === 'leading' || kind === 'observing';
+    if (isComplete && election === 'none' && (endsElection || kind === 'voteTimeout')) election = 'missing';
+    if (election === 'running' && (endsElection || kind === 'start')) election = 'none';
     if (kind === 'synced' && received.has(`sync ${id} ${proposed}`)) repeated.add(`sync ${id} ${proposed}`);
     if (kind === 'election' && isComplete) first(sent, `vote ${id} ${zxid}`, at);
     if (kind === 'synchronizes' || (kind === 'vote' && word === 'LOOKING' && peer === leader && peer !== id))

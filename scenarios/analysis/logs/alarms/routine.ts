@@ -60,7 +60,6 @@ export const routineMessages: readonly string[] = [
   'caught end of stream exception',
   'Closing session 0x',
   'Closing connection to /',
-  'Exception caught',
   'Connection request from old client',
   'Ignoring NoNodeException for path',
   'Missing session 0x',
@@ -106,8 +105,8 @@ export const SKIPPED_PROPOSAL = /Got zxid 0x([0-9a-f]+)[0-9a-f]{8} expected 0x\1
 export const CLOSED_HANDSHAKE =
   /writing challenge(?!.*(?:EOFException|Connection reset|timed out|Broken pipe|Socket closed))/s;
 
-/** This message says nothing, so its exception decides alone. */
-export const BARE_MESSAGE = /^Unexpected [Ee]xception:?$/;
+/** These messages say nothing, so the exception decides alone. */
+export const BARE_MESSAGE = /^Unexpected [Ee]xception:?$|^Exception caught\b/;
 
 /** A connection has ended or failed, a thread was told to stop, or `messages.ts` has the text as an event or a reason. */
 export const ROUTINE_EXCEPTION = new RegExp(

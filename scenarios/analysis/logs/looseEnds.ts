@@ -55,12 +55,11 @@ function lostLearner(server: LogServer, timeline: Timeline): readonly Statement[
     ['learnerLost', 'synchronizes', 'election', 'start'].includes(kind),
   );
   if (last?.kind !== 'learnerLost') return [];
-  const hasLooked = server.events.some(
-    ({ kind, amount, at }) => kind === 'vote' && amount === 1 && at >= last.at,
-  );
+  // It has looked for a leader itself, and no line shows which role it took.
+  const isRoleUnknown = timeline.stints.findLast((stint) => stint.server === server)?.role === 'looking';
   // Its old connection may be closed after a learner has come back.
   const isBack =
-    !hasLooked &&
+    !isRoleUnknown &&
     timeline.servers.length >= timeline.voters.length + timeline.observers.length &&
     timeline.servers.length > 1 &&
     timeline.servers.every(

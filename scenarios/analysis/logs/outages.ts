@@ -224,7 +224,8 @@ function withoutOwnEnd(
   const { endProof, own, id, to } = reign;
   if (endProof === null || to === null) return null;
   if (endProof.kind === 'lostLeader') {
-    const refusal = refusalOf(ensemble, id, endProof.at) ?? own?.end ?? undefined;
+    const refusal =
+      refusalOf(ensemble, id, endProof.at) ?? (own?.end?.kind === 'start' ? own.end : undefined);
     if (endProof.reason === 'silence') return { from: since(endProof), cause: 'silent', proofs: [endProof] };
     return {
       from: endProof.at,

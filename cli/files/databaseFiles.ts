@@ -103,20 +103,21 @@ function readLog(entry: Entry, rules: StartRules): LogFile {
   return { file, zxid, ...reader.end() };
 }
 
-/** As a server does: from the newest, until one is sound. */
+/** As a server does: from the newest, until one is sound. Others with the zxid of that one are read too, since a server may try them first. */
 async function readSnapshots(entries: readonly Entry[], rules: StartRules): Promise<readonly SnapshotFile[]> {
   const snapshots: SnapshotFile[] = [];
   let triesLeft = SNAPSHOTS_TRIED;
+  let soundZxid: number | null = null;
   for (const entry of entries.toReversed()) {
     const { path, file, zxid } = entry;
-    if (triesLeft === 0) {
+    if (soundZxid === null ? triesLeft === 0 : zxid < soundZxid) {
       snapshots.push({ file, zxid, isCandidate: false, damage: null });
       continue;
     }
     const atGlance = isFile(entry) ? reading(file, () => glanceAt(path)) : ({ kind: 'noFile' } as const);
     const damage = atGlance ?? (await snapshotDamage(path, file, rules));
     snapshots.push({ file, zxid, isCandidate: atGlance === null, damage });
-    if (damage === null) triesLeft = 0;
+    if (damage === null) soundZxid = zxid;
     else if (atGlance === null) triesLeft--;
   }
   return snapshots.reverse();

@@ -161,6 +161,20 @@ it.each(cases)('%s', async (_, files, byRelease) => {
   }
 });
 
+describe('a snapshot that makes the server exit', () => {
+  const nullAcl = Buffer.concat([snapshot().subarray(0, 20), int(1), Buffer.alloc(8), int(-1), snapshot()]);
+
+  it.each([
+    ['5.bak', '5', { wouldStart: true, certain: false }],
+    ['5', '5.bak', { wouldStart: true, certain: false }],
+    ['6', '5', { wouldStart: false, certain: true }],
+    ['4', '5', { wouldStart: true, certain: true }],
+  ])('as %s, beside a sound %s', async (damaged, sound, expected) => {
+    const files = { [`snapshot.10000000${damaged}`]: nullAcl, [`snapshot.10000000${sound}`]: snapshot() };
+    expect((await diagnosed(ensemble(files), '.')).servers[0]).toMatchObject(expected);
+  });
+});
+
 it('the settings of zoo.cfg count', async () => {
   const directory = ensemble({ 'snapshot.0': null }, { currentEpoch: '' });
   const servers = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('');

@@ -36,7 +36,7 @@ export function restored(files: DiskFiles, rules: StartRules): Restored {
   return {
     lastZxid,
     findings: [
-      ...files.snapshots.flatMap((one) => snapshotFinding(one, rules)),
+      ...files.snapshots.flatMap((one) => snapshotFinding(one, snapshot, rules)),
       ...(snapshot === undefined ? withoutSnapshot(files, tried.length, rules) : []),
       ...worse,
       ...(twin !== undefined && isOpen ? [found(twin.file, 'uncertain', damageText('log.twin'))] : []),
@@ -47,10 +47,16 @@ export function restored(files: DiskFiles, rules: StartRules): Restored {
 const outcomeOf = ({ lastZxid, findings }: Restored): string =>
   hasEffect(findings, 'fatal') ? 'refused' : `${lastZxid} ${hasEffect(findings, 'lossy')}`;
 
-function snapshotFinding({ file, damage }: SnapshotFile, { bytesMax }: StartRules): readonly DiskFinding[] {
+function snapshotFinding(
+  { file, zxid, damage }: SnapshotFile,
+  sound: SnapshotFile | undefined,
+  { bytesMax }: StartRules,
+): readonly DiskFinding[] {
   if (damage === null) return [];
   if (damage.kind === 'tooLarge')
     return [found(file, 'survived', damageText('snapshot.tooLarge', { bytes: damage.bytes, bytesMax }))];
+  if (damage.kind === 'crash' && zxid === sound?.zxid)
+    return [found(file, 'uncertain', damageText('snapshot.twin'))];
   if (damage.kind === 'crash')
     return [fatal(file, damageText('snapshot.crash'), damageText('remedy.moveOut'))];
   const effect = damage.kind === 'packing' ? 'uncertain' : 'survived';

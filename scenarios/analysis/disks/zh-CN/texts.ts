@@ -23,6 +23,8 @@ export const chinese: Translation<typeof english> = {
   'snapshot.noFile': () => '它不是文件，将被跳过',
   'snapshot.inTheWay': () => '没有数据的服务器启动时，可能需要写入同名的文件',
   'snapshot.crash': () => '它的内容已损坏，服务器会因此退出，不再尝试更早的快照',
+  'snapshot.twin': () =>
+    '它的内容已损坏，而另一个完好快照的名称中有相同的 zxid。如果服务器先读到它，就会退出。请把它移出 version-2',
   'snapshot.packing': () => '它的压缩数据已损坏：服务器可能加载它、跳过它或退出。请把它移出 version-2',
   'snapshot.tooLarge': (p) => `它完好，但将被跳过：一个 znode ${tooLarge(p)}`,
   noSnapshot: () => '有日志，但没有快照',

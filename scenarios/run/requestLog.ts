@@ -38,6 +38,13 @@ export interface LoggedFault extends Pick<ClientDisturbed, 'fault' | 'trigger'> 
 
 type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
 
+const partsOf = (body: TransactionBody): readonly TransactionBody[] =>
+  body.type === 'multi' ? body.bodies : [body];
+
+/** Whether the leader has made an error of a write. Its client may never have learnt that. */
+export const isRefused = ({ proposal }: LoggedRequest): boolean =>
+  proposal !== null && partsOf(proposal.body).some(({ type }) => type === 'error');
+
 export class RequestLog {
   /** Without pings and the like, in the order in which they were sent. */
   readonly requests: LoggedRequest[] = [];
@@ -69,10 +76,10 @@ export class RequestLog {
   }
 
   /** @returns What a request has changed; nothing if it failed or was not committed. */
-  changesOf({ proposal }: LoggedRequest): readonly TransactionBody[] {
+  changesOf(write: LoggedRequest): readonly TransactionBody[] {
+    const { proposal } = write;
     if (proposal === null || proposal.zxid > this.deliveredZxid) return [];
-    const bodies = proposal.body.type === 'multi' ? proposal.body.bodies : [proposal.body];
-    return bodies.some(({ type }) => type === 'error') ? [] : bodies;
+    return isRefused(write) ? [] : partsOf(proposal.body);
   }
 
   /** Not by its reply: a client that uses the number of a late write again gets the reply to that one. */

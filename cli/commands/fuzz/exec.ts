@@ -7,6 +7,7 @@ import {
   type FaultKind,
   kindOfStep,
   singleFaults,
+  triedTwice,
 } from '../../../scenarios/search/exec/sweep.ts';
 import { listNotes } from '../../output/report/markdown.ts';
 import { Reports } from '../../output/report/reports.ts';
@@ -119,10 +120,12 @@ class Searching {
     const second = first && (await this.runClean());
     if (first === null || second === null) return;
     const sites = this.sitesIn(first, second);
-    const singles = given === null ? singleFaults(sites, kinds, runner.stage) : [given];
+    const singles = given === null ? singleFaults(sites, kinds, runner.stage) : [triedTwice(given)];
     if (singles.length === 0 || requestsIn(first).length === 0) return;
     if (given === null)
-      this.planned = kinds.filter((kind) => singles.flat().some((step) => kindOfStep(step) === kind));
+      this.planned = kinds.filter((kind) =>
+        singles.some(({ steps }) => steps.some((step) => kindOfStep(step) === kind)),
+      );
     const limitMs =
       setting.timeoutMs ?? Math.ceil((SLOWER * Math.max(first.ms, second.ms) + WAITING_MS) / 1_000) * 1_000;
     const search = this.newSearch(limitMs);

@@ -72,6 +72,8 @@ export interface ExecReport {
   readonly faults: number;
   readonly runsWithFaults: number;
   readonly unfired: readonly string[];
+  /** Faults for a write that succeeded without faults, and was refused in each of their runs. */
+  readonly atRefusedWrites: readonly string[];
   readonly failures: readonly Finding[];
   readonly flaky: readonly Finding[];
   readonly afterExpiry: readonly Finding[];
@@ -105,7 +107,7 @@ export function execReport(
   { clean, findings, toAccept, isInterrupted }: Searched & { readonly toAccept: EntriesToAccept },
   context: Context,
 ): ExecReport {
-  const { runs, faults, runsWithFaults, unfired } = findings;
+  const { runs, faults, runsWithFaults, unfired, atRefusedWrites } = findings;
   const describe = (group: Group<What>): Finding => findingOf(group, { ...means, clean }, context);
   const [failures, [first]] = [findings.weighing('failure'), clean];
   const { accept, accepted } = means.setting;
@@ -128,6 +130,7 @@ export function execReport(
     faults,
     runsWithFaults,
     unfired,
+    atRefusedWrites,
     failures: [...findings.violations.values(), ...failures].map(describe),
     flaky: findings.weighing('flaky').map(describe),
     afterExpiry: findings.weighing('afterExpiry').map(describe),
@@ -242,7 +245,10 @@ function sentenceOf(
   const path = under === null || under === request.path ? request.path : `${under}/…`;
   const client = log.clients > 1 && clean.some(({ clients }) => clients > 1) ? request.client : null;
   const [sequel, seconds] = [sequelOf(request, log, clean), msOf(step) / 1_000];
-  return context.text(execMessage('exec.fault', { kind, nth, operation, path, client, sequel, seconds }));
+  const isSuccessful = trigger.at === 'success';
+  return context.text(
+    execMessage('exec.fault', { kind, nth, isSuccessful, operation, path, client, sequel, seconds }),
+  );
 }
 
 /** What the client did about a write without a reply. */

@@ -23,6 +23,8 @@ export type Sequel = 'created' | 'wrote' | { readonly error: string } | null;
 export interface FaultParams {
   readonly kind: FaultKind;
   readonly nth: number;
+  /** Only successful requests are counted. */
+  readonly isSuccessful: boolean;
   readonly operation: string;
   readonly path: string | null;
   /** Null: the command has one client. */
@@ -32,9 +34,10 @@ export interface FaultParams {
   readonly seconds: number;
 }
 
-function faultInEnglish({ kind, nth, operation, path, client, sequel, seconds: down }: FaultParams): string {
+function faultInEnglish(fault: FaultParams): string {
+  const { kind, nth, isSuccessful, operation, path, client, sequel, seconds: down } = fault;
   const who = client === null ? 'the client' : `client ${client}`;
-  const request = `the ${ordinal(nth)} ${operation === 'children' ? 'getChildren' : operation}${path === null ? '' : ` of ${path}`}`;
+  const request = `the ${ordinal(nth)}${isSuccessful ? ' successful' : ''} ${operation === 'children' ? 'getChildren' : operation}${path === null ? '' : ` of ${path}`}`;
   const whose = client === null ? request : `${request} (${who})`;
   const happened = {
     loseReply: `the reply to ${whose} was lost`,
@@ -140,6 +143,8 @@ export const english = {
     'Failures after an expiry, or an outage longer than a session. A test may assume that its session lives, so they count only with --strict.',
   'exec.unfired': (p: { count: number }) =>
     `${count(p.count, 'trigger')} never fired, because the request did not come:`,
+  'exec.atRefusedWrites': (p: { count: number }) =>
+    `${count(p.count, 'fault')} hit only refused writes, although the write succeeded without faults. Another search may find more:`,
   'exec.summary': (p: {
     runs: number;
     passed: number;

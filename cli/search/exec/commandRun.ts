@@ -1,6 +1,6 @@
 /** One run of a command, and the faults that happened in it. */
 import type { Account, AuthoredStep, Failure } from '../../../scenarios/index.ts';
-import type { LoggedFault, RequestLog } from '../../../scenarios/run/requestLog.ts';
+import type { LoggedFault, LoggedRequest, RequestLog } from '../../../scenarios/run/requestLog.ts';
 import { type FaultKind, kindOfStep } from '../../../scenarios/search/exec/sweep.ts';
 import type { RecordedRun } from '../../../scenarios/search/programs/runRecorder.ts';
 import { readTrigger, writeTrigger } from '../../../scenarios/story/syntax/triggerText.ts';
@@ -71,6 +71,10 @@ export function unfiredIn(run: CommandRun): readonly string[] {
   if (run.steps.every((step) => !waits(step) || happened.includes(step))) return [];
   return run.parts[0].armed.filter((trigger) => run.parts.every(({ armed }) => armed.includes(trigger)));
 }
+
+/** @returns The requests at which its faults have fired. */
+export const hitIn = ({ parts }: CommandRun): readonly LoggedRequest[] =>
+  parts.flatMap(({ happened }) => happened.flatMap(({ fired }) => fired?.request ?? []));
 
 export const requestsIn = ({ parts }: CommandRun) => parts.flatMap(({ log }) => log.requests);
 

@@ -1,7 +1,8 @@
 /** A command as the subject of a search (docs/decisions/0035-commands-as-subjects.md). */
 import { type AuthoredStep, writeIntervention } from '../../../scenarios/index.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
-import { controlsOf } from '../../../scenarios/search/exec/sweep.ts';
+import { isRefused } from '../../../scenarios/run/requestLog.ts';
+import { controlsOf, type SingleFault } from '../../../scenarios/search/exec/sweep.ts';
 import { type JudgedRun, programSubject } from '../../../scenarios/search/programs/programSubject.ts';
 import { numberIn, type Subject } from '../../../scenarios/search/subject.ts';
 import { type Campaign, campaign, type CampaignListeners } from '../campaign.ts';
@@ -11,13 +12,14 @@ import {
   clientsIn,
   type CommandRun,
   happenedIn,
+  hitIn,
   kindsIn,
   partOf,
   requestsIn,
   unfiredIn,
 } from './commandRun.ts';
 import type { CommandRunner, TimeLimit } from './commandRunner.ts';
-import { type Ending, endingsOf, isAlike, type Judging } from './endings.ts';
+import { type Ending, endingsOf, isAlike, type Judging, stepText } from './endings.ts';
 import type { EntriesToAccept } from './entriesToAccept.ts';
 import type { Findings, Group } from './findings.ts';
 
@@ -35,8 +37,6 @@ export interface SearchSetting extends Judging {
 
 const RERUNS = 5;
 const POLL_MS = 1_000;
-/** Threads race, so a request may come in one run and not in the next. */
-const TRIES_TO_FIRE = 2;
 /** Runs without faults that look for a failure that did not repeat each time. */
 const CONTROLS_MAX = 20;
 const SHRINK_ATTEMPTS_MAX = 500;
@@ -52,18 +52,13 @@ export class CommandSearch {
     this.findings = setting.findings;
   }
 
-  /** Runs the command once with each of these. */
-  async sweep(singles: readonly Steps[]): Promise<void> {
+  /** Runs the command with each of these. */
+  async sweep(singles: readonly SingleFault[]): Promise<void> {
+    const byText = new Map(singles.map((single) => [textsOf(single.steps).join('\n'), single]));
     await this.play(
       { runs: singles.length, forMs: Number.POSITIVE_INFINITY },
-      (seed) => singles[numberIn(seed)] ?? [],
-      async (steps) => {
-        let run = await this.run(steps);
-        for (let tries = 1; tries < TRIES_TO_FIRE && run.exit === 0 && unfiredIn(run).length > 0; tries++)
-          run = await this.run(steps);
-        this.findings.unfired.push(...unfiredIn(run));
-        return await this.count(run);
-      },
+      (seed) => singles[numberIn(seed)]?.steps ?? [],
+      (steps) => this.tryToHit(byText.get(textsOf(steps).join('\n')) as SingleFault),
     );
   }
 
@@ -158,6 +153,22 @@ export class CommandSearch {
     const run = await this.setting.runner.run(steps, this.setting.limit);
     this.findings.addServers(run);
     return run;
+  }
+
+  /** A pass says nothing about a fault that has missed its request. */
+  private async tryToHit({ steps, retries, needsSuccess }: SingleFault): Promise<Judged> {
+    const refusalsIn = (run: CommandRun) => (needsSuccess && run.exit === 0 ? hitIn(run).map(isRefused) : []);
+    let run = await this.run(steps);
+    for (const retry of retries) {
+      if (refusalsIn(run).includes(true)) await this.count(run);
+      else if (run.exit !== 0 || unfiredIn(run).length === 0) break;
+      run = await this.run(retry);
+    }
+    const refusals = refusalsIn(run);
+    if (refusals.length > 0 && !refusals.includes(false))
+      this.findings.atRefusedWrites.push(...happenedIn(run).map(stepText));
+    this.findings.unfired.push(...unfiredIn(run));
+    return await this.count(run);
   }
 
   private async count(run: CommandRun): Promise<Judged> {

@@ -45,6 +45,8 @@ export class Findings {
   readonly known = new Map<AcceptedEntry, number>();
   /** Triggers of single faults that never fired. */
   readonly unfired: string[] = [];
+  /** Single faults for a successful write that hit only refused ones. */
+  readonly atRefusedWrites: string[] = [];
   /** Of the faults that happened. */
   readonly kinds = new Set<FaultKind>();
   /** Of the runs with steps of the search, or of `--do`. */

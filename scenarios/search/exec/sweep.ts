@@ -2,7 +2,7 @@
 import type { RandomChoices } from '../../run/randomChoices.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { readTimeFrom } from '../../story/syntax/time.ts';
-import { writeTrigger } from '../../story/syntax/triggerText.ts';
+import { readTrigger, writeTrigger } from '../../story/syntax/triggerText.ts';
 import type { Site } from './sites.ts';
 import type { FaultVerb } from '../../story/verbs/faults.ts';
 import { choicesFrom, drawFault, formsOf, otherVerbs } from '../drawFault.ts';
@@ -135,11 +135,39 @@ export function kindOfStep(step: AuthoredStep): FaultKind | null {
 /** The repetitions of a loop come last, so a sweep that is interrupted has tried each kind of request. */
 const EARLY_NTH_MAX = 3;
 
+export interface SingleFault {
+  readonly steps: readonly AuthoredStep[];
+  /** Threads and processes race, so a fault can miss its request. Then the next of these is tried. */
+  readonly retries: readonly (readonly AuthoredStep[])[];
+  /** It aims at a write that succeeded without faults, so it also misses if the servers refuse that write. */
+  readonly needsSuccess: boolean;
+}
+
+export const triedTwice = (steps: readonly AuthoredStep[]): SingleFault => ({
+  steps,
+  retries: [steps],
+  needsSuccess: false,
+});
+
+const waitsForReply = (step: AuthoredStep): boolean =>
+  'loseReply' in step || readTrigger(step.on ?? '')?.at === 'reply';
+
+/** A fault that acts before the reply cannot wait for a success, and is only repeated. */
+function singleFault(kind: FaultKind, site: Site, stage: Stage): SingleFault | null {
+  const steps = stepsOf(kind, site, stage);
+  if (steps === null) return null;
+  if (site.successes.length === 0) return triedTwice(steps);
+  const retries = site.successes.map((trigger) =>
+    steps.map((step) => (waitsForReply(step) ? { ...step, on: writeTrigger(trigger) } : step)),
+  );
+  return { steps, retries, needsSuccess: true };
+}
+
 export function singleFaults(
   given: readonly Site[],
   kinds: readonly FaultKind[],
   stage: Stage,
-): readonly (readonly AuthoredStep[])[] {
+): readonly SingleFault[] {
   // A command that holds nothing gets one outage.
   const first = given.some(({ isHeld, isLast }) => isHeld && !isLast)
     ? null
@@ -147,7 +175,7 @@ export function singleFaults(
   const sites = given.map((site) => (site === first ? { ...site, isHeld: true } : site));
   const isEarly = ({ trigger }: Site): boolean => trigger.nth <= EARLY_NTH_MAX;
   return [sites.filter(isEarly), sites.filter((site) => !isEarly(site))].flatMap((some) =>
-    kinds.flatMap((kind) => some.map((site) => stepsOf(kind, site, stage)).filter((steps) => steps !== null)),
+    kinds.flatMap((kind) => some.flatMap((site) => singleFault(kind, site, stage) ?? [])),
   );
 }
 

@@ -43,6 +43,37 @@ it("keeps a client's password out of its report and its recordings", async () =>
   expect(sent + JSON.stringify(report)).not.toContain('hunter2');
 }, 60_000);
 
+describe('a write that loses a race only in the runs with faults', () => {
+  it('loses the reply to its successful repetition', async () => {
+    const sentence = 'The reply to the 1st successful set of /count was lost; the client wrote it again.';
+    const faults = ['on 1st successful set under /count: loseReply any'];
+    expect(
+      await laboratory().found(client('losesRace'), '--faults', 'loseReply', '--workers', '5'),
+    ).toMatchObject({
+      code: 1,
+      atRefusedWrites: [],
+      failures: [{ message: 'Error: counted twice', sentence, faults, reruns: { failed: 5 } }],
+    });
+  });
+
+  it('is named if the fault cannot wait for a success', async () => {
+    const { out } = await laboratory().fuzz(client('losesRace'), '--faults', 'commitLate', '--workers', '2');
+    expect(out).toMatch(/1 fault hit only refused writes[^]*\n {2}on 1st set under \/count: commitLate/);
+  });
+
+  it('is also looked for at the other clients, unless --client spares them', () => {
+    const run = ['OK', 'NODEEXISTS'].map((error, index) => ({
+      operation: 'create',
+      client: 1 + index,
+      request: { type: 'create', path: '/leader' },
+      reply: { error },
+    })) as never;
+    const aims = (clients: number[]) =>
+      sitesOf(run, run, { under: [], clients }).map(({ successes }) => successes.map(({ by }) => by));
+    expect([aims([]), aims([1])]).toEqual([[[1, null], []], [[1]]]);
+  });
+});
+
 it('passes the corrected example', async () => {
   const report = await laboratory().found(
     node(EXAMPLE, 'fixed'),
@@ -92,6 +123,7 @@ it('plans the sweep of many requests without comparing each pair', () => {
       atUs: index,
       connected: 2,
       request,
+      reply: null,
     };
     return new Proxy(logged, { get: (own, key) => (looks++, own[key as keyof typeof own]) });
   }) as never;

@@ -82,6 +82,15 @@ const commands = {
     await persist(() => create('/a'));
     if (runNumber() % 3 === 0) fail('bad luck');
   },
+  /** After the two runs without faults, its first set is refused, as if another client had been faster. */
+  async losesRace() {
+    const set = promisify(client.setData.bind(client));
+    await persist(() => create('/count'));
+    if (runNumber() > 2) await persist(() => set('/count', Buffer.from('a'), 7));
+    await persist(() => set('/count', Buffer.from('a'), -1));
+    const { version } = await promisify(client.exists.bind(client))('/count');
+    if (version > 1) fail('counted twice');
+  },
   async needsTwo() {
     if ((await persist(() => create('/a'))) > 2) fail('gave up');
     await persist(() => create('/b'));

@@ -5,9 +5,10 @@ const seconds = (value: number): string => (value < 10 ? value.toFixed(1) : valu
 const listed = (parts: readonly (readonly [number, string])[], comma: string): string =>
   parts.flatMap(([runs, text]) => (runs > 0 ? `${runs} ${text}` : [])).join(comma);
 
-function faultInChinese({ kind, nth, operation, path, client, sequel, seconds: down }: FaultParams): string {
+function faultInChinese(fault: FaultParams): string {
+  const { kind, nth, isSuccessful, operation, path, client, sequel, seconds: down } = fault;
   const who = client === null ? '客户端' : `客户端 ${client} `;
-  const request = `${path === null ? '' : `对 ${path} 的`}第 ${nth} 次 ${operation === 'children' ? 'getChildren' : operation} `;
+  const request = `${path === null ? '' : `对 ${path} 的`}第 ${nth} 次${isSuccessful ? '成功的' : ''} ${operation === 'children' ? 'getChildren' : operation} `;
   const happened = {
     loseReply: `${who}${request}的应答丢失`,
     loseRequest: `${who}${request}请求丢失`,
@@ -79,6 +80,8 @@ export const chinese: Translation<typeof english> = {
   'exec.afterExpiry': () =>
     '会话过期或停机时间超过会话之后的失败。测试可以假定会话不会过期，所以只有配合 --strict 时才计入。',
   'exec.unfired': (p) => `有 ${p.count} 个触发器从未触发，因为相应的请求没有出现：`,
+  'exec.atRefusedWrites': (p) =>
+    `有 ${p.count} 个故障只遇到了被拒绝的写入，而该写入在没有故障时是成功的。再搜索一次可能发现更多问题：`,
   'exec.summary': (p) =>
     `${p.runs} 次运行，用时 ${seconds(p.seconds)} 秒：${listed(
       [

@@ -179,7 +179,7 @@ export const english = {
     `gets no answer from the election port of ${list(p.ids, 'en')}`,
   'noAnswer.advice': () => 'Check those machines, the network, and firewalls on the election port (3888)',
   unreached: (p: { leader: number | null }) =>
-    `elects ${p.leader ?? '?'}, and cannot connect to its quorum port`,
+    `elects ${p.leader ?? 'a leader that its log does not name'}, and cannot connect to its quorum port`,
   checkQuorumPort: () =>
     'Check the quorum port (2888) of the elected server: firewalls, and the address that it binds',
   neverEstablished: () => 'is elected, and never established: too few followers join it within initLimit',

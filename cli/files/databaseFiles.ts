@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import {
   type DiskFiles,
   EPOCH_FILES,
+  isLoadable,
   type LogFile,
   type NamedFile,
   type SnapshotFile,
@@ -22,7 +23,7 @@ import {
   smallFile,
 } from './dataDirectory.ts';
 import { chunksOf } from './inputFile.ts';
-import { glanceAt, snapshotDamage } from './snapshotFile.ts';
+import { glanceAt, readSnapshot } from './snapshotFile.ts';
 
 type Entry = NamedFile & { readonly path: string };
 
@@ -81,13 +82,15 @@ export async function readDataDirectory(
     ...misplaced,
   ]);
   const others = databases.flatMap((folder) => shownIn(folder, (name) => !CLUTTER.test(name)));
+  const snapshotFiles = await readSnapshots(snapshots, rules);
+  const snapshotZxid = snapshotFiles.find(isLoadable)?.zxid ?? 0;
   return {
     id,
     name: shown,
     myid,
     epochs,
-    logs: logs.map((entry) => readLog(entry, rules)),
-    snapshots: await readSnapshots(snapshots, rules),
+    logs: logs.map((entry) => readLog(entry, rules, snapshotZxid)),
+    snapshots: snapshotFiles,
     misplaced,
     unknown: [...unknown, ...others.filter((file) => !known.has(file))],
   };
@@ -95,10 +98,10 @@ export async function readDataDirectory(
 
 const isFile = ({ path, file }: Entry): boolean => reading(file, () => statSync(path).isFile());
 
-function readLog(entry: Entry, rules: StartRules): LogFile {
+function readLog(entry: Entry, rules: StartRules, snapshotZxid: number): LogFile {
   const { path, file, zxid } = entry;
-  if (!isFile(entry)) return { file, zxid, spans: [], damage: { kind: 'noFile', offset: 0 } };
-  const reader = new TransactionLogReader(rules);
+  if (!isFile(entry)) return { file, zxid, spans: [], changedZxid: 0, damage: { kind: 'noFile', offset: 0 } };
+  const reader = new TransactionLogReader(rules, snapshotZxid);
   for (const chunk of chunksOf(path, file)) if (!reader.read(chunk)) break;
   return { file, zxid, ...reader.end() };
 }
@@ -111,12 +114,13 @@ async function readSnapshots(entries: readonly Entry[], rules: StartRules): Prom
   for (const entry of entries.toReversed()) {
     const { path, file, zxid } = entry;
     if (soundZxid === null ? triesLeft === 0 : zxid < soundZxid) {
-      snapshots.push({ file, zxid, isCandidate: false, damage: null });
+      snapshots.push({ file, zxid, isCandidate: false, damage: null, changedZxid: null });
       continue;
     }
     const atGlance = isFile(entry) ? reading(file, () => glanceAt(path)) : ({ kind: 'noFile' } as const);
-    const damage = atGlance ?? (await snapshotDamage(path, file, rules));
-    snapshots.push({ file, zxid, isCandidate: atGlance === null, damage });
+    const { damage, changedZxid } =
+      atGlance === null ? await readSnapshot(path, file, rules) : { damage: atGlance, changedZxid: null };
+    snapshots.push({ file, zxid, isCandidate: atGlance === null, damage, changedZxid });
     if (damage === null) soundZxid = zxid;
     else if (atGlance === null) triesLeft--;
   }

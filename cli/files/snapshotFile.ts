@@ -9,6 +9,7 @@ import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import snappy from 'snappyjs';
 import { joined, viewOf } from '../../scenarios/analysis/disks/bytes.ts';
+import type { SnapshotFile } from '../../scenarios/analysis/disks/diskFiles.ts';
 import { type SnapshotDamage, SnapshotReader } from '../../scenarios/analysis/disks/snapshot.ts';
 import type { StartRules } from '../../scenarios/analysis/disks/startRules.ts';
 import { chunksOf } from './inputFile.ts';
@@ -35,20 +36,23 @@ export function glanceAt(path: string): SnapshotDamage | null {
   }
 }
 
-/** @returns Null if a server would load it. @throws InputError if it cannot be read. */
-export async function snapshotDamage(
-  path: string,
-  shown: string,
-  rules: StartRules,
-): Promise<SnapshotDamage | null> {
-  if (GZIP.name.test(path)) return gzipDamage(() => chunksOf(path, shown), rules);
+type Content = Pick<SnapshotFile, 'damage' | 'changedZxid'>;
+
+const contentOf = (reader: SnapshotReader, damage = reader.end()): Content => ({
+  damage,
+  changedZxid: reader.changedZxid,
+});
+
+/** @returns No damage if a server would load it. @throws InputError if it cannot be read. */
+export async function readSnapshot(path: string, shown: string, rules: StartRules): Promise<Content> {
+  if (GZIP.name.test(path)) return readGzip(() => chunksOf(path, shown), rules);
   const reader = new SnapshotReader(rules);
   const chunks = chunksOf(path, shown);
   for (const piece of SNAPPY.name.test(path) ? snappyBlocks(chunks) : chunks) {
-    if ('kind' in piece) return piece;
+    if ('kind' in piece) return contentOf(reader, piece);
     if (!reader.read(piece)) break;
   }
-  return reader.end();
+  return contentOf(reader);
 }
 
 const GZIP_FLAGS_AT = 3;
@@ -59,7 +63,7 @@ const KNOWN_FLAGS = 0x1f;
  * A server may have its result before the place where zlib fails, such as the checksum of gzip. But zlib drops all that it has unpacked
  * from a piece with an error. So that place is approached again, in smaller pieces.
  */
-async function gzipDamage(open: () => Iterable<Buffer>, rules: StartRules): Promise<SnapshotDamage | null> {
+async function readGzip(open: () => Iterable<Buffer>, rules: StartRules): Promise<Content> {
   let soundBytes = Number.POSITIVE_INFINITY;
   let isBodyDamaged = false;
   for (const pieceBytes of [Number.POSITIVE_INFINITY, 256, 1]) {
@@ -71,18 +75,18 @@ async function gzipDamage(open: () => Iterable<Buffer>, rules: StartRules): Prom
     });
     try {
       await pipeline(piecesOf(open(), soundBytes, pieceBytes), gunzip, sink);
-      return reader.end();
+      return contentOf(reader);
     } catch (error) {
       const { code = '', message } = error as NodeJS.ErrnoException;
       // The server's zlib decodes a little further than it is asked to.
       if (error === enough || code === 'Z_BUF_ERROR')
-        return reader.end() ?? (isBodyDamaged ? { kind: 'packing' } : null);
+        return contentOf(reader, reader.end() ?? (isBodyDamaged ? { kind: 'packing' } : null));
       if (!code.startsWith('Z_')) throw error;
       isBodyDamaged = message.startsWith('invalid');
       soundBytes = gunzip.bytesWritten;
     }
   }
-  return { kind: 'malformed' };
+  return { damage: { kind: 'malformed' }, changedZxid: null };
 }
 
 function* piecesOf(chunks: Iterable<Buffer>, wholeBytes: number, pieceBytes: number): Generator<Buffer> {

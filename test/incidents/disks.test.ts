@@ -38,6 +38,7 @@ it.each(namesIn('disks'))('%s has the real zxids, epochs, leaders and losses', a
       wouldStart: true,
     })),
   );
+  expect(JSON.stringify(servers)).not.toContain('older than its name');
   for (const { started: first, leader, epoch, answeredButLost } of truth.starts)
     expect(starts).toContainEqual(
       expect.objectContaining({ first, leader, epoch, mayBeAnswered: answeredButLost.length }),
@@ -76,6 +77,15 @@ it('a dataLogDir or a copy is no server, and without logs no order is called saf
   );
   cpSync(join(directory, 'zk3/data/version-2'), join(directory, 'zk3/old/version-2'), { recursive: true });
   expect((await diagnosed('apart')).err).toContain('zk3: there are several databases here');
+});
+
+it('an older snapshot under the name of the newest is not safe', async () => {
+  cpSync(join(root, 'lagging-snappy'), join(root, 'renamed'), { recursive: true });
+  const folder = join(root, 'renamed/zk2/data/version-2');
+  const snapshots = readdirSync(folder).filter((name) => name.startsWith('snapshot.'));
+  const [older = '', newest = ''] = snapshots.sort().slice(-2);
+  cpSync(join(folder, older), join(folder, newest));
+  expect((await documentOf('renamed')).text).toContain('Do not start 2 yet');
 });
 
 describe('damage', () => {

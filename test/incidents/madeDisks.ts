@@ -47,13 +47,17 @@ export const log = (all: readonly Buffer[], zeros = 4_096): Buffer =>
 export const sealed = (...parts: readonly Buffer[]): Buffer =>
   cat(...parts, checksum(cat(...parts)), sized('/'));
 
-/** As 3.5 writes it. @param nodes - Below the root, with the lengths of their data. */
-export function snapshot(nodes: Readonly<Record<string, number>> = {}): Buffer {
+/** As 3.5 writes it. @param nodes - Below the root, with the lengths of their data. @param mzxid - Of each. */
+export function snapshot(nodes: Readonly<Record<string, number>> = {}, mzxid = zxid(1, 1)): Buffer {
   const all = Object.entries({ '': 0, ...nodes }).map(([path, bytes]) =>
-    cat(sized(path), sized(Buffer.alloc(bytes, 'x')), long(-1), Buffer.alloc(60)),
+    cat(sized(path), sized(Buffer.alloc(bytes, 'x')), long(-1), long(0), long(mzxid), Buffer.alloc(44)),
   );
   return sealed(cat('ZKSN', int(2), long(-1), int(0), int(0)), ...all, sized('/'));
 }
+
+/** As 3.6 writes it. @param digestZxid - Of the last transaction that its process has applied; 0 without one. */
+export const digested = (mzxid: number, digestZxid = 0): Buffer =>
+  sealed(snapshot({}, mzxid), long(digestZxid), int(2), long(0));
 
 export const flipped = (bytes: Buffer, at: number, bits = 1): Buffer =>
   Buffer.from(bytes.map((byte, index) => (index === at ? byte ^ bits : byte)));

@@ -2,9 +2,11 @@
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { folderWith, zablab } from '../cli/terminal.ts';
+import { describe, expect, it } from 'vitest';
+import { zablab } from '../cli/terminal.ts';
+import { diagnosed, ensemble } from './diagnosedDisks.ts';
 import {
+  digested,
   type Files,
   flipped,
   int,
@@ -13,44 +15,8 @@ import {
   records,
   sealed,
   snapshot,
-  writeEnsemble,
   zxid,
 } from './madeDisks.ts';
-
-interface Document {
-  readonly text: string;
-  readonly answer: string;
-  readonly histories: readonly string[];
-  readonly remedies: readonly string[];
-  readonly starts: readonly { readonly leader: number | null; readonly cannotJoin: readonly number[] }[];
-  readonly servers: readonly {
-    readonly wouldStart: boolean;
-    readonly certain: boolean;
-    readonly lastZxid: string;
-    readonly damage: readonly {
-      readonly text: string;
-      readonly fatal: boolean;
-      readonly remedy: string | null;
-    }[];
-    readonly unknownFiles: readonly string[];
-  }[];
-}
-
-function ensemble(...changes: readonly Files[]): string {
-  const folder = folderWith({});
-  onTestFinished(() => folder.remove());
-  writeEnsemble(folder.path, ...changes);
-  return folder.path;
-}
-
-async function diagnosed(
-  directory: string,
-  ...words: readonly string[]
-): Promise<Document & { code: number }> {
-  const { out, err, code } = await zablab(['diagnose', ...words, '--json', '--strict'], { directory });
-  expect(out, err).not.toBe('');
-  return { ...(JSON.parse(out) as Document), code };
-}
 
 const next = (...all: readonly Buffer[]): Files => ({ 'log.10000000b': log(all) });
 const eleventh = (options: Parameters<typeof record>[1]): Files => next(record(zxid(1, 11), options));
@@ -61,7 +27,7 @@ const withBytes = (at: number, bytes: Buffer): Files => ({
 });
 const newEpoch: Files = { 'snapshot.200000003': snapshot(), acceptedEpoch: '2' };
 const gap: Files = { 'log.10000000f': log(records(zxid(1, 15), 6)) };
-const withDigest = sealed(snapshot(), Buffer.alloc(8), int(2), Buffer.alloc(8));
+const withDigest = digested(0);
 const withLastZxid = sealed(withDigest, Buffer.alloc(8));
 const noFiles: Files = { 'snapshot.0': null, 'log.100000001': null };
 
@@ -175,6 +141,18 @@ describe('a snapshot that makes the server exit', () => {
   });
 });
 
+it.each([
+  ['one that was deleted meanwhile', { 'snapshot.100000005': digested(zxid(1, 4), zxid(1, 6)) }],
+  ['anything without a digest', { 'snapshot.100000005': snapshot() }],
+  ['a session', { ...eleventh({ type: -10 }), 'snapshot.10000000b': digested(zxid(1, 10)) }],
+  [
+    'what a new leader has discarded',
+    { 'snapshot.200000000': digested(zxid(1, 9)), currentEpoch: '2', acceptedEpoch: '2' },
+  ],
+])('the znodes of a snapshot need not show %s', async (_, files) => {
+  expect((await diagnosed(ensemble(files), '.')).servers[0]?.damage).toEqual([]);
+});
+
 it('the settings of zoo.cfg count', async () => {
   const directory = ensemble({ 'snapshot.0': null }, { currentEpoch: '' });
   const servers = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('');
@@ -193,6 +171,7 @@ it('the settings of zoo.cfg count', async () => {
 
 describe('the answer', () => {
   const more = next(...records(zxid(1, 11), 2));
+  const upTo = (counter: number): Buffer => digested(zxid(1, counter));
   const empty: Files = { ...noFiles, currentEpoch: null, acceptedEpoch: null };
 
   it.each<readonly [RegExp, string, number, readonly Files[]]>([
@@ -228,6 +207,16 @@ describe('the answer', () => {
       'unknown',
       3,
       [{ 'snapshot.100000005': snapshot(), 'log.100000001.bak': flipped(ten, 60) }],
+    ],
+    [/^Do not start 1/, 'problem', 1, [{ 'snapshot.100000005': snapshot({}, 0) }]],
+    [/^Any order is safe:/, 'healthy', 0, [{ 'snapshot.100000005': upTo(5) }]],
+    [/^Do not start 1 yet/, 'problem', 1, [{ 'snapshot.100000005': upTo(4) }]],
+    [/^Do not start 1 yet:/, 'problem', 1, [{ 'snapshot.100000005.gz': gzipSync(upTo(4)) }]],
+    [
+      /^Not known: the files do not show how 1/,
+      'unknown',
+      3,
+      [{ 'snapshot.100000005': upTo(5), 'snapshot.100000005.bak': upTo(4) }],
     ],
     [/^Not known: 1 would not start unless the file myid/, 'unknown', 3, [{ '../myid': null }]],
     [/^Not known: no directory has any data/, 'unknown', 3, [empty, empty, empty]],

@@ -19,7 +19,7 @@ import type { ExecReport, Finding, ListedEntry } from './execReport.ts';
 import { execMessage } from './execTexts.ts';
 
 const TAIL_LINES = 15;
-const MISSES_SHOWN = 5;
+const UNFIRED_SHOWN = 5;
 
 export class ExecOutput {
   progress: FuzzProgress;
@@ -78,7 +78,7 @@ export class ExecOutput {
 
   end(report: ExecReport, checked: Judged): void {
     const { context, setting } = this;
-    const { failures, flaky, afterExpiry, warnings, acceptedErrors, toAccept } = report;
+    const { failures, flaky, afterExpiry, warnings, unfired, acceptedErrors, toAccept } = report;
     const apart = failures.filter(({ kind }) => kind === 'connectionError');
     this.section(
       null,
@@ -101,11 +101,11 @@ export class ExecOutput {
     this.list(acceptedMessage('accepted.known', { path }), report.known.map(entryLine));
     this.list(acceptedMessage('accepted.gone', { path }), report.notOccurring.map(entryLine));
     // The account names those of `--do`.
-    for (const why of setting.given === null ? (['unfired', 'atRefusedWrites'] as const) : [])
-      this.list(
-        execMessage(`exec.${why}`, { count: report[why].length }),
-        report[why].slice(0, MISSES_SHOWN).map((fault) => `  ${oneLine(fault)}`),
-      );
+    const triggers = setting.given === null ? unfired.slice(0, UNFIRED_SHOWN) : [];
+    this.list(
+      execMessage('exec.unfired', { count: unfired.length }),
+      triggers.map((trigger) => `  ${oneLine(trigger)}`),
+    );
     this.list(acceptedMessage('accepted.toPaste', { path: setting.accept && path }), toAccept);
     if (report.runs > 0) this.print('', ...wrap(checked.summary, this.layout.columns));
     if (report.isInterrupted) this.paragraph(execMessage('exec.interrupted'));

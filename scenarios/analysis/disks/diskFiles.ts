@@ -20,7 +20,12 @@ export interface SnapshotFile extends NamedFile {
   readonly isCandidate: boolean;
   /** Null also for those that a server does not get to. */
   readonly damage: SnapshotDamage | null;
+  /** Of the latest change of its znodes, or later; null if that is not known. */
+  readonly changedZxid: Zxid | null;
 }
+
+/** A server loads one of these. There are several only if they have the same zxid in their names. */
+export const isLoadable = ({ isCandidate, damage }: SnapshotFile): boolean => isCandidate && damage === null;
 
 export type LogFile = NamedFile & TransactionLog;
 

@@ -3,9 +3,9 @@
  *
  * Source: `FileTxnSnapLog.restore`, `FileSnap.deserialize`, `FileTxnLog.FileTxnIterator`, `ZKDatabase.addCommittedProposal`.
  */
-import { counterOf, type Zxid } from '../../../model/index.ts';
+import { counterOf, epochOf, type Zxid } from '../../../model/index.ts';
 import { isGap } from '../../../model/server/database/committedLog.ts';
-import type { DiskFiles, LogFile, SnapshotFile } from './diskFiles.ts';
+import { type DiskFiles, isLoadable, type LogFile, type SnapshotFile } from './diskFiles.ts';
 import { type DiskFinding, fatal, found, hasEffect, hex } from './findings.ts';
 import { mergedSpans, type Span } from './histories.ts';
 import type { StartRules } from './startRules.ts';
@@ -21,7 +21,7 @@ const GAPS_NAMED = 3;
 
 export function restored(files: DiskFiles, rules: StartRules): Restored {
   const tried = files.snapshots.filter(({ isCandidate }) => isCandidate);
-  const snapshot = tried.findLast(({ damage }) => damage === null);
+  const snapshot = tried.findLast(isLoadable);
   const replay = (logs: readonly LogFile[]): Restored =>
     replayed(files.name, logs, snapshot?.zxid ?? 0, rules);
   const { lastZxid, findings } = replay(files.logs);
@@ -37,7 +37,7 @@ export function restored(files: DiskFiles, rules: StartRules): Restored {
     lastZxid,
     findings: [
       ...files.snapshots.flatMap((one) => snapshotFinding(one, snapshot, rules)),
-      ...(snapshot === undefined ? withoutSnapshot(files, tried.length, rules) : []),
+      ...(snapshot === undefined ? withoutSnapshot(files, tried.length, rules) : olderThanNamed(files)),
       ...worse,
       ...(twin !== undefined && isOpen ? [found(twin.file, 'uncertain', damageText('log.twin'))] : []),
     ].map(doubted),
@@ -61,6 +61,17 @@ function snapshotFinding(
     return [fatal(file, damageText('snapshot.crash'), damageText('remedy.moveOut'))];
   const effect = damage.kind === 'packing' ? 'uncertain' : 'survived';
   return [found(file, effect, damageText(`snapshot.${damage.kind}`))];
+}
+
+/** A server trusts the name of a snapshot, and replays only what is later. Records of an earlier epoch prove nothing: they may have been discarded. */
+function olderThanNamed({ snapshots, logs }: DiskFiles): readonly DiskFinding[] {
+  const logged = Math.max(0, ...logs.map(({ changedZxid }) => changedZxid));
+  const loadable = snapshots.filter(isLoadable);
+  const old = loadable.filter(
+    ({ zxid, changedZxid }) => (changedZxid ?? logged) < logged && epochOf(zxid) === epochOf(logged),
+  );
+  const effect = old.length === loadable.length ? 'lossy' : 'uncertain';
+  return old.map(({ file }) => found(file, effect, damageText('snapshot.old', { zxid: hex(logged) })));
 }
 
 /** The name of a log is enough for a refusal: it need not hold a record. */

@@ -22,6 +22,7 @@ const SNAPSHOT_MAGIC = 0x5a4b534e;
 const SESSION_BYTES = 12;
 /** The key of the ACL, and the stat. */
 const NODE_BYTES = 68;
+const [MZXID_AT, PZXID_AT] = [16, 60];
 /** A checksum, and the string `/`. */
 const SEAL_BYTES = 13;
 const SLASH = 0x2f;
@@ -38,6 +39,9 @@ class Damaged extends Error {
 }
 
 export class SnapshotReader {
+  /** The latest in its stats and its digest. Stats alone do not tell: a znode that is deleted during the snapshot takes its own with it. */
+  changedZxid: number | null = null;
+  private statZxid = 0;
   private readonly rules: Rules;
   private readonly reading = this.snapshot();
   private bytes: Uint8Array = new Uint8Array(0);
@@ -89,6 +93,8 @@ export class SnapshotReader {
     yield* this.skip(Math.max(0, yield* this.int()) * SESSION_BYTES);
     for (let lists = yield* this.int(); lists > 0; lists--) yield* this.acl();
     yield* this.nodes();
+    // The root cannot be deleted, so a tree without any zxid was never changed.
+    if (this.statZxid === 0) this.changedZxid = 0;
     yield* this.seal();
     if (this.rules.snapshotSeals === 1) return;
     // Without digests, the last zxid follows at once.
@@ -116,7 +122,10 @@ export class SnapshotReader {
     for (let roots = 0; ; ) {
       const path = yield* this.string();
       if (path?.length === 1 && path[0] === SLASH) return;
-      yield* this.skip(this.lengthOf(yield* this.int()) + NODE_BYTES);
+      yield* this.skip(this.lengthOf(yield* this.int()));
+      yield* this.take(NODE_BYTES);
+      for (const field of [MZXID_AT, PZXID_AT])
+        this.statZxid = Math.max(this.statZxid, longAt(this.view, this.at - NODE_BYTES + field));
       if (path === null) throw new Damaged('crash');
       const parentBytes = path.lastIndexOf(SLASH);
       if (parentBytes === -1 ? ++roots > ROOTS_MAX : before === null || !isBelow(before, path, parentBytes))
@@ -128,6 +137,7 @@ export class SnapshotReader {
   /** @returns Whether it is there. Older releases write none, so one that is cut short is no damage. */
   private *digest(): Reading<boolean> {
     if (!(yield* this.has(16))) return false;
+    this.changedZxid = Math.max(this.statZxid, longAt(this.view, this.at));
     const version = this.view.getInt32(this.at + 8);
     this.at += 12;
     // Before version 2 it is a string, in hex.

@@ -37,6 +37,8 @@ export const english = {
   'snapshot.crash': () => 'its content is damaged so that the server exits, and tries no older snapshot',
   'snapshot.twin': () =>
     'its content is damaged, and a sound snapshot has the same zxid in its name. The server exits if it reads this one first. Move it out of version-2',
+  'snapshot.old': (p: { zxid: string }) =>
+    `it is older than its name says: it lacks ${p.zxid}, which a server that loads it does not replay from its log. Move it out of version-2`,
   'snapshot.packing': () =>
     'its compression is damaged: the server may load it, skip it, or exit. Move it out of version-2',
   'snapshot.tooLarge': (p: TooLarge) => `it is sound, but is skipped: a znode ${tooLarge(p)}`,

@@ -22,6 +22,8 @@ export type LogDamage =
 export interface TransactionLog {
   /** As far as its records are sound. */
   readonly spans: readonly Span[];
+  /** Of its last create, delete or set that the snapshot must contain; 0 without one. */
+  readonly changedZxid: number;
   /** The first that a server meets. */
   readonly damage: LogDamage | null;
 }
@@ -39,6 +41,8 @@ const CHECKED_MAX = 1 << 26;
 /** After the last record a log has up to 64 MiB of zeros. This many are looked at. */
 const ZEROS_CHECKED = 1 << 21;
 const END_OF_RECORD = 0x42;
+/** These leave their zxid in a stat: the kinds of create and delete, and setData. A multi may have failed. */
+const CHANGING_TYPES = new Set([1, 2, 5, 15, 19, 20, 21]);
 
 function hasData(bytes: Uint8Array): boolean {
   for (let at = 0; at < bytes.length; at++) if (bytes[at] !== 0) return true;
@@ -48,6 +52,8 @@ function hasData(bytes: Uint8Array): boolean {
 export class TransactionLogReader {
   private readonly rules: Pick<StartRules, 'bytesMax' | 'types'>;
   private readonly spans: { from: number; to: number }[] = [];
+  private readonly snapshotZxid: number;
+  private changedZxid = 0;
   private damage: LogDamage | null = null;
   private pending: Uint8Array[] = [];
   private pendingBytes = 0;
@@ -56,7 +62,9 @@ export class TransactionLogReader {
   /** Null until the records have ended at `offset`; then how many more bytes must be zeros. */
   private zeros: number | null = null;
 
-  constructor(rules: Pick<StartRules, 'bytesMax' | 'types'>) {
+  /** @param snapshotZxid - In the name of the snapshot that the server loads. */
+  constructor(rules: Pick<StartRules, 'bytesMax' | 'types'>, snapshotZxid = 0) {
+    this.snapshotZxid = snapshotZxid;
     this.rules = rules;
   }
 
@@ -77,7 +85,7 @@ export class TransactionLogReader {
       else if (this.isTooLong()) this.stop('length');
       else if (this.pending.some(hasData)) this.damage ??= { kind: 'torn', offset: this.offset };
     }
-    return { spans: this.spans, damage: this.damage };
+    return { spans: this.spans, changedZxid: this.changedZxid, damage: this.damage };
   }
 
   private readRecords(bytes: Uint8Array): void {
@@ -115,7 +123,9 @@ export class TransactionLogReader {
     const type = view.getInt32(payload + TYPE_AT);
     if (this.isTooLong()) this.damage ??= { kind: 'tooLarge', offset, bytes: length };
     if (!this.rules.types.has(type)) this.damage ??= { kind: 'type', offset, type };
-    this.add(longAt(view, payload + ZXID_AT));
+    const zxid = longAt(view, payload + ZXID_AT);
+    if (zxid <= this.snapshotZxid && CHANGING_TYPES.has(type)) this.changedZxid = zxid;
+    this.add(zxid);
     return true;
   }
 

@@ -2,21 +2,13 @@
  * The requests of a command, as patterns that find them again in its next run. Paths may contain random names, and threads race, so two runs
  * without faults are compared: a pattern says only what is the same in both.
  */
-import {
-  fitsPattern,
-  isSuccess,
-  isUnder,
-  parentOf,
-  pathsOf,
-} from '../../../model/client/faults/requestPattern.ts';
+import { fitsPattern, isUnder, parentOf, pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import { takesZxid } from '../../../model/client/outcomes/replies.ts';
 import { type TriggerText, writeTrigger } from '../../story/syntax/triggerText.ts';
 import type { LoggedRequest } from '../../run/requestLog.ts';
 
 export interface Site {
   readonly trigger: TriggerText;
-  /** Of a write that succeeded: triggers that count only successful ones, and so find it also after it has lost a race. */
-  readonly successes: readonly TriggerText[];
   /** That sent it in a clean run. */
   readonly client: number;
   readonly isWrite: boolean;
@@ -45,8 +37,6 @@ const EPHEMERAL: readonly number[] = [1, 3];
 /** The requests of one kind, each with its number from 1, and how many of them each client sent. */
 interface Fitting {
   readonly numbers: ReadonlyMap<LoggedRequest, number>;
-  /** The same for the successful writes among them. */
-  readonly successes: ReadonlyMap<LoggedRequest, number>;
   readonly sent: ReadonlyMap<number, number>;
 }
 
@@ -79,15 +69,13 @@ class Counts {
 
   private count(kind: Kind): Fitting {
     const [numbers, sent] = [new Map<LoggedRequest, number>(), new Map<number, number>()];
-    const successes = new Map<LoggedRequest, number>();
     for (const logged of kind.under === null ? this.run : (this.below.get(kind.under) ?? [])) {
-      const { client, request, reply } = logged;
+      const { client, request } = logged;
       if ((kind.by ?? client) !== client || !fitsPattern(request, kind)) continue;
       numbers.set(logged, numbers.size + 1);
-      if (reply !== null && takesZxid(request) && isSuccess(reply)) successes.set(logged, successes.size + 1);
       sent.set(client, (sent.get(client) ?? 0) + 1);
     }
-    return { numbers, successes, sent };
+    return { numbers, sent };
   }
 }
 
@@ -104,7 +92,6 @@ export function distinct(all: readonly Site[]): readonly Site[] {
     const known = sites.get(text) ?? site;
     sites.set(text, {
       ...known,
-      successes: known.successes.length > 0 ? known.successes : site.successes,
       hasCompany: known.hasCompany || site.hasCompany,
       isLast: known.isLast && site.isLast,
       isHeld: known.isHeld || site.isHeld,
@@ -127,22 +114,7 @@ function sitesIn(own: Counts, other: Counts, limits: SiteLimits): readonly Site[
     const isLast = next?.operation === 'close' && next.atUs - atUs < AT_ONCE_US && !waits;
     const trigger = { ...kind, nth, at: 'request' } as const;
     const isHeld = leavesSomething(logged) || (own.run[index + 1]?.atUs ?? atUs) - atUs >= PAUSE_US;
-    const [isWrite, successes] = [takesZxid(request), successesOf(logged, kind, own, limits)];
-    return [{ trigger, successes, client, isWrite, hasCompany: connected > 1, isLast, isHeld }];
-  });
-}
-
-/** First that of its client. But the loser of a race may never succeed, as when two clients create `/leader`. */
-function successesOf(
-  logged: LoggedRequest,
-  kind: Kind,
-  own: Counts,
-  limits: SiteLimits,
-): readonly TriggerText[] {
-  const kinds = kind.by === null || limits.clients.length > 0 ? [kind] : [kind, { ...kind, by: null }];
-  return kinds.flatMap((one) => {
-    const nth = own.fitting(one).successes.get(logged);
-    return nth === undefined ? [] : { ...one, nth, at: 'success' };
+    return [{ trigger, client, isWrite: takesZxid(request), hasCompany: connected > 1, isLast, isHeld }];
   });
 }
 

@@ -25,6 +25,8 @@ export const chinese: Translation<typeof english> = {
   'snapshot.crash': () => '它的内容已损坏，服务器会因此退出，不再尝试更早的快照',
   'snapshot.twin': () =>
     '它的内容已损坏，而另一个完好快照的名称中有相同的 zxid。如果服务器先读到它，就会退出。请把它移出 version-2',
+  'snapshot.old': (p) =>
+    `它的内容比名称所示的更旧：其中缺少 ${p.zxid}，而加载它的服务器不会从日志重放该事务。请把它移出 version-2`,
   'snapshot.packing': () => '它的压缩数据已损坏：服务器可能加载它、跳过它或退出。请把它移出 version-2',
   'snapshot.tooLarge': (p) => `它完好，但将被跳过：一个 znode ${tooLarge(p)}`,
   noSnapshot: () => '有日志，但没有快照',

@@ -69,6 +69,23 @@ describe('harm', () => {
     expect(witness.lostWrites(new Map([[1, tree]]))).toHaveLength(count);
   });
 
+  it.each([
+    ['is back', { data: '1', mzxid: zxid - 1 }, [{ path: '/x', value: null, found: '1' }]],
+    ['was created again', { data: '1', mzxid: zxid + 1 }, []],
+    ['may not be read', null, []],
+  ])('a deleted znode that %s', (_, znode, harms) => {
+    const witness = new Witness();
+    witness.noteReply({ type: 'delete', path: '/x', version: -1 }, { zxid, error: 'OK', body: null });
+    expect(
+      witness.lostWrites(
+        new Map([
+          [1, new Map([['/x', znode]])],
+          [2, new Map()],
+        ]),
+      ),
+    ).toMatchObject(harms);
+  });
+
   it('a late commit is split brain only if the new leader lacks it', () => {
     const witness = new Witness();
     for (const [server, key] of [

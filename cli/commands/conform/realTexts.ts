@@ -96,7 +96,7 @@ function harmOf(harm: RealHarm): string {
         : `server ${first.server} committed ${pair(harm.zxid)} after server ${second.server} had become the leader of epoch ${second.epoch} without it`;
     }
     case 'lost-write':
-      return `${harm.path} = ${harm.value} was answered and is gone${harm.isEverywhere ? '' : ` on ${harm.servers.length === 1 ? 'server' : 'servers'} ${list(harm.servers, 'en')}`}${harm.found === null ? '' : `: clients read ${JSON.stringify(harm.found)}${harm.found === harm.value ? ' of an earlier write' : ''}`}`;
+      return `${harm.value === null ? `the deletion of ${harm.path} was answered and is undone` : `${harm.path} = ${harm.value} was answered and is gone`}${harm.isEverywhere ? '' : ` on ${harm.servers.length === 1 ? 'server' : 'servers'} ${list(harm.servers, 'en')}`}${harm.found === null ? '' : `: clients read ${JSON.stringify(harm.found)}${harm.found === harm.value ? ' of an earlier write' : ''}`}`;
     case 'different-data':
       return `clients read different data: ${harm.path} is ${harm.values[0] ?? 'absent'} on server ${harm.servers[0]}, and ${harm.values[1] ?? 'absent'} on server ${harm.servers[1]}`;
     case 'outage':

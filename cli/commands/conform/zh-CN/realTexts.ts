@@ -94,7 +94,7 @@ function harmOf(harm: RealHarm): string {
         : `服务器 ${second.server} 在没有 ${pair(harm.zxid)} 的情况下成为纪元 ${second.epoch} 的领导者之后，服务器 ${first.server} 仍提交了它`;
     }
     case 'lost-write':
-      return `${harm.path} = ${harm.value} 已得到应答，却${harm.isEverywhere ? '' : `在服务器 ${list(harm.servers, 'zh-CN')} 上`}丢失了${harm.found === null ? '' : `：客户端读到${harm.found === harm.value ? '更早一次写入的' : ''} ${JSON.stringify(harm.found)}`}`;
+      return `${harm.path} ${harm.value === null ? '的删除' : `= ${harm.value} `}已得到应答，却${harm.isEverywhere ? '' : `在服务器 ${list(harm.servers, 'zh-CN')} 上`}丢失了${harm.found === null ? '' : `：客户端读到${harm.found === harm.value ? '更早一次写入的' : ''} ${JSON.stringify(harm.found)}`}`;
     case 'different-data':
       return `客户端读到不同的数据：${harm.path} 在服务器 ${harm.servers[0]} 上为 ${harm.values[0] ?? '不存在'}，在服务器 ${harm.servers[1]} 上为 ${harm.values[1] ?? '不存在'}`;
     case 'outage':

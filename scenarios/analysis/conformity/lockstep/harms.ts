@@ -17,7 +17,8 @@ export type RealHarm =
   | {
       readonly name: 'lost-write';
       readonly path: string;
-      readonly value: string;
+      /** Null: a deletion. */
+      readonly value: string | null;
       readonly servers: readonly number[];
       readonly found: string | null;
       readonly isEverywhere: boolean;
@@ -37,7 +38,8 @@ export type RealHarm =
 interface Write {
   readonly request: SentRequest;
   readonly path: string;
-  readonly value: string;
+  /** Null: a deletion. */
+  readonly value: string | null;
 }
 
 export class Witness {
@@ -66,13 +68,14 @@ export class Witness {
     const results = body?.type === 'results' ? body.results : [body];
     if (results.some((result) => result?.type === 'error')) return;
     for (const [index, part] of (request.type === 'multi' ? request.parts : [request]).entries()) {
-      if (!('data' in part) || !('path' in part)) continue;
+      if (!('data' in part || part.type === 'delete') || !('path' in part)) continue;
+      const value = 'data' in part ? textOf(part.data ?? '') : null;
       const result = results[index];
       const path = result && 'path' in result ? result.path : part.path;
       // Only plain and sequential znodes last.
       if ('flags' in part && part.flags !== 0 && part.flags !== 2) this.passing.add(path);
       if (zxid >= (this.answered.get(path)?.zxid ?? 0))
-        this.answered.set(path, { request, path, value: textOf(part.data ?? ''), zxid });
+        this.answered.set(path, { request, path, value, zxid });
     }
   }
 
@@ -106,6 +109,8 @@ export class Witness {
       const { value, zxid } = write;
       const lacks = (tree: Znodes): boolean => {
         const znode = tree.get(path);
+        // A later znode of that name was created again.
+        if (value === null) return (znode?.mzxid ?? zxid) < zxid;
         if (znode === undefined)
           return (
             !this.passing.has(path) &&

@@ -28,10 +28,10 @@ export interface Io {
   /** The files that the command has read or is writing. `contextOf` begins the list. */
   readonly usedFiles?: UsedFile[];
   /**
-   * Calls `listener` at the first interruption. A second one ends the process. @returns A function that
-   * removes it.
+   * Calls `listener` at the first interruption. A second one ends the process, unless it listens to `each`.
+   * @returns A function that removes it.
    */
-  onInterrupt(listener: () => void): () => void;
+  onInterrupt(listener: () => void, to?: 'first' | 'each'): () => void;
 }
 
 const DEFAULT_COLUMNS = 80;
@@ -51,8 +51,8 @@ export function processIo(): Io {
     stderr: outputOf(process.stderr, () => {}),
     env: process.env,
     directory: process.cwd(),
-    onInterrupt: (listener) => {
-      for (const signal of INTERRUPTIONS) process.once(signal, listener);
+    onInterrupt: (listener, to = 'first') => {
+      for (const signal of INTERRUPTIONS) process[to === 'each' ? 'on' : 'once'](signal, listener);
       return () => {
         for (const signal of INTERRUPTIONS) process.off(signal, listener);
       };

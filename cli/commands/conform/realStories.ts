@@ -45,7 +45,8 @@ export async function conformStories(
     context,
   );
   const interruption = new AbortController();
-  const stopListening = io.onInterrupt(() => interruption.abort());
+  // A second Ctrl-C must not end the process before its folder is removed.
+  const stopListening = io.onInterrupt(() => interruption.abort(), 'each');
   let folder: string | null = null;
   try {
     folder = writing(io.env['TMPDIR'] || tmpdir(), (parent) => mkdtempSync(join(parent, 'zablab-real-')));

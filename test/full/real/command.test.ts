@@ -86,6 +86,21 @@ it.each(['SIGINT', 'SIGKILL'] as const)('no server outlives %s', async (signal) 
   expect([code, readdirSync(temporary).length]).toEqual(signal === 'SIGINT' ? [130, 0] : [null, 1]);
 });
 
+it('no folder outlives a Ctrl-C that is held down', async () => {
+  const temporary = join(folder.path, 'held');
+  mkdirSync(temporary);
+  const env = { ...process.env, TMPDIR: temporary };
+  const child = spawn(process.execPath, [binary, 'conform', 'five-elections', '--real', DEBIAN], {
+    env,
+    stdio: 'ignore',
+  });
+  const exited = once(child, 'exit');
+  await expect.poll(() => processesIn(temporary).length).toBeGreaterThan(2);
+  const held = setInterval(() => child.kill('SIGINT'), 2);
+  await exited.finally(() => clearInterval(held));
+  expect(readdirSync(temporary)).toEqual([]);
+});
+
 it.each([
   ['data on the root', '', 'set: { path: /, data: root }', 'agrees in'],
   [

@@ -69,6 +69,8 @@ export async function run([word]: Words, options: RunOptions, context: Context):
       history,
       found,
       isInterrupted: () => interrupted,
+      // The runs that explain a failure take no pause for a listener. Without one a signal ends them, but would leave partial reports.
+      onPlayed: reports.hasFiles ? null : stopListening,
     };
     const { result, isOver, fields, main } = await execute(word, prepared, options, watching, lines);
     // What an interrupted run has not reached is not missing from the story.
@@ -158,6 +160,8 @@ interface Watching {
   readonly history: HistoryFile | null;
   readonly found: FoundStory;
   readonly isInterrupted: () => boolean;
+  /** The story has reached its end, and its trace and history are written. */
+  readonly onPlayed: (() => void) | null;
 }
 
 /** Prints what happens, also if the run is interrupted. @returns With the fields that only the document of `run` has. */
@@ -165,7 +169,7 @@ async function execute(
   word: string,
   prepared: PreparedRun,
   options: RunOptions,
-  { trace, history, found, isInterrupted }: Watching,
+  { trace, history, found, isInterrupted, onPlayed }: Watching,
   context: Context,
 ): Promise<{
   readonly result: RunResult;
@@ -212,10 +216,12 @@ async function execute(
   });
   progress.clear();
   const whole = resultOf(resolved, running);
+  if (isOver) {
+    trace?.finish({ digest: whole.digest, events: whole.events, endedAtMs: whole.endedAtUs / 1_000 });
+    history?.finish();
+    onPlayed?.();
+  }
   const result = isOver ? (found.kind === 'capsule' ? withKnownBugs : withOpenBugs)(resolved, whole) : whole;
-  if (isOver)
-    trace?.finish({ digest: result.digest, events: result.events, endedAtMs: result.endedAtUs / 1_000 });
-  if (isOver) history?.finish();
   const changes = [...about.settings, ...about.seed];
   const main = isOver ? mainFailureOf(word, { found, prepared, changes: options, result }, context) : null;
   const advice = isOver ? findAdvice(word, changes, scenario, result, context, main?.record) : null;

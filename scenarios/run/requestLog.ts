@@ -41,9 +41,11 @@ type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
 const partsOf = (body: TransactionBody): readonly TransactionBody[] =>
   body.type === 'multi' ? body.bodies : [body];
 
-/** Whether the leader has made an error of a write. Its client may never have learnt that. */
-export const isRefused = ({ proposal }: LoggedRequest): boolean =>
-  proposal !== null && partsOf(proposal.body).some(({ type }) => type === 'error');
+export type WriteOutcome = 'successful' | 'refused';
+
+/** @returns What the leader has made of a write, which its client may never have learnt; null if nothing was proposed. */
+export const outcomeOf = ({ proposal }: LoggedRequest): WriteOutcome | null =>
+  proposal && (partsOf(proposal.body).some(({ type }) => type === 'error') ? 'refused' : 'successful');
 
 export class RequestLog {
   /** Without pings and the like, in the order in which they were sent. */
@@ -79,7 +81,7 @@ export class RequestLog {
   changesOf(write: LoggedRequest): readonly TransactionBody[] {
     const { proposal } = write;
     if (proposal === null || proposal.zxid > this.deliveredZxid) return [];
-    return isRefused(write) ? [] : partsOf(proposal.body);
+    return outcomeOf(write) === 'refused' ? [] : partsOf(proposal.body);
   }
 
   /** Not by its reply: a client that uses the number of a late write again gets the reply to that one. */

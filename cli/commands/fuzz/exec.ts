@@ -7,7 +7,6 @@ import {
   type FaultKind,
   kindOfStep,
   singleFaults,
-  triedTwice,
 } from '../../../scenarios/search/exec/sweep.ts';
 import { listNotes } from '../../output/report/markdown.ts';
 import { Reports } from '../../output/report/reports.ts';
@@ -120,7 +119,10 @@ class Searching {
     const second = first && (await this.runClean());
     if (first === null || second === null) return;
     const sites = this.sitesIn(first, second);
-    const singles = given === null ? singleFaults(sites, kinds, runner.stage) : [triedTwice(given)];
+    const singles =
+      given === null
+        ? singleFaults(sites, kinds, runner.stage)
+        : [{ steps: given, aims: new Map<never, never>() }];
     if (singles.length === 0 || requestsIn(first).length === 0) return;
     if (given === null)
       this.planned = kinds.filter((kind) =>

@@ -106,6 +106,12 @@ export class ExecOutput {
       execMessage('exec.unfired', { count: unfired.length }),
       triggers.map((trigger) => `  ${oneLine(trigger)}`),
     );
+    this.list(
+      execMessage('exec.missedWrites', { count: report.missedWrites.length }),
+      report.missedWrites
+        .slice(0, UNFIRED_SHOWN)
+        .map((missed) => `  ${oneLine(context.text(execMessage('exec.missedWrite', missed)))}`),
+    );
     this.list(acceptedMessage('accepted.toPaste', { path: setting.accept && path }), toAccept);
     if (report.runs > 0) this.print('', ...wrap(checked.summary, this.layout.columns));
     if (report.isInterrupted) this.paragraph(execMessage('exec.interrupted'));

@@ -23,7 +23,7 @@ import {
 import type { CommandRunner } from '../../search/exec/commandRunner.ts';
 import { type Ending, stepText, type StrayError } from '../../search/exec/endings.ts';
 import type { EntriesToAccept } from '../../search/exec/entriesToAccept.ts';
-import type { Group, Tally } from '../../search/exec/findings.ts';
+import type { Group, MissedWrite, Tally } from '../../search/exec/findings.ts';
 import { type FailureFolder, fileWord } from '../../search/failureFolder.ts';
 import { placeField } from '../../search/resultLines.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -72,8 +72,7 @@ export interface ExecReport {
   readonly faults: number;
   readonly runsWithFaults: number;
   readonly unfired: readonly string[];
-  /** Faults for a write that succeeded without faults, and was refused in each of their runs. */
-  readonly atRefusedWrites: readonly string[];
+  readonly missedWrites: readonly MissedWrite[];
   readonly failures: readonly Finding[];
   readonly flaky: readonly Finding[];
   readonly afterExpiry: readonly Finding[];
@@ -107,7 +106,7 @@ export function execReport(
   { clean, findings, toAccept, isInterrupted }: Searched & { readonly toAccept: EntriesToAccept },
   context: Context,
 ): ExecReport {
-  const { runs, faults, runsWithFaults, unfired, atRefusedWrites } = findings;
+  const { runs, faults, runsWithFaults, unfired, missedWrites } = findings;
   const describe = (group: Group<What>): Finding => findingOf(group, { ...means, clean }, context);
   const [failures, [first]] = [findings.weighing('failure'), clean];
   const { accept, accepted } = means.setting;
@@ -130,7 +129,7 @@ export function execReport(
     faults,
     runsWithFaults,
     unfired,
-    atRefusedWrites,
+    missedWrites,
     failures: [...findings.violations.values(), ...failures].map(describe),
     flaky: findings.weighing('flaky').map(describe),
     afterExpiry: findings.weighing('afterExpiry').map(describe),

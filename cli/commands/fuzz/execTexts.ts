@@ -1,5 +1,6 @@
 /** Texts of `zablab fuzz --exec`. */
 import { count } from '../../../scenarios/index.ts';
+import type { WriteOutcome } from '../../../scenarios/run/requestLog.ts';
 import type { FaultKind } from '../../../scenarios/search/exec/sweep.ts';
 import { ordinal } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
@@ -143,8 +144,10 @@ export const english = {
     'Failures after an expiry, or an outage longer than a session. A test may assume that its session lives, so they count only with --strict.',
   'exec.unfired': (p: { count: number }) =>
     `${count(p.count, 'trigger')} never fired, because the request did not come:`,
-  'exec.atRefusedWrites': (p: { count: number }) =>
-    `${count(p.count, 'fault')} hit only refused writes, although the write succeeded without faults. Another search may find more:`,
+  'exec.missedWrites': (p: { count: number }) =>
+    `With ${count(p.count, 'fault')}, a write did not end as it did without faults. If clients race, another search may find more:`,
+  'exec.missedWrite': (p: { fault: string; outcome: WriteOutcome }) =>
+    `${p.fault} (the write was never ${p.outcome})`,
   'exec.summary': (p: {
     runs: number;
     passed: number;

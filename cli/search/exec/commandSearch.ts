@@ -1,7 +1,7 @@
 /** A command as the subject of a search (docs/decisions/0035-commands-as-subjects.md). */
 import { type AuthoredStep, writeIntervention } from '../../../scenarios/index.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
-import { isRefused } from '../../../scenarios/run/requestLog.ts';
+import { outcomeOf } from '../../../scenarios/run/requestLog.ts';
 import { controlsOf, type SingleFault } from '../../../scenarios/search/exec/sweep.ts';
 import { type JudgedRun, programSubject } from '../../../scenarios/search/programs/programSubject.ts';
 import { numberIn, type Subject } from '../../../scenarios/search/subject.ts';
@@ -19,7 +19,7 @@ import {
   unfiredIn,
 } from './commandRun.ts';
 import type { CommandRunner, TimeLimit } from './commandRunner.ts';
-import { type Ending, endingsOf, isAlike, type Judging, stepText } from './endings.ts';
+import { type Ending, endingsOf, isAlike, type Judging } from './endings.ts';
 import type { EntriesToAccept } from './entriesToAccept.ts';
 import type { Findings, Group } from './findings.ts';
 
@@ -37,6 +37,8 @@ export interface SearchSetting extends Judging {
 
 const RERUNS = 5;
 const POLL_MS = 1_000;
+/** Threads race, so a request may come in one run and not in the next, and a write may win in one and lose in the next. */
+const [TRIES_TO_FIRE, TRIES_OF_WRITE] = [2, 4];
 /** Runs without faults that look for a failure that did not repeat each time. */
 const CONTROLS_MAX = 20;
 const SHRINK_ATTEMPTS_MAX = 500;
@@ -156,19 +158,24 @@ export class CommandSearch {
   }
 
   /** A pass says nothing about a fault that has missed its request. */
-  private async tryToHit({ steps, retries, needsSuccess }: SingleFault): Promise<Judged> {
-    const refusalsIn = (run: CommandRun) => (needsSuccess && run.exit === 0 ? hitIn(run).map(isRefused) : []);
-    let run = await this.run(steps);
-    for (const retry of retries) {
-      if (refusalsIn(run).includes(true)) await this.count(run);
-      else if (run.exit !== 0 || unfiredIn(run).length === 0) break;
-      run = await this.run(retry);
+  private async tryToHit({ steps, aims }: SingleFault): Promise<Judged> {
+    const owed = new Map(aims);
+    let next = steps;
+    for (let left = aims.size > 0 ? TRIES_OF_WRITE : TRIES_TO_FIRE; ; left--) {
+      const run = await this.run(next);
+      const unfired = unfiredIn(run);
+      // A write that the fault has kept from the leader is the same for a winner and a loser.
+      for (const outcome of hitIn(run).map(outcomeOf))
+        if (outcome === null) owed.clear();
+        else owed.delete(outcome);
+      if (run.exit !== 0) owed.clear();
+      if (left === 1 || run.exit !== 0 || owed.size + unfired.length === 0) {
+        this.findings.addMisses(unfired, happenedIn(run), [...owed.keys()]);
+        return await this.count(run);
+      }
+      if (unfired.length === 0) await this.count(run);
+      [next = steps] = owed.values();
     }
-    const refusals = refusalsIn(run);
-    if (refusals.length > 0 && !refusals.includes(false))
-      this.findings.atRefusedWrites.push(...happenedIn(run).map(stepText));
-    this.findings.unfired.push(...unfiredIn(run));
-    return await this.count(run);
   }
 
   private async count(run: CommandRun): Promise<Judged> {

@@ -1,5 +1,6 @@
 /** Groups the runs of a command that end alike, and keeps what the servers did in all of them. */
-import { type Account, badIn, type Remark, together } from '../../../scenarios/index.ts';
+import { type Account, type AuthoredStep, badIn, type Remark, together } from '../../../scenarios/index.ts';
+import type { WriteOutcome } from '../../../scenarios/run/requestLog.ts';
 import { type AcceptedEntry, accepts, resultKinds } from '../../../scenarios/search/exec/accepted.ts';
 import { generalised } from '../../../scenarios/search/exec/errorMessage.ts';
 import { type Suspicion, suspicionsIn } from '../../../scenarios/search/exec/suspicions.ts';
@@ -10,6 +11,7 @@ import {
   type Ending,
   type Judging,
   signatureOf,
+  stepText,
   type StrayError,
   strayErrorsOf,
   type Weight,
@@ -30,6 +32,12 @@ export interface Group<What> {
   reruns: { readonly failed: number; readonly of: number } | null;
 }
 
+/** The write of this single fault had this outcome in a run without faults, and in none with it. */
+export interface MissedWrite {
+  readonly fault: string;
+  readonly outcome: WriteOutcome;
+}
+
 /** How a run is counted: by the first of these that fits. */
 const TALLIES = ['failure', 'flaky', 'afterExpiry', 'known', 'accepted', 'passed'] as const;
 export type Tally = (typeof TALLIES)[number];
@@ -45,8 +53,7 @@ export class Findings {
   readonly known = new Map<AcceptedEntry, number>();
   /** Triggers of single faults that never fired. */
   readonly unfired: string[] = [];
-  /** Single faults for a successful write that hit only refused ones. */
-  readonly atRefusedWrites: string[] = [];
+  readonly missedWrites: MissedWrite[] = [];
   /** Of the faults that happened. */
   readonly kinds = new Set<FaultKind>();
   /** Of the runs with steps of the search, or of `--do`. */
@@ -76,6 +83,17 @@ export class Findings {
       count(this.violations, key, one);
     if (run.steps.length > 0)
       this.account = together(this.account, ...run.parts.map(({ account }) => account));
+  }
+
+  /** After the last try of a single fault. */
+  addMisses(
+    unfired: readonly string[],
+    happened: readonly AuthoredStep[],
+    unseen: readonly WriteOutcome[],
+  ): void {
+    this.unfired.push(...unfired);
+    for (const fault of happened.map(stepText))
+      this.missedWrites.push(...unseen.map((outcome) => ({ fault, outcome })));
   }
 
   entriesFor(ending: Ending, run: CommandRun): readonly AcceptedEntry[] {

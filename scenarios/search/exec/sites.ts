@@ -5,10 +5,14 @@
 import { fitsPattern, isUnder, parentOf, pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import { takesZxid } from '../../../model/client/outcomes/replies.ts';
 import { type TriggerText, writeTrigger } from '../../story/syntax/triggerText.ts';
-import type { LoggedRequest } from '../../run/requestLog.ts';
+import { type LoggedRequest, outcomeOf } from '../../run/requestLog.ts';
 
 export interface Site {
   readonly trigger: TriggerText;
+  /** Of a write that succeeded in a clean run: counts only successful ones, and so finds it also after it has lost a race. */
+  readonly success: TriggerText | null;
+  /** It is a write that was refused in a clean run. */
+  readonly isRefused: boolean;
   /** That sent it in a clean run. */
   readonly client: number;
   readonly isWrite: boolean;
@@ -37,6 +41,8 @@ const EPHEMERAL: readonly number[] = [1, 3];
 /** The requests of one kind, each with its number from 1, and how many of them each client sent. */
 interface Fitting {
   readonly numbers: ReadonlyMap<LoggedRequest, number>;
+  /** The same for the successful writes among them. */
+  readonly successes: ReadonlyMap<LoggedRequest, number>;
   readonly sent: ReadonlyMap<number, number>;
 }
 
@@ -69,13 +75,15 @@ class Counts {
 
   private count(kind: Kind): Fitting {
     const [numbers, sent] = [new Map<LoggedRequest, number>(), new Map<number, number>()];
+    const successes = new Map<LoggedRequest, number>();
     for (const logged of kind.under === null ? this.run : (this.below.get(kind.under) ?? [])) {
       const { client, request } = logged;
       if ((kind.by ?? client) !== client || !fitsPattern(request, kind)) continue;
       numbers.set(logged, numbers.size + 1);
+      if (outcomeOf(logged) === 'successful') successes.set(logged, successes.size + 1);
       sent.set(client, (sent.get(client) ?? 0) + 1);
     }
-    return { numbers, sent };
+    return { numbers, successes, sent };
   }
 }
 
@@ -92,6 +100,8 @@ export function distinct(all: readonly Site[]): readonly Site[] {
     const known = sites.get(text) ?? site;
     sites.set(text, {
       ...known,
+      success: known.success ?? site.success,
+      isRefused: known.isRefused || site.isRefused,
       hasCompany: known.hasCompany || site.hasCompany,
       isLast: known.isLast && site.isLast,
       isHeld: known.isHeld || site.isHeld,
@@ -114,7 +124,10 @@ function sitesIn(own: Counts, other: Counts, limits: SiteLimits): readonly Site[
     const isLast = next?.operation === 'close' && next.atUs - atUs < AT_ONCE_US && !waits;
     const trigger = { ...kind, nth, at: 'request' } as const;
     const isHeld = leavesSomething(logged) || (own.run[index + 1]?.atUs ?? atUs) - atUs >= PAUSE_US;
-    return [{ trigger, client, isWrite: takesZxid(request), hasCompany: connected > 1, isLast, isHeld }];
+    const nthSuccess = own.fitting(kind).successes.get(logged);
+    const success = nthSuccess === undefined ? null : ({ ...kind, nth: nthSuccess, at: 'success' } as const);
+    const [isWrite, isRefused] = [takesZxid(request), outcomeOf(logged) === 'refused'];
+    return [{ trigger, success, isRefused, client, isWrite, hasCompany: connected > 1, isLast, isHeld }];
   });
 }
 

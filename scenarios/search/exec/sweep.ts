@@ -1,5 +1,6 @@
 /** The faults that a command is run with: each single one at each request, and random combinations. */
 import type { RandomChoices } from '../../run/randomChoices.ts';
+import type { WriteOutcome } from '../../run/requestLog.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { readTimeFrom } from '../../story/syntax/time.ts';
 import { readTrigger, writeTrigger } from '../../story/syntax/triggerText.ts';
@@ -137,17 +138,9 @@ const EARLY_NTH_MAX = 3;
 
 export interface SingleFault {
   readonly steps: readonly AuthoredStep[];
-  /** Threads and processes race, so a fault can miss its request. Then the next of these is tried. */
-  readonly retries: readonly (readonly AuthoredStep[])[];
-  /** It aims at a write that succeeded without faults, so it also misses if the servers refuse that write. */
-  readonly needsSuccess: boolean;
+  /** Each outcome that its write had without faults, with the steps that are most likely to meet it again. */
+  readonly aims: ReadonlyMap<WriteOutcome, readonly AuthoredStep[]>;
 }
-
-export const triedTwice = (steps: readonly AuthoredStep[]): SingleFault => ({
-  steps,
-  retries: [steps],
-  needsSuccess: false,
-});
 
 const waitsForReply = (step: AuthoredStep): boolean =>
   'loseReply' in step || readTrigger(step.on ?? '')?.at === 'reply';
@@ -156,11 +149,16 @@ const waitsForReply = (step: AuthoredStep): boolean =>
 function singleFault(kind: FaultKind, site: Site, stage: Stage): SingleFault | null {
   const steps = stepsOf(kind, site, stage);
   if (steps === null) return null;
-  if (site.successes.length === 0) return triedTwice(steps);
-  const retries = site.successes.map((trigger) =>
-    steps.map((step) => (waitsForReply(step) ? { ...step, on: writeTrigger(trigger) } : step)),
-  );
-  return { steps, retries, needsSuccess: true };
+  const aims = new Map<WriteOutcome, readonly AuthoredStep[]>();
+  if (site.success !== null) {
+    const on = writeTrigger(site.success);
+    aims.set(
+      'successful',
+      steps.map((step) => (waitsForReply(step) ? { ...step, on } : step)),
+    );
+  }
+  if (site.isRefused) aims.set('refused', steps);
+  return { steps, aims };
 }
 
 export function singleFaults(

@@ -51,26 +51,24 @@ describe('a write that loses a race only in the runs with faults', () => {
       await laboratory().found(client('losesRace'), '--faults', 'loseReply', '--workers', '5'),
     ).toMatchObject({
       code: 1,
-      atRefusedWrites: [],
+      missedWrites: [],
       failures: [{ message: 'Error: counted twice', sentence, faults, reruns: { failed: 5 } }],
     });
   });
 
   it('is named if the fault cannot wait for a success', async () => {
     const { out } = await laboratory().fuzz(client('losesRace'), '--faults', 'commitLate', '--workers', '2');
-    expect(out).toMatch(/1 fault hit only refused writes[^]*\n {2}on 1st set under \/count: commitLate/);
+    expect(out).toMatch(
+      /With 1 fault, a write[^]*\n {2}on 1st set under \/count: commitLate .*never successful/,
+    );
   });
+});
 
-  it('is also looked for at the other clients, unless --client spares them', () => {
-    const run = ['OK', 'NODEEXISTS'].map((error, index) => ({
-      operation: 'create',
-      client: 1 + index,
-      request: { type: 'create', path: '/leader' },
-      reply: { error },
-    })) as never;
-    const aims = (clients: number[]) =>
-      sitesOf(run, run, { under: [], clients }).map(({ successes }) => successes.map(({ by }) => by));
-    expect([aims([]), aims([1])]).toEqual([[[1, null], []], [[1]]]);
+it('a write that was refused without faults is tried until it is refused again', async () => {
+  expect(await laboratory().found(client('winsRace'), '--faults', 'loseReply')).toMatchObject({
+    code: 1,
+    runs: 3,
+    failures: [{ message: 'Error: the loser takes itself for the winner' }],
   });
 });
 
@@ -123,7 +121,7 @@ it('plans the sweep of many requests without comparing each pair', () => {
       atUs: index,
       connected: 2,
       request,
-      reply: null,
+      proposal: null,
     };
     return new Proxy(logged, { get: (own, key) => (looks++, own[key as keyof typeof own]) });
   }) as never;

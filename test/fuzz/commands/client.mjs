@@ -91,6 +91,12 @@ const commands = {
     const { version } = await promisify(client.exists.bind(client))('/count');
     if (version > 1) fail('counted twice');
   },
+  /** Its set succeeds only in the first two runs with faults. */
+  async winsRace() {
+    const wins = [3, 4].includes(runNumber());
+    const set = () => promisify(client.setData.bind(client))('/', Buffer.from('a'), wins ? -1 : 7);
+    if ((await persist(set)) > 1 && !wins) fail('the loser takes itself for the winner');
+  },
   async needsTwo() {
     if ((await persist(() => create('/a'))) > 2) fail('gave up');
     await persist(() => create('/b'));

@@ -80,8 +80,9 @@ export const chinese: Translation<typeof english> = {
   'exec.afterExpiry': () =>
     '会话过期或停机时间超过会话之后的失败。测试可以假定会话不会过期，所以只有配合 --strict 时才计入。',
   'exec.unfired': (p) => `有 ${p.count} 个触发器从未触发，因为相应的请求没有出现：`,
-  'exec.atRefusedWrites': (p) =>
-    `有 ${p.count} 个故障只遇到了被拒绝的写入，而该写入在没有故障时是成功的。再搜索一次可能发现更多问题：`,
+  'exec.missedWrites': (p) =>
+    `在 ${p.count} 个故障下，写入的结果与没有故障时不同。如果客户端之间存在竞争，再搜索一次可能发现更多问题：`,
+  'exec.missedWrite': (p) => `${p.fault}（该写入从未${p.outcome === 'refused' ? '被拒绝' : '成功'}）`,
   'exec.summary': (p) =>
     `${p.runs} 次运行，用时 ${seconds(p.seconds)} 秒：${listed(
       [

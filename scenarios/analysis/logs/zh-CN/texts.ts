@@ -134,7 +134,8 @@ export const chinese: Translation<typeof english> = {
     '让所有服务器的主机名在启动前就能解析；在 Kubernetes 中，为 headless service 设置 publishNotReadyAddresses',
   noAnswer: (p) => `连接 ${list(p.ids, 'zh-CN')} 的选举端口时没有应答`,
   'noAnswer.advice': () => '检查这些机器、网络，以及选举端口（3888）上的防火墙',
-  unreached: (p) => `选出了${p.leader === null ? '一个领导者（日志未指明是哪台）' : ` ${p.leader}`}，却连不上它的集群通信端口`,
+  unreached: (p) =>
+    `选出了${p.leader === null ? '一个领导者（日志未指明是哪台）' : ` ${p.leader}`}，却连不上它的集群通信端口`,
   checkQuorumPort: () => '检查当选服务器的集群通信端口（2888）：防火墙，以及它绑定的地址',
   neverEstablished: () => '当选却未能确立：在 initLimit 内加入的跟随者太少',
   down: (p) => `连不上 ${list(p.ids, 'zh-CN')}：选举端口上没有进程在监听`,

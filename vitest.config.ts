@@ -17,7 +17,7 @@ const compiledCode: Plugin = {
   resolveId(source, importer) {
     if (importer === undefined || !source.startsWith('.')) return null;
     const path = relative(root, resolve(dirname(importer), source));
-    const isCompiled = /^(sim|model|scenarios|cli)[\\/].*\.ts$/.test(path);
+    const isCompiled = /^(sim|model|scenarios|clients|search|apps|api|cli)[\\/].*\.ts$/.test(path);
     // The compiler keeps the output of a source that was deleted.
     return isCompiled && existsSync(join(root, path)) ? join(root, 'dist', path.replace(/ts$/, 'js')) : null;
   },

@@ -51,7 +51,8 @@ export function sharesOf({
 
 function partOf({ functionName, url }: Profiler.ProfileNode['callFrame'], ofCaller: string): string {
   if (functionName === '(garbage collector)') return 'garbage collection';
-  const [, path] = /\/dist\/((?:sim|model|scenarios|cli|bench)\/.+)\.js$/.exec(url) ?? [];
+  const [, path] =
+    /\/dist\/((?:sim|model|scenarios|clients|search|apps|api|cli|bench)\/.+)\.js$/.exec(url) ?? [];
   if (functionName === '(idle)' || path === 'bench/yardstick') return LEFT_OUT;
   if (path === undefined) return ofCaller;
   if (COPIES.test(functionName)) return 'copying';

@@ -1,13 +1,9 @@
 /** The bugs of the score, and the search that is scored. */
 import { setImmediate } from 'node:timers/promises';
 import { bugRecords, DEFAULT_RELEASE } from '../../model/index.ts';
-import { ProgramRun } from '../../scenarios/client/program/programRun.ts';
-import {
-  type PlayMain,
-  type ProfileOptions,
-  profileSubject,
-} from '../../scenarios/search/programs/builtIn.ts';
-import type { Subject } from '../../scenarios/search/subject.ts';
+import { ProgramRun } from '../../clients/program/programRun.ts';
+import { type PlayMain, type ProfileOptions, profileSubject } from '../../search/programs/builtIn.ts';
+import type { Subject } from '../../search/subject.ts';
 
 export const exhibits = bugRecords
   .filter(

@@ -54,7 +54,7 @@ export class MutantThread {
 
 /** Copies the build, and compiles the sources again in which each mutation asks whether it is switched on. */
 export function writeMutants(mutations: readonly Mutation[], folder: string): void {
-  for (const part of ['sim', 'model', 'scenarios', 'bench'])
+  for (const part of ['sim', 'model', 'scenarios', 'clients', 'search', 'apps', 'api', 'bench'])
     cpSync(`dist/${part}`, `${folder}/${part}`, {
       recursive: true,
       filter: (path) => !/\.(?:ts|map)$/.test(path),

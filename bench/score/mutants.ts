@@ -1,7 +1,7 @@
 /** Plays the runs of plain `zablab fuzz` with each mutation of the model, until one fails. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { spanFrom } from '../../scenarios/search/guided/spans.ts';
+import { spanFrom } from '../../search/guided/spans.ts';
 import type { RunReport } from './mutantRuns.ts';
 import { MutantThread, writeMutants } from './mutantThread.ts';
 import { type Mutation, sampleMutations } from './mutations.ts';

@@ -1,11 +1,11 @@
 /** Searches for one bug, or for a split brain, from one seed, in a process of the pool. */
 import { fixesAfter, releaseMeant, rulesOfFixes } from '../../model/index.ts';
-import { playStory, resolveScenario, seedOfCase } from '../../scenarios/index.ts';
-import { optionsOfBug } from '../../scenarios/search/fuzz/swarm.ts';
-import type { Drawn, Subject } from '../../scenarios/search/subject.ts';
+import { playStory, resolveScenario, seedOfCase } from '../../api/index.ts';
+import { optionsOfBug } from '../../search/fuzz/swarm.ts';
+import type { Drawn, Subject } from '../../search/subject.ts';
 import { type Exhibit, defaultSearch, exhibits } from './exhibits.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
-import { SHRINK_ATTEMPTS_MAX } from '../../scenarios/search/subject.ts';
+import { SHRINK_ATTEMPTS_MAX } from '../../search/subject.ts';
 
 export interface Task {
   readonly bug: string;

@@ -6,7 +6,7 @@ import {
   resolveScenario,
   runScenario,
   storyNamed,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { cpuSeconds } from '../measure.ts';
 import { type Row, row } from '../row.ts';
 

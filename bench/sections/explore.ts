@@ -1,6 +1,6 @@
 /** Searches through every order, from the moment at which a follower of three servers starts again. */
 import { setFlagsFromString } from 'node:v8';
-import { type Bound, Exploration, type Scenario, storyNamed } from '../../scenarios/index.ts';
+import { type Bound, Exploration, type Scenario, storyNamed } from '../../api/index.ts';
 import { measureInTurns, type Subject } from '../measure.ts';
 import { atLeast, type Row, row } from '../row.ts';
 

@@ -1,5 +1,5 @@
 /** How long it takes to check a history of clients. */
-import { checkHistory } from '../../scenarios/index.ts';
+import { checkHistory } from '../../api/index.ts';
 import { cpuSeconds } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
 import { clientHistory } from '../workloads/history.ts';

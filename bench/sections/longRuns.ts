@@ -1,5 +1,5 @@
 /** What a story costs at ten times its size, and what a long one keeps. */
-import { beginRun, resolveScenario, runScenario, type Scenario } from '../../scenarios/index.ts';
+import { beginRun, resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
 import { keptBytes, measureInTurns, ratios, type Subject } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
-import { at, type Scenario, start, storyToLink, write } from '../../scenarios/index.ts';
+import { at, type Scenario, start, storyToLink, write } from '../../api/index.ts';
 import { FIRST_LOAD_KB_MAX, firstLoad } from '../browser/firstLoad.ts';
 import { launchBrowser } from '../browser/launch.ts';
 import { type Served, serve } from '../browser/serve.ts';

@@ -1,6 +1,6 @@
 /** Fifty clients of five servers: nine reads for each write. */
 import { beginRun } from '../../scenarios/run/run.ts';
-import { resolveScenario, type Scenario } from '../../scenarios/index.ts';
+import { resolveScenario, type Scenario } from '../../api/index.ts';
 import type { ServiceRequest } from '../../model/index.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 

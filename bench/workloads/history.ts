@@ -1,10 +1,5 @@
 /** A history of ten clients that write and read ten keys. It is linearizable. */
-import {
-  emptyOperation,
-  type History,
-  type Operation,
-  STALE_MS,
-} from '../../scenarios/analysis/history/operation.ts';
+import { emptyOperation, type History, type Operation, STALE_MS } from '../../clients/history/operation.ts';
 
 const CLIENTS = 10;
 const KEYS = 10;

@@ -1,4 +1,4 @@
 /** `zablab/recipes`: the recipes, and the types of the clients that `zablab run` gives to a program. */
-export * from '../../scenarios/client/recipes/index.ts';
-export type { ProgramClient as Client } from '../../scenarios/client/program/programClient.ts';
-export type { ProgramZooKeeper as ZooKeeper } from '../../scenarios/client/program/programZooKeeper.ts';
+export * from '../../clients/recipes/index.ts';
+export type { ProgramClient as Client } from '../../clients/program/programClient.ts';
+export type { ProgramZooKeeper as ZooKeeper } from '../../clients/program/programZooKeeper.ts';

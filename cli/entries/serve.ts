@@ -15,10 +15,10 @@ import {
   together,
   type Verdict,
   verdictOf,
-} from '../../scenarios/index.ts';
-import { whyUnjudged } from '../../scenarios/live/judge.ts';
-import { accountSinceReset, verdictLine } from '../../scenarios/live/verdictLine.ts';
-import { type EnsembleOptions, servingStory } from '../../scenarios/live/servingStory.ts';
+} from '../../api/index.ts';
+import { whyUnjudged } from '../../clients/host/judge.ts';
+import { accountSinceReset, verdictLine } from '../../apps/serve/verdictLine.ts';
+import { type EnsembleOptions, servingStory } from '../../clients/host/servingStory.ts';
 import { settingsIn } from '../../scenarios/story/settings.ts';
 import { wrongArgument } from '../../scenarios/text/mistakes/wrongArgument.ts';
 import { openOutput } from '../files/files.ts';

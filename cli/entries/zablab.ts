@@ -1,7 +1,7 @@
 /** The command line program: from its arguments to an exit code. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type Language, suggest } from '../../scenarios/index.ts';
+import { type Language, suggest } from '../../api/index.ts';
 import type { Command } from '../commands/arguments/declaration.ts';
 import { isOption, misplacedOption, parse } from '../commands/arguments/parse.ts';
 import { commands } from '../commands/commandTable.ts';

@@ -18,7 +18,7 @@ import {
   resolveScenario,
   type Scenario,
   type ZabRun,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { EXPECTED } from '../../scenarios/run/failure.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
 import type { FoundStory } from './storySource.ts';

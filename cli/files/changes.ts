@@ -1,5 +1,5 @@
 /** The options that change a story: as settings to apply, and as words for the commands that are printed. */
-import { ScenarioError, type Setting } from '../../scenarios/index.ts';
+import { ScenarioError, type Setting } from '../../api/index.ts';
 import { InputError } from '../terminal/errors.ts';
 
 /** Settings with an option of their own. They come before `--set`, whose `start.7=1s` may name a server that `--servers` adds. */

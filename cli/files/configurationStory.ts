@@ -9,18 +9,18 @@ import {
   notice,
   ofKind,
   withPlace,
-} from '../../scenarios/analysis/configuration/notices.ts';
+} from '../../apps/diagnose/configuration/notices.ts';
 import { type ErrorId, surfaceOf } from '../../model/configuration/zooCfg/index.ts';
 import {
   type ReadConfiguration,
   readConfiguration,
-} from '../../scenarios/analysis/configuration/readConfiguration.ts';
+} from '../../apps/diagnose/configuration/readConfiguration.ts';
 import {
   type Beside,
   ConfigurationError,
   type SourcedLine,
   type TextFile,
-} from '../../scenarios/analysis/configuration/sourced.ts';
+} from '../../apps/diagnose/configuration/sourced.ts';
 import {
   applySettings,
   say,
@@ -33,10 +33,10 @@ import {
   STORY_BYTES_MAX,
   tellWarning,
   tooLarge,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { tell } from '../terminal/language/message.ts';
-import type { KnownSettings } from '../../scenarios/analysis/logs/timeline.ts';
+import type { KnownSettings } from '../../apps/diagnose/logs/timeline.ts';
 import { InputError, StoryFileError } from '../terminal/errors.ts';
 import { type Changes, keyAndValue, settingsOf } from './changes.ts';
 import { asText, chunksOf, type InputFile, readWith } from './inputFile.ts';

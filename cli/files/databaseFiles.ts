@@ -9,9 +9,9 @@ import {
   type NamedFile,
   type SnapshotFile,
   zxidInName,
-} from '../../scenarios/analysis/disks/diskFiles.ts';
-import type { StartRules } from '../../scenarios/analysis/disks/startRules.ts';
-import { TransactionLogReader } from '../../scenarios/analysis/disks/transactionLog.ts';
+} from '../../apps/diagnose/disks/diskFiles.ts';
+import type { StartRules } from '../../apps/diagnose/disks/startRules.ts';
+import { TransactionLogReader } from '../../apps/diagnose/disks/transactionLog.ts';
 import { joinShown } from '../terminal/oneLine.ts';
 import {
   CLUTTER,

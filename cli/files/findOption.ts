@@ -1,5 +1,5 @@
 /** Reads the word of `--find`. */
-import { alternatives, suggest } from '../../scenarios/index.ts';
+import { alternatives, suggest } from '../../api/index.ts';
 import { type HarmName, harmNames } from '../../scenarios/run/harm/harm.ts';
 import { propertyNamed, propertyWords } from '../../scenarios/story/words/propertyNames.ts';
 import { InputError } from '../terminal/errors.ts';

@@ -2,7 +2,7 @@
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { ScenarioError } from '../../scenarios/index.ts';
+import { ScenarioError } from '../../api/index.ts';
 import { InputError, StoryFileError, systemCode } from '../terminal/errors.ts';
 import { type Place, useFile } from './files.ts';
 import {

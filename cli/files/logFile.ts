@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { LogReader, type ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
+import { LogReader, type ReadLog } from '../../apps/diagnose/logs/logReader.ts';
 import { InputError } from '../terminal/errors.ts';
 import {
   BEGINNING_BYTES,

@@ -1,6 +1,6 @@
 /** Recordings before format 3 have passwords. The digests of their runs depend on them, so they cannot be taken out. */
 import type { RelayCommand } from '../../model/index.ts';
-import { resolveScenario, type Scenario } from '../../scenarios/index.ts';
+import { resolveScenario, type Scenario } from '../../api/index.ts';
 import { hasPassword } from '../../scenarios/story/inputs/withoutPasswords.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine } from '../terminal/oneLine.ts';

@@ -1,8 +1,8 @@
 /** Sorts what an operator passes: logs, data directories, and all other files. A folder without a database stands for the logs in it. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
-import { STORY_BYTES_MAX } from '../../scenarios/index.ts';
+import type { ReadLog } from '../../apps/diagnose/logs/logReader.ts';
+import { STORY_BYTES_MAX } from '../../api/index.ts';
 import { InputError } from '../terminal/errors.ts';
 import {
   dataDirectoriesIn,

@@ -16,7 +16,7 @@ import {
   ScenarioError,
   type Setting,
   type ZabRun,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { EXPECTED, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { stepsAfter } from '../../scenarios/story/resolve/endEarly.ts';
 import { InputError } from '../terminal/errors.ts';

@@ -6,7 +6,7 @@ import {
   type RecordedService,
   type Recording,
   ScenarioError,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 
 /** The content of a file of recordings: elections of ensembles, or the replies of a server. */
 export type Recorded =

@@ -8,10 +8,10 @@ import { Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import snappy from 'snappyjs';
-import { joined, viewOf } from '../../scenarios/analysis/disks/bytes.ts';
-import type { SnapshotFile } from '../../scenarios/analysis/disks/diskFiles.ts';
-import { type SnapshotDamage, SnapshotReader } from '../../scenarios/analysis/disks/snapshot.ts';
-import type { StartRules } from '../../scenarios/analysis/disks/startRules.ts';
+import { joined, viewOf } from '../../apps/diagnose/disks/bytes.ts';
+import type { SnapshotFile } from '../../apps/diagnose/disks/diskFiles.ts';
+import { type SnapshotDamage, SnapshotReader } from '../../apps/diagnose/disks/snapshot.ts';
+import type { StartRules } from '../../apps/diagnose/disks/startRules.ts';
 import { chunksOf } from './inputFile.ts';
 
 const GZIP = { name: /\.gz\.*$/i, magic: Buffer.from([0x1f, 0x8b]) };

@@ -20,8 +20,8 @@ import {
   storyNamed,
   suggest,
   tooLarge,
-} from '../../scenarios/index.ts';
-import { storyWithoutSecrets } from '../../scenarios/analysis/configuration/withoutSecrets.ts';
+} from '../../api/index.ts';
+import { storyWithoutSecrets } from '../../apps/diagnose/configuration/withoutSecrets.ts';
 import type { Changes } from './changes.ts';
 import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/run/readTraceStory.ts';
 import { InputError } from '../terminal/errors.ts';

@@ -4,7 +4,7 @@
  * other line is a row. The header contains the story twice: as a story that can be run again, and in the
  * canonical form that the digest is computed from.
  */
-import type { RunDescription, Scenario } from '../../scenarios/index.ts';
+import type { RunDescription, Scenario } from '../../api/index.ts';
 import { TRACE_VERSION, type TraceRow } from '../../sim/index.ts';
 import { openOutput, type OutputFile, type Place } from './files.ts';
 

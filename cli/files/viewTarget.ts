@@ -11,7 +11,7 @@ import {
   storyFromLink,
   storyNamed,
   storyToLink,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { StoryFileError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import type { PageParameters } from './link.ts';

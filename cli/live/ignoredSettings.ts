@@ -3,7 +3,7 @@ import { releaseMeant } from '../../model/index.ts';
 import { serviceRulesOf } from '../../model/znodes/requests/serviceRules.ts';
 import { readerOf } from '../../model/configuration/zooCfg/propertyNames.ts';
 import { isSettingKey } from '../../model/configuration/zooCfg/settings.ts';
-import type { Scenario } from '../../scenarios/index.ts';
+import type { Scenario } from '../../api/index.ts';
 import { settingNamed } from '../../scenarios/story/settings.ts';
 import { keyAndValue } from '../files/changes.ts';
 import type { CliMessage } from '../terminal/language/message.ts';

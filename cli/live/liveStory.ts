@@ -6,12 +6,12 @@ import {
   resolveScenario,
   type Scenario,
   tellWarning,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import { ignoredInStory, ignoredSettings, isNotSimulated } from './ignoredSettings.ts';
 import { Recorder } from './serve/recorder.ts';
-import { fastSurroundings, servingStory } from '../../scenarios/live/servingStory.ts';
+import { fastSurroundings, servingStory } from '../../clients/host/servingStory.ts';
 import { type Changes, forGeneratedStory, numberOf, settingsOf } from '../files/changes.ts';
 import { ENSEMBLE_KINDS, looksLikePath } from '../../scenarios/story/syntax/fileKinds.ts';
 import { openOutput } from '../files/files.ts';

@@ -5,7 +5,7 @@ import {
   type Listener,
   type Surroundings,
   Waiting,
-} from '../../scenarios/live/surroundings.ts';
+} from '../../clients/host/surroundings.ts';
 
 /** Where a server name has no port. */
 const DEFAULT_PORT = 2181;

@@ -1,6 +1,6 @@
 /** The line for a limit, a refusal of a read-only server, or the start of a removed one: for `serve`, the shell and programs. */
-import type { ConnectionNews } from '../../scenarios/live/connectionLimit.ts';
-import type { RefusalNews } from '../../scenarios/live/refusalNews.ts';
+import type { ConnectionNews } from '../../clients/host/connectionLimit.ts';
+import type { RefusalNews } from '../../clients/host/refusalNews.ts';
 import { refusalsInEnglish } from '../../scenarios/text/narration/refusals.ts';
 import { refusalsInChinese } from '../../scenarios/text/narration/zh-CN/refusals.ts';
 import type { CliMessage } from '../terminal/language/message.ts';

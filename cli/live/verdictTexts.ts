@@ -1,6 +1,6 @@
 /** What `serve` and the shell say about the properties. */
-import { type Account, badIn, missedIn, type Remark, remarkText } from '../../scenarios/index.ts';
-import type { JudgeNews } from '../../scenarios/live/judge.ts';
+import { type Account, badIn, missedIn, type Remark, remarkText } from '../../api/index.ts';
+import type { JudgeNews } from '../../clients/host/judge.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import { chinese } from './zh-CN/verdictTexts.ts';

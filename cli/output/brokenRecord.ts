@@ -1,6 +1,6 @@
 /** The record of the failure of one story or capsule, for the commands that open it. */
-import { type Asked, inquire, isBuiltIn } from '../../scenarios/analysis/damage/inquiry.ts';
-import { type Failure, moment } from '../../scenarios/index.ts';
+import { type Asked, inquire, isBuiltIn } from '../../search/damage/inquiry.ts';
+import { type Failure, moment } from '../../api/index.ts';
 import { failureEntry } from '../../scenarios/run/account/accountOf.ts';
 import type { BrokenRun } from '../files/brokenRun.ts';
 import type { Context } from '../terminal/context.ts';

@@ -1,7 +1,7 @@
 /** Prints the problems of a run, their causes, the remedy with its price, and the command that shows it. */
-import { mainCause } from '../../scenarios/analysis/diagnose/findCause.ts';
-import { filesToCorrect } from '../../scenarios/analysis/diagnose/wrongAddresses.ts';
-import { mistakeTexts } from '../../scenarios/analysis/diagnose/remedyText.ts';
+import { mainCause } from '../../apps/diagnose/remedies/findCause.ts';
+import { filesToCorrect } from '../../apps/diagnose/remedies/wrongAddresses.ts';
+import { mistakeTexts } from '../../apps/diagnose/remedies/remedyText.ts';
 import {
   badIn,
   diagnose,
@@ -24,7 +24,7 @@ import {
   tellWarning,
   textIn,
   wrongAddresses,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { type Context, printJson } from '../terminal/context.ts';
 import { type Changes, wordsOf } from '../files/changes.ts';
 import { brokenRunOf, knownBugOf } from '../files/brokenRun.ts';

@@ -1,6 +1,6 @@
 /** The outages of a run: when no write could succeed, and why; and when several servers called themselves leader. */
-import { moment, type Outage, outageText, type RunResult, say } from '../../scenarios/index.ts';
-import { FIRST_ELECTION_US } from '../../scenarios/analysis/diagnose/measure.ts';
+import { moment, type Outage, outageText, type RunResult, say } from '../../api/index.ts';
+import { FIRST_ELECTION_US } from '../../apps/diagnose/remedies/measure.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Block } from '../terminal/table.ts';
 import { unbroken } from '../terminal/width.ts';

@@ -13,8 +13,8 @@ import {
   say,
   textIn,
   wrongAddresses,
-} from '../../scenarios/index.ts';
-import { withFixText } from '../../scenarios/analysis/damage/damageView.ts';
+} from '../../api/index.ts';
+import { withFixText } from '../../search/damage/damageView.ts';
 import { breachesExpected } from '../../scenarios/run/expectations/expectationResult.ts';
 import { equalValues } from '../../sim/index.ts';
 import { headlinesOf } from './report/inquiry.ts';

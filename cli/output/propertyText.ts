@@ -1,5 +1,5 @@
 /** The name of a property in the terminal. */
-import { propertyName, say } from '../../scenarios/index.ts';
+import { propertyName, say } from '../../api/index.ts';
 import type { Context } from '../terminal/context.ts';
 
 /** In another language than English, followed by the English title, which stories accept. */

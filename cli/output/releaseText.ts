@@ -3,7 +3,7 @@ import { type EnsembleConfig, openBugs } from '../../model/index.ts';
 import { originOf } from '../../model/bugs/affected.ts';
 import { variantMeant } from '../../model/bugs/variants.ts';
 import { type NamedRelease, releaseAsked, releaseMeant } from '../../model/nearestRelease.ts';
-import type { KnownBug, ResolvedScenario } from '../../scenarios/index.ts';
+import type { KnownBug, ResolvedScenario } from '../../api/index.ts';
 import { isSpared } from '../../scenarios/run/knownBug.ts';
 import { historyText, mistakeText, shortBugText } from '../../scenarios/text/bugs.ts';
 import type { Context } from '../terminal/context.ts';

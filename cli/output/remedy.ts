@@ -1,7 +1,7 @@
 /** A diagnosis in words: what was lost, the remedy, its price, and the command that shows it. `run`, `explain` and `diagnose` print the same. */
-import { measure } from '../../scenarios/analysis/diagnose/measure.ts';
-import { problemsOf } from '../../scenarios/analysis/diagnose/problems.ts';
-import { changeText, discardedTexts, sessionTexts } from '../../scenarios/analysis/diagnose/remedyText.ts';
+import { measure } from '../../apps/diagnose/remedies/measure.ts';
+import { problemsOf } from '../../apps/diagnose/remedies/problems.ts';
+import { changeText, discardedTexts, sessionTexts } from '../../apps/diagnose/remedies/remedyText.ts';
 import {
   diagnose,
   type Diagnosis,
@@ -13,7 +13,7 @@ import {
   type RunResult,
   say,
   type Scenario,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import type { FoundStory } from '../files/storySource.ts';
 import type { Context } from '../terminal/context.ts';
 import { shellWords } from '../terminal/oneLine.ts';

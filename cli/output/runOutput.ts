@@ -8,7 +8,7 @@ import {
   say,
   tell,
   textIn,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import type { TraceRow } from '../../sim/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Output } from '../terminal/io.ts';

@@ -1,6 +1,6 @@
 /** What is said about stale reads. */
 import { CONFIG_PATH } from '../../model/configuration/membership.ts';
-import { count, list, moment } from '../../scenarios/index.ts';
+import { count, list, moment } from '../../api/index.ts';
 import { memberIdsIn, type NewerWrite, type StaleRead } from '../../scenarios/run/staleReads.ts';
 import type { TwoHolders } from '../../scenarios/run/twoHolders.ts';
 import { clientText } from '../../scenarios/text/expectations.ts';

@@ -1,5 +1,5 @@
 /** The record of one run of a story, for `run` and `check`. */
-import { EVENTS_MAX } from '../../scenarios/analysis/damage/mistake.ts';
+import { EVENTS_MAX } from '../../search/damage/mistake.ts';
 import {
   badIn,
   breachesOf,
@@ -10,7 +10,7 @@ import {
   remarkText,
   type RunResult,
   tellWarning,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type Changes, settingsOf, wordsOf } from '../files/changes.ts';
 import { pageLink } from '../files/link.ts';

@@ -5,7 +5,7 @@ import {
   type ResolvedScenario,
   type Setting,
   stories,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import type { Action } from '../../sim/index.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import { shellWords } from '../terminal/oneLine.ts';

@@ -11,7 +11,7 @@ import {
   type Remark,
   type RunResult,
   say,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { equalValues, type PropertyVerdict } from '../../sim/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Paint } from '../terminal/paint.ts';

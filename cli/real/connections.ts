@@ -1,8 +1,8 @@
 /** The connections on the quorum and client ports. Each is opened, fed and closed when the model does so. */
 import type { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
-import { type ClientSide, RealClient } from '../../scenarios/analysis/conformity/lockstep/clients.ts';
-import type { ConnectionCue, Cue, Port } from '../../scenarios/analysis/conformity/lockstep/cue.ts';
+import { type ClientSide, RealClient } from '../../apps/conform/lockstep/clients.ts';
+import type { ConnectionCue, Cue, Port } from '../../apps/conform/lockstep/cue.ts';
 import { End } from './end.ts';
 import type { Dial } from './loopback.ts';
 import type { RealServer } from './server.ts';

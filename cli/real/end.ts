@@ -1,12 +1,7 @@
 /** A real server's end of a connection on the quorum or the client port. What it sends is compared with what the model sends there. */
 import type { Socket } from 'node:net';
-import type { RealClient } from '../../scenarios/analysis/conformity/lockstep/clients.ts';
-import {
-  type Frame,
-  PING,
-  readLengthFrame,
-  readPacket,
-} from '../../scenarios/analysis/conformity/lockstep/packets.ts';
+import type { RealClient } from '../../apps/conform/lockstep/clients.ts';
+import { type Frame, PING, readLengthFrame, readPacket } from '../../apps/conform/lockstep/packets.ts';
 import { onFrames } from './loopback.ts';
 import type { RealServer } from './server.ts';
 import { type Differs, LAG_US, type Stage } from './stage.ts';

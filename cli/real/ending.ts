@@ -1,14 +1,14 @@
 /** After the last cue: compares what each server is with the model, lets all messages pass, and asks the real servers for harm. */
 import { setImmediate } from 'node:timers/promises';
 import { containsQuorum } from '../../model/configuration/quorum.ts';
-import type { RealHarm } from '../../scenarios/analysis/conformity/lockstep/harms.ts';
+import type { RealHarm } from '../../apps/conform/lockstep/harms.ts';
 import {
   type Outcome,
   type PlayedDifference,
   treeDifference,
   viewDifference,
-} from '../../scenarios/analysis/conformity/lockstep/outcome.ts';
-import type { Script, Znodes } from '../../scenarios/analysis/conformity/lockstep/script.ts';
+} from '../../apps/conform/lockstep/outcome.ts';
+import type { Script, Znodes } from '../../apps/conform/lockstep/script.ts';
 import type { Player } from './player.ts';
 import { viewOf, znodesOf } from './probe.ts';
 import type { RealServer } from './server.ts';

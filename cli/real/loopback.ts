@@ -6,7 +6,7 @@
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import type { Frame, FrameReader } from '../../scenarios/analysis/conformity/lockstep/packets.ts';
+import type { Frame, FrameReader } from '../../apps/conform/lockstep/packets.ts';
 import { systemCode } from '../terminal/errors.ts';
 
 const PORTS = ['client', 'quorum', 'election', 'proxy'] as const;

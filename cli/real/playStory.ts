@@ -1,8 +1,8 @@
 /** Plays one script on real servers, and leaves no process behind. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Outcome } from '../../scenarios/analysis/conformity/lockstep/outcome.ts';
-import type { Script } from '../../scenarios/analysis/conformity/lockstep/script.ts';
+import type { Outcome } from '../../apps/conform/lockstep/outcome.ts';
+import type { Script } from '../../apps/conform/lockstep/script.ts';
 import { endOf } from './ending.ts';
 import type { Installation } from './installation.ts';
 import { Loopback } from './loopback.ts';

@@ -1,7 +1,7 @@
 /** Makes real servers follow the cues of one run. docs/real.md says how, and decision 0052 why. */
 import { setImmediate } from 'node:timers/promises';
-import type { Cue, CueOf } from '../../scenarios/analysis/conformity/lockstep/cue.ts';
-import type { Script } from '../../scenarios/analysis/conformity/lockstep/script.ts';
+import type { Cue, CueOf } from '../../apps/conform/lockstep/cue.ts';
+import type { Script } from '../../apps/conform/lockstep/script.ts';
 import { Connections } from './connections.ts';
 import { RealServer } from './server.ts';
 import { configOf, relocated } from './settings.ts';

@@ -5,9 +5,9 @@ import { JuteReader } from '../../model/znodes/wire/juteReader.ts';
 import { readReply } from '../../model/znodes/wire/replyFrame.ts';
 import { requestFrame } from '../../model/znodes/wire/requestFrame.ts';
 import { textOf } from '../../model/znodes/wire/utf8.ts';
-import { newSessionFrame } from '../../scenarios/analysis/conformity/lockstep/clients.ts';
-import { readLengthFrame } from '../../scenarios/analysis/conformity/lockstep/packets.ts';
-import type { ServerView, Znodes } from '../../scenarios/analysis/conformity/lockstep/script.ts';
+import { newSessionFrame } from '../../apps/conform/lockstep/clients.ts';
+import { readLengthFrame } from '../../apps/conform/lockstep/packets.ts';
+import type { ServerView, Znodes } from '../../apps/conform/lockstep/script.ts';
 import { type Loopback, onFrames } from './loopback.ts';
 import type { RealServer } from './server.ts';
 

@@ -3,14 +3,9 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import type { EnsembleConfig, EnsembleServer, Zxid } from '../../model/index.ts';
-import {
-  type CueOf,
-  type DiskCue,
-  type Thread,
-  threads,
-} from '../../scenarios/analysis/conformity/lockstep/cue.ts';
-import { firstDiskOf } from '../../scenarios/analysis/conformity/lockstep/firstDisk.ts';
-import { pair } from '../../scenarios/analysis/conformity/lockstep/packets.ts';
+import { type CueOf, type DiskCue, type Thread, threads } from '../../apps/conform/lockstep/cue.ts';
+import { firstDiskOf } from '../../apps/conform/lockstep/firstDisk.ts';
+import { pair } from '../../apps/conform/lockstep/packets.ts';
 import { DataFiles } from './dataFiles.ts';
 import { Jvm, LOG_FILE, type Order } from './jvm.ts';
 import { configOf, propertiesOf, settingFiles } from './settings.ts';

@@ -6,7 +6,7 @@ import {
   ownConfigurationOf,
 } from '../../model/configuration/configuration.ts';
 import { membershipText } from '../../model/configuration/membership.ts';
-import { ENDLESS_MS } from '../../scenarios/analysis/conformity/lockstep/clients.ts';
+import { ENDLESS_MS } from '../../apps/conform/lockstep/clients.ts';
 import type { Loopback } from './loopback.ts';
 
 type Values = Readonly<Record<string, string | number | boolean>>;

@@ -1,10 +1,6 @@
 /** What the parts of the player share while one story is played: its time, its network, and what has been seen. */
-import type {
-  Compared,
-  Help,
-  PlayedDifference,
-} from '../../scenarios/analysis/conformity/lockstep/outcome.ts';
-import { Witness } from '../../scenarios/analysis/conformity/lockstep/harms.ts';
+import type { Compared, Help, PlayedDifference } from '../../apps/conform/lockstep/outcome.ts';
+import { Witness } from '../../apps/conform/lockstep/harms.ts';
 import type { Installation } from './installation.ts';
 import type { Loopback } from './loopback.ts';
 

@@ -3,7 +3,7 @@
  * model delivers an equal one. So which server connects to which is not compared.
  */
 import type { Socket } from 'node:net';
-import { HANDSHAKE, handshakeOf, readVote } from '../../scenarios/analysis/conformity/lockstep/packets.ts';
+import { HANDSHAKE, handshakeOf, readVote } from '../../apps/conform/lockstep/packets.ts';
 import { type Dial, onFrames } from './loopback.ts';
 import type { RealServer } from './server.ts';
 import { LAG_US, type Stage } from './stage.ts';

@@ -1,6 +1,6 @@
 /** Runs a campaign: seeds S/0, S/1, S/2 …, distributed to threads in chunks and counted in order. */
 import { performance } from 'node:perf_hooks';
-import type { Subject } from '../../scenarios/search/subject.ts';
+import type { Subject } from '../../search/subject.ts';
 import { probeNames } from './fuzzChunk.ts';
 import { type ChunkResult, isLast, newStop, requestStop, type WorkerError } from './fuzzTask.ts';
 import type { SubjectOptions } from './subjectOptions.ts';

@@ -1,7 +1,7 @@
 /** The folder in which a campaign saves its capsules. It is created with the first one. */
 import { accessSync, constants, statSync } from 'node:fs';
 import { dirname, extname, resolve } from 'node:path';
-import { type Scenario, writeStory } from '../../scenarios/index.ts';
+import { type Scenario, writeStory } from '../../api/index.ts';
 import { InputError, systemCode } from '../terminal/errors.ts';
 import { keepOutput, openOutput, type Place, writeOutput } from '../files/files.ts';
 import { joinShown } from '../terminal/oneLine.ts';

@@ -7,12 +7,12 @@ import {
   type Scenario,
   type Shrunk,
   writeSteps,
-} from '../../scenarios/index.ts';
-import { inquire, type Inquiry, isBuiltIn } from '../../scenarios/analysis/damage/inquiry.ts';
+} from '../../api/index.ts';
+import { inquire, type Inquiry, isBuiltIn } from '../../search/damage/inquiry.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
-import { GUARANTEE } from '../../scenarios/search/programs/builtIn.ts';
-import { type Drawn, type Exhibit, STUCK, type Subject } from '../../scenarios/search/subject.ts';
+import { GUARANTEE } from '../../search/programs/builtIn.ts';
+import { type Drawn, type Exhibit, STUCK, type Subject } from '../../search/subject.ts';
 import { locationOf } from '../live/programs/places.ts';
 import { fullName } from '../output/propertyText.ts';
 import { inquiryPart } from '../output/report/inquiry.ts';

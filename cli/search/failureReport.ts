@@ -12,12 +12,12 @@ import {
   type Language,
   writeCapsule,
   writeStory,
-} from '../../scenarios/index.ts';
-import { fixOf } from '../../scenarios/analysis/damage/fix.ts';
-import { isBuiltIn } from '../../scenarios/analysis/damage/inquiry.ts';
-import { answerFor } from '../../scenarios/search/added/answer.ts';
-import { capsuleOfOwn } from '../../scenarios/search/capsule/capsule.ts';
-import type { Exhibit } from '../../scenarios/search/subject.ts';
+} from '../../api/index.ts';
+import { fixOf } from '../../search/damage/fix.ts';
+import { isBuiltIn } from '../../search/damage/inquiry.ts';
+import { answerFor } from '../../search/added/answer.ts';
+import { capsuleOfOwn } from '../../search/capsule/capsule.ts';
+import type { Exhibit } from '../../search/subject.ts';
 import { wordsOf } from '../files/changes.ts';
 import { pageLink } from '../files/link.ts';
 import { savedStory } from '../live/programs/programStory.ts';

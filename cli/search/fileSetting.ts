@@ -1,7 +1,7 @@
 /** Checks the file and the options of `zablab fuzz FILE`. */
 import { releaseMeant } from '../../model/index.ts';
-import { objectionsTo } from '../../scenarios/analysis/configuration/judgeConfiguration.ts';
-import { applySettings, resolveScenario, type Scenario } from '../../scenarios/index.ts';
+import { objectionsTo } from '../../apps/diagnose/configuration/judgeConfiguration.ts';
+import { applySettings, resolveScenario, type Scenario } from '../../api/index.ts';
 import { type Changes, forGeneratedStory, keyAndValue, settingsOf, wordsOf } from '../files/changes.ts';
 import { refuseServers } from '../files/prepareRun.ts';
 import { type Input, storyIn } from '../files/storySource.ts';

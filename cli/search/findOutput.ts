@@ -1,5 +1,5 @@
 /** What `fuzz --find` prints besides the report of its harm. */
-import { badIn, say, seedOfCase, writeStory } from '../../scenarios/index.ts';
+import { badIn, say, seedOfCase, writeStory } from '../../api/index.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { isRequest, isService } from '../../scenarios/story/resolve/clients.ts';

@@ -1,6 +1,6 @@
 /** A campaign from this thread that ends at its first failure: for `run --fuzz`, `check` and invariants in tests. */
-import { type Failure, seedOfCase } from '../../scenarios/index.ts';
-import { type Drawn, SHRINK_ATTEMPTS_MAX, type Subject } from '../../scenarios/search/subject.ts';
+import { type Failure, seedOfCase } from '../../api/index.ts';
+import { type Drawn, SHRINK_ATTEMPTS_MAX, type Subject } from '../../search/subject.ts';
 import { type Campaign, campaign } from './campaign.ts';
 import { examine, type Examined } from './failureRecord.ts';
 import { errorOf } from './fuzzTask.ts';

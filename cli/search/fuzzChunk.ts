@@ -1,9 +1,9 @@
 /** The tasks of one thread: a chunk of a campaign's runs, or a failure to shrink. */
 import { properties } from '../../model/index.ts';
-import { type Account, type Message, seedOfCase, type Shrunk, together } from '../../scenarios/index.ts';
-import { isUneventful } from '../../scenarios/search/overlap/facts.ts';
-import type { RunOverlaps } from '../../scenarios/search/overlap/tally.ts';
-import type { GuidedCounts, Outcome, Subject } from '../../scenarios/search/subject.ts';
+import { type Account, type Message, seedOfCase, type Shrunk, together } from '../../api/index.ts';
+import { isUneventful } from '../../search/overlap/facts.ts';
+import type { RunOverlaps } from '../../search/overlap/tally.ts';
+import type { GuidedCounts, Outcome, Subject } from '../../search/subject.ts';
 import { inputErrorLine } from '../terminal/errors.ts';
 import {
   type ChunkResult,

@@ -22,9 +22,9 @@ import {
   searchNames,
   suggest,
   unknownRelease,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { readTime } from '../../scenarios/story/syntax/time.ts';
-import { optionsOfBug } from '../../scenarios/search/fuzz/swarm.ts';
+import { optionsOfBug } from '../../search/fuzz/swarm.ts';
 import { InputError } from '../terminal/errors.ts';
 import { defaultWorkers } from './pool.ts';
 import { type Changes, forGeneratedStory, keyAndValue, numberOf, wordsOf } from '../files/changes.ts';

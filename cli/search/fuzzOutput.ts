@@ -1,8 +1,8 @@
 /** Prints a campaign: its options and its summary. */
 import { DEFAULT_RELEASE } from '../../model/index.ts';
-import { list, moment, propertyName, say } from '../../scenarios/index.ts';
+import { list, moment, propertyName, say } from '../../api/index.ts';
 import { LOOP } from '../../scenarios/run/account/accountOf.ts';
-import { hasExpectations } from '../../scenarios/search/subjects/expectations.ts';
+import { hasExpectations } from '../../search/subjects/expectations.ts';
 import type { CampaignResult } from './campaign.ts';
 import type { Context } from '../terminal/context.ts';
 import { probeNames } from './fuzzChunk.ts';

@@ -1,7 +1,7 @@
 /** Tasks of a campaign's threads and their results: plain data, because threads exchange copies. */
-import type { Account, Failure, Message } from '../../scenarios/index.ts';
-import type { RunOverlaps } from '../../scenarios/search/overlap/tally.ts';
-import { type Drawn, type GuidedCounts, STUCK } from '../../scenarios/search/subject.ts';
+import type { Account, Failure, Message } from '../../api/index.ts';
+import type { RunOverlaps } from '../../search/overlap/tally.ts';
+import { type Drawn, type GuidedCounts, STUCK } from '../../search/subject.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import type { SubjectOptions } from './subjectOptions.ts';

@@ -1,7 +1,7 @@
 /** What a search says about its guided runs, and about the harm that it aims at. */
-import { grouped } from '../../scenarios/index.ts';
+import { grouped } from '../../api/index.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
-import type { GuidedCounts } from '../../scenarios/search/subject.ts';
+import type { GuidedCounts } from '../../search/subject.ts';
 import { messagesOf } from '../terminal/language/message.ts';
 import { chinese } from './zh-CN/guidedTexts.ts';
 

@@ -1,8 +1,8 @@
 /** The threads of a campaign, from a library (docs/decisions/0008). */
 import { setImmediate } from 'node:timers/promises';
 import type { Tinypool } from 'tinypool';
-import type { Shrunk } from '../../scenarios/index.ts';
-import type { Subject } from '../../scenarios/search/subject.ts';
+import type { Shrunk } from '../../api/index.ts';
+import type { Subject } from '../../search/subject.ts';
 import { tuneEngine } from '../terminal/engineSettings.ts';
 import { stopThreads } from './code/supervisor.ts';
 import { runChunk, shrinkFailure } from './fuzzChunk.ts';

@@ -1,6 +1,6 @@
 /** The entry of the pool's threads: one function for each kind of task. */
-import type { Shrunk } from '../../scenarios/index.ts';
-import { ofStories } from '../../scenarios/search/subjects/stories.ts';
+import type { Shrunk } from '../../api/index.ts';
+import { ofStories } from '../../search/subjects/stories.ts';
 import { runChunk as runOf, shrinkFailure } from './fuzzChunk.ts';
 import type { ChunkResult, ChunkTask, ShrinkTask } from './fuzzTask.ts';
 import { subjectOf } from './subjects.ts';

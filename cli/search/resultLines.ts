@@ -1,6 +1,6 @@
 /** The format of a file of results: lines of JSON that are only appended, so that files can be concatenated. */
-import type { Damage } from '../../scenarios/analysis/damage/damage.ts';
-import { type BugBehind, bugText, evidenceView } from '../../scenarios/analysis/damage/damageView.ts';
+import type { Damage } from '../../search/damage/damage.ts';
+import { type BugBehind, bugText, evidenceView } from '../../search/damage/damageView.ts';
 import {
   type Account,
   type Entry,
@@ -10,8 +10,8 @@ import {
   type Position,
   remarkText,
   say,
-} from '../../scenarios/index.ts';
-import type { RunOverlaps } from '../../scenarios/search/overlap/tally.ts';
+} from '../../api/index.ts';
+import type { RunOverlaps } from '../../search/overlap/tally.ts';
 import { harmNames } from '../../scenarios/run/harm/harm.ts';
 import { isAddress } from '../files/link.ts';
 import { mistakeTexts } from '../output/report/inquiry.ts';

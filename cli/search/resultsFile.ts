@@ -4,7 +4,7 @@ import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
-import type { Path, Position } from '../../scenarios/index.ts';
+import type { Path, Position } from '../../api/index.ts';
 import { openOutput, type OutputFile, type Place } from '../files/files.ts';
 import { ownVersion } from '../terminal/context.ts';
 import { InputError } from '../terminal/errors.ts';

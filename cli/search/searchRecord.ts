@@ -1,5 +1,5 @@
 /** The record of a campaign, and of a run of a program. */
-import { badIn, remarkText, together } from '../../scenarios/index.ts';
+import { badIn, remarkText, together } from '../../api/index.ts';
 import { endText, type ProgramResult } from '../live/programs/programResult.ts';
 import {
   type About,

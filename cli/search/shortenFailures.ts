@@ -1,5 +1,5 @@
 /** Shrinks what a campaign has found: the first failure of each property. */
-import { seedOfCase } from '../../scenarios/index.ts';
+import { seedOfCase } from '../../api/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { fullName } from '../output/propertyText.ts';
@@ -12,7 +12,7 @@ import type { WorkerPool } from './pool.ts';
 import { startShrinking, waitForShrinking } from './shrinking.ts';
 import { subjectOf } from './subjects.ts';
 import type { FailureGroup, Summary } from './summary.ts';
-import { SHRINK_ATTEMPTS_MAX } from '../../scenarios/search/subject.ts';
+import { SHRINK_ATTEMPTS_MAX } from '../../search/subject.ts';
 
 /** The limit for one failure on slow machines, or with long stories. */
 const SHRINK_MS_MAX = 60_000;

@@ -1,6 +1,6 @@
 /** Shrinks a story in a thread, with progress and a time limit. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Scenario, Shrunk } from '../../scenarios/index.ts';
+import type { Scenario, Shrunk } from '../../api/index.ts';
 import {
   newSharedProgress,
   newStop,

@@ -1,7 +1,7 @@
 /** What a campaign searches, as plain data for threads and queues. */
-import type { Scenario } from '../../scenarios/index.ts';
-import type { ClientsOptions, ProfileOptions } from '../../scenarios/search/programs/builtIn.ts';
-import type { StoryOptions } from '../../scenarios/search/subjects/stories.ts';
+import type { Scenario } from '../../api/index.ts';
+import type { ClientsOptions, ProfileOptions } from '../../search/programs/builtIn.ts';
+import type { StoryOptions } from '../../search/subjects/stories.ts';
 import type { Changes } from '../files/changes.ts';
 import type { Program } from '../live/programs/bundle.ts';
 

@@ -1,11 +1,11 @@
 /** Makes the subject of a campaign from its options. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { breachesOf, resolveScenario } from '../../scenarios/index.ts';
-import { withOverlaps } from '../../scenarios/search/overlap/withOverlaps.ts';
-import { clientsSubject, profileSubject } from '../../scenarios/search/programs/builtIn.ts';
-import type { Subject } from '../../scenarios/search/subject.ts';
-import { storySubject } from '../../scenarios/search/subjects/stories.ts';
+import { breachesOf, resolveScenario } from '../../api/index.ts';
+import { withOverlaps } from '../../search/overlap/withOverlaps.ts';
+import { clientsSubject, profileSubject } from '../../search/programs/builtIn.ts';
+import type { Subject } from '../../search/subject.ts';
+import { storySubject } from '../../search/subjects/stories.ts';
 import { playProgram } from '../live/programs/playProgram.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { SubjectOptions } from './subjectOptions.ts';

@@ -4,11 +4,11 @@
  */
 import { createHash } from 'node:crypto';
 import { properties } from '../../model/index.ts';
-import { type Account, type CountedVerdict, together } from '../../scenarios/index.ts';
+import { type Account, type CountedVerdict, together } from '../../api/index.ts';
 import { failureEntry, PROPERTIES_JUDGED } from '../../scenarios/run/account/accountOf.ts';
 import { ADDED_SEEN } from '../../scenarios/run/account/steps.ts';
-import { type OverlapTally, withRuns } from '../../scenarios/search/overlap/tally.ts';
-import type { GuidedCounts } from '../../scenarios/search/subject.ts';
+import { type OverlapTally, withRuns } from '../../search/overlap/tally.ts';
+import type { GuidedCounts } from '../../search/subject.ts';
 import { type ChunkResult, type FoundFailure, type Unrecoverable, withGuided } from './fuzzTask.ts';
 
 /** Failures of one property. */

@@ -1,6 +1,6 @@
 /** Errors, their exit codes, and the line that is printed for each. */
 import { type Account, verdictOf } from '../../scenarios/run/account/account.ts';
-import { type Language, ScenarioError, tellError } from '../../scenarios/index.ts';
+import { type Language, ScenarioError, tellError } from '../../api/index.ts';
 import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
 import { describeErrors } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { AxeResults } from 'axe-core';
 import type { Page } from 'playwright-core';
-import { capsuleToLink } from '../../scenarios/index.ts';
+import { capsuleToLink } from '../../api/index.ts';
 import { capsuleNamed } from '../capsules/capsules.ts';
 import type { Combination } from '../support/pairwise.ts';
 import { follow } from './opener.ts';

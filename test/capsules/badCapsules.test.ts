@@ -9,7 +9,7 @@ import {
   readCapsule,
   ScenarioError,
   tellError,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { capsuleNamed, textOf } from './capsules.ts';
 
 function lineOf(read: () => unknown, language: Language = 'en'): string {

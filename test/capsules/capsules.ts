@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { zab, type ZabProcess, type ZabVocabulary } from '../../model/index.ts';
-import { type Capsule, readCapsule, type RunParts } from '../../scenarios/index.ts';
+import { type Capsule, readCapsule, type RunParts } from '../../api/index.ts';
 import { AssertionError, type Outbox } from '../../sim/index.ts';
 
 const folder = import.meta.dirname;

@@ -8,7 +8,7 @@ import {
   resolveScenario,
   type Scenario,
   writeCapsule,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { capsuleNamed, capsuleNames, textOf } from './capsules.ts';
 
 it('there are capsules to replay', () => {

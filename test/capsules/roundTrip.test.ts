@@ -20,7 +20,7 @@ import {
   VERSION,
   write,
   writeCapsule,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 
 /** A typical shrunk story: a dozen steps, constant latencies, a few decisions. */
 const dozen: Scenario = {

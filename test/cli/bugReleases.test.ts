@@ -1,7 +1,7 @@
 /** What the commands say of a bug: its mistake, and the releases that fixed it. */
 import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
-import { bugText } from '../../scenarios/analysis/damage/damageView.ts';
+import { bugText } from '../../search/damage/damageView.ts';
 import { mistakeText } from '../../scenarios/text/bugs.ts';
 import { folderWith, zablab } from './terminal.ts';
 

@@ -5,7 +5,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { type FileKind, PAGE_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
-import { resolveScenario, runScenario, type ScenarioError, storyFromLink } from '../../scenarios/index.ts';
+import { resolveScenario, runScenario, type ScenarioError, storyFromLink } from '../../api/index.ts';
 import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
 import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';
 import { openFiles } from '../../viz/worker/openFiles.ts';

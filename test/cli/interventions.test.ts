@@ -8,7 +8,7 @@ import {
   runScenario,
   storyNamed,
   withInterventions,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { folderWith, smallStory, zablab } from './terminal.ts';
 
 const folder = folderWith({ 'small.yaml': smallStory });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bugStories, stories } from '../../scenarios/index.ts';
+import { bugStories, stories } from '../../api/index.ts';
 import { zablab } from './terminal.ts';
 
 describe('zablab list', () => {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { contextOf } from '../../cli/terminal/context.ts';
 import type { Io } from '../../cli/terminal/io.ts';
 import { outageTexts } from '../../cli/output/outages.ts';
-import type { Outage } from '../../scenarios/index.ts';
+import type { Outage } from '../../api/index.ts';
 
 const second = 1_000_000;
 const waits = (fromS: number, untilS: number | null): Outage => ({

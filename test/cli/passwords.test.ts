@@ -1,7 +1,7 @@
 /** No password is printed, however the address of Redis is written or misplaced, and none is copied from a zoo.cfg. */
 import { expect, it } from 'vitest';
 import { redisAddress } from '../../cli/search/queue/address.ts';
-import { readConfiguration } from '../../scenarios/analysis/configuration/readConfiguration.ts';
+import { readConfiguration } from '../../apps/diagnose/configuration/readConfiguration.ts';
 import { zablab } from './terminal.ts';
 
 it.each([

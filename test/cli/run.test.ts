@@ -3,7 +3,7 @@ import { readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { widthOf } from '../../cli/terminal/width.ts';
-import { stories } from '../../scenarios/index.ts';
+import { stories } from '../../api/index.ts';
 import { oneIn } from '../support/amount.ts';
 import { folderWith, smallStory, zablab } from './terminal.ts';
 import { canLink } from '../support/system.ts';

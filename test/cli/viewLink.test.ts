@@ -5,13 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Io } from '../../cli/terminal/io.ts';
-import {
-  capsuleFromLink,
-  readCapsule,
-  readStory,
-  resolveScenario,
-  storyFromLink,
-} from '../../scenarios/index.ts';
+import { capsuleFromLink, readCapsule, readStory, resolveScenario, storyFromLink } from '../../api/index.ts';
 import { folderWith, repository, smallStory, zablab } from './terminal.ts';
 
 const capsuleText = readFileSync(join(repository, 'test/capsules/half-is-a-quorum.zsim'), 'utf8');

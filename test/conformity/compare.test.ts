@@ -1,11 +1,11 @@
 /** Which states count as equal, and what is read from log lines. */
 import { describe, expect, it } from 'vitest';
-import { Comparison } from '../../scenarios/analysis/conformity/compare.ts';
-import { LateComparison } from '../../scenarios/analysis/conformity/compareLate.ts';
-import { leadersThatGaveUp, syncsInLog, lostEpochs } from '../../scenarios/analysis/conformity/logLines.ts';
-import type { RecordedSnapshot } from '../../scenarios/analysis/conformity/recording.ts';
-import type { RecorderView } from '../../scenarios/analysis/conformity/recorderView.ts';
-import type { Sight } from '../../scenarios/analysis/conformity/simulation.ts';
+import { Comparison } from '../../apps/conform/recordings/compare.ts';
+import { LateComparison } from '../../apps/conform/recordings/compareLate.ts';
+import { leadersThatGaveUp, syncsInLog, lostEpochs } from '../../apps/conform/recordings/logLines.ts';
+import type { RecordedSnapshot } from '../../apps/conform/recordings/recording.ts';
+import type { RecorderView } from '../../apps/conform/recordings/recorderView.ts';
+import type { Sight } from '../../apps/conform/recordings/simulation.ts';
 import { makeZxid } from '../../model/index.ts';
 import {
   after,
@@ -17,7 +17,7 @@ import {
   start,
   write,
   zxidIs,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { emptyRaw, type RawRecording, recordingOf } from './recordings.ts';
 
 type Raw = Partial<RawRecording>;

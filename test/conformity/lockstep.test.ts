@@ -4,10 +4,10 @@ import { connect } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type Dial, Loopback } from '../../cli/real/loopback.ts';
 import { makeZxid } from '../../model/index.ts';
-import { Witness } from '../../scenarios/analysis/conformity/lockstep/harms.ts';
-import { readPacket } from '../../scenarios/analysis/conformity/lockstep/packets.ts';
-import { scriptOf } from '../../scenarios/analysis/conformity/lockstep/script.ts';
-import { beginRun, resolveScenario, runScenario, type Scenario, storyNamed } from '../../scenarios/index.ts';
+import { Witness } from '../../apps/conform/lockstep/harms.ts';
+import { readPacket } from '../../apps/conform/lockstep/packets.ts';
+import { scriptOf } from '../../apps/conform/lockstep/script.ts';
+import { beginRun, resolveScenario, runScenario, type Scenario, storyNamed } from '../../api/index.ts';
 import { zablab } from '../cli/terminal.ts';
 
 function scriptFor(name: string) {

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { conformityWith, readService } from '../../scenarios/analysis/conformity/service/recordedService.ts';
-import type { Settings } from '../../scenarios/analysis/conformity/service/recordedServers.ts';
+import { conformityWith, readService } from '../../apps/conform/recordings/service/recordedService.ts';
+import type { Settings } from '../../apps/conform/recordings/service/recordedServers.ts';
 
 const linesOf = (name: string) =>
   gunzipSync(readFileSync(`test/conformity/${name}.ndjson.gz`))

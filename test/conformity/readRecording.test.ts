@@ -1,7 +1,7 @@
 /** Recordings from unknown sources: the first mistake is reported with line and column. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readRecording, ScenarioError, tellError } from '../../scenarios/index.ts';
+import { readRecording, ScenarioError, tellError } from '../../api/index.ts';
 import { emptyRaw, type RawRecording, rawOfKind } from './recordings.ts';
 
 /** @returns The mistake, or null. Other errors are thrown. */

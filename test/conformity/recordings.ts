@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { readRecording, type Recording } from '../../scenarios/index.ts';
+import { readRecording, type Recording } from '../../api/index.ts';
 
 const electionsFile = join(import.meta.dirname, 'elections.ndjson.gz');
 

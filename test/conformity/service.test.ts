@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import type { Settings } from '../../scenarios/analysis/conformity/service/recordedServers.ts';
+import type { Settings } from '../../apps/conform/recordings/service/recordedServers.ts';
 import {
   conformityWith,
   readService,
   serviceConformityOf,
-} from '../../scenarios/analysis/conformity/service/recordedService.ts';
+} from '../../apps/conform/recordings/service/recordedService.ts';
 
 const textOf = (name: string): string =>
   gunzipSync(readFileSync(join(import.meta.dirname, `${name}.ndjson.gz`))).toString();

@@ -1,6 +1,6 @@
 /** How a recording becomes a story. */
 import { describe, expect, it } from 'vitest';
-import { storyOf, type StoryStep } from '../../scenarios/analysis/conformity/story.ts';
+import { storyOf, type StoryStep } from '../../apps/conform/recordings/story.ts';
 import { emptyRaw, type RawRecording, recordingOf } from './recordings.ts';
 
 function storyWith(change: Partial<RawRecording>): ReturnType<typeof storyOf> {

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 
 const repository = resolve(import.meta.dirname, '../..');
-const isBuilt = /\/(sim|model|scenarios)\/index\.ts$/u;
+const isBuilt = /\/(sim|model|api)\/index\.ts$/u;
 
 export interface Bundle {
   /** A folder of its own; the module in it is `digests.js`. */

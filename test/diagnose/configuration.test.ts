@@ -1,8 +1,8 @@
 /** `zablab diagnose` of configuration files as people have them. */
 import { afterAll, describe, expect, it } from 'vitest';
-import { objectionsTo } from '../../scenarios/analysis/configuration/judgeConfiguration.ts';
-import { readConfiguration } from '../../scenarios/analysis/configuration/readConfiguration.ts';
-import { badIn, remarkText, resolveScenario } from '../../scenarios/index.ts';
+import { objectionsTo } from '../../apps/diagnose/configuration/judgeConfiguration.ts';
+import { readConfiguration } from '../../apps/diagnose/configuration/readConfiguration.ts';
+import { badIn, remarkText, resolveScenario } from '../../api/index.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 
 const limits =

@@ -1,6 +1,6 @@
 /** Compose files and manifests are read by the rules of their image, and of their start scripts. */
 import { describe, expect, it } from 'vitest';
-import { readConfiguration } from '../../scenarios/analysis/configuration/readConfiguration.ts';
+import { readConfiguration } from '../../apps/diagnose/configuration/readConfiguration.ts';
 
 type Fields = Record<string, unknown>;
 

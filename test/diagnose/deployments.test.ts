@@ -1,6 +1,6 @@
 /** Volumes, ports, networks and other keys that keep a correct `zoo.cfg` from working. */
 import { afterAll, expect, it } from 'vitest';
-import { readConfiguration } from '../../scenarios/analysis/configuration/readConfiguration.ts';
+import { readConfiguration } from '../../apps/diagnose/configuration/readConfiguration.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 
 type Fields = Record<string, unknown>;

@@ -9,7 +9,7 @@ import {
   resolveScenario,
   runScenario,
   type Scenario,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 
 const server = fc.integer({ min: 1, max: 3 });
 const seconds = (min: number, max: number) => fc.integer({ min, max }).map((value) => `${value}s`);

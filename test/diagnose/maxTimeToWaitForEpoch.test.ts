@@ -6,7 +6,7 @@ import {
   resolveScenario,
   runScenario,
   type Scenario,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 
 /** 1, 2 and 3 elect 3; then 2 hears of 4 and votes for it, so 3 never has a quorum of followers. */
 const story = {

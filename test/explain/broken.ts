@@ -6,7 +6,7 @@ import {
   type ResolvedScenario,
   resolveScenario,
   stories,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 
 export interface Broken {
   readonly name: string;

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { wayBack } from '../../scenarios/analysis/explain/causes.ts';
-import { isDisturbance, isFromOutside } from '../../scenarios/analysis/explain/disturbances.ts';
-import { traceToBreach } from '../../scenarios/analysis/explain/traceToBreach.ts';
-import { missingEventRows } from '../../scenarios/analysis/explain/missingEvent.ts';
+import { wayBack } from '../../search/explain/causes.ts';
+import { isDisturbance, isFromOutside } from '../../search/explain/disturbances.ts';
+import { traceToBreach } from '../../search/explain/traceToBreach.ts';
+import { missingEventRows } from '../../search/explain/missingEvent.ts';
 import {
   ASSERTION,
   explainFailure,
@@ -18,7 +18,7 @@ import {
   resolveScenario,
   say,
   tell,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import type { TraceRow } from '../../sim/index.ts';
 import { type Broken, brokenBy, brokenStories } from './broken.ts';
 

@@ -1,7 +1,7 @@
 /** An explanation shows where the state came from that a fatal decision read, and the loop in which servers make no progress. */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { explainFailure, playStory, resolveScenario, type Scenario, tell } from '../../scenarios/index.ts';
+import { explainFailure, playStory, resolveScenario, type Scenario, tell } from '../../api/index.ts';
 import { repository, zablab } from '../cli/terminal.ts';
 
 function explained(story: Scenario) {

@@ -1,8 +1,8 @@
 /** A protocol small enough for another model checker to count its states: `acknowledged.pml` is the same one. */
 import { type Actor, type ConnectionId, World } from '../../sim/index.ts';
 import { Branch, watch } from '../../sim/choices/branch.ts';
-import type { ZabBranch } from '../../scenarios/search/explore/hashes.ts';
-import { Search } from '../../scenarios/search/explore/search.ts';
+import type { ZabBranch } from '../../search/explore/hashes.ts';
+import { Search } from '../../search/explore/search.ts';
 
 interface Words {
   readonly message: string;

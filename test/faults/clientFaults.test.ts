@@ -1,6 +1,6 @@
 /** Faults of one client, for clients of a story and for clients outside. */
 import { describe, expect, it } from 'vitest';
-import { ZooKeeper } from '../../scenarios/client/session/zooKeeper.ts';
+import { ZooKeeper } from '../../clients/session/zooKeeper.ts';
 import {
   applyChanges,
   narrateAll,
@@ -11,11 +11,11 @@ import {
   tellWarning,
   beginRun,
   type Scenario,
-} from '../../scenarios/index.ts';
-import { doVerb } from '../../scenarios/live/doVerb.ts';
-import { Host } from '../../scenarios/live/host.ts';
-import { servingStory } from '../../scenarios/live/servingStory.ts';
-import { RunRecorder, storyOfRun } from '../../scenarios/search/programs/runRecorder.ts';
+} from '../../api/index.ts';
+import { doVerb } from '../../apps/serve/doVerb.ts';
+import { Host } from '../../clients/host/host.ts';
+import { servingStory } from '../../clients/host/servingStory.ts';
+import { RunRecorder, storyOfRun } from '../../search/programs/runRecorder.ts';
 import { readSession } from '../../scenarios/story/resolve/addressees.ts';
 import { requestFrame, connectRequestFrame, NEW_SESSION } from '../../model/index.ts';
 import { Trace } from '../../sim/index.ts';

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { type ReleaseRules, rulesOf } from '../../model/release.ts';
 import { zab } from '../../model/index.ts';
-import { resolveScenario } from '../../scenarios/index.ts';
-import { at, partition, start } from '../../scenarios/index.ts';
+import { resolveScenario } from '../../api/index.ts';
+import { at, partition, start } from '../../api/index.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 
 /** @returns Seconds until a leader is active, with 1 out of reach if `isDead`. */

@@ -11,7 +11,7 @@ import {
   type Scenario,
   tell,
   writeStory,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 
 const story = (steps: readonly AuthoredStep[], more: Partial<Scenario> = {}): Scenario => ({

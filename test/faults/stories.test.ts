@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { readStory, resolveScenario, runScenario } from '../../scenarios/index.ts';
+import { readStory, resolveScenario, runScenario } from '../../api/index.ts';
 
 const folder = join(import.meta.dirname, 'stories');
 

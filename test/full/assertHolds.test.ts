@@ -25,8 +25,8 @@ import {
   resolveScenario,
   runScenario,
   shrinkStory,
-} from '../../scenarios/index.ts';
-import { anyFaultPlan, anyStory, breachOf } from '../../scenarios/search/arbitraries/index.ts';
+} from '../../api/index.ts';
+import { anyFaultPlan, anyStory, breachOf } from '../../api/fastCheck.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 
 const place = folderWith({});

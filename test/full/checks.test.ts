@@ -25,6 +25,10 @@ const configuration = [
   'sim/tsconfig.json',
   'model/tsconfig.json',
   'scenarios/tsconfig.json',
+  'clients/tsconfig.json',
+  'search/tsconfig.json',
+  'apps/tsconfig.json',
+  'api/tsconfig.json',
   'cli/tsconfig.json',
   'bench/tsconfig.json',
   'viz/tsconfig.json',
@@ -49,7 +53,7 @@ const innocent: Readonly<Record<string, string>> = {
   'sim/double.ts': 'export const double = (n: number): number => 2 * n;\nexport const mask = 2n ** 64n;\n',
   'sim/index.ts': "export { double, mask } from './double.ts';\n",
   'model/index.ts': "import { double } from '../sim/index.ts';\n\nexport const four = double(2);\n",
-  'scenarios/index.ts': "export { four } from '../model/index.ts';\n",
+  'api/index.ts': "export { four } from '../model/index.ts';\n",
   'cli/main.ts': "import { four } from '../scenarios/index.ts';\n\nconsole.log(four, Date.now());\n",
   'bench/main.ts': "import { four } from '../model/index.ts';\n\nconsole.log(four, performance.now());\n",
   'viz/index.html': '<!doctype html><script type="module" src="./app/main.tsx"></script>\n',
@@ -58,7 +62,7 @@ const innocent: Readonly<Record<string, string>> = {
     "worker.postMessage('start');\n",
   'viz/worker/firstRun.ts': 'export const firstRun = 4;\n',
   'viz/worker/worker.ts':
-    "import { four } from '../../scenarios/index.ts';\nimport { firstRun } from './firstRun.ts';\n\nself.onmessage = () => {\n  self.postMessage(four + firstRun);\n};\n",
+    "import { four } from '../../api/index.ts';\nimport { firstRun } from './firstRun.ts';\n\nself.onmessage = () => {\n  self.postMessage(four + firstRun);\n};\n",
   'test/four.test.ts':
     "import { expect, it } from 'vitest';\nimport { four } from '../model/index.ts';\n\n" +
     "it('is four', () => {\n  expect(four).toBe(4);\n});\n",
@@ -84,7 +88,7 @@ const planted: readonly (readonly [Check, path: string, text: string, because: s
   ['imports', 'bench/plantedTest.ts', "export * from '../test/four.test.ts';\n", 'bench imports only'],
   ['imports', 'scenarios/text/planted.ts', "export * from '../run/planted.ts';\n", 'lower layers'],
   ['imports', 'scenarios/run/planted.ts', "export * from '../client/planted.ts';\n", 'client code'],
-  ['imports', 'scenarios/client/planted.ts', "export * from '../index.ts';\n", 'lower layers'],
+  ['imports', 'clients/planted.ts', "export * from '../index.ts';\n", 'lower layers'],
   ['imports', 'cli/files/planted.ts', "export * from '../commands/a/planted.ts';\n", 'lower layers'],
   ['imports', 'cli/commands/a/planted.ts', "export * from '../b/planted.ts';\n", 'no other command'],
   ['imports', 'cli/commands/b/planted.ts', "export * from '../../misc/planted.ts';\n", 'lower layers'],

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { anyFaultPlan, anyStory, assertHolds } from '../../cli/entries/test.ts';
-import { resolveScenario, runScenario, type Scenario } from '../../scenarios/index.ts';
+import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
 import { type Answer, answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
 import { client } from '../fuzz/execHost.ts';
 import { isFull } from '../support/amount.ts';

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { openOutput } from '../../cli/files/files.ts';
 import { Recorder } from '../../cli/live/serve/recorder.ts';
-import { servingStory } from '../../scenarios/live/servingStory.ts';
+import { servingStory } from '../../clients/host/servingStory.ts';
 import { connectRequestFrame, NEW_SESSION, requestFrame } from '../../model/index.ts';
-import { readRecorded, resolveScenario, runScenario } from '../../scenarios/index.ts';
-import { LiveEnsemble } from '../../scenarios/live/liveEnsemble.ts';
+import { readRecorded, resolveScenario, runScenario } from '../../api/index.ts';
+import { LiveEnsemble } from '../../clients/host/liveEnsemble.ts';
 import { anyone } from '../serve/testClient.ts';
 
 it('continues as if it had forgotten nothing, also where servers come back late', () => {

@@ -12,7 +12,7 @@ import {
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { VERSION } from '../../scenarios/index.ts';
+import { VERSION } from '../../api/index.ts';
 import { folderWith, repository } from '../cli/host.ts';
 
 const page = readFileSync('docs/install.md', 'utf8').replaceAll(

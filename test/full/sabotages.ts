@@ -1,5 +1,5 @@
 /** Ways to spoil a test. Each gives a story that must not be green, and its sound twin. */
-import type { Scenario } from '../../scenarios/index.ts';
+import type { Scenario } from '../../api/index.ts';
 
 type Steps = Scenario['steps'];
 

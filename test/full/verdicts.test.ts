@@ -1,6 +1,6 @@
 /** Why a quorum did not recover although its faults had ended. */
 import { expect, it } from 'vitest';
-import { fuzzCase } from '../../scenarios/index.ts';
+import { fuzzCase } from '../../api/index.ts';
 
 it('TCP may wait for minutes after a packet was lost several times', () => {
   const { verdict } = fuzzCase({ profile: 'sessions' }, 'hundred/73219');

@@ -1,8 +1,8 @@
 /** What a search adds to a story of the user leaves that story as it was meant. */
 import { expect, it } from 'vitest';
-import { say, type Scenario } from '../../scenarios/index.ts';
-import { answerFor } from '../../scenarios/search/added/answer.ts';
-import { modelSubject, storySubject } from '../../scenarios/search/subjects/stories.ts';
+import { say, type Scenario } from '../../api/index.ts';
+import { answerFor } from '../../search/added/answer.ts';
+import { modelSubject, storySubject } from '../../search/subjects/stories.ts';
 
 const storyOf = (...steps: Scenario['steps']): Scenario => ({
   zablab: 1,

@@ -4,8 +4,8 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anyFaultPlan, anyStory, breachOf, faultWords } from '../../scenarios/search/arbitraries/index.ts';
-import { checkScenario, resolveScenario } from '../../scenarios/index.ts';
+import { anyFaultPlan, anyStory, breachOf, faultWords } from '../../api/fastCheck.ts';
+import { checkScenario, resolveScenario } from '../../api/index.ts';
 
 describe('anyStory', () => {
   it('draws valid stories', () => {

@@ -15,7 +15,7 @@ import {
   readStory,
   resolveScenario,
   type Scenario,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { isFull } from '../support/amount.ts';
 import { asServer, type Server } from '../../model/index.ts';
 

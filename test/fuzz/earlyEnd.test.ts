@@ -1,7 +1,7 @@
 /** Runs that end when nothing is left to find. */
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { fuzzCase, type FuzzCase, type ProfileName, seedOfCase } from '../../scenarios/index.ts';
+import { fuzzCase, type FuzzCase, type ProfileName, seedOfCase } from '../../api/index.ts';
 
 const RUNS = 12;
 

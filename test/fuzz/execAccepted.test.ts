@@ -6,8 +6,8 @@ import {
   messagePattern,
   pathPattern,
   type Signature,
-} from '../../scenarios/search/exec/accepted.ts';
-import { errorsIn, strayErrorsIn } from '../../scenarios/search/exec/errorMessage.ts';
+} from '../../search/exec/accepted.ts';
+import { errorsIn, strayErrorsIn } from '../../search/exec/errorMessage.ts';
 import { client, laboratory } from './execHost.ts';
 
 const seen = (message: string, ...faults: string[]): Signature => ({

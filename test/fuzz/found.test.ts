@@ -7,7 +7,7 @@ import {
   resolveScenario,
   type Scenario,
   thenAfter,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import type { ZabObservation } from '../../model/index.ts';
 import { Trace } from '../../sim/index.ts';
 

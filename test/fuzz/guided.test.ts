@@ -1,19 +1,19 @@
 /** The search with feedback: its branches are plain stories, and its runs do not depend on the thread that plays them. */
 import { expect, it } from 'vitest';
-import { playStory, resolveScenario, type Scenario } from '../../scenarios/index.ts';
-import { frameOf } from '../../scenarios/search/added/frame.ts';
-import { GuidedSearch, type Space } from '../../scenarios/search/guided/guidedSearch.ts';
-import { modelSpace } from '../../scenarios/search/guided/modelSpace.ts';
-import { spanFrom } from '../../scenarios/search/guided/spans.ts';
-import { storySpace } from '../../scenarios/search/guided/storySpace.ts';
-import { profileSubject } from '../../scenarios/search/programs/builtIn.ts';
-import { storySubject } from '../../scenarios/search/subjects/stories.ts';
+import { playStory, resolveScenario, type Scenario } from '../../api/index.ts';
+import { frameOf } from '../../search/added/frame.ts';
+import { GuidedSearch, type Space } from '../../search/guided/guidedSearch.ts';
+import { modelSpace } from '../../search/guided/modelSpace.ts';
+import { spanFrom } from '../../search/guided/spans.ts';
+import { storySpace } from '../../search/guided/storySpace.ts';
+import { profileSubject } from '../../search/programs/builtIn.ts';
+import { storySubject } from '../../search/subjects/stories.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
-import type { Outcome, Subject } from '../../scenarios/search/subject.ts';
+import type { Outcome, Subject } from '../../search/subject.ts';
 import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
-import { Branch, startOf } from '../../scenarios/search/guided/branch.ts';
-import { expose } from '../../scenarios/search/guided/expose.ts';
+import { Branch, startOf } from '../../search/guided/branch.ts';
+import { expose } from '../../search/guided/expose.ts';
 
 const noPrograms = () => Promise.reject(new Error('no run here is a program'));
 

@@ -8,10 +8,10 @@ import {
   resolveScenario,
   type Scenario,
   type Shrunk,
-} from '../../scenarios/index.ts';
-import { harmWordsIn } from '../../scenarios/analysis/damage/inquiry.ts';
+} from '../../api/index.ts';
+import { harmWordsIn } from '../../search/damage/inquiry.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
-import { ofStories } from '../../scenarios/search/subjects/stories.ts';
+import { ofStories } from '../../search/subjects/stories.ts';
 import type { DifferentData } from '../../scenarios/run/harm/harm.ts';
 
 const storyOf = (ensemble: object, until: string, ...steps: Scenario['steps']): Scenario => ({

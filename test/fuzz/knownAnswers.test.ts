@@ -1,15 +1,15 @@
 /** The programs of the default search whose requests have known answers. */
 import { expect, it } from 'vitest';
 import { playProgram } from '../../cli/live/programs/playProgram.ts';
-import { create, Examination } from '../../scenarios/client/program/knownAnswers/examination.ts';
-import { KNOWN_SETTINGS, topics } from '../../scenarios/client/program/knownAnswers/knownAnswers.ts';
+import { create, Examination } from '../../clients/program/knownAnswers/examination.ts';
+import { KNOWN_SETTINGS, topics } from '../../clients/program/knownAnswers/knownAnswers.ts';
 import {
   READ_ONLY_SETTINGS,
   READ_ONLY_STEPS,
   readOnlyAnswers,
-} from '../../scenarios/client/program/knownAnswers/readOnlyAnswers.ts';
-import type { Main } from '../../scenarios/client/program/programRun.ts';
-import type { Scenario } from '../../scenarios/index.ts';
+} from '../../clients/program/knownAnswers/readOnlyAnswers.ts';
+import type { Main } from '../../clients/program/programRun.ts';
+import type { Scenario } from '../../api/index.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 
 async function endOf(main: Main, settings: object, steps: Scenario['steps'] = [{ at: '0s', start: 'all' }]) {

@@ -1,19 +1,12 @@
 /** A fault that is over does not excuse an ensemble without a leader, and the reason that is given is the real one. */
 import { describe, expect, it } from 'vitest';
-import {
-  badIn,
-  remarkText,
-  resolveScenario,
-  runScenario,
-  say,
-  type Scenario,
-} from '../../scenarios/index.ts';
+import { badIn, remarkText, resolveScenario, runScenario, say, type Scenario } from '../../api/index.ts';
 import { missedIn } from '../../scenarios/run/account/account.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
-import { answerFor } from '../../scenarios/search/added/answer.ts';
-import { storySubject } from '../../scenarios/search/subjects/stories.ts';
+import { answerFor } from '../../search/added/answer.ts';
+import { storySubject } from '../../search/subjects/stories.ts';
 
 const storyOf = (ensemble: object, steps: Scenario['steps'], rest: Partial<Scenario> = {}): Scenario => ({
   zablab: 2,

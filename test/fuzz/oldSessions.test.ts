@@ -1,6 +1,6 @@
 /** Sessions in old releases. */
 import { expect, it } from 'vitest';
-import { fuzzCase } from '../../scenarios/index.ts';
+import { fuzzCase } from '../../api/index.ts';
 
 it('a client leaves a server whose refusal of an unknown request overtakes other answers', () => {
   expect(fuzzCase({ profile: 'sessions', release: '3.5.9' }, 'try/0').played.failure).toBeNull();

@@ -1,9 +1,9 @@
 /** A search for split brain says when two leaders overlapped, and what the clients of a variation saw. */
 import { expect, it } from 'vitest';
-import { readStory, resolveScenario, runScenario } from '../../scenarios/index.ts';
-import { type RunOverlaps, withRuns } from '../../scenarios/search/overlap/tally.ts';
-import { withOverlaps } from '../../scenarios/search/overlap/withOverlaps.ts';
-import { storySubject } from '../../scenarios/search/subjects/stories.ts';
+import { readStory, resolveScenario, runScenario } from '../../api/index.ts';
+import { type RunOverlaps, withRuns } from '../../search/overlap/tally.ts';
+import { withOverlaps } from '../../search/overlap/withOverlaps.ts';
+import { storySubject } from '../../search/subjects/stories.ts';
 
 /** 3 leads, and is cut off at 20 s. The others notice at once, since they are restarted. */
 const CUT = '{ at: 20s, partition: [[1, 2], [3]] }, { at: 20s, restart: [1, 2] }';

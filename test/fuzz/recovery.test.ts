@@ -10,12 +10,12 @@ import {
   type Scenario,
   together,
   verdictOf,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { missedIn } from '../../scenarios/run/account/account.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
-import { withLiveCore } from '../../scenarios/search/fuzz/liveCore.ts';
-import { modelSubject, storySubject } from '../../scenarios/search/subjects/stories.ts';
+import { withLiveCore } from '../../search/fuzz/liveCore.ts';
+import { modelSubject, storySubject } from '../../search/subjects/stories.ts';
 
 const ensemble = { servers: 3, spare: [4], tickTime: 200, maxNotificationInterval: 400 } as const;
 const storyOf = (steps: Scenario['steps'], rest: Partial<Scenario> = {}): Scenario => ({

@@ -1,6 +1,6 @@
 /** The ways to draw faults. */
 import { describe, expect, it } from 'vitest';
-import { drawStory, drawSwarm, fuzzCase, seedOfCase } from '../../scenarios/index.ts';
+import { drawStory, drawSwarm, fuzzCase, seedOfCase } from '../../api/index.ts';
 
 const SEEDS = Array.from({ length: 5 }, (_, index) => seedOfCase('searches', index));
 

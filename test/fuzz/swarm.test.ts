@@ -8,7 +8,7 @@ import {
   say,
   seedOfCase,
   type Swarm,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 
 const swarmsOf = (profile: ProfileName, count: number): readonly Swarm[] =>
   Array.from({ length: count }, (_, index) => drawSwarm({ profile }, seedOfCase('swarms', index)));

@@ -1,6 +1,6 @@
 /** Histories that are wrong on purpose: each breaks one guarantee. */
 import { describe, expect, it } from 'vitest';
-import { checkHistory, type HistoryReport, readHistory } from '../../scenarios/index.ts';
+import { checkHistory, type HistoryReport, readHistory } from '../../api/index.ts';
 
 const check = (text: string): HistoryReport => checkHistory(readHistory(text));
 

@@ -1,10 +1,10 @@
 /** The search for an order, against one that tries every order. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { changes, emptyOperation, type Operation } from '../../scenarios/analysis/history/operation.ts';
-import { search } from '../../scenarios/analysis/history/search.ts';
-import { smallestWitness } from '../../scenarios/analysis/history/witness.ts';
-import { holdsInZxidOrder } from '../../scenarios/analysis/history/zxidOrder.ts';
+import { changes, emptyOperation, type Operation } from '../../clients/history/operation.ts';
+import { search } from '../../clients/history/search.ts';
+import { smallestWitness } from '../../clients/history/witness.ts';
+import { holdsInZxidOrder } from '../../clients/history/zxidOrder.ts';
 import { hasOrder } from './bruteForce.ts';
 
 const value = fc.constantFrom('1', '2', '3');

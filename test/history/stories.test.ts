@@ -7,7 +7,7 @@ import {
   readHistory,
   resolveScenario,
   stories,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { Trace } from '../../sim/index.ts';
 
 const withClients = stories

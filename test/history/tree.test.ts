@@ -1,6 +1,6 @@
 /** Ephemeral znodes, parents and lists of children in histories, and the formats of other checkers. */
 import { describe, expect, it } from 'vitest';
-import { checkHistory, readHistory } from '../../scenarios/index.ts';
+import { checkHistory, readHistory } from '../../api/index.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 
 /** `a create /lock`, each after the reply to the one before. */

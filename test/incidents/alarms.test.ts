@@ -2,11 +2,11 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { alarmTexts } from '../../scenarios/analysis/logs/alarms/entry.ts';
-import { routineMessages } from '../../scenarios/analysis/logs/alarms/routine.ts';
-import { messages } from '../../scenarios/analysis/logs/messages.ts';
-import { reportOf } from '../../scenarios/analysis/logs/report.ts';
-import { TEXT_MIN } from '../../scenarios/analysis/logs/scanner.ts';
+import { alarmTexts } from '../../apps/diagnose/logs/alarms/entry.ts';
+import { routineMessages } from '../../apps/diagnose/logs/alarms/routine.ts';
+import { messages } from '../../apps/diagnose/logs/messages.ts';
+import { reportOf } from '../../apps/diagnose/logs/report.ts';
+import { TEXT_MIN } from '../../apps/diagnose/logs/scanner.ts';
 import { zablab } from '../cli/terminal.ts';
 import { textOf, unpacked } from './corpus.ts';
 import { timelineFrom } from './reading.ts';

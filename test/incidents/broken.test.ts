@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { reportOf } from '../../scenarios/analysis/logs/report.ts';
+import { reportOf } from '../../apps/diagnose/logs/report.ts';
 import { isFull } from '../support/amount.ts';
 import { namesIn, textOf } from './corpus.ts';
 import { type Logs, logsOf, timelineFrom } from './reading.ts';

@@ -3,10 +3,10 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, write
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
-import { lengthOf } from '../../scenarios/analysis/disks/histories.ts';
-import { SnapshotReader } from '../../scenarios/analysis/disks/snapshot.ts';
-import { startRulesOf } from '../../scenarios/analysis/disks/startRules.ts';
-import { TransactionLogReader } from '../../scenarios/analysis/disks/transactionLog.ts';
+import { lengthOf } from '../../apps/diagnose/disks/histories.ts';
+import { SnapshotReader } from '../../apps/diagnose/disks/snapshot.ts';
+import { startRulesOf } from '../../apps/diagnose/disks/startRules.ts';
+import { TransactionLogReader } from '../../apps/diagnose/disks/transactionLog.ts';
 import { zablab } from '../cli/terminal.ts';
 import { corpus, namesIn, textOf, unpacked } from './corpus.ts';
 

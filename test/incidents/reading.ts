@@ -1,5 +1,5 @@
-import { LogReader, type ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
-import { type Timeline, timelineOf } from '../../scenarios/analysis/logs/timeline.ts';
+import { LogReader, type ReadLog } from '../../apps/diagnose/logs/logReader.ts';
+import { type Timeline, timelineOf } from '../../apps/diagnose/logs/timeline.ts';
 import { corpus, textOf } from './corpus.ts';
 
 export type Logs = readonly (readonly [file: string, text: string])[];

@@ -1,7 +1,7 @@
 /** The stories of the recorded incidents give the real leaders, epochs and outages. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { readStory, resolveScenario, runScenario } from '../../scenarios/index.ts';
+import { readStory, resolveScenario, runScenario } from '../../api/index.ts';
 import { namesIn, truthOf } from './corpus.ts';
 
 /** The real outage counts from the first answer of a starting JVM, 2.5 s before its first election; the model's counts from that election. */

@@ -1,7 +1,7 @@
 /** Removes lines from recorded logs, and finds what the report then says that did not happen. */
 import fc from 'fast-check';
-import { shownMs } from '../../scenarios/analysis/logs/outages.ts';
-import { reportOf } from '../../scenarios/analysis/logs/report.ts';
+import { shownMs } from '../../apps/diagnose/logs/outages.ts';
+import { reportOf } from '../../apps/diagnose/logs/report.ts';
 import { namesIn } from './corpus.ts';
 import { type Logs, logsOf, timelineFrom } from './reading.ts';
 

@@ -7,16 +7,10 @@ import { fileOfCaller } from '../../cli/entries/invariants/caller.ts';
 import { requireInvariant } from '../../cli/entries/invariants/invariant.ts';
 import type { EnsembleView } from '../../scenarios/run/ensembleView.ts';
 import type { InvariantOptions } from '../../cli/entries/invariants/options.ts';
-import type { ProgramClient } from '../../scenarios/client/program/programClient.ts';
-import type { ProgramZooKeeper } from '../../scenarios/client/program/programZooKeeper.ts';
-import { acquireLock } from '../../scenarios/client/recipes/index.ts';
-import {
-  capsuleFromLink,
-  ownProperty,
-  readCapsule,
-  replayCapsule,
-  type Scenario,
-} from '../../scenarios/index.ts';
+import type { ProgramClient } from '../../clients/program/programClient.ts';
+import type { ProgramZooKeeper } from '../../clients/program/programZooKeeper.ts';
+import { acquireLock } from '../../clients/recipes/index.ts';
+import { capsuleFromLink, ownProperty, readCapsule, replayCapsule, type Scenario } from '../../api/index.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 
 const place = folderWith({});

@@ -10,7 +10,7 @@ import {
   runScenario,
   type Scenario,
   storyNamed,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { Trace } from '../../sim/index.ts';
 import { given } from '../support/given.ts';
 import { recordOf } from '../../model/server/database/record.ts';

@@ -10,7 +10,7 @@ import {
   runScenario,
   type Scenario,
   start,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 
 /** tickTime is 1.2 s, so full ticks come 1.2 s, 2.4 s … after `leaderActive`, and the read time-out is 4.8 s. */
 const stopped = (stopMs: number, leadsUntilMs: number): Scenario => ({

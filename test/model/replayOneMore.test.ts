@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { asServer } from '../../model/index.ts';
-import { playStory, resolveScenario } from '../../scenarios/index.ts';
+import { playStory, resolveScenario } from '../../api/index.ts';
 
 function restartedWith(variants: readonly string[]) {
   const { run, failure } = playStory(

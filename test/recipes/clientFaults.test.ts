@@ -1,9 +1,9 @@
 /** Each recipe with a single fault of a client, at each of its requests. */
 import { expect, it } from 'vitest';
 import { subjectOf } from '../../cli/search/subjects.ts';
-import { trials } from '../../scenarios/client/recipes/trials/all.ts';
-import { applyChanges } from '../../scenarios/index.ts';
-import { drawFaults } from '../../scenarios/search/programs/drawFaults.ts';
+import { trials } from '../../clients/recipes/trials/all.ts';
+import { applyChanges } from '../../api/index.ts';
+import { drawFaults } from '../../search/programs/drawFaults.ts';
 import { ordinal } from '../../scenarios/text/format.ts';
 import { isFull } from '../support/amount.ts';
 

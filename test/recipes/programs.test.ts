@@ -1,7 +1,7 @@
 /** Small programs, each with a fault at the one moment that matters. */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { playProgram } from '../../cli/live/programs/playProgram.ts';
-import type { ProgramClient } from '../../scenarios/client/program/programClient.ts';
+import type { ProgramClient } from '../../clients/program/programClient.ts';
 import {
   acquireLock,
   acquireReadLock,
@@ -12,8 +12,8 @@ import {
   enterTogether,
   passBarrier,
   put,
-} from '../../scenarios/client/recipes/index.ts';
-import type { AuthoredStep } from '../../scenarios/index.ts';
+} from '../../clients/recipes/index.ts';
+import type { AuthoredStep } from '../../api/index.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 
 const storyWith = (...faults: readonly AuthoredStep[]) =>

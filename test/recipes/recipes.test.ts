@@ -1,13 +1,13 @@
 /** Recipes under faults, each with what must hold. */
 import { describe, expect, it } from 'vitest';
 import { subjectOf } from '../../cli/search/subjects.ts';
-import type { Scenario } from '../../scenarios/index.ts';
-import { drawFaults } from '../../scenarios/search/programs/drawFaults.ts';
+import type { Scenario } from '../../api/index.ts';
+import { drawFaults } from '../../search/programs/drawFaults.ts';
 import { playProgram } from '../../cli/live/programs/playProgram.ts';
-import type { ProgramClient } from '../../scenarios/client/program/programClient.ts';
-import { acquireLock, AtMostOne, Fenced, OnlyOnce, Together } from '../../scenarios/client/recipes/index.ts';
-import { again, isError } from '../../scenarios/client/recipes/client.ts';
-import { trials } from '../../scenarios/client/recipes/trials/all.ts';
+import type { ProgramClient } from '../../clients/program/programClient.ts';
+import { acquireLock, AtMostOne, Fenced, OnlyOnce, Together } from '../../clients/recipes/index.ts';
+import { again, isError } from '../../clients/recipes/client.ts';
+import { trials } from '../../clients/recipes/trials/all.ts';
 
 const playClients = async (program: string, story: Scenario) =>
   await (await subjectOf({ profile: 'clients' })).play({ story, program, kept: 1 });

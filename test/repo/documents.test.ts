@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { main } from '../../cli/entries/zablab.ts';
 import { codeOf } from '../docs/codeOf.ts';
-import { readIntervention, readStory, resolveScenario, runScenario } from '../../scenarios/index.ts';
+import { readIntervention, readStory, resolveScenario, runScenario } from '../../api/index.ts';
 import { moments } from '../../scenarios/story/words/vocabulary.ts';
 import { parse } from 'yaml';
 
@@ -17,7 +17,7 @@ const documents = [
   ...readdirSync('docs').flatMap((name) => (name.endsWith('.md') ? [`docs/${name}`] : [])),
   ...readdirSync('docs/decisions').map((name) => `docs/decisions/${name}`),
 ];
-const folders = 'sim|model|scenarios|viz|test|cli|docs|bench|tools|\\.ci';
+const folders = 'sim|model|scenarios|clients|search|apps|api|viz|test|cli|docs|bench|tools|\\.ci';
 
 describe.each(documents)('%s', (document) => {
   const text = readFileSync(document, 'utf8');

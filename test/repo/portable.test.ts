@@ -1,7 +1,7 @@
 /** The repository can be checked out on macOS and Windows, and nothing in it installs zablab by name. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { VERSION } from '../../scenarios/index.ts';
+import { VERSION } from '../../api/index.ts';
 
 const filesIn = (folder: string): readonly string[] =>
   readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
@@ -11,6 +11,10 @@ const files = [
   'sim',
   'model',
   'scenarios',
+  'clients',
+  'search',
+  'apps',
+  'api',
   'cli',
   'viz',
   'bench',

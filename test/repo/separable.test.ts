@@ -5,13 +5,13 @@ import { describe, expect, it } from 'vitest';
 import { asData } from '../../tools/build/asData.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const ENTRY = `${root}scenarios/__entry.ts`;
+const ENTRY = `${root}__entry.ts`;
 
 /**
- * @param from - A file of `scenarios`.
+ * @param from - A file, from the root of the repository.
  * @returns The files of which the bundle of these names holds code, from the root of the repository; what is loaded later is left out.
  */
-async function filesFor(names: readonly string[], from = 'index.ts'): Promise<readonly string[]> {
+async function filesFor(names: readonly string[], from = 'api/index.ts'): Promise<readonly string[]> {
   const code = `export { ${names.join(', ')} } from './${from}';`;
   const built = await build({
     root,
@@ -55,7 +55,10 @@ function outputOf(built: Awaited<ReturnType<typeof build>>): Rolldown.RolldownOu
 const within = (files: readonly string[], ...parts: readonly RegExp[]): readonly string[] =>
   files.filter((file) => parts.some((part) => part.test(file)));
 
-const CHECKS_AND_FORMAT = [/^model\/properties\/(?!titles|ownTitles|catalogue)/, /^scenarios\/(?!text\/)/];
+const CHECKS_AND_FORMAT = [
+  /^model\/properties\/(?!titles|ownTitles|catalogue)/,
+  /^(scenarios\/(?!text\/)|clients|search|apps|api)/,
+];
 const CHINESE = /zh-CN/;
 /** What sentences of both languages are made with, and the catalogue itself. */
 const SHARED =
@@ -76,7 +79,8 @@ describe('what a bundler takes from scenarios', () => {
     expect(files).toContain('model/zab.ts');
     const others = within(
       files,
-      /^scenarios\/(search|analysis|story\/link|story\/builtIn\/(?!load|generated\/contents))/,
+      /^(clients|search|apps)\//,
+      /^scenarios\/(story\/link|story\/builtIn\/(?!load|generated\/contents))/,
       /^scenarios\/text\/(?!(format|property|suggest|mistakes\/(scenarioError|wrongArgument))\.ts$)/,
       // The validator. The records of verbs bring only the shapes of their own fields.
       /^scenarios\/story\/shape\/(?!latency)\w+Shape\.ts$/,
@@ -118,8 +122,8 @@ describe('what a bundler takes from scenarios', () => {
   });
 
   it.each([
-    ['firstInEnglish', 'text/first.ts'],
-    ['firstInChinese', 'text/zh-CN/first.ts'],
+    ['firstInEnglish', 'scenarios/text/first.ts'],
+    ['firstInChinese', 'scenarios/text/zh-CN/first.ts'],
   ])('for %s: not what properties say, and nothing of faults', async (name, from) => {
     const files = await filesFor([name], from);
     expect(files.length).toBeGreaterThan(5);
@@ -132,8 +136,8 @@ describe('what a bundler takes from scenarios', () => {
   });
 
   it.each([
-    ['englishTelling', 'text/telling.ts'],
-    ['englishMistakes', 'text/mistakes/all.ts'],
+    ['englishTelling', 'scenarios/text/telling.ts'],
+    ['englishMistakes', 'scenarios/text/mistakes/all.ts'],
   ])('for %s: no Chinese, and no property', async (name, from) => {
     const files = await filesFor([name], from);
     expect(files.length).toBeGreaterThan(5);
@@ -142,8 +146,8 @@ describe('what a bundler takes from scenarios', () => {
   });
 
   it.each([
-    ['chineseTelling', 'text/zh-CN/telling.ts'],
-    ['chineseMistakes', 'text/mistakes/zh-CN/all.ts'],
+    ['chineseTelling', 'scenarios/text/zh-CN/telling.ts'],
+    ['chineseMistakes', 'scenarios/text/mistakes/zh-CN/all.ts'],
   ])('for %s: no English, and no property', async (name, from) => {
     const files = await filesFor([name], from);
     expect(files.length).toBeGreaterThan(5);

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 
 const root = new URL('../../', import.meta.url);
 
-const sources = ['sim', 'model', 'scenarios', 'cli', 'viz']
+const sources = ['sim', 'model', 'scenarios', 'clients', 'search', 'apps', 'api', 'cli', 'viz']
   .flatMap((folder) =>
     readdirSync(new URL(folder, root), { recursive: true, encoding: 'utf8' }).map(
       (path) => `${folder}/${path.replaceAll('\\', '/')}`,

@@ -1,12 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type Entry,
-  readStory,
-  resolveScenario,
-  runScenario,
-  together,
-  verdictOf,
-} from '../../scenarios/index.ts';
+import { type Entry, readStory, resolveScenario, runScenario, together, verdictOf } from '../../api/index.ts';
 import { said, SESSION, storyOf } from './accounts.ts';
 
 const AT_3 = '{ at: 1s, create: { path: /a, through: 3 } }';

@@ -1,13 +1,6 @@
 /** Short stories, and their verdicts as one line. */
 import { expect } from 'vitest';
-import {
-  badIn,
-  missedIn,
-  readStory,
-  remarkText,
-  resolveScenario,
-  runScenario,
-} from '../../scenarios/index.ts';
+import { badIn, missedIn, readStory, remarkText, resolveScenario, runScenario } from '../../api/index.ts';
 
 /** @param steps - Those after the start of three servers. */
 export const storyOf = (steps: string, rest = 'until: 8s') =>

@@ -9,7 +9,7 @@ import {
   stories,
   storyNamed,
   tell,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { Trace } from '../../sim/index.ts';
 import { given } from '../support/given.ts';
 

@@ -1,6 +1,6 @@
 /** A story written in JavaScript is checked like one in YAML, and errors have the same sentences. */
 import { expect, it } from 'vitest';
-import { resolveScenario, type Scenario, ScenarioError } from '../../scenarios/index.ts';
+import { resolveScenario, type Scenario, ScenarioError } from '../../api/index.ts';
 import { errorOf } from './errorOf.ts';
 
 /** As JavaScript passes it: without types. */

@@ -1,9 +1,9 @@
 /** What a violation has damaged, as the page and the report show it. */
 import { expect, it } from 'vitest';
 import { given } from '../support/given.ts';
-import { inquire } from '../../scenarios/analysis/damage/inquiry.ts';
-import { fixOf } from '../../scenarios/analysis/damage/fix.ts';
-import { resolveScenario, storyNamed } from '../../scenarios/index.ts';
+import { inquire } from '../../search/damage/inquiry.ts';
+import { fixOf } from '../../search/damage/fix.ts';
+import { resolveScenario, storyNamed } from '../../api/index.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 
 function damageOfBug(bug: string) {

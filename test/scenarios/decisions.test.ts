@@ -9,7 +9,7 @@ import {
   type Scenario,
   stories,
   type ZabRun,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { channels, decisionText, readDecision } from '../../scenarios/story/syntax/decisionText.ts';
 import { errorOf, withLine } from './errorOf.ts';
 

@@ -8,9 +8,9 @@ import {
   resolveScenario,
   runScenario,
   verdictOf,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
-import { storySubject } from '../../scenarios/search/subjects/stories.ts';
+import { storySubject } from '../../search/subjects/stories.ts';
 import { given } from '../support/given.ts';
 import { said, SESSION, storyOf } from './accounts.ts';
 

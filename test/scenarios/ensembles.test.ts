@@ -8,7 +8,7 @@ import {
   resolveScenario,
   runScenario,
   type Scenario,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { errorOf, withEnsemble } from './errorOf.ts';
 
 const story = (ensemble: AuthoredEnsemble, part: Partial<Scenario> = {}): Scenario => ({

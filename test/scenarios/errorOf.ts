@@ -1,5 +1,5 @@
 /** The one line that a bad story is answered with. */
-import { type Language, readStory, ScenarioError, tellError } from '../../scenarios/index.ts';
+import { type Language, readStory, ScenarioError, tellError } from '../../api/index.ts';
 
 /** @returns The error line for `text` as the file `story.yaml`, or `no error`. */
 export function errorOf(text: string, language: Language = 'en'): string {

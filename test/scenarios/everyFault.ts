@@ -1,5 +1,5 @@
 /** A story with every kind of step, so that the narration uses all its sentences. */
-import type { Scenario } from '../../scenarios/index.ts';
+import type { Scenario } from '../../api/index.ts';
 
 export const everyFault: Scenario = {
   zablab: 1,

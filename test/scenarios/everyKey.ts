@@ -1,6 +1,6 @@
 /** Stories that hold every key of the format between them: the one of docs/stories.md, every expectation, and a `zoo.cfg`. */
 import { readFileSync } from 'node:fs';
-import { readStory, type Scenario } from '../../scenarios/index.ts';
+import { readStory, type Scenario } from '../../api/index.ts';
 
 const documented = readFileSync(new URL('../../docs/stories.md', import.meta.url), 'utf8');
 

@@ -8,7 +8,7 @@ import {
   runScenario,
   say,
   type Scenario,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { errorOf, withLine } from './errorOf.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { firstQuorum, resolveScenario, type Scenario } from '../../scenarios/index.ts';
+import { firstQuorum, resolveScenario, type Scenario } from '../../api/index.ts';
 
 /** @param starts - When each server starts, by id from 1; null: never. */
 function outcome(starts: readonly (string | null)[], part: Partial<Scenario> = {}) {

@@ -8,7 +8,7 @@ import {
   safetyRemedy,
   type RunResult,
   type Scenario,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 
 const storyOf = (story: object): Scenario =>
   readStory(JSON.stringify({ zablab: 1, until: '20s', ...story })).scenario;

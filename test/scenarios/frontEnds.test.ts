@@ -10,10 +10,10 @@ import {
   type Scenario,
   withInterventions,
   writeIntervention,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { namesOf, verbTable } from '../../scenarios/story/intervention/frontEnds.ts';
 import type { FrontEnd } from '../../scenarios/text/mistakes/interventions.ts';
-import { Host } from '../../scenarios/live/host.ts';
+import { Host } from '../../clients/host/host.ts';
 import { commandIn } from '../../viz/experiment/console/command.ts';
 import { typed } from '../shell/typed.ts';
 import { faultRecords, faultVerbs, isFaultVerb } from '../../scenarios/story/verbs/faults.ts';

@@ -1,6 +1,6 @@
 /** Ids begin at 0, as ZooKeeper allows. */
 import { expect, it } from 'vitest';
-import { readStory, resolveScenario, runScenario, type RunResult } from '../../scenarios/index.ts';
+import { readStory, resolveScenario, runScenario, type RunResult } from '../../api/index.ts';
 
 const run = (steps: string): RunResult =>
   runScenario(

@@ -15,7 +15,7 @@ import {
   tellError,
   withInterventions,
   writeIntervention,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { Trace, type TraceRow } from '../../sim/index.ts';
 
 function rowsOf(story: Scenario): readonly TraceRow[] {

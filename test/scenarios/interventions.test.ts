@@ -10,7 +10,7 @@ import {
   tellError,
   withInterventions,
   writeIntervention,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { messageTypes } from '../../scenarios/story/words/messages.ts';
 import { verbs } from '../../scenarios/story/verbs/all.ts';
 import { symbolicTargets } from '../../scenarios/story/words/vocabulary.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type LogRecord, makeZxid, recordOf } from '../../model/index.ts';
-import type { ResolvedScenario } from '../../scenarios/index.ts';
+import type { ResolvedScenario } from '../../api/index.ts';
 import type { TraceRow } from '../../sim/index.ts';
 import { keySentences, rowOf, threeServers } from './narrated.ts';
 

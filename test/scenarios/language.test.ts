@@ -22,7 +22,7 @@ import {
   stories,
   tell,
   type Telling,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { chinese } from '../../scenarios/text/zh-CN/all.ts';
 import { english } from '../../scenarios/text/all.ts';
 import { laterInEnglish } from '../../scenarios/text/telling.ts';

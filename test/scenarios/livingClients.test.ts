@@ -1,6 +1,6 @@
 /** Clients that live on: they remember what they have seen, and find another server when theirs fails. */
 import { describe, expect, it } from 'vitest';
-import { resolveScenario, runScenario, type Scenario } from '../../scenarios/index.ts';
+import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
 import { Trace, type TraceRow } from '../../sim/index.ts';
 
 function rowsOf(steps: Scenario['steps'], until = '60s'): readonly TraceRow[] {

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { asServer } from '../../model/index.ts';
-import { beginRun, resolveScenario, resultOf, type Scenario } from '../../scenarios/index.ts';
+import { beginRun, resolveScenario, resultOf, type Scenario } from '../../api/index.ts';
 import { isFull } from '../support/amount.ts';
 
 function played(story: object, forgets: boolean) {

@@ -9,7 +9,7 @@ import {
   ScenarioError,
   stories,
   tellError,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import type { WriteCommand } from '../../model/index.ts';
 import type { Action } from '../../sim/index.ts';
 import { everyFault } from './everyFault.ts';

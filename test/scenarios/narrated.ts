@@ -1,6 +1,6 @@
 /** Rows and scenarios made by hand, for tests of the narration alone. */
 import type { EnsembleConfig, EnsembleServer } from '../../model/index.ts';
-import { narrateAll, type ResolvedScenario, tell } from '../../scenarios/index.ts';
+import { narrateAll, type ResolvedScenario, tell } from '../../api/index.ts';
 import type { TraceRow } from '../../sim/index.ts';
 
 /** @param server - What differs of the third. */

@@ -13,8 +13,8 @@ import {
   stories,
   storyNamed,
   tell,
-} from '../../scenarios/index.ts';
-import { moment } from '../../scenarios/index.ts';
+} from '../../api/index.ts';
+import { moment } from '../../api/index.ts';
 import { Trace } from '../../sim/index.ts';
 import { everyFault } from './everyFault.ts';
 

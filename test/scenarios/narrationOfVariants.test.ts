@@ -1,7 +1,7 @@
 /** A line does not describe the rule that a variant has left out. */
 import { expect, it } from 'vitest';
 import type { EnsembleConfig } from '../../model/index.ts';
-import { narrateAll, tell } from '../../scenarios/index.ts';
+import { narrateAll, tell } from '../../api/index.ts';
 import { rowOf, threeServers } from './narrated.ts';
 
 const said = (

@@ -7,7 +7,7 @@ import {
   type Scenario,
   storyNamed,
   tell,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { Trace } from '../../sim/index.ts';
 
 function linesOf(story: Scenario): readonly Line[] {

@@ -8,7 +8,7 @@ import {
   say,
   type Scenario,
   stories,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { Trace } from '../../sim/index.ts';
 
 type Steps = Scenario['steps'];

@@ -1,7 +1,7 @@
 /** Properties of a user: checked like the built-in ones, with typed events that must exist. */
 import { describe, expect, it } from 'vitest';
-import { breachOf } from '../../scenarios/search/arbitraries/index.ts';
-import { beginRun, ownProperty, resolveScenario, runScenario, type Scenario } from '../../scenarios/index.ts';
+import { breachOf } from '../../api/fastCheck.ts';
+import { beginRun, ownProperty, resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
 
 const story: Scenario = {
   zablab: 1,

@@ -1,12 +1,6 @@
 /** Servers whose `zoo.cfg` is not that of the others: lists that grow, copies with a mistake. */
 import { describe, expect, it } from 'vitest';
-import {
-  readStory,
-  resolveScenario,
-  runScenario,
-  type RunResult,
-  type Scenario,
-} from '../../scenarios/index.ts';
+import { readStory, resolveScenario, runScenario, type RunResult, type Scenario } from '../../api/index.ts';
 import { errorOf } from './errorOf.ts';
 
 const cfg = (...members: readonly string[]): string =>

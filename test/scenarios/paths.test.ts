@@ -11,8 +11,8 @@ import {
   runScenario,
   type Scenario,
   writeIntervention,
-} from '../../scenarios/index.ts';
-import { occurrenceText } from '../../scenarios/search/shrink/occurrenceText.ts';
+} from '../../api/index.ts';
+import { occurrenceText } from '../../search/shrink/occurrenceText.ts';
 
 const storyOf = (steps: Scenario['steps'], more: Partial<Scenario> = {}): Scenario => ({
   zablab: 1,

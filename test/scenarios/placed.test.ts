@@ -8,8 +8,8 @@ import {
   resolveScenario,
   runScenario,
   type Scenario,
-} from '../../scenarios/index.ts';
-import { withoutThens } from '../../scenarios/search/shrink/moments.ts';
+} from '../../api/index.ts';
+import { withoutThens } from '../../search/shrink/moments.ts';
 import { Trace, type TraceRow } from '../../sim/index.ts';
 import { errorOf, good, withLine } from './errorOf.ts';
 

@@ -9,7 +9,7 @@ import {
   type ServerFacts,
   withInterventions,
   type WorldFacts,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { interventionReasonsInEnglish } from '../../scenarios/text/mistakes/interventionReasons.ts';
 import { Trace } from '../../sim/index.ts';
 

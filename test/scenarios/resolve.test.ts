@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { digestOf } from '../../sim/index.ts';
-import { duration, readStory, readTimeFrom, resolveScenario, type Scenario } from '../../scenarios/index.ts';
+import { duration, readStory, readTimeFrom, resolveScenario, type Scenario } from '../../api/index.ts';
 import { good, withLine } from './errorOf.ts';
 
 const resolved = (text: string) => resolveScenario(readStory(text).scenario);

@@ -1,7 +1,7 @@
 /* oxlint-disable unicorn/no-thenable -- `then` is a word of the format: text, never a function */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { checkScenario, jsonSchema, type Scenario, stories } from '../../scenarios/index.ts';
+import { checkScenario, jsonSchema, type Scenario, stories } from '../../api/index.ts';
 import { isValid } from './schemaValidator.ts';
 
 const file = new URL('../../scenarios/scenario.schema.json', import.meta.url);

@@ -27,7 +27,7 @@ import {
   start,
   stateIs,
   thenAfter,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 
 const steps: readonly AuthoredStep[] = [
   at('0s', start('all', '1s')),

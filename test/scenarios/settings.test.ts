@@ -12,7 +12,7 @@ import {
   storyNamed,
   tellError,
   thenAfter,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { zxidAsPair } from '../../model/index.ts';
 import { Trace } from '../../sim/index.ts';
 import { good, withLine } from './errorOf.ts';

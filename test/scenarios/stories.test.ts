@@ -17,7 +17,7 @@ import {
   storyNamed,
   storyTitles,
   verdictOf,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { isFull } from '../support/amount.ts';
 
 const run = (story: Scenario, ...settings: readonly string[]): RunResult =>

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { openBugs } from '../../model/index.ts';
-import { readStory, resolveScenario, runScenario, storyNamed } from '../../scenarios/index.ts';
+import { readStory, resolveScenario, runScenario, storyNamed } from '../../api/index.ts';
 
 const FOLDER = 'scenarios/stories';
 const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((file) =>

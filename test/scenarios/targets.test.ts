@@ -7,7 +7,7 @@ import {
   resolveScenario,
   runScenario,
   type Scenario,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { Trace } from '../../sim/index.ts';
 import { errorOf, withLine } from './errorOf.ts';
 

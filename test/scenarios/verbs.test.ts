@@ -10,9 +10,9 @@ import {
   say,
   type Scenario,
   writeIntervention,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
-import { drawFault, formsOf } from '../../scenarios/search/drawFault.ts';
+import { drawFault, formsOf } from '../../search/drawFault.ts';
 import { verbNames, verbRecords } from '../../scenarios/story/verbs/all.ts';
 import { faultRecords, faultVerbs, takes } from '../../scenarios/story/verbs/faults.ts';
 import { copyingSteps, Trace } from '../../sim/index.ts';

@@ -12,7 +12,7 @@ import {
   withInterventions,
   writeSteps,
   writeStory,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { everyKey } from './everyKey.ts';
 
 /** What comes back from the text is the same story, and the same run. */

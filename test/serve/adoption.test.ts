@@ -10,10 +10,10 @@ import { serve, type ServeOptions } from '../../cli/entries/serve.ts';
 import { ignoredSettings } from '../../cli/live/ignoredSettings.ts';
 import { digestId } from '../../model/znodes/requests/authentication.ts';
 import { takeSessionId } from '../../model/server/sessions/connection.ts';
-import { RawConnection } from '../../scenarios/analysis/conformity/service/rawConnection.ts';
-import { applySettings, readRecorded, resolveScenario, runScenario } from '../../scenarios/index.ts';
-import { Host, type HostNews } from '../../scenarios/live/host.ts';
-import { servingStory } from '../../scenarios/live/servingStory.ts';
+import { RawConnection } from '../../apps/conform/recordings/service/rawConnection.ts';
+import { applySettings, readRecorded, resolveScenario, runScenario } from '../../api/index.ts';
+import { Host, type HostNews } from '../../clients/host/host.ts';
+import { servingStory } from '../../clients/host/servingStory.ts';
 import { folderWith } from '../cli/terminal.ts';
 import { anyone, TestClient } from './testClient.ts';
 

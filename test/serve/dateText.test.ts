@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { dateText } from '../../scenarios/live/dateText.ts';
+import { dateText } from '../../apps/serve/dateText.ts';
 
 it('prints any time as Java does in UTC', () => {
   const leapDay = Date.UTC(2024, 1, 29, 23, 59, 59);

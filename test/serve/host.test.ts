@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { openOutput } from '../../cli/files/files.ts';
 import { Recorder } from '../../cli/live/serve/recorder.ts';
-import { RawConnection } from '../../scenarios/analysis/conformity/service/rawConnection.ts';
-import { lostSessions, readRecorded } from '../../scenarios/index.ts';
-import { type Clock, Host } from '../../scenarios/live/host.ts';
-import { servingStory } from '../../scenarios/live/servingStory.ts';
+import { RawConnection } from '../../apps/conform/recordings/service/rawConnection.ts';
+import { lostSessions, readRecorded } from '../../api/index.ts';
+import { type Clock, Host } from '../../clients/host/host.ts';
+import { servingStory } from '../../clients/host/servingStory.ts';
 import { folderWith } from '../cli/terminal.ts';
 
 it.each([

@@ -4,17 +4,11 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { connectRequestFrame, requestFrame } from '../../model/index.ts';
-import {
-  readRecorded,
-  resolveScenario,
-  runScenario,
-  type Scenario,
-  storyFromLink,
-} from '../../scenarios/index.ts';
-import { Host } from '../../scenarios/live/host.ts';
-import { LiveEnsemble } from '../../scenarios/live/liveEnsemble.ts';
-import { servingStory } from '../../scenarios/live/servingStory.ts';
-import { RunRecorder, storyOfRun } from '../../scenarios/search/programs/runRecorder.ts';
+import { readRecorded, resolveScenario, runScenario, type Scenario, storyFromLink } from '../../api/index.ts';
+import { Host } from '../../clients/host/host.ts';
+import { LiveEnsemble } from '../../clients/host/liveEnsemble.ts';
+import { servingStory } from '../../clients/host/servingStory.ts';
+import { RunRecorder, storyOfRun } from '../../search/programs/runRecorder.ts';
 import { answerOf, builtProgram, folderWith } from '../cli/host.ts';
 
 const SECRET = 'hunter2';

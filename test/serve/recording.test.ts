@@ -13,7 +13,7 @@ import {
   runScenario,
   ScenarioError,
   tellError,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { anyone, TestClient } from './testClient.ts';
 import { withFullDisk } from '../support/system.ts';
 

@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import { contextOf } from '../../cli/terminal/context.ts';
 import type { Io } from '../../cli/terminal/io.ts';
-import { servingStory } from '../../scenarios/live/servingStory.ts';
+import { servingStory } from '../../clients/host/servingStory.ts';
 import { CommandLine } from '../../cli/commands/shell/commandLine.ts';
 import { completionsOf } from '../../cli/commands/shell/completion.ts';
-import { Host } from '../../scenarios/live/host.ts';
+import { Host } from '../../clients/host/host.ts';
 
 it('completes commands, verbs and paths', async () => {
   const quiet = { isTTY: false, columns: 80, write: () => {} };

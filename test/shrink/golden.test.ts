@@ -10,7 +10,7 @@ import {
   type Scenario,
   shrinkStory,
   storyNamed,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { oneIn } from '../support/amount.ts';
 import { given } from '../support/given.ts';
 

@@ -1,17 +1,17 @@
 /** The parts of the shrinker. */
 import { describe, expect, it } from 'vitest';
-import type { AuthoredStep, Scenario } from '../../scenarios/index.ts';
-import { playStory, resolveScenario } from '../../scenarios/index.ts';
-import { complexityOf } from '../../scenarios/search/shrink/complexity.ts';
-import { canonicalText } from '../../scenarios/search/shrink/canonical.ts';
-import { withServers } from '../../scenarios/search/shrink/configuration.ts';
-import { withoutThens } from '../../scenarios/search/shrink/moments.ts';
-import { roundedTimes, smaller } from '../../scenarios/search/shrink/roundNumbers.ts';
-import { removeContradictions } from '../../scenarios/search/shrink/removeContradictions.ts';
-import { observeRun } from '../../scenarios/search/shrink/observedRun.ts';
-import { keepFewDelays } from '../../scenarios/search/shrink/keptDelays.ts';
-import type { Search } from '../../scenarios/search/shrink/search.ts';
-import { simplerFaults } from '../../scenarios/search/shrink/simplerFaults.ts';
+import type { AuthoredStep, Scenario } from '../../api/index.ts';
+import { playStory, resolveScenario } from '../../api/index.ts';
+import { complexityOf } from '../../search/shrink/complexity.ts';
+import { canonicalText } from '../../search/shrink/canonical.ts';
+import { withServers } from '../../search/shrink/configuration.ts';
+import { withoutThens } from '../../search/shrink/moments.ts';
+import { roundedTimes, smaller } from '../../search/shrink/roundNumbers.ts';
+import { removeContradictions } from '../../search/shrink/removeContradictions.ts';
+import { observeRun } from '../../search/shrink/observedRun.ts';
+import { keepFewDelays } from '../../search/shrink/keptDelays.ts';
+import type { Search } from '../../search/shrink/search.ts';
+import { simplerFaults } from '../../search/shrink/simplerFaults.ts';
 
 const story = (steps: readonly AuthoredStep[], more: Partial<Scenario> = {}): Scenario => ({
   zablab: 1,

@@ -1,5 +1,5 @@
 /** A run with more than sixty messages on their way at once: many clients that write through all five servers of a slow network. */
-import { at, type Scenario, start, write } from '../../scenarios/index.ts';
+import { at, type Scenario, start, write } from '../../api/index.ts';
 
 const CLIENTS = 10;
 

@@ -10,8 +10,8 @@ import {
   ScenarioError,
   resolveScenario,
   tell,
-} from '../../scenarios/index.ts';
-import { capsuleOfOwn } from '../../scenarios/search/capsule/capsule.ts';
+} from '../../api/index.ts';
+import { capsuleOfOwn } from '../../search/capsule/capsule.ts';
 import { zab } from '../../model/index.ts';
 import { assert } from '../../sim/index.ts';
 import { breachAnnouncement, breachTexts } from '../../viz/words/breachTexts.ts';

@@ -1,6 +1,6 @@
 /** A run that differs from its story says so, and is not judged by the expectations of the story as written. */
 import { expect, it } from 'vitest';
-import { ScenarioError } from '../../scenarios/index.ts';
+import { ScenarioError } from '../../api/index.ts';
 import type { RunRequest } from '../../viz/trace/protocol.ts';
 import { mistakeText } from '../../viz/words/speech.ts';
 import { changesIn } from '../../viz/experiment/Changes.tsx';

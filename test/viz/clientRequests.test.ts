@@ -1,6 +1,6 @@
 /** Requests by click: the words that `--do` reads, and which clients can send them. */
 import { describe, expect, it } from 'vitest';
-import { readIntervention } from '../../scenarios/index.ts';
+import { readIntervention } from '../../api/index.ts';
 import {
   askingClients,
   canAsk,

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { differenceOf } from '../../viz/bugs/compare/difference.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
-import type { Line } from '../../scenarios/index.ts';
+import type { Line } from '../../api/index.ts';
 import { planIn } from '../../viz/state/plan.ts';
 import { besideIn, requestBeside } from '../../viz/bugs/compare/beside.ts';
 import { divergenceOf } from '../../viz/bugs/compare/divergence.ts';

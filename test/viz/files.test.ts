@@ -16,8 +16,8 @@ import {
   storyNamed,
   storyToLink,
   writeCapsule,
-} from '../../scenarios/index.ts';
-import type { Scenario } from '../../scenarios/index.ts';
+} from '../../api/index.ts';
+import type { Scenario } from '../../api/index.ts';
 import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';
 import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
 import type { OpenedRun, RunRequest } from '../../viz/trace/protocol.ts';

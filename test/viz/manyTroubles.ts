@@ -33,7 +33,7 @@ import {
   start,
   sync,
   write,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 
 export const manyTroubles: ResolvedScenario = resolveScenario({
   zablab: 1,

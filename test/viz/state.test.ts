@@ -9,7 +9,7 @@ import {
   serverAt,
   stories,
   type ZabStates,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { equalValues, Trace } from '../../sim/index.ts';
 import { factsOf } from '../../viz/worker/factReader.ts';
 import { clientStanding, type ClientView } from '../../viz/trace/clientView.ts';

@@ -1,6 +1,6 @@
 /** What would have changed who was established first: each answer is a run of its own. */
 import { describe, expect, it } from 'vitest';
-import { resolveScenario, storyNamed } from '../../scenarios/index.ts';
+import { resolveScenario, storyNamed } from '../../api/index.ts';
 import type { RunRequest, WhatIf } from '../../viz/trace/protocol.ts';
 import { finish } from '../../viz/worker/executeWith.ts';
 import { runStory } from '../../viz/worker/runStory.ts';

@@ -9,7 +9,8 @@ import { finishBuild } from './finishBuild.mjs';
 // Writes the modules of the stories, which all parts need.
 import './stories.mjs';
 
-const SHARED = ['sim', 'model', 'scenarios'];
+const CORE = ['sim', 'model', 'scenarios', 'clients', 'search'];
+const SHARED = [...CORE, 'apps', 'api'];
 const SETTINGS = [
   'package.json',
   'package-lock.json',
@@ -52,7 +53,7 @@ function hashOf(sources) {
 
 /** What decides the results of a search. The hash is the same on each system. */
 function writeModelHash() {
-  const files = [...SHARED, 'cli/search', 'cli/live/programs']
+  const files = [...CORE, 'api', 'cli/search', 'cli/live/programs']
     .flatMap(filesIn)
     .filter((file) => file.endsWith('.ts'));
   const hash = createHash('sha256');

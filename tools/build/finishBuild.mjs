@@ -37,7 +37,7 @@ function writeCommonJsEntries() {
 /** The types of the entries for tests name fast-check, which a project need not have. */
 function makeFastCheckOptional() {
   for (const name of ['anyStory', 'anyFaultPlan']) {
-    const path = `dist/scenarios/search/arbitraries/${name}.d.ts`;
+    const path = `dist/search/arbitraries/${name}.d.ts`;
     const text = readFileSync(path, 'utf8');
     if (!text.includes('@ts-ignore')) writeFileSync(path, text.replace(/^import fc /m, '// @ts-ignore\n$&'));
   }

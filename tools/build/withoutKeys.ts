@@ -14,7 +14,7 @@ export const ofVerbs: Unused = {
   records: /\/scenarios\/story\/verbs\/\w+\.ts$/,
   keys: ['description', 'descriptions', 'example', 'draw', 'weight', 'simpler'],
   readers:
-    /\/scenarios\/(search\/(drawFault|shrink\/(complexity|simplerFaults))|story\/shape\/jsonSchema)\.ts$/,
+    /\/(search\/(drawFault|shrink\/(complexity|simplerFaults))|scenarios\/story\/shape\/jsonSchema)\.ts$/,
 };
 
 export const withoutKeys = ({ records, keys, readers }: Unused): Plugin => ({

@@ -145,7 +145,7 @@ const forbidden: IForbiddenRuleType[] = [
     name: 'only cli, test, the search and its score import client code',
     severity: 'error',
     from: { pathNot: '^(cli|test|bench/score|scenarios/(client|search))/' },
-    to: { path: '^scenarios/client/' },
+    to: { path: '^clients/' },
   },
 ];
 

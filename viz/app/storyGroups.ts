@@ -1,5 +1,5 @@
 /** The built-in stories in their groups. */
-import type { StoryTitle } from '../../scenarios/index.ts';
+import type { StoryTitle } from '../../api/index.ts';
 
 interface Group {
   readonly group: StoryTitle['group'];

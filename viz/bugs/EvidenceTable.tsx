@@ -1,7 +1,7 @@
 /** The trees of some servers, or what an invariant has read of them, side by side, as the report of a campaign has them. */
 import { h, type JSX, type VNode } from 'preact';
-import { EVIDENCE_CSS, evidenceView } from '../../scenarios/analysis/damage/damageView.ts';
-import type { Evidence } from '../../scenarios/analysis/damage/evidence.ts';
+import { EVIDENCE_CSS, evidenceView } from '../../search/damage/damageView.ts';
+import type { Evidence } from '../../search/damage/evidence.ts';
 import { useEffect, useState } from 'preact/hooks';
 import './bugs.css';
 import type { Lab } from '../state/lab.ts';

@@ -1,9 +1,9 @@
 /** A failure, from its damage to its cause: what was lost, where that is seen, the bug, and the steps that led there. */
 import type { JSX } from 'preact';
-import { bugNote, bugText, wordsIn } from '../../scenarios/analysis/damage/damageView.ts';
+import { bugNote, bugText, wordsIn } from '../../search/damage/damageView.ts';
 import { mistakeOf } from '../../scenarios/text/bugs.ts';
-import type { Fix } from '../../scenarios/analysis/damage/fix.ts';
-import type { Line } from '../../scenarios/index.ts';
+import type { Fix } from '../../search/damage/fix.ts';
+import type { Line } from '../../api/index.ts';
 import { moment } from '../../scenarios/text/format.ts';
 import { countDrawing } from '../state/counters.ts';
 import type { Lab } from '../state/lab.ts';

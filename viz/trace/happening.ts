@@ -1,5 +1,5 @@
 /** What is worth a caption in a run, with the messages that bring it about. `motions.ts` groups these. */
-import type { Line } from '../../scenarios/index.ts';
+import type { Line } from '../../api/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Operation } from './clientView.ts';
 

@@ -10,14 +10,14 @@ import type {
   StoryTitle,
   TellingMessage,
   Words,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import type { Mood, ProcessId } from '../../sim/index.ts';
 import type { Inspection, InspectionAsked, Subtree } from './inspection.ts';
-import type { Damage } from '../../scenarios/analysis/damage/damage.ts';
-import type { Evidence, Focus } from '../../scenarios/analysis/damage/evidence.ts';
-import type { NeededSetting } from '../../scenarios/analysis/damage/neededSettings.ts';
-import type { BugLines } from '../../scenarios/analysis/explain/bugLines.ts';
-import type { Fix } from '../../scenarios/analysis/damage/fix.ts';
+import type { Damage } from '../../search/damage/damage.ts';
+import type { Evidence, Focus } from '../../search/damage/evidence.ts';
+import type { NeededSetting } from '../../search/damage/neededSettings.ts';
+import type { BugLines } from '../../search/explain/bugLines.ts';
+import type { Fix } from '../../search/damage/fix.ts';
 import type { Show } from '../../scenarios/story/words/show.ts';
 import type { Cast, ClusterState } from './clusterState.ts';
 import type { Proposals } from './entries.ts';

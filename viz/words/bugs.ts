@@ -1,5 +1,5 @@
 /** Words about failures and their bugs: English. */
-import type { LossReason } from '../../scenarios/index.ts';
+import type { LossReason } from '../../api/index.ts';
 import { moment } from '../../scenarios/text/format.ts';
 
 export const museumInEnglish = {

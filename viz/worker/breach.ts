@@ -10,7 +10,7 @@ import {
   type ResolvedScenario,
   type Scenario,
   type ZabRun,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import type { AssertionError } from '../../sim/index.ts';
 import type { Breach, Explained } from '../trace/protocol.ts';
 import { type Columns, timeAt } from '../trace/columns.ts';
@@ -96,9 +96,9 @@ export async function explainBreach(
   { failure, isExpected }: Breach,
 ): Promise<Explained> {
   const [{ inquire, isBuiltIn }, { fixOf }, { storyToPaste }] = await Promise.all([
-    import('../../scenarios/analysis/damage/inquiry.ts'),
-    import('../../scenarios/analysis/damage/fix.ts'),
-    import('../../scenarios/search/shrink/storyToPaste.ts'),
+    import('../../search/damage/inquiry.ts'),
+    import('../../search/damage/fix.ts'),
+    import('../../search/shrink/storyToPaste.ts'),
   ]);
   const { explanation, damage, harms, firstHarm, mistake, needs } = inquire(scenario, failure, {
     begin,

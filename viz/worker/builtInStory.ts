@@ -5,7 +5,7 @@ import {
   type Story,
   storyTitles,
   type UndecidedScenario,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { executing } from './execute.ts';
 import type { ExecutedRun, Progress } from './executeWith.ts';
 

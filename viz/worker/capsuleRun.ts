@@ -7,8 +7,8 @@ import {
   type ResolvedScenario,
   resolveScenario,
   type Scenario,
-} from '../../scenarios/index.ts';
-import { replayCapsule } from '../../scenarios/search/capsule/replay.ts';
+} from '../../api/index.ts';
+import { replayCapsule } from '../../search/capsule/replay.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import type { CapsuleFacts, Fidelity, RunSummary } from '../trace/protocol.ts';
 import { recordedBreach } from './breach.ts';

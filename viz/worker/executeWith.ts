@@ -2,7 +2,7 @@
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { quorumSystemOf } from '../../model/index.ts';
 import { variantsNamed } from '../../model/bugs/variants.ts';
-import { narrateEnding, type ResolvedScenario, VERSION, type ZabRun } from '../../scenarios/index.ts';
+import { narrateEnding, type ResolvedScenario, VERSION, type ZabRun } from '../../api/index.ts';
 import { clientLabel } from '../../scenarios/run/narration/processes.ts';
 import { factsOf, type RunFacts } from '../../scenarios/run/runResult.ts';
 import type { PropertyVerdict } from '../../sim/index.ts';

@@ -1,5 +1,5 @@
 /** What can be taken home: the story of a run as a file, and its trace. */
-import { VERSION, type ZabRun } from '../../scenarios/index.ts';
+import { VERSION, type ZabRun } from '../../api/index.ts';
 import { writeStory } from '../../scenarios/story/syntax/writeStory.ts';
 import { AssertionError, Trace, TRACE_VERSION } from '../../sim/index.ts';
 import type { RunRequest, TraceExport } from '../trace/protocol.ts';

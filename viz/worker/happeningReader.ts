@@ -1,6 +1,6 @@
 /** Watches a whole run for what is worth a caption, and finds the messages that belong to it. */
 import { isHousekeeping } from '../../model/client/outcomes/replies.ts';
-import type { Line } from '../../scenarios/index.ts';
+import type { Line } from '../../api/index.ts';
 import type { Operation } from '../trace/clientView.ts';
 import type { Happening, HappeningKind, Sent } from '../trace/happening.ts';
 import { momentOf } from '../trace/moments.ts';

@@ -1,5 +1,5 @@
 /** Opened stories and failures that are too large for a link. They are kept under a number until the page is closed. */
-import { type Capsule, capsuleFromLink, type Scenario, storyFromLink } from '../../scenarios/index.ts';
+import { type Capsule, capsuleFromLink, type Scenario, storyFromLink } from '../../api/index.ts';
 import { memoryLink } from '../trace/memoryLink.ts';
 
 /** A failure is replayed at one go, some times over: a longer one would keep everything else waiting. Those that are found are a hundred times shorter. */

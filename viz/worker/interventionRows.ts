@@ -1,6 +1,6 @@
 /** Where the interventions of a run have their rows. */
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
-import { readIntervention, type Scenario } from '../../scenarios/index.ts';
+import { readIntervention, type Scenario } from '../../api/index.ts';
 import type { Columns } from '../trace/columns.ts';
 import { firstRowAt } from '../trace/instants.ts';
 

@@ -8,8 +8,8 @@ import {
   ScenarioError,
   STORY_BYTES_MAX,
   storyToLink,
-} from '../../scenarios/index.ts';
-import { readRecorded } from '../../scenarios/live/readRecorded.ts';
+} from '../../api/index.ts';
+import { readRecorded } from '../../clients/host/readRecorded.ts';
 import { commandFor, type FileKind, PAGE_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
 import { readStory } from '../../scenarios/story/syntax/readStory.ts';
 import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/run/readTraceStory.ts';

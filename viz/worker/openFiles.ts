@@ -1,7 +1,7 @@
 /** Recognises the files that the user opens, as the commands do, and chooses what to show. */
-import { LogReader, type ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
-import { logViewOf } from '../../scenarios/analysis/logs/logView.ts';
-import { timelineOf } from '../../scenarios/analysis/logs/timeline.ts';
+import { LogReader, type ReadLog } from '../../apps/diagnose/logs/logReader.ts';
+import { logViewOf } from '../../apps/diagnose/logs/logView.ts';
+import { timelineOf } from '../../apps/diagnose/logs/timeline.ts';
 import {
   BEGINNING_BYTES,
   type FileKind,

@@ -24,7 +24,7 @@ export const answerers: Answerers = {
     return run === null ? null : inspect(run, ids, asked);
   },
   evidence: async ({ digest, row, focus }, executed) => {
-    const { evidenceIn } = await import('../../scenarios/analysis/damage/evidence.ts');
+    const { evidenceIn } = await import('../../search/damage/evidence.ts');
     if (executed?.summary.digest !== digest) return null;
     const ids = executed.summary.cast.servers.map(({ id }) => id);
     const run = executed.recording.runAfter(row);

@@ -11,7 +11,7 @@ import {
   type Narration,
   type ResolvedScenario,
   type ZabRun,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { AssertionError, isOutside, type ProcessId, Trace, type TraceRow } from '../../sim/index.ts';
 import { afterRow, withFacts } from '../trace/afterRow.ts';
 import { type Cast, type ClusterState, stateBefore } from '../trace/clusterState.ts';

@@ -11,7 +11,7 @@ import {
   lostSessions,
   storyNamed,
   suggest,
-} from '../../scenarios/index.ts';
+} from '../../api/index.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import type { RunRequest, RunSummary, Source } from '../trace/protocol.ts';
 import { firstRowAt, lastRowOfEvent } from '../trace/instants.ts';

@@ -1,6 +1,6 @@
 /** What a story sets up: its servers before the run, and what its picture shows. */
 import { asServer } from '../../model/index.ts';
-import { type ResolvedScenario, startTimes, type ZabRun } from '../../scenarios/index.ts';
+import { type ResolvedScenario, startTimes, type ZabRun } from '../../api/index.ts';
 import { posedOf } from '../../scenarios/story/impossibleDisks.ts';
 import { layerNames, type LayerName } from '../../scenarios/story/words/show.ts';
 import type { Member, RunSummary } from '../trace/protocol.ts';

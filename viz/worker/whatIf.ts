@@ -5,7 +5,7 @@
 import { configurationOf, containsQuorum } from '../../model/index.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
-import type { ResolvedScenario, RunDescription, Scenario, Start } from '../../scenarios/index.ts';
+import type { ResolvedScenario, RunDescription, Scenario, Start } from '../../api/index.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import { startTimes } from '../../scenarios/run/expectations/startTimes.ts';

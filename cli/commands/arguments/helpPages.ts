@@ -1,5 +1,5 @@
 /** Help pages and `docs/commands.md`, both made from the declarations of the commands. */
-import { alternatives, type Language } from '../../../scenarios/index.ts';
+import { alternatives, type Language } from '../../../api/index.ts';
 import { translated } from '../../../scenarios/text/translated.ts';
 import { fileKindsInEnglish } from '../../../scenarios/text/mistakes/files.ts';
 import { fileKindsInChinese } from '../../../scenarios/text/mistakes/zh-CN/files.ts';

@@ -1,5 +1,5 @@
 /** Lists what `zablab check` checks: built-in stories, the files of its paths, and random runs. */
-import { applySettings, stories } from '../../../scenarios/index.ts';
+import { applySettings, stories } from '../../../api/index.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import type { checkCommand } from './declaration.ts';
 import type { Context } from '../../terminal/context.ts';

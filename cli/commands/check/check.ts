@@ -12,7 +12,7 @@ import {
   type Remark,
   remarkText,
   say,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { selection } from './candidates.ts';
 import type { Candidate, CheckResult } from './checkResult.ts';

@@ -1,5 +1,5 @@
 /** Repeats a recorded failure. As with `zablab replay`, it is as expected if the same property is violated. */
-import { moment, replayCapsule } from '../../../scenarios/index.ts';
+import { moment, replayCapsule } from '../../../api/index.ts';
 import { knownBugOfReplay } from '../../files/brokenRun.ts';
 import { capsuleIn } from '../../files/storySource.ts';
 import { fullName } from '../../output/propertyText.ts';

@@ -1,7 +1,7 @@
 /** Checks a module. A client program runs twice with each of its seeds, an invariant once with its story; then both with random faults. */
-import { moment } from '../../../scenarios/index.ts';
+import { moment } from '../../../api/index.ts';
 import { type Account, together, verdictOf } from '../../../scenarios/run/account/account.ts';
-import type { Subject } from '../../../scenarios/search/subject.ts';
+import type { Subject } from '../../../search/subject.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { programStory, untilOf } from '../../live/programs/programStory.ts';
 import {

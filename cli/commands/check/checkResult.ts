@@ -1,5 +1,5 @@
 /** What `zablab check` checks, and what it keeps besides the record. */
-import type { KnownBug, Position, RunResult } from '../../../scenarios/index.ts';
+import type { KnownBug, Position, RunResult } from '../../../api/index.ts';
 import type { About, Checked } from '../../output/report/record.ts';
 
 export type CheckResult = Checked & {

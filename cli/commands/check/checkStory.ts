@@ -7,11 +7,11 @@ import {
   verdictOf,
   withKnownBugs,
   withOpenBugs,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import {
   type JudgedConfiguration,
   judgeConfiguration,
-} from '../../../scenarios/analysis/configuration/judgeConfiguration.ts';
+} from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type PreparedRun, prepareRun } from '../../files/prepareRun.ts';
 import { type Input, storyIn } from '../../files/storySource.ts';

@@ -1,5 +1,5 @@
 /** Texts that only `zablab check` prints. */
-import { count, grouped } from '../../../scenarios/index.ts';
+import { count, grouped } from '../../../api/index.ts';
 import { type FileKind, fileKindsInEnglish } from '../../../scenarios/text/mistakes/files.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';

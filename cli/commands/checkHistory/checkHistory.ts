@@ -6,8 +6,8 @@ import {
   type HistoryOperation,
   type HistoryReport,
   readHistory,
-} from '../../../scenarios/index.ts';
-import { INITIAL } from '../../../scenarios/analysis/history/operation.ts';
+} from '../../../api/index.ts';
+import { INITIAL } from '../../../clients/history/operation.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { finding } from '../../output/strict.ts';
 import type { Context } from '../../terminal/context.ts';

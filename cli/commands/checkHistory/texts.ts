@@ -1,5 +1,5 @@
 /** Texts that only `zablab check-history` prints. */
-import { count, type Guarantee, type HistoryVerdict, type Reason } from '../../../scenarios/index.ts';
+import { count, type Guarantee, type HistoryVerdict, type Reason } from '../../../api/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
 

@@ -8,7 +8,7 @@ import {
   type ServiceConformity,
   serviceConformityOf,
   storyNamed,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { finding } from '../../output/strict.ts';

@@ -1,6 +1,6 @@
 /** What is said of one story that was played on real servers: on the screen, in JSON, and in the record of reports. */
-import { mayBeOfLag, type Outcome } from '../../../scenarios/analysis/conformity/lockstep/outcome.ts';
-import type { Script } from '../../../scenarios/analysis/conformity/lockstep/script.ts';
+import { mayBeOfLag, type Outcome } from '../../../apps/conform/lockstep/outcome.ts';
+import type { Script } from '../../../apps/conform/lockstep/script.ts';
 import { type About, type Judged, judged, localText } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';

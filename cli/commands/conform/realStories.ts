@@ -3,8 +3,8 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFi
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { releaseNamed } from '../../../model/nearestRelease.ts';
-import { scriptOf } from '../../../scenarios/analysis/conformity/lockstep/script.ts';
-import { resultOf, writeStory } from '../../../scenarios/index.ts';
+import { scriptOf } from '../../../apps/conform/lockstep/script.ts';
+import { resultOf, writeStory } from '../../../api/index.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type PreparedRun, prepareRun } from '../../files/prepareRun.ts';

@@ -1,13 +1,9 @@
 /** What `zablab conform --real` prints. */
-import type { RealHarm } from '../../../scenarios/analysis/conformity/lockstep/harms.ts';
-import type {
-  Compared,
-  Help,
-  PlayedDifference,
-} from '../../../scenarios/analysis/conformity/lockstep/outcome.ts';
-import { pair } from '../../../scenarios/analysis/conformity/lockstep/packets.ts';
-import { type Obstacle, SERVERS_MAX } from '../../../scenarios/analysis/conformity/lockstep/script.ts';
-import { count, duration, list, moment, propertyName, say } from '../../../scenarios/index.ts';
+import type { RealHarm } from '../../../apps/conform/lockstep/harms.ts';
+import type { Compared, Help, PlayedDifference } from '../../../apps/conform/lockstep/outcome.ts';
+import { pair } from '../../../apps/conform/lockstep/packets.ts';
+import { type Obstacle, SERVERS_MAX } from '../../../apps/conform/lockstep/script.ts';
+import { count, duration, list, moment, propertyName, say } from '../../../api/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/realTexts.ts';
 

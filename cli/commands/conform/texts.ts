@@ -1,5 +1,5 @@
 /** Texts that only `zablab conform` prints. */
-import { count } from '../../../scenarios/index.ts';
+import { count } from '../../../api/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
 

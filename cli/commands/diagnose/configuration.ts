@@ -1,17 +1,17 @@
 /** `zablab diagnose zoo.cfg`: whether a configuration is sound, what it survives, and its risks. */
-import { judgeConfiguration } from '../../../scenarios/analysis/configuration/judgeConfiguration.ts';
+import { judgeConfiguration } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 import {
   accountOfNotices,
   type Notice,
   type NoticeKind,
   ofKind,
   withPlace,
-} from '../../../scenarios/analysis/configuration/notices.ts';
-import type { ReadConfiguration } from '../../../scenarios/analysis/configuration/readConfiguration.ts';
-import { isOfLostData, type Risk, risksOf } from '../../../scenarios/analysis/configuration/risks.ts';
-import { configurationText } from '../../../scenarios/analysis/configuration/texts.ts';
-import type { FaultOutcome } from '../../../scenarios/analysis/diagnose/commonFaults.ts';
-import type { Measured } from '../../../scenarios/analysis/diagnose/measure.ts';
+} from '../../../apps/diagnose/configuration/notices.ts';
+import type { ReadConfiguration } from '../../../apps/diagnose/configuration/readConfiguration.ts';
+import { isOfLostData, type Risk, risksOf } from '../../../apps/diagnose/configuration/risks.ts';
+import { configurationText } from '../../../apps/diagnose/configuration/texts.ts';
+import type { FaultOutcome } from '../../../apps/diagnose/remedies/commonFaults.ts';
+import type { Measured } from '../../../apps/diagnose/remedies/measure.ts';
 import {
   type Account,
   badIn,
@@ -21,7 +21,7 @@ import {
   runScenario,
   say,
   together,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type Configuration, configurationStory, NoEnsembleError } from '../../files/configurationStory.ts';
 import type { InputFile } from '../../files/inputFile.ts';

@@ -1,7 +1,7 @@
 /** What `zablab diagnose` says of data directories. */
-import type { DiscardedSpan } from '../../../scenarios/analysis/disks/histories.ts';
-import { hex } from '../../../scenarios/analysis/disks/findings.ts';
-import type { ServerDisk } from '../../../scenarios/analysis/disks/serverDisk.ts';
+import type { DiscardedSpan } from '../../../apps/diagnose/disks/histories.ts';
+import { hex } from '../../../apps/diagnose/disks/findings.ts';
+import type { ServerDisk } from '../../../apps/diagnose/disks/serverDisk.ts';
 import { count, list } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/diskTexts.ts';

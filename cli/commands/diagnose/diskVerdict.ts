@@ -1,7 +1,7 @@
 /** The answer for data directories: safe, a problem, or not known. Its sentences are the headline, and the account of `--strict`. */
-import { type Effect, hasEffect } from '../../../scenarios/analysis/disks/findings.ts';
-import type { ServerDisk } from '../../../scenarios/analysis/disks/serverDisk.ts';
-import { lostBy, type Start } from '../../../scenarios/analysis/disks/starts.ts';
+import { type Effect, hasEffect } from '../../../apps/diagnose/disks/findings.ts';
+import type { ServerDisk } from '../../../apps/diagnose/disks/serverDisk.ts';
+import { lostBy, type Start } from '../../../apps/diagnose/disks/starts.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 import { diskMessage as message } from './diskTexts.ts';
 

@@ -1,19 +1,19 @@
 /** `zablab diagnose zk1/ zk2/ zk3/`: what is on the disks of a stopped ensemble, and in which order it is safe to start it. */
 import type { EnsembleConfig } from '../../../model/index.ts';
 import { ID_MAX } from '../../../model/configuration/zooCfg/ensembleOf.ts';
-import { firstLine } from '../../../scenarios/analysis/disks/diskFiles.ts';
-import { type DiskFinding, hex } from '../../../scenarios/analysis/disks/findings.ts';
-import { lengthOf } from '../../../scenarios/analysis/disks/histories.ts';
-import { type ServerDisk, serverDiskOf } from '../../../scenarios/analysis/disks/serverDisk.ts';
-import { startRulesOf } from '../../../scenarios/analysis/disks/startRules.ts';
+import { firstLine } from '../../../apps/diagnose/disks/diskFiles.ts';
+import { type DiskFinding, hex } from '../../../apps/diagnose/disks/findings.ts';
+import { lengthOf } from '../../../apps/diagnose/disks/histories.ts';
+import { type ServerDisk, serverDiskOf } from '../../../apps/diagnose/disks/serverDisk.ts';
+import { startRulesOf } from '../../../apps/diagnose/disks/startRules.ts';
 import {
   lostBy,
   safestOf,
   type Start,
   startsOf,
   type StoppedEnsemble,
-} from '../../../scenarios/analysis/disks/starts.ts';
-import { type Account, applySettings, verdictOf } from '../../../scenarios/index.ts';
+} from '../../../apps/diagnose/disks/starts.ts';
+import { type Account, applySettings, verdictOf } from '../../../api/index.ts';
 import { readDataDirectory } from '../../files/databaseFiles.ts';
 import type { DataDirectory } from '../../files/dataDirectory.ts';
 import { printScreen } from '../../output/diagnosis.ts';

@@ -1,13 +1,13 @@
 /** `zablab diagnose zk1.log zk2.log zk3.log`: who led when, why each election began, the outages, and what to do. */
-import { deriveStory } from '../../../scenarios/analysis/logs/deriveStory.ts';
-import type { ReadLog } from '../../../scenarios/analysis/logs/logReader.ts';
-import { logTopics as topics } from '../../../scenarios/analysis/logs/conclusion.ts';
-import { shownMs } from '../../../scenarios/analysis/logs/outages.ts';
-import { type LogReport, reportOf } from '../../../scenarios/analysis/logs/report.ts';
-import type { Statement } from '../../../scenarios/analysis/logs/statement.ts';
-import { isoTime } from '../../../scenarios/analysis/logs/time.ts';
-import { type KnownSettings, type Timeline, timelineOf } from '../../../scenarios/analysis/logs/timeline.ts';
-import type { Account, Scenario } from '../../../scenarios/index.ts';
+import { deriveStory } from '../../../apps/diagnose/logs/deriveStory.ts';
+import type { ReadLog } from '../../../apps/diagnose/logs/logReader.ts';
+import { logTopics as topics } from '../../../apps/diagnose/logs/conclusion.ts';
+import { shownMs } from '../../../apps/diagnose/logs/outages.ts';
+import { type LogReport, reportOf } from '../../../apps/diagnose/logs/report.ts';
+import type { Statement } from '../../../apps/diagnose/logs/statement.ts';
+import { isoTime } from '../../../apps/diagnose/logs/time.ts';
+import { type KnownSettings, type Timeline, timelineOf } from '../../../apps/diagnose/logs/timeline.ts';
+import type { Account, Scenario } from '../../../api/index.ts';
 import { printScreen } from '../../output/diagnosis.ts';
 import { findAdvice } from '../../output/remedy.ts';
 import { finding } from '../../output/strict.ts';

@@ -9,7 +9,7 @@ import {
   type ResolvedScenario,
   ScenarioError,
   type ZabRun,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import type { ZabProcess, ZabVocabulary } from '../../../model/index.ts';
 import { Recording, type TraceRow } from '../../../sim/index.ts';
 import { diffCommand } from './declaration.ts';

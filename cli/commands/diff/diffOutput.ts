@@ -1,7 +1,7 @@
 /**
  * The output of `zablab diff`: the two runs, the first event that differs, and the fields that differ after
  */
-import { beginNarration, moment, narrate, tell } from '../../../scenarios/index.ts';
+import { beginNarration, moment, narrate, tell } from '../../../api/index.ts';
 import type { FieldDifference, RunDifference, TraceRow } from '../../../sim/index.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';

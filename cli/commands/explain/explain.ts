@@ -3,8 +3,8 @@
  * no property is violated, an outage or an expired session is explained as `zablab diagnose` does it.
  */
 import { basename, extname } from 'node:path';
-import { type Explanation, lostSessions, type Scenario, tell } from '../../../scenarios/index.ts';
-import { clientFaultLines } from '../../../scenarios/analysis/explain/clientFaults.ts';
+import { type Explanation, lostSessions, type Scenario, tell } from '../../../api/index.ts';
+import { clientFaultLines } from '../../../search/explain/clientFaults.ts';
 import { outputLines } from '../../output/outputLine.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';

@@ -1,5 +1,5 @@
 /** Prints why clients of a recorded run lost their sessions. */
-import { type LossReason, type LostSession, moment } from '../../../scenarios/index.ts';
+import { type LossReason, type LostSession, moment } from '../../../api/index.ts';
 import type { Context } from '../../terminal/context.ts';
 import { outputLines } from '../../output/outputLine.ts';
 import type { Paint } from '../../terminal/paint.ts';

@@ -16,7 +16,7 @@ import {
   type Scenario,
   ScenarioError,
   writeCapsule,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import { tuneEngine } from '../../terminal/engineSettings.ts';
 import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';

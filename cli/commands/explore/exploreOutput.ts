@@ -12,7 +12,7 @@ import {
   duration,
   type Found,
   type KnownBug,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { commandLines } from '../../output/report/text.ts';

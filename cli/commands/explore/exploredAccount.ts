@@ -1,5 +1,5 @@
 /** The account of a search through every order: that of the story up to its beginning, and what the search has seen. */
-import { type Account, type Entry, resolveScenario, type Scenario } from '../../../scenarios/index.ts';
+import { type Account, type Entry, resolveScenario, type Scenario } from '../../../api/index.ts';
 import { failureEntry, PROPERTIES_JUDGED } from '../../../scenarios/run/account/accountOf.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { type Miss, WAITING } from '../../../scenarios/text/account.ts';

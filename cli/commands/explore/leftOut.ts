@@ -11,8 +11,8 @@ import {
   resolveScenario,
   say,
   type Scenario,
-} from '../../../scenarios/index.ts';
-import { WRITTEN_PATH } from '../../../scenarios/search/explore/moves.ts';
+} from '../../../api/index.ts';
+import { WRITTEN_PATH } from '../../../search/explore/moves.ts';
 import { endEarly } from '../../../scenarios/story/resolve/endEarly.ts';
 import type { Context } from '../../terminal/context.ts';
 import { exploreMessage } from './texts.ts';

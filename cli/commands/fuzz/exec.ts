@@ -1,13 +1,8 @@
 /** `zablab fuzz --exec`: runs a command of the user with each single fault at each of its requests. */
 import { performance } from 'node:perf_hooks';
-import { badIn } from '../../../scenarios/index.ts';
-import { distinct, type Site, sitesOf } from '../../../scenarios/search/exec/sites.ts';
-import {
-  drawCombination,
-  type FaultKind,
-  kindOfStep,
-  singleFaults,
-} from '../../../scenarios/search/exec/sweep.ts';
+import { badIn } from '../../../api/index.ts';
+import { distinct, type Site, sitesOf } from '../../../search/exec/sites.ts';
+import { drawCombination, type FaultKind, kindOfStep, singleFaults } from '../../../search/exec/sweep.ts';
 import { listNotes } from '../../output/report/markdown.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { type CommandRun, logsLike, requestsIn } from '../../search/exec/commandRun.ts';

@@ -1,13 +1,9 @@
 /** Reads the file of `--accept`. */
 import { isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
 import { operations } from '../../../model/client/faults/clientFault.ts';
-import { suggest } from '../../../scenarios/index.ts';
-import {
-  ACCEPTED_VERSION,
-  type AcceptedEntry,
-  resultKinds,
-} from '../../../scenarios/search/exec/accepted.ts';
-import { faultKinds } from '../../../scenarios/search/exec/sweep.ts';
+import { suggest } from '../../../api/index.ts';
+import { ACCEPTED_VERSION, type AcceptedEntry, resultKinds } from '../../../search/exec/accepted.ts';
+import { faultKinds } from '../../../search/exec/sweep.ts';
 import { formsIn, namesOf } from '../../../scenarios/story/intervention/frontEnds.ts';
 import { asText, openFile, readWith } from '../../files/inputFile.ts';
 import { InputError } from '../../terminal/errors.ts';

@@ -1,18 +1,12 @@
 /** The account of `fuzz --exec`: what was asked of the command and of the servers, and what happened to it in any run. */
 import { isUnder, pathsOf } from '../../../model/client/faults/requestPattern.ts';
-import {
-  type Account,
-  type Entry,
-  type Remark,
-  resolveScenario,
-  together,
-} from '../../../scenarios/index.ts';
-import { USE } from '../../../scenarios/live/judge.ts';
-import { isFailedVerb } from '../../../scenarios/live/missedVerbs.ts';
+import { type Account, type Entry, type Remark, resolveScenario, together } from '../../../api/index.ts';
+import { USE } from '../../../clients/host/judge.ts';
+import { isFailedVerb } from '../../../clients/host/missedVerbs.ts';
 import { INTERRUPTED } from '../../output/report/record.ts';
 import { clientsIn, type CommandRun, requestsIn } from '../../search/exec/commandRun.ts';
 import type { Findings } from '../../search/exec/findings.ts';
-import { type FaultKind, needsSeveralServers } from '../../../scenarios/search/exec/sweep.ts';
+import { type FaultKind, needsSeveralServers } from '../../../search/exec/sweep.ts';
 import { type CliMessage, tell } from '../../terminal/language/message.ts';
 import type { ExecSetting } from './execOptions.ts';
 import { execMessage, type Unchecked } from './execTexts.ts';

@@ -1,5 +1,5 @@
 /** What `fuzz --exec` has found as the record that all reports are written from, and the fields of its own in JSON. */
-import { type Account, resolveScenario } from '../../../scenarios/index.ts';
+import { type Account, resolveScenario } from '../../../api/index.ts';
 import { type FailureRecord, type Judged, judged, type Note } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';

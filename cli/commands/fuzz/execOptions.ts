@@ -7,10 +7,10 @@ import {
   type Scenario,
   suggest,
   withInterventions,
-} from '../../../scenarios/index.ts';
-import type { AcceptedEntry } from '../../../scenarios/search/exec/accepted.ts';
-import type { SiteLimits } from '../../../scenarios/search/exec/sites.ts';
-import { type FaultKind, faultKinds } from '../../../scenarios/search/exec/sweep.ts';
+} from '../../../api/index.ts';
+import type { AcceptedEntry } from '../../../search/exec/accepted.ts';
+import type { SiteLimits } from '../../../search/exec/sites.ts';
+import { type FaultKind, faultKinds } from '../../../search/exec/sweep.ts';
 import { readUnder } from '../../../scenarios/story/syntax/triggerText.ts';
 import { numberOf, wordsOf } from '../../files/changes.ts';
 import { looksLikePath } from '../../../scenarios/story/syntax/fileKinds.ts';

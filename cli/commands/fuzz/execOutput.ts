@@ -1,6 +1,6 @@
 /** The lines that `fuzz --exec` prints. */
-import { resolveScenario } from '../../../scenarios/index.ts';
-import { errorsIn } from '../../../scenarios/search/exec/errorMessage.ts';
+import { resolveScenario } from '../../../api/index.ts';
+import { errorsIn } from '../../../search/exec/errorMessage.ts';
 import type { Judged } from '../../output/report/record.ts';
 import { failureLines, type Layout, layoutOf, missedLines } from '../../output/report/text.ts';
 import { clientsIn, type CommandRun, requestsIn } from '../../search/exec/commandRun.ts';

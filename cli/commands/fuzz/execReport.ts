@@ -1,12 +1,12 @@
 /** What `fuzz --exec` has found, in sentences, with the files that it keeps. */
-import { inquire } from '../../../scenarios/analysis/damage/inquiry.ts';
-import { clientFaultLines } from '../../../scenarios/analysis/explain/clientFaults.ts';
-import { lostSessions, type Remark, remarkText, resolveScenario } from '../../../scenarios/index.ts';
+import { inquire } from '../../../search/damage/inquiry.ts';
+import { clientFaultLines } from '../../../search/explain/clientFaults.ts';
+import { lostSessions, type Remark, remarkText, resolveScenario } from '../../../api/index.ts';
 import type { LoggedRequest, RequestLog } from '../../../scenarios/run/requestLog.ts';
-import { type AcceptedEntry, entryLines, HEADING_LINES } from '../../../scenarios/search/exec/accepted.ts';
-import { isAppliedAgain, repetitionsOf, type Suspicion } from '../../../scenarios/search/exec/suspicions.ts';
-import { type FaultKind, kindOfStep, msOf } from '../../../scenarios/search/exec/sweep.ts';
-import { storyOfRun } from '../../../scenarios/search/programs/runRecorder.ts';
+import { type AcceptedEntry, entryLines, HEADING_LINES } from '../../../search/exec/accepted.ts';
+import { isAppliedAgain, repetitionsOf, type Suspicion } from '../../../search/exec/suspicions.ts';
+import { type FaultKind, kindOfStep, msOf } from '../../../search/exec/sweep.ts';
+import { storyOfRun } from '../../../search/programs/runRecorder.ts';
 import { readTrigger } from '../../../scenarios/story/syntax/triggerText.ts';
 import { recordingText } from '../../live/serve/recorder.ts';
 import { hasProblem } from '../../output/remedy.ts';

@@ -1,7 +1,7 @@
 /** Texts of `zablab fuzz --exec`. */
-import { count } from '../../../scenarios/index.ts';
+import { count } from '../../../api/index.ts';
 import type { WriteOutcome } from '../../../scenarios/run/requestLog.ts';
-import type { FaultKind } from '../../../scenarios/search/exec/sweep.ts';
+import type { FaultKind } from '../../../search/exec/sweep.ts';
 import { ordinal } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/execTexts.ts';

@@ -1,5 +1,5 @@
 /** `zablab fuzz`: runs many random stories, and reports each failure as a short story. */
-import { accountOfNotices } from '../../../scenarios/analysis/configuration/notices.ts';
+import { accountOfNotices } from '../../../apps/diagnose/configuration/notices.ts';
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
@@ -12,7 +12,7 @@ import {
   seedOfCase,
   tellWarning,
   writeSteps,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import { optionName, type OptionsOf } from '../arguments/declaration.ts';
 import { openFile } from '../../files/inputFile.ts';
 import { type Campaign, campaign, type CampaignResult } from '../../search/campaign.ts';

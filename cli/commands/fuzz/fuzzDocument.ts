@@ -1,5 +1,5 @@
 /** The fields that only the document of `fuzz --json` has. */
-import { type Language, say, seedOfCase } from '../../../scenarios/index.ts';
+import { type Language, say, seedOfCase } from '../../../api/index.ts';
 import { explanationEntry } from '../../output/report/json.ts';
 import type { CampaignResult } from '../../search/campaign.ts';
 import type { FailureReport } from '../../search/failureReport.ts';

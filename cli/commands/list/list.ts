@@ -1,5 +1,5 @@
 /** `zablab list`: prints the built-in stories. */
-import { bugStories, stories, type Story, type StoryGroup, textIn } from '../../../scenarios/index.ts';
+import { bugStories, stories, type Story, type StoryGroup, textIn } from '../../../api/index.ts';
 import { fixText } from '../../../scenarios/text/bugs.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { storyFolder } from '../../files/storyFolder.ts';

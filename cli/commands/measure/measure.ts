@@ -14,7 +14,7 @@ import {
   type Scenario,
   type Situation,
   situations,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import {
   type Account,
   badIn,
@@ -23,9 +23,9 @@ import {
   verdictOf,
 } from '../../../scenarios/run/account/account.ts';
 import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
-import { type Notice, ofKind, withPlace } from '../../../scenarios/analysis/configuration/notices.ts';
+import { type Notice, ofKind, withPlace } from '../../../apps/diagnose/configuration/notices.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
-import { objectionsTo } from '../../../scenarios/analysis/configuration/judgeConfiguration.ts';
+import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { finding } from '../../output/strict.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';

@@ -1,12 +1,6 @@
 /** The outages of many runs as a table, each row with a picture of its times. */
 import type { EnsembleConfig } from '../../../model/index.ts';
-import {
-  distributionOf,
-  moment,
-  type Sampled,
-  type Situation,
-  situations,
-} from '../../../scenarios/index.ts';
+import { distributionOf, moment, type Sampled, type Situation, situations } from '../../../api/index.ts';
 import { ensembleText } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
 import { axis, histogram, scaleOf } from '../../terminal/histogram.ts';

@@ -10,7 +10,7 @@ import {
   type RecordedDecision,
   type Replay,
   replayCapsule,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { type Context, ownVersion } from '../../terminal/context.ts';
 import { EXIT, inputErrorLine, InternalError } from '../../terminal/errors.ts';

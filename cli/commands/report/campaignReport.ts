@@ -1,6 +1,6 @@
 /** The results of campaigns as one HTML file: what was found, how much is left to find, and how fast it went. */
-import { grouped, moment, say } from '../../../scenarios/index.ts';
-import { bugText, EVIDENCE_CSS, evidenceView } from '../../../scenarios/analysis/damage/damageView.ts';
+import { grouped, moment, say } from '../../../api/index.ts';
+import { bugText, EVIDENCE_CSS, evidenceView } from '../../../search/damage/damageView.ts';
 import type { StoredDamage } from '../../search/resultLines.ts';
 import type { Context } from '../../terminal/context.ts';
 import { rate } from '../../terminal/language/fuzz.ts';

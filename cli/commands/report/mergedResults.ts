@@ -1,8 +1,8 @@
 /** What the results of one or several machines say together. */
-import { type Account, badIn, type Message, missedIn, together } from '../../../scenarios/index.ts';
+import { type Account, badIn, type Message, missedIn, together } from '../../../api/index.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { harmNames } from '../../../scenarios/run/harm/harm.ts';
-import { type OverlapTally, withRuns } from '../../../scenarios/search/overlap/tally.ts';
+import { type OverlapTally, withRuns } from '../../../search/overlap/tally.ts';
 import type { Note } from '../../output/report/record.ts';
 import type { Fruitless } from '../../search/findOutput.ts';
 import type { Unrecoverable } from '../../search/fuzzTask.ts';

@@ -1,8 +1,8 @@
 /** `zablab run PROGRAM`: runs a program that uses clients, once or many times with faults. */
 import { extname } from 'node:path';
-import { moment, type Scenario, writeStory } from '../../../scenarios/index.ts';
+import { moment, type Scenario, writeStory } from '../../../api/index.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
-import { hasExpectations } from '../../../scenarios/search/subjects/expectations.ts';
+import { hasExpectations } from '../../../search/subjects/expectations.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError, inputErrorLine } from '../../terminal/errors.ts';

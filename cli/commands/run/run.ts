@@ -10,7 +10,7 @@ import {
   withOpenBugs,
   HistoryRecorder,
   type ResolvedScenario,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import { badIn } from '../../../scenarios/run/account/account.ts';
 import { impossibleIn, posedOf } from '../../../scenarios/story/impossibleDisks.ts';
 import type { TraceRow } from '../../../sim/index.ts';

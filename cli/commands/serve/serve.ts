@@ -2,8 +2,8 @@
 import type { Server as HttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Readable } from 'node:stream';
-import { ScenarioError } from '../../../scenarios/index.ts';
-import { Judge } from '../../../scenarios/live/judge.ts';
+import { ScenarioError } from '../../../api/index.ts';
+import { Judge } from '../../../clients/host/judge.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError, systemCode } from '../../terminal/errors.ts';
@@ -51,7 +51,7 @@ export async function serve(
   // Standard output has the answers and nothing else, so that a test can read it line by line.
   const onNews = newsPrinter(options.json === true ? 'json' : 'text', context);
   const judge = new Judge(
-    options.strict === true ? await import('../../../scenarios/live/expectationsIn.ts') : {},
+    options.strict === true ? await import('../../../clients/host/expectationsIn.ts') : {},
   );
   const server = await listening(
     '--port',

@@ -1,11 +1,11 @@
 /** The clients of the shell, by name: each has a session of its own, and one of them is in use. */
 import { assert } from '../../../sim/index.ts';
 import type { Context } from '../../terminal/context.ts';
-import type { SessionEvent } from '../../../scenarios/client/session/session.ts';
-import type { Surroundings } from '../../../scenarios/live/surroundings.ts';
-import { ZooKeeper } from '../../../scenarios/client/session/zooKeeper.ts';
+import type { SessionEvent } from '../../../clients/session/session.ts';
+import type { Surroundings } from '../../../clients/host/surroundings.ts';
+import { ZooKeeper } from '../../../clients/session/zooKeeper.ts';
 import { CommandError } from '../../../scenarios/story/intervention/zkCli/parse.ts';
-import type { Host } from '../../../scenarios/live/host.ts';
+import type { Host } from '../../../clients/host/host.ts';
 
 /** Servers, and the path that is the client's root. */
 export interface Target {

@@ -1,5 +1,5 @@
 /** One line after the other: zkCli's commands, and beside them the verbs of the laboratory. */
-import { ScenarioError, suggest } from '../../../scenarios/index.ts';
+import { ScenarioError, suggest } from '../../../api/index.ts';
 import {
   formsIn,
   namesOf,
@@ -9,22 +9,22 @@ import {
 } from '../../../scenarios/story/intervention/frontEnds.ts';
 import { CommandError, readTyped, wordsOf } from '../../../scenarios/story/intervention/zkCli/parse.ts';
 import { commandNamed, oldNames } from '../../../scenarios/story/intervention/zkCli/syntax.ts';
-import { doVerb } from '../../../scenarios/live/doVerb.ts';
-import type { Host } from '../../../scenarios/live/host.ts';
+import { doVerb } from '../../../apps/serve/doVerb.ts';
+import type { Host } from '../../../clients/host/host.ts';
 import { ownVersion } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { asText, openFile, readWith } from '../../files/inputFile.ts';
 import { wrap } from '../../terminal/width.ts';
 import { verbErrorText } from '../../live/serve/answerVerb.ts';
-import type { ZooKeeper } from '../../../scenarios/client/session/zooKeeper.ts';
+import type { ZooKeeper } from '../../../clients/session/zooKeeper.ts';
 import { Clients, type ClientsOptions, type Place } from './clients.ts';
-import type { Commands, History, Shell } from '../../../scenarios/client/zkCli/command.ts';
-import { accessCommands, membershipCommands } from '../../../scenarios/client/zkCli/access.ts';
-import { quotaCommands } from '../../../scenarios/client/zkCli/quotas.ts';
-import { sessionCommands, watchCommands } from '../../../scenarios/client/zkCli/session.ts';
-import { znodeCommands } from '../../../scenarios/client/zkCli/znodes.ts';
-import { errorLine } from '../../../scenarios/client/zkCli/errorLine.ts';
-import { eventText } from '../../../scenarios/client/zkCli/format.ts';
+import type { Commands, History, Shell } from '../../../apps/serve/zkCli/command.ts';
+import { accessCommands, membershipCommands } from '../../../apps/serve/zkCli/access.ts';
+import { quotaCommands } from '../../../apps/serve/zkCli/quotas.ts';
+import { sessionCommands, watchCommands } from '../../../apps/serve/zkCli/session.ts';
+import { znodeCommands } from '../../../apps/serve/zkCli/znodes.ts';
+import { errorLine } from '../../../apps/serve/zkCli/errorLine.ts';
+import { eventText } from '../../../apps/serve/zkCli/format.ts';
 
 const commands: Commands = {
   ...znodeCommands,

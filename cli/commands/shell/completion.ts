@@ -1,5 +1,5 @@
 /** What Tab completes: commands, and paths of the tree. Source: `JLineZNodeCompleter`. */
-import { errorLine } from '../../../scenarios/client/zkCli/errorLine.ts';
+import { errorLine } from '../../../apps/serve/zkCli/errorLine.ts';
 import type { CommandLine } from './commandLine.ts';
 
 /** @returns What can stand in the place of the last word, and that word. */

@@ -1,9 +1,9 @@
 /** `zablab shell`: the commands of zkCli, to simulated servers or to real ones. */
 import type { Readable } from 'node:stream';
 import type { EnsembleConfig } from '../../../model/index.ts';
-import { Host } from '../../../scenarios/live/host.ts';
-import { Judge } from '../../../scenarios/live/judge.ts';
-import { withSpare } from '../../../scenarios/live/members.ts';
+import { Host } from '../../../clients/host/host.ts';
+import { Judge } from '../../../clients/host/judge.ts';
+import { withSpare } from '../../../apps/serve/members.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { liveOptions } from '../arguments/sharedOptions.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
@@ -94,7 +94,7 @@ async function placeOf(
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
   for (const line of warnings) printWarning(line, context);
   const judge = new Judge(
-    options.strict === true ? await import('../../../scenarios/live/expectationsIn.ts') : {},
+    options.strict === true ? await import('../../../clients/host/expectationsIn.ts') : {},
   );
   const simulation = new Host(withSpare(story), { clock: isForPerson ? realClock : null, recorder, judge });
   simulation.onNews = (news) => {

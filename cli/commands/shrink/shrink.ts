@@ -8,7 +8,7 @@ import {
   type Shrunk,
   writeCapsule,
   writeStory,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { type BrokenRun, brokenRunOf } from '../../files/brokenRun.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';

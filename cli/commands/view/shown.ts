@@ -1,6 +1,6 @@
 /** What the words of `zablab view` name: one story, capsule or link, or the logs of an ensemble. */
-import { logViewOf } from '../../../scenarios/analysis/logs/logView.ts';
-import { timelineOf } from '../../../scenarios/analysis/logs/timeline.ts';
+import { logViewOf } from '../../../apps/diagnose/logs/logView.ts';
+import { timelineOf } from '../../../apps/diagnose/logs/timeline.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { settingsOf, wordsOf } from '../../files/changes.ts';
 import { knownSettingsIn } from '../../files/configurationStory.ts';

@@ -1,24 +1,14 @@
 /** One story as an assertion. */
 import { basename } from 'node:path';
-import {
-  playStory,
-  resolveScenario,
-  type Scenario,
-  ScenarioError,
-  writeSteps,
-} from '../../../scenarios/index.ts';
-import { inquire } from '../../../scenarios/analysis/damage/inquiry.ts';
+import { playStory, resolveScenario, type Scenario, ScenarioError, writeSteps } from '../../../api/index.ts';
+import { inquire } from '../../../search/damage/inquiry.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
 import { isOwn } from '../../../scenarios/run/failure.ts';
 import { checkArgument, checkOptions, isText } from '../../../scenarios/run/options.ts';
 import { messageOf } from '../../../scenarios/run/violation.ts';
-import {
-  judgeAlone,
-  type JudgedAlone,
-  requireVerdict,
-} from '../../../scenarios/search/arbitraries/judgeAlone.ts';
+import { judgeAlone, type JudgedAlone, requireVerdict } from '../../../search/arbitraries/judgeAlone.ts';
 import { castOf } from '../../../scenarios/story/resolve/resolve.ts';
 import { inquiryPart } from '../../output/report/inquiry.ts';
 import { type Invariant, invariantRules, propertyOf, storyOf } from '../../search/code/invariant.ts';

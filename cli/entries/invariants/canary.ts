@@ -1,9 +1,9 @@
 /** Which failure a test is looking for. */
-import { playStory, resolveScenario } from '../../../scenarios/index.ts';
+import { playStory, resolveScenario } from '../../../api/index.ts';
 import { badIn } from '../../../scenarios/run/account/account.ts';
 import type { EnsembleView } from '../../../scenarios/run/ensembleView.ts';
 import { EXPECTED, type Failure } from '../../../scenarios/run/failure.ts';
-import { type Drawn, numberIn, STUCK, type Subject } from '../../../scenarios/search/subject.ts';
+import { type Drawn, numberIn, STUCK, type Subject } from '../../../search/subject.ts';
 import { propertyTitle } from '../../../model/properties/titles.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
 import type { ProgramResult } from '../../live/programs/programResult.ts';

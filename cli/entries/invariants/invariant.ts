@@ -1,10 +1,10 @@
 /** An invariant as a test: it passes if the account of its search does, and otherwise reports the shortest failing run. */
-import { resolveScenario, tellWarning, writeSteps } from '../../../scenarios/index.ts';
+import { resolveScenario, tellWarning, writeSteps } from '../../../api/index.ts';
 import { type Account, type Entry, together, verdictOf } from '../../../scenarios/run/account/account.ts';
 import { ADDED_MISSED } from '../../../scenarios/run/account/steps.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { unseenWarning } from '../../../scenarios/run/watchedEvents.ts';
-import type { Subject } from '../../../scenarios/search/subject.ts';
+import type { Subject } from '../../../search/subject.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import { placedIn, placesInFile } from '../../live/programs/places.ts';

@@ -1,6 +1,6 @@
 /** What a team may claim in its own tests. */
 import { types } from 'node:util';
-import type { ProgramClient } from '../../../scenarios/client/program/programClient.ts';
+import type { ProgramClient } from '../../../clients/program/programClient.ts';
 import {
   checkOptions,
   isBoolean,

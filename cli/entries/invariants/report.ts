@@ -1,8 +1,8 @@
 /** What a test prints when it has not passed: the record of the commands, with the files that it saves. */
-import { capsuleToLink, moment, writeCapsule } from '../../../scenarios/index.ts';
+import { capsuleToLink, moment, writeCapsule } from '../../../api/index.ts';
 import type { Account } from '../../../scenarios/run/account/account.ts';
 import { type Failure, isOwn } from '../../../scenarios/run/failure.ts';
-import type { Exhibit } from '../../../scenarios/search/subject.ts';
+import type { Exhibit } from '../../../search/subject.ts';
 import { LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { type FailureRecord, judged } from '../../output/report/record.ts';

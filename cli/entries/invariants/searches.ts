@@ -1,7 +1,7 @@
 /** The subject of the search of a test: an invariant over a story, or a program. */
-import type { Scenario } from '../../../scenarios/index.ts';
-import { type Drawn, numberIn, type Subject } from '../../../scenarios/search/subject.ts';
-import { invariantSubject } from '../../../scenarios/search/subjects/stories.ts';
+import type { Scenario } from '../../../api/index.ts';
+import { type Drawn, numberIn, type Subject } from '../../../search/subject.ts';
+import { invariantSubject } from '../../../search/subjects/stories.ts';
 import { placesInFile } from '../../live/programs/places.ts';
 import { playOwn } from '../../live/programs/playOwn.ts';
 import type { ProgramResult } from '../../live/programs/programResult.ts';

@@ -1,5 +1,5 @@
-import { alternatives, type Translation } from '../../../scenarios/index.ts';
-import { harmsInChinese } from '../../../scenarios/analysis/damage/zh-CN/harmWords.ts';
+import { alternatives, type Translation } from '../../../api/index.ts';
+import { harmsInChinese } from '../../../search/damage/zh-CN/harmWords.ts';
 import { harmNames } from '../../../scenarios/run/harm/harm.ts';
 import type { english } from '../findOption.ts';
 

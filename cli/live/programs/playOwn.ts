@@ -1,23 +1,18 @@
 /** Runs a program of the user in this thread: with seeded globals and virtual timers, and with a check that it uses nothing else. */
 import { inspect, types } from 'node:util';
-import type { NewsListener } from '../../../scenarios/client/program/programClient.ts';
-import { messageOf, ResultError } from '../../../scenarios/client/program/programErrors.ts';
-import {
-  type Main,
-  type Played,
-  type ProgramEnd,
-  ProgramRun,
-} from '../../../scenarios/client/program/programRun.ts';
-import { type Language, moment, type Scenario, ScenarioError, tellError } from '../../../scenarios/index.ts';
-import { BEGINS_MS } from '../../../scenarios/live/host.ts';
+import type { NewsListener } from '../../../clients/program/programClient.ts';
+import { messageOf, ResultError } from '../../../clients/program/programErrors.ts';
+import { type Main, type Played, type ProgramEnd, ProgramRun } from '../../../clients/program/programRun.ts';
+import { type Language, moment, type Scenario, ScenarioError, tellError } from '../../../api/index.ts';
+import { BEGINS_MS } from '../../../clients/host/host.ts';
 import { type Account, badIn, together } from '../../../scenarios/run/account/account.ts';
 import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
 import { runScenario } from '../../../scenarios/run/run.ts';
-import { failureName, LOOP, type Purpose } from '../../../scenarios/search/programs/programSubject.ts';
-import { hasFaults } from '../../../scenarios/search/programs/drawFaults.ts';
-import { type RecordedRun, RunRecorder, storyOfRun } from '../../../scenarios/search/programs/runRecorder.ts';
-import { STUCK } from '../../../scenarios/search/subject.ts';
-import { hasExpectations } from '../../../scenarios/search/subjects/expectations.ts';
+import { failureName, LOOP, type Purpose } from '../../../search/programs/programSubject.ts';
+import { hasFaults } from '../../../search/programs/drawFaults.ts';
+import { type RecordedRun, RunRecorder, storyOfRun } from '../../../search/programs/runRecorder.ts';
+import { STUCK } from '../../../search/subject.ts';
+import { hasExpectations } from '../../../search/subjects/expectations.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { isOfJavaScript } from '../../../scenarios/run/violation.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';

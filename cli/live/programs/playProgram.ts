@@ -1,13 +1,13 @@
 /** Runs a program in Node. */
 import { setImmediate } from 'node:timers';
-import type { Scenario } from '../../../scenarios/index.ts';
+import type { Scenario } from '../../../api/index.ts';
 import {
   type Main,
   type Played,
   type ProgramEnd,
   ProgramRun,
   type ProgramRunOptions,
-} from '../../../scenarios/client/program/programRun.ts';
+} from '../../../clients/program/programRun.ts';
 
 /** Taken before programs get timers of their own. */
 const realImmediate = setImmediate;

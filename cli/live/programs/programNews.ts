@@ -1,8 +1,8 @@
 /** Prints what a program says, and what happens to its clients and servers. */
-import { moment, say } from '../../../scenarios/index.ts';
+import { moment, say } from '../../../api/index.ts';
 import { unfiredLine } from '../serve/answerVerb.ts';
 import type { Context } from '../../terminal/context.ts';
-import type { ProgramNews } from '../../../scenarios/client/program/programClient.ts';
+import type { ProgramNews } from '../../../clients/program/programClient.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { refusalMessage } from '../refusalText.ts';
 

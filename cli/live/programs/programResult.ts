@@ -1,6 +1,6 @@
 /** How a run of a user's program ended, as plain data and as text. */
-import { type Language, moment, type Remark } from '../../../scenarios/index.ts';
-import type { JudgedRun } from '../../../scenarios/search/programs/programSubject.ts';
+import { type Language, moment, type Remark } from '../../../api/index.ts';
+import type { JudgedRun } from '../../../search/programs/programSubject.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import { tell } from '../../terminal/language/message.ts';
 import { oneLine } from '../../terminal/oneLine.ts';

@@ -1,8 +1,8 @@
 /** The stories in which a client program runs. */
-import { applySettings, type Scenario, ScenarioError } from '../../../scenarios/index.ts';
-import { frameOf } from '../../../scenarios/search/added/frame.ts';
-import { drawFaults, hasAllKinds, withAllKinds } from '../../../scenarios/search/programs/drawFaults.ts';
-import { withoutExpectations } from '../../../scenarios/search/subjects/expectations.ts';
+import { applySettings, type Scenario, ScenarioError } from '../../../api/index.ts';
+import { frameOf } from '../../../search/added/frame.ts';
+import { drawFaults, hasAllKinds, withAllKinds } from '../../../search/programs/drawFaults.ts';
+import { withoutExpectations } from '../../../search/subjects/expectations.ts';
 import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
 import { type Changes, numberOf, SERVERS_MAX, settingsOf } from '../../files/changes.ts';
 

@@ -1,8 +1,8 @@
 /** Verbs with their answers, errors included. */
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
-import { type Language, tellError, tellWarning } from '../../../scenarios/index.ts';
-import type { Host } from '../../../scenarios/live/host.ts';
-import { doVerb } from '../../../scenarios/live/doVerb.ts';
+import { type Language, tellError, tellWarning } from '../../../api/index.ts';
+import type { Host } from '../../../clients/host/host.ts';
+import { doVerb } from '../../../apps/serve/doVerb.ts';
 
 export interface VerbAnswer {
   readonly isOk: boolean;

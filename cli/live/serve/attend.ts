@@ -2,11 +2,11 @@
 import { fstatSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
-import type { Language } from '../../../scenarios/index.ts';
+import type { Language } from '../../../api/index.ts';
 import type { Io } from '../../terminal/io.ts';
 import { type VerbAnswer, verbErrorText } from './answerVerb.ts';
 import type { EnsembleServer } from './ensembleServer.ts';
-import { doVerb, tickUs } from '../../../scenarios/live/doVerb.ts';
+import { doVerb, tickUs } from '../../../apps/serve/doVerb.ts';
 
 /** A longer tick is done in parts, so that a signal is noticed. */
 const TICK_US_MAX = 3_600_000_000;

@@ -1,12 +1,12 @@
 /** The TCP transport of a host: one port for each simulated server, for real clients and four-letter words. */
 import type { Socket } from 'node:net';
 import { lineOf } from '../../../model/index.ts';
-import type { Account, Scenario } from '../../../scenarios/index.ts';
-import { answerWord } from '../../../scenarios/live/fourLetterWords/answer.ts';
-import { isFourLetterWord } from '../../../scenarios/live/fourLetterWords/words.ts';
-import { Host, type HostNews } from '../../../scenarios/live/host.ts';
-import { Judge } from '../../../scenarios/live/judge.ts';
-import { withSpare } from '../../../scenarios/live/members.ts';
+import type { Account, Scenario } from '../../../api/index.ts';
+import { answerWord } from '../../../apps/serve/fourLetterWords/answer.ts';
+import { isFourLetterWord } from '../../../apps/serve/fourLetterWords/words.ts';
+import { Host, type HostNews } from '../../../clients/host/host.ts';
+import { Judge } from '../../../clients/host/judge.ts';
+import { withSpare } from '../../../apps/serve/members.ts';
 import type { InputRecorder } from '../../../scenarios/story/inputs/liveInput.ts';
 import { listServers } from '../../../scenarios/story/resolve/listServers.ts';
 import { ClientPorts } from './clientPorts.ts';

@@ -1,5 +1,5 @@
 /** The clock of this machine, for a host that serves people and other processes. */
-import type { Clock } from '../../../scenarios/live/host.ts';
+import type { Clock } from '../../../clients/host/host.ts';
 
 export const realClock: Clock = {
   dateMs: () => Date.now(),

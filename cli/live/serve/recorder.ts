@@ -2,7 +2,7 @@
  * Writes what clients and tests do to a file, from which the run can be repeated. Each line is written before its input takes effect, so that
  * after a crash the recording contains the input that caused it.
  */
-import type { Scenario } from '../../../scenarios/index.ts';
+import type { Scenario } from '../../../api/index.ts';
 import {
   authoredInput,
   type InputPlace,
@@ -12,8 +12,8 @@ import {
   RECORDED_BYTES_MAX,
   RECORDED_VERSION,
 } from '../../../scenarios/story/inputs/liveInput.ts';
-import { BEGINS_MS } from '../../../scenarios/live/host.ts';
-import type { RecordedRun } from '../../../scenarios/search/programs/runRecorder.ts';
+import { BEGINS_MS } from '../../../clients/host/host.ts';
+import type { RecordedRun } from '../../../search/programs/runRecorder.ts';
 import { VERSION } from '../../../scenarios/run/version.ts';
 import type { OutputFile } from '../../files/files.ts';
 import { InputError, systemCode } from '../../terminal/errors.ts';

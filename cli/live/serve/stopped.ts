@@ -1,5 +1,5 @@
 /** Servers that begin stopped. Their ports are chosen, and closed until `start`. */
-import { applySettings, type Scenario } from '../../../scenarios/index.ts';
+import { applySettings, type Scenario } from '../../../api/index.ts';
 import { listServers } from '../../../scenarios/story/resolve/listServers.ts';
 import { requireServer } from '../../../scenarios/story/resolve/servers.ts';
 

@@ -1,7 +1,7 @@
 /** The causes of a failure in the order of time, with the step at which the bug acts, the violation and the harms among them. */
-import { bugNote } from '../../../scenarios/analysis/damage/damageView.ts';
-import { harmWordsIn } from '../../../scenarios/analysis/damage/inquiry.ts';
-import { type Explanation, type Line, moment, propertyName, say, tell } from '../../../scenarios/index.ts';
+import { bugNote } from '../../../search/damage/damageView.ts';
+import { harmWordsIn } from '../../../search/damage/inquiry.ts';
+import { type Explanation, type Line, moment, propertyName, say, tell } from '../../../api/index.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';

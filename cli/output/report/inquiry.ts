@@ -1,10 +1,10 @@
 /** What an inquiry adds to the record of a failure, and its sentences. It is plain data in each language, so a file of results can keep it. */
-import { wordsIn } from '../../../scenarios/analysis/damage/damageView.ts';
-import { type Inquiry, isBuiltIn } from '../../../scenarios/analysis/damage/inquiry.ts';
-import { serverLines } from '../../../scenarios/analysis/explain/serverValues.ts';
-import { type Failure, type LocalText, say, type Scenario } from '../../../scenarios/index.ts';
+import { wordsIn } from '../../../search/damage/damageView.ts';
+import { type Inquiry, isBuiltIn } from '../../../search/damage/inquiry.ts';
+import { serverLines } from '../../../search/explain/serverValues.ts';
+import { type Failure, type LocalText, say, type Scenario } from '../../../api/index.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
-import { storyToPaste } from '../../../scenarios/search/shrink/storyToPaste.ts';
+import { storyToPaste } from '../../../search/shrink/storyToPaste.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import type { Context } from '../../terminal/context.ts';
 import { tell } from '../../terminal/language/message.ts';

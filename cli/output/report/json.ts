@@ -1,5 +1,5 @@
 /** The record as JSON: the fields that the documents of all commands that check have in common. */
-import { type Language, moment, say, tell } from '../../../scenarios/index.ts';
+import { type Language, moment, say, tell } from '../../../api/index.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
 import { reportEntry } from './inquiry.ts';

@@ -21,9 +21,9 @@
  * For a failure that a search has found, see cli/search: `firstFailure`, `examineFirst`, then `failureOf`.
  * All texts in a record are in the language of the command, and not yet escaped.
  */
-import type { Inquiry } from '../../../scenarios/analysis/damage/inquiry.ts';
+import type { Inquiry } from '../../../search/damage/inquiry.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
-import type { Explanation, KnownBug, LocalText, Path, Position, Scenario } from '../../../scenarios/index.ts';
+import type { Explanation, KnownBug, LocalText, Path, Position, Scenario } from '../../../api/index.ts';
 import {
   type Account,
   badIn,

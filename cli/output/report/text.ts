@@ -11,7 +11,7 @@ import { harmlessTexts, headlinesOf, mistakeTexts, needTexts } from './inquiry.t
 import { linkOf, placeOf } from './problems.ts';
 import { type About, type FailureRecord, type Judged, WAYS } from './record.ts';
 import { recordMessage } from './texts.ts';
-import { list, say } from '../../../scenarios/index.ts';
+import { list, say } from '../../../api/index.ts';
 import { LOCAL_PAGE } from '../../files/link.ts';
 import { moment } from '../../../scenarios/text/format.ts';
 

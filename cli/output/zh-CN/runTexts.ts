@@ -1,4 +1,4 @@
-import { grouped, list, type Translation } from '../../../scenarios/index.ts';
+import { grouped, list, type Translation } from '../../../api/index.ts';
 import type { english } from '../runTexts.ts';
 
 export const chinese: Translation<typeof english> = {

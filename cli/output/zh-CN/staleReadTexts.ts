@@ -1,5 +1,5 @@
 import { CONFIG_PATH } from '../../../model/configuration/membership.ts';
-import { list, moment, type Translation } from '../../../scenarios/index.ts';
+import { list, moment, type Translation } from '../../../api/index.ts';
 import { memberIdsIn, type NewerWrite, type StaleRead } from '../../../scenarios/run/staleReads.ts';
 import { dataText } from '../../../scenarios/text/format.ts';
 import { unbroken } from '../../terminal/width.ts';

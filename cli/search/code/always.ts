@@ -19,7 +19,7 @@ import {
   violationOf,
   writeText,
 } from '../../../scenarios/run/violation.ts';
-import { ScenarioError } from '../../../scenarios/index.ts';
+import { ScenarioError } from '../../../api/index.ts';
 import { eventKinds } from '../../../scenarios/story/words/events.ts';
 import { described } from '../../../scenarios/text/mistakes/wrongArgument.ts';
 import { HELD, type Property, property } from '../../../sim/index.ts';

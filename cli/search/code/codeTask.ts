@@ -1,7 +1,7 @@
 /** What the thread of a user's module is asked, and what it answers: plain data. */
-import type { ProgramNews } from '../../../scenarios/client/program/programClient.ts';
-import type { Scenario } from '../../../scenarios/index.ts';
-import type { Drawn } from '../../../scenarios/search/subject.ts';
+import type { ProgramNews } from '../../../clients/program/programClient.ts';
+import type { Scenario } from '../../../api/index.ts';
+import type { Drawn } from '../../../search/subject.ts';
 import type { Changes } from '../../files/changes.ts';
 import type { PlayRequest } from '../../live/programs/playOwn.ts';
 import type { ShrinkTask, WorkerError } from '../fuzzTask.ts';

@@ -7,7 +7,7 @@ import {
   resolveScenario,
   type Scenario,
   ScenarioError,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import { isBoolean, isObject, isProperty, isText, type OptionRules } from '../../../scenarios/run/options.ts';
 import { findingOf } from '../../../scenarios/run/ownProperty.ts';
 import { withUnseen } from '../../../scenarios/run/watchedEvents.ts';
@@ -15,7 +15,7 @@ import { ASSERTION, EXPECTED, isOwn, LEADERLESS } from '../../../scenarios/run/f
 import { faultCount } from '../../../scenarios/run/faultCount.ts';
 import { shortened } from '../../../scenarios/run/logEntry.ts';
 import { FINDING_MAX } from '../../../scenarios/run/ownFinding.ts';
-import { type Exhibit, STUCK } from '../../../scenarios/search/subject.ts';
+import { type Exhibit, STUCK } from '../../../search/subject.ts';
 import type { PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
 import { castOf } from '../../../scenarios/story/resolve/resolve.ts';
 import type { Property } from '../../../sim/index.ts';

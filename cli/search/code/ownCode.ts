@@ -1,16 +1,10 @@
 /** A module of the user, a client program or an invariant, as the rest of zablab uses it. All its code runs in supervised threads. */
 import { createHash } from 'node:crypto';
-import {
-  applySettings,
-  type Failure,
-  ownProperty,
-  type Scenario,
-  type Shrunk,
-} from '../../../scenarios/index.ts';
-import { splitStory } from '../../../scenarios/client/program/clientPauses.ts';
+import { applySettings, type Failure, ownProperty, type Scenario, type Shrunk } from '../../../api/index.ts';
+import { splitStory } from '../../../clients/program/clientPauses.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
-import { seedOfAllKinds } from '../../../scenarios/search/programs/drawFaults.ts';
-import { programSubject } from '../../../scenarios/search/programs/programSubject.ts';
+import { seedOfAllKinds } from '../../../search/programs/drawFaults.ts';
+import { programSubject } from '../../../search/programs/programSubject.ts';
 import {
   type Drawn,
   type Exhibit,
@@ -18,8 +12,8 @@ import {
   type Outcome,
   STUCK,
   type Subject,
-} from '../../../scenarios/search/subject.ts';
-import { invariantSubject } from '../../../scenarios/search/subjects/stories.ts';
+} from '../../../search/subject.ts';
+import { invariantSubject } from '../../../search/subjects/stories.ts';
 import { type Changes, settingsOf } from '../../files/changes.ts';
 import { type Place, useFile } from '../../files/files.ts';
 import { type Bundle, bundleOf, type Program } from '../../live/programs/bundle.ts';

@@ -1,8 +1,8 @@
 /** The address at which the fixtures of a command send their verbs. */
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { AuthoredStep } from '../../../scenarios/index.ts';
-import { kindOfStep, msOf } from '../../../scenarios/search/exec/sweep.ts';
+import type { AuthoredStep } from '../../../api/index.ts';
+import { kindOfStep, msOf } from '../../../search/exec/sweep.ts';
 import { answerFor } from '../../live/serve/attend.ts';
 import { openControlPort } from '../../live/serve/controlPort.ts';
 import type { EnsembleServer } from '../../live/serve/ensembleServer.ts';

@@ -1,8 +1,8 @@
 /** One run of a command, and the faults that happened in it. */
-import type { Account, AuthoredStep, Failure } from '../../../scenarios/index.ts';
+import type { Account, AuthoredStep, Failure } from '../../../api/index.ts';
 import type { LoggedFault, LoggedRequest, RequestLog } from '../../../scenarios/run/requestLog.ts';
-import { type FaultKind, kindOfStep } from '../../../scenarios/search/exec/sweep.ts';
-import type { RecordedRun } from '../../../scenarios/search/programs/runRecorder.ts';
+import { type FaultKind, kindOfStep } from '../../../search/exec/sweep.ts';
+import type { RecordedRun } from '../../../search/programs/runRecorder.ts';
 import { readTrigger, writeTrigger } from '../../../scenarios/story/syntax/triggerText.ts';
 
 export interface CommandRun {

@@ -1,11 +1,11 @@
 /** Runs a command against a fresh ensemble, with the faults of a story. */
 import { performance } from 'node:perf_hooks';
 import { negotiatedTimeout } from '../../../model/server/sessions/connecting.ts';
-import { withSpare } from '../../../scenarios/live/members.ts';
-import type { AuthoredStep, Scenario } from '../../../scenarios/index.ts';
-import { Host } from '../../../scenarios/live/host.ts';
-import { openSessions } from '../../../scenarios/live/sessionList.ts';
-import { msOf, outageMsOf, type Stage, stopsAllClients } from '../../../scenarios/search/exec/sweep.ts';
+import { withSpare } from '../../../apps/serve/members.ts';
+import type { AuthoredStep, Scenario } from '../../../api/index.ts';
+import { Host } from '../../../clients/host/host.ts';
+import { openSessions } from '../../../clients/host/sessionList.ts';
+import { msOf, outageMsOf, type Stage, stopsAllClients } from '../../../search/exec/sweep.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
 import { EnsembleServer } from '../../live/serve/ensembleServer.ts';
 import type { Io } from '../../terminal/io.ts';

@@ -1,10 +1,10 @@
 /** A command as the subject of a search (docs/decisions/0035-commands-as-subjects.md). */
-import { type AuthoredStep, writeIntervention } from '../../../scenarios/index.ts';
+import { type AuthoredStep, writeIntervention } from '../../../api/index.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
 import { outcomeOf } from '../../../scenarios/run/requestLog.ts';
-import { controlsOf, type SingleFault } from '../../../scenarios/search/exec/sweep.ts';
-import { type JudgedRun, programSubject } from '../../../scenarios/search/programs/programSubject.ts';
-import { numberIn, type Subject } from '../../../scenarios/search/subject.ts';
+import { controlsOf, type SingleFault } from '../../../search/exec/sweep.ts';
+import { type JudgedRun, programSubject } from '../../../search/programs/programSubject.ts';
+import { numberIn, type Subject } from '../../../search/subject.ts';
 import { type Campaign, campaign, type CampaignListeners } from '../campaign.ts';
 import { errorOf, Interruption } from '../fuzzTask.ts';
 import { poolOfThisThread } from '../pool.ts';

@@ -1,9 +1,9 @@
 /** How a run of a command has failed, and whether that counts. */
-import { type AuthoredStep, writeIntervention } from '../../../scenarios/index.ts';
-import type { AcceptedEntry, ResultKind, Signature } from '../../../scenarios/search/exec/accepted.ts';
-import { errorsIn, generalised, strayErrorsIn } from '../../../scenarios/search/exec/errorMessage.ts';
-import { type FaultKind, kindOfStep } from '../../../scenarios/search/exec/sweep.ts';
-import { failureName } from '../../../scenarios/search/programs/programSubject.ts';
+import { type AuthoredStep, writeIntervention } from '../../../api/index.ts';
+import type { AcceptedEntry, ResultKind, Signature } from '../../../search/exec/accepted.ts';
+import { errorsIn, generalised, strayErrorsIn } from '../../../search/exec/errorMessage.ts';
+import { type FaultKind, kindOfStep } from '../../../search/exec/sweep.ts';
+import { failureName } from '../../../search/programs/programSubject.ts';
 import { type CommandRun, type Happened, happenedIn, kindsIn, partOf } from './commandRun.ts';
 
 /**

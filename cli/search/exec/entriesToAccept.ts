@@ -6,7 +6,7 @@ import {
   pathPattern,
   type Signature,
   steady,
-} from '../../../scenarios/search/exec/accepted.ts';
+} from '../../../search/exec/accepted.ts';
 import { type CommandRun, requestsIn } from './commandRun.ts';
 import { type Ending, signatureOf } from './endings.ts';
 

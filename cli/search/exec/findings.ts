@@ -1,10 +1,10 @@
 /** Groups the runs of a command that end alike, and keeps what the servers did in all of them. */
-import { type Account, type AuthoredStep, badIn, type Remark, together } from '../../../scenarios/index.ts';
+import { type Account, type AuthoredStep, badIn, type Remark, together } from '../../../api/index.ts';
 import type { WriteOutcome } from '../../../scenarios/run/requestLog.ts';
-import { type AcceptedEntry, accepts, resultKinds } from '../../../scenarios/search/exec/accepted.ts';
-import { generalised } from '../../../scenarios/search/exec/errorMessage.ts';
-import { type Suspicion, suspicionsIn } from '../../../scenarios/search/exec/suspicions.ts';
-import type { FaultKind } from '../../../scenarios/search/exec/sweep.ts';
+import { type AcceptedEntry, accepts, resultKinds } from '../../../search/exec/accepted.ts';
+import { generalised } from '../../../search/exec/errorMessage.ts';
+import { type Suspicion, suspicionsIn } from '../../../search/exec/suspicions.ts';
+import type { FaultKind } from '../../../search/exec/sweep.ts';
 import { readTrigger } from '../../../scenarios/story/syntax/triggerText.ts';
 import { type CommandRun, happenedIn, kindsIn, logsLike, type Part, partOf } from './commandRun.ts';
 import {

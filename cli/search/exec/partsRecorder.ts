@@ -1,10 +1,10 @@
 /** Keeps what happens in each part of a run of a command. */
-import type { Account, AuthoredStep } from '../../../scenarios/index.ts';
-import { expectationsIn } from '../../../scenarios/live/expectationsIn.ts';
-import { Judge } from '../../../scenarios/live/judge.ts';
-import type { LiveEnsemble } from '../../../scenarios/live/liveEnsemble.ts';
+import type { Account, AuthoredStep } from '../../../api/index.ts';
+import { expectationsIn } from '../../../clients/host/expectationsIn.ts';
+import { Judge } from '../../../clients/host/judge.ts';
+import type { LiveEnsemble } from '../../../clients/host/liveEnsemble.ts';
 import { RequestLog } from '../../../scenarios/run/requestLog.ts';
-import { RunRecorder } from '../../../scenarios/search/programs/runRecorder.ts';
+import { RunRecorder } from '../../../search/programs/runRecorder.ts';
 import type { InputRecorder } from '../../../scenarios/story/inputs/liveInput.ts';
 import { faultsAmong, type Part } from './commandRun.ts';
 

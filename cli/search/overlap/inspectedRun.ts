@@ -10,12 +10,12 @@ import {
   seedOfCase,
   storyToLink,
   writeStory,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import { clientLabel } from '../../../scenarios/run/narration/processes.ts';
-import { type Leaders, lengthOf } from '../../../scenarios/search/overlap/leaders.ts';
-import type { Sighting } from '../../../scenarios/search/overlap/sightings.ts';
-import { hasOverlaps, type PlayedVariation } from '../../../scenarios/search/overlap/withOverlaps.ts';
-import type { Subject } from '../../../scenarios/search/subject.ts';
+import { type Leaders, lengthOf } from '../../../search/overlap/leaders.ts';
+import type { Sighting } from '../../../search/overlap/sightings.ts';
+import { hasOverlaps, type PlayedVariation } from '../../../search/overlap/withOverlaps.ts';
+import type { Subject } from '../../../search/subject.ts';
 import { Trace } from '../../../sim/index.ts';
 import { pageLink } from '../../files/link.ts';
 import { outputLines } from '../../output/outputLine.ts';

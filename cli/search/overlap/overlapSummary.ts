@@ -1,6 +1,6 @@
 /** The answer of a search for split brain: as text, and in the documents of `fuzz` and `report`. */
-import { overlapKinds, sightingKinds } from '../../../scenarios/search/overlap/facts.ts';
-import type { OverlapTally } from '../../../scenarios/search/overlap/tally.ts';
+import { overlapKinds, sightingKinds } from '../../../search/overlap/facts.ts';
+import type { OverlapTally } from '../../../search/overlap/tally.ts';
 import type { Layout } from '../../output/report/text.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';

@@ -1,6 +1,6 @@
 /** What a search says about split brain, and about leaders that overlap. */
-import { grouped, list, moment } from '../../../scenarios/index.ts';
-import type { OverlapKind, SightingKind } from '../../../scenarios/search/overlap/facts.ts';
+import { grouped, list, moment } from '../../../api/index.ts';
+import type { OverlapKind, SightingKind } from '../../../search/overlap/facts.ts';
 import { clientText } from '../../../scenarios/text/expectations.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { unbroken } from '../../terminal/width.ts';

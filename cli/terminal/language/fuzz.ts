@@ -1,5 +1,5 @@
 /** Texts of `fuzz`, `replay`, `explain` and `shrink`: English. */
-import { alternatives, count, grouped, list } from '../../../scenarios/index.ts';
+import { alternatives, count, grouped, list } from '../../../api/index.ts';
 
 const meant = (suggestion: string | null, otherwise: string): string =>
   suggestion === null ? otherwise : `: did you mean "${suggestion}"?`;

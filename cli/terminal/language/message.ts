@@ -1,5 +1,5 @@
 /** Messages of the command line: plain data until they are printed. */
-import type { Language, MessageOf, Translation } from '../../../scenarios/index.ts';
+import type { Language, MessageOf, Translation } from '../../../api/index.ts';
 import { chinese } from './zh-CN/all.ts';
 import { english } from './all.ts';
 

@@ -1,7 +1,7 @@
 /** The page is accessible: axe finds nothing in any combination of layout, run, theme, language and window. */
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
-import { capsuleToLink } from '../../../scenarios/index.ts';
+import { capsuleToLink } from '../../../api/index.ts';
 import { accessDimensions, prepare, violationsHere, violationsOn } from '../../browser/access.ts';
 import { Opener, shown } from '../../browser/opener.ts';
 import { capsuleNamed } from '../../capsules/capsules.ts';

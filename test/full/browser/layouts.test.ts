@@ -9,7 +9,7 @@ import {
   resolveScenario,
   storyNamed,
   tell,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import { Trace } from '../../../sim/index.ts';
 import { tabs } from '../../../viz/state/address.ts';
 import { oneIn } from '../../support/amount.ts';

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { deflateRawSync as deflateSync, gzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { capsuleToLink, type Scenario, storyNamed, storyToLink } from '../../../scenarios/index.ts';
+import { capsuleToLink, type Scenario, storyNamed, storyToLink } from '../../../api/index.ts';
 import { toBase64Url } from '../../../scenarios/story/link/base64Url.ts';
 import { readAddress } from '../../../viz/state/address.ts';
 import { explainBreach } from '../../../viz/worker/breach.ts';

@@ -1,6 +1,6 @@
 /** Links, at length: every failure that is kept opens at its harm, and a run of a thousand hours has an end. */
 import { beforeAll, expect, it } from 'vitest';
-import { capsuleToLink, storyNamed } from '../../../scenarios/index.ts';
+import { capsuleToLink, storyNamed } from '../../../api/index.ts';
 import { packed } from '../../../scenarios/story/link/packed.ts';
 import { english } from '../../../tools/generate/gallery/allWords.ts';
 import { explainBreach } from '../../../viz/worker/breach.ts';

@@ -11,7 +11,7 @@ import {
   type ServerResult,
   type Story,
   stories,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import { Trace } from '../../../sim/index.ts';
 import { oneIn } from '../../support/amount.ts';
 import { digestOn, follow, goTo, headline, leaderOn, Opener } from '../../browser/opener.ts';

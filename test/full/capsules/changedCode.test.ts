@@ -15,7 +15,7 @@ import {
   replayCapsule,
   type ReplayOptions,
   resolveScenario,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import {
   capsuleNamed,
   failing,

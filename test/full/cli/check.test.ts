@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { stories } from '../../../scenarios/index.ts';
+import { stories } from '../../../api/index.ts';
 import { folderWith, smallStory, zablab } from '../../cli/terminal.ts';
 
 const folder = folderWith({ 'package.txt': 'no story' });

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { FailureFolder } from '../../../cli/search/failureFolder.ts';
 import { widthOf } from '../../../cli/terminal/width.ts';
 import { bugNames, properties } from '../../../model/index.ts';
-import { capsuleFromLink, readCapsule, readStory, replayCapsule, stories } from '../../../scenarios/index.ts';
+import { capsuleFromLink, readCapsule, readStory, replayCapsule, stories } from '../../../api/index.ts';
 import { isFull } from '../../support/amount.ts';
 import { answerOf, builtProgram, type Terminal } from '../../cli/host.ts';
 import { type Answer, folderWith, smallStory } from '../../cli/terminal.ts';

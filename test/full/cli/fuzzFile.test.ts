@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { readStory } from '../../../scenarios/index.ts';
+import { readStory } from '../../../api/index.ts';
 import { answerOf, builtProgram, folderWith } from '../../cli/host.ts';
 
 const grow = `zablab: 1

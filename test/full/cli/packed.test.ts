@@ -2,7 +2,7 @@ import { execSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { bugStories, stories } from '../../../scenarios/index.ts';
+import { bugStories, stories } from '../../../api/index.ts';
 import { repository } from '../../cli/host.ts';
 
 let paths: readonly string[] = [];

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { commands } from '../../../cli/commands/commandTable.ts';
 import { fuzzSetting } from '../../../cli/search/fuzzOptions.ts';
-import { drawStory, drawSwarm, type FuzzOptions, stories } from '../../../scenarios/index.ts';
+import { drawStory, drawSwarm, type FuzzOptions, stories } from '../../../api/index.ts';
 import { folderWith, smallStory, zablab } from '../../cli/terminal.ts';
 
 const folder = folderWith({

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { conformityOf } from '../../../scenarios/index.ts';
+import { conformityOf } from '../../../api/index.ts';
 import {
   electionLines,
   rawOf,
@@ -14,9 +14,9 @@ import {
 } from '../../conformity/recordings.ts';
 import { oneIn } from '../../support/amount.ts';
 
-const sources = readdirSync('scenarios/analysis/conformity', { recursive: true, encoding: 'utf8' })
+const sources = readdirSync('apps/conform/recordings', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.ts'))
-  .map((name) => readFileSync(`scenarios/analysis/conformity/${name}`, 'utf8'));
+  .map((name) => readFileSync(`apps/conform/recordings/${name}`, 'utf8'));
 
 describe('recorded elections', () => {
   it.each(oneIn(3, electionLines).map((line) => [rawOf(line).case, line]))(

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { withoutSecrets } from '../../../scenarios/analysis/configuration/withoutSecrets.ts';
-import { readStory, resolveScenario, runScenario } from '../../../scenarios/index.ts';
+import { withoutSecrets } from '../../../apps/diagnose/configuration/withoutSecrets.ts';
+import { readStory, resolveScenario, runScenario } from '../../../api/index.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
 const LIMITS = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n';

@@ -12,7 +12,7 @@ import {
   say,
   type Scenario,
   tell,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import { anyIncident, expectNoHarm } from '../../diagnose/incidents.ts';
 
 it('holds for random incidents', () => {

@@ -1,7 +1,7 @@
 /** Incidents that operators reported, and the change that would have helped: found by running the alternatives. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { measure } from '../../../scenarios/analysis/diagnose/measure.ts';
+import { measure } from '../../../apps/diagnose/remedies/measure.ts';
 import {
   type AuthoredEnsemble,
   type AuthoredStep,
@@ -18,7 +18,7 @@ import {
   stories,
   tell,
   wrongAddresses,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 
 const incident = (ensemble: AuthoredEnsemble, steps: readonly AuthoredStep[], until: string): Scenario => ({
   zablab: 1,

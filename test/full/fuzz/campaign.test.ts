@@ -2,7 +2,7 @@
  * Runs of every profile: nothing breaks, interesting states are reached, and each run ends with a verdict.
  */
 import { describe, expect, it } from 'vitest';
-import { type FuzzCase, fuzzCase, type ProfileName, seedOfCase } from '../../../scenarios/index.ts';
+import { type FuzzCase, fuzzCase, type ProfileName, seedOfCase } from '../../../api/index.ts';
 import { oneIn, isFull } from '../../support/amount.ts';
 
 /** `everything` is another name of `writes`, and `all` has its own tests. */

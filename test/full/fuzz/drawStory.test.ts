@@ -12,8 +12,8 @@ import {
   type Scenario,
   seedOfCase,
   type Swarm,
-} from '../../../scenarios/index.ts';
-import { searchNames } from '../../../scenarios/search/fuzz/swarmSettings.ts';
+} from '../../../api/index.ts';
+import { searchNames } from '../../../search/fuzz/swarmSettings.ts';
 
 interface Drawn {
   readonly swarm: Swarm;

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readRecorded } from '../../../scenarios/index.ts';
-import { errorsIn } from '../../../scenarios/search/exec/errorMessage.ts';
-import { sitesOf } from '../../../scenarios/search/exec/sites.ts';
+import { readRecorded } from '../../../api/index.ts';
+import { errorsIn } from '../../../search/exec/errorMessage.ts';
+import { sitesOf } from '../../../search/exec/sites.ts';
 import { client, laboratory, node } from '../../fuzz/execHost.ts';
 
 const EXAMPLE = 'docs/examples/exec/enqueue.js';

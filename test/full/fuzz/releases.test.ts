@@ -18,8 +18,8 @@ import {
   runScenario,
   type Scenario,
   storyNamed as builtIn,
-} from '../../../scenarios/index.ts';
-import { convergenceOf } from '../../../scenarios/search/fuzz/convergence.ts';
+} from '../../../api/index.ts';
+import { convergenceOf } from '../../../search/fuzz/convergence.ts';
 import { given } from '../../support/given.ts';
 
 const folder = new URL('../../fuzz/releases/', import.meta.url);

@@ -1,6 +1,6 @@
 /** Random stories on real servers. `ZABLAB_REAL` names other servers than Debian's, and `ZABLAB_STORIES` how many stories. */
 import { expect, it, onTestFinished } from 'vitest';
-import { writeStory } from '../../../scenarios/index.ts';
+import { writeStory } from '../../../api/index.ts';
 import { folderWith } from '../../cli/terminal.ts';
 import { isFull } from '../../support/amount.ts';
 import { DEBIAN, played } from './played.ts';

@@ -1,5 +1,5 @@
 /** Short stories with the faults that real servers can be given. */
-import type { Scenario } from '../../../scenarios/index.ts';
+import type { Scenario } from '../../../api/index.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
 
 const FAULTS = 5;

@@ -11,7 +11,7 @@ import {
   type Scenario,
   storyNamed,
   withOpenBugs,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 
 const folder = join(import.meta.dirname, '../../releases');
 

@@ -2,7 +2,7 @@
 import { deflateSync, strToU8 } from 'fflate';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anyStory } from '../../../scenarios/search/arbitraries/index.ts';
+import { anyStory } from '../../../api/fastCheck.ts';
 import {
   resolveScenario,
   type Scenario,
@@ -11,7 +11,7 @@ import {
   storyFromLink,
   storyToLink,
   tellError,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import { everyFault } from '../../scenarios/everyFault.ts';
 import { everyKey } from '../../scenarios/everyKey.ts';
 

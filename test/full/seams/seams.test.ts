@@ -8,7 +8,7 @@ import { EnsembleServer } from '../../../cli/live/serve/ensembleServer.ts';
 import { openOutput } from '../../../cli/files/files.ts';
 import { Recorder } from '../../../cli/live/serve/recorder.ts';
 import { DEFAULT_RELEASE } from '../../../model/index.ts';
-import type { Scenario } from '../../../scenarios/index.ts';
+import type { Scenario } from '../../../api/index.ts';
 import { answerOf, folderWith } from '../../cli/host.ts';
 import { oneIn } from '../../support/amount.ts';
 

@@ -2,7 +2,7 @@
 import { maxIndex } from 'd3';
 import { parseHTML } from 'linkedom';
 import { describe, expect, it } from 'vitest';
-import { resolveScenario } from '../../../scenarios/index.ts';
+import { resolveScenario } from '../../../api/index.ts';
 import { legendOf } from '../../../viz/picture/legendEntries.ts';
 import { sidesText } from '../../../viz/picture/partition.ts';
 import { pictureIn } from '../../../viz/picture/painter.ts';

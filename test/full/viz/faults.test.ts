@@ -1,12 +1,7 @@
 /** What can be pressed at a moment: each is an intervention, and what makes no sense says why. */
 import { describe, expect, it } from 'vitest';
-import {
-  resolveScenario,
-  readIntervention,
-  storyNamed,
-  withInterventions,
-} from '../../../scenarios/index.ts';
-import type { Scenario } from '../../../scenarios/index.ts';
+import { resolveScenario, readIntervention, storyNamed, withInterventions } from '../../../api/index.ts';
+import type { Scenario } from '../../../api/index.ts';
 import { sayFrom } from '../../../scenarios/text/catalogue.ts';
 import { chineseTelling } from '../../../scenarios/text/zh-CN/telling.ts';
 import { englishTelling } from '../../../scenarios/text/telling.ts';

@@ -2,7 +2,7 @@
 import { least } from 'd3';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { resolveScenario, stories } from '../../../scenarios/index.ts';
+import { resolveScenario, stories } from '../../../api/index.ts';
 import { laneBetween, pointOn } from '../../../viz/picture/lane.ts';
 import { CENTRE, directionFrom, distanceBetween, seatIn } from '../../../viz/picture/ring.ts';
 import { plain, type SceneOptions } from '../../../viz/picture/scene.ts';

@@ -1,10 +1,10 @@
 /** Reconfiguration as stories and programs see it. `test/conformity/operations.test.ts` compares its rules with real servers. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { applySettings, readStory, resolveScenario, runScenario } from '../../../scenarios/index.ts';
-import { Host } from '../../../scenarios/live/host.ts';
-import { doReconfig, withSpare } from '../../../scenarios/live/members.ts';
-import { servingStory } from '../../../scenarios/live/servingStory.ts';
+import { applySettings, readStory, resolveScenario, runScenario } from '../../../api/index.ts';
+import { Host } from '../../../clients/host/host.ts';
+import { doReconfig, withSpare } from '../../../apps/serve/members.ts';
+import { servingStory } from '../../../clients/host/servingStory.ts';
 import { Trace } from '../../../sim/index.ts';
 
 it('a second restart loses an answered write and gives the old members a leader, as released only', () => {

@@ -9,7 +9,7 @@ import {
   runScenario,
   type Scenario,
   stories,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import { HELD, type PropertyVerdict } from '../../../sim/index.ts';
 
 const claims = properties.filter(({ mood }) => mood !== 'sometimes');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { properties } from '../../../model/index.ts';
-import { beginRun, fuzzCase } from '../../../scenarios/index.ts';
+import { beginRun, fuzzCase } from '../../../api/index.ts';
 
 it.each(['everything', 'sessions'] as const)(
   'no property edits what it has copied for a fork, in a random run of %s',

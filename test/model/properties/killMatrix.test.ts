@@ -14,7 +14,7 @@ import {
   runScenario,
   type Scenario,
   seedOfCase,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 import { directedElections, missedIn } from './directedElections.ts';
 import { directedLeaders } from './directedLeaders.ts';
 import { directedPromises } from './directedPromises.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { leaderEstablished } from '../../../model/properties/leaderEstablished.ts';
 import { writeAnswered } from '../../../model/properties/writeAnswered.ts';
 import { writeReachesAll } from '../../../model/properties/writeReachesAll.ts';
-import { readStory, resolveScenario, runScenario } from '../../../scenarios/index.ts';
+import { readStory, resolveScenario, runScenario } from '../../../api/index.ts';
 import type { Fault } from '../../../sim/index.ts';
 import { txn, Watch } from './watch.ts';
 

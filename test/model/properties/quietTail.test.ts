@@ -1,7 +1,7 @@
 /** The quiet tail in whole runs, where one event has several observations. */
 import { expect, it } from 'vitest';
 import { type QuietTail, quietTail } from '../../../model/properties/quietTail.ts';
-import { beginRun, resolveScenario } from '../../../scenarios/index.ts';
+import { beginRun, resolveScenario } from '../../../api/index.ts';
 import { property } from '../../../sim/index.ts';
 import type { ZabProcess } from '../../../model/index.ts';
 

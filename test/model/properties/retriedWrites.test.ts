@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { quietTail } from '../../../model/properties/quietTail.ts';
 import { type Retries, withRetry } from '../../../model/properties/retriedWrites.ts';
-import { playStory, resolveScenario, type Scenario } from '../../../scenarios/index.ts';
+import { playStory, resolveScenario, type Scenario } from '../../../api/index.ts';
 
 /** @returns The number of the write, one each second and none answered, that is a violation; null: none of 30 is. */
 function firstViolation(

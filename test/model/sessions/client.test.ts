@@ -11,7 +11,7 @@ import {
   submit,
 } from '../../../model/client/session.ts';
 import type { ServiceRequest } from '../../../model/index.ts';
-import { beginRun, readStory, resolveScenario } from '../../../scenarios/index.ts';
+import { beginRun, readStory, resolveScenario } from '../../../api/index.ts';
 
 const ignore = (): void => {};
 

@@ -1,7 +1,7 @@
 /** Read-only mode, with the session rules of each release. */
 import { describe, expect, it } from 'vitest';
 import type { ZabProcess } from '../../../model/index.ts';
-import { fuzzCase } from '../../../scenarios/search/fuzz/fuzzCase.ts';
+import { fuzzCase } from '../../../search/fuzz/fuzzCase.ts';
 import { played } from './stories.ts';
 
 const local = { readOnlyMode: true, localSessionsEnabled: true, localSessionsUpgradingEnabled: true };

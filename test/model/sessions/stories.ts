@@ -1,6 +1,6 @@
 /** Runs a story with all properties, and gives its rows. */
 import { expect } from 'vitest';
-import { resolveScenario, runScenario, type Scenario } from '../../../scenarios/index.ts';
+import { resolveScenario, runScenario, type Scenario } from '../../../api/index.ts';
 import { Trace } from '../../../sim/index.ts';
 
 export function played(ensemble: object, steps: readonly object[], more: Partial<Scenario> = {}) {

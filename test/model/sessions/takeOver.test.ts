@@ -1,6 +1,6 @@
 /** Timeouts when a server fails. What can expire does so under the next leader, although no client connects to it. */
 import { describe, expect, it } from 'vitest';
-import { resolveScenario, runScenario } from '../../../scenarios/index.ts';
+import { resolveScenario, runScenario } from '../../../api/index.ts';
 import { Trace } from '../../../sim/index.ts';
 
 const by = 'alice';

@@ -68,9 +68,9 @@ const groups: readonly (readonly [title: string, path: RegExp])[] = [
   ['Built-in stories', /^scenarios\/story\/builtIn\//],
   ['Interventions', /^scenarios\/story\/intervention\//],
   ['Sentences and languages', /^scenarios\/(?:run\/narration|text)\//],
-  ['Fuzzing, shrinking, explaining', /^scenarios\/\w+\/(?:fuzz|shrink|explain)\//],
-  ['Capsules and links', /^scenarios\/\w+\/(?:capsule|link)\//],
-  ['Recordings of real ensembles', /^scenarios\/analysis\/conformity\//],
+  ['Fuzzing, shrinking, explaining', /^search\/(?:fuzz|shrink|explain)\//],
+  ['Capsules and links', /^(?:search\/capsule|scenarios\/story\/link)\//],
+  ['Recordings of real ensembles', /^apps\/conform\//],
   ['Runs and results', /^/],
 ];
 

@@ -1,5 +1,5 @@
 /** `docs/verbs.md`, from the records of the verbs. */
-import { readIntervention } from '../../../scenarios/index.ts';
+import { readIntervention } from '../../../api/index.ts';
 import { stringify } from 'yaml';
 import { verbNames, verbRecords } from '../../../scenarios/story/verbs/all.ts';
 import { isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';

@@ -1,5 +1,5 @@
 /** Runs of campaigns as pinned runs: what is drawn from a seed, the story and its latencies, is the same everywhere. */
-import { type FuzzCase, fuzzCase, type ProfileName, seedOfCase } from '../../../scenarios/index.ts';
+import { type FuzzCase, fuzzCase, type ProfileName, seedOfCase } from '../../../api/index.ts';
 
 export interface DrawnRun {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** The built-in stories as pinned runs: each with the seed it comes with and with another one. */
-import { beginRun, resolveScenario, stories, type ZabRun } from '../../../scenarios/index.ts';
+import { beginRun, resolveScenario, stories, type ZabRun } from '../../../api/index.ts';
 
 export interface StoryRun {
   readonly name: string;

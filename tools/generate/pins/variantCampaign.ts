@@ -14,7 +14,7 @@ import {
   shrinkStory,
   type Shrunk,
   writeStory,
-} from '../../../scenarios/index.ts';
+} from '../../../api/index.ts';
 
 const VARIANTS = [
   'ZOOKEEPER-2845',

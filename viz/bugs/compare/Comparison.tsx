@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { releases } from '../../../model/release.ts';
 import { moment } from '../../../scenarios/text/format.ts';
-import type { Focus } from '../../../scenarios/analysis/damage/evidence.ts';
+import type { Focus } from '../../../search/damage/evidence.ts';
 import { FaultMenuButton } from '../../experiment/faults/FaultMenuButton.tsx';
 import type { Lab } from '../../state/lab.ts';
 import type { RunSummary } from '../../trace/protocol.ts';

@@ -1,5 +1,5 @@
 /** A bug of the museum. */
-import type { Fix } from '../../../scenarios/analysis/damage/fix.ts';
+import type { Fix } from '../../../search/damage/fix.ts';
 import type { Harm } from '../../../model/properties/harm.ts';
 import type { LocalText } from '../../../scenarios/text/language.ts';
 

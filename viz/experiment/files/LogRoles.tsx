@@ -1,7 +1,7 @@
 /** What `diagnose` says of the logs of servers. Where no story agrees with them, their roles on a timeline stand in for the picture. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { chartFromLink, chartRoles, type RoleChart } from '../../../scenarios/analysis/logs/roleChart.ts';
+import { chartFromLink, chartRoles, type RoleChart } from '../../../apps/diagnose/logs/roleChart.ts';
 import type { Lab } from '../../state/lab.ts';
 import './logRoles.css';
 

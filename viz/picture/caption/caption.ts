@@ -1,5 +1,5 @@
 /** What a motion says and draws. What came of it is read from the state that is shown, so the text and the picture have the same numbers. */
-import type { Line } from '../../../scenarios/index.ts';
+import type { Line } from '../../../api/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Shown } from '../../state/lab.ts';
 import type { Happening, Sent } from '../../trace/happening.ts';

@@ -1,6 +1,6 @@
 /** The caption of a request and of the hops of a write. */
 import { zxidAsPair } from '../../../model/zxid.ts';
-import type { Line } from '../../../scenarios/index.ts';
+import type { Line } from '../../../api/index.ts';
 import { shortened, withoutZeros, writing } from '../../../scenarios/run/logEntry.ts';
 import { textOf } from '../../../model/znodes/wire/utf8.ts';
 import { colourOf } from '../../look/palette.ts';

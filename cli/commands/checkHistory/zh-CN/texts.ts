@@ -1,4 +1,4 @@
-import type { Guarantee, HistoryVerdict, Reason, Translation } from '../../../../scenarios/index.ts';
+import type { Guarantee, HistoryVerdict, Reason, Translation } from '../../../../api/index.ts';
 import type { english } from '../texts.ts';
 
 const guarantees: Readonly<Record<Guarantee, string>> = {

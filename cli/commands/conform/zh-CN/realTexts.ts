@@ -1,12 +1,8 @@
-import type { RealHarm } from '../../../../scenarios/analysis/conformity/lockstep/harms.ts';
-import type {
-  Compared,
-  Help,
-  PlayedDifference,
-} from '../../../../scenarios/analysis/conformity/lockstep/outcome.ts';
-import { pair } from '../../../../scenarios/analysis/conformity/lockstep/packets.ts';
-import { type Obstacle, SERVERS_MAX } from '../../../../scenarios/analysis/conformity/lockstep/script.ts';
-import { duration, list, moment, propertyName, say, type Translation } from '../../../../scenarios/index.ts';
+import type { RealHarm } from '../../../../apps/conform/lockstep/harms.ts';
+import type { Compared, Help, PlayedDifference } from '../../../../apps/conform/lockstep/outcome.ts';
+import { pair } from '../../../../apps/conform/lockstep/packets.ts';
+import { type Obstacle, SERVERS_MAX } from '../../../../apps/conform/lockstep/script.ts';
+import { duration, list, moment, propertyName, say, type Translation } from '../../../../api/index.ts';
 import type { english } from '../realTexts.ts';
 
 const obstacles: Readonly<Record<Obstacle, string>> = {

@@ -1,7 +1,7 @@
-import { hex } from '../../../../scenarios/analysis/disks/findings.ts';
-import type { ServerDisk } from '../../../../scenarios/analysis/disks/serverDisk.ts';
+import { hex } from '../../../../apps/diagnose/disks/findings.ts';
+import type { ServerDisk } from '../../../../apps/diagnose/disks/serverDisk.ts';
 import { list } from '../../../../scenarios/text/format.ts';
-import type { Translation } from '../../../../scenarios/index.ts';
+import type { Translation } from '../../../../api/index.ts';
 import type { english } from '../diskTexts.ts';
 
 const labels = {

@@ -1,4 +1,4 @@
-import { duration, type Translation } from '../../../../scenarios/index.ts';
+import { duration, type Translation } from '../../../../api/index.ts';
 import type { english } from '../texts.ts';
 
 const timeout = (ms: number): string => duration(ms * 1_000);

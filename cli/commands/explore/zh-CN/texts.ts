@@ -1,4 +1,4 @@
-import { grouped, type Translation } from '../../../../scenarios/index.ts';
+import { grouped, type Translation } from '../../../../api/index.ts';
 import type { english } from '../texts.ts';
 
 export const chinese: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../scenarios/index.ts';
+import type { Translation } from '../../../../api/index.ts';
 import type { english, FaultParams } from '../execTexts.ts';
 
 const seconds = (value: number): string => (value < 10 ? value.toFixed(1) : value.toFixed(0));

@@ -1,5 +1,5 @@
-import { grouped, type Translation } from '../../../../scenarios/index.ts';
-import { harmsInChinese } from '../../../../scenarios/analysis/damage/zh-CN/harmWords.ts';
+import { grouped, type Translation } from '../../../../api/index.ts';
+import { harmsInChinese } from '../../../../search/damage/zh-CN/harmWords.ts';
 import type { HarmName } from '../../../../scenarios/run/harm/harm.ts';
 import type { english } from '../texts.ts';
 

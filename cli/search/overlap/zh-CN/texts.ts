@@ -1,5 +1,5 @@
-import { grouped, list, moment, type Translation } from '../../../../scenarios/index.ts';
-import type { OverlapKind, SightingKind } from '../../../../scenarios/search/overlap/facts.ts';
+import { grouped, list, moment, type Translation } from '../../../../api/index.ts';
+import type { OverlapKind, SightingKind } from '../../../../search/overlap/facts.ts';
 import { unbroken } from '../../../terminal/width.ts';
 import type { english } from '../texts.ts';
 

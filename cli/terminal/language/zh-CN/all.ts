@@ -1,5 +1,5 @@
 /** What only the command line says, in Simplified Chinese. */
-import { alternatives, grouped, list, type Translation } from '../../../../scenarios/index.ts';
+import { alternatives, grouped, list, type Translation } from '../../../../api/index.ts';
 import { filesInChinese } from '../../../../scenarios/text/mistakes/zh-CN/files.ts';
 import type { english } from '../all.ts';
 import { fuzzInChinese } from './fuzz.ts';

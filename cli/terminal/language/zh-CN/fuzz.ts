@@ -1,5 +1,5 @@
 /** What `fuzz`, `replay`, `explain` and `shrink` say, in Simplified Chinese. */
-import { alternatives, grouped, list, type Translation } from '../../../../scenarios/index.ts';
+import { alternatives, grouped, list, type Translation } from '../../../../api/index.ts';
 import { type fuzzInEnglish, rate } from '../fuzz.ts';
 
 const meant = (suggestion: string | null, otherwise: string): string =>

@@ -1,0 +1,89 @@
+/** The functions of the package that run a story, for callers without a type check: each refuses arguments that it would not use. */
+import type { ZabProcess } from '../model/index.ts';
+import type { Property } from '../sim/index.ts';
+import type { ResolvedScenario } from '../scenarios/story/resolve/resolved.ts';
+import { propertyNames } from '../scenarios/story/words/propertyNames.ts';
+import { ASSERTION, EXPECTED, LEADERLESS } from '../scenarios/run/failure.ts';
+import {
+  areProperties,
+  checkArgument,
+  checkOptions,
+  isBoolean,
+  isFunction,
+  isLimit,
+  isList,
+  isListOf,
+  isObject,
+  isOneOf,
+  isText,
+  type OptionRule,
+  type OptionRules,
+} from '../scenarios/run/options.ts';
+import * as playing from '../scenarios/run/play.ts';
+import type { Played, PlayOptions } from '../scenarios/run/play.ts';
+import * as running from '../scenarios/run/run.ts';
+import type { RunOptions } from '../scenarios/run/run.ts';
+import type { RunResult } from '../scenarios/run/runResult.ts';
+import type { RunParts, ZabRun } from '../scenarios/run/runWith.ts';
+import { harmNames } from '../scenarios/run/harm/harm.ts';
+
+const isResolved: OptionRule = [
+  'resolveScenario(story)',
+  (value) => isObject[1]((value as Partial<ResolvedScenario> | null | undefined)?.run),
+];
+
+/** A property that the run does not have is never violated. */
+export const isChecked = (own: readonly Property<ZabProcess>[] = []): OptionRule =>
+  isOneOf([...propertyNames, ASSERTION, EXPECTED, LEADERLESS, ...own.map(({ name }) => name)]);
+
+export const partRules: OptionRules<RunParts> = {
+  protocol: isFunction,
+  keepsDecisions: isBoolean,
+  isIncomparable: isBoolean,
+  given: isList,
+  anchors: isList,
+  properties: areProperties,
+  isUnchecked: isBoolean,
+  skipsOutages: isBoolean,
+  forgets: isBoolean,
+};
+
+/** @returns The run at time 0: nothing has happened yet. */
+export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts: RunParts = {}): ZabRun {
+  checkArgument('beginRun', 'scenario', scenario, isResolved);
+  checkOptions('beginRun', parts, partRules);
+  return running.beginRun(scenario, parts);
+}
+
+const runRules: OptionRules<RunOptions> = {
+  trace: isObject,
+  onProgress: isFunction,
+  properties: areProperties,
+};
+
+/** Runs a story from its beginning to its end. */
+export function runScenario(scenario: ResolvedScenario, options: RunOptions = {}): RunResult {
+  checkArgument('runScenario', 'scenario', scenario, isResolved);
+  checkOptions('runScenario', options, runRules);
+  return running.runScenario(scenario, options);
+}
+
+export const playRules: OptionRules<PlayOptions> = {
+  property: isText,
+  harms: isListOf(isOneOf(harmNames)),
+  isOver: isFunction,
+  everyUs: isLimit(1),
+  eventsMax: isLimit(0),
+  expected: isListOf(isText),
+  parts: isObject,
+};
+
+/** Runs a story until something breaks, `isOver` returns true, or it ends. */
+export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: PlayOptions = {}): Played {
+  checkArgument('playStory', 'scenario', scenario, isResolved);
+  checkOptions('playStory', options, playRules);
+  const { property, parts = {} } = options;
+  checkOptions('playStory: parts', parts, partRules);
+  if (property !== undefined) checkArgument('playStory', 'property', property, isChecked(parts.properties));
+  return playing.playStory(scenario, options);
+}

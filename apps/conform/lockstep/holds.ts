@@ -1,0 +1,74 @@
+/** When a thread of a real server must wait, because it would otherwise be ahead of that of the model. */
+import type { ZabItem } from '../../../model/server/message.ts';
+import type { TraceRow } from '../../../sim/index.ts';
+import type { Thread } from './cue.ts';
+
+export interface Hold {
+  readonly node: number;
+  readonly thread: Thread;
+  /** It begins before this event, and ends at this row. */
+  readonly event: number;
+  readonly until: number;
+}
+
+const THREADS: Readonly<Partial<Record<ZabItem['type'], Thread>>> = {
+  committed: 'commit',
+  submitted: 'prep',
+  toLog: 'log',
+};
+/** What waits longer for its thread was put off by the story. */
+const HAND_OVER_US_MAX = 900;
+
+export function holdsIn(rows: readonly TraceRow[]): readonly Hold[] {
+  const handOvers = new Map(rows.flatMap((row) => (row.kind === 'handOver' ? [[row.cause, row]] : [])));
+  return rows.flatMap((row) => {
+    const thread = row.kind === 'post' ? THREADS[(row.data as ZabItem).type] : undefined;
+    if (thread === undefined) return [];
+    const until =
+      thread === 'log' ? endOfBatch(row, rows) : endOfWait(thread, row, handOvers.get(row.i), rows);
+    // A real server hands an item from thread to thread at once, when it gets the input.
+    const cause = rows[row.cause];
+    const { event } = (thread === 'log' && cause?.kind === 'handOver' && rows[cause.cause]) || row;
+    return until === null ? [] : { node: row.node, thread, event, until };
+  });
+}
+
+export function nextOf(
+  { i, node }: TraceRow,
+  rows: readonly TraceRow[],
+  isWanted: (row: TraceRow) => boolean,
+): TraceRow | undefined {
+  for (let at = i + 1; at < rows.length; at++)
+    if (rows[at]?.node === node && isWanted(rows[at] as TraceRow)) return rows[at];
+  return undefined;
+}
+
+/** What a thread never gets is dropped at the end of its role. */
+function endOfWait(
+  thread: Thread,
+  post: TraceRow,
+  handOver: TraceRow | undefined,
+  rows: readonly TraceRow[],
+): number | null {
+  if (handOver === undefined)
+    return nextOf(post, rows, ({ kind }) => kind === 'stateChanged' || kind === 'boot')?.i ?? rows.length;
+  const isOvertaken =
+    thread === 'prep' &&
+    nextOf(post, rows, ({ kind, i }) => kind === 'committed' || i === handOver.i) !== handOver;
+  return isOvertaken || handOver.t - post.t > HAND_OVER_US_MAX ? handOver.i : null;
+}
+
+/** A real log writer syncs the first record that it gets. That of the model may get more first. */
+function endOfBatch(post: TraceRow, rows: readonly TraceRow[]): number | null {
+  const next = nextOf(post, rows, ({ kind, t, data }) => {
+    const { type, operation } = (data ?? {}) as { readonly type?: string; readonly operation?: string };
+    return (
+      (kind === 'post' && type === 'toLog') ||
+      (kind === 'diskWrite' && operation === 'sync') ||
+      t - post.t > HAND_OVER_US_MAX
+    );
+  });
+  return next?.kind === 'post' && next.t - post.t <= HAND_OVER_US_MAX
+    ? (endOfBatch(next, rows) ?? next.i)
+    : null;
+}

@@ -1,0 +1,173 @@
+/** One run of the model, prepared for real servers: its cues, what each server is at its end, and why it cannot be played. */
+import { asServer, type EnsembleConfig, type Zxid, znodesOf } from '../../../model/index.ts';
+import { configurationOf } from '../../../model/configuration/configuration.ts';
+import { membershipText } from '../../../model/configuration/membership.ts';
+import type { StoredRecord } from '../../../model/server/database/database.ts';
+import type { ZabMessage } from '../../../model/server/message.ts';
+import { LAG } from '../../../model/server/sessions/serviceState.ts';
+import { textOf } from '../../../model/znodes/wire/utf8.ts';
+import type { DiskFault, Fault } from '../../../sim/faults/fault.ts';
+import { Trace, type TraceRow } from '../../../sim/index.ts';
+import type { ZabRun } from '../../../scenarios/run/runWith.ts';
+import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
+import { type RecorderView, recorderView, type ZabWorld } from '../recordings/recorderView.ts';
+import type { Cue } from './cue.ts';
+import { Cues, fieldsOf } from './cues.ts';
+
+/** By path, without `/zookeeper`. Null: the znode may not be read. */
+export type Znodes = ReadonlyMap<string, { readonly data: string; readonly mzxid: Zxid } | null>;
+
+/** What a server shows of itself. */
+export interface ServerView extends RecorderView {
+  readonly log: readonly Zxid[];
+}
+
+export interface Script {
+  readonly ensemble: EnsembleConfig;
+  readonly cues: readonly Cue[];
+  readonly untilUs: number;
+  readonly ends: ReadonlyMap<number, ServerView & { readonly znodes: Znodes | null }>;
+  /** By server: when it first put off a commit. A real one cannot be made to. */
+  readonly lagsFromUs: ReadonlyMap<number, number>;
+  /** Empty if it can be played. */
+  readonly obstacles: readonly Obstacle[];
+}
+
+export type Obstacle =
+  | 'oldRelease'
+  | 'mixedReleases'
+  | 'manyServers'
+  | 'outsideClients'
+  | 'clocks'
+  | 'flippedBytes'
+  | 'countedErrors'
+  | 'otherSettings'
+  | 'wrongAddresses'
+  | 'newAddress'
+  | 'rollover'
+  | 'laterRound'
+  | 'impliedSnapshot'
+  | 'randomSnapshots'
+  | 'readOnly'
+  | 'forcedExpiry'
+  | 'aclOfAddress'
+  | 'unusualRequest';
+
+/** Each takes about 100 MB. */
+export const SERVERS_MAX = 9;
+/** Servers of a story write no snapshot by count before half of `snapCount`. */
+const SNAP_COUNT = 100_000;
+
+/** @param run - At time 0. It is at its end afterwards. */
+export function scriptOf({ run: story }: ResolvedScenario, run: ZabRun): Script {
+  const { ensemble, untilUs } = story;
+  const [{ world }, trace, connections] = [run, new Trace(), new Map<number, number>()];
+  const ids = new Set(ensemble.servers.map(({ id }) => id));
+  const hasSnapshot = [...ids].some((id) =>
+    Object.keys(world.diskOf(id).contents.files).some((name) => !name.endsWith('.0')),
+  );
+  const again = run.fork();
+  trace.connections = connections;
+  world.trace = trace;
+  run.advance(untilUs);
+  const rows = [...trace.rows()];
+  const ends = new Map(
+    [...ids].map((id) => [
+      id,
+      { ...recorderView(world, id, false), log: logOf(world, id), znodes: znodesAt(world, id) },
+    ]),
+  );
+  const proposals = rows.filter(({ kind }) => kind === 'proposed').length;
+  const found: readonly (Obstacle | false)[] = [
+    /^3\.[45]\./.test(ensemble.release) && 'oldRelease',
+    ids.size > SERVERS_MAX && 'manyServers',
+    story.inputs !== undefined && 'outsideClients',
+    ensemble.counterMax !== undefined && 'rollover',
+    hasSnapshot && 'impliedSnapshot',
+    proposals > (ensemble.snapCount ?? SNAP_COUNT) / 2 && 'randomSnapshots',
+    ensemble.readOnlyMode === true && 'readOnly',
+    ...ensemble.servers.flatMap(({ id, release = ensemble.release, logicalClock = 0, myid = id, zooCfg }) => [
+      release !== ensemble.release && ('mixedReleases' as const),
+      logicalClock > 0 && ('laterRound' as const),
+      (myid !== id || (zooCfg?.misaddressed ?? []).length + (zooCfg?.wrongQuorumPorts ?? []).length > 0) &&
+        ('wrongAddresses' as const),
+    ]),
+    changesAddress(ensemble, rows) && 'newAddress',
+    ...rows.map(obstacleIn),
+  ];
+  const cues = new Cues(rows, ids, connections, ({ t, node }) => {
+    again.advance(t);
+    return logOf(again.world, node);
+  }).all();
+  const lags = rows.filter((row) => row.kind === 'timerSet' && fieldsOf(row).timer === LAG);
+  const lagsFromUs = new Map(lags.toReversed().map(({ node, t }) => [node, t]));
+  const obstacles = [...new Set(found.filter((one) => one !== false))];
+  return { ensemble, cues, untilUs, ends, lagsFromUs, obstacles };
+}
+
+/** The real servers keep the addresses that the player has given them. */
+function changesAddress(ensemble: EnsembleConfig, rows: readonly TraceRow[]): boolean {
+  const texts = rows.flatMap((row) => {
+    const { txn } = (row.kind === 'proposed' ? fieldsOf(row).record : undefined) ?? {};
+    return txn?.type === 'service' && txn.body.type === 'reconfig' ? (txn.body.data ?? '') : [];
+  });
+  const lines =
+    [membershipText(configurationOf(ensemble).membership), ...texts].join('\n').match(/^server\..*/gm) ?? [];
+  const distinct = [...new Set(lines.map((line) => line.replace(/:(?:participant|observer)/, '')))];
+  return new Set(distinct.map((line) => line.replace(/=.*/, ''))).size < distinct.length;
+}
+
+function obstacleIn(row: TraceRow): Obstacle | false {
+  switch (row.kind) {
+    case 'clockChange':
+      return 'clocks';
+    case 'diskFault': {
+      const fault = row.data as DiskFault;
+      return fault.kind === 'flip'
+        ? 'flippedBytes'
+        : fault.kind === 'fail' && fault.times !== undefined && 'countedErrors';
+    }
+    case 'fault': {
+      const fault = row.data as Fault;
+      const keys = 'argument' in fault ? Object.keys(fault.argument ?? {}) : [];
+      return keys.includes('release')
+        ? 'mixedReleases'
+        : keys.some((key) => !key.endsWith('Ms')) && 'otherSettings';
+    }
+    case 'send': {
+      const message = row.data as ZabMessage;
+      if (message.type !== 'ask') return false;
+      const { request } = message;
+      if (['malformed', 'unknown'].includes(request.type)) return 'unusualRequest';
+      const parts = request.type === 'multi' ? request.parts : [request];
+      const acls = parts.flatMap((part) => ('acl' in part ? (part.acl ?? []) : []));
+      return acls.some(({ scheme }) => scheme === 'ip') && 'aclOfAddress';
+    }
+    case 'command':
+      return (
+        (row.data as { readonly command: { readonly do: string } }).command.do === 'expire' && 'forcedExpiry'
+      );
+    default:
+      return false;
+  }
+}
+
+function logOf(world: ZabWorld, id: number): readonly Zxid[] {
+  const { log } = world.diskOf(id).contents;
+  return Array.from({ length: log.length }, (_, index) => (log.at(index) as StoredRecord).record.zxid);
+}
+
+function znodesAt(world: ZabWorld, id: number): Znodes | null {
+  const server = asServer(world.stateOf(id));
+  if (server === null) return null;
+  const { nodes } = znodesOf(server.database.tree);
+  const found = new Map<string, { data: string; mzxid: Zxid }>();
+  const paths = [''];
+  for (const path of paths) {
+    const znode = nodes.get(path || '/');
+    if (znode === undefined || path === '/zookeeper') continue;
+    found.set(path || '/', { data: textOf(znode.data ?? ''), mzxid: znode.mzxid });
+    for (const name of znode.children.keys()) paths.push(`${path}/${name}`);
+  }
+  return found;
+}

@@ -1,0 +1,273 @@
+/** From the configuration files that an operator has to the `zoo.cfg` of each server. */
+import { nearestRelease } from '../../../model/nearestRelease.ts';
+import { isRelease } from '../../../model/release.ts';
+import { isSameHost } from '../../../model/configuration/zooCfg/address.ts';
+import { readerOf } from '../../../model/configuration/zooCfg/propertyNames.ts';
+import { isSettingKey, settingRows } from '../../../model/configuration/zooCfg/settings.ts';
+import type { AuthoredZooCfg } from '../../../scenarios/story/authored/authoredEnsemble.ts';
+import { portNotices } from './ports.ts';
+import { noticesOf } from './risks.ts';
+import { isManifest, readManifests } from './containers/manifests.ts';
+import { distinct, type Notice, notice, ofKind } from './notices.ts';
+import {
+  type Beside,
+  ConfigurationError,
+  hostOf,
+  idsIn,
+  refuseLongList,
+  refuseOversize,
+  keyOf,
+  linesOf,
+  lineWith,
+  made,
+  serverOf,
+  type Settings,
+  type SourcedLine,
+  type TextFile,
+  valueOf,
+} from './sourced.ts';
+import { PLACEHOLDER, shownPlaceholder, templateError, toolOf } from './templates.ts';
+import { configurationText } from './texts.ts';
+import { withoutSecrets } from './withoutSecrets.ts';
+
+export interface ReadConfiguration {
+  /** With only what is simulated; null if the settings are not known, and `notices` say why. */
+  readonly ensemble: AuthoredZooCfg | null;
+  /** The same with the names of the other keys, for the warnings about them. */
+  readonly named: AuthoredZooCfg | null;
+  readonly notices: readonly Notice[];
+  /** The lines of each text of `ensemble.zooCfg`. */
+  readonly sources: readonly (readonly SourcedLine[])[];
+  /** Only a list of servers was given, and the rest is as in ZooKeeper's sample file. */
+  readonly isListOnly: boolean;
+  /** What the file says of the release, such as `3.8`; null: nothing. */
+  readonly release: string | null;
+}
+
+const SAMPLE: readonly string[] = [
+  'tickTime=2000',
+  'initLimit=10',
+  'syncLimit=5',
+  'dataDir=/var/lib/zookeeper',
+];
+
+const isMember = (line: SourcedLine): boolean => /^(?:server|group|weight)\./.test(keyOf(line));
+const isDynamic = (lines: readonly SourcedLine[]): boolean =>
+  lines.some(isMember) && lines.every((line) => isMember(line) || ['', 'version'].includes(keyOf(line)));
+
+/** @throws ConfigurationError for a template, or for a file that is missing. */
+export function readConfiguration(files: readonly TextFile[], beside: Beside): ReadConfiguration {
+  const manifests = files.filter(({ text }) => isManifest(text));
+  const deployments = [
+    ...(manifests.length === 0 ? [] : [readManifests(manifests, beside)]),
+    ...files
+      .filter((file) => !manifests.includes(file))
+      .map((file) => {
+        const lines = linesOf(file);
+        const settings = isDynamic(lines) ? [] : [{ lines, id: idBeside(file, beside) }];
+        return { settings, dynamic: settings.length === 0 ? [lines] : [], release: null, notices: [] };
+      }),
+  ];
+  // The zoo.cfg of a running server answers what a manifest leaves open.
+  if (
+    deployments.length > 1 &&
+    ofKind(deployments[0]?.notices ?? [], 'unread').length > 0 &&
+    deployments.slice(1).some(({ settings }) => settings.length > 0)
+  )
+    deployments[0] = { settings: [], dynamic: [], release: deployments[0]?.release ?? null, notices: [] };
+  const dynamic = deployments.flatMap((one) => one.dynamic);
+  const given = deployments.flatMap((one) => one.settings);
+  const isListOnly = given.length === 0;
+  const statics = isListOnly ? dynamic.map((lines) => sampleFor(lines)) : given;
+  const ofFiles = deployments.flatMap((one) => one.notices);
+  for (const lines of [...dynamic, ...statics.map((one) => one.lines)]) refuseLongList(lines);
+  let whole: readonly Settings[] = [];
+  let open: readonly Notice[] = [];
+  try {
+    const read = statics.map((one, index) => withMembers(one, dynamic[index] ?? dynamic[0], beside));
+    open = read.flatMap(({ lines }) => placeholdersIn(lines));
+    whole = read;
+  } catch (error) {
+    // A script that was not understood may fill in what is missing.
+    if (!(error instanceof ConfigurationError) || ofKind(ofFiles, 'unread').length === 0) throw error;
+  }
+  for (const { lines } of whole) refuseLongList(lines);
+  const isRead = ofKind(ofFiles, 'unread').length === 0 && !ofFiles.some(({ id }) => id === 'listSyntax');
+  const each = ofEachServer(whole);
+  const ofSettings = isRead
+    ? [...whole.flatMap(noticesOf), ...withWrittenPorts(each, whole).flatMap(portNotices)]
+    : [];
+  const notices = distinct([...ofFiles, ...open, ...ofSettings]);
+  const release = deployments.find((one) => one.release !== null)?.release ?? null;
+  const ensembleWith = (otherKeys: 'named' | 'dropped'): AuthoredZooCfg | null =>
+    each.length === 0 ? null : ensembleOf(each, release, otherKeys);
+  const sources = each.map(({ lines }) => lines);
+  return {
+    ensemble: ensembleWith('dropped'),
+    named: ensembleWith('named'),
+    notices,
+    sources,
+    isListOnly,
+    release,
+  };
+}
+
+/** `asFileOf` may make up a client port and drops its address: neither is a mistake of the files. */
+function withWrittenPorts(each: readonly Settings[], given: readonly Settings[]): readonly Settings[] {
+  const addresses = new Map(
+    given.map(({ lines }) => [lineWith(lines, 'clientPort'), lineWith(lines, 'clientPortAddress')]),
+  );
+  const written = (line: SourcedLine): readonly SourcedLine[] =>
+    addresses.has(line) ? [line, addresses.get(line) ?? []].flat() : [];
+  return each.map(({ lines, id }) => ({
+    id,
+    lines: lines.flatMap((line) => (keyOf(line) === 'clientPort' ? written(line) : line)),
+  }));
+}
+
+function ensembleOf(
+  each: readonly Settings[],
+  release: string | null,
+  otherKeys: 'named' | 'dropped',
+): AuthoredZooCfg {
+  const written = each.map(({ lines }) =>
+    lines.map(({ text }) => text.replaceAll(/[\r\n]/g, ' ')).join('\n'),
+  );
+  const texts = written.map((text) => withoutSecrets(text, otherKeys));
+  const isShared =
+    new Set(written).size === 1 &&
+    new Set(each.map(({ id }) => id)).size === each.length &&
+    each.length >= idsIn(each[0]?.lines ?? []).length;
+  return {
+    ...(isShared
+      ? { zooCfg: texts[0] ?? '' }
+      : { zooCfg: texts, myid: each.map(({ id }) => String(id ?? 1)) }),
+    ...(release !== null &&
+      nearestRelease(release) !== null && {
+        release: isRelease(release) ? release : (`~${release}` as const),
+      }),
+  };
+}
+
+function sampleFor(members: readonly SourcedLine[]): Settings {
+  const place = { file: members[0]?.file ?? '', line: 1 };
+  const port = members.some(({ text }) => text.includes(';')) ? [] : ['clientPort=2181'];
+  return { lines: [...SAMPLE, ...port].map((text) => made(text, place)), id: null };
+}
+
+function idBeside({ name }: TextFile, beside: Beside): number | null {
+  const text = (beside(name, 'myid') ?? beside(name, 'data/myid'))?.text.trim() ?? '';
+  return /^\d{1,9}$/.test(text) ? Number(text) : null;
+}
+
+/** The path of a dynamic file may be that of another machine: then the file is looked for beside `zoo.cfg`. */
+function withMembers(
+  { lines, id }: Settings,
+  given: readonly SourcedLine[] | undefined,
+  beside: Beside,
+): Settings {
+  const named = lineWith(lines, 'dynamicConfigFile');
+  if (lines.some(isMember) && named === undefined) return { lines, id };
+  const path = named === undefined ? '' : valueOf(named);
+  const file =
+    named === undefined || given !== undefined
+      ? null
+      : (beside(named.file, path) ?? beside(named.file, path.replace(/^.*[\\/]/, '')));
+  const members = given ?? (file === null ? undefined : linesOf(file));
+  if (members !== undefined)
+    return {
+      lines: [
+        ...lines.filter((line) => line !== named),
+        ...members.filter((line) => keyOf(line) !== 'version'),
+      ],
+      id,
+    };
+  if (named === undefined) return { lines, id };
+  throw new ConfigurationError(named, configurationText('noDynamicFile', { path }));
+}
+
+/** Keys that are not simulated may have placeholders. In paths and hosts they are doubts. */
+function placeholdersIn(lines: readonly SourcedLine[]): readonly Notice[] {
+  return lines
+    .flatMap((line) => {
+      const key = keyOf(line);
+      const found = key === '' ? null : PLACEHOLDER.exec(line.text.replace(/\s#.*/, ''));
+      if (found === null) return [];
+      const isInKey = found.index <= line.text.indexOf(key) + key.length;
+      const isWholeAddress = serverOf(line) !== null && !/:\d+:\d+/.test(line.text);
+      const isNumber = isSettingKey(key) && !['text', 'path'].includes(settingRows[key].type);
+      if (isInKey || isWholeAddress || isNumber || readerOf(key) === 'model')
+        throw templateError(line, found[0]);
+      const tool = toolOf(found[0], line, line.indent === null ? 'compose' : 'envsubst');
+      return serverOf(line) !== null || key === 'dataDir'
+        ? notice('unsimulated', line, 'template', { found: shownPlaceholder(found[0]), tool })
+        : [];
+    })
+    .slice(0, 1);
+}
+
+const WILDCARD = /^(?:0\.0\.0\.0|\[::\])(?=:)/;
+
+/** A file says whose it is by `0.0.0.0` in one line, or by the number in its name or folder. */
+function ownerOf({ lines, id }: Settings): number | null {
+  const wildcards = lines.filter((line) => serverOf(line) !== null && WILDCARD.test(valueOf(line)));
+  if (id !== null || wildcards.length === 1) return id ?? serverOf(wildcards[0] as SourcedLine);
+  const named = Number(/(\d+)\D*$/.exec(lines[0]?.file ?? '')?.[1]);
+  return idsIn(lines).includes(named) ? named : null;
+}
+
+/** Servers whose file is not given get the first one, with what is each server's own changed. */
+function ofEachServer(given: readonly Settings[]): readonly Settings[] {
+  const [first] = given;
+  const listed = [...new Set(given.flatMap(({ lines }) => idsIn(lines)))].sort((a, b) => a - b);
+  if (first === undefined || listed.length === 0) return given.slice(0, 1);
+  refuseOversize(listed.length, first.lines[0] ?? { file: '', line: 1 });
+  const members = given.filter(({ lines }) => idsIn(lines).length > 0);
+  const owners = members.map((one, index) => {
+    const owner = ownerOf(one);
+    const isGuessedTwice =
+      one.id === null && members.some((other, at) => at < index && ownerOf(other) === owner);
+    return isGuessedTwice ? null : owner;
+  });
+  const free = listed.filter((id) => !owners.includes(id));
+  const shared = members.find((_, index) => owners[index] === null);
+  const own = members.flatMap((one, index) =>
+    one === shared && owners.filter((id) => id === null).length === 1
+      ? []
+      : [{ ...one, id: owners[index] ?? free.shift() ?? 1 }],
+  );
+  // More machines than ids: one has the id of another, and no file is missing.
+  const missing = own.length >= listed.length ? [] : free;
+  const modelOf = (id: number): Settings =>
+    shared ?? members.find(({ lines }) => idsIn(lines).includes(id)) ?? first;
+  return [...own, ...missing.map((id) => ({ lines: asFileOf(id, modelOf(id).lines, listed), id }))].toSorted(
+    (a, b) => a.id - b.id,
+  );
+}
+
+function asFileOf(
+  id: number,
+  lines: readonly SourcedLine[],
+  listed: readonly number[],
+): readonly SourcedLine[] {
+  const servers = lines.filter((line) => serverOf(line) !== null);
+  const own = servers.find((line) => serverOf(line) === id);
+  if (own === undefined) return lines;
+  const hidesOwn = servers.filter((line) => WILDCARD.test(valueOf(line))).length === 1;
+  const sharesHost = servers.some((line) => line !== own && isSameHost(hostOf(line), hostOf(own)));
+  const isObserver = /:observer\b/i.test(own.text);
+  const withHost = (line: SourcedLine, host: string): SourcedLine =>
+    made(`${keyOf(line)}=${host}${valueOf(line).slice(hostOf(line).length)}`, line);
+  const changed = lines.flatMap((line) => {
+    const key = keyOf(line);
+    if (key === 'peerType' || key === 'clientPortAddress' || (key === 'clientPort' && own.text.includes(';')))
+      return [];
+    if (key === 'clientPort' && sharesHost && /^\d+$/.test(valueOf(line)))
+      return made(`${key}=${Number(valueOf(line)) + listed.indexOf(id)}`, line);
+    if (hidesOwn && line === own) return withHost(line, '0.0.0.0');
+    return hidesOwn && serverOf(line) !== null && WILDCARD.test(valueOf(line))
+      ? withHost(line, `server-${serverOf(line)}`)
+      : line;
+  });
+  return isObserver ? [...changed, made('peerType=observer', own)] : changed;
+}

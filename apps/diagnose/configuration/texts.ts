@@ -1,0 +1,178 @@
+/** The risks of a configuration, and why one cannot be used. */
+import type { LocalText } from '../../../scenarios/text/language.ts';
+import { list } from '../../../scenarios/text/format.ts';
+import { sayInEach } from '../../../scenarios/text/translated.ts';
+import { chinese } from './zh-CN/texts.ts';
+
+/** What fills in a template. */
+export type Tool = 'helm' | 'go' | 'jinja' | 'erb' | 'terraform' | 'compose' | 'envsubst';
+
+const rendered: Readonly<Record<Tool, string>> = {
+  helm: 'the output of "helm template"',
+  go: 'the file that your renderer of Go templates (Helm, confd, consul-template) writes from it',
+  jinja: 'the file that Ansible or Salt writes from it ("ansible HOST -m template" renders one)',
+  erb: 'the file that Puppet or Chef writes from this ERB',
+  terraform: 'what "templatefile" gives in "terraform console"',
+  compose: 'the output of "docker compose config"',
+  envsubst: 'the output of "envsubst", with its variables set',
+};
+
+const syntax = {
+  official:
+    'the official image splits ZOO_SERVERS only at white space, and each part is a line of zoo.cfg. Write "server.1=zk1:2888:3888;2181 server.2=…"',
+  bitnami:
+    'Bitnami\'s image cannot use this ZOO_SERVERS, so no server starts. Write "zk1:2888:3888,zk2:2888:3888,…", with "::ID" after all entries or none',
+  confluent:
+    'Confluent\'s image makes a server of each part of ZOOKEEPER_SERVERS between semicolons. Write "zk1:2888:3888;zk2:2888:3888;…"',
+};
+
+type Names = { readonly names: readonly string[] };
+type Folder = { readonly key: string; readonly path: string };
+type Listed = { readonly host: string; readonly id: number; readonly name: string };
+
+export const english = {
+  forceSync: () => 'forceSync=no: a power failure can lose writes that were answered. Remove the line',
+  oneServer: () =>
+    'One server: while it is down there is no service, and with its disk all data are lost. Run three servers',
+  twoServers: () => 'Two servers: the loss of either stops the service. Run three servers',
+  oneMachine: () => 'All servers are on one machine, and fail together with it',
+  temporaryData: (p: { key: string }) =>
+    `${p.key} is a temporary directory: a reboot or a cleaning job deletes the data. Move it`,
+  longInitLimit: (p: { time: string }) =>
+    `initLimit counts ticks, not milliseconds: a leader without followers blocks the ensemble for ${p.time}. 10 is usual`,
+  longSyncLimit: (p: { time: string }) =>
+    `syncLimit × tickTime is ${p.time}: that long a lost leader goes unnoticed, and clients of a server that is cut off keep believing in their locks`,
+  shortSyncLimit: (p: { time: string }) =>
+    `syncLimit × tickTime is only ${p.time}: an ordinary pause of the JVM causes an election`,
+  noPurging: () =>
+    'Old snapshots and logs are never purged, and fill the disk. Set autopurge.purgeInterval=1, unless a job of yours removes them',
+  helmValues: () =>
+    'these are the values of a Helm chart: pass the output of "helm template", or the zoo.cfg of a running server',
+  noSettings: () =>
+    'no container or settings of ZooKeeper were found here: pass the zoo.cfg of a running server ("kubectl exec POD -- cat /conf/zoo.cfg")',
+  notYaml: (p: { why: string }) => `this is not YAML: ${p.why}`,
+  notMounted: (p: { path: string }) => `this service reads ${p.path}, which is not here: pass that file`,
+  noDynamicFile: (p: { path: string }) =>
+    `the servers are listed in "${p.path}", which is not here: pass that file, too`,
+  template: (p: { found: string; tool: Tool }) =>
+    `this is a template, and "${p.found}" has no value here: pass ${rendered[p.tool]}, or the zoo.cfg of a running server`,
+  tooManyServers: (p: { servers: number; max: number }) =>
+    `${p.servers} servers are too many: zablab reads configurations of up to ${p.max}. Ensembles usually have 3, 5 or 7 voters`,
+  ephemeralData: () => 'The data are deleted with the pod, also in a rolling update. Use a persistent volume',
+  dataInMemory: (p: Folder) =>
+    `${p.key} (${p.path}) is in memory: a power failure deletes the data. Use a persistent volume`,
+  dataWithoutVolume: (p: Folder) =>
+    `${p.key} (${p.path}) is on no volume: its files are deleted when the container restarts. Mount a persistent volume there`,
+  lostWithPower: () => 'a power failure: answered writes can be LOST, because the data do not persist',
+  adminPort: (p: { port: number }) =>
+    `admin.serverPort is ${p.port}, which the server already uses: the AdminServer does not start. Give it another port`,
+  eachAlone: (p: { count: number }) =>
+    `These ${p.count} containers do not list each other: each runs alone, with data of its own. Only the first was judged`,
+  heapOverLimit: () =>
+    'The heap may grow beyond the memory of its container, which is then killed. Lower -Xmx, or raise the limit',
+  halfKept: (p: Folder) =>
+    `${p.key} (${p.path}) has no volume in this file, unlike the other folder of data: after "compose down" the server has only a part of its data. Mount a volume there`,
+  publishedInVain: (p: { name: string; port: number }) =>
+    `${p.name} publishes its port ${p.port}, on which it does not listen. The number after the colon must be its client port`,
+  localClients: () =>
+    'The client port listens only on the loopback address: clients on other machines or in other containers cannot connect',
+  misspelt: (p: { keys: readonly { key: string; meant: string }[] }) =>
+    `ZooKeeper ignores keys that it does not know, and keeps its defaults: ${p.keys.map(({ key, meant }) => `write ${meant} for ${key}`).join(', ')}`,
+  comment: (p: { key: string }) =>
+    `zoo.cfg has no comments at the end of a line: the text after "#" is part of ${p.key}. Give it a line of its own`,
+
+  // What cannot work
+  invalid: (p: { why: Required<LocalText> }) => `the server does not start: ${p.why.en}`,
+  heapTooSmall: () =>
+    'the server does not start with so small a heap. -Xmx counts bytes: add a unit, as in -Xmx1024m',
+  heapOrder: () => 'Java does not start if -Xms is larger than -Xmx',
+  sameName: (p: Names) => `${list(p.names, 'en')} have the same container_name, which Compose refuses`,
+  notDeclared: (p: { name: string; key: string }) =>
+    `Compose refuses this file: add ${p.name} to its top-level "${p.key}"`,
+  selectorDiffers: () => 'Kubernetes refuses a workload whose selector does not match the labels of its pods',
+  valueNotText: (p: { name: string }) =>
+    `Kubernetes takes only text as the value of ${p.name}: put it in quotes`,
+  milliBytes: () => 'in Kubernetes, "m" means thousandths of a byte, so the pod does not start. Write "Mi"',
+  listSyntax: (p: { image: keyof typeof syntax }): string => syntax[p.image],
+  portInOldList: () => 'release 3.4 does not start with ";PORT" in the list of servers. Remove it',
+  variableMissing: (p: { name: string }) => `the container exits without ${p.name}. Set it`,
+  needsOrdinal: () => 'start-zookeeper exits unless the host name ends in a number. Use a StatefulSet',
+  noClientPort: (p: { isListed: boolean }) =>
+    `there is no client port, so no client can connect. ${p.isListed ? 'Add ";2181" to each entry of the list of servers, or set clientPort' : 'Set clientPort'}`,
+  noId: () => 'nothing writes a number to the file myid, so the server does not start',
+  sameId: (p: Names & { id: number; variable: string | null }) =>
+    `${list(p.names, 'en')} have the same id, ${p.id}. ${p.variable === null ? 'Give each its own' : `That is the default of this image: set ${p.variable} for each`}`,
+  idNotListed: (p: { name: string; id: number }) =>
+    `${p.name} has the id ${p.id}, which is not in its list of servers, so it does not start`,
+  tooFewServers: (p: { running: number; listed: number; hasQuorum: boolean }) =>
+    `${p.listed} servers are listed, and only ${p.running} started: ${p.hasQuorum ? 'the ensemble has lost a server before any fault' : 'that is never a quorum'}. Start all, or list fewer`,
+  runsAlone: (p: { name: string; id: number }) =>
+    `${p.name} is listed as server ${p.id}, but has no list of servers and runs alone. Give it the list`,
+  ownContainer: (p: { host: string }) =>
+    `${p.host} stays within each container, so the servers do not reach each other there. List them by the names of their containers`,
+  cannotListen: (p: Omit<Listed, 'name'>) =>
+    `server ${p.id} cannot listen on ${p.host}, the address of a Service. Make the Service headless, or set quorumListenOnAllIPs=true`,
+  otherContainer: (p: Listed) =>
+    `server ${p.id} is ${p.name}, but is listed at ${p.host}, another container. Correct the id or the list`,
+  noSuchHost: (p: Listed) =>
+    `server ${p.id} is ${p.name}, but is listed at ${p.host}, and no container has that name. Correct the list`,
+  noCommonNetwork: (p: Names) =>
+    `${list(p.names, 'en')} share no network in which their names resolve. Put them in one network of this file, without network_mode`,
+  notSelected: (p: { service: string; workload: string }) =>
+    `the Service ${p.service} does not select the pods of ${p.workload}, so their names do not resolve. Make its selector match their labels`,
+  readOnlyData: (p: Folder) =>
+    `${p.key} (${p.path}) is mounted read-only, so the server does not start. Make it writable`,
+  sharedData: (p: Names & { key: string }) =>
+    `${list(p.names, 'en')} have the same folder as ${p.key}, and overwrite each other's files. Give each its own`,
+  portTwice: (p: Names & { port: number }) =>
+    `port ${p.port} is used twice, in ${list(p.names, 'en')}: a server can open it only once. Change one of the two`,
+  publishedTwice: (p: Names & { port: number }) =>
+    `${list(p.names, 'en')} publish the same port of the host, ${p.port}, so only one of them starts. Give each its own`,
+
+  // What is not known
+  unknownKeys: (p: Names) =>
+    `zablab does not follow ${p.names.join(', ')}, which can keep the ensemble from working`,
+  behindProfile: (p: { name: string }) =>
+    `${p.name} starts only if its profile is active: pass the output of "docker compose config", with your profiles and without the key "profiles"`,
+  noHeadlessService: (p: { service: string }) =>
+    `the names of the pods need a headless Service ${p.service} that selects them, and none is here`,
+  unknownImage: (p: { image: string }) =>
+    `zablab does not know how ${p.image === '' ? 'an image that is built here' : `the image ${p.image}`} configures ZooKeeper`,
+  unknownOperator: (p: { kind: string }) =>
+    `zablab does not know what the operator of this ${p.kind} writes into zoo.cfg`,
+  unknownVariables: (p: Names) => `zablab does not know the effect of ${p.names.join(', ')}`,
+  unusedVariables: (p: Names) =>
+    `as far as zablab knows, this image does not read ${p.names.join(', ')}. Correct or remove what is not needed`,
+  unknownValue: (p: { name: string }) => `what ${p.name} says is decided only when the container starts`,
+  unknownId: () => 'the id of this server is in a file myid that is not here',
+  unknownHost: (p: Omit<Listed, 'id'>) => `these files do not show whether ${p.host} leads to ${p.name}`,
+  script: (p: { word: string }) => `zablab cannot follow the start of this container beyond "${p.word}"`,
+  noStart: () => 'the command of this container starts no ZooKeeper with a configuration that is here',
+  notPassed: (p: { name: string }) => `this container reads ${p.name}, which is not here: pass it, too`,
+  mountNotRead: (p: { path: string; file: string }) =>
+    `${p.path} is mounted, but the configuration that zablab expects of this image is ${p.file}, as its entry point leaves it`,
+  mapNotRead: () => 'no container is seen to read this zoo.cfg',
+  noWorkload: () => 'a pod may add servers and settings to this ConfigMap: pass its StatefulSet, too',
+  otherManifests: (p: { ids: readonly number[] }) =>
+    `no pod here is server ${p.ids.join(', ')}: pass the other manifests, too`,
+  otherEnsemble: (p: Names) =>
+    `only the first ensemble was judged: pass ${list(p.names, 'en')} in another file`,
+  notSimulated: (p: { key: string }) =>
+    `with ${p.key} a quorum depends on files that zablab does not check. The logs of all servers show whether it forms`,
+  secureWithoutNetty: () =>
+    'with secureClientPort a server starts only if it uses Netty. Add serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory, unless Java gets that with -D',
+  wildcardReconfig: () =>
+    'with reconfigEnabled the servers adopt one list, and 0.0.0.0 in it leads each of them to itself. zablab does not simulate that: list host names, and set quorumListenOnAllIPs=true',
+
+  // Notes
+  containers: (p: { count: number }) => `These files start ${p.count} containers of ZooKeeper`,
+  assumedServers: (p: { ids: readonly number[] }) =>
+    `No container here is server ${p.ids.join(', ')}: the same settings on other machines were assumed`,
+  notKept: () => 'No volume is named for the data: they survive a restart, but not "compose down"',
+  anonymousLogin: () =>
+    "Older builds of Bitnami's image exit unless ALLOW_ANONYMOUS_LOGIN or ZOO_ENABLE_AUTH is yes",
+  purgeMisspelt: () =>
+    'The published start-zookeeper misspells the key for --purge_interval, so that flag has no effect',
+};
+
+export const configurationText = sayInEach(english, chinese);

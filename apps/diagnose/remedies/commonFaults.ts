@@ -1,0 +1,159 @@
+/** Faults that every ensemble meets sooner or later. A configuration is judged by them, and a remedy is tried against them. */
+import { recoveryBoundMs } from '../../../model/index.ts';
+import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
+import { duration } from '../../../scenarios/text/format.ts';
+import { lastedUs, type Measured, measure } from './measure.ts';
+import { expiredIn, losesData } from './problems.ts';
+
+const commonFaults = [
+  'leaderKilled',
+  'machineLost',
+  'leaderPaused',
+  'slowSync',
+  'followerCutOff',
+  'powerFailure',
+] as const;
+type CommonFault = (typeof commonFaults)[number];
+
+export interface FaultOutcome {
+  readonly fault: CommonFault;
+  /** Time without writes. */
+  readonly outageUs: number;
+  /** Whether the fault ended the term of the leader. */
+  readonly elects: boolean;
+  /** The longest timeout, as granted, of a session that expired; 0: none did. */
+  readonly expiredMs: number;
+  readonly losesWrites: boolean;
+  readonly properties: Measured['properties'];
+}
+
+export interface FaultTrial {
+  /** The run without a fault; null if it has too many events. */
+  readonly calm: Measured | null;
+  /** None if that run elects no leader. */
+  readonly outcomes: readonly FaultOutcome[];
+  readonly isAlone: boolean;
+  /** Runs it for as long as an election may take, with a leader that never comes back. Null as `calm` is, or without a leader. */
+  readonly loseLeader: () => Measured | null;
+}
+
+/** The timeouts of ordinary clients, in seconds. */
+const TIMEOUTS_S: readonly number[] = [10, 20, 40];
+const SECOND_US = 1_000_000;
+/** An ensemble that needs more for one fault is in a loop. */
+const EVENTS_MAX = 200_000;
+
+interface Cast {
+  readonly leader: number;
+  readonly follower: number | undefined;
+  readonly servers: readonly number[];
+  /** @returns The time this many seconds after the fault. */
+  readonly at: (seconds: number) => string;
+}
+
+/** @returns Null where the ensemble has no server for the fault. */
+function stepsOf(
+  fault: CommonFault,
+  { leader, follower, servers, at }: Cast,
+): readonly AuthoredStep[] | null {
+  const write = { path: '/common', value: '1' };
+  switch (fault) {
+    case 'leaderKilled':
+      return [{ at: at(0), kill: leader, for: '20s' }];
+    case 'machineLost':
+      return [{ at: at(0), powerOff: leader, for: '60s' }];
+    case 'leaderPaused':
+      return [{ at: at(0), pause: leader, for: '5s' }];
+    case 'slowSync':
+      return [
+        { at: at(-1), open: { through: follower ?? leader } },
+        { at: at(0), slowDisk: 'all', latency: '5s', operations: ['sync'], for: '1s' },
+        { at: at(0), write: { ...write, through: follower ?? leader, session: 'kept' } },
+      ];
+    case 'followerCutOff':
+      if (follower === undefined) return null;
+      return [
+        ...TIMEOUTS_S.map((seconds) => ({
+          at: at(-2),
+          create: {
+            path: `/common${seconds}`,
+            ephemeral: true,
+            by: `c${seconds}`,
+            through: follower,
+            timeout: `${seconds}s`,
+          },
+        })),
+        { at: at(0), partition: [[follower], servers.filter((id) => id !== follower)], for: '60s' },
+      ];
+    case 'powerFailure':
+      return [
+        { at: at(-1), write },
+        { at: at(0), powerOff: 'all', for: '10s' },
+      ];
+  }
+}
+
+/** @returns What each fault does to the ensemble of a story. */
+export function tryCommonFaults({
+  ensemble: { clients: _clients, ...ensemble },
+  network,
+  disk,
+  bugs,
+}: Scenario): FaultTrial {
+  const start = { at: '0s', start: 'all' } as const;
+  const base: Scenario = {
+    zablab: 2,
+    ensemble,
+    ...(network && { network }),
+    ...(disk && { disk }),
+    ...(bugs && { bugs }),
+    steps: [start],
+  };
+  const settings = resolveScenario(base).run.ensemble;
+  const { servers: members, startupMs = 0 } = settings;
+  // By then the operating system has written back what the start wrote.
+  const faultUs = 40 * SECOND_US + startupMs * 1_000;
+  const at = (seconds: number): string => duration(faultUs + seconds * SECOND_US);
+  const calm = measure({ ...base, until: at(0) }, { events: EVENTS_MAX });
+  const servers = members.map(({ id }) => id);
+  const voters = members.filter(({ role }) => role === 'participant').map(({ id }) => id);
+  const leader = voters.length === 1 ? voters[0] : calm?.elections.at(-1)?.leader;
+  const isAlone = servers.length === 1;
+  if (calm === null || leader === undefined) return { calm, outcomes: [], isAlone, loseLeader: () => null };
+  const cast = { leader, follower: voters.find((id) => id !== leader), servers, at };
+  const outcomes = commonFaults.flatMap((fault) => {
+    const steps = stepsOf(fault, cast);
+    const run =
+      steps &&
+      measure(
+        { ...base, steps: [start, ...steps], until: at(70 + startupMs / 1_000) },
+        { events: EVENTS_MAX },
+      );
+    if (run === null) return [];
+    return {
+      fault,
+      outageUs: lastedUs(run.outages.slice(calm.outages.length), run.endedAtUs),
+      elects: run.elections.length > calm.elections.length,
+      expiredMs: Math.max(0, ...expiredIn(run).map(({ grantedMs }) => grantedMs)),
+      losesWrites: losesData(run),
+      properties: run.properties,
+    };
+  });
+  const loseLeader = (): Measured | null => {
+    const { connectToLearnerMasterLimit = settings.initLimit, maxNotificationInterval = 60_000 } = settings;
+    const boundMs = recoveryBoundMs({
+      ...settings,
+      startupMs,
+      connectToLearnerMasterLimit,
+      maxNotificationInterval,
+    });
+    const until = duration(faultUs + boundMs * 1_000);
+    return measure(
+      { ...base, steps: [start, { at: at(0), powerOff: leader }], until },
+      { events: EVENTS_MAX },
+    );
+  };
+  return { calm, outcomes, isAlone, loseLeader };
+}

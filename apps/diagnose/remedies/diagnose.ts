@@ -1,0 +1,122 @@
+/**
+ * From the problems of a run to a remedy: a setting or an action. Each answer comes from runs of the same story with one change, and no
+ * remedy loses what the run kept (`harm.ts`).
+ */
+import { claimNamed } from '../../../model/properties/all.ts';
+import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
+import { mistakeBehind } from '../../../search/damage/mistake.ts';
+import { asScenario, type PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import type { Message } from '../../../scenarios/text/message.ts';
+import { actionRemedy } from './actionRemedy.ts';
+import { lostExpectations } from './harm.ts';
+import { type Budget, type Measured, measure, NOTICEABLE_US } from './measure.ts';
+import { type FoundRemedy, priceOf } from './price.ts';
+import { type Problem, problemsOf } from './problems.ts';
+import { releaseRemedy } from './releaseRemedy.ts';
+import { restartRemedy } from './restartRemedy.ts';
+import { serverRemedy } from './serverRemedy.ts';
+import { settingRemedy } from './settingRemedy.ts';
+import { LOOP_EVENTS, Trials } from './trials.ts';
+
+export type Remedy = FoundRemedy & {
+  /** What it solves. */
+  readonly problem: Problem;
+  readonly price: readonly Message[];
+};
+
+export interface Diagnosis {
+  readonly before: Measured;
+  /** The worst first. */
+  readonly problems: readonly Problem[];
+  /** Of the worst problem that has one. Null if the run is fine, or if none of the changes tried helps without harm. */
+  readonly remedy: Remedy | null;
+  /** Where there is none: a change that would be one, if the story did not expect what it prevents. */
+  readonly declined: (Remedy & { readonly against: Measured['expectations'] }) | null;
+  /** Whether clients waited noticeably longer than for an election, or lost a session or data, or a property is violated. */
+  readonly hasProblem: boolean;
+  /** Whether all changes were tried; if not, the run is too long for that. */
+  readonly isComplete: boolean;
+}
+
+/** Enough for some forty runs of a small story; they take a second or two. */
+const EVENTS_MAX = 1_000_000;
+
+export interface DiagnoseOptions {
+  /** Takes the first setting that helps, and tries no other release; by default the one that helps most. */
+  readonly isQuick?: boolean;
+  /** Whether a bug is behind a violation of the run; by default, fixes are tried to find that out. */
+  readonly hasBug?: boolean;
+  /** Whether a problem needs a remedy; by default each does. */
+  readonly matters?: (problem: Problem, run: Measured) => boolean;
+}
+
+/** @returns Null if the run alone has too many events. */
+export function diagnose(
+  given: PlainStory,
+  eventsMax: number = EVENTS_MAX,
+  options: DiagnoseOptions = {},
+): Diagnosis | null {
+  const story = asScenario(given);
+  const budget = { events: eventsMax };
+  const before = measure(story, budget);
+  if (before === null) return null;
+  const problems = problemsOf(before).filter((problem) => options.matters?.(problem, before) ?? true);
+  const { hasBug = problems.length > 0 && isOfBug(story, before) } = options;
+  const found = remedyOf(story, before, problems, budget, { ...options, hasBug });
+  return { before, problems, ...found, hasProblem: problems.length > 0, isComplete: budget.events > 0 };
+}
+
+function isOfBug(story: Scenario, { violations: [first] }: Measured): boolean {
+  return first !== undefined && mistakeBehind(resolveScenario(story).run, first.property) !== null;
+}
+
+function remedyOf(
+  story: Scenario,
+  before: Measured,
+  problems: readonly Problem[],
+  budget: Budget,
+  options: DiagnoseOptions,
+): Pick<Diagnosis, 'remedy' | 'declined'> {
+  for (const problem of problems) {
+    const trials = new Trials(story, before, problem, budget);
+    const remedy = search(trials, options);
+    if (remedy !== null) return { remedy, declined: null };
+    const other = trials.wasStoppedByExpectation
+      ? search(new Trials(story, before, problem, budget, 'ignored'), options)
+      : null;
+    if (other !== null)
+      return { remedy: null, declined: { ...other, against: lostExpectations(before, other.after) } };
+  }
+  return { remedy: null, declined: null };
+}
+
+function search(trials: Trials, { isQuick = false, hasBug = false }: DiagnoseOptions): Remedy | null {
+  const { problem, before } = trials;
+  const bySetting = () => settingRemedy(trials, isQuick ? 'first' : 'best');
+  const byAction = () => actionRemedy(trials);
+  const byRelease = () => (isQuick ? null : releaseRemedy(trials, { hasBug }));
+  const byServers = () =>
+    problem === 'outage' && before.withoutQuorumUs >= NOTICEABLE_US
+      ? (restartRemedy(trials) ?? serverRemedy(trials))
+      : null;
+  const lacksQuorum = 2 * before.withoutQuorumUs > before.outageUs;
+  // A restart ends a loop after a few events; each setting would run all of it.
+  const ways =
+    before.events > LOOP_EVENTS || problem === 'discarded'
+      ? [byAction, bySetting, byServers, byRelease]
+      : lacksQuorum
+        ? [byServers, bySetting, byRelease, byAction]
+        : [bySetting, byServers, byRelease, byAction];
+  // No setting makes a server look a name up again.
+  const isMoved = trials.story.steps.some((step) => 'newAddress' in step);
+  const usual = isMoved ? [byRelease, ...ways.filter((other) => other !== byRelease)] : ways;
+  // Another setting moves a bug to another moment. What helps is its fix, or an action that frees servers which it has left stuck.
+  const isStuck = before.violations.every(({ property }) => claimNamed(property)?.mood === 'eventually');
+  for (const way of hasBug ? [byRelease, ...(isStuck ? [byAction] : [])] : usual) {
+    const found = way();
+    if (found !== null) return { ...found, problem, price: priceOf(trials, found) };
+    if (trials.wasStoppedByExpectation && before.events > LOOP_EVENTS) break;
+  }
+  return null;
+}

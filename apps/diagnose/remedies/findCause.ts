@@ -1,0 +1,198 @@
+/** The cause of a problem: the faults and mistakes behind it, as lines of the narration. A retry is never a cause. */
+import { Trace } from '../../../sim/index.ts';
+import { asScenario, type PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
+import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
+import type { Line } from '../../../scenarios/run/narration/line.ts';
+import { beginNarration, narrate } from '../../../scenarios/run/narration/narrate.ts';
+import { partyOf } from '../../../scenarios/run/narration/processes.ts';
+import { beginRun } from '../../../scenarios/run/run.ts';
+import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
+import type { Party } from '../../../scenarios/text/narration/words.ts';
+import { concerns, type FaultSpan, faultSpans, isOfProcess } from './faultsInEffect.ts';
+import type { Measured } from './measure.ts';
+import { expiredIn, type Problem, problemsOf } from './problems.ts';
+
+/** The time of a problem. */
+export interface Window {
+  /** The one server that waited; null: all. */
+  readonly server: number | null;
+  /** Faults that were over by then have nothing to do with it. */
+  readonly sinceUs: number;
+  readonly fromUs: number;
+  readonly untilUs: number;
+}
+
+/** Of processes, and of all other faults: more would not fit on one screen. */
+const FAULTS_MAX = 2;
+/** An election begins with the loss of the leader: that is not why it takes long. */
+const BEGINNING_US = 1_000_000;
+/** Loops repeat their first turn. */
+const EVENTS_OF_WAIT_MAX = 30_000;
+
+const longestOf = (windows: readonly Window[]): Window | null =>
+  windows.toSorted((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))[0] ?? null;
+
+/** @returns The longest outage; for `late`, the longest wait of one server. */
+export const longestWait = ({ outages, lateServers, endedAtUs }: Measured, problem: Problem): Window | null =>
+  longestOf(
+    problem === 'late'
+      ? lateServers
+      : outages.map(({ fromUs, untilUs }) => ({
+          server: null,
+          sinceUs: fromUs,
+          fromUs,
+          untilUs: untilUs ?? endedAtUs,
+        })),
+  );
+
+function windowOf(run: Measured, problem: Problem): Window | null {
+  if (problem === 'outage' || problem === 'late') return longestWait(run, problem);
+  const [expired] = expiredIn(run);
+  if (problem === 'sessions' && expired !== undefined) {
+    const untilUs = expired.expiredUs ?? 0;
+    // The timeout, and the tick to which it is rounded.
+    const fromUs = untilUs - 1_500 * expired.grantedMs;
+    return { server: null, sinceUs: fromUs, fromUs, untilUs };
+  }
+  const [violation] = problem === 'discarded' ? [] : run.violations;
+  return violation === undefined
+    ? null
+    : { server: null, sinceUs: 0, fromUs: 0, untilUs: violation.atUs + 1 };
+}
+
+/**
+ * @param problem - By default the worst of the run.
+ * @returns The faults in their order, then a mistake that they do not explain, or the event that says why the wait was long.
+ */
+export function findCauses(
+  given: PlainStory,
+  measured: Measured,
+  problem: Problem = problemsOf(measured)[0] ?? 'outage',
+): readonly Line[] {
+  const story = asScenario(given);
+  const window = windowOf(measured, problem);
+  if (window === null) return [];
+  const resolved = resolveScenario(story);
+  const lines = narrationOf(resolved, window);
+  const clients =
+    problem === 'sessions' ? expiredIn(measured).map(({ client }) => partyOf(resolved, client)) : [];
+  const isWait = problem === 'outage' || problem === 'late';
+  const mistake = isWait ? mistakeIn(lines, window) : undefined;
+  const faults = faultsOf(faultSpans(lines), window, clients, measured).filter(
+    ({ id, node }) => id !== 'line.exited' || node !== mistake?.node,
+  );
+  const shown = [
+    ...faults.filter(isOfProcess).slice(-FAULTS_MAX),
+    ...faults.filter((line) => !isOfProcess(line)).slice(-FAULTS_MAX),
+  ].toSorted((a, b) => a.row - b.row);
+  const last = mistake ?? (isWait ? delayIn(lines, window) : undefined);
+  return last === undefined ? shown : [...shown, last];
+}
+
+/** @returns The one of `findCauses` that says most: a mistake, or else a fault that lasts, or else the last fault. */
+export const findCause = (story: PlainStory, measured: Measured): Line | null =>
+  mainCause(findCauses(story, measured));
+
+export function mainCause(causes: readonly Line[]): Line | null {
+  const faults = faultSpans(causes).map(({ line }) => line);
+  return (
+    causes.find(isMistake) ??
+    faults.findLast((line) => !isOfProcess(line)) ??
+    faults.at(-1) ??
+    causes.at(-1) ??
+    null
+  );
+}
+
+function narrationOf(resolved: ResolvedScenario, { fromUs, untilUs }: Window): readonly Line[] {
+  const run = beginRun(resolved, { isUnchecked: true });
+  const trace = new Trace();
+  run.world.trace = trace;
+  run.advance(Math.max(0, fromUs));
+  const eventsMax = fromUs === 0 ? Number.POSITIVE_INFINITY : run.world.eventCount + EVENTS_OF_WAIT_MAX;
+  while (run.world.eventCount < eventsMax && run.step(untilUs));
+  const narration = beginNarration(resolved);
+  const lines: Line[] = [];
+  for (const row of trace.rows()) {
+    const line = narrate(narration, row);
+    if (
+      line !== null &&
+      line.atUs < untilUs &&
+      (line.weight === 'key' || line.id === 'line.recovered' || isMistake(line))
+    )
+      lines.push(line);
+  }
+  return lines;
+}
+
+/** Of a single server's wait: its own faults, those of its links, and the end of a leader. Of clients, only those whose sessions expired. */
+function faultsOf(
+  spans: readonly FaultSpan[],
+  window: Window,
+  clients: readonly Party[],
+  { elections }: Measured,
+): readonly Line[] {
+  const { server, sinceUs } = window;
+  const isOfClient = ({ parties }: FaultSpan): boolean =>
+    parties?.some((party) => typeof party === 'object') ?? false;
+  const hitsLeader = (span: FaultSpan): boolean =>
+    concerns(span, elections.findLast(({ atUs }) => atUs <= span.line.atUs)?.leader ?? -1) &&
+    span.line.atUs >= sinceUs - BEGINNING_US;
+  const during = spans.filter(
+    (span) =>
+      span.untilUs >= sinceUs && (!isOfClient(span) || clients.some((client) => concerns(span, client))),
+  );
+  const ofClients = during.filter(isOfClient);
+  if (ofClients.length > 0) return ofClients.map(({ line }) => line);
+  const own = server === null ? during : during.filter((span) => concerns(span, server) || hitsLeader(span));
+  return own.map(({ line }) => line);
+}
+
+const MISTAKEN: readonly string[] = [
+  'epochTooLow',
+  'wrongAddress',
+  'nothingToCut',
+  'badState',
+  'zxidRolledOver',
+];
+
+const isMistake = (line: Line): boolean =>
+  line.id === 'line.bootRefused' ||
+  ((line.id === 'line.leaderLost' || line.id === 'line.steppedDown') &&
+    MISTAKEN.includes(line.params.reason));
+
+/** A server that has refused to start stays down; other mistakes count only during the wait. */
+function mistakeIn(lines: readonly Line[], { server, sinceUs }: Window): Line | undefined {
+  const own = lines.filter(({ node }) => server === null || node === server);
+  const isStillDown = ({ node, row }: Line): boolean =>
+    !own.some(
+      (line) => line.id === 'line.recovered' && line.node === node && line.row > row && line.atUs < sinceUs,
+    );
+  const refusal = own.findLast((line) => line.id === 'line.bootRefused' && isStillDown(line));
+  const during = own.filter((line) => line.atUs >= sinceUs && isMistake(line));
+  // A learner that meets a bad state once joins at its next try.
+  const isOnce =
+    during.length === 1 && during[0]?.id === 'line.leaderLost' && during[0].params.reason === 'badState';
+  return refusal ?? (isOnce ? undefined : during[0]);
+}
+
+/** @returns The longest wait for TCP, or else the first limit that ran out. */
+function delayIn(lines: readonly Line[], { server, sinceUs, fromUs, untilUs }: Window): Line | undefined {
+  const waits = lines.flatMap((line) => {
+    if (line.id !== 'line.awaitsRetransmission') return [];
+    const endUs = line.atUs + line.params.waitUs;
+    const isOwn = server === null || concerns({ parties: [line.params.from, line.params.to] }, server);
+    return isOwn && endUs > fromUs + BEGINNING_US && endUs <= untilUs ? [{ line, endUs }] : [];
+  });
+  const limits = lines.filter(
+    ({ id, node, atUs }) =>
+      (id === 'line.steppedDown' || id === 'line.leaderLost') &&
+      atUs > Math.max(sinceUs, fromUs) + BEGINNING_US &&
+      (server === null || node === server),
+  );
+  return (
+    waits.toSorted((a, b) => b.endUs - a.endUs)[0]?.line ??
+    limits.find(({ id }) => id === 'line.steppedDown') ??
+    limits[0]
+  );
+}

@@ -1,0 +1,144 @@
+/** Runs a story without a trace and measures what its clients saw: waits, lost sessions, lost writes. */
+import { counterOf, type EnsembleServer, quorumSystemOf } from '../../../model/index.ts';
+import { AssertionError, type ProcessId } from '../../../sim/index.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
+import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
+import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
+import { type Chronicle, chronicleOf, type ElectionEntry } from '../../../scenarios/run/chronicle.ts';
+import type { ExpectationResult } from '../../../scenarios/run/expectations/expectationResult.ts';
+import type { Outage, RivalLeaders } from '../../../scenarios/run/outages/outages.ts';
+import { beginRun } from '../../../scenarios/run/run.ts';
+import { factsOf, type RunResult } from '../../../scenarios/run/runResult.ts';
+import type { ZabRun } from '../../../scenarios/run/runWith.ts';
+import { type DiscardedSpan, discardedBy, type History } from '../disks/histories.ts';
+import { type LateServer, lateServersProperty, waitsOf } from './serviceRecord.ts';
+import { type SessionFate, sessionsOf, sessionsProperty } from './sessionRecord.ts';
+
+/** Waits shorter than this are part of every election. */
+export const NOTICEABLE_US = 3_000_000;
+
+export interface Measured {
+  readonly outages: readonly Outage[];
+  readonly rivalLeaders: readonly RivalLeaders[];
+  /** Those of `waits` that are noticeable. */
+  readonly lateServers: readonly LateServer[];
+  readonly waits: readonly LateServer[];
+  readonly endedAtUs: number;
+  readonly events: number;
+  /** Time in outages. */
+  readonly outageUs: number;
+  /** The part of it in which no quorum of servers ran and was connected. */
+  readonly withoutQuorumUs: number;
+  /** The rest of it, and the time in which late servers did not serve. */
+  readonly avoidableUs: number;
+  readonly elections: readonly ElectionEntry[];
+  /** In the order in which they were violated. */
+  readonly violations: readonly { readonly property: string; readonly atUs: number }[];
+  readonly properties: RunResult['properties'];
+  readonly expectations: readonly ExpectationResult[];
+  readonly sessions: readonly SessionFate[];
+  readonly writes: Chronicle['writes'];
+  /** Transactions from before the story that may have been answered, and that its first leader lacks. */
+  readonly discarded: readonly DiscardedSpan[];
+}
+
+/** Events that may still be executed: the alternatives of a long run would take minutes. */
+export interface Budget {
+  events: number;
+}
+
+const EVENTS_BETWEEN_LOOKS = 1_000;
+
+const sum = (times: readonly number[]): number => times.reduce((total, us) => total + us, 0);
+
+/** @param servers - By default all. */
+export const waitedUs = (waits: readonly LateServer[], servers?: readonly ProcessId[]): number =>
+  sum(
+    waits
+      .filter(({ server }) => servers?.includes(server) ?? true)
+      .map(({ fromUs, untilUs }) => untilUs - fromUs),
+  );
+
+export const lastedUs = (spans: readonly Pick<Outage, 'fromUs' | 'untilUs'>[], endedAtUs: number): number =>
+  sum(spans.map(({ fromUs, untilUs }) => (untilUs ?? endedAtUs) - fromUs));
+
+/** A first election that is shorter than this is not printed as an outage. */
+export const FIRST_ELECTION_US = 1_000_000;
+
+/** @returns The time in the outages that are printed. */
+export const shownOutageUs = ({ outages, endedAtUs }: Pick<Measured, 'outages' | 'endedAtUs'>): number =>
+  lastedUs(
+    outages.filter(
+      (one) => one.cause.kind !== 'firstElection' || lastedUs([one], endedAtUs) >= FIRST_ELECTION_US,
+    ),
+    endedAtUs,
+  );
+
+/** @returns Null if the story is invalid, or needs more events than the budget has. */
+export function measure(story: Scenario, budget: Budget): Measured | null {
+  if (budget.events <= 0) return null;
+  try {
+    const resolved = resolveScenario(story);
+    const run = beginRun(resolved, { properties: [lateServersProperty, sessionsProperty] });
+    return runsWithin(run, resolved.run.untilUs, budget) ? measured(resolved, run) : null;
+  } catch (error) {
+    if (error instanceof ScenarioError || error instanceof AssertionError) return null;
+    throw error;
+  }
+}
+
+function runsWithin(run: ZabRun, untilUs: number, budget: Budget): boolean {
+  let isWithin = true;
+  for (let events = 1; isWithin && run.step(untilUs); events++)
+    if (events % EVENTS_BETWEEN_LOOKS === 0) isWithin = run.world.eventCount <= budget.events;
+  isWithin &&= run.world.eventCount <= budget.events;
+  budget.events = isWithin ? budget.events - run.world.eventCount : 0;
+  if (isWithin) run.advance(untilUs);
+  return isWithin;
+}
+
+function measured(resolved: ResolvedScenario, run: ZabRun): Measured {
+  const { outages, rivalLeaders, endedAtUs, events, elections, expectations, properties } = factsOf(
+    resolved,
+    run,
+  );
+  const waits = waitsOf(run);
+  const lateServers = waits.filter(({ fromUs, untilUs }) => untilUs - fromUs > NOTICEABLE_US);
+  const outageUs = lastedUs(outages, endedAtUs);
+  const withoutQuorumUs = sum(outages.map((outage) => outage.withoutQuorumUs));
+  const violations = properties.flatMap(({ name, mood, held, found }) =>
+    mood === 'sometimes' || held ? [] : [{ property: name, atUs: found?.atUs ?? endedAtUs }],
+  );
+  return {
+    outages,
+    rivalLeaders,
+    lateServers,
+    waits,
+    endedAtUs,
+    events,
+    outageUs,
+    withoutQuorumUs,
+    avoidableUs: outageUs - withoutQuorumUs + waitedUs(lateServers),
+    elections,
+    violations: violations.toSorted((a, b) => a.atUs - b.atUs),
+    properties,
+    expectations,
+    sessions: sessionsOf(run),
+    writes: chronicleOf(run).writes,
+    discarded: discardedIn(resolved.run.ensemble.servers, elections[0]?.leader),
+  };
+}
+
+function discardedIn(
+  servers: readonly EnsembleServer[],
+  firstLeader: ProcessId | undefined,
+): readonly DiscardedSpan[] {
+  const histories = servers.map(({ id, disk: { zxid = 0, log } = {} }): History => {
+    const spans = log ?? (zxid > 0 ? [{ from: zxid - Math.max(0, counterOf(zxid) - 1), to: zxid }] : []);
+    return { id, base: (spans[0]?.from ?? 1) - 1, spans, isUnknown: spans.length === 0 };
+  });
+  const leader = histories.find(({ id }) => id === firstLeader);
+  if (leader === undefined) return [];
+  return discardedBy(leader, histories, quorumSystemOf(servers)).filter(({ mayBeAnswered }) => mayBeAnswered);
+}

@@ -1,0 +1,62 @@
+/** An old release may be the reason for a problem: finds the first later one in which the same story goes well. */
+import { DEFAULT_RELEASE, fixesAfter, type Release, releaseMeant, releases } from '../../../model/index.ts';
+import { isSameLine, nextFixing } from '../../../model/bugs/affected.ts';
+import { releaseAsked } from '../../../model/nearestRelease.ts';
+import { isSpared, knownBugBehind } from '../../../scenarios/run/knownBug.ts';
+import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
+import { type Change, changed, type Tried, type Trials } from './trials.ts';
+
+interface ReleaseChange extends Change {
+  readonly kind: 'release';
+  readonly release: Release;
+  readonly better: Release;
+  /** The release that the story names, if the model runs another one for it. */
+  readonly own?: string;
+  /** The first release of that line with the fix, if `better` stands for it because it is not modelled. */
+  readonly nearest?: string;
+}
+
+export type ReleaseRemedy = Tried<ReleaseChange>;
+
+/** @param hasBug - A bug is behind a violation of the run, so only its fix counts, whatever the problem. */
+export function releaseRemedy(trials: Trials, { hasBug = false } = {}): ReleaseRemedy | null {
+  const { story, problem, before } = trials;
+  const release = releaseMeant(story.ensemble.release);
+  // A story about an upgrade has releases of its own.
+  if (
+    release === DEFAULT_RELEASE ||
+    story.steps.some((step) => 'release' in step && step.release !== undefined)
+  )
+    return null;
+  const changeTo = (better: Release): ReleaseChange | null => {
+    const change = changed(story, ['--set', `release=${better}`]);
+    return change && { ...change, kind: 'release', release, better };
+  };
+  const [violation] = hasBug || problem === 'violation' || problem === 'safety' ? before.violations : [];
+  if (violation !== undefined) {
+    // A release before the fix may hide the bug by chance.
+    const bug = knownBugBehind(resolveScenario(story), violation.property);
+    if (bug === null || bug.fixedIn === null || isSpared(story.ensemble.release, bug)) return null;
+    const remedy = trials.first([bug.fixedIn, DEFAULT_RELEASE].map(changeTo));
+    const own = releaseAsked(story.ensemble.release);
+    const nearest = remedy?.better === bug.fixedIn ? nextFixing(bug.names, own) : null;
+    const isNearer = nearest !== null && nearest !== bug.fixedIn && isSameLine(nearest, own);
+    return remedy && { ...remedy, ...(own !== release && { own }), ...(isNearer && { nearest }) };
+  }
+  const newest = trials.first([changeTo(DEFAULT_RELEASE)]);
+  if (newest === null) return null;
+  return (
+    trials.first(
+      releases
+        .slice(releases.indexOf(release) + 1)
+        .filter(isUnlikeTheOneBefore)
+        .map(changeTo),
+    ) ?? newest
+  );
+}
+
+/** Many releases behave the same. */
+const isUnlikeTheOneBefore = (release: Release): boolean => {
+  const before = releases[releases.indexOf(release) - 1];
+  return before === undefined || fixesAfter(before).join() !== fixesAfter(release).join();
+};

@@ -1,0 +1,121 @@
+/** The result of a diagnosis as messages. */
+import { type EnsembleConfig, zxidAsPair } from '../../../model/index.ts';
+import { fileKeyOf, fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
+import { clientLabel } from '../../../scenarios/run/narration/processes.ts';
+import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
+import type { Message } from '../../../scenarios/text/message.ts';
+import type { Effect } from '../../../scenarios/text/remedies.ts';
+import { lengthOf } from '../disks/histories.ts';
+import type { Diagnosis, Remedy } from './diagnose.ts';
+import { type Measured, shownOutageUs, waitedUs } from './measure.ts';
+import { lateIn, losesData } from './problems.ts';
+import { COUNTS_TICKS, type SettingValue } from './settingTrials.ts';
+
+type Ticking = Pick<EnsembleConfig, 'tickTime'>;
+
+export function remedyText(diagnosis: Diagnosis | null, ensemble: Ticking): Message {
+  if (diagnosis === null) return { id: 'remedy.tooLong', params: {} };
+  const { remedy, before, problems, isComplete } = diagnosis;
+  const [problem] = problems;
+  if (problem === undefined) return { id: 'remedy.notNeeded', params: {} };
+  if (remedy !== null) return changeText(before, remedy, ensemble);
+  const isQuorumMissing = problem === 'outage' && 2 * before.withoutQuorumUs > before.outageUs;
+  return { id: 'remedy.none', params: { isQuorumMissing, isComplete } };
+}
+
+export function changeText(before: Measured, remedy: Remedy, { tickTime }: Ticking): Message {
+  const effect = effectOf(before, remedy);
+  switch (remedy.kind) {
+    case 'setting': {
+      const { key, value, better } = remedy;
+      const written = (one: SettingValue): number | string =>
+        typeof one === 'number' ? one : fileValueOf(key, one);
+      if (key === 'forceSync' || key === 'dbAutocreate')
+        return {
+          id: 'remedy.safety',
+          params: { key: fileKeyOf(key) ?? key, better: fileValueOf(key, better) },
+        };
+      const msOf = (ticks: SettingValue): number | null =>
+        COUNTS_TICKS.includes(key) ? Number(ticks) * tickTime : null;
+      const values = {
+        value: written(value),
+        better: written(better),
+        valueMs: msOf(value),
+        betterMs: msOf(better),
+      };
+      return { id: 'remedy.setting', params: { key: fileKeyOf(key) ?? key, ...values, ...effect } };
+    }
+    case 'restarts':
+      return {
+        id: 'remedy.restarts',
+        params: { everyUs: remedy.everyUs, betterUs: remedy.betterUs, ...effect },
+      };
+    case 'release': {
+      const { own: release = remedy.release, better, nearest } = remedy;
+      return nearest === undefined
+        ? { id: 'remedy.release', params: { release, better, ...effect } }
+        : { id: 'remedy.nearestRelease', params: { release, better, nearest, ...effect } };
+    }
+    case 'server':
+      if (remedy.wasAlone) return { id: 'remedy.threeServers', params: effect };
+      return { id: 'remedy.server', params: { server: remedy.server, group: remedy.group, ...effect } };
+    case 'action':
+      return { id: 'remedy.action', params: { action: remedy.action, ...effect } };
+  }
+}
+
+function effectOf(before: Measured, { after, problem }: Remedy): Effect {
+  if (problem === 'late') {
+    const late = lateIn(before);
+    return { beforeUs: waitedUs(before.waits, late), afterUs: waitedUs(after.waits, late), late };
+  }
+  const times = { beforeUs: shownOutageUs(before), afterUs: shownOutageUs(after), late: [] };
+  if (problem === 'outage') return times;
+  if (problem === 'safety') return { ...times, keeps: losesData(before) ? 'data' : 'oneLeader' };
+  return {
+    ...times,
+    keeps: ({ discarded: 'data', sessions: 'sessions', violation: 'properties' } as const)[problem],
+  };
+}
+
+/** @returns A sentence for each session that has expired or got another timeout than it asked for. */
+export const sessionTexts = (resolved: ResolvedScenario, { sessions }: Measured): readonly Message[] =>
+  sessions
+    .filter(({ askedMs, grantedMs, expiredUs }) => expiredUs !== null || askedMs > grantedMs)
+    .map(({ client, askedMs, grantedMs, expiredUs }) => ({
+      id: 'found.session',
+      params: { client: clientLabel(resolved, client), askedMs, grantedMs, expiredUs },
+    }));
+
+/** @returns What the first leader lacked of the disks with which the story began. */
+export function discardedTexts({ discarded, elections }: Measured): readonly Message[] {
+  const [first, last] = [discarded[0], discarded.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  const params = {
+    count: lengthOf(discarded),
+    from: zxidAsPair(first.from),
+    to: zxidAsPair(last.to),
+    holders: last.holders,
+    leader: elections[0]?.leader ?? 0,
+  };
+  return [{ id: 'found.discarded', params }];
+}
+
+/** @returns Mistakes of the story that no line of its narration shows. */
+export function mistakeTexts({ run }: ResolvedScenario, { problems, before }: Diagnosis): readonly Message[] {
+  const { servers, variants } = run.ensemble;
+  const lists = new Map<string, number[]>();
+  for (const { id, zooCfg } of servers) {
+    const listed = (zooCfg?.servers ?? servers).map((member) => member.id).join();
+    lists.set(listed, [...(lists.get(listed) ?? []), id]);
+  }
+  const groups = [...lists].map(([listed, readers]) => ({ readers, listed: listed.split(',').map(Number) }));
+  const empty = servers.filter(({ disk }) => (disk?.zxid ?? 0) <= 0).map(({ id }) => id);
+  const late = before.discarded.at(-1)?.holders ?? [];
+  const found: readonly (readonly [boolean, Message])[] = [
+    [groups.length > 1, { id: 'found.lists', params: { groups } }],
+    [before.discarded.length > 0, { id: 'found.startOrder', params: { empty, late } }],
+    [variants.length > 0 && before.violations.length > 0, { id: 'found.variants', params: { variants } }],
+  ];
+  return problems.length === 0 ? [] : found.flatMap(([isThere, message]) => (isThere ? [message] : []));
+}

@@ -1,0 +1,75 @@
+/**
+ * When servers could not take a client's write although others could. A server that cannot reach its leader does not serve, whether or not it
+ * has noticed, so no setting can shorten this time by noticing later.
+ */
+import type { ZabProcess } from '../../../model/index.ts';
+import { type ProcessId, type Property, property, type SeenObservation } from '../../../sim/index.ts';
+import { mayChangeService, SERVICE_WATCHES, servingServers } from '../../../scenarios/run/outages/outages.ts';
+import type { ZabRun } from '../../../scenarios/run/runWith.ts';
+
+/** A server that ran, or had ended itself, and did not serve while others did. */
+export interface LateServer {
+  readonly server: ProcessId;
+  readonly fromUs: number;
+  readonly untilUs: number;
+  /** Since when it had not served: earlier than `fromUs` if an outage of all servers came first. */
+  readonly sinceUs: number;
+}
+
+interface Wait {
+  readonly server: ProcessId;
+  readonly sinceUs: number;
+  /** Null during an outage. */
+  readonly fromUs: number | null;
+}
+
+/** Fields are assigned; what they hold is replaced. */
+interface Watch {
+  /** Servers that should serve: they have started up or refused to, and no fault has stopped them. */
+  due: readonly ProcessId[];
+  waits: readonly Wait[];
+  late: readonly LateServer[];
+}
+
+const NAME = 'late servers';
+
+const begin = (): Watch => ({ due: [], waits: [], late: [] });
+
+export const lateServersProperty: Property<ZabProcess> = property<Watch, ZabProcess>({
+  name: NAME,
+  mood: 'sometimes',
+  watches: [...SERVICE_WATCHES, 'bootRefused', 'learnerActive'],
+  init: begin,
+  copy: (watch) => ({ ...watch }),
+  observe(watch, seen, states) {
+    if (!mayChangeService(seen)) return null;
+    noteLife(watch, seen);
+    const serving = servingServers(states);
+    const waiting = watch.due.filter((id) => !serving.includes(id) && !states.isPaused(id));
+    const isServed = serving.length > 0;
+    const ended = watch.waits.filter(({ server }) => !isServed || !waiting.includes(server));
+    if (ended.length > 0) watch.late = [...watch.late, ...lateUntil(ended, seen.atUs)];
+    watch.waits = waiting.map((server) => {
+      const { sinceUs = seen.atUs, fromUs = null } = watch.waits.find((wait) => wait.server === server) ?? {};
+      return { server, sinceUs, fromUs: isServed ? (fromUs ?? seen.atUs) : null };
+    });
+    return null;
+  },
+});
+
+function noteLife(watch: Watch, { kind, process }: SeenObservation): void {
+  const others = (ids: readonly ProcessId[]): readonly ProcessId[] => ids.filter((id) => id !== process);
+  if (kind === 'bootRefused' || kind === 'roundStart') watch.due = [...others(watch.due), process];
+  if (kind === 'kill' || kind === 'powerOff') watch.due = others(watch.due);
+}
+
+const lateUntil = (waits: readonly Wait[], untilUs: number): readonly LateServer[] =>
+  waits.flatMap(({ server, sinceUs, fromUs }) =>
+    fromUs === null || fromUs === untilUs ? [] : [{ server, fromUs, untilUs, sinceUs }],
+  );
+
+/** @returns All waits, however short, of a run begun with `lateServersProperty`. */
+export function waitsOf(run: ZabRun): readonly LateServer[] {
+  const watch = (run.ghostOf(NAME) as Readonly<Watch> | undefined) ?? begin();
+  return [...watch.late, ...lateUntil(watch.waits, run.world.nowUs)];
+}

@@ -1,0 +1,58 @@
+/** A failure of a user's story in one sentence: what goes wrong, if which faults happen between which of its steps. */
+import { LEADERLESS } from '../../scenarios/run/failure.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { isRequest, isService } from '../../scenarios/story/resolve/clients.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { micros } from '../../scenarios/story/syntax/latencyText.ts';
+import type { AddedCause } from '../../scenarios/text/answer.ts';
+import type { Message } from '../../scenarios/text/message.ts';
+import { knownUs, withoutThens } from '../shrink/moments.ts';
+import { observeRun } from '../shrink/observedRun.ts';
+import { lastingMsOf } from './ownFaults.ts';
+import { actionIn, verbOf } from '../shrink/parts.ts';
+
+/** @param story - The steps of `own` without its expectations, then those that were added. */
+export function answerFor(own: Scenario, story: Scenario, property: string): Message {
+  const numbers = own.steps.flatMap((step, index) => ('expect' in step ? [] : [index + 1]));
+  const { steps } = withoutThens(story);
+  // It continues after the violation, so that later steps have their times, too.
+  const happened = observeRun(story, '', micros(story.until ?? '0s'), { isUnchecked: true }).steps;
+  const timeOf = (step: AuthoredStep, index: number): number | null =>
+    knownUs(step) ?? happened[index]?.[0]?.atUs ?? null;
+  const marks = numbers
+    .flatMap((number, index) => {
+      const step = steps[index] as AuthoredStep;
+      const us = 'every' in step ? null : timeOf(step, index);
+      return us === null ? [] : [{ number, us }];
+    })
+    .toSorted((a, b) => a.us - b.us);
+  const added = steps.map((step, index) => ({ step, us: timeOf(step, index) ?? 0 })).slice(numbers.length);
+  const causes = added
+    .filter(({ step }) => !isRequest(step) && !isService(step))
+    .toSorted((a, b) => a.us - b.us)
+    .map(({ step, us }): AddedCause => {
+      const after = marks.findLast((mark) => mark.us <= us)?.number ?? null;
+      // The fault lies between the two steps from its beginning to its end.
+      return {
+        ...whatOf(step),
+        after,
+        before: marks.find((mark) => mark.us > us + lastingMsOf(step) * 1_000)?.number ?? null,
+      };
+    });
+  // Both say that no leader comes.
+  const said = property === LEADERLESS ? 'a leader is established' : property;
+  const isAsWritten = added.length > 0 && playStory(resolveScenario(own), { property }).failure !== null;
+  const params = isAsWritten
+    ? { causes: [], hasRequests: false, hasMore: true }
+    : { causes, hasRequests: added.length > causes.length };
+  return { id: 'answer.if', params: { property: said, ...params } };
+}
+
+function whatOf(step: AuthoredStep): Pick<AddedCause, 'verb' | 'servers'> {
+  const verb = verbOf(step);
+  const named =
+    'partition' in step ? step.partition.toSorted((a, b) => a.length - b.length)[0] : actionIn(step)[verb];
+  return { verb, servers: [named].flat().map(String) };
+}

@@ -1,0 +1,145 @@
+/**
+ * Faults for a story or a program of the user: those that ZooKeeper is meant to survive. Each ends by itself, and none starts or stops a
+ * server against the story, so a failure is one of the user's procedure.
+ */
+import type { ProcessId } from '../../sim/index.ts';
+import type { RandomChoices } from '../../scenarios/run/randomChoices.ts';
+import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
+import { type Drawable, drawables, drawFault } from '../drawFault.ts';
+import { ms } from '../fuzz/disturbances/context.ts';
+import { drawWindow } from '../fuzz/disturbances/windows.ts';
+import { familyOf, type OwnFault } from './ownFaults.ts';
+import { ordinal } from '../../scenarios/text/format.ts';
+
+/** What the given steps do, as far as added faults depend on it. */
+export interface Timeline {
+  readonly ids: readonly ProcessId[];
+  /** The sets of voters that servers know. */
+  readonly memberships: readonly (readonly ProcessId[])[];
+  /** When servers start and stop, in order. */
+  readonly ups: readonly { readonly server: ProcessId; readonly atMs: number; readonly isUp: boolean }[];
+  readonly ownFaults?: readonly OwnFault[];
+  /** When steps happen, in order. */
+  readonly stepsMs: readonly number[];
+  /** Faults begin before this time. */
+  readonly endMs: number;
+  /** Faults last about as long as one of these. */
+  readonly timeoutsMs: readonly number[];
+}
+
+export interface AddedFault {
+  readonly steps: readonly AuthoredStep[];
+  /** For a fault that follows an event, these are a guess. */
+  readonly atMs: number;
+  readonly untilMs: number;
+}
+
+/** A server may need minutes to notice `forget` and `newAddress`. `majoritiesRing` stands for both rings. */
+const all = drawables(
+  {
+    partition: 4,
+    cut: 1,
+    bridge: 1,
+    majoritiesRing: 1,
+    reset: 1,
+    flap: 1,
+    delay: 1,
+    dropPackets: 1,
+    hold: 1,
+    powerOff: 2,
+    kill: 1,
+    pause: 1,
+    restart: 1,
+    clock: 1,
+    slowDisk: 1,
+    failDisk: 1,
+    fillDisk: 1,
+    ring: 0,
+    forget: 0,
+    newAddress: 0,
+  },
+  'servers',
+);
+
+/** @returns One to six faults, of one to three kinds. */
+export function drawAddedFaults(timeline: Timeline, choices: RandomChoices): readonly AddedFault[] {
+  const kinds = choices.shuffled(possibleIn(timeline)).slice(0, choices.between(1, 3));
+  return Array.from({ length: choices.between(1, 6) }, (_, number) =>
+    drawAdded(timeline, choices.pick(kinds), { number }, choices),
+  ).flat();
+}
+
+/** @param aim - The server that it hits, if that runs long enough. @returns A fault at this time; none if the story forbids the one that was drawn. */
+export const drawAddedAt = (
+  timeline: Timeline,
+  given: { readonly atMs: number; readonly aim: ProcessId | null },
+  choices: RandomChoices,
+): readonly AuthoredStep[] => {
+  // The name of a held message depends on the steps before it.
+  const draw = choices.pick(possibleIn(timeline).filter(({ verb }) => verb !== 'hold'));
+  return drawAdded(timeline, draw, { number: 0, ...given }, choices).flatMap(({ steps }) => steps);
+};
+
+const possibleIn = ({ ids }: Timeline): readonly Drawable[] =>
+  all.filter(({ isOfLinks }) => !isOfLinks || ids.length > 1);
+
+function drawAdded(
+  timeline: Timeline,
+  draw: Drawable,
+  given: { readonly number: number; readonly atMs?: number; readonly aim?: ProcessId | null },
+  choices: RandomChoices,
+): readonly AddedFault[] {
+  const lastingMs = Math.min(drawLastingMs(timeline, choices), draw.msMax ?? Infinity);
+  const { number, aim, atMs = drawTimeMs(timeline, lastingMs, choices) } = given;
+  const untilMs = atMs + lastingMs + 1;
+  const running = timeline.ids.filter((id) => isUpThroughout(timeline, id, atMs, untilMs));
+  if (running.length === 0 && !draw.isOfLinks) return [];
+  const up = running.some((id) => id === aim) ? running.filter((id) => id === aim) : running;
+  const lasting = () => ({ for: ms(lastingMs) });
+  const [fault, last] = drawFault(draw, { ...timeline, choices, up, lasting, number });
+  const families = [fault, last ?? fault].map((action) => familyOf({ at: '0s', ...action }));
+  const related = (timeline.ownFaults ?? []).filter(({ family }) => families.includes(family));
+  if (related.some(({ fromMs, toMs }) => fromMs <= untilMs && toMs >= atMs)) return [];
+  // The time of an event is not known, so neither is which servers run then.
+  const isAlwaysUp = timeline.ups.every(({ atMs: changeMs }) => changeMs === 0) && up.length > 0;
+  const mayFollowEvent =
+    given.atMs === undefined && last === undefined && related.length === 0 && (isAlwaysUp || draw.isOfLinks);
+  const moment = mayFollowEvent && choices.chance(25) ? drawEvent(choices) : { at: ms(atMs) };
+  const steps = [{ ...moment, ...fault }, ...(last === undefined ? [] : [{ at: ms(untilMs), ...last }])];
+  return [{ steps, atMs, untilMs }];
+}
+
+function drawLastingMs({ timeoutsMs }: Timeline, choices: RandomChoices): number {
+  const timeoutMs = choices.pick(timeoutsMs);
+  const percent = choices.between(
+    ...choices.pick<[number, number]>([
+      [0, 2],
+      [2, 90],
+      [90, 130],
+      [130, 300],
+    ]),
+  );
+  return 1 + Math.floor((timeoutMs * percent) / 100);
+}
+
+/** Between two steps, or across one. */
+function drawTimeMs({ stepsMs, endMs }: Timeline, lastingMs: number, choices: RandomChoices): number {
+  const index = choices.below(stepsMs.length);
+  const fromMs = Math.min(stepsMs[index] ?? 0, endMs - 1);
+  if (fromMs > 0 && choices.chance(35)) return Math.max(1, fromMs - choices.below(lastingMs));
+  return fromMs + 1 + choices.below(Math.max(1, Math.min(stepsMs[index + 1] ?? endMs, endMs) - fromMs - 1));
+}
+
+function drawEvent(choices: RandomChoices): { readonly after: string; readonly wait: string } {
+  const { event, nth } = drawWindow(choices);
+  return {
+    after: `${nth === 1 ? '' : `${ordinal(nth)} `}${event}`,
+    wait: choices.pick(['0s', '0s', '1ms', '20ms']),
+  };
+}
+
+function isUpThroughout({ ups }: Timeline, id: ProcessId, fromMs: number, toMs: number): boolean {
+  const own = ups.filter(({ server }) => server === id);
+  const isUp = own.findLast(({ atMs }) => atMs < fromMs)?.isUp === true;
+  return isUp && own.every((one) => one.isUp || one.atMs < fromMs || one.atMs > toMs);
+}

@@ -1,0 +1,36 @@
+import type { ZabProcess } from '../../model/index.ts';
+import type { Property } from '../../sim/index.ts';
+import { remarkText } from '../../scenarios/run/account/remarkText.ts';
+import type { Failure } from '../../scenarios/run/failure.ts';
+import { areProperties, checkOptions } from '../../scenarios/run/options.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import type { PlainStory } from '../../scenarios/story/authored/plainStory.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
+import { hasExpectations } from '../subjects/expectations.ts';
+import { judgeAlone, requireVerdict } from './judgeAlone.ts';
+
+/**
+ * Returns the first thing that goes wrong in a story: a violated property, also one that it lists in `breaks`; an expectation that is not met; or
+ * an ensemble that stays without a leader.
+ *
+ * @param options - `properties`: checked besides the built-in ones.
+ * @returns Null if the story passes.
+ * @throws ScenarioError if the story is wrong. Error if there is no verdict; fast-check then draws another story, unless a request
+ *   is refused without a fault.
+ */
+export function breachOf(
+  story: PlainStory,
+  options: { readonly properties?: readonly Property<ZabProcess>[] } = {},
+): Failure | null {
+  checkOptions('breachOf', options, { properties: areProperties });
+  const checked = checkScenario(story);
+  const { properties = [] } = options;
+  const first = hasExpectations(checked)
+    ? playStory(resolveScenario(checked), { parts: { properties } }).failure
+    : null;
+  if (first !== null) return first;
+  const judged = judgeAlone(checked, properties);
+  requireVerdict(judged, (missed) => `no verdict: ${missed.map((one) => remarkText(one, 'en')).join('; ')}`);
+  return judged.failure;
+}

@@ -1,0 +1,78 @@
+/** A capsule as a readable file: one line for each decision and each fault, keys always in the same order. */
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { type Capsule, castOfRun } from './capsule.ts';
+import { lineOf } from './lines.ts';
+
+/** Maximum line length, if the content can be wrapped. */
+const WIDTH = 120;
+
+/** @returns The text of a `.zsim` file; `readCapsule` reads it back. */
+export function writeCapsule(capsule: Capsule): string {
+  const document = documentOf(capsule);
+  const entries = Object.entries(document).map(
+    ([key, value]) => `  ${JSON.stringify(key)}: ${jsonText(value, '  ')}`,
+  );
+  return `{\n${entries.join(',\n')}\n}\n`;
+}
+
+/** @returns The capsule as plain data, for a file or a link. */
+export function documentOf(capsule: Capsule): Readonly<Record<string, unknown>> {
+  const { zablab, failure, digest, events, seed, story, run, leaves, faults, decisions } = capsule;
+  const cast = castOfRun(run);
+  return {
+    capsule: capsule.capsule,
+    zablab,
+    failure: {
+      property: failure.property,
+      ...(failure.own === true ? { own: true } : {}),
+      event: failure.event,
+      atUs: failure.atUs,
+      message: failure.message,
+      ...(failure.finding === undefined ? {} : { finding: failure.finding }),
+    },
+    digest,
+    events,
+    seed,
+    story: storyOf(story),
+    run,
+    leaves,
+    faults: faults.map(({ step, kind, atUs, after, behind, behindUs }) => ({
+      step,
+      kind,
+      atUs,
+      after,
+      behind,
+      behindUs,
+    })),
+    decisions: decisions.map((decision) => lineOf(decision, cast)),
+  };
+}
+
+/** A capsule without `bugs` has them fixed, so that files written before there was a choice stay as they are. */
+function storyOf(story: Scenario): Scenario {
+  const { bugs, ...others } = story;
+  return bugs === 'fixed' ? others : story;
+}
+
+/** JSON, on one line if it is short enough. Entries of a list have a line each. */
+function jsonText(value: unknown, indent: string): string {
+  const flat = JSON.stringify(value);
+  if (typeof value !== 'object' || value === null) return flat;
+  const inner = `${indent}  `;
+  if (Array.isArray(value)) {
+    if (value.length === 0 || (flat.length + indent.length <= WIDTH && !isList(value))) return flat;
+    return `[\n${value.map((item) => inner + jsonText(item, inner)).join(',\n')}\n${indent}]`;
+  }
+  if (flat.length + indent.length <= WIDTH) return flat;
+  const entries = Object.entries(value)
+    .filter(([, entry]) => entry !== undefined)
+    .map(([key, entry]) => `${inner}${JSON.stringify(key)}: ${jsonText(entry, inner)}`);
+  return `{\n${entries.join(',\n')}\n${indent}}`;
+}
+
+/** Lists of texts or objects: hashes, decisions, steps. */
+const isList = (value: readonly unknown[]): boolean =>
+  value.length > 1 &&
+  value.every(
+    (item) => typeof item === 'string' || (typeof item === 'object' && item !== null && !Array.isArray(item)),
+  );

@@ -1,0 +1,52 @@
+/** The words of the view of damage: English. */
+import { list } from '../../scenarios/text/format.ts';
+import type { NeededSetting } from './neededSettings.ts';
+
+/** The bug behind a violation. */
+export interface BugBehind {
+  readonly names: readonly string[];
+  /** In which it ran. */
+  readonly release: string;
+  /** `switchedOn`: the story puts it back. `open`: no release has a fix. `release`: a modelled one with the fix. */
+  readonly fix: { readonly release: string } | 'switchedOn' | 'open';
+}
+
+export const damageInEnglish = {
+  logs: 'Logs',
+  trees: 'Znodes',
+  values: 'At the violation',
+  violated: (time: string, claim: string) => `Violated at ${time}: ${claim}`,
+  epoch: (epoch: number) => `, epoch ${epoch}`,
+  server: (id: number) => `Server ${id}`,
+  roles: {
+    down: 'down',
+    looking: 'no leader',
+    elected: 'elected',
+    leading: 'leader',
+    following: 'follower',
+    observing: 'observer',
+    standalone: 'standalone',
+  },
+  standings: { applied: '', logged: 'in the log only', removed: 'removed', missing: 'missing', read: '' },
+  noChange: 'no change',
+  sessions: { opened: 'session opened', closed: 'session closed' },
+  createSession: 'the opening of a session',
+  closeSession: 'the end of a session',
+  marked: 'marked',
+  story: (needs: readonly string[]) =>
+    `The story${needs.length === 0 ? '' : `, which needs ${list(needs, 'en')}`}`,
+  bugActs: 'Here the bug acts.',
+  bugActsInLoop: 'Here the bug acts, in a late turn of the loop.',
+  withFix: (text: string) => `With the fix: ${text}`,
+  notWithFix: (text: string) => `With the fix this does not happen: ${text}`,
+  usual: ({ name, value, usual, isTiming }: NeededSetting) =>
+    `${name} = ${value} (default: ${usual})${isTiming ? ', for which its steps are timed' : ''}`,
+  empty: 'All logs are empty.',
+  bug: (p: {
+    names: readonly string[];
+    release: string;
+    isSwitchedOn: boolean;
+    fix: string | null;
+  }): string =>
+    `${list(p.names, 'en')}, ${p.isSwitchedOn ? 'switched on in the model of' : 'in'} ZooKeeper ${p.release}${p.fix === null ? '' : `; ${p.fix}`}`,
+};

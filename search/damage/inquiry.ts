@@ -1,0 +1,165 @@
+/** All that a report says of one failure: its harms, the bug behind them, the settings that it needs, and its causes. */
+import { staysLeaderless } from '../../scenarios/run/account/leaderless.ts';
+import { accountInEnglish } from '../../scenarios/text/account.ts';
+import { accountInChinese } from '../../scenarios/text/zh-CN/account.ts';
+import { ASSERTION, type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { type HarmName, type HarmSeen, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
+import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
+import { isBehind, knownBugBehind } from '../../scenarios/run/knownBug.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import type { KnownBug } from '../../scenarios/run/runResult.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import type { ResolvedScenario, RunDescription } from '../../scenarios/story/resolve/resolved.ts';
+import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
+import type { LocalText } from '../../scenarios/text/language.ts';
+import { inEachLanguage } from '../../scenarios/text/translated.ts';
+import { bugEventOf } from '../explain/bugEvent.ts';
+import { type Explanation, explainUpTo } from '../explain/explain.ts';
+import { type Damage, damageOf } from './damage.ts';
+import { harmsInEnglish } from './harmWords.ts';
+import { EVENTS_MAX, type Mistake, mistakeBehind, withoutMistake } from './mistake.ts';
+import { type NeededSetting, neededSettings } from './neededSettings.ts';
+import { harmsInChinese } from './zh-CN/harmWords.ts';
+
+interface ToldHarm {
+  readonly name: HarmName;
+  readonly atUs: number;
+  readonly text: Required<LocalText>;
+}
+
+export interface Inquiry {
+  /** The one that was asked for, then the gravest first. Null: the run cannot be continued, or is too long. */
+  readonly harms: readonly ToldHarm[] | null;
+  /** The facts of the first of them. */
+  readonly firstHarm: HarmSeen | null;
+  /** Of the violation. */
+  readonly damage: Damage;
+  /** Behind the first harm; without one, behind the violation. `sparesHarm`: its fix ends only the violation. */
+  readonly mistake: (Mistake & { readonly sparesHarm: boolean }) | null;
+  /** Behind the violation. */
+  readonly knownBug: KnownBug | null;
+  readonly needs: readonly NeededSetting[];
+  readonly explanation: Explanation;
+}
+
+export interface Asked {
+  /** Creates the run, if it has parts that the story lacks. */
+  readonly begin?: (() => ZabRun) | undefined;
+  readonly harm?: HarmName | undefined;
+  /** Behind the violation, if that has been looked for. */
+  readonly knownBug?: KnownBug | null | undefined;
+  /** `causes`: no fix is tried, as for a story that was not shrunk. `mistake`: nor any setting. By default, all is done. */
+  readonly depth?: 'causes' | 'mistake' | 'all';
+  readonly isBrief?: boolean;
+}
+
+/** Whether a story alone, without code of the user, shows the failure. */
+export const isBuiltIn = ({ own, property }: Failure): boolean =>
+  property === LEADERLESS || (own !== true && [ASSERTION, ...propertyNames].includes(property));
+
+/** A fix that only delays a failure by this much, or by a quarter, has not prevented it. */
+const GRACE_US = 2_000_000;
+/** Longer runs are not repeated to find the event in which a bug acts, or the settings that it needs. */
+const EVENTS_REPEATED_MAX = 50_000;
+
+export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Asked = {}): Inquiry {
+  const { begin, depth = 'all', isBrief = false } = asked;
+  const { run } = scenario;
+  const isPlayable = failure.event <= EVENTS_MAX && (begin === undefined || isSameAlone(run, failure));
+  const seen = isPlayable ? harmsFor(scenario, failure, asked.harm) : null;
+  const isTried = isPlayable && depth !== 'causes';
+  const violation = isTried && isBuiltIn(failure) ? failure : null;
+  const { knownBug = violation && knownBugBehind(scenario, failure.property) } = asked;
+  const harm = isTried && seen?.[0] !== undefined ? failureOfHarm(run, seen[0]) : null;
+  const ofHarm = harm && blameFor(run, harm, (longer) => knownBehindHarm(longer, harm, knownBug));
+  const blame = ofHarm ?? (violation && blameFor(run, violation, () => knownBug));
+  const bugEvent =
+    blame === null || blame.failure.event > EVENTS_REPEATED_MAX
+      ? null
+      : bugEventOf(blame.run, withoutMistake(blame.mistake, blame.run), blame.failure);
+  const worst = harm ?? violation;
+  return {
+    harms: seen?.map((one) => ({ name: one.name, atUs: one.atUs, text: harmText(one, run) })) ?? null,
+    firstHarm: seen?.[0] ?? null,
+    damage: damageOf(scenario, failure, begin),
+    mistake: blame && { ...blame.mistake, sparesHarm: harm !== null && ofHarm === null },
+    knownBug,
+    needs:
+      depth === 'all' && worst !== null && worst.event <= EVENTS_REPEATED_MAX
+        ? neededSettings(endingAfter(run, worst), worst)
+        : [],
+    explanation: explainUpTo(scenario, failure, { begin, harms: seen ?? [], bugEvent, isBrief }),
+  };
+}
+
+/** After the code has changed, a capsule may fail only with its recorded decisions. */
+function isSameAlone(run: RunDescription, failure: Failure): boolean {
+  if (!isBuiltIn(failure)) return true;
+  const alone = playStory({ run }, { property: failure.property, eventsMax: EVENTS_MAX }).failure;
+  return alone?.event === failure.event && alone.atUs === failure.atUs;
+}
+
+/** What comes after the failure of a user's claim does not explain it. */
+function harmsFor(scenario: ResolvedScenario, failure: Failure, wanted?: HarmName): readonly HarmSeen[] {
+  const eventsMax = isBuiltIn(failure) ? EVENTS_MAX : failure.event;
+  return harmsOf(scenario, { eventsMax })
+    .filter(({ atUs }) => isBuiltIn(failure) || atUs <= failure.atUs)
+    .toSorted((a, b) => Number(b.name === wanted) - Number(a.name === wanted));
+}
+
+/** An outage that lasts beyond the end of its story is noticed only there. */
+const failureOfHarm = (run: RunDescription, { name, event, atUs }: HarmSeen): Failure =>
+  playStory({ run }, { property: propertyOfHarm(name), eventsMax: EVENTS_MAX }).failure ?? {
+    property: LEADERLESS,
+    event,
+    atUs,
+    message: null,
+  };
+
+const endingAfter = (run: RunDescription, { property, atUs }: Failure): RunDescription =>
+  property === LEADERLESS ? run : { ...run, untilUs: atUs + Math.max(GRACE_US, Math.ceil(atUs / 4)) };
+
+function blameFor(
+  whole: RunDescription,
+  failure: Failure,
+  findKnown: (run: RunDescription) => KnownBug | null,
+) {
+  const run = endingAfter(whole, failure);
+  const mistake = mistakeBehind(run, failure.property, () => findKnown(run));
+  return mistake && { mistake, run, failure };
+}
+
+const knownBehindHarm = (
+  run: RunDescription,
+  { property }: Failure,
+  suspect: KnownBug | null,
+): KnownBug | null =>
+  suspect !== null && isBehind(suspect, run, property) ? suspect : knownBugBehind({ run }, property);
+
+export const harmWordsIn = (language: keyof LocalText): typeof harmsInEnglish =>
+  language === 'en' ? harmsInEnglish : harmsInChinese;
+
+function harmText(harm: HarmSeen, run: RunDescription): Required<LocalText> {
+  const lasting = harm.name === 'outage' && failureOfHarm(run, harm).property === LEADERLESS;
+  // It says how long no leader comes after the end of the story, and which servers have exited.
+  const params = lasting ? staysLeaderless(run, playStory({ run }, { property: LEADERLESS }).run) : null;
+  return inEachLanguage((language) => {
+    const words = harmWordsIn(language);
+    const account = language === 'en' ? accountInEnglish : accountInChinese;
+    const text = params === null ? valuesText(harm, words) : account['account.leaderless'](params);
+    return words.named(words.names[harm.name], text);
+  });
+}
+
+function valuesText(harm: HarmSeen, words: typeof harmsInEnglish): string {
+  switch (harm.name) {
+    case 'split-brain':
+      return words.splitBrain(harm, harm.atUs);
+    case 'lost-write':
+      return words.lostWrite(harm);
+    case 'different-data':
+      return words.differentData(harm);
+    case 'outage':
+      return words.outage(harm, harm.atUs);
+  }
+}

@@ -1,0 +1,121 @@
+/** The unusual settings that a failure needs: the story is played again with the default of each. */
+import { configurationOf, type EnsembleConfig } from '../../model/configuration/configuration.ts';
+import { flagNames } from '../../model/configuration/flags.ts';
+import { recoveryBoundMs } from '../../model/index.ts';
+import type { Moment } from '../../sim/index.ts';
+import type { Failure } from '../../scenarios/run/failure.ts';
+import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
+import { propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
+import { duration } from '../../scenarios/text/format.ts';
+
+export interface NeededSetting {
+  /** As a story has it: `snapCount`, `initLimit × tickTime`. */
+  readonly name: string;
+  readonly value: string;
+  readonly usual: string;
+  /** A timeout in a story whose faults must hit a certain moment. Other times of its steps might do with the default. */
+  readonly isTiming?: true;
+}
+
+const SETTINGS = [
+  'snapCount',
+  'commitLogCount',
+  'snapshotSizeFactor',
+  'counterMax',
+  'cnxTimeout',
+  'minNotificationInterval',
+  'maxNotificationInterval',
+  'maxTimeToWaitForEpoch',
+  // A `reconfig` step says that itself.
+  ...flagNames.filter((name) => name !== 'reconfigEnabled'),
+] as const;
+
+const LIMITS = ['initLimit', 'syncLimit'] as const;
+type Limit = (typeof LIMITS)[number];
+
+/** Gives the time between two steps a new length. */
+type Stretch = (us: number) => number;
+
+/** With longer timeouts a failure may come this many times initLimit later. */
+const TIMEOUTS_LATER = 2;
+const EVENTS_TIMES = 4;
+const EVENTS_MORE = 60_000;
+
+export function neededSettings(run: RunDescription, { property, event }: Failure): readonly NeededSetting[] {
+  const { ensemble } = run;
+  const usual = resolveScenario({ zablab: 2, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }] })
+    .run.ensemble;
+  const [own, defaults] = [configurationOf(ensemble), configurationOf(usual)];
+  const eventsMax = event * EVENTS_TIMES + EVENTS_MORE;
+  const parts = checkingOnly(property);
+  const hasDeadline =
+    parts.properties?.[0]?.mood === 'eventually' && property !== propertyOfHarm('different-data');
+  // A run that is cut short has shown nothing.
+  const passes = (other: RunDescription): boolean => {
+    const { failure, isCutShort } = playStory({ run: other }, { property, eventsMax, parts });
+    return failure === null && !isCutShort;
+  };
+  /** With longer timeouts, the steps of the story may have to be later, too. */
+  const passesWith = (changes: Partial<EnsembleConfig>, stretches: readonly Stretch[] = []): boolean => {
+    const changed = { ...run, ensemble: { ...ensemble, ...changes } };
+    const config = configurationOf(changed.ensemble);
+    const moreUs =
+      1_000 * (hasDeadline ? recoveryBoundMs(config) : TIMEOUTS_LATER * config.initLimit * config.tickTime);
+    return [...stretches, (us: number) => us].every((longer) => passes(stretched(changed, longer, moreUs)));
+  };
+  const limitMs = (of: EnsembleConfig, limit: Limit): number => of[limit] * of.tickTime;
+  const stretchesOf = (limit: Limit): readonly Stretch[] =>
+    stretchesFor(limitMs(ensemble, limit) * 1_000, limitMs(usual, limit) * 1_000);
+  const unusual = LIMITS.filter((limit) => limitMs(usual, limit) !== limitMs(ensemble, limit));
+  const { tickTime, initLimit, syncLimit } = usual;
+  const needsLimits =
+    unusual.length > 0 && passesWith({ tickTime, initLimit, syncLimit }, unusual.flatMap(stretchesOf));
+  const limits = (needsLimits ? unusual : []).filter((limit) =>
+    passesWith({ [limit]: Math.ceil(limitMs(usual, limit) / ensemble.tickTime) }, stretchesOf(limit)),
+  );
+  return [
+    ...limits.map((limit) => ({
+      name: `${limit} × tickTime`,
+      value: duration(limitMs(ensemble, limit) * 1_000),
+      usual: duration(limitMs(usual, limit) * 1_000),
+      ...(!hasDeadline && { isTiming: true as const }),
+    })),
+    ...SETTINGS.filter((name) => own[name] !== defaults[name] && passesWith({ [name]: defaults[name] })).map(
+      (name) => ({ name, value: String(own[name]), usual: String(defaults[name]) }),
+    ),
+  ];
+}
+
+/** All times grow with the timeout; or only the waits for it, so that a fault still hits the same moment after it. */
+const stretchesFor = (ownUs: number, usualUs: number): readonly Stretch[] => [
+  (us) => Math.round((us * usualUs) / ownUs),
+  (us) => Math.max(0, us + Math.floor(us / ownUs + NEARLY) * (usualUs - ownUs)),
+];
+
+/** A timeout begins at the last ping before a fault, so it ends up to this part earlier. */
+const NEARLY = 0.2;
+
+function stretched(run: RunDescription, longer: Stretch, moreUs: number): RunDescription {
+  const times = [
+    ...new Set(run.steps.flatMap(({ moment }) => (moment.kind === 'at' ? moment.us : []))),
+  ].toSorted((a, b) => a - b);
+  const later = new Map<number, number>();
+  let [beforeUs, sumUs] = [0, 0];
+  for (const us of times) {
+    sumUs += longer(us - beforeUs);
+    later.set(us, sumUs);
+    beforeUs = us;
+  }
+  const moved = (moment: Moment): Moment =>
+    moment.kind === 'every'
+      ? { ...moment, us: longer(moment.us), fromUs: longer(moment.fromUs) }
+      : { ...moment, us: moment.kind === 'at' ? (later.get(moment.us) ?? 0) : longer(moment.us) };
+  return {
+    ...run,
+    steps: run.steps.map((step) => ({ ...step, moment: moved(step.moment) })),
+    untilUs: Math.max(run.untilUs, longer(run.untilUs), sumUs) + moreUs,
+  };
+}

@@ -1,0 +1,37 @@
+/** The words of the view of damage: Chinese. */
+import { list } from '../../../scenarios/text/format.ts';
+import type { damageInEnglish } from '../damageWords.ts';
+
+export const damageInChinese: typeof damageInEnglish = {
+  logs: '日志',
+  trees: 'znode',
+  values: '被破坏时',
+  violated: (time, claim) => `在 ${time} 被破坏：${claim}`,
+  epoch: (epoch) => `，纪元 ${epoch}`,
+  server: (id) => `服务器 ${id}`,
+  roles: {
+    down: '已停机',
+    looking: '没有 Leader',
+    elected: '已当选',
+    leading: 'Leader',
+    following: 'Follower',
+    observing: 'Observer',
+    standalone: '单机',
+  },
+  standings: { applied: '', logged: '仅在日志中', removed: '被删除', missing: '没有', read: '' },
+  noChange: '不改数据',
+  sessions: { opened: '会话建立', closed: '会话关闭' },
+  createSession: '建立会话',
+  closeSession: '结束会话',
+  marked: '已标出',
+  story: (needs) => `完整的故事${needs.length === 0 ? '' : `，需要 ${list(needs, 'zh-CN')}`}`,
+  bugActs: '缺陷在这里起作用。',
+  bugActsInLoop: '缺陷在这里起作用，此时循环已重复多轮。',
+  withFix: (text) => `若已修复：${text}`,
+  notWithFix: (text) => `若已修复则不会发生：${text}`,
+  usual: ({ name, value, usual, isTiming }) =>
+    `${name} = ${value}（默认：${usual}）${isTiming ? '，各步骤的时间按它安排' : ''}`,
+  empty: '所有日志都是空的。',
+  bug: ({ names, release, isSwitchedOn, fix }) =>
+    `${list(names, 'zh-CN')}，${isSwitchedOn ? `在 ZooKeeper ${release} 的模型中手动开启` : `出现在 ZooKeeper ${release}`}${fix === null ? '' : `；${fix}`}`,
+};

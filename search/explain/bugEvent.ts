@@ -1,0 +1,111 @@
+/**
+ * The event in which a bug acts. The run is repeated with a fix that takes effect from some event on. If a fix from event N on prevents the
+ * failure, and one from N + 1 on does not, then the bug has made the difference in event N. The first difference between the runs with and
+ * without the bug would not do: most bugs act many times without harm (docs/decisions/0046-the-report-of-a-failure.md).
+ */
+import { zab } from '../../model/index.ts';
+import { configurationOf } from '../../model/configuration/configuration.ts';
+import { AssertionError, Trace, type TraceRow } from '../../sim/index.ts';
+import { leaderlessIn } from '../../scenarios/run/account/leaderless.ts';
+import { type Failure, failureOf, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
+import { beginRun } from '../../scenarios/run/run.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
+import { establishedLeader } from '../../scenarios/run/serverFacts.ts';
+
+export interface BugEvent {
+  readonly event: number;
+  /** The run in which the fix takes effect in that event, until shortly after it. */
+  readonly fixedRows: readonly TraceRow[];
+}
+
+/** What a server does instead may take a few more events. */
+const EVENTS_AFTER = 300;
+/** A run with a late fix may take this many times the events up to the failure, and this many more. */
+const EVENTS_TIMES = 3;
+const EVENTS_MORE = 20_000;
+
+/**
+ * @param run - It fails, and ends some time after that.
+ * @param fixed - The same with the fix.
+ * @returns Null if the fix does not help, even from the first event on.
+ */
+export function bugEventOf(run: RunDescription, fixed: RunDescription, failure: Failure): BugEvent | null {
+  const fix = { isOn: false };
+  const parts = { ...checkingOnly(failure.property), protocol: () => switchable(run, fixed, fix) };
+  const stepTo = (running: ZabRun, event: number, isOn: boolean): ZabRun => {
+    fix.isOn = isOn;
+    while (running.world.eventCount < event && running.step(run.untilUs));
+    return running;
+  };
+  const helpsAfter = (before: ZabRun, isEnough?: (running: ZabRun) => boolean): boolean => {
+    fix.isOn = true;
+    return staysFree(before.fork(), run, failure, isEnough);
+  };
+  let early = beginRun({ run }, parts);
+  // Some fixes end a lasting outage however late they come. Such a fix must bring a leader before the story ends.
+  const isNeverLate =
+    failure.property === LEADERLESS && helpsAfter(stepTo(early.fork(), failure.event, false));
+  const isPreventedAfter = (before: ZabRun): boolean =>
+    helpsAfter(before, isNeverLate ? hasLeader : undefined);
+  if (!isPreventedAfter(early)) return null;
+  let [last, late] = [0, failure.event];
+  while (late - last > 1) {
+    const middle = (last + late) >> 1;
+    const next = stepTo(early.fork(), middle, false);
+    if (isPreventedAfter(next)) [early, last] = [next, middle];
+    else late = middle;
+  }
+  const [shown, trace] = [beginRun({ run }, parts), new Trace()];
+  shown.world.trace = trace;
+  stepTo(stepTo(shown, last, false), late + EVENTS_AFTER, true);
+  return { event: late, fixedRows: [...trace.rows()] };
+}
+
+/** The protocol of a run, whose servers get the rules of the other one while the fix is on. */
+function switchable(
+  { ensemble }: RunDescription,
+  { ensemble: fixed }: RunDescription,
+  fix: { readonly isOn: boolean },
+): ReturnType<typeof zab> {
+  const [before, after] = [zab(ensemble), zab(fixed)];
+  const { variants, rules } = configurationOf(fixed);
+  return {
+    ...before,
+    handle(self, input, out) {
+      if (!fix.isOn) return before.handle(self, input, out);
+      if (self.kind === 'server' && (self.config.variants !== variants || self.config.rules !== rules)) {
+        self.config = { ...self.config, variants, rules };
+        self.release = { ...self.release, ...rules };
+      }
+      return after.handle(self, input, out);
+    },
+  };
+}
+
+const hasLeader = ({ world }: ZabRun): boolean => establishedLeader(world.states()) !== null;
+
+/** @param isEnough - Decides at the end, in place of the property. */
+function staysFree(
+  running: ZabRun,
+  run: RunDescription,
+  { property, event }: Failure,
+  isEnough?: (running: ZabRun) => boolean,
+): boolean {
+  const eventsMax = event * EVENTS_TIMES + EVENTS_MORE;
+  try {
+    for (let breaches = -1; running.step(run.untilUs); breaches = running.breachCount) {
+      // An ensemble with a leader has many more events than one without.
+      if (running.world.eventCount > eventsMax) return property === LEADERLESS && hasLeader(running);
+      if (running.breachCount > breaches && failureOf(running, property) !== null) return false;
+    }
+    running.advance(run.untilUs);
+    if (isEnough !== undefined) return isEnough(running);
+    return (property === LEADERLESS ? leaderlessIn(run, running) : failureOf(running, property)) === null;
+  } catch (error) {
+    // The fix has come in the middle of something that it does in another way.
+    if (error instanceof AssertionError) return false;
+    throw error;
+  }
+}

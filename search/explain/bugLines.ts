@@ -1,0 +1,79 @@
+/** The line of the narration at which a bug acts, and what its server does with the fix. */
+import { equalValues, type TraceRow } from '../../sim/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
+import { narrateAll } from '../../scenarios/run/narration/narrate.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import type { BugEvent } from './bugEvent.ts';
+
+export interface BugLines {
+  readonly acts: Line;
+  /** `beside` is `acts`, or the later line in which the difference first shows. Null: no line shows it. */
+  readonly withFix: { readonly line: Line; readonly beside: Line } | null;
+  /** The servers have been in a loop for some turns by then. */
+  readonly isInLoop?: boolean;
+}
+
+const HAND_OVER_US = 1_000;
+const EFFECT_LINES_MAX = 10;
+
+const isSame = (one: Line, other: Line | undefined): boolean =>
+  one.id === other?.id && equalValues(one.params, other.params);
+
+const isPacket = ({ id }: Line): boolean => id === 'line.packetSent';
+
+/** A decision says more than the details around it. */
+const mostTelling = (lines: readonly Line[]): Line | undefined =>
+  lines.find(({ weight }) => weight === 'key') ?? lines.find((line) => !isPacket(line));
+
+/** @param rows - Of the run with the bug. @param lines - Its narration. */
+export function bugLinesOf(
+  scenario: ResolvedScenario,
+  rows: readonly TraceRow[],
+  lines: Iterable<Line>,
+  { event, fixedRows }: BugEvent,
+): BugLines | null {
+  const first = rows.find((row) => row.event === event && row.node > 0);
+  if (first === undefined) return null;
+  const { node, i: row, t: atUs } = first;
+  const since = (all: Iterable<Line>): readonly Line[] =>
+    [...all].filter((line) => line.row >= row && line.node === node);
+  const [own, fixed] = [since(lines), since(narrateAll(scenario, fixedRows))];
+  // Steps of the story that follow an event have its number, too.
+  const inEvent = (all: readonly Line[], of: readonly TraceRow[]): readonly Line[] => {
+    const end = of.find((one) => one.i > row && (one.event > event || one.node === 0))?.i ?? of.length;
+    return all.filter((line) => line.row < end);
+  };
+  const [ownNow, fixedNow] = [inEvent(own, rows), inEvent(fixed, fixedRows)];
+  const only = (some: readonly Line[], others: readonly Line[]): readonly Line[] =>
+    some.filter((line) => !others.some((other) => isSame(line, other)));
+  // A server that starts reads its disk before it does anything else.
+  const decision = first.kind === 'boot' ? undefined : ownNow.find(({ weight }) => weight === 'key');
+  const now = mostTelling(only(ownNow, fixedNow)) ?? decision ?? ownNow[0];
+  const others = only(fixedNow, ownNow);
+  const instead = others.find(({ id }) => id === now?.id) ?? mostTelling(others);
+  const params = { server: node, isIdle: instead !== undefined };
+  const effect = instead === undefined ? firstEffect(rows, first, own) : undefined;
+  const acts: Line = now ?? effect ?? { id: 'explained.silent', params, row, atUs, node, weight: 'key' };
+  if (instead !== undefined) return { acts, withFix: { line: instead, beside: acts } };
+  const at = own.findIndex((line, index) => !isSame(line, fixed[index]));
+  const [beside, line] = [own[at], fixed[at]];
+  if (line === undefined || line.id !== beside?.id) return { acts, withFix: null };
+  // A thread hands its result to the next one, which has the line.
+  return {
+    acts: now === undefined && beside.atUs - atUs <= HAND_OVER_US ? beside : acts,
+    withFix: { line, beside },
+  };
+}
+
+/** @returns The first of these lines that the event of this row has caused, as when one thread hands something to the next. */
+function firstEffect(
+  rows: readonly TraceRow[],
+  { i, event }: TraceRow,
+  lines: readonly Line[],
+): Line | undefined {
+  return lines.slice(0, EFFECT_LINES_MAX).find(({ row }) => {
+    let cause = rows[row];
+    while (cause !== undefined && cause.event > event) cause = rows[cause.cause];
+    return cause !== undefined && cause.i >= i;
+  });
+}

@@ -1,0 +1,257 @@
+/**
+ * Why a run broke: the shortest causal chain from a fault to the violation, in at most twelve lines of
+ * narration. If servers make no progress: one turn of the loop that they are in.
+ */
+import { properties } from '../../model/index.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import { type Failure, isOwn, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { staysLeaderless } from '../../scenarios/run/account/leaderless.ts';
+import { type HarmSeen, ruleAgainst } from '../../scenarios/run/harm/harm.ts';
+import { accountInChinese } from '../../scenarios/text/zh-CN/account.ts';
+import { propertySentence } from '../../scenarios/text/property.ts';
+import type { TellingMessage } from '../../scenarios/text/tellingTypes.ts';
+import type { Claim } from '../../scenarios/text/words.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
+import { narrateAll } from '../../scenarios/run/narration/narrate.ts';
+import { isOutside, type TraceRow } from '../../sim/index.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import { pastOf, wayBack } from './causes.ts';
+import type { BugEvent } from './bugEvent.ts';
+import { type BugLines, bugLinesOf } from './bugLines.ts';
+import { type Selection, selectRows } from './selectRows.ts';
+import { traceOn, traceToBreach, type PathToBreach } from './traceToBreach.ts';
+import { lastTurn, type Loop, type Turn } from './loop.ts';
+import { type ServerValues, serverValuesOf } from './serverValues.ts';
+import { aboutMembers, lastChange, memberOrigins, stateOrigins, syncOnWays } from './stateOrigins.ts';
+import { missingEventRows } from './missingEvent.ts';
+import { isAboutAnswers, rowsAbout } from './subject.ts';
+
+export interface Explanation {
+  /** From fault to breach, in the order of the run. */
+  readonly lines: readonly Line[];
+  /** If the servers repeated the same steps instead of making progress: the turn that `lines` end with. */
+  readonly loop: Loop | null;
+  /** As a story writes it. */
+  readonly property: string;
+  /** The statement of the property, or the assertion of the model that failed. */
+  readonly sentence: Claim;
+  /** Virtual microseconds: the time of the breach. */
+  readonly atUs: number;
+  /** The values that show the breach; null if there are none. */
+  readonly values: TellingMessage | null;
+  /** What the servers have at the breach: for an invariant, what it has read. */
+  readonly servers: ServerValues;
+  /** Where a bug acts, if that was looked for and found. Its lines are among `lines`. */
+  readonly bug?: BugLines;
+}
+
+/** A longer chain is hard to read. */
+const LINES_MAX = 12;
+/** A turn has an election and its failure, on each server. */
+const LINES_WITH_LOOP_MAX = 30;
+
+/**
+ * Runs the scenario again up to the breach.
+ *
+ * @param failure - The failure that `playStory` returned for `scenario`.
+ * @param begin - Creates the run if it is not the story's own: the replay of a capsule.
+ */
+export function explainFailure(
+  scenario: ResolvedScenario,
+  failure: Failure,
+  begin?: () => ZabRun,
+): Explanation {
+  return explainUpTo(scenario, failure, { begin });
+}
+
+export interface Reach {
+  readonly begin?: (() => ZabRun) | undefined;
+  /** The chain continues up to these. */
+  readonly harms?: readonly HarmSeen[];
+  readonly bugEvent?: BugEvent | null;
+  /** A turn of a loop gets no more lines than any other chain. */
+  readonly isBrief?: boolean;
+}
+
+export function explainUpTo(scenario: ResolvedScenario, failure: Failure, reach: Reach): Explanation {
+  const { begin, harms = [], bugEvent = null, isBrief = false } = reach;
+  const retraced = traceToBreach(scenario, failure, begin);
+  const atBreach = {
+    property: failure.property,
+    sentence: sentenceOf(scenario, failure, retraced.run),
+    atUs: failure.atUs,
+    values: valuesText(retraced.values),
+    servers: serverValuesOf(scenario, failure, retraced.run),
+  };
+  const rows = harms.length === 0 ? retraced.rows : traceOn(retraced.run, harms);
+  const lines = linesByRow(scenario, rows);
+  const bug = bugEvent && bugLinesOf(scenario, rows, lines.values(), bugEvent);
+  const toBreach = chainTo(scenario, failure, retraced, lines);
+  const chains = [
+    // The write that a client has lost says more than the first transaction that is missing.
+    harms.some(({ name }) => name === 'lost-write') ? { ...toBreach, about: [] } : toBreach,
+    ...harms.map((harm) => chainToHarm(scenario, harm, rows, lines)),
+  ];
+  const turn = chains.findLast((chain) => chain.turn !== null)?.turn ?? null;
+  const all = (key: 'ends' | 'origins' | 'about'): readonly number[] =>
+    chains.flatMap((chain) => chain[key]).map((row) => aboutMembers(rows, lines, row));
+  const marked = bug === null ? [] : [bug.acts, ...(bug.withFix === null ? [] : [bug.withFix.beside])];
+  const choice = {
+    rows,
+    lines: new Map([...lines, ...marked.map((line) => [line.row, line] as const)]),
+    ways: [
+      ...chains.flatMap(({ ways }) => ways),
+      ...(bug && turn === null ? [wayBack(rows, bug.acts.row)] : []),
+    ],
+    turn: turn?.rows ?? [],
+    ends: all('ends'),
+    marked: marked.map(({ row }) => row),
+    origins: all('origins'),
+    about: all('about'),
+    isAboutClients: chains.some(({ isAboutClients }) => isAboutClients),
+  };
+  return {
+    lines: selectRows(choice, turn === null || isBrief ? LINES_MAX : LINES_WITH_LOOP_MAX),
+    loop: turn && { fromUs: turn.fromUs, untilUs: turn.untilUs, times: turn.times },
+    ...atBreach,
+    ...(bug !== null && { bug: { ...bug, isInLoop: turn !== null && isWithin(turn, bug.acts.atUs) } }),
+  };
+}
+
+const isWithin = ({ fromUs, untilUs, times }: Loop, atUs: number): boolean =>
+  atUs > untilUs - (times - 1) * (untilUs - fromUs);
+
+type Chain = Pick<Selection, 'ways' | 'ends' | 'origins' | 'about' | 'isAboutClients'> & {
+  readonly turn: Turn | null;
+};
+
+type Retraced = Omit<PathToBreach, 'run'>;
+
+/** @param told - It may have lines of later rows. */
+function chainTo(
+  scenario: ResolvedScenario,
+  failure: Failure,
+  retraced: Retraced,
+  told: ReadonlyMap<number, Line>,
+): Chain {
+  const { rows, values } = retraced;
+  const lines = new Map([...told].filter(([row]) => row < rows.length));
+  const ends = endsOf(retraced, failure, lines);
+  const { property } = failure;
+  const { about, removals, syncs } = rowsAbout({ property, values }, rows, pastOf(rows, ends));
+  const ways = [...ends, ...removals].map((end) => wayBack(rows, end));
+  const isMissing = retraced.breach.length === 0 && failure.message === null && !isOwn(failure);
+  const last = isMissing ? missingEventRows(rows, lines) : [];
+  const turn = isMissing ? lastTurn(rows, lines, failure.atUs) : null;
+  // In a loop, each server that takes part decides the same again and again.
+  const decisions =
+    turn === null ? [...ends.slice(-1), ...syncOnWays(rows, [...ways.flat(), ...syncs])] : turn.rows;
+  return {
+    ways: turn === null ? ways : [],
+    turn,
+    ends: last.length > 0 ? last.filter((row) => row < (turn?.rows[0] ?? rows.length)) : ends,
+    origins: [
+      ...stateOrigins(rows, decisions),
+      ...(turn === null ? memberOrigins(lines, ends) : []),
+      ...(isMissing || memberOrigins(lines, ends).length > 0 ? lastChange(rows) : []),
+    ],
+    about: [...about, ...removals, ...syncs, ...rowsAboutPaths(failure, lines)],
+    isAboutClients:
+      isAboutAnswers(property) ||
+      (isOwn(failure) && 'zxid' in values) ||
+      ends.some((end) => isOfClient(scenario, rows[end])),
+  };
+}
+
+/** A harm is explained as a violation of the property that forbids it. */
+function chainToHarm(
+  scenario: ResolvedScenario,
+  harm: HarmSeen,
+  all: readonly TraceRow[],
+  lines: ReadonlyMap<number, Line>,
+): Chain {
+  const { name, event, atUs } = harm;
+  const rows = all.slice(0, all.findLastIndex((row) => row.event <= event) + 1);
+  const values =
+    harm.name === 'lost-write'
+      ? { zxid: harm.write.zxid, server: harm.leader.server }
+      : harm.name === 'split-brain'
+        ? { zxid: harm.zxid }
+        : {};
+  const breach = harm.rows.filter((row) => row >= 0 && row < rows.length);
+  return chainTo(
+    scenario,
+    { property: ruleAgainst[name], event, atUs, message: null },
+    { rows, breach, values },
+    lines,
+  );
+}
+
+function sentenceOf(
+  { run: description }: ResolvedScenario,
+  { property, message }: Failure,
+  run: ZabRun,
+): Claim {
+  if (message === null && properties.some(({ name }) => name === property)) return propertySentence(property);
+  const leaderless = property === LEADERLESS ? staysLeaderless(description, run) : null;
+  return {
+    en: message ?? property,
+    ...(leaderless !== null && { 'zh-CN': accountInChinese['account.leaderless'](leaderless) }),
+  };
+}
+
+const PATH_LINES_MAX = 3;
+
+/** @returns The last requests for the znodes that an invariant has read: one that was lost or refused has no other trace. */
+function rowsAboutPaths({ finding }: Failure, lines: ReadonlyMap<number, Line>): readonly number[] {
+  const paths = (finding?.readings ?? []).flatMap(({ name }) => /^\w+\((".*")\)$/.exec(name)?.[1] ?? []);
+  if (paths.length === 0) return [];
+  return [...lines.values()]
+    .filter(
+      ({ weight, params }) => weight === 'key' && paths.some((path) => JSON.stringify(params).includes(path)),
+    )
+    .slice(-PATH_LINES_MAX)
+    .map(({ row }) => row);
+}
+
+/** Clients have higher ids than the servers. */
+const isOfClient = ({ run }: ResolvedScenario, row: TraceRow | undefined): boolean =>
+  row !== undefined && !isOutside(row) && !run.ensemble.servers.some(({ id }) => id === row.node);
+
+/** One line for each row that has a sentence. */
+function linesByRow(scenario: ResolvedScenario, rows: readonly TraceRow[]): ReadonlyMap<number, Line> {
+  return new Map([...narrateAll(scenario, rows)].map((line) => [line.row, line]));
+}
+
+/** The rows to explain: those of the breach, or else the last row that has a sentence. */
+function endsOf(
+  { rows, breach }: Retraced,
+  { event, property }: Failure,
+  lines: ReadonlyMap<number, Line>,
+): readonly number[] {
+  if (breach.length > 0) return breach;
+  const exits = property === LEADERLESS ? lastingExits(rows) : [];
+  if (exits.length > 0) return exits;
+  const last = rows.findLast((row) => row.event <= event && lines.get(row.i)?.weight === 'key');
+  const end = last?.i ?? rows.length - 1;
+  return end < 0 ? [] : [end];
+}
+
+/** @returns The rows in which servers ended themselves, and were not started again. */
+function lastingExits(rows: readonly TraceRow[]): readonly number[] {
+  const ends = new Map<number, TraceRow>();
+  for (const row of rows) {
+    if (row.kind === 'start') ends.delete(row.node);
+    else if (['bootRefused', 'exit'].includes(row.kind) && !ends.has(row.node)) ends.set(row.node, row);
+  }
+  return [...ends.values()].map(({ i }) => i);
+}
+
+function valuesText(values: Readonly<Record<string, unknown>>): TellingMessage | null {
+  // For a protocol violation the last line already says what it is.
+  const shown = Object.entries(values).filter(
+    ([key, value]) => value !== undefined && value !== null && key !== 'what',
+  );
+  if (shown.length === 0) return null;
+  return { id: 'explained.values', params: { values: Object.fromEntries(shown) } };
+}

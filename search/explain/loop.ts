@@ -1,0 +1,64 @@
+/** Servers that make no progress often repeat the same steps until the deadline. This finds one whole turn of that loop. */
+import type { TraceRow } from '../../sim/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
+import { isDisturbance } from './disturbances.ts';
+
+/** One turn of a loop, in virtual microseconds. */
+export interface Loop {
+  readonly fromUs: number;
+  /** When the next turn begins. */
+  readonly untilUs: number;
+  /** How many turns have begun since the last fault. */
+  readonly times: number;
+}
+
+export interface Turn extends Loop {
+  /** Ascending. */
+  readonly rows: readonly number[];
+}
+
+/** What happens only twice may be a second attempt. */
+const TIMES_MIN = 3;
+
+/**
+ * @param endUs - The deadline that was missed.
+ * @returns The last whole turn; null if nothing repeats until the end.
+ */
+export function lastTurn(
+  rows: readonly TraceRow[],
+  lines: ReadonlyMap<number, Line>,
+  endUs: number,
+): Turn | null {
+  const fault = rows.findLast(isDisturbance)?.i ?? -1;
+  const quiet = [...lines.values()].filter(({ row, node }) => row > fault && node > 0);
+  // The narration has a key line only for the first of several retries.
+  return (
+    turnIn(
+      quiet.filter(({ weight }) => weight === 'key'),
+      endUs,
+    ) ?? turnIn(quiet, endUs)
+  );
+}
+
+/** The step that repeats least often occurs once in a turn, so all others lie between two of its occurrences. */
+function turnIn(lines: readonly Line[], endUs: number): Turn | null {
+  const steps = new Map<string, Line[]>();
+  for (const line of lines) {
+    const step = `${line.node} ${line.id}`;
+    if (steps.get(step)?.push(line) === undefined) steps.set(step, [line]);
+  }
+  const [rarest] = [...steps.values()]
+    .filter((step) => lasts(step, endUs))
+    .toSorted((a, b) => a.length - b.length);
+  const [from, until] = rarest?.slice(-2) ?? [];
+  if (rarest === undefined || from === undefined || until === undefined) return null;
+  const turn = lines.filter(({ row }) => row >= from.row && row < until.row).map(({ row }) => row);
+  return { rows: turn, fromUs: from.atUs, untilUs: until.atUs, times: rarest.length };
+}
+
+/** @returns Whether a step still repeats at the end. A server may double its wait with each retry. */
+function lasts(step: readonly Line[], endUs: number): boolean {
+  const [before, last] = step.slice(-2);
+  if (step.length < TIMES_MIN || before === undefined || last === undefined) return false;
+  return endUs - last.atUs <= 2 * (last.atUs - before.atUs);
+}

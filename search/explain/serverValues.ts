@@ -1,0 +1,34 @@
+/** The values of the servers at a violation. */
+import type { Failure } from '../../scenarios/run/failure.ts';
+import type { Reading } from '../../scenarios/run/ownFinding.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import { readingsOf } from '../../scenarios/run/violation.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import type { Language } from '../../scenarios/text/language.ts';
+import { readingName, readingValue } from '../../scenarios/text/readings.ts';
+
+export interface ServerValues {
+  readonly ids: readonly number[];
+  readonly readings: readonly Reading[];
+}
+
+/** @param run - At the violation. @returns What an invariant has read there; otherwise mode, epoch and zxid. */
+export function serverValuesOf(
+  scenario: Pick<ResolvedScenario, 'run'>,
+  { finding }: Failure,
+  run: ZabRun,
+): ServerValues {
+  const ids = scenario.run.ensemble.servers.map(({ id }) => id);
+  const read = finding?.readings ?? [];
+  return { ids, readings: read.length > 0 ? read : readingsOf([], run.world.states(), ids) };
+}
+
+/** @returns A line for each server: `2: mode leader, read("/a") null`. */
+export const serverLines = ({ ids, readings }: ServerValues, language: Language): readonly string[] =>
+  ids.map((id, at) => {
+    const parts = readings.map(
+      ({ name, values }) =>
+        `${readingName(name, language)} ${readingValue(name, values[at] ?? '', language)}`,
+    );
+    return language === 'en' ? `${id}: ${parts.join(', ')}` : `${id}：${parts.join('，')}`;
+  });

@@ -1,0 +1,68 @@
+/** Runs a failing scenario again up to the breach and keeps its rows. */
+import { AssertionError, Trace, type TraceRow } from '../../sim/index.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import { type Failure, isOwn } from '../../scenarios/run/failure.ts';
+import { beginRun } from '../../scenarios/run/run.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+
+export interface PathToBreach {
+  readonly rows: readonly TraceRow[];
+  /** Rows that show the breach, ascending; empty when only the end of the run shows it. */
+  readonly breach: readonly number[];
+  /** The values that show the breach, as plain data. */
+  readonly values: Readonly<Record<string, unknown>>;
+  readonly run: ZabRun;
+}
+
+/**
+ * @param failure - The failure of a run of `scenario`.
+ * @param begin - Creates the run if it is not the story's own: the replay of a capsule.
+ */
+export function traceToBreach(
+  scenario: Pick<ResolvedScenario, 'run'>,
+  failure: Failure,
+  begin: () => ZabRun = () => beginRun(scenario),
+): PathToBreach {
+  const run = begin();
+  const trace = new Trace();
+  run.world.trace = trace;
+  const isFound = stepTo(run, scenario.run.untilUs, failure);
+  const finding = (isFound ? foundIn(run, failure.property)?.finding : null) ?? failure.finding;
+  const rows = [...trace.rows()];
+  const shown = (finding?.rows ?? []).filter((row) => row >= 0 && row < rows.length);
+  const breach = [...new Set(shown)].sort((a, b) => a - b);
+  return { rows, breach, values: failure.finding?.values ?? finding?.values ?? {}, run };
+}
+
+/** Continues a run of `traceToBreach` up to the last of these moments. @returns All its rows. */
+export function traceOn(
+  run: ZabRun,
+  moments: readonly Pick<Failure, 'event' | 'atUs'>[],
+): readonly TraceRow[] {
+  for (const { event, atUs } of moments) while (run.world.eventCount < event && run.step(atUs));
+  return [...(run.world.trace?.rows() ?? [])];
+}
+
+/**
+ * @returns Whether the property broke. False if an assertion of the model failed, or if this is another run.
+ */
+function stepTo(run: ZabRun, untilUs: number, failure: Failure): boolean {
+  const { property, event, atUs } = failure;
+  try {
+    // The run may lack the property. Then only the failure says where it was violated.
+    if (isOwn(failure)) {
+      while (run.world.eventCount < event && run.step(Math.min(atUs, untilUs)));
+      return true;
+    }
+    while (run.step(untilUs))
+      if (run.world.eventCount >= event && foundIn(run, property) !== null) return true;
+    run.advance(untilUs);
+    return true;
+  } catch (error) {
+    if (error instanceof AssertionError) return false;
+    throw error;
+  }
+}
+
+const foundIn = (run: ZabRun, property: string) =>
+  run.breachCount === 0 ? null : (run.verdicts().find(({ name }) => name === property)?.found ?? null);

@@ -1,0 +1,104 @@
+/** Faults and requests for any state of an ensemble. None loses a disk, so whatever follows from them is a bug. */
+import { isServing } from '../../model/index.ts';
+import type { ProcessId } from '../../sim/index.ts';
+import type { RandomChoices } from '../../scenarios/run/randomChoices.ts';
+import { serverAt } from '../../scenarios/run/serverFacts.ts';
+import type { AuthoredReconfig } from '../../scenarios/story/authored/authoredService.ts';
+import type { AuthoredAction } from '../../scenarios/story/authored/authoredStep.ts';
+import { others } from '../fuzz/disturbances/context.ts';
+import type { Branch } from './branch.ts';
+import { QUIET_US, type Space } from './guidedSearch.ts';
+import { bareQuorum } from './bareQuorum.ts';
+import { expose } from './expose.ts';
+import { drawClient, drawWrite, writeLast } from './requests.ts';
+
+type Option = readonly [weight: number, draw: () => AuthoredAction];
+
+/** Half of the faults hit the server that has just acted. */
+function optionsIn(branch: Branch, choices: RandomChoices): readonly Option[] {
+  const { servers: ids } = branch.root.cast;
+  const states = branch.run.world.states();
+  const down = ids.filter((id) => states.stateOf(id) === null);
+  const paused = ids.filter((id) => !down.includes(id) && states.isPaused(id));
+  const serving = ids.flatMap((id) => {
+    const server = serverAt(states, id);
+    return server !== null && isServing(server) && !paused.includes(id) ? [server] : [];
+  });
+  const leaders = serving.filter(({ role }) => role.kind === 'leading');
+  const changing = leaders.filter(({ config }) => config.reconfigEnabled);
+  const isCut = ids.some((a) => ids.some((b) => a < b && !states.isLinked(a, b)));
+  const one = (): ProcessId => (branch.actor > 0 && choices.chance(50) ? branch.actor : choices.pick(ids));
+  const some = (count: number): readonly ProcessId[] =>
+    choices
+      .shuffled(ids)
+      .slice(0, count)
+      .toSorted((a, b) => a - b);
+  const apart = (side: readonly ProcessId[]): AuthoredAction => ({ partition: [side, others(ids, side)] });
+  const pair = (first = one()) => [first, choices.pick(others(ids, [first]))] as const;
+  const client = (): number => drawClient(branch, choices);
+  const [links, requests] = [Number(ids.length > 1), Number(branch.root.clients.length > 0)];
+  const reconfig = (): AuthoredAction => {
+    const { id: through, config } = choices.pick(changing);
+    const outside = others(ids, config.quorum.voters);
+    const isInformed = outside.length > 0 && choices.chance(60);
+    const [a = 1, b = a] = choices.shuffled(isInformed ? outside : ids);
+    const leaving = choices.pick(isInformed ? config.quorum.voters : ids);
+    const members = some(choices.pick([1, 2, 2, 3, 3, 3, 4]));
+    const change = choices.pick<AuthoredReconfig>([
+      { add: [a] },
+      { remove: [leaving] },
+      { add: [a], remove: [leaving] },
+      { add: [...new Set([a, b])] },
+      { observers: [choices.pick(ids)] },
+      { members },
+      { members },
+    ]);
+    return { reconfig: { ...change, through, by: client() } };
+  };
+  const narrow = (): AuthoredAction => {
+    const running = others(ids, down);
+    const left = bareQuorum(branch, running, choices);
+    if (left.length === running.length) return { restart: one() };
+    return choices.chance(60) ? { kill: others(running, left) } : apart(left);
+  };
+  return [
+    [10, () => ({ kill: one() })],
+    [3, () => ({ powerOff: one(), unsynced: 'lost' })],
+    [2, () => ({ powerOff: choices.chance(50) ? ids : some(2), unsynced: 'lost' })],
+    [14, () => ({ restart: one() })],
+    [3, () => ({ restart: some(2) })],
+    [8 * links, () => apart([one()])],
+    [8 * links, () => apart(some(choices.between(1, ids.length - 1)))],
+    [3 * links, () => ({ cut: pair() })],
+    [2 * links, () => ({ reset: pair() })],
+    [3, () => ({ pause: one() })],
+    [2, () => ({ slowDisk: one(), latency: '150ms' })],
+    [2, () => ({ failDisk: one(), operations: ['write'], failures: 1 })],
+    [4 * links, () => ({ settle: choices.chance(50) ? ids : others(ids, [choices.pick(ids)]) })],
+    [9 * down.length, () => ({ restart: choices.chance(75) ? choices.pick(down) : down })],
+    [10 * paused.length, () => ({ resume: choices.pick(paused) })],
+    [isCut ? 10 : 0, () => ({ heal: 'all' })],
+    [serving.length > 0 ? 16 * requests : 0, () => drawWrite(branch, choices) ?? { restart: one() }],
+    [changing.length > 0 ? 24 * requests : 0, reconfig],
+    [12 * links, narrow],
+  ];
+}
+
+export const anyFaults: Pick<Space, 'disturb' | 'close' | 'expose'> = {
+  disturb(branch, choices) {
+    branch.add((at) => {
+      const options = optionsIn(branch, choices);
+      let left = choices.below(options.reduce((sum, [weight]) => sum + weight, 0));
+      const [, draw] = options.find(([weight]) => (left -= weight) < 0) as Option;
+      return [{ at, ...draw() }];
+    });
+  },
+  close(branch, choices) {
+    const { servers: ids } = branch.root.cast;
+    const settled = choices.chance(50) ? bareQuorum(branch, ids, choices) : ids;
+    branch.add((at) => [{ at, settle: settled }]);
+    branch.play({ quietUs: QUIET_US.brief, awaitsOwed: true });
+    writeLast(branch);
+  },
+  expose,
+};

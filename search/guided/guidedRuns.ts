@@ -1,0 +1,129 @@
+/** Makes a share of the runs of a subject guided: such a run is the next branches of a search with feedback. */
+import type { PropertyVerdict } from '../../sim/index.ts';
+import type { Account } from '../../scenarios/run/account/account.ts';
+import { failureEntry, PROPERTIES_JUDGED } from '../../scenarios/run/account/accountOf.ts';
+import type { Failure } from '../../scenarios/run/failure.ts';
+import { faultsIn } from '../../scenarios/run/faultCount.ts';
+import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
+import { numberIn, type Outcome, type Subject } from '../subject.ts';
+import { type Branch, HARMS, type Point } from './branch.ts';
+import { GuidedSearch, type SpaceOfRuns } from './guidedSearch.ts';
+import { spanFrom } from './spans.ts';
+import { failureOfHarm } from './toHarm.ts';
+
+export interface Guide {
+  readonly space: SpaceOfRuns;
+  /** A guided run ends with the branch that exceeds these. It should cost what another run does. */
+  readonly events: number;
+  /** The harm that is aimed at. Other violations do not end a branch. */
+  readonly find: HarmName | undefined;
+  /** What is known without any run. */
+  readonly account?: Account;
+}
+
+export function withGuidedRuns(subject: Subject, guide: Guide): Subject {
+  const { space, find } = guide;
+  /** The search that this thread is in, and its next run. */
+  let current: { readonly seed: string; readonly search: GuidedSearch; next: number } | null = null;
+  function playGuided(runSeed: string): Outcome {
+    const run = numberIn(runSeed);
+    const { from, to } = spanFrom(run, find);
+    const seed = `${runSeed.slice(0, runSeed.lastIndexOf('/'))}/${from}`;
+    const known = current?.seed === seed && current.next <= run ? current : null;
+    const { search, next } = known ?? {
+      search: new GuidedSearch(space, seed, find === undefined ? [] : [find]),
+      next: from,
+    };
+    current = null;
+    for (let before = next; before < run; before++) nextRun(search, runSeed, guide);
+    const outcome = nextRun(search, runSeed, guide);
+    if (run + 1 < to) current = { seed, search, next: run + 1 };
+    return outcome;
+  }
+  return {
+    ...subject,
+    spanFrom: (run) => spanFrom(run, find),
+    draw(seed) {
+      const run = numberIn(seed);
+      // The steps of a guided run are only known once it is played.
+      return spanFrom(run, find).from <= run ? { ...space.plain(seed), guided: seed } : subject.draw(seed);
+    },
+    play: (drawn, watching) =>
+      drawn.guided === undefined ? subject.play(drawn, watching) : playGuided(drawn.guided),
+  };
+}
+
+/** It ends early at a failure. In a search for a harm, only that harm ends it. */
+function nextRun(search: GuidedSearch, seed: string, { events, find, account = [] }: Guide): Outcome {
+  const before = search.events;
+  const counts = new Counts();
+  let failed: { readonly branch: Branch; readonly failure: Failure } | null = null;
+  let isHarmed = false;
+  while (search.events - before < events && (find === undefined ? failed === null : !isHarmed)) {
+    const { from, branch } = search.next();
+    counts.add(from, branch);
+    isHarmed = find !== undefined && harmsIn(branch.run).some(({ name }) => name === find);
+    const failure = isHarmed && find !== undefined ? failureOfHarm(branch, find) : branch.failure();
+    // A violation before the branch began belongs to an earlier run.
+    if (
+      failure !== null &&
+      (isHarmed || (failed === null && (branch.isOver || failure.event > from.run.world.eventCount)))
+    )
+      failed = { branch, failure };
+  }
+  const verdicts = [...counts.verdicts.values()];
+  const isJudged = verdicts.some(({ mood, exercised }) => mood !== 'sometimes' && exercised > 0);
+  return {
+    account: [
+      ...account,
+      ...(isJudged ? [PROPERTIES_JUDGED] : []),
+      ...(failed === null ? [] : [failureEntry(failed.failure)]),
+    ],
+    failure: failed?.failure ?? null,
+    ...(failed !== null && {
+      failed: { story: failed.branch.story(), kept: failed.branch.root.kept, branchOf: seed },
+    }),
+    ...(isHarmed && find !== undefined && { harm: find }),
+    guided: { runs: 1, branches: counts.branches, loops: counts.loops },
+    events: counts.events,
+    digest: counts.digest.map((word) => (word >>> 0).toString(16).padStart(8, '0')).join(''),
+    requests: 0,
+    faults: counts.faults,
+    verdicts,
+    convergence: null,
+    isCutShort: false,
+  };
+}
+
+/** What some branches have added to the runs that they continue. */
+class Counts {
+  branches = 0;
+  loops = 0;
+  events = 0;
+  faults = 0;
+  /** Of where each branch has ended. */
+  digest: readonly [number, number] = [0, 0];
+  readonly verdicts = new Map<string, PropertyVerdict>();
+
+  add(from: Point, { run, isCutShort }: Branch): void {
+    const { eventCount, rowCount, nowUs } = run.world;
+    this.branches++;
+    this.loops += Number(isCutShort);
+    this.events += eventCount - from.run.world.eventCount;
+    this.faults += faultsIn(run) - faultsIn(from.run);
+    const [high, low] = this.digest;
+    this.digest = [
+      Math.imul(high ^ nowUs, 0x01000193) ^ eventCount,
+      Math.imul(low ^ rowCount, 0x85ebca6b) ^ high,
+    ];
+    const before = from.run.verdicts();
+    for (const [index, { name, mood, exercised: all }] of run.verdicts().entries()) {
+      const more = all - (before[index]?.exercised ?? 0);
+      if (more === 0 || HARMS.includes(name)) continue;
+      const exercised = more + (this.verdicts.get(name)?.exercised ?? 0);
+      // A situation counts a case when it is reached. Violations are the failure of the run.
+      this.verdicts.set(name, { name, mood, held: true, exercised, found: null });
+    }
+  }
+}

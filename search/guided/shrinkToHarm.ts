@@ -1,0 +1,132 @@
+/** Shrinks a story for its violation together with a harm that can follow from it. */
+import { claimNamed } from '../../model/properties/all.ts';
+import { mistakeBehind, withoutMistake } from '../damage/mistake.ts';
+import { LEADERLESS } from '../../scenarios/run/failure.ts';
+import { type HarmName, harmNames, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { castOf, resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { type ShrinkOptions, type Shrunk, shrinkStory } from '../shrink/shrink.ts';
+import type { Drawn } from '../subject.ts';
+import { pursue, type Pursuit } from './toHarm.ts';
+import { changed, withEnsemble } from '../shrink/parts.ts';
+import { duration } from '../../scenarios/text/format.ts';
+
+/** The budgets, in events: for any harm, for one that the user has named, and from two leaders to a lost write. */
+const EVENTS = { any: 50_000, named: 500_000, loss: 60_000 } as const;
+
+/** @returns Without `find`, or if no harm is reached, the story that is shrunk for the property alone. */
+export function shrinkToHarm(
+  { story, kept }: Drawn,
+  property: string,
+  { find, ...options }: ShrinkOptions,
+  moves: Pursuit['moves'],
+): Shrunk | null {
+  let attempts = 0;
+  const shrink = (failing: Scenario, harms: readonly HarmName[]): Shrunk | null => {
+    const short = shrinkStory(failing, property, { ...options, kept, harms });
+    attempts += short?.attempts ?? 0;
+    return short;
+  };
+  if (find === undefined) return shrink(story, []);
+  // An assertion ends the run, and the invariant of a user says itself what is harmed.
+  if (claimNamed(property) === undefined) {
+    const short = shrink(story, []);
+    if (short === null || property !== LEADERLESS) return short;
+    return { ...short, story: kept === 0 ? short.story : tidied(short, property), harms: ['outage'] };
+  }
+  let continuations = 0;
+  const reach = (from: Scenario, pursuit: Omit<Pursuit, 'moves' | 'isOver'>) => {
+    const pursued = pursue(
+      { story: from, kept },
+      { ...pursuit, moves, isOver: options.isOver ?? (() => false) },
+    );
+    continuations += pursued.continuations;
+    return pursued.reached;
+  };
+  // The short story has no steps that do not matter. It may also have lost what a harm needs.
+  const first = find === 'any' ? shrink(story, []) : null;
+  if (find === 'any' && first === null) return null;
+  const accepts = first === null ? () => true : hasSameCause(first.story, property);
+  const aim = {
+    property,
+    accepts,
+    ...(find === 'any'
+      ? { harms: harmsAfter(property), events: EVENTS.any }
+      : { harms: [find], events: EVENTS.named }),
+  };
+  const ofFirst = first && reach(first.story, aim);
+  const isLarger =
+    first === null ||
+    story.steps.length > first.steps ||
+    castOf(story).servers.length > castOf(first.story).servers.length;
+  const reached = ofFirst ?? (isLarger ? reach(story, aim) : null);
+  const alone = (): Shrunk | null => {
+    const short = first ?? shrink(story, []);
+    return short && { ...short, harms: [], attempts, continuations };
+  };
+  if (reached === null) return alone();
+  const { harm } = reached;
+  const isInFirst =
+    first !== null && playStory(resolveScenario(first.story), { property, harms: [harm] }).failure !== null;
+  // Two leaders alone do not show what is at stake.
+  const withLoss = (split: Scenario): Shrunk | null => {
+    const pursuit = { property: propertyOfHarm(harm), harms: ['lost-write'], events: EVENTS.loss } as const;
+    const loss = harm === 'split-brain' ? reach(split, pursuit) : null;
+    const short = loss && shrink(loss.story, [harm, 'lost-write']);
+    return short && { ...short, harms: [harm, 'lost-write'] };
+  };
+  const withoutLoss = (): Shrunk | null => {
+    const short = isInFirst ? first : shrink(reached.story, [harm]);
+    // Leaders that followed each other in the long story may lead at once in the short one.
+    return short && ((isInFirst ? null : withLoss(short.story)) ?? { ...short, harms: [harm] });
+  };
+  const short = withLoss(reached.story) ?? withoutLoss();
+  if (short === null || !accepts(short.story, harm)) return alone();
+  const { eventsBefore } = first ?? short;
+  return {
+    ...short,
+    story: kept === 0 ? short.story : tidied(short, property),
+    eventsBefore,
+    attempts,
+    continuations,
+  };
+}
+
+/** The shrinker leaves the ensemble and the end of a user's story alone, but a branch has changed them. */
+function tidied({ story, harms = [] }: Shrunk, property: string): Scenario {
+  const without = [
+    (one: Scenario) => withEnsemble(one, { clients: undefined }),
+    (one: Scenario) => ({
+      ...one,
+      until: duration(resolveScenario(changed(one, { until: undefined })).run.untilUs),
+    }),
+  ];
+  return without.reduce((best, simpler) => {
+    const [before, after] = [resolveScenario(best), resolveScenario(simpler(best))];
+    const isShorter = after.run.untilUs <= before.run.untilUs;
+    return isShorter && playStory(after, { property, harms }).failure !== null ? simpler(best) : best;
+  }, story);
+}
+
+/** A rule about data does not lead to an outage. One that is reached anyway has another cause. */
+function harmsAfter(property: string): readonly HarmName[] {
+  const kind = claimNamed(property)?.harm;
+  if (kind === 'stuck') return ['outage'];
+  const ofData = harmNames.filter((name) => name !== 'outage' && name !== 'lost-write');
+  return ['lost-write', ...ofData, ...(kind === 'election' ? (['outage'] as const) : [])];
+}
+
+/** More faults may meet another bug of the release. The fix of the one behind the violation must prevent the harm, too. */
+function hasSameCause(violating: Scenario, property: string): (story: Scenario, harm: HarmName) => boolean {
+  let mistake: ReturnType<typeof mistakeBehind> | undefined;
+  return (story, harm) => {
+    if (mistake === undefined) mistake = mistakeBehind(resolveScenario(violating).run, property);
+    if (mistake === null) return true;
+    const run = withoutMistake(mistake, resolveScenario(story).run);
+    return (
+      playStory({ run }, { property: propertyOfHarm(harm), parts: { isUnchecked: true, skipsOutages: true } })
+        .failure === null
+    );
+  };
+}

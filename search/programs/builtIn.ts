@@ -1,0 +1,128 @@
+/** zablab's own programs as a subject: a recipe or random requests, and the check of what their clients saw. */
+import { checkHistory } from '../../clients/history/checkHistory.ts';
+import type { Main, Played, ProgramEnd, ProgramRunOptions } from '../../clients/program/programRun.ts';
+import { workload } from '../../clients/program/workload.ts';
+import { trials } from '../../clients/recipes/trials/all.ts';
+import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { applySettings } from '../../scenarios/story/settings.ts';
+import type { CaseOptions } from '../fuzz/fuzzCase.ts';
+import { type FuzzOptions, releaseOf } from '../fuzz/swarm.ts';
+import type { Drawn, Subject } from '../subject.ts';
+import { modelSubject } from '../subjects/stories.ts';
+import { listServers } from '../../scenarios/story/resolve/listServers.ts';
+import { drawClientFaults } from './drawClientFaults.ts';
+import { drawFaults, hasAllKinds, seedOfAllKinds } from './drawFaults.ts';
+import { drawRareProgram, rarePrograms } from './drawRarePrograms.ts';
+import { programSubject } from './programSubject.ts';
+import { RunRecorder } from './runRecorder.ts';
+import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+import { aimedAt } from '../guided/aimedAt.ts';
+import { anyFaults } from '../guided/anyFaults.ts';
+import { withGuidedRuns } from '../guided/guidedRuns.ts';
+import { modelSpace } from '../guided/modelSpace.ts';
+
+/** Runs a program that waits for nothing but its clients. */
+export type PlayMain = (
+  main: Main,
+  story: Scenario,
+  options: ProgramRunOptions,
+) => Promise<Played<ProgramEnd>>;
+
+export type ClientsOptions = Omit<FuzzOptions, 'profile'>;
+
+const WORKLOAD = 'random requests';
+/** Random requests are more different from each other than the runs of a recipe. */
+const names = [...Object.keys(trials), WORKLOAD, WORKLOAD, WORKLOAD, WORKLOAD];
+
+/** Begins the text of a failure that the check of the history has found. */
+export const GUARANTEE = 'guarantee: ';
+
+function drawProgram(options: ClientsOptions, seed: string): Drawn {
+  const { servers, release, variants, settings, bugs = 'fixed' } = options;
+  const drawn = drawFaults(seed, servers ?? new RandomChoices(seed, 'servers').pick([3, 3, 3, 5]));
+  const ensemble = {
+    ...drawn.ensemble,
+    ...(release !== undefined && { release: releaseOf(options, seed) }),
+    ...(variants !== undefined && { variants }),
+  };
+  const plain = { ...drawn, ensemble, bugs };
+  // Before the faults of clients are added: they name clients of the program, which the story lacks.
+  const story = settings === undefined ? plain : applySettings(plain, settings);
+  const ids = listServers(drawn.ensemble).map(({ id }) => id);
+  const ofClients = hasAllKinds(seed)
+    ? []
+    : drawClientFaults(new RandomChoices(seed, 'client faults'), ids, 'first');
+  return {
+    story: { ...story, steps: [...(story.steps ?? []), ...ofClients] },
+    kept: 1,
+    program: new RandomChoices(seed, 'which program').pick(names),
+  };
+}
+
+/** `--profile clients`. */
+export const clientsSubject = (options: ClientsOptions, playMain: PlayMain): Subject =>
+  programSubject({
+    draw: (seed) => drawProgram(options, seed),
+    async play({ story, program = WORKLOAD }, purpose) {
+      const trial = rarePrograms[program] ?? trials[program];
+      const choices = new RandomChoices(story.seed ?? '1', trial === undefined ? 'program: run' : 'trial');
+      const recorder = purpose === 'exhibit' ? new RunRecorder() : null;
+      const playing = recorder === null ? { isIncomparable: purpose === 'shrink' } : { recorder };
+      const played = await playMain((client) => (trial ?? workload)(client, choices), story, {
+        ...playing,
+        kept: 0,
+      });
+      const message = played.broken === null ? judge(played, program) : null;
+      return { ...played, requests: played.history.length, message, recorded: recorder?.run ?? null };
+    },
+  });
+
+function judge({ history, end }: Played<ProgramEnd>, program: string): string | null {
+  // The check of histories does not know these requests; the reference server does.
+  const findings = program in rarePrograms ? [] : checkHistory(history.history()).findings;
+  const finding = findings.find(({ verdict, isExpected }) => verdict === 'broken' && isExpected);
+  if (finding !== undefined) return GUARANTEE + finding.guarantee;
+  if (end.type === 'finished') return null;
+  return `${program}: ${end.type === 'failed' ? String(end.error) : end.type}`;
+}
+
+/** Of the runs of the profile `all`. A program costs as much as several stories. */
+const PROGRAMS_PERCENT = 7;
+
+/** A guided run has few idle events, so these cost what another run does. */
+const GUIDED_EVENTS = 1_000;
+
+export interface ProfileOptions extends FuzzOptions {
+  /** The harm that is aimed at. */
+  readonly find?: HarmName;
+}
+
+/** The model, by profile. In the profile `all` some runs are guided, and some are programs, unless a harm is aimed at. */
+export function profileSubject(
+  options: ProfileOptions,
+  playMain: PlayMain,
+  playing: CaseOptions = {},
+): Subject {
+  const { find } = options;
+  const plain = modelSubject(options, playing);
+  const model = find === undefined ? plain : aimedAt(plain, find, anyFaults);
+  if (options.profile !== 'all') return model;
+  const guide = { space: modelSpace(options, find), events: GUIDED_EVENTS, find };
+  return withGuidedRuns(find === undefined ? withPrograms(model, options, playMain) : model, guide);
+}
+
+function withPrograms(model: Subject, options: FuzzOptions, playMain: PlayMain): Subject {
+  const clients = clientsSubject(options, playMain);
+  const of = ({ program }: Drawn): Subject => (program === undefined ? model : clients);
+  return {
+    draw(seed) {
+      const choices = new RandomChoices(seed, 'workload');
+      if (!choices.chance(PROGRAMS_PERCENT)) return model.draw(seed);
+      return drawRareProgram(clients.draw(seedOfAllKinds(seed)), options, seed);
+    },
+    play: (drawn, watching) => of(drawn).play(drawn, watching),
+    shrink: (drawn, ...rest) => of(drawn).shrink(drawn, ...rest),
+    exhibit: (drawn, property) => of(drawn).exhibit(drawn, property),
+  };
+}

@@ -1,0 +1,34 @@
+/** Removes steps that became impossible because another step was removed. */
+import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { replaced } from './parts.ts';
+
+/** A candidate that would lose more steps than this is given up. */
+const LOST_MAX = 20;
+
+/**
+ * @returns The story without impossible steps (starting a running server, a `letGo` without a hold, a delay
+ *   on a removed link), and the resolved story; null if it has another mistake.
+ */
+export function removeContradictions(
+  candidate: Scenario,
+): { readonly story: Scenario; readonly resolved: ResolvedScenario } | null {
+  let story = candidate;
+  for (let lost = 0; lost <= LOST_MAX; lost++) {
+    try {
+      return { story, resolved: resolveScenario(checkScenario(story)) };
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      const [room, index] = error.path;
+      if (typeof index !== 'number') return null;
+      if (room === 'steps') story = replaced(story, index);
+      else if (room === 'decisions')
+        story = { ...story, decisions: (story.decisions ?? []).toSpliced(index, 1) };
+      else return null;
+    }
+  }
+  return null;
+}

@@ -1,0 +1,188 @@
+/** The search for a simpler story. It accepts a candidate that breaks the same property and is easier to read. */
+import { endEarly } from '../../scenarios/story/resolve/endEarly.ts';
+import type { ResolvedScenario, RunDescription } from '../../scenarios/story/resolve/resolved.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import type { Failure } from '../../scenarios/run/failure.ts';
+import { duration } from '../../scenarios/text/format.ts';
+import { complexityOf } from './complexity.ts';
+import { canonicalText } from './canonical.ts';
+import { changed, verbOf } from './parts.ts';
+import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
+import { endsOf } from '../../scenarios/story/verbs/faults.ts';
+import { removeContradictions } from './removeContradictions.ts';
+import type { ObservedRun } from './observedRun.ts';
+import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+
+/** A candidate to run. */
+export interface Attempt {
+  readonly story: Scenario;
+  /** It ends when the property should have broken. */
+  readonly run: RunDescription;
+  readonly eventsMax: number | null;
+}
+
+/** Yields candidates, and gets the failure of each. */
+export type Trying<Result = void> = Generator<Attempt, Result, Failure | null>;
+
+export interface SearchOptions {
+  readonly kept: number;
+  readonly harms: readonly HarmName[];
+  readonly observe: (story: Scenario) => ObservedRun;
+  /** Maximum number of runs. */
+  readonly attemptsMax: number;
+  /** Called before each run. */
+  readonly isOver: () => boolean;
+  readonly onProgress: (progress: Progress) => void;
+}
+
+export interface Progress {
+  readonly attempts: number;
+  /** Of the best story so far. */
+  readonly steps: number;
+  readonly events: number;
+}
+
+/** How much later than the best story so far a candidate may break: this many percent plus this time. */
+const PATIENCE_PERCENT = 25;
+const PATIENCE_US = 2_000_000;
+/** How many events it may take compared with the best story so far: this factor plus this number. */
+const EVENTS_TIMES = 6;
+const EVENTS_MORE = 50_000;
+
+interface Candidate {
+  readonly story: Scenario;
+  readonly resolved: ResolvedScenario;
+}
+
+export class Search {
+  /** The best story so far. It ends right after the breach. */
+  story: Scenario;
+  failure: Failure;
+  attempts = 0;
+  private complexity: number;
+  readonly property: string;
+  readonly harms: readonly HarmName[];
+  private readonly options: SearchOptions;
+  private readonly tried = new Set<string>();
+  private seen: ObservedRun | null = null;
+  /** How many steps at the beginning no candidate may change. */
+  readonly kept: number;
+  private readonly keptText: string;
+
+  private constructor(story: Scenario, failure: Failure, options: SearchOptions) {
+    this.property = failure.property;
+    this.harms = options.harms;
+    this.options = options;
+    this.failure = failure;
+    this.kept = options.kept;
+    this.keptText = this.keptPartOf(story);
+    this.story = this.kept > 0 ? story : endedBy(story, failure);
+    this.complexity = complexityOf(this.story);
+  }
+
+  /** @returns Null if the story does not break the property. */
+  static *begin(story: Scenario, property: string, options: SearchOptions): Trying<Search | null> {
+    const found = removeContradictions(story);
+    if (found === null) return null;
+    const failure = yield { story: found.story, run: found.resolved.run, eventsMax: null };
+    return failure?.property === property ? new Search(found.story, failure, options) : null;
+  }
+
+  get isOver(): boolean {
+    return this.attempts >= this.options.attemptsMax || this.options.isOver();
+  }
+
+  /** The observed run of the best story so far. */
+  get witness(): ObservedRun {
+    this.seen ??= this.options.observe(this.story);
+    return this.seen;
+  }
+
+  /**
+   * Allows failed candidates to be tried again: the best story has changed since, and with it how late they
+   * may break.
+   */
+  forget(): void {
+    this.tried.clear();
+  }
+
+  /**
+   * Runs a candidate, unless it is not easier to read or was tried before.
+   *
+   * @param patience - Factor on the virtual time that it may take, for example when all times of the story
+   *   grow.
+   * @returns Whether it breaks the property. Then it is the best story so far.
+   */
+  *take(candidate: Scenario, patience = 1): Trying<boolean> {
+    const found = this.admitted(candidate);
+    if (found === null || complexityOf(found.story) >= this.complexity) return false;
+    const text = canonicalText(found.story);
+    if (this.tried.has(text) || this.isOver) return false;
+    this.tried.add(text);
+    this.attempts++;
+    const failure = yield* this.breachOf(found, patience);
+    if (failure !== null) this.keep(found.story, failure);
+    const { story, attempts } = this;
+    this.options.onProgress({ attempts, steps: story.steps.length, events: this.failure.event });
+    return failure !== null;
+  }
+
+  /** Runs a story without accepting it, whatever its complexity. */
+  *breaks(candidate: Scenario): Trying<boolean> {
+    const found = this.admitted(candidate);
+    if (found === null || this.isOver) return false;
+    this.attempts++;
+    return (yield* this.breachOf(found, 1)) !== null;
+  }
+
+  /** Accepts the first candidate that works. */
+  *takeOne(candidates: Iterable<Scenario>): Trying<boolean> {
+    for (const candidate of candidates) if (yield* this.take(candidate)) return true;
+    return false;
+  }
+
+  /** @returns Null if the candidate is not a valid story, or changes what must stay. */
+  private admitted(candidate: Scenario): Candidate | null {
+    if (this.kept === 0) return removeContradictions(changed(candidate, { until: undefined }));
+    const found = this.keptPartOf(candidate) === this.keptText ? removeContradictions(candidate) : null;
+    if (found === null || this.keptPartOf(found.story) !== this.keptText) return null;
+    // A fault without an end would be a simpler reason for a program to wait forever.
+    return found.story.steps.slice(this.kept).some(isEndless) ? null : found;
+  }
+
+  private keptPartOf(story: Scenario): string {
+    return canonicalText(changed(story, { steps: story.steps.slice(0, this.kept), seed: undefined }));
+  }
+
+  private *breachOf({ story, resolved: { run } }: Candidate, patience: number): Trying<Failure | null> {
+    const { atUs, event } = this.failure;
+    const breachUs = Math.ceil((atUs * patience * (100 + PATIENCE_PERCENT)) / 100) + PATIENCE_US;
+    // Without `until`, a story ends five seconds after its last step.
+    const untilUs =
+      this.kept > 0 ? Math.min(breachUs, run.untilUs) : Math.max(breachUs, run.untilUs - 5_000_000);
+    const eventsMax = event * patience * EVENTS_TIMES + EVENTS_MORE;
+    const failure = yield { story, run: { ...run, untilUs }, eventsMax };
+    return failure?.property === this.property ? failure : null;
+  }
+
+  private keep(story: Scenario, failure: Failure): void {
+    this.failure = failure;
+    this.story = this.kept > 0 ? story : endedBy(story, failure);
+    this.complexity = complexityOf(this.story);
+    this.seen = null;
+  }
+}
+
+/** The story without steps after the breach; it ends right after the breach. */
+const endedBy = (story: Scenario, { atUs }: Failure): Scenario => ({
+  ...endEarly({ ...story, until: duration(atUs) }),
+  until: duration(endUs(atUs)),
+});
+
+/** @returns The next round time after the breach. */
+function endUs(atUs: number): number {
+  const roundUs = atUs < 1_000_000 ? 100_000 : atUs < 10_000_000 ? 500_000 : 1_000_000;
+  return (Math.floor(atUs / roundUs) + 1) * roundUs;
+}
+
+const isEndless = (step: AuthoredStep): boolean => endsOf(verbOf(step)).length > 0 && !('for' in step);

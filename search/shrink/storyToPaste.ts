@@ -1,0 +1,128 @@
+/** A failing story as a report prints it. Pasted into a file as it is, it fails again in the same way. */
+import { stringify } from 'yaml';
+import { isBuiltIn } from '../damage/inquiry.ts';
+import { EVENTS_MAX } from '../damage/mistake.ts';
+import type { Failure } from '../../scenarios/run/failure.ts';
+import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { bugModeOf } from '../../scenarios/story/resolve/bugMode.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { micros } from '../../scenarios/story/syntax/latencyText.ts';
+import { writeSteps } from '../../scenarios/story/syntax/writeStory.ts';
+import { duration } from '../../scenarios/text/format.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { knownUs } from './moments.ts';
+import { observeRun } from './observedRun.ts';
+import { changed, withEnsemble, withSteps } from './parts.ts';
+import { withoutClaims } from './shrink.ts';
+
+/** A report indents the story by two columns, in a terminal of 80. */
+const LINE_WIDTH = 78;
+
+/**
+ * @param kept - How many steps at the beginning are the user's. If any are, the others are marked as added.
+ * @returns The lines of a file, with the steps in the order of time, unless that order gives another run.
+ */
+export function storyToPaste(given: Scenario, failure: Failure, kept = 0): readonly string[] {
+  const { untilUs } = resolveScenario(given).run;
+  const bare = changed(withoutClaims(given), { name: undefined, group: undefined, show: undefined });
+  const hasOwnEnd = given.until !== undefined || resolveScenario(bare).run.untilUs === untilUs;
+  const story = hasOwnEnd ? bare : { ...bare, until: duration(untilUs) };
+  const inTime = orderOf(story, untilUs);
+  const reordered = (order: readonly number[]): Scenario =>
+    withSteps(
+      story,
+      order.flatMap((index) => story.steps[index] ?? []),
+    );
+  const isMoved = inTime.some((index, place) => index !== place);
+  const order =
+    isMoved && !isSameFailure(story, reordered(inTime), failure) ? [...story.steps.keys()] : inTime;
+  const steps = order.flatMap((index) =>
+    writeSteps({ steps: story.steps.slice(index, index + 1) }).map(
+      (line, at, all) => `  ${line}${kept > 0 && index >= kept && at === all.length - 1 ? '  # added' : ''}`,
+    ),
+  );
+  const { zablab, ensemble, steps: _steps, until, decisions, recorded, ...others } = withoutDefaults(story);
+  return [
+    ...fieldLines({ zablab, ensemble, ...others }),
+    ...(steps.length === 0 ? ['steps: []'] : ['steps:', ...steps]),
+    ...fieldLines({ decisions, recorded, until }),
+  ];
+}
+
+function withoutDefaults(story: Scenario): Scenario {
+  const plain = changed(story, { bugs: undefined });
+  const shorter = bugModeOf(plain) === bugModeOf(story) ? plain : story;
+  const { seed, ensemble } = shorter;
+  const variants = ensemble.variants?.length === 0 ? undefined : ensemble.variants;
+  return withEnsemble(changed(shorter, { seed: seed === '1' ? undefined : seed }), { variants });
+}
+
+/** @returns The indices of the steps, by the time at which each first happens. */
+function orderOf(story: Scenario, untilUs: number): readonly number[] {
+  const { steps } = story;
+  const isTimed = steps.every((step) => 'at' in step || 'every' in step);
+  const happened = isTimed ? [] : observeRun(story, '', untilUs, { isUnchecked: true }).steps;
+  const times = steps.map((step, index) =>
+    'every' in step
+      ? micros(step.from ?? step.every)
+      : // What follows an event comes after the steps of the same instant that have a time.
+        (knownUs(step) ?? (happened[index]?.[0]?.atUs ?? untilUs) + 0.5),
+  );
+  return [...steps.keys()].toSorted((a, b) => (times[a] ?? 0) - (times[b] ?? 0));
+}
+
+/** Of steps at the same instant, the first in the file comes first. */
+function isSameFailure(story: Scenario, other: Scenario, failure: Failure): boolean {
+  const outcomeOf = (one: Scenario): string => {
+    const resolved = resolveScenario(one);
+    if (!isBuiltIn(failure)) {
+      const { seen } = observeRun(one, '', failure.atUs, { isUnchecked: true });
+      return seen
+        .map(({ atUs, process, kind }) => `${atUs} ${process} ${kind}`)
+        .toSorted()
+        .join();
+    }
+    const limit = { eventsMax: EVENTS_MAX };
+    const { atUs } = playStory(resolved, { ...limit, property: failure.property }).failure ?? {};
+    return JSON.stringify([atUs, harmsOf(resolved, limit).map((harm) => [harm.name, harm.atUs])]);
+  };
+  try {
+    return outcomeOf(story) === outcomeOf(other);
+  } catch (error) {
+    if (error instanceof ScenarioError) return false;
+    throw error;
+  }
+}
+
+/** A field takes one line, or as few as its items fit into. */
+function fieldLines(fields: Readonly<Record<string, unknown>>): readonly string[] {
+  const flow = (value: unknown): string =>
+    stringify(value, { collectionStyle: 'flow', lineWidth: 0, aliasDuplicateObjects: false }).trimEnd();
+  return Object.entries(fields).flatMap(([key, value]) => {
+    if (value === undefined) return [];
+    if (typeof value !== 'object' || value === null)
+      return stringify({ [key]: value }, { lineWidth: 0 })
+        .trimEnd()
+        .split('\n');
+    const items = Array.isArray(value)
+      ? value.map((item: unknown) => flow([item]))
+      : Object.entries<unknown>({ ...value }).flatMap(([name, item]) =>
+          item === undefined ? [] : flow({ [name]: item }),
+        );
+    // The text of a zoo.cfg has lines of its own.
+    if (items.some((item) => item.includes('\n')) || items.length === 0)
+      return stringify({ [key]: value }, { lineWidth: 0, aliasDuplicateObjects: false })
+        .trimEnd()
+        .split('\n');
+    const [open, close] = Array.isArray(value) ? '[]' : '{}';
+    const lines = [`${key}: ${open}`];
+    for (const [index, item] of items.entries()) {
+      const text = ` ${item.slice(2, -2)}${index === items.length - 1 ? ` ${close}` : ','}`;
+      if (index > 0 && (lines.at(-1) ?? '').length + text.length > LINE_WIDTH) lines.push(' ');
+      lines.push(`${lines.pop()}${text}`);
+    }
+    return lines;
+  });
+}

@@ -1,0 +1,107 @@
+/** What a search is about: the model, a story, a program or an invariant. Campaigns, shrinking and reports know nothing else of it. */
+import type { EnsembleConfig, ZabProcess } from '../model/index.ts';
+import type { Property, PropertyVerdict } from '../sim/index.ts';
+import type { Account } from '../scenarios/run/account/account.ts';
+import type { Failure } from '../scenarios/run/failure.ts';
+import type { RunParts, ZabRun } from '../scenarios/run/runWith.ts';
+import type { Scenario } from '../scenarios/story/authored/scenario.ts';
+import type { Convergence } from './fuzz/convergence.ts';
+import type { Swarm } from './fuzz/swarm.ts';
+import type { OverlapFacts } from './overlap/facts.ts';
+import type { ShrinkOptions, Shrunk } from './shrink/shrink.ts';
+import type { HarmName } from '../scenarios/run/harm/harm.ts';
+import type { Span } from './guided/spans.ts';
+
+/** One run, before it is played. Plain data. */
+export interface Drawn {
+  readonly story: Scenario;
+  /** How many steps at the beginning of the story were given and not drawn. */
+  readonly kept: number;
+  /** The configuration, if that was drawn, too. */
+  readonly swarm?: Swarm;
+  /** The built-in program that runs in the story. */
+  readonly program?: string;
+  /** The seed of a guided run. Its branches are drawn while it is played, and one that fails is `Outcome.failed`. */
+  readonly guided?: string;
+  /** The seed of the run of which this story is a branch. */
+  readonly branchOf?: string;
+}
+
+export interface GuidedCounts {
+  readonly runs: number;
+  readonly branches: number;
+  /** Branches whose servers were in a loop while a property was owed something. */
+  readonly loops: number;
+}
+
+export interface Outcome {
+  readonly account: Account;
+  /** The first thing that is bad in it. */
+  readonly failure: Failure | null;
+  readonly events: number;
+  readonly digest: string;
+  /** How many requests a program made. */
+  readonly requests: number;
+  /** How many faults happened. */
+  readonly faults: number;
+  readonly verdicts: readonly PropertyVerdict[];
+  /** Null where recovery was not checked. */
+  readonly convergence: Convergence | null;
+  readonly isCutShort: boolean;
+  /** The run that has the failure, if it is not the one that was drawn. */
+  readonly failed?: Drawn;
+  /** In a search for a harm: the failure has led to it. */
+  readonly harm?: HarmName;
+  /** Only of a guided run. */
+  readonly guided?: GuidedCounts;
+  /** Only in a search for split brain. */
+  readonly overlap?: OverlapFacts;
+}
+
+/** Looks at a run without changing it. */
+export interface Watching {
+  /** Of the mood `sometimes`, so that they fail no run. */
+  readonly properties: readonly Property<ZabProcess>[];
+  onEnd(run: ZabRun, ensemble: EnsembleConfig): void;
+}
+
+/** A failing run as a story that needs no program, from which its capsule and its explanation are made. */
+export interface Exhibit {
+  readonly story: Scenario;
+  readonly failure: Failure;
+  /** What else the story is run with. */
+  readonly parts?: RunParts;
+  /** Where a program of the user has failed: `12:3`, or `lib/lock.ts:12:3`. */
+  readonly place?: string | null;
+}
+
+export interface Subject {
+  /** The same seed gives the same run everywhere. */
+  draw(seed: string): Drawn;
+  /** @returns The guided runs that have this one, or else the next ones. A thread that has not played the earlier of them does so first. */
+  readonly spanFrom?: (run: number) => Span;
+  /** @param watching - Only runs that are plain stories follow it. */
+  play(drawn: Drawn, watching?: Watching): Outcome | Promise<Outcome>;
+  /** @returns Null if the run does not fail in this way. */
+  readonly shrink: (
+    drawn: Drawn,
+    property: string,
+    options: ShrinkOptions,
+  ) => Shrunk | null | Promise<Shrunk | null>;
+  /** @returns Null if the run does not fail in this way. */
+  readonly exhibit: (drawn: Drawn, property: string) => Exhibit | null | Promise<Exhibit | null>;
+}
+
+/** All its runs are plain stories. */
+export interface SubjectOfStories extends Subject {
+  play(drawn: Drawn, watching?: Watching): Outcome;
+}
+
+/** @returns The number of a run, from its seed. */
+export const numberIn = (seed: string): number => Number(seed.slice(seed.lastIndexOf('/') + 1));
+
+/** Stands in place of a property's name when code of the user never returned, or never stopped making requests. Such a run takes seconds, so a search ends with it. */
+export const STUCK = 'endless loop';
+
+/** How many candidates the shrinking of one failure of a search may play. */
+export const SHRINK_ATTEMPTS_MAX = 3_000;

@@ -1,0 +1,202 @@
+/** Subjects whose runs are plain stories: those of the model, a story of the user, and an invariant over one. */
+import type { ZabProcess } from '../../model/index.ts';
+import type { Property } from '../../sim/index.ts';
+import { faultCount, faultsIn } from '../../scenarios/run/faultCount.ts';
+import { type Account, type Remark, together } from '../../scenarios/run/account/account.ts';
+import { ENSEMBLE } from '../../scenarios/run/account/accountOf.ts';
+import { effectsProperty } from '../../scenarios/run/account/effects.ts';
+import { hasLeader, isHinderedByFault } from '../../scenarios/run/account/leaderless.ts';
+import { remarkText } from '../../scenarios/run/account/remarkText.ts';
+import { EXPECTED, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { type Judged, judgeStory } from '../../scenarios/run/judge.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import type { RunParts } from '../../scenarios/run/runWith.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
+import type { Language, LocalText } from '../../scenarios/text/language.ts';
+import { say } from '../../scenarios/text/message.ts';
+import { addTo, closingOf, frameOf } from '../added/frame.ts';
+import { Audit, type Convergence } from '../fuzz/convergence.ts';
+import { type CaseOptions, drawCase, playDrawn } from '../fuzz/fuzzCase.ts';
+import { withLiveCore } from '../fuzz/liveCore.ts';
+import type { FuzzOptions } from '../fuzz/swarm.ts';
+import { shrinkStory } from '../shrink/shrink.ts';
+import { type Drawn, numberIn, type Outcome, type Subject, type SubjectOfStories } from '../subject.ts';
+import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+import { aimedAt } from '../guided/aimedAt.ts';
+import { anyFaults } from '../guided/anyFaults.ts';
+import { withGuidedRuns } from '../guided/guidedRuns.ts';
+import { shrinkToHarm } from '../guided/shrinkToHarm.ts';
+import { storySpace } from '../guided/storySpace.ts';
+import type { Pursuit } from '../guided/toHarm.ts';
+
+const outcomeOf = (
+  { run, account, failure, isCutShort }: Judged,
+  convergence: Convergence | null,
+): Outcome => ({
+  account,
+  failure,
+  events: run.world.eventCount,
+  digest: run.world.digest(),
+  requests: 0,
+  faults: faultsIn(run),
+  verdicts: run.verdicts(),
+  convergence,
+  isCutShort,
+});
+
+/** Shrinks and exhibits any story. @param moves - What may be added to it on the way to a harm. */
+export const ofStories = (
+  parts: RunParts = {},
+  moves: Pursuit['moves'] = anyFaults,
+): Pick<Subject, 'shrink' | 'exhibit'> => ({
+  shrink: (drawn, property, options) =>
+    parts.properties === undefined
+      ? shrinkToHarm(drawn, property, options, moves)
+      : shrinkStory(drawn.story, property, { ...options, kept: drawn.kept, properties: parts.properties }),
+  exhibit({ story }, property) {
+    const { failure } = playStory(resolveScenario(story), { property, parts });
+    return failure === null ? null : { story, failure, parts };
+  },
+});
+
+/** @returns The story in which a run has failed. In the profile `reconfig` that can be the second one of `playDrawn`. */
+function failingOf(drawn: Drawn, property: string, { profile }: FuzzOptions): Drawn {
+  const { story, swarm } = drawn;
+  if (profile !== 'reconfig' || swarm === undefined) return drawn;
+  if (playStory(resolveScenario(story), { property }).failure !== null) return drawn;
+  return { ...drawn, ...withLiveCore({ story, swarm }) };
+}
+
+/** Ensemble, workload and faults are drawn. */
+export const modelSubject = (options: FuzzOptions, playing: CaseOptions = {}): SubjectOfStories => ({
+  shrink: (drawn, property, shrinking) =>
+    ofStories().shrink(failingOf(drawn, property, options), property, shrinking),
+  exhibit: (drawn, property) => ofStories().exhibit(failingOf(drawn, property, options), property),
+  draw: (seed) => ({ ...drawCase(options, seed), kept: 0 }),
+  play({ story, swarm }, watching) {
+    if (swarm === undefined) throw new TypeError('a run of the model has a configuration');
+    const drawn = { seed: story.seed ?? '1', swarm, story };
+    const { played, verdict, resolved } = playDrawn(drawn, options, playing, watching?.properties);
+    watching?.onEnd(played.run, resolved.run.ensemble);
+    return outcomeOf(played, verdict);
+  },
+});
+
+export interface StoryOptions {
+  readonly isFull?: boolean;
+  /** An option has changed a built-in story, so its expectations are left out. */
+  readonly isAdapted?: boolean;
+  readonly find?: HarmName;
+}
+
+function inStoryAsWritten(remark: Remark): LocalText {
+  const sentenceIn = (language: Language): string =>
+    say({ id: 'account.asWritten', params: { sentence: remarkText(remark, language) } }, language);
+  return { en: sentenceIn('en'), 'zh-CN': sentenceIn('zh-CN') };
+}
+
+/** A violation ends a run before its steps are judged. Those that happen in the whole run have happened, too. */
+function accountAsWritten(own: Scenario, eventsMax: number): Account {
+  const resolved = resolveScenario(own);
+  const { account, failure } = judgeStory(resolved, { eventsMax });
+  if (failure === null || failure.own === true) return account;
+  const whole = judgeStory(resolved, { eventsMax, expected: [...propertyNames, LEADERLESS] }).account;
+  return [...account, ...whole.filter(({ kind, outcome }) => kind === 'step' && outcome === 'seen')];
+}
+
+/** No other run makes up for it. */
+const notRecovered = ({ seed = '1' }: Scenario): Remark => ({
+  kind: 'run',
+  name: 'recovery',
+  outcome: 'missed',
+  text: { id: 'account.notRecovered', params: { seed } },
+});
+
+/**
+ * The story fixes the ensemble and the steps. A workload and faults are added, and at the end the ensemble must recover. The account
+ * of each run includes that of the story as it is written.
+ */
+export function storySubject(
+  own: Scenario,
+  { isFull = false, isAdapted = false, find }: StoryOptions = {},
+): Subject {
+  const frame = frameOf(own);
+  const { expectedInRecovery: expected, eventsMax } = frame;
+  const asWritten = accountAsWritten(own, eventsMax).flatMap((entry): Account => {
+    if (entry.kind === 'expectation') return isAdapted ? [] : [entry];
+    // What is added may hide a failure of the story.
+    if (entry.outcome === 'bad') return [{ ...entry, text: inStoryAsWritten(entry) }];
+    return entry.kind === 'step' || entry.name === ENSEMBLE ? [entry] : [];
+  });
+  const space = storySpace(frame, find !== undefined);
+  const independent: SubjectOfStories = {
+    ...ofStories({}, space),
+    draw: (seed) => ({ story: addTo(frame, seed, 'workload'), kept: frame.story.steps.length }),
+    play({ story }, watching) {
+      const audit = new Audit({ busyMs: closingOf(story), core: frame.ids });
+      const resolved = resolveScenario(story);
+      const judged = judgeStory(resolved, {
+        expected,
+        eventsMax,
+        kept: frame.story.steps.length,
+        awaitsOwed: 'aside',
+        parts: {
+          skipsOutages: true,
+          properties: [effectsProperty, faultCount, ...(watching?.properties ?? [])],
+        },
+        isOver: (run) => audit.isOver(run) && !isFull,
+      });
+      watching?.onEnd(judged.run, resolved.run.ensemble);
+      const played = { ...judged, account: together(asWritten, judged.account) };
+      const { run, failure, isCutShort } = played;
+      if (failure !== null || isCutShort) return outcomeOf(played, null);
+      const verdict = audit.verdictOf(run);
+      if (verdict.kind === 'recoverable') return outcomeOf(played, verdict);
+      const isOwn = !frame.recovers && isHinderedByFault(resolved.run, run);
+      const isOpen = find === 'outage' && !hasLeader(frame.ids, run.world.states());
+      return outcomeOf(
+        isOpen ? { ...played, account: [...played.account, notRecovered(story)] } : played,
+        isOwn ? { ...verdict, because: { id: 'fuzz.ownFaults', params: {} } } : verdict,
+      );
+    },
+  };
+  const aimed = find === undefined ? independent : aimedAt(independent, find, space);
+  return withGuidedRuns(aimed, { space, events: frame.events, find, account: asWritten });
+}
+
+/**
+ * The invariant is checked beside the built-in properties, and no requests are added: it may be about the data. Run 1 is the story as
+ * it is written, with its expectations.
+ *
+ * @param added - What the other runs have: faults, or only other delays.
+ */
+export function invariantSubject(
+  own: Scenario,
+  invariant: Property<ZabProcess>,
+  added: 'faults' | 'delays',
+): Subject {
+  const frame = frameOf(own);
+  const { shrink, exhibit } = ofStories({ properties: [invariant] });
+  const parts = { properties: [invariant, faultCount] };
+  const judge = ({ story, kept }: Drawn): Judged =>
+    judgeStory(resolveScenario(story), {
+      parts,
+      eventsMax: frame.eventsMax,
+      ...(story.seed === own.seed ? {} : { kept, expected: frame.expected }),
+    });
+  return {
+    shrink: (drawn, property, options) => (property === EXPECTED ? null : shrink(drawn, property, options)),
+    exhibit(drawn, property) {
+      if (property !== EXPECTED) return exhibit(drawn, property);
+      const { failure } = judge(drawn);
+      return failure?.property === EXPECTED ? { story: drawn.story, failure } : null;
+    },
+    draw: (seed) =>
+      numberIn(seed) === 1
+        ? { story: own, kept: own.steps.length }
+        : { story: addTo(frame, seed, added), kept: frame.story.steps.length },
+    play: (drawn) => outcomeOf(judge(drawn), null),
+  };
+}

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import type { AxeResults } from 'axe-core';
 import type { Page } from 'playwright-core';
 import { capsuleToLink } from '../../api/index.ts';
-import { capsuleNamed } from '../capsules/capsules.ts';
+import { capsuleNamed } from '../search/capsules/capsules.ts';
 import type { Combination } from '../support/pairwise.ts';
 import { follow } from './opener.ts';
 

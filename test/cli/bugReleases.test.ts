@@ -6,7 +6,7 @@ import { mistakeText } from '../../scenarios/text/bugs.ts';
 import { folderWith, zablab } from './terminal.ts';
 
 const story = (name: string): string =>
-  readFileSync(new URL(`../fuzz/releases/${name}.yaml`, import.meta.url), 'utf8').replace(
+  readFileSync(new URL(`../search/releases/${name}.yaml`, import.meta.url), 'utf8').replace(
     /^breaks:\n.*\n/m,
     '',
   );

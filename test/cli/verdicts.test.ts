@@ -46,7 +46,7 @@ async function zablab(line: string, ...more: string[]) {
   return { code, text: (out + err).replaceAll(/\s+/g, ' ') };
 }
 
-const capsule = join(repository, 'test/capsules/half-is-a-quorum.zsim');
+const capsule = join(repository, 'test/search/capsules/half-is-a-quorum.zsim');
 
 describe('a command that judges', () => {
   it.each([

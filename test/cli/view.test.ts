@@ -122,7 +122,7 @@ describe.concurrent('the built command', () => {
   });
 
   it('serves no other files, and survives malformed requests', async ({ expect }) => {
-    const { link, child } = await serving(join(repository, 'test/capsules/half-is-a-quorum.zsim'));
+    const { link, child } = await serving(join(repository, 'test/search/capsules/half-is-a-quorum.zsim'));
     try {
       expect(link.hash).toMatch(/^#run=[\w-]+$/);
       expect(await statusOf(link, '/', 'HEAD')).toBe(200);

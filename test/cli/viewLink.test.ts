@@ -8,7 +8,7 @@ import type { Io } from '../../cli/terminal/io.ts';
 import { capsuleFromLink, readCapsule, readStory, resolveScenario, storyFromLink } from '../../api/index.ts';
 import { folderWith, repository, smallStory, zablab } from './terminal.ts';
 
-const capsuleText = readFileSync(join(repository, 'test/capsules/half-is-a-quorum.zsim'), 'utf8');
+const capsuleText = readFileSync(join(repository, 'test/search/capsules/half-is-a-quorum.zsim'), 'utf8');
 const folder = folderWith({
   'my-story.yaml': smallStory,
   'Mine (2).yaml': smallStory,

@@ -14,7 +14,7 @@ import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll } from 'vitest';
 import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
-import { corpus } from '../incidents/corpus.ts';
+import { corpus } from '../apps/diagnose/incidents/corpus.ts';
 
 const golden = join(import.meta.dirname, 'golden');
 /** Logs and data directories, which no version of zablab writes. */

@@ -6,7 +6,7 @@ import { optionName, type Options } from '../../cli/commands/arguments/declarati
 import { commands } from '../../cli/commands/commandTable.ts';
 import { isFull } from '../support/amount.ts';
 import { freePort } from '../support/freePort.ts';
-import { client } from '../fuzz/execHost.ts';
+import { client } from '../search/execHost.ts';
 import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
 
 const half =
@@ -116,7 +116,7 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'check-history': { history: 'stale.ndjson | overlaps.ndjson', registers: 'registers.edn | overlaps.edn' },
   conform: {
     realRecording: 'recorded.ndjson',
-    // Without `--real` each option is refused. test/full/real has their effects.
+    // Without `--real` each option is refused. test/full/apps/conform/real has their effects.
     story: 'half.yaml',
     capsule: 'ephemeral.zsim',
   },
@@ -178,7 +178,7 @@ const unseen: Readonly<Record<string, string>> = {
     ]),
   ),
   'view --open': 'it starts a browser',
-  'shell --connect': 'it needs a server: test/shell/network.test.ts has one',
+  'shell --connect': 'it needs a server: test/apps/serve/shell/network.test.ts has one',
 };
 
 const program = await builtProgram();

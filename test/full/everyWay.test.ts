@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { anyFaultPlan, anyStory, assertHolds } from '../../cli/entries/test.ts';
 import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
 import { type Answer, answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
-import { client } from '../fuzz/execHost.ts';
+import { client } from '../search/execHost.ts';
 import { isFull } from '../support/amount.ts';
 import { type Sabotage, sabotages } from './sabotages.ts';
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { isFull } from '../support/amount.ts';
 import { binary, repository } from '../cli/host.ts';
-import { client, curatorJars, laboratory, node } from '../fuzz/execHost.ts';
+import { client, curatorJars, laboratory, node } from '../search/execHost.ts';
 
 vi.setConfig({ testTimeout: 400_000 });
 

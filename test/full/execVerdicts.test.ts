@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { repository } from '../cli/host.ts';
-import { client, curatorJars, laboratory, node } from '../fuzz/execHost.ts';
+import { client, curatorJars, laboratory, node } from '../search/execHost.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 

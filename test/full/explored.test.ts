@@ -21,7 +21,7 @@ const here = { directory: folder.path };
 it.each([
   ['zookeeper-4685', '1.051s', 'writes=0', 'no protocol violation'],
   [
-    resolve('test/fuzz/releases/zookeeper-4712-in-3-8.yaml'),
+    resolve('test/search/releases/zookeeper-4712-in-3-8.yaml'),
     '0.9s',
     'writes=1,crashes=1',
     'history consistency',

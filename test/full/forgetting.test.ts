@@ -9,7 +9,7 @@ import { servingStory } from '../../clients/host/servingStory.ts';
 import { connectRequestFrame, NEW_SESSION, requestFrame } from '../../model/index.ts';
 import { readRecorded, resolveScenario, runScenario } from '../../api/index.ts';
 import { LiveEnsemble } from '../../clients/host/liveEnsemble.ts';
-import { anyone } from '../serve/testClient.ts';
+import { anyone } from '../apps/serve/testClient.ts';
 
 it('continues as if it had forgotten nothing, also where servers come back late', () => {
   const folder = mkdtempSync(join(tmpdir(), 'zablab-'));

@@ -6,7 +6,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it, onTestFinished } from 'vitest';
 import { serve } from '../../cli/entries/serve.ts';
-import { anyone, TestClient } from '../serve/testClient.ts';
+import { anyone, TestClient } from '../apps/serve/testClient.ts';
 
 const CLIENTS = 1_000;
 const WAVES = 10;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { anyIncident, expectNoHarm } from '../diagnose/incidents.ts';
+import { anyIncident, expectNoHarm } from '../apps/diagnose/incidents.ts';
 import { isFull } from '../support/amount.ts';
 
 it('no remedy of a random incident does harm', () => {

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { searchAcknowledged } from '../explore/acknowledged.ts';
+import { searchAcknowledged } from '../search/explore/acknowledged.ts';
 
-const MODEL = resolve(import.meta.dirname, '../explore/acknowledged.pml');
+const MODEL = resolve(import.meta.dirname, '../search/explore/acknowledged.pml');
 
 const isThere = (command: string): boolean => spawnSync(command, ['--version']).error === undefined;
 

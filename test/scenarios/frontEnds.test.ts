@@ -15,7 +15,7 @@ import { namesOf, verbTable } from '../../scenarios/story/intervention/frontEnds
 import type { FrontEnd } from '../../scenarios/text/mistakes/interventions.ts';
 import { Host } from '../../clients/host/host.ts';
 import { commandIn } from '../../viz/experiment/console/command.ts';
-import { typed } from '../shell/typed.ts';
+import { typed } from '../apps/serve/shell/typed.ts';
 import { faultRecords, faultVerbs, isFaultVerb } from '../../scenarios/story/verbs/faults.ts';
 
 const story: Scenario = {

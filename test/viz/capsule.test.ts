@@ -22,7 +22,7 @@ import { loadSpeech } from '../../viz/words/speech.ts';
 import { explainBreach } from '../../viz/worker/breach.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
-import { capsuleNamed } from '../capsules/capsules.ts';
+import { capsuleNamed } from '../search/capsules/capsules.ts';
 import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const openLink = (link: string, settings: Readonly<Record<string, string>> = {}) =>

@@ -30,7 +30,7 @@ import { storyText, traceFile } from '../../viz/worker/exports.ts';
 import { openFiles } from '../../viz/worker/openFiles.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
-import { capsuleNamed } from '../capsules/capsules.ts';
+import { capsuleNamed } from '../search/capsules/capsules.ts';
 import { isPosix } from '../support/system.ts';
 
 const plain: RunRequest = {

@@ -4,8 +4,8 @@ import { beforeAll, expect, it } from 'vitest';
 import { capsuleToLink } from '../../../api/index.ts';
 import { accessDimensions, prepare, violationsHere, violationsOn } from '../../browser/access.ts';
 import { Opener, shown } from '../../browser/opener.ts';
-import { capsuleNamed } from '../../capsules/capsules.ts';
-import { textOf } from '../../incidents/corpus.ts';
+import { capsuleNamed } from '../../search/capsules/capsules.ts';
+import { textOf } from '../../apps/diagnose/incidents/corpus.ts';
 import { isFull, oneIn } from '../../support/amount.ts';
 import { everyCombination, pairwise } from '../../support/pairwise.ts';
 

@@ -78,7 +78,7 @@ it('a card opens on the damage, and "Run with the fix" ends in a verdict', async
 });
 
 it('a recording that is dropped opens at the lost session, with a track for each session; the timeline zooms', async () => {
-  const text = readFileSync(new URL('../../serve/night.ndjson', import.meta.url), 'utf8');
+  const text = readFileSync(new URL('../../apps/serve/night.ndjson', import.meta.url), 'utf8');
   await opener.onPage('#story=one-write', async (page) => {
     await page.evaluate((content) => {
       const dataTransfer = new DataTransfer();

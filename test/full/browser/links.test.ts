@@ -12,7 +12,7 @@ import { chinese } from '../../../tools/generate/gallery/allWords.ts';
 import { english } from '../../../tools/generate/gallery/allWords.ts';
 import { loadSpeech } from '../../../viz/words/speech.ts';
 import { oneIn } from '../../support/amount.ts';
-import { capsuleNamed, textOf } from '../../capsules/capsules.ts';
+import { capsuleNamed, textOf } from '../../search/capsules/capsules.ts';
 import { replayAt, requestIn } from '../../browser/inNode.ts';
 import {
   addressWith,

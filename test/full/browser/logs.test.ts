@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
-import { textOf } from '../../incidents/corpus.ts';
+import { textOf } from '../../apps/diagnose/incidents/corpus.ts';
 import { prepare, violationsHere } from '../../browser/access.ts';
 import { digestOn, headline, Opener, shown } from '../../browser/opener.ts';
 
@@ -75,7 +75,7 @@ it('logs open on their outage, with the headline and advice of `diagnose` and th
 });
 
 it('an archive of logs is refused, and the run stays', async () => {
-  const archive = readFileSync(new URL('../../incidents/incidents.tar.gz', import.meta.url));
+  const archive = readFileSync(new URL('../../apps/diagnose/incidents/incidents.tar.gz', import.meta.url));
   await opener.onPage('#story=one-write', async (page) => {
     const before = await digestOn(page);
     await drop(page, { 'incidents.tar.gz': archive });

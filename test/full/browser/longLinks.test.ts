@@ -5,7 +5,7 @@ import { packed } from '../../../scenarios/story/link/packed.ts';
 import { english } from '../../../tools/generate/gallery/allWords.ts';
 import { explainBreach } from '../../../viz/worker/breach.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
-import { capsuleNamed, capsuleNames } from '../../capsules/capsules.ts';
+import { capsuleNamed, capsuleNames } from '../../search/capsules/capsules.ts';
 import { requestIn } from '../../browser/inNode.ts';
 import { digestOn, follow, Opener, rowOn, shown } from '../../browser/opener.ts';
 

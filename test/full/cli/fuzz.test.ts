@@ -237,7 +237,7 @@ describe('explain and shrink', () => {
  * Copies a recorded failure and changes its story, as if the code had changed since.
  */
 function otherSeed(name: string): void {
-  const text = readFileSync(join(import.meta.dirname, `../../capsules/${name}.zsim`), 'utf8');
+  const text = readFileSync(join(import.meta.dirname, `../../search/capsules/${name}.zsim`), 'utf8');
   writeFileSync(
     join(folder.path, `${name}.zsim`),
     text.replaceAll(/"seed": ?"capsule\/\d+"/g, '"seed": "other"'),

@@ -1,0 +1,134 @@
+/** The parts of `conform --real` that need no real server. */
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { type Dial, Loopback } from '../../../cli/real/loopback.ts';
+import { makeZxid } from '../../../model/index.ts';
+import { Witness } from '../../../apps/conform/lockstep/harms.ts';
+import { readPacket } from '../../../apps/conform/lockstep/packets.ts';
+import { scriptOf } from '../../../apps/conform/lockstep/script.ts';
+import { beginRun, resolveScenario, runScenario, type Scenario, storyNamed } from '../../../api/index.ts';
+import { zablab } from '../../cli/terminal.ts';
+
+function scriptFor(name: string) {
+  const resolved = resolveScenario(storyNamed(name) as Scenario);
+  const run = beginRun(resolved);
+  return { ...scriptOf(resolved, run), run, resolved };
+}
+
+it('a script has what a leader sends to a follower, in order, and is of the ordinary run', () => {
+  const { cues, obstacles, run, resolved } = scriptFor('one-write');
+  const sent = cues.flatMap((cue) => (cue.do === 'send' && cue.node === 3 ? cue : []));
+  const keys = sent.filter(({ connection }) => connection === sent[0]?.connection).map(({ key }) => key);
+  expect(keys.slice(0, 4)).toEqual(['LEADERINFO epoch=1', 'DIFF 0.0', 'NEWLEADER 1.0', 'UPTODATE']);
+  expect(keys).toContain('PROPOSAL 1.2 create');
+  expect(obstacles).toEqual([]);
+  expect(run.world.eventCount).toBe(runScenario(resolved).events);
+});
+
+it('a script names what cannot be played', () => {
+  expect(scriptFor('rolling-upgrade').obstacles).toContain('mixedReleases');
+});
+
+it('a packet is read only when all of it has come', () => {
+  const ack = Buffer.from('000000030000000200000005ffffffffffffffff', 'hex');
+  expect(readPacket(ack)?.key).toBe('ACK 2.5');
+  for (let length = 0; length < ack.length; length++) expect(readPacket(ack.subarray(0, length))).toBeNull();
+});
+
+describe('harm', () => {
+  const zxid = makeZxid(1, 2);
+  function lost(flags: number, found: { data: string; mzxid: number } | undefined, isDeleted = false) {
+    const witness = new Witness();
+    const request = { type: 'create', path: '/x', data: '1', acl: [], flags } as const;
+    witness.noteReply(request, { zxid, error: 'OK', body: { type: 'path', path: '/x' } });
+    if (isDeleted) witness.noteRequest({ type: 'delete', path: '/x', version: -1 }, 'a');
+    return witness.lostWrites(new Map([[1, new Map(found && [['/x', found]])]])).length;
+  }
+
+  it('a write is lost if its znode is gone or older', () => {
+    expect([lost(0, undefined), lost(0, { data: '0', mzxid: zxid - 1 })]).toEqual([1, 1]);
+  });
+
+  it('and not if it is there, was overwritten, is ephemeral, or may have been deleted', () => {
+    const kept = [lost(0, { data: '1', mzxid: zxid }), lost(0, { data: '2', mzxid: zxid + 1 })];
+    expect([...kept, lost(1, undefined), lost(0, undefined, true)]).toEqual([0, 0, 0, 0]);
+  });
+
+  it.each([
+    ['the same session', 'a', 1],
+    ['another session', 'b', 0],
+  ])('a write that an earlier one of %s overwrites', (_, session, count) => {
+    const witness = new Witness();
+    const set = (data: string) => ({ type: 'setData', path: '/x', data, version: -1 }) as const;
+    const later = set('new');
+    witness.noteRequest(set('old'), session);
+    witness.noteRequest(later, 'a');
+    witness.noteReply(later, { zxid, error: 'OK', body: null });
+    const tree = new Map([['/x', { data: 'old', mzxid: zxid + 1 }]]);
+    expect(witness.lostWrites(new Map([[1, tree]]))).toHaveLength(count);
+  });
+
+  it.each([
+    ['is back', { data: '1', mzxid: zxid - 1 }, [{ path: '/x', value: null, found: '1' }]],
+    ['was created again', { data: '1', mzxid: zxid + 1 }, []],
+    ['may not be read', null, []],
+  ])('a deleted znode that %s', (_, znode, harms) => {
+    const witness = new Witness();
+    witness.noteReply({ type: 'delete', path: '/x', version: -1 }, { zxid, error: 'OK', body: null });
+    expect(
+      witness.lostWrites(
+        new Map([
+          [1, new Map([['/x', znode]])],
+          [2, new Map()],
+        ]),
+      ),
+    ).toMatchObject(harms);
+  });
+
+  it('a late commit is split brain only if the new leader lacks it', () => {
+    const witness = new Witness();
+    for (const [server, key] of [
+      [1, 'NEWLEADER 1.0'],
+      [1, 'UPTODATE'],
+      [2, 'NEWLEADER 2.0'],
+      [2, 'UPTODATE'],
+      [1, 'COMMIT 1.2'],
+    ] as const)
+      witness.notePacket(server, key);
+    expect([witness.splitBrain(() => []).length, witness.splitBrain(() => [zxid]).length]).toEqual([1, 0]);
+  });
+});
+
+it("the proxy takes a dial only of a server's port for other servers", async () => {
+  const [network, other] = [await Loopback.open([1, 2]), await Loopback.open([1, 2])];
+  onTestFinished(() => network.close());
+  const dials: Dial[] = [];
+  await network.proxyFor(1, (dial) => {
+    dials.push(dial);
+    dial.refuse();
+  });
+  for (const [host, port] of [
+    [other.host, network.portOf(2, 'quorum')],
+    [network.host, network.portOf(2, 'client')],
+    [network.host, network.portOf(2, 'quorum')],
+  ] as const) {
+    const socket = connect(network.portOf(1, 'proxy'), network.host);
+    socket.write(Uint8Array.of(5, 1, 0));
+    await once(socket, 'data');
+    socket.write(Uint8Array.of(5, 1, 0, 1, ...host.split('.').map(Number), port >> 8, port & 255));
+    await once(socket.resume(), 'close');
+  }
+  expect(dials).toMatchObject([{ peer: 2, port: 'quorum' }]);
+});
+
+it.each([
+  ['conform one-write', 'stories with --real PATH'],
+  ['conform a.ndjson --out folder', '--out needs --real'],
+  ['conform no-such-story --real .', 'no-such-story'],
+])('"%s" is refused', async (line, why) => {
+  expect(await zablab(line.split(' '))).toMatchObject({
+    code: 2,
+    err: expect.stringContaining(why) as unknown,
+  });
+});

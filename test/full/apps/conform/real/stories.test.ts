@@ -1,0 +1,76 @@
+/** The built-in stories, and those of open bugs, on Debian's ZooKeeper 3.8.0. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { stories } from '../../../../../api/index.ts';
+import { repository } from '../../../../cli/terminal.ts';
+import { isFull } from '../../../../support/amount.ts';
+import { played } from './played.ts';
+
+const ofOpenBugs = readdirSync(join(repository, 'scenarios/stories/openBugs')).map((file) =>
+  file.replace('.yaml', ''),
+);
+
+/** All others agree. */
+const answers: Readonly<Record<string, RegExp>> = {
+  'half-is-a-quorum': /^differs .* the leader to which server \d connects/,
+  'recovery-by-clock': /^cannot be played: .*later round/,
+  'rolling-upgrade': /^cannot be played: .*different releases/,
+  'ack-overtakes-newleader': /^cannot be played: .*different releases/,
+  'child-lost-in-replay': /^cannot be played: .*snapCount/,
+  'config-write-may-fail': /^cannot be played: .*another address/,
+  // Each needs one order of two threads that the player cannot hold. Their bugs have a second story, which does not.
+  'epoch-by-old-quorum': /^(?:agrees|differs)/,
+  'zookeeper-4882': /^(?:agrees|differs)/,
+};
+
+/** As docs/open-bugs.md has them. */
+const harms: Readonly<Record<string, RegExp>> = {
+  'ack-outlives-log-by-network': /^On ZooKeeper 3.8.0, \/x = 1 was answered and is gone$/,
+  'restart-forgets-pending': /server 3 committed 1.6 after server 2 had become the leader of epoch 2/,
+  'snap-keeps-log': /\/ghost is absent on server 1/,
+  'joiner-ahead-blocks': /no write could succeed for another 30s/,
+  'zookeeper-4409': /\/c = 1 was answered and is gone on server 1/,
+  'zookeeper-2332': /server 1 has exited with code 1/,
+  'trunc-of-committed': /\/x = 1 was answered and is gone/,
+  'observer-loses-write': /\/x = 1 was answered and is gone/,
+  'returned-session-writes': /\/x = new was answered and is gone: clients read "old"/,
+  'zookeeper-2099': /\/b = 1 was answered and is gone on server 4/,
+  'zookeeper-1549': /\/ghost is absent on server 1/,
+  'old-quorum-still-needed': /no write could succeed/,
+  'full-disk-leaves-gap': /\/y = 1 was answered and is gone on server 1/,
+};
+
+it('agree, and real servers show their harms', async () => {
+  const brief = [
+    'standalone',
+    'resync-trunc',
+    'two-holders',
+    'half-is-a-quorum',
+    ...Object.keys(harms).slice(0, 5),
+  ];
+  const all = [...stories.map(({ name }) => name), ...ofOpenBugs, ...Object.keys(harms)];
+  const found = await played([...new Set(isFull ? all : brief)]);
+  const wrong = found.stories.flatMap(({ story, text, harms: [first] }) => {
+    if (!(answers[story] ?? /^agrees/).test(text)) return `${story}: ${text}`;
+    const isSound = !ofOpenBugs.includes(story) && !['ack-outlives-log', 'scale-down-and-up'].includes(story);
+    return (harms[story]?.test(first?.text ?? '') ?? (!isSound || first === undefined))
+      ? []
+      : `${story}: ${first?.text}`;
+  });
+  expect(wrong).toEqual([]);
+}, 3_600_000);
+
+it.each([
+  ['zookeeper-4409 --release 3.9.5', 'differs'],
+  ['ack-outlives-log-by-network --bugs fixed --set variants=', 'differs'],
+  ['snap-keeps-log --bugs fixed --set variants=', 'differs'],
+  // It touches no rule that has changed.
+  ['one-write --release 3.9.5 --bugs fixed', 'agrees'],
+])('with another model, %s %s', async (line, answer) => {
+  const {
+    code,
+    stories: [found],
+  } = await played(line.split(' '));
+  expect([found?.answer, code]).toEqual([answer, answer === 'agrees' ? 0 : 1]);
+});

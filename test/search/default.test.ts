@@ -1,0 +1,195 @@
+/** The search without options: what it draws, what it checks, and what it has found in the model itself. */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { runChunk } from '../../cli/search/fuzzChunk.ts';
+import { fuzzSetting } from '../../cli/search/fuzzOptions.ts';
+import { newStop } from '../../cli/search/fuzzTask.ts';
+import { subjectOf } from '../../cli/search/subjects.ts';
+import { properties } from '../../model/index.ts';
+import {
+  drawStory,
+  drawSwarm,
+  fuzzCase,
+  playStory,
+  readStory,
+  resolveScenario,
+  type Scenario,
+} from '../../api/index.ts';
+import { isFull } from '../support/amount.ts';
+import { asServer, type Server } from '../../model/index.ts';
+
+const subjectFor = (typed: Parameters<typeof fuzzSetting>[0]) => subjectOf(fuzzSetting(typed).options);
+const chunkOf = (typed: Parameters<typeof fuzzSetting>[0], count: number) =>
+  runChunk({ campaign: '1', from: 0, count, stop: newStop() }, subjectFor(typed));
+
+it('exercises every property, and violates none', async () => {
+  const { failures, fault, exercised = {} } = await chunkOf({}, isFull ? 1_000 : 220);
+  expect({ failures, fault }).toEqual({ failures: [], fault: null });
+  const idle = properties.filter(({ name, mood }) => mood !== 'sometimes' && !((exercised[name] ?? 0) > 0));
+  expect(idle.map(({ name }) => name)).toEqual([]);
+});
+
+it('draws each schedule, programs, znodes and single servers', async () => {
+  const subject = await subjectFor({});
+  const drawn = Array.from({ length: 600 }, (_, index) => subject.draw(`1/${index}`));
+  const seen = drawn.flatMap(({ swarm, program, story }) => [
+    program,
+    ...(swarm?.kinds ?? []),
+    swarm?.znodes && 'znodes',
+    ...Object.keys(story.ensemble),
+    ...story.steps.flatMap((step) => Object.keys(step)),
+  ]);
+  const schedules = [
+    'comeback',
+    'changingMajorities',
+    'rejoinsDuringWrites',
+    'movingClients',
+    'changesDuringSnapshots',
+    'fork',
+    'interruptedElections',
+    'neededDisk',
+    'readOnlyServer',
+  ];
+  const others = ['flipByte', 'dropPackets', 'znodes', 'standalone', 'random requests', 'rare requests'];
+  const rare = ['known answers', 'maxTimeToWaitForEpoch', 'containerCheckIntervalMs', 'expire', 'moveClient'];
+  expect([...schedules, ...others, ...rare].filter((name) => !seen.includes(name))).toEqual([]);
+  expect(drawn.filter(({ story }) => 'groups' in story.ensemble).length).toBeGreaterThan(40);
+});
+
+it.each([
+  ['1208', 'no ephemeral outlives its session'],
+  ['4394', 'no bad state'],
+])('--bug %s needs no other option', async (bug, property) => {
+  expect((await chunkOf({ bug }, 50)).failures.map(({ failure }) => failure.property)).toContain(property);
+});
+
+it('searches for the variant of an old release in the newest release, too, unless a release is given', async () => {
+  const releasesOf = async (typed: Parameters<typeof fuzzSetting>[0]) => {
+    const subject = await subjectFor(typed);
+    return new Set(
+      Array.from({ length: 20 }, (_, index) => subject.draw(`1/${index}`).story.ensemble.release),
+    );
+  };
+  expect(await releasesOf({ bug: '4643' })).toEqual(new Set(['3.8.0', '3.9.5']));
+  expect(await releasesOf({ bug: '4643', release: '3.8.0' })).toEqual(new Set(['3.8.0']));
+  expect(await releasesOf({ bug: '3104' })).toEqual(new Set(['3.4.9']));
+});
+
+it.each([
+  [{ profile: 'writes', search: 'phases' }, '1b47ac3502874839'],
+  [{ profile: 'reconfig' }, '4129b651085a73da'],
+] as const)('%j shares schedules with it, and keeps its stories', (options, hash) => {
+  const stories = Array.from({ length: 40 }, (_, run) =>
+    drawStory(drawSwarm(options, `1/${run}`), `1/${run}`),
+  );
+  expect(createHash('sha256').update(JSON.stringify(stories)).digest('hex').slice(0, 16)).toBe(hash);
+});
+
+it('`everything` is another name of `writes`', () => {
+  const digestOf = (profile: 'writes' | 'everything') =>
+    fuzzCase({ profile }, '1/3').played.run.world.digest();
+  expect(digestOf('everything')).toBe(digestOf('writes'));
+});
+
+describe('stories that it has found in the sound model', () => {
+  const violatedBy = (story: Omit<Scenario, 'zablab'>) =>
+    playStory(resolveScenario({ zablab: 1, ...story })).failure?.property ?? null;
+  const ensemble = { servers: 1, standalone: true };
+  const start = { at: '0s', start: 'all' } as const;
+  const write = (at: string) => ({ at, write: { path: '/x', value: '1', through: 1 } });
+
+  it('a standalone server owes no leader', () => {
+    expect(violatedBy({ ensemble, steps: [start], until: '10m' })).toBeNull();
+  });
+
+  it('a standalone server uses the zxid of a lost transaction again', () => {
+    const steps = [start, write('0s'), write('0s'), { after: 'proposed', restart: 1 }, write('3s')];
+    expect(violatedBy({ ensemble, steps, until: '10s' })).toBeNull();
+  });
+
+  it('a standalone server ends when it cannot write its log, except with ZOOKEEPER-2247', () => {
+    const kept = (at: string) => ({ at, write: { ...write(at).write, session: 'kept' as const } });
+    const steps: Scenario['steps'] = [
+      start,
+      kept('0s'),
+      { at: '1s', failDisk: 1, operations: ['sync'], failures: 1 },
+      kept('1s'),
+    ];
+    expect(violatedBy({ ensemble, steps, until: '20m' })).toBeNull();
+    expect(violatedBy({ ensemble: { ...ensemble, variants: ['ZOOKEEPER-2247'] }, steps, until: '20m' })).toBe(
+      'a write is answered',
+    );
+  });
+
+  it('a write of a lost connection follows a newer one only with the bug, if its client has come back to that server', () => {
+    const steps: Scenario['steps'] = [
+      start,
+      { at: '1s', create: { path: '/a', through: 1 } },
+      { at: '2s', delay: [1, 2], latency: '1s', for: '10ms' },
+      { at: '2s', create: { path: '/b' } },
+      { at: '2.1s', get: { path: '/a', through: 2 } },
+      { at: '2.2s', create: { path: '/c' } },
+      { at: '2.3s', get: { path: '/a', through: 1 } },
+    ];
+    const decisions = ['queue 2 prep #5: 20ms'];
+    const violatedWith = (...variants: string[]) =>
+      violatedBy({ ensemble: { servers: 2, variants }, steps, decisions, until: '10s' });
+    expect(violatedWith()).toBeNull();
+    expect(violatedWith('returned-session-writes')).toBe('writes keep their client order');
+  });
+
+  it('a write that a server has forwarded before its restart does not follow a newer one', () => {
+    const steps: Scenario['steps'] = [
+      start,
+      { at: '400ms', create: { path: '/a', through: 2 } },
+      { at: '500ms', delay: [2, 3], latency: '1100ms', for: '10ms' },
+      { at: '500ms', set: { path: '/a', data: 'old', timeout: '4s' } },
+      { at: '1s', restart: 2 },
+      { at: '1.5s', set: { path: '/a', data: 'new', through: 2 } },
+    ];
+    const three = { servers: 3, tickTime: 200, syncLimit: 12 };
+    const story = {
+      ensemble: three,
+      network: { latency: '1ms' },
+      bugs: 'as-released',
+      steps,
+      until: '2s',
+    } as const;
+    const { run, failure } = playStory(resolveScenario({ zablab: 1, ...story }));
+    expect(failure).toBeNull();
+    // The old write has got a zxid, and was refused.
+    const { tree } = (asServer(run.world.stateOf(3)) as Server).database;
+    expect(tree.history.last()?.txn).toMatchObject({ body: { error: 'SESSIONMOVED' } });
+  });
+
+  it('a record that one SNAP has discarded does not come back after a SNAP with a lower zxid', () => {
+    const { scenario } = readStory(readFileSync('test/search/lowerSnap.yaml', 'utf8'));
+    expect(violatedBy(scenario)).toBeNull();
+    const withBug = { ...scenario, ensemble: { ...scenario.ensemble, variants: ['snap-keeps-log'] } };
+    expect(violatedBy(withBug)).not.toBeNull();
+  });
+
+  it('a vote that ends an election is not looked for in the next one', () => {
+    const { scenario } = readStory(readFileSync('test/search/nextElectionAtOnce.yaml', 'utf8'));
+    expect(violatedBy(scenario)).toBeNull();
+  });
+
+  it('a fuzzy snapshot that is ahead of the log is not different data', () => {
+    const { scenario } = readStory(readFileSync('test/search/fuzzyAheadOfLog.yaml', 'utf8'));
+    expect(violatedBy(scenario)).toBeNull();
+  });
+
+  it('a loss of power does not make a flipped record the last of its log', async () => {
+    const { story } = (await subjectFor({})).draw('dec27/42683');
+    expect(story.steps).toContainEqual(expect.objectContaining({ flipByte: 2, of: { record: 1 } }));
+    expect(violatedBy(story)).toBeNull();
+  });
+
+  it('a late acknowledgement on an old connection does not count', () => {
+    const { scenario } = readStory(readFileSync('test/search/lateAcknowledgement.yaml', 'utf8'));
+    expect(violatedBy(scenario)).toBeNull();
+    const withBug = { ...scenario, ensemble: { ...scenario.ensemble, variants: ['ack-outlives-log'] } };
+    expect(violatedBy(withBug)).toBe('truncation durability');
+  });
+});

@@ -1,0 +1,274 @@
+/** Searches through every order, small enough to count. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, vi } from 'vitest';
+import { Exploration, playStory, resolveScenario, type Scenario } from '../../../api/index.ts';
+import type { Bound } from '../../../api/index.ts';
+import type { ZabBranch } from '../../../search/explore/hashes.ts';
+import { Monitors } from '../../../sim/replay/monitors.ts';
+import { searchAcknowledged } from './acknowledged.ts';
+import { zablab } from '../../cli/terminal.ts';
+
+const NOTHING: Bound = { crashes: 0, powerFailures: 0, partitions: 0, writes: 0 };
+
+interface SearchOrder {
+  readonly isUnreduced?: boolean;
+  readonly waitingMax?: number;
+  readonly withinUs?: number;
+}
+
+const idle: Scenario = {
+  zablab: 1,
+  ensemble: { servers: 2 },
+  steps: [
+    { at: '0s', start: 'all' },
+    { at: '1s', write: { through: 2, path: '/x', value: 0, session: 'kept' } },
+  ],
+  until: '2s',
+};
+
+/** 1 comes back, and its leader has to synchronise it. */
+const rejoin = (release: '3.8.0' | '3.9.5'): Scenario => ({
+  ...idle,
+  ensemble: { servers: 2, release },
+  steps: [...idle.steps, { at: '1.5s', kill: 1 }, { at: '2s', start: 1 }],
+});
+
+function explored(story: Scenario, bound: Partial<Bound>, options: SearchOrder = {}): Exploration {
+  const exploration = new Exploration(story, { ...NOTHING, ...bound }, options);
+  const { search } = exploration;
+  while (search.states.size < STATES_MAX && search.step());
+  return exploration;
+}
+
+/** More than any of these has: a clock in the state would make it infinite. */
+const STATES_MAX = 10_000;
+
+const casesOf = ({ verdicts }: Exploration, property: string): number | undefined =>
+  verdicts.find(({ name }) => name === property)?.exercised;
+
+describe('a search through every order', () => {
+  it('counts the cases of its own steps, and keeps them when it is saved', () => {
+    const whole = explored(idle, { writes: 1 });
+    expect(casesOf(whole, 'agreement')).toBeGreaterThan(0);
+    expect(casesOf(whole, 'leadership uniqueness')).toBe(0);
+    const resumed = new Exploration(idle, { ...NOTHING, writes: 1 });
+    resumed.search.resume(whole.search.save());
+    expect(resumed.verdicts).toEqual(whole.verdicts);
+  });
+
+  it('fires a watch on the znode that it writes', () => {
+    const firesWatch = (path: string): boolean => {
+      const story: Scenario = {
+        ...idle,
+        steps: [...idle.steps, { at: '1.5s', exists: { path, watch: true, by: 'bob' } }],
+      };
+      const note = vi.spyOn(Monitors.prototype, 'note');
+      explored(story, { writes: 1 }, { withinUs: 1_000 });
+      const kinds = note.mock.calls.map(([{ kind }]) => kind);
+      note.mockRestore();
+      return kinds.includes('watchFired');
+    };
+    expect(firesWatch('/explored')).toBe(true);
+    expect(firesWatch('/other')).toBe(false);
+  });
+
+  it('finds the same states with and without sleep sets, by levels and into the depth', () => {
+    const reduced = explored(idle, { writes: 1 }).search;
+    const whole = explored(idle, { writes: 1 }, { isUnreduced: true }).search;
+    const deep = explored(idle, { writes: 1 }, { waitingMax: 0 }).search;
+    expect(deep.states.size).toBe(whole.states.size);
+    expect(reduced.states.size).toBe(whole.states.size);
+    expect(reduced.transitions).toBeLessThan(whole.transitions);
+    expect(whole.found).toBeNull();
+  });
+
+  it('finds the same states when it is resumed after each step, and hashes each world again', () => {
+    const { search } = new Exploration(idle, { ...NOTHING, writes: 1 });
+    while (search.states.size < STATES_MAX && search.step()) search.resume(search.save());
+    expect(search.states.size).toBe(explored(idle, { writes: 1 }).search.states.size);
+  });
+
+  it('finds ZOOKEEPER-4394 in 3.8.0, as a story that violates the same property', () => {
+    const exploration = explored(rejoin('3.8.0'), { writes: 1 });
+    const [property] = exploration.search.found?.properties ?? [];
+    expect(property).toBe('no bad state');
+    const story = exploration.counterexample();
+    expect(story).not.toBeNull();
+    expect(playStory(resolveScenario(story as Scenario)).failure?.property).toBe(property);
+  });
+
+  it('finds ZOOKEEPER-3023 in 3.9.5 when it is switched on', () => {
+    const story = { ...rejoin('3.9.5'), ensemble: { servers: 2, variants: ['ZOOKEEPER-3023'] } } as const;
+    const exploration = explored(story, { writes: 1 });
+    const property = 'history is applied before serving';
+    expect(exploration.search.found?.properties).toEqual([property]);
+    expect(playStory(resolveScenario(exploration.counterexample() as Scenario)).failure?.property).toBe(
+      property,
+    );
+  });
+
+  it('forces the order of what was under way with a constant latency when the story ended', () => {
+    const story: Scenario = {
+      zablab: 1,
+      ensemble: { servers: 3, release: '3.8.5' },
+      network: { latency: '1ms' },
+      disk: { sync: '1ms' },
+      steps: [
+        { at: '0s', start: 'all' },
+        { at: '1s', kill: 1 },
+        { at: '1.5s', write: { through: 3, path: '/x', value: '1', session: 'kept' } },
+        { at: '2s', start: 1 },
+      ],
+      until: '2.001s',
+    };
+    const found = explored(story, { writes: 1 }).counterexample() as Scenario;
+    expect(playStory(resolveScenario(found)).failure?.property).toBe('no bad state');
+  });
+
+  it('forces the order of what has waited for the end of a partition', () => {
+    const story: Scenario = {
+      zablab: 1,
+      ensemble: { servers: 2, variants: ['ZOOKEEPER-2845'] },
+      steps: [{ at: '0s', start: 'all' }],
+      until: '0.9s',
+    };
+    const exploration = explored(story, { partitions: 1, writes: 1 }, { waitingMax: 0 });
+    const { failure } = playStory(resolveScenario(exploration.counterexample() as Scenario));
+    expect(exploration.search.found?.properties).toContain(failure?.property);
+  });
+
+  it('is complete in 3.9.5', () => {
+    const { found, waiting } = explored(rejoin('3.9.5'), { writes: 1 }).search;
+    expect([found, waiting]).toEqual([null, 0]);
+  });
+});
+
+describe('symmetry of servers', () => {
+  const three = (ensemble = {}, through = 3): Scenario => ({
+    ...idle,
+    ensemble: { servers: 3, ...ensemble },
+    steps: [
+      { at: '0s', start: 'all' },
+      { at: '1s', write: { through, path: '/x', value: 0, session: 'kept' } },
+    ],
+  });
+  const interchangeable = (story: Scenario, bound: Partial<Bound> = {}) =>
+    new Exploration(story, { ...NOTHING, writes: 1, ...bound }).search.symmetry?.learners;
+
+  it('reaches one state for each that the whole search reaches, and no other', () => {
+    const { symmetry, states } = explored(three(), { writes: 1 }).search;
+    const whole = new Exploration(three(), { ...NOTHING, writes: 1 }, { isUnreduced: true }).search;
+    const visit = vi.spyOn(
+      whole as unknown as { visit(parent: unknown, branch: ZabBranch, budget: number): void },
+      'visit',
+    );
+    while (whole.step());
+    const reached = new Set([0]);
+    for (const [, branch, budget] of visit.mock.calls) {
+      const { a = 0, b = 0 } = symmetry?.hashOf(branch, budget) ?? {};
+      reached.add(states.find(a, b));
+    }
+    expect(reached).not.toContain(-1);
+    expect(reached.size).toBe(states.size);
+    expect(states.size).toBeLessThan(whole.states.size / 2);
+  });
+
+  it('holds for learners without a client, while no fault lasts or can come', () => {
+    const paused: Scenario = { ...three(), steps: [...three().steps, { at: '1.5s', pause: 1 }] };
+    expect(interchangeable(three())).toEqual([1, 2]);
+    expect(interchangeable(three({}, 1))).toBeUndefined();
+    expect(interchangeable(three(), { crashes: 1 })).toBeUndefined();
+    expect(interchangeable(paused)).toBeUndefined();
+  });
+
+  it('is given up when a server may take a snapshot', () => {
+    const { search } = new Exploration(three({ snapCount: 6 }), { ...NOTHING, writes: 1 });
+    expect(search.symmetry).not.toBeNull();
+    while (search.symmetry !== null && search.step());
+    expect([search.symmetry, search.states.size, search.waiting]).toEqual([null, 1, 1]);
+  });
+
+  it('finds a bug by as short a way, and as a story', () => {
+    const story: Scenario = {
+      ...three({ variants: ['ack-before-sync'] }),
+      steps: [{ at: '0s', start: 'all' }],
+    };
+    const exploration = explored(story, { writes: 1 });
+    const { found, symmetry } = exploration.search;
+    expect(symmetry).not.toBeNull();
+    expect(found?.depth).toBe(explored(story, { writes: 1 }, { isUnreduced: true }).search.found?.depth);
+    const { failure } = playStory(resolveScenario(exploration.counterexample() as Scenario));
+    expect([failure?.property]).toEqual(found?.properties);
+  });
+});
+
+describe('the number of states', () => {
+  it('is that of Spin, which counts 517 and begins one step later', () => {
+    expect(searchAcknowledged(3, false).states.size).toBe(518);
+  });
+
+  // A field that says how a state was reached, such as a time or the number of an event, multiplies these. Leave it out in `stateHash.ts`.
+  it.each([
+    [1, 10],
+    [2, 4_337],
+  ])('after a crash among %i servers is %i', (servers, states) => {
+    const story: Scenario = {
+      zablab: 1,
+      ensemble: { servers },
+      network: { latency: '1ms' },
+      disk: { sync: '1ms' },
+      steps: [{ at: '0s', start: 'all' }],
+      until: '0.9s',
+    };
+    const { search } = explored(story, { crashes: 1 });
+    expect([search.states.size, search.waiting, search.found]).toEqual([states, 0, null]);
+  });
+});
+
+describe('zablab explore', () => {
+  /** The write of the story has been sent, and is not yet answered. */
+  const UNDER_WAY = ['--bound', 'writes=0', '--until', '2.012s'];
+
+  it('prints that a search is complete only when it is', async () => {
+    const complete = await zablab(['explore', 'one-write', ...UNDER_WAY, '--states', '1000']);
+    expect([complete.code, complete.out]).toEqual([0, expect.stringContaining('complete for this bound')]);
+    const cut = await zablab(['explore', 'one-write', '--bound', 'writes=1', '--states', '50']);
+    expect([cut.code, cut.out]).toEqual([3, expect.stringContaining('not complete')]);
+  });
+
+  it('continues with a saved search', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'zablab-explore-'));
+    const again = (states: string) =>
+      zablab(['explore', 'one-write', ...UNDER_WAY, '--save', 'search', '--states', states], {
+        directory: folder,
+      });
+    const codes = [await again('5'), await again('10'), await again('1000')].map(({ code }) => code);
+    rmSync(folder, { recursive: true });
+    expect(codes).toEqual([3, 3, 0]);
+  });
+
+  it('limits the time where sessions would never repeat a state, and says so', async () => {
+    const search = (...more: string[]) =>
+      zablab([
+        'explore',
+        'watch-once',
+        '--bound',
+        'writes=0',
+        '--until',
+        '3.504s',
+        '--states',
+        '1000',
+        ...more,
+      ]);
+    expect((await search()).out).toMatch(/within=10s\n.*\ncomplete for this bound/);
+    expect((await search('--within', '1h')).code).toBe(3);
+    expect((await search('--within', 'soon')).code).toBe(2);
+  });
+
+  it('names what is wrong with a bound', async () => {
+    const { code, err } = await zablab(['explore', 'one-write', '--bound', 'crash=1']);
+    expect([code, err]).toEqual([2, expect.stringContaining('found "crash=1"')]);
+  });
+});

@@ -53,8 +53,14 @@ const innocent: Readonly<Record<string, string>> = {
   'sim/double.ts': 'export const double = (n: number): number => 2 * n;\nexport const mask = 2n ** 64n;\n',
   'sim/index.ts': "export { double, mask } from './double.ts';\n",
   'model/index.ts': "import { double } from '../sim/index.ts';\n\nexport const four = double(2);\n",
-  'api/index.ts': "export { four } from '../model/index.ts';\n",
-  'cli/main.ts': "import { four } from '../scenarios/index.ts';\n\nconsole.log(four, Date.now());\n",
+  'scenarios/four.ts': "export { four } from '../model/index.ts';\n",
+  'clients/host/four.ts': "export { four } from '../../model/index.ts';\n",
+  'search/four.ts': "export { four } from '../scenarios/four.ts';\n",
+  'apps/serve/eight.ts':
+    "import { four } from '../../clients/host/four.ts';\n\nexport const eight = 2 * four;\n",
+  'api/index.ts':
+    "export { eight } from '../apps/serve/eight.ts';\nexport { four } from '../search/four.ts';\n",
+  'cli/main.ts': "import { four } from '../api/index.ts';\n\nconsole.log(four, Date.now());\n",
   'bench/main.ts': "import { four } from '../model/index.ts';\n\nconsole.log(four, performance.now());\n",
   'viz/index.html': '<!doctype html><script type="module" src="./app/main.tsx"></script>\n',
   'viz/app/main.tsx':
@@ -81,14 +87,36 @@ const planted: readonly (readonly [Check, path: string, text: string, because: s
   ['types', 'bench/plantedType.ts', "export const n: number = 'one';\n", 'TS2322'],
 
   ['imports', 'sim/plantedUp.ts', "export { four } from '../model/index.ts';\n", 'sim imports only'],
-  ['imports', 'model/plantedUp.ts', "export { four } from '../scenarios/index.ts';\n", 'model imports only'],
+  ['imports', 'model/plantedUp.ts', "export { four } from '../scenarios/four.ts';\n", 'model imports only'],
+  ...['sim', 'model', 'scenarios', 'clients', 'search'].map(
+    (core) =>
+      [
+        'imports',
+        `${core}/plantedApp.ts`,
+        "export * from '../apps/serve/eight.ts';\n",
+        `${core} imports only`,
+      ] as const,
+  ),
+  ['imports', 'apps/serve/planted.ts', "export * from '../../api/index.ts';\n", 'apps imports only'],
+  ['imports', 'apps/misc/planted.ts', "export * from '../serve/eight.ts';\n", 'is a layer'],
   ['imports', 'cli/plantedAcross.ts', "export * from '../viz/app/main.tsx';\n", 'cli imports only'],
   ['imports', 'viz/plantedAcross.ts', "export * from '../cli/main.ts';\n", 'viz imports only'],
   ['imports', 'tools/plantedTest.ts', "export * from '../test/four.test.ts';\n", 'tools imports only'],
   ['imports', 'bench/plantedTest.ts', "export * from '../test/four.test.ts';\n", 'bench imports only'],
   ['imports', 'scenarios/text/planted.ts', "export * from '../run/planted.ts';\n", 'lower layers'],
-  ['imports', 'scenarios/run/planted.ts', "export * from '../client/planted.ts';\n", 'client code'],
-  ['imports', 'clients/planted.ts', "export * from '../index.ts';\n", 'lower layers'],
+  [
+    'imports',
+    'scenarios/run/planted.ts',
+    "export * from '../../clients/session/planted.ts';\n",
+    'client code',
+  ],
+  ['imports', 'clients/session/planted.ts', "export * from '../program/planted.ts';\n", 'lower layers'],
+  [
+    'imports',
+    'clients/program/planted.ts',
+    "export * from '../../search/four.ts';\n",
+    'clients imports only',
+  ],
   ['imports', 'cli/files/planted.ts', "export * from '../commands/a/planted.ts';\n", 'lower layers'],
   ['imports', 'cli/commands/a/planted.ts', "export * from '../b/planted.ts';\n", 'no other command'],
   ['imports', 'cli/commands/b/planted.ts', "export * from '../../misc/planted.ts';\n", 'lower layers'],
@@ -157,8 +185,8 @@ const planted: readonly (readonly [Check, path: string, text: string, because: s
   ['lint', 'model/plantedMicrotask.ts', 'queueMicrotask(() => 1);\n', 'no-restricted-globals'],
   ['lint', 'model/plantedPerformance.ts', 'export const at = performance.now();\n', 'no-restricted-globals'],
   ['lint', 'scenarios/plantedProcess.ts', 'export const id = process.pid;\n', 'no-restricted-globals'],
-  ['lint', 'scenarios/plantedConsole.ts', "console.log('hello');\n", 'no-restricted-globals'],
-  ['lint', 'scenarios/plantedIntl.ts', 'export const c = new Intl.Collator();\n', 'no-restricted-globals'],
+  ['lint', 'search/plantedConsole.ts', "console.log('hello');\n", 'no-restricted-globals'],
+  ['lint', 'apps/serve/plantedIntl.ts', 'export const c = new Intl.Collator();\n', 'no-restricted-globals'],
   [
     'lint',
     'model/plantedLocale.ts',

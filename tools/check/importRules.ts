@@ -7,16 +7,17 @@ import { existsSync, readdirSync } from 'node:fs';
 import { posix, sep } from 'node:path';
 import { cruise, type IForbiddenRuleType } from 'dependency-cruiser';
 
+/** The folders that need neither Node nor a browser, lowest first. Each may import only those before it. */
+const library = ['sim', 'model', 'scenarios', 'clients', 'search', 'apps', 'api'];
+
 /** Each folder, and the folders it may import besides itself. */
 const mayImport: Readonly<Record<string, readonly string[]>> = {
-  sim: [],
-  model: ['sim'],
-  scenarios: ['model', 'sim'],
-  viz: ['scenarios', 'model', 'sim'],
-  cli: ['scenarios', 'model', 'sim'],
-  bench: ['scenarios', 'model', 'sim'],
-  tools: ['sim', 'model', 'scenarios', 'viz', 'cli', 'bench'],
-  test: ['sim', 'model', 'scenarios', 'viz', 'cli', 'bench', 'tools'],
+  ...Object.fromEntries(library.map((folder, index) => [folder, library.slice(0, index)])),
+  viz: library,
+  cli: library,
+  bench: library,
+  tools: [...library, 'viz', 'cli', 'bench'],
+  test: [...library, 'viz', 'cli', 'bench', 'tools'],
 };
 const folders = Object.keys(mayImport);
 
@@ -30,9 +31,11 @@ const oneWay: IForbiddenRuleType[] = Object.entries(mayImport).map(([folder, all
   },
 }));
 
-/** The folders of `scenarios`, `cli` and `viz`, lowest first. Each may import only those before it. */
+/** The folders within these, lowest first. Each may import only those before it. */
 const layers: Readonly<Record<string, readonly string[]>> = {
-  scenarios: ['text', 'story', 'run', 'live', 'analysis', 'client', 'search'],
+  scenarios: ['text', 'story', 'run'],
+  clients: ['host', 'history', 'session', 'program', 'recipes'],
+  apps: ['serve', 'diagnose', 'conform'],
   cli: ['terminal', 'files', 'output', 'live', 'real', 'search', 'commands', 'entries'],
   viz: [
     'look',
@@ -135,17 +138,17 @@ const forbidden: IForbiddenRuleType[] = [
   },
   { name: 'imports resolve', severity: 'error', from: {}, to: { couldNotResolve: true } },
   {
-    name: 'sim, model and scenarios know no node module',
+    name: `${library.join(', ')} know no node module`,
     severity: 'error',
-    from: { path: '^(sim|model|scenarios)/' },
+    from: { path: `^(${library.join('|')})/` },
     to: { dependencyTypes: ['core'] },
   },
   // Client code may use `await`, so nothing that a world can call may reach it: it could not be forked.
   {
-    name: 'only cli, test, the search and its score import client code',
+    name: 'only cli, test, zkCli, the search and its score import client code',
     severity: 'error',
-    from: { pathNot: '^(cli|test|bench/score|scenarios/(client|search))/' },
-    to: { path: '^clients/' },
+    from: { pathNot: '^(cli|test|bench/score|clients|search|apps/serve/zkCli)/' },
+    to: { path: '^(clients/(session|program|recipes)|apps/serve/zkCli)/' },
   },
 ];
 

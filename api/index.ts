@@ -170,7 +170,7 @@ export type { InterventionOptions } from '../scenarios/story/intervention/withIn
 export { writeIntervention } from '../scenarios/story/intervention/writeIntervention.ts';
 export { type Language, languageOf, languages, type LocalText, textIn } from '../scenarios/text/language.ts';
 export { loadFirstTelling, loadMistakes, loadTelling } from '../scenarios/text/load.ts';
-export { type Message, type MessageId, say } from '../scenarios/text/message.ts';
+export { type Message, type MessageId, say } from './message.ts';
 export type { Mistake, Mistakes } from '../scenarios/text/mistakes/mistakes.ts';
 export { propertyName, propertySentence } from '../scenarios/text/property.ts';
 export { tellError, tellWarning } from '../scenarios/text/mistakes/tellError.ts';

@@ -2,7 +2,7 @@
 import { propertyTitle } from '../../model/properties/titles.ts';
 import type { BootRefusal } from '../../model/index.ts';
 import { grouped, list, moment } from './format.ts';
-import { fuzzInEnglish, refusals } from './fuzz.ts';
+import { moved, refusals, untrusted } from './noLeader.ts';
 
 export const NO_LEADER = '"expect: [{ leader: none }]"';
 
@@ -135,10 +135,8 @@ export const accountInEnglish = {
       ...p.exited.map(({ server, refusal }) =>
         refusal === null ? `${server} exited` : `${server} does not start: ${refusals[refusal]}`,
       ),
-      ...(p.untrusted === undefined
-        ? []
-        : [`${fuzzInEnglish['fuzz.untrusted']({ servers: p.untrusted })} (db.autocreate=false)`]),
-      ...(p.moved === undefined ? [] : [fuzzInEnglish['fuzz.moved']({ servers: p.moved })]),
+      ...(p.untrusted === undefined ? [] : [`${untrusted({ servers: p.untrusted })} (db.autocreate=false)`]),
+      ...(p.moved === undefined ? [] : [moved({ servers: p.moved })]),
       ...(p.pending === undefined
         ? []
         : [

@@ -1,21 +1,9 @@
 /** The setup of random runs, and why some cannot recover: English. */
 import type { BootRefusal } from '../../model/index.ts';
 import { answerInEnglish } from './answer.ts';
+import type { MessageOf } from './catalogue.ts';
 import { count, list } from './format.ts';
-
-export const refusals: Readonly<Record<BootRefusal, string>> = {
-  epochsInconsistent: 'its epoch files are older than its log',
-  recordTooLarge: 'a transaction in its log is too large',
-  logWithoutSnapshot: 'it has a log but no snapshot',
-  logEmpty: 'the newest file of its log is empty',
-  logGap: 'transactions are missing in its log',
-  logCorrupt: 'its log is damaged',
-  myidTaken: 'its myid is that of another server',
-  notAMember: 'its configuration does not list it',
-  myidNotListed: 'its myid is not listed',
-  noValidSnapshot: 'none of its snapshots can be read',
-  epochUnreadable: 'an epoch file cannot be read',
-};
+import { moved, refusals, untrusted } from './noLeader.ts';
 
 export type DisturbanceName = keyof typeof disturbances;
 
@@ -90,10 +78,8 @@ export const fuzzInEnglish = {
     'no leader although all faults have ended, as in ZooKeeper: a voter that the quorum needs was restarted before it had learnt that it is a member, and refuses to start',
   'fuzz.exited': (p: { servers: readonly number[] }) =>
     `${list(p.servers, 'en')} exited and ${p.servers.length === 1 ? 'is' : 'are'} not restarted`,
-  'fuzz.untrusted': (p: { servers: readonly number[] }) =>
-    `the empty ${p.servers.length === 1 ? 'database of' : 'databases of'} ${list(p.servers, 'en')} ${p.servers.length === 1 ? 'is' : 'are'} not trusted, and the other servers are not a quorum`,
-  'fuzz.moved': (p: { servers: readonly number[] }) =>
-    `${list(p.servers, 'en')} ${p.servers.length === 1 ? 'has a new address' : 'have new addresses'}`,
+  'fuzz.untrusted': untrusted,
+  'fuzz.moved': moved,
   'fuzz.laterEpoch': (p: { server: number; promised: number; leader: number; epoch: number }) =>
     `${p.server} has promised epoch ${p.promised} and refuses ${p.leader}, the leader of epoch ${p.epoch}: it can join only after another election`,
   'fuzz.lostPacket': (p: { from: number; to: number; seconds: number }) =>
@@ -133,3 +119,5 @@ export const fuzzInEnglish = {
   'swarm.acts': (p: { busyMs: number; core: readonly number[] }) =>
     `after ${p.busyMs / 1_000} s the faults of ${list(p.core, 'en')} end`,
 };
+
+export type FuzzMessage = MessageOf<typeof fuzzInEnglish>;

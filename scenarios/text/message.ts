@@ -5,7 +5,6 @@ import { english } from './all.ts';
 import type { Language, LocalText } from './language.ts';
 
 type Sentences = typeof english;
-export type MessageId = keyof Sentences;
 export type Message = MessageOf<Sentences>;
 
 const catalogues: Readonly<Record<Language, Catalogue<Sentences>>> = {

@@ -1,4 +1,5 @@
 /** What a diagnosis has found, its remedy and the price: English. */
+import type { MessageOf } from './catalogue.ts';
 import { count, duration, list, moment } from './format.ts';
 
 /** What a change does to the time that clients had to wait. */
@@ -221,3 +222,5 @@ export const remediesInEnglish = {
   'remedy.notNeeded': (): string => 'None needed',
   'remedy.tooLong': (): string => 'Search for a fix skipped: this run has too many events',
 };
+
+export type RemedyMessage = MessageOf<typeof remediesInEnglish>;

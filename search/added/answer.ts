@@ -7,14 +7,14 @@ import { isRequest, isService } from '../../scenarios/story/resolve/clients.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import type { AddedCause } from '../../scenarios/text/answer.ts';
-import type { Message } from '../../scenarios/text/message.ts';
+import type { FuzzMessage } from '../../scenarios/text/fuzz.ts';
 import { knownUs, withoutThens } from '../shrink/moments.ts';
 import { observeRun } from '../shrink/observedRun.ts';
 import { lastingMsOf } from './ownFaults.ts';
 import { actionIn, verbOf } from '../shrink/parts.ts';
 
 /** @param story - The steps of `own` without its expectations, then those that were added. */
-export function answerFor(own: Scenario, story: Scenario, property: string): Message {
+export function answerFor(own: Scenario, story: Scenario, property: string): FuzzMessage {
   const numbers = own.steps.flatMap((step, index) => ('expect' in step ? [] : [index + 1]));
   const { steps } = withoutThens(story);
   // It continues after the violation, so that later steps have their times, too.

@@ -13,7 +13,7 @@ import { equalValues, type ProcessId } from '../../sim/index.ts';
 import { conditionsOf } from '../../scenarios/run/account/conditions.ts';
 import { lostMembersOf } from '../../scenarios/run/account/leaderless.ts';
 import { chronicleOf } from '../../scenarios/run/chronicle.ts';
-import type { Message } from '../../scenarios/text/message.ts';
+import type { FuzzMessage } from '../../scenarios/text/fuzz.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { establishedLeader, serverAt, type ZabStates } from '../../scenarios/run/serverFacts.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
@@ -24,7 +24,7 @@ import type { Swarm } from './swarm.ts';
 export type Convergence =
   /** How many virtual milliseconds after the last fault they agreed again. */
   | { readonly kind: 'recoverable'; readonly tookMs: number }
-  | { readonly kind: 'unrecoverable'; readonly because: Message };
+  | { readonly kind: 'unrecoverable'; readonly because: FuzzMessage };
 
 /** When the second act begins, and for which servers. */
 type Settled = Pick<Swarm, 'busyMs' | 'core'>;
@@ -132,7 +132,7 @@ export function convergenceOf(run: ZabRun, swarm: Settled): Convergence {
  * Reasons why a quorum of ZooKeeper servers may not recover although no fault is left. The most certain
  * reason comes first.
  */
-function reasonOf(run: ZabRun, { core }: Settled): Message {
+function reasonOf(run: ZabRun, { core }: Settled): FuzzMessage {
   const states = run.world.states();
   const running = core.filter((id) => serverAt(states, id) !== null);
   return (
@@ -149,7 +149,11 @@ function reasonOf(run: ZabRun, { core }: Settled): Message {
 }
 
 /** No fault is left, and nothing but that server is missing. Such runs are counted together, so the message names no server. */
-function lostMember(run: ZabRun, core: readonly ProcessId[], running: readonly ProcessId[]): Message | null {
+function lostMember(
+  run: ZabRun,
+  core: readonly ProcessId[],
+  running: readonly ProcessId[],
+): FuzzMessage | null {
   const states = run.world.states();
   const lost = lostMembersOf(run).filter((id) => core.includes(id));
   const isBlocked = running.length === 0 ? lost.length > 0 : missingMembers(running, states) !== null;
@@ -160,7 +164,7 @@ function lostMember(run: ZabRun, core: readonly ProcessId[], running: readonly P
 }
 
 /** After a change of the members, a server may need others than those that run: of a pending configuration, or of an old one. */
-function missingMembers(running: readonly ProcessId[], states: ZabStates): Message | null {
+function missingMembers(running: readonly ProcessId[], states: ZabStates): FuzzMessage | null {
   for (const server of running.flatMap((id) => serverAt(states, id) ?? [])) {
     if (!server.config.reconfigEnabled || isServing(server)) continue;
     const lacking = [server.config.membership, pendingOf(server)].find(
@@ -178,7 +182,7 @@ function missingQuorum(
   run: ZabRun,
   core: readonly ProcessId[],
   running: readonly ProcessId[],
-): Message | null {
+): FuzzMessage | null {
   if (hasQuorum(running, run.world.states())) return null;
   const down = core.filter((id) => !running.includes(id));
   const { exits } = chronicleOf(run);
@@ -191,7 +195,7 @@ function missingQuorum(
 }
 
 /** A server with an untrusted empty database has no vote. It joins a leader, but cannot help to elect one. */
-function untrustedQuorum(running: readonly ProcessId[], states: ZabStates): Message | null {
+function untrustedQuorum(running: readonly ProcessId[], states: ZabStates): FuzzMessage | null {
   const untrusted = running.filter((id) => serverAt(states, id)?.isUntrusted === true);
   const trusted = running.filter((id) => !untrusted.includes(id));
   return untrusted.length === 0 || hasQuorum(trusted, states)
@@ -203,7 +207,7 @@ function untrustedQuorum(running: readonly ProcessId[], states: ZabStates): Mess
  * A server that has promised a later epoch than its leader's refuses that leader. It joins after another
  * election at the earliest.
  */
-function laterEpoch(running: readonly ProcessId[], states: ZabStates): Message | null {
+function laterEpoch(running: readonly ProcessId[], states: ZabStates): FuzzMessage | null {
   const leader = leaderOf(running, states);
   if (leader?.role.kind !== 'leading') return null;
   const { epoch } = leader.role;
@@ -216,7 +220,7 @@ function laterEpoch(running: readonly ProcessId[], states: ZabStates): Message |
 }
 
 /** Until 3.4.5 a server joins a leader only if a quorum names it with the same round (ZOOKEEPER-1732). */
-function differentVotes(running: readonly ProcessId[], states: ZabStates): Message | null {
+function differentVotes(running: readonly ProcessId[], states: ZabStates): FuzzMessage | null {
   const leader = leaderOf(running, states);
   if (leader === null || leader.release.votesOfEpoch) return null;
   const servers = running.filter((id) => serverAt(states, id)?.role.kind === 'looking');
@@ -226,7 +230,7 @@ function differentVotes(running: readonly ProcessId[], states: ZabStates): Messa
 }
 
 /** A leader may use all the time that it has, and then the clients have stopped trying. */
-function lateLeader(running: readonly ProcessId[], states: ZabStates): Message | null {
+function lateLeader(running: readonly ProcessId[], states: ZabStates): FuzzMessage | null {
   const leader = leaderOf(running, states);
   if (leader?.role.kind !== 'leading' || counterOf(leader.role.proposals.lastProposed) > 0) return null;
   const areServing = running.flatMap((id) => serverAt(states, id) ?? []).every(isServing);
@@ -234,7 +238,7 @@ function lateLeader(running: readonly ProcessId[], states: ZabStates): Message |
 }
 
 /** A server may keep a dead connection, or the old address, for minutes or for good. */
-function newAddresses(run: ZabRun, running: readonly ProcessId[]): Message | null {
+function newAddresses(run: ZabRun, running: readonly ProcessId[]): FuzzMessage | null {
   const servers = running.filter((id) => conditionsOf(run)?.moved.includes(id) === true);
   return servers.length === 0 ? null : { id: 'fuzz.moved', params: { servers } };
 }
@@ -246,7 +250,7 @@ const RESENT_MS = 5_000;
  * TCP doubles its wait after each loss, up to two minutes, and continues waiting after the fault has ended. What comes later on the connection
  * waits, too.
  */
-function lostPacket({ world }: ZabRun, running: readonly ProcessId[]): Message | null {
+function lostPacket({ world }: ZabRun, running: readonly ProcessId[]): FuzzMessage | null {
   for (const { kind, atUs, process: to, peer: from } of world.inFlight()) {
     if (kind !== 'message' || atUs === null || !running.includes(from) || !running.includes(to)) continue;
     const inMs = (atUs - world.nowUs) / 1_000;

@@ -1,11 +1,11 @@
 /** Describes a configuration, one line for each part. */
 import { latencyText } from '../../scenarios/text/format.ts';
-import type { Message } from '../../scenarios/text/message.ts';
+import type { FuzzMessage } from '../../scenarios/text/fuzz.ts';
 import { toLatency } from '../../scenarios/story/syntax/latencyText.ts';
 import type { AuthoredLatency } from '../../scenarios/story/authored/scenario.ts';
 import type { Swarm } from './swarm.ts';
 
-export function describeSwarm(swarm: Swarm): readonly Message[] {
+export function describeSwarm(swarm: Swarm): readonly FuzzMessage[] {
   const { servers, observers, groups, untrusted, tickTime, initLimit, syncLimit, snapCount, counterMax } =
     swarm;
   const { clients, bursts, steadyMs, disturbances, kinds, aimedPercent, busyMs, core } = swarm;

@@ -23,8 +23,8 @@ import {
   tell,
   type Telling,
 } from '../../api/index.ts';
-import { chinese } from '../../scenarios/text/zh-CN/all.ts';
-import { english } from '../../scenarios/text/all.ts';
+import { chinese } from '../../api/zh-CN/sentences.ts';
+import { english } from '../../api/sentences.ts';
 import { laterInEnglish } from '../../scenarios/text/telling.ts';
 import { story as freshFive } from '../../scenarios/story/builtIn/generated/lessons/fresh-five.ts';
 import { Trace } from '../../sim/index.ts';

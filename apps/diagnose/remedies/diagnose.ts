@@ -7,7 +7,7 @@ import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { mistakeBehind } from '../../../search/damage/mistake.ts';
 import { asScenario, type PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
-import type { Message } from '../../../scenarios/text/message.ts';
+import type { RemedyMessage } from '../../../scenarios/text/remedies.ts';
 import { actionRemedy } from './actionRemedy.ts';
 import { lostExpectations } from './harm.ts';
 import { type Budget, type Measured, measure, NOTICEABLE_US } from './measure.ts';
@@ -22,7 +22,7 @@ import { LOOP_EVENTS, Trials } from './trials.ts';
 export type Remedy = FoundRemedy & {
   /** What it solves. */
   readonly problem: Problem;
-  readonly price: readonly Message[];
+  readonly price: readonly RemedyMessage[];
 };
 
 export interface Diagnosis {

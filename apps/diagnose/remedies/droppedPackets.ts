@@ -3,7 +3,7 @@ import { type Fault, hindranceOf } from '../../../sim/faults/fault.ts';
 import { asScenario, type PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
 import { stallsByFormat } from '../../../scenarios/story/migrate.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
-import type { Message } from '../../../scenarios/text/message.ts';
+import type { RemedyMessage } from '../../../scenarios/text/remedies.ts';
 import { measure, shownOutageUs, waitedUs } from './measure.ts';
 
 /** Faults during which packets are lost. */
@@ -16,7 +16,7 @@ const DIFFERENCE_US = 1_000_000;
  * @param eventsMax - Longer runs are not run again.
  * @returns Null if the story says which behaviour it means, or if its outages are the same with dropped packets.
  */
-export function droppedPacketsNote(given: PlainStory, eventsMax: number): Message | null {
+export function droppedPacketsNote(given: PlainStory, eventsMax: number): RemedyMessage | null {
   const story = asScenario(given);
   // The inputs of a recording answer the run as it was.
   if (!stallsByFormat(story) || story.recorded !== undefined) return null;

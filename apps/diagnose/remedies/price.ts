@@ -1,7 +1,7 @@
 /** What a remedy costs: by the nature of the change, in the story itself, and in the common faults. */
 import type { EnsembleConfig } from '../../../model/index.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
-import type { Message } from '../../../scenarios/text/message.ts';
+import type { RemedyMessage } from '../../../scenarios/text/remedies.ts';
 import type { ActionRemedy } from './actionRemedy.ts';
 import type { FaultOutcome } from './commonFaults.ts';
 import { shownOutageUs } from './measure.ts';
@@ -19,7 +19,7 @@ const LONGER_US = 1_000_000;
 const SHORT_US = 150_000;
 
 /** @returns At least one sentence. */
-export function priceOf(trials: Trials, remedy: FoundRemedy): readonly Message[] {
+export function priceOf(trials: Trials, remedy: FoundRemedy): readonly RemedyMessage[] {
   const outcomes = trials.outcomesOf(trials.story);
   const worse = trials.outcomesOf(remedy.story).flatMap((after) => {
     const before = outcomes.find(({ fault }) => fault === after.fault);
@@ -40,7 +40,7 @@ export function priceOf(trials: Trials, remedy: FoundRemedy): readonly Message[]
   ];
 }
 
-function worseIn(before: FaultOutcome, after: FaultOutcome): readonly Message[] {
+function worseIn(before: FaultOutcome, after: FaultOutcome): readonly RemedyMessage[] {
   const { fault, expiredMs, outageUs } = after;
   if (expiredMs > before.expiredMs) return [{ id: 'price.sessions', params: { fault, expiredMs } }];
   if (outageUs > before.outageUs + LONGER_US)
@@ -48,7 +48,10 @@ function worseIn(before: FaultOutcome, after: FaultOutcome): readonly Message[] 
   return after.elects && !before.elects ? [{ id: 'price.election', params: { fault } }] : [];
 }
 
-function byNature(remedy: FoundRemedy, { tickTime, syncLimit, maxSessionTimeout }: EnsembleConfig): Message {
+function byNature(
+  remedy: FoundRemedy,
+  { tickTime, syncLimit, maxSessionTimeout }: EnsembleConfig,
+): RemedyMessage {
   if (remedy.kind === 'action') return { id: 'price.fixed', params: { of: remedy.action.do } };
   if (remedy.kind !== 'setting') return { id: 'price.fixed', params: { of: remedy.kind } };
   const { key } = remedy;

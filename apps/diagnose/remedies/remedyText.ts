@@ -3,8 +3,7 @@ import { type EnsembleConfig, zxidAsPair } from '../../../model/index.ts';
 import { fileKeyOf, fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
 import { clientLabel } from '../../../scenarios/run/narration/processes.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
-import type { Message } from '../../../scenarios/text/message.ts';
-import type { Effect } from '../../../scenarios/text/remedies.ts';
+import type { Effect, RemedyMessage } from '../../../scenarios/text/remedies.ts';
 import { lengthOf } from '../disks/histories.ts';
 import type { Diagnosis, Remedy } from './diagnose.ts';
 import { type Measured, shownOutageUs, waitedUs } from './measure.ts';
@@ -13,7 +12,7 @@ import { COUNTS_TICKS, type SettingValue } from './settingTrials.ts';
 
 type Ticking = Pick<EnsembleConfig, 'tickTime'>;
 
-export function remedyText(diagnosis: Diagnosis | null, ensemble: Ticking): Message {
+export function remedyText(diagnosis: Diagnosis | null, ensemble: Ticking): RemedyMessage {
   if (diagnosis === null) return { id: 'remedy.tooLong', params: {} };
   const { remedy, before, problems, isComplete } = diagnosis;
   const [problem] = problems;
@@ -23,7 +22,7 @@ export function remedyText(diagnosis: Diagnosis | null, ensemble: Ticking): Mess
   return { id: 'remedy.none', params: { isQuorumMissing, isComplete } };
 }
 
-export function changeText(before: Measured, remedy: Remedy, { tickTime }: Ticking): Message {
+export function changeText(before: Measured, remedy: Remedy, { tickTime }: Ticking): RemedyMessage {
   const effect = effectOf(before, remedy);
   switch (remedy.kind) {
     case 'setting': {
@@ -79,7 +78,7 @@ function effectOf(before: Measured, { after, problem }: Remedy): Effect {
 }
 
 /** @returns A sentence for each session that has expired or got another timeout than it asked for. */
-export const sessionTexts = (resolved: ResolvedScenario, { sessions }: Measured): readonly Message[] =>
+export const sessionTexts = (resolved: ResolvedScenario, { sessions }: Measured): readonly RemedyMessage[] =>
   sessions
     .filter(({ askedMs, grantedMs, expiredUs }) => expiredUs !== null || askedMs > grantedMs)
     .map(({ client, askedMs, grantedMs, expiredUs }) => ({
@@ -88,7 +87,7 @@ export const sessionTexts = (resolved: ResolvedScenario, { sessions }: Measured)
     }));
 
 /** @returns What the first leader lacked of the disks with which the story began. */
-export function discardedTexts({ discarded, elections }: Measured): readonly Message[] {
+export function discardedTexts({ discarded, elections }: Measured): readonly RemedyMessage[] {
   const [first, last] = [discarded[0], discarded.at(-1)];
   if (first === undefined || last === undefined) return [];
   const params = {
@@ -102,7 +101,10 @@ export function discardedTexts({ discarded, elections }: Measured): readonly Mes
 }
 
 /** @returns Mistakes of the story that no line of its narration shows. */
-export function mistakeTexts({ run }: ResolvedScenario, { problems, before }: Diagnosis): readonly Message[] {
+export function mistakeTexts(
+  { run }: ResolvedScenario,
+  { problems, before }: Diagnosis,
+): readonly RemedyMessage[] {
   const { servers, variants } = run.ensemble;
   const lists = new Map<string, number[]>();
   for (const { id, zooCfg } of servers) {
@@ -112,7 +114,7 @@ export function mistakeTexts({ run }: ResolvedScenario, { problems, before }: Di
   const groups = [...lists].map(([listed, readers]) => ({ readers, listed: listed.split(',').map(Number) }));
   const empty = servers.filter(({ disk }) => (disk?.zxid ?? 0) <= 0).map(({ id }) => id);
   const late = before.discarded.at(-1)?.holders ?? [];
-  const found: readonly (readonly [boolean, Message])[] = [
+  const found: readonly (readonly [boolean, RemedyMessage])[] = [
     [groups.length > 1, { id: 'found.lists', params: { groups } }],
     [before.discarded.length > 0, { id: 'found.startOrder', params: { empty, late } }],
     [variants.length > 0 && before.violations.length > 0, { id: 'found.variants', params: { variants } }],

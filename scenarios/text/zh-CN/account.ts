@@ -2,7 +2,7 @@
 import { type accountInEnglish, type Miss, NO_LEADER } from '../account.ts';
 import type { Translation } from '../catalogue.ts';
 import { grouped, list, moment } from '../format.ts';
-import { fuzzInChinese, refusals } from './fuzz.ts';
+import { moved, refusals, untrusted } from './noLeader.ts';
 import { propertyInChinese } from './properties.ts';
 
 const misses: Readonly<Record<Miss['why'], string>> = {
@@ -64,10 +64,8 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
       ...p.exited.map(({ server, refusal }) =>
         refusal === null ? `服务器 ${server} 已退出` : `服务器 ${server} 无法启动：${refusals[refusal]}`,
       ),
-      ...(p.untrusted === undefined
-        ? []
-        : [`${fuzzInChinese['fuzz.untrusted']({ servers: p.untrusted })}（db.autocreate=false）`]),
-      ...(p.moved === undefined ? [] : [fuzzInChinese['fuzz.moved']({ servers: p.moved })]),
+      ...(p.untrusted === undefined ? [] : [`${untrusted({ servers: p.untrusted })}（db.autocreate=false）`]),
+      ...(p.moved === undefined ? [] : [moved({ servers: p.moved })]),
       ...(p.pending === undefined
         ? []
         : [`把投票者改为 ${list(p.pending, 'zh-CN')} 的变更尚未完成，领导者还需要其中的法定人数`]),

@@ -1,23 +1,9 @@
 /** The setup of random runs, and why some cannot recover: Chinese. */
 import { answerInChinese } from './answer.ts';
-import type { BootRefusal } from '../../../model/index.ts';
 import type { Translation } from '../catalogue.ts';
 import { type DisturbanceName, type fuzzInEnglish, namesIn } from '../fuzz.ts';
 import { list } from '../format.ts';
-
-export const refusals: Readonly<Record<BootRefusal, string>> = {
-  epochsInconsistent: '纪元文件落后于日志',
-  recordTooLarge: '日志中的事务太大',
-  logWithoutSnapshot: '有日志却没有快照',
-  logEmpty: '最新的日志文件是空的',
-  logGap: '日志中缺少事务',
-  logCorrupt: '日志已损坏',
-  myidTaken: '它的 myid 属于另一台服务器',
-  notAMember: '它的配置中没有它自己',
-  myidNotListed: '它的 myid 不在列表中',
-  noValidSnapshot: '没有一份快照可读',
-  epochUnreadable: '纪元文件无法读出',
-};
+import { moved, refusals, untrusted } from './noLeader.ts';
 
 const disturbances: Readonly<Record<DisturbanceName, string>> = {
   partition: '网络分区',
@@ -80,8 +66,8 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.lostMember': () =>
     '故障都已结束却没有领导者，ZooKeeper 也是如此：法定人数所需的某个投票者在得知自己是成员之前被重启，因而拒绝启动',
   'fuzz.exited': (p) => `服务器 ${list(p.servers, 'zh-CN')} 已退出，且没有重新启动`,
-  'fuzz.untrusted': (p) => `服务器 ${list(p.servers, 'zh-CN')} 的空数据库不可信，其余服务器不足法定人数`,
-  'fuzz.moved': (p) => `服务器 ${list(p.servers, 'zh-CN')} 换了新地址`,
+  'fuzz.untrusted': untrusted,
+  'fuzz.moved': moved,
   'fuzz.laterEpoch': (p) =>
     `服务器 ${p.server} 已承诺纪元 ${p.promised}，拒绝领导纪元 ${p.epoch} 的 ${p.leader}：要等下一次选举才能加入`,
   'fuzz.lostPacket': (p) => `从 ${p.from} 到 ${p.to} 的一个数据包多次丢失，TCP 要再过 ${p.seconds} 秒才重传`,

@@ -1,6 +1,6 @@
 /** The sentences of all parts: English. */
-import { remediesInEnglish } from '../scenarios/text/remedies.ts';
+import { remediesInEnglish } from '../apps/diagnose/remedies/texts.ts';
 import { english as ofScenarios } from '../scenarios/text/all.ts';
-import { fuzzInEnglish } from '../scenarios/text/fuzz.ts';
+import { fuzzInEnglish } from '../search/text/fuzz.ts';
 
 export const english = { ...ofScenarios, ...fuzzInEnglish, ...remediesInEnglish };

@@ -1,8 +1,8 @@
 /** The errors with which zablab fails a program. */
 import { type MessageOf, sayFrom } from '../../scenarios/text/catalogue.ts';
 import type { Language } from '../../scenarios/text/language.ts';
-import { programsInEnglish } from '../../scenarios/text/programs.ts';
-import { programsInChinese } from '../../scenarios/text/zh-CN/programs.ts';
+import { programsInEnglish } from './texts.ts';
+import { programsInChinese } from './zh-CN/texts.ts';
 
 type Problem = MessageOf<typeof programsInEnglish>;
 

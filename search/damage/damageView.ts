@@ -1,7 +1,7 @@
 /** The view of damage that the page and the report of a campaign share: plain elements, made by the caller's function. */
 import { fixText } from '../../scenarios/text/bugs.ts';
 import type { Language } from '../../scenarios/text/language.ts';
-import { readingName, readingValue } from '../../scenarios/text/readings.ts';
+import { readingName, readingValue } from '../text/readings.ts';
 import { type BugBehind, damageInEnglish } from './damageWords.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import type { BugLines } from '../explain/bugLines.ts';

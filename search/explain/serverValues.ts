@@ -5,7 +5,7 @@ import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { readingsOf } from '../../scenarios/run/violation.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import type { Language } from '../../scenarios/text/language.ts';
-import { readingName, readingValue } from '../../scenarios/text/readings.ts';
+import { readingName, readingValue } from '../text/readings.ts';
 
 export interface ServerValues {
   readonly ids: readonly number[];

@@ -13,7 +13,7 @@ import { equalValues, type ProcessId } from '../../sim/index.ts';
 import { conditionsOf } from '../../scenarios/run/account/conditions.ts';
 import { lostMembersOf } from '../../scenarios/run/account/leaderless.ts';
 import { chronicleOf } from '../../scenarios/run/chronicle.ts';
-import type { FuzzMessage } from '../../scenarios/text/fuzz.ts';
+import type { FuzzMessage } from '../text/fuzz.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { establishedLeader, serverAt, type ZabStates } from '../../scenarios/run/serverFacts.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';

@@ -1,6 +1,6 @@
 /** Describes a configuration, one line for each part. */
 import { latencyText } from '../../scenarios/text/format.ts';
-import type { FuzzMessage } from '../../scenarios/text/fuzz.ts';
+import type { FuzzMessage } from '../text/fuzz.ts';
 import { toLatency } from '../../scenarios/story/syntax/latencyText.ts';
 import type { AuthoredLatency } from '../../scenarios/story/authored/scenario.ts';
 import type { Swarm } from './swarm.ts';

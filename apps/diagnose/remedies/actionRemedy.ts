@@ -8,7 +8,7 @@ import { clientNumber } from '../../../scenarios/run/narration/processes.ts';
 import { beginRun } from '../../../scenarios/run/run.ts';
 import { establishedLeader } from '../../../scenarios/run/serverFacts.ts';
 import { duration } from '../../../scenarios/text/format.ts';
-import type { Action } from '../../../scenarios/text/remedies.ts';
+import type { Action } from './texts.ts';
 import { longestWait } from './findCause.ts';
 import { expiredIn } from './problems.ts';
 import { type Change, changed, LOOP_EVENTS, type Tried, type Trials } from './trials.ts';

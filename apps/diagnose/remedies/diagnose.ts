@@ -7,7 +7,7 @@ import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { mistakeBehind } from '../../../search/damage/mistake.ts';
 import { asScenario, type PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
-import type { RemedyMessage } from '../../../scenarios/text/remedies.ts';
+import type { RemedyMessage } from './texts.ts';
 import { actionRemedy } from './actionRemedy.ts';
 import { lostExpectations } from './harm.ts';
 import { type Budget, type Measured, measure, NOTICEABLE_US } from './measure.ts';

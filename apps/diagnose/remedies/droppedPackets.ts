@@ -3,7 +3,7 @@ import { type Fault, hindranceOf } from '../../../sim/faults/fault.ts';
 import { asScenario, type PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
 import { stallsByFormat } from '../../../scenarios/story/migrate.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
-import type { RemedyMessage } from '../../../scenarios/text/remedies.ts';
+import type { RemedyMessage } from './texts.ts';
 import { measure, shownOutageUs, waitedUs } from './measure.ts';
 
 /** Faults during which packets are lost. */

@@ -1,7 +1,7 @@
 /** What a remedy costs: by the nature of the change, in the story itself, and in the common faults. */
 import type { EnsembleConfig } from '../../../model/index.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
-import type { RemedyMessage } from '../../../scenarios/text/remedies.ts';
+import type { RemedyMessage } from './texts.ts';
 import type { ActionRemedy } from './actionRemedy.ts';
 import type { FaultOutcome } from './commonFaults.ts';
 import { shownOutageUs } from './measure.ts';

@@ -3,7 +3,7 @@ import { type EnsembleConfig, zxidAsPair } from '../../../model/index.ts';
 import { fileKeyOf, fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
 import { clientLabel } from '../../../scenarios/run/narration/processes.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
-import type { Effect, RemedyMessage } from '../../../scenarios/text/remedies.ts';
+import type { Effect, RemedyMessage } from './texts.ts';
 import { lengthOf } from '../disks/histories.ts';
 import type { Diagnosis, Remedy } from './diagnose.ts';
 import { type Measured, shownOutageUs, waitedUs } from './measure.ts';

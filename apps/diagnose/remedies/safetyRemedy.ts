@@ -4,7 +4,7 @@ import type { FlagName } from '../../../model/index.ts';
 import { fileKeyOf, fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
 import { asScenario, type PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
 import type { MessageOf } from '../../../scenarios/text/catalogue.ts';
-import type { remediesInEnglish } from '../../../scenarios/text/remedies.ts';
+import type { remediesInEnglish } from './texts.ts';
 import { diagnose } from './diagnose.ts';
 
 export interface SafetyRemedy {

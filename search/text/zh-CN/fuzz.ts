@@ -1,9 +1,9 @@
 /** The setup of random runs, and why some cannot recover: Chinese. */
 import { answerInChinese } from './answer.ts';
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../../../scenarios/text/catalogue.ts';
 import { type DisturbanceName, type fuzzInEnglish, namesIn } from '../fuzz.ts';
-import { list } from '../format.ts';
-import { moved, refusals, untrusted } from './noLeader.ts';
+import { list } from '../../../scenarios/text/format.ts';
+import { moved, refusals, untrusted } from '../../../scenarios/text/zh-CN/noLeader.ts';
 
 const disturbances: Readonly<Record<DisturbanceName, string>> = {
   partition: '网络分区',

@@ -1,6 +1,6 @@
 /** What a diagnosis has found, its remedy and the price: Chinese. */
-import type { Translation } from '../catalogue.ts';
-import { duration, list, moment } from '../format.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import { duration, list, moment } from '../../../../scenarios/text/format.ts';
 import {
   type Action,
   type Effect,
@@ -8,7 +8,7 @@ import {
   type PriceName,
   type remediesInEnglish,
   roughly,
-} from '../remedies.ts';
+} from '../texts.ts';
 
 const amount = (value: number | string, ms: number | null): string =>
   ms === null ? `${value}` : `${value}（${duration(ms * 1_000)}）`;

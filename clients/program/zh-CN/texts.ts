@@ -1,8 +1,8 @@
 /** Errors in the run of a client program: Chinese. */
-import type { Translation } from '../catalogue.ts';
-import { optionsInChinese } from '../mistakes/zh-CN/options.ts';
-import type { programsInEnglish } from '../programs.ts';
-import { propertyInChinese } from './properties.ts';
+import type { Translation } from '../../../scenarios/text/catalogue.ts';
+import { optionsInChinese } from '../../../scenarios/text/mistakes/zh-CN/options.ts';
+import type { programsInEnglish } from '../texts.ts';
+import { propertyInChinese } from '../../../scenarios/text/zh-CN/properties.ts';
 
 export const programsInChinese: Translation<typeof programsInEnglish> = {
   'option.unknown': optionsInChinese['option.unknown'],

@@ -1,8 +1,8 @@
 /** Under which added faults a story of the user fails: English. */
 import { consequences } from '../../model/properties/catalogue.ts';
 import { propertyTitle } from '../../model/properties/titles.ts';
-import { list } from './format.ts';
-import { causes as whatHappens, type FaultName } from './narration/faults.ts';
+import { list } from '../../scenarios/text/format.ts';
+import { causes as whatHappens, type FaultName } from '../../scenarios/text/narration/faults.ts';
 
 export interface AddedCause {
   readonly verb: string;

@@ -1,11 +1,11 @@
 /** Under which added faults a story of the user fails: Simplified Chinese. */
 import { type AddedCause, type answerInEnglish, counted } from '../answer.ts';
-import type { Translation } from '../catalogue.ts';
-import { list } from '../format.ts';
-import { propertiesInChinese } from './properties.ts';
-import { translatedProperty } from './records/all.ts';
-import type { FaultName } from '../narration/faults.ts';
-import { causes as whatHappens } from '../narration/zh-CN/faults.ts';
+import type { Translation } from '../../../scenarios/text/catalogue.ts';
+import { list } from '../../../scenarios/text/format.ts';
+import { propertiesInChinese } from '../../../scenarios/text/zh-CN/properties.ts';
+import { translatedProperty } from '../../../scenarios/text/zh-CN/records/all.ts';
+import type { FaultName } from '../../../scenarios/text/narration/faults.ts';
+import { causes as whatHappens } from '../../../scenarios/text/narration/zh-CN/faults.ts';
 
 function whatOf({ verb, servers }: AddedCause): string {
   const who = list(servers, 'zh-CN');

@@ -1,9 +1,9 @@
 /** The setup of random runs, and why some cannot recover: English. */
 import type { BootRefusal } from '../../model/index.ts';
 import { answerInEnglish } from './answer.ts';
-import type { MessageOf } from './catalogue.ts';
-import { count, list } from './format.ts';
-import { moved, refusals, untrusted } from './noLeader.ts';
+import type { MessageOf } from '../../scenarios/text/catalogue.ts';
+import { count, list } from '../../scenarios/text/format.ts';
+import { moved, refusals, untrusted } from '../../scenarios/text/noLeader.ts';
 
 export type DisturbanceName = keyof typeof disturbances;
 

@@ -1,6 +1,6 @@
 /** What a diagnosis has found, its remedy and the price: English. */
-import type { MessageOf } from './catalogue.ts';
-import { count, duration, list, moment } from './format.ts';
+import type { MessageOf } from '../../../scenarios/text/catalogue.ts';
+import { count, duration, list, moment } from '../../../scenarios/text/format.ts';
 
 /** What a change does to the time that clients had to wait. */
 export interface Effect {

@@ -1,6 +1,6 @@
 /** Errors in the run of a client program: English. */
 import { propertyTitle } from '../../model/index.ts';
-import { optionsInEnglish } from './mistakes/options.ts';
+import { optionsInEnglish } from '../../scenarios/text/mistakes/options.ts';
 
 export const programsInEnglish = {
   'option.unknown': optionsInEnglish['option.unknown'],

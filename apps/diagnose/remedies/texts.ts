@@ -1,5 +1,6 @@
 /** What a diagnosis has found, its remedy and the price: English. */
 import type { MessageOf } from '../../../scenarios/text/catalogue.ts';
+import { type FaultName, faults, roughly } from '../../../scenarios/text/commonFaults.ts';
 import { count, duration, list, moment } from '../../../scenarios/text/format.ts';
 
 /** What a change does to the time that clients had to wait. */
@@ -25,17 +26,6 @@ const kept = {
   sessions: 'then no session expires',
   properties: 'then no property is violated',
 };
-
-const faults = {
-  leaderKilled: 'the leader is killed',
-  machineLost: 'the machine of the leader is lost',
-  leaderPaused: 'the leader pauses for 5s',
-  slowSync: 'a sync of all disks takes 5s',
-  followerCutOff: 'a follower is cut off',
-  powerFailure: 'all servers lose power for 10s',
-};
-
-export type FaultName = keyof typeof faults;
 
 const prices = {
   maxTimeToWaitForEpoch: 'A new leader whose followers are only slow gives up sooner',
@@ -87,9 +77,6 @@ export interface RemedySetting extends Effect {
   readonly valueMs: number | null;
   readonly betterMs: number | null;
 }
-
-/** Tenths of a second are enough here. */
-export const roughly = (us: number): string => duration(Math.round(us / 100_000) * 100_000);
 
 /** `13 (26s)`. */
 const amount = (value: number | string, ms: number | null): string =>
@@ -188,35 +175,6 @@ export const remediesInEnglish = {
     `The lists of servers differ: ${p.groups.map(({ readers, listed }) => `${list(readers, 'en')} ${readers.length === 1 ? 'lists' : 'list'} ${listed.join(', ')}`).join('; ')}`,
   'found.variants': (p: { readonly variants: readonly string[] }) =>
     `The story switches on ${list(p.variants, 'en')}`,
-  'found.noQuorum': (): string => 'all servers together are not a quorum, so none can be elected',
-  'found.noFailover': (p: { readonly untilUs: number }) =>
-    `a lost leader is not replaced (watched until ${roughly(p.untilUs)}), although a quorum is left`,
-  'found.neverServes': (p: { readonly server: number; readonly untilUs: number }) =>
-    `server ${p.server} does not serve (watched until ${roughly(p.untilUs)}), although there is no fault`,
-  'found.noWrite': (): string =>
-    'no write was answered, so it is not known whether one survives a power failure',
-  'found.fault': (p: {
-    readonly fault: FaultName;
-    readonly isAlone: boolean;
-    readonly outageUs: number;
-    readonly elects: boolean;
-    readonly expiredMs: number;
-    readonly losesWrites: boolean;
-  }) =>
-    `${p.isAlone ? faults[p.fault].replace('leader', 'server').replace('all servers lose', 'it loses') : faults[p.fault]}: ${[
-      p.outageUs === 0 ? 'no outage' : `${roughly(p.outageUs)} without writes`,
-      ...(p.elects || p.isAlone || p.outageUs === 0 ? [] : ['no election']),
-      ...(p.losesWrites
-        ? ['answered writes are LOST']
-        : p.fault === 'powerFailure'
-          ? ['no answered write is lost']
-          : []),
-      ...(p.expiredMs > 0
-        ? [`its sessions of up to ${ms(p.expiredMs)} expire`]
-        : p.fault === 'followerCutOff'
-          ? ['its clients keep their sessions']
-          : []),
-    ].join(', ')}`,
   'remedy.droppedPackets': (p: Effect) =>
     `In format 1 a healed link delivers at once. If packets were dropped, TCP retransmits them later, and ${waited(p)}: --set partitions=drop`,
   'remedy.notNeeded': (): string => 'None needed',

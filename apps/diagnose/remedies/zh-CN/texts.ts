@@ -1,14 +1,9 @@
 /** What a diagnosis has found, its remedy and the price: Chinese. */
 import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import { roughly } from '../../../../scenarios/text/commonFaults.ts';
+import { faults } from '../../../../scenarios/text/zh-CN/commonFaults.ts';
 import { duration, list, moment } from '../../../../scenarios/text/format.ts';
-import {
-  type Action,
-  type Effect,
-  type FaultName,
-  type PriceName,
-  type remediesInEnglish,
-  roughly,
-} from '../texts.ts';
+import { type Action, type Effect, type PriceName, type remediesInEnglish } from '../texts.ts';
 
 const amount = (value: number | string, ms: number | null): string =>
   ms === null ? `${value}` : `${value}（${duration(ms * 1_000)}）`;
@@ -21,15 +16,6 @@ const kept = {
   oneLeader: '这样同一时刻只有一个领导者',
   sessions: '这样就没有会话过期',
   properties: '这样就不违反任何性质',
-};
-
-const faults: Readonly<Record<FaultName, string>> = {
-  leaderKilled: '领导者被杀死',
-  machineLost: '领导者所在的机器停机',
-  leaderPaused: '领导者暂停 5 秒',
-  slowSync: '所有磁盘的一次落盘耗时 5 秒',
-  followerCutOff: '一个跟随者被隔离',
-  powerFailure: '所有服务器断电 10 秒',
 };
 
 const LONGER_LOCKS = '真正死掉的客户端会在更长的超时内继续持有锁和临时节点';
@@ -143,25 +129,6 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
   'found.lists': (p) =>
     `服务器列表不一致：${p.groups.map(({ readers, listed }) => `${all(readers)} 列出 ${listed.join('、')}`).join('；')}`,
   'found.variants': (p) => `故事开启了 ${all(p.variants)}`,
-  'found.noQuorum': () => '全部服务器加在一起也不构成多数派，无法选出领导者',
-  'found.noFailover': (p) => `仍有多数派，失去的领导者却无人接替（观察到 ${roughly(p.untilUs)}）`,
-  'found.neverServes': (p) => `没有任何故障，服务器 ${p.server} 却不提供服务（观察到 ${roughly(p.untilUs)}）`,
-  'found.noWrite': () => '没有写入得到应答，因此无法判断写入能否经受断电',
-  'found.fault': (p) =>
-    `${p.isAlone ? faults[p.fault].replace('领导者', '服务器').replace('所有服务器', '服务器') : faults[p.fault]}：${[
-      p.outageUs === 0 ? '没有中断' : `${roughly(p.outageUs)} 无法写入`,
-      ...(p.elects || p.isAlone || p.outageUs === 0 ? [] : ['没有选举']),
-      ...(p.losesWrites
-        ? ['已应答的写入会丢失']
-        : p.fault === 'powerFailure'
-          ? ['已应答的写入不会丢失']
-          : []),
-      ...(p.expiredMs > 0
-        ? [`其上超时不超过 ${ms(p.expiredMs)} 的会话会过期`]
-        : p.fault === 'followerCutOff'
-          ? ['其客户端保住会话']
-          : []),
-    ].join('，')}`,
   'remedy.droppedPackets': (p) =>
     `在第 1 版格式中，链路恢复后立即送达。如果数据包是被丢弃的，TCP 稍后才会重传，${waited(p)}：--set partitions=drop`,
   'remedy.notNeeded': () => '不需要',

@@ -7,11 +7,14 @@
 import type { RunDescription, Scenario } from '../../api/index.ts';
 import { TRACE_VERSION, type TraceRow } from '../../sim/index.ts';
 import { openOutput, type OutputFile, type Place } from './files.ts';
+import { BUILD } from '../../scenarios/run/version.ts';
 
 /** The first line of the file. */
 export interface TraceHeader {
   /** Version of zablab. */
   readonly version: string;
+  /** A hash of its model. Traces of 0.2.0 and earlier have none. */
+  readonly build?: string;
   readonly story: string;
   readonly seed: string;
   readonly digest: string;
@@ -86,6 +89,7 @@ function headerText(origin: TraceOrigin, { digest, rows, events, endedAtMs }: Tr
   const { version, story, seed, scenario, run } = origin;
   const header: TraceHeader = {
     version,
+    build: BUILD,
     story,
     seed,
     digest,

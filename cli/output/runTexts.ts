@@ -78,9 +78,7 @@ export const english = {
   'serve.cutOff': () =>
     'warning: the recording has no end, as after a crash; it was read up to its last whole line',
   'serve.otherRun': (p: { zablab: string; own: string; digest: string }) =>
-    `warning: this is not exactly the recorded run, which has the digest ${p.digest}: zablab ${p.zablab} recorded it, and this is ${
-      p.zablab === p.own ? 'another build of it' : p.own
-    }`,
+    `warning: this is not exactly the recorded run, which has the digest ${p.digest}: zablab ${p.zablab} recorded it, and this is ${p.own}`,
 };
 
 export const runMessage = messagesOf(english, chinese);

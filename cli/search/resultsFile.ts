@@ -8,7 +8,7 @@ import type { Path, Position } from '../../api/index.ts';
 import { openOutput, type OutputFile, type Place } from '../files/files.ts';
 import { ownVersion } from '../terminal/context.ts';
 import { InputError } from '../terminal/errors.ts';
-import { ownBuild } from './build.ts';
+import { BUILD } from '../../scenarios/run/version.ts';
 import type { FailureReport } from './failureReport.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import type { ChunkResult, ChunkTask } from './fuzzTask.ts';
@@ -40,7 +40,7 @@ export class ResultsFile {
   private readonly path: string;
   private readonly file: OutputFile;
   private readonly campaign: string;
-  private readonly build = ownBuild();
+  private readonly build = BUILD;
   /** Where each chunk of this campaign begins in the file. */
   private readonly offsets = new Map<number, number>();
   /** Written before the first result, so that a campaign that cannot start leaves the file as it was. */

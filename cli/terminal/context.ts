@@ -7,6 +7,7 @@ import type { Io, Output } from './io.ts';
 import { type CliMessage, tell } from './language/message.ts';
 import { termExplainer } from './language/zh-CN/terms.ts';
 import { type Paint, paintFor } from './paint.ts';
+import { BUILD } from '../../scenarios/run/version.ts';
 
 export interface Context {
   readonly io: Io;
@@ -31,15 +32,15 @@ export function contextOf(io: Io, language: Language): Context {
   };
 }
 
-/** The version of this package. Version, story and seed determine the digest. */
+/** The version of this package. */
 export function ownVersion(): string {
   const { version } = createRequire(import.meta.url)('zablab/package.json') as { readonly version: string };
   return version;
 }
 
-/** Prints the document of `--json`, with the version that made it. */
+/** Prints the document of `--json`, with the version and the build that made it. */
 export function printJson(document: object, { io }: Context): void {
-  io.stdout.write(`${JSON.stringify({ version: ownVersion(), ...document }, null, 2)}\n`);
+  io.stdout.write(`${JSON.stringify({ version: ownVersion(), build: BUILD, ...document }, null, 2)}\n`);
 }
 
 /** @returns The context for lines of text. With `--json` they go to standard error. */

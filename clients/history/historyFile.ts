@@ -31,6 +31,9 @@ export const HISTORY_VERSION = 3;
 
 export interface WrittenHeader {
   readonly history: number;
+  /** The release and the build of zablab, if it wrote the file. */
+  readonly zablab?: string;
+  readonly build?: string;
   readonly staleMs?: number;
   readonly story?: string;
   readonly seed?: string;
@@ -121,6 +124,8 @@ const operationShape = record(
 const headerShape = record(
   {
     history: integer(1, HISTORY_VERSION),
+    zablab: text(100),
+    build: text(100),
     staleMs: integer(1),
     story: text(200),
     seed: text(64),

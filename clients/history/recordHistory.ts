@@ -15,6 +15,7 @@ import type { Answered as Replied, ClientRequest } from '../../model/client/outc
 import { type Caller, noteRequests, type Pending, requests } from '../../model/client/outcomes/requests.ts';
 import { textOf, bytesOf } from '../../model/znodes/wire/utf8.ts';
 import { seenIn } from '../../sim/trace.ts';
+import { BUILD, VERSION } from '../../scenarios/run/version.ts';
 
 export class HistoryRecorder {
   private readonly scenario: ResolvedScenario;
@@ -29,6 +30,8 @@ export class HistoryRecorder {
     const { tickTime, syncLimit } = scenario.run.ensemble;
     this.header = {
       history: HISTORY_VERSION,
+      zablab: VERSION,
+      build: BUILD,
       story: scenario.name,
       seed: scenario.run.seed,
       staleMs: (syncLimit + 1) * tickTime,

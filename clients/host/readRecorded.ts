@@ -17,6 +17,8 @@ interface RecordedHeader {
   readonly recording: 1 | 2 | typeof RECORDED_VERSION;
   /** The release of zablab that wrote it. */
   readonly zablab: string;
+  /** A hash of its model. Recordings of 0.2.0 and earlier have none. */
+  readonly build?: string;
   /** Date and time, as ISO 8601 writes them. */
   readonly startedAt: string;
   readonly story: Scenario;
@@ -61,10 +63,10 @@ export function readRecorded(content: string, part?: number): RecordedPart {
     else recorded.push(parsed({ text: line, line: number }, checkInput));
   });
   const untilUs = Math.max(1, (end as RunEnd | null)?.t ?? recorded.at(-1)?.t ?? 1);
-  const { zablab, startedAt } = header;
+  const { zablab, build, startedAt } = header;
   const story = { ...header.story, recorded, until: `${untilUs}us` };
   requireResolvable(story, (index) => ({ text: own[index] ?? '', line: first + 2 + index }));
-  return { zablab, startedAt, story, part: wanted, parts, end };
+  return { zablab, ...(build !== undefined && { build }), startedAt, story, part: wanted, parts, end };
 }
 
 /** @throws ScenarioError with its position if an input does not fit the story. */
@@ -84,7 +86,13 @@ function requireResolvable(
 }
 
 const partShape = record(
-  { recording: integer(1, RECORDED_VERSION), zablab: text(100), startedAt: text(100), story: scenarioShape },
+  {
+    recording: integer(1, RECORDED_VERSION),
+    zablab: text(100),
+    build: text(100),
+    startedAt: text(100),
+    story: scenarioShape,
+  },
   ['recording', 'zablab', 'startedAt', 'story'],
 );
 

@@ -1,6 +1,7 @@
 /** What the clients of a program sent and received. */
 import type { Reply, SentRequest, ServiceRequest } from '../../model/index.ts';
 import { HISTORY_VERSION, historyFrom, type WrittenOperation } from '../history/historyFile.ts';
+import { BUILD, VERSION } from '../../scenarios/run/version.ts';
 import { writtenOperation } from '../history/recordHistory.ts';
 import type { History } from '../history/operation.ts';
 import type { ClientError } from '../session/session.ts';
@@ -49,7 +50,7 @@ export class ClientHistory {
 
   /** As `zablab check-history` reads it. */
   text(): string {
-    return [{ history: HISTORY_VERSION }, ...this.operations()]
+    return [{ history: HISTORY_VERSION, zablab: VERSION, build: BUILD }, ...this.operations()]
       .map((line) => `${JSON.stringify(line)}\n`)
       .join('');
   }

@@ -1,17 +1,51 @@
-/** The story in the first line of a trace. Version, story and seed determine a run, so it gives the rows of the trace again. */
+/** The story in the first line of a trace. Build, story and seed determine a run, so the story gives the rows of the trace again. */
+import { AssertionError } from '../../sim/index.ts';
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';
-import { VERSION } from './version.ts';
+import { BUILD, buildName, VERSION } from './version.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
+import { resolveScenario } from '../story/resolve/resolve.ts';
 import { checkScenario } from '../story/shape/checkScenario.ts';
+import { checkShape } from '../story/shape/checkShape.ts';
+import { integer, record, text } from '../story/shape/shape.ts';
 import { parsed } from '../story/syntax/json.ts';
+import { beginRun } from './run.ts';
 
 /** zablab writes no longer lines. */
 export const TRACE_LINE_BYTES_MAX = 16_777_216;
 
-/** @throws ScenarioError if the line is damaged, or if another version wrote it, whose run may differ. */
+interface Origin {
+  readonly version: string;
+  readonly build?: string;
+  readonly digest: string;
+  readonly events: number;
+}
+
+const fields = { version: text(100), build: text(100), digest: text(16), events: integer(0) };
+const originShape = record(fields, ['version', 'digest', 'events']);
+
+/** @throws ScenarioError if the line is damaged, or if another build wrote it and this one does not repeat its run. */
 export const readTraceStory = (beginning: string): Scenario =>
-  parsed({ text: beginning.split('\n', 1)[0] ?? '', line: 1 }, (header) => {
-    const { version, scenario } = (header ?? {}) as Readonly<Record<string, unknown>>;
-    if (version === VERSION) return checkScenario(scenario);
-    throw new ScenarioError([], { id: 'file.otherTrace', params: { known: VERSION } });
+  parsed({ text: beginning.split('\n', 1)[0] ?? '', line: 1 }, (line) => {
+    const header = (line ?? {}) as Readonly<Record<string, unknown>>;
+    const origin = Object.fromEntries(Object.entries(header).filter(([key]) => Object.hasOwn(fields, key)));
+    checkShape(originShape, origin, []);
+    const { version, build, digest, events } = origin as unknown as Origin;
+    const story = checkScenario(header['scenario']);
+    const found = build === BUILD ? digest : digestAfter(events, story);
+    if (found === digest) return story;
+    const params = { by: buildName(version, build), own: buildName(VERSION, BUILD), digest, found };
+    throw new ScenarioError([], { id: 'file.otherTrace', params });
   });
+
+/** A trace may end before its story does, so the replay ends after as many events. */
+function digestAfter(events: number, story: Scenario): string {
+  const resolved = resolveScenario(story);
+  const run = beginRun(resolved);
+  try {
+    while (run.world.eventCount < events && run.step(resolved.run.untilUs));
+  } catch (error) {
+    // The run of the trace may have ended there, too.
+    if (!(error instanceof AssertionError)) throw error;
+  }
+  return run.world.digest();
+}

@@ -16,7 +16,7 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { type Failure, isOwn } from '../../scenarios/run/failure.ts';
 import { type PlayOptions, playStory } from '../../scenarios/run/play.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
-import { VERSION } from '../../scenarios/run/version.ts';
+import { BUILD, VERSION } from '../../scenarios/run/version.ts';
 
 /** Version of the format of capsules. */
 export const CAPSULE_VERSION = 1;
@@ -25,6 +25,8 @@ export interface Capsule {
   readonly capsule: typeof CAPSULE_VERSION;
   /** The release of zablab that made it. */
   readonly zablab: string;
+  /** A hash of the model that made it. Capsules of 0.2.0 and earlier have none. */
+  readonly build?: string;
   readonly failure: Failure;
   /** Digest of the run up to the failure: 16 hexadecimal digits. */
   readonly digest: string;
@@ -89,6 +91,7 @@ function capsuleOfRun(story: Scenario, description: RunDescription, run: ZabRun,
   return {
     capsule: CAPSULE_VERSION,
     zablab: VERSION,
+    build: BUILD,
     failure: isOwn(failure) ? { ...failure, own: true } : failure,
     digest: run.world.digest(),
     events: run.world.eventCount,

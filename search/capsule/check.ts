@@ -67,6 +67,7 @@ function failureOf(name: Shape, others: Readonly<Record<string, Shape>> = {}): S
 const shapes: Readonly<Record<string, Shape>> = {
   capsule: integer(CAPSULE_VERSION, CAPSULE_VERSION),
   zablab: text(100),
+  build: text(100),
   failure: failureOf(property),
   digest: text(1_000),
   events: integer(0),
@@ -82,6 +83,7 @@ export const derived: readonly string[] = ['seed', 'run', 'leaves', 'faults', 'd
 /** A checked capsule. Fields that a link left out are undefined. */
 export interface Checked {
   readonly zablab: string;
+  readonly build?: string;
   readonly failure: Failure;
   readonly digest: string;
   readonly events: number;
@@ -103,7 +105,7 @@ export function checkCapsule(value: unknown, mayLack: readonly string[] = []): C
   const document = checkVersion(value);
   const known = [...Object.keys(shapes), 'story', 'run'];
   checkShape(record(Object.fromEntries(known.map((key) => [key, anything]))), namesOf(document), []);
-  const missing = known.find((key) => !Object.hasOwn(document, key) && !mayLack.includes(key));
+  const missing = known.find((key) => !Object.hasOwn(document, key) && !['build', ...mayLack].includes(key));
   if (missing !== undefined)
     throw new ScenarioError([], { id: 'error.missingKey', params: { key: missing } });
   for (const [key, shape] of Object.entries(shapes))

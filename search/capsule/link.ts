@@ -43,6 +43,7 @@ export function capsuleFromLink(link: string, eventsMax: number = Number.POSITIV
   return {
     capsule: CAPSULE_VERSION,
     zablab: checked.zablab,
+    ...(checked.build !== undefined && { build: checked.build }),
     failure: checked.failure,
     digest: checked.digest,
     events: checked.events,

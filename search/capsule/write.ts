@@ -17,11 +17,12 @@ export function writeCapsule(capsule: Capsule): string {
 
 /** @returns The capsule as plain data, for a file or a link. */
 export function documentOf(capsule: Capsule): Readonly<Record<string, unknown>> {
-  const { zablab, failure, digest, events, seed, story, run, leaves, faults, decisions } = capsule;
+  const { zablab, build, failure, digest, events, seed, story, run, leaves, faults, decisions } = capsule;
   const cast = castOfRun(run);
   return {
     capsule: capsule.capsule,
     zablab,
+    ...(build !== undefined && { build }),
     failure: {
       property: failure.property,
       ...(failure.own === true ? { own: true } : {}),

@@ -121,7 +121,10 @@ describe('the page and zablab view', () => {
   it.each([
     ['gzip file is damaged', gzipSync(golden('pair.yaml')).subarray(0, 40)],
     ['no message of a ZooKeeper server', '2026-01-01 12:00:00 INFO started\n'],
-    ['trace was not written by zablab', samples.trace[0]],
+    [
+      'plays its story differently',
+      String(samples.trace[0]).replace(/"digest":"\w+"/, `"digest":"${'0'.repeat(16)}"`),
+    ],
   ])('both say: %s', async (sentence, content) => {
     expect((await answer('view FILE', 'a', content)).err).toContain(sentence);
     expect(await inPage('a', content)).toContain(sentence);

@@ -45,6 +45,7 @@ const configuration = [
   'tools/build/withoutKeys.ts',
   'tools/build/build.mjs',
   'tools/build/finishBuild.mjs',
+  'tools/build/generate.mjs',
   'tools/build/stories.mjs',
 ];
 

@@ -6,11 +6,10 @@ import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { finishBuild } from './finishBuild.mjs';
-// Writes the modules of the stories, which all parts need.
-import './stories.mjs';
+// Writes modules that all parts need.
+import './generate.mjs';
 
-const CORE = ['sim', 'model', 'scenarios', 'clients', 'search'];
-const SHARED = [...CORE, 'apps', 'api'];
+const SHARED = ['sim', 'model', 'scenarios', 'clients', 'search', 'apps', 'api'];
 const SETTINGS = [
   'package.json',
   'package-lock.json',
@@ -51,17 +50,6 @@ function hashOf(sources) {
   return hash.digest('hex');
 }
 
-/** What decides the results of a search. The hash is the same on each system. */
-function writeModelHash() {
-  const files = [...CORE, 'api', 'cli/search', 'cli/live/programs']
-    .flatMap(filesIn)
-    .filter((file) => file.endsWith('.ts'));
-  const hash = createHash('sha256');
-  for (const file of files.map((one) => one.replaceAll('\\', '/')).sort((a, b) => (a < b ? -1 : 1)))
-    hash.update(file).update(readFileSync(file, 'utf8').replaceAll('\r\n', '\n'));
-  writeFileSync('dist/bin/model.hash', hash.digest('hex').slice(0, 12));
-}
-
 function isCurrent(name, hash) {
   const stamp = `dist/${name}.sources`;
   return existsSync(parts[name].output) && existsSync(stamp) && readFileSync(stamp, 'utf8') === hash;
@@ -99,8 +87,6 @@ if (wanted === 'without-page' && !isCurrent('page', hashOf(parts.page.sources)))
   rmSync('dist/page', { recursive: true, force: true });
 await Promise.all([
   compiled,
-  ['all', 'code', 'without-page'].includes(wanted)
-    ? bundle('code', () => compiled.then(writeModelHash).then(finishBuild))
-    : null,
+  ['all', 'code', 'without-page'].includes(wanted) ? bundle('code', () => compiled.then(finishBuild)) : null,
   ['all', 'page'].includes(wanted) ? bundle('page') : null,
 ]);

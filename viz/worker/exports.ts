@@ -6,6 +6,7 @@ import type { RunRequest, TraceExport } from '../trace/protocol.ts';
 import { rowAt } from '../trace/rows.ts';
 import type { ExecutedRun } from './executeWith.ts';
 import { changed, storyOfSource } from './runStory.ts';
+import { BUILD } from '../../scenarios/run/version.ts';
 
 /** @returns A story file, with the changes and interventions of the run in it. */
 export const storyText = (request: RunRequest): string =>
@@ -47,6 +48,7 @@ export function traceFile(
   }
   const header = {
     version: VERSION,
+    build: BUILD,
     story: scenario.name,
     seed: scenario.run.seed,
     digest: summary.digest,

@@ -10,7 +10,7 @@ import {
 import { INITIAL } from '../../../clients/history/operation.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { finding } from '../../output/strict.ts';
-import type { Context } from '../../terminal/context.ts';
+import { type Context, printJson } from '../../terminal/context.ts';
 import { exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { numberOf } from '../../files/changes.ts';
 import { asText, openFile, readWith } from '../../files/inputFile.ts';
@@ -44,7 +44,7 @@ export function checkHistoryFile([file]: Words, options: CheckHistoryOptions, co
     ...(statesMax !== null && { statesMax }),
   });
   print(file, report, json, context);
-  if (json) context.io.stdout.write(`${JSON.stringify(documentOf(report), null, 2)}\n`);
+  if (json) printJson(documentOf(report), context);
   return exitCodeOf([
     finding('guarantees', !report.isOk ? 'bad' : report.isDecided ? 'seen' : 'missed', file),
   ]);
@@ -100,7 +100,7 @@ const VALUE_SHOWN = 60;
 const clipped = (value: string): string =>
   value.length <= VALUE_SHOWN ? value : `${value.slice(0, 10)}…${value.slice(10 - VALUE_SHOWN)}`;
 
-const documentOf = ({ isOk, isDecided, operations, sessions, keys, findings }: HistoryReport): unknown => ({
+const documentOf = ({ isOk, isDecided, operations, sessions, keys, findings }: HistoryReport): object => ({
   ok: isOk && isDecided,
   operations,
   sessions,

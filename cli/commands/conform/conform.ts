@@ -10,7 +10,7 @@ import {
   storyNamed,
 } from '../../../api/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
-import type { Context } from '../../terminal/context.ts';
+import { type Context, printJson } from '../../terminal/context.ts';
 import { finding } from '../../output/strict.ts';
 import { exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { openFile, readWith } from '../../files/inputFile.ts';
@@ -164,7 +164,7 @@ class Report {
     const agrees = document.differences.length === 0;
     const text = this.context.text(verdict);
     this.write(agrees ? this.paint.green(text) : this.paint.red(text));
-    if (this.isJson) this.context.io.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
+    if (this.isJson) printJson(document, this.context);
     return exitCodeOf([finding('cases', !agrees ? 'bad' : document.agreeing > 0 ? 'seen' : 'missed', text)]);
   }
 

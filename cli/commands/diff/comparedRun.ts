@@ -23,6 +23,7 @@ import { shellWords } from '../../terminal/oneLine.ts';
 import { prepareRun, type PreparedRun, prepareStory } from '../../files/prepareRun.ts';
 import { isKnownInput, openInput, storyIn } from '../../files/storySource.ts';
 import { diffMessage } from './texts.ts';
+import { BUILD, buildName } from '../../../scenarios/run/version.ts';
 
 interface About {
   readonly story: string;
@@ -101,16 +102,16 @@ function executed({ resolved, begin }: PreparedRun, path: string | null): Execut
 function recordedRun(file: InputFile): ComparedRun {
   const { shown } = file;
   const header = readTrace(file, () => {});
-  const { version, story, seed, digest, events } = header;
-  const own = ownVersion();
+  const { version, build, story, seed, digest, events } = header;
+  const own = buildName(ownVersion(), BUILD);
   const again = executeAgain(header, shown);
   if (again !== null && again.digest === digest && hasTheseRows(file, again)) return again;
   const rows: TraceRow[] = [];
   readTrace(file, (row) => rows.push(row));
   const why: CliMessage =
-    version === own
+    build === BUILD
       ? diffMessage('diff.notAsWritten', { path: shown, isStory: again !== null })
-      : diffMessage('diff.otherVersion', { path: shown, version, own });
+      : diffMessage('diff.otherVersion', { path: shown, version: buildName(version, build), own });
   return { kind: 'read', story, seed, digest, events, path: shown, rows, why };
 }
 

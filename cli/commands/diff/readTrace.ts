@@ -72,9 +72,9 @@ function readHeader(line: Line, path: string): FoundHeader {
 }
 
 function isHeader(header: Keyed): header is Keyed & FoundHeader {
-  const { version, story, seed, digest, rows, events, trace } = header;
+  const { version, build = '', story, seed, digest, rows, events, trace } = header;
   return (
-    [version, story, seed].every((text) => typeof text === 'string') &&
+    [version, build, story, seed].every((text) => typeof text === 'string') &&
     typeof digest === 'string' &&
     /^[0-9a-f]{16}$/.test(digest) &&
     [rows, events].every((amount) => Number.isSafeInteger(amount) && Number(amount) >= 0) &&

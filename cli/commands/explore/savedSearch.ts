@@ -8,7 +8,7 @@ import { isWholeSearch } from '../../../search/explore/wholeSearch.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { openOutput, writeOutput } from '../../files/files.ts';
 import { type InputFile, openFile, readWith } from '../../files/inputFile.ts';
-import { ownBuild } from '../../search/build.ts';
+import { BUILD } from '../../../scenarios/run/version.ts';
 import type { Io } from '../../terminal/io.ts';
 import { exploreMessage } from './texts.ts';
 
@@ -61,7 +61,7 @@ export class SearchFile {
     const areBuilds =
       Array.isArray(builds) && builds.every((build) => build === null || typeof build === 'string');
     if (!hasChecksum && (found >= 3 || !areBuilds || !isWholeSearch(saved.search))) throw this.damaged();
-    this.otherBuilds = builds.filter((build) => build !== ownBuild());
+    this.otherBuilds = builds.filter((build) => build !== BUILD);
     this.isUnchecked = !hasChecksum;
     try {
       search.resume(saved.search);
@@ -79,7 +79,7 @@ export class SearchFile {
     const bytes = serialize({
       identity,
       format: SEARCH_VERSION,
-      builds: [...this.otherBuilds, ownBuild()],
+      builds: [...this.otherBuilds, BUILD],
       search: search.save(),
     } satisfies SavedFile);
     writeOutput(this.shown, '--save', Buffer.concat([bytes, CHECKSUM, hashOf(bytes)]), {

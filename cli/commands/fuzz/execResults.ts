@@ -7,7 +7,7 @@ import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import { openOutput, type OutputFile } from '../../files/files.ts';
 import { openFile } from '../../files/inputFile.ts';
 import type { Judged } from '../../output/report/record.ts';
-import { ownBuild } from '../../search/build.ts';
+import { BUILD } from '../../../scenarios/run/version.ts';
 import {
   type KnownFailure,
   placeField,
@@ -53,7 +53,7 @@ export class ExecResults {
     this.file = openOutput(shown, '--results', io, 'append');
     // The last line may be incomplete.
     if (isUsed) this.file.write('\n');
-    const about = { results: RESULTS_VERSION, zablab: ownVersion(), build: ownBuild() };
+    const about = { results: RESULTS_VERSION, zablab: ownVersion(), build: BUILD };
     const plan = { from: 0, runs: null, shard: { index: 1, count: 1 } };
     this.add({ type: 'campaign', campaign: this.campaign, ...about, options: setting.words, plan });
   }

@@ -37,7 +37,7 @@ import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
 import { type WorkerPool, startPool } from '../../search/pool.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { fullName } from '../../output/propertyText.ts';
-import { ownBuild } from '../../search/build.ts';
+import { BUILD } from '../../../scenarios/run/version.ts';
 import { type RedisAddress, redisAddress } from '../../search/queue/address.ts';
 import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../../search/resultsFile.ts';
 import { type ShortenedFailure, shortenFailures } from '../../search/shortenFailures.ts';
@@ -217,7 +217,7 @@ function sourceLines(
   const { runs = 0, runsOfOtherBuilds = 0, shown: path = '' } = results ?? {};
   const command = queue && shellWords(['zablab', 'worker', '--queue', queue.shown]);
   return [
-    ...(command === null ? [] : [fuzzMessage('fuzz.queue', { command, build: ownBuild() })]),
+    ...(command === null ? [] : [fuzzMessage('fuzz.queue', { command, build: BUILD })]),
     ...(runs === 0 ? [] : [fuzzMessage('fuzz.continued', { runs, path })]),
     ...(runsOfOtherBuilds === 0 ? [] : [fuzzMessage('fuzz.otherBuild', { runs: runsOfOtherBuilds, path })]),
   ].map((message) => context.text(message));

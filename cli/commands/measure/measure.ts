@@ -29,7 +29,7 @@ import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfigur
 import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { finding } from '../../output/strict.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
-import { type Context, ownVersion } from '../../terminal/context.ts';
+import { type Context, printJson } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { numberOf, settingsOf } from '../../files/changes.ts';
 import { configurationStory } from '../../files/configurationStory.ts';
@@ -126,7 +126,7 @@ export async function measure(
   );
   const isOk = verdictOf(account) === 'passed';
   const { stdout, stderr } = context.io;
-  if (options.json === true) stdout.write(`${JSON.stringify(documentOf(measurements, isOk), null, 2)}\n`);
+  if (options.json === true) printJson(documentOf(measurements, isOk), context);
   else
     stdout.write(
       `${measureLines(measurements, resolveScenario(storyOf(base)).run.ensemble, context).join('\n')}\n`,
@@ -261,7 +261,6 @@ function longestOf(measurements: readonly Measurement[]): OutageSample {
 const inMs = (us: number | null): number | null => (us === null ? null : us / 1_000);
 
 const documentOf = (measurements: readonly Measurement[], isOk: boolean): object => ({
-  version: ownVersion(),
   ok: isOk,
   measurements: measurements.map(({ change, samples }) => ({
     change,

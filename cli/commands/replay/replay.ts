@@ -12,7 +12,7 @@ import {
   replayCapsule,
 } from '../../../api/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
-import { type Context, ownVersion } from '../../terminal/context.ts';
+import { type Context, printJson } from '../../terminal/context.ts';
 import { EXIT, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { openFile, wrongKind } from '../../files/inputFile.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
@@ -32,6 +32,7 @@ import { type FailureRecord, runRemark } from '../../output/report/record.ts';
 import { informed } from '../../output/strict.ts';
 import { replayCommand } from './declaration.ts';
 import { replayMessage } from './texts.ts';
+import { buildName } from '../../../scenarios/run/version.ts';
 
 type ReplayOptions = OptionsOf<typeof replayCommand>;
 
@@ -61,8 +62,7 @@ export function replay([word]: Words, options: ReplayOptions, context: Context):
     output.write(
       `${replayLines(word, capsule, replayed, columns, context, context.paint(output)).join('\n')}\n`,
     );
-    if (options.json === true)
-      io.stdout.write(`${JSON.stringify(replayDocument(capsule, replayed, context), null, 2)}\n`);
+    if (options.json === true) printJson(replayDocument(capsule, replayed, context), context);
     if (options.strict !== true) return replayed.breaks ? EXIT.ok : EXIT.broken;
     const { failure } = replayed;
     return informed(
@@ -93,7 +93,8 @@ function replayLines(
   context: Context,
   paint: Paint,
 ): readonly string[] {
-  const { seed, zablab: version } = capsule;
+  const { seed, zablab, build } = capsule;
+  const version = buildName(zablab, build);
   const heading = context.text(
     replayMessage('capsule.heading', { name: basename(word, extname(word)), seed, version }),
   );
@@ -165,10 +166,13 @@ function decisionText(decision: RecordedDecision | null, capsule: Capsule): stri
   return unbroken(oneLine(isFault ? `${meaning} @${duration(atUs)}` : decisionLine(decision, capsule)));
 }
 
-function replayDocument({ zablab, failure, seed, digest }: Capsule, replayed: Replayed, context: Context) {
+function replayDocument(
+  { zablab, build, failure, seed, digest }: Capsule,
+  replayed: Replayed,
+  context: Context,
+) {
   return {
-    version: ownVersion(),
-    capsule: { version: zablab, seed, digest, failure },
+    capsule: { version: zablab, build, seed, digest, failure },
     breaks: replayed.breaks,
     exact: replayed.isExact,
     fidelity: replayed.fidelity,

@@ -3,7 +3,7 @@ import { badIn, type Remark } from '../../../api/index.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { type FailureRecord, type Judged, judged, runRemark } from '../../output/report/record.ts';
 import { recordMessage } from '../../output/report/texts.ts';
-import { ownBuild } from '../../search/build.ts';
+import { BUILD } from '../../../scenarios/run/version.ts';
 import { placeKey } from '../../search/resultLines.ts';
 import type { Context } from '../../terminal/context.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
@@ -16,8 +16,8 @@ export function resultsRecord(files: readonly string[], results: MergedResults, 
   const { runs, events, found, damaged, campaigns } = results;
   const [build = null, ...others] = buildsOf(results);
   const warnings = [
-    ...(runs > 0 && others.length === 0 && build !== ownBuild()
-      ? [reportMessage('report.otherBuild', { build, own: ownBuild() })]
+    ...(runs > 0 && others.length === 0 && build !== BUILD
+      ? [reportMessage('report.otherBuild', { build, own: BUILD })]
       : []),
     ...(damaged > 0 ? [reportMessage('report.damaged', { lines: damaged })] : []),
   ];

@@ -37,6 +37,7 @@ import { TraceFile } from '../../files/traceFile.ts';
 import { runCommand } from './declaration.ts';
 import { runMessage } from '../../output/runTexts.ts';
 import type { Io } from '../../terminal/io.ts';
+import { BUILD, buildName } from '../../../scenarios/run/version.ts';
 
 type RunOptions = OptionsOf<typeof runCommand>;
 
@@ -140,10 +141,18 @@ function printRest(
 }
 
 /** Another version of zablab may give another run. */
-function warnOfDifference({ end, zablab }: RecordedPart, { digest }: RunResult, context: Context): void {
+function warnOfDifference(
+  { end, zablab, build }: RecordedPart,
+  { digest }: RunResult,
+  context: Context,
+): void {
   if (end === null) context.io.stderr.write(`${context.text(runMessage('serve.cutOff'))}\n`);
   if (end === null || end.digest === digest) return;
-  const params = { zablab, own: ownVersion(), digest: end.digest };
+  const params = {
+    zablab: buildName(zablab, build),
+    own: buildName(ownVersion(), BUILD),
+    digest: end.digest,
+  };
   context.io.stderr.write(`${context.text(runMessage('serve.otherRun', params))}\n`);
 }
 

@@ -4,7 +4,7 @@ import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
 import { numberOf } from '../../files/changes.ts';
 import { WORKERS_MAX } from '../../search/fuzzOptions.ts';
-import { ownBuild } from '../../search/build.ts';
+import { BUILD } from '../../../scenarios/run/version.ts';
 import { redisAddress } from '../../search/queue/address.ts';
 import { connect } from '../../search/queue/connection.ts';
 import { loadPackages } from '../../search/queue/packages.ts';
@@ -29,7 +29,7 @@ export async function worker(
   const { io } = context;
   const address = redisAddress(queue, io.env);
   if (address === null) throw new InputError(workerMessage('wrong.queueForgotten'));
-  const build = ownBuild();
+  const build = BUILD;
   const concurrency = numberOf('--workers', workers, 1, WORKERS_MAX) ?? defaultWorkers();
   const packages = await loadPackages();
   const connection = await connect(address, packages, Number.POSITIVE_INFINITY, context);

@@ -14,7 +14,7 @@ import {
 } from '../../../scenarios/story/inputs/liveInput.ts';
 import { BEGINS_MS } from '../../../clients/host/host.ts';
 import type { RecordedRun } from '../../../search/programs/runRecorder.ts';
-import { VERSION } from '../../../scenarios/run/version.ts';
+import { BUILD, VERSION } from '../../../scenarios/run/version.ts';
 import type { OutputFile } from '../../files/files.ts';
 import { InputError, systemCode } from '../../terminal/errors.ts';
 
@@ -27,6 +27,7 @@ const END_BYTES = 200;
 const firstLine = (story: Scenario, startedAtMs: number): object => ({
   recording: RECORDED_VERSION,
   zablab: VERSION,
+  build: BUILD,
   startedAt: new Date(startedAtMs).toISOString(),
   story,
 });

@@ -4,6 +4,7 @@ import { isInFile, problemsOf, repeatText, repositoryPath, subjectText } from '.
 import type { Report, Subject } from './record.ts';
 import { plainDetails } from './text.ts';
 import { recordMessage } from './texts.ts';
+import { BUILD } from '../../../scenarios/run/version.ts';
 
 const subjects: readonly Subject[] = [
   'story',
@@ -45,7 +46,7 @@ export function sarifReport({ checked: done }: Report, context: Context): string
       };
     }),
   );
-  const driver = { name: 'zablab', version: ownVersion(), rules };
+  const driver = { name: 'zablab', version: ownVersion(), properties: { build: BUILD }, rules };
   const report = {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
     version: '2.1.0',

@@ -65,7 +65,5 @@ export const chinese: Translation<typeof english> = {
   'text.because': (p) => `：${p.why}`,
   'serve.cutOff': () => '警告：录制没有结尾（例如崩溃之后）；已读取到最后一个完整的行',
   'serve.otherRun': (p) =>
-    `警告：这与录制的运行并不完全相同，后者的摘要为 ${p.digest}：录制它的是 zablab ${p.zablab}，而当前是${
-      p.zablab === p.own ? '它的另一个构建' : ` ${p.own}`
-    }`,
+    `警告：这与录制的运行并不完全相同，后者的摘要为 ${p.digest}：录制它的是 zablab ${p.zablab}，而当前是 ${p.own}`,
 };

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
-import { ownBuild } from '../build.ts';
+import { BUILD } from '../../../scenarios/run/version.ts';
 import { type ChunkResult, type ChunkTask, emptyChunk } from '../fuzzTask.ts';
 import { startPool, type WorkerPool } from '../pool.ts';
 import type { RedisAddress } from './address.ts';
@@ -14,7 +14,7 @@ import { type Connection, connect } from './connection.ts';
 import { type JobQueue, loadPackages } from './packages.ts';
 
 /** Workers of another build would give other results. */
-export const queueName = (): string => `zablab-${ownBuild()}`;
+export const queueName = (): string => `zablab-${BUILD}`;
 
 /** Each worker writes its build there from time to time. */
 export const WORKER_KEY = 'zablab:build-of-a-worker';
@@ -168,7 +168,7 @@ class QueuePool implements WorkerPool {
   private async noteIdleness(): Promise<void> {
     this.idleMs = this.active > 0 || this.jobs.size === 0 ? 0 : this.idleMs + POLL_MS;
     if (this.idleMs % IDLE_MS !== IDLE_MS / 2) return;
-    const [build, seen] = [ownBuild(), await this.connection.client.get(WORKER_KEY)];
+    const [build, seen] = [BUILD, await this.connection.client.get(WORKER_KEY)];
     const params = { build, other: seen === build ? null : seen };
     this.context.io.stderr.write(`${oneLine(this.context.text({ id: 'queue.noWorker', params }))}\n`);
   }

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { configDefaults, defineConfig, type Plugin } from 'vitest/config';
+import { Figures } from './test/support/figures.ts';
 import { LongestFirst } from './test/support/longestFirst.ts';
 
 const root = import.meta.dirname;
@@ -34,7 +35,7 @@ const optimiseLater = process.versions.node.startsWith('20.')
   ? '--interrupt-budget=1000000'
   : '--invocation-count-for-turbofan=20000';
 
-/** `vitest run --mode full` adds `test/full`: what takes longer, or wants more than a fresh machine has. */
+/** `vitest run --mode full` adds `test/full`: what takes longer, or wants more than a fresh machine has. `--mode coverage` counts lines. */
 export default defineConfig(({ mode }) => ({
   plugins: [compiledCode],
   test: {
@@ -54,13 +55,21 @@ export default defineConfig(({ mode }) => ({
     env: mode === 'full' ? { ...allCases, ...seedOr(randomInt(2 ** 31)) } : seedOr(20_261_121),
     // By default vitest leaves one core idle, which is half of a two-core machine. Many slow tests wait for real clients.
     maxWorkers: availableParallelism() + (mode === 'full' ? 1 : 0),
+    ...(['full', 'coverage'].includes(mode) && { reporters: ['default', new Figures()] }),
+    coverage: {
+      enabled: mode === 'coverage',
+      // The compiled files; their source maps lead to the sources. The page runs in a browser, which is not measured.
+      include: ['dist/{sim,model,scenarios,clients,search}/**/*.js'],
+      exclude: ['**/generated/**'],
+      reporter: ['html'],
+    },
     sequence: { sequencer: LongestFirst },
     // No module keeps state between tests, and loading them again for each file takes longer than the tests.
     isolate: false,
     server: { deps: { external: [/\/dist\//] } },
     // These limits are for tests that hang. A busy machine must not reach them.
-    testTimeout: mode === 'full' ? 900_000 : 60_000,
+    testTimeout: mode === 'test' ? 60_000 : 900_000,
     expect: { poll: { timeout: mode === 'full' ? 120_000 : 20_000 } },
-    hookTimeout: mode === 'full' ? 900_000 : 120_000,
+    hookTimeout: mode === 'test' ? 120_000 : 900_000,
   },
 }));

@@ -1,4 +1,4 @@
-# Runs all tests each night, with a new seed. To repeat a run: ZABLAB_PROPERTY_SEED=… npm run test:full
+# Runs all tests each night, with a new seed. Each part prints its slowest files. To repeat a run: ZABLAB_PROPERTY_SEED=… npm run test:full
 name: full
 
 on:
@@ -14,25 +14,51 @@ permissions:
   contents: read
 
 jobs:
+  seed:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs:
+      seed: ${{ steps.choose.outputs.seed }}
+    steps:
+      - id: choose
+        env:
+          GIVEN: ${{ inputs.seed }}
+        run: |
+          seed=${GIVEN:-$(shuf -i 1-2147483647 -n 1)}
+          echo "seed=$seed" >> "$GITHUB_OUTPUT"
+          echo "To repeat this run: ZABLAB_PROPERTY_SEED=$seed npm run test:full" | tee -a "$GITHUB_STEP_SUMMARY"
+
   full:
+    needs: seed
+    strategy:
+      fail-fast: false
+      matrix:
+        part:
+          - test:full -- --shard=1/4
+          - test:full -- --shard=2/4
+          - test:full -- --shard=3/4
+          - test:full -- --shard=4/4
+          - test:coverage
     runs-on: ubuntu-latest
     # The tests with real clients are written for the packages of this release.
     container:
       image: node:20-bookworm
       options: --init
     timeout-minutes: 90
+    env:
+      ZABLAB_PROPERTY_SEED: ${{ needs.seed.outputs.seed }}
     steps:
+      - run: echo "BEGAN=$(date +%s)" >> "$GITHUB_ENV"
       - uses: actions/checkout@v4
-      - name: Choose the seed
-        env:
-          GIVEN: ${{ inputs.seed }}
-        run: |
-          seed=${GIVEN:-$(shuf -i 1-2147483647 -n 1)}
-          echo "ZABLAB_PROPERTY_SEED=$seed" >> "$GITHUB_ENV"
-          echo "To repeat this run: ZABLAB_PROPERTY_SEED=$seed npm run test:full" | tee -a "$GITHUB_STEP_SUMMARY"
       # The test of the installation clones this checkout, which another user owns.
       - run: git config --global --add safe.directory '*'
       - run: .ci/tools
       - run: apt-get install --yes --no-install-recommends chromium
       - run: npm ci
-      - run: npm run test:full
+      - run: npm run ${{ matrix.part }}
+      - name: Compare the time with the limit
+        if: ${{ !cancelled() }}
+        run: |
+          minutes=$((($(date +%s) - BEGAN) / 60))
+          echo "This part took $minutes of 90 minutes." | tee -a "$GITHUB_STEP_SUMMARY"
+          if [ "$minutes" -ge 45 ]; then echo "::warning::This part takes over half of its limit: add a shard."; fi

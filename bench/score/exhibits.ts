@@ -2,7 +2,8 @@
 import { setImmediate } from 'node:timers/promises';
 import { bugRecords, DEFAULT_RELEASE } from '../../model/index.ts';
 import { ProgramRun } from '../../clients/program/programRun.ts';
-import { type PlayMain, type ProfileOptions, profileSubject } from '../../search/programs/builtIn.ts';
+import { type ProfileOptions, profileSubject } from '../../search/defaultSubject.ts';
+import { type PlayMain } from '../../search/programs/builtIn.ts';
 import type { Subject } from '../../search/subject.ts';
 
 export const exhibits = bugRecords

@@ -1,6 +1,7 @@
 /** What a campaign searches, as plain data for threads and queues. */
 import type { Scenario } from '../../api/index.ts';
-import type { ClientsOptions, ProfileOptions } from '../../search/programs/builtIn.ts';
+import type { ProfileOptions } from '../../search/defaultSubject.ts';
+import type { ClientsOptions } from '../../search/programs/builtIn.ts';
 import type { StoryOptions } from '../../search/subjects/stories.ts';
 import type { Changes } from '../files/changes.ts';
 import type { Program } from '../live/programs/bundle.ts';

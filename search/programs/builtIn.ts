@@ -6,21 +6,14 @@ import { trials } from '../../clients/recipes/trials/all.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { applySettings } from '../../scenarios/story/settings.ts';
-import type { CaseOptions } from '../fuzz/fuzzCase.ts';
 import { type FuzzOptions, releaseOf } from '../fuzz/swarm.ts';
 import type { Drawn, Subject } from '../subject.ts';
-import { modelSubject } from '../subjects/stories.ts';
 import { listServers } from '../../scenarios/story/resolve/listServers.ts';
 import { drawClientFaults } from './drawClientFaults.ts';
-import { drawFaults, hasAllKinds, seedOfAllKinds } from './drawFaults.ts';
-import { drawRareProgram, rarePrograms } from './drawRarePrograms.ts';
+import { drawFaults, hasAllKinds } from './drawFaults.ts';
+import { rarePrograms } from './drawRarePrograms.ts';
 import { programSubject } from './programSubject.ts';
 import { RunRecorder } from './runRecorder.ts';
-import type { HarmName } from '../../scenarios/run/harm/harm.ts';
-import { aimedAt } from '../guided/aimedAt.ts';
-import { anyFaults } from '../guided/anyFaults.ts';
-import { withGuidedRuns } from '../guided/guidedRuns.ts';
-import { modelSpace } from '../guided/modelSpace.ts';
 
 /** Runs a program that waits for nothing but its clients. */
 export type PlayMain = (
@@ -85,44 +78,4 @@ function judge({ history, end }: Played<ProgramEnd>, program: string): string | 
   if (finding !== undefined) return GUARANTEE + finding.guarantee;
   if (end.type === 'finished') return null;
   return `${program}: ${end.type === 'failed' ? String(end.error) : end.type}`;
-}
-
-/** Of the runs of the profile `all`. A program costs as much as several stories. */
-const PROGRAMS_PERCENT = 7;
-
-/** A guided run has few idle events, so these cost what another run does. */
-const GUIDED_EVENTS = 1_000;
-
-export interface ProfileOptions extends FuzzOptions {
-  /** The harm that is aimed at. */
-  readonly find?: HarmName;
-}
-
-/** The model, by profile. In the profile `all` some runs are guided, and some are programs, unless a harm is aimed at. */
-export function profileSubject(
-  options: ProfileOptions,
-  playMain: PlayMain,
-  playing: CaseOptions = {},
-): Subject {
-  const { find } = options;
-  const plain = modelSubject(options, playing);
-  const model = find === undefined ? plain : aimedAt(plain, find, anyFaults);
-  if (options.profile !== 'all') return model;
-  const guide = { space: modelSpace(options, find), events: GUIDED_EVENTS, find };
-  return withGuidedRuns(find === undefined ? withPrograms(model, options, playMain) : model, guide);
-}
-
-function withPrograms(model: Subject, options: FuzzOptions, playMain: PlayMain): Subject {
-  const clients = clientsSubject(options, playMain);
-  const of = ({ program }: Drawn): Subject => (program === undefined ? model : clients);
-  return {
-    draw(seed) {
-      const choices = new RandomChoices(seed, 'workload');
-      if (!choices.chance(PROGRAMS_PERCENT)) return model.draw(seed);
-      return drawRareProgram(clients.draw(seedOfAllKinds(seed)), options, seed);
-    },
-    play: (drawn, watching) => of(drawn).play(drawn, watching),
-    shrink: (drawn, ...rest) => of(drawn).shrink(drawn, ...rest),
-    exhibit: (drawn, property) => of(drawn).exhibit(drawn, property),
-  };
 }

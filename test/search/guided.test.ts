@@ -6,7 +6,7 @@ import { GuidedSearch, type Space } from '../../search/guided/guidedSearch.ts';
 import { modelSpace } from '../../search/guided/modelSpace.ts';
 import { spanFrom } from '../../search/guided/spans.ts';
 import { storySpace } from '../../search/guided/storySpace.ts';
-import { profileSubject } from '../../search/programs/builtIn.ts';
+import { profileSubject } from '../../search/defaultSubject.ts';
 import { storySubject } from '../../search/subjects/stories.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import type { Outcome, Subject } from '../../search/subject.ts';

@@ -1,0 +1,54 @@
+/** What `zablab fuzz` searches when it is given no file: random stories of the model, guided runs and built-in programs. */
+import type { HarmName } from '../scenarios/run/harm/harm.ts';
+import { RandomChoices } from '../scenarios/run/randomChoices.ts';
+import type { CaseOptions } from './fuzz/fuzzCase.ts';
+import type { FuzzOptions } from './fuzz/swarm.ts';
+import { aimedAt } from './guided/aimedAt.ts';
+import { anyFaults } from './guided/anyFaults.ts';
+import { withGuidedRuns } from './guided/guidedRuns.ts';
+import { modelSpace } from './guided/modelSpace.ts';
+import { clientsSubject, type PlayMain } from './programs/builtIn.ts';
+import { seedOfAllKinds } from './programs/drawFaults.ts';
+import { drawRareProgram } from './programs/drawRarePrograms.ts';
+import type { Drawn, Subject } from './subject.ts';
+import { modelSubject } from './subjects/stories.ts';
+
+/** Of the runs of the profile `all`. A program costs as much as several stories. */
+const PROGRAMS_PERCENT = 7;
+
+/** A guided run has few idle events, so these cost what another run does. */
+const GUIDED_EVENTS = 1_000;
+
+export interface ProfileOptions extends FuzzOptions {
+  /** The harm that is aimed at. */
+  readonly find?: HarmName;
+}
+
+/** The model, by profile. In the profile `all` some runs are guided, and some are programs, unless a harm is aimed at. */
+export function profileSubject(
+  options: ProfileOptions,
+  playMain: PlayMain,
+  playing: CaseOptions = {},
+): Subject {
+  const { find } = options;
+  const plain = modelSubject(options, playing);
+  const model = find === undefined ? plain : aimedAt(plain, find, anyFaults);
+  if (options.profile !== 'all') return model;
+  const guide = { space: modelSpace(options, find), events: GUIDED_EVENTS, find };
+  return withGuidedRuns(find === undefined ? withPrograms(model, options, playMain) : model, guide);
+}
+
+function withPrograms(model: Subject, options: FuzzOptions, playMain: PlayMain): Subject {
+  const clients = clientsSubject(options, playMain);
+  const of = ({ program }: Drawn): Subject => (program === undefined ? model : clients);
+  return {
+    draw(seed) {
+      const choices = new RandomChoices(seed, 'workload');
+      if (!choices.chance(PROGRAMS_PERCENT)) return model.draw(seed);
+      return drawRareProgram(clients.draw(seedOfAllKinds(seed)), options, seed);
+    },
+    play: (drawn, watching) => of(drawn).play(drawn, watching),
+    shrink: (drawn, ...rest) => of(drawn).shrink(drawn, ...rest),
+    exhibit: (drawn, property) => of(drawn).exhibit(drawn, property),
+  };
+}

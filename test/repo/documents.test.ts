@@ -9,7 +9,9 @@ import { readIntervention, readStory, resolveScenario, runScenario } from '../..
 import { moments } from '../../scenarios/story/words/vocabulary.ts';
 import { parse } from 'yaml';
 
+const described = ['sim', 'model', 'scenarios', 'clients', 'search', 'apps', 'cli'];
 const documents = [
+  ...described.map((top) => `${top}/README.md`),
   'README.md',
   'ARCHITECTURE.md',
   'CONTRIBUTING.md',
@@ -62,8 +64,9 @@ describe.each(documents)('%s', (document) => {
   });
 });
 
-it.each(['sim', 'model', 'scenarios', 'cli'])('ARCHITECTURE.md lists every folder of %s', (top) => {
-  const section = readFileSync('ARCHITECTURE.md', 'utf8').split(`### \`${top}\``)[1]?.split('\n##')[0] ?? '';
+it.each(described)('ARCHITECTURE.md leads to a list of every folder of %s', (top) => {
+  expect(readFileSync('ARCHITECTURE.md', 'utf8')).toContain(`(${top}/README.md)`);
+  const section = readFileSync(`${top}/README.md`, 'utf8');
   const names = readdirSync(top, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name);

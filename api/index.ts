@@ -170,7 +170,7 @@ export type { InterventionOptions } from '../scenarios/story/intervention/withIn
 export { writeIntervention } from '../scenarios/story/intervention/writeIntervention.ts';
 export { type Language, languageOf, languages, type LocalText, textIn } from '../scenarios/text/language.ts';
 export { loadFirstTelling, loadMistakes, loadTelling } from '../scenarios/text/load.ts';
-export { type Message, type MessageId, say } from './message.ts';
+export { type Message, type MessageId, remarkText, say } from './message.ts';
 export type { Mistake, Mistakes } from '../scenarios/text/mistakes/mistakes.ts';
 export { propertyName, propertySentence } from '../scenarios/text/property.ts';
 export { tellError, tellWarning } from '../scenarios/text/mistakes/tellError.ts';
@@ -211,7 +211,6 @@ export {
   type Verdict,
   verdictOf,
 } from '../scenarios/run/account/account.ts';
-export { remarkText } from '../scenarios/run/account/remarkText.ts';
 export { resultOf, type RunOptions } from '../scenarios/run/run.ts';
 export {
   type RunResult,

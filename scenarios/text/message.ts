@@ -5,7 +5,11 @@ import { english } from './all.ts';
 import type { Language, LocalText } from './language.ts';
 
 type Sentences = typeof english;
-export type Message = MessageOf<Sentences>;
+
+/** Empty for the code of the parts, so that none can make a message that it cannot say. `api/message.ts` adds their sentences for users. */
+export interface OtherSentences {}
+
+export type Message = MessageOf<Sentences> | MessageOf<OtherSentences>;
 
 const catalogues: Readonly<Record<Language, Catalogue<Sentences>>> = {
   en: { language: 'en', sentences: english },

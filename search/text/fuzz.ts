@@ -3,6 +3,7 @@ import type { BootRefusal } from '../../model/index.ts';
 import { answerInEnglish } from './answer.ts';
 import type { MessageOf } from '../../scenarios/text/catalogue.ts';
 import { count, list } from '../../scenarios/text/format.ts';
+import type { Message } from '../../scenarios/text/message.ts';
 import { moved, refusals, untrusted } from '../../scenarios/text/noLeader.ts';
 
 export type DisturbanceName = keyof typeof disturbances;
@@ -120,4 +121,4 @@ export const fuzzInEnglish = {
     `after ${p.busyMs / 1_000} s the faults of ${list(p.core, 'en')} end`,
 };
 
-export type FuzzMessage = MessageOf<typeof fuzzInEnglish>;
+export type FuzzMessage = Message | MessageOf<typeof fuzzInEnglish>;

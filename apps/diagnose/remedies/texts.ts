@@ -2,6 +2,7 @@
 import type { MessageOf } from '../../../scenarios/text/catalogue.ts';
 import { type FaultName, faults, roughly } from '../../../scenarios/text/commonFaults.ts';
 import { count, duration, list, moment } from '../../../scenarios/text/format.ts';
+import type { Message } from '../../../scenarios/text/message.ts';
 
 /** What a change does to the time that clients had to wait. */
 export interface Effect {
@@ -181,4 +182,4 @@ export const remediesInEnglish = {
   'remedy.tooLong': (): string => 'Search for a fix skipped: this run has too many events',
 };
 
-export type RemedyMessage = MessageOf<typeof remediesInEnglish>;
+export type RemedyMessage = Message | MessageOf<typeof remediesInEnglish>;

@@ -22,7 +22,7 @@ import {
   together,
   verdictOf,
 } from '../../../scenarios/run/account/account.ts';
-import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
+import { remarkText } from '../../../api/message.ts';
 import { type Notice, ofKind, withPlace } from '../../../apps/diagnose/configuration/notices.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';

@@ -4,7 +4,7 @@ import { playStory, resolveScenario, type Scenario, ScenarioError, writeSteps } 
 import { inquire } from '../../../search/damage/inquiry.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
-import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
+import { remarkText } from '../../../api/message.ts';
 import { isOwn } from '../../../scenarios/run/failure.ts';
 import { checkArgument, checkOptions, isText } from '../../../scenarios/run/options.ts';
 import { messageOf } from '../../../scenarios/run/violation.ts';

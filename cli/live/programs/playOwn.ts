@@ -6,7 +6,7 @@ import { type Main, type Played, type ProgramEnd, ProgramRun } from '../../../cl
 import { type Language, moment, type Scenario, ScenarioError, tellError } from '../../../api/index.ts';
 import { BEGINS_MS } from '../../../clients/host/host.ts';
 import { type Account, badIn, together } from '../../../scenarios/run/account/account.ts';
-import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
+import { remarkText } from '../../../api/message.ts';
 import { runScenario } from '../../../scenarios/run/run.ts';
 import { failureName, LOOP, type Purpose } from '../../../search/programs/programSubject.ts';
 import { hasFaults } from '../../../search/programs/drawFaults.ts';

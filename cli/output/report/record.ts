@@ -33,7 +33,7 @@ import {
   type Verdict,
   verdictOf,
 } from '../../../scenarios/run/account/account.ts';
-import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
+import { remarkText } from '../../../api/message.ts';
 import type { Context } from '../../terminal/context.ts';
 import { type CliMessage, tell } from '../../terminal/language/message.ts';
 import { shellWords } from '../../terminal/oneLine.ts';

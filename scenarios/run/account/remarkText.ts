@@ -1,9 +1,13 @@
 /** An entry of an account that is missed or bad, as a sentence. */
 import type { Language } from '../../text/language.ts';
-import { say } from '../../text/message.ts';
+import { say as sayOwn } from '../../text/message.ts';
 import type { Remark } from './account.ts';
 
-export function remarkText({ kind, outcome, text, because }: Remark, language: Language): string {
+export function remarkText(
+  { kind, outcome, text, because }: Remark,
+  language: Language,
+  say = sayOwn,
+): string {
   const claim = say(text, language);
   if (kind !== 'expectation') return claim;
   if (outcome === 'bad' && 'id' in text && text.id === 'expect.broken')

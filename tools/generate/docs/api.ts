@@ -67,7 +67,7 @@ const groups: readonly (readonly [title: string, path: RegExp])[] = [
   ['Story format', /^scenarios\/story\/(?!builtIn|intervention|link)/],
   ['Built-in stories', /^scenarios\/story\/builtIn\//],
   ['Interventions', /^scenarios\/story\/intervention\//],
-  ['Sentences and languages', /^scenarios\/(?:run\/narration|text)\//],
+  ['Sentences and languages', /^scenarios\/(?:run\/narration|text)\/|^api\/message/],
   ['Fuzzing, shrinking, explaining', /^search\/(?:fuzz|shrink|explain)\//],
   ['Capsules and links', /^(?:search\/capsule|scenarios\/story\/link)\//],
   ['Recordings of real ensembles', /^apps\/conform\//],

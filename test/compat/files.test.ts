@@ -10,6 +10,8 @@ interface Opened {
   /** A story that mixes `write` with znode steps keeps its results, but not its digest. */
   readonly stories: Readonly<Record<string, { digest?: string; leader: number; isOk: boolean }>>;
   readonly capsules: Readonly<Record<string, { digest: string; failure: object }>>;
+  /** Capsules of invariants, which do not break without their code. */
+  readonly findings?: Opened['capsules'];
   /** Client programs: the arguments of `zablab run`, and the digest of the recording. */
   readonly programs?: readonly { line: string; code: number; digest: string }[];
   readonly links: readonly {
@@ -22,7 +24,13 @@ interface Opened {
 }
 
 describe.each(commits)('of %s', (commit) => {
-  const { stories, capsules, links, programs = [] } = goldenJson(commit, 'opened.json') as Opened;
+  const {
+    stories,
+    capsules,
+    links,
+    findings = {},
+    programs = [],
+  } = goldenJson(commit, 'opened.json') as Opened;
   const textOf = (file: string): string => goldenText(commit, `files/${file}`);
   const { type } = copyOfFiles(commit);
 
@@ -47,6 +55,10 @@ describe.each(commits)('of %s', (commit) => {
         fidelity: { percent: 100 },
         failure,
       });
+    });
+
+    it.each(Object.entries(findings))('%s has what its invariant read', (file, { digest, failure }) => {
+      expect(readCapsule(textOf(file))).toMatchObject({ digest, failure });
     });
   });
 

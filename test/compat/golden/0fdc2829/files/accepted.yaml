@@ -1,0 +1,6 @@
+accepted: 1
+failures:
+  - result: connectionError
+    message: "CONNECTION_LOSS: Exception: CONNECTION_LOSS[-4]"
+    faults: ["loseReply at create /job"]
+    reason: ""

@@ -11,6 +11,7 @@ import { isChecked, partRules, playRules } from './runs.ts';
 import {
   areProperties,
   areVariants,
+  argumentsAfter,
   checkArgument,
   checkOptions,
   isBoolean,
@@ -24,6 +25,8 @@ import {
   isRelease,
   isText,
   type OptionRules,
+  optionsAfter,
+  type PlaceInArray,
 } from '../scenarios/run/options.ts';
 import type { AuthoredStep } from '../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../scenarios/story/authored/scenario.ts';
@@ -115,10 +118,12 @@ export function fuzzCase(options: FuzzOptions, seed: string, limits: CaseOptions
 
 const historyRules: OptionRules<HistoryOptions> = { readsAreLinearizable: isBoolean, statesMax: isLimit(0) };
 
+export function checkHistory(history: History, ...place: PlaceInArray): HistoryReport;
 /** Checks whether a history keeps the guarantees of ZooKeeper. */
-export function checkHistory(history: History, options: HistoryOptions = {}): HistoryReport {
+export function checkHistory(history: History, options?: HistoryOptions): HistoryReport;
+export function checkHistory(history: History, ...rest: unknown[]): HistoryReport {
   checkArgument('checkHistory', 'history', history, ['readHistory(text)', isObject[1]]);
-  checkOptions('checkHistory', options, historyRules);
+  const options = optionsAfter('checkHistory', history, rest, historyRules);
   return histories.checkHistory(history, options);
 }
 
@@ -127,10 +132,12 @@ const registerRules: OptionRules<RegisterOptions> = {
   failedCas: isOneOf(['nothing', 'mismatch']),
 };
 
+export function readHistory(content: string, ...place: PlaceInArray): History;
 /** @throws ScenarioError with its position at the first mistake, or if the format has no use for an option. */
-export function readHistory(content: string, options: RegisterOptions = {}): History {
+export function readHistory(content: string, options?: RegisterOptions): History;
+export function readHistory(content: string, ...rest: unknown[]): History {
   checkArgument('readHistory', 'content', content, ["'text'", (value) => typeof value === 'string']);
-  checkOptions('readHistory', options, registerRules);
+  const options = optionsAfter('readHistory', content, rest, registerRules);
   return reading.readHistory(content, options);
 }
 
@@ -147,20 +154,24 @@ const diagnoseRules: OptionRules<DiagnoseOptions> = {
   matters: isFunction,
 };
 
+export function diagnose(story: PlainStory, ...place: PlaceInArray): Diagnosis | null;
 /** @returns Null if the run alone has too many events. */
-export function diagnose(
-  story: PlainStory,
-  eventsMax?: number,
-  options: DiagnoseOptions = {},
-): Diagnosis | null {
+export function diagnose(story: PlainStory, eventsMax?: number, options?: DiagnoseOptions): Diagnosis | null;
+export function diagnose(story: PlainStory, ...rest: unknown[]): Diagnosis | null {
+  const [eventsMax, options = {}] = argumentsAfter(story, rest) as [number?, DiagnoseOptions?];
   if (eventsMax !== undefined) checkArgument('diagnose', 'eventsMax', eventsMax, isLimit(0));
   checkOptions('diagnose', options, diagnoseRules);
   return diagnosing.diagnose(story, eventsMax, options);
 }
 
-export function replayCapsule(capsule: Capsule, options: ReplayOptions = {}): Replay {
+export function replayCapsule(capsule: Capsule, ...place: PlaceInArray): Replay;
+export function replayCapsule(capsule: Capsule, options?: ReplayOptions): Replay;
+export function replayCapsule(capsule: Capsule, ...rest: unknown[]): Replay {
   checkArgument('replayCapsule', 'capsule', capsule, ['readCapsule(bytes)', isObject[1]]);
-  checkOptions('replayCapsule', options, { protocol: isFunction, eventsMax: playRules.eventsMax });
+  const options = optionsAfter<ReplayOptions>('replayCapsule', capsule, rest, {
+    protocol: isFunction,
+    eventsMax: playRules.eventsMax,
+  });
   return replays.replayCapsule(capsule, options);
 }
 

@@ -18,6 +18,8 @@ import {
   isText,
   type OptionRule,
   type OptionRules,
+  optionsAfter,
+  type PlaceInArray,
 } from '../scenarios/run/options.ts';
 import * as playing from '../scenarios/run/play.ts';
 import type { Played, PlayOptions } from '../scenarios/run/play.ts';
@@ -48,10 +50,12 @@ export const partRules: OptionRules<RunParts> = {
   forgets: isBoolean,
 };
 
+export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, ...place: PlaceInArray): ZabRun;
 /** @returns The run at time 0: nothing has happened yet. */
-export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts: RunParts = {}): ZabRun {
+export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts?: RunParts): ZabRun;
+export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, ...rest: unknown[]): ZabRun {
   checkArgument('beginRun', 'scenario', scenario, isResolved);
-  checkOptions('beginRun', parts, partRules);
+  const parts = optionsAfter('beginRun', scenario, rest, partRules);
   return running.beginRun(scenario, parts);
 }
 
@@ -61,10 +65,12 @@ const runRules: OptionRules<RunOptions> = {
   properties: areProperties,
 };
 
+export function runScenario(scenario: ResolvedScenario, ...place: PlaceInArray): RunResult;
 /** Runs a story from its beginning to its end. */
-export function runScenario(scenario: ResolvedScenario, options: RunOptions = {}): RunResult {
+export function runScenario(scenario: ResolvedScenario, options?: RunOptions): RunResult;
+export function runScenario(scenario: ResolvedScenario, ...rest: unknown[]): RunResult {
   checkArgument('runScenario', 'scenario', scenario, isResolved);
-  checkOptions('runScenario', options, runRules);
+  const options = optionsAfter('runScenario', scenario, rest, runRules);
   return running.runScenario(scenario, options);
 }
 
@@ -78,10 +84,12 @@ export const playRules: OptionRules<PlayOptions> = {
   parts: isObject,
 };
 
+export function playStory(scenario: Pick<ResolvedScenario, 'run'>, ...place: PlaceInArray): Played;
 /** Runs a story until something breaks, `isOver` returns true, or it ends. */
-export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: PlayOptions = {}): Played {
+export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options?: PlayOptions): Played;
+export function playStory(scenario: Pick<ResolvedScenario, 'run'>, ...rest: unknown[]): Played {
   checkArgument('playStory', 'scenario', scenario, isResolved);
-  checkOptions('playStory', options, playRules);
+  const options = optionsAfter('playStory', scenario, rest, playRules);
   const { property, parts = {} } = options;
   checkOptions('playStory: parts', parts, partRules);
   if (property !== undefined) checkArgument('playStory', 'property', property, isChecked(parts.properties));

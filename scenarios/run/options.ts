@@ -56,6 +56,28 @@ export const isProperty = (value: unknown): value is Property<ZabProcess> => {
 
 export const areProperties = isListOf(['ownProperty({ … })', isProperty]);
 
+/** What `map`, `forEach` and their kin pass after an element. */
+export type PlaceInArray = [index: number, array: readonly unknown[]];
+
+/** @returns The arguments after the first; none if they are an index and an array that has the first at that index. */
+export function argumentsAfter(first: unknown, rest: readonly unknown[]): readonly unknown[] {
+  const [index, array] = rest;
+  const isPlace = rest.length === 2 && typeof index === 'number' && Array.isArray(array);
+  return isPlace && Object.is(array[index], first) ? [] : rest;
+}
+
+/** @returns The checked options of a function that may be the callback of an array. @throws As `checkOptions`. */
+export function optionsAfter<Options>(
+  of: string,
+  first: unknown,
+  rest: readonly unknown[],
+  rules: OptionRules<Options>,
+): Options {
+  const [options = {}] = argumentsAfter(first, rest);
+  checkOptions(of, options, rules);
+  return options as Options;
+}
+
 /** @param of - The function or the file; it begins the message. @throws ScenarioError about an option that is unknown, wrong or missing. */
 export function checkOptions(
   of: string,

@@ -1,15 +1,15 @@
-import type { ZabProcess } from '../../model/index.ts';
-import type { Property } from '../../sim/index.ts';
 import { remarkText } from '../../scenarios/run/account/remarkText.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
-import { areProperties, checkOptions } from '../../scenarios/run/options.ts';
+import { areProperties, optionsAfter, type PlaceInArray } from '../../scenarios/run/options.ts';
 import { playStory } from '../../scenarios/run/play.ts';
+import type { RunParts } from '../../scenarios/run/runWith.ts';
 import type { PlainStory } from '../../scenarios/story/authored/plainStory.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
 import { hasExpectations } from '../subjects/expectations.ts';
 import { judgeAlone, requireVerdict } from './judgeAlone.ts';
 
+export function breachOf(story: PlainStory, ...place: PlaceInArray): Failure | null;
 /**
  * Returns the first thing that goes wrong in a story: a violated property, also one that it lists in `breaks`; an expectation that is not met; or
  * an ensemble that stays without a leader.
@@ -19,11 +19,11 @@ import { judgeAlone, requireVerdict } from './judgeAlone.ts';
  * @throws ScenarioError if the story is wrong. Error if there is no verdict; fast-check then draws another story, unless a request
  *   is refused without a fault.
  */
-export function breachOf(
-  story: PlainStory,
-  options: { readonly properties?: readonly Property<ZabProcess>[] } = {},
-): Failure | null {
-  checkOptions('breachOf', options, { properties: areProperties });
+export function breachOf(story: PlainStory, options?: Pick<RunParts, 'properties'>): Failure | null;
+export function breachOf(story: PlainStory, ...rest: unknown[]): Failure | null {
+  const options = optionsAfter<Pick<RunParts, 'properties'>>('breachOf', story, rest, {
+    properties: areProperties,
+  });
   const checked = checkScenario(story);
   const { properties = [] } = options;
   const first = hasExpectations(checked)

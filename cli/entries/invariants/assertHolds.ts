@@ -6,7 +6,13 @@ import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { remarkText } from '../../../api/message.ts';
 import { isOwn } from '../../../scenarios/run/failure.ts';
-import { checkArgument, checkOptions, isText } from '../../../scenarios/run/options.ts';
+import {
+  argumentsAfter,
+  checkArgument,
+  checkOptions,
+  isText,
+  type PlaceInArray,
+} from '../../../scenarios/run/options.ts';
 import { messageOf } from '../../../scenarios/run/violation.ts';
 import { judgeAlone, type JudgedAlone, requireVerdict } from '../../../search/arbitraries/judgeAlone.ts';
 import { castOf } from '../../../scenarios/story/resolve/resolve.ts';
@@ -19,6 +25,7 @@ import { forUser, testContext, TestReport } from './report.ts';
 
 const rules = { always: invariantRules.always, memory: invariantRules.memory, name: isText, ...reportRules };
 
+export function assertHolds(story: Invariant['story'], ...place: PlaceInArray): void;
 /**
  * Runs a story once, and throws unless it passes: the built-in properties, its expectations and `always` hold, and each of its
  * steps happens. It works in any test runner, alone or inside `fc.property`.
@@ -27,14 +34,16 @@ const rules = { always: invariantRules.always, memory: invariantRules.memory, na
  */
 export function assertHolds<Memory = Record<string, unknown>>(
   story: Invariant['story'],
-  options: HoldsOptions<Memory> = {},
-): void {
+  options?: HoldsOptions<Memory>,
+): void;
+export function assertHolds(story: Invariant['story'], ...rest: unknown[]): void {
+  const [options = {}, ...more] = argumentsAfter(story, rest) as [HoldsOptions?, ...unknown[]];
   const context = testContext();
   try {
     checkArgument('assertHolds', 'story', story, invariantRules.story);
-    if (arguments.length > 2) throw new InputError({ id: 'invariant.arguments', params: {} });
+    if (more.length > 0) throw new InputError({ id: 'invariant.arguments', params: {} });
     checkOptions('assertHolds', options, rules);
-    const { always, memory, name } = options as HoldsOptions;
+    const { always, memory, name } = options;
     // A misspelt import is undefined.
     if ('always' in options || memory !== undefined)
       checkArgument('assertHolds', 'always', always, rules.always);

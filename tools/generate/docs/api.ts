@@ -189,6 +189,9 @@ ${entryList}
 
 \`zablab\`, \`zablab/fast-check\`, \`zablab/model\` and \`zablab/sim\` also work with bundlers.
 
+A function that checks its options can be the callback of an array, as in \`scenarios.map(runScenario)\`: it ignores the
+index and the array. Other arguments that it would not use are errors.
+
 This page has the core, which is the supported way to use zablab from code. [exports.md](exports.md) lists the rest.
 \`readonly\` is left out of the fields below.
 

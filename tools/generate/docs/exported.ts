@@ -68,7 +68,8 @@ function importsName({ importClause }: ts.ImportDeclaration, name: string): bool
 }
 
 function declaredIn(file: string, name: string): Exported {
-  for (const statement of sourceOf(file).statements) {
+  // Of several signatures, the last is the main one.
+  for (const statement of sourceOf(file).statements.toReversed()) {
     if (ts.isImportDeclaration(statement) && importsName(statement, name))
       return declaredIn(targetOf(statement, file), name);
     if (declares(statement, name))

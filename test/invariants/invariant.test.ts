@@ -196,16 +196,48 @@ describe('a canary', () => {
   };
   const never = ({ servers }: EnsembleView): boolean => servers[0]?.mode !== 'observer';
   it.each<[string, InvariantOptions]>([
-    ['only other failures', { violated: true, program: setUp }],
+    ["write `violated: 'NONODE'`", { violated: true, program: setUp }],
     ['only other failures', { violated: true, program: () => expect.fail('before any request') }],
     ['held', { violated: 'NONODE', program: setUp }],
     ['expected the failure "/NODEEXISTS/"', { violated: /NODEEXISTS/, program: setUp }],
-    ['only other failures', { violated: true, story: buggy, always: never }],
+    ["write `violated: 'acknowledged is synced'`", { violated: true, story: buggy, always: never }],
     ['held', { violated: 'acknowledged is synced', story: buggy, always: never }],
     ['refused with NONODE', { violated: true, story: refused, always: ({ atMs }) => atMs < 2_000 }],
   ])('%s: %#', async (text, options) => {
     const printed = await failureOf('canary', { ...options, runs: 1 });
     expect(text === 'held' ? printed : printed.match(text)?.[0]).toBe(text);
+  });
+
+  const fill = async (client: ProgramClient) => {
+    const zk = await client.connect();
+    for (let index = 0; index < 20; index++) await zk.create(`/n${index}`);
+  };
+  const withStep = (step: object) =>
+    ({ zablab: 2, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }, step] }) as Scenario;
+  const lostReply = withStep({ at: '0s', on: '2nd create', loseReply: 'any' });
+
+  it('is found by an error of ZooKeeper that a fault causes', async () => {
+    expect(await failureOf('drawn', { violated: true, program: fill })).toBe('held');
+    expect(await failureOf('own', { violated: true, program: fill, story: lostReply, runs: 1 })).toBe('held');
+  });
+
+  it('is not found by an error of ZooKeeper that also comes without the fault', async () => {
+    const options = { violated: true, program: setUp, story: withStep({ at: '1ms', kill: 1 }), runs: 3 };
+    expect(await failureOf('canary', options)).toContain("write `violated: 'NONODE'`");
+  });
+
+  it('is not found by a mistake that only a fault brings out', async () => {
+    const program = (client: ProgramClient) => fill(client).catch(() => 'a'.repeat(-1));
+    const options = { violated: true, program, story: lostReply, runs: 1 };
+    expect(await failureOf('canary', options)).toContain('the test itself is wrong');
+  });
+
+  it('prints an option that is code, whatever the message has', async () => {
+    const program = () => Promise.reject(new Error("can't read a\\b"));
+    expect(await failureOf('canary', { violated: true, program, runs: 1 })).toContain(
+      "`violated: 'Error: can\\'t read a\\\\b'`",
+    );
+    expect(await failureOf('canary', { violated: "Error: can't read a\\b", program, runs: 1 })).toBe('held');
   });
 });
 

@@ -5,6 +5,8 @@ import type { EnsembleView } from '../../../scenarios/run/ensembleView.ts';
 import { EXPECTED, type Failure } from '../../../scenarios/run/failure.ts';
 import { type Drawn, numberIn, STUCK, type Subject } from '../../../search/subject.ts';
 import { propertyTitle } from '../../../model/properties/titles.ts';
+import { verbIn } from '../../../scenarios/story/verbs/all.ts';
+import { isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
 import type { ProgramResult } from '../../live/programs/programResult.ts';
 import { propertyOf } from '../../search/code/invariant.ts';
@@ -16,8 +18,8 @@ export type Violated = true | string | RegExp;
 export interface Claim {
   /** Of an invariant; null for a program, which ends at its first failure. */
   readonly property: string | null;
-  /** What the failure of the last run was: the claim's own, a mistake in the test, or something else. */
-  kindOf(failure: Failure): 'own' | 'mistake' | 'other';
+  /** What the failure of the last run was: the claim's own, an uncaught error of ZooKeeper, a mistake in the test, or something else. */
+  kindOf(failure: Failure): 'own' | 'keeperError' | 'mistake' | 'other';
 }
 
 export const claimOfInvariant = (property: string): Claim => ({
@@ -27,7 +29,8 @@ export const claimOfInvariant = (property: string): Claim => ({
 });
 
 /** Errors that zablab throws into a program. One that the program has not caught is no assertion. */
-const OF_CLIENT = /^(?:KeeperError|PathError|PropertyError): /;
+const OF_CLIENT = /^(?:PathError|PropertyError): /;
+const OF_ZOOKEEPER = /^KeeperError: /;
 
 export const claimOfProgram = (last: () => ProgramResult | null): Claim => ({
   property: null,
@@ -36,6 +39,7 @@ export const claimOfProgram = (last: () => ProgramResult | null): Claim => ({
     if (failure.own !== true || end?.type !== 'failed') return 'other';
     if (end.isMistake) return 'mistake';
     const isThrown = badIn(account).every(({ kind }) => kind === 'program');
+    if (isThrown && OF_ZOOKEEPER.test(end.why.en)) return 'keeperError';
     return isThrown && requests > 0 && !OF_CLIENT.test(end.why.en) ? 'own' : 'other';
   },
 });
@@ -67,6 +71,20 @@ function isBeforeService({ story }: Drawn, { atUs }: Failure): boolean {
   return failure === null || atUs < failure.atUs;
 }
 
+/** An error of ZooKeeper that a program also meets without faults, such as that of a missing parent, shows nothing about the search. */
+async function needsFaults(subject: Subject, claim: Claim, { story }: Drawn): Promise<boolean> {
+  const steps = story.steps.filter((step) => 'start' in step || !isFaultVerb(verbIn(step) ?? ''));
+  const { failure } = await subject.play({ story: { ...story, steps }, kept: 0 });
+  return failure === null || claim.kindOf(failure) !== 'keeperError';
+}
+
+/** @returns The value of `violated` that expects this failure, as code. */
+export function violatedFor({ property, message }: Failure): string {
+  const [line = ''] = (message ?? '').replace(OF_ZOOKEEPER, '').split('\n');
+  const text = line === '' || propertyNames.includes(property) ? property : line;
+  return `'${text.replaceAll(/['\\]/g, '\\$&')}'`;
+}
+
 /** Searches on after failures that are not the expected one. */
 export class Canary {
   /** Whether the failure that has ended the search is the expected one, and not a mistake. */
@@ -83,9 +101,14 @@ export class Canary {
   constructor(subject: Subject, claim: Claim, violated: Violated) {
     const builtIn = propertyNames.find((name) => name === violated || propertyTitle(name) === violated);
     const searched = preferring(subject, claim.property && (builtIn ?? claim.property));
-    const isExpected = (failure: Failure): boolean => {
+    const isExpected = async (failure: Failure, drawn: Drawn, faults: number): Promise<boolean> => {
       if (builtIn !== undefined) return failure.property === builtIn;
-      if (violated === true) return claim.kindOf(failure) === 'own';
+      if (violated === true) {
+        const kind = claim.kindOf(failure);
+        return kind === 'keeperError'
+          ? faults > 0 && (await needsFaults(subject, claim, drawn))
+          : kind === 'own';
+      }
       const texts = [failure.property, failure.message ?? ''];
       return texts.some((text) =>
         typeof violated === 'string' ? text.includes(violated) : text.search(violated) >= 0,
@@ -105,7 +128,7 @@ export class Canary {
         if (failure === null || claim.kindOf(failure) === 'mistake') return outcome;
         const isEarly =
           violated === true && failure.property === claim.property && isBeforeService(drawn, failure);
-        this.isFound = !isEarly && isExpected(failure);
+        this.isFound = !isEarly && (await isExpected(failure, drawn, outcome.faults));
         if (this.isFound || failure.property.startsWith(STUCK)) return outcome;
         this.other ??= { run: runs.get(drawn) ?? 1, drawn, failure, isEarly };
         return { ...outcome, failure: null };

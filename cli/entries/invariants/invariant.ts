@@ -14,7 +14,7 @@ import { failureOf, placeIn } from '../../search/failureRecord.ts';
 import { examineFirst, firstFailure, type FirstFailure } from '../../search/firstFailure.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { tell } from '../../terminal/language/message.ts';
-import { Canary, preferring, type Violated } from './canary.ts';
+import { Canary, preferring, type Violated, violatedFor } from './canary.ts';
 import { type InvariantOptions, requireValid, RUNS } from './options.ts';
 import { forUser, testContext, TestReport } from './report.ts';
 import { type Running, type Search, searchOf } from './searches.ts';
@@ -131,7 +131,9 @@ class Test {
         ? { id: 'invariant.notViolation', params: {} }
         : canary.other?.isEarly === true
           ? { id: 'invariant.tooEarly', params: {} }
-          : { id: other === null ? 'invariant.held' : 'invariant.otherFailure', params: { runs, expected } },
+          : other === null
+            ? { id: 'invariant.held', params: { runs, expected } }
+            : { id: 'invariant.otherFailure', params: { runs, expected, value: violatedFor(other.failure) } },
     );
     const failures = other === null ? [] : [await this.recordOf(other, summary.account)];
     const rest = report.textOf(other === null ? summary.account : [SEARCHED], failures);

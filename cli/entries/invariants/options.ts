@@ -33,9 +33,9 @@ interface SearchOptions extends ReportOptions {
   /** `1` by default. */
   readonly seed?: string | number;
   /**
-   * The test passes only if the search finds this failure. True: `always` is violated, or the program throws an error of its own.
-   * Otherwise the name of a built-in property, or a part of the message. With a bug that is switched on, such a test shows that
-   * the others search where bugs are.
+   * The test passes only if the search finds this failure. True: `always` is violated, or the program throws an error of its own,
+   * or one of ZooKeeper that a fault causes. Otherwise the name of a built-in property, or a part of the message. With a bug that is
+   * switched on, such a test shows that the others search where bugs are.
    */
   readonly violated?: boolean | string | RegExp;
 }

@@ -29,8 +29,8 @@ export const invariantInEnglish = {
   'invariant.cutShort': (p: { runs: number }) => `${count(p.runs, 'run')} stopped early: too many events`,
   'invariant.held': (p: Expected) =>
     `expected ${violation(p)}, but the invariant held in ${count(p.runs, 'run')}`,
-  'invariant.otherFailure': (p: Expected) =>
-    `expected ${violation(p)}, but found only other failures in ${count(p.runs, 'run')}. \`violated\` can name the expected one. The first was:`,
+  'invariant.otherFailure': (p: Expected & { value: string }) =>
+    `expected ${violation(p)}, but found only other failures in ${count(p.runs, 'run')}. To expect the first, write \`violated: ${p.value}\`. It was:`,
   'invariant.tooEarly': () =>
     'expected a violation, but the invariant is false before any server has served, which shows nothing about the search:',
   'invariant.oneRun': () =>

@@ -21,7 +21,7 @@ export const invariantInChinese: Translation<typeof invariantInEnglish> = {
   'invariant.cutShort': (p) => `${p.runs} 次运行提前结束：事件过多`,
   'invariant.held': (p) => `${expectation(p.expected)}，但在 ${p.runs} 次运行中都成立`,
   'invariant.otherFailure': (p) =>
-    `${expectation(p.expected)}，但在 ${p.runs} 次运行中只发现了别的失败。可以用 \`violated\` 指明预期的失败。第一个是：`,
+    `${expectation(p.expected)}，但在 ${p.runs} 次运行中只发现了别的失败。如果第一个就是预期的失败，请写 \`violated: ${p.value}\`。它是：`,
   'invariant.tooEarly': () => '应当被破坏，但不变式在任何服务器提供服务之前就不成立，这不能说明搜索有效：',
   'invariant.oneRun': () => '没有添加任何故障，因为第一次运行不含故障：请增大 `runs`，或设置 `faults: false`',
   'invariant.arguments': () => 'assertHolds：应有两个参数，例如 assertHolds(story, { always })',

@@ -82,6 +82,9 @@ export type WatchedEvent<Kind extends EventKind = EventKind> = {
   };
 }[Kind];
 
+/** By default, `rows` has the row of the event, and `values` is empty. */
+type OwnFinding = Partial<Finding> & (Pick<Finding, 'rows'> | Pick<Finding, 'values'>);
+
 export interface OwnPropertyDefinition<Ghost, Kind extends EventKind> {
   readonly name: string;
   /** `always` by default. */
@@ -97,7 +100,7 @@ export interface OwnPropertyDefinition<Ghost, Kind extends EventKind> {
    * @returns True if it holds, false if it is violated, nothing if there is nothing to judge. It may also throw, or return a
    *   `Finding` with the values that show the violation. For `sometimes`, true or a `Finding` means that it is reached.
    */
-  observe(ghost: Ghost, event: WatchedEvent<Kind>, states: ZabStates): Finding | boolean | null | void;
+  observe(ghost: Ghost, event: WatchedEvent<Kind>, states: ZabStates): OwnFinding | boolean | null | void;
   /** For `eventually`: virtual time by which something must have happened; Infinity if nothing is due. */
   deadlineUs?(ghost: Ghost): number;
 }

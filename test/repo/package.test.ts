@@ -1,4 +1,5 @@
 /** The package as those who install it see it: typed entries, under settings that are not ours. */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { consumerOf } from '../support/consumer.ts';
 
@@ -27,8 +28,26 @@ const story: zablab.Scenario | undefined = zablab.storyNamed('fresh-five');
 console.log(story?.name, typeof recipes.acquireLock);
 `;
 
+const callbacks = `
+import * as lab from 'zablab';
+import { breachOf } from 'zablab/fast-check';
+import { assertHolds } from 'zablab/test';
+declare const [stories, scenarios, capsules]: [lab.Scenario[], lab.ResolvedScenario[], lab.Capsule[]];
+const results: lab.RunResult[] = scenarios.map(lab.runScenario);
+const played: lab.Played[] = scenarios.flatMap(lab.playStory);
+const runs: lab.ZabRun[] = scenarios.map(lab.beginRun);
+const replays: lab.Replay[] = capsules.map(lab.replayCapsule);
+const reports: lab.HistoryReport[] = [''].map(lab.readHistory).map(lab.checkHistory);
+const diagnoses: (lab.Diagnosis | null)[] = stories.filter(breachOf).map(lab.diagnose);
+stories.forEach(assertHolds);
+// @ts-expect-error
+lab.runScenario(scenarios[0], 5);
+// @ts-expect-error
+lab.runScenario(scenarios[0], { tarce: undefined });
+`;
+
 it('its entries compile under plain strict settings, library checks included, and run', () => {
-  const project = consumerOf({ 'use.ts': consumer, 'required.cts': required });
+  const project = consumerOf({ 'use.ts': consumer, 'required.cts': required, 'callbacks.ts': callbacks });
   try {
     expect(project.mistakes).toBe('');
     expect(JSON.parse(project.run('use.js').stdout)).toEqual([3, true, 'function', 'function', true]);
@@ -36,4 +55,14 @@ it('its entries compile under plain strict settings, library checks included, an
   } finally {
     project.remove();
   }
+});
+
+it("the manual's example of `ownProperty` is TypeScript, too", () => {
+  const blocks = readFileSync('docs/invariants.md', 'utf8').split(/```\w*/);
+  const example = blocks.find((text) => text.includes('ownProperty({'));
+  const before = "import { invariant } from 'zablab/vitest';\ndeclare const story: string;";
+  const project = consumerOf({ 'example.ts': `${before}\n${example}` });
+  project.remove();
+  expect(example).toContain('return { values:');
+  expect(project.mistakes).toBe('');
 });

@@ -37,7 +37,10 @@ const MILDEST_FIRST = [
 export type FaultWord = FaultVerb;
 
 /** The kinds of faults that are drawn. */
-export const faultWords: readonly FaultWord[] = [...MILDEST_FIRST, ...otherVerbs('servers', MILDEST_FIRST)];
+export const faultWords: readonly [...typeof MILDEST_FIRST, ...FaultWord[]] = [
+  ...MILDEST_FIRST,
+  ...otherVerbs('servers', MILDEST_FIRST),
+];
 
 export interface FaultPlanConstraints {
   /** Server ids, 1 to 255; `[1, 2, 3]` by default. */

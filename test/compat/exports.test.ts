@@ -44,18 +44,31 @@ const kinds = [${entries.map((_, index) => `entry${index}`).join(', ')}].map((en
 console.log(JSON.stringify(kinds));
 `;
 
+/**
+ * Each commit has a program that uses its types in both directions. A line that ends with `// upgrading` contradicts a later
+ * commit, such as one that reads an option to which that commit gives more values. "Upgrading" in the changelog lists those,
+ * and the compiler must refuse exactly them.
+ */
+const programs = Object.fromEntries(
+  commits.map((commit) => [
+    `types-of-${commit}.ts`,
+    goldenText(commit, 'types.ts.txt').replaceAll(/^.* \/\/ upgrading$/gm, '// @ts-expect-error\n$&'),
+  ]),
+);
+
 let project: Consumer;
 beforeAll(() => {
   project = consumerOf({
     'types.ts': types,
     'values.ts': values,
+    ...programs,
     'program.ts': goldenText('6ac6e70', 'program.ts.txt'),
   });
 });
 afterAll(() => project.remove());
 
 describe('the package', () => {
-  it('has every type and field that it had, and a program written for it compiles', () => {
+  it('has every type and field that it had, and the programs written for it compile', () => {
     expect(project.mistakes).toBe('');
   });
 

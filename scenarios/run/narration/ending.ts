@@ -2,11 +2,11 @@
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { propertySentence } from '../../text/property.ts';
 import { byResult } from '../propertyResults.ts';
-import type { RunFacts } from '../runResult.ts';
+import type { RunFacts, RunResult } from '../runResult.ts';
 import type { Line } from './line.ts';
 
 /** @param result - Of a run of `scenario`. */
-export function narrateEnding(scenario: ResolvedScenario, result: RunFacts): readonly Line[] {
+export function narrateEnding(scenario: ResolvedScenario, result: RunResult | RunFacts): readonly Line[] {
   const at = { row: -1, atUs: result.endedAtUs, node: 0 };
   const lines: Line[] = [];
   for (const { name, mood, held, found } of result.properties) {

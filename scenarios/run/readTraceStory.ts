@@ -33,7 +33,7 @@ export const readTraceStory = (beginning: string): Scenario =>
     const story = checkScenario(header['scenario']);
     const found = build === BUILD ? digest : digestAfter(events, story);
     if (found === digest) return story;
-    const params = { by: buildName(version, build), own: buildName(VERSION, BUILD), digest, found };
+    const params = { by: buildName(version, build), known: buildName(VERSION, BUILD), digest, found };
     throw new ScenarioError([], { id: 'file.otherTrace', params });
   });
 

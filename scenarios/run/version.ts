@@ -2,7 +2,7 @@
 import { BUILD } from './generated/build.ts';
 
 /** The release of zablab: that of `package.json`, which a page cannot read. A test compares the two. */
-export const VERSION = '0.3.0-dev';
+export const VERSION: string = '0.3.0-dev';
 
 /** A hash of the sources that decide the results of runs and searches. Many builds have the same version. */
 export { BUILD };

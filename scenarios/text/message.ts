@@ -6,7 +6,11 @@ import type { Language, LocalText } from './language.ts';
 
 type Sentences = typeof english;
 
-/** Empty for the code of the parts, so that none can make a message that it cannot say. `api/message.ts` adds their sentences for users. */
+/**
+ * Empty for the code of the parts, so that none can make a message that it cannot say. `api/message.ts` adds their sentences for users.
+ *
+ * @public
+ */
 export interface OtherSentences {}
 
 export type Message = MessageOf<Sentences> | MessageOf<OtherSentences>;

@@ -32,6 +32,6 @@ export const filesInEnglish = {
   'file.reversedLog': () => 'this log has its newest line first: export it with the oldest first',
   'file.foreignLog': () =>
     'this log has no message of a ZooKeeper server: pass the log of a server, at level INFO',
-  'file.otherTrace': (p: { by: string; own: string; digest: string; found: string }) =>
-    `zablab ${p.by} wrote this trace, and zablab ${p.own} plays its story differently: the digest is ${p.found} instead of ${p.digest}. Open it with the zablab that wrote it; "zablab diff" still reads its rows`,
+  'file.otherTrace': (p: { by: string; known: string; digest: string; found: string }) =>
+    `zablab ${p.by} wrote this trace, and zablab ${p.known} plays its story differently: the digest is ${p.found} instead of ${p.digest}. Open it with the zablab that wrote it; "zablab diff" still reads its rows`,
 };

@@ -31,5 +31,5 @@ export const filesInChinese: Translation<typeof filesInEnglish> = {
   'file.reversedLog': () => '这份日志把最新的行排在最前：请按从旧到新的顺序导出',
   'file.foreignLog': () => '这份日志中没有 ZooKeeper 服务器的消息：请传入服务器的 INFO 级别日志',
   'file.otherTrace': (p) =>
-    `这份轨迹由 zablab ${p.by} 写出，而 zablab ${p.own} 运行其中的故事得到不同的结果：摘要是 ${p.found}，不是 ${p.digest}。请用写出它的 zablab 打开；“zablab diff” 仍可读取其中各行`,
+    `这份轨迹由 zablab ${p.by} 写出，而 zablab ${p.known} 运行其中的故事得到不同的结果：摘要是 ${p.found}，不是 ${p.digest}。请用写出它的 zablab 打开；“zablab diff” 仍可读取其中各行`,
 };

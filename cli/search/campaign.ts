@@ -1,8 +1,16 @@
 /** Runs a campaign: seeds S/0, S/1, S/2 …, distributed to threads in chunks and counted in order. */
 import { performance } from 'node:perf_hooks';
+import { setImmediate } from 'node:timers/promises';
 import type { Subject } from '../../search/subject.ts';
 import { probeNames } from './fuzzChunk.ts';
-import { type ChunkResult, isLast, newStop, requestStop, type WorkerError } from './fuzzTask.ts';
+import {
+  type ChunkResult,
+  type ChunkTask,
+  isLast,
+  newStop,
+  requestStop,
+  type WorkerError,
+} from './fuzzTask.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
 import type { WorkerPool } from './pool.ts';
 import { type FailureGroup, type Summary, SummaryBuilder } from './summary.ts';
@@ -17,8 +25,9 @@ export interface Campaign {
   readonly runs: number;
   /** Wall time in milliseconds; Infinity: no limit. */
   readonly forMs: number;
-  /** Runs in each chunk; by default as many as fit into a moment. Constant chunks can be found again in a file of results. */
+  /** Runs in each chunk; by default as many as fit into a moment. */
   readonly chunkRuns?: number;
+  readonly store?: ChunkStore;
   /** The guided runs of a span are one chunk, so that none is played twice. */
   readonly spanFrom?: Subject['spanFrom'];
   /** Milliseconds between two reports of progress. Runs that mostly wait would cost less than frequent ones. */
@@ -27,6 +36,24 @@ export interface Campaign {
   readonly endsAtFailure?: boolean;
   /** The user has named its run, with whatever faults it has. */
   readonly isChosen?: boolean;
+}
+
+export interface TimedChunk extends ChunkResult {
+  /** When it was done, in UTC. */
+  readonly at: string;
+  readonly ms: number;
+}
+
+export interface StoredChunk extends Pick<ChunkResult, 'from' | 'runs'> {
+  /** @returns Null if it can no longer be read. */
+  read(): TimedChunk | null;
+}
+
+/** Gets exactly the runs that a campaign counts. Those that it has already are counted, and not played again. */
+export interface ChunkStore {
+  /** @returns Chunks between these runs, in order and without overlaps. */
+  within(from: number, to: number): readonly StoredChunk[];
+  add(chunk: TimedChunk): void;
 }
 
 export interface CampaignListeners {
@@ -82,9 +109,11 @@ class CampaignRun {
   private readonly cpuBefore = process.cpuUsage();
   private readonly underWay = new Set<Promise<void>>();
   /** Finished chunks that wait for earlier ones, by the number of their first run. */
-  private readonly finished = new Map<number, ChunkResult>();
+  private readonly finished = new Map<number, TimedChunk>();
   /** How far the chunks are that have not been counted, by the number of their first run. */
   private readonly uncounted = new Map<number, Int32Array>();
+  /** The chunks of the store that have not been reached, the last one first. */
+  private readonly stored: StoredChunk[];
   /** Numbers of the next run to distribute, and of the next to count. */
   private next: number;
   private counted: number;
@@ -100,9 +129,24 @@ class CampaignRun {
     this.listeners = listeners;
     this.next = setting.first;
     this.counted = setting.first;
+    this.stored = setting.store?.within(setting.first, setting.first + setting.runs).toReversed() ?? [];
   }
 
   async play(): Promise<CampaignResult> {
+    await this.distribute().finally(() => this.countRest());
+    const { fault, isInterrupted, hasGaps } = this;
+    const { user, system } = process.cpuUsage(this.cpuBefore);
+    return {
+      summary: this.builder.summary(this.setting),
+      elapsedMs: this.elapsedMs(),
+      cpuMs: (user + system) / 1_000,
+      isInterrupted,
+      hasGaps,
+      fault,
+    };
+  }
+
+  private async distribute(): Promise<void> {
     for (;;) {
       while (this.isWanted() && this.underWay.size < this.pool.workers * (1 + WAITING)) this.sendChunk();
       if (this.underWay.size === 0 || this.hasEnded) break;
@@ -117,18 +161,16 @@ class CampaignRun {
       }
       await Promise.race([...this.underWay, later(this.setting.pollMs ?? POLL_MS)]);
     }
-    // After an interruption some chunks may be missing; those after them are still counted.
+  }
+
+  /** After an early end some chunks may be missing; those after them are still counted. An abandoned one that ends later is not. */
+  private countRest(): void {
     for (const chunk of [...this.finished.values()].sort((a, b) => a.from - b.from)) this.count(chunk);
-    const { fault, isInterrupted, hasGaps } = this;
-    const { user, system } = process.cpuUsage(this.cpuBefore);
-    return {
-      summary: this.builder.summary(this.setting),
-      elapsedMs: this.elapsedMs(),
-      cpuMs: (user + system) / 1_000,
-      isInterrupted,
-      hasGaps,
-      fault,
-    };
+    for (const known of this.stored.toReversed()) {
+      const chunk = this.hasEnded ? null : known.read();
+      if (chunk !== null) this.count(chunk);
+    }
+    this.hasEnded = true;
   }
 
   /** Checks for an interruption, and reports the progress. */
@@ -171,18 +213,20 @@ class CampaignRun {
     const fitting = Math.max(1, Math.min(CHUNK_RUNS_MAX, Math.round(CHUNK_MS / this.msPerRun)));
     const span = this.setting.spanFrom?.(this.next) ?? { from: Infinity, to: Infinity };
     const isGuided = span.from <= this.next;
-    const count = Math.min(
-      left,
-      isGuided ? span.to - this.next : Math.min(chunkRuns ?? fitting, span.from - this.next),
-    );
+    const known = this.stored.at(-1)?.from === this.next ? this.stored.pop() : undefined;
+    const count =
+      known?.runs ??
+      Math.min(
+        left,
+        (this.stored.at(-1)?.from ?? Infinity) - this.next,
+        isGuided ? span.to - this.next : Math.min(chunkRuns ?? fitting, span.from - this.next),
+      );
     const played = new Int32Array(new SharedArrayBuffer(4 * (2 + probeNames.length)));
     this.uncounted.set(this.next, played);
     const task = { options, campaign: from, from: this.next, count, stop: this.stop, played };
     this.next += count;
-    const beganMs = performance.now();
-    const done = this.pool.runChunk(task).then((chunk) => {
+    const done = this.chunkOf(task, known).then((chunk) => {
       this.underWay.delete(done);
-      if (chunk.runs > 0) this.msPerRun = (performance.now() - beganMs) / chunk.runs / (1 + WAITING);
       this.receive(chunk);
     });
     // An abandoned run may fail later; that error must not end the process.
@@ -190,7 +234,18 @@ class CampaignRun {
     this.underWay.add(done);
   }
 
-  private receive(chunk: ChunkResult): void {
+  private async chunkOf(task: ChunkTask, known: StoredChunk | undefined): Promise<TimedChunk> {
+    // Signals and timers need a turn of the event loop.
+    const read = known && (await setImmediate(known)).read();
+    if (read) return read;
+    const beganMs = performance.now();
+    const chunk = await this.pool.runChunk(task);
+    const ms = performance.now() - beganMs;
+    if (chunk.runs > 0) this.msPerRun = ms / chunk.runs / (1 + WAITING);
+    return { at: new Date().toISOString(), ms: Math.round(ms), ...chunk };
+  }
+
+  private receive(chunk: TimedChunk): void {
     this.finished.set(chunk.from, chunk);
     for (;;) {
       const due = this.finished.get(this.counted);
@@ -199,7 +254,7 @@ class CampaignRun {
     }
   }
 
-  private count(chunk: ChunkResult): void {
+  private count(chunk: TimedChunk): void {
     this.finished.delete(chunk.from);
     this.uncounted.delete(chunk.from);
     if (this.hasEnded) return;
@@ -209,6 +264,7 @@ class CampaignRun {
     this.hasEnded = chunk.failures.some((found) => this.setting.endsAtFailure === true || isLast(found));
     if (this.hasEnded) requestStop(this.stop);
     for (const group of this.builder.add(chunk)) this.listeners.onBroken(group);
+    if (chunk.runs > 0 && chunk.isReused !== true) this.setting.store?.add(chunk);
   }
 }
 

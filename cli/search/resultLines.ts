@@ -19,8 +19,8 @@ import { type Cause, CAUSE_ROLES, type InquiryRecord, type Note } from '../outpu
 import { contextOf } from '../terminal/context.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
+import type { TimedChunk } from './campaign.ts';
 import type { Plan } from './fuzzOptions.ts';
-import type { ChunkResult } from './fuzzTask.ts';
 
 /** Format 1 has no `results`, `build` or `plan`. */
 export const RESULTS_VERSION = 2;
@@ -41,12 +41,9 @@ export interface CampaignLine {
   readonly objections?: Account;
 }
 
-export interface ChunkLine extends ChunkResult {
+export interface ChunkLine extends TimedChunk {
   readonly type: 'chunk';
   readonly campaign: string;
-  /** When it was done, in UTC. */
-  readonly at: string;
-  readonly ms: number;
   /** Where the entries of its account stand, by `placeKey`. The machine that makes the report may not have the file. */
   readonly places?: Readonly<Record<string, Place>>;
   /** Only of a command. */

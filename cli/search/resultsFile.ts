@@ -2,20 +2,17 @@
 import { createHash } from 'node:crypto';
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { performance } from 'node:perf_hooks';
-import { setImmediate } from 'node:timers/promises';
 import type { Path, Position } from '../../api/index.ts';
 import { openOutput, type OutputFile, type Place } from '../files/files.ts';
 import { ownVersion } from '../terminal/context.ts';
 import { InputError } from '../terminal/errors.ts';
 import { BUILD } from '../../scenarios/run/version.ts';
+import type { ChunkStore, StoredChunk, TimedChunk } from './campaign.ts';
 import type { FailureReport } from './failureReport.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
-import type { ChunkResult, ChunkTask } from './fuzzTask.ts';
-import type { WorkerPool } from './pool.ts';
 import { placeField, placesOf, readResults, type ResultLine, RESULTS_VERSION } from './resultLines.ts';
 
-/** Runs in each chunk, so that a campaign that continues asks for the same ones. */
+/** Runs in each chunk, and so in each line. */
 export const CHUNK_RUNS = 100;
 
 /** For campaigns with a queue, which should always be able to continue. */
@@ -23,19 +20,20 @@ export const DEFAULT_RESULTS = 'zablab-results.ndjson';
 
 const BEGINNING = '{"type":"campaign"';
 
-/** A number takes less memory than a text, and there may be millions. */
-const keyOf = (from: number, runs: number): number => from * 1_024 + runs;
+/** No chunk has more runs. */
+const RUNS_MAX = 1_023;
+
+/** A number takes less memory than a text, and there may be millions. Of two chunks that begin alike, the longer comes first. */
+const keyOf = (from: number, runs: number): number => from * (RUNS_MAX + 1) + RUNS_MAX - runs;
 
 type Searched = Pick<FuzzSetting, 'drawOptions' | 'options' | 'plan' | 'file' | 'objections'> & {
   readonly positionOf: (path: Path) => Position | null;
 };
 
-export class ResultsFile {
+export class ResultsFile implements ChunkStore {
   readonly shown: string;
   /** Runs in the file that another build has done. They are not used. */
   runsOfOtherBuilds = 0;
-  /** Runs of this campaign in the file. */
-  runs = 0;
   private readonly searched: Searched;
   private readonly path: string;
   private readonly file: OutputFile;
@@ -79,25 +77,43 @@ export class ResultsFile {
     }
   }
 
-  /** Writes the line that says which runs are planned. @returns The pool, except that chunks in the file are not run again, and others are added to it. */
-  around(pool: WorkerPool): WorkerPool {
+  /** Runs of this campaign that were in the file. */
+  get runs(): number {
+    return this.within(0, Infinity).reduce((sum, { runs }) => sum + runs, 0);
+  }
+
+  /** Writes the line that says which runs are planned. */
+  begin(): void {
     this.file.write(this.heading);
-    return {
-      get workers() {
-        return pool.workers;
-      },
-      runChunk: async (task) => (await this.known(task)) ?? (await this.run(task, pool)),
-      shrink: (task) => pool.shrink(task),
-      withdraw: () => pool.withdraw?.(),
-      stop: () => pool.stop(),
-    };
+  }
+
+  within(first: number, to: number): readonly StoredChunk[] {
+    const chunks: StoredChunk[] = [];
+    let next = first;
+    for (const key of Float64Array.from(this.offsets.keys()).sort()) {
+      const [from, runs] = [Math.floor(key / (RUNS_MAX + 1)), RUNS_MAX - (key % (RUNS_MAX + 1))];
+      if (from < next || from + runs > to) continue;
+      chunks.push({ from, runs, read: () => this.read(key) });
+      next = from + runs;
+    }
+    return chunks;
+  }
+
+  add(chunk: TimedChunk): void {
+    const places = placesOf(chunk.account ?? [], this.searched.file, this.searched.positionOf);
+    this.write({
+      type: 'chunk',
+      campaign: this.campaign,
+      ...chunk,
+      ...(Object.keys(places).length > 0 && { places }),
+    });
   }
 
   addFailure(report: FailureReport, steps: readonly string[]): void {
     const { group, capsule, again, replay, link } = report;
     const { campaign } = this;
     const { property, first } = group;
-    this.add({
+    this.write({
       type: 'failure',
       campaign,
       property,
@@ -123,11 +139,9 @@ export class ResultsFile {
       hasResults ||= line !== null;
       if (line?.type === 'campaign' && line.build !== this.build) ofOtherBuilds.add(line.campaign);
       if (line?.type !== 'chunk') continue;
-      const key = keyOf(line.from, line.runs);
       if (ofOtherBuilds.has(line.campaign)) this.runsOfOtherBuilds += line.runs;
-      if (line.campaign !== this.campaign || this.offsets.has(key)) continue;
-      this.offsets.set(key, offset);
-      this.runs += line.runs;
+      if (line.campaign === this.campaign && line.runs > 0 && line.runs <= RUNS_MAX)
+        this.offsets.set(keyOf(line.from, line.runs), offset);
     }
     const [first = Buffer.alloc(0)] = this.bytesFrom(0, BEGINNING.length);
     // Its first line may be incomplete.
@@ -138,34 +152,15 @@ export class ResultsFile {
     if (last.toString() !== '\n') this.heading = `\n${this.heading}`;
   }
 
-  private async known({ from, count }: ChunkTask): Promise<ChunkResult | null> {
-    const offset = this.offsets.get(keyOf(from, count));
-    if (offset === undefined) return null;
-    // Signals and timers need a turn of the event loop.
-    await setImmediate();
-    const [found] = readResults(this.bytesFrom(offset, 8_192), this.shown);
-    return found?.line?.type === 'chunk' ? { ...found.line, isReused: true } : null;
+  /** The run of an internal error is not part of its chunk, so it is played again. */
+  private read(key: number): TimedChunk | null {
+    const [found] = readResults(this.bytesFrom(this.offsets.get(key) ?? 0, 8_192), this.shown);
+    const line = found?.line;
+    const isSame = line?.type === 'chunk' && keyOf(line.from, line.runs) === key;
+    return isSame ? { ...line, fault: null, isReused: true } : null;
   }
 
-  private async run(task: ChunkTask, pool: WorkerPool): Promise<ChunkResult> {
-    const beganMs = performance.now();
-    const chunk = await pool.runChunk(task);
-    const isWhole = chunk.runs === task.count && chunk.fault === null;
-    const [at, ms] = [new Date().toISOString(), Math.round(performance.now() - beganMs)];
-    const places = placesOf(chunk.account ?? [], this.searched.file, this.searched.positionOf);
-    if (isWhole || chunk.failures.length > 0)
-      this.add({
-        type: 'chunk',
-        campaign: this.campaign,
-        at,
-        ms,
-        ...chunk,
-        ...(Object.keys(places).length > 0 && { places }),
-      });
-    return chunk;
-  }
-
-  private add(line: ResultLine): void {
+  private write(line: ResultLine): void {
     this.file.write(`${JSON.stringify(line)}\n`);
   }
 

@@ -1,8 +1,10 @@
 /** Results of a campaign in a file: chunks that are known are not run again, and files can be merged. */
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
-import { type ChunkResult, type ChunkTask, newStop } from '../../cli/search/fuzzTask.ts';
+import { type Campaign, campaign } from '../../cli/search/campaign.ts';
+import type { ChunkResult, ChunkTask } from '../../cli/search/fuzzTask.ts';
 import type { WorkerPool } from '../../cli/search/pool.ts';
 import { ResultsFile } from '../../cli/search/resultsFile.ts';
 import { mergedFrom } from './results.ts';
@@ -35,23 +37,9 @@ const chunkOf = ({ from, count }: Pick<ChunkTask, 'from' | 'count'>): ChunkResul
   };
 };
 
-function countingPool(): { readonly pool: WorkerPool; readonly asked: number[] } {
-  const asked: number[] = [];
-  const pool: WorkerPool = {
-    workers: 1,
-    runChunk: (task) => {
-      asked.push(task.from);
-      return Promise.resolve(chunkOf(task));
-    },
-    shrink: () => Promise.resolve(null),
-    stop: () => Promise.resolve(),
-  };
-  return { pool, asked };
-}
-
-function open(seed = '1'): ResultsFile {
+function open(seed = '1', name = 'results.ndjson'): ResultsFile {
   const file = new ResultsFile(
-    'results.ndjson',
+    name,
     {
       drawOptions: ['--seed', seed],
       options: { profile: 'all' },
@@ -65,27 +53,85 @@ function open(seed = '1'): ResultsFile {
   return file;
 }
 
-const task = (from: number): ChunkTask => ({
-  options: {} as never,
-  campaign: '1',
-  from,
-  count: 100,
-  stop: newStop(),
-});
+interface Threads {
+  readonly workers?: number;
+  readonly play?: (task: ChunkTask) => ChunkResult | Promise<ChunkResult>;
+  /** It is interrupted when this many chunks have begun. */
+  readonly chunksMax?: number;
+}
+
+/** @returns With the runs that were played, and what `report` finds in the file. */
+async function search(name: string, setting: Partial<Campaign>, threads: Threads = {}) {
+  const { workers = 1, play = chunkOf, chunksMax = Infinity } = threads;
+  const asked: string[] = [];
+  const pool: WorkerPool = {
+    workers,
+    runChunk: async (task) => {
+      asked.push(`${task.from}+${task.count}`);
+      return await play(task);
+    },
+    shrink: () => Promise.resolve(null),
+    stop: () => Promise.resolve(),
+  };
+  const store = open('1', name);
+  store.begin();
+  const { summary } = await campaign(
+    { options: null, seed: '1', first: 0, runs: 400, forMs: Infinity, chunkRuns: 100, store, ...setting },
+    pool,
+    { onProgress: () => {}, onBroken: () => {}, isInterrupted: () => asked.length >= chunksMax },
+  );
+  return { summary, asked, reported: () => mergedFrom(readFileSync(join(folder.path, name), 'utf8')) };
+}
 
 it('a campaign continues after its results, also after half a line; another campaign does not see them', async () => {
-  const first = countingPool();
-  const around = open().around(first.pool);
-  const chunk = await around.runChunk(task(0));
-  await around.runChunk(task(100));
+  expect((await search('results.ndjson', { runs: 200 })).asked).toEqual(['0+100', '100+100']);
   appendFileSync(path, '{"type":"chunk","campaign":"');
-  const second = countingPool();
-  const continued = open();
-  expect(continued.runs).toBe(200);
-  expect(await continued.around(second.pool).runChunk(task(0))).toMatchObject(chunk);
-  await continued.around(second.pool).runChunk(task(200));
-  expect([first.asked, second.asked]).toEqual([[0, 100], [200]]);
+  expect(open().runs).toBe(200);
+  const { asked, summary } = await search('results.ndjson', { runs: 300 });
+  expect([asked, summary.runs, summary.reused.runs]).toEqual([['200+100'], 300, 200]);
   expect(open('2').runs).toBe(0);
+});
+
+/** Three threads are stopped: after 40 runs, after all, and after 5. */
+const stopped: Threads = {
+  workers: 3,
+  chunksMax: 3,
+  play: ({ from }) => chunkOf({ from, count: [40, 100, 5][from / 100] ?? 0 }),
+};
+
+it('the runs of stopped chunks are kept, and only the others are played later', async () => {
+  const first = await search('stopped.ndjson', {}, stopped);
+  expect([first.summary.runs, first.reported().runs]).toEqual([145, 145]);
+  const second = await search('stopped.ndjson', {});
+  expect(second.asked).toEqual(['40+60', '205+100', '305+95']);
+  expect(second.reported()).toMatchObject({ runs: 400, events: 4_000, found: [{ runs: 40 }] });
+  const whole = await search('whole.ndjson', {});
+  expect({ ...second.summary, reused: null }).toEqual({ ...whole.summary, reused: null });
+});
+
+it('a campaign whose time ends counts the results that it has not come to', async () => {
+  await search('late.ndjson', {}, stopped);
+  const { summary, asked, reported } = await search('late.ndjson', { forMs: 0 });
+  expect([asked, summary.runs, reported().runs]).toEqual([[], 145, 145]);
+});
+
+it('a campaign with more runs plays none twice', async () => {
+  await search('more.ndjson', { runs: 150 });
+  const { asked, reported } = await search('more.ndjson', { runs: 300 });
+  expect([asked, reported().events]).toEqual([['150+100', '250+50'], 3_000]);
+});
+
+it('runs after the failure that ends a campaign are neither counted nor kept', async () => {
+  const play = async (task: ChunkTask) => chunkOf(task.from === 0 ? await setImmediate(task) : task);
+  const { summary, reported } = await search('ended.ndjson', { endsAtFailure: true }, { workers: 3, play });
+  expect([summary.runs, reported().runs]).toEqual([100, 100]);
+});
+
+it('the runs before an internal error are kept, and its run is played again', async () => {
+  const fault = { index: 3, name: 'Error', message: 'x', stack: '' };
+  const play = () => ({ ...chunkOf({ from: 0, count: 3 }), fault });
+  expect((await search('fault.ndjson', { runs: 100 }, { play })).reported().runs).toBe(3);
+  expect((await search('fault.ndjson', { runs: 100 })).asked).toEqual(['3+97']);
 });
 
 it('merged results count each run once', () => {

@@ -143,7 +143,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   for (const { sentence } of warnings) stderr.write(`${oneLine(sentence)}\n`);
   print([...headingLines(setting, columns, context, paint), ...sourceLines(queue, results, context)]);
   const progress = new FuzzProgress(setting, context);
-  const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS };
+  const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS, store: results };
   const ran = await run(
     { ...setting, ...chunks, spanFrom: subject.spanFrom },
     pool,
@@ -243,7 +243,8 @@ async function openPool(
             setting.workers,
             context,
           );
-    return { pool: results?.around(pool) ?? pool, results };
+    results?.begin();
+    return { pool, results };
   } catch (error) {
     await pool?.stop();
     results?.close();

@@ -83,5 +83,5 @@ it('guided runs are the same on two threads, in shards that divide their span, a
   expect(one.events + other.events).toBe(whole.events);
   expect(one.guided.branches + other.guided.branches).toBe(whole.guided.branches);
   const resumed = await json(...search, '--workers', '1', '--results', 'parts.ndjson');
-  expect(resumed).toMatchObject({ digest: whole.digest, guided: whole.guided, reusedRuns: 100 });
+  expect(resumed).toMatchObject({ digest: whole.digest, guided: whole.guided, reusedRuns: 240 });
 });

@@ -5,7 +5,7 @@ import { type Language, suggest } from '../../api/index.ts';
 import type { Command } from '../commands/arguments/declaration.ts';
 import { isOption, misplacedOption, parse } from '../commands/arguments/parse.ts';
 import { commands } from '../commands/commandTable.ts';
-import { type Context, contextOf, languageFor, ownVersion } from '../terminal/context.ts';
+import { type Context, contextOf, languageFor, ownVersion, unwrittenLine } from '../terminal/context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../terminal/errors.ts';
 import { commandFor, type FileKind, fileKinds } from '../../scenarios/story/syntax/fileKinds.ts';
 import type { Ending } from '../output/report/unfinished.ts';
@@ -76,7 +76,10 @@ async function perform(command: Command, argv: readonly string[], context: Conte
     const action = await command.load();
     const code = await action(words, options, context);
     if (code === EXIT.interrupted) await leaveReports({ how: 'interrupted' });
-    return code;
+    const unwritten = unwrittenLine(context);
+    if (unwritten === null) return code;
+    context.io.stderr.write(`${oneLine(unwritten)}\n`);
+    return code === EXIT.internalError ? code : EXIT.wrongInput;
   } catch (error) {
     await leaveReports({ how, error });
     throw error;

@@ -1,4 +1,9 @@
-/** Writes all outputs. An output never replaces an input or another output of its command, nor a file that the user did not name. */
+/**
+ * Writes all outputs. An output never replaces an input or another output of its command, nor a file that the user did not name.
+ *
+ * Only `openOutput`, before the work, refuses a file. A later error of the disk must not hide what the work has found, so it is
+ * added to `unwritten`, and the result says that there is no file. A place without that list gets the error thrown.
+ */
 import {
   accessSync,
   closeSync,
@@ -24,7 +29,7 @@ import { InputError, systemCode } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import type { WriteProblem } from '../terminal/language/all.ts';
 
-export type Place = Pick<Io, 'directory' | 'usedFiles'>;
+export type Place = Pick<Io, 'directory' | 'usedFiles' | 'unwritten'>;
 
 /**
  * `whole`: the file gets its name when it is complete, and leaves nothing behind otherwise.
@@ -42,19 +47,43 @@ type Mode = 'whole' | 'append';
 export function openOutput(path: string, option: string, place: Place, mode: Mode = 'whole'): OutputFile {
   if (path === '') throw new InputError({ id: 'wrong.emptyPath', params: { option } });
   useFile(path, option, place);
-  return new OutputFile(resolve(place.directory, path), { option, path }, mode);
+  return new OutputFile(resolve(place.directory, path), { option, path }, mode, place);
 }
 
-/** Opens an output and writes all of it. @throws InputError as `openOutput` does, or if the disk is full. */
-export const writeOutput = (path: string, option: string, content: string | Uint8Array, place: Place): void =>
-  openOutput(path, option, place).finish(content);
+/** Opens an output after the work, and writes all of it. @returns Whether it is written. */
+export function writeOutput(
+  path: string,
+  option: string,
+  content: string | Uint8Array,
+  place: Place,
+  mode?: Mode,
+): boolean {
+  try {
+    return openOutput(path, option, place, mode).finish(content);
+  } catch (error) {
+    noteUnwritten(error, place);
+    return false;
+  }
+}
+
+/** @throws The error, unless it is one of the disk and the place collects those. */
+function noteUnwritten(error: unknown, { unwritten }: Place): void {
+  if (unwritten === undefined || !(error instanceof InputError) || systemCode(error.cause) === null)
+    throw error;
+  unwritten.push(error);
+}
 
 /**
  * Writes a file whose name zablab has chosen. If the name is taken by another content, the file gets a number after it.
  *
- * @returns The path, for messages.
+ * @returns The path, for messages; null if it is not written.
  */
-export function keepOutput(path: string, option: string, content: string | Uint8Array, place: Place): string {
+export function keepOutput(
+  path: string,
+  option: string,
+  content: string | Uint8Array,
+  place: Place,
+): string | null {
   const bytes = Buffer.from(content);
   const extension = extname(path);
   for (let number = 1; ; number++) {
@@ -66,10 +95,10 @@ export function keepOutput(path: string, option: string, content: string | Uint8
       if (lstatSync(whole, { throwIfNoEntry: false }) !== undefined) continue;
       if (place.usedFiles?.some((used) => isSameFile(used.path, whole)) === true) continue;
     } catch (error) {
-      throw writeError(error, { option, path: shown });
+      noteUnwritten(writeError(error, { option, path: shown }), place);
+      return null;
     }
-    writeOutput(shown, option, bytes, place);
-    return shown;
+    return writeOutput(shown, option, bytes, place) ? shown : null;
   }
 }
 
@@ -127,6 +156,9 @@ function ifPossible<Result>(work: () => Result): Result | null {
 export type { OutputFile };
 
 class OutputFile {
+  /** After an error, the file is closed and takes no more. */
+  hasFailed = false;
+  private readonly place: Place;
   private readonly shown: ShownFile;
   private readonly target: string;
   /** Null: the file itself is written. */
@@ -137,8 +169,9 @@ class OutputFile {
   private readonly isNew: boolean;
   private isOpen = true;
 
-  constructor(path: string, shown: ShownFile, mode: Mode) {
+  constructor(path: string, shown: ShownFile, mode: Mode, place: Place) {
     this.shown = shown;
+    this.place = place;
     // The target of a symbolic link is replaced, not the link.
     this.target = mode === 'whole' ? targetOf(path) : path;
     this.isNew = !existsSync(path);
@@ -156,17 +189,26 @@ class OutputFile {
     }
   }
 
-  /** @param position - Offset in the file; null appends. @throws InputError, for example if the disk is full. */
+  /** Appends all of the content, or none of it. @param position - Offset in the file, to write there instead. */
   write(content: string | Uint8Array, position: number | null = null): void {
     const bytes = typeof content === 'string' ? Buffer.from(content) : content;
-    // The number of a closed file may belong to another one.
-    if (!this.isOpen) return;
-    this.tried(() => {
-      for (let done = 0; done < bytes.length; ) {
-        const at = position === null ? null : position + done;
-        done += writeSync(this.descriptor, bytes, done, bytes.length - done, at);
-      }
-    });
+    const { descriptor } = this;
+    let done = 0;
+    this.tried(
+      () => {
+        while (done < bytes.length)
+          done += writeSync(
+            descriptor,
+            bytes,
+            done,
+            bytes.length - done,
+            position === null ? null : position + done,
+          );
+      },
+      () => {
+        if (done > 0) ftruncateSync(descriptor, fstatSync(descriptor).size - done);
+      },
+    );
   }
 
   /** Cuts the file to this length, unless it is a device or a pipe. */
@@ -174,19 +216,14 @@ class OutputFile {
     this.tried(() => fstatSync(this.descriptor).isFile() && ftruncateSync(this.descriptor, length));
   }
 
-  /** Writes the rest, and gives the file its name. */
-  finish(rest: string | Uint8Array = ''): void {
-    try {
-      this.write(rest);
-      this.tried(() => {
-        this.close();
-        if (this.temporary !== null) renameSync(this.temporary, this.target);
-      });
-    } catch (error) {
+  /** Writes the rest, and gives the file its name. @returns Whether all of it is written. */
+  finish(rest: string | Uint8Array = ''): boolean {
+    this.write(rest);
+    this.tried(() => {
       this.close();
-      this.removeParts();
-      throw error;
-    }
+      if (this.temporary !== null) renameSync(this.temporary, this.target);
+    });
+    return !this.hasFailed;
   }
 
   /** Removes a partial file, or a new one that is still empty. After `finish` it does nothing. */
@@ -226,11 +263,18 @@ class OutputFile {
     for (const folder of this.newFolders) ifPossible(() => rmdirSync(folder));
   }
 
-  private tried(work: () => unknown): void {
+  /** @param undo - After an error, while the file is still open. */
+  private tried(work: () => unknown, undo = () => {}): void {
+    // The number of a closed file may belong to another one.
+    if (!this.isOpen) return;
     try {
       work();
     } catch (error) {
-      throw writeError(error, this.shown);
+      this.hasFailed = true;
+      ifPossible(undo);
+      ifPossible(() => this.close());
+      ifPossible(() => this.removeParts());
+      noteUnwritten(writeError(error, this.shown), this.place);
     }
   }
 }

@@ -93,7 +93,8 @@ async function storyNamed(
 /** @throws InputError if the file cannot be written. */
 export function recorderOf(shown: string, context: Context): Recorder {
   const { io } = context;
-  return new Recorder(openOutput(shown, '--record', io, 'append'), (why) =>
+  // The recorder takes the errors of its file, and warns at once.
+  return new Recorder(openOutput(shown, '--record', { ...io, unwritten: undefined }, 'append'), (why) =>
     io.stderr.write(`${context.text({ id: 'serve.recordingStopped', params: { path: shown, why } })}\n`),
   );
 }

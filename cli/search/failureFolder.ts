@@ -6,7 +6,7 @@ import { InputError, systemCode } from '../terminal/errors.ts';
 import { keepOutput, openOutput, type Place, writeOutput } from '../files/files.ts';
 import { joinShown } from '../terminal/oneLine.ts';
 
-export const DEFAULT_FOLDER = 'zablab-failures';
+const DEFAULT_FOLDER = 'zablab-failures';
 
 export class FailureFolder {
   private readonly path: string;
@@ -15,21 +15,22 @@ export class FailureFolder {
   private readonly option: string;
 
   /**
-   * @param shown - As typed.
+   * @param named - As typed.
    * @param option - That has named it, for messages.
-   * @throws InputError if nothing can be written there, before the campaign begins.
+   * @throws InputError if the user has named a folder where nothing can be written, before the campaign begins.
    */
-  constructor(shown: string, io: Place, option = '--out') {
+  constructor(named: string | undefined, io: Place, { option = '--out', byDefault = DEFAULT_FOLDER } = {}) {
+    const shown = named ?? byDefault;
     if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option } });
     this.option = option;
     this.shown = shown;
     this.place = io;
     this.path = resolve(io.directory, shown);
-    this.requireWritable();
+    if (named !== undefined) this.requireWritable();
   }
 
-  /** Saves a file, and replaces none. @param name - Without extension. @returns The path, for messages. */
-  keep(name: string, content: string | Uint8Array, extension = '.zsim'): string {
+  /** Saves a file, and replaces none. @param name - Without extension. @returns The path, for messages; null if it is not saved. */
+  keep(name: string, content: string | Uint8Array, extension = '.zsim'): string | null {
     return keepOutput(joinShown(this.shown, fitted(name) + extension), this.option, content, this.place);
   }
 
@@ -80,14 +81,18 @@ function isDirectoryAt(path: string): boolean | null {
 export const fileWord = (text: string): string =>
   text.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-').replace(/^-+|-+$/g, '') || 'x';
 
-/** @returns What writes `--out`. @throws InputError at once if the file cannot be written. */
-export function outWriter(out: string, { directory, usedFiles = [] }: Place): (content: string) => void {
-  openOutput(out, '--out', { directory, usedFiles }).abandon();
-  return (content) => writeOutput(out, '--out', content, { directory });
+/** @returns What writes `--out`, and says whether it could. @throws InputError at once if the file cannot be written. */
+export function outWriter(
+  out: string,
+  place: Place,
+  option = '--out',
+): (content: string | Uint8Array) => boolean {
+  openOutput(out, option, place).abandon();
+  return (content) => writeOutput(out, option, content, { ...place, usedFiles: [] });
 }
 
 /** As `outWriter`, for a story in the format that the name of the file says. */
-export function storyWriter(out: string, io: Place): (story: Scenario) => void {
+export function storyWriter(out: string, io: Place): (story: Scenario) => boolean {
   const write = outWriter(out, io);
   const extension = extname(out).toLowerCase();
   if (!['.yaml', '.yml', '.json'].includes(extension))

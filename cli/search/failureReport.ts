@@ -25,7 +25,7 @@ import { causesOf } from '../output/report/causes.ts';
 import { linkOf } from '../output/report/problems.ts';
 import type { FailureRecord } from '../output/report/record.ts';
 import { type Context, contextOf } from '../terminal/context.ts';
-import { shellWords } from '../terminal/oneLine.ts';
+import { commandOnFile, shellWords } from '../terminal/oneLine.ts';
 import type { Block } from '../terminal/table.ts';
 import { type FailureFolder, fileWord } from './failureFolder.ts';
 import { type Examined, failureOf, programPart, type Unshrunk } from './failureRecord.ts';
@@ -38,9 +38,9 @@ export interface FailureReport extends Examined {
   /** What a file of results keeps of the record. */
   readonly findDamage: () => StoredDamage;
   /** These repeat parts of the record, as a file of results has them. */
-  readonly capsule: string;
+  readonly capsule: string | null;
   readonly again: string;
-  readonly replay: string;
+  readonly replay: string | null;
   readonly link: string | null;
 }
 
@@ -95,17 +95,16 @@ export function failureReport(
   const name = [...origin.words, String(first.index), property].map(fileWord).join('-').slice(0, NAME_MAX);
   const saved = folder.keep(name, writeCapsule(capsule));
   const program = exhibit.story.recorded === undefined ? null : origin.file;
-  const faults =
-    program === null ? [] : ['--story', folder.keep(name, writeStory(savedStory(story)), '.yaml')];
+  const faults = program && folder.keep(name, writeStory(savedStory(story)), '.yaml');
   const isOpen = shrunk === null || (shrunk.continuations === undefined && examined.harms?.length === 0);
   const mayGoOn = isOpen && exhibit.story.recorded === undefined && isBuiltIn(exhibit.failure);
   const commands = {
     repeat: shellWords(['zablab', ...origin.again(first.index, drawn.story.seed ?? '1')]),
     shortest:
-      program === null ? null : shellWords(['zablab', 'run', program, ...faults, ...wordsOf({ until })]),
-    replay: shellWords(['zablab', 'replay', saved]),
-    shrink: mayGoOn ? shellWords(['zablab', 'shrink', saved]) : null,
-    view: shellWords(['zablab', 'view', saved]),
+      program && faults && shellWords(['zablab', 'run', program, '--story', faults, ...wordsOf({ until })]),
+    replay: commandOnFile('replay', saved),
+    shrink: mayGoOn ? commandOnFile('shrink', saved) : null,
+    view: commandOnFile('view', saved),
   };
   const answer = origin.story === null || shrunk === null ? null : answerFor(origin.story, story, property);
   const told = failureOf(examined, context, why);

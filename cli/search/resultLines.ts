@@ -73,6 +73,7 @@ export interface FailureLine {
   readonly run: number;
   /** The shortest story, as text. */
   readonly steps: readonly string[];
+  /** Empty, as `replay` is, if it could not be saved. */
   readonly capsule: string;
   /** Commands that run it again from its seed, and from its capsule. */
   readonly again: string;

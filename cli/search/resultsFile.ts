@@ -82,6 +82,11 @@ export class ResultsFile implements ChunkStore {
     return this.within(0, Infinity).reduce((sum, { runs }) => sum + runs, 0);
   }
 
+  /** Whether the disk has refused a line. */
+  get hasFailed(): boolean {
+    return this.file.hasFailed;
+  }
+
   /** Writes the line that says which runs are planned. */
   begin(): void {
     this.file.write(this.heading);
@@ -119,9 +124,9 @@ export class ResultsFile implements ChunkStore {
       property,
       run: first.index,
       steps,
-      capsule,
+      capsule: capsule ?? '',
       again,
-      replay,
+      replay: replay ?? '',
       link,
       damage: report.findDamage(),
       ...placeField(report.record, this.searched.file),

@@ -23,13 +23,21 @@ export interface Context {
 
 export function contextOf(io: Io, language: Language): Context {
   return {
-    io: { ...guarded(io), usedFiles: [] },
+    io: { ...guarded(io), usedFiles: [], unwritten: [] },
     language,
     reported: new Set(),
     text: (message) => tell(message, language),
     explainTerms: language === 'zh-CN' ? termExplainer() : (text) => text,
     paint: (output) => paintFor(output, io.env),
   };
+}
+
+/** @returns The line that ends a command or a test whose outputs could not all be written; otherwise null. */
+export function unwrittenLine({ io, language }: Context): string | null {
+  const [first, ...others] = io.unwritten ?? [];
+  if (first === undefined) return null;
+  const params = { error: tell(first.problem, language), others: others.length };
+  return `zablab: ${tell({ id: 'wrong.unwritten', params }, language)}`;
 }
 
 /** The version of this package. */

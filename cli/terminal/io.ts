@@ -1,5 +1,5 @@
 /** What the command line needs from its process, so that tests can replace it. */
-import { EXIT } from './errors.ts';
+import { EXIT, type InputError } from './errors.ts';
 
 /** Standard output or standard error. */
 export interface Output {
@@ -27,6 +27,8 @@ export interface Io {
   readonly directory: string;
   /** The files that the command has read or is writing. `contextOf` begins the list. */
   readonly usedFiles?: UsedFile[];
+  /** Why outputs could not be written. `contextOf` begins the list, and `unwrittenLine` reports it. */
+  readonly unwritten?: InputError[] | undefined;
   /**
    * Calls `listener` at the first interruption. A second one ends the process, unless it listens to `each`.
    * @returns A function that removes it.

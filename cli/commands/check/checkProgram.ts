@@ -13,7 +13,7 @@ import {
 } from '../../output/report/record.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { OwnCode } from '../../search/code/ownCode.ts';
-import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
+import { FailureFolder } from '../../search/failureFolder.ts';
 import { briefFailure, examine, failureOf } from '../../search/failureRecord.ts';
 import { failureReport, type Origin, stemOf } from '../../search/failureReport.ts';
 import { examineFirst, type FirstFailure, firstFailure } from '../../search/firstFailure.ts';
@@ -218,7 +218,7 @@ async function reported(
     story: null,
     until: changes.until,
     again,
-    folder: new FailureFolder(DEFAULT_FOLDER, context.io),
+    folder: new FailureFolder(undefined, context.io),
     page,
   };
   return failureReport(origin, examined, context).record;

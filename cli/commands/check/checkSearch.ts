@@ -2,7 +2,7 @@
 import type { Evidence } from '../../output/report/record.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { campaign } from '../../search/campaign.ts';
-import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
+import { FailureFolder } from '../../search/failureFolder.ts';
 import type { FailureReport } from '../../search/failureReport.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { errorOf } from '../../search/fuzzTask.ts';
@@ -31,7 +31,7 @@ export function searchCandidate(
   return {
     about,
     run: async (isInterrupted) => {
-      const kept = { folder: new FailureFolder(DEFAULT_FOLDER, context.io), page };
+      const kept = { folder: new FailureFolder(undefined, context.io), page };
       const pool = startPool(setting.workers);
       try {
         const listeners = { onProgress: () => {}, onBroken: () => {}, isInterrupted };

@@ -22,7 +22,7 @@ const SHOWN_MAX = 3;
 
 export interface StoryOutput {
   readonly path: string;
-  readonly write: (story: Scenario) => void;
+  readonly write: (story: Scenario) => boolean;
 }
 
 export function diagnoseLogs(
@@ -94,16 +94,20 @@ export function diagnoseLogs(
   return account;
 }
 
-/** What-ifs are offered only for a story that agrees with the logs. @throws InputError if there is no story. */
+/** What-ifs are offered only for a story that agrees with the logs. @returns Null if it is not written. @throws InputError if there is no story. */
 function writeStory(
   timeline: Timeline,
   { path, write }: StoryOutput,
   context: Context,
-): { readonly agrees: boolean; readonly lines: readonly string[]; readonly commands: readonly string[] } {
+): {
+  readonly agrees: boolean;
+  readonly lines: readonly string[];
+  readonly commands: readonly string[];
+} | null {
   const derived = deriveStory(timeline);
   if (derived === null) throw new InputError(message('logs.noStory', { path }));
   const { story, agrees } = derived;
-  write(story);
+  if (!write(story)) return null;
   const written = oneLine(context.text(message('logs.written', { path, agrees })));
   if (!agrees) return { agrees, lines: [written], commands: [] };
   const advice = findAdvice(path, [], story, null, context);

@@ -29,7 +29,7 @@ import { exploredAccount } from './exploredAccount.ts';
 import { leftOutOf } from './leftOut.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { Progress } from '../../terminal/progress.ts';
-import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
+import { FailureFolder } from '../../search/failureFolder.ts';
 import { SearchFile } from './savedSearch.ts';
 import { exploreCommand } from './declaration.ts';
 import { exploreMessage } from './texts.ts';
@@ -51,7 +51,7 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
   const statesMax = statesOf(options.states);
   const found = storyIn(openInput(word, exploreCommand.argument.takes, io));
   const { scenario: story, fallbackName } = withChanges(found, options);
-  const folder = new FailureFolder(options.out ?? DEFAULT_FOLDER, io);
+  const folder = new FailureFolder(options.out, io);
   const saved = options.save === undefined ? null : new SearchFile(options.save, io);
   await tuneEngine('exploration');
   // Into the depth is fastest. If that finds something, a search by levels finds the shortest way there.
@@ -148,12 +148,13 @@ function keepFound(
   exploration: Exploration,
   name: string,
   folder: FailureFolder,
-): Pick<Explored, 'file' | 'knownBug'> {
+): Pick<Explored, 'hasCapsule' | 'file' | 'knownBug'> {
   const [property] = exploration.search.found?.properties ?? [];
   const story = property === undefined ? null : exploration.counterexample();
   const capsule = story === null || property === undefined ? null : capsuleOf(story, { property });
-  if (capsule === null) return { file: null, knownBug: null };
+  if (capsule === null) return { hasCapsule: false, file: null, knownBug: null };
   return {
+    hasCapsule: true,
     file: folder.keep(`${name}-explored`, Buffer.from(writeCapsule(capsule))),
     knownBug: knownBugBehind(resolveScenario(capsule.story), capsule.failure.property),
   };

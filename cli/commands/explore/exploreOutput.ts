@@ -40,7 +40,8 @@ export interface Explored {
   readonly interchangeable: readonly number[];
   readonly found: Found | null;
   readonly isShortest: boolean;
-  /** The capsule; null without one. */
+  readonly hasCapsule: boolean;
+  /** The capsule; null if none is saved. */
   readonly file: string | null;
   readonly knownBug: KnownBug | null;
   readonly properties: readonly CountedVerdict[];
@@ -97,7 +98,8 @@ export function exploredLines(
   }
   const columns = Math.min(context.io.stdout.columns, COLUMNS_MAX);
   lines.push(...knownBugLines(explored.knownBug, context).flatMap((line) => wrap(line, columns)));
-  if (file === null) return [...lines, context.text(exploreMessage('explore.noCapsule'))];
+  if (!explored.hasCapsule) lines.push(context.text(exploreMessage('explore.noCapsule')));
+  if (file === null) return lines;
   const label = (id: 'fuzz.replay' | 'shrink.explain'): string => context.text(exploreMessage(id));
   return [
     ...lines,

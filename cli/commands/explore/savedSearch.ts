@@ -6,9 +6,9 @@ import { deserialize, serialize } from 'node:v8';
 import type { Exploration, SavedSearch } from '../../../api/index.ts';
 import { isWholeSearch } from '../../../search/explore/wholeSearch.ts';
 import { InputError } from '../../terminal/errors.ts';
-import { openOutput, writeOutput } from '../../files/files.ts';
 import { type InputFile, openFile, readWith } from '../../files/inputFile.ts';
 import { BUILD } from '../../../scenarios/run/version.ts';
+import { outWriter } from '../../search/failureFolder.ts';
 import type { Io } from '../../terminal/io.ts';
 import { exploreMessage } from './texts.ts';
 
@@ -32,7 +32,7 @@ export class SearchFile {
   /** The other builds whose states the search has taken over. */
   otherBuilds: readonly (string | null)[] = [];
   private isUnchecked = false;
-  private readonly directory: string;
+  private readonly write: ReturnType<typeof outWriter>;
   private readonly shown: string;
   private readonly existing: InputFile | null;
 
@@ -40,8 +40,7 @@ export class SearchFile {
   constructor(shown: string, io: Io) {
     const { directory } = io;
     this.shown = shown;
-    this.directory = directory;
-    openOutput(shown, '--save', io).abandon();
+    this.write = outWriter(shown, io, '--save');
     this.existing = existsSync(resolve(directory, shown)) ? openFile(shown, ['search'], { directory }) : null;
   }
 
@@ -82,9 +81,7 @@ export class SearchFile {
       builds: [...this.otherBuilds, BUILD],
       search: search.save(),
     } satisfies SavedFile);
-    writeOutput(this.shown, '--save', Buffer.concat([bytes, CHECKSUM, hashOf(bytes)]), {
-      directory: this.directory,
-    });
+    this.write(Buffer.concat([bytes, CHECKSUM, hashOf(bytes)]));
   }
 
   private read(bytes: Buffer): { readonly saved: SavedFile; readonly hasChecksum: boolean } {

@@ -11,7 +11,7 @@ import { CommandSearch } from '../../search/exec/commandSearch.ts';
 import type { Judging } from '../../search/exec/endings.ts';
 import { EntriesToAccept } from '../../search/exec/entriesToAccept.ts';
 import { Findings } from '../../search/exec/findings.ts';
-import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
+import { FailureFolder } from '../../search/failureFolder.ts';
 import { Interruption } from '../../search/fuzzTask.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf } from '../../terminal/errors.ts';
@@ -36,7 +36,7 @@ export async function fuzzExec(
 ): Promise<number> {
   const { io } = context;
   const setting = await execSetting(command, word, typed, context);
-  const folder = new FailureFolder(typed.out ?? DEFAULT_FOLDER, io);
+  const folder = new FailureFolder(typed.out, io);
   const runner = new CommandRunner(command, setting.story, setting.origin, io);
   const output = new ExecOutput(setting, forLines(context, typed));
   const searching = new Searching(setting, runner, output);

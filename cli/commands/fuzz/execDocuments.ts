@@ -2,7 +2,7 @@
 import { type Account, resolveScenario } from '../../../api/index.ts';
 import { type FailureRecord, type Judged, judged, type Note } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
-import { oneLine, shellWords } from '../../terminal/oneLine.ts';
+import { commandOnFile, oneLine } from '../../terminal/oneLine.ts';
 import { clipped } from '../../terminal/width.ts';
 import { acceptedMessage } from './execAcceptedTexts.ts';
 import type { ExecSetting } from './execOptions.ts';
@@ -33,8 +33,8 @@ export function recordOf(finding: Finding, context: Context): FailureRecord {
     saved: recording,
     commands: {
       repeat: again,
-      view: shellWords(['zablab', 'view', recording]),
-      explain: finding.isExplained ? shellWords(['zablab', 'explain', recording]) : null,
+      view: commandOnFile('view', recording),
+      explain: finding.isExplained ? commandOnFile('explain', recording) : null,
     },
     ...(!isWarning && { output }),
   };

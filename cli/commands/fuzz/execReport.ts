@@ -48,9 +48,9 @@ export interface Finding {
   readonly faultKinds: readonly FaultKind[];
   readonly reruns: Group<What>['reruns'];
   readonly again: string;
-  /** Paths of files. */
-  readonly recording: string;
-  readonly output: string;
+  /** Paths of files; null: it could not be saved. */
+  readonly recording: string | null;
+  readonly output: string | null;
   /** For the record. */
   readonly about: Omit<FailureRecord, 'sentence'>;
   /** `zablab explain` has something to say about its recording. */
@@ -167,7 +167,7 @@ function findingOf(
     .join('-')
     .slice(0, NAME_MAX);
   const recording = folder.keep(name, recordingText(part.recorded), '.ndjson');
-  const kept = /([^/\\]*)\.ndjson$/.exec(recording)?.[1] ?? name;
+  const kept = /([^/\\]*)\.ndjson$/.exec(recording ?? '')?.[1] ?? name;
   const settings = Object.entries(runner.settingsFor(steps)).flatMap(([key, value]) => [
     '--set',
     `${key}=${value}`,

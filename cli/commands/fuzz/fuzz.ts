@@ -20,7 +20,7 @@ import { stopThreads } from '../../search/code/supervisor.ts';
 import { errorOf, Interruption } from '../../search/fuzzTask.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
-import { FailureFolder, DEFAULT_FOLDER } from '../../search/failureFolder.ts';
+import { FailureFolder } from '../../search/failureFolder.ts';
 import { fuzzDocument } from './fuzzDocument.ts';
 import { besidesLines, harmsAgainLines, notFoundLines, unrecoveredLines } from '../../search/findOutput.ts';
 import { type FuzzSetting, fuzzSetting } from '../../search/fuzzOptions.ts';
@@ -73,7 +73,7 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
     folder: input?.kind === 'builtIn' ? null : setting.file,
   };
   const kept = {
-    folder: new FailureFolder(typed.out ?? DEFAULT_FOLDER, io),
+    folder: new FailureFolder(typed.out, io),
     page: pageAddress(typed.page, io.env) ?? LOCAL_PAGE,
   };
   const warnings = story === null ? [] : warningsOf(story, language);
@@ -201,7 +201,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
       context,
     ),
   );
-  if (results !== null) {
+  if (results?.hasFailed === false) {
     const command = shellWords(['zablab', 'report', results.shown]);
     print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
   }

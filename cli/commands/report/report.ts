@@ -51,8 +51,8 @@ export async function report(
     if (results === null) return EXIT.interrupted;
     const checked = resultsRecord(files, results, context);
     const page = campaignReport(results, context, checked) + MARK;
-    file?.finish(page);
-    const path = file === null ? keepOutput(DEFAULT_OUT, '--out', page, io) : (out ?? DEFAULT_OUT);
+    const named = file?.finish(page) === true ? (out ?? DEFAULT_OUT) : null;
+    const path = file === null ? keepOutput(DEFAULT_OUT, '--out', page, io) : named;
     const { runs, found, coverage, damaged } = results;
     const isComplete = runs > 0 && coverage.every((one) => one.isComplete !== false);
     const { stdout } = forLines(context, options).io;

@@ -6,7 +6,7 @@ import { recordMessage } from '../../output/report/texts.ts';
 import { BUILD } from '../../../scenarios/run/version.ts';
 import { placeKey } from '../../search/resultLines.ts';
 import type { Context } from '../../terminal/context.ts';
-import { shellWords } from '../../terminal/oneLine.ts';
+import { commandOnFile, shellWords } from '../../terminal/oneLine.ts';
 import { knownLines } from './knownFailures.ts';
 import type { MergedResults } from './mergedResults.ts';
 import { reportMessage } from './texts.ts';
@@ -74,7 +74,7 @@ function failureOf(
   context: Context,
 ): FailureRecord {
   const { language } = context;
-  const { damage = null, steps = [], capsule = null, replay = null, link = null } = failure ?? {};
+  const { damage = null, steps = [], capsule = '', replay = '', link = null } = failure ?? {};
   const file = fileIn(options);
   const kind = badIn(account).find((entry) => entry.name === property)?.kind ?? 'property';
   const { inquiry } = damage ?? {};
@@ -99,11 +99,11 @@ function failureOf(
     explanation: damage && {
       causes: damage.causes.map((cause) => ({ ...cause, text: cause.text[language] })),
     },
-    saved: capsule,
+    saved: capsule || null,
     commands: {
       repeat: repeatOf({ first, options, failure }),
-      replay,
-      view: damage && capsule && shellWords(['zablab', 'view', capsule]),
+      replay: replay || null,
+      view: damage && commandOnFile('view', capsule || null),
     },
     link,
   };

@@ -7,10 +7,11 @@ import { chinese } from './zh-CN/texts.ts';
 const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
 
 export const english = {
-  'report.written': (p: { runs: number; found: number; path: string; isComplete: boolean }) =>
-    p.runs === 0
-      ? `no runs, so nothing was checked: ${p.path}`
-      : `${p.isComplete ? '' : 'incomplete: '}${runs(p.runs)}, ${count(p.found, 'violated property', 'violated properties')}: ${p.path}`,
+  'report.written': (p: { runs: number; found: number; path: string | null; isComplete: boolean }) =>
+    (p.runs === 0
+      ? 'no runs, so nothing was checked'
+      : `${p.isComplete ? '' : 'incomplete: '}${runs(p.runs)}, ${count(p.found, 'violated property', 'violated properties')}`) +
+    (p.path === null ? '' : `: ${p.path}`),
   'report.incomplete': (p: Coverage & { command: string }) =>
     `${p.planned === null ? 'Runs' : `${grouped(p.missing)} of ${runs(p.planned)}`} of "${p.command}" are missing${
       p.missingShards.length === 0

@@ -28,7 +28,7 @@ import { stemOf } from '../../search/failureReport.ts';
 import { examineFirst, firstFailure } from '../../search/firstFailure.ts';
 import { Interruption } from '../../search/fuzzTask.ts';
 import { programFailures } from '../../search/searchRecord.ts';
-import { shellWords } from '../../terminal/oneLine.ts';
+import { commandOnFile, shellWords } from '../../terminal/oneLine.ts';
 import { Progress } from '../../terminal/progress.ts';
 import type { runCommand } from './declaration.ts';
 
@@ -130,7 +130,7 @@ const fieldsOf = ({ seed = '1' }: Scenario, { end, digest, atUs, faults }: Progr
 });
 
 async function runAlone(story: Scenario, setting: Setting, context: Context): Promise<Outcome> {
-  const { result, recording } = await runOnce(story, setting, context);
+  const { result, saved } = await runOnce(story, setting, context);
   const { options, code } = setting;
   const { seed = '1' } = story;
   const { account, digest, events, faults, atUs } = result;
@@ -138,10 +138,9 @@ async function runAlone(story: Scenario, setting: Setting, context: Context): Pr
   if (digest !== '' && (options.story !== undefined || story.steps.length > 1))
     context.io.stdout.write(`${context.text({ id: 'program.faults', params: result })}\n`);
   const command = commandOf(setting, seed);
-  const saved = recording === null ? null : (options.record ?? null);
   const commands = {
     repeat: shellWords(['zablab', ...command]),
-    view: saved && shellWords(['zablab', 'view', saved]),
+    view: commandOnFile('view', saved),
   };
   return {
     account,
@@ -158,12 +157,18 @@ async function runAlone(story: Scenario, setting: Setting, context: Context): Pr
   };
 }
 
+interface Recorded {
+  readonly recording: string | null;
+  /** The file of `--record`, if it is written. */
+  readonly saved: string | null;
+}
+
 /** Prints what happens, and writes the files that were asked for. A run that was stuck has none. */
 async function runOnce(
   story: Scenario,
   { code, options, record, history }: Setting,
   context: Context,
-): Promise<{ readonly result: ProgramResult; readonly recording: string | null }> {
+): Promise<Recorded & { readonly result: ProgramResult }> {
   const { io } = context;
   const purpose = record === null && options.fuzz === undefined ? 'judge' : 'exhibit';
   const request = {
@@ -179,11 +184,9 @@ async function runOnce(
   const recording =
     result.recorded === null || result.recorded.end.digest === '' ? null : recordingText(result.recorded);
   if (result.history !== null) history?.finish(result.history);
-  if (recording !== null) {
-    record?.truncate(0);
-    record?.finish(recording);
-  }
-  return { result, recording };
+  if (recording === null || record === null) return { result, recording, saved: null };
+  record.truncate(0);
+  return { result, recording, saved: record.finish(recording) ? (options.record ?? null) : null };
 }
 
 /** Runs the program with different faults each time, until it fails. */
@@ -232,13 +235,13 @@ async function search(
   const examined = await examineFirst(subject, found, { isOver: isInterrupted });
   const whole = await code.play({ story: drawn.story, purpose: 'judge', untilUs: untilOf(options.until) });
   const { story } = examined ?? drawn;
-  const { recording } = await runOnce(story, setting, context);
+  const recorded = await runOnce(story, setting, context);
   const command = commandOf(setting, seed);
   const failure = {
     ...(examined === null
       ? briefFailure(found, context)
       : { ...failureOf(examined, context), ...programPart(shown, examined, context) }),
-    ...kept({ story, recording, run, command }, setting, context),
+    ...kept({ ...recorded, story, run, command }, setting, context),
   };
   const fields = {
     ...fieldsOf(drawn.story, whole),
@@ -249,10 +252,9 @@ async function search(
   return { ...searched, failures: [failure], endedAtUs: whole.atUs, command, fields };
 }
 
-interface FailedRun {
-  /** The shortest story, and its recording if it has one. */
+interface FailedRun extends Recorded {
+  /** The shortest story, which is the one that was recorded. */
   readonly story: Scenario;
-  readonly recording: string | null;
   readonly run: number;
   /** Repeats the run with all its faults. */
   readonly command: readonly string[];
@@ -260,27 +262,25 @@ interface FailedRun {
 
 /** Saves the recording, and the story beside it. */
 function kept(
-  { story, recording, run, command }: FailedRun,
+  { story, recording, saved: named, run, command }: FailedRun,
   { code, options }: Setting,
   { io }: Context,
 ): Pick<FailureRecord, 'saved' | 'commands' | 'link'> {
   const { shown } = code.bundle;
   const wanted = options.record ?? `${stemOf(shown)}-${run}.ndjson`;
-  const saved = recording === null ? null : (options.record ?? keepOutput(wanted, '--record', recording, io));
+  const saved =
+    recording === null || options.record !== undefined
+      ? named
+      : keepOutput(wanted, '--record', recording, io);
   const name = saved ?? wanted;
   const path = `${name.slice(0, name.length - extname(name).length)}.yaml`;
   const storyFile = keepOutput(path, '--record', writeStory(savedStory(story)), io);
   const commands = {
     repeat: shellWords(['zablab', ...command]),
-    shortest: shellWords([
-      'zablab',
-      'run',
-      shown,
-      ...wordsOf({ until: options.until }),
-      '--story',
-      storyFile,
-    ]),
-    view: saved && shellWords(['zablab', 'view', saved]),
+    shortest:
+      storyFile &&
+      shellWords(['zablab', 'run', shown, ...wordsOf({ until: options.until }), '--story', storyFile]),
+    view: commandOnFile('view', saved),
   };
   return { saved, commands, link: saved && linkTo(saved, io) };
 }

@@ -107,25 +107,22 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
 /**
  * Called before the search, so that a path that cannot be written is reported at once.
  *
- * @returns A function that writes the result and returns its path.
+ * @returns A function that writes the result and returns its path, or null if it could not.
  */
 function targetOf(
   word: string,
   out: string | undefined,
   { path, failure: { property } }: BrokenRun,
   { io }: Context,
-): (story: Scenario) => string {
+): (story: Scenario) => string | null {
   if (out === undefined) {
-    const folder = new FailureFolder(path === null ? '.' : dirname(word), io);
+    const folder = new FailureFolder(undefined, io, { byDefault: path === null ? '.' : dirname(word) });
     const name = `${basename(word, extname(word)).replace(/\.short$/, '')}.short`;
     return (story) => folder.keep(name, textOf(story, property, '.zsim'));
   }
   const write = outWriter(out, io);
   if (!KNOWN.test(out)) throw new InputError(shrinkMessage('wrong.outKind', { path: out }));
-  return (story) => {
-    write(textOf(story, property, extname(out).toLowerCase()));
-    return out;
-  };
+  return (story) => (write(textOf(story, property, extname(out).toLowerCase())) ? out : null);
 }
 
 function textOf(story: Scenario, property: string, extension: string): string {
@@ -137,7 +134,8 @@ function textOf(story: Scenario, property: string, extension: string): string {
 }
 
 interface Written {
-  readonly file: string;
+  /** Null: it could not be written. */
+  readonly file: string | null;
   readonly property: string;
   readonly harm: HarmName | undefined;
   readonly isInterrupted: boolean;
@@ -156,8 +154,9 @@ function shrunkRecord(
   const record = brokenRecord(
     { story, resolved, failure, begin: () => beginRun(resolved) },
     {
-      words: [file],
-      ways: extname(file) === '.zsim' ? ['replay', 'explain', 'view'] : ['explain', 'view'],
+      words: file === null ? [] : [file],
+      ways:
+        file === null ? [] : extname(file) === '.zsim' ? ['replay', 'explain', 'view'] : ['explain', 'view'],
       shrunk,
       harm,
       depth: isInterrupted ? 'causes' : 'all',
@@ -176,7 +175,7 @@ function shrunkRecord(
     ...record,
     facts: [
       [context.text(shrinkMessage('fuzz.shrunk')), [context.text(done)]],
-      [context.text(shrinkMessage('shrink.written')), [unbroken(oneLine(file))]],
+      [context.text(shrinkMessage('shrink.written')), file === null ? [] : [unbroken(oneLine(file))]],
     ],
   };
 }

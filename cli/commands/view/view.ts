@@ -184,6 +184,7 @@ function exportPage(folder: string, file: string, place: Place, shown: PageParam
   const built = join(folder, ONE_FILE);
   if (!existsSync(built)) throw new InputError(viewMessage('wrong.noPage', { folder }));
   const page = Buffer.from(withAddress(readFileSync(built, 'utf8'), pageLink('', shown)));
-  writeOutput(file, '--export', page, place);
+  // The page is all that this command gives, so its error may end it.
+  writeOutput(file, '--export', page, { ...place, unwritten: undefined });
   return page.length;
 }

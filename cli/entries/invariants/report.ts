@@ -8,12 +8,12 @@ import { fullName } from '../../output/propertyText.ts';
 import { type FailureRecord, judged } from '../../output/report/record.ts';
 import { recordText } from '../../output/report/text.ts';
 import { withoutCode } from '../../search/code/invariant.ts';
-import { DEFAULT_FOLDER, FailureFolder, fileWord } from '../../search/failureFolder.ts';
+import { FailureFolder, fileWord } from '../../search/failureFolder.ts';
 import { capsuleOfExhibit } from '../../search/failureReport.ts';
-import { type Context, contextOf, languageFor } from '../../terminal/context.ts';
+import { type Context, contextOf, languageFor, unwrittenLine } from '../../terminal/context.ts';
 import { inputErrorLine } from '../../terminal/errors.ts';
 import type { Output } from '../../terminal/io.ts';
-import { shellWords } from '../../terminal/oneLine.ts';
+import { commandOnFile } from '../../terminal/oneLine.ts';
 import type { ReportOptions } from './options.ts';
 
 export class TestReport {
@@ -23,10 +23,10 @@ export class TestReport {
   private readonly page: string;
 
   /** @param name - Of the test; its capsule is named after it. @throws InputError if the folder or the page cannot be used. */
-  constructor(name: string, { folder = DEFAULT_FOLDER, page }: ReportOptions, context: Context) {
+  constructor(name: string, { folder, page }: ReportOptions, context: Context) {
     this.name = name;
     this.context = context;
-    this.folder = new FailureFolder(folder, context.io, 'folder');
+    this.folder = new FailureFolder(folder, context.io, { option: 'folder' });
     this.page = pageAddress(page, process.env) ?? LOCAL_PAGE;
   }
 
@@ -56,20 +56,18 @@ export class TestReport {
   save(exhibit: Exhibit): Pick<FailureRecord, 'saved' | 'commands' | 'link'> {
     const capsule = capsuleOfExhibit(withoutCode(exhibit));
     const saved = this.folder.keep(fileWord(this.name), writeCapsule(capsule));
-    const command = (name: string): string => shellWords(['zablab', name, saved]);
     return {
       saved,
-      commands: { view: command('view'), explain: command('explain') },
+      commands: { view: commandOnFile('view', saved), explain: commandOnFile('explain', saved) },
       link: pageLink(this.page, [['run', capsuleToLink(capsule)]]),
     };
   }
 
   textOf(account: Account, failures: readonly FailureRecord[] = []): string {
     const about = { subject: 'invariant', shown: this.name, folder: null } as const;
-    return recordText(
-      judged(about, { account, failures, summary: '', command: [] }, this.context),
-      this.context,
-    );
+    const { context } = this;
+    const text = recordText(judged(about, { account, failures, summary: '', command: [] }, context), context);
+    return [text, unwrittenLine(context) ?? []].flat().join('\n\n');
   }
 }
 

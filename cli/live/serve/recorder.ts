@@ -99,11 +99,6 @@ export class Recorder implements InputRecorder {
 
   private stop(why: RecordingStop): void {
     if (this.file === null) return;
-    try {
-      this.file.truncate(this.length);
-    } catch {
-      // The reader leaves out a line that is not complete.
-    }
     this.close();
     this.onStop(why);
   }

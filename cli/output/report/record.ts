@@ -118,7 +118,7 @@ export interface FailureRecord extends NamedNote {
   /** Path of the capsule or the recording. */
   readonly saved?: string | null;
   /** Path of the file with what a command printed. */
-  readonly output?: string;
+  readonly output?: string | null;
   /** As they are typed. */
   readonly commands?: { readonly [Way in (typeof WAYS)[number]]?: string | null };
   /** Of any length: the writers leave out one that is too long. */

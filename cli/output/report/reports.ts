@@ -1,5 +1,5 @@
 /** Writes the record in each format that a command was asked for. */
-import { openOutput, type OutputFile, useFile } from '../../files/files.ts';
+import { openOutput, type OutputFile, useFile, writeOutput } from '../../files/files.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { sealed } from '../../terminal/guard.ts';
 import { annotations, isOnGitHub } from './github.ts';
@@ -77,7 +77,7 @@ export class Reports {
 }
 
 export function writeForGitHub(report: Report, context: Context): void {
-  const { env, stderr, directory } = context.io;
+  const { env, stderr, directory, unwritten } = context.io;
   if (!isOnGitHub(env)) return;
   context.reported.add('github');
   // The runner reads both outputs; standard output may be a JSON document.
@@ -85,5 +85,11 @@ export function writeForGitHub(report: Report, context: Context): void {
     stderr.write(`${sealed('::')}${line.slice('::'.length)}\n`);
   const path = env['GITHUB_STEP_SUMMARY'] ?? '';
   if (path === '') return;
-  openOutput(path, 'GITHUB_STEP_SUMMARY', { directory }, 'append').finish(markdownReport(report, context));
+  writeOutput(
+    path,
+    'GITHUB_STEP_SUMMARY',
+    markdownReport(report, context),
+    { directory, unwritten },
+    'append',
+  );
 }

@@ -34,7 +34,7 @@ export function reportUnfinished(
       if (isReport(resolve(io.directory, path), format) ?? mayCreate)
         unlessRefused(() => writeOutput(path, `--${format}`, formats[format](report, context, {}), place));
   if (ending.how === 'interrupted') return;
-  if (!reported.has('github')) unlessRefused(() => writeForGitHub(report, context));
+  if (!reported.has('github')) writeForGitHub(report, context);
   if (typed.includes('--json') && !reported.has('json'))
     printJson(jsonFields(report.checked, context), context);
 }
@@ -111,7 +111,7 @@ function beginningOf(path: string): string {
 }
 
 /** The command prints its first error, and no second one. */
-function unlessRefused(write: () => void): void {
+function unlessRefused(write: () => unknown): void {
   try {
     write();
   } catch (error) {

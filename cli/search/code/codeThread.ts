@@ -158,7 +158,7 @@ function described(exports: Exports): Description {
   const claim = invariantIn(exports);
   if (claim !== null) {
     checkOptions(path, claim, invariantRules, ['story', 'always']);
-    const place: Required<Place> = { directory: dirname(bundle.path), usedFiles: [] };
+    const place: Required<Omit<Place, 'unwritten'>> = { directory: dirname(bundle.path), usedFiles: [] };
     const story = storyOf(claim.story, place);
     const files = place.usedFiles.map((file) => file.path);
     return { kind: 'invariant', story, files, added: claim.faults === false ? 'delays' : 'faults' };

@@ -22,7 +22,7 @@ import { outputLines } from '../../output/outputLine.ts';
 import type { Layout } from '../../output/report/text.ts';
 import { staleReadText } from '../../output/staleReads.ts';
 import type { Context } from '../../terminal/context.ts';
-import { oneLine, shellWords } from '../../terminal/oneLine.ts';
+import { commandOnFile, oneLine } from '../../terminal/oneLine.ts';
 import { type Block, table } from '../../terminal/table.ts';
 import { wrap } from '../../terminal/width.ts';
 import { fileWord } from '../failureFolder.ts';
@@ -176,7 +176,8 @@ export function waysToOpen(
   const name = [...originOf(setting, kept).words, String(setting.first), kind].map(fileWord).join('-');
   // A drawn step may find nothing to act on, which would leave `run` without a verdict.
   const text = writeStory({ ...story, steps: story.steps.map((step) => ({ ...step, optional: true })) });
-  const command = shellWords(['zablab', 'run', kept.folder.keep(name, text, '.yaml')]);
+  const command = commandOnFile('run', kept.folder.keep(name, text, '.yaml'));
+  if (command === null) return viewing;
   return [...viewing, context.text(overlapMessage('overlap.saved')), `  ${paint.cyan(oneLine(command))}`];
 }
 

@@ -113,6 +113,8 @@ export const english = {
         other: p.code,
       }[p.why]
     }`,
+  'wrong.unwritten': (p: { error: string; others: number }) =>
+    p.others === 0 ? p.error : `${p.error}; ${count(p.others, 'other file')} could not be written either`,
   'wrong.emptyPath': (p: { option: string }) => `${p.option}: expected a file name, found nothing`,
 
   // A run

@@ -20,10 +20,10 @@ it('finds the lost reply of the example, and keeps a recording that explains it'
     failures: [{ kind: 'wrongResult', sentence, reruns: { failed: 5, of: 5 } }],
     warnings: [{ kind: 'twice' }],
   });
-  const { message, again, recording = '' } = report.failures[0] ?? {};
+  const { message, again, recording } = report.failures[0] ?? {};
   expect(message).toContain('the queue has 2 jobs');
   expect(again).toContain('--do "on 1st create under /jobs/job-: loseReply any"');
-  expect((await zablab('explain', recording)).out.replaceAll(/\s+/g, ' ')).toMatch(
+  expect((await zablab('explain', recording ?? '')).out.replaceAll(/\s+/g, ' ')).toMatch(
     /job-0000000000" of client 1 is committed as .* is lost.*job-0000000001/,
   );
   expect(readFileSync(join(path, 'j.xml'), 'utf8')).toMatch(
@@ -34,8 +34,8 @@ it('finds the lost reply of the example, and keeps a recording that explains it'
 it("keeps a client's password out of its report and its recordings", async () => {
   const { found, path } = laboratory();
   const report = await found(client('logsIn'), '--faults', 'loseReply', '--workers', '2');
-  const { recording = '' } = report.failures[0] ?? {};
-  const { recorded = [] } = readRecorded(readFileSync(join(path, recording), 'utf8')).story;
+  const { recording } = report.failures[0] ?? {};
+  const { recorded = [] } = readRecorded(readFileSync(join(path, recording ?? ''), 'utf8')).story;
   const sent = recorded
     .map((input) => ('bytes' in input ? Buffer.from(input.bytes, 'base64url') : ''))
     .join('');

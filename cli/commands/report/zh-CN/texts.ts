@@ -3,9 +3,10 @@ import type { english } from '../texts.ts';
 
 export const chinese: Translation<typeof english> = {
   'report.written': (p) =>
-    p.runs === 0
-      ? `没有任何运行，因此未做检查：${p.path}`
-      : `${p.isComplete ? '' : '不完整：'}${grouped(p.runs)} 次运行，${p.found} 条性质被破坏：${p.path}`,
+    (p.runs === 0
+      ? '没有任何运行，因此未做检查'
+      : `${p.isComplete ? '' : '不完整：'}${grouped(p.runs)} 次运行，${p.found} 条性质被破坏`) +
+    (p.path === null ? '' : `：${p.path}`),
   'report.incomplete': (p) =>
     `“${p.command}” 缺少${p.planned === null ? '部分运行' : ` ${grouped(p.planned)} 次运行中的 ${grouped(p.missing)} 次`}${
       p.missingShards.length === 0 ? '' : `，位于分片 ${p.missingShards.join('、')}`

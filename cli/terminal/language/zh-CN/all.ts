@@ -88,6 +88,7 @@ export const chinese: Translation<typeof english> = {
         other: p.code,
       }[p.why]
     }`,
+  'wrong.unwritten': (p) => (p.others === 0 ? p.error : `${p.error}；另有 ${p.others} 个文件也无法写入`),
   'wrong.emptyPath': (p) => `${p.option}：此处应为文件名，却为空`,
 
   'run.heading': (p) => `${p.story} · 种子 ${p.seed}`,

@@ -67,7 +67,8 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
   try {
     // A property that was asked for gets its shortest story, whatever might follow.
     const find = sought.property === undefined ? (sought.harm ?? 'any') : undefined;
-    const shrunk = await waitForShrinking(startShrinking(pool, story, property, ATTEMPTS_MAX, find), {
+    const shrinking = startShrinking(pool, story, property, ATTEMPTS_MAX, find);
+    const inTime = await waitForShrinking(shrinking, {
       msMax: Number.POSITIVE_INFINITY,
       isInterrupted: () => interrupted,
       onProgress: (soFar) => {
@@ -75,19 +76,28 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
         progress.show(clipped(line, io.stderr.columns - 1));
       },
     });
+    // Only the thread has the story. A second interruption ends the process.
+    const shrunk = inTime ?? (await shrinking.result);
     progress.clear();
     if (shrunk === null) return EXIT.interrupted;
+    const lacks =
+      sought.harm === undefined || shrunk.harms?.includes(sought.harm) === true ? null : sought.harm;
     // The story that is left has lost all other harms.
-    if (sought.harm !== undefined && shrunk.harms?.includes(sought.harm) !== true) {
-      if (interrupted) return EXIT.interrupted;
+    if (lacks !== null && !interrupted) {
       const command = shellWords(['zablab', 'shrink', word, ...wordsOf(options)]);
-      const params = { path: word, harm: sought.harm, continuations: shrunk.continuations ?? 0, command };
+      const params = { path: word, harm: lacks, continuations: shrunk.continuations ?? 0, command };
       throw new InputError(shrinkMessage('wrong.notReached', params));
     }
     const file = keep(shrunk.story);
-    const asked = { file, property, harm: sought.harm, isInterrupted: interrupted };
+    const asked = {
+      file,
+      property,
+      harm: lacks === null ? sought.harm : undefined,
+      isInterrupted: interrupted,
+    };
     const record = shrunkRecord(story, shrunk, asked, context);
-    printShrunk(broken, record, interrupted, forLines(context, options));
+    const note = interrupted ? context.text(shrinkMessage('shrink.interrupted', { lacks })) : null;
+    printShrunk(broken, record, note, forLines(context, options));
     const { knownBug = null } = record;
     if (options.json === true)
       printJson(
@@ -183,7 +193,7 @@ function shrunkRecord(
 function printShrunk(
   { resolved, path }: BrokenRun,
   record: FailureRecord,
-  isInterrupted: boolean,
+  note: string | null,
   context: Context,
 ): void {
   const { stdout } = context.io;
@@ -193,7 +203,7 @@ function printShrunk(
   const heading = context.text({ id: 'run.heading', params: { story, seed: resolved.run.seed } });
   const lines = [
     ...wrap(oneLine(heading), columns).map((line) => paint.dim(line)),
-    ...(isInterrupted ? [paint.yellow(context.text(shrinkMessage('shrink.interrupted')))] : []),
+    ...(note === null ? [] : wrap(note, columns).map(paint.yellow)),
     ...failureLines({ shown: story }, record, layout, context),
   ];
   stdout.write(`${lines.join('\n')}\n`);

@@ -21,7 +21,10 @@ export const english = {
     eventsAfter: number;
   }) =>
     `from ${count(p.before, 'step')} to ${p.after}, from ${grouped(p.eventsBefore)} events to ${grouped(p.eventsAfter)}, in ${count(p.attempts, 'attempt')}`,
-  'shrink.interrupted': () => 'Interrupted. The shortest story so far:',
+  'shrink.interrupted': (p: { lacks: HarmName | null }) =>
+    p.lacks === null
+      ? 'Interrupted. The shortest story so far:'
+      : `Interrupted before any ${p.lacks.replace('-', ' ')} was reached. The shortest story so far does not have it:`,
   'shrink.written': () => 'written',
 };
 

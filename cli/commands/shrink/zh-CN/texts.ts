@@ -11,6 +11,9 @@ export const chinese: Translation<typeof english> = {
     `${p.path}：这个故事的 ${grouped(p.continuations)} 种后续都没有出现${harmsInChinese.names[p.harm]}，因此没有写入任何文件；缩短它已有的失败：${p.command}`,
   'shrink.done': (p) =>
     `从 ${p.before} 步到 ${p.after} 步，从 ${grouped(p.eventsBefore)} 个事件到 ${grouped(p.eventsAfter)} 个，尝试 ${grouped(p.attempts)} 次`,
-  'shrink.interrupted': () => '被中断：这是目前最短的结果。',
+  'shrink.interrupted': (p) =>
+    p.lacks === null
+      ? '被中断：这是目前最短的结果。'
+      : `被中断时还没有出现${harmsInChinese.names[p.lacks]}：这是目前最短的结果，其中没有这种危害。`,
   'shrink.written': () => '写入',
 };

@@ -15,8 +15,11 @@ function frames(): readonly string[] {
   return stack.split('\n').slice(1);
 }
 
+/** `at PLACE` or `at NAME (PLACE)`. A path may have brackets, too; code of `eval` has no file. */
+const FRAME = /^\s*at (?:async )?(?:.*? \()??((?:file:\/\/|[A-Za-z]:\\|\/).*)(?<!<anonymous>):\d+:\d+\)?$/;
+
 function fileOf(frame: string): string {
-  const [, place = ''] = /\(?((?:file:\/\/|[A-Za-z]:\\|\/)[^()]*?):\d+:\d+\)?$/.exec(frame) ?? [];
+  const [, place = ''] = FRAME.exec(frame) ?? [];
   return place.startsWith('file:') ? fileURLToPath(place) : place;
 }
 

@@ -3,7 +3,7 @@
  * The installed command. It loads each part of the bundle when it is needed, with the code that V8 compiled at
  * an earlier start (docs/decisions/0022).
  */
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Script } from 'node:vm';
@@ -53,8 +53,13 @@ process.once('exit', () =>
   ifPossible(() => {
     for (const [cache, script] of uncached) {
       // Another process may be reading the cache.
-      writeFileSync(`${cache}.${process.pid}`, script.createCachedData());
-      renameSync(`${cache}.${process.pid}`, cache);
+      const part = `${cache}.${process.pid}`;
+      try {
+        writeFileSync(part, script.createCachedData());
+        renameSync(part, cache);
+      } finally {
+        rmSync(part, { force: true });
+      }
     }
   }),
 );

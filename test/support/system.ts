@@ -21,17 +21,29 @@ function triedLink(): boolean {
   }
 }
 
-/** Each write to a file fails meanwhile, as on a full disk. */
-export function withFullDisk(work: () => void): void {
+/** Writes to files fail after this many bytes, as on a disk that fills up. @returns What ends that. */
+export function fillDisk(room = 0): () => void {
   const { writeSync } = fs;
-  fs.writeSync = () => {
-    throw Object.assign(new Error('ENOSPC'), { code: 'ENOSPC' });
-  };
+  let left = room;
+  fs.writeSync = ((file: number, bytes: Uint8Array, offset: number, length: number, at: number | null) => {
+    if (left === 0) throw Object.assign(new Error('ENOSPC'), { code: 'ENOSPC' });
+    const written = writeSync(file, bytes, offset, Math.min(length, left), at);
+    left -= written;
+    return written;
+  }) as typeof writeSync;
   syncBuiltinESMExports();
+  return () => {
+    fs.writeSync = writeSync;
+    syncBuiltinESMExports();
+  };
+}
+
+/** Each write to a file fails meanwhile. */
+export function withFullDisk(work: () => void): void {
+  const free = fillDisk();
   try {
     work();
   } finally {
-    fs.writeSync = writeSync;
-    syncBuiltinESMExports();
+    free();
   }
 }

@@ -34,6 +34,8 @@ export interface Examined extends Inquiry {
   readonly exhibit: Exhibit;
   /** The harm that the search was for. */
   readonly sought?: HarmName | undefined;
+  /** The wall clock has ended the shrinking, so the result depends on the machine. */
+  readonly isOutOfTime?: boolean;
 }
 
 /** @returns Null if the run does not fail again, as when code of the user keeps variables between runs. */
@@ -149,7 +151,7 @@ export function placeIn(shown: string, place: string | null): Pick<FailureRecord
 }
 
 function factsOf(
-  { drawn, shrunk, story, exhibit, knownBug, mistake }: Examined,
+  { drawn, shrunk, story, exhibit, knownBug, mistake, isOutOfTime = false }: Examined,
   why: Unshrunk | 'stuck',
   context: Context,
 ): readonly Block[] {
@@ -160,7 +162,13 @@ function factsOf(
       ? { id: 'fuzz.notShrunk', params: { why } }
       : {
           id: 'fuzz.shrunkTo',
-          params: { before, after: shrunk.steps, events: shrunk.eventsAfter, isDone: shrunk.isDone },
+          params: {
+            before,
+            after: shrunk.steps,
+            events: shrunk.eventsAfter,
+            isDone: shrunk.isDone,
+            isOutOfTime,
+          },
         },
   );
   // A release may have bugs that later ones have repaired.

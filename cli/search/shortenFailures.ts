@@ -7,7 +7,7 @@ import type { CampaignResult } from './campaign.ts';
 import type { FailureFolder } from './failureFolder.ts';
 import { examine } from './failureRecord.ts';
 import { type FailureReport, failureReport, originOf } from './failureReport.ts';
-import { Interruption, type ShrinkProgress } from './fuzzTask.ts';
+import { Interruption, isStopped, type ShrinkProgress } from './fuzzTask.ts';
 import type { WorkerPool } from './pool.ts';
 import { startShrinking, waitForShrinking } from './shrinking.ts';
 import { subjectOf } from './subjects.ts';
@@ -22,6 +22,7 @@ interface Means {
   readonly kept: { readonly folder: FailureFolder; readonly page: string };
   /** A line that changes. */
   readonly progress: { showText(text: string): void; clear(): void };
+  readonly msMax?: number;
 }
 
 export interface ShortenedFailure extends FailureReport {
@@ -39,8 +40,8 @@ function groupsToShow({ find, isChosen }: FuzzSetting, { groups, harmed }: Summa
 /** All are shrunk in parallel. @returns One report for each property, in the order of their first runs. */
 export async function* shortenFailures(
   setting: FuzzSetting,
-  { summary, isInterrupted: isStopped }: Pick<CampaignResult, 'summary' | 'isInterrupted'>,
-  { pool, kept, progress }: Means,
+  { summary, isInterrupted: wasInterrupted }: Pick<CampaignResult, 'summary' | 'isInterrupted'>,
+  { pool, kept, progress, msMax = SHRINK_MS_MAX }: Means,
   isInterrupted: () => boolean,
   context: Context,
 ): AsyncGenerator<ShortenedFailure> {
@@ -50,7 +51,7 @@ export async function* shortenFailures(
   const subject = await subjectOf(options);
   const searches = groups.map((group) => {
     const drawn = group.first.drawn ?? subject.draw(seedOfCase(seed, group.first.index));
-    const shrinking = isStopped
+    const shrinking = wasInterrupted
       ? null
       : startShrinking(
           pool,
@@ -66,7 +67,7 @@ export async function* shortenFailures(
     const showing = context.text({ id: 'fuzz.shrinking', params });
     progress.showText(showing);
     const waiting = {
-      msMax: SHRINK_MS_MAX,
+      msMax,
       isInterrupted,
       onProgress: (soFar: ShrinkProgress) =>
         progress.showText(`${showing} · ${context.text({ id: 'shrink.progress', params: soFar })}`),
@@ -85,6 +86,7 @@ export async function* shortenFailures(
     const why = fault !== null ? 'fault' : isInTime ? 'late' : 'interrupted';
     const examined = await examine(subject, { group, drawn, shrunk, sought: group.first.harm });
     if (examined === null) throw new Error('what broke once breaks again');
-    yield { ...failureReport(originOf(setting, kept), examined, context, why), fault };
+    const isOutOfTime = isInTime && isStopped(shrinking.stop);
+    yield { ...failureReport(originOf(setting, kept), { ...examined, isOutOfTime }, context, why), fault };
   }
 }

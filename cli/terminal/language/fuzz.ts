@@ -112,8 +112,14 @@ export const fuzzInEnglish = {
   },
   'fuzz.swarm': () => 'setup',
   'fuzz.shrunk': () => 'shrunk',
-  'fuzz.shrunkTo': (p: { before: number; after: number; events: number; isDone: boolean }) =>
-    `from ${count(p.before, 'step')} to ${p.after}, ${grouped(p.events)} events${p.isDone ? '' : ' (stopped at its limit)'}`,
+  'fuzz.shrunkTo': (p: {
+    before: number;
+    after: number;
+    events: number;
+    isDone: boolean;
+    isOutOfTime: boolean;
+  }) =>
+    `from ${count(p.before, 'step')} to ${p.after}, ${grouped(p.events)} events${p.isOutOfTime ? ' (stopped at its time limit; a faster machine may find a shorter story)' : p.isDone ? '' : ' (stopped at its limit)'}`,
   'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'fault' | 'stuck' }) => notShrunk[p.why],
   'fuzz.noKnownBug': (p: { release: string }) => `unknown: no fix made after ${p.release} prevents it`,
   'fuzz.brokenAt': (p: { sentence: string }) => `Violated: ${p.sentence}`,

@@ -2,15 +2,8 @@
 import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import type { Subject } from '../../search/subject.ts';
-import { probeNames } from './fuzzChunk.ts';
-import {
-  type ChunkResult,
-  type ChunkTask,
-  isLast,
-  newStop,
-  requestStop,
-  type WorkerError,
-} from './fuzzTask.ts';
+import { probeNames, isLast } from '../../search/counts.ts';
+import { type ChunkResult, type ChunkTask, newStop, requestStop, type WorkerError } from './fuzzTask.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
 import type { WorkerPool } from './pool.ts';
 import { type FailureGroup, type Summary, SummaryBuilder } from './summary.ts';

@@ -5,7 +5,7 @@ import { LOOP } from '../../scenarios/run/account/accountOf.ts';
 import { hasExpectations } from '../../search/subjects/expectations.ts';
 import type { CampaignResult } from './campaign.ts';
 import type { Context } from '../terminal/context.ts';
-import { probeNames } from './fuzzChunk.ts';
+import { probeNames } from '../../search/counts.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { ratesOf, ratesOfCpu } from './fuzzProgress.ts';
 import { oneLine } from '../terminal/oneLine.ts';

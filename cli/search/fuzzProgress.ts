@@ -4,7 +4,7 @@
 import { moment } from '../../api/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
-import { probeNames } from './fuzzChunk.ts';
+import { probeNames } from '../../search/counts.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import { Progress } from '../terminal/progress.ts';
 import type { Summary } from './summary.ts';

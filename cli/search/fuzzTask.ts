@@ -1,7 +1,8 @@
 /** Tasks of a campaign's threads and their results: plain data, because threads exchange copies. */
-import type { Account, Failure, Message } from '../../api/index.ts';
+import type { Account, Message } from '../../api/index.ts';
 import type { RunOverlaps } from '../../search/overlap/tally.ts';
-import { type Drawn, type GuidedCounts, STUCK } from '../../search/subject.ts';
+import type { FoundFailure } from '../../search/counts.ts';
+import type { Drawn, GuidedCounts } from '../../search/subject.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
@@ -21,26 +22,6 @@ export interface ChunkTask {
   /** The runs and events of this chunk so far, then in how many runs each probe was reached. Shared between threads. */
   readonly played?: Int32Array;
 }
-
-export interface FoundFailure {
-  /** Number of the run in its campaign. */
-  readonly index: number;
-  readonly failure: Failure;
-  /** The run that has failed, if the seed does not draw it. */
-  readonly drawn?: Drawn;
-  /** In a search for a harm: it has led to that harm. */
-  readonly harm?: HarmName;
-}
-
-/** No run after it is wanted. */
-export const isLast = ({ failure, harm }: FoundFailure): boolean =>
-  harm !== undefined || failure.property === STUCK;
-
-export const withGuided = (sum: GuidedCounts | undefined, more: GuidedCounts): GuidedCounts => ({
-  runs: (sum?.runs ?? 0) + more.runs,
-  branches: (sum?.branches ?? 0) + more.branches,
-  loops: (sum?.loops ?? 0) + more.loops,
-});
 
 /** Runs that cannot recover, for the same reason. */
 export interface Unrecoverable {

@@ -9,7 +9,8 @@ import { failureEntry, PROPERTIES_JUDGED } from '../../scenarios/run/account/acc
 import { ADDED_SEEN } from '../../scenarios/run/account/steps.ts';
 import { type OverlapTally, withRuns } from '../../search/overlap/tally.ts';
 import type { GuidedCounts } from '../../search/subject.ts';
-import { type ChunkResult, type FoundFailure, type Unrecoverable, withGuided } from './fuzzTask.ts';
+import { type FoundFailure, withGuided } from '../../search/counts.ts';
+import type { ChunkResult, Unrecoverable } from './fuzzTask.ts';
 
 /** Failures of one property. */
 export interface FailureGroup {

@@ -3,7 +3,7 @@ import { type Language, say, seedOfCase } from '../../../api/index.ts';
 import { explanationEntry } from '../../output/report/json.ts';
 import type { CampaignResult } from '../../search/campaign.ts';
 import type { FailureReport } from '../../search/failureReport.ts';
-import { probeNames } from '../../search/fuzzChunk.ts';
+import { probeNames } from '../../../search/counts.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { ratesOfCpu } from '../../search/fuzzProgress.ts';
 import { overlapDocument } from '../../search/overlap/overlapSummary.ts';

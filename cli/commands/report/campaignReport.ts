@@ -7,7 +7,7 @@ import { rate } from '../../terminal/language/fuzz.ts';
 import { LOCAL_PAGE } from '../../files/link.ts';
 import { element, escapeMarkup, page, label, ticks } from '../../output/svg.ts';
 import { fruitlessItems } from '../../search/findOutput.ts';
-import { probeNames } from '../../search/fuzzChunk.ts';
+import { probeNames } from '../../../search/counts.ts';
 import { overlapItems, type Paragraph } from '../../search/overlap/overlapSummary.ts';
 import { knownLines } from './knownFailures.ts';
 import type { MergedResults } from './mergedResults.ts';

@@ -1,5 +1,4 @@
 /** A failing story as a report prints it. Pasted into a file as it is, it fails again in the same way. */
-import { stringify } from 'yaml';
 import { isBuiltIn } from '../damage/inquiry.ts';
 import { EVENTS_MAX } from '../damage/mistake.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
@@ -10,6 +9,7 @@ import { bugModeOf } from '../../scenarios/story/resolve/bugMode.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { writeSteps } from '../../scenarios/story/syntax/writeStory.ts';
+import { writeYaml } from '../../scenarios/story/syntax/yaml/writeYaml.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { knownUs } from './moments.ts';
@@ -98,12 +98,11 @@ function isSameFailure(story: Scenario, other: Scenario, failure: Failure): bool
 
 /** A field takes one line, or as few as its items fit into. */
 function fieldLines(fields: Readonly<Record<string, unknown>>): readonly string[] {
-  const flow = (value: unknown): string =>
-    stringify(value, { collectionStyle: 'flow', lineWidth: 0, aliasDuplicateObjects: false }).trimEnd();
+  const flow = (value: unknown): string => writeYaml(value, { collectionStyle: 'flow' }).trimEnd();
   return Object.entries(fields).flatMap(([key, value]) => {
     if (value === undefined) return [];
     if (typeof value !== 'object' || value === null)
-      return stringify({ [key]: value }, { lineWidth: 0 })
+      return writeYaml({ [key]: value }, { lineWidth: 0 })
         .trimEnd()
         .split('\n');
     const items = Array.isArray(value)
@@ -113,7 +112,7 @@ function fieldLines(fields: Readonly<Record<string, unknown>>): readonly string[
         );
     // The text of a zoo.cfg has lines of its own.
     if (items.some((item) => item.includes('\n')) || items.length === 0)
-      return stringify({ [key]: value }, { lineWidth: 0, aliasDuplicateObjects: false })
+      return writeYaml({ [key]: value })
         .trimEnd()
         .split('\n');
     const [open, close] = Array.isArray(value) ? '[]' : '{}';

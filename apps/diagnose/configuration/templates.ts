@@ -31,7 +31,7 @@ const IN_YAML =
 /** @throws ConfigurationError if a manifest is a template. */
 export function refuseTemplatedYaml(file: string, text: string): void {
   const isHelm = /\{\{.{0,200}\.(?:Values|Release|Chart)\b/.test(text);
-  for (const [index, line] of text.split('\n').entries()) {
+  for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
     const [, whole, found = whole] = IN_YAML.exec(line.replace(/(?:^|\s)#.*/, '').trim()) ?? [];
     if (found === undefined || /^\{\{ *\$(?:labels|value)/.test(found)) continue;
     const place = { file, line: index + 1 };

@@ -1,6 +1,7 @@
 /** The risks of a configuration, and why one cannot be used. */
 import type { LocalText } from '../../../scenarios/text/language.ts';
 import { list } from '../../../scenarios/text/format.ts';
+import { filesInEnglish } from '../../../scenarios/text/mistakes/files.ts';
 import { sayInEach } from '../../../scenarios/text/translated.ts';
 import { chinese } from './zh-CN/texts.ts';
 
@@ -50,6 +51,9 @@ export const english = {
     'these are the values of a Helm chart: pass the output of "helm template", or the zoo.cfg of a running server',
   noSettings: () =>
     'no container or settings of ZooKeeper were found here: pass the zoo.cfg of a running server ("kubectl exec POD -- cat /conf/zoo.cfg")',
+  strayCharacter: filesInEnglish['file.character'],
+  strayFence: filesInEnglish['file.fence'],
+  tooDeep: () => 'this is nested too deeply',
   notYaml: (p: { why: string }) => `this is not YAML: ${p.why}`,
   notMounted: (p: { path: string }) => `this service reads ${p.path}, which is not here: pass that file`,
   noDynamicFile: (p: { path: string }) =>

@@ -1,12 +1,22 @@
 /** Reads the file of `--accept`. */
-import { isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
 import { operations } from '../../../model/client/faults/clientFault.ts';
-import { suggest } from '../../../api/index.ts';
+import { ScenarioError, suggest } from '../../../api/index.ts';
 import { ACCEPTED_VERSION, type AcceptedEntry, resultKinds } from '../../../search/exec/accepted.ts';
 import { faultKinds } from '../../../search/exec/sweep.ts';
 import { formsIn, namesOf } from '../../../scenarios/story/intervention/frontEnds.ts';
+import { plainValue } from '../../../scenarios/story/syntax/yaml/plainValue.ts';
+import { placed } from '../../../scenarios/story/syntax/yaml/position.ts';
+import {
+  isMap,
+  isScalar,
+  isSeq,
+  readYaml,
+  type YamlDocument,
+  type YamlFormat,
+} from '../../../scenarios/story/syntax/yaml/readYaml.ts';
+import { withHiddenNamed } from '../../../scenarios/text/hiddenCharacters.ts';
 import { asText, openFile, readWith } from '../../files/inputFile.ts';
-import { InputError } from '../../terminal/errors.ts';
+import { InputError, StoryFileError } from '../../terminal/errors.ts';
 import type { Io } from '../../terminal/io.ts';
 import { type AcceptedMistake, acceptedMessage } from './execAcceptedTexts.ts';
 
@@ -14,34 +24,53 @@ const BYTES_MAX = 1_048_576;
 /** A combination has at most four. */
 const FAULTS_MAX = 8;
 
+const ACCEPTED: YamlFormat = {
+  // With this schema each value is a text, also `404` and `no`.
+  options: { schema: 'failsafe', uniqueKeys: false },
+  refusesWarnings: false,
+  prose: ['reason'],
+  hasData: true,
+};
+
 /** @throws InputError about its first mistake, with the line. */
 export function readAccepted(path: string, io: Io): readonly AcceptedEntry[] {
   const bytes = readWith(openFile(path, ['accepted'], io), (all) => all, BYTES_MAX);
   if (bytes.length > BYTES_MAX)
     throw new InputError({ id: 'wrong.tooLarge', params: { path, bytesMax: BYTES_MAX } });
-  return new Reader(path).entriesIn(asText(bytes));
+  return new Reader(path, documentIn(asText(bytes), path)).entries();
+}
+
+function documentIn(text: string, path: string): YamlDocument {
+  let document: YamlDocument | null = null;
+  try {
+    document = readYaml(text, ACCEPTED);
+    plainValue(document); // Aliases have the limits of a story.
+    return document;
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    const wrong = document === null ? error : placed(document, error);
+    const { problem, position } = wrong;
+    if (problem.id !== 'error.notYaml' && problem.id !== 'error.tooManyValues')
+      throw new StoryFileError(path, wrong);
+    const mistake: AcceptedMistake =
+      problem.id === 'error.notYaml'
+        ? { is: 'notYaml', reason: problem.params.reason }
+        : { is: 'tooManyValues', max: problem.params.valuesMax };
+    throw new InputError(acceptedMessage('accepted.mistake', { path, line: position?.line ?? 1, mistake }));
+  }
 }
 
 class Reader {
   private readonly path: string;
-  private readonly lines = new LineCounter();
+  private readonly document: YamlDocument;
 
-  constructor(path: string) {
+  constructor(path: string, document: YamlDocument) {
     this.path = path;
+    this.document = document;
   }
 
-  entriesIn(text: string): readonly AcceptedEntry[] {
-    // With this schema each value is a text, also `404` and `no`.
-    const options = {
-      lineCounter: this.lines,
-      schema: 'failsafe',
-      prettyErrors: false,
-      logLevel: 'error',
-    } as const;
-    const { errors, contents } = parseDocument(text, options);
-    const [error] = errors;
-    if (error !== undefined)
-      throw this.wrong({ range: error.pos }, { is: 'notYaml', reason: error.message.split('\n')[0] ?? '' });
+  entries(): readonly AcceptedEntry[] {
+    const { contents } = this.document.parsed;
     const version = isMap(contents) ? contents.get('accepted') : undefined;
     if (typeof version !== 'string' || !/^[1-9]\d*$/.test(version))
       throw this.wrong(contents, { is: 'noVersion' });
@@ -56,7 +85,13 @@ class Reader {
   }
 
   private entryOf(node: unknown): AcceptedEntry {
-    const fields = this.fieldsOf(node, ['result', 'test', 'message', 'faults', 'reason']);
+    const fields = this.fieldsOf(this.document.resolved(node), [
+      'result',
+      'test',
+      'message',
+      'faults',
+      'reason',
+    ]);
     const optional = (key: string): string | null =>
       fields.has(key) ? this.textOf(fields.get(key), key) : null;
     const required = (key: string): unknown => {
@@ -70,7 +105,9 @@ class Reader {
       throw this.wrong(fields.get('message'), { is: 'hangMessage' });
     const message = result === 'hang' ? '' : this.textOf(required('message'), 'message');
     const listed = required('faults');
-    const faults = (isSeq(listed) ? listed.items : [listed]).map((one) => this.textOf(one, 'faults'));
+    const faults = (isSeq(listed) ? listed.items : [listed]).map((one) =>
+      this.textOf(this.document.resolved(one), 'faults'),
+    );
     if (faults.length === 0 || faults.length > FAULTS_MAX || faults.includes(''))
       throw this.wrong(listed, { is: 'faults', max: FAULTS_MAX });
     const mistake = faults.map(mistakeInFault).find((one) => one !== null);
@@ -91,7 +128,7 @@ class Reader {
       node.items.map(({ key, value }) => {
         const word = isScalar(key) ? String(key.value) : '';
         if (!known.includes(word)) throw this.wrong(key, unknown('key', word, known));
-        return [word, value];
+        return [word, this.document.resolved(value)];
       }),
     );
   }
@@ -102,10 +139,7 @@ class Reader {
   }
 
   private lineOf(node: unknown): number {
-    return Math.max(
-      1,
-      this.lines.linePos((node as { range?: readonly number[] } | null)?.range?.[0] ?? 0).line,
-    );
+    return this.document.startOf(node)?.line ?? 1;
   }
 
   private wrong(node: unknown, mistake: AcceptedMistake): InputError {
@@ -134,7 +168,7 @@ const unknown = (
 ): AcceptedMistake => ({
   is: 'unknown',
   what,
-  word: word.slice(0, 60),
+  word: withHiddenNamed(word.slice(0, 60)),
   suggestion: suggest(word, known),
   known,
 });

@@ -7,7 +7,7 @@ export type AcceptedMistake =
   | { readonly is: 'noVersion' | 'notList' | 'notEntry' | 'hangMessage' }
   | { readonly is: 'notYaml'; readonly reason: string }
   | { readonly is: 'missing' | 'notText'; readonly key: string }
-  | { readonly is: 'faults'; readonly max: number }
+  | { readonly is: 'faults' | 'tooManyValues'; readonly max: number }
   | {
       readonly is: 'unknown';
       readonly what: 'key' | 'result' | 'fault' | 'operation';
@@ -28,6 +28,8 @@ function mistakeInEnglish(p: AcceptedMistake): string {
       return 'a hang has no message';
     case 'notYaml':
       return `not valid YAML: ${p.reason}`;
+    case 'tooManyValues':
+      return `too many values: at most ${p.max} are read, and an alias counts as all its values`;
     case 'missing':
       return `the entry needs "${p.key}"`;
     case 'notText':

@@ -1,6 +1,7 @@
 /** The kinds of files that zablab reads, and how the commands and the page recognise them. */
 import type { FileKind } from '../../text/mistakes/files.ts';
 import { shellWords } from '../../text/shellWords.ts';
+import { toRecognise } from './codeFence.ts';
 
 /** `command` takes such a file. `extension` decides only for a file whose content is not recognised. */
 export const fileKinds = {
@@ -111,8 +112,9 @@ export const kindOf = (name: string, beginning: string, takes: FileKinds): FileK
 /** @param beginning - Of a file, as text. @returns Undefined if it is of no known kind. */
 export function kindByContent(beginning: string): FileKind | undefined {
   if (isLink(beginning.trimStart())) return 'link';
-  if (!/^\s*\{\s*"/.test(beginning)) return BY_TEXT.find(([, pattern]) => pattern.test(beginning))?.[0];
-  const keys = firstKeys(beginning);
+  const text = toRecognise(beginning);
+  if (!/^\s*\{\s*"/.test(text)) return BY_TEXT.find(([, pattern]) => pattern.test(text))?.[0];
+  const keys = firstKeys(text);
   return BY_KEYS.find(([, ...wanted]) => wanted.every((key) => keys.has(key)))?.[0];
 }
 

@@ -1,5 +1,6 @@
 /** The kinds of files, and errors in a file of any kind: English. */
 import { alternatives } from '../format.ts';
+import { characterName } from '../hiddenCharacters.ts';
 
 export const fileKindsInEnglish = {
   story: 'a story',
@@ -25,6 +26,9 @@ export const filesInEnglish = {
       p.takes.map((kind) => fileKindsInEnglish[kind]),
       'en',
     )}, found ${fileKindsInEnglish[p.kind]}: use "${p.command}"`,
+  'file.character': (p: { character: string }) =>
+    `the character ${characterName(p.character)} is not syntax of YAML: type it again in ASCII, or put the whole text in straight quotes`,
+  'file.fence': () => 'this code fence is not around the whole file: remove it, and all text outside of it',
   'file.gzip': () => 'this gzip file is damaged or incomplete',
   'file.archive': () => 'this is a tar archive: unpack it, and open the logs of one ensemble',
   'file.mixedLog': () =>

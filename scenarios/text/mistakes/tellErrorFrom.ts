@@ -7,6 +7,7 @@ import {
   type ScenarioWarning,
 } from './scenarioError.ts';
 import { sayFrom } from '../catalogue.ts';
+import { withHiddenNamed } from '../hiddenCharacters.ts';
 import type { Mistakes } from './mistakes.ts';
 
 /**
@@ -41,5 +42,5 @@ function placeText(file: string | undefined, position: Position | null): string 
 function sentence(mistakes: Mistakes, warning: ScenarioWarning): string {
   const place = placeIn(warning);
   const text = sayFrom(mistakes, warning.problem);
-  return place === '' ? text : `${place} ${text}`;
+  return withHiddenNamed(place === '' ? text : `${place} ${text}`);
 }

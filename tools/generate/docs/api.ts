@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { type Exported, exportsOf } from './exported.ts';
-import { parse } from 'yaml';
+import { readYaml } from '../../../scenarios/story/syntax/yaml/readYaml.ts';
 import { wrap } from './markdown.ts';
 
 interface Task {
@@ -111,9 +111,12 @@ function outputsOfExamples(): Readonly<Record<string, string>> {
 
 const outputs = outputsOfExamples();
 
-const sentences = parse(readFileSync('tools/generate/docs/apiSentences.yaml', 'utf8')) as Readonly<
-  Record<string, string>
->;
+const sentences = readYaml(readFileSync('tools/generate/docs/apiSentences.yaml', 'utf8'), {
+  options: {},
+  refusesWarnings: true,
+  prose: [],
+  hasData: true,
+}).parsed.toJS() as Readonly<Record<string, string>>;
 
 /** @returns What continues the name of an export to a sentence; undefined if nothing does. */
 function predicateOf({ name, file, text, declaration }: Exported): string | undefined {

@@ -1,6 +1,6 @@
 /** `docs/verbs.md`, from the records of the verbs. */
 import { readIntervention } from '../../../api/index.ts';
-import { stringify } from 'yaml';
+import { writeYaml } from '../../../scenarios/story/syntax/yaml/writeYaml.ts';
 import { verbNames, verbRecords } from '../../../scenarios/story/verbs/all.ts';
 import { isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';
 import { table } from './markdown.ts';
@@ -31,7 +31,7 @@ function section([group, heading]: readonly [string, string]): string {
         : [
             code(line),
             code(
-              stringify(readIntervention(line), IN_ONE_LINE)
+              writeYaml(readIntervention(line), IN_ONE_LINE)
                 .trim()
                 .replaceAll('[ ', '[')
                 .replaceAll(' ]', ']'),

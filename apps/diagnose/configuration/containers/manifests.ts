@@ -1,4 +1,5 @@
 /** Finds the settings of an ensemble in Compose files, or in Kubernetes manifests. */
+import { toRecognise } from '../../../../scenarios/story/syntax/codeFence.ts';
 import { type Notice, notice, ofKind } from '../notices.ts';
 import {
   type Beside,
@@ -32,7 +33,7 @@ export interface Deployment {
 /** Compose, Kubernetes, and the values of a Helm chart. */
 export const isManifest = (text: string): boolean =>
   /^[ \t]*(?:\{\s*)?"?(?:services|apiVersion|replicaCount|image|zookeeper|persistence|fullnameOverride)"?[ \t]*:/m.test(
-    text,
+    toRecognise(text),
   );
 
 const IS_ZOO_CFG = /^[ \t]*(?:tickTime|initLimit|syncLimit|dataDir|clientPort)[ \t]*=/m;
@@ -45,7 +46,7 @@ const IS_SCRIPT = /^#!|^[ \t]*(?:echo|cat|export) /m;
  */
 export function readManifests(files: readonly TextFile[], beside: Beside): Deployment {
   for (const { name, text } of files)
-    if (/apiVersion|^services:|^[ \t]*(?:\{%|<%)/m.test(text.replaceAll(/#.*/g, '')))
+    if (/apiVersion|^services:|^[ \t]*(?:\{%|<%)/m.test(toRecognise(text).replaceAll(/#.*/g, '')))
       refuseTemplatedYaml(name, text);
   const all = files
     .flatMap(documentsOf)

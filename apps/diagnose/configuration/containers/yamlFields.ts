@@ -1,5 +1,13 @@
 /** The documents of a manifest, which may have any shape, and the lines of their parts. */
-import { isMap, isScalar, isSeq, LineCounter, parseAllDocuments } from 'yaml';
+import {
+  isMap,
+  isScalar,
+  isSeq,
+  readAllYaml,
+  type YamlDocument,
+  type YamlFormat,
+} from '../../../../scenarios/story/syntax/yaml/readYaml.ts';
+import { ScenarioError } from '../../../../scenarios/text/mistakes/scenarioError.ts';
 import {
   ConfigurationError,
   linesOf,
@@ -7,6 +15,7 @@ import {
   type Place,
   type SourcedLine,
   type TextFile,
+  type Texts,
 } from '../sourced.ts';
 import { configurationText } from '../texts.ts';
 
@@ -18,14 +27,14 @@ export class Field {
   /** Of an alias or a merged key: that of what contains it. */
   readonly place: Place;
   private readonly node: unknown;
-  private readonly source: { readonly lines: readonly string[]; readonly counter: LineCounter };
+  private readonly source: YamlDocument;
 
-  constructor(value: unknown, node: unknown, place: Place, source: Field['source']) {
-    const start = isScalar(node) || isMap(node) || isSeq(node) ? node.range?.[0] : undefined;
+  constructor(value: unknown, node: unknown, place: Place, source: YamlDocument) {
+    const start = isScalar(node) || isMap(node) || isSeq(node) ? source.startOf(node) : null;
     this.value = value;
     this.node = node;
     this.source = source;
-    this.place = start === undefined ? place : { file: place.file, line: source.counter.linePos(start).line };
+    this.place = start === null ? place : { file: place.file, line: start.line };
   }
 
   at(...path: readonly Key[]): Field {
@@ -75,30 +84,36 @@ export class Field {
   }
 }
 
+const MANIFEST: YamlFormat = {
+  options: { merge: true, uniqueKeys: false },
+  refusesWarnings: false,
+  prose: ['description', 'summary', 'message'],
+  hasData: false,
+};
+
 /** @throws ConfigurationError if it is not YAML. */
 export function documentsOf({ name, text }: TextFile): readonly Field[] {
-  const source = { lines: text.split('\n'), counter: new LineCounter() };
-  const options = {
-    merge: true,
-    uniqueKeys: false,
-    logLevel: 'silent',
-    lineCounter: source.counter,
-  } as const;
-  return parseAllDocuments(text, options).map((document) => {
-    const [error] = document.errors;
-    const notYaml = (why: string, line: number): ConfigurationError =>
-      new ConfigurationError({ file: name, line }, configurationText('notYaml', { why }));
-    if (error !== undefined)
-      throw notYaml(error.message.replace(/ at line.*/s, ''), error.linePos?.[0].line ?? 1);
-    try {
+  try {
+    return readAllYaml(text, MANIFEST).map((document) => {
+      const { parsed } = document;
       return new Field(
-        document.toJS({ maxAliasCount: 1_000 }),
-        document.contents,
+        parsed.toJS({ maxAliasCount: 1_000 }),
+        parsed.contents,
         { file: name, line: 1 },
-        source,
+        document,
       );
-    } catch (failure) {
-      throw notYaml(failure instanceof Error ? failure.message : '', 1);
-    }
-  });
+    });
+  } catch (error) {
+    const line = error instanceof ScenarioError ? error.position?.line : undefined;
+    throw new ConfigurationError({ file: name, line: line ?? 1 }, whyUnread(error));
+  }
+}
+
+function whyUnread(error: unknown): Texts {
+  if (!(error instanceof ScenarioError))
+    return configurationText('notYaml', { why: error instanceof Error ? error.message : '' });
+  const { problem } = error;
+  if (problem.id === 'error.notYaml') return configurationText('notYaml', { why: problem.params.reason });
+  if (problem.id === 'file.character') return configurationText('strayCharacter', problem.params);
+  return configurationText(problem.id === 'file.fence' ? 'strayFence' : 'tooDeep');
 }

@@ -1,4 +1,5 @@
 import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import { filesInChinese } from '../../../../scenarios/text/mistakes/zh-CN/files.ts';
 import type { english } from '../texts.ts';
 
 const rendered = {
@@ -36,6 +37,9 @@ export const chinese: Translation<typeof english> = {
   helmValues: () => '这是 Helm chart 的 values：请改为传入 “helm template” 的输出，或运行中服务器的 zoo.cfg',
   noSettings: () =>
     '这里没有找到 ZooKeeper 的容器或设置：请传入运行中服务器的 zoo.cfg（“kubectl exec POD -- cat /conf/zoo.cfg”）',
+  strayCharacter: filesInChinese['file.character'],
+  strayFence: filesInChinese['file.fence'],
+  tooDeep: () => '嵌套过深',
   notYaml: (p) => `这不是 YAML：${p.why}`,
   notMounted: (p) => `该服务读取 ${p.path}，但这里没有这个文件：请传入该文件`,
   noDynamicFile: (p) => `服务器列在 “${p.path}” 中，但这里没有这个文件：请把它一并传入`,

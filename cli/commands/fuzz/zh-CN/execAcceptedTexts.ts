@@ -13,6 +13,8 @@ function mistakeInChinese(p: AcceptedMistake): string {
       return '挂起没有 message';
     case 'notYaml':
       return `不是有效的 YAML：${p.reason}`;
+    case 'tooManyValues':
+      return `值太多：最多读取 ${p.max} 个，别名按其展开后的内容计数`;
     case 'missing':
       return `条目缺少 “${p.key}”`;
     case 'notText':

@@ -1,5 +1,6 @@
 import type { Translation } from '../../catalogue.ts';
 import { alternatives } from '../../format.ts';
+import { characterName } from '../../hiddenCharacters.ts';
 import type { FileKind, filesInEnglish } from '../files.ts';
 
 export const fileKindsInChinese: Readonly<Record<FileKind, string>> = {
@@ -24,6 +25,9 @@ export const filesInChinese: Translation<typeof filesInEnglish> = {
       p.takes.map((kind) => fileKindsInChinese[kind]),
       'zh-CN',
     )}，实为${fileKindsInChinese[p.kind]}：请使用 “${p.command}”`,
+  'file.character': (p) =>
+    `字符 ${characterName(p.character)} 不是 YAML 的语法：请改用 ASCII 字符，或给整段文本加上半角直引号`,
+  'file.fence': () => '这个代码围栏没有包住整个文件：请删除它以及围栏之外的文字',
   'file.gzip': () => '应为完整的 gzip 文件，实为损坏或被截断的文件',
   'file.archive': () => '这是一个 tar 归档：请先解包，再打开其中一个集群的日志',
   'file.mixedLog': () =>

@@ -1,6 +1,12 @@
-/** Where in the text of a story something stands. */
-import { type Document, isAlias, isMap, isScalar, isSeq, type LineCounter, type Node } from 'yaml';
-import { isAboutOption, type Path, type Position } from '../../text/mistakes/scenarioError.ts';
+/** Where in the text of a document something stands. */
+import { isMap, isScalar, isSeq } from 'yaml';
+import {
+  isAboutOption,
+  type Path,
+  type Position,
+  ScenarioError,
+} from '../../../text/mistakes/scenarioError.ts';
+import type { YamlDocument } from './readYaml.ts';
 
 export interface Place {
   readonly path: Path;
@@ -10,18 +16,21 @@ export interface Place {
   readonly within: Position | null;
 }
 
+/** @returns The same error with its place in the document. */
+export const placed = (document: YamlDocument, error: ScenarioError): ScenarioError =>
+  new ScenarioError(error.path, error.problem, {
+    key: error.atKey,
+    position: positionOf(document, error),
+    within: error.within,
+  });
+
 /** @returns The position of the value (or the key) at the end of the path; of the innermost part that exists, if it does not. */
-export function positionOf(
-  document: Document,
-  lines: LineCounter,
-  text: string,
-  place: Place,
-): Position | null {
+export function positionOf(document: YamlDocument, place: Place): Position | null {
   if (isAboutOption(place.path)) return null;
-  let node: unknown = document.contents;
-  let offset = offsetOf(node) ?? 0;
+  let node: unknown = document.parsed.contents;
+  let start = document.startOf(node) ?? { line: 1, column: 1 };
   for (const [depth, key] of place.path.entries()) {
-    if (isAlias(node)) node = node.resolve(document);
+    node = document.resolved(node);
     const isLast = depth === place.path.length - 1;
     if (isMap(node)) {
       // The last of two pairs with one key: the one that is the mistake.
@@ -30,34 +39,28 @@ export function positionOf(
       );
       if (pair === undefined) break;
       const isKey = isLast && place.atKey === true;
-      offset = (isKey ? null : offsetOf(pair.value)) ?? offsetOf(pair.key) ?? offset;
+      start = (isKey ? null : document.startOf(pair.value)) ?? document.startOf(pair.key) ?? start;
       node = pair.value;
     } else if (isSeq(node)) {
       node = node.items[Number(key)];
-      offset = offsetOf(node) ?? offset;
+      start = document.startOf(node) ?? start;
     } else break;
   }
-  const { line, col } = lines.linePos(offset);
-  return lineOfBlock(document, node, { line, column: col }, text, place.within) ?? { line, column: col };
+  return lineOfBlock(document, node, start, place.within) ?? start;
 }
 
 /** @returns Where a position within a text is that stands there as it is, line by line (`zooCfg: |`); null of any other. */
 function lineOfBlock(
-  document: Document,
+  document: YamlDocument,
   node: unknown,
   start: Position,
-  text: string,
   within: Position | null,
 ): Position | null {
-  const scalar = isAlias(node) ? node.resolve(document) : node;
+  const scalar = document.resolved(node);
   if (within === null || !isScalar(scalar) || scalar.type !== 'BLOCK_LITERAL') return null;
   const line = start.line + within.line;
-  const inStory = text.split(/\r?\n/)[line - 1];
+  const inStory = document.lines[line - 1];
   const inValue = String(scalar.value).split('\n')[within.line - 1];
   if (inStory === undefined || inValue === undefined || !inStory.endsWith(inValue)) return null;
   return { line, column: inStory.length - inValue.length + within.column };
-}
-
-function offsetOf(node: unknown): number | null {
-  return (node as Node | null | undefined)?.range?.[0] ?? null;
 }

@@ -27,8 +27,10 @@ const [FIRST_PORT, LAST_PORT] = [12_000, 31_000];
 const ABSENT_MAX = 8;
 const [SOCKS_VERSION, GRANTED, REFUSED] = [5, 0, 5];
 
+const ownAddress = (): string => `127.${randomInt(16, 255)}.${randomInt(256)}.${randomInt(1, 255)}`;
+
 export class Loopback {
-  readonly host = `127.${randomInt(16, 255)}.${randomInt(256)}.${randomInt(1, 255)}`;
+  readonly host: string;
   /** Grows with all that arrives from a server. */
   activity = 0;
   private readonly ids: number[];
@@ -36,14 +38,15 @@ export class Loopback {
   private readonly sockets = new Set<Socket>();
   private readonly listeners: Server[] = [];
 
-  private constructor(ids: readonly number[]) {
+  private constructor(ids: readonly number[], host: string) {
+    this.host = host;
     this.ids = [...ids];
   }
 
   /** A program that listens on all addresses would get what is meant for a server that is down. So each port is tried. */
-  static async open(ids: readonly number[]): Promise<Loopback> {
+  static async open(ids: readonly number[], host?: string): Promise<Loopback> {
     for (let tries = 1; ; tries++) {
-      const network = new Loopback(ids);
+      const network = new Loopback(ids, host ?? ownAddress());
       try {
         for (let offset = 0; offset < PORTS.length * (ids.length + ABSENT_MAX); offset++)
           await network.listen(network.first + offset, (socket) => socket.destroy());

@@ -71,10 +71,10 @@ it('a name that zablab chooses gets a number if it is taken by something else', 
   expect(here.read('mine.yaml')).toBe('my notes');
 });
 
-it.runIf(canLink)('writes through a link whose target does not exist yet', () => {
+it('writes a file that does not exist yet, through a link where there are links', () => {
   const here = place();
-  symlinkSync('later.txt', join(here.directory, 'link'));
-  writeOutput('link', '--out', 'text', here);
+  if (canLink) symlinkSync('later.txt', join(here.directory, 'link'));
+  writeOutput(canLink ? 'link' : 'later.txt', '--out', 'text', here);
   expect(here.read('later.txt')).toBe('text');
 });
 

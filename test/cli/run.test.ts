@@ -315,17 +315,15 @@ describe('zablab run --trace', () => {
     lines.forEach((line, i) => expect(JSON.parse(line)).toMatchObject({ i }));
   });
 
-  it.runIf(canLink)(
-    'replaces a file only when the new one is complete, and follows symbolic links',
-    async () => {
-      writeFileSync(join(folder.path, 'target.ndjson'), 'old');
-      symlinkSync('target.ndjson', join(folder.path, 'link.ndjson'));
-      await zablab(['run', 'small.yaml', '--trace', 'target.ndjson'], { ...here, interrupts: true });
-      await zablab(['run', 'small.yaml', '--trace', 'link.ndjson'], here);
-      expect(readFileSync(join(folder.path, 'target.ndjson'), 'utf8')).toMatch(/^\{"version":/);
-      expect(readdirSync(folder.path).filter((name) => name.endsWith('.part'))).toEqual([]);
-    },
-  );
+  it('replaces a file only when the new one is complete, and follows symbolic links', async () => {
+    writeFileSync(join(folder.path, 'target.ndjson'), 'old');
+    const name = canLink ? 'link.ndjson' : 'target.ndjson';
+    if (canLink) symlinkSync('target.ndjson', join(folder.path, name));
+    await zablab(['run', 'small.yaml', '--trace', 'target.ndjson'], { ...here, interrupts: true });
+    await zablab(['run', 'small.yaml', '--trace', name], here);
+    expect(readFileSync(join(folder.path, 'target.ndjson'), 'utf8')).toMatch(/^\{"version":/);
+    expect(readdirSync(folder.path).filter((name) => name.endsWith('.part'))).toEqual([]);
+  });
 });
 
 describe('an internal error', () => {

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { optionName, type Options } from '../../cli/commands/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { isFull } from '../support/amount.ts';
+import { otherLoopback } from '../support/system.ts';
 import { freePort } from '../support/freePort.ts';
 import { client } from '../search/execHost.ts';
 import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
@@ -159,8 +160,8 @@ const values: Readonly<Record<string, readonly string[]>> = {
   results: ['new.ndjson'],
   port: [String(port)],
   control: ['0'],
-  host: ['127.0.0.2'],
-  controlHost: ['127.0.0.2'],
+  host: [await otherLoopback()],
+  controlHost: [await otherLoopback()],
   queue: [`redis://127.0.0.1:${port}`],
 };
 

@@ -101,7 +101,7 @@ describe('harm', () => {
 });
 
 it("the proxy takes a dial only of a server's port for other servers", async () => {
-  const [network, other] = [await Loopback.open([1, 2]), await Loopback.open([1, 2])];
+  const network = await Loopback.open([1, 2], '127.0.0.1');
   onTestFinished(() => network.close());
   const dials: Dial[] = [];
   await network.proxyFor(1, (dial) => {
@@ -109,7 +109,7 @@ it("the proxy takes a dial only of a server's port for other servers", async () 
     dial.refuse();
   });
   for (const [host, port] of [
-    [other.host, network.portOf(2, 'quorum')],
+    ['127.0.0.2', network.portOf(2, 'quorum')],
     [network.host, network.portOf(2, 'client')],
     [network.host, network.portOf(2, 'quorum')],
   ] as const) {

@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { request } from 'node:http';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { openControlPort } from '../../../cli/live/serve/controlPort.ts';
+import { otherLoopback } from '../../support/system.ts';
 
 let server: Awaited<ReturnType<typeof openControlPort>>;
 const heard: string[] = [];
@@ -52,7 +53,8 @@ it('refuses web pages, whatever they call this machine', async () => {
   expect(heard).toEqual([]);
 });
 
-it.each(['localhost', '127.0.0.2'])('checks the name of the machine on %s, too', async (host) => {
+const hosts = new Set(['localhost', await otherLoopback()]);
+it.each([...hosts])('checks the name of the machine on %s, too', async (host) => {
   const own = await openControlPort(0, () => Promise.resolve({ isOk: true, text: '' }), host);
   const { port, address } = own.address() as AddressInfo;
   const statusFor = (name: string) =>

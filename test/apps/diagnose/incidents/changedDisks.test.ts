@@ -63,7 +63,8 @@ function replace(path: string, by: string | Uint8Array): void {
   }
   if (typeof by !== 'string') writeFileSync(path, by);
   else if (by === 'folder') mkdirSync(path);
-  else if (by !== 'nothing') symlinkSync(by === 'deadLink' ? 'nowhere' : by === 'loop' ? path : '..', path);
+  else if (by !== 'nothing')
+    symlinkSync(by === 'deadLink' ? 'nowhere' : by === 'loop' ? path : '..', path, 'junction');
 }
 
 it('changed directories get an answer, or one line and exit 2', async () => {

@@ -335,9 +335,9 @@ describe('oversize and odd input', () => {
     const directory = ensemble();
     for (const name of ['zk1', 'zk2', 'zk3'])
       for (let index = 0; index < 14; index++) {
-        symlinkSync('..', join(directory, name, `up${index}`), 'dir');
-        symlinkSync('.', join(directory, name, `here${index}`), 'dir');
-        symlinkSync('version-2', join(directory, name, `beside${index}`), 'dir');
+        symlinkSync('..', join(directory, name, `up${index}`), 'junction');
+        symlinkSync('.', join(directory, name, `here${index}`), 'junction');
+        symlinkSync('version-2', join(directory, name, `beside${index}`), 'junction');
       }
     for (const words of [['.'], ['zk1', 'zk2', 'zk3']])
       expect(await diagnosed(directory, ...words)).toMatchObject({
@@ -362,7 +362,7 @@ describe('oversize and odd input', () => {
     'datalog/version-2',
   ])('a link %s that leads nowhere is named', async (name) => {
     const directory = ensemble({ '../datalog/x': null });
-    symlinkSync('nowhere', join(directory, 'zk1', name));
+    symlinkSync('nowhere', join(directory, 'zk1', name), 'junction');
     expect(await zablab(['diagnose', 'zk1', 'zk2', 'zk3'], { directory })).toMatchObject({
       code: 2,
       err: `zablab: zk1/${name}: no such file\n`,

@@ -9,18 +9,22 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import pc from 'picocolors';
 import type { Row, SectionReport } from './row.ts';
+import { refuse, SCALE, scaleOption, scaleVariable } from './scale.ts';
 import { type Section, sections } from './sections.ts';
 import { heading, line, summary } from './table.ts';
 
 const options = readOptions();
 
-if (options.section !== undefined) console.log(JSON.stringify(await sectionNamed(options.section).measure()));
-else report((options.only ?? sections.map(({ name }) => name)).map(sectionNamed), options.json);
+if (options.section !== undefined) {
+  const measure = await sectionNamed(options.section).load();
+  console.log(JSON.stringify(await measure()));
+} else report((options.only ?? sections.map(({ name }) => name)).map(sectionNamed), options.json);
 
 function readOptions() {
   try {
     return parseArgs({
       options: {
+        ...scaleOption,
         /** File to write the report to. */
         json: { type: 'string' },
         /** Measure this section only; may be repeated. */
@@ -30,21 +34,16 @@ function readOptions() {
       },
     }).values;
   } catch {
-    return refuse('usage: npm run bench -- [--only SECTION …] [--json FILE]');
+    return refuse('bench: usage: npm run bench -- [--only SECTION …] [--scale SHARE] [--json FILE]');
   }
 }
 
 function sectionNamed(name: string): Section {
   const section = sections.find((candidate) => candidate.name === name);
   return (
-    section ?? refuse(`no section "${name}": there are ${sections.map((known) => known.name).join(', ')}`)
+    section ??
+    refuse(`bench: no section "${name}": there are ${sections.map((known) => known.name).join(', ')}`)
   );
-}
-
-/** Ends with one line, and the exit code of bad input. */
-function refuse(why: string): never {
-  console.error(`bench: ${why}`);
-  process.exit(2);
 }
 
 function report(wanted: readonly Section[], jsonFile: string | undefined): void {
@@ -53,21 +52,26 @@ function report(wanted: readonly Section[], jsonFile: string | undefined): void 
   console.log(
     `Node ${version}, ${cores} cores. CPU time, medians of interleaved rounds, ${pc.dim('min – max')}.`,
   );
+  if (SCALE < 1) console.log(`Each size is ${SCALE} of what its title says, so no target applies.`);
   const reports = wanted.map(({ name, title }): SectionReport => {
     console.log(heading(title));
     const rows = measureApart(name);
     for (const row of rows) console.log(line(row));
     return { section: name, title, rows };
   });
-  console.log(summary(reports));
+  if (SCALE === 1) console.log(summary(reports));
   if (jsonFile === undefined) return;
-  writeFileSync(jsonFile, `${JSON.stringify({ node: version, cores, sections: reports }, null, 2)}\n`);
+  writeFileSync(
+    jsonFile,
+    `${JSON.stringify({ node: version, cores, scale: SCALE, sections: reports }, null, 2)}\n`,
+  );
 }
 
 function measureApart(name: string): readonly Row[] {
   const program = fileURLToPath(import.meta.url);
   const { status, stdout } = spawnSync(process.execPath, ['--expose-gc', program, '--section', name], {
     stdio: ['ignore', 'pipe', 'inherit'],
+    env: { ...process.env, ...scaleVariable },
     encoding: 'utf8',
     maxBuffer: 2 ** 24,
   });

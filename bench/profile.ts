@@ -18,12 +18,13 @@ if (section === undefined) {
   process.exit(2);
 }
 
+const measure = await section.load();
 const session = new Session();
 session.connect();
 await session.post('Profiler.enable');
 await session.post('Profiler.setSamplingInterval', { interval: 500 });
 await session.post('Profiler.start');
-await section.measure();
+await measure();
 const { profile } = await session.post('Profiler.stop');
 session.disconnect();
 

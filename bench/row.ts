@@ -1,5 +1,6 @@
 /** One line of the report: what was measured, and how it compares with what was wanted. */
 import { type Spread, spreadOf } from './measure.ts';
+import { SCALE } from './scale.ts';
 
 export interface Target {
   readonly comparison: 'atLeast' | 'atMost';
@@ -9,7 +10,7 @@ export interface Target {
 export interface Row extends Spread {
   readonly what: string;
   readonly unit: string;
-  /** Null where the value is only reported. */
+  /** Null where the value is only reported. Targets are for the full size. */
   readonly target: Target | null;
 }
 
@@ -28,7 +29,7 @@ export const row = (
   unit: string,
   values: readonly number[],
   target: Target | null = null,
-): Row => ({ what, unit, target, ...spreadOf(values) });
+): Row => ({ what, unit, target: SCALE === 1 ? target : null, ...spreadOf(values) });
 
 /** @returns Whether the median meets the target; null where no target is set. */
 export function isHit({ median, target }: Row): boolean | null {

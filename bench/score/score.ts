@@ -4,10 +4,12 @@
  * `npm run score -- --split-brain`: how soon `zablab fuzz --find split-brain` has a shrunk story.
  * `npm run score -- --mutations [ID…]`: how many generated mutations of the model it finds; `--seed` and `--count` choose the sample, `--runs` and
  * `--workers` what it gets. Without names, all but `--once` write `bench/score/README.md`.
+ * `--scale SHARE` gives each of them that share of its runs, time, and bugs or mutations, and writes nothing.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { Tinypool } from 'tinypool';
+import { SCALE, scaled, scaleOption, scaleVariable } from '../scale.ts';
 import { exhibits } from './exhibits.ts';
 import { scoreMutations } from './mutants.ts';
 import { bugTables, isFound, RUNS, type Scored, SEEDS, splitTable, writePart } from './tables.ts';
@@ -15,13 +17,14 @@ import type { SplitTask, SplitTrial, Task, Trial } from './trial.ts';
 
 const { values, positionals } = parseArgs({
   options: {
+    ...scaleOption,
     mutations: { type: 'boolean' },
     seed: { type: 'string', default: '1' },
-    count: { type: 'string', default: '200' },
+    count: { type: 'string', default: String(scaled(200)) },
     runs: { type: 'string', default: String(RUNS) },
     workers: { type: 'string', default: String(availableParallelism()) },
     once: { type: 'boolean' },
-    seconds: { type: 'string', default: '120' },
+    seconds: { type: 'string', default: String(120 * SCALE) },
     'split-brain': { type: 'boolean' },
   },
   allowPositionals: true,
@@ -40,6 +43,7 @@ async function inPool<Result>(work: (pool: Tinypool) => Promise<Result>): Promis
     filename,
     name: 'trial',
     runtime: 'child_process',
+    env: scaleVariable,
     minThreads: workers,
     maxThreads: workers,
   });
@@ -72,9 +76,11 @@ async function scoreBug(bug: string, run: (task: Task) => Promise<Trial>): Promi
 }
 
 async function scoreBugs(pool: Tinypool): Promise<string> {
-  const names = exhibits
-    .map(({ name }) => name)
-    .filter((name) => positionals.length === 0 || positionals.includes(name));
+  const all = exhibits.map(({ name }) => name);
+  const names =
+    positionals.length === 0
+      ? all.slice(0, scaled(all.length))
+      : all.filter((name) => positionals.includes(name));
   const run = (task: Task): Promise<Trial> => pool.run(task) as Promise<Trial>;
   if (values.once !== true)
     return bugTables(await Promise.all(names.map((name) => scoreBug(name, run))), longMs > 0 ? longMs : null);
@@ -83,10 +89,10 @@ async function scoreBugs(pool: Tinypool): Promise<string> {
   return `found ${names.length - missed.length} of ${names.length}; missed: ${missed.join(', ')}`;
 }
 
-const SPLIT_SEEDS = 10;
+const SPLIT_SEEDS = scaled(10);
 const SPLIT_SEARCHES = [
-  { bug: 'restart-forgets-pending', cpuMsMax: 30_000 },
-  { bug: null, cpuMsMax: 60_000 },
+  { bug: 'restart-forgets-pending', cpuMsMax: scaled(30_000) },
+  { bug: null, cpuMsMax: scaled(60_000) },
 ] as const;
 
 async function scoreSplitBrain(pool: Tinypool): Promise<string> {
@@ -118,4 +124,4 @@ const text =
     ? await scoreMutations(sample, positionals)
     : await inPool(part === 'score' ? scoreBugs : scoreSplitBrain);
 console.log(text);
-if (positionals.length === 0 && values.once !== true) writePart(part, text);
+if (positionals.length === 0 && values.once !== true && SCALE === 1) writePart(part, text);

@@ -1,13 +1,15 @@
 /** Writes the generated parts of `bench/score/README.md`. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { propertyTitle } from '../../model/index.ts';
+import { scaled } from '../scale.ts';
 import type { SplitTrial, Trial } from './trial.ts';
 
 export const SEEDS = 5;
 /** As many as `zablab fuzz` does by default. */
-export const RUNS = 1_000;
+export const RUNS = scaled(1_000);
+const WITHIN_RUNS = `within ${RUNS.toLocaleString('en')} runs`;
 /** Easier bugs are only counted. */
-const LISTED_FROM_MS = 2_000;
+const LISTED_FROM_MS = scaled(2_000);
 
 export interface Scored {
   readonly bug: string;
@@ -51,14 +53,11 @@ export function bugTables(scored: readonly Scored[], longMs: number | null): str
   return [
     table(
       ['found by most of five seeds', 'bugs'],
-      [
-        ['within 1,000 runs', found(RUNS)],
-        ...(longMs === null ? [] : [[`within ${longMs / 1_000} CPU s`, found()]]),
-      ],
+      [[WITHIN_RUNS, found(RUNS)], ...(longMs === null ? [] : [[`within ${longMs / 1_000} CPU s`, found()]])],
     ),
     `${scored.length - hard.length} bugs take less than ${LISTED_FROM_MS / 1_000} CPU s for each find.`,
     table(
-      ['bug', 'within 1,000 runs', 'at all', 'CPU time per find', 'violates'],
+      ['bug', WITHIN_RUNS, 'at all', 'CPU time per find', 'violates'],
       hard.map((one) => [
         one.bug,
         yes(isFound(one.trials, RUNS)),

@@ -3,6 +3,7 @@ import { fixesAfter, releaseMeant, rulesOfFixes } from '../../model/index.ts';
 import { playStory, resolveScenario, seedOfCase } from '../../api/index.ts';
 import { optionsOfBug } from '../../search/fuzz/swarm.ts';
 import type { Drawn, Subject } from '../../search/subject.ts';
+import { scaled } from '../scale.ts';
 import { type Exhibit, defaultSearch, exhibits } from './exhibits.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { SHRINK_ATTEMPTS_MAX } from '../../search/subject.ts';
@@ -28,7 +29,7 @@ function cpuMs(): number {
   return (user + system) / 1_000;
 }
 
-const WARM_UP_RUNS = 400;
+const WARM_UP_RUNS = scaled(400);
 let isWarm = false;
 
 /** The first runs of a process are slow: the engine compiles what they use. */
@@ -86,7 +87,10 @@ export async function splitTrial(task: SplitTask): Promise<SplitTrial> {
     const drawn = subject.draw(seedOfCase(String(task.seed), run));
     const { failure, failed = drawn, harm } = await subject.play(drawn);
     if (failure === null || harm === undefined) continue;
-    const shrunk = await subject.shrink(failed, failure.property, { find, attemptsMax: SHRINK_ATTEMPTS_MAX });
+    const shrunk = await subject.shrink(failed, failure.property, {
+      find,
+      attemptsMax: scaled(SHRINK_ATTEMPTS_MAX),
+    });
     const done = spent();
     const harms = shrunk === null ? [] : harmsOf(resolveScenario(shrunk.story)).map(({ name }) => name);
     return { ...done, harms, steps: shrunk?.steps ?? 0 };

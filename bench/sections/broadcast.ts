@@ -2,14 +2,15 @@
 import { HASH_BLOCK_EVENTS } from '../../sim/index.ts';
 import { measureInTurns, ratios } from '../measure.ts';
 import { atLeast, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import { busyRun, type EnsembleRun } from '../workloads/ensemble.ts';
 import { passingLatency } from '../workloads/passing.ts';
 import { yardstick } from '../yardstick.ts';
 
 /** Many, for each round begins with a collection, and that with the compiler. */
-const EVENTS = 1_000_000;
+const EVENTS = scaled(1_000_000);
 const PENDING = 100;
-const ROUNDS = 9;
+const ROUNDS = scaled(9);
 
 const WINDOWS = [20, 20, 20, 20, 20];
 

@@ -7,12 +7,13 @@ import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { Trace } from '../../sim/index.ts';
 import { cpuSeconds } from '../measure.ts';
 import { atLeast, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import { askAll, CLIENTS, connectedClients, scenario, SERVERS } from '../workloads/clients.ts';
 
 /** Requests of a client under way at once. */
 const EACH = 10;
-const TIMES = 100;
-const ROUNDS = 7;
+const TIMES = scaled(100);
+const ROUNDS = scaled(7);
 
 function askOften(run: ZabRun): void {
   for (let time = 0; time < TIMES; time++) askAll(run, EACH);

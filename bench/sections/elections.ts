@@ -9,9 +9,10 @@ import {
 } from '../../api/index.ts';
 import { cpuSeconds } from '../measure.ts';
 import { type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 
-const WORLDS = 300;
-const ROUNDS = 7;
+const WORLDS = scaled(300);
+const ROUNDS = scaled(7);
 const SLICE_US = 10_000;
 const GIVE_UP_US = 60_000_000;
 

@@ -1,17 +1,18 @@
 /** The ensemble without clients: how fast it replaces a leader, and how cheap its heartbeats are. */
 import { cpuSeconds } from '../measure.ts';
 import { atLeast, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import { type EnsembleRun, ensembleRun, leadingProcess } from '../workloads/ensemble.ts';
 
-const ROUNDS = 15;
+const ROUNDS = scaled(15);
 const ESTABLISHED_US = 1_000_000;
 
 /** Ensembles of different seeds; each is forked again and again. */
-const ENSEMBLES = 50;
-const CRASHES = 200;
+const ENSEMBLES = scaled(50);
+const CRASHES = scaled(200);
 
-const IDLE_US = 2_000_000_000;
-const IDLE_ROUNDS = 31;
+const IDLE_US = scaled(2_000_000_000);
+const IDLE_ROUNDS = scaled(31);
 
 function idleRun(seed: string): EnsembleRun {
   const run = ensembleRun({ servers: 5, windows: [], seed });

@@ -3,9 +3,10 @@ import { setFlagsFromString } from 'node:v8';
 import { type Bound, Exploration, type Scenario, storyNamed } from '../../api/index.ts';
 import { measureInTurns, type Subject } from '../measure.ts';
 import { atLeast, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 
-const STATES = 30_000;
-const ROUNDS = 5;
+const STATES = scaled(30_000);
+const ROUNDS = scaled(5);
 
 const story: Scenario = { ...(storyNamed('resync-diff') as Scenario), until: '2.33s', expect: [] };
 

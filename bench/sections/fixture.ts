@@ -4,9 +4,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { atMost, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import { program } from '../workloads/servers.ts';
 
-const ROUNDS = 5;
+const ROUNDS = scaled(5);
 const JARS =
   `curator-client curator-framework curator-test zookeeper zookeeper-jute guava slf4j-api slf4j-nop metrics-core
   snappy-java netty-handler netty-transport opentest4j apiguardian-api picocli junit-jupiter-api junit-jupiter-engine

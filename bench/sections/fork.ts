@@ -1,12 +1,15 @@
 /** What a fork costs at the moment it is made. What the copies cost later is in the recorded rows of the kernel. */
 import { cpuSeconds } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import { busyRun } from '../workloads/ensemble.ts';
 import { type PassingWorld, passingWorld } from '../workloads/passing.ts';
 
 const PENDING = 100;
-const ROUNDS = 15;
-const WARM_UP_EVENTS = 20_000;
+const ROUNDS = scaled(15);
+const FORKS = scaled(20_000, 100);
+const LARGE_FORKS = scaled(2_000, 100);
+const WARM_UP_EVENTS = scaled(20_000);
 
 /** A world, or a run of one. */
 interface Forkable {
@@ -48,20 +51,20 @@ export function fork(): readonly Row[] {
   const small = warmWorld(5);
   const large = warmWorld(51);
   return [
-    row('5 processes, 100 pending events', 'µs', forkUs(small, 20_000), atMost(10)),
-    row('the same, and one event on the fork', 'µs', forkAndStepUs(small, 20_000)),
-    row('51 processes, 1,275 connections, 100 pending events', 'µs', forkUs(large, 2_000)),
-    row('the same, and one event on the fork', 'µs', forkAndStepUs(large, 2_000)),
+    row('5 processes, 100 pending events', 'µs', forkUs(small, FORKS), atMost(10)),
+    row('the same, and one event on the fork', 'µs', forkAndStepUs(small, FORKS)),
+    row('51 processes, 1,275 connections, 100 pending events', 'µs', forkUs(large, LARGE_FORKS)),
+    row('the same, and one event on the fork', 'µs', forkAndStepUs(large, LARGE_FORKS)),
   ];
 }
 
 /** Everything that is forked of a run, its properties and what they know included. */
 export function forkOfEnsemble(): readonly Row[] {
-  const few = busyRun({ servers: 5, windows: [10], logged: 1_000 });
-  const many = busyRun({ servers: 5, windows: [10], logged: 100_000 });
+  const few = busyRun({ servers: 5, windows: [10], logged: scaled(1_000) });
+  const many = busyRun({ servers: 5, windows: [10], logged: scaled(100_000) });
   return [
-    row('1,000 log entries a server', 'µs', forkUs(few, 20_000), atMost(10)),
-    row('the same, and one event on the fork', 'µs', forkAndStepUs(few, 20_000)),
-    row('100,000 log entries a server', 'µs', forkUs(many, 20_000)),
+    row('1,000 log entries a server', 'µs', forkUs(few, FORKS), atMost(10)),
+    row('the same, and one event on the fork', 'µs', forkAndStepUs(few, FORKS)),
+    row('100,000 log entries a server', 'µs', forkUs(many, FORKS)),
   ];
 }

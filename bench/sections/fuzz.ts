@@ -4,9 +4,10 @@ import { fileURLToPath } from 'node:url';
 import { type FuzzCase, fuzzCase, seedOfCase, shrinkStory } from '../../api/index.ts';
 import { cpuSeconds, keptBytes } from '../measure.ts';
 import { atLeast, atMost, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 
-const ROUNDS = 5;
-const RUNS = 100;
+const ROUNDS = scaled(5);
+const RUNS = scaled(100);
 const SPLIT_BRAIN = { profile: 'split-brain', servers: 5 } as const;
 
 /** Runs of the profile `split-brain`, from the drawing of a story to its verdict. */
@@ -32,7 +33,7 @@ export function fuzz(): readonly Row[] {
   ];
 }
 
-const EVERYTHING_RUNS = 500;
+const EVERYTHING_RUNS = scaled(500);
 
 /** As `zablab fuzz` runs them. The first round, in which the code is compiled, has a row of its own. */
 export function fuzzEverything(): readonly Row[] {
@@ -46,8 +47,8 @@ export function fuzzEverything(): readonly Row[] {
   return [row('the first 500 runs', 'runs/min', [first]), row('later runs', 'runs/min', later)];
 }
 
-const WORKERS_ROUNDS = 3;
-const WORKERS_RUNS = 1_000;
+const WORKERS_ROUNDS = scaled(3);
+const WORKERS_RUNS = scaled(1_000);
 
 /** The command, with one thread and with two; of its own clock, for CPU time does not see what two do at once. */
 export function workers(): readonly Row[] {
@@ -77,9 +78,9 @@ function campaignSeconds(threads: number): number {
   return Number(process.hrtime.bigint() - before) / 1e9;
 }
 
-const MEMORY_RUNS = 6_000;
+const MEMORY_RUNS = scaled(6_000);
 /** Until then the compiled code grows, by about a megabyte. */
-const MEMORY_WARM_UP = 4_000;
+const MEMORY_WARM_UP = scaled(4_000);
 
 /** What is kept of each run that is over. */
 export function memoryOfCampaign(): readonly Row[] {
@@ -99,14 +100,14 @@ export function memoryOfCampaign(): readonly Row[] {
 
 /** Bugs that lose what was committed, and how many of their failures are shrunk. */
 const SHRUNK_BUGS = ['ZOOKEEPER-2845', 'ZOOKEEPER-1154', 'no-trunc'] as const;
-const LONG_EVENTS = 10_000;
+const LONG_EVENTS = scaled(10_000);
 
 /** Failures late in a run of more than ten thousand events, and the time from there to a story that is read in a minute. */
 export function shrinking(): readonly Row[] {
   const seconds: number[] = [];
   const before: number[] = [];
   const steps: number[] = [];
-  for (const bug of SHRUNK_BUGS) {
+  for (const bug of SHRUNK_BUGS.slice(-scaled(SHRUNK_BUGS.length))) {
     const { story, played } = longFailure(bug);
     const property = played.failure?.property ?? '';
     let shrunk: ReturnType<typeof shrinkStory> = null;

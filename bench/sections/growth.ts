@@ -1,15 +1,17 @@
 /** How cost grows: per event it must depend on the number of events not at all, and on the number of processes hardly. */
 import { measureInTurns, type Subject } from '../measure.ts';
 import { type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import { passingWorld } from '../workloads/passing.ts';
 
-const ROUNDS = 5;
+const ROUNDS = scaled(5);
 const PENDING_PER_PROCESS = 20;
 
 /** Short runs are repeated until they take long enough to be timed. */
-const TIMED_EVENTS = 200_000;
+const TIMED_EVENTS = scaled(200_000);
 
-function run(processes: number, events: number): Subject {
+function run(processes: number, fullEvents: number): Subject {
+  const events = scaled(fullEvents, 100);
   const repeats = Math.max(1, Math.round(TIMED_EVENTS / events));
   return {
     count: events * repeats,

@@ -5,15 +5,16 @@
  */
 import { cpuSeconds } from '../measure.ts';
 import { type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import { busyRun, type EnsembleRun } from '../workloads/ensemble.ts';
 
-const ROUNDS = 5;
+const ROUNDS = scaled(5);
 /** Short runs are repeated until they take long enough to be timed. */
-const TIMED_EVENTS = 100_000;
+const TIMED_EVENTS = scaled(100_000);
 /** Few enough for a short log to stay short. */
-const CHUNK_EVENTS = 20_000;
+const CHUNK_EVENTS = scaled(20_000, 100);
 /** A full collection also drops compiled code, which must be compiled again, and it continues in other threads for a while. */
-const WARM_UP_EVENTS = 150_000;
+const WARM_UP_EVENTS = scaled(150_000);
 
 const WINDOWS = [20, 20, 20, 20, 20];
 
@@ -51,9 +52,17 @@ export const growthOfEnsemble = (): readonly Row[] => [
     row(`${servers} servers, 100 writes under way`, 'ns/event', fromTheirBeginning(servers, TIMED_EVENTS)),
   ),
   ...[1_000, 10_000, 100_000, 1_000_000].map((events) =>
-    row(`${events.toLocaleString('en')} events, 5 servers`, 'ns/event', fromTheirBeginning(5, events)),
+    row(
+      `${events.toLocaleString('en')} events, 5 servers`,
+      'ns/event',
+      fromTheirBeginning(5, scaled(events, 100)),
+    ),
   ),
   ...[1_000, 10_000, 100_000, 1_000_000].map((logged) =>
-    row(`${logged.toLocaleString('en')} log entries at the start, 3 servers`, 'ns/event', withLog(logged)),
+    row(
+      `${logged.toLocaleString('en')} log entries at the start, 3 servers`,
+      'ns/event',
+      withLog(scaled(logged)),
+    ),
   ),
 ];

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import {
   anyone,
   firstClient,
@@ -17,7 +18,7 @@ import {
   spawnReal,
 } from '../workloads/servers.ts';
 
-const ROUNDS = 3;
+const ROUNDS = scaled(3);
 const IDS = [1, 2, 3];
 
 /** With the limits of ZooKeeper's sample file, which are zablab's defaults. */

@@ -2,13 +2,14 @@
 import { HASH_BLOCK_EVENTS, Trace } from '../../sim/index.ts';
 import { measureInTurns, ratios, type Subject } from '../measure.ts';
 import { atLeast, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import { passingLatency, type PassingWorld, passingWorld } from '../workloads/passing.ts';
 import { yardstick } from '../yardstick.ts';
 
 const PROCESSES = 5;
 const PENDING = 100;
-const EVENTS = 1_000_000;
-const ROUNDS = 11;
+const EVENTS = scaled(1_000_000);
+const ROUNDS = scaled(11);
 
 const onWorld = (work: (world: PassingWorld) => void): Subject => ({
   count: EVENTS,

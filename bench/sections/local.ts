@@ -1,14 +1,15 @@
 /** What happens inside processes: timers, and hand-overs between activities. Most events of a real server are of these kinds. */
 import { measureInTurns, ratios, type Subject } from '../measure.ts';
 import { type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import { handingOverWorld } from '../workloads/handingOver.ts';
 import { passingLatency } from '../workloads/passing.ts';
 import { timingWorld } from '../workloads/timing.ts';
 import { yardstick } from '../yardstick.ts';
 
-const EVENTS = 500_000;
+const EVENTS = scaled(500_000);
 const PENDING = 100;
-const ROUNDS = 9;
+const ROUNDS = scaled(9);
 
 const stepping = (newWorld: () => { step(): boolean }): Subject => ({
   count: EVENTS,

@@ -2,8 +2,11 @@
 import { beginRun, resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
 import { keptBytes, measureInTurns, ratios, type Subject } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 
-const ROUNDS = 3;
+const ROUNDS = scaled(3);
+/** In each second of a long story. */
+const WRITES = scaled(1_000);
 
 const storyOf = (steps: readonly object[], seconds: number, settings: object = {}) =>
   resolveScenario({
@@ -24,7 +27,7 @@ const watchers = (length: number) =>
     [
       { at: '1s', create: { path: '/a' } },
       ...Array.from({ length }, (_, client) => ({ at: '2s', watch: { path: '/a', by: `c${client}` } })),
-      { every: '20ms', from: '3s', times: 500, set: { path: '/a', data: 'v' } },
+      { every: '20ms', from: '3s', times: scaled(500), set: { path: '/a', data: 'v' } },
     ],
     15,
   );
@@ -34,12 +37,13 @@ const watchersApart = (length: number) =>
     Array.from({ length }, (_, client) => [
       { at: '1s', create: { path: `/a${client}` } },
       { at: '2s', watch: { path: `/a${client}`, by: `c${client}` } },
-      { every: '200ms', from: '3s', times: 50, set: { path: `/a${client}`, data: 'v' } },
+      { every: '200ms', from: '3s', times: scaled(50), set: { path: `/a${client}`, data: 'v' } },
     ]).flat(),
     15,
   );
 
-function tenTimes(what: string, story: typeof restarts, size: number): Row {
+function tenTimes(what: string, story: typeof restarts, fullSize: number): Row {
+  const size = scaled(fullSize);
   const subject = (of: number, count: number): Subject => ({
     count,
     prepare() {
@@ -52,7 +56,7 @@ function tenTimes(what: string, story: typeof restarts, size: number): Row {
   // Both take about as long, so the compiler weighs the same in both.
   const { small, large } = measureInTurns({ small: subject(size, 10), large: subject(10 * size, 1) }, ROUNDS);
   return row(
-    `${(10 * size).toLocaleString('en')} ${what}, against a tenth`,
+    `${(10 * fullSize).toLocaleString('en')} ${what}, against a tenth`,
     '×',
     ratios(small, large),
     atMost(12),
@@ -70,13 +74,13 @@ export const growthOfStories = (): readonly Row[] => [
 function keptByWrite(pathOf: (second: number) => string): number {
   const steps = Array.from({ length: 120 }, (_, second) => ({
     at: `${second + 1}s`,
-    write: { path: pathOf(second), value: 'v', count: 1_000, window: 100 },
+    write: { path: pathOf(second), value: 'v', count: WRITES, window: 100 },
   }));
   const run = beginRun(storyOf(steps, 121, { snapCount: 2_000 }), { forgets: true });
   run.advance(20_999_999);
   const before = keptBytes();
   run.advance(121_000_000);
-  const bytes = (keptBytes() - before) / 100_000;
+  const bytes = (keptBytes() - before) / (100 * WRITES);
   if (run.breachCount > 0) throw new Error('a property is violated');
   return bytes;
 }

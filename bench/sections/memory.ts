@@ -2,12 +2,13 @@
 import { Recording } from '../../sim/index.ts';
 import { keptBytes } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import { ensembleRun } from '../workloads/ensemble.ts';
 import { passingRun } from '../workloads/passing.ts';
 
-const EVENTS = 500_000;
-const ROUNDS = 3;
-const BROADCAST_EVENTS = 1_000_000;
+const EVENTS = scaled(500_000);
+const ROUNDS = scaled(3);
+const BROADCAST_EVENTS = scaled(1_000_000);
 const MEGABYTE = 1_000_000;
 
 function bytesPerEvent(processes: number, withTrace: boolean): number[] {

@@ -2,11 +2,12 @@
 import { Recording } from '../../sim/index.ts';
 import { cpuSeconds, percentile } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import { passingRun } from '../workloads/passing.ts';
 
-const EVENTS = 1_000_000;
-const SEEKS = 500;
-const ROUNDS = 5;
+const EVENTS = scaled(1_000_000, 100);
+const SEEKS = scaled(500);
+const ROUNDS = scaled(5);
 
 export function seek(): readonly Row[] {
   const recording = Recording.of(passingRun(5, 100), Number.POSITIVE_INFINITY, { atMostEvents: EVENTS });

@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { atLeast, atMost, type Row, row } from '../row.ts';
+import { SCALE, scaled } from '../scale.ts';
 import {
   anyone,
   firstClient,
@@ -14,13 +15,13 @@ import {
   serverOf,
   spawnReal,
 } from '../workloads/servers.ts';
-import { WireClient } from '../workloads/wireClient.ts';
+import type { WireClient } from '../workloads/wireClient.ts';
 
-const STARTS = 5;
-const SECONDS = 2;
+const STARTS = scaled(5);
+const SECONDS = 2 * SCALE;
 const CLIENTS = 50;
 /** Reads, and as many writes, before memory is measured again. */
-const WORK = 10_000;
+const WORK = scaled(10_000);
 
 type Start = (port: number) => Server;
 
@@ -121,7 +122,7 @@ async function measured(start: Start): Promise<Measured> {
 
 async function work(address: string): Promise<void> {
   const share = async (): Promise<void> => {
-    const client = await WireClient.open(address);
+    const client = await firstClient(address);
     for (let done = 0; done < WORK / CLIENTS; done++) {
       await client.ask({ type: 'setData', path: '/first', data: 'y', version: -1 });
       await client.ask({ type: 'getData', path: '/first', watch: false });
@@ -132,7 +133,7 @@ async function work(address: string): Promise<void> {
 }
 
 async function ratesWith(address: string, count: number): Promise<readonly (readonly [string, number])[]> {
-  const clients = await Promise.all(Array.from({ length: count }, () => WireClient.open(address)));
+  const clients = await Promise.all(Array.from({ length: count }, () => firstClient(address)));
   const path = (n: number): string => `/${count}-${n}`;
   await Promise.all(
     clients.map((client, n) =>

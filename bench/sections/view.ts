@@ -9,6 +9,7 @@ import { launchBrowser } from '../browser/launch.ts';
 import { type Served, serve } from '../browser/serve.ts';
 import { percentile } from '../measure.ts';
 import { atLeast, atMost, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 
 const folder = fileURLToPath(new URL('../../page', import.meta.url));
 
@@ -62,13 +63,13 @@ async function loading({ served, browser }: Bench): Promise<readonly Row[]> {
 }
 
 /** Five servers that do nothing but hold together make this many events in this many virtual seconds. */
-const HUNDRED_THOUSAND = '#story=fresh-five&until=7700s';
-const MILLION = '#story=fresh-five&until=77000s';
+const HUNDRED_THOUSAND = `#story=fresh-five&until=${scaled(7_700, 30)}s`;
+const MILLION = `#story=fresh-five&until=${scaled(77_000, 30)}s`;
 
 async function interactive(bench: Bench): Promise<readonly Row[]> {
   const values: number[] = [];
   let events = 0;
-  for (let round = 0; round < 5; round++) {
+  for (let round = 0; round < scaled(5); round++) {
     const page = await open(bench, HUNDRED_THOUSAND);
     values.push((await page.evaluate(() => performance.now())) / 1_000);
     events = await eventsOn(page);
@@ -99,34 +100,37 @@ const crowded: Scenario = {
 
 async function playing(bench: Bench): Promise<readonly Row[]> {
   const page = await open(bench, `#file=${storyToLink(crowded)}`);
-  const { frames, inFlight } = await page.evaluate(async () => {
-    const scrubber = document.querySelector<HTMLInputElement>('#scrubber') as HTMLInputElement;
-    const counted = () => document.querySelectorAll('#picture .message').length;
-    const frame = () => new Promise<number>((done) => requestAnimationFrame(done));
-    // The busiest of a few places.
-    let best = { row: 0, messages: 0 };
-    for (let share = 0.5; share < 0.95; share += 0.01) {
-      const wanted = Math.floor(share * Number(scrubber.max));
-      scrubber.value = String(wanted);
+  const { frames, inFlight } = await page.evaluate(
+    async (count) => {
+      const scrubber = document.querySelector<HTMLInputElement>('#scrubber') as HTMLInputElement;
+      const counted = () => document.querySelectorAll('#picture .message').length;
+      const frame = () => new Promise<number>((done) => requestAnimationFrame(done));
+      // The busiest of a few places.
+      let best = { row: 0, messages: 0 };
+      for (let share = 0.5; share < 0.95; share += 0.01) {
+        const wanted = Math.floor(share * Number(scrubber.max));
+        scrubber.value = String(wanted);
+        scrubber.dispatchEvent(new Event('input', { bubbles: true }));
+        await frame();
+        await frame();
+        if (counted() > best.messages) best = { row: wanted, messages: counted() };
+      }
+      scrubber.value = String(best.row);
       scrubber.dispatchEvent(new Event('input', { bubbles: true }));
       await frame();
-      await frame();
-      if (counted() > best.messages) best = { row: wanted, messages: counted() };
-    }
-    scrubber.value = String(best.row);
-    scrubber.dispatchEvent(new Event('input', { bubbles: true }));
-    await frame();
-    document.querySelector<HTMLButtonElement>('.buttons .play')?.click();
-    const intervals: number[] = [];
-    const flying: number[] = [];
-    for (let k = 0, before = await frame(); k < 240; k++) {
-      const now = await frame();
-      intervals.push(now - before);
-      flying.push(counted());
-      before = now;
-    }
-    return { frames: intervals, inFlight: flying.toSorted((a, b) => a - b)[120] ?? 0 };
-  });
+      document.querySelector<HTMLButtonElement>('.buttons .play')?.click();
+      const intervals: number[] = [];
+      const flying: number[] = [];
+      for (let k = 0, before = await frame(); k < count; k++) {
+        const now = await frame();
+        intervals.push(now - before);
+        flying.push(counted());
+        before = now;
+      }
+      return { frames: intervals, inFlight: flying.toSorted((a, b) => a - b)[count >> 1] ?? 0 };
+    },
+    scaled(240, 10),
+  );
   await close(page);
   const sorted = frames.toSorted((a, b) => a - b);
   const rate = 1_000 / (frames.reduce((sum, ms) => sum + ms, 0) / frames.length);
@@ -139,13 +143,13 @@ async function playing(bench: Bench): Promise<readonly Row[]> {
 async function seeking(bench: Bench): Promise<readonly Row[]> {
   const page = await open(bench, MILLION);
   const events = await eventsOn(page);
-  const values = await page.evaluate(async () => {
+  const values = await page.evaluate(async (seeks) => {
     const scrubber = document.querySelector<HTMLInputElement>('#scrubber') as HTMLInputElement;
     const shown = () => Number(document.querySelector('.transport')?.getAttribute('data-row'));
     const frame = () => new Promise<number>((done) => requestAnimationFrame(done));
     const last = Number(scrubber.max);
     const times: number[] = [];
-    for (let k = 1; k <= 60; k++) {
+    for (let k = 1; k <= seeks; k++) {
       const wanted = Math.floor(((k * 0.618034) % 1) * last);
       const before = performance.now();
       scrubber.value = String(wanted);
@@ -156,7 +160,7 @@ async function seeking(bench: Bench): Promise<readonly Row[]> {
       await new Promise((done) => setTimeout(done, 100));
     }
     return times;
-  });
+  }, scaled(60));
   await close(page);
   const sorted = values.toSorted((a, b) => a - b);
   const what = `seek to pixels in ${events.toLocaleString('en')} events`;

@@ -8,13 +8,14 @@ import { type DataTree, emptyTree } from '../../model/znodes/tree/dataTree.ts';
 import type { TransactionBody } from '../../model/znodes/tree/transaction.ts';
 import { cpuSeconds, keptBytes, measureInTurns, type Subject } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
 import type { EnsembleRun } from '../workloads/ensemble.ts';
 import { ask, creation, creations, pathOf, servingRun } from '../workloads/znodes.ts';
 
-const ROUNDS = 5;
+const ROUNDS = scaled(5);
 const FEW = 10;
-const MANY = 100_000;
-const OPERATIONS = 5_000;
+const MANY = scaled(100_000, 10);
+const OPERATIONS = scaled(5_000, 4);
 
 const write = (znode: number): ServiceRequest => ({
   type: 'setData',
@@ -60,7 +61,7 @@ function mixture(): readonly ServiceRequest[] {
   }).flat();
 }
 
-const FORKS = 20_000;
+const FORKS = scaled(20_000, 100);
 const forks = (run: EnsembleRun): Subject => ({
   count: FORKS,
   prepare: () => () => {
@@ -141,13 +142,15 @@ function wideTree(children: number): DataTree {
   return tree;
 }
 
+const SETTINGS = scaled(20_000, 100);
+
 /** The data tree alone: no server, no network, no disk. */
 export function trees(): readonly Row[] {
   const settings = (tree: DataTree, znodes: number): Subject => ({
-    count: 20_000,
+    count: SETTINGS,
     prepare: () => () => {
       let next = tree;
-      for (let index = 0; index < 20_000; index++) {
+      for (let index = 0; index < SETTINGS; index++) {
         const path = `/a/${spread(index, znodes)}`;
         next = applied(next, znodes + index + 2, { type: 'setData', path, data: 'v', version: index });
       }

@@ -2,7 +2,7 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const LONGEST =
-  /\/full\/(?:install|exec|execVerdicts|queue|everyOption|explored|browser\/(?:access|longLinks))\.test/;
+  /\/full\/(?:install|bench|exec|execVerdicts|queue|everyOption|explored|browser\/(?:access|longLinks))\.test/;
 
 const rank = ({ moduleId }: TestSpecification): number => (LONGEST.test(moduleId) ? 0 : 1);
 

@@ -1,0 +1,52 @@
+/** Each section of the benchmark and each table of the score, at a tiny scale. No time is judged. */
+import { execFile, execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { SectionReport } from '../../bench/row.ts';
+import { sections } from '../../bench/sections.ts';
+import { folderWith } from '../cli/terminal.ts';
+
+const folder = folderWith({});
+afterAll(() => folder.remove());
+beforeAll(() => {
+  execFileSync(process.execPath, ['node_modules/@typescript/native/bin/tsc', '-b', 'bench', '--noCheck']);
+});
+
+async function printed(program: string, ...words: readonly string[]): Promise<string> {
+  const argv = [`dist/bench/${program}.js`, '--scale', '0.001', ...words];
+  const env = { ...process.env, NO_COLOR: '1' };
+  return (await promisify(execFile)(process.execPath, argv, { env })).stdout;
+}
+
+it.concurrent.each(sections)('the section $name prints its rows', async ({ name, title }) => {
+  const file = join(folder.path, `${name}.json`);
+  const out = await printed('main', '--only', name, '--json', file);
+  const report = JSON.parse(readFileSync(file, 'utf8')) as { sections: readonly SectionReport[] };
+  const rows = report.sections.flatMap((one) => one.rows);
+  expect(out).toContain(title);
+  expect(out).not.toMatch(/NaN|Infinity|∞|not installed/);
+  expect(rows).not.toEqual([]);
+  for (const { what, median, min, max } of rows) {
+    expect(out).toContain(what);
+    expect([median, min, max].every(Number.isFinite), what).toBe(true);
+  }
+});
+
+it.concurrent.each([
+  [[], /^\| within 1 runs \| [01] of 1 \|$/m],
+  [['--split-brain'], /^\| `--bugs as-released` \| 0\.06 CPU s \| [01] of 1 \|/m],
+  [['--mutations'], /^Of 1 mutations, [01] are found[^]*^\| survivor \|/m],
+])('the score with %j prints its table, and leaves the recorded one', async (words, table) => {
+  const recorded = readFileSync('bench/score/README.md', 'utf8');
+  expect(await printed('score/score', '--workers', '1', ...words)).toMatch(table);
+  expect(readFileSync('bench/score/README.md', 'utf8')).toBe(recorded);
+});
+
+it.each(['0', '2', 'small'])('refuses the scale %s', async (scale) => {
+  await expect(printed('main', '--scale', scale)).rejects.toMatchObject({
+    code: 2,
+    stderr: `--scale: expected a number above 0 and up to 1, found "${scale}"\n`,
+  });
+});

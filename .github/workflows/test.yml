@@ -23,6 +23,11 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      # As root, which may make a network namespace.
+      - if: ${{ runner.os == 'Linux' && matrix.node == 20 }}
+        run: |
+          sudo --preserve-env env "PATH=$PATH" .ci/loopback
+          sudo chown --recursive "$USER" .
       # The slow tests that need only Node and the browser.
       - run: npx vitest run --mode full --exclude "test/full/*.test.ts" test/full
         env:

@@ -161,6 +161,7 @@ const planted: readonly (readonly [Check, path: string, text: string, because: s
     "export * from '../configuration/quorum.ts';\n",
     'count quorums',
   ],
+  ['imports', 'cli/plantedYaml.ts', "export { parse } from 'yaml';\n", 'imports yaml'],
   ['imports', 'model/plantedNode.ts', "export { readFileSync } from 'node:fs';\n", 'no node module'],
 
   ['lint', 'sim/plantedDate.ts', 'export const now = (): number => Date.now();\n', 'no-restricted-globals'],

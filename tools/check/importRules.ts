@@ -143,6 +143,13 @@ const forbidden: IForbiddenRuleType[] = [
     from: { path: `^(${library.join('|')})/` },
     to: { dependencyTypes: ['core'] },
   },
+  // The build reads the built-in stories before anything is compiled.
+  {
+    name: 'only scenarios/story/syntax/yaml imports yaml',
+    severity: 'error',
+    from: { pathNot: '^(scenarios/story/syntax/yaml/|tools/build/stories\\.mjs$|test/)' },
+    to: { path: '(^|/)node_modules/yaml/' },
+  },
   // Client code may use `await`, so nothing that a world can call may reach it: it could not be forked.
   {
     name: 'only cli, test, zkCli, the search and its score import client code',

@@ -5,7 +5,6 @@ import { describe, expect, it } from 'vitest';
 import { optionName, type Options } from '../../cli/commands/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { isFull } from '../support/amount.ts';
-import { otherLoopback } from '../support/system.ts';
 import { freePort } from '../support/freePort.ts';
 import { client } from '../search/execHost.ts';
 import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
@@ -160,8 +159,9 @@ const values: Readonly<Record<string, readonly string[]>> = {
   results: ['new.ndjson'],
   port: [String(port)],
   control: ['0'],
-  host: [await otherLoopback()],
-  controlHost: [await otherLoopback()],
+  // A system that lacks this address refuses it, which also shows that the option is read.
+  host: ['127.0.0.2'],
+  controlHost: ['127.0.0.2'],
   queue: [`redis://127.0.0.1:${port}`],
 };
 

@@ -119,6 +119,11 @@ describe('text stays text', () => {
     expect(readStory(text).scenario.title).toBe(title);
   });
 
+  it.each(['a\u00a0', '\u200ba', '“a”'])('%j needs no quotes in a story that is valid with it', (value) => {
+    const { scenario } = readStory(withLine(`  - { at: 9s, write: { path: /a, value: ${value} } }`));
+    expect(scenario.steps[1]).toMatchObject({ write: { value } });
+  });
+
   it.each(['a\u00a0', '\u200ba', '“a”', 'a\u2028b', 'a\rb'])('%j is written in quotes', (value) => {
     const { scenario } = readStory(withLine(`  - { at: 9s, write: { path: /a, value: "${value}" } }`));
     expect(scenario.steps[1]).toMatchObject({ write: { value } });
@@ -128,10 +133,7 @@ describe('text stays text', () => {
 
 describe('a message', () => {
   it.each([
-    [
-      '  - { at: 9s, write: { path: /a, value: “x” } }',
-      '6:41: the character U+201C (“) is not syntax of YAML',
-    ],
+    ['  - { at: “9s”, kill: 1 }', '6:11: the character U+201C (“) is not syntax of YAML'],
     ['  - { at: 9s, write: { path: /a, value: ‘x, y’ } }', '6:41: the character U+2018 (‘)'],
     ['  – { at: 9s, kill: 1 }', '6:3: the character U+2013 (–)'],
     ['until：9s', '6:6: the character U+FF1A (：)'],

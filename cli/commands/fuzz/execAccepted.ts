@@ -7,6 +7,7 @@ import { formsIn, namesOf } from '../../../scenarios/story/intervention/frontEnd
 import { plainValue } from '../../../scenarios/story/syntax/yaml/plainValue.ts';
 import { placed } from '../../../scenarios/story/syntax/yaml/position.ts';
 import {
+  asWrittenOrPasted,
   isMap,
   isScalar,
   isSeq,
@@ -37,13 +38,16 @@ export function readAccepted(path: string, io: Io): readonly AcceptedEntry[] {
   const bytes = readWith(openFile(path, ['accepted'], io), (all) => all, BYTES_MAX);
   if (bytes.length > BYTES_MAX)
     throw new InputError({ id: 'wrong.tooLarge', params: { path, bytesMax: BYTES_MAX } });
-  return new Reader(path, documentIn(asText(bytes), path)).entries();
+  const text = asText(bytes);
+  return asWrittenOrPasted(text, ACCEPTED, (format) =>
+    new Reader(path, documentIn(text, format, path)).entries(),
+  );
 }
 
-function documentIn(text: string, path: string): YamlDocument {
+function documentIn(text: string, format: YamlFormat, path: string): YamlDocument {
   let document: YamlDocument | null = null;
   try {
-    document = readYaml(text, ACCEPTED);
+    document = readYaml(text, format);
     plainValue(document); // Aliases have the limits of a story.
     return document;
   } catch (error) {

@@ -6,7 +6,7 @@ import { type Position, ScenarioError } from '../../text/mistakes/scenarioError.
 import { notText, STORY_BYTES_MAX, tooLarge } from './storyFile.ts';
 import { plainValue } from './yaml/plainValue.ts';
 import { type Place, placed, positionOf } from './yaml/position.ts';
-import { readYaml, type YamlFormat } from './yaml/readYaml.ts';
+import { asWrittenOrPasted, readYaml, type YamlFormat } from './yaml/readYaml.ts';
 import { wrongArgument } from '../../text/mistakes/wrongArgument.ts';
 
 export interface StoryText {
@@ -32,7 +32,11 @@ export function readStory(text: string): StoryText {
   if (typeof (text as unknown) !== 'string') throw wrongArgument('readStory', 'text', "'zablab: 2 …'", text);
   if (text.length > STORY_BYTES_MAX) throw tooLarge(text.length);
   if (text.includes('\0') || text.includes('\uFFFD')) throw notText();
-  const document = readYaml(text, STORY);
+  return asWrittenOrPasted(text, STORY, (format) => storyIn(text, format));
+}
+
+function storyIn(text: string, format: YamlFormat): StoryText {
+  const document = readYaml(text, format);
   const place = (error: ScenarioError): ScenarioError => placed(document, error);
   try {
     const scenario = checkScenario(plainValue(document));

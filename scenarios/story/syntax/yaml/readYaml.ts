@@ -23,6 +23,27 @@ export interface YamlFormat extends Dialect {
   readonly options: ParseOptions & DocumentOptions & SchemaOptions;
   /** Whether a warning of the parser, such as an unknown tag, is a mistake. */
   readonly refusesWarnings: boolean;
+  /** No character is taken for one that pasting has changed. */
+  readonly isAsWritten?: boolean;
+}
+
+/**
+ * For a format that is checked strictly. A text that is valid as it stands is never taken for a pasted one, so `value: “x”` keeps its
+ * curly quotes.
+ *
+ * @param reader - Reads the text in this format, and throws if it is not valid.
+ */
+export function asWrittenOrPasted<Value>(
+  text: string,
+  format: YamlFormat,
+  reader: (format: YamlFormat) => Value,
+): Value {
+  if (!/[^\t\n -~]|```|~~~/.test(text)) return reader(format);
+  try {
+    return reader({ ...format, isAsWritten: true });
+  } catch {
+    return reader(format);
+  }
 }
 
 export const tooDeep: Mistake = { id: 'error.tooDeep', params: { depthMax: DEPTH_MAX } };
@@ -35,9 +56,9 @@ class Source {
   readonly edited: Edited;
   private readonly counter = new LineCounter();
 
-  constructor(text: string, dialect: Dialect) {
+  constructor(text: string, format: YamlFormat) {
     this.lines = text.split(LINE_END);
-    this.edited = prepared(text, dialect);
+    this.edited = format.isAsWritten === true ? { text, origins: null } : prepared(text, format);
     this.counter.addNewLine(0);
     for (const { index, 0: end } of text.matchAll(LINE_END)) this.counter.addNewLine(index + end.length);
   }
@@ -123,7 +144,7 @@ function refuseMistakes(documents: readonly Document[], source: Source, format: 
   const at = problem?.pos[0] ?? -1;
   const line =
     at < 0 ? ([-1, -1] as const) : ([text.lastIndexOf('\n', at) + 1, `${text}\n`.indexOf('\n', at)] as const);
-  const stray = strayIn(text, format, line);
+  const stray = format.isAsWritten === true ? null : strayIn(text, format, line);
   if (stray?.character === null) throw wrong({ id: 'file.fence', params: {} }, stray.at);
   if (stray !== null) throw wrong({ id: 'file.character', params: { character: stray.character } }, stray.at);
   if (problem === undefined) return;

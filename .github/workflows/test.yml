@@ -29,7 +29,7 @@ jobs:
           sudo --preserve-env env "PATH=$PATH" .ci/loopback
           sudo chown --recursive "$USER" .
       # The slow tests that need only Node and the browser.
-      - run: npx vitest run --mode full --exclude "test/full/*.test.ts" test/full
+      - run: npx vitest run --mode full --exclude "test/full/*.test.ts" --exclude "test/full/apps/**/real{*,/*}.test.ts" test/full
         env:
           ZABLAB_BRIEF: 'yes'
           ZABLAB_PROPERTY_SEED: 20261121

@@ -89,7 +89,6 @@ function headerText(origin: TraceOrigin, { digest, rows, events, endedAtMs }: Tr
   const { version, story, seed, scenario, run } = origin;
   const header: TraceHeader = {
     version,
-    build: BUILD,
     story,
     seed,
     digest,
@@ -97,6 +96,7 @@ function headerText(origin: TraceOrigin, { digest, rows, events, endedAtMs }: Tr
     events,
     endedAtMs,
     trace: TRACE_VERSION,
+    build: BUILD,
     scenario,
     run,
   };

@@ -13,7 +13,7 @@ type Sentences = typeof english;
  */
 export interface OtherSentences {}
 
-export type Message = MessageOf<Sentences> | MessageOf<OtherSentences>;
+export type Message = MessageOf<Sentences & OtherSentences>;
 
 const catalogues: Readonly<Record<Language, Catalogue<Sentences>>> = {
   en: { language: 'en', sentences: english },

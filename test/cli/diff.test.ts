@@ -44,7 +44,9 @@ describe('equal runs', () => {
     ['gives another run', '"scenario":{"later":1,', true],
   ])('a trace of another version whose story %s', async (_, story, byRows) => {
     const name = changed('older.ndjson', ([first = '', ...rows]) => [
-      first.replace(/"version":.*?"build":"\w+"/, '"version":"0.0.9"').replace('"scenario":{', story),
+      first
+        .replace(/"version":"[^"]+"(.*?)"build":"\w+",/, '"version":"0.0.9"$1')
+        .replace('"scenario":{', story),
       ...rows,
     ]);
     const { code, out } = await diff(name, 'one.ndjson');

@@ -65,7 +65,7 @@ describe('installation', () => {
   it('names the tarball of this version', () => {
     const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly version: string };
     const named = filesIn('docs').flatMap(
-      (path) => readFileSync(path, 'utf8').match(/zablab-[\d.]+tgz/g) ?? [],
+      (path) => readFileSync(path, 'utf8').match(/zablab-\d[\w.-]+tgz/g) ?? [],
     );
     expect(VERSION).toBe(version);
     expect([...new Set(named)]).toEqual([`zablab-${version}.tgz`]);

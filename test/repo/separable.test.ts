@@ -62,7 +62,7 @@ const CHECKS_AND_FORMAT = [
 const CHINESE = /zh-CN/;
 /** What sentences of both languages are made with, and the catalogue itself. */
 const SHARED =
-  /\/(catalogue|format|language|suggest|values|zooCfgWords|narration\/(words|reconfigWords))\.ts$/;
+  /\/(catalogue|format|hiddenCharacters|language|suggest|values|zooCfgWords|narration\/(words|reconfigWords))\.ts$/;
 
 describe('what a bundler takes from scenarios', () => {
   it('for a run of a built-in story with its narration: no catalogue, and no code that handles failures', async () => {
@@ -113,6 +113,7 @@ describe('what a bundler takes from scenarios', () => {
       'scenarios/story/builtIn/load.ts',
       'scenarios/text/catalogue.ts',
       'scenarios/text/format.ts',
+      'scenarios/text/hiddenCharacters.ts',
       'scenarios/text/language.ts',
       'scenarios/text/load.ts',
       'scenarios/text/mistakes/scenarioError.ts',

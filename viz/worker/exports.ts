@@ -48,7 +48,6 @@ export function traceFile(
   }
   const header = {
     version: VERSION,
-    build: BUILD,
     story: scenario.name,
     seed: scenario.run.seed,
     digest: summary.digest,
@@ -56,6 +55,7 @@ export function traceFile(
     events: summary.events,
     endedAtMs: summary.endedAtUs / 1_000,
     trace: TRACE_VERSION,
+    build: BUILD,
     scenario: changed(storyOfSource(request.source), request),
     run: scenario.run,
   };

@@ -8,16 +8,16 @@ import { posix, sep } from 'node:path';
 import { cruise, type IForbiddenRuleType } from 'dependency-cruiser';
 
 /** The folders that need neither Node nor a browser, lowest first. Each may import only those before it. */
-const library = ['sim', 'model', 'scenarios', 'clients', 'search', 'apps', 'api'];
+const portable = ['sim', 'model', 'scenarios', 'clients', 'search', 'apps', 'api'];
 
 /** Each folder, and the folders it may import besides itself. */
 const mayImport: Readonly<Record<string, readonly string[]>> = {
-  ...Object.fromEntries(library.map((folder, index) => [folder, library.slice(0, index)])),
-  viz: library,
-  cli: library,
-  bench: library,
-  tools: [...library, 'viz', 'cli', 'bench'],
-  test: [...library, 'viz', 'cli', 'bench', 'tools'],
+  ...Object.fromEntries(portable.map((folder, index) => [folder, portable.slice(0, index)])),
+  viz: portable,
+  cli: portable,
+  bench: portable,
+  tools: [...portable, 'viz', 'cli', 'bench'],
+  test: [...portable, 'viz', 'cli', 'bench', 'tools'],
 };
 const folders = Object.keys(mayImport);
 
@@ -138,9 +138,9 @@ const forbidden: IForbiddenRuleType[] = [
   },
   { name: 'imports resolve', severity: 'error', from: {}, to: { couldNotResolve: true } },
   {
-    name: `${library.join(', ')} know no node module`,
+    name: `${portable.join(', ')} know no node module`,
     severity: 'error',
-    from: { path: `^(${library.join('|')})/` },
+    from: { path: `^(${portable.join('|')})/` },
     to: { dependencyTypes: ['core'] },
   },
   // The build reads the built-in stories before anything is compiled.

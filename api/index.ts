@@ -69,7 +69,6 @@ export type { FuzzOptions, Swarm } from '../search/fuzz/swarm.ts';
 export { checkScenario } from '../scenarios/story/shape/checkScenario.ts';
 export { jsonSchema } from '../scenarios/story/shape/jsonSchema.ts';
 export { readStory, type StoryText } from '../scenarios/story/syntax/readStory.ts';
-export { resolveScenario } from '../scenarios/story/resolve/resolve.ts';
 export {
   type ListedScenario,
   resolveListed,
@@ -222,7 +221,7 @@ export { type RunParts, type ZabRun } from '../scenarios/run/runWith.ts';
 export * from '../scenarios/story/script/expectations.ts';
 export * from '../scenarios/story/script/faults.ts';
 export * from '../scenarios/story/script/steps.ts';
-export { beginRun, playStory, runScenario } from './runs.ts';
+export { beginRun, playStory, resolveScenario, runScenario } from './runs.ts';
 export {
   capsuleOf,
   checkHistory,

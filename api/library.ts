@@ -26,7 +26,7 @@ import {
   isText,
   type OptionRules,
   optionsAfter,
-  type PlaceInArray,
+  type OrIndex,
 } from '../scenarios/run/options.ts';
 import type { AuthoredStep } from '../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../scenarios/story/authored/scenario.ts';
@@ -118,9 +118,8 @@ export function fuzzCase(options: FuzzOptions, seed: string, limits: CaseOptions
 
 const historyRules: OptionRules<HistoryOptions> = { readsAreLinearizable: isBoolean, statesMax: isLimit(0) };
 
-export function checkHistory(history: History, ...place: PlaceInArray): HistoryReport;
 /** Checks whether a history keeps the guarantees of ZooKeeper. */
-export function checkHistory(history: History, options?: HistoryOptions): HistoryReport;
+export function checkHistory(history: History, options?: OrIndex<HistoryOptions>): HistoryReport;
 export function checkHistory(history: History, ...rest: unknown[]): HistoryReport {
   checkArgument('checkHistory', 'history', history, ['readHistory(text)', isObject[1]]);
   const options = optionsAfter('checkHistory', history, rest, historyRules);
@@ -132,9 +131,8 @@ const registerRules: OptionRules<RegisterOptions> = {
   failedCas: isOneOf(['nothing', 'mismatch']),
 };
 
-export function readHistory(content: string, ...place: PlaceInArray): History;
 /** @throws ScenarioError with its position at the first mistake, or if the format has no use for an option. */
-export function readHistory(content: string, options?: RegisterOptions): History;
+export function readHistory(content: string, options?: OrIndex<RegisterOptions>): History;
 export function readHistory(content: string, ...rest: unknown[]): History {
   checkArgument('readHistory', 'content', content, ["'text'", (value) => typeof value === 'string']);
   const options = optionsAfter('readHistory', content, rest, registerRules);
@@ -154,9 +152,12 @@ const diagnoseRules: OptionRules<DiagnoseOptions> = {
   matters: isFunction,
 };
 
-export function diagnose(story: PlainStory, ...place: PlaceInArray): Diagnosis | null;
 /** @returns Null if the run alone has too many events. */
-export function diagnose(story: PlainStory, eventsMax?: number, options?: DiagnoseOptions): Diagnosis | null;
+export function diagnose(
+  story: PlainStory,
+  eventsMax?: number,
+  options?: OrIndex<DiagnoseOptions>,
+): Diagnosis | null;
 export function diagnose(story: PlainStory, ...rest: unknown[]): Diagnosis | null {
   const [eventsMax, options = {}] = argumentsAfter(story, rest) as [number?, DiagnoseOptions?];
   if (eventsMax !== undefined) checkArgument('diagnose', 'eventsMax', eventsMax, isLimit(0));
@@ -164,8 +165,7 @@ export function diagnose(story: PlainStory, ...rest: unknown[]): Diagnosis | nul
   return diagnosing.diagnose(story, eventsMax, options);
 }
 
-export function replayCapsule(capsule: Capsule, ...place: PlaceInArray): Replay;
-export function replayCapsule(capsule: Capsule, options?: ReplayOptions): Replay;
+export function replayCapsule(capsule: Capsule, options?: OrIndex<ReplayOptions>): Replay;
 export function replayCapsule(capsule: Capsule, ...rest: unknown[]): Replay {
   checkArgument('replayCapsule', 'capsule', capsule, ['readCapsule(bytes)', isObject[1]]);
   const options = optionsAfter<ReplayOptions>('replayCapsule', capsule, rest, {

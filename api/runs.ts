@@ -6,6 +6,7 @@ import { propertyNames } from '../scenarios/story/words/propertyNames.ts';
 import { ASSERTION, EXPECTED, LEADERLESS } from '../scenarios/run/failure.ts';
 import {
   areProperties,
+  argumentsAfter,
   checkArgument,
   checkOptions,
   isBoolean,
@@ -19,8 +20,10 @@ import {
   type OptionRule,
   type OptionRules,
   optionsAfter,
-  type PlaceInArray,
+  type OrIndex,
 } from '../scenarios/run/options.ts';
+import type { PlainStory } from '../scenarios/story/authored/plainStory.ts';
+import * as resolving from '../scenarios/story/resolve/resolve.ts';
 import * as playing from '../scenarios/run/play.ts';
 import type { Played, PlayOptions } from '../scenarios/run/play.ts';
 import * as running from '../scenarios/run/run.ts';
@@ -50,9 +53,17 @@ export const partRules: OptionRules<RunParts> = {
   forgets: isBoolean,
 };
 
-export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, ...place: PlaceInArray): ZabRun;
+/**
+ * @param fallbackName - What a story that has no name is called.
+ * @throws ScenarioError at the first mistake, also in a story that was written in JavaScript without types.
+ */
+export function resolveScenario(given: PlainStory, fallbackName?: string): ResolvedScenario;
+export function resolveScenario(given: PlainStory, ...rest: unknown[]): ResolvedScenario {
+  return resolving.resolveScenario(given, ...(argumentsAfter(given, rest) as [string?]));
+}
+
 /** @returns The run at time 0: nothing has happened yet. */
-export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts?: RunParts): ZabRun;
+export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts?: OrIndex<RunParts>): ZabRun;
 export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, ...rest: unknown[]): ZabRun {
   checkArgument('beginRun', 'scenario', scenario, isResolved);
   const parts = optionsAfter('beginRun', scenario, rest, partRules);
@@ -65,9 +76,8 @@ const runRules: OptionRules<RunOptions> = {
   properties: areProperties,
 };
 
-export function runScenario(scenario: ResolvedScenario, ...place: PlaceInArray): RunResult;
 /** Runs a story from its beginning to its end. */
-export function runScenario(scenario: ResolvedScenario, options?: RunOptions): RunResult;
+export function runScenario(scenario: ResolvedScenario, options?: OrIndex<RunOptions>): RunResult;
 export function runScenario(scenario: ResolvedScenario, ...rest: unknown[]): RunResult {
   checkArgument('runScenario', 'scenario', scenario, isResolved);
   const options = optionsAfter('runScenario', scenario, rest, runRules);
@@ -84,9 +94,8 @@ export const playRules: OptionRules<PlayOptions> = {
   parts: isObject,
 };
 
-export function playStory(scenario: Pick<ResolvedScenario, 'run'>, ...place: PlaceInArray): Played;
 /** Runs a story until something breaks, `isOver` returns true, or it ends. */
-export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options?: PlayOptions): Played;
+export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options?: OrIndex<PlayOptions>): Played;
 export function playStory(scenario: Pick<ResolvedScenario, 'run'>, ...rest: unknown[]): Played {
   checkArgument('playStory', 'scenario', scenario, isResolved);
   const options = optionsAfter('playStory', scenario, rest, playRules);

@@ -56,8 +56,11 @@ export const isProperty = (value: unknown): value is Property<ZabProcess> => {
 
 export const areProperties = isListOf(['ownProperty({ … })', isProperty]);
 
-/** What `map`, `forEach` and their kin pass after an element. */
-export type PlaceInArray = [index: number, array: readonly unknown[]];
+/**
+ * Options, in whose place `map` and its kin may pass an index or an array. The compiler lets a value pass for options if it has one
+ * of their keys, and numbers and arrays have `toString`. A second signature would break wrappers whose type is `typeof runScenario`.
+ */
+export type OrIndex<Options> = Options & { toString?(): string };
 
 /** @returns The arguments after the first; none if they are an index and an array that has the first at that index. */
 export function argumentsAfter(first: unknown, rest: readonly unknown[]): readonly unknown[] {

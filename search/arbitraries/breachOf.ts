@@ -1,6 +1,6 @@
 import { remarkText } from '../../scenarios/run/account/remarkText.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
-import { areProperties, optionsAfter, type PlaceInArray } from '../../scenarios/run/options.ts';
+import { areProperties, optionsAfter, type OrIndex } from '../../scenarios/run/options.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import type { RunParts } from '../../scenarios/run/runWith.ts';
 import type { PlainStory } from '../../scenarios/story/authored/plainStory.ts';
@@ -9,7 +9,6 @@ import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
 import { hasExpectations } from '../subjects/expectations.ts';
 import { judgeAlone, requireVerdict } from './judgeAlone.ts';
 
-export function breachOf(story: PlainStory, ...place: PlaceInArray): Failure | null;
 /**
  * Returns the first thing that goes wrong in a story: a violated property, also one that it lists in `breaks`; an expectation that is not met; or
  * an ensemble that stays without a leader.
@@ -19,7 +18,7 @@ export function breachOf(story: PlainStory, ...place: PlaceInArray): Failure | n
  * @throws ScenarioError if the story is wrong. Error if there is no verdict; fast-check then draws another story, unless a request
  *   is refused without a fault.
  */
-export function breachOf(story: PlainStory, options?: Pick<RunParts, 'properties'>): Failure | null;
+export function breachOf(story: PlainStory, options?: OrIndex<Pick<RunParts, 'properties'>>): Failure | null;
 export function breachOf(story: PlainStory, ...rest: unknown[]): Failure | null {
   const options = optionsAfter<Pick<RunParts, 'properties'>>('breachOf', story, rest, {
     properties: areProperties,

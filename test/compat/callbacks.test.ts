@@ -104,6 +104,7 @@ describe('as the callback of an array', () => {
     const { name: _name, ...unnamed } = story;
     const [result] = [unnamed].map(resolveScenario as Exported).map(runScenario as Exported);
     expect(result).toMatchObject({ digest: runScenario(scenario).digest, verdict: 'passed' });
+    expect([unnamed].map(resolveScenario as Exported)).toMatchObject([{ name: 'unnamed' }]);
   });
 
   it.each<[unknown[], string]>([

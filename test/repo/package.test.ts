@@ -40,8 +40,7 @@ const replays: lab.Replay[] = capsules.map(lab.replayCapsule);
 const reports: lab.HistoryReport[] = [''].map(lab.readHistory).map(lab.checkHistory);
 const diagnoses: (lab.Diagnosis | null)[] = stories.filter(breachOf).map(lab.diagnose);
 stories.forEach(assertHolds);
-// @ts-expect-error
-lab.runScenario(scenarios[0], 5);
+const wrapped: typeof assertHolds = (story, options) => assertHolds(story, { ...options, name: 'own' });
 // @ts-expect-error
 lab.runScenario(scenarios[0], { tarce: undefined });
 `;

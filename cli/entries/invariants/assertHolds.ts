@@ -11,7 +11,7 @@ import {
   checkArgument,
   checkOptions,
   isText,
-  type PlaceInArray,
+  type OrIndex,
 } from '../../../scenarios/run/options.ts';
 import { messageOf } from '../../../scenarios/run/violation.ts';
 import { judgeAlone, type JudgedAlone, requireVerdict } from '../../../search/arbitraries/judgeAlone.ts';
@@ -25,7 +25,6 @@ import { forUser, testContext, TestReport } from './report.ts';
 
 const rules = { always: invariantRules.always, memory: invariantRules.memory, name: isText, ...reportRules };
 
-export function assertHolds(story: Invariant['story'], ...place: PlaceInArray): void;
 /**
  * Runs a story once, and throws unless it passes: the built-in properties, its expectations and `always` hold, and each of its
  * steps happens. It works in any test runner, alone or inside `fc.property`.
@@ -34,7 +33,7 @@ export function assertHolds(story: Invariant['story'], ...place: PlaceInArray): 
  */
 export function assertHolds<Memory = Record<string, unknown>>(
   story: Invariant['story'],
-  options?: HoldsOptions<Memory>,
+  options?: OrIndex<HoldsOptions<Memory>>,
 ): void;
 export function assertHolds(story: Invariant['story'], ...rest: unknown[]): void {
   const [options = {}, ...more] = argumentsAfter(story, rest) as [HoldsOptions?, ...unknown[]];

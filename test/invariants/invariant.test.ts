@@ -221,6 +221,18 @@ describe('a canary', () => {
     expect(await failureOf('own', { violated: true, program: fill, story: lostReply, runs: 1 })).toBe('held');
   });
 
+  it.each([
+    { at: '1s', pauseClient: { by: 1 }, for: '15s' },
+    { at: '1s', expire: 'all' },
+  ])('is found by the session that expires after %j', async (step) => {
+    const program = async (client: ProgramClient) => {
+      const zk = await client.connect({ timeout: 4_000 });
+      await client.sleep(4_000);
+      await zk.getData('/zookeeper');
+    };
+    expect(await failureOf('own', { violated: true, program, story: withStep(step), runs: 1 })).toBe('held');
+  });
+
   it('is not found by an error of ZooKeeper that also comes without the fault', async () => {
     const options = { violated: true, program: setUp, story: withStep({ at: '1ms', kill: 1 }), runs: 3 };
     expect(await failureOf('canary', options)).toContain("write `violated: 'NONODE'`");

@@ -73,7 +73,10 @@ function isBeforeService({ story }: Drawn, { atUs }: Failure): boolean {
 
 /** An error of ZooKeeper that a program also meets without faults, such as that of a missing parent, shows nothing about the search. */
 async function needsFaults(subject: Subject, claim: Claim, { story }: Drawn): Promise<boolean> {
-  const steps = story.steps.filter((step) => 'start' in step || !isFaultVerb(verbIn(step) ?? ''));
+  const steps = story.steps.filter(
+    (step) => 'start' in step || !('pauseClient' in step || isFaultVerb(verbIn(step) ?? '')),
+  );
+  if (steps.length === story.steps.length) return false;
   const { failure } = await subject.play({ story: { ...story, steps }, kept: 0 });
   return failure === null || claim.kindOf(failure) !== 'keeperError';
 }
@@ -101,13 +104,11 @@ export class Canary {
   constructor(subject: Subject, claim: Claim, violated: Violated) {
     const builtIn = propertyNames.find((name) => name === violated || propertyTitle(name) === violated);
     const searched = preferring(subject, claim.property && (builtIn ?? claim.property));
-    const isExpected = async (failure: Failure, drawn: Drawn, faults: number): Promise<boolean> => {
+    const isExpected = async (failure: Failure, drawn: Drawn): Promise<boolean> => {
       if (builtIn !== undefined) return failure.property === builtIn;
       if (violated === true) {
         const kind = claim.kindOf(failure);
-        return kind === 'keeperError'
-          ? faults > 0 && (await needsFaults(subject, claim, drawn))
-          : kind === 'own';
+        return kind === 'keeperError' ? await needsFaults(subject, claim, drawn) : kind === 'own';
       }
       const texts = [failure.property, failure.message ?? ''];
       return texts.some((text) =>
@@ -128,7 +129,7 @@ export class Canary {
         if (failure === null || claim.kindOf(failure) === 'mistake') return outcome;
         const isEarly =
           violated === true && failure.property === claim.property && isBeforeService(drawn, failure);
-        this.isFound = !isEarly && (await isExpected(failure, drawn, outcome.faults));
+        this.isFound = !isEarly && (await isExpected(failure, drawn));
         if (this.isFound || failure.property.startsWith(STUCK)) return outcome;
         this.other ??= { run: runs.get(drawn) ?? 1, drawn, failure, isEarly };
         return { ...outcome, failure: null };

@@ -55,6 +55,7 @@ const pastes: Readonly<Record<string, (text: string) => string>> = {
   'CR before CRLF': (text) => text.replaceAll('\n', '\r\r\n'),
   'line separators': (text) => text.replaceAll('\n', '\u2028'),
   'a fence': (text) => `\`\`\`yaml\n${text}\`\`\`\n`,
+  'a fence on the lines of the content': (text) => `\`\`\`${text.replace('---\n', '').trimEnd()}\`\`\`\n`,
   'a fence of tildes, not closed': (text) => `\n~~~\n${text}`,
   'an indented fence, with CR': (text) => indented(`\`\`\` yml\n${text}\`\`\``).replaceAll('\n', '\r'),
 };
@@ -93,6 +94,20 @@ it.each(Object.entries(pastes))('reads %s', (_name, paste) => {
 it('diagnose finds the servers of a pasted Compose file', async () => {
   const pasted = indented(`~~~\n${compose}~~~`).replaceAll(' ', '\u00a0').replaceAll('\n', '\r');
   expect((await answerTo(pasted, 'diagnose')).out).toContain('2 servers');
+});
+
+it('a file without any ordinary space has them back, also within texts', () => {
+  const text = withLine('  - { at: 9s, write: { path: /a, value: "a b" } }');
+  expect(readStory(text.replaceAll(' ', '\u2003')).scenario).toEqual(readStory(text).scenario);
+});
+
+it('diagnose names the hidden character for which ZooKeeper ignores a key', async () => {
+  const servers = 'server.1=a:2888:3888\nserver.2=b:2888:3888\n\u200bserver.3=c:2888:3888\n';
+  const { out } = await answerTo(
+    `initLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n${servers}`,
+    'diagnose',
+  );
+  expect(out.replaceAll(/\s+/g, ' ')).toContain('write server.3 for <U+200B>server.3');
 });
 
 describe('text stays text', () => {

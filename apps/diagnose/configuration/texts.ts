@@ -2,7 +2,8 @@
 import type { LocalText } from '../../../scenarios/text/language.ts';
 import { list } from '../../../scenarios/text/format.ts';
 import { filesInEnglish } from '../../../scenarios/text/mistakes/files.ts';
-import { sayInEach } from '../../../scenarios/text/translated.ts';
+import { withHiddenNamed } from '../../../scenarios/text/hiddenCharacters.ts';
+import { inEachLanguage, sayInEach } from '../../../scenarios/text/translated.ts';
 import { chinese } from './zh-CN/texts.ts';
 
 /** What fills in a template. */
@@ -179,4 +180,12 @@ export const english = {
     'The published start-zookeeper misspells the key for --purge_interval, so that flag has no effect',
 };
 
-export const configurationText = sayInEach(english, chinese);
+const say = sayInEach(english, chinese);
+
+/** A key or value with a hidden character would look right. */
+export const configurationText = <Id extends keyof typeof english>(
+  ...message: Parameters<typeof say<Id>>
+): ReturnType<typeof say> => {
+  const texts = say<Id>(...message);
+  return inEachLanguage((language) => withHiddenNamed(texts[language]));
+};

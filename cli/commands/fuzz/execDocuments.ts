@@ -1,4 +1,5 @@
 /** What `fuzz --exec` has found as the record that all reports are written from, and the fields of its own in JSON. */
+import { withHiddenNamed } from '../../../scenarios/text/hiddenCharacters.ts';
 import { type Account, resolveScenario } from '../../../api/index.ts';
 import { type FailureRecord, type Judged, judged, type Note } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -45,7 +46,7 @@ export const entryText = (entry: ListedEntry, context: Context): string =>
     context.text(
       acceptedMessage('accepted.entry', {
         ...entry,
-        title: titleOf({ kind: entry.result, message: entry.message }, context),
+        title: titleOf({ kind: entry.result, message: withHiddenNamed(entry.message) }, context),
       }),
     ),
   );

@@ -4,11 +4,21 @@ import { asItLooks } from '../../text/hiddenCharacters.ts';
 export type Range = readonly [from: number, to: number];
 
 const OPENING = /^([ \t]*)(?:`{3,}|~{3,})(?![`~])[^`\n]*$/;
+/** A chat puts its fence on the lines of the content. No name of a language is a comment or a key. */
+const INLINE = /^\s*```(?=#|[^`\n]*:\s)/;
 const CLOSING = /^([ \t]*)(?:`{3,}|~{3,})[ \t\r]*$/;
 
 /** @returns What is not content: the line that opens a fence, the one that closes it, and the margin of those between. */
 export function fenceOf(text: string): readonly Range[] {
   if (!/```|~~~/.test(text)) return [];
+  const inline = INLINE.exec(text)?.[0].length;
+  if (inline !== undefined) {
+    const end = text.trimEnd().length;
+    return [
+      [inline - 3, inline],
+      [text.endsWith('```', end) ? end - 3 : end, end],
+    ];
+  }
   const lines = Array.from(text.matchAll(/[^\n]+/g)).filter(([line]) => /\S/.test(line));
   const [first, second] = lines;
   const [, outer] = OPENING.exec(first?.[0] ?? '') ?? [];
@@ -29,6 +39,7 @@ const marginOf = (lines: readonly string[]): number =>
 /** For patterns that recognise a file: ordinary spaces and line ends, and neither a fence nor a margin. */
 export function toRecognise(text: string): string {
   const lines = asItLooks(text)
+    .replace(INLINE, '')
     .split('\n')
     .filter((line) => /\S/.test(line) && !OPENING.test(line));
   const margin = marginOf(lines);

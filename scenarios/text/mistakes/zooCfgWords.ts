@@ -1,5 +1,6 @@
 /** What the sentences about `zoo.cfg` share, whatever the language. */
 import { propertyNames, settingRows } from '../../../model/configuration/zooCfg/index.ts';
+import { asItLooks } from '../hiddenCharacters.ts';
 import { suggest } from '../suggest.ts';
 
 /** A piece of a file as a sentence shows it: cut where it is long, with nothing in it that a terminal would obey. */
@@ -19,6 +20,8 @@ const known: readonly string[] = [...Object.keys(settingRows), ...propertyNames]
 
 /** @returns The key that may have been meant, or null. `zookeeper.` comes by itself and does not belong in the file. */
 export function nearestKey(key: string): string | null {
+  const seen = asItLooks(key).trim();
+  if (seen !== key && seen !== '') return seen;
   const bare = key.replace(/^zookeeper\./, '');
   return bare !== key && known.includes(bare) ? bare : suggest(key, known);
 }

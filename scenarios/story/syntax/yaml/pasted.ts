@@ -92,7 +92,14 @@ function joined(cells: readonly string[]): Edited {
   return { text: cells.join(''), origins: [...origins, cells.length] };
 }
 
-export function prepared(text: string, dialect: Dialect): Edited {
+/** If a file has no ordinary space, each was replaced, also those within texts. The first one of its syntax shows by what. */
+function withOrdinarySpaces(text: string): string {
+  const space = text.includes(' ') ? undefined : /(?<=[:-])\p{Zs}/u.exec(text)?.[0];
+  return space === undefined ? text : text.replaceAll(space, ' ');
+}
+
+export function prepared(given: string, dialect: Dialect): Edited {
+  const text = withOrdinarySpaces(given);
   const found = hiddenIn(text);
   if (found.length === 0 && fenceOf(text).length === 0) return { text, origins: null };
   const [written, looks] = [text.split(''), text.split('')];

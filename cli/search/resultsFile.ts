@@ -1,7 +1,7 @@
 /** The file to which a campaign appends its results. A campaign that was interrupted continues after those that are there. */
 import { createHash } from 'node:crypto';
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
 import type { Path, Position } from '../../api/index.ts';
 import { openOutput, type OutputFile, type Place } from '../files/files.ts';
 import { ownVersion } from '../terminal/context.ts';
@@ -53,8 +53,12 @@ export class ResultsFile implements ChunkStore {
     this.path = resolve(place.directory, shown);
     // A file that has changed gives other runs under the same name.
     const content = 'story' in options ? [options.story] : 'hash' in options ? [options.hash] : [];
+    // `./a.yaml` and `a.yaml` are one file.
+    const words = drawOptions.map((word, index) =>
+      index === 0 && content.length > 0 ? relative(place.directory, resolve(place.directory, word)) : word,
+    );
     // `--only` plays a run to its end, and so may give it another digest.
-    const identity = JSON.stringify([build, ...drawOptions, ...content, 'stopsEarly' in options]);
+    const identity = JSON.stringify([build, ...words, ...content, 'stopsEarly' in options]);
     const campaign = createHash('sha256').update(identity).digest('hex').slice(0, 16);
     this.campaign = campaign;
     this.file = openOutput(shown, '--results', place, 'append');

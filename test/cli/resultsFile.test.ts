@@ -10,7 +10,7 @@ import { ResultsFile } from '../../cli/search/resultsFile.ts';
 import { mergedFrom } from './results.ts';
 import { readResults } from '../../cli/search/resultLines.ts';
 import { RunRanges } from '../../cli/commands/report/runRanges.ts';
-import { folderWith, zablab } from './terminal.ts';
+import { folderWith, smallStory, zablab } from './terminal.ts';
 
 const folder = folderWith({});
 afterAll(() => folder.remove());
@@ -216,4 +216,12 @@ it('a page of the default name replaces only an earlier page', async () => {
 it('a campaign does not use the results of another build', () => {
   writeFileSync(path, readFileSync(path, 'utf8').replaceAll(/"(campaign|build)":"\w/g, '"$1":"other'));
   expect(open()).toMatchObject({ runs: 0, runsOfOtherBuilds: 300 });
+});
+
+it('a search continues under another spelling of its file', async () => {
+  writeFileSync(join(folder.path, 'small.yaml'), smallStory);
+  const type = (line: string) => zablab(line.split(' '), { directory: folder.path });
+  await type('fuzz small.yaml --runs 2 --workers 1 --results spelt.ndjson');
+  const { out } = await type('fuzz ./small.yaml --runs 3 --workers 1 --results spelt.ndjson --json');
+  expect(JSON.parse(out)).toMatchObject({ runs: 3, reusedRuns: 2 });
 });

@@ -113,7 +113,7 @@ export const fuzzCommand = {
     results: valued(
       'FILE',
       'results.ndjson',
-      'append all results to this file, and continue if it has some already',
+      'append all results to this file, and continue if it has some already (--exec begins again)',
     ),
     detail: flag('list each property, and how many cases it has judged'),
     exec: valued(

@@ -31,7 +31,7 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
     seed: '整批运行的种子，不写则为 1；第 K 次运行的种子为 S/K',
     queue: '由其他机器上的 “zablab worker” 执行运行；URL 为 Redis 的地址（默认取 ZABLAB_QUEUE）',
     out: '存放胶囊的目录：不写则为 zablab-failures。不覆盖已有文件',
-    results: '把全部结果追加到该文件；若其中已有结果，则继续',
+    results: '把全部结果追加到该文件；若其中已有结果，则继续（--exec 从头开始）',
     detail: '列出每条性质及其判定过的次数',
     exec: '测试任何语言的命令，它从环境变量 ZOOKEEPER 得到服务器：先在每个请求处尝试每种单一故障，再按 --runs 或 --for 尝试组合；不给 --workers 时逐个运行',
     faults:

@@ -78,12 +78,7 @@ function noteUnwritten(error: unknown, { unwritten }: Place): void {
  *
  * @returns The path, for messages; null if it is not written.
  */
-export function keepOutput(
-  path: string,
-  option: string,
-  content: string | Uint8Array,
-  place: Place,
-): string | null {
+export function keepOutput(path: string, content: string | Uint8Array, place: Place): string | null {
   const bytes = Buffer.from(content);
   const extension = extname(path);
   for (let number = 1; ; number++) {
@@ -95,10 +90,10 @@ export function keepOutput(
       if (lstatSync(whole, { throwIfNoEntry: false }) !== undefined) continue;
       if (place.usedFiles?.some((used) => isSameFile(used.path, whole)) === true) continue;
     } catch (error) {
-      noteUnwritten(writeError(error, { option, path: shown }), place);
+      noteUnwritten(writeError(error, { option: '', path: shown }), place);
       return null;
     }
-    return writeOutput(shown, option, bytes, place) ? shown : null;
+    return writeOutput(shown, '', bytes, place) ? shown : null;
   }
 }
 
@@ -303,10 +298,18 @@ interface ShownFile {
 function writeError(error: unknown, { option, path }: ShownFile): unknown {
   const code = systemCode(error);
   if (code === null) return error;
+  // Such as "EFBIG: file too large".
+  const described = /^E\w+: [^,]+/.exec((error as Error).message)?.[0] ?? code;
   return new InputError(
     {
       id: 'wrong.target',
-      params: { option, path, why: writeProblems[code] ?? 'other', directory: dirname(path), code },
+      params: {
+        option,
+        path,
+        why: writeProblems[code] ?? 'other',
+        directory: dirname(path),
+        code: described,
+      },
     },
     { cause: error },
   );
@@ -319,7 +322,6 @@ const writeProblems: Readonly<Record<string, WriteProblem>> = {
   ENOTDIR: 'noDirectory',
   EACCES: 'permission',
   EPERM: 'permission',
-  EROFS: 'permission',
   ENOSPC: 'full',
   EDQUOT: 'full',
   EEXIST: 'noDirectory',

@@ -31,7 +31,7 @@ export class FailureFolder {
 
   /** Saves a file, and replaces none. @param name - Without extension. @returns The path, for messages; null if it is not saved. */
   keep(name: string, content: string | Uint8Array, extension = '.zsim'): string | null {
-    return keepOutput(joinShown(this.shown, fitted(name) + extension), this.option, content, this.place);
+    return keepOutput(joinShown(this.shown, fitted(name) + extension), content, this.place);
   }
 
   private requireWritable(): void {

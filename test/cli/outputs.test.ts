@@ -65,9 +65,9 @@ it('creates folders', async () => {
 
 it('a name that zablab chooses gets a number if it is taken by something else', () => {
   const here = place();
-  expect(keepOutput('mine.yaml', '--out', 'found', here)).toBe('mine-2.yaml');
-  expect(keepOutput('mine.yaml', '--out', 'found', here)).toBe('mine-2.yaml');
-  expect(keepOutput('mine.yaml', '--out', 'other', here)).toBe('mine-3.yaml');
+  expect(keepOutput('mine.yaml', 'found', here)).toBe('mine-2.yaml');
+  expect(keepOutput('mine.yaml', 'found', here)).toBe('mine-2.yaml');
+  expect(keepOutput('mine.yaml', 'other', here)).toBe('mine-3.yaml');
   expect(here.read('mine.yaml')).toBe('my notes');
 });
 

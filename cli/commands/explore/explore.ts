@@ -17,6 +17,7 @@ import {
   ScenarioError,
   writeCapsule,
 } from '../../../api/index.ts';
+import { storyToPaste } from '../../../search/shrink/storyToPaste.ts';
 import { tuneEngine } from '../../terminal/engineSettings.ts';
 import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
@@ -148,14 +149,16 @@ function keepFound(
   exploration: Exploration,
   name: string,
   folder: FailureFolder,
-): Pick<Explored, 'hasCapsule' | 'file' | 'knownBug'> {
+): Pick<Explored, 'hasCapsule' | 'file' | 'unsaved' | 'knownBug'> {
   const [property] = exploration.search.found?.properties ?? [];
   const story = property === undefined ? null : exploration.counterexample();
   const capsule = story === null || property === undefined ? null : capsuleOf(story, { property });
   if (capsule === null) return { hasCapsule: false, file: null, knownBug: null };
+  const file = folder.keep(`${name}-explored`, Buffer.from(writeCapsule(capsule)));
   return {
     hasCapsule: true,
-    file: folder.keep(`${name}-explored`, Buffer.from(writeCapsule(capsule))),
+    file,
+    ...(file === null && { unsaved: storyToPaste(capsule.story, capsule.failure) }),
     knownBug: knownBugBehind(resolveScenario(capsule.story), capsule.failure.property),
   };
 }

@@ -43,6 +43,8 @@ export interface Explored {
   readonly hasCapsule: boolean;
   /** The capsule; null if none is saved. */
   readonly file: string | null;
+  /** The story to paste, if its capsule could not be saved. */
+  readonly unsaved?: readonly string[];
   readonly knownBug: KnownBug | null;
   readonly properties: readonly CountedVerdict[];
   readonly leftOut: LeftOut;
@@ -99,6 +101,7 @@ export function exploredLines(
   const columns = Math.min(context.io.stdout.columns, COLUMNS_MAX);
   lines.push(...knownBugLines(explored.knownBug, context).flatMap((line) => wrap(line, columns)));
   if (!explored.hasCapsule) lines.push(context.text(exploreMessage('explore.noCapsule')));
+  if (explored.unsaved !== undefined) lines.push('', ...explored.unsaved.map((line) => `  ${line}`));
   if (file === null) return lines;
   const label = (id: 'fuzz.replay' | 'shrink.explain'): string => context.text(exploreMessage(id));
   return [

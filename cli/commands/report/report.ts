@@ -52,7 +52,7 @@ export async function report(
     const checked = resultsRecord(files, results, context);
     const page = campaignReport(results, context, checked) + MARK;
     const named = file?.finish(page) === true ? (out ?? DEFAULT_OUT) : null;
-    const path = file === null ? keepOutput(DEFAULT_OUT, '--out', page, io) : named;
+    const path = file === null ? keepOutput(DEFAULT_OUT, page, io) : named;
     const { runs, found, coverage, damaged } = results;
     const isComplete = runs > 0 && coverage.every((one) => one.isComplete !== false);
     const { stdout } = forLines(context, options).io;

@@ -269,12 +269,10 @@ function kept(
   const { shown } = code.bundle;
   const wanted = options.record ?? `${stemOf(shown)}-${run}.ndjson`;
   const saved =
-    recording === null || options.record !== undefined
-      ? named
-      : keepOutput(wanted, '--record', recording, io);
+    recording === null || options.record !== undefined ? named : keepOutput(wanted, recording, io);
   const name = saved ?? wanted;
   const path = `${name.slice(0, name.length - extname(name).length)}.yaml`;
-  const storyFile = keepOutput(path, '--record', writeStory(savedStory(story)), io);
+  const storyFile = keepOutput(path, writeStory(savedStory(story)), io);
   const commands = {
     repeat: shellWords(['zablab', ...command]),
     shortest:

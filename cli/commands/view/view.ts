@@ -93,6 +93,7 @@ async function exported(
     if (options[other] !== undefined)
       throw new InputError({ id: 'wrong.together', params: { one: '--export', other: `--${other}` } });
   const bytes = exportPage(host.folder, file, io, await viewParameters(words, options, context));
+  if (bytes === null) return;
   const kilobytes = Math.ceil(bytes / 1_000);
   if (options.json === true) printJson({ file, bytes }, context);
   else io.stdout.write(`${context.text(viewMessage('view.exported', { file: oneLine(file), kilobytes }))}\n`);
@@ -177,14 +178,12 @@ const ONE_FILE = 'zablab.html';
 /**
  * Writes the page as one file that shows a run: it opens from a disk, without Node and without a network.
  * @param folder - The folder that contains the built page.
- * @returns The size of the file in bytes.
- * @throws InputError if the page has not been built, or the file cannot be written.
+ * @returns The size of the file in bytes; null if it is not written.
+ * @throws InputError if the page has not been built.
  */
-function exportPage(folder: string, file: string, place: Place, shown: PageParameters): number {
+function exportPage(folder: string, file: string, place: Place, shown: PageParameters): number | null {
   const built = join(folder, ONE_FILE);
   if (!existsSync(built)) throw new InputError(viewMessage('wrong.noPage', { folder }));
   const page = Buffer.from(withAddress(readFileSync(built, 'utf8'), pageLink('', shown)));
-  // The page is all that this command gives, so its error may end it.
-  writeOutput(file, '--export', page, { ...place, unwritten: undefined });
-  return page.length;
+  return writeOutput(file, '--export', page, place) ? page.length : null;
 }

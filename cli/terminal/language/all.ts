@@ -103,7 +103,7 @@ export const english = {
   'wrong.directory': (p: { path: string }) => `${p.path}: expected a file, found a directory`,
   'wrong.unreadable': (p: { path: string; code: string }) => `${p.path}: cannot read this file (${p.code})`,
   'wrong.target': (p: { option: string; path: string; why: WriteProblem; directory: string; code: string }) =>
-    `${p.option} ${p.path}: cannot write this file: ${
+    `${`${p.option} ${p.path}`.trimStart()}: cannot write this file: ${
       {
         directory: 'it is a directory',
         device: 'expected a regular file, found a device or a pipe',

@@ -57,7 +57,7 @@ it.each([
   ['run fails.mjs --fuzz 2', /no luck[^]*^repeat /m],
   ['shrink two.yaml', /^ {2}steps:/m],
   ['shrink two.yaml --out short.yaml', /^ {2}steps:/m],
-  ['explore resync-diff --until 2.33s --bound writes=1 --set release=3.8.5', /violated/i],
+  ['explore resync-diff --until 2.33s --bound writes=1 --set release=3.8.5', /violated[^]*^ {2}steps:/im],
   ['measure --runs 1 --max 1ms --out longest.yaml', /longest/],
 ])(
   '%s prints its failure, then the error',
@@ -71,6 +71,12 @@ it.each([
   },
   120_000,
 );
+
+it('view --export --strict gives its verdict', async () => {
+  const { code, out, err } = await laboratory().withRoom(0, 'view two.yaml --export x.html --strict');
+  expect([code, out]).toEqual([2, '']);
+  expect(err).toMatch(/failed: violated[^]*--export x\.html: cannot write/);
+}, 60_000);
 
 it('fuzz --exec reports its failure without files', async () => {
   const words = ['--exec', client('logsIn'), '--results', 'r.ndjson'];
@@ -109,7 +115,7 @@ it('a test throws its failure, then the error', async () => {
   const cwd = vi.spyOn(process, 'cwd').mockReturnValue(path);
   onTestFinished(() => cwd.mockRestore());
   const always = (): boolean => false;
-  const message = /^✗ (?![^]*zablab view)[^]*\n\nzablab: folder zablab-failures.*cannot write this file.*$/;
+  const message = /^✗ (?![^]*zablab view)[^]*\n\nzablab: zablab-failures.*cannot write this file.*$/;
   expect(() => assertHolds('one-write', { always })).toThrow(message);
   await expect(requireInvariant('no', { story: 'one-write', always }, 'a.test.js')).rejects.toThrow(message);
 }, 60_000);

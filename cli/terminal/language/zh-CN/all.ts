@@ -78,7 +78,7 @@ export const chinese: Translation<typeof english> = {
   'wrong.directory': (p) => `${p.path}：这是一个目录，此处应为文件`,
   'wrong.unreadable': (p) => `${p.path}：无法读取该文件（${p.code}）`,
   'wrong.target': (p) =>
-    `${p.option} ${p.path}：无法写入该文件：${
+    `${`${p.option} ${p.path}`.trimStart()}：无法写入该文件：${
       {
         directory: '它是一个目录',
         device: '它是设备或管道，此处需要一个文件',

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
+import { BUILD, VERSION } from '../../../../scenarios/run/version.ts';
 import { folderWith, repository, zablab } from '../../../cli/terminal.ts';
 import { electionLines, rawOfKind } from '../../../apps/conform/recordings.ts';
 
@@ -62,6 +63,8 @@ describe('a recording that differs', () => {
     const { code, out, err } = await conform('both.ndjson', '--json');
     expect(code).toBe(1);
     expect(JSON.parse(out)).toEqual({
+      version: VERSION,
+      build: BUILD,
       cases: 2,
       agreeing: 1,
       differences: [
@@ -113,6 +116,8 @@ describe('the answers of a server', () => {
     const { code, out } = await conform('paths-differ.ndjson', '--json');
     expect(code).toBe(1);
     expect(JSON.parse(out)).toEqual({
+      version: VERSION,
+      build: BUILD,
       sequences: 1,
       steps: 1,
       agreeing: 0,

@@ -58,6 +58,8 @@ export default defineConfig(({ mode }) => ({
     ...(['full', 'coverage'].includes(mode) && { reporters: ['default', new Figures()] }),
     coverage: {
       enabled: mode === 'coverage',
+      provider: 'custom',
+      customProviderModule: 'test/support/coverageOfBuilt.ts',
       // The compiled files; their source maps lead to the sources. The page runs in a browser, which is not measured.
       include: ['dist/{sim,model,scenarios,clients,search}/**/*.js'],
       exclude: ['**/generated/**'],

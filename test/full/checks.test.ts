@@ -17,6 +17,7 @@ const configuration = [
   'tsconfig.build.json',
   'tsconfig.tools.json',
   'vitest.config.ts',
+  'test/support/coverageOfBuilt.ts',
   'test/support/figures.ts',
   'test/support/longestFirst.ts',
   '.oxlintrc.json',

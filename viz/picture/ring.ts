@@ -97,8 +97,9 @@ function layoutWith(largest: number, cast: Drawn, layers: Layers, room: Size): L
   const below = clients.length === 0 ? 0 : CLIENT_ABOVE + CLIENT_BELOW + (hasZnodes ? ZNODES : 0);
   const aside = plate.isBeside ? radius + PLATE_GAP + plate.width : Math.max(radius + 30, plate.width / 2);
   const widest = room.width / 2 - aside - EDGE;
-  // Plates of four rows, or of more than seven servers, would reach those of their neighbours.
-  const inPlates = count > 7 ? count / 3.9 : plate.rows.length > 3 ? count / 5 : 0;
+  // Plates of three rows, or of more than seven servers, would reach those of their neighbours.
+  const inPlates =
+    count > 7 ? count / 3.9 : plate.rows.length > 2 ? count / (plate.rows.length > 3 ? 5 : 5.5) : 0;
   const forPlates = plate.isBeside ? inPlates * plate.height : 0;
   const least = Math.max(forPlates, count <= 3 ? 2.3 * radius : 0.58 * count * radius);
   const free = (room.height - above - under - below) / Math.max(1, bottom - top);

@@ -2,18 +2,31 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { drawStory, drawSwarm, resolveScenario } from '../../../api/index.ts';
-import { replayOfRun } from '../../../tools/generate/gallery/replays.ts';
+import { ranOf } from '../../../tools/generate/gallery/replays.ts';
 import { interventionsFor, outcomeRow } from '../../../viz/state/byHand.ts';
 import type { HandAction } from '../../../viz/state/lab.ts';
 import { motionsIn } from '../../../viz/state/motionsShown.ts';
 import { layerNamesOf } from '../../../viz/state/screens.ts';
-import type { Replay } from '../../../viz/trace/replay.ts';
+import { type Replay, replayOf } from '../../../viz/trace/replay.ts';
 import { rowAt } from '../../../viz/trace/rows.ts';
 import { execute } from '../../../viz/worker/execute.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 import { isFull } from '../../support/amount.ts';
 import { falseCaptions } from '../../viz/falseCaptions.ts';
 import { layersOf, stepsOf } from '../../viz/motionFaults.ts';
+
+/** The store keeps only some windows of a long run. The page asks its worker for one that it lacks; here it is added when it is read. */
+function replayOfRun(executed: ReturnType<typeof execute>): Replay {
+  const ran = ranOf(executed);
+  const replay = replayOf(ran);
+  const { store } = replay;
+  const kept = store['windowAt'].bind(store);
+  store['windowAt'] = (i) => {
+    store.add(ran.windows[store.windowOf(Math.max(0, i))]);
+    return kept(i);
+  };
+  return replay;
+}
 
 const faultsOf = (replay: Replay, layers = layersOf(replay)): readonly string[] =>
   falseCaptions(replay, stepsOf(replay, motionsIn(replay, layers, null, []), layers), layers).slice(0, 5);

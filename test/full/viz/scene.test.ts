@@ -1,10 +1,10 @@
 /** The picture as data: however one comes to a row, it is the same, and it says what the trace says. */
-import { least } from 'd3';
+import { pairs } from 'd3';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { resolveScenario, stories } from '../../../api/index.ts';
 import { laneBetween, pointOn } from '../../../viz/picture/lane.ts';
-import { CENTRE, directionFrom, distanceBetween, seatIn } from '../../../viz/picture/ring.ts';
+import { distanceBetween, type Point, seatIn } from '../../../viz/picture/ring.ts';
 import { plain, type SceneOptions } from '../../../viz/picture/scene.ts';
 import { cursorAtRow, type Replay, replayOf } from '../../../viz/trace/replay.ts';
 import { execute } from '../../../viz/worker/execute.ts';
@@ -35,6 +35,17 @@ const anyOptions = (lastRow: number): fc.Arbitrary<SceneOptions> =>
   });
 const sceneOf = (replay: Replay, i: number, options: SceneOptions = plain): Scene =>
   sceneAt(fullStage(replay), cursorAtRow(replay, i), options);
+
+/** Whether the straight way from `a` to `b` crosses a path of straight lines. */
+function crosses(path: string, a: Point, b: Point): boolean {
+  const turn = (p: Point, q: Point, r: Point) =>
+    Math.sign((q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x));
+  const pointOf = (text: string): Point => ({ x: Number(text.split(',')[0]), y: Number(text.split(',')[1]) });
+  return path
+    .split('M')
+    .flatMap((line) => pairs(line.split('L').map(pointOf)))
+    .some(([c, d]) => turn(a, b, c) !== turn(a, b, d) && turn(c, d, a) !== turn(c, d, b));
+}
 
 describe.each(runs)('the picture of %s', (_name, ran) => {
   const replay = replayOf(ran);
@@ -96,16 +107,16 @@ describe.each(runs)('the picture of %s', (_name, ran) => {
 
   it('never draws a message on the far side of the wall that stops it', () => {
     const stride = Math.max(1, Math.floor(lastRow / 40));
-    const servers = [...stage.layout.seats.values()].filter(({ isClient }) => !isClient);
     for (let i = 0; i <= lastRow; i += stride) {
-      const { messages, sides } = sceneAt(stage, cursorAtRow(replay, i));
+      const { messages, sides, seats, wall } = sceneAt(stage, cursorAtRow(replay, i));
       const sideOf = (id: number) => sides.findIndex(({ members }) => members.includes(id));
       for (const { isWaiting, from, to, ...place } of messages) {
         if (!isWaiting || sideOf(from) === sideOf(to)) continue;
-        // Walls run from the centre between two neighbours.
-        const angle = directionFrom(CENTRE, place);
-        const nearest = least(servers, (seat) => -Math.cos(seat.angle - angle));
-        expect(sideOf(nearest?.id ?? 0)).toBe(sideOf(from));
+        expect(crosses(wall?.path ?? '', seatIn(seats, from), place)).toBe(false);
+        // The measure can fail: the receiver is behind the wall.
+        const isAmongServers = sideOf(from) >= 0 && sideOf(to) >= 0;
+        if (isAmongServers)
+          expect(crosses(wall?.path ?? '', seatIn(seats, from), seatIn(seats, to))).toBe(true);
       }
     }
   });

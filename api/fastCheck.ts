@@ -9,3 +9,13 @@ export {
 } from '../search/arbitraries/anyFaultPlan.ts';
 export { anyStory, type StoryConstraints } from '../search/arbitraries/anyStory.ts';
 export { breachOf } from '../search/arbitraries/breachOf.ts';
+export {
+  always,
+  asserting,
+  atEnd,
+  type Claim,
+  type ClaimEvent,
+  never,
+  sometimes,
+  within,
+} from '../scenarios/run/claims/forms.ts';

@@ -1,6 +1,6 @@
 /** What some runs of a search have given, added up. */
 import { properties } from '../model/index.ts';
-import { type Account, together } from '../scenarios/run/account/account.ts';
+import { type Account, asOneRun, together } from '../scenarios/run/account/account.ts';
 import type { Failure } from '../scenarios/run/failure.ts';
 import type { HarmName } from '../scenarios/run/harm/harm.ts';
 import { isUneventful } from './overlap/facts.ts';
@@ -72,7 +72,7 @@ export const newCounts = (): Counts => ({
 
 export function count(counts: Counts, index: number, outcome: Outcome): void {
   const { failure, failed, harm, guided, overlap, isCutShort, convergence: verdict } = outcome;
-  counts.account = together(counts.account, outcome.account);
+  counts.account = together(counts.account, asOneRun(outcome.account));
   counts.events += outcome.events;
   counts.requests += outcome.requests;
   counts.faults += outcome.faults;

@@ -64,6 +64,8 @@ export interface PropertyDefinition<Ghost, State, Known = null, Also = null> {
   ): Finding | null;
   /** Of `eventually`: the virtual time by which something owed must have come true; Infinity while nothing is owed. */
   deadlineUs?(ghost: Ghost): number;
+  /** Of `eventually`: what shows that this time has passed; by default, only the time. */
+  overdue?(ghost: Ghost): Finding;
   /** Frees what it knows of the time before a position that the protocol defines, in all copies of the ghost: see `Run.forget`. */
   forget?(ghost: Ghost, before: number): void;
 }
@@ -86,6 +88,7 @@ export interface Property<State> {
     also?: unknown,
   ): Finding | null;
   deadlineUs(ghost: unknown): number;
+  overdue?(ghost: unknown): Finding;
   forget?(ghost: unknown, before: number): void;
 }
 

@@ -53,6 +53,9 @@ export interface RunSetting<State, V extends Vocabulary, Expectation> {
   readonly tidy?: ((run: Run<State, V, Expectation>) => void) | undefined;
 }
 
+const FORGOTTEN =
+  'this fork cannot be continued: another has freed what it needs; begin the run without `forgets`';
+
 const TIDY_MASK = 16_383;
 
 export class Run<State, V extends Vocabulary, Expectation> {
@@ -67,6 +70,9 @@ export class Run<State, V extends Vocabulary, Expectation> {
   private instantEvents = 0;
   /** How many recorded inputs have happened. */
   private inputCount = 0;
+  /** How often this run has forgotten, and how often any fork of it has. */
+  private forgets = 0;
+  private family = { forgets: 0 };
   judgements: readonly Judgement<Expectation>[] = [];
 
   private constructor(
@@ -108,6 +114,8 @@ export class Run<State, V extends Vocabulary, Expectation> {
     fork.instantUs = this.instantUs;
     fork.instantEvents = this.instantEvents;
     fork.inputCount = this.inputCount;
+    fork.forgets = this.forgets;
+    fork.family = this.family;
     fork.judgements = this.judgements;
     return fork;
   }
@@ -118,6 +126,7 @@ export class Run<State, V extends Vocabulary, Expectation> {
    * @returns False if nothing is left to happen until `untilUs`.
    */
   step(untilUs = Number.POSITIVE_INFINITY): boolean {
+    if (this.forgets !== this.family.forgets) throw new RangeError(FORGOTTEN);
     const input = this.setting.inputs?.[this.inputCount];
     return input === undefined ? this.stepPlanned(untilUs) : this.stepToInput(input, untilUs);
   }
@@ -195,6 +204,7 @@ export class Run<State, V extends Vocabulary, Expectation> {
   /** The properties free what they know of the time before a position. Earlier forks of this run can no longer be continued. */
   forget(before: number): void {
     this.monitors.forget(before);
+    this.forgets = ++this.family.forgets;
   }
 
   /** How many properties that must hold are broken so far: cheap to ask after each event. */

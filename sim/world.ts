@@ -15,6 +15,8 @@ import { Decisions } from './randomness/decisions.ts';
 import { type Disk, writtenBack } from './disk/disk.ts';
 import { type Hits, NO_HITS } from './faults/hits.ts';
 import { EVENT, type PendingEvent } from './kernel/event.ts';
+import { faultsInForce, idleFaultsOf } from './faults/lastingFaults.ts';
+import type { LastingFault } from './faults/touches.ts';
 import { injectFault } from './faults/injectFault.ts';
 import type { Fault, FaultList } from './faults/fault.ts';
 import { longestUs } from './network/latency.ts';
@@ -52,16 +54,16 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   /** Rows of the trace so far, kept or not. */
   rowCount = 0;
   /** @internal */ hits: Hits = NO_HITS;
-  /** The faults that found nothing to act on. Read only. */
+  /** The faults that found nothing to act on, or have ended without touching anything. Read only. */
   idleFaults: FaultList | null = null;
   /** The processes on whose disks an operation has failed. Read only. */
   failedDisks: readonly ProcessId[] = [];
   /** The processes of which a fault has delayed an operation of the disk. */
   slowedDisks: readonly ProcessId[] = [];
-  /** The processes whose disks have lied about a sync. Read only. */
-  ignoredSyncs: readonly ProcessId[] = [];
-  /** The threads for which an event has waited while they hung. Read only. */
-  awaitedThreads: readonly { readonly process: ProcessId; readonly thread: string }[] = [];
+  /** The faults that are in force. @internal */
+  lasting: readonly LastingFault[] = [];
+  /** Whether one of them has touched nothing so far. @internal */
+  isAnyUntouched = false;
   /** Row of the event under way: the cause of what it does. @internal */
   currentRow = -1;
   /** Set it to keep the rows from now on. */
@@ -146,8 +148,8 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
     fork.idleFaults = this.idleFaults;
     fork.failedDisks = this.failedDisks;
     fork.slowedDisks = this.slowedDisks;
-    fork.ignoredSyncs = this.ignoredSyncs;
-    fork.awaitedThreads = this.awaitedThreads;
+    fork.lasting = this.lasting;
+    fork.isAnyUntouched = this.isAnyUntouched;
     fork.nextOrder = this.nextOrder;
     fork.outsideRow = this.outsideRow;
     this.token = {};
@@ -284,6 +286,16 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   /** @returns What is on its way to a process: first what is held up, then the rest, soonest first. */
   inFlight(): readonly Pending[] {
     return pendingOf(this);
+  }
+
+  /** @returns `idleFaults`, and those that are in force and have touched nothing so far. */
+  faultsWithoutEffect(): FaultList | null {
+    return idleFaultsOf(this);
+  }
+
+  /** @returns Each with processes in the place of words, and when it began. */
+  faultsInForce(): readonly { readonly fault: Fault; readonly sinceUs: number }[] {
+    return faultsInForce(this);
   }
 
   /** @returns A look at all processes, for properties and symbolic targets. */

@@ -6,7 +6,12 @@ import { requireInvariant } from './invariants/invariant.ts';
 import type { InvariantOptions } from './invariants/options.ts';
 
 export * from './test.ts';
-export type { InvariantOptions, ProgramInvariant, StoryInvariant } from './invariants/options.ts';
+export type {
+  DrawnInvariant,
+  InvariantOptions,
+  ProgramInvariant,
+  StoryInvariant,
+} from './invariants/options.ts';
 
 /** Adds a test that searches for a run in which the invariant does not hold. */
 export function invariant<Memory = Record<string, unknown>>(

@@ -1,8 +1,9 @@
 /** `zablab/test`: what a test file needs in any test runner. `zablab/vitest` and `zablab/node-test` add `invariant`. */
 export type { AnsweredWrite } from '../../scenarios/run/answeredWrites.ts';
-export type { EnsembleView, ServerView } from '../../scenarios/run/ensembleView.ts';
+export type { EnsembleView, FaultView, ServerView } from '../../scenarios/run/ensembleView.ts';
 export type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 export { anyFaultPlan, anyStory } from './invariants/arbitraries.ts';
 export { assertHolds } from './invariants/assertHolds.ts';
-export type { HoldsOptions } from './invariants/options.ts';
-export { ownProperty } from './invariants/ownProperty.ts';
+export type { DrawnOptions, HoldsOptions } from './invariants/options.ts';
+export type { Claim, ClaimEvent } from '../../scenarios/run/claims/forms.ts';
+export { always, asserting, atEnd, never, ownProperty, sometimes, within } from './invariants/forms.ts';

@@ -11,6 +11,8 @@ import { ratesOf, ratesOfCpu } from './fuzzProgress.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { openBugsFixedTexts } from '../output/releaseText.ts';
+import { judgedTexts } from '../output/report/judgedRuns.ts';
+import { recordMessage } from '../output/report/texts.ts';
 import { heldTexts } from '../output/verdicts.ts';
 import { verdictsOf } from './summary.ts';
 import { table } from '../terminal/table.ts';
@@ -95,6 +97,7 @@ export function summaryLines(
             : [],
         ],
         [label('fuzz.properties', context), results],
+        [context.text(recordMessage('record.judged')), judgedTexts(summary.account, context).map(oneLine)],
         // Not printed for an interrupted campaign, whose next run would do a different number of runs.
         [label('fuzz.digest', context), isInterrupted || hasGaps || summary.runs === 0 ? [] : [digest]],
       ],

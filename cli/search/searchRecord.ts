@@ -9,6 +9,7 @@ import {
   judged,
   runRemark,
 } from '../output/report/record.ts';
+import { judgedTexts } from '../output/report/judgedRuns.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import { heldSummary } from '../output/verdicts.ts';
 import type { Context } from '../terminal/context.ts';
@@ -35,6 +36,7 @@ export function searchRecord(
     context.text(recordMessage('record.searched', { runs, events })),
     context.text({ id: 'program.faultsOfRuns', params: summary }),
     heldSummary(verdictsOf(summary), context),
+    ...judgedTexts(account, context, about.shown),
     ...(unfinished === 0 ? [] : [context.text(recordMessage('record.notRecovered', { runs: unfinished }))]),
   ];
   const [first] = reports;

@@ -2,6 +2,7 @@
  * An ensemble that serves programs outside while it runs. Its time advances when the caller says so; between two calls nothing happens.
  * The same calls at the same times give the same run.
  */
+import { faultsIn } from '../../scenarios/run/faultCount.ts';
 import {
   forgetOld,
   isServing,
@@ -181,6 +182,11 @@ export class LiveEnsemble {
       dueUs = Math.min(dueUs, timeoutMs * 250);
     }
     return dueUs;
+  }
+
+  /** How many faults have happened, if `faultCount` is among its properties. */
+  get faults(): number {
+    return faultsIn(this.run);
   }
 
   /** @returns What a property of this run knows. */

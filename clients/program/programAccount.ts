@@ -9,17 +9,15 @@ import { WAITING } from '../../scenarios/text/account.ts';
 import type { Message } from '../../scenarios/text/message.ts';
 import type { ProgramClient } from './programClient.ts';
 import { nameOf } from './requestName.ts';
-import type { Undone } from './sleepers.ts';
+import type { Sleepers, Undone } from './sleepers.ts';
 
 const AWAITED = 'awaited';
 
 /** Of a program that has returned. */
-export function requestEntries({
-  history,
-  clientCount: clients,
-  connecting,
-  transactions,
-}: ProgramClient): Account {
+export function requestEntries(
+  { history, clientCount: clients, connecting, transactions }: ProgramClient,
+  sleepers: Sleepers,
+): Account {
   const asked = history.requests.flatMap((one) => {
     const request = one.request as ClientRequest;
     const name = nameOf(request);
@@ -27,7 +25,11 @@ export function requestEntries({
   });
   // A watch that is set again whenever it fires is often under way.
   const open = asked.filter(
-    ({ request, reply, error }) => reply === null && error === null && !('watch' in request && request.watch),
+    ({ request, reply, error }) =>
+      reply === null &&
+      error === null &&
+      !('watch' in request && request.watch) &&
+      !sleepers.hasLostRace(request),
   );
   const refused = asked.flatMap(({ request, name, reply, error }) => {
     const why = reply === null ? error : refusalIn(request, reply);
@@ -49,6 +51,7 @@ export function requestEntries({
     entry(
       'requests',
       firstRefused !== undefined &&
+        !sleepers.expectsRefusal &&
         refused.length === asked.length && { id: 'account.allRefused', params: firstRefused },
     ),
     { kind: 'program', name: 'end', outcome: 'seen' },

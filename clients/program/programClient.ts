@@ -147,7 +147,7 @@ export class ProgramClient {
 
   private noteRequest(request: ClientRequest): void {
     const name = nameOf(request);
-    if (name !== null) this.waits.sleepers.noteRequest(name);
+    if (name !== null) this.waits.sleepers.noteRequest(name, request);
   }
 
   private tell(news: ProgramNews): void {

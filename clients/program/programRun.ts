@@ -4,7 +4,7 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { type Account, together } from '../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../scenarios/run/account/accountOf.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
-import { faultCount, faultsIn } from '../../scenarios/run/faultCount.ts';
+import { faultCount } from '../../scenarios/run/faultCount.ts';
 import { Host } from '../host/host.ts';
 import type { InputRecorder } from '../../scenarios/story/inputs/liveInput.ts';
 import type { Property, PropertyVerdict } from '../../sim/index.ts';
@@ -143,7 +143,7 @@ export class ProgramRun {
           : ({ type: 'failed', error: new PropertyError(broken.property) } as const);
       const digest = this.hasDigest ? ensemble.summary().digest : '';
       const { events, verdicts } = ensemble;
-      const faults = faultsIn(ensemble) + this.paused.length;
+      const faults = ensemble.faults + this.paused.length;
       const account =
         end.type === 'finished' ? this.account() : broken === null ? [] : [failureEntry(broken)];
       return { end, atUs, digest, history: this.client.history, broken, events, faults, verdicts, account };
@@ -156,7 +156,7 @@ export class ProgramRun {
     const { steps, kept, client } = this;
     const { nowUs } = this.host;
     const account = together(
-      requestEntries(client),
+      requestEntries(client, this.waits.sleepers),
       this.host.ensemble.accountOf({
         kept: kept && steps.slice(0, kept).filter((step) => !('pauseClient' in step)).length,
       }),

@@ -8,6 +8,8 @@ export interface Turn {
   /** The one in which that wait began. */
   readonly parent: Turn | null;
   readonly requests: string[];
+  /** The program has called `Promise.race` or `Promise.any` in it. */
+  hasRace?: boolean;
 }
 
 interface Sleeper {
@@ -29,6 +31,9 @@ export class Sleepers {
   turn: Turn = { parent: null, requests: [] };
   /** The run has ended: requests are only noted. */
   isOver = false;
+  /** The program has called `assert.rejects`, so it may be a test of a refusal. */
+  expectsRefusal = false;
+  private readonly turns = new WeakMap<object, Turn>();
   private readonly all = new Set<Sleeper>();
   private error: Undone | null = null;
 
@@ -44,8 +49,17 @@ export class Sleepers {
     this.turn = { parent, requests: [] };
   }
 
-  noteRequest(name: string): void {
+  noteRequest(name: string, request?: object): void {
     this.turn.requests.push(name);
+    if (request !== undefined) this.turns.set(request, this.turn);
+  }
+
+  /** Call it in the turn in which the program has returned. @returns Whether the request is of a task that has lost a race. */
+  hasLostRace(request: object): boolean {
+    const awaited = new Set(lineOf(this.turn));
+    const own = this.turns.get(request);
+    const parting = own && [...lineOf(own)].find((turn) => awaited.has(turn));
+    return parting?.hasRace === true && parting !== this.turn;
   }
 
   /** An error that the program has not caught. */

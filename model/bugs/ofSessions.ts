@@ -107,6 +107,12 @@ export const ofSessions = {
       'A leader compares the version of a setData with the applied znode and not with pending changes, so two writes that expect the same version both succeed.',
     profile: 'sessions',
   },
+  'multi-not-undone': {
+    title: 'a failed multi is not undone',
+    sentence:
+      'A server applies the parts of a multi that come before the one that is refused, although the client gets an error.',
+    profile: 'sessions',
+  },
   'first-touch-only': {
     title: 'a ping renews only one session',
     sentence:

@@ -16,7 +16,7 @@ export const repliesAsPredicted = {
     'Each reply is that of one server that executes the committed requests in their order, up to the zxid of the reply.',
   harm: 'clients',
   damage: 'A client gets a reply that a single server would not give',
-  violatedBy: ['version-of-applied-znode'],
+  violatedBy: ['version-of-applied-znode', 'multi-not-undone'],
   check: comparing(['clientAnswered', 'requestAnswered', 'relayed', 'proposed'], 'reply'),
 } as const satisfies PropertyRecord;
 

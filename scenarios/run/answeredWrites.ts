@@ -6,7 +6,7 @@ import type { PartResult, ReplyBody } from '../../model/znodes/requests/reply.ts
 import type { TransactionBody } from '../../model/znodes/tree/transaction.ts';
 import { textOf } from '../../model/znodes/wire/utf8.ts';
 import type { SeenObservation } from '../../sim/index.ts';
-import { refuseGuesses } from './misspeltFields.ts';
+import { refusingOthers } from './misspeltFields.ts';
 
 /** A change of one znode whose client was told that it succeeded. The changes of a `multi` have the same zxid. */
 export interface AnsweredWrite {
@@ -21,26 +21,42 @@ export interface AnsweredWrite {
   readonly zxid: number;
   /** When the answer arrived. */
   readonly atMs: number;
+  /** As the story names it: 1, or `alice`. */
+  readonly client: Client;
+  /** The write that the same client was answered before this one; null for its first. */
+  readonly previous: AnsweredWrite | null;
 }
 
-type Change = Omit<AnsweredWrite, 'zxid' | 'atMs'>;
+/** A client by its number or its name. */
+export type Client = number | string;
 
-const WRITE = {};
-refuseGuesses(
-  WRITE,
-  ['type', 'path', 'data', 'ephemeral', 'zxid', 'atMs'],
-  ['value', 'key', 'op', 'at', 'time', 'atUs', 'client', 'by', 'server', 'epoch', 'version'],
-);
+type Change = Omit<AnsweredWrite, 'zxid' | 'atMs' | 'client' | 'previous'>;
 
-/** @returns The writes that are answered in a row: for each path the last one. */
-export function writesAnsweredIn(seen: SeenObservation): readonly AnsweredWrite[] {
+const WRITE = Object.create(
+  refusingOthers(['type', 'path', 'data', 'ephemeral', 'zxid', 'atMs', 'client', 'previous']),
+) as object;
+
+export const isAnsweredWrite = (value: unknown): value is AnsweredWrite =>
+  typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === WRITE;
+
+/** @param last - Of that client. @returns The writes that are answered in a row: for each path the last one. */
+export function writesAnsweredIn(
+  seen: SeenObservation,
+  client: Client = 0,
+  last: AnsweredWrite | null = null,
+): readonly AnsweredWrite[] {
   const answered = answeredIn(seen);
   if (answered?.reply.error !== 'OK') return [];
   const { zxid, body } = answered.reply;
   const byPath = new Map(changesOf(answered.request, body).map((change) => [change.path, change]));
-  return [...byPath.values()].map((change) =>
-    Object.freeze(Object.assign(Object.create(WRITE) as object, change, { zxid, atMs: seen.atUs / 1_000 })),
-  );
+  let previous = last;
+  return [...byPath.values()].map((change) => {
+    const write = { __proto__: WRITE, ...change, zxid, atMs: seen.atUs / 1_000, client };
+    // A printer would follow it through all writes.
+    previous = Object.freeze(Object.defineProperty(write, 'previous', { value: previous })) as typeof write &
+      AnsweredWrite;
+    return previous;
+  });
 }
 
 function changesOf(request: ClientRequest, result: ReplyBody | PartResult | null): readonly Change[] {

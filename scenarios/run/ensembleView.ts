@@ -3,9 +3,8 @@ import { readTree, znodesOf } from '../../model/index.ts';
 import type { Tree } from '../../model/server/database/tree.ts';
 import { pathMistake } from '../../model/znodes/requests/path.ts';
 import { wrongArgument } from '../text/mistakes/wrongArgument.ts';
-import { type AnsweredWrite, treeHas } from './answeredWrites.ts';
-import { refuseGuesses } from './misspeltFields.ts';
-import { refusingAsync } from './refusingAsync.ts';
+import { type AnsweredWrite, type Client, treeHas } from './answeredWrites.ts';
+import { refusingOthers } from './misspeltFields.ts';
 import { modeOf, serverAt, type ZabStates } from './serverFacts.ts';
 
 export interface EnsembleView<Memory = Record<string, unknown>> {
@@ -14,17 +13,58 @@ export interface EnsembleView<Memory = Record<string, unknown>> {
   readonly servers: readonly ServerView[];
   /** The writes that clients were told have succeeded, in the order of their answers. */
   readonly answered: readonly AnsweredWrite[];
+  /**
+   * Those of `answered` that are new, or that a server has applied or may have lost, since the claim last looked at this list. A claim about
+   * each of them takes time in proportion to the run.
+   */
+  readonly changed: readonly AnsweredWrite[];
+  /** The faults of servers, links and disks that are in force. */
+  readonly faults: readonly FaultView[];
+  /** Whether a write can succeed now: a leader serves, and reaches a quorum. */
+  readonly writable: boolean;
   /** Yours to change. Each run begins with a copy of the option `memory`, or with `{}`. */
   readonly memory: Memory;
+}
+
+/** A fault that is in force. */
+export interface FaultView {
+  /** The verb of its step. `blockPort` is a `cut`, and `slow` a `delay`. */
+  readonly kind:
+    | 'kill'
+    | 'powerOff'
+    | 'pause'
+    | 'hang'
+    | 'clock'
+    | 'newAddress'
+    | 'loseName'
+    | 'cut'
+    | 'partition'
+    | 'flap'
+    | 'bridge'
+    | 'ring'
+    | 'majoritiesRing'
+    | 'delay'
+    | 'forget'
+    | 'dropPackets'
+    | 'hold'
+    | 'slowDisk'
+    | 'failDisk'
+    | 'fillDisk'
+    | 'ignoreSyncs';
+  /** All that it names. */
+  readonly servers: readonly number[];
+  readonly sinceMs: number;
 }
 
 /** What an invariant can ask a server. */
 export type Question =
   | { readonly ask: 'mode' | 'epoch' | 'zxid' }
-  | { readonly ask: 'read' | 'exists' | 'children'; readonly path: string }
+  | { readonly ask: OfPath; readonly path: string }
   | { readonly ask: 'has'; readonly write: AnsweredWrite };
 
-/** What one call of an invariant has looked at. */
+type OfPath = 'read' | 'exists' | 'children' | 'version' | 'owner';
+
+/** What the last call of an invariant has looked at. */
 export class Looks {
   /** In the order in which they were asked. */
   readonly questions: Question[] = [];
@@ -33,6 +73,14 @@ export class Looks {
   hasSeenRunning = false;
   hasSeenAnswered = false;
   hasSeenMemory = false;
+  hasSeenTime = false;
+  others: { faults?: readonly FaultView[]; writable?: boolean } = {};
+
+  clear(): void {
+    this.questions.length = 0;
+    this.hasSeenRunning = this.hasSeenAnswered = this.hasSeenMemory = this.hasSeenTime = false;
+    this.others = {};
+  }
 }
 
 const MODE: Question = { ask: 'mode' };
@@ -47,18 +95,22 @@ export class ServerView {
   readonly #zxid: number;
   readonly #tree: Tree | null;
   readonly #looks: Looks;
+  readonly #ownerOf: (session: string) => Client;
 
-  constructor(id: number, states: ZabStates, looks = new Looks()) {
+  constructor(
+    id: number,
+    states: ZabStates,
+    looks = new Looks(),
+    ownerOf = (session: string): Client => session,
+  ) {
     const server = serverAt(states, id);
     this.id = id;
     this.#mode = modeOf(server);
-    // A server that starts has not read its disk yet.
-    const epoch = server?.currentEpoch ?? 0;
-    const stored = epoch === 0 ? states.diskOf(id).contents.cells['currentEpoch'] : null;
-    this.#epoch = typeof stored === 'number' ? stored : epoch;
+    this.#epoch = epochAt(states, id);
     this.#zxid = server?.database.lastProcessedZxid ?? 0;
     this.#tree = server?.database.tree ?? null;
     this.#looks = looks;
+    this.#ownerOf = ownerOf;
     for (const [name, field] of ownFields) Object.defineProperty(this, name, field);
   }
 
@@ -97,6 +149,19 @@ export class ServerView {
     return (tree && znodesOf(tree).nodes.get(path)?.children.keys().toSorted()) ?? null;
   }
 
+  /** @returns How often the data of a znode has been set; null if it does not exist. */
+  version(path: string): number | null {
+    const tree = this.#treeFor('version', path);
+    return (tree && znodesOf(tree).nodes.get(path)?.version) ?? null;
+  }
+
+  /** @returns The client whose session owns an ephemeral znode; null if there is no such znode, or it is not ephemeral. */
+  owner(path: string): Client | null {
+    const tree = this.#treeFor('owner', path);
+    const lifetime = tree && znodesOf(tree).nodes.get(path)?.lifetime;
+    return lifetime?.type === 'ephemeral' ? this.#ownerOf(lifetime.session) : null;
+  }
+
   /** @returns Whether it has applied a write of `answered`. A later one, answered or not, may have replaced the data. */
   has(write: AnsweredWrite): boolean {
     if (typeof (write as Partial<AnsweredWrite> | undefined)?.zxid !== 'number')
@@ -105,18 +170,28 @@ export class ServerView {
     return this.#tree !== null && treeHas(this.#tree, write);
   }
 
-  /** Whether an invariant could not tell the two apart. */
-  static areSame(one: ServerView, other?: ServerView): boolean {
+  /** Whether the server is still as this view shows it. @param readsDisk - Also if it is down. @internal */
+  static shows(view: ServerView, states: ZabStates, readsDisk: boolean): boolean {
+    const server = serverAt(states, view.id);
+    if (server === null)
+      return view.#tree === null && (!readsDisk || view.#epoch === epochAt(states, view.id));
+    const { tree, lastProcessedZxid } = server.database;
     return (
-      other !== undefined &&
-      one.#tree === other.#tree &&
-      one.#mode === other.#mode &&
-      one.#epoch === other.#epoch &&
-      one.#zxid === other.#zxid
+      view.#tree === tree &&
+      view.#zxid === lastProcessedZxid &&
+      view.#mode === modeOf(server) &&
+      view.#epoch === epochAt(states, view.id)
     );
   }
 
-  #treeFor(ask: 'read' | 'exists' | 'children', path: string): Tree | null {
+  /** @returns The two zxids, if the server has only applied transactions in between; otherwise null. @internal */
+  static progress(from: ServerView | undefined, to: ServerView): readonly [number, number] | null {
+    const isSteady =
+      from !== undefined && from.#mode === to.#mode && from.#epoch === to.#epoch && from.#zxid <= to.#zxid;
+    return isSteady ? [from.#zxid, to.#zxid] : null;
+  }
+
+  #treeFor(ask: OfPath, path: string): Tree | null {
     if (typeof (path as unknown) !== 'string' || pathMistake(path) !== null)
       throw wrongArgument('', ask, "'/a' | '/a/b' | …", path);
     this.#note({ ask, path });
@@ -131,6 +206,13 @@ export class ServerView {
   }
 }
 
+/** A server that starts has not read its disk yet. */
+function epochAt(states: ZabStates, id: number): number {
+  const epoch = serverAt(states, id)?.currentEpoch ?? 0;
+  const stored = epoch === 0 ? states.diskOf(id).contents.cells['currentEpoch'] : null;
+  return typeof stored === 'number' ? stored : epoch;
+}
+
 const memberOf = (name: string): PropertyDescriptor =>
   Object.getOwnPropertyDescriptor(ServerView.prototype, name) ?? {};
 
@@ -139,8 +221,10 @@ const ownFields = ['mode', 'epoch', 'zxid'].map(
   (name) => [name, { ...memberOf(name), enumerable: true }] as const,
 );
 
+const METHODS = ['read', 'exists', 'children', 'version', 'owner', 'has'];
+
 // A method may be taken from its server, as in `({ read }) => read('/a')`.
-for (const name of ['read', 'exists', 'children', 'has']) {
+for (const name of METHODS) {
   const method = memberOf(name).value as (value: unknown) => unknown;
   Object.defineProperty(ServerView.prototype, name, {
     get(this: ServerView) {
@@ -149,54 +233,11 @@ for (const name of ['read', 'exists', 'children', 'has']) {
   });
 }
 
-export class WatchedEnsemble<Memory> implements EnsembleView<Memory> {
-  readonly atMs: number;
-  readonly servers: readonly ServerView[];
-  #answered: readonly AnsweredWrite[] | undefined;
-  readonly #known: Pick<EnsembleView<Memory>, 'answered' | 'memory'>;
-  readonly #looks: Looks;
+const SERVER_FIELDS = ['id', 'mode', 'epoch', 'zxid', ...METHODS];
+Object.setPrototypeOf(ServerView.prototype, refusingOthers(SERVER_FIELDS));
 
-  /** @param ids - Of the servers. */
-  constructor(
-    states: ZabStates,
-    ids: readonly number[],
-    atUs: number,
-    known: Pick<EnsembleView<Memory>, 'answered' | 'memory'>,
-    looks: Looks,
-  ) {
-    this.atMs = atUs / 1_000;
-    this.servers = refusingAsync(ids.map((id) => new ServerView(id, states, looks)));
-    this.#known = { answered: known.answered, memory: known.memory };
-    this.#looks = looks;
-  }
-
-  /** A function that only names it among its parameters has not looked at it. Each call gets its own list, which it may sort. */
-  get answered(): readonly AnsweredWrite[] {
-    const looks = this.#looks;
-    this.#answered ??= new Proxy(refusingAsync(this.#known.answered.slice()), {
-      get(writes, key) {
-        looks.hasSeenAnswered = true;
-        const value: unknown = Reflect.get(writes, key);
-        // A method of the list itself is ten times as fast.
-        return typeof value === 'function' && key !== 'constructor' ? (value.bind(writes) as unknown) : value;
-      },
-    });
-    return this.#answered;
-  }
-
-  get memory(): Memory {
-    this.#looks.hasSeenMemory = true;
-    return this.#known.memory;
-  }
-}
-
-refuseGuesses(
-  ServerView.prototype,
-  ['id', 'mode', 'epoch', 'zxid', 'read', 'exists', 'children', 'has'],
-  ['role', 'state', 'status', 'isLeader', 'leader', 'running', 'up', 'down', 'data', 'log', 'lastZxid'],
-);
-refuseGuesses(
-  WatchedEnsemble.prototype,
-  ['atMs', 'servers', 'answered', 'memory'],
-  ['leader', 'leaders', 'writes', 'time', 'now', 'clients'],
-);
+/** The prototypes of views. */
+export const VIEW = Object.create(
+  refusingOthers(['atMs', 'servers', 'answered', 'changed', 'faults', 'writable', 'memory']),
+) as object;
+export const FAULT = Object.create(refusingOthers(['kind', 'servers', 'sinceMs'])) as object;

@@ -1,8 +1,9 @@
-/** Counts the faults that have happened in a run. A story may name more: the run can end first, or their event may never come. */
+/** Counts the faults that have happened in a run. A story may name more: the run can end first, their event may never come, or they may touch nothing. */
 import type { ClientDisturbed } from '../../model/server/sessions/observation.ts';
 import type { ZabProcess } from '../../model/index.ts';
 import { hindranceOf, isEnd } from '../../sim/faults/fault.ts';
 import { type Fault, type Property, property } from '../../sim/index.ts';
+import type { ZabRun } from './runWith.ts';
 
 /** Commands are requests of clients; their faults are counted where they take effect. */
 function disturbs(fault: Fault): boolean {
@@ -29,6 +30,10 @@ export const faultCount: Property<ZabProcess> = property<{ count: number }, ZabP
   },
 });
 
-/** @param run - It has `faultCount` among its properties. */
-export const faultsIn = (run: { ghostOf(name: string): unknown }): number =>
-  (run.ghostOf(faultCount.name) as { readonly count: number } | undefined)?.count ?? 0;
+/** @param run - It has `faultCount` among its properties. @returns Without those that have touched nothing. */
+export function faultsIn(run: Pick<ZabRun, 'ghostOf' | 'world'>): number {
+  let { count = 0 } = (run.ghostOf(faultCount.name) ?? {}) as { readonly count?: number };
+  for (let one = run.world.faultsWithoutEffect(); one !== null; one = one.before)
+    if (disturbs(one.fault)) count -= one.count ?? 1;
+  return Math.max(0, count);
+}

@@ -105,7 +105,11 @@ export function checkOptions(
 export function checkArgument(of: string, key: string, value: unknown, rule: OptionRule): void {
   const [expected, isRight, known = []] = rule;
   if (isRight(value)) return;
-  const word = [value].flat().find((one): one is string => typeof one === 'string' && !known.includes(one));
+  // A text is a wrong word only where one text or a list is expected.
+  const isFlag = typeof value === 'string' && expected.startsWith('true');
+  const word = [isFlag ? [] : value]
+    .flat()
+    .find((one): one is string => typeof one === 'string' && !known.includes(one));
   if (known.length === 0 || word === undefined) throw wrongArgument(of, key, expected, value);
   const params = { of, key, word, suggestion: suggest(word, known), known };
   throw new ScenarioError([], { id: 'option.unknownWord', params });

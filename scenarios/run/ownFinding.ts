@@ -25,8 +25,18 @@ export interface Violation extends Finding {
 
 export const isViolation = (finding: Finding): finding is Violation => 'own' in finding;
 
-/** Under this key, the ghost of an invariant says why its calls were no cases. */
-export const IDLE = Symbol('idle');
+/** Why a claim of the user has no verdict, unless it has judged a case. */
+export interface Doubt {
+  readonly idle: Idle;
+  /** Those that it waits for. */
+  readonly events?: readonly string[];
+  /** Something is due, so earlier cases are not enough. */
+  readonly isOpen?: boolean;
+  readonly dueUs?: number;
+}
 
-export const idleIn = (ghost: unknown): Idle | null =>
-  (ghost as { readonly [IDLE]?: Idle } | null | undefined)?.[IDLE] ?? null;
+/** The ghost of such a claim has its doubt under this key. */
+export const DOUBT = Symbol('doubt');
+
+export const doubtIn = (ghost: unknown): Doubt | null =>
+  (ghost as { readonly [DOUBT]?: Doubt } | null | undefined)?.[DOUBT] ?? null;

@@ -17,7 +17,8 @@ import {
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';
 import type { KindsByPlainName } from '../story/words/eventRecords.ts';
 import { eventNamed } from '../story/words/events.ts';
-import { refusingWordsOf } from './misspeltFields.ts';
+import { failsAloud, saysHolds } from './claims/silence.ts';
+import { eventFor } from './misspeltFields.ts';
 import {
   checkArgument,
   checkOptions,
@@ -77,6 +78,7 @@ export type WatchedEvent<Kind extends EventKind = EventKind> = {
     /** The server or client; 0: none, the event comes from outside. */
     readonly process: ProcessId;
     readonly atUs: number;
+    readonly atMs: number;
     /** Index of its row in the trace. */
     readonly row: number;
     readonly data: Events[One];
@@ -84,7 +86,11 @@ export type WatchedEvent<Kind extends EventKind = EventKind> = {
 }[Kind];
 
 /** By default, `rows` has the row of the event, and `values` is empty. */
-type OwnFinding = Partial<Finding> & (Pick<Finding, 'rows'> | Pick<Finding, 'values'>);
+interface OwnFinding {
+  readonly rows?: Finding['rows'];
+  readonly values?: Finding['values'];
+  readonly isHeld?: true;
+}
 
 export interface OwnPropertyDefinition<Ghost, Kind extends EventKind> {
   readonly name: string;
@@ -95,7 +101,7 @@ export interface OwnPropertyDefinition<Ghost, Kind extends EventKind> {
   init?(): Ghost;
   /** Runs may fork. By default, lists, maps, sets and plain objects are copied at each level. */
   copy?(ghost: Ghost): Ghost;
-  /** Whether only the events for which `observe` returns true or `HELD` are cases. By default each one that it watches is. */
+  /** Whether only the events for which `observe` returns true or `HELD` are cases. By default so are those for which it returns nothing, if it can fail and never says true. */
   readonly countsCases?: boolean;
   /**
    * @returns True if it holds, false if it is violated, nothing if there is nothing to judge. It may also throw, or return a
@@ -117,30 +123,49 @@ const definitionRules: OptionRules<OwnPropertyDefinition<unknown, EventKind>> = 
   deadlineUs: isFunction,
 };
 
-/** @returns A property for `always`, `runScenario`, `beginRun` and `breachOf`. @throws ScenarioError about its definition. */
+/** @returns A property for `runScenario`, `beginRun` and `breachOf`. @throws ScenarioError about its definition. */
 export function ownProperty<Ghost = Record<string, unknown>, const Kind extends EventKind = EventKind>(
   definition: OwnPropertyDefinition<Ghost, Kind>,
 ): Property<ZabProcess> {
   const due = (definition as typeof definition | undefined)?.mood === 'eventually' ? ['deadlineUs'] : [];
   checkOptions('ownProperty', definition, definitionRules, ['name', 'watches', 'observe', ...due]);
-  const { name, mood = 'always', countsCases = false } = definition;
+  const { name, mood = 'always', countsCases } = definition;
   if (definition.deadlineUs !== undefined) checkArgument('ownProperty', 'mood', mood, isEventually);
   const words = new Map(definition.watches.map((word) => [eventNamed(word), word]));
-  // With several kinds of events, a field of one may rightly be missing in another.
-  const guarded = refusingWordsOf(words.size === 1 ? String(Reflect.get(definition, 'observe')) : '');
+  const observe = Reflect.get(definition, 'observe') as () => unknown;
+  const isCase = (silence: null | undefined): boolean =>
+    mood === 'always' &&
+    (countsCases === undefined ? failsAloud(observe) && !saysHolds(observe, silence) : !countsCases);
+  const [isNullCase, isNothingCase] = [isCase(null), isCase(undefined)];
+  const deadlineUs = (ghost: Ghost): number => definition.deadlineUs?.(ghost) ?? Number.POSITIVE_INFINITY;
+  // A proxy cannot be cloned.
+  const guard = /\bstructuredClone\b/.test(String(observe)) ? 'none' : 'fields';
   const checked = property<Ghost, ZabProcess>({
     name,
     mood,
-    countsCases,
+    countsCases: true,
     watches: [...words.keys()],
     init: () => (definition.init === undefined ? ({} as Ghost) : definition.init()),
     copy: (ghost) => (definition.copy === undefined ? (copyOf(ghost) as Ghost) : definition.copy(ghost)),
-    deadlineUs: (ghost) => definition.deadlineUs?.(ghost) ?? Number.POSITIVE_INFINITY,
+    deadlineUs,
     observe(ghost, seen, states) {
       // Only the kinds in `watches` arrive here, with the data that the tables above give them.
-      const event = { ...seen, kind: words.get(seen.kind), data: guarded(seen.data) } as WatchedEvent<Kind>;
+      const event = eventFor(
+        { ...seen, kind: words.get(seen.kind) ?? '' },
+        [...words.keys()],
+        guard,
+      ) as WatchedEvent<Kind>;
       try {
-        return findingOf(definition.observe(ghost, event, states), mood, seen.row);
+        const dueUs = deadlineUs(ghost);
+        const result = definition.observe(ghost, event, states);
+        const finding = findingOf(result, mood, seen.row);
+        if (finding !== null && finding !== HELD) return finding;
+        // Its cases are the debts that are paid.
+        if (mood === 'eventually') return deadlineUs(ghost) > dueUs ? HELD : null;
+        // An assertion may return an object.
+        const isSilentCase =
+          result === null ? isNullCase : result === undefined ? isNothingCase : mood === 'always';
+        return finding ?? (isSilentCase && countsCases !== true ? HELD : null);
       } catch (error) {
         if (isMistakeOfTest(error) || mood === 'sometimes') throw error;
         return violationOf({ rows: [seen.row], values: {} }, messageOf(error));
@@ -178,10 +203,10 @@ export function findingOf(result: unknown, mood: Mood, row: number): Finding | n
   throw new ScenarioError([], { id: 'option.wrong', params });
 }
 
-const isCopied = (value: object): boolean =>
+export const isCopied = (value: object): boolean =>
   [Object, Array, Map, Set].some(({ prototype }) => Object.getPrototypeOf(value) === prototype);
 
-function copyOf(value: unknown): unknown {
+export function copyOf(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || !isCopied(value)) return value;
   if (Array.isArray(value)) return value.map(copyOf);
   if (value instanceof Set) return new Set(value);

@@ -61,7 +61,7 @@ export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: Play
         if (run.world.eventCount >= eventsMax) return { run, failure: null, isCutShort: true };
       }
       run.advance(atUs);
-      tick(run);
+      tick(run, atUs === untilUs ? 'end' : null);
       if (failed() !== null || isOver?.(run) === true) break;
     }
   } catch (error) {

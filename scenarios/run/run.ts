@@ -85,7 +85,7 @@ function judgedEarly(description: RunDescription, run: ZabRun): readonly Scenari
 
 /** Runs a story from its beginning to its end. */
 export function runScenario(scenario: ResolvedScenario, options: RunOptions = {}): RunResult {
-  const own = (options.properties ?? []).map(withUnseen);
+  const own = (options.properties ?? []).map((one) => withUnseen(one));
   const run = beginRun(scenario, { properties: own.map(({ watched }) => watched), forgets: true });
   if (options.trace !== undefined) run.world.trace = options.trace;
   const { untilUs } = scenario.run;

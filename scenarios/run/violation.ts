@@ -67,11 +67,17 @@ function jsonOf(value: unknown): string {
 /** The last questions have decided. */
 const QUESTIONS_MAX = 4;
 
+/** @returns The mode, the epoch and the zxid of each server. */
+export const readingsOf = (states: ZabStates, ids: readonly number[]): readonly Reading[] =>
+  readingsIn(
+    [],
+    ids.map((id) => new ServerView(id, states)),
+  );
+
 /** @returns What each server says to these questions: its mode, the other fields that were read, and the last calls. */
-export function readingsOf(
+export function readingsIn(
   questions: readonly Question[],
-  states: ZabStates,
-  ids: readonly number[],
+  servers: readonly ServerView[],
 ): readonly Reading[] {
   const fields = (['mode', 'epoch', 'zxid'] as const)
     .filter((ask) => ask === 'mode' || questions.length === 0 || questions.some((one) => one.ask === ask))
@@ -80,7 +86,6 @@ export function readingsOf(
   for (const question of questions.toReversed())
     if (calls.size < QUESTIONS_MAX && ('path' in question || 'write' in question))
       calls.set(nameOf(question), question);
-  const servers = ids.map((id) => new ServerView(id, states));
   return [...fields, ...[...calls.values()].toReversed()].map((question) => ({
     name: nameOf(question),
     values: servers.map((server) => clipped(answerOf(server, question))),

@@ -1,15 +1,17 @@
 /** The events that a property of a user watches: they must exist, and should occur. */
 import type { ZabProcess } from '../../model/index.ts';
-import type { Property } from '../../sim/index.ts';
+import { type Property, property } from '../../sim/index.ts';
 import { TICK } from '../../sim/tick.ts';
-import { eventNamed, eventWords } from '../story/words/events.ts';
+import { eventNamed, eventWords, plainNameOf } from '../story/words/events.ts';
 import { ScenarioError, type ScenarioWarning } from '../text/mistakes/scenarioError.ts';
 import { suggest } from '../text/suggest.ts';
+import { type Doubt, DOUBT } from './ownFinding.ts';
 
-const known: readonly string[] = [...eventWords, 'fault', 'command'];
+export const watchableEvents: readonly string[] = [...eventWords, 'fault', 'command'];
 
 /** @throws ScenarioError about the first event that does not exist. */
 export function requireKnownEvents(properties: readonly Property<ZabProcess>[]): void {
+  const known = watchableEvents;
   for (const { name, watches } of properties) {
     const word = watches.find(
       (kind) => kind !== TICK && (!known.includes(kind) || eventNamed(kind) !== kind),
@@ -24,31 +26,54 @@ export function requireKnownEvents(properties: readonly Property<ZabProcess>[]):
 /**
  * A property holds in every run that lacks its events, which proves nothing.
  *
- * @returns The same property, and the events that it watches and has not seen in any run so far.
+ * @param sometimes - `demanded`: a property of that mood leaves no verdict unless it is reached.
+ * @returns The same property, which says why it has no verdict, and the events that it watches and has not seen in any run so far.
  */
-export function withUnseen(own: Property<ZabProcess>): {
+export function withUnseen(
+  own: Property<ZabProcess>,
+  sometimes: 'demanded' | 'reported' = 'reported',
+): {
   readonly watched: Property<ZabProcess>;
   readonly unseen: ReadonlySet<string>;
 } {
   const { name, mood, watches, knows, alsoKnows = null, countsCases = false } = own;
   // A property of the mood `sometimes` reports by itself that it was not reached.
   const unseen = new Set(mood === 'sometimes' ? [] : watches.filter((kind) => kind !== TICK));
+  const events = watches.filter((kind) => kind !== TICK).map(plainNameOf);
+  const doubtOf = (ghost: unknown, hasSeen: boolean): Doubt | undefined => {
+    if (mood === 'sometimes') return sometimes === 'demanded' ? { idle: 'notReached', events } : undefined;
+    const dueUs = mood === 'eventually' ? own.deadlineUs(ghost) : Number.POSITIVE_INFINITY;
+    if (Number.isFinite(dueUs)) return { idle: 'owed', isOpen: true, dueUs };
+    return mood === 'eventually'
+      ? { idle: 'neverDue' }
+      : { idle: hasSeen ? 'noJudgement' : 'noEvent', events };
+  };
   // Not a spread: the property may be an instance of a class.
-  const watched: Property<ZabProcess> = {
+  const watched = property<
+    { readonly own: unknown; [DOUBT]: Doubt | undefined },
+    ZabProcess,
+    unknown,
+    unknown
+  >({
     name,
     mood,
     watches,
-    knows,
-    alsoKnows,
+    ...(knows && { knows }),
+    ...(alsoKnows && { alsoKnows }),
     countsCases,
-    init: () => own.init(),
-    copy: (ghost) => own.copy(ghost),
-    deadlineUs: (ghost) => own.deadlineUs(ghost),
-    observe: (ghost, seen, states, shared, also) => {
-      unseen.delete(seen.kind);
-      return own.observe(ghost, seen, states, shared, also);
+    init() {
+      const ghost = own.init();
+      return { own: ghost, [DOUBT]: doubtOf(ghost, false) };
     },
-  };
+    copy: (ghost) => ({ ...ghost, own: own.copy(ghost.own) }),
+    deadlineUs: (ghost) => own.deadlineUs(ghost.own),
+    observe(ghost, seen, states, shared, also) {
+      unseen.delete(seen.kind);
+      const finding = own.observe(ghost.own, seen, states, shared, also);
+      ghost[DOUBT] = doubtOf(ghost.own, true);
+      return finding;
+    },
+  });
   return { watched, unseen };
 }
 

@@ -46,6 +46,10 @@ export interface Miss {
     | 'noMessage'
     | 'noFailure'
     | 'noWork'
+    | 'noPacket'
+    | 'tooShort'
+    | 'unread'
+    | 'lastInstant'
     | 'unfired'
     | 'noClient'
     | 'notMoved'
@@ -65,6 +69,10 @@ export const WAITING: readonly Miss['why'][] = [
   'noMessage',
   'noFailure',
   'noWork',
+  'noPacket',
+  'tooShort',
+  'unread',
+  'lastInstant',
   'notMoved',
 ];
 
@@ -75,7 +83,11 @@ const misses: Readonly<Record<Miss['why'], string>> = {
   idle: 'found nothing to act on',
   noMessage: 'held nothing: no such message was sent',
   noFailure: 'had no effect: no such operation of the disk was asked for',
-  noWork: 'had no effect: that thread got no work while it hung; add a write in that time',
+  noWork: 'had no effect: that thread got no work while it hung',
+  noPacket: 'had no effect: no packet met it',
+  tooShort: 'had no effect: nothing was due while it lasted',
+  unread: 'had no effect: the server did not read its disk again',
+  lastInstant: 'had no effect: it came in the last instant of the run',
   unfired: 'never fired: no such request came',
   noClient: 'found no such client or session',
   notMoved: 'had no effect: the client did not connect to that server',
@@ -83,39 +95,111 @@ const misses: Readonly<Record<Miss['why'], string>> = {
   refused: 'was refused with',
 };
 
-function missText({ why, error, returnedUs }: Miss): string {
-  if (returnedUs === undefined && why === 'unanswered')
-    return `${misses[why]}, as when its server is down or has no quorum; if that is meant, add "optional: true" (with --do: the word optional), or expect a write to be "unanswered"`;
-  if (returnedUs === undefined) return `${misses[why]}${error === undefined ? '' : ` ${error}`}`;
-  const returned = `the program returned at ${moment(returnedUs)}`;
-  return why === 'late' ? `never happened: ${returned}, before it` : `${misses[why]}; ${returned}`;
+const OPTIONAL = 'add "optional: true" (with --do: the word optional)';
+
+const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
+  late: 'raise "until"',
+  noFailure: 'add a write in that time',
+  noWork: 'add a write in that time',
+  noPacket: 'let it last longer, or add a write in that time',
+  tooShort: 'let it last longer',
+  unread: 'restart it afterwards',
+  lastInstant: 'raise "until"',
+};
+
+/** A request that is too large gets no reply: its server closes the connection. */
+export const errorWordOf = (error: string): string => (error === 'jute.maxbuffer' ? 'CONNECTIONLOSS' : error);
+
+function missText({ why, error, returnedUs }: Miss, of: 'step' | 'verb'): string {
+  const what = `${misses[why]}${error === undefined ? '' : ` ${error}`}`;
+  if (returnedUs !== undefined) {
+    const returned = `the program returned at ${moment(returnedUs)}`;
+    const said = why === 'late' ? `never happened: ${returned}, before it` : `${what}; ${returned}`;
+    return `${said}; wait for it with client.sleep, or ${OPTIONAL}`;
+  }
+  if (of === 'verb') return what;
+  if (error !== undefined)
+    return `${what}; if that is meant, add "error: ${errorWordOf(error)}" (with --do: error ${errorWordOf(error)})`;
+  if (why === 'unanswered')
+    return `${what}, as when its server is down or has no quorum; if that is meant, ${OPTIONAL}, or expect a write to be "unanswered"`;
+  return `${what}; ${remedies[why] === undefined ? '' : `${remedies[why]}; `}if it need not happen, ${OPTIONAL}`;
 }
 
-/** What an invariant has looked at, if that was no evidence. */
-export type Idle = 'nothing' | 'down' | 'unanswered' | 'noResult';
+/** Why a claim of the user has no verdict in a run. */
+export type Idle =
+  | 'nothing'
+  | 'down'
+  | 'unanswered'
+  | 'noResult'
+  | 'noEvent'
+  | 'noJudgement'
+  | 'notReached'
+  | 'neverDue'
+  | 'owed'
+  | 'excused';
 
-const idles: Readonly<Record<Idle, string>> = {
-  nothing: 'it never read a value of a server or an answered write',
-  down: 'each server that it looked at was down',
-  unanswered: 'no write had been answered when it looked at `answered`',
-  noResult: 'it only returned undefined and has no assertion; return true or false',
+export interface IdleClaim {
+  readonly name: string;
+  readonly idle?: Idle | null;
+  /** Those that it waits for. */
+  readonly events?: readonly string[];
+}
+
+const idles: Readonly<Record<Idle, (events: string) => string>> = {
+  nothing: () =>
+    'it never read a value of a server or an answered write; check its conditions on atMs, or raise "until"',
+  down: () => 'each server that it looked at was down; start one',
+  unanswered: () =>
+    'no write had been answered when it looked at `answered`; add a write to the story, or claim never(…) if none may be answered',
+  noResult: () => 'it only returned undefined and has no assertion; return true or false',
+  noEvent: (events) =>
+    `no event ${events} came; add a step that causes it, or claim never(${events}) if it must not come`,
+  noJudgement: (events) =>
+    `it returned neither true nor false for any event ${events}; return true where it holds`,
+  notReached: (events) =>
+    `${events === '' ? 'it was never true' : `no such event ${events} came`}; add steps that lead there, or raise the number of runs`,
+  neverDue: (events) =>
+    events === ''
+      ? 'it never became due; add a step that makes its condition false after it was true, such as kill: leader'
+      : `it never became due, because no event ${events} came; add a step that causes it`,
+  owed: () => 'it was still due at the end; raise "until"',
+  excused: () => 'while it was due, a fault kept each quorum from working; end that fault sooner, with "for"',
 };
+
+export const eventsText = (events: readonly string[] = []): string =>
+  events.map((one) => `'${one}'`).join(', ');
+
+function idleText({ name, idle = null, events }: IdleClaim): string {
+  const state =
+    idle === 'notReached'
+      ? 'was not reached'
+      : idle === 'owed' || idle === 'excused'
+        ? 'was not judged'
+        : 'had nothing to judge';
+  return `the invariant "${name}" ${state}${idle === null ? '' : `: ${idles[idle](eventsText(events))}`}`;
+}
 
 const claimText = ({ name, message }: { name: string; message: string | null }): string =>
   message === null ? name : `${name}: ${message}`;
 
 export const accountInEnglish = {
   'account.nothingJudged': () => 'nothing was judged: no property, expectation or invariant had a case',
-  'account.step': (p: Miss & { step: string }) => `the step ${p.step} ${missText(p)}`,
-  'account.noAddedFault': () => 'none of the random faults happened',
+  'account.step': (p: Miss & { step: string }) => `the step ${p.step} ${missText(p, 'step')}`,
+  'account.noAddedFault': () => 'none of the random faults happened; raise the number of runs',
+  'account.dropped': (p: { dropped: number; stories: number }) =>
+    `${p.dropped} of ${p.stories} drawn stories had no verdict, which is more than four of five; draw stories that avoid the reason below`,
   'account.unmet': (p: { claim: string; because: string | null }) =>
     `not met: ${p.claim}${p.because === null ? '' : `; found: ${p.because}`}`,
   'account.unjudged': (p: { claim: string; because: string | null }) =>
     `not judged: ${p.claim}${p.because === null ? '' : ` (${p.because})`}`,
   'account.violated': (p: { name: string; message: string | null }) =>
     `${consequences[p.name] === undefined ? `"${propertyTitle(p.name)}" is violated` : `${consequences[p.name]}, which violates "${propertyTitle(p.name)}"`}${p.message === null ? '' : `: ${p.message}`}`,
-  'account.idleInvariant': (p: { name: string; idle?: Idle | null }) =>
-    `the invariant "${p.name}" had nothing to judge${p.idle === undefined || p.idle === null ? '' : `: ${idles[p.idle]}`}`,
+  'account.idleInvariant': idleText,
+  'account.expectedError': (p: { step: string; errors: readonly string[] }) =>
+    `the step ${p.step} gets ${p.errors.join(' or ')}`,
+  'account.otherReply': (p: { error: string }) => (p.error === 'OK' ? 'it succeeded' : p.error),
+  'account.withSeed': (p: { seed: string; sentence: string }) =>
+    `with other delays (--seed ${p.seed}): ${p.sentence}`,
   'account.recorded': (p: { name: string; message: string | null; atUs: number }) =>
     `violated at ${moment(p.atUs)}, as recorded: ${claimText(p)}`,
   'account.otherRun': (p: { name: string }) =>
@@ -166,7 +250,7 @@ export const accountInEnglish = {
     `the run ended at ${moment(p.atUs)}, before the step ${p.step} was over`,
   'live.unfired': (p: { trigger: string }) => `the trigger "${p.trigger}" never fired`,
   'live.verbFailed': (p: { verb: string }) => `the verb "${p.verb}" was answered with an error`,
-  'live.verb': (p: Miss & { verb: string }) => `the verb "${p.verb}" ${missText(p)}`,
+  'live.verb': (p: Miss & { verb: string }) => `the verb "${p.verb}" ${missText(p, 'verb')}`,
   'live.allRefused': (p: { first: string; error: string }) =>
     `no request of a client succeeded (${p.first}: ${p.error})`,
   'live.tooLong': (p: { transactionsMax: number }) =>
@@ -179,5 +263,5 @@ export const accountInEnglish = {
   'account.uncommitted': () =>
     'the program added changes to a transaction and never sent one: is commit() missing?',
   'account.allRefused': (p: { first: string; error: string }) =>
-    `no request of the program succeeded (${p.first}: ${p.error})`,
+    `no request of the program succeeded (${p.first}: ${p.error}); if that is meant, use assert.rejects of Node, or add one that succeeds, such as exists('/')`,
 };

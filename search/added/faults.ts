@@ -21,6 +21,8 @@ export interface Timeline {
   readonly ownFaults?: readonly OwnFault[];
   /** When steps happen, in order. */
   readonly stepsMs: readonly number[];
+  /** The only verbs that are drawn; all by default. */
+  readonly verbs?: readonly string[];
   /** Faults begin before this time. */
   readonly endMs: number;
   /** Faults last about as long as one of these. */
@@ -61,10 +63,12 @@ const all = drawables(
   'servers',
 );
 
+export const addedVerbs: readonly string[] = [...new Set(all.map(({ verb }) => verb))];
+
 /** @returns One to six faults, of one to three kinds. */
 export function drawAddedFaults(timeline: Timeline, choices: RandomChoices): readonly AddedFault[] {
   const kinds = choices.shuffled(possibleIn(timeline)).slice(0, choices.between(1, 3));
-  return Array.from({ length: choices.between(1, 6) }, (_, number) =>
+  return Array.from({ length: kinds.length === 0 ? 0 : choices.between(1, 6) }, (_, number) =>
     drawAdded(timeline, choices.pick(kinds), { number }, choices),
   ).flat();
 }
@@ -80,8 +84,8 @@ export const drawAddedAt = (
   return drawAdded(timeline, draw, { number: 0, ...given }, choices).flatMap(({ steps }) => steps);
 };
 
-const possibleIn = ({ ids }: Timeline): readonly Drawable[] =>
-  all.filter(({ isOfLinks }) => !isOfLinks || ids.length > 1);
+const possibleIn = ({ ids, verbs = addedVerbs }: Timeline): readonly Drawable[] =>
+  all.filter(({ verb, isOfLinks }) => verbs.includes(verb) && (!isOfLinks || ids.length > 1));
 
 function drawAdded(
   timeline: Timeline,

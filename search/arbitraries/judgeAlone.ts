@@ -1,19 +1,25 @@
 /** The verdict on one story, which may be one of the many that fast-check draws. */
 import type { ZabProcess } from '../../model/index.ts';
 import type { Property } from '../../sim/index.ts';
-import { type Account, missedIn, verdictOf } from '../../scenarios/run/account/account.ts';
+import { type Account, missedIn, together, verdictOf } from '../../scenarios/run/account/account.ts';
+import { ADDED_MISSED, ADDED_SEEN } from '../../scenarios/run/account/steps.ts';
+import { judgeClaims } from '../../scenarios/run/claims/judgeClaims.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
-import { failureIn, judgeStory } from '../../scenarios/run/judge.ts';
+import { failureIn } from '../../scenarios/run/judge.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { isRequest, isService } from '../../scenarios/story/resolve/clients.ts';
-import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { isUnreached } from './drawnStories.ts';
 
 export interface JudgedAlone {
   /** The story that the failure is of. */
   readonly story: Scenario;
   readonly account: Account;
   readonly failure: Failure | null;
+  /** Whether one of its optional faults has happened; nothing if it has none. */
+  readonly added: Account;
+  /** Nothing in the story excuses the refusal of a request, so it is a mistake in the test. */
+  readonly isRefused: boolean;
 }
 
 const isFault = (step: AuthoredStep): boolean =>
@@ -29,51 +35,31 @@ const isOptionalFault = (step: AuthoredStep): boolean => step.optional === true 
  */
 export function judgeAlone(story: Scenario, properties: readonly Property<ZabProcess>[]): JudgedAlone {
   const judge = (one: Scenario, kept?: number) => {
-    const judged = judgeStory(resolveScenario(one), { parts: { properties }, kept });
-    return { ...judged, failure: judged.failure ?? failureIn(judged.account, judged), story: one };
+    const judged = judgeClaims(one, properties, { kept });
+    const isRefused =
+      !one.steps.some(isFault) &&
+      missedIn(judged.account).some(
+        ({ text }) => 'id' in text && text.id === 'account.step' && text.params.why === 'refused',
+      );
+    return { ...judged, failure: judged.failure ?? failureIn(judged.account, judged), added: [], isRefused };
   };
   const steps = story.steps.filter((step) => !isOptionalFault(step));
   if (steps.length === story.steps.length || steps.length === 0) return judge(story);
   const judged = judge(story, story.steps.length);
-  if (verdictOf(judged.account) !== 'noVerdict' || judged.isCutShort) return judged;
-  return judge({ ...story, steps });
-}
-
-/** After this many runs in a row without a verdict, a property will get none. */
-const SKIPS_MAX = 100;
-const skipped = { stack: '', runs: 0 };
-/** The stack of the last call that has failed. While fast-check shrinks its story, the calls have the same one. */
-let failedAt = '';
-
-/** Nothing in such a story excuses the refusal, so it is a mistake in the test. */
-const isRefusedWithoutFault = ({ story, account }: JudgedAlone): boolean =>
-  !story.steps.some(isFault) &&
-  missedIn(account).some(
-    ({ text }) => 'id' in text && text.id === 'account.step' && text.params.why === 'refused',
-  );
-
-/**
- * A run without a verdict fails a test that has only that run. To fast-check the error is a precondition that is not met: it draws
- * another story, and never shrinks a violation to one that checks nothing. A request that is refused without a fault fails the property.
- *
- * @param textOf - Is called if there is no verdict.
- * @throws Error if there is none.
- */
-export function requireVerdict(
-  judged: JudgedAlone,
-  textOf: (missed: ReturnType<typeof missedIn>) => string,
-): void {
-  const verdict = verdictOf(judged.account);
-  const { stack = '' } = new Error('where');
-  if (verdict === 'failed') failedAt = stack;
-  if (verdict !== 'noVerdict') {
-    skipped.runs = 0;
-    return;
-  }
-  skipped.runs = (stack === skipped.stack ? skipped.runs % SKIPS_MAX : 0) + 1;
-  skipped.stack = stack;
-  const error = new Error(textOf(missedIn(judged.account)));
-  if (skipped.runs < SKIPS_MAX && (stack === failedAt || !isRefusedWithoutFault(judged)))
-    Object.defineProperty(error, 'footprint', { value: Symbol.for('fast-check/PreconditionFailure') });
-  throw error;
+  const numbered = story.steps.filter((step) => !('expect' in step));
+  const hasFault = judged.account.some(({ kind, name, outcome }) => {
+    const step = kind === 'step' && outcome === 'seen' ? numbered[Number(name) - 1] : undefined;
+    return step !== undefined && isOptionalFault(step);
+  });
+  const added = [hasFault ? ADDED_SEEN : ADDED_MISSED];
+  if (
+    verdictOf(judged.account) !== 'noVerdict' ||
+    judged.isCutShort ||
+    missedIn(judged.account).every(isUnreached)
+  )
+    return { ...judged, added };
+  const plain = judge({ ...story, steps });
+  // What only the faults have brought about has happened, too.
+  const claims = judged.account.filter(({ kind, outcome }) => kind === 'invariant' && outcome === 'seen');
+  return { ...plain, account: together(plain.account, claims), added };
 }

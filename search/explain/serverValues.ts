@@ -20,7 +20,7 @@ export function serverValuesOf(
 ): ServerValues {
   const ids = scenario.run.ensemble.servers.map(({ id }) => id);
   const read = finding?.readings ?? [];
-  return { ids, readings: read.length > 0 ? read : readingsOf([], run.world.states(), ids) };
+  return { ids, readings: read.length > 0 ? read : readingsOf(run.world.states(), ids) };
 }
 
 /** @returns A line for each server: `2: mode leader, read("/a") null`. */

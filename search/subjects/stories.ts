@@ -1,13 +1,11 @@
-/** Subjects whose runs are plain stories: those of the model, a story of the user, and an invariant over one. */
-import type { ZabProcess } from '../../model/index.ts';
-import type { Property } from '../../sim/index.ts';
+/** Subjects whose runs are plain stories: those of the model, and a story of the user. */
 import { faultCount, faultsIn } from '../../scenarios/run/faultCount.ts';
 import { type Account, type Remark, together } from '../../scenarios/run/account/account.ts';
 import { ENSEMBLE } from '../../scenarios/run/account/accountOf.ts';
 import { effectsProperty } from '../../scenarios/run/account/effects.ts';
 import { hasLeader, isHinderedByFault } from '../../scenarios/run/account/leaderless.ts';
 import { remarkText } from '../../scenarios/run/account/remarkText.ts';
-import { EXPECTED, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type Judged, judgeStory } from '../../scenarios/run/judge.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import type { RunParts } from '../../scenarios/run/runWith.ts';
@@ -22,16 +20,17 @@ import { type CaseOptions, drawCase, playDrawn } from '../fuzz/fuzzCase.ts';
 import { withLiveCore } from '../fuzz/liveCore.ts';
 import type { FuzzOptions } from '../fuzz/swarm.ts';
 import { shrinkStory } from '../shrink/shrink.ts';
-import { type Drawn, numberIn, type Outcome, type Subject, type SubjectOfStories } from '../subject.ts';
+import { type Drawn, type Outcome, type Subject, type SubjectOfStories } from '../subject.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { aimedAt } from '../guided/aimedAt.ts';
 import { anyFaults } from '../guided/anyFaults.ts';
 import { withGuidedRuns } from '../guided/guidedRuns.ts';
 import { shrinkToHarm } from '../guided/shrinkToHarm.ts';
 import { storySpace } from '../guided/storySpace.ts';
+import { withOtherDelays } from './expectations.ts';
 import type { Pursuit } from '../guided/toHarm.ts';
 
-const outcomeOf = (
+export const outcomeOf = (
   { run, account, failure, isCutShort }: Judged,
   convergence: Convergence | null,
 ): Outcome => ({
@@ -125,7 +124,7 @@ export function storySubject(
   const frame = frameOf(own);
   const { expectedInRecovery: expected, eventsMax } = frame;
   const asWritten = accountAsWritten(own, eventsMax).flatMap((entry): Account => {
-    if (entry.kind === 'expectation') return isAdapted ? [] : [entry];
+    if (entry.kind === 'expectation') return isAdapted ? [] : [{ ...entry, runs: 0, isAsWritten: true }];
     // What is added may hide a failure of the story.
     if (entry.outcome === 'bad') return [{ ...entry, text: inStoryAsWritten(entry) }];
     return entry.kind === 'step' || entry.name === ENSEMBLE ? [entry] : [];
@@ -149,7 +148,10 @@ export function storySubject(
         isOver: (run) => audit.isOver(run) && !isFull,
       });
       watching?.onEnd(judged.run, resolved.run.ensemble);
-      const played = { ...judged, account: together(asWritten, judged.account) };
+      const played = {
+        ...judged,
+        account: together(asWritten, isAdapted ? [] : withOtherDelays(own, story.seed), judged.account),
+      };
       const { run, failure, isCutShort } = played;
       if (failure !== null || isCutShort) return outcomeOf(played, null);
       const verdict = audit.verdictOf(run);
@@ -164,39 +166,4 @@ export function storySubject(
   };
   const aimed = find === undefined ? independent : aimedAt(independent, find, space);
   return withGuidedRuns(aimed, { space, events: frame.events, find, account: asWritten });
-}
-
-/**
- * The invariant is checked beside the built-in properties, and no requests are added: it may be about the data. Run 1 is the story as
- * it is written, with its expectations.
- *
- * @param added - What the other runs have: faults, or only other delays.
- */
-export function invariantSubject(
-  own: Scenario,
-  invariant: Property<ZabProcess>,
-  added: 'faults' | 'delays',
-): Subject {
-  const frame = frameOf(own);
-  const { shrink, exhibit } = ofStories({ properties: [invariant] });
-  const parts = { properties: [invariant, faultCount] };
-  const judge = ({ story, kept }: Drawn): Judged =>
-    judgeStory(resolveScenario(story), {
-      parts,
-      eventsMax: frame.eventsMax,
-      ...(story.seed === own.seed ? {} : { kept, expected: frame.expected }),
-    });
-  return {
-    shrink: (drawn, property, options) => (property === EXPECTED ? null : shrink(drawn, property, options)),
-    exhibit(drawn, property) {
-      if (property !== EXPECTED) return exhibit(drawn, property);
-      const { failure } = judge(drawn);
-      return failure?.property === EXPECTED ? { story: drawn.story, failure } : null;
-    },
-    draw: (seed) =>
-      numberIn(seed) === 1
-        ? { story: own, kept: own.steps.length }
-        : { story: addTo(frame, seed, added), kept: frame.story.steps.length },
-    play: (drawn) => outcomeOf(judge(drawn), null),
-  };
 }

@@ -7,6 +7,7 @@ import { EVENT } from '../kernel/event.ts';
 import { drawLatency, isConstant, type Latency } from '../network/latency.ts';
 import type { Process } from '../kernel/process.ts';
 import type { DiskProfile } from '../kernel/worldSetting.ts';
+import { touchDisk } from '../faults/touches.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 
 /** So many unsynced operations stay, however old: `explore` tells states apart by them, and not by the time. */
@@ -63,8 +64,6 @@ export function createLogFile(world: AnyWorld, process: Process, ticket: Ticket,
 }
 
 export function sync(world: AnyWorld, process: Process, ticket: Ticket): void {
-  if (process.lie !== null && !world.ignoredSyncs.includes(process.id))
-    world.ignoredSyncs = [...world.ignoredSyncs, process.id];
   completeLater(world, process, 'sync', ticket, countFailure(process, 'sync'));
 }
 
@@ -95,6 +94,7 @@ export function completeLater(
   ticket: Ticket,
   failed: boolean,
 ): void {
+  if (world.isAnyUntouched) touchDisk(world, process.id, operation, failed);
   if (failed && !world.failedDisks.includes(process.id))
     world.failedDisks = [...world.failedDisks, process.id];
   const { condition } = process.disk;

@@ -191,6 +191,10 @@ export type Fault =
 export interface FaultList {
   readonly fault: Fault;
   readonly before: FaultList | null;
+  /** How many faults it stood for, once its words were resolved. */
+  readonly count?: number;
+  /** It was in force, but nothing met it. */
+  readonly isUntouched?: true;
 }
 
 export type FaultKind = Fault['kind'];

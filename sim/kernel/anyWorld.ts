@@ -12,6 +12,7 @@ import type { Trace } from '../trace.ts';
 import type { PendingEvent } from './event.ts';
 import type { Process } from './process.ts';
 import type { PendingEvents } from './queue.ts';
+import type { LastingFault } from '../faults/touches.ts';
 import type { Hits } from '../faults/hits.ts';
 import type { WorldSetting } from './worldSetting.ts';
 
@@ -24,8 +25,8 @@ export interface AnyWorld {
   idleFaults: FaultList | null;
   failedDisks: readonly ProcessId[];
   slowedDisks: readonly ProcessId[];
-  ignoredSyncs: readonly ProcessId[];
-  awaitedThreads: readonly { readonly process: ProcessId; readonly thread: string }[];
+  lasting: readonly LastingFault[];
+  isAnyUntouched: boolean;
   /** Rows of the trace so far, whether or not they are kept. */
   readonly rowCount: number;
   /** Row of the event that is being executed: the cause of everything it does. */

@@ -150,6 +150,10 @@ export class Network {
     return this.links[from * this.stride + to]?.blockedPorts ?? NO_PORTS;
   }
 
+  lossPpmOf(from: ProcessId, to: ProcessId): number {
+    return this.links[from * this.stride + to]?.lossPpm ?? 0;
+  }
+
   latencyOf(from: ProcessId, to: ProcessId): Latency {
     return this.links[from * this.stride + to]?.latency ?? this.profile.latency;
   }

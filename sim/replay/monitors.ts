@@ -4,7 +4,7 @@
  * Tuned: each kind of observation has a linked list of its watchers. Following a link checks no bounds.
  */
 import type { ProcessStates } from '../actor.ts';
-import { HELD, type Knowledge, type Property, type PropertyVerdict } from '../property.ts';
+import type { Knowledge, Property, PropertyVerdict } from '../property.ts';
 import type { SeenObservation } from '../kernel/seenObservation.ts';
 import { mapped } from '../data/mapped.ts';
 
@@ -117,7 +117,7 @@ export class Monitors<State> {
       const also = one.alsoKnows < 0 ? null : (this.learnt[one.alsoKnows] as Learnt).known;
       const finding = one.who.observe(ghost, seen, states, known, also);
       if (finding !== null || one.countsAll) monitor.cases++;
-      if (finding === null || finding === HELD) continue;
+      if (finding === null || finding.isHeld === true) continue;
       this.monitors[one.index] = { ...monitor, found: { finding, event, atUs: seen.atUs } };
       if (one.who.mood !== 'sometimes') this.breachCount++;
     }
@@ -134,7 +134,7 @@ export class Monitors<State> {
       if (found !== null) continue;
       const deadlineUs = (properties[index] as Property<State>).deadlineUs(ghost);
       if (nowUs <= deadlineUs) continue;
-      const finding = { rows: [], values: { deadlineUs } };
+      const finding = properties[index]?.overdue?.(ghost) ?? { rows: [], values: { deadlineUs } };
       this.monitors[index] = { owner, ghost, found: { finding, event, atUs: deadlineUs }, cases: cases + 1 };
       this.breachCount++;
     }

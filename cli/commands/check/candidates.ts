@@ -31,6 +31,8 @@ import { checkMessage } from './texts.ts';
 type SelectionOptions = OptionsOf<typeof checkCommand>;
 
 interface Selection {
+  /** There are fewer files than shards, and this one has none. */
+  readonly isIdleShard: boolean;
   readonly candidates: readonly Candidate[];
   /** Paths of the files that are checked. */
   readonly files: readonly string[];
@@ -99,7 +101,9 @@ export async function selection(
     candidates.push(
       searchCandidate(fuzzSetting(search), { folder: null, page: page ?? LOCAL_PAGE }, context),
     );
-  return { candidates, files: files.map(({ path }) => path) };
+  const isIdleShard =
+    search === null && files.length > 0 && !files.some((_, index) => isOwn(builtIn.length + index));
+  return { candidates, files: files.map(({ path }) => path), isIdleShard };
 }
 
 /** @throws InputError about a path or an option that would change nothing. */

@@ -76,7 +76,7 @@ export async function check(
   context: Context,
 ): Promise<number> {
   const { io } = context;
-  const { candidates, files } = await selection(paths, options, context);
+  const { candidates, files, isIdleShard } = await selection(paths, options, context);
   let interrupted = false;
   const stopListening = io.onInterrupt(() => {
     interrupted = true;
@@ -93,7 +93,9 @@ export async function check(
       context,
     );
     const isWhole = done.length === candidates.length;
-    const rest = isWhole ? unusedPaths(paths, done, context) : [ofAll(paths, INTERRUPTED, context)];
+    const rest = isWhole
+      ? unusedPaths(paths, done, isIdleShard, context)
+      : [ofAll(paths, INTERRUPTED, context)];
     const summary = summaryText(done, context);
     const report = {
       command: 'check',
@@ -102,7 +104,7 @@ export async function check(
       notes: totalTexts(done, context),
     };
     const closing = isWhole
-      ? [summary, ...rest.flatMap((one) => errorsOf(one, context).map(({ text }) => text))]
+      ? [summary, ...rest.flatMap((one) => (one.kind === 'judged' ? one.summary : []))]
       : [
           context.text(checkMessage('check.interrupted', { done: done.length, all: candidates.length })),
           summary,
@@ -122,8 +124,20 @@ export async function check(
 function unusedPaths(
   paths: readonly string[],
   done: readonly Checked[],
+  isIdleShard: boolean,
   context: Context,
 ): readonly Checked[] {
+  if (isIdleShard) {
+    const about = { subject: 'other', shown: ['check', ...paths].join(' '), folder: null } as const;
+    const account = [{ kind: 'finding', name: 'shard', outcome: 'seen' }] as const;
+    return [
+      judged(
+        about,
+        { account, summary: context.text(checkMessage('check.idleShard')), command: ['check', ...paths] },
+        context,
+      ),
+    ];
+  }
   const own = done.filter(({ folder }) => folder !== null);
   const asked = own.some((one) => 'changes' in one) ? own : done;
   if (countOf(asked, 'skipped') < asked.length) return [];

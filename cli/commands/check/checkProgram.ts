@@ -11,6 +11,7 @@ import {
   judged,
   runRemark,
 } from '../../output/report/record.ts';
+import { judgedTexts } from '../../output/report/judgedRuns.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { OwnCode } from '../../search/code/ownCode.ts';
 import { FailureFolder } from '../../search/failureFolder.ts';
@@ -179,9 +180,12 @@ async function checkInvariant(
   const evidence = {
     account,
     failures: found === null ? [] : [withoutName(await reported(subject, found, again, checking), about)],
-    summary: context.text(
-      checkMessage('check.invariant', { runs, faults, hasHeld: verdictOf(account) === 'passed' }),
-    ),
+    summary: [
+      context.text(
+        checkMessage('check.invariant', { runs, faults, hasHeld: verdictOf(account) === 'passed' }),
+      ),
+      ...judgedTexts(account, context, about.shown),
+    ].join(' · '),
     details: context.text(recordMessage('record.identity', { seed, digest, events })),
     endedAtUs: found?.failure.atUs ?? 0,
     command: again(found?.run ?? 1),
@@ -191,7 +195,7 @@ async function checkInvariant(
 
 /** The claim of a module has the name of its file, with which the line of `check` begins. */
 const withoutName = (failure: FailureRecord, { shown }: About): FailureRecord =>
-  failure.name === shown ? { ...failure, sentence: failure.sentence.replace(shown, 'always') } : failure;
+  failure.name === shown ? { ...failure, sentence: failure.sentence.replace(shown, 'claim') } : failure;
 
 /** The runs without faults do not make up for a search that had no time. */
 const accountOf = ({ summary }: { readonly summary: Summary }): Account =>
@@ -208,7 +212,8 @@ async function reported(
     const asWritten = await examine(subject, { ...found, shrunk: null });
     const failure = asWritten === null ? briefFailure(found, context) : failureOf(asWritten, context);
     const when = context.text({ id: 'text.aside', params: { text: moment(found.failure.atUs) } });
-    return { ...failure, sentence: failure.sentence + when };
+    // No shorter story was looked for.
+    return { ...failure, facts: [], sentence: failure.sentence + when };
   }
   const examined = await examineFirst(subject, found, { isOver: isInterrupted });
   if (examined === null) return briefFailure(found, context);

@@ -12,7 +12,7 @@ import {
 } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { type InputFile, openFile, readError } from '../../files/inputFile.ts';
 import { fileOfStory } from '../../files/storyFolder.ts';
-import { outlineOf } from '../../live/programs/bundle.ts';
+import { looksLikeInvariant, outlineOf } from '../../live/programs/bundle.ts';
 import { InputError, inputErrorLine } from '../../terminal/errors.ts';
 import type { Io } from '../../terminal/io.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
@@ -55,8 +55,7 @@ const EXPORT = String.raw`(?:\bexport\s+default\b|\bmodule\.exports\s*=)`;
 function isCheckedItself(source: string): boolean {
   const [, name] = new RegExp(String.raw`${EXPORT}\s*(\w+)\s*(?:;|$)`, 'm').exec(source) ?? [];
   const head = name === undefined ? EXPORT : String.raw`(?:\bfunction\s+${name}\b|\b${name}\b[^=\n(]*=(?!>))`;
-  if (new RegExp(String.raw`${head}\s*\{`).test(source))
-    return /\balways\b/.test(source) && /\bstory\b/.test(source);
+  if (new RegExp(String.raw`${head}\s*\{`).test(source)) return looksLikeInvariant(source);
   const parameters = String.raw`${head}\s*(?:async\b\s*)?(?:(?:function\b[^(]*)?\(([^),]+),?\s*\)|(\w+\s*=>))`;
   const [, inBrackets, bare] = new RegExp(parameters).exec(source) ?? [];
   const parameter = inBrackets ?? bare;
@@ -200,7 +199,7 @@ function entriesOf({ path, shown }: Listed): readonly Dirent[] {
 
 const withoutExtension = (path: string): string => path.replace(/(?:[/\\]index)?\.[cm]?[jt]s$/i, '');
 
-/** A folder may hold scripts that deploy or delete something, so only a module with a default export is ever loaded. */
+/** A folder may hold scripts that deploy or delete something, so only a module with a default export or an invariant is ever loaded. */
 async function withoutOtherScripts(
   files: readonly (CheckedFile | SkippedFile)[],
 ): Promise<readonly (CheckedFile | SkippedFile)[]> {

@@ -22,9 +22,9 @@ export const english = {
   'wrong.budgetOfShards': (p: { runs: number; shards: number }) =>
     `--fuzz: expected at least one run for each of the ${p.shards} shards, found ${p.runs}`,
   'wrong.export.story': (p: { path: string }) =>
-    `${p.path} exports a story, which is checked only as YAML or JSON, or in an invariant: export { story, always }, or use --exclude`,
+    `${p.path} exports a story, which is checked only as YAML or JSON, or in an invariant: export default { story, claim }, or use --exclude`,
   'wrong.export.list': (p: { path: string }) =>
-    `${p.path} exports several invariants or stories: give each a file of its own, or use --exclude`,
+    `${p.path} exports several invariants or stories: export default { story, claims }, give each a file of its own, or use --exclude`,
   'skip.excluded': (p: { pattern: string }) => `--exclude ${p.pattern}`,
   'skip.notFile': () => 'a link to a folder, a pipe or a device',
   'skip.ofTool': () => 'settings or types of another tool',
@@ -38,6 +38,7 @@ export const english = {
   'skip.noParameter': () => 'its function has no parameter for the client',
   'check.skipped': (p: { why: string }) => `skipped: ${p.why}`,
   'check.nothing': () => 'none of your files was checked',
+  'check.idleShard': () => 'the other shards check all of your files',
   'check.invariant': (p: { runs: number; faults: number; hasHeld: boolean }) =>
     `${p.hasHeld ? 'held in ' : ''}${runs(p.runs)}; ${count(p.faults, 'fault')} happened`,
   'wrong.budget': (p: { word: string }) =>

@@ -15,19 +15,23 @@ import {
   type OrIndex,
 } from '../../../scenarios/run/options.ts';
 import { messageOf } from '../../../scenarios/run/violation.ts';
-import { judgeAlone, type JudgedAlone, requireVerdict } from '../../../search/arbitraries/judgeAlone.ts';
+import type { Calling } from '../../../scenarios/run/claims/calls.ts';
+import { claimRules, requiredClaims, stated } from '../../../scenarios/run/claims/stated.ts';
+import { isInProperty, requireVerdict } from '../../../search/arbitraries/drawnStories.ts';
+import { judgeAlone, type JudgedAlone } from '../../../search/arbitraries/judgeAlone.ts';
 import { castOf } from '../../../scenarios/story/resolve/resolve.ts';
 import { inquiryPart } from '../../output/report/inquiry.ts';
-import { type Invariant, invariantRules, propertyOf, storyOf } from '../../search/code/invariant.ts';
+import { type Invariant, invariantRules, storyOf } from '../../search/code/invariant.ts';
 import { InputError } from '../../terminal/errors.ts';
-import { fileOfCaller, framesOfCaller, isInProperty } from './caller.ts';
-import { type HoldsOptions, reportRules } from './options.ts';
+import { fileOfCaller, framesOfCaller } from './caller.ts';
+import { areStories, searchDrawn, type Stories } from './drawnSearch.ts';
+import { type DrawnOptions, type HoldsOptions, reportRules, searchRules } from './options.ts';
 import { forUser, testContext, TestReport } from './report.ts';
 
-const rules = { always: invariantRules.always, memory: invariantRules.memory, name: isText, ...reportRules };
+const rules = { ...claimRules, name: isText, ...reportRules };
 
 /**
- * Runs a story once, and throws unless it passes: the built-in properties, its expectations and `always` hold, and each of its
+ * Runs a story once, and throws unless it passes: the built-in properties, its expectations and the claims hold, and each of its
  * steps happens. It works in any test runner, alone or inside `fc.property`.
  *
  * @throws Error with the report of the failure, whose capsule is saved; or one that names what was not checked.
@@ -36,47 +40,90 @@ export function assertHolds<Memory = Record<string, unknown>>(
   story: Invariant['story'],
   options?: OrIndex<HoldsOptions<Memory>>,
 ): void;
-export function assertHolds(story: Invariant['story'], ...rest: unknown[]): void {
+/**
+ * The same for the stories that an arbitrary of fast-check draws, such as `anyStory()`. fast-check shrinks one that fails.
+ *
+ * @returns With `violated`, the simplest story with that failure; otherwise null.
+ */
+export function assertHolds<Memory = Record<string, unknown>>(
+  stories: Stories,
+  options?: DrawnOptions<Memory>,
+): Scenario | null;
+export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknown[]): Scenario | null | void {
   const [options = {}, ...more] = argumentsAfter(story, rest) as [HoldsOptions?, ...unknown[]];
   const context = testContext();
   try {
     checkArgument('assertHolds', 'story', story, invariantRules.story);
     if (more.length > 0) throw new InputError({ id: 'invariant.arguments', params: {} });
-    checkOptions('assertHolds', options, rules);
-    const { always, memory, name } = options;
-    // A misspelt import is undefined.
-    if ('always' in options || memory !== undefined)
-      checkArgument('assertHolds', 'always', always, rules.always);
+    checkOptions(
+      'assertHolds',
+      options,
+      areStories(story) ? { ...rules, ...searchRules } : rules,
+      requiredClaims(options, false),
+    );
+    const { name = options.claim === undefined ? 'always' : 'claim' } = options;
+    const report = new TestReport(
+      options.name ?? basename(fileOfCaller()).replace(/\..*/, ''),
+      options,
+      context,
+    );
+    if (areStories(story)) return requireDrawn(name, story, options, report);
     const scenario = withSteadyEnd(storyOf(story, { directory: context.io.directory }));
-    const own = always === undefined ? null : propertyOf(name ?? 'always', { always, memory }, scenario);
-    const properties = own === null ? [] : [own.stated];
-    const report = new TestReport(name ?? basename(fileOfCaller()).replace(/\..*/, ''), options, context);
+    const { properties, absent } = stated(name, options, scenario);
     const judged = judgeAlone(scenario, properties);
-    requireVerdict(judged, () => report.textOf(judged.account));
-    if (verdictOf(judged.account) === 'passed') {
+    requireVerdict(
+      judged,
+      (account) => report.textOf(account),
+      (drawn) => report.noteDrawn(drawn),
+    );
+    if (judged.failure === null) {
       // Another drawn story may have the znode.
-      if (own !== null && own.absent.size > 0 && !isInProperty())
-        for (const path of own.absent)
-          context.io.stderr.write(
-            `${own.stated.name}: ${context.text({ id: 'invariant.absent', params: { path } })}\n`,
-          );
+      for (const path of absent.size === 0 || isInProperty() ? [] : absent)
+        report.note(context.text({ id: 'invariant.absent', params: { path } }));
       return;
     }
-    // The claim of the test comes first, also if a built-in property was violated before it.
-    const [property] = judged.failure !== null && !isOwn(judged.failure) ? properties : [];
+    // A claim of the test comes first, also if a built-in property was violated before it.
+    const parts = { properties, isUnchecked: true, skipsOutages: true };
     const later =
-      property &&
-      playStory(resolveScenario(judged.story), { property: property.name, parts: { properties } }).failure;
-    throw errorOf(
-      later?.property === property?.name && later ? { ...judged, failure: later } : judged,
-      report,
-    );
+      isOwn(judged.failure) || properties.length === 0
+        ? null
+        : playStory(resolveScenario(judged.story), { parts }).failure;
+    throw errorOf(later !== null && isOwn(later) ? { ...judged, failure: later } : judged, report);
   } catch (error) {
     const told = forUser(error, context);
-    if (!isOfPlan(error, story)) throw told;
+    if (areStories(story) || !isOfPlan(error, story)) throw told;
     const params = { sentence: messageOf(told), ids: castOf(story as Scenario).servers };
     throw new Error(context.text({ id: 'invariant.planIds', params }), { cause: error });
   }
+}
+
+/** @returns The simplest story with the failure that a canary expects; null for another test. @throws Error with the report. */
+export function requireDrawn(
+  name: string,
+  stories: Stories,
+  options: DrawnOptions,
+  report: TestReport,
+  calling?: Calling,
+): Scenario | null {
+  const { drawn, account, failed } = searchDrawn(name, stories, options, report, calling);
+  const { violated = false } = options;
+  const { context } = report;
+  if (violated !== false) {
+    const expected = violated === true ? null : String(violated);
+    if (failed === null)
+      throw new Error(context.text({ id: 'invariant.held', params: { runs: drawn.stories, expected } }));
+    report.note(
+      context.text({
+        id: 'invariant.found',
+        params: { runs: drawn.stories + 1, steps: failed.story.steps.length },
+      }),
+    );
+    return failed.story;
+  }
+  if (failed !== null) throw errorOf(failed, report);
+  if (verdictOf(account) !== 'passed') throw new Error(report.textOf(account, [], drawn.stories));
+  report.noteDrawn(drawn);
+  return null;
 }
 
 /** Whether an optional step, such as those of `anyFaultPlan`, is about other servers than the story has. */

@@ -9,23 +9,25 @@ import { verbIn } from '../../../scenarios/story/verbs/all.ts';
 import { isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
 import type { ProgramResult } from '../../live/programs/programResult.ts';
-import { propertyOf } from '../../search/code/invariant.ts';
+import { never } from '../../../scenarios/run/claims/forms.ts';
+import { stated } from '../../../scenarios/run/claims/stated.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 
 /** True: the claim of the test. Otherwise the name of a built-in property, or a part of the message. */
 export type Violated = true | string | RegExp;
 
 /** What a search needs to know about the claim of its test. */
 export interface Claim {
-  /** Of an invariant; null for a program, which ends at its first failure. */
-  readonly property: string | null;
+  /** Of an invariant; none for a program, which ends at its first failure. */
+  readonly properties: readonly string[];
   /** What the failure of the last run was: the claim's own, an uncaught error of ZooKeeper, a mistake in the test, or something else. */
   kindOf(failure: Failure): 'own' | 'keeperError' | 'mistake' | 'other';
 }
 
-export const claimOfInvariant = (property: string): Claim => ({
-  property,
+export const claimOfInvariant = (properties: readonly string[]): Claim => ({
+  properties,
   kindOf: (failure) =>
-    failure.property === property ? 'own' : failure.property === EXPECTED ? 'mistake' : 'other',
+    properties.includes(failure.property) ? 'own' : failure.property === EXPECTED ? 'mistake' : 'other',
 });
 
 /** Errors that zablab throws into a program. One that the program has not caught is no assertion. */
@@ -33,7 +35,7 @@ const OF_CLIENT = /^(?:PathError|PropertyError): /;
 const OF_ZOOKEEPER = /^KeeperError: /;
 
 export const claimOfProgram = (last: () => ProgramResult | null): Claim => ({
-  property: null,
+  properties: [],
   kindOf(failure) {
     const { end, requests = 0, account = [] } = last() ?? {};
     if (failure.own !== true || end?.type !== 'failed') return 'other';
@@ -44,31 +46,60 @@ export const claimOfProgram = (last: () => ProgramResult | null): Claim => ({
   },
 });
 
-/** @returns The same runs. One that violates this property has that failure, also if another one comes first. */
-export function preferring(subject: Subject, property: string | null): Subject {
+/** @returns The same runs. One that violates one of these properties has that failure, also if another one comes first. */
+export function preferring(subject: Subject, properties: readonly string[]): Subject {
   return {
     ...subject,
     async play(drawn) {
       const outcome = await subject.play(drawn);
-      const first = outcome.failure?.property ?? property;
-      if (property === null || first === property || first === EXPECTED) return outcome;
-      const later = (await subject.exhibit(drawn, property))?.failure;
-      return later?.property === property ? { ...outcome, failure: later } : outcome;
+      const first = outcome.failure?.property ?? EXPECTED;
+      if (first === EXPECTED || properties.includes(first)) return outcome;
+      for (const property of properties) {
+        const later = (await subject.exhibit(drawn, property))?.failure;
+        if (later?.property === property) return { ...outcome, failure: later };
+      }
+      return outcome;
     },
   };
 }
 
-const noneServes = ({ servers }: EnsembleView): boolean =>
-  servers.every(({ mode }) => mode === 'down' || mode === 'looking');
+const noneServes = never(({ servers }: EnsembleView) =>
+  servers.some(({ mode }) => mode !== 'down' && mode !== 'looking'),
+);
 
 /** A claim that is false before any server has served is false in a sound ensemble, too. */
-function isBeforeService({ story }: Drawn, { atUs }: Failure): boolean {
-  const { stated } = propertyOf('no server serves', { always: noneServes }, story);
+function isBeforeService(story: Scenario, { atUs }: Failure): boolean {
+  const property = 'no server serves';
+  const { properties } = stated(property, { claim: noneServes }, story);
   const { failure } = playStory(resolveScenario(story), {
-    property: stated.name,
-    parts: { properties: [stated] },
+    property,
+    parts: { properties, isUnchecked: true },
   });
   return failure === null || atUs < failure.atUs;
+}
+
+export const builtInMeant = (violated: Violated | false): string | undefined =>
+  propertyNames.find((name) => name === violated || propertyTitle(name) === violated);
+
+const saysIt = (violated: string | RegExp, text: string): boolean =>
+  typeof violated === 'string' ? text.includes(violated) : text.search(violated) >= 0;
+
+/** @param claims - The names of those of the test. The name of a single one is that of the test, which says nothing about a failure. */
+export function isExpectedOf(
+  violated: Violated,
+  claims: readonly string[],
+  story: Scenario,
+  failure: Failure,
+): boolean {
+  const builtIn = builtInMeant(violated);
+  if (builtIn !== undefined) return failure.property === builtIn;
+  const isNamed =
+    claims.length === 0
+      ? violated !== true && saysIt(violated, failure.property)
+      : failure.property === violated && (claims.length > 1 || !claims.includes(violated));
+  const isMeant = violated === true || isNamed || saysIt(violated, failure.message ?? '');
+  if (!claims.includes(failure.property)) return violated !== true && isMeant;
+  return isMeant && !isBeforeService(story, failure);
 }
 
 /** An error of ZooKeeper that a program also meets without faults, such as that of a missing parent, shows nothing about the search. */
@@ -82,7 +113,8 @@ async function needsFaults(subject: Subject, claim: Claim, { story }: Drawn): Pr
 }
 
 /** @returns The value of `violated` that expects this failure, as code. */
-export function violatedFor({ property, message }: Failure): string {
+export function violatedFor({ property, message }: Failure, { properties }: Claim): string {
+  if (properties.length === 1 && properties.includes(property)) return 'true';
   const [line = ''] = (message ?? '').replace(OF_ZOOKEEPER, '').split('\n');
   const text = line === '' || propertyNames.includes(property) ? property : line;
   return `'${text.replaceAll(/['\\]/g, '\\$&')}'`;
@@ -102,18 +134,17 @@ export class Canary {
   readonly subject: Subject;
 
   constructor(subject: Subject, claim: Claim, violated: Violated) {
-    const builtIn = propertyNames.find((name) => name === violated || propertyTitle(name) === violated);
-    const searched = preferring(subject, claim.property && (builtIn ?? claim.property));
+    const { properties } = claim;
+    const named = builtInMeant(violated) ?? properties.find((name) => name === violated);
+    const searched = preferring(
+      subject,
+      named === undefined || properties.length === 0 ? properties : [named],
+    );
     const isExpected = async (failure: Failure, drawn: Drawn): Promise<boolean> => {
-      if (builtIn !== undefined) return failure.property === builtIn;
-      if (violated === true) {
-        const kind = claim.kindOf(failure);
-        return kind === 'keeperError' ? await needsFaults(subject, claim, drawn) : kind === 'own';
-      }
-      const texts = [failure.property, failure.message ?? ''];
-      return texts.some((text) =>
-        typeof violated === 'string' ? text.includes(violated) : text.search(violated) >= 0,
-      );
+      if (properties.length > 0 || violated !== true)
+        return isExpectedOf(violated, properties, drawn.story, failure);
+      const kind = claim.kindOf(failure);
+      return kind === 'keeperError' ? await needsFaults(subject, claim, drawn) : kind === 'own';
     };
     const runs = new WeakMap<Drawn, number>();
     this.subject = {
@@ -127,11 +158,14 @@ export class Canary {
         const outcome = await searched.play(drawn);
         const { failure } = outcome;
         if (failure === null || claim.kindOf(failure) === 'mistake') return outcome;
-        const isEarly =
-          violated === true && failure.property === claim.property && isBeforeService(drawn, failure);
-        this.isFound = !isEarly && (await isExpected(failure, drawn));
+        this.isFound = await isExpected(failure, drawn);
         if (this.isFound || failure.property.startsWith(STUCK)) return outcome;
-        this.other ??= { run: runs.get(drawn) ?? 1, drawn, failure, isEarly };
+        this.other ??= {
+          run: runs.get(drawn) ?? 1,
+          drawn: outcome.failed ?? drawn,
+          failure,
+          isEarly: properties.includes(failure.property) && isBeforeService(drawn.story, failure),
+        };
         return { ...outcome, failure: null };
       },
     };

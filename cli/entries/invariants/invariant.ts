@@ -15,9 +15,11 @@ import { examineFirst, firstFailure, type FirstFailure } from '../../search/firs
 import { InputError } from '../../terminal/errors.ts';
 import { tell } from '../../terminal/language/message.ts';
 import { Canary, preferring, type Violated, violatedFor } from './canary.ts';
-import { type InvariantOptions, requireValid, RUNS } from './options.ts';
+import { requireDrawn } from './assertHolds.ts';
+import { areStories } from './drawnSearch.ts';
+import { type DrawnInvariant, type InvariantOptions, requireValid, RUNS } from './options.ts';
 import { forUser, testContext, TestReport } from './report.ts';
-import { type Running, type Search, searchOf } from './searches.ts';
+import { type Running, type Search, searchOf, watching } from './searches.ts';
 import { watchForLoops } from './watchdog.ts';
 import { performance } from 'node:perf_hooks';
 import type { Context } from '../../terminal/context.ts';
@@ -43,6 +45,7 @@ export async function requireInvariant<Memory>(
     const { runs = RUNS, violated = false } = valid;
     const seed = String(valid.seed ?? '1');
     const report = new TestReport(name, valid, context);
+    if (isDrawn(valid)) return void requireDrawn(name, valid.story, valid, report, watching(running));
     const search = searchOf(valid, { name, path, seed, running }, context);
     const test = new Test({ name, path, runs, seed, running, report }, search);
     const asked = valid.faults === false ? [] : [runs === 1 ? ONLY_FIRST_RUN : ADDED_MISSED];
@@ -58,6 +61,9 @@ export async function requireInvariant<Memory>(
     stopWatching();
   }
 }
+
+const isDrawn = (options: InvariantOptions): options is DrawnInvariant =>
+  !('program' in options) && areStories(options.story);
 
 interface Setting {
   readonly name: string;
@@ -89,7 +95,7 @@ class Test {
     const { name, report } = this.setting;
     const { context } = report;
     const { subject, claim, unseen, absent } = this.search;
-    const { found, summary } = await this.run(preferring(subject, claim.property));
+    const { found, summary } = await this.run(preferring(subject, claim.properties));
     const { cutShort } = summary;
     const account = together(summary.account, asked);
     if (found !== null) {
@@ -106,12 +112,13 @@ class Test {
     const doubts = [
       ...(cutShort > 0 ? [context.text({ id: 'invariant.cutShort', params: { runs: cutShort } })] : []),
       ...[...unseen].map((kind) =>
-        tellWarning(unseenWarning(claim.property ?? name, kind), context.language),
+        tellWarning(unseenWarning(claim.properties.at(-1) ?? name, kind), context.language),
       ),
       ...[...absent].map((path) => context.text({ id: 'invariant.absent', params: { path } })),
     ];
-    for (const doubt of doubts) context.io.stderr.write(`${name}: ${doubt}\n`);
-    return { account, text: () => report.textOf(account) };
+    for (const doubt of doubts) report.note(doubt);
+    if (verdictOf(account) === 'passed') report.noteJudged(summary.runs, account);
+    return { account, text: () => report.textOf(account, [], summary.runs) };
   }
 
   /** A canary claims that the steps of its story happen, and that the search finds one failure. */
@@ -133,7 +140,10 @@ class Test {
           ? { id: 'invariant.tooEarly', params: {} }
           : other === null
             ? { id: 'invariant.held', params: { runs, expected } }
-            : { id: 'invariant.otherFailure', params: { runs, expected, value: violatedFor(other.failure) } },
+            : {
+                id: 'invariant.otherFailure',
+                params: { runs, expected, value: violatedFor(other.failure, this.search.claim) },
+              },
     );
     const failures = other === null ? [] : [await this.recordOf(other, summary.account)];
     const rest = report.textOf(other === null ? summary.account : [SEARCHED], failures);

@@ -10,6 +10,8 @@ import {
   type OptionRules,
 } from '../../../scenarios/run/options.ts';
 import { type Invariant, invariantRules } from '../../search/code/invariant.ts';
+import { type Claims, requiredClaims } from '../../../scenarios/run/claims/stated.ts';
+import type { Stories } from './drawnSearch.ts';
 import { InputError } from '../../terminal/errors.ts';
 
 export interface ReportOptions {
@@ -20,10 +22,8 @@ export interface ReportOptions {
 }
 
 /** What `assertHolds` checks besides the story itself. */
-export interface HoldsOptions<Memory = Record<string, unknown>>
-  extends ReportOptions,
-    Partial<Pick<Invariant<Memory>, 'always' | 'memory'>> {
-  /** Of `always` in the report, and of the capsule. */
+export interface HoldsOptions<Memory = Record<string, unknown>> extends ReportOptions, Claims<Memory> {
+  /** Of `claim` in the report, and of the capsule. */
   readonly name?: string;
 }
 
@@ -33,8 +33,8 @@ interface SearchOptions extends ReportOptions {
   /** `1` by default. */
   readonly seed?: string | number;
   /**
-   * The test passes only if the search finds this failure. True: `always` is violated, or the program throws an error of its own,
-   * or one of ZooKeeper that a fault causes. Otherwise the name of a built-in property, or a part of the message. With a bug that is
+   * The test passes only if the search finds this failure. True: a claim is violated, or the program throws an error of its own,
+   * or one of ZooKeeper that a fault causes. Otherwise the name of one of `claims` or of a built-in property, or a part of the message. With a bug that is
    * switched on, such a test shows that the others search where bugs are.
    */
   readonly violated?: boolean | string | RegExp;
@@ -42,6 +42,14 @@ interface SearchOptions extends ReportOptions {
 
 /** A claim about the servers, whatever goes wrong. */
 export interface StoryInvariant<Memory = Record<string, unknown>> extends SearchOptions, Invariant<Memory> {}
+
+/** For stories that fast-check draws. `runs` says how many. */
+export interface DrawnOptions<Memory = Record<string, unknown>> extends SearchOptions, HoldsOptions<Memory> {}
+
+/** Claims about the servers, in each story that an arbitrary of fast-check draws. */
+export interface DrawnInvariant<Memory = Record<string, unknown>> extends Omit<DrawnOptions<Memory>, 'name'> {
+  readonly story: Stories;
+}
 
 /** A claim about clients: code that throws if it is not true. */
 export interface ProgramInvariant extends SearchOptions {
@@ -55,13 +63,16 @@ export interface ProgramInvariant extends SearchOptions {
   readonly until?: string;
 }
 
-export type InvariantOptions<Memory = Record<string, unknown>> = StoryInvariant<Memory> | ProgramInvariant;
+export type InvariantOptions<Memory = Record<string, unknown>> =
+  | StoryInvariant<Memory>
+  | ProgramInvariant
+  | DrawnInvariant<Memory>;
 
 export const RUNS = 100;
 
 export const reportRules: OptionRules<ReportOptions> = { folder: isText, page: isText };
 
-const searchRules: OptionRules<SearchOptions> = {
+export const searchRules: OptionRules<SearchOptions> = {
   runs: isInteger(1),
   seed: [isText[0], (value) => isText[1](value) || Number.isFinite(value)],
   violated: [
@@ -74,14 +85,25 @@ const searchRules: OptionRules<SearchOptions> = {
 /** Tests run without a type check. @throws An input error about an option that would not be used. */
 export function requireValid(options: unknown): InvariantOptions {
   const given = (options ?? {}) as Partial<StoryInvariant & ProgramInvariant>;
-  if (given.program === undefined)
-    checkOptions('', options, { ...invariantRules, ...searchRules }, ['story', 'always']);
-  else if (given.always !== undefined)
-    throw new InputError({ id: 'wrong.together', params: { one: 'always', other: 'program' } });
+  const [one] = requiredClaims(given, false);
+  if (given.program === undefined) {
+    const { faults, ...ofDrawn } = invariantRules;
+    const isDrawn = typeof given.story === 'object' && 'canShrinkWithoutContext' in given.story;
+    checkOptions('', options, { ...ofDrawn, ...(!isDrawn && { faults }), ...searchRules }, [
+      'story',
+      ...requiredClaims(given, !isDrawn),
+    ]);
+  } else if (one !== undefined && one in given)
+    throw new InputError({ id: 'wrong.together', params: { one, other: 'program' } });
   else {
     const program: OptionRule = ['async (client) => …', (value) => typeof value === 'function'];
-    const { story, faults } = invariantRules;
-    checkOptions('', options, { program, story, faults, until: ["'10m'", isText[1]], ...searchRules });
+    checkOptions('', options, {
+      program,
+      story: invariantRules.story,
+      faults: isBoolean,
+      until: ["'10m'", isText[1]],
+      ...searchRules,
+    });
   }
   return options as InvariantOptions;
 }

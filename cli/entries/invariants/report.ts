@@ -1,11 +1,13 @@
 /** What a test prints when it has not passed: the record of the commands, with the files that it saves. */
-import { capsuleToLink, moment, writeCapsule } from '../../../api/index.ts';
+import { capsuleToLink, moment, remarkText, writeCapsule } from '../../../api/index.ts';
 import type { Account } from '../../../scenarios/run/account/account.ts';
 import { type Failure, isOwn } from '../../../scenarios/run/failure.ts';
 import type { Exhibit } from '../../../search/subject.ts';
 import { LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { type FailureRecord, judged } from '../../output/report/record.ts';
+import type { DrawnStories } from '../../../search/arbitraries/drawnStories.ts';
+import { judgedTexts } from '../../output/report/judgedRuns.ts';
 import { recordText } from '../../output/report/text.ts';
 import { withoutCode } from '../../search/code/invariant.ts';
 import { FailureFolder, fileWord } from '../../search/failureFolder.ts';
@@ -63,11 +65,43 @@ export class TestReport {
     };
   }
 
-  textOf(account: Account, failures: readonly FailureRecord[] = []): string {
+  note(text: string): void {
+    this.context.io.stderr.write(`${this.name}: ${text}\n`);
+  }
+
+  private judgedText(runs: number, account: Account): readonly string[] {
+    const judged = judgedTexts(account, this.context, this.name);
+    return judged.length === 0
+      ? []
+      : [this.context.text({ id: 'invariant.judged', params: { runs, judged } })];
+  }
+
+  /** A test that passes says how much that means. */
+  noteJudged(runs: number, account: Account): void {
+    for (const text of this.judgedText(runs, account)) this.note(text);
+  }
+
+  noteDrawn(drawn: DrawnStories): void {
+    const { stories, dropped, reason: first } = drawn;
+    const { context } = this;
+    this.noteJudged(stories, drawn.accountOf(false));
+    if (first === null) return;
+    this.note(
+      context.text({
+        id: 'invariant.dropped',
+        params: { dropped, stories, reason: remarkText(first, context.language) },
+      }),
+    );
+  }
+
+  /** @param runs - Of a search. */
+  textOf(account: Account, failures: readonly FailureRecord[] = [], runs = 0): string {
     const about = { subject: 'invariant', shown: this.name, folder: null } as const;
     const { context } = this;
     const text = recordText(judged(about, { account, failures, summary: '', command: [] }, context), context);
-    return [text, unwrittenLine(context) ?? []].flat().join('\n\n');
+    return [text, runs > 1 ? this.judgedText(runs, account) : [], unwrittenLine(context) ?? []]
+      .flat()
+      .join('\n\n');
   }
 }
 

@@ -1,17 +1,18 @@
 /** The subject of the search of a test: an invariant over a story, or a program. */
 import type { Scenario } from '../../../api/index.ts';
 import { type Drawn, numberIn, type Subject } from '../../../search/subject.ts';
-import { invariantSubject } from '../../../search/subjects/stories.ts';
+import { invariantSubject } from '../../../search/subjects/invariants.ts';
 import { placesInFile } from '../../live/programs/places.ts';
 import { playOwn } from '../../live/programs/playOwn.ts';
 import type { ProgramResult } from '../../live/programs/programResult.ts';
 import { programStory, untilOf } from '../../live/programs/programStory.ts';
-import type { Calling } from '../../search/code/always.ts';
-import { propertyOf, storyOf } from '../../search/code/invariant.ts';
+import type { Calling } from '../../../scenarios/run/claims/calls.ts';
+import { stated } from '../../../scenarios/run/claims/stated.ts';
+import { addedTo, storyOf } from '../../search/code/invariant.ts';
 import { ownProgramSubject, type PlayOwn } from '../../search/code/ownCode.ts';
 import type { Context } from '../../terminal/context.ts';
 import { type Claim, claimOfInvariant, claimOfProgram } from './canary.ts';
-import type { InvariantOptions, ProgramInvariant, StoryInvariant } from './options.ts';
+import type { ProgramInvariant, StoryInvariant } from './options.ts';
 import { noteTurn } from './watchdog.ts';
 
 /** What the search is doing, for the report of an endless loop. */
@@ -40,15 +41,21 @@ export interface Search {
   readonly absent: ReadonlySet<string>;
 }
 
-const isOfProgram = (options: InvariantOptions): options is ProgramInvariant =>
+const isOfProgram = (options: StoryInvariant | ProgramInvariant): options is ProgramInvariant =>
   'program' in options && options.program !== undefined;
 
 /** @throws An input error about the story. */
-export const searchOf = (options: InvariantOptions, setting: Setting, context: Context): Search =>
+export const searchOf = (
+  options: StoryInvariant | ProgramInvariant,
+  setting: Setting,
+  context: Context,
+): Search =>
   isOfProgram(options) ? ofProgram(options, setting, context) : ofStory(options, setting, context);
 
-function ofStory(invariant: StoryInvariant, { name, running }: Setting, { io }: Context): Search {
-  const watched: Calling = (code) => {
+/** Lets the watchdog see when the code of the user has control. */
+export const watching =
+  (running: Running): Calling =>
+  (code) => {
     noteTurn();
     running.isInCode = true;
     try {
@@ -57,10 +64,12 @@ function ofStory(invariant: StoryInvariant, { name, running }: Setting, { io }: 
       running.isInCode = false;
     }
   };
+
+function ofStory(invariant: StoryInvariant, { name, running }: Setting, { io }: Context): Search {
   const story = storyOf(invariant.story, { directory: io.directory });
-  const { stated, unseen, absent } = propertyOf(name, invariant, story, watched);
-  const subject = invariantSubject(story, stated, invariant.faults === false ? 'delays' : 'faults');
-  return { subject, claim: claimOfInvariant(stated.name), story, unseen, absent };
+  const { properties, unseen, absent } = stated(name, invariant, story, watching(running));
+  const subject = invariantSubject(story, properties, addedTo(invariant));
+  return { subject, claim: claimOfInvariant(properties.map((one) => one.name)), story, unseen, absent };
 }
 
 function ofProgram(

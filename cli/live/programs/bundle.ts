@@ -154,6 +154,11 @@ function loadError(error: unknown, shown: string): unknown {
   return new InputError({ id: 'wrong.programLoad', params: { path, why: oneLine(text) } });
 }
 
+/** Whether a source has a story and a claim. */
+export const looksLikeInvariant = (source: string): boolean =>
+  /\bstory\b/.test(source) &&
+  /\b(?:claims?|always)\s*[:=,}(]|\b(?:never|sometimes|atEnd|within)\s*[:(]/.test(source);
+
 /** Reads a script without running it. @returns Whether it has a default export or those of an invariant, and what it imports. */
 export async function outlineOf(path: string): Promise<{ hasSubject: boolean; imports: readonly string[] }> {
   const { build } = await import('esbuild');
@@ -186,5 +191,7 @@ export async function outlineOf(path: string): Promise<{ hasSubject: boolean; im
       : new RegExp(`^\\s*(?:(?:module\\.)?exports\\.|export\\s+(?:const|function)\\s+)${name}\\b`, 'm').test(
           source,
         );
-  return { hasSubject: hasDefault || ['story', 'always'].every(isExported), imports };
+  // A test has these words, too, but exports nothing.
+  const hasExport = input?.format === 'esm' ? (output?.exports.length ?? 0) > 0 : isExported('\\w+');
+  return { hasSubject: hasDefault || (hasExport && looksLikeInvariant(source)), imports };
 }

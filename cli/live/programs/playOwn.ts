@@ -146,10 +146,15 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
         () =>
           void Promise.resolve()
             .then(() => scopes.run(scope, callback))
-            .catch(run.fail),
+            .catch(run.reject),
       ),
     fail: run.fail,
     isOver: () => run.waits.sleepers.isOver,
+    note(what) {
+      const { sleepers } = run.waits;
+      if (what === 'race') sleepers.turn.hasRace = true;
+      else sleepers.expectsRefusal = true;
+    },
   };
   const turn = async (): Promise<void> => {
     onTurn(run.host.nowUs);

@@ -12,6 +12,8 @@ export interface ProgramScope {
   readonly fail: (error: unknown) => void;
   /** The program has returned. Its tasks are woken only to see whether an `await` is missing. */
   readonly isOver: () => boolean;
+  /** The program races promises, or expects one to be rejected. */
+  readonly note: (what: 'race' | 'refusal') => void;
 }
 
 export const scopes = new AsyncLocalStorage<ProgramScope>();

@@ -6,7 +6,7 @@ import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
 import { type ProgramScope, scopes } from './programScope.ts';
-import { replaceTimers } from './virtualTimers.ts';
+import { replaceTimers, watchIntentions } from './virtualTimers.ts';
 
 const RANDOM_STEPS = 2 ** 31;
 
@@ -24,6 +24,7 @@ export function replaceGlobals(): void {
   replaceRandomness();
   replaceClocks();
   replaceTimers();
+  watchIntentions();
   const exit = process.exit.bind(process);
   process.exit = (code) => {
     const scope = scopes.getStore();

@@ -1,4 +1,5 @@
 /** The timers of Node in virtual time, for code that a program calls. They are timers of its host (docs/decisions/0025). */
+import assert from 'node:assert';
 import timers from 'node:timers';
 import promised from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -165,4 +166,21 @@ export function replaceTimers(): void {
   replace(timers, withCallbacks);
   replace(globalThis, withCallbacks);
   replace(AbortSignal, { timeout: timeoutSignal });
+}
+
+/** These functions show that a program means what would otherwise be a missing `await`, or a swallowed error. */
+export function watchIntentions(): void {
+  const watched = [
+    [Promise, 'race', 'race'],
+    [Promise, 'any', 'race'],
+    [assert, 'rejects', 'refusal'],
+    [assert.strict, 'rejects', 'refusal'],
+  ] as const;
+  for (const [holder, name, what] of watched) {
+    const real = Reflect.get(holder, name) as (...values: unknown[]) => unknown;
+    Reflect.set(holder, name, function (this: unknown, ...values: unknown[]) {
+      scopes.getStore()?.note(what);
+      return real.apply(this, values);
+    });
+  }
 }

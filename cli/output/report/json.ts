@@ -1,4 +1,5 @@
 /** The record as JSON: the fields that the documents of all commands that check have in common. */
+import { judgedRunsOf } from './judgedRuns.ts';
 import { type Language, moment, say, tell } from '../../../api/index.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -35,6 +36,7 @@ function checkedEntry(checked: Checked, context: Context) {
     command: checked.kind === 'skipped' ? null : ['zablab', ...commandOf(checked)],
     failures: failures.map((one) => failureEntry(checked, one, context)),
     missed: missed.map((one) => namedEntry(checked, one)),
+    judged: checked.kind === 'judged' ? judgedRunsOf(checked.account) : [],
     warnings: warnings.map((one) => noteEntry(checked, one)),
   };
 }

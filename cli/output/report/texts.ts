@@ -36,6 +36,11 @@ export const english = {
   'record.program': (p: { runs: number; faults: number; ended: string }) =>
     `${runs(p.runs)}, ${p.ended}; ${count(p.faults, 'fault')} happened`,
   'record.searched': (p: { runs: number; events: number }) => `${runs(p.runs)}, ${grouped(p.events)} events`,
+  'record.judged': () => 'judged',
+  'record.claimRuns': (p: { name: string | null; runs: number; isReached: boolean }) =>
+    `${p.name === null ? '' : `"${p.name}" `}${p.isReached ? 'reached' : 'judged'} in ${runs(p.runs)}`,
+  'record.expectationRuns': (p: { count: number; texts: readonly string[]; runs: number }) =>
+    `${p.texts.length === 0 ? count(p.count, 'expectation') : p.texts.map((text) => `"${text}"`).join(', ')} judged in ${runs(p.runs)} without added faults`,
   'record.notRecovered': (p: { runs: number }) => `${runs(p.runs)} did not recover`,
   'record.identity': (p: { seed: string; digest: string; events: number }) =>
     `seed ${p.seed}, digest ${p.digest}, ${grouped(p.events)} events`,

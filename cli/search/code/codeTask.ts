@@ -2,6 +2,7 @@
 import type { ProgramNews } from '../../../clients/program/programClient.ts';
 import type { Scenario } from '../../../api/index.ts';
 import type { Drawn } from '../../../search/subject.ts';
+import type { Added } from '../../../search/subjects/invariants.ts';
 import type { Changes } from '../../files/changes.ts';
 import type { PlayRequest } from '../../live/programs/playOwn.ts';
 import type { ShrinkTask, WorkerError } from '../fuzzTask.ts';
@@ -14,7 +15,7 @@ export type Description =
   | {
       readonly kind: 'invariant';
       readonly story: Scenario;
-      readonly added: 'faults' | 'delays';
+      readonly added: Added;
       readonly files: readonly string[];
     }
   /** `holds`: what is meant to be checked, in a form that cannot be. */

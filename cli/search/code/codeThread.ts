@@ -7,7 +7,7 @@ import type { Main } from '../../../clients/program/programRun.ts';
 import { applySettings, type Language, ScenarioError, tellError } from '../../../api/index.ts';
 import { checkOptions } from '../../../scenarios/run/options.ts';
 import type { Subject } from '../../../search/subject.ts';
-import { invariantSubject } from '../../../search/subjects/stories.ts';
+import { invariantSubject } from '../../../search/subjects/invariants.ts';
 import { type Changes, settingsOf } from '../../files/changes.ts';
 import type { Place } from '../../files/files.ts';
 import type { Bundle } from '../../live/programs/bundle.ts';
@@ -21,8 +21,10 @@ import { oneLine } from '../../terminal/oneLine.ts';
 import { faultOf, shrinkFailure } from '../fuzzChunk.ts';
 import { importMetaOf } from '../../live/programs/importMeta.ts';
 import { type CodeTask, type Description, type Printed, PULSE, type ThreadMessage } from './codeTask.ts';
-import type { Calling } from './always.ts';
-import { type Invariant, invariantRules, propertyOf, storyOf, withoutCode } from './invariant.ts';
+import type { Calling } from '../../../scenarios/run/claims/calls.ts';
+import { requiredClaims, stated } from '../../../scenarios/run/claims/stated.ts';
+import { type Exports, invariantIn, otherExport } from './exported.ts';
+import { addedTo, invariantRules, storyOf, withoutCode } from './invariant.ts';
 import { captureOutput, noteState } from './threadState.ts';
 
 const { bundle, pulse } = workerData as { readonly bundle: Bundle; readonly pulse: Float64Array };
@@ -53,12 +55,6 @@ let fail = (_error: unknown): void => {};
 process.on('uncaughtException', (error) => fail(error));
 // A run has a listener of its own. What a finished run has left behind must not end the thread.
 process.on('unhandledRejection', () => {});
-
-interface Exports extends Partial<Record<keyof Invariant, unknown>> {
-  readonly default?: unknown;
-  readonly seeds?: unknown;
-  readonly until?: unknown;
-}
 
 const nodeRequire = createRequire(bundle.path);
 const ownModules = new Map<string, unknown>();
@@ -100,7 +96,8 @@ const program: OwnProgram = {
   async load() {
     const exports = await freshExports();
     const { default: exported, until } = exports;
-    if (invariantIn(exports) !== null) throw new InputError({ id: 'invariant.notProgram', params: { path } });
+    if (invariantIn(exports, path) !== null)
+      throw new InputError({ id: 'invariant.notProgram', params: { path } });
     if (typeof exported !== 'function') throw new InputError({ id: 'wrong.programExport', params: { path } });
     const main: Main = async (client) => {
       const result: unknown = await (exported as Main)(client);
@@ -126,42 +123,15 @@ async function loadedExports(): Promise<Exports> {
   throw new InputError({ id: 'wrong.programLoad', params: { path, why: endText(result, 'en') } });
 }
 
-const isInvariant = (value: unknown): value is Invariant =>
-  typeof value === 'object' &&
-  value !== null &&
-  ('story' in value || 'always' in value || typeof Reflect.get(value, 'program') === 'function');
-
-/** @returns The default export, or the named ones; null if they are no invariant. */
-function invariantIn({ default: exported, story, always, memory, faults }: Exports): Invariant | null {
-  if (isInvariant(exported)) return exported;
-  if (always === undefined || (story === undefined && exported !== undefined)) return null;
-  if (typeof exported === 'function')
-    throw new InputError({
-      id: 'wrong.together',
-      params: { one: `${path}: always`, other: 'export default function' },
-    });
-  return { story, always, memory, faults } as Invariant;
-}
-
-const isStory = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null && 'ensemble' in value && 'steps' in value;
-
-function otherExport(exported: unknown): Description {
-  if (isStory(exported)) return { kind: 'other', holds: 'story' };
-  const items = typeof exported === 'object' && exported !== null ? Object.values(exported) : [];
-  const isList = items.some((one) => isStory(one) || (isInvariant(one) && 'always' in one));
-  return isList ? { kind: 'other', holds: 'list' } : { kind: 'other' };
-}
-
 function described(exports: Exports): Description {
   const { default: exported, seeds = ['1'] } = exports;
-  const claim = invariantIn(exports);
+  const claim = invariantIn(exports, path);
   if (claim !== null) {
-    checkOptions(path, claim, invariantRules, ['story', 'always']);
+    checkOptions(path, claim, invariantRules, ['story', ...requiredClaims(claim, true)]);
     const place: Required<Omit<Place, 'unwritten'>> = { directory: dirname(bundle.path), usedFiles: [] };
     const story = storyOf(claim.story, place);
     const files = place.usedFiles.map((file) => file.path);
-    return { kind: 'invariant', story, files, added: claim.faults === false ? 'delays' : 'faults' };
+    return { kind: 'invariant', story, files, added: addedTo(claim) };
   }
   const source = typeof exported === 'function' ? String(exported) : null;
   if (source === null || /^class\b/.test(source)) return otherExport(exported);
@@ -198,12 +168,11 @@ let invariant: Subject | undefined;
 async function newInvariant(changes: Changes): Promise<Subject> {
   const exports = await loadedExports();
   const about = described(exports);
-  const claim = invariantIn(exports);
+  const claim = invariantIn(exports, path);
   if (about.kind !== 'invariant' || claim === null)
     throw new InputError({ id: 'wrong.otherCode', params: { path } });
   const story = applySettings(about.story, settingsOf(changes));
-  const { stated } = propertyOf(path, claim, story, supervised);
-  return invariantSubject(story, stated, about.added);
+  return invariantSubject(story, stated(path, claim, story, supervised).properties, about.added);
 }
 
 async function answer(task: CodeTask): Promise<unknown> {

@@ -1,6 +1,6 @@
 /** A module of the user, a client program or an invariant, as the rest of zablab uses it. All its code runs in supervised threads. */
 import { createHash } from 'node:crypto';
-import { applySettings, type Failure, ownProperty, type Scenario, type Shrunk } from '../../../api/index.ts';
+import { applySettings, type Failure, type Scenario, type Shrunk } from '../../../api/index.ts';
 import { splitStory } from '../../../clients/program/clientPauses.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { seedOfAllKinds } from '../../../search/programs/drawFaults.ts';
@@ -13,7 +13,7 @@ import {
   STUCK,
   type Subject,
 } from '../../../search/subject.ts';
-import { invariantSubject } from '../../../search/subjects/stories.ts';
+import { invariantSubject } from '../../../search/subjects/invariants.ts';
 import { type Changes, settingsOf } from '../../files/changes.ts';
 import { type Place, useFile } from '../../files/files.ts';
 import { type Bundle, bundleOf, type Program } from '../../live/programs/bundle.ts';
@@ -80,8 +80,8 @@ export class OwnCode {
   /** @returns The hash of all that decides its runs: its files, and the story of an invariant. @throws InputError about it. */
   async hash(): Promise<string> {
     const { code, hash } = this.bundle;
-    // Loading takes a thread, and a module without this word is no invariant.
-    const about = code.includes('always') ? await this.describe() : null;
+    // Loading takes a thread, and a module without these words is no invariant.
+    const about = /always|claim|zablab\//.test(code) ? await this.describe() : null;
     if (about?.kind !== 'invariant') return hash;
     return createHash('sha256').update(hash).update(JSON.stringify(about.story)).digest('hex').slice(0, 16);
   }
@@ -133,7 +133,7 @@ export class OwnCode {
     if (found.kind === 'program') return ownProgramSubject(this.play, changes);
     if (found.kind === 'other')
       throw new InputError({ id: 'wrong.programExport', params: { path: this.bundle.shown } });
-    const drawing = invariantSubject(applySettings(found.story, settingsOf(changes)), standIn, found.added);
+    const drawing = invariantSubject(applySettings(found.story, settingsOf(changes)), [], found.added);
     return {
       draw: (seed) => drawing.draw(seed),
       play: (drawn) => this.playInvariant(drawn, changes),
@@ -212,6 +212,3 @@ function failureOf({ place, atUs, crash }: Stuck): Failure {
   const message = crash === null ? withPlace(`${STUCK} that never waits`, place) : `${STUCK}: ${crash}`;
   return { property: STUCK, own: true, event: 0, atUs, message };
 }
-
-/** Stands for the invariant where runs are only drawn. */
-const standIn = ownProperty({ name: 'invariant', watches: ['start'], observe: () => null });

@@ -20,7 +20,7 @@ export const invariantInEnglish = {
     `violated at ${p.at} (seed ${p.seed})${p.message === null ? '' : `: ${p.message}`}`,
   'invariant.builtIn': (p: { property: string }) => `the built-in property "${p.property}"`,
   'invariant.notAgain': (p: { sentence: string }) =>
-    `${p.sentence}; but the same run passed when it was repeated. The test must not keep variables between runs or use a real clock; \`always\` can use \`memory\``,
+    `${p.sentence}; but the same run passed when it was repeated. The test must not keep variables between runs or use a real clock; a claim can use \`memory\``,
   'invariant.noFastCheck': () =>
     'anyStory and anyFaultPlan need fast-check: npm install --save-dev fast-check',
   'invariant.stuck': (p: { place: string; name: string; seed: string }) =>
@@ -35,11 +35,19 @@ export const invariantInEnglish = {
     'expected a violation, but the invariant is false before any server has served, which shows nothing about the search:',
   'invariant.oneRun': () =>
     'no fault was added, because the first run has none: raise `runs`, or set `faults: false`',
-  'invariant.arguments': () => 'assertHolds: expected two arguments, as in assertHolds(story, { always })',
+  'invariant.arguments': () => 'assertHolds: expected two arguments, as in assertHolds(story, { claim })',
   'invariant.planIds': (p: { sentence: string; ids: readonly number[] }) =>
     `${p.sentence}; if anyFaultPlan has drawn this step, give it the servers of the story, as in anyFaultPlan({ ids: [${p.ids.join(', ')}] })`,
   'invariant.arbitrary': () =>
-    'story: expected one story, found an arbitrary: draw from it, as in fc.property(anyStory(), (story) => assertHolds(story))',
+    'story: expected one story, found an arbitrary: give it to assertHolds or invariant in a test',
+  'invariant.leftOver': (p: { path: string; name: string }) =>
+    `${p.path}: the export "${p.name}" would not be checked; add it to "claims" of the default export, or give it a file of its own`,
+  'invariant.judged': (p: { runs: number; judged: readonly string[] }) =>
+    [count(p.runs, 'run'), ...p.judged].join('; '),
+  'invariant.dropped': (p: { dropped: number; stories: number; reason: string }) =>
+    `${p.dropped} of ${p.stories} drawn stories had no verdict; the first: ${p.reason}`,
+  'invariant.found': (p: { runs: number; steps: number }) =>
+    `violated as expected in run ${p.runs}; the shortest story has ${count(p.steps, 'step')}`,
   'invariant.absent': (p: { path: string }) =>
     `warning: no server ever had the znode ${p.path}, and no step names it: is it misspelt?`,
   'invariant.notProgram': (p: { path: string }) =>

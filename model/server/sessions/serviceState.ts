@@ -152,5 +152,6 @@ export const settingsOf = ({ release, config }: Pick<Serving, 'release' | 'confi
   enforceQuota: config.enforceQuota,
   skipAcl: config.skipACL,
   frameBytesMax: config.process.frameBytesMax,
+  keepsPartsOfFailedMulti: isOn(config, 'multi-not-undone'),
   ignoresPendingVersion: isOn(config, 'version-of-applied-znode'),
 });

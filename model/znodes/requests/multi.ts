@@ -26,6 +26,8 @@ export function checkMulti(check: Check, parts: readonly (PartRequest | null)[])
       outstanding = outcome.outstanding;
     }
   }
+  if (hasFailed && check.settings.keepsPartsOfFailedMulti === true)
+    return { body: { type: 'multi', bodies, isPartial: true }, outstanding };
   return { body: { type: 'multi', bodies }, outstanding: hasFailed ? check.outstanding : outstanding };
 }
 

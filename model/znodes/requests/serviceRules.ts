@@ -171,6 +171,8 @@ export interface ServiceSettings {
   readonly leader?: LeaderMembers;
   /** `jute.maxbuffer`: no frame may be longer. */
   readonly frameBytesMax: number;
+  /** Only with the variant `multi-not-undone`. */
+  readonly keepsPartsOfFailedMulti?: boolean;
   /** Only with the variant `version-of-applied-znode`. */
   readonly ignoresPendingVersion?: boolean;
 }

@@ -123,7 +123,7 @@ class Applying {
       case 'error':
         return { type, error: body.error };
       case 'multi':
-        return this.multi(body.bodies);
+        return this.multi(body);
     }
   }
 
@@ -218,9 +218,10 @@ class Applying {
     setSession(this.draft, this.session, null);
   }
 
-  private multi(bodies: readonly TransactionBody[]): Result {
+  private multi({ bodies, isPartial }: Extract<TransactionBody, { readonly type: 'multi' }>): Result {
     const failed = bodies.findIndex(({ type }) => type === 'error');
     if (failed < 0) return { type: 'multi', error: 'OK', results: bodies.map((body) => this.apply(body)) };
+    if (isPartial === true) for (const body of bodies.slice(0, failed)) this.apply(body);
     // Parts before the refused one are logged as they were prepared, and not applied.
     const results = bodies.map((body, index): Result => {
       const own = body.type === 'error' ? body.error : 'RUNTIMEINCONSISTENCY';

@@ -55,4 +55,9 @@ export type TransactionBody =
   /** A request that was refused: it changes nothing and takes its zxid. */
   | { readonly type: 'error'; readonly error: ErrorCode }
   /** All or nothing: with one error among them, none is applied. */
-  | { readonly type: 'multi'; readonly bodies: readonly TransactionBody[] };
+  | {
+      readonly type: 'multi';
+      readonly bodies: readonly TransactionBody[];
+      /** Only with the variant `multi-not-undone`. */
+      readonly isPartial?: true;
+    };

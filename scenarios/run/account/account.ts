@@ -21,11 +21,19 @@ interface Asked {
   readonly name: string;
   /** Where it stands in the story. */
   readonly path?: Path;
+  /** Of an invariant or an expectation in a search: how many runs have judged it. */
+  readonly runs?: number;
+  /** The story as it is written has judged it, too, beside the runs of the search. */
+  readonly isAsWritten?: true;
 }
 
 /** It happened; or it is a claim that had something to judge, and held. */
 interface Seen extends Asked {
   readonly outcome: 'seen';
+  /** Of an expectation: its claim. */
+  readonly text?: Message | LocalText;
+  /** Of a claim that some run must reach. */
+  readonly isReached?: true;
 }
 
 /** `missed`: it never happened, or had nothing to judge. `bad`: it was judged, and did not hold. */
@@ -80,7 +88,19 @@ export function together(...accounts: readonly Account[]): Account {
     for (const entry of account) {
       const key = `${entry.kind} ${entry.name}`;
       const known = entries.get(key);
-      if (known === undefined || WEIGHTS[entry.outcome] > WEIGHTS[known.outcome]) entries.set(key, entry);
+      const kept = known === undefined || WEIGHTS[entry.outcome] > WEIGHTS[known.outcome] ? entry : known;
+      const runs = (known?.runs ?? 0) + (entry.runs ?? 0);
+      entries.set(key, runs === 0 ? kept : { ...kept, runs });
     }
   return [...entries.values()];
 }
+
+/** @returns The account of one run of a search. It counts for each claim of the user that it has judged, unless the entry says otherwise. */
+export const asOneRun = (account: Account): Account =>
+  account.map((entry) =>
+    isOwnClaim(entry) && entry.outcome !== 'missed' && entry.runs === undefined
+      ? { ...entry, runs: 1 }
+      : entry,
+  );
+
+export const isOwnClaim = ({ kind }: Entry): boolean => kind === 'invariant' || kind === 'expectation';

@@ -3,10 +3,11 @@ import { properties as builtIn } from '../../../model/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { breachesExpected, type ExpectationResult, resultsOf } from '../expectations/expectationResult.ts';
 import { breachesOf, type Failure, failureOf, LEADERLESS } from '../failure.ts';
-import { idleIn } from '../ownFinding.ts';
+import { doubtIn } from '../ownFinding.ts';
 import type { ZabRun } from '../runWith.ts';
 import { type Account, type Entry, type Remark, together } from './account.ts';
 import { conditionsOf } from './conditions.ts';
+import { expectedErrorEntries } from './expectedErrors.ts';
 import { expectsNoLeader, hasQuorum, lostMembersOf, staysLeaderless } from './leaderless.ts';
 import { loopIn } from './loop.ts';
 import { type GivenVerb, stepEntries } from './steps.ts';
@@ -49,6 +50,7 @@ export function accountOf(scenario: ResolvedScenario, run: ZabRun, options: Acco
     ),
     ...stepEntries(scenario, run, kept, options.verbs),
     ...(skips ? [] : expectationEntries(scenario, run)),
+    ...(skips || kept === 0 ? [] : expectedErrorEntries(scenario, run, kept === undefined ? 'own' : 'added')),
     ...judged,
     ...claimEntries(scenario),
     ...portEntries(scenario),
@@ -103,22 +105,31 @@ export function failureEntry({ property: name, own, atUs, message }: Failure): R
 }
 
 /** The built-in properties are one claim, since no story exercises all of them. */
-function propertyEntries(run: ZabRun, expected: readonly string[]): readonly Entry[] {
+export function propertyEntries(run: ZabRun, expected: readonly string[]): readonly Entry[] {
   const entries: Entry[] = [];
   let isAnyJudged = false;
   for (const { name, mood, held, exercised, found } of run.verdicts()) {
-    if (mood === 'sometimes') continue;
-    if (!held && !expected.includes(name))
+    const doubt = builtInNames.has(name) ? null : doubtIn(run.ghostOf(name));
+    if (mood === 'sometimes' && doubt === null) continue;
+    if (mood !== 'sometimes' && !held && !expected.includes(name))
       entries.push(failureEntry({ property: name, event: 0, atUs: found?.atUs ?? 0, message: null }));
     else if (builtInNames.has(name)) isAnyJudged ||= exercised > 0;
-    else if (exercised > 0) entries.push({ kind: 'invariant', name, outcome: 'seen' });
-    else
+    else if (mood === 'sometimes' ? held : exercised > 0 && doubt?.isOpen !== true)
+      entries.push({
+        kind: 'invariant',
+        name,
+        outcome: 'seen',
+        ...(mood === 'sometimes' && { isReached: true }),
+      });
+    else {
+      const params = { name, idle: doubt?.idle ?? null, ...(doubt?.events && { events: doubt.events }) };
       entries.push({
         kind: 'invariant',
         name,
         outcome: 'missed',
-        text: { id: 'account.idleInvariant', params: { name, idle: idleIn(run.ghostOf(name)) } },
+        text: { id: 'account.idleInvariant', params },
       });
+    }
   }
   return isAnyJudged ? [PROPERTIES_JUDGED, ...entries] : entries;
 }
@@ -157,7 +168,7 @@ function expectationEntry(
 ): Entry {
   const kind = 'expectation';
   if (unjudged !== null) return { kind, ...about, outcome: 'missed', text, because: unjudged };
-  if (met) return { kind, ...about, outcome: 'seen' };
+  if (met) return { kind, ...about, outcome: 'seen', text };
   return {
     kind,
     ...about,
@@ -198,7 +209,8 @@ function ensembleEntries(
     return [{ kind: 'run', name: LEADERLESS, outcome: 'bad', text, atUs: run.world.nowUs }];
   }
   if (!isExpected && since.length === 0) {
-    if (!ids.some((id) => run.world.isUp(id))) return missed({ id: 'account.allDown', params: {} });
+    if (!ids.some((id) => run.world.isUp(id) && !run.world.isPaused(id)))
+      return missed({ id: 'account.allDown', params: {} });
     if (!known.hasServed) {
       const running = ids.filter((id) => run.world.isUp(id));
       const tooFew = hasQuorum(running, description.ensemble, run) ? null : running;

@@ -31,6 +31,8 @@ export interface Conditions {
   /** Those whose disks have ever lost data or refused it, and those whose clocks are wrong. */
   damaged: readonly ProcessId[];
   wrongClocks: readonly ProcessId[];
+  /** Those that have read their disks after damage: at a start, or when they found it. */
+  reread: readonly ProcessId[];
   /** Those whose disks have refused data since they were last started. */
   refused: readonly ProcessId[];
   /** Those that have got a new address since the last `settle`. */
@@ -58,12 +60,16 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
     'clockChange',
     'leaderActive',
     'phaseChanged',
+    'logUnreadable',
+    'syncDecided',
+    'learnerDropped',
   ],
   init: () => ({
     started: [],
     stopped: [],
     damaged: [],
     wrongClocks: [],
+    reread: [],
     refused: [],
     moved: [],
     slowing: [],
@@ -72,6 +78,8 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
   }),
   copy: (conditions) => ({ ...conditions }),
   observe(known, { kind, process, atUs, data }, states) {
+    if (known.damaged.includes(process) && readsDamage(kind, data))
+      known.reread = including(known.reread, process);
     if (kind === 'fault') {
       const fault = data as Fault;
       known.slowing = slowingAfter(known.slowing, fault);
@@ -90,7 +98,7 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
       const isRight = (data as { readonly ratePpm: number }).ratePpm === TRUE_RATE_PPM;
       known.wrongClocks = (isRight ? without : including)(known.wrongClocks, process);
     } else if (kind === 'phaseChanged') known.hasServed ||= isStandalone(states.stateOf(process));
-    else {
+    else if (['kill', 'powerOff', 'exit', 'leaderActive'].includes(kind)) {
       known.changedUs = atUs;
       if (kind === 'leaderActive') known.hasServed = true;
       else if (kind !== 'exit') known.stopped = including(known.stopped, process);
@@ -98,6 +106,11 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
     return null;
   },
 });
+
+const readsDamage = (kind: string, data: unknown): boolean =>
+  ['start', 'exit', 'logUnreadable'].includes(kind) ||
+  (data as { readonly rule?: string }).rule === 'damaged' ||
+  (data as { readonly reason?: string }).reason === 'logCorrupt';
 
 export function refusesData(id: ProcessId, states: ProcessStates<ZabProcess>): boolean {
   const { isFull, failing } = states.diskOf(id).condition;

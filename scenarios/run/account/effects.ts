@@ -3,7 +3,7 @@
  * of clients. It watches as a property does, and claims nothing. It keeps one count for each thing that the story asks for.
  */
 import type { ClientDisturbed } from '../../../model/server/sessions/observation.ts';
-import type { DisturbCommand } from '../../../model/client/faults/clientFault.ts';
+import { type DisturbCommand, disturbanceIn } from '../../../model/client/faults/clientFault.ts';
 import { isSuccess, pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import type { ClientCommand, Reply, Txn, ZabObservation, ZabProcess } from '../../../model/index.ts';
 import { type ClientRequest, takesZxid } from '../../../model/client/outcomes/replies.ts';
@@ -16,12 +16,14 @@ import {
 import type { PartRead } from '../../../model/znodes/requests/request.ts';
 import type { TransactionBody } from '../../../model/znodes/tree/transaction.ts';
 import {
+  type Fault,
   type ProcessId,
   type Property,
   property,
   type SeenObservation,
   SharedMap,
 } from '../../../sim/index.ts';
+import { LOST } from '../../story/words/replies.ts';
 import { EFFECTS } from '../chronicle.ts';
 import { hasArrived, isOver, type Move, replaces } from './moves.ts';
 
@@ -30,6 +32,8 @@ export interface Effect {
   readonly times: number;
   /** Of a request: the last error that it got. */
   readonly error: string | null;
+  /** Of a request: each way in which it has ended, by the words of `error`. */
+  readonly replies?: readonly string[];
   /** Of a fault of clients: when it last found one. */
   readonly hitUs?: number;
 }
@@ -118,6 +122,31 @@ export function effectsOf(run: { ghostOf(name: string): unknown }): ((key: strin
   return effects && ((key) => effects.counts.get(key) ?? NONE);
 }
 
+/** Two steps may ask for the same. The request of each is an object of its own, which its reply names again. */
+const keysOfSteps = new WeakMap<ClientRequest, string>();
+let stepsKnown = 0;
+
+/** @returns Each way in which the request of a fault has ended so far; also if a trigger has made it. */
+export function repliesTo(fault: Fault, run: { ghostOf(name: string): unknown }): readonly string[] {
+  const what = disturbanceIn(fault)?.fault;
+  if (what?.kind === 'arm' && typeof what.trigger.action !== 'string')
+    return what.trigger.action.flatMap((later) => repliesTo(later.fault, run));
+  if (fault.kind !== 'command') return [];
+  const command = fault.command as ClientCommand;
+  const request = command.do === 'ask' ? command.requests.at(-1) : requestIn(command);
+  const key = request && (keysOfSteps.get(request) ?? keys.reply(Number(fault.process), request));
+  return (key ? effectsOf(run)?.(key).replies : undefined) ?? [];
+}
+
+function noteReply(effects: Effects, key: string, event: RequestEvent): void {
+  const reply = event.kind === 'answered' ? event.answered.reply : null;
+  const request = 'pending' in event ? event.pending.request : null;
+  const word = reply === null || request === null ? LOST : (refusalIn(request, reply) ?? reply.error);
+  const known = effects.counts.get(key) ?? NONE;
+  if (known.replies?.includes(word) !== true)
+    effects.counts = effects.counts.set(key, { ...known, replies: [...(known.replies ?? []), word] });
+}
+
 function note(effects: Effects, seen: SeenObservation, view: Readonly<Requests>): void {
   const { kind, process, data } = seen;
   if (kind === 'command') noteCommand(effects, seen, view);
@@ -170,6 +199,8 @@ function noteCommand(
     effects.opening = [...effects.opening, process];
   const request = requestIn(command);
   if (request === null) return;
+  const last = command.do === 'ask' ? command.requests.at(-1) : undefined;
+  if (last !== undefined && !keysOfSteps.has(last)) keysOfSteps.set(last, `step ${stepsKnown++}`);
   effects.open++;
   for (const key of [keys.reply(process, request), ...(takesZxid(request) ? [keys.proposal(request)] : [])])
     if (effects.counts.get(key) === undefined) effects.counts = effects.counts.set(key, NONE);
@@ -179,13 +210,18 @@ function noteRequest(effects: Effects, event: RequestEvent): void {
   const { process, client, connectedUs } = event.caller;
   if (event.kind === 'session' && event.state === 'connected') noteClient(effects, client);
   if (effects.moves.length > 0 && hasReached(event)) noteArrival(effects, event.caller);
-  if ((event.kind !== 'answered' && event.kind !== 'lost') || effects.open === 0) return;
+  if (event.kind !== 'answered' && event.kind !== 'lost') return;
   const { request } = event.pending;
+  const isSent = event.kind === 'answered' || connectedUs !== null;
+  const ofStep = keysOfSteps.get(request);
+  if (ofStep !== undefined && isSent) noteReply(effects, ofStep, event);
+  if (effects.open === 0) return;
   const key = keys.reply(process, request);
-  const known = effects.counts.get(key);
-  if (known === undefined) return;
+  if (effects.counts.get(key) === undefined) return;
   effects.open--;
-  if (event.kind === 'lost' && connectedUs === null) return;
+  if (!isSent) return;
+  if (ofStep === undefined) noteReply(effects, key, event);
+  const known = effects.counts.get(key) ?? NONE;
   noteClient(effects, client);
   const error =
     event.kind === 'answered' ? refusalIn(request, event.answered.reply) : limitOf(effects, process);

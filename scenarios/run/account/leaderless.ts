@@ -6,6 +6,7 @@
 import { isVoter, recoveryBoundMs, type Server } from '../../../model/index.ts';
 import { isStoppedByDamage } from '../../../model/server/database/damage.ts';
 import { hasBothQuorums, pendingOf } from '../../../model/server/roles/reconfigState.ts';
+import { isStandalone } from '../../../model/server/server.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Expectation, RunDescription, Whose } from '../../story/resolve/resolved.ts';
 import { accountInEnglish, type Leaderless } from '../../text/account.ts';
@@ -89,9 +90,32 @@ export function staysLeaderless(
   };
 }
 
-function isSlowed({ slowing }: Conditions, { cnxTimeout, tickTime, syncLimit }: RunDescription['ensemble']) {
+function isSlowed(
+  { slowing }: Conditions,
+  { cnxTimeout, tickTime, syncLimit }: Pick<Server['config'], 'cnxTimeout' | 'tickTime' | 'syncLimit'>,
+) {
   const harmlessUs = (Math.min(cnxTimeout, tickTime * syncLimit) * 1_000) / PART_OF_TIMEOUT;
   return slowing.some(({ us, isPast }) => !isPast && (us === null || us > harmlessUs));
+}
+
+/** Whether some servers that run are a quorum, all reach each other, and no fault slows them. Then ZooKeeper must make progress. */
+export function hasUnhinderedQuorum(
+  known: Conditions,
+  ids: readonly ProcessId[],
+  states: ZabStates,
+): boolean {
+  const awake = ids.filter((id) => serverAt(states, id) !== null && !states.isPaused(id));
+  const isFit =
+    (side: readonly ProcessId[]) =>
+    (server: Readonly<Server>): boolean =>
+      (isStandalone(server) || hasBothQuorums(server, side)) &&
+      !isSlowed(known, server.config) &&
+      !known.wrongClocks.includes(server.id) &&
+      !refusesData(server.id, states);
+  const hasDeadConnections = known.slowing.some(({ isPast }) => isPast);
+  return (
+    !hasDeadConnections && sidesOf(awake, states).some((side) => serversOf(side, states).every(isFit(side)))
+  );
 }
 
 /** @returns Those that no fault has stopped or paused. A disk that refuses data stops its server, too. */

@@ -2,21 +2,15 @@
 import { disturbanceIn, type LaterFault } from '../../../model/client/faults/clientFault.ts';
 import { pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import { takesZxid } from '../../../model/client/outcomes/replies.ts';
-import {
-  diskHindranceOf,
-  type Fault,
-  type FaultOf,
-  hindranceOf,
-  type Target,
-} from '../../../sim/faults/fault.ts';
+import { type Fault, type FaultOf, hindranceOf, isEnd, type Target } from '../../../sim/faults/fault.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { isRequest, isService } from '../../story/resolve/clients.ts';
 import type { Expectation, ResolvedScenario, RunDescription } from '../../story/resolve/resolved.ts';
 import type { Miss } from '../../text/account.ts';
 import type { ZabRun } from '../runWith.ts';
 import { type Entry, type Remark, together } from './account.ts';
-import { type Effect, effectsOf, keys, requestIn } from './effects.ts';
-import { affectsNoServer } from './unaffected.ts';
+import { type Effect, effectsOf, keys, repliesTo, requestIn } from './effects.ts';
+import { affectsNoServer, isUnread } from './unaffected.ts';
 
 /** A line that a live ensemble was given, with the faults that it caused at once. */
 export interface GivenVerb {
@@ -37,13 +31,12 @@ export function stepEntries(
   verbs: readonly GivenVerb[] = [],
 ): readonly Entry[] {
   if (asked === undefined || kept === 0) return [];
-  const planned = new Map<number, number[]>();
-  for (const [index, path] of asked.origins.entries())
-    if (path?.[0] === 'steps') planned.set(Number(path[1]), [...(planned.get(Number(path[1])) ?? []), index]);
+  const planned = plannedOf(asked);
   const reader = new StepReader(description, run, kept === undefined ? 'own' : 'added');
   const steps = asked.steps.flatMap((step, index) => ('expect' in step ? [] : [{ step, index }]));
   const own = steps.slice(0, kept).map(({ step, index }, number): Entry => {
-    const miss = reader.missOf(planned.get(index) ?? []);
+    const indices = planned.get(index) ?? [];
+    const miss = step.error !== undefined && reader.hasReply(indices) ? null : reader.missOf(indices);
     const about = { name: String(number + 1), ...(kept === undefined && { path: ['steps', index] }) };
     // A user who adds a request to a built-in story asks what becomes of it, and an error or no reply is an answer.
     return miss === null ||
@@ -67,6 +60,16 @@ export function stepEntries(
       }),
     ).slice(0, VERBS_NAMED_MAX),
   ];
+}
+
+/** @returns For each step of a story, by its index, those of the plan into which it was unfolded. */
+export function plannedOf({
+  origins,
+}: NonNullable<ResolvedScenario['asked']>): ReadonlyMap<number, number[]> {
+  const planned = new Map<number, number[]>();
+  for (const [index, path] of origins.entries())
+    if (path?.[0] === 'steps') planned.set(Number(path[1]), [...(planned.get(Number(path[1])) ?? []), index]);
+  return planned;
 }
 
 /** More would not change the verdict. */
@@ -126,18 +129,23 @@ class StepReader {
   private readonly effectOf: ((key: string) => Effect) | undefined;
   private readonly mayBeLost: boolean;
   private readonly idle = new Map<Fault, number>();
+  private readonly untouched = new Map<Fault, number>();
+  private readonly untilUs: number;
   private readonly used = new Map<string, number>();
   private expectations: readonly Expectation[] | undefined;
 
   /** @param faults - `added`: a search has added some. What they stop shows nothing, since it may be refused in all other runs. */
-  constructor({ steps, ensemble }: RunDescription, run: ZabRun, faults: 'own' | 'added') {
+  constructor({ steps, ensemble, untilUs }: RunDescription, run: ZabRun, faults: 'own' | 'added') {
+    this.untilUs = untilUs;
     this.mayBeLost = faults === 'own';
     this.plan = steps;
     this.servers = ensemble.servers;
     this.run = run;
     this.effectOf = effectsOf(run);
-    for (let one = run.world.idleFaults; one !== null; one = one.before)
-      this.idle.set(one.fault, (this.idle.get(one.fault) ?? 0) + 1);
+    for (let one = run.world.faultsWithoutEffect(); one !== null; one = one.before) {
+      const counts = one.isUntouched === true ? this.untouched : this.idle;
+      counts.set(one.fault, (counts.get(one.fault) ?? 0) + 1);
+    }
   }
 
   /** @param indices - Of the steps of the plan that it was unfolded into. @returns Null if it has happened. */
@@ -150,8 +158,34 @@ class StepReader {
     const [first] = indices;
     if (taken.length === 0)
       return { why: first !== undefined && this.waitsForEvent(first) ? 'noEvent' : 'late' };
-    const applied = taken.filter(({ fault, times }) => times > (this.idle.get(fault) ?? 0));
-    return this.missOfApplied(applied.map(({ fault }) => fault));
+    // The end that `for` adds is no effect of its own.
+    const begun = taken.filter(({ fault }) => !isEnd(fault));
+    const applied = (begun.length > 0 ? begun : taken).filter(
+      ({ fault, times }) => times > (this.idle.get(fault) ?? 0),
+    );
+    const touching = applied.filter(
+      ({ fault, times }) => times > (this.idle.get(fault) ?? 0) + (this.untouched.get(fault) ?? 0),
+    );
+    const faults = (touching.length > 0 ? touching : applied).map(({ fault }) => fault);
+    const miss = this.missOfApplied(faults);
+    if (miss !== null || faults.some(({ kind }) => kind === 'command')) return miss;
+    if (indices.every((index) => this.isAtEnd(index))) return { why: 'lastInstant' };
+    return touching.length > 0 ? null : untouchedMiss(faults);
+  }
+
+  hasReply(indices: readonly number[]): boolean {
+    return indices.some((index) => {
+      const { action } = this.plan[index] ?? {};
+      const replies = action?.do === 'fault' ? repliesTo(action.fault, this.run) : [];
+      return replies.length > 0;
+    });
+  }
+
+  /** Nothing can follow from such a fault, unless it violates a property at once. */
+  private isAtEnd(index: number): boolean {
+    const moment = this.plan[index]?.moment;
+    const isLast = moment?.kind === 'at' && moment.us >= this.untilUs;
+    return this.run.timesTaken(index) === 0 || (isLast && this.run.breachCount === 0);
   }
 
   /** A live ensemble reports by itself the triggers that still wait. */
@@ -173,7 +207,11 @@ class StepReader {
     const asks = applied.some(
       (fault) => fault.kind === 'command' && requestIn(fault.command as object) !== null,
     );
-    return asks ? null : this.missOfApplied(applied);
+    if (asks) return null;
+    // In real time, it is chance whether a packet or a timer meets a short fault.
+    const isUnused = (fault: Fault): boolean =>
+      this.untouched.has(fault) && ['disk', 'hang'].includes(fault.kind);
+    return this.missOfApplied(applied) ?? (applied.every(isUnused) ? untouchedMiss(applied) : null);
   }
 
   private missOfApplied(all: readonly Fault[]): Miss | null {
@@ -181,9 +219,7 @@ class StepReader {
     const last = applied.at(-1);
     if (last === undefined) return { why: 'idle' };
     if (last.kind === 'disk')
-      return applied.some((fault) => this.missedEffect(fault) === null) ? null : { why: 'noFailure' };
-    if (last.kind === 'hang')
-      return applied.some((fault) => this.isAwaited(fault)) ? null : { why: 'noWork' };
+      return applied.every((fault) => isUnread(fault, this.run)) ? { why: 'unread' } : null;
     // All of them mean the same client, or arm the same trigger.
     return this.missedEffect(last);
   }
@@ -197,7 +233,6 @@ class StepReader {
   private missedEffect(fault: Fault): Miss | null {
     if (this.effectOf === undefined) return null;
     if (fault.kind === 'hold') return this.take(keys.hold(fault.name)) ? null : { why: 'noMessage' };
-    if (fault.kind === 'disk') return this.isDiskUnused(fault) ? { why: 'noFailure' } : null;
     if ((fault.kind === 'kill' || fault.kind === 'pause') && this.isClient(fault.process))
       return this.effectOf(keys.client(Number(fault.process))).times > 0 ? null : { why: 'noClient' };
     if (fault.kind !== 'command') return null;
@@ -256,25 +291,6 @@ class StepReader {
     return error === null ? { why: 'unanswered' } : { why: 'refused', error };
   }
 
-  /** For a word such as `leader`, the disk of any server counts. */
-  private isDiskUnused({ process, disk }: FaultOf<'disk'>): boolean {
-    const { failedDisks, slowedDisks, ignoredSyncs } = this.run.world;
-    const isSlowed = disk.kind === 'slow' && disk.latency !== null;
-    if (!isSlowed && disk.kind !== 'lie' && diskHindranceOf(disk) !== 'writes') return false;
-    const used = isSlowed ? slowedDisks : disk.kind === 'lie' ? ignoredSyncs : failedDisks;
-    return typeof process === 'number' ? !used.includes(process) : used.length === 0;
-  }
-
-  /** Whether work has waited for the thread that a fault makes hang. For a word, any server counts. */
-  private isAwaited(fault: Fault): boolean {
-    return this.run.world.awaitedThreads.some(
-      ({ process, thread }) =>
-        fault.kind === 'hang' &&
-        (typeof fault.process === 'string' || fault.process === process) &&
-        (fault.thread ?? thread) === thread,
-    );
-  }
-
   private isClient(process: Target): boolean {
     return typeof process === 'number' && !this.servers.some(({ id }) => id === process);
   }
@@ -285,6 +301,12 @@ class StepReader {
     this.used.set(key, used + 1);
     return true;
   }
+}
+
+function untouchedMiss([fault]: readonly Fault[]): Miss {
+  if (fault?.kind === 'disk' || fault?.kind === 'hang')
+    return { why: fault.kind === 'disk' ? 'noFailure' : 'noWork' };
+  return { why: fault !== undefined && 'process' in fault ? 'tooShort' : 'noPacket' };
 }
 
 /** Whether the story says that a request gets no reply. */

@@ -1,6 +1,6 @@
 /** Faults that the kernel has applied, but that could affect no server in the whole run. */
 import { isLag } from '../../../model/server/vocabulary.ts';
-import type { Fault, Target } from '../../../sim/faults/fault.ts';
+import { diskHindranceOf, type Fault, type Target } from '../../../sim/faults/fault.ts';
 import type { RunDescription } from '../../story/resolve/resolved.ts';
 import { chronicleOf, hasChronicle } from '../chronicle.ts';
 import type { ZabRun } from '../runWith.ts';
@@ -47,4 +47,15 @@ function neverLearns(target: Target, run: ZabRun): boolean {
   if (target === 'leader')
     return !syncs.some(({ learner }) => elections.some(({ leader }) => leader === learner));
   return typeof target === 'number' && !syncs.some(({ learner }) => learner === target);
+}
+
+/** Whether it has damaged a disk that its server has not read since. For a word such as `leader`, any server counts. */
+export function isUnread(fault: Fault, run: ZabRun): boolean {
+  if (fault.kind !== 'disk' || diskHindranceOf(fault.disk) !== 'data' || fault.disk.kind === 'lie')
+    return false;
+  const known = conditionsOf(run);
+  if (known === undefined || run.breachCount > 0) return false;
+  return typeof fault.process === 'number'
+    ? !known.reread.includes(fault.process)
+    : known.reread.length === 0;
 }

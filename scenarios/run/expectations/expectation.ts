@@ -256,6 +256,9 @@ export function nothingToJudge(expectation: Expectation, instant: Instant): Expe
     serverAt(states, expectation.at) === null
   )
     return { id: 'unjudged.down', params: { server: expectation.at } };
+  const isOfLeader = 'leader' in expectation && expectation.leader !== 'none';
+  if (isOfLeader && running(states).every((id) => states.isPaused(id)))
+    return { id: 'unjudged.noneRuns', params: {} };
   const empty = namedIn(expectation).find((server) => serversMeant(server, states).length === 0);
   if (empty === undefined) return null;
   return empty === 'leader' || empty === 'a follower'

@@ -76,6 +76,8 @@ export type AuthoredStep = AuthoredMoment &
   AuthoredAction & {
     /** From its moment on, the step waits for a request: `2nd create under /locks by 1`. */
     readonly on?: string;
-    /** A run can pass although this step never happens, finds nothing to act on, or is refused. */
+    /** A run can pass although this step never happens, or finds nothing to act on. */
     readonly optional?: boolean;
+    /** The error that its request must get, such as `NODEEXISTS`; or a list of those that it may get, in which `OK` is success. */
+    readonly error?: string | readonly string[];
   };

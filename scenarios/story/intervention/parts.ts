@@ -193,6 +193,12 @@ export const oneOf = (key: string, known: readonly string[]): Part =>
     write: (value) => value,
   });
 
+/** `NONODE`, `OK,NODEEXISTS`. */
+export const errors: Part = valueOf<string | readonly string[]>('error', 'ERROR', 'word', {
+  read: (text) => (text.includes('"') ? null : text.includes(',') ? text.split(',') : text),
+  write: (value) => (typeof value === 'string' ? value : value.length > 1 ? value.join(',') : null),
+});
+
 /** `sync,append`. */
 export const operations: Part = valueOf<readonly string[]>('operations', 'OPERATION,…', 'operations', {
   read: (text) => (text.includes('"') ? null : text.split(',')),

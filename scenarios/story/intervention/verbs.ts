@@ -1,7 +1,8 @@
 /** The verbs of interventions and their arguments, in the order of menus and help. Reader, writer and help use this table. */
 import { type VerbName, verbNames, verbRecords } from '../verbs/all.ts';
 import type { VerbGroup, Written } from '../verbs/record.ts';
-import { type Part, time } from './parts.ts';
+import { answeredVerbs } from '../words/replies.ts';
+import { errors, type Part, time } from './parts.ts';
 import { serviceVerbs } from '../verbs/znodes.ts';
 
 /** A `multi` has a list of changes, for which there are no words. */
@@ -45,7 +46,7 @@ export const interventionVerbs: readonly InterventionVerb[] = verbNames.flatMap(
       group,
       isObject: Object.hasOwn(serviceVerbs, verb),
       needs,
-      options,
+      options: answeredVerbs.includes(verb) ? [...options, { key: 'error', part: errors }] : options,
       usage,
     },
   ];

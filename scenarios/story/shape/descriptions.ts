@@ -124,7 +124,9 @@ export const descriptions: Readonly<Record<string, string>> = {
     'When `expect` is judged; by default at `until`, and without that five seconds after the last step with a time of its own.',
   until: 'The end. By default the run continues until its servers no longer change.',
   'step.at': 'At this time.',
-  'step.optional': 'A run can pass although this step never happens, finds nothing to act on, or is refused.',
+  'step.optional': 'A run can pass although this step never happens, or finds nothing to act on.',
+  'step.error':
+    'The error that its request must get, such as NODEEXISTS; or a list of those that it may get, in which OK is success.',
   'step.behind': 'After this many events of the same instant; by default before all of them.',
   'step.then': 'This long after the step before.',
   'step.every': 'Repeats the step at this interval; see `times` and `from`.',

@@ -2,9 +2,21 @@
 import { verbNames, verbRecords, verbs } from '../verbs/all.ts';
 import { serverId } from '../verbs/arguments.ts';
 import { eventWords } from '../words/events.ts';
+import { answeredVerbs, replyWords } from '../words/replies.ts';
 import { moments, STEPS_MAX } from '../words/vocabulary.ts';
 import { expectationShape } from './expectationShape.ts';
-import { integer, record, scalar, type Shape, text, time, timeAboveZero, word } from './shape.ts';
+import {
+  either,
+  integer,
+  listOf,
+  record,
+  scalar,
+  type Shape,
+  text,
+  time,
+  timeAboveZero,
+  word,
+} from './shape.ts';
 
 /** No instant of a run has more. */
 const EVENTS_OF_INSTANT_MAX = 1_000_000;
@@ -29,6 +41,8 @@ const momentShapes = {
   for: timeAboveZero,
 } as const;
 
+const reply = word('word', replyWords);
+
 const ofVerbs: Record<string, Shape> = {};
 const ofFields: Record<string, Shape> = {};
 const goesWith: Record<string, readonly string[]> = {
@@ -37,6 +51,7 @@ const goesWith: Record<string, readonly string[]> = {
   times: ['every'],
   wait: ['when', 'after'],
   for: verbs.filter((verb) => verb !== 'expect' && verbRecords[verb].end !== null),
+  error: answeredVerbs,
   on: verbs.filter((verb) => verb !== 'expect'),
 };
 const demands: Record<string, readonly string[]> = { every: ['times'] };
@@ -65,6 +80,7 @@ export const stepShape = record(
     on: text(10_000),
     expect: expectationShape,
     optional: { kind: 'boolean' },
+    error: either(reply, listOf(reply, 1, replyWords.length)),
   },
   [],
   {

@@ -4,14 +4,21 @@ import * as recovery from '../../../model/server/recoveryObservation.ts';
 import type { FieldTable } from '../shape/fields.ts';
 import { eventRecords, messageRecords } from './eventRecords.ts';
 
-type Entry = Omit<EventRecord, 'description' | 'fields'> & { readonly fields: FieldTable };
+type Entry = Omit<EventRecord, 'description' | 'fields'> & {
+  readonly fields: FieldTable;
+  /** The fields that only code reads, and that may be absent. */
+  readonly optional?: readonly string[];
+};
 
 function entryOf(record: MessageRecord): Entry {
   const { description: _, fields, ...rest } = record;
   const asked = Object.entries(fields).flatMap(([name, field]) =>
     'type' in field ? [[name, field.type] as const] : [],
   );
-  return { ...rest, fields: Object.fromEntries(asked) };
+  const optional = Object.entries(fields).flatMap(([name, field]) =>
+    'isOptional' in field && field.isOptional ? [name] : [],
+  );
+  return { ...rest, fields: Object.fromEntries(asked), ...(optional.length > 0 && { optional }) };
 }
 
 const tableOf = (records: Readonly<Record<string, MessageRecord>>): Readonly<Record<string, Entry>> =>

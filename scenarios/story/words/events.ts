@@ -24,3 +24,9 @@ export const isSeenByNobody = (kind: string): boolean => eventTable[kind]?.seenB
 
 /** @returns Whether clients see it: then `by` numbers clients. */
 export const isSeenByClients = (word: string): boolean => eventTable[eventNamed(word)]?.seenBy === 'client';
+
+/** @returns The fields that an event of this kind may lack; null if they depend on its data, as those of a fault do. */
+export const optionalFieldsOf = (kind: string): readonly string[] | null =>
+  kind === 'diskFault' || eventTable[kind] === undefined ? null : (eventTable[kind].optional ?? []);
+
+export const plainNameOf = (kind: string): string => eventTable[kind]?.plainName ?? kind;

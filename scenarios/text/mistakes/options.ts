@@ -27,7 +27,18 @@ export const optionsInEnglish = {
   'option.takenName': (p: { name: string }) => `two properties have the name "${p.name}": choose another`,
   'option.async': (p: { key: string }) => `${p.key}: expected a function that is not async`,
   'option.instance': (p: { name: string }) =>
-    `memory: each run gets a copy, and an instance of ${p.name} cannot be copied; create it in \`always\`, as in memory.mine ??= new ${p.name}()`,
+    `memory: each run gets a copy, and an instance of ${p.name} cannot be copied; create it in the claim, as in memory.mine ??= new ${p.name}()`,
+  'option.claimResult': (p: { form: string; found: string }) =>
+    `${p.form}: expected true or false, found ${p.found}${p.found === 'undefined' ? '; is a return missing? For assertions, write always(asserting(…))' : ''}`,
+  'option.claimThrows': (p: { form: string; message: string }) =>
+    `${p.form}: expected true or false, but it threw: ${p.message}. Only always and atEnd take assertions`,
+  'option.noAssertion': () =>
+    'asserting: this function has no assertion; leave out asserting, and return true or false',
+  'option.assertedResult': (p: { found: string }) =>
+    `asserting: the function returned ${p.found}, which is not judged; assert it, or leave out asserting`,
+  'option.formAsOption': (p: { key: string; form: string }) =>
+    `${p.key}: import ${p.form} from 'zablab/test', and write claim: ${p.form}(…)`,
+  'option.unusedMemory': () => 'memory: a property of ownProperty has its own, from init',
   'option.result': (p: { key: string; found: string }) =>
     `${p.key}: expected true or false, found ${p.found}, which could never fail; to fail with a message, throw an error`,
 };

@@ -1,5 +1,12 @@
 /** What was asked of a run and did not happen, or went wrong: Simplified Chinese. */
-import { type accountInEnglish, type Miss, NO_LEADER } from '../account.ts';
+import {
+  type accountInEnglish,
+  errorWordOf,
+  eventsText,
+  type Idle,
+  type Miss,
+  NO_LEADER,
+} from '../account.ts';
 import type { Translation } from '../catalogue.ts';
 import { grouped, list, moment } from '../format.ts';
 import { translatedProperty } from './records/all.ts';
@@ -12,7 +19,11 @@ const misses: Readonly<Record<Miss['why'], string>> = {
   idle: '没有找到作用对象',
   noMessage: '没有扣留任何消息：没有发送过这样的消息',
   noFailure: '没有生效：磁盘没有收到这类操作',
-  noWork: '没有生效：该线程卡住期间没有收到任务；请在这段时间里加一次写入',
+  noWork: '没有生效：该线程卡住期间没有收到任务',
+  noPacket: '没有生效：没有数据包遇到它',
+  tooShort: '没有生效：它持续期间没有任何事情到期',
+  unread: '没有生效：服务器没有再读取磁盘',
+  lastInstant: '没有生效：它发生在运行的最后一刻',
   unfired: '从未触发：没有出现这样的请求',
   noClient: '没有找到这样的客户端或会话',
   notMoved: '没有生效：客户端没有连接到该服务器',
@@ -20,31 +31,66 @@ const misses: Readonly<Record<Miss['why'], string>> = {
   refused: '被拒绝：',
 };
 
-function missText({ why, error = '', returnedUs }: Miss): string {
-  if (returnedUs === undefined && why === 'unanswered')
-    return `${misses[why]}，例如它的服务器已停机或没有法定人数；如果本意如此，请加上 “optional: true”（用 --do 时加上 optional 一词），或预期该写入为 “unanswered”`;
-  if (returnedUs === undefined) return `${misses[why]}${error}`;
-  const returned = `程序已在 ${moment(returnedUs)} 返回`;
-  return why === 'late' ? `从未发生：在它之前，${returned}` : `${misses[why]}；${returned}`;
+const OPTIONAL = '加上 “optional: true”（用 --do 时加上 optional 一词）';
+
+const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
+  late: '请推迟 “until”',
+  noFailure: '请在这段时间里加一次写入',
+  noWork: '请在这段时间里加一次写入',
+  noPacket: '请延长它，或在这段时间里加一次写入',
+  tooShort: '请延长它',
+  unread: '请在此之后重启它',
+  lastInstant: '请推迟 “until”',
+};
+
+function missText({ why, error = '', returnedUs }: Miss, of: 'step' | 'verb'): string {
+  const what = `${misses[why]}${error}`;
+  if (returnedUs !== undefined) {
+    const returned = `程序已在 ${moment(returnedUs)} 返回`;
+    const said = why === 'late' ? `从未发生：在它之前，${returned}` : `${what}；${returned}`;
+    return `${said}；请用 client.sleep 等待它，或${OPTIONAL}`;
+  }
+  if (of === 'verb') return what;
+  if (error !== '')
+    return `${what}；如果本意如此，请加上 “error: ${errorWordOf(error)}”（用 --do 时写 error ${errorWordOf(error)}）`;
+  if (why === 'unanswered')
+    return `${what}，例如它的服务器已停机或没有法定人数；如果本意如此，请${OPTIONAL}，或预期该写入为 “unanswered”`;
+  return `${what}；${remedies[why] === undefined ? '' : `${remedies[why]}；`}如果它不必发生，请${OPTIONAL}`;
 }
 
-const idles = {
-  nothing: '它从未读取服务器的值或已应答的写入',
-  down: '它查看的服务器都已停机',
-  unanswered: '它查看 `answered` 时还没有写入得到应答',
-  noResult: '它只返回了 undefined，且没有断言；请返回 true 或 false',
+const idles: Readonly<Record<Idle, (events: string) => string>> = {
+  nothing: () => '它从未读取服务器的值或已应答的写入；请检查它对 atMs 的条件，或推迟 “until”',
+  down: () => '它查看的服务器都已停机；请启动一台',
+  unanswered: () =>
+    '它查看 `answered` 时还没有写入得到应答；请在故事中加一次写入；如果不应有任何写入得到应答，请用 never(…)',
+  noResult: () => '它只返回了 undefined，且没有断言；请返回 true 或 false',
+  noEvent: (events) => `没有出现事件 ${events}；请加一个引发它的步骤；如果它不应出现，请用 never(${events})`,
+  noJudgement: (events) => `它对事件 ${events} 从未返回 true 或 false；请在成立时返回 true`,
+  notReached: (events) =>
+    `${events === '' ? '它从未为真' : `没有出现这样的事件 ${events}`}；请加入通向它的步骤，或增加运行次数`,
+  neverDue: (events) =>
+    events === ''
+      ? '它从未开始计时；请加一个使其条件由真变假的步骤，例如 kill: leader'
+      : `它从未开始计时，因为没有出现事件 ${events}；请加一个引发它的步骤`,
+  owed: () => '运行结束时它仍在计时；请推迟 “until”',
+  excused: () => '它到期期间，有故障使任何法定人数都无法工作；请用 “for” 提早结束该故障',
 };
 
 export const accountInChinese: Translation<typeof accountInEnglish> = {
   'account.nothingJudged': () => '没有判定任何内容：没有任何性质、预期或不变式遇到可判定的情形',
-  'account.step': (p) => `步骤 ${p.step} ${missText(p)}`,
-  'account.noAddedFault': () => '随机故障一个也没有发生',
+  'account.step': (p) => `步骤 ${p.step} ${missText(p, 'step')}`,
+  'account.noAddedFault': () => '随机故障一个也没有发生；请增加运行次数',
+  'account.dropped': (p) =>
+    `生成的 ${p.stories} 个故事中有 ${p.dropped} 个没有结论，超过五分之四；请生成能避开下面原因的故事`,
   'account.unmet': (p) => `未满足：${p.claim}${p.because === null ? '' : `；实际：${p.because}`}`,
   'account.unjudged': (p) => `未判定：${p.claim}${p.because === null ? '' : `（${p.because}）`}`,
   'account.violated': (p) =>
     `${[translatedProperty(p.name)?.consequence ?? [], `违反了“${propertyInChinese(p.name)}”`].flat().join('，')}${p.message === null ? '' : `：${p.message}`}`,
-  'account.idleInvariant': (p) =>
-    `不变式“${p.name}”没有可判定的情形${p.idle === undefined || p.idle === null ? '' : `：${idles[p.idle]}`}`,
+  'account.idleInvariant': ({ name, idle = null, events }) =>
+    `不变式“${name}”${idle === 'notReached' ? '从未达到' : idle === 'owed' || idle === 'excused' ? '没有得到判定' : '没有可判定的情形'}${idle === null ? '' : `：${idles[idle](eventsText(events))}`}`,
+  'account.expectedError': (p) => `步骤 ${p.step} 得到 ${p.errors.join(' 或 ')}`,
+  'account.otherReply': (p) => (p.error === 'OK' ? '它成功了' : p.error),
+  'account.withSeed': (p) => `在其他延迟下（--seed ${p.seed}）：${p.sentence}`,
   'account.recorded': (p) =>
     `如记录所示，在 ${moment(p.atUs)} 被破坏：${p.name}${p.message === null ? '' : `：${p.message}`}`,
   'account.otherRun': (p) => `“${p.name}”没有得到检查：这不是记录的那次运行，只有它自己的测试才能检查`,
@@ -84,7 +130,7 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
   'live.unfinished': (p) => `运行在 ${moment(p.atUs)} 结束，此时步骤 ${p.step} 尚未完成`,
   'live.unfired': (p) => `触发器 “${p.trigger}” 从未触发`,
   'live.verbFailed': (p) => `命令 “${p.verb}” 得到了错误应答`,
-  'live.verb': (p) => `命令 “${p.verb}” ${missText(p)}`,
+  'live.verb': (p) => `命令 “${p.verb}” ${missText(p, 'verb')}`,
   'live.allRefused': (p) => `客户端的请求没有一个成功（${p.first}：${p.error}）`,
   'live.tooLong': (p) => `只对启动或 reset 之后的前 ${p.transactionsMax} 个事务判定了性质`,
   'account.noClient': () => '程序从未连接',
@@ -92,5 +138,6 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
   'account.asleep': (p) =>
     `程序返回时还有任务在休眠，它随后会${p.request === null ? `失败（${p.error}）` : `发出请求（${p.request}）`}：是否漏写了 await？`,
   'account.uncommitted': () => '程序向事务中添加了修改，却从未发送任何事务：是否漏写了 commit()？',
-  'account.allRefused': (p) => `程序的请求无一成功（${p.first}：${p.error}）`,
+  'account.allRefused': (p) =>
+    `程序的请求无一成功（${p.first}：${p.error}）；如果本意如此，请用 Node 的 assert.rejects，或加一个会成功的请求，例如 exists('/')`,
 };

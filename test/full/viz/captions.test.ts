@@ -21,8 +21,9 @@ function replayOfRun(executed: ReturnType<typeof execute>): Replay {
   const replay = replayOf(ran);
   const { store } = replay;
   const kept = store['windowAt'].bind(store);
-  store['windowAt'] = (i) => {
-    store.add(ran.windows[store.windowOf(Math.max(0, i))]);
+  store['windowAt'] = (i: number) => {
+    const window = ran.windows[store.windowOf(Math.max(0, i))];
+    if (window !== undefined) store.add(window);
     return kept(i);
   };
   return replay;

@@ -13,8 +13,9 @@ export const chinese: Translation<typeof english> = {
   'wrong.workers': () => '--workers 需要 --fuzz：只有搜索使用线程',
   'wrong.budgetOfShards': (p) => `--fuzz：${p.shards} 个分片每个至少应有一次运行，实为 ${p.runs} 次`,
   'wrong.export.story': (p) =>
-    `${p.path} 导出的是故事，而故事只能以 YAML、JSON 或不变式的形式检查：请导出 { story, always }，或使用 --exclude`,
-  'wrong.export.list': (p) => `${p.path} 导出了多个不变式或故事：请把每个放进单独的文件，或使用 --exclude`,
+    `${p.path} 导出的是故事，而故事只能以 YAML、JSON 或不变式的形式检查：请写 export default { story, claim }，或使用 --exclude`,
+  'wrong.export.list': (p) =>
+    `${p.path} 导出了多个不变式或故事：请写 export default { story, claims }，把每个放进单独的文件，或使用 --exclude`,
   'skip.excluded': (p) => `--exclude ${p.pattern}`,
   'skip.notFile': () => '指向目录的链接、管道或设备',
   'skip.ofTool': () => '其他工具的配置或类型声明',
@@ -27,6 +28,7 @@ export const chinese: Translation<typeof english> = {
   'skip.noParameter': () => '其函数没有用于客户端的参数',
   'check.skipped': (p) => `已跳过：${p.why}`,
   'check.nothing': () => '你的文件都没有被检查',
+  'check.idleShard': () => '你的文件都由其他分片检查',
   'check.invariant': (p) =>
     `${p.hasHeld ? `在 ${grouped(p.runs)} 次运行中成立` : `${grouped(p.runs)} 次运行`}；发生了 ${p.faults} 个故障`,
   'wrong.budget': (p) => `--fuzz：应为运行次数（例如 500）或实际时间（例如 60s），实为 “${p.word}”`,

@@ -30,6 +30,11 @@ export const chinese: Translation<typeof english> = {
   'record.violated': (p) => `${p.held}，${p.violated} 项被破坏`,
   'record.program': (p) => `${grouped(p.runs)} 次运行，${p.ended}；发生了 ${p.faults} 个故障`,
   'record.searched': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件`,
+  'record.judged': () => '判定',
+  'record.claimRuns': (p) =>
+    `${p.name === null ? '' : `“${p.name}”`}在 ${grouped(p.runs)} 次运行中${p.isReached ? '达到' : '得到判定'}`,
+  'record.expectationRuns': (p) =>
+    `${p.texts.length === 0 ? `${p.count} 个预期` : p.texts.map((text) => `“${text}”`).join('、')}在 ${grouped(p.runs)} 次不添加故障的运行中得到判定`,
   'record.notRecovered': (p) => `${grouped(p.runs)} 次运行没有恢复`,
   'record.identity': (p) => `种子 ${p.seed}，摘要 ${p.digest}，${grouped(p.events)} 个事件`,
   'record.place': () => '位置',

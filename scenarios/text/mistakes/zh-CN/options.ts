@@ -17,7 +17,16 @@ export const optionsInChinese: Translation<typeof optionsInEnglish> = {
   'option.takenName': (p) => `有两个性质都叫“${p.name}”：请换一个名字`,
   'option.async': (p) => `${p.key}：应为非 async 函数`,
   'option.instance': (p) =>
-    `memory：每次运行都使用一份副本，而 ${p.name} 的实例无法复制；请在 \`always\` 中创建它，例如 memory.mine ??= new ${p.name}()`,
+    `memory：每次运行都使用一份副本，而 ${p.name} 的实例无法复制；请在断言中创建它，例如 memory.mine ??= new ${p.name}()`,
+  'option.claimResult': (p) =>
+    `${p.form}：应返回 true 或 false，实为 ${p.found}${p.found === 'undefined' ? '；是否漏写了 return？使用 assert 时请写 always(asserting(…))' : ''}`,
+  'option.claimThrows': (p) =>
+    `${p.form}：应返回 true 或 false，却抛出了：${p.message}。只有 always 和 atEnd 接受 assert`,
+  'option.noAssertion': () => 'asserting：这个函数里没有 assert；请去掉 asserting，并返回 true 或 false',
+  'option.assertedResult': (p) =>
+    `asserting：函数返回了 ${p.found}，它不会被判定；请对它使用 assert，或去掉 asserting`,
+  'option.formAsOption': (p) => `${p.key}：请从 'zablab/test' 导入 ${p.form}，并写成 claim: ${p.form}(…)`,
+  'option.unusedMemory': () => 'memory：ownProperty 的性质有自己的记忆，来自 init',
   'option.result': (p) =>
     `${p.key}：应返回 true 或 false，实为 ${p.found}，这样永远不会失败；若要带着消息失败，请抛出错误`,
 };

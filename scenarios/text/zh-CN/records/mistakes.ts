@@ -134,6 +134,7 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   'ignore-zxid-seen': '服务器接受见过比自己更新的状态的客户端。',
   'answer-before-event': '服务器先回复写入，再发送这次写入引起的事件。',
   'watch-gap': '服务器为返回的客户端重新设置监视时，不报告该客户端读取之后发生的变化。',
+  'multi-not-undone': '服务器应用了 multi 中位于被拒绝部分之前的那些部分，尽管客户端得到的是错误。',
   'version-of-applied-znode':
     '领导者把 setData 的版本与已应用的节点比较，而不看未完成的修改，于是期望同一版本的两次写入都会成功。',
   'first-touch-only': '领导者只为学习者报告的第一个会话续期，于是存活客户端的会话也会过期。',

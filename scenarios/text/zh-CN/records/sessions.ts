@@ -92,6 +92,7 @@ export const variants = {
   'ignore-zxid-seen': '接受见过更新状态的客户端',
   'answer-before-event': '回复先于监视事件',
   'watch-gap': '监视漏掉重新设置之前的变化',
+  'multi-not-undone': '失败的 multi 没有撤销',
   'version-of-applied-znode': 'setData 忽略尚未应用的版本',
   'first-touch-only': '一次心跳只续期一个会话',
   'ephemerals-not-indexed': '加载的快照没有临时节点索引',

@@ -1,6 +1,6 @@
 /** A claim about a misspelt path, such as `read('/confg') !== 'off'`, holds in each run. */
-import type { Question, ServerView } from '../../../scenarios/run/ensembleView.ts';
-import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import type { Question, ServerView } from '../ensembleView.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
 
 /** An invariant may compute its paths. */
 const ABSENT_MAX = 3;
@@ -17,8 +17,8 @@ export class AbsentPaths {
 
   /** Asks the servers, so call it once their looks have been judged. */
   note(questions: readonly Question[], servers: readonly ServerView[]): void {
-    for (const question of questions.slice()) {
-      if (!('path' in question) || this.known.has(question.path)) continue;
+    for (const question of questions.filter((one) => 'path' in one)) {
+      if (this.known.has(question.path)) continue;
       const { path } = question;
       const isNamed = !this.absent.has(path) && this.story.includes(JSON.stringify(path));
       if (isNamed || servers.some((server) => server.exists(path))) {

@@ -1,0 +1,89 @@
+/** A search whose stories fast-check draws and shrinks. */
+import { createHash } from 'node:crypto';
+import type fc from 'fast-check';
+import { playStory, resolveScenario, type Scenario } from '../../../api/index.ts';
+import { type Account, verdictOf } from '../../../scenarios/run/account/account.ts';
+import { stated } from '../../../scenarios/run/claims/stated.ts';
+import type { Calling } from '../../../scenarios/run/claims/calls.ts';
+import { withSteadyEnd } from '../../../scenarios/run/steadyEnd.ts';
+import { DrawnStories } from '../../../search/arbitraries/drawnStories.ts';
+import { judgeAlone, type JudgedAlone } from '../../../search/arbitraries/judgeAlone.ts';
+import { storyOf } from '../../search/code/invariant.ts';
+import { fastCheck } from './arbitraries.ts';
+import { builtInMeant, isExpectedOf } from './canary.ts';
+import { type DrawnOptions, RUNS } from './options.ts';
+import type { TestReport } from './report.ts';
+
+/** An arbitrary of fast-check. Its type is not named, so that a project without fast-check compiles. */
+export interface Stories {
+  canShrinkWithoutContext(value: unknown): boolean;
+}
+
+export const areStories = (value: unknown): value is Stories =>
+  typeof value === 'object' && value !== null && 'canShrinkWithoutContext' in value;
+
+/** fast-check takes only a number as its seed. */
+const numberOf = (seed: string): number =>
+  /^\d{1,9}$/.test(seed) ? Number(seed) : createHash('sha256').update(seed).digest().readInt32BE();
+
+export interface DrawnResult {
+  readonly drawn: DrawnStories;
+  readonly account: Account;
+  /** The simplest story with the failure that was found first; of a canary, with the one that it expects. */
+  readonly failed: JudgedAlone | null;
+}
+
+export function searchDrawn(
+  name: string,
+  stories: Stories,
+  options: DrawnOptions,
+  report: TestReport,
+  calling?: Calling,
+): DrawnResult {
+  const { runs: numRuns = RUNS, seed = 1, violated = false } = options;
+  const { check, property } = fastCheck();
+  const drawn = new DrawnStories();
+  let failed: JudgedAlone | null = null;
+  const failureOf = (story: Scenario): JudgedAlone | null => {
+    const { properties } = stated(name, options, story, calling);
+    const names = properties.map((one) => one.name);
+    const judged = judgeAlone(story, properties);
+    if (failed === null && judged.failure === null) drawn.add(judged, 'counts');
+    if (judged.failure === null)
+      return failed === null && judged.isRefused && violated === false ? judged : null;
+    // A claim comes first, also if a built-in property was violated before it.
+    const wanted = failed?.failure ? [failed.failure.property] : [builtInMeant(violated) ?? names].flat();
+    const later = wanted.includes(judged.failure.property)
+      ? null
+      : wanted
+          .map(
+            (one) =>
+              playStory(resolveScenario(judged.story), { property: one, parts: { properties } }).failure,
+          )
+          .find((one) => one !== null);
+    const failure = later ?? judged.failure;
+    const isWanted =
+      violated === false
+        ? failed === null || wanted.includes(failure.property)
+        : isExpectedOf(violated, names, judged.story, failure);
+    if (!isWanted && failed === null) drawn.stories++;
+    return isWanted ? { ...judged, failure } : null;
+  };
+  let mistake: { readonly error: unknown } | null = null;
+  const holds = (given: unknown): boolean => {
+    try {
+      const found =
+        mistake === null ? failureOf(withSteadyEnd(storyOf(given as Scenario, report.context.io))) : null;
+      failed = found ?? failed;
+      return found === null;
+    } catch (error) {
+      // While it shrinks, a story that is not valid is only no simpler one.
+      if (failed === null) mistake = { error };
+      return true;
+    }
+  };
+  check(property(stories as fc.Arbitrary<unknown>, holds), { numRuns, seed: numberOf(String(seed)) });
+  if (mistake !== null) throw (mistake as { readonly error: unknown }).error;
+  const { account = drawn.accountOf(true) } = (failed ?? {}) as Partial<JudgedAlone>;
+  return { drawn, account, failed: verdictOf(account) === 'failed' ? failed : null };
+}

@@ -1,0 +1,39 @@
+/** In how many runs of a search each claim and each expectation of the user was judged. */
+import { say } from '../../../api/index.ts';
+import { type Account, type Entry, isOwnClaim } from '../../../scenarios/run/account/account.ts';
+import type { Context } from '../../terminal/context.ts';
+import { recordMessage } from './texts.ts';
+
+/** One run counts for each of its entries. */
+const runsOf = ({ outcome, runs, isAsWritten }: Entry): number =>
+  outcome === 'missed' ? 0 : (runs ?? 1) + Number(isAsWritten === true);
+
+export const judgedRunsOf = (
+  account: Account,
+): readonly (Pick<Entry, 'kind' | 'name'> & { readonly runs: number })[] =>
+  account.filter(isOwnClaim).map((entry) => ({ kind: entry.kind, name: entry.name, runs: runsOf(entry) }));
+
+/** Expectations with the same count share a line. @param unnamed - The name of the test or the module, which is not said again. */
+export function judgedTexts(account: Account, context: Context, unnamed = ''): readonly string[] {
+  const judged = account.filter((entry) => isOwnClaim(entry) && runsOf(entry) > 0);
+  const expectations = judged.filter(({ kind }) => kind === 'expectation');
+  const claims = judged.filter(({ kind }) => kind === 'invariant');
+  return [
+    ...claims.map((entry) => {
+      const name = entry.name === unnamed && claims.length === 1 ? null : entry.name;
+      return recordMessage('record.claimRuns', {
+        name,
+        runs: runsOf(entry),
+        isReached: 'isReached' in entry,
+      });
+    }),
+    ...[...new Set(expectations.map(runsOf))].map((runs) => {
+      const same = expectations.filter((entry) => runsOf(entry) === runs);
+      const isNamed = same.length === 1 || same.length < expectations.length;
+      const texts = isNamed
+        ? same.flatMap(({ text }) => (text === undefined ? [] : say(text, context.language)))
+        : [];
+      return recordMessage('record.expectationRuns', { count: same.length, texts, runs });
+    }),
+  ].map((message) => context.text(message));
+}

@@ -1,0 +1,210 @@
+/** Calls the function of a claim, and makes a violation of what it has looked at. */
+import type { Requests } from '../../../model/client/outcomes/requests.ts';
+import type { SeenObservation } from '../../../sim/index.ts';
+import { TICK } from '../../../sim/tick.ts';
+import { eventNamed } from '../../story/words/events.ts';
+import type { Idle } from '../../text/account.ts';
+import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
+import { described } from '../../text/mistakes/wrongArgument.ts';
+import { type EnsembleView, Looks } from '../ensembleView.ts';
+import { eventFor } from '../misspeltFields.ts';
+import { type Doubt, DOUBT, type Violation } from '../ownFinding.ts';
+import { copyOf } from '../ownProperty.ts';
+import { requireNoPromise } from '../refusingAsync.ts';
+import type { ZabStates } from '../serverFacts.ts';
+import { isMistakeOfTest, messageOf, readingsIn, violationOf, writeText } from '../violation.ts';
+import type { AbsentPaths } from './absentPaths.ts';
+import { clientOf, type State, Watch, type Who } from './watch.ts';
+
+/** Node and browsers have it, but it is no part of the language. */
+export const { structuredClone } = globalThis as unknown as {
+  structuredClone: <Value>(value: Value) => Value;
+};
+
+/** Calls the code of the user. @throws What is thrown for a mistake in that code. */
+export type Calling = <Result>(code: () => Result) => Result;
+
+export interface Setting {
+  readonly who: Who;
+  /** What each run begins with. */
+  readonly memory: object;
+  readonly paths: AbsentPaths;
+  readonly calling: Calling;
+}
+
+export interface Ghost {
+  readonly watch: Watch;
+  readonly memory: object;
+  /** What the last call saw, and whether it has read the time and its memory. */
+  last: {
+    readonly state: State;
+    readonly atUs: number;
+    readonly hasSeenTime: boolean;
+    readonly hasSeenMemory: boolean;
+  } | null;
+  [DOUBT]: Doubt;
+}
+
+export interface Moment {
+  readonly state: State;
+  readonly atUs: number;
+  /** For a claim about events. */
+  readonly event?: { readonly seen: SeenObservation; readonly word: string };
+}
+
+/** What a call came to; a text is the message of what it has thrown. */
+export type Answer = boolean | string;
+
+/** Processes of clients begin and end, too. */
+const OF_PROCESSES = new Set(['start', 'boot', 'kill', 'pause', 'resume']);
+
+const IDLE_WEIGHTS: readonly Idle[] = ['nothing', 'down', 'unanswered', 'noResult'];
+
+/** One for each claim, and all its runs. */
+export class Calls {
+  readonly looks = new Looks();
+  readonly setting: Setting;
+  /** Turns a result into an answer. */
+  private readonly judge: (result: unknown, view: EnsembleView<object>) => boolean;
+  private readonly test: (...seen: never[]) => unknown;
+  /** The function has tried to clone what it got. A proxy cannot be cloned, so it gets none from then on. */
+  private isPlain = false;
+
+  constructor(test: Calls['test'], setting: Setting, judge: Calls['judge']) {
+    this.test = test;
+    this.setting = setting;
+    this.judge = judge;
+  }
+
+  init(doubt: Doubt): Ghost {
+    const { who, memory } = this.setting;
+    return { watch: new Watch(who, this.looks), memory: structuredClone(memory), last: null, [DOUBT]: doubt };
+  }
+
+  copy<Own extends Ghost>(ghost: Own): Own {
+    return { ...ghost, watch: ghost.watch.copy(), memory: copyOf(ghost.memory) };
+  }
+
+  isEvent({ kind, process }: SeenObservation, word: string): boolean {
+    return (
+      kind === eventNamed(word) && (!OF_PROCESSES.has(kind) || this.setting.who.servers.includes(process))
+    );
+  }
+
+  /**
+   * Takes note of an observation.
+   *
+   * @param isEager - It may count its calls in `memory`, so each new instant is a reason to call it.
+   * @returns The states that a claim about the state has to see. One that reads the time also sees the last microsecond of the old state.
+   */
+  momentsAt(
+    ghost: Ghost,
+    seen: SeenObservation,
+    states: ZabStates,
+    known: Readonly<Requests>,
+    isEager = false,
+  ): readonly Moment[] {
+    ghost.watch.note(seen, states, known);
+    const [{ state }, { last }, { atUs }] = [ghost.watch, ghost, seen];
+    if (last === null) return [{ state, atUs }];
+    if (state === last.state)
+      return atUs > last.atUs && ((isEager && last.hasSeenMemory) || last.hasSeenTime || seen.kind === TICK)
+        ? [{ state, atUs }]
+        : [];
+    const before = last.hasSeenTime && atUs - 1 > last.atUs ? [{ state: last.state, atUs: atUs - 1 }] : [];
+    return [...before, { state, atUs }];
+  }
+
+  ask(ghost: Ghost, moment: Moment): Answer {
+    const answer = this.setting.calling(() => {
+      try {
+        return this.call(ghost, moment);
+      } catch (error) {
+        if (isMistakeOfTest(error)) throw error;
+        return messageOf(error);
+      }
+    });
+    const { hasSeenTime, hasSeenMemory } = this.looks;
+    ghost.last = { state: moment.state, atUs: moment.atUs, hasSeenTime, hasSeenMemory };
+    return answer;
+  }
+
+  private call(ghost: Ghost, moment: Moment): boolean {
+    const { state, atUs, event } = moment;
+    this.looks.clear();
+    const view = ghost.watch.viewOf(state, atUs, ghost.memory, this.isPlain);
+    const seen = event === undefined ? [view] : [this.eventOf(event.seen, event.word), view];
+    try {
+      return this.judge(this.test(...(seen as never[])), view);
+    } catch (error) {
+      if (this.isPlain || (error as Partial<Error> | null)?.name !== 'DataCloneError') throw error;
+      this.isPlain = true;
+      return this.call(ghost, moment);
+    }
+  }
+
+  private eventOf(seen: SeenObservation, word: string): object {
+    const { who } = this.setting;
+    const { process } = seen;
+    const by = who.servers.includes(process) ? process : process === 0 ? null : clientOf(process, who);
+    return eventFor({ ...seen, kind: word, by }, [seen.kind], this.isPlain ? 'none' : 'deep');
+  }
+
+  /** @returns Why the last call is no evidence; null if it is. Call it once for each. */
+  idleOf({ answered, servers }: State, counts: 'released' | 'values' | 'absence'): Idle | null {
+    const { questions, hasSeenRunning, hasSeenAnswered, others } = this.looks;
+    const hasSeenOther =
+      Object.keys(others).length > 0 ||
+      (counts !== 'released' && questions.some((one) => one.ask === 'mode' || one.ask === 'epoch'));
+    const hasAsked = questions.length > 0;
+    this.setting.paths.note(questions, servers);
+    if (hasSeenAnswered && answered === 0) return counts === 'absence' ? null : 'unanswered';
+    if (hasSeenOther) return null;
+    if (hasAsked) return hasSeenRunning ? null : 'down';
+    return hasSeenAnswered ? null : 'nothing';
+  }
+
+  /** Keeps the reason that says most. */
+  noteIdle(ghost: Ghost, idle: Idle): void {
+    if (IDLE_WEIGHTS.indexOf(idle) > IDLE_WEIGHTS.indexOf(ghost[DOUBT].idle)) ghost[DOUBT] = { idle };
+  }
+
+  /** Of the last call. */
+  violation(
+    ghost: Ghost,
+    { state, event }: Moment,
+    rows: readonly number[],
+    answer: Answer,
+    more: object = {},
+  ): Violation {
+    const { questions, server, hasSeenAnswered, hasSeenMemory, others } = this.looks;
+    const [last, lastWrite] = [questions.at(-1), ghost.watch.lastWrite];
+    const values = {
+      ...more,
+      // With these two, the explanation follows the write.
+      ...(last?.ask === 'has'
+        ? { server, zxid: last.write.zxid }
+        : hasSeenAnswered && {
+            'answered.length': state.answered,
+            'answered.at(-1)': lastWrite && writeText(lastWrite),
+          }),
+      ...(event !== undefined && { event: event.word }),
+      ...others,
+      ...(hasSeenMemory && { memory: ghost.memory }),
+    };
+    const message = typeof answer === 'string' ? answer : null;
+    return violationOf({ rows, values }, message, readingsIn([...questions], state.servers));
+  }
+}
+
+/** @returns The judge of the new forms. */
+export const onlyBooleans =
+  (form: string) =>
+  (result: unknown): boolean => {
+    if (typeof result === 'boolean') return result;
+    requireNoPromise(form, result);
+    throw new ScenarioError([], { id: 'option.claimResult', params: { form, found: described(result) } });
+  };
+
+/** A tick has no row. */
+export const rowsOf = ({ kind, row }: SeenObservation): readonly number[] => (kind === TICK ? [] : [row]);

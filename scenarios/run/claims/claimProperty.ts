@@ -1,0 +1,60 @@
+/** A claim as a property. It counts a case only if the claim had something to look at. */
+import type { Requests } from '../../../model/client/outcomes/requests.ts';
+import type { ZabProcess } from '../../../model/index.ts';
+import { type Finding, HELD, type Property, property, type SeenObservation } from '../../../sim/index.ts';
+import { isLastTick } from '../../../sim/tick.ts';
+import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
+import { Calls, type Ghost, type Moment, onlyBooleans, rowsOf, type Setting } from './calls.ts';
+import type { Claim } from './forms.ts';
+import { WATCHING } from './watch.ts';
+import { withinProperty } from './within.ts';
+
+export function claimProperty(name: string, claim: Claim, setting: Setting): Property<ZabProcess> {
+  const { form, event: word, test } = claim;
+  const calls = new Calls(test ?? (() => true), setting, onlyBooleans(form));
+  if (form === 'within') return withinProperty(name, claim, calls);
+  const events = word === null ? [] : [word];
+
+  function judge(ghost: Ghost, moment: Moment, seen: SeenObservation): Finding | null {
+    const answer = calls.ask(ghost, moment);
+    // For these, true is the exception. An error that is thrown cannot stand for it.
+    if (typeof answer === 'string' && (form === 'sometimes' || form === 'never'))
+      throw new ScenarioError([], { id: 'option.claimThrows', params: { form, message: answer } });
+    if (answer !== (form === 'always' || form === 'atEnd'))
+      return calls.violation(ghost, moment, rowsOf(seen), answer);
+    const idle = calls.idleOf(moment.state, form === 'never' ? 'absence' : 'values');
+    if (form === 'sometimes') return null;
+    if (word !== null || idle === null) return HELD;
+    calls.noteIdle(ghost, idle);
+    return null;
+  }
+
+  return property<Ghost, ZabProcess, Requests>({
+    ...WATCHING,
+    name,
+    mood: form === 'sometimes' ? 'sometimes' : 'always',
+    init: () =>
+      calls.init({
+        idle: form === 'sometimes' ? 'notReached' : word === null ? 'nothing' : 'noEvent',
+        events,
+      }),
+    copy: (ghost) => calls.copy(ghost),
+    observe(ghost, seen, states, known) {
+      if (word === null && form !== 'atEnd') {
+        let finding: Finding | null = null;
+        for (const moment of calls.momentsAt(ghost, seen, states, known)) {
+          finding = judge(ghost, moment, seen) ?? finding;
+          if (finding !== null && finding !== HELD) break;
+        }
+        return finding;
+      }
+      ghost.watch.note(seen, states, known);
+      const now = { state: ghost.watch.state, atUs: seen.atUs };
+      if (word !== null && calls.isEvent(seen, word))
+        return judge(ghost, { ...now, event: { seen, word } }, seen);
+      if (!isLastTick(seen)) return null;
+      // That an event has not come is known at the end.
+      return form === 'atEnd' ? judge(ghost, now, seen) : form === 'never' ? HELD : null;
+    },
+  });
+}

@@ -1,0 +1,124 @@
+/** The claims that a user can state. Each is plain data with a function that gives true or false (docs/decisions/0058-claims.md). */
+import { micros } from '../../story/syntax/latencyText.ts';
+import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
+import { described, wrongArgument } from '../../text/mistakes/wrongArgument.ts';
+import type { EnsembleView } from '../ensembleView.ts';
+import { checkArgument, isFunction, isOneOf } from '../options.ts';
+import type { EventKind, WatchedEvent } from '../ownProperty.ts';
+import { requireNoPromise } from '../refusingAsync.ts';
+import { watchableEvents } from '../watchedEvents.ts';
+import { mayAssert } from './silence.ts';
+
+/** An event, as a claim gets it. */
+export type ClaimEvent<Kind extends EventKind = EventKind> = WatchedEvent<Kind> & {
+  /** The server or the client that sees it, as a story names them; null if it comes from outside. */
+  readonly by: number | string | null;
+};
+
+type Memory = Record<string, unknown>;
+type OfState<Own> = (ensemble: EnsembleView<Own>) => boolean;
+type OfEvent<Kind extends EventKind, Own> = (event: ClaimEvent<Kind>, ensemble: EnsembleView<Own>) => boolean;
+
+export const FORMS = ['always', 'never', 'sometimes', 'atEnd', 'within'] as const;
+
+/** What `always`, `never`, `sometimes`, `atEnd` and `within` return. */
+export interface Claim {
+  readonly form: (typeof FORMS)[number];
+  /** Null: it is about the state. */
+  readonly event: string | null;
+  /** Null: the event itself is meant. */
+  readonly test: ((...seen: never[]) => unknown) | null;
+  /** Of `within`: the time, and the event from which it counts. */
+  readonly bound?: { readonly us: number; readonly text: string; readonly after: string | null };
+}
+
+/** The package has several bundles, so a claim is known by its fields. */
+export const isClaim = (value: unknown): value is Claim =>
+  typeof value === 'object' && value !== null && 'test' in value && FORMS.includes((value as Claim).form);
+
+/** An event, a function of the state, or an event and a function of it. */
+function claimOf(form: Claim['form'], given: readonly unknown[], mayBeBare = true): Claim {
+  const [first, second] = given;
+  const isOfEvent = typeof first === 'string';
+  const length = isOfEvent && (given.length > 1 || !mayBeBare) ? 2 : 1;
+  if (isOfEvent) checkArgument(form, 'event', first, isOneOf(watchableEvents));
+  if (!isOfEvent || length === 2) checkArgument(form, 'test', given[length - 1], isFunction);
+  if (given.length > length) throw wrongArgument(form, `argument ${length + 1}`, 'undefined', given[length]);
+  const test = (isOfEvent ? (second ?? null) : first) as Claim['test'];
+  return { form, event: isOfEvent ? first : null, test };
+}
+
+/** It is true of each state of each run. With an event: of each such event, and some run has one. */
+export function always<Own = Memory>(test: OfState<Own>): Claim;
+export function always<const Kind extends EventKind, Own = Memory>(
+  event: Kind,
+  test: OfEvent<Kind, Own>,
+): Claim;
+export function always(...given: unknown[]): Claim {
+  return claimOf('always', given, false);
+}
+
+/** It is true of no state. With an event: no such event comes, or none of which it is true. */
+export function never<Own = Memory>(test: OfState<Own>): Claim;
+export function never<const Kind extends EventKind, Own = Memory>(
+  event: Kind,
+  test?: OfEvent<Kind, Own>,
+): Claim;
+export function never(...given: unknown[]): Claim {
+  return claimOf('never', given);
+}
+
+/** It is true of some state, or such an event comes, in some run of the search. Otherwise the search has no verdict. */
+export function sometimes<Own = Memory>(test: OfState<Own>): Claim;
+export function sometimes<const Kind extends EventKind, Own = Memory>(
+  event: Kind,
+  test?: OfEvent<Kind, Own>,
+): Claim;
+export function sometimes(...given: unknown[]): Claim {
+  return claimOf('sometimes', given);
+}
+
+/** It is true at the end of each run. After the faults that a search adds, the servers get the time to recover. */
+export function atEnd<Own = Memory>(test: OfState<Own>): Claim;
+export function atEnd(...given: unknown[]): Claim {
+  checkArgument('atEnd', 'test', given[0], isFunction);
+  return claimOf('atEnd', given);
+}
+
+/**
+ * Whenever it turns false, it is true again within this time, such as `'2s'`. With an event: after each such event it is true, or the second
+ * event comes, within this time. The time does not count while a fault keeps a quorum from working, and begins again with each fault.
+ */
+export function within<Own = Memory>(time: string, test: OfState<Own>): Claim;
+export function within<Own = Memory>(time: string, after: EventKind, next: EventKind | OfState<Own>): Claim;
+export function within(time: string, ...given: unknown[]): Claim {
+  const us = timeOf(time);
+  const after = given.length > 1 || typeof given[0] === 'string' ? given.shift() : null;
+  if (after !== null) checkArgument('within', 'after', after, isOneOf(watchableEvents));
+  if (given.length > 1) throw wrongArgument('within', 'argument 4', 'undefined', given[1]);
+  return { ...claimOf('within', [given[0]]), bound: { us, text: time, after: after as string | null } };
+}
+
+function timeOf(time: unknown): number {
+  try {
+    if (typeof time === 'string' && micros(time) > 0) return micros(time);
+  } catch {
+    // The message below shows the forms of a time.
+  }
+  throw wrongArgument('within', 'time', "'500ms' | '2s' | …", time);
+}
+
+/** @returns A function for `always` or `atEnd`, which is true unless one of these assertions throws. */
+export function asserting<Seen extends unknown[]>(
+  assertions: (...seen: Seen) => unknown,
+): (...seen: Seen) => boolean {
+  checkArgument('asserting', 'assertions', assertions, isFunction);
+  if (!mayAssert(assertions)) throw new ScenarioError([], { id: 'option.noAssertion', params: {} });
+  return (...seen) => {
+    const result = assertions(...seen);
+    requireNoPromise('asserting', result);
+    // Some libraries return their assertion.
+    if (result === undefined || (typeof result === 'object' && !Array.isArray(result))) return true;
+    throw new ScenarioError([], { id: 'option.assertedResult', params: { found: described(result) } });
+  };
+}

@@ -1,0 +1,147 @@
+/** The claims of a test or a module, as properties of the runs of one story. */
+import type { ZabProcess } from '../../../model/index.ts';
+import type { Property } from '../../../sim/index.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
+import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
+import { ASSERTION, EXPECTED, LEADERLESS } from '../failure.ts';
+import { faultCount } from '../faultCount.ts';
+import { shortened } from '../logEntry.ts';
+import { isObject, isProperty, type OptionRules } from '../options.ts';
+import { FINDING_MAX } from '../ownFinding.ts';
+import { findingOf } from '../ownProperty.ts';
+import { beginRun } from '../run.ts';
+import { withUnseen } from '../watchedEvents.ts';
+import { AbsentPaths } from './absentPaths.ts';
+import { type Calling, structuredClone } from './calls.ts';
+import { claimProperty } from './claimProperty.ts';
+import { type Claim, FORMS, isClaim } from './forms.ts';
+import { type Always, alwaysProperty } from './releasedAlways.ts';
+
+export interface Claims<Memory = Record<string, unknown>> {
+  /** What `always`, `never`, `sometimes`, `atEnd` or `within` returns. It has the name of its test or module. */
+  readonly claim?: Claim;
+  /** Several of those by their names, for the same runs. */
+  readonly claims?: Readonly<Record<string, Claim>>;
+  /** What each claim finds in `memory` at the beginning of each run; `{}` by default. It is copied with `structuredClone`. */
+  readonly memory?: Memory;
+  /**
+   * The form of earlier releases; write `claim: always(…)` instead. It is violated if it throws, or returns false, null, 0, NaN or ''.
+   * Or a property of `ownProperty`.
+   */
+  readonly always?: Always<Memory> | Property<ZabProcess>;
+}
+
+const CLAIM = 'always(…) | never(…) | sometimes(…) | atEnd(…) | within(…)';
+
+function canBeCopied(value: unknown): boolean {
+  try {
+    return typeof value === 'object' && structuredClone(value) !== null;
+  } catch {
+    return false;
+  }
+}
+
+const areClaims = (value: unknown): boolean =>
+  isObject[1](value) &&
+  Object.entries(value as object).length > 0 &&
+  Object.entries(value as object).every(([name, one]) => name !== '' && isClaim(one));
+
+export const claimRules: OptionRules<Claims> = {
+  claim: [CLAIM, isClaim],
+  claims: [`{ 'a name': ${CLAIM}, … }`, areClaims],
+  memory: ['{ count: 0, seen: new Map(), … }', canBeCopied],
+  always: [
+    '(ensemble) => … | ownProperty({ … })',
+    (value) => typeof value === 'function' || (isProperty(value) && value.watches.length > 0),
+  ],
+};
+
+const KEYS = ['claim', 'claims', 'always'] as const;
+
+/**
+ * Call it before the options are checked.
+ *
+ * @returns The keys of `Claims` that must have a value: each that is written, since a misspelt import is undefined.
+ * @throws ScenarioError about a form that is written as an option.
+ */
+export function requiredClaims(options: unknown, isOneNeeded: boolean): readonly string[] {
+  const given = (options ?? {}) as Readonly<Record<string, unknown>>;
+  const key = FORMS.find((form) => Object.hasOwn(given, form) && (form !== 'always' || isClaim(given[form])));
+  if (key !== undefined) {
+    const value = given[key];
+    throw new ScenarioError([], {
+      id: 'option.formAsOption',
+      params: { key, form: isClaim(value) ? value.form : key },
+    });
+  }
+  const written = KEYS.filter((one) => Object.hasOwn(given, one));
+  return written.length === 0 && (isOneNeeded || given['memory'] !== undefined) ? ['claim'] : written;
+}
+
+/** @throws ScenarioError if the memory has an instance of a class of the user: its copy would have no methods. */
+function requireNoInstance(memory: unknown): void {
+  const values = new Set([memory]);
+  for (const value of values) {
+    if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) continue;
+    const name = (Object.getPrototypeOf(value) as object | null)?.constructor.name ?? 'Object';
+    if (name !== structuredClone(value).constructor.name && !Object.hasOwn(value, 'constructor'))
+      throw new ScenarioError([], { id: 'option.instance', params: { name } });
+    const inner: unknown[] = value instanceof Map || value instanceof Set ? [...value] : Object.values(value);
+    for (const one of inner) values.add(one);
+  }
+}
+
+let taken: readonly string[] | undefined;
+
+/** A run tells its properties apart by their names, and a capsule keeps one short line. */
+function freeName(name: string, before: readonly Property<ZabProcess>[]): string {
+  const empty = { zablab: 2, ensemble: { servers: 1 }, steps: [{ at: '0s', start: 1 }] };
+  taken ??= beginRun(resolveScenario(empty), { properties: [faultCount] })
+    .verdicts()
+    .map((one) => one.name)
+    .concat(ASSERTION, EXPECTED, LEADERLESS, 'endless loop');
+  const free = taken.includes(name) ? `${name} (always)` : shortened(name, FINDING_MAX.text - 5);
+  return before.some((one) => one.name === free) ? `${free} (${before.length + 1})` : free;
+}
+
+export interface Stated {
+  readonly properties: readonly Property<ZabProcess>[];
+  /** The events that an `ownProperty` watches and has not seen so far. */
+  readonly unseen: ReadonlySet<string>;
+  /** The znodes that the claims have asked for in vain so far, except those that the story names. */
+  readonly absent: ReadonlySet<string>;
+}
+
+/** Whether the end of a run matters to them. */
+export const isAboutEnd = ({ claim, claims = {} }: Claims<unknown>): boolean =>
+  [claim, ...Object.values(claims)].some((one) => one?.form === 'atEnd');
+
+/** @param name - Of the claim that has none of its own. */
+export function stated<Memory>(
+  name: string,
+  given: Claims<Memory>,
+  story: Scenario,
+  calling: Calling = (code) => code(),
+): Stated {
+  const { claim, claims = {}, always, memory = {} } = given;
+  requireNoInstance(memory);
+  const paths = new AbsentPaths(story);
+  const setting = { who: castOf(story), memory: memory as object, paths, calling };
+  const properties: Property<ZabProcess>[] = [];
+  for (const [key, one] of [
+    ...(claim === undefined ? [] : [[name, claim] as const]),
+    ...Object.entries(claims),
+  ])
+    properties.push(claimProperty(freeName(key, properties), one, setting));
+  if (typeof always === 'function')
+    properties.push(alwaysProperty(freeName(name, properties), always as Always<object>, setting));
+  if (typeof always !== 'object') return { properties, unseen: new Set(), absent: paths.absent };
+  if (given.memory !== undefined && properties.length === 0)
+    throw new ScenarioError([], { id: 'option.unusedMemory', params: {} });
+  const { watched, unseen } = withUnseen(always, 'demanded');
+  const observe: Property<ZabProcess>['observe'] = (ghost, seen, ...others) =>
+    calling(() => findingOf(watched.observe(ghost, seen, ...others), watched.mood, seen.row));
+  properties.push({ ...watched, name: freeName(watched.name, properties), observe });
+  return { properties, unseen, absent: paths.absent };
+}

@@ -1,0 +1,191 @@
+/** What a claim knows of one run: the answered writes, and the last state that it can tell from the one before. */
+import { type Requests, requests } from '../../../model/client/outcomes/requests.ts';
+import type { SeenObservation } from '../../../sim/index.ts';
+import { TICK } from '../../../sim/tick.ts';
+import type { Cast } from '../../story/resolve/servers.ts';
+import { eventKinds } from '../../story/words/events.ts';
+import { type AnsweredWrite, type Client, writesAnsweredIn } from '../answeredWrites.ts';
+import { type EnsembleView, type FaultView, type Looks, ServerView, VIEW } from '../ensembleView.ts';
+import { SERVICE_WATCHES, servingServers } from '../outages/outages.ts';
+import { refusingAsync } from '../refusingAsync.ts';
+import type { ZabStates } from '../serverFacts.ts';
+import { faultViewsOf } from './faultViews.ts';
+import { lazyList } from './lazyList.ts';
+
+/** What each claim watches and knows. */
+export const WATCHING = {
+  watches: [...eventKinds, 'fault', 'command', TICK],
+  knows: requests,
+  countsCases: true,
+};
+
+/** Replaced whenever anything in it changes. */
+export interface State {
+  readonly servers: readonly ServerView[];
+  /** How many writes are answered. */
+  readonly answered: number;
+  readonly faults: readonly FaultView[];
+  readonly writable: boolean;
+  /** How often a server has loaded or replaced its data. */
+  readonly loads: number;
+}
+
+const LOADS = new Set(['start', 'recovered', 'databaseReplaced', 'truncated', 'fastForwarded']);
+
+/** Only these can change the faults in force, or whether a write can succeed. */
+export const RARE = new Set([...SERVICE_WATCHES, 'phaseChanged', 'learnerActive', 'diskFault', TICK]);
+
+export type Who = Pick<Cast, 'servers' | 'clients' | 'names'>;
+
+/** @returns A client as its story names it. */
+export function clientOf(process: number, { servers, clients, names }: Who): Client {
+  const number = process - Math.max(...servers);
+  const name = names[number - 1 - (clients - names.length)] ?? String(number);
+  return /^\d+$/.test(name) ? Number(name) : name;
+}
+
+export class Watch {
+  state: State = { servers: [], answered: 0, faults: [], writable: false, loads: 0 };
+  /** In the order of their answers, and in that of their zxids. */
+  private writes: AnsweredWrite[] = [];
+  private byZxid: AnsweredWrite[] = [];
+  private lastOf = new Map<Client, AnsweredWrite>();
+  /** The state in which the claim has last looked at `changed`. */
+  private known: State | null = null;
+  private readonly who: Who;
+  private readonly looks: Looks;
+
+  constructor(who: Who, looks: Looks) {
+    this.who = who;
+    this.looks = looks;
+  }
+
+  copy(): Watch {
+    const { state, known, writes, byZxid, lastOf } = this;
+    const fields = { state, known, writes: [...writes], byZxid: [...byZxid], lastOf: new Map(lastOf) };
+    return Object.assign(new Watch(this.who, this.looks), fields);
+  }
+
+  get lastWrite(): AnsweredWrite | undefined {
+    return this.writes.at(-1);
+  }
+
+  note(seen: SeenObservation, states: ZabStates, known: Readonly<Requests>): void {
+    const { state, who } = this;
+    if (seen.kind === 'clientAnswered' || seen.kind === 'requestAnswered') this.noteAnswer(seen);
+    const isRare = RARE.has(seen.kind) || state.servers.length === 0;
+    const loads = state.loads + Number(LOADS.has(seen.kind));
+    const isSame =
+      state.servers.length > 0 && state.servers.every((one) => ServerView.shows(one, states, isRare));
+    if (isSame && !isRare && state.answered === this.writes.length && loads === state.loads) return;
+    const faults = isRare ? faultViewsOf(states, who.servers, state.faults) : state.faults;
+    const writable = isRare ? servingServers(states).length > 0 : state.writable;
+    const { length: answered } = this.writes;
+    const isRest = faults === state.faults && writable === state.writable && loads === state.loads;
+    if (isSame && isRest && answered === state.answered) return;
+    const ownerOf = (session: string): Client => {
+      const process = known.clients.get(session);
+      return process === undefined ? session : clientOf(process, who);
+    };
+    const servers = who.servers.map((id, at) => {
+      const before = state.servers[at];
+      return before !== undefined && ServerView.shows(before, states, isRare)
+        ? before
+        : new ServerView(id, states, this.looks, ownerOf);
+    });
+    this.state = { servers, answered, faults, writable, loads };
+  }
+
+  private noteAnswer(seen: SeenObservation): void {
+    const client = clientOf(seen.process, this.who);
+    for (const write of writesAnsweredIn(seen, client, this.lastOf.get(client) ?? null)) {
+      this.writes.push(write);
+      this.byZxid.splice(this.countUpTo(write.zxid), 0, write);
+      this.lastOf.set(client, write);
+    }
+  }
+
+  private countUpTo(zxid: number): number {
+    let low = 0;
+    for (let high = this.byZxid.length; low < high; ) {
+      const middle = (low + high) >> 1;
+      if ((this.byZxid[middle]?.zxid ?? 0) <= zxid) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+
+  /** @returns The writes about which a server, or the list of answers, says something else than in the state `from`. */
+  private changedSince(from: State | null, to: State): AnsweredWrite[] {
+    const steps = to.servers.map((server, at) => ServerView.progress(from?.servers[at], server));
+    if (from === null || from.loads !== to.loads || steps.includes(null))
+      return this.writes.slice(0, to.answered);
+    const applied = steps.flatMap((step) =>
+      step === null || step[0] === step[1]
+        ? []
+        : this.byZxid.slice(this.countUpTo(step[0]), this.countUpTo(step[1])),
+    );
+    return [...new Set([...applied, ...this.writes.slice(from.answered, to.answered)])];
+  }
+
+  /** @param isPlain - Its lists are real ones, which can be cloned. Naming one then counts as looking at it. */
+  viewOf<Memory>(state: State, atUs: number, memory: Memory, isPlain: boolean): EnsembleView<Memory> {
+    const { looks, writes, known } = this;
+    const listOf = (
+      copy: () => AnsweredWrite[],
+      onLook: () => void,
+      isAll = false,
+    ): readonly AnsweredWrite[] => {
+      if (!isPlain)
+        return lazyList({
+          copy,
+          onLook,
+          ...(isAll && { shared: { items: writes, length: state.answered } }),
+        });
+      onLook();
+      return refusingAsync(copy());
+    };
+    const onAnswered = (): void => {
+      looks.hasSeenAnswered = true;
+    };
+    const changedList = (): readonly AnsweredWrite[] =>
+      listOf(
+        () => this.changedSince(known, state),
+        () => {
+          onAnswered();
+          this.known = state;
+        },
+      );
+    let servers: readonly ServerView[] | undefined;
+    let answered: readonly AnsweredWrite[] | undefined;
+    let changed: readonly AnsweredWrite[] | undefined;
+    const view = {
+      __proto__: VIEW,
+      get atMs() {
+        looks.hasSeenTime = true;
+        return atUs / 1_000;
+      },
+      get servers() {
+        return (servers ??= refusingAsync([...state.servers]));
+      },
+      get answered() {
+        return (answered ??= listOf(() => writes.slice(0, state.answered), onAnswered, true));
+      },
+      get changed() {
+        return (changed ??= changedList());
+      },
+      get faults() {
+        looks.others.faults = state.faults;
+        return refusingAsync([...state.faults]);
+      },
+      get writable() {
+        return (looks.others.writable = state.writable);
+      },
+      get memory() {
+        looks.hasSeenMemory = true;
+        return memory;
+      },
+    };
+    return view;
+  }
+}

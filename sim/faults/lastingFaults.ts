@@ -1,0 +1,113 @@
+/** The faults that are in force, and whether each has touched anything: a packet, an event that had to wait, an operation of a disk. */
+import type { ProcessId } from '../actor.ts';
+import { type Fault, type FaultList, type FaultOf, isEnd, TRUE_RATE_PPM } from './fault.ts';
+import { NO_FLAP } from '../network/linkState.ts';
+import { isAddressKnown } from '../network/names.ts';
+import type { AnyWorld } from '../kernel/anyWorld.ts';
+import type { Process } from '../kernel/process.ts';
+import { targetsIn } from './targets.ts';
+import { actsOnLink, isWaitingToTouch, type LastingFault } from './touches.ts';
+
+/** Called before the faults of one step are applied, since applying them may already touch something. */
+export function beginLasting(world: AnyWorld, asked: Fault, resolved: readonly Fault[]): void {
+  const faults = resolved.filter((fault) => fault.kind !== 'command' && !isEnd(fault));
+  if (faults.length === 0) return;
+  const isTouched = !faults.every(isWaitingToTouch);
+  world.lasting = [...world.lasting, { asked, faults, sinceUs: world.nowUs, isTouched }];
+  world.isAnyUntouched ||= !isTouched;
+}
+
+/** Called after them. A fault that has ended without touching anything was idle. */
+export function endLasting(world: AnyWorld, applied: readonly Fault[]): void {
+  if (world.lasting.length === 0 || applied.every(({ kind }) => kind === 'command')) return;
+  const left: LastingFault[] = [];
+  for (const one of world.lasting) {
+    const lasts = (fault: Fault): boolean =>
+      isInForce(world, fault) && !applied.some((later) => !one.faults.includes(later) && ends(later, fault));
+    if (one.faults.some(lasts)) left.push(one);
+    else world.idleFaults = withUntouched(world, world.idleFaults, one);
+  }
+  world.lasting = left;
+  world.isAnyUntouched = left.some(({ isTouched }) => !isTouched);
+}
+
+/** @returns The faults that found nothing to act on, and those that have touched nothing so far. */
+export const idleFaultsOf = (world: AnyWorld): FaultList | null =>
+  world.lasting.reduce((list, one) => withUntouched(world, list, one), world.idleFaults);
+
+function withUntouched(world: AnyWorld, before: FaultList | null, one: LastingFault): FaultList | null {
+  // A clock or a name needs only time to pass.
+  const isOfTime = one.faults.some(({ kind }) => kind === 'clock' || kind === 'name');
+  const isTouched = one.isTouched || (isOfTime && world.nowUs > one.sinceUs);
+  return isTouched ? before : { fault: one.asked, before, count: one.faults.length, isUntouched: true };
+}
+
+/** @returns Each with its processes in the place of words, and when it began. */
+export const faultsInForce = (world: AnyWorld): readonly { fault: Fault; sinceUs: number }[] =>
+  world.lasting.flatMap(({ faults, sinceUs }) =>
+    faults.flatMap((fault) => (isInForce(world, fault) ? [{ fault, sinceUs }] : [])),
+  );
+
+const arranges = (fault: Fault): boolean => 'sides' in fault || 'among' in fault;
+
+/** What the state of the links does not show: a hold is let go, or the same processes are arranged again. */
+function ends(later: Fault, fault: Fault): boolean {
+  if (fault.kind === 'hold')
+    return later.kind === 'settle' || (later.kind === 'release' && later.name === fault.name);
+  if (!arranges(later) || !arranges(fault)) return false;
+  const named = targetsIn(later);
+  return targetsIn(fault).every((target) => named.includes(target));
+}
+
+function isInForce(world: AnyWorld, fault: Fault): boolean {
+  if (fault.kind === 'hold') return true;
+  if ('process' in fault) {
+    const process = world.processes[Number(fault.process)];
+    return process !== undefined && isOnProcess(world, process, fault);
+  }
+  const ids = targetsIn(fault).filter((target) => typeof target === 'number');
+  const [a = 0, b = 0] = ids;
+  if (fault.kind === 'forget') return hasForgotten(world, (pair) => pair.includes(a) && pair.includes(b));
+  if (fault.kind === 'flap') return world.network.flapOf(a, b) !== NO_FLAP || world.network.isCut(a, b);
+  return ids.some((from) => ids.some((to) => from !== to && actsOnLink(world, fault, from, to)));
+}
+
+function isOnProcess(
+  world: AnyWorld,
+  process: Process,
+  fault: Extract<Fault, { process: unknown }>,
+): boolean {
+  switch (fault.kind) {
+    case 'kill':
+    case 'powerOff':
+      return process.state === null;
+    case 'pause':
+      return process.isPaused;
+    case 'hang':
+      return process.hangs?.some(({ thread }) => thread === (fault.thread ?? thread)) === true;
+    case 'clock':
+      return process.clock.ratePpm === fault.ratePpm && fault.ratePpm !== TRUE_RATE_PPM;
+    case 'name':
+      return process.nameHiddenFrom.length > 0;
+    case 'move':
+      return (
+        hasForgotten(world, (pair) => pair.includes(process.id)) ||
+        world.processes.some(
+          (other) => other !== undefined && other.state !== null && !isAddressKnown(world, other, process.id),
+        )
+      );
+    case 'disk':
+      return isOnDisk(process, fault);
+    default:
+      return false;
+  }
+}
+
+function isOnDisk({ disk: { condition }, lie }: Process, { disk }: FaultOf<'disk'>): boolean {
+  if (disk.kind === 'slow') return disk.operations.some((one) => condition.slow[one] === disk.latency);
+  if (disk.kind === 'fail') return disk.operations.some((one) => condition.failing[one] !== undefined);
+  return disk.kind === 'fill' ? condition.isFull : disk.kind === 'lie' && lie !== null;
+}
+
+const hasForgotten = ({ network }: AnyWorld, isMeant: (pair: readonly ProcessId[]) => boolean): boolean =>
+  network.openConnections().some((one) => one.isForgotten && isMeant([one.initiator, one.acceptor]));

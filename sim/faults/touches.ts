@@ -1,0 +1,80 @@
+/** Notes that a fault has touched something. The kernel calls these only while `isAnyUntouched`, which is seldom. */
+import type { ProcessId } from '../actor.ts';
+import type { DiskOperationKind } from '../disk/operation.ts';
+import type { AnyWorld } from '../kernel/anyWorld.ts';
+import type { Fault } from './fault.ts';
+import { targetsIn } from './targets.ts';
+
+/** The faults of one step, while any of them is in force. */
+export interface LastingFault {
+  readonly asked: Fault;
+  /** With processes in the place of words. */
+  readonly faults: readonly Fault[];
+  readonly sinceUs: number;
+  readonly isTouched: boolean;
+}
+
+/** Whether it does nothing until a packet, an event or an operation meets it. */
+export function isWaitingToTouch(fault: Fault): boolean {
+  if (fault.kind === 'disk') return ['slow', 'fail', 'fill', 'lie'].includes(fault.disk.kind);
+  if (fault.kind === 'clock') return (fault.jumpUs ?? 0) === 0;
+  if ('process' in fault) return ['pause', 'hang', 'name'].includes(fault.kind);
+  return 'ways' in fault || 'sides' in fault || 'among' in fault || fault.kind === 'flap';
+}
+
+/** @param port - Of the connection; without it, any. @returns Whether the fault disturbs what `from` sends to `to` now. */
+export function actsOnLink(
+  { network }: AnyWorld,
+  fault: Fault,
+  from: ProcessId,
+  to: ProcessId,
+  port?: string,
+): boolean {
+  if ('process' in fault || fault.kind === 'settle') return false;
+  const named = targetsIn(fault);
+  if (!named.includes(from) || !named.includes(to)) return false;
+  if (fault.kind === 'delay') return network.latencyOf(from, to) === fault.latency;
+  if (fault.kind === 'loss') return network.lossPpmOf(from, to) === fault.lossPpm;
+  if (fault.kind === 'cut' && fault.port !== undefined)
+    return [...network.blockedPorts(from, to), ...network.blockedPorts(to, from)].some(
+      (one) => one.port === fault.port && one.port === (port ?? one.port),
+    );
+  if (fault.kind === 'partition' && fault.sides.some((side) => side.includes(from) && side.includes(to)))
+    return false;
+  // Over a link that is cut one way, the other way lacks its acknowledgements.
+  return isWaitingToTouch(fault) && network.isCutEitherWay(from, to);
+}
+
+function touch(world: AnyWorld, isMet: (fault: Fault) => boolean): void {
+  const isNew = ({ isTouched, faults }: LastingFault): boolean => !isTouched && faults.some(isMet);
+  if (!world.lasting.some(isNew)) return;
+  world.lasting = world.lasting.map((one) => (isNew(one) ? { ...one, isTouched: true } : one));
+  world.isAnyUntouched = world.lasting.some(({ isTouched }) => !isTouched);
+}
+
+/** A packet is sent, or is stopped on its way. */
+export const touchLink = (world: AnyWorld, from: ProcessId, to: ProcessId, port: string): void =>
+  touch(world, (fault) => actsOnLink(world, fault, from, to, port));
+
+/** An event waits for a process that is paused, or for one of its threads. */
+export const touchProcess = (world: AnyWorld, id: ProcessId, thread?: string): void =>
+  touch(world, (fault) =>
+    thread === undefined
+      ? fault.kind === 'pause' && fault.process === id
+      : fault.kind === 'hang' && fault.process === id && (fault.thread ?? thread) === thread,
+  );
+
+/** An operation is asked of a disk. */
+export const touchDisk = (
+  world: AnyWorld,
+  id: ProcessId,
+  operation: DiskOperationKind,
+  fails: boolean,
+): void =>
+  touch(world, (fault) => {
+    if (fault.kind !== 'disk' || fault.process !== id) return false;
+    const { disk } = fault;
+    if (disk.kind === 'lie') return operation === 'sync';
+    if (disk.kind === 'fill') return fails;
+    return 'operations' in disk && disk.operations.includes(operation) && (disk.kind === 'slow' || fails);
+  });

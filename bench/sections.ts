@@ -96,6 +96,11 @@ export const sections: readonly Section[] = [
     load: async () => (await import('./sections/longRuns.ts')).growthOfStories,
   },
   {
+    name: 'claims',
+    title: 'Claims of the manual, in one long run',
+    load: async () => (await import('./sections/claims.ts')).costOfClaims,
+  },
+  {
     name: 'memory-stories',
     title: 'Kept in memory: a long story, all properties watched',
     load: async () => (await import('./sections/longRuns.ts')).memoryOfStories,

@@ -9,7 +9,7 @@ import {
   writeSteps,
 } from '../../api/index.ts';
 import { inquire, type Inquiry, isBuiltIn } from '../../search/damage/inquiry.ts';
-import { LEADERLESS } from '../../scenarios/run/failure.ts';
+import { isLate, LEADERLESS } from '../../scenarios/run/failure.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { GUARANTEE } from '../../search/programs/builtIn.ts';
 import { type Drawn, type Exhibit, STUCK, type Subject } from '../../search/subject.ts';
@@ -117,7 +117,7 @@ export function failureOf(examined: Examined, context: Context, why: Unshrunk = 
   return {
     ...briefFailure(examined, context),
     atUs: exhibit.failure.atUs,
-    facts: factsOf(examined, isStuck ? 'stuck' : why, context),
+    facts: factsOf(examined, isStuck ? 'stuck' : isLate(exhibit.failure) ? 'long' : why, context),
     steps: shrunk === null ? [] : writeSteps(story),
     ...(!isStuck && inquiryPart(examined, told, context)),
   };
@@ -152,7 +152,7 @@ export function placeIn(shown: string, place: string | null): Pick<FailureRecord
 
 function factsOf(
   { drawn, shrunk, story, exhibit, knownBug, mistake, isOutOfTime = false }: Examined,
-  why: Unshrunk | 'stuck',
+  why: Unshrunk | 'stuck' | 'long',
   context: Context,
 ): readonly Block[] {
   const label = (id: 'fuzz.program' | 'fuzz.shrunk'): string => context.text({ id, params: {} });

@@ -62,3 +62,10 @@ export function failureOf(run: ZabRun, property?: string, expected: readonly str
 /** Whether only code of the user notices a failure, or an expectation of the story. */
 export const isOwn = ({ property }: Pick<Failure, 'property'>): boolean =>
   property !== ASSERTION && !propertyNames.includes(property);
+
+/** Each replay of a longer run would take seconds. */
+const EVENTS_REPLAYED_MAX = 40_000;
+
+/** Whether a claim of the user has failed so late that its report neither shrinks the run nor lists its causes. `zablab explain` does that. */
+export const isLate = ({ finding, event }: Failure): boolean =>
+  finding !== undefined && event > EVENTS_REPLAYED_MAX;

@@ -53,6 +53,7 @@ export interface FaultPlanConstraints {
   readonly busyMs?: number;
 }
 
+export const FAULTS_MAX = 12;
 export const SERVERS_MAX = 255;
 /** A day. */
 export const isSpan = isInteger(0, 86_400_000);
@@ -96,7 +97,7 @@ export function anyFaultPlan(constraints: FaultPlanConstraints = {}): fc.Arbitra
 export function planOf({
   ids = [1, 2, 3],
   kinds = faultWords,
-  faultsMax = 12,
+  faultsMax = FAULTS_MAX,
   busyMs = 10_000,
 }: FaultPlanConstraints): fc.Arbitrary<AuthoredStep[]> {
   const possible = formsAmong(ids.length, kinds).map((drawable) => anyFault(drawable, ids));

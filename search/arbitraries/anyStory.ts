@@ -14,6 +14,7 @@ import {
 } from '../../scenarios/run/options.ts';
 import {
   type FaultPlanConstraints,
+  FAULTS_MAX,
   isPossible,
   isSpan,
   planOf,
@@ -21,6 +22,7 @@ import {
   requirePossible,
   SERVERS_MAX,
 } from './anyFaultPlan.ts';
+import { anyIncident, INCIDENT } from './anyIncident.ts';
 import { anyMoment } from './anyMoment.ts';
 
 export interface StoryConstraints extends Omit<FaultPlanConstraints, 'ids'> {
@@ -60,7 +62,7 @@ const storyRules: OptionRules<StoryConstraints> = {
 };
 
 /**
- * Any story: an ensemble that starts, and optional writes and faults. It shrinks towards few servers, no observers, few
+ * Any story: an ensemble that starts, and optional writes and faults, some of which strike between the writes of one client. It shrinks towards few servers, no observers, few
  * steps at round times.
  *
  * ```ts
@@ -83,6 +85,9 @@ export function anyStory(constraints: StoryConstraints = {}): fc.Arbitrary<Scena
   checkArgument('anyStory', 'observersMax', observersMax, isInteger(0, SERVERS_MAX - max));
   checkArgument('anyStory', 'busyMs + tailMs', busyMs + tailMs, isInteger(1));
   requirePossible('anyStory', max + observersMax, faults.kinds);
+  const { faultsMax = FAULTS_MAX } = faults;
+  const hasRoom = writesMax >= INCIDENT.writes && faultsMax >= INCIDENT.faults;
+  const incidents = hasRoom ? anyIncident(busyMs, faults.kinds) : null;
   return fc
     .record({
       voters: fc.integer({ min, max }),
@@ -95,9 +100,11 @@ export function anyStory(constraints: StoryConstraints = {}): fc.Arbitrary<Scena
       const drawn = fc.record({
         writes: fc.array(anyWrite(ids, busyMs), { maxLength: writesMax }),
         plan: planOf({ ...faults, ids, busyMs }),
+        incident: incidents === null || voters < 3 ? fc.constant(null) : fc.option(incidents, { freq: 3 }),
+        hasSlowDisks: fc.boolean(),
       });
       return drawn.map(
-        ({ writes, plan }): Scenario => ({
+        ({ writes, plan, incident, hasSlowDisks }): Scenario => ({
           zablab: 1,
           name: 'any-story',
           ensemble: {
@@ -109,7 +116,17 @@ export function anyStory(constraints: StoryConstraints = {}): fc.Arbitrary<Scena
           },
           seed,
           ...(release === undefined ? {} : { bugs: 'fixed' }),
-          steps: [{ at: '0s', start: 'all' }, ...writes, ...plan],
+          ...(hasSlowDisks && { disk: { sync: '20ms' } }),
+          steps: [
+            { at: '0s', start: 'all' },
+            ...(incident === null
+              ? [...writes, ...plan]
+              : [
+                  ...incident,
+                  ...writes.slice(0, writesMax - INCIDENT.writes),
+                  ...plan.slice(0, faultsMax - INCIDENT.faults),
+                ]),
+          ],
           until: `${busyMs + tailMs}ms`,
         }),
       );

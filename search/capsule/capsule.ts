@@ -83,7 +83,10 @@ export function capsuleOf(
 export function capsuleOfOwn(story: Scenario, failure: Failure, eventsMax: number): Capsule {
   const { run: description } = resolveScenario(story);
   const { property } = failure;
-  const { run } = playStory({ run: description }, { eventsMax, property, parts: { keepsDecisions: true } });
+  const { run } = playStory(
+    { run: description },
+    { eventsMax, property, parts: { keepsDecisions: true, isUnchecked: true, skipsOutages: true } },
+  );
   return capsuleOfRun(story, description, run, failure);
 }
 

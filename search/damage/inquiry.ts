@@ -2,7 +2,7 @@
 import { staysLeaderless } from '../../scenarios/run/account/leaderless.ts';
 import { accountInEnglish } from '../../scenarios/text/account.ts';
 import { accountInChinese } from '../../scenarios/text/zh-CN/account.ts';
-import { ASSERTION, type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { ASSERTION, type Failure, isLate, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type HarmName, type HarmSeen, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { isBehind, knownBugBehind, verbsBehind } from '../../scenarios/run/knownBug.ts';
@@ -65,6 +65,9 @@ const GRACE_US = 2_000_000;
 const EVENTS_REPEATED_MAX = 50_000;
 
 export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Asked = {}): Inquiry {
+  // The finding has all that the claim has read, so no event is played.
+  if (asked.isBrief === true && isLate(failure))
+    return { ...inquire(scenario, { ...failure, event: 0 }, { depth: 'causes' }), harms: null };
   const { begin, depth = 'all', isBrief = false } = asked;
   const { run } = scenario;
   const isPlayable = failure.event <= EVENTS_MAX && (begin === undefined || isSameAlone(run, failure));

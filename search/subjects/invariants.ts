@@ -3,12 +3,13 @@ import type { ZabProcess } from '../../model/index.ts';
 import type { Property } from '../../sim/index.ts';
 import { together } from '../../scenarios/run/account/account.ts';
 import { judgeClaims } from '../../scenarios/run/claims/judgeClaims.ts';
-import { EXPECTED } from '../../scenarios/run/failure.ts';
+import { EXPECTED, type Failure, isLate } from '../../scenarios/run/failure.ts';
 import { faultCount } from '../../scenarios/run/faultCount.ts';
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { addTo, type Frame, frameOf } from '../added/frame.ts';
 import { changed } from '../shrink/parts.ts';
+import { withoutClaims } from '../shrink/shrink.ts';
 import { type Drawn, numberIn, type Subject } from '../subject.ts';
 import { hasExpectations, withOtherDelays } from './expectations.ts';
 import { ofStories, outcomeOf } from './stories.ts';
@@ -44,6 +45,10 @@ export function invariantSubject(
         ...(faults !== false && { kept }),
       }),
     });
+  // The last run that has failed, by its story.
+  let failed: { readonly story: string; readonly failure: Failure } | undefined;
+  const knownFailure = ({ story }: Drawn, property: string): Failure | null =>
+    failed?.failure.property === property && failed.story === JSON.stringify(story) ? failed.failure : null;
   function drawn(seed: string): Scenario {
     if (faults !== false) return withSteadyEnd(addTo(frame(), seed, 'faults'), awaitsRecovery);
     // A violation that the story expects may depend on its delays.
@@ -54,8 +59,25 @@ export function invariantSubject(
     return awaitsRecovery ? withSteadyEnd(story) : story;
   }
   return {
-    shrink: (one, property, options) => (property === EXPECTED ? null : shrink(one, property, options)),
+    shrink(one, property, options) {
+      const seen = knownFailure(one, property);
+      if (property === EXPECTED || (seen !== null && isLate(seen))) return null;
+      if (seen?.finding === undefined || one.kept < one.story.steps.length)
+        return shrink(one, property, options);
+      // Nothing was added to the story.
+      const story = withoutClaims(one.story);
+      return {
+        story,
+        steps: story.steps.length,
+        attempts: 0,
+        eventsBefore: seen.event,
+        eventsAfter: seen.event,
+        isDone: true,
+      };
+    },
     exhibit(one, property) {
+      const seen = knownFailure(one, property);
+      if (seen !== null && isLate(seen)) return { story: one.story, failure: seen };
       if (property !== EXPECTED) return exhibit(one, property);
       const { failure } = judge(one);
       return failure?.property === EXPECTED ? { story: one.story, failure } : null;
@@ -66,7 +88,11 @@ export function invariantSubject(
         : { story: drawn(seed), kept: frame().story.steps.length },
     play(one) {
       const judged = judge(one);
-      const more = faults === false || isFirst(one.story) ? [] : withOtherDelays(given, one.story.seed);
+      if (judged.failure !== null) failed = { story: JSON.stringify(judged.story), failure: judged.failure };
+      const more =
+        faults === false || isFirst(one.story) || judged.failure !== null
+          ? []
+          : withOtherDelays(given, one.story.seed);
       const outcome = outcomeOf({ ...judged, account: together(judged.account, more) }, null);
       return judged.story === one.story ? outcome : { ...outcome, failed: { ...one, story: judged.story } };
     },

@@ -311,7 +311,7 @@ export const always = ({ servers }) => servers[0].read('/a') === null;`;
     const typo = await zablab(['check', 'typo.mjs', '--no-built-in'], { directory: modules.path });
     modules.remove();
     expect(typo.err).toContain('did you mean "read"');
-    expect(checked.out).toMatch(/named\.mjs +always: violated in run 1/);
+    expect(checked.out).toMatch(/named\.mjs +claim: violated in run 1/);
     expect(run.code).toBe(2);
     expect(run.err).toContain('"zablab check named.mjs" or "zablab fuzz named.mjs"');
   });
@@ -364,7 +364,7 @@ it.each<[string, (wrong: never) => unknown, unknown]>([
   ['readHistory: failedCas', (wrong) => readHistory('', wrong), { failedCas: 'never' }],
   ['replayCapsule: capsule', (wrong) => replayCapsule(wrong), 'a.zsim'],
   ['withInterventions: interventions', (wrong) => withInterventions(story, wrong), '1s kill 1'],
-  ['expected one story, found an arbitrary', assertHolds, anyStory()],
+  ['unknown option "faults"', (wrong) => assertHolds(anyStory(), wrong), { faults: false }],
   ['found Promise', assertHolds, Promise.resolve(story)],
   ['applySettings: settings: expected', (wrong) => applySettings(story, wrong), 'tickTime=5'],
   ['readStory: text: expected', readStory, undefined],

@@ -1,7 +1,7 @@
 /** Invariants as a user meets them: the examples of the manual, the report in each runner, and the types of a plain story. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { anyFaultPlan, assertHolds, type EnsembleView } from '../../cli/entries/test.ts';
@@ -31,17 +31,38 @@ function runTests(runner: 'vitest' | 'node', name: string, text: string) {
 }
 
 describe('the examples of the manual', () => {
-  const blocks = ['docs/invariants.md', 'docs/testing.md'].flatMap((page) =>
-    [...readFileSync(page, 'utf8').matchAll(/```[jt]s\n(.*?)```/gs)].map(([, code = '']) => code),
-  );
+  const blocksOf = (page: string): string[] =>
+    [...readFileSync(page, 'utf8').matchAll(/```[jt]s\n(.*?)```/gs)].map(([, code = '']) => code);
+  const blocks = blocksOf('docs/invariants.md');
   const isModule = (code: string): boolean => code.startsWith('// invariant.mjs');
 
   it('pass in vitest, as one file', () => {
     const text = blocks.filter((code) => !isModule(code)).join('\n');
     const tests = text.match(/^(?:invariant|test)\(/gm)?.length;
-    const { status, output } = runTests('vitest', 'manual.test.js', text);
+    const { status, output } = runTests('vitest', 'manual.test.ts', text);
     expect(output).toContain(`${tests} passed (${tests})`);
     expect(status).toBe(0);
+  });
+
+  it('all compile in strict TypeScript', () => {
+    const isGenerated = (page: string): boolean => /\/(?:api|exports)\.md$/.test(page);
+    const pages = ['README.md', ...readdirSync('docs').map((name) => `docs/${name}`)].filter(
+      (page) => page.endsWith('.md') && !isGenerated(page),
+    );
+    const files = pages.flatMap((page) => {
+      const all = blocksOf(page);
+      // One page continues its first example.
+      const joined =
+        page === 'docs/invariants.md'
+          ? [all.filter((code) => !isModule(code)).join(''), ...all.filter(isModule)]
+          : all;
+      return joined.map((code, index) => [`${basename(page, '.md')}-${index}.ts`, code]);
+    });
+    expect(files.length).toBeGreaterThan(7);
+    const untyped = "declare module 'node-zookeeper-client';";
+    const consumer = consumerOf({ ...Object.fromEntries(files), 'untyped.d.ts': untyped }, 'node');
+    consumer.remove();
+    expect(consumer.mistakes).toBe('');
   });
 
   it('pass in `zablab fuzz`', async () => {

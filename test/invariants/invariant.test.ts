@@ -1,4 +1,5 @@
 /** Invariants of a team in its own tests: what breaks one is found, shrunk, and saved so that every command can open it. */
+import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -151,7 +152,7 @@ describe('each of these tests fails', () => {
       { ...few, faults: 'no', always: () => true },
       'faults: expected true | false',
     ],
-    ['neither always nor program', few, 'always: expected'],
+    ['neither always nor program', few, 'claim: expected'],
     [
       'a canary with a typo',
       { runs: 2, violated: true, program: (client: never) => (client as () => void)() },
@@ -304,7 +305,10 @@ describe('an invariant over code with clients', () => {
     ['held', (zk) => Promise.race([later(zk), zk.sleep(5_000).then(timeUp)])],
     ['held', (zk) => Promise.race([polling(zk), zk.sleep(500)])],
     ['held', (zk) => Promise.race([polling(zk), zk.sleep(500).then(() => zk.close())])],
-    ['held', (zk) => [setInterval(() => void later(zk), 100), setTimeout(timeUp, 100)]],
+    ['held', (zk) => [setInterval(() => void later(zk), 100), setTimeout(timeUp, 100).unref()]],
+    ['fail (AssertionError: time is up)', () => void setTimeout(timeUp, 100)],
+    ['held', (zk) => Promise.any(['/b', '/c', '/d'].map((path) => zk.create(path)))],
+    ['is an await missing?', (zk) => Promise.any([zk.create('/b')]).then(() => void zk.create('/c'))],
     ['Error: bad', () => new Error('bad')],
     ['is commit() missing?', (zk) => zk.transaction().delete('/a')],
     [
@@ -325,6 +329,17 @@ describe('an invariant over code with clients', () => {
     };
     const printed = await failureOf('return', { runs: 1, faults: false, program });
     expect(printed.includes(text) ? text : printed).toBe(text);
+  });
+
+  it('may consist of a request that must be refused', async () => {
+    const refused = async (client: ProgramClient) => (await client.connect()).delete('/none');
+    const once = { runs: 1, faults: false };
+    expect(
+      await failureOf('refusal', { ...once, program: (client) => assert.rejects(refused(client)) }),
+    ).toBe('held');
+    expect(
+      await failureOf('swallowed', { ...once, program: (client) => refused(client).catch(() => {}) }),
+    ).toContain('use assert.rejects');
   });
 
   it('a file is an error in the line that reads it', async () => {

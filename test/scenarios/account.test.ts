@@ -39,12 +39,33 @@ describe('a step', () => {
     ['at: 1ms, cut: [leader, 1]', 'nothing to act on', 'at: 1s, cut: [leader, 1]'],
     ['at: 1s, cut: [leader, 3]', 'nothing to act on', 'at: 1s, cut: [leader, 2]'],
     ['at: 2s, pause: 1', 'nothing to act on', 'at: 2s, pause: [1, 2]', '{ at: 1s, kill: 1 }'],
-    ['at: 2s, loseDisk: 2', 'nothing to act on', 'at: 2s, loseDisk: 1', '{ at: 1s, kill: 1 }'],
+    ['at: 2s, loseDisk: 2', 'nothing to act on', 'at: 2s, loseDisk: 1', '{ at: 1s, kill: 1, for: 2s }'],
+    [
+      'at: 4s, flipByte: 1, of: { record: 0 }',
+      'did not read its disk',
+      'at: 4s, flipByte: 2, of: { record: 0 }',
+      `${SESSION}, { at: 5s, restart: 2 }`,
+    ],
+    [
+      'at: 2500ms, partition: [[3], [1, 2]], for: 1ms',
+      'no packet met it',
+      'at: 2500ms, partition: [[3], [1, 2]], for: 1s',
+    ],
+    ['at: 2s, cut: [1, 2]', 'no packet met it', 'at: 2s, cut: [1, 3]'],
+    ['at: 2s, delay: [1, 2], latency: 5ms', 'no packet met it', 'at: 2s, delay: [1, 3], latency: 5ms'],
+    [
+      'at: 2s, dropPackets: [1, 3], percent: 0, for: 1s',
+      'nothing to act on',
+      'at: 2s, dropPackets: [1, 3], percent: 1, for: 1s',
+    ],
+    ['at: 2s, clock: 3, rate: 1', 'nothing to act on', 'at: 2s, clock: 3, rate: 1.1'],
+    ['at: 2500ms, pause: 1, for: 1ms', 'nothing was due', 'at: 2500ms, pause: 1, for: 1s'],
+    ['at: 8s, kill: 1', 'last instant', 'at: 7999ms, kill: 1'],
     [
       'at: 2s, flipByte: 1, of: { record: 50 }',
       'nothing to act on',
       'at: 2s, flipByte: 1, of: { record: 0 }',
-      SESSION,
+      `${SESSION}, { at: 3s, restart: 1 }`,
     ],
     ['at: 2s, reset: [1, 3]', 'nothing to act on', 'at: 2s, reset: [2, 3]', '{ at: 1s, kill: 1 }'],
     [
@@ -272,4 +293,36 @@ describe('an account', () => {
     expect(verdictOf(together(...runs))).toBe(verdict);
     expect(verdictOf(together(...runs.toReversed()))).toBe(verdict);
   });
+});
+
+describe('a step that names an error', () => {
+  const again = (more: string) => `${SESSION}, { at: 2s, create: { path: /a }, ${more} }`;
+
+  it.each([
+    [again('error: NODEEXISTS'), /^passed$/],
+    [again('error: [OK, NODEEXISTS]'), /^passed$/],
+    [again('error: NONODE'), /^failed: not met: .* gets NONODE; found: NODEEXISTS$/],
+    [again('error: NONODE, optional: true'), /^failed/],
+    [again('optional: false'), /^noVerdict: .*add "error: NODEEXISTS"/],
+    [
+      '{ at: 1s, create: { path: /a }, error: NODEEXISTS }, { at: 2s, create: { path: /a }, error: NODEEXISTS }',
+      /^failed: [^;]*at: 1s[^;]*; found: it succeeded$/,
+    ],
+    ['{ at: 1s, get: { path: /a, sync: true }, error: NONODE }', /^passed$/],
+    ['{ at: 1s, write: { path: /a, value: v }, error: NONODE }', /found: it succeeded$/],
+    [
+      '{ at: 1s, multi: { parts: [{ create: { path: /a } }, { delete: { path: /b } }] }, error: NONODE }',
+      /^passed$/,
+    ],
+    ['{ after: truncated, delete: { path: /a }, error: NONODE }', /^noVerdict: .*never happened/],
+  ])('%s', (steps, verdict) => {
+    expect(said(storyOf(steps))).toMatch(verdict);
+  });
+});
+
+it('servers that are all paused at the end give no verdict', () => {
+  expect(said(storyOf('{ at: 2s, pause: all }'))).toContain('no server runs at the end');
+  expect(said(storyOf('{ at: 2s, pause: all }', 'expect: [{ established: any }], until: 8s'))).toMatch(
+    /^noVerdict/,
+  );
 });

@@ -59,7 +59,7 @@ describe('a part of a disk is lost', () => {
     const { seen, missed } = played(['2s kill 1', '2.1s loseDisk 1 log', '2.2s loseDisk 1 log']);
     expect(seen('start')).toEqual([]);
     expect(seen('diskFault')).toMatchObject([{ atMs: 2_100, part: 'log' }]);
-    expect(missed).toMatchObject([{ why: 'idle' }]);
+    expect(missed).toMatchObject([{ why: 'unread' }, { why: 'idle' }]);
   });
 });
 

@@ -47,13 +47,18 @@ describe('in --do', () => {
 
   it('four followers are four servers', async () => {
     const four = 'follower, follower, follower, follower';
-    expect(idsIn(await told(`2s pause ${four} for 1ms`), /(\d) is paused/g)).toEqual(['1', '2', '3', '4']);
+    expect(idsIn(await told(`2s pause ${four} for 1ms optional`), /(\d) is paused/g)).toEqual([
+      '1',
+      '2',
+      '3',
+      '4',
+    ]);
     expect(await told(`2s partition ${four}`)).toMatch(/partitioned: \d, \d, \d and \d \| 5/);
   });
 
   it('the rest alone are those that the last fault has spared, or else all but the leader', async () => {
     const paused = async (...before: readonly string[]) =>
-      idsIn(await told(...before, '3s pause the rest for 1ms'), /(\d) resumes/g);
+      idsIn(await told(...before, '3s pause the rest for 1ms optional'), /(\d) resumes/g);
     expect(await paused('2s kill 1,2')).toEqual(['3', '4', '5']);
     expect(await paused('2s partition 1,2,4|3,5')).toEqual(['1', '2', '4']);
     expect(await paused()).toEqual(['1', '2', '3', '4']);

@@ -12,12 +12,16 @@ export interface Consumer {
   remove(): void;
 }
 
-/** @param files - TypeScript, by name. All of them are compiled with plain strict settings, library checks included. */
-export function consumerOf(files: Readonly<Record<string, string>>): Consumer {
+/** @param files - TypeScript, by name. All of them are compiled with plain strict settings, library checks included. @param types - Also has those of Node and vitest, and checks no library. */
+export function consumerOf(files: Readonly<Record<string, string>>, types?: 'node'): Consumer {
   const folder = mkdtempSync(join(tmpdir(), 'zablab-consumer-'));
   mkdirSync(join(folder, 'node_modules'));
   symlinkSync(resolve('.'), join(folder, 'node_modules/zablab'), 'junction');
-  for (const name of ['fast-check', 'pure-rand'])
+  for (const name of [
+    'fast-check',
+    'pure-rand',
+    ...(types === undefined ? [] : ['@types', 'vitest', '@vitest', 'undici-types']),
+  ])
     symlinkSync(resolve('node_modules', name), join(folder, 'node_modules', name), 'junction');
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
@@ -26,9 +30,9 @@ export function consumerOf(files: Readonly<Record<string, string>>): Consumer {
     target: 'es2023',
     lib: ['es2023', 'esnext.disposable', 'dom'],
     strict: true,
-    skipLibCheck: false,
+    skipLibCheck: types !== undefined,
     preserveSymlinks: true,
-    types: [],
+    types: types === undefined ? [] : [types],
   };
   writeFileSync(
     join(folder, 'tsconfig.json'),

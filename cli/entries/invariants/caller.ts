@@ -15,7 +15,7 @@ function fileOf(frame: string): string {
 
 /** @returns The lines of the stack, from the first one outside this package. */
 export function framesOfCaller(): readonly string[] {
-  const all = framesOfStack();
+  const all = framesOfStack().slice(1);
   return all.slice(all.findIndex((frame) => fileOf(frame) !== '' && !fileOf(frame).startsWith(own)));
 }
 

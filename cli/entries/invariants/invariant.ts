@@ -2,6 +2,7 @@
 import { resolveScenario, tellWarning, writeSteps } from '../../../api/index.ts';
 import { type Account, type Entry, together, verdictOf } from '../../../scenarios/run/account/account.ts';
 import { ADDED_MISSED } from '../../../scenarios/run/account/steps.ts';
+import { isLate } from '../../../scenarios/run/failure.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { unseenWarning } from '../../../scenarios/run/watchedEvents.ts';
 import type { Subject } from '../../../search/subject.ts';
@@ -198,7 +199,7 @@ class Test {
       ...(entry && { kind: entry.kind, name: entry.name }),
       ...placeIn(path, exhibit.place ?? null),
       sentence: report.sentenceOf(exhibit.failure, ...where),
-      facts: story.steps.length === drawn.story.steps.length ? [] : (record.facts ?? []),
+      facts: story.steps.length === drawn.story.steps.length && !isLate(failure) ? [] : (record.facts ?? []),
       steps: writeSteps(story),
       ...report.save(exhibit),
     };

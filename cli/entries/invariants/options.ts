@@ -43,7 +43,7 @@ interface SearchOptions extends ReportOptions {
 /** A claim about the servers, whatever goes wrong. */
 export interface StoryInvariant<Memory = Record<string, unknown>> extends SearchOptions, Invariant<Memory> {}
 
-/** For stories that fast-check draws. `runs` says how many. */
+/** The options for stories that fast-check draws. `runs` says how many. */
 export interface DrawnOptions<Memory = Record<string, unknown>> extends SearchOptions, HoldsOptions<Memory> {}
 
 /** Claims about the servers, in each story that an arbitrary of fast-check draws. */

@@ -6,10 +6,11 @@ const meant = (suggestion: string | null, otherwise: string): string =>
 
 const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
 
-const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault' | 'stuck', string>> = {
+const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault' | 'stuck' | 'long', string>> = {
   interrupted: 'no: interrupted',
   late: 'no: nothing shorter was found in time',
   stuck: 'no: each such run takes seconds, so the search has ended with this one',
+  long: 'no: the run is too long to be repeated many times',
   fault: 'no: internal error of zablab',
 };
 
@@ -120,7 +121,7 @@ export const fuzzInEnglish = {
     isOutOfTime: boolean;
   }) =>
     `from ${count(p.before, 'step')} to ${p.after}, ${grouped(p.events)} events${p.isOutOfTime ? ' (stopped at its time limit; a faster machine may find a shorter story)' : p.isDone ? '' : ' (stopped at its limit)'}`,
-  'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'fault' | 'stuck' }) => notShrunk[p.why],
+  'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'fault' | 'stuck' | 'long' }) => notShrunk[p.why],
   'fuzz.noKnownBug': (p: { release: string }) => `unknown: no fix made after ${p.release} prevents it`,
   'fuzz.brokenAt': (p: { sentence: string; how?: string }) =>
     `This violates "${p.sentence}"${p.how === undefined ? '' : `: ${p.how}`}`,

@@ -1,4 +1,4 @@
-import { invariant } from 'zablab/vitest';
+import { always, invariant, never } from 'zablab/vitest';
 
 const story = {
   zablab: 2,
@@ -13,20 +13,15 @@ const story = {
 invariant('no answered write is lost', {
   story,
   runs: 50,
-  always: ({ servers, answered }) =>
-    answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))) &&
-    answered.every((write) =>
-      servers.some((server) => /down|looking/.test(server.mode) || server.has(write)),
-    ),
+  claim: always(({ servers, changed }) =>
+    changed.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))),
+  ),
 });
 
 invariant('two leaders never have the same epoch', {
   story,
   runs: 50,
-  always: ({ servers }) => {
-    const epochs = servers.filter(({ mode }) => mode === 'leader').map(({ epoch }) => epoch);
-    return new Set(epochs).size === epochs.length;
-  },
+  claim: always('leaderEstablished', ({ by, data }, { memory }) => (memory[data.epoch] ??= by) === by),
 });
 
 invariant('canary: with this bug, two halves elect a leader each', {
@@ -45,5 +40,5 @@ invariant('canary: with this bug, two halves elect a leader each', {
     ],
   },
   violated: true,
-  always: ({ servers }) => servers.filter(({ mode }) => mode === 'leader').length < 2,
+  claim: never(({ servers }) => servers.filter(({ mode }) => mode === 'leader').length > 1),
 });

@@ -34,5 +34,8 @@ export function faultViewsOf(
       const view = { __proto__: FAULT, kind: verbOf(fault), servers, sinceMs: sinceUs / 1_000 };
       return servers.length === 0 ? [] : [view];
     });
-  return JSON.stringify(faults) === JSON.stringify(before) ? before : faults;
+  const isSame =
+    faults.length === before.length &&
+    (faults.length === 0 || JSON.stringify(faults) === JSON.stringify(before));
+  return isSame ? before : faults;
 }

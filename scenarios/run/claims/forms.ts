@@ -48,7 +48,7 @@ function claimOf(form: Claim['form'], given: readonly unknown[], mayBeBare = tru
   return { form, event: isOfEvent ? first : null, test };
 }
 
-/** It is true of each state of each run. With an event: of each such event, and some run has one. */
+/** A claim that is true of each state of each run. With an event: of each such event, and some run has one. */
 export function always<Own = Memory>(test: OfState<Own>): Claim;
 export function always<const Kind extends EventKind, Own = Memory>(
   event: Kind,
@@ -58,7 +58,7 @@ export function always(...given: unknown[]): Claim {
   return claimOf('always', given, false);
 }
 
-/** It is true of no state. With an event: no such event comes, or none of which it is true. */
+/** A claim that is true of no state. With an event: no such event comes, or none of which it is true. */
 export function never<Own = Memory>(test: OfState<Own>): Claim;
 export function never<const Kind extends EventKind, Own = Memory>(
   event: Kind,
@@ -68,7 +68,7 @@ export function never(...given: unknown[]): Claim {
   return claimOf('never', given);
 }
 
-/** It is true of some state, or such an event comes, in some run of the search. Otherwise the search has no verdict. */
+/** A claim that is true of some state, or that such an event comes, in some run of the search. Otherwise the search has no verdict. */
 export function sometimes<Own = Memory>(test: OfState<Own>): Claim;
 export function sometimes<const Kind extends EventKind, Own = Memory>(
   event: Kind,
@@ -78,7 +78,7 @@ export function sometimes(...given: unknown[]): Claim {
   return claimOf('sometimes', given);
 }
 
-/** It is true at the end of each run. After the faults that a search adds, the servers get the time to recover. */
+/** A claim that is true at the end of each run. After the faults that a search adds, the servers get the time to recover. */
 export function atEnd<Own = Memory>(test: OfState<Own>): Claim;
 export function atEnd(...given: unknown[]): Claim {
   checkArgument('atEnd', 'test', given[0], isFunction);
@@ -86,7 +86,7 @@ export function atEnd(...given: unknown[]): Claim {
 }
 
 /**
- * Whenever it turns false, it is true again within this time, such as `'2s'`. With an event: after each such event it is true, or the second
+ * A claim about time: whenever it turns false, it is true again within this time, such as `'2s'`. With an event: after each such event it is true, or the second
  * event comes, within this time. The time does not count while a fault keeps a quorum from working, and begins again with each fault.
  */
 export function within<Own = Memory>(time: string, test: OfState<Own>): Claim;
@@ -109,9 +109,10 @@ function timeOf(time: unknown): number {
 }
 
 /** @returns A function for `always` or `atEnd`, which is true unless one of these assertions throws. */
-export function asserting<Seen extends unknown[]>(
-  assertions: (...seen: Seen) => unknown,
-): (...seen: Seen) => boolean {
+export function asserting<Test extends (...seen: never[]) => boolean = OfState<Memory>>(
+  assertions: (...seen: Parameters<Test>) => unknown,
+): Test;
+export function asserting(assertions: (...seen: unknown[]) => unknown): (...seen: unknown[]) => boolean {
   checkArgument('asserting', 'assertions', assertions, isFunction);
   if (!mayAssert(assertions)) throw new ScenarioError([], { id: 'option.noAssertion', params: {} });
   return (...seen) => {

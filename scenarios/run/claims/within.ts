@@ -86,7 +86,12 @@ export function withinProperty(
       if (begins || (ghost.debt !== null && (RARE.has(kind) || OF_CONDITIONS.has(kind)))) {
         const debt = ghost.debt ?? { sinceUs: atUs, rows: rowsOf(seen), fromUs: null };
         const counts = hasUnhinderedQuorum(ghost.conditions, servers, states);
-        ghost.debt = { ...debt, fromUs: counts ? Math.max(ghost.slowedUntilUs, beginsFault(seen) ? atUs : (debt.fromUs ?? atUs)) : null };
+        ghost.debt = {
+          ...debt,
+          fromUs: counts
+            ? Math.max(ghost.slowedUntilUs, beginsFault(seen) ? atUs : (debt.fromUs ?? atUs))
+            : null,
+        };
         ghost[DOUBT] = {
           idle: counts ? 'owed' : 'excused',
           isOpen: true,
@@ -106,7 +111,13 @@ export function withinProperty(
       if (next === null) ask(ghost, atUs);
       else calls.looks.clear();
       const values = { ...times, ...(next !== null && { waitsFor: next }) };
-      return calls.violation(ghost, { state: ghost.watch.state, atUs }, [...rows, ghost.lastRow], false, values);
+      return calls.violation(
+        ghost,
+        { state: ghost.watch.state, atUs },
+        [...rows, ghost.lastRow],
+        false,
+        values,
+      );
     },
   });
 }

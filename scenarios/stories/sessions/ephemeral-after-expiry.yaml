@@ -18,7 +18,7 @@ steps:
   - { at: 0s, start: all }
   - { at: 1s, create: { path: /service, ephemeral: true, by: alice, through: 1, timeout: 6s } }
   - { at: 2s, kill: all, for: 9s }
-  - { at: 13s, create: { path: /service, ephemeral: true, by: alice, through: 1 }, optional: true }
+  - { at: 13s, create: { path: /service, ephemeral: true, by: alice, through: 1 }, error: NODEEXISTS }
   - { at: 14s, expect: { node: { path: /service, at: running, exists: true } } }
 expect:
   - { node: { path: /service, at: running, exists: false } }

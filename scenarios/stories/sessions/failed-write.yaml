@@ -16,7 +16,7 @@ ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /config, by: alice, through: 1 } }
-  - { at: 2.5s, create: { path: /config, by: alice }, optional: true }
+  - { at: 2.5s, create: { path: /config, by: alice }, error: NODEEXISTS }
 expect:
   - { zxid: { running: '1.3' } }
   - { node: { path: /config, version: 0 } }

@@ -21,10 +21,10 @@ steps:
   - { at: 2.7s, exists: { path: /lock, watch: true, by: dave } }
   - { at: 2.8s, exists: { path: /lock, watch: true, by: erin } }
   - { at: 4s, delete: { path: /lock, by: alice } }
-  - { at: 4.1s, create: { path: /lock, ephemeral: true, by: bob }, optional: true }
-  - { at: 4.1s, create: { path: /lock, ephemeral: true, by: carol }, optional: true }
-  - { at: 4.1s, create: { path: /lock, ephemeral: true, by: dave }, optional: true }
-  - { at: 4.1s, create: { path: /lock, ephemeral: true, by: erin }, optional: true }
+  - { at: 4.1s, create: { path: /lock, ephemeral: true, by: bob }, error: [OK, NODEEXISTS] }
+  - { at: 4.1s, create: { path: /lock, ephemeral: true, by: carol }, error: [OK, NODEEXISTS] }
+  - { at: 4.1s, create: { path: /lock, ephemeral: true, by: dave }, error: [OK, NODEEXISTS] }
+  - { at: 4.1s, create: { path: /lock, ephemeral: true, by: erin }, error: [OK, NODEEXISTS] }
   # In line: each watches the one before it.
   - { at: 6s, create: { path: /line, by: alice } }
   - { at: 6.1s, create: { path: /line/1, ephemeral: true, by: alice } }

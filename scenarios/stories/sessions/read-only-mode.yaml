@@ -17,7 +17,7 @@ steps:
   - { at: 1s, write: { path: /x, value: '1', through: 1, client: 3 } }
   - { at: 2s, kill: [2, 3] }
   - { at: 5s, get: { path: /x, by: alice, through: 1 } }
-  - { at: 5.5s, set: { path: /x, data: '2', by: alice }, optional: true }
+  - { at: 5.5s, set: { path: /x, data: '2', by: alice }, error: NOTREADONLY }
   - { at: 6s, get: { path: /x, by: bob, through: 1, readOnly: false }, optional: true }
 expect:
   - { established: none }

@@ -23,7 +23,7 @@ steps:
   - { at: 2.4s, create: { path: /lock/alice, ephemeral: true, by: alice, through: 1 } }
   - { at: 2.6s, get: { path: /report, by: alice-writes, through: 1, timeout: 40s } }
   - { at: 3s, pauseClient: { by: alice }, for: 10s }
-  - { at: 3s, pauseClient: { by: alice-writes }, for: 10s }
+  - { at: 3s, pauseClient: { by: alice-writes }, for: 10s, optional: true }
   - { at: 10s, create: { path: /lock/bob, ephemeral: true, by: bob } }
   - { at: 11s, set: { path: /report, data: by bob, by: bob } }
   - { at: 13.1s, set: { path: /report, data: by alice, by: alice-writes } }
@@ -34,7 +34,7 @@ steps:
   - { at: 14.5s, set: { path: /report, data: by bob again, by: bob } }
   - at: 15s
     multi: { by: alice-writes, parts: [{ check: { path: /lock/alice } }, { set: { path: /report, data: by alice } }] }
-    optional: true
+    error: NONODE
 expect:
   - { node: { path: /report, data: by bob again } }
 until: 17s

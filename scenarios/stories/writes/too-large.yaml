@@ -14,7 +14,7 @@ source: NIOServerCnxn.readLength; jute.maxbuffer in the ZooKeeper Administrator'
 ensemble: { servers: 3, juteMaxBuffer: 100 }
 steps:
   - { at: 0s, start: all }
-  - { at: 1s, create: { path: /big, data: xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx, by: alice, through: 1 }, optional: true }
+  - { at: 1s, create: { path: /big, data: xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx, by: alice, through: 1 }, error: CONNECTIONLOSS }
   - { at: 4s, create: { path: /small, by: alice } }
 expect:
   - { node: { path: /big, at: running, exists: false } }

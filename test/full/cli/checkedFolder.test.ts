@@ -95,11 +95,50 @@ it('takes several paths, and checks a file once', async () => {
   expect(out).toContain('2 stories: 2 passed');
 });
 
-it('a shard that has nothing to do does not pass', async () => {
+it('a shard passes if the others have all files', async () => {
   expect(await check('ok.yaml --shard 2/2')).toMatchObject({
-    code: 3,
-    out: expect.stringContaining('no verdict: none of your files') as string,
+    code: 0,
+    out: expect.stringContaining('the other shards') as string,
   });
+});
+
+const FALSE = "{ story: 'one-write', claim: never('leaderEstablished') }";
+
+it.each([
+  [`export const durable = ${FALSE};`, 1],
+  ["export const story = 'one-write'; export const none = never('leaderEstablished');", 1],
+  ["export const kept = never('kill'); export default { story: 'one-write', claims: { kept } };", 0],
+  [`export const other = ${FALSE}; export default { story: 'one-write', claim: never('kill') };`, 2],
+  [`export const one = ${FALSE}; export const two = ${FALSE};`, 2],
+  [
+    `export const other = ${FALSE}; export default async (client) => (await client.connect()).create('/a');`,
+    2,
+  ],
+  ["export default { story: 'one-write', never: 'kill' };", 2],
+])('what looks like an invariant is checked or refused: %s', async (source, code) => {
+  const own = folderWith({ 'a.mjs': `import { never } from 'zablab/test';\n${source}` });
+  const checked = await zablab(['check', '.', '--no-built-in'], { directory: own.path });
+  own.remove();
+  expect(checked.code).toBe(code);
+});
+
+it('a search judges the expectations of its story with other delays, and says how often', async () => {
+  const story = (bound: string) =>
+    `{ zablab: 2, ensemble: { servers: 3 }, network: { latency: 1ms..100ms }, steps: [{ at: 0s, start: all }, { at: 3s, kill: leader }], expect: [{ outage: { atMost: ${bound} } }], until: 10s }`;
+  const own = folderWith({ 'tight.yaml': story('1.3s'), 'wide.yaml': story('3s') });
+  const fuzz = (...words: string[]) => zablab(['fuzz', ...words, '--workers', '1'], { directory: own.path });
+  const [tight, wide] = [
+    await fuzz('tight.yaml', '--runs', '100'),
+    await fuzz('wide.yaml', '--runs', '10', '--json'),
+  ];
+  own.remove();
+  expect(tight).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('with other delays (--seed 1/') as string,
+  });
+  expect(JSON.parse(wide.out).checked[0].judged).toEqual([
+    { kind: 'expectation', name: 'expect 0', runs: 3 },
+  ]);
 });
 
 it('a failure of what is built in has a location in SARIF, too', () => {

@@ -180,3 +180,18 @@ it('judges the event of each watcher that has reconnected and asked nothing sinc
   const cases = properties.find(({ name }) => name === 'a watch fires')?.exercised;
   expect([verdict, cases]).toEqual(['passed', paths.length]);
 });
+
+it('an earlier fork of a run that has forgotten says that it cannot be continued', () => {
+  const steps = [
+    { at: '0s', start: 'all' },
+    { at: '1s', write: { path: '/x', value: 'v', count: WRITES, window: 50 } },
+  ];
+  const run = beginRun(resolveScenario({ zablab: 2, ensemble, steps, until: '5s' } as Scenario), {
+    forgets: true,
+  });
+  run.advance(1_010_000);
+  const earlier = run.fork();
+  run.advance(5_000_000);
+  expect(() => earlier.advance(5_000_000)).toThrow('begin the run without `forgets`');
+  expect(() => run.fork().advance(6_000_000)).not.toThrow();
+});

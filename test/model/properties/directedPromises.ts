@@ -26,6 +26,16 @@ export const directedPromises: readonly Directed[] = [
     ]),
   },
   {
+    variant: 'multi-not-undone',
+    story: story(3, 0, [
+      atMs(
+        1_000,
+        asks(3, { type: 'multi', parts: [creates('/a'), { type: 'check', path: '/none', version: 0 }] }),
+      ),
+      atMs(2_000, asks(3, { type: 'exists', path: '/a', watch: false })),
+    ]),
+  },
+  {
     // Both clients ping 1 between the same two pings of the leader.
     variant: 'first-touch-only',
     story: story(3, 0, [

@@ -489,3 +489,8 @@ SharedLog: is an immutable list whose copies share their records.
 SharedMap: is an immutable map whose copies share their entries.
 Trace: holds the rows of a run.
 TraceRow: is one row of a trace.
+always in claims/forms.ts: returns a claim that is true of each state of each run, or of each event of one kind.
+never in claims/forms.ts: returns a claim that is true of no state, or that no such event comes.
+sometimes in claims/forms.ts: returns a claim that some run reaches a state or an event.
+within in claims/forms.ts: returns a claim that something is true again within a time, counted while no fault excuses it.
+asserting in claims/forms.ts: returns a function for `always` or `atEnd`, which is true unless one of its assertions throws.

@@ -9,6 +9,7 @@ const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault' | 'stuck', str
   interrupted: '未缩短：被中断',
   late: '未缩短：时间内没有更短的',
   stuck: '未缩短：这样的运行每次耗时数秒，搜索到此结束',
+  long: '未缩短：这次运行太长，无法多次重复',
   fault: '未缩短：zablab 自身出错',
 };
 

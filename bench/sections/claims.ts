@@ -1,0 +1,53 @@
+/** What the claims of the manual cost, as multiples of the same run without a claim. */
+import { always, assertHolds, type Claim, never, within } from '../../cli/entries/test.ts';
+import { measureInTurns, type Subject } from '../measure.ts';
+import { atMost, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
+
+const claims: Readonly<Record<string, Claim>> = {
+  'no answered write is lost': always(({ servers, changed }) =>
+    changed.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))),
+  ),
+  'the order of each client': always(({ servers, changed }) =>
+    changed.every(
+      (write) =>
+        write.previous === null ||
+        (write.previous.zxid <= write.zxid &&
+          servers.every((server) => !server.has(write) || server.has(write.previous ?? write))),
+    ),
+  ),
+  'one owner': always(({ servers }) =>
+    servers.every((a) => servers.every((b) => a.zxid !== b.zxid || a.owner('/x0') === b.owner('/x0'))),
+  ),
+  'no truncation': never('truncated'),
+  'a failover within 2 s': within('2s', ({ writable }) => writable),
+};
+
+function played(writes: number, claim?: Claim): Subject {
+  const times = Math.ceil(writes / 100);
+  const endMs = 1_100 + 30 * times;
+  const steps = [
+    { at: '0s', start: 'all' },
+    { every: '30ms', from: '1s', times, write: { path: '/x', value: 'v', count: 100, window: 100 } },
+    { at: `${endMs}ms`, kill: 'leader' },
+  ];
+  const story = { zablab: 2, ensemble: { servers: 3 }, steps, until: `${endMs + 1_000}ms` };
+  return { count: 1, prepare: () => () => assertHolds(story, claim === undefined ? {} : { claim }) };
+}
+
+export const costOfClaims = (): readonly Row[] =>
+  [500, scaled(50_000, 500)].flatMap((writes, index) => {
+    const subjects = Object.entries(claims).map(([name, claim]) => [name, played(writes, claim)] as const);
+    const { plain, ...rates } = measureInTurns(
+      { plain: played(writes), ...Object.fromEntries(subjects) },
+      index === 0 ? scaled(9) : 1,
+    );
+    return Object.entries<readonly number[]>(rates).map(([name, own]) =>
+      row(
+        `${name}, ${writes.toLocaleString('en')} writes`,
+        '× no claim',
+        own.map((rate, round) => (plain[round] ?? 0) / rate),
+        atMost(3),
+      ),
+    );
+  });

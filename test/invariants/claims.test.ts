@@ -1,0 +1,347 @@
+/** The five forms of a claim: each passes where it is true, fails where it is false, and has no verdict where nothing was judged. */
+import nodeAssert from 'node:assert/strict';
+import { inspect } from 'node:util';
+import fc from 'fast-check';
+import { afterAll, describe, expect, it, vi } from 'vitest';
+import { breachOf } from '../../api/fastCheck.ts';
+import { requireInvariant } from '../../cli/entries/invariants/invariant.ts';
+import type { InvariantOptions } from '../../cli/entries/invariants/options.ts';
+import {
+  always,
+  anyFaultPlan,
+  asserting,
+  assertHolds,
+  atEnd,
+  type Claim,
+  type HoldsOptions,
+  never,
+  ownProperty,
+  sometimes,
+  within,
+} from '../../cli/entries/test.ts';
+import { folderWith } from '../cli/terminal.ts';
+
+const place = folderWith({});
+afterAll(() => place.remove());
+const folder = place.path;
+const notes = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+const lastNote = (): string => String(notes.mock.calls.at(-1)?.[0]);
+
+const start = { at: '0s', start: 'all' };
+const lock = { at: '1s', create: { path: '/lock', data: 'a', ephemeral: true, by: 'alice' } };
+const set = { at: '1200ms', set: { path: '/lock', data: 'b', by: 'alice' } };
+const kill = { at: '2s', kill: 'leader' };
+const storyOf = (steps: readonly object[] = [lock, set, kill], more: object = {}) => ({
+  zablab: 2,
+  ensemble: { servers: 3 },
+  steps: [start, ...steps],
+  until: '4s',
+  ...more,
+});
+const story = storyOf();
+
+function textOf(options: HoldsOptions | (() => HoldsOptions), one: object = story): string {
+  try {
+    assertHolds(one as typeof story, { folder, ...(typeof options === 'function' ? options() : options) });
+    return 'passed';
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+const searched = (options: object): Promise<string> =>
+  requireInvariant('test', { folder, ...options } as InvariantOptions, import.meta.filename).then(
+    () => 'passed',
+    (error: Error) => error.message,
+  );
+
+/** As a test without a type check has it. */
+const loose = (value: unknown) => value as Record<string, never>;
+const failover = (time: string): Claim => within(time, ({ writable }) => writable);
+
+describe('in one story', () => {
+  it.each<[string, () => Claim]>([
+    ['passed', () => always(({ servers }) => servers.every(({ epoch }) => epoch <= 2))],
+    ['violated at 2.3', () => always(({ servers }) => servers.every(({ epoch }) => epoch < 2))],
+    ['passed', () => always('leaderEstablished', ({ by, data }) => by === 4 - data.epoch)],
+    ["no event 'truncated' came", () => always('truncated', () => true)],
+    ['passed', () => never('sessionExpired')],
+    ['violated at 2.000 s', () => never('kill')],
+    ['passed', () => never('kill', ({ by, atMs }) => by !== 3 || atMs !== 2_000)],
+    ['violated at 1.0', () => never('sessionChanged', ({ by }) => by === 'alice')],
+    ['passed', () => sometimes('leaderEstablished', ({ data }) => data.epoch === 2)],
+    ["was not reached: no such event 'truncated'", () => sometimes('truncated')],
+    ['passed', () => sometimes(({ faults }) => faults[0]?.kind === 'kill' && faults[0].servers.includes(3))],
+    ['it was never true', () => sometimes(({ faults }) => faults.length > 1)],
+    [
+      'passed',
+      () =>
+        atEnd(({ servers }) => servers[0]?.owner('/lock') === 'alice' && servers[0].version('/lock') === 1),
+    ],
+    ['violated at 4.000 s', () => atEnd(({ servers }) => servers.every(({ mode }) => mode !== 'down'))],
+    [
+      'passed',
+      () =>
+        atEnd(
+          ({ answered: [one, two] }) =>
+            one?.client === 'alice' && one.previous === null && two?.previous === one,
+        ),
+    ],
+    ['passed', () => failover('400ms')],
+    ['violated at 2.250 s', () => failover('250ms')],
+    ['passed', () => within('400ms', 'kill', 'leaderEstablished')],
+    ['violated at 2.100 s', () => within('100ms', 'kill', ({ writable }) => writable)],
+    ["no event 'pause' came", () => within('1s', 'pause', 'resume')],
+    [
+      'it never read a value',
+      () => always(({ atMs, servers }) => atMs < 9_000 || servers[0]?.mode === 'leader'),
+    ],
+    [
+      'passed',
+      () =>
+        always(
+          asserting(({ servers }) => expect(servers[0]).toMatchObject({ id: 1, epoch: expect.any(Number) })),
+        ),
+    ],
+    [
+      'too high',
+      () => always(asserting(({ servers }) => nodeAssert.ok((servers[0]?.epoch ?? 0) < 2, 'too high'))),
+    ],
+  ])('%s: %#', (text, claim) => {
+    expect(textOf(() => ({ claim: claim() }))).toContain(text);
+  });
+
+  it.each<[string, () => unknown]>([
+    [
+      'found undefined; is a return missing?',
+      () => always(({ answered }) => loose(answered.find(() => false)) as never),
+    ],
+    ['found []', () => never(({ answered }) => answered.filter(() => false) as never)],
+    ['found 0', () => never(({ answered }) => answered.length as never)],
+    ['not async', () => sometimes((() => Promise.resolve(true)) as never)],
+    ['but it threw: no', () => never(() => expect.fail('no'))],
+    ['has no assertion', () => always(asserting(({ servers }) => servers.length))],
+    [
+      'returned false',
+      () => always(asserting(({ servers }) => servers.every(({ id }) => id === story.steps.length))),
+    ],
+    ['unknown field "alive"', () => never(({ servers }) => loose(servers[0])['alive'] === 1)],
+    ['unknown field "history"', () => never((view) => loose(view)['history'] === 1)],
+    [
+      'unknown field "session"',
+      () => never(({ answered }) => answered.some((one) => loose(one)['session'] === 1)),
+    ],
+    [
+      'unknown field "type"',
+      () => never(({ faults }) => faults.some((one) => loose(one)['type'] === 'kill')),
+    ],
+    ['unknown field "server"', () => never('kill', (event) => loose(event)['server'] === 3)],
+    ['unknown field "leader"', () => never('leaderEstablished', ({ data }) => loose(data)['leader'] === 3)],
+    ['did you mean "leader"', () => never('voteChanged', ({ data }) => loose(data.after)['leadr'] === 3)],
+    ['did you mean "truncated"', () => never('truncate' as never)],
+    ['time: expected', () => within(2_000 as never, () => true)],
+    ['test: expected', () => always('kill' as never)],
+    ['claim: expected always(…)', () => () => true],
+  ])('is refused: %s', (text, claim) => {
+    expect(textOf(() => ({ claim: claim() as Claim }))).toContain(text);
+  });
+
+  it('names the form for an option of that name', () => {
+    expect(textOf({ never: 'kill' } as HoldsOptions)).toContain('write claim: never(…)');
+    expect(textOf({ always: sometimes('kill') as never })).toContain('write claim: sometimes(…)');
+  });
+
+  it('an event may lack its optional fields', () => {
+    expect(textOf({ claim: never('sessionChanged', ({ data }) => data.isReadOnly === true) })).toBe('passed');
+  });
+
+  it('has nothing to judge in writes that are not there, unless it says that there are none', () => {
+    const idle = storyOf([]);
+    expect(textOf({ claim: always(({ changed }) => changed.every(({ zxid }) => zxid > 0)) }, idle)).toContain(
+      'no write had been answered',
+    );
+    expect(textOf({ claim: never(({ answered }) => answered.length > 0) }, idle)).toBe('passed');
+  });
+
+  it('gets lists that can be kept, sorted, printed and cloned', () => {
+    const kept: (readonly unknown[])[] = [];
+    const claim = always(({ answered }) => {
+      kept.push(answered);
+      return answered.toSorted(() => 0).length === answered.slice(0).length;
+    });
+    expect(textOf({ claim })).toBe('passed');
+    expect([...new Set(kept.map(({ length }) => length))]).toEqual([0, 1, 2]);
+    expect(inspect(kept.at(-1))).toContain("path: '/lock'");
+    const cloning = always(({ answered }) => structuredClone(answered).every(({ data }) => data === 'a'));
+    expect(textOf({ claim: cloning })).toContain('violated at 1.2');
+  });
+
+  it('sees each write in `changed` a few times, and all of them again after a start', () => {
+    const burst = { at: '1s', write: { path: '/x', value: 'v', count: 200, window: 10 } };
+    const looks = (...steps: readonly object[]): number => {
+      let count = 0;
+      expect(textOf({ claim: always(({ changed }) => (count += changed.length) >= 0) }, storyOf(steps))).toBe(
+        'passed',
+      );
+      return count;
+    };
+    const plain = looks(burst);
+    expect(plain).toBeGreaterThanOrEqual(200);
+    expect(plain).toBeLessThanOrEqual(4 * 200);
+    expect(looks(burst, { at: '3s', restart: 1 })).toBeGreaterThanOrEqual(plain + 200);
+  });
+});
+
+describe('the time of `within`', () => {
+  it.each<[string, string, readonly object[], object?]>([
+    ['it never became due', '1ms', [lock]],
+    ['passed', '500ms', [{ at: '1s', kill: [2, 3], for: '2s' }]],
+    ['a fault kept each quorum from working', '500ms', [{ at: '1s', kill: [2, 3] }]],
+    ['a fault kept each quorum from working', '1ms', [{ at: '1s', delay: [1, 2], latency: '100ms' }, kill]],
+    ['violated at 4.000 s', '2s', [{ at: '2s', partition: [[3], [1, 2]] }], { until: '2500ms' }],
+    ['passed', '12s', [{ at: '2s', pause: 'leader' }]],
+    ['passed', '400ms', [kill], { until: '2100ms' }],
+  ])('%s: %s, %j', (text, time, steps, more) => {
+    expect(textOf({ claim: failover(time) }, storyOf(steps, more))).toContain(text);
+  });
+});
+
+describe('in a search', () => {
+  it('says in how many runs each claim was judged', async () => {
+    const claims = { first: never('truncated'), second: sometimes('kill') };
+    expect(await searched({ story, claims, runs: 3, faults: false })).toBe('passed');
+    expect(lastNote()).toBe('test: 3 runs; "first" judged in 3 runs; "second" reached in 3 runs\n');
+  });
+
+  it('adds only the faults that it is given', async () => {
+    const claim = never(({ faults }) => faults.some(({ kind }) => kind !== 'pause'));
+    expect(await searched({ story: storyOf([]), claim, runs: 6, faults: ['pause'] })).toBe('passed');
+    expect(await searched({ story: storyOf([]), claim, runs: 6 })).toContain('violated');
+  });
+
+  it('judges the expectations in runs that differ only in delays', async () => {
+    const bound = storyOf([{ at: '3s', kill: 'leader' }], {
+      network: { latency: '1ms..100ms' },
+      expect: [{ outage: { atMost: '1.3s' } }],
+      until: '10s',
+    });
+    const claim = never('truncated');
+    expect(textOf({ claim }, bound)).toBe('passed');
+    expect(await searched({ story: bound, claim, runs: 30, faults: false })).toContain('not met');
+  });
+
+  it('a canary is not found by its own name, nor by a claim that is false from the start', async () => {
+    const canary = { story, runs: 1 };
+    expect(await searched({ ...canary, claim: never('kill'), violated: 'test' })).toContain(
+      'write `violated: true`',
+    );
+    const early = always(asserting(({ servers }) => expect(servers[0]?.mode, 'wrong').toBe('leader')));
+    expect(await searched({ ...canary, claim: early, violated: 'wrong' })).toContain(
+      'before any server has served',
+    );
+    const claims = { a: never('kill'), b: never('truncated') };
+    expect(await searched({ ...canary, claims, violated: 'a' })).toBe('passed');
+    expect(await searched({ ...canary, claims, violated: 'b' })).toContain('only other failures');
+  });
+});
+
+describe('under fast-check', () => {
+  const errorOf = (stories: fc.Arbitrary<object>, options: HoldsOptions, numRuns = 6): string =>
+    String(
+      fc.check(
+        fc.property(stories, (one) => assertHolds(one as typeof story, { folder, ...options })),
+        { seed: 1, numRuns },
+      ).errorInstance,
+    );
+  const single = (...steps: readonly object[]) =>
+    storyOf(steps, { ensemble: { servers: 1 }, until: '1500ms' });
+  const restart = { at: '1100ms', restart: 1 };
+  const seldom = (rare: object, usual: object) =>
+    fc.noBias(fc.nat(11)).map((number) => (number === 0 ? rare : usual));
+
+  it('some story must reach a `sometimes`', () => {
+    expect(errorOf(seldom(single(restart), single()), { claim: sometimes('kill') })).toBe('null');
+    expect(errorOf(fc.constant(single()), { claim: sometimes('kill') })).toContain('was not reached');
+  });
+
+  it('an optional fault must happen in some story', () => {
+    expect(errorOf(fc.constant(single({ at: '9s', kill: 1, optional: true })), {})).toContain(
+      'none of the random faults',
+    );
+  });
+
+  it('shows the share of stories without a verdict, and limits it', async () => {
+    const late = single({ after: 'truncated', kill: 1 });
+    expect(errorOf(seldom(single(), late), {})).toMatch(/4\d of \d+ drawn stories had no verdict/);
+    expect(errorOf(fc.constantFrom(single(), late), {})).toBe('null');
+    await Promise.resolve();
+    expect(lastNote()).toMatch(/\d of \d+ drawn stories had no verdict; the first: the step/);
+  });
+
+  it('`assertHolds` draws and shrinks, and `breachOf` takes claims', () => {
+    const stories = anyFaultPlan({ ids: [1], kinds: ['restart', 'pause'], busyMs: 1_000 }).map((steps) =>
+      single(...steps),
+    );
+    expect(() => assertHolds(stories, { folder, claim: never('kill'), runs: 20 })).toThrow(
+      /steps:\n.*start.*\n.*restart.*\n {2}until/,
+    );
+    expect(() => assertHolds(stories, { claim: sometimes('truncated'), runs: 3 })).toThrow('was not reached');
+    expect(breachOf(story, { claims: { alive: never('kill') } })?.property).toBe('alive');
+  });
+});
+
+describe('the released forms', () => {
+  const observing = (definition: object) => ({
+    always: ownProperty({ name: 'p', watches: ['applied'], ...definition } as never),
+  });
+  const due = (watches: readonly string[], us: number) =>
+    observing({
+      mood: 'eventually',
+      watches,
+      init: () => ({ dueUs: Infinity }),
+      observe(ghost: { dueUs: number }, { kind, atUs }: { kind: string; atUs: number }) {
+        ghost.dueUs = kind === watches[0] ? atUs + us : Infinity;
+      },
+      deadlineUs: ({ dueUs }: { dueUs: number }) => dueUs,
+    });
+
+  it.each<[string, HoldsOptions]>([
+    ['neither true nor false', observing({ observe() {} })],
+    [
+      'neither true nor false',
+      observing({ observe: (_: unknown, { atMs }: { atMs: number }) => (atMs > 9_000 ? true : null) }),
+    ],
+    [
+      'passed',
+      observing({ observe: (_: unknown, { atMs }: { atMs: number }) => (atMs > 9_000 ? false : null) }),
+    ],
+    ["claim never('sessionExpired')", observing({ watches: ['sessionExpired'], observe: () => false })],
+    ['passed', observing({ mood: 'sometimes', observe: () => true })],
+    ['was not reached', observing({ mood: 'sometimes', observe: () => false })],
+    ['never became due', due(['pause', 'leaderEstablished'], 1)],
+    ['violated at 12.000 s', due(['kill', 'truncated'], 10_000_000)],
+    ['passed', due(['kill', 'leaderEstablished'], 10_000_000)],
+    ['has its own, from init', { ...observing({ observe: () => true }), memory: {} }],
+    [
+      'only returned undefined',
+      { always: ({ answered, atMs }) => atMs < 3_000 || answered.find(({ path }) => path === '/none') },
+    ],
+    ['could never fail', { always: ({ answered }) => answered.filter(({ data }) => data === 'none') }],
+    ['could never fail', { always: ({ servers }) => new Set(servers.map(({ mode }) => mode)) }],
+    ['passed', { always: ({ servers }) => /o|lead/.exec(servers[0]?.mode ?? '') }],
+  ])('%s: %#', (text, options) => {
+    expect(textOf(options)).toContain(text);
+  });
+
+  it('one that reads the time sees the last moment before a change', () => {
+    const gapsBelow = (ms: number): HoldsOptions => ({
+      always({ servers, atMs, memory }) {
+        if (servers.some(({ mode }) => mode === 'leader')) memory['led'] = atMs;
+        return atMs - Number(memory['led'] ?? 0) < ms;
+      },
+    });
+    const late = storyOf([{ at: '1950ms', kill: 'leader' }]);
+    expect(textOf(gapsBelow(400), late)).toBe('passed');
+    expect(textOf(gapsBelow(300), late)).toContain('violated');
+  });
+});

@@ -44,6 +44,8 @@ export interface Stage {
 
 /** Long enough for another client to act, and for the client to react to its warning; shorter than any session. */
 const CUT_OFF = '1s';
+/** A client whose session has expired stays cut off, so that another one can take its lock and act before it learns of that. */
+const EXPIRY = { expiresAfter: CUT_OFF, for: '3s' } as const;
 const LAG = '500ms';
 /** For a client to notice that its session is over. */
 const NOTICE_MS = 2_000;
@@ -53,10 +55,18 @@ export const outageMsOf = ({ sessionMs }: Stage): number => sessionMs + NOTICE_M
 /** A new leader gives each session its whole timeout again, so the znodes of one that was given up stay this long. */
 const aftermathMsOf = (stage: Stage): number => outageMsOf(stage) + stage.sessionMs + stage.tickMs;
 
-/** @returns How long a fault lasts; 0 if it has no `for`. */
-export function msOf(step: AuthoredStep): number {
-  const us = 'for' in step ? readTimeFrom(step.for ?? '', 0) : null;
+function msIn(time = ''): number {
+  const us = readTimeFrom(time, 0);
   return typeof us === 'number' ? us / 1_000 : 0;
+}
+
+/** @returns How long a fault lasts; 0 if it has no `for`. */
+export const msOf = (step: AuthoredStep): number => ('for' in step ? msIn(step.for) : 0);
+
+/** @returns How long a command may rightly wait: while no client reaches a server, or one is cut off without a session. */
+export function downMsOf(step: AuthoredStep): number {
+  if (stopsAllClients(step)) return msOf(step);
+  return 'expiresAfter' in step ? Math.max(0, msOf(step) - msIn(step.expiresAfter)) : 0;
 }
 
 const timeText = (ms: number): string => (ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`);
@@ -69,7 +79,7 @@ function stepsOf(kind: FaultKind, site: Site, stage: Stage): readonly AuthoredSt
   const at = { at: '0s', on: writeTrigger(trigger) } as const;
   const after = { at: '0s', on: writeTrigger({ ...trigger, at: 'reply' }) } as const;
   /** The first form of a verb, at the moment at which it aims. */
-  const plain = (verb: FaultVerb, more: { readonly expires?: true } = {}): readonly AuthoredStep[] | null => {
+  const plain = (verb: FaultVerb, more: Partial<typeof EXPIRY> = {}): readonly AuthoredStep[] | null => {
     const [drawable] = formsOf(verb);
     const { aim = 'request' } = drawable ?? {};
     const isAfter = aim === 'reply' || aim === 'either';
@@ -91,7 +101,7 @@ function stepsOf(kind: FaultKind, site: Site, stage: Stage): readonly AuthoredSt
     case 'isolate':
       return hasCompany ? plain(kind) : null;
     case 'expire':
-      return plain('isolate', { expires: true });
+      return plain('isolate', EXPIRY);
     case 'lostLeader':
       if (!(isWrite || (isHeld && !isLast))) return null;
       return [{ ...(isWrite ? at : after), kill: 'leader', for: CUT_OFF }];
@@ -129,7 +139,7 @@ export function kindOfStep(step: AuthoredStep): FaultKind | null {
   if ('lag' in step) return 'staleRead';
   if ('kill' in step && step.kill === 'leader') return 'lostLeader';
   if ('kill' in step && step.kill === 'all' && step.for !== undefined) return 'outage';
-  if ('isolate' in step && step.expires === true) return 'expire';
+  if ('isolate' in step && (step.expires === true || step.expiresAfter !== undefined)) return 'expire';
   return faultKinds.find((kind) => kind in step) ?? null;
 }
 

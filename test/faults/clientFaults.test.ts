@@ -190,6 +190,20 @@ describe('a client outside', () => {
     replay();
   });
 
+  it('a session expires while its client is cut off, or when it returns before that', async () => {
+    const { connect, say, replay } = serving();
+    const [other, zk, early] = [await connect(), await connect(), await connect()];
+    await zk.create('/e', 'ephemeral');
+    await early.create('/early', 'ephemeral');
+    say('isolate 2 refuse expiresAfter 1s for 3s');
+    say('isolate 3 refuse expiresAfter 1s for 500ms');
+    say('tick 900ms');
+    expect([await other.exists('/e'), await other.exists('/early')]).toEqual([expect.anything(), null]);
+    say('tick 200ms');
+    expect([await other.exists('/e'), zk.session.state]).toEqual([null, 'CONNECTING']);
+    replay();
+  });
+
   it.each(['kill leader for 1s', 'on exists: kill leader for 1s'])(
     '"%s" means the leader of the moment each time',
     async (line) => {

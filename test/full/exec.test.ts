@@ -152,6 +152,17 @@ it('a failure after an expiry counts only if expiries were asked for', async () 
   });
 });
 
+it('finds two holders of a lock in each run, unless the first one stops when it is cut off', async () => {
+  const { found } = laboratory();
+  const options = ['--faults', 'expire', '--client', '1'];
+  const faults = ['on reply to 1st create under /lock by 1: isolate any refuse expiresAfter 1s for 3s'];
+  expect(await found(client('holdsUntilExpired'), ...options)).toMatchObject({
+    code: 1,
+    failures: [{ message: 'Error: two holders', faults, reruns: { failed: 5, of: 5 } }],
+  });
+  expect(await found(client('holdsUntilDisconnected'), ...options)).toMatchObject({ code: 0, passed: 1 });
+});
+
 it('does not blame a fault for a flaky command', async () => {
   expect(await laboratory().found(client('flaky'), ...LOSE)).toMatchObject({
     code: 2,

@@ -5,7 +5,7 @@ import { withSpare } from '../../../apps/serve/members.ts';
 import type { AuthoredStep, Scenario } from '../../../api/index.ts';
 import { Host } from '../../../clients/host/host.ts';
 import { openSessions } from '../../../clients/host/sessionList.ts';
-import { msOf, outageMsOf, type Stage, stopsAllClients } from '../../../search/exec/sweep.ts';
+import { downMsOf, outageMsOf, type Stage, stopsAllClients } from '../../../search/exec/sweep.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
 import { EnsembleServer } from '../../live/serve/ensembleServer.ts';
 import type { Io } from '../../terminal/io.ts';
@@ -113,7 +113,7 @@ export class CommandRunner {
 
   /** A client that backs off may come back as long after an outage as that has lasted. */
   private waitingMs(steps: readonly AuthoredStep[], { isPatient }: TimeLimit): number {
-    const downMs = steps.filter(stopsAllClients).reduce((sum, step) => sum + msOf(step), 0);
+    const downMs = steps.reduce((sum, step) => sum + downMsOf(step), 0);
     return this.parts * 2 * downMs + (isPatient ? (this.parts - 1) * PART_MS : 0);
   }
 

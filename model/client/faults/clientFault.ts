@@ -65,7 +65,11 @@ export type ClientFault =
       readonly refuses: boolean;
       /** Its session ends when the isolation does. */
       readonly expires: boolean;
+      /** It ends after this time already, if the isolation lasts that long. */
+      readonly expiresAfterUs?: number;
     }
+  /** That time has passed for the isolation that began then. */
+  | { readonly kind: 'overdue'; readonly sinceUs: number }
   /** Without servers: to the one that the command is about. */
   | { readonly kind: 'move'; readonly servers: readonly ProcessId[] }
   /** The server that the command is about leads, so it would not answer a read before the late write of this client. */

@@ -10,7 +10,10 @@ interface Armed {
   readonly left: number;
 }
 
-export type Isolation = Extract<ClientFault, { readonly kind: 'isolate' }> & { readonly client: ClientName };
+export type Isolation = Extract<ClientFault, { readonly kind: 'isolate' }> & {
+  readonly client: ClientName;
+  readonly sinceUs: number;
+};
 
 /** A write whose commit waits until its client has looked for it. */
 interface LateWrite {

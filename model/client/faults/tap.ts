@@ -275,9 +275,11 @@ export class Tap {
         }
         return;
       case 'isolate':
-        this.report(client, 'isolate');
-        this.change({ isolations: [...faults.isolations, { ...fault, client }] });
-        for (const link of links) if (this.isolationOf(link)?.refuses === true) this.breakOff(link);
+        return this.isolate({ ...fault, client, sinceUs: this.input.elapsedUs }, links);
+      case 'overdue':
+        // A client that is back may have a new session.
+        if (faults.isolations.some((one) => one.client === client && one.sinceUs === fault.sinceUs))
+          this.expire(client);
         return;
       case 'rejoin':
         return this.rejoin(client);
@@ -286,6 +288,16 @@ export class Tap {
       case 'move':
         return this.move(client, fault.servers.length > 0 ? fault.servers : [peer], links);
     }
+  }
+
+  private isolate(isolation: Isolation, links: readonly ClientLink[]): void {
+    const { client, sinceUs, expiresAfterUs } = isolation;
+    this.report(client, 'isolate');
+    this.change({ isolations: [...this.faults.isolations, isolation] });
+    for (const link of links) if (this.isolationOf(link)?.refuses === true) this.breakOff(link);
+    if (expiresAfterUs === undefined) return;
+    const command = { do: 'disturb', client, fault: { kind: 'overdue', sinceUs } };
+    this.out.cause({ kind: 'command', process: this.self.id, command }, expiresAfterUs);
   }
 
   private rejoin(name: ClientName): void {

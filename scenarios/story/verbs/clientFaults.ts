@@ -1,12 +1,13 @@
 /** Verbs for faults of one client. */
 import type { Fault } from '../../../sim/index.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
-import type { AuthoredTarget } from '../authored/values.ts';
+import type { AuthoredTarget, Time } from '../authored/values.ts';
 import * as parts from '../intervention/parts.ts';
 import { type Addressee, addresseeOf, commands, type Named, sessionOf } from '../resolve/addressees.ts';
 import { requireServer } from '../resolve/servers.ts';
 import { targetsOf } from '../resolve/targets.ts';
-import { either, integer, text, word } from '../shape/shape.ts';
+import { either, integer, text, time, word } from '../shape/shape.ts';
+import { micros } from '../syntax/latencyText.ts';
 import { symbolicTargets } from '../words/vocabulary.ts';
 import { idsPart, refuse, serverId, serverIds } from './arguments.ts';
 import { always } from './preconditions.ts';
@@ -114,16 +115,27 @@ export const clientFaultVerbs = {
         written: bare(parts.flag),
         description: 'The session of the isolated client has expired when it returns.',
       }),
+      expiresAfter: field<Time>({
+        shape: time,
+        written: named(parts.time),
+        description: 'The session of the isolated client expires after this time, or earlier if it returns.',
+      }),
     },
-    effect(name, { with: site = [], refuse: refuses = false, expires = false }, place): readonly Fault[] {
+    effect(
+      name,
+      { with: site = [], refuse: refuses = false, expires = false, expiresAfter },
+      place,
+    ): readonly Fault[] {
       const path = [...place.path, 'with'];
       const reaches = [site].flat();
       for (const server of reaches) requireServer(server, place.cast, path);
       const others = place.cast.servers.filter((server) => !reaches.includes(server));
       if (others.length === 0) throw new ScenarioError(path, { id: 'clientFault.wholeSite', params: {} });
+      const expiry =
+        expiresAfter === undefined ? { expires } : { expires: true, expiresAfterUs: micros(expiresAfter) };
       return [
         ...(reaches.length === 0 ? [] : [{ kind: 'partition', sides: [reaches, others] } as const]),
-        ...commands(addressee(name, place), { kind: 'isolate', reaches, refuses, expires }),
+        ...commands(addressee(name, place), { kind: 'isolate', reaches, refuses, ...expiry }),
       ];
     },
     end: {

@@ -42,7 +42,29 @@ function fail(message) {
   throw new Error(message);
 }
 
+/** A holder works until its client reports `event`. Another client waits for the lock, and takes a moment before it acts. */
+async function holdsUntil(event) {
+  const other = zookeeper.createClient(process.env.ZOOKEEPER, { spinDelay: 50 });
+  other.connect();
+  await once(other, 'connected');
+  let isHolding = true;
+  client.once(event, () => (isHolding = false));
+  await create('/lock', zookeeper.CreateMode.EPHEMERAL);
+  const isFree = new Promise((resolve) =>
+    other.exists('/lock', resolve, (_error, stat) => stat || resolve()),
+  );
+  if ((await Promise.race([isFree, sleep(1_500, 'held')])) !== 'held') {
+    await promisify(other.create.bind(other))('/lock', zookeeper.CreateMode.EPHEMERAL);
+    await sleep(700);
+    if (isHolding) fail('two holders');
+  }
+  other.close();
+  process.exit();
+}
+
 const commands = {
+  holdsUntilExpired: () => holdsUntil('expired'),
+  holdsUntilDisconnected: () => holdsUntil('disconnected'),
   idle() {},
   async plain() {
     await create('/fixture');

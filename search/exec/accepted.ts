@@ -1,34 +1,55 @@
 /** Failures of a command that are known, as a committed file lists them (docs/decisions/0040-accepted-failures.md). */
-import { pathsOf, isUnder, parentOf } from '../../model/client/faults/requestPattern.ts';
-import type { LoggedRequest } from '../../scenarios/run/requestLog.ts';
+import { partsOf } from './errorMessage.ts';
 
 export const ACCEPTED_VERSION = 1;
 
 export const resultKinds = ['wrongResult', 'hang', 'connectionError'] as const;
 export type ResultKind = (typeof resultKinds)[number];
 
-/** How one run has failed. In an entry of the file, `*` in a text stands for any characters. */
+/** The faults after which a session may be gone. */
+export const LOSSES = ['expire', 'outage'] as const;
+
+/** How one run has failed. Runs have the same failure if these agree: the result, the message without its values, and the last of `causes`. */
 export interface Signature {
   readonly result: ResultKind;
-  /** Null: the output names no test; in an entry, any test. */
+  /** Null: the output names no test. */
   readonly test: string | null;
   /** Empty for a hang. */
   readonly message: string;
+  /** `expire` or `outage` if the run had one. Otherwise nothing; but a hang has no message, and so has a word for each fault. */
+  readonly causes: readonly string[];
   /** `commitLate at create /lock/x`. */
   readonly faults: readonly string[];
 }
 
-export interface AcceptedEntry extends Signature {
+/** Without `faults` it names one failure, and `*` in its message stands for a value. With them it is a pattern, and `*` stands for any text. */
+export interface Entry extends Omit<Signature, 'causes'> {
+  readonly after?: string;
+}
+
+export interface AcceptedEntry extends Entry {
   readonly reason: string | null;
   readonly line: number;
 }
 
 /** A run may have more faults than the entry: a combination that contains a known cause. */
-export const accepts = (entry: Signature, seen: Signature): boolean =>
-  entry.result === seen.result &&
-  fits(entry.message, seen.message) &&
-  (entry.test === null || fits(entry.test, seen.test ?? '')) &&
-  containsAll(seen.faults, entry.faults);
+export function accepts({ result, test, message, after, faults }: Entry, seen: Signature): boolean {
+  if (result !== seen.result || (test !== null && !fits(test, seen.test ?? ''))) return false;
+  if (after !== undefined && !seen.causes.includes(after)) return false;
+  if (faults.length > 0) return fits(message, seen.message) && containsAll(seen.faults, faults);
+  return (after !== undefined || seen.causes.length === 0) && names(message, seen.message);
+}
+
+/** Ends a message whose rest is not compared. */
+const CUT = '…';
+
+function names(listed: string, message: string): boolean {
+  const own = partsOf(message).reduce(
+    (text, part, at) => text + (at % 2 === 1 && listed[text.length] === '*' ? '*' : part),
+    '',
+  );
+  return listed.endsWith(CUT) ? own.startsWith(listed.slice(0, -1)) : own === listed;
+}
 
 /** Each pattern needs a fault of its own. */
 function containsAll(faults: readonly string[], [pattern, ...others]: readonly string[]): boolean {
@@ -51,68 +72,54 @@ function fits(pattern: string, text: string): boolean {
   return text.startsWith(first) && text.endsWith(last) && text.length - last.length >= at;
 }
 
-/** What is another one in the next run, or on another machine. */
-const VARYING: readonly RegExp[] = [
-  /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi,
-  /0x[\da-f]+|(?=[a-f]{0,64}\d)[\da-f]{8,}|(?<=@)[\da-f]{5,}/gi,
-  /\d{4}-\d\d-\d\d|\d\d?:\d\d:\d\d(?:[.,]\d+)?|\d+(?:\.\d+)+|\d{4,}/g,
-  /\d+(?= ?(?:[nuµm]?s|secs?|(?:milli)?seconds?)\b)/g,
-];
-const MESSAGE_MAX = 200;
-
-const joinStars = (text: string): string => text.replaceAll(/\*(?:[\s.:,-]?\*)+/g, '*');
-
-/** @returns A pattern without ids, sequence numbers, ports and times. Small numbers stay: "2 jobs" and "0 jobs" are two failures. */
-export const steady = (text: string): string =>
-  joinStars(VARYING.reduce((left, varying) => left.replaceAll(varying, '*'), text));
+const [MESSAGE_MAX, VALUE_MAX] = [200, 40];
+/** Ids, sequence numbers, ports and times are others in the next run. Small numbers stay: "2 jobs" need not accept "0 jobs". */
+const VARYING = /0x[\da-f]|[\da-f]{5}|\d{4}|\d[.:]\d|\d ?(?:[nuµm]?s|secs?|(?:milli)?seconds?)\b/i;
 
 /**
- * @param others - The messages of other runs with the same failure.
+ * @param runs - All that had one failure.
  * @param folders - Of this machine.
- * @returns A pattern for all of them, which keeps the words that they have in common.
+ * @returns Its entry. That keeps the values and the test which all of these runs share, and which the next one will have, too.
  */
-export function messagePattern(
-  message: string,
-  others: readonly string[],
-  folders: readonly string[],
-): string {
-  const wordsOf = (text: string): readonly string[] =>
-    steady(
-      folders.reduce((left, folder) => left.replaceAll(folder, '*'), text.slice(0, 4 * MESSAGE_MAX)),
-    ).split(/([^\p{L}\d_*])/u);
-  const common = others.map(wordsOf).reduce(inCommon, wordsOf(message));
-  const pattern = joinStars(common.join(''));
-  const isCut = pattern.length > MESSAGE_MAX || message.length > 4 * MESSAGE_MAX;
-  return isCut ? joinStars(`${pattern.slice(0, MESSAGE_MAX).replace(/\w{1,64}$/, '')}*`) : pattern;
+export function entryFor(runs: readonly [Signature, ...Signature[]], folders: readonly string[]): Entry {
+  const [{ result, causes }] = runs;
+  const all = runs.map(({ message }) => partsOf(message));
+  const stays = (value: string, at: number, parts: readonly string[]): boolean =>
+    value.length <= VALUE_MAX &&
+    !VARYING.test(value + (/^ ?\p{L}*/u.exec(parts[at + 1] ?? '')?.[0] ?? '')) &&
+    !folders.some((folder) => value.includes(folder)) &&
+    all.every((other) => other[at] === value);
+  const [text = '', ...others] = new Set(
+    all.map((parts) =>
+      parts.map((part, at) => (at % 2 === 0 || stays(part, at, parts) ? part : '*')).join(''),
+    ),
+  );
+  // Long messages are grouped by their beginning.
+  let end = 0;
+  while (end < Math.min(text.length, MESSAGE_MAX) && others.every((other) => other[end] === text[end])) end++;
+  const after = causes.at(-1);
+  const [own, ...rest] = new Set(runs.map((run) => run.test && testPattern(run.test)));
+  return {
+    result,
+    test: rest.length === 0 ? (own ?? null) : null,
+    message: others.length === 0 && end === text.length ? text : text.slice(0, end) + CUT,
+    ...(after !== undefined && { after }),
+    faults: [],
+  };
 }
 
-function inCommon(words: readonly string[], others: readonly string[]): readonly string[] {
-  if (words.length === others.length) return words.map((word, at) => (word === others[at] ? word : '*'));
-  const shorter = Math.min(words.length, others.length);
-  let [begin, end] = [0, 0];
-  while (begin < shorter && words[begin] === others[begin]) begin++;
-  while (begin + end < shorter && words.at(-1 - end) === others.at(-1 - end)) end++;
-  return [...words.slice(0, begin), '*', ...words.slice(words.length - end)];
-}
-
-/** @param clean - The requests of each run without faults. @returns A pattern that keeps the part of a path that all of them have used. */
-export function pathPattern(path: string, clean: readonly (readonly LoggedRequest[])[]): string {
-  const isSteady = (above: string): boolean =>
-    clean.every((run) =>
-      run.some(({ request }) => pathsOf(request).some((one) => isUnder(steady(one), steady(above)))),
-    );
-  let above = path;
-  while (above !== '/' && above.startsWith('/') && !isSteady(above)) above = parentOf(above);
-  return steady(above === path ? path : `${above.replace(/\/$/, '')}/*`);
-}
+const testPattern = (test: string): string =>
+  partsOf(test)
+    .map((part, at) => (at % 2 === 1 && VARYING.test(part) ? '*' : part))
+    .join('');
 
 /** @returns The lines of an entry. Texts are quoted as in JSON, which YAML reads. */
-export function entryLines({ result, test, message, faults }: Signature): readonly string[] {
+export function entryLines({ result, test, message, after }: Entry): readonly string[] {
   return [
     `  - result: ${result}`,
     ...(test === null ? [] : [`    test: ${quoted(test)}`]),
     ...(result === 'hang' ? [] : [`    message: ${quoted(message)}`]),
-    `    faults: [${faults.map(quoted).join(', ')}]`,
+    ...(after === undefined ? [] : [`    after: ${quoted(after)}`]),
     '    reason: ""',
   ];
 }

@@ -258,9 +258,21 @@ export function errorsIn(output: string, usual: string): readonly [CommandError,
   return [first, ...others];
 }
 
-/** @returns A message without what differs between runs: numbers, ids, paths and lists. */
+const VALUE = new RegExp(
+  `(${[
+    /\[(?:[^[\]]|\[[^[\]]*\])*\]/,
+    /(?<![\w.])(?:\/|[a-z]:\\)[^\s'",)]+/,
+    /[\da-f-]{16,}|0x[\da-f]+|(?=[a-f]{0,64}\d)[\da-f]{8,}|(?<=@)[\da-f]{5,}/,
+    /\d{4}-\d\d-\d\d|\d\d?:\d\d:\d\d(?:[.,]\d+)?|\d+(?:\.\d+)*/,
+  ]
+    .map(({ source }) => source)
+    .join('|')})`,
+  'gi',
+);
+
+/** @returns Its words at the even places, and between them its values, which may differ between runs: lists, paths, ids and numbers. */
+export const partsOf = (message: string): readonly string[] => message.split(VALUE);
+
+/** @returns The same for messages that differ only in their values. */
 export const generalised = (message: string): string =>
-  message
-    .replaceAll(/\[.*\]/g, '[]')
-    .replaceAll(/(?<![\w.])\/[^\s'",)]+/g, '/')
-    .replaceAll(/[\da-f-]{16,}|0x[\da-f]+|\d+(?:\.\d+)?/gi, 'N');
+  message.replaceAll(VALUE, (value) => (value.startsWith('[') ? '[]' : value.startsWith('/') ? '/' : 'N'));

@@ -22,7 +22,7 @@ const missing = (text: string) => ({
   ],
 });
 
-it('the printed entries accept a failure with another seed, not a new one, and are named once it is fixed', async () => {
+it('the printed entry accepts a failure with another seed and another fault, and is named once it is fixed', async () => {
   const { found, path } = laboratory();
   const enqueue = (...words: string[]) => node('docs/examples/exec/enqueue.js', ...words);
   const { toAccept } = await found(enqueue(), ...LOSE, '--workers', '5');
@@ -31,18 +31,35 @@ it('the printed entries accept a failure with another seed, not a new one, and a
   expect(await found(enqueue(), ...LOSE, ...accept)).toMatchObject({
     code: 0,
     failures: [],
-    known: [{ line: 3, runs: 1, reason: 'no retry', faults: ['loseReply at create /jobs/job-'] }],
+    known: [{ line: 3, runs: 1, reason: 'no retry' }],
     notOccurring: [],
   });
   expect(await found(enqueue(), '--faults', 'loseReply,commitLate', ...accept)).toMatchObject({
-    code: 1,
-    failures: [{ faultKinds: ['commitLate'] }],
-    toAccept: expect.arrayContaining(['    faults: ["commitLate at create /jobs/job-"]']) as unknown,
+    code: 0,
+    known: [{ line: 3, runs: 2 }],
   });
   expect(await found(enqueue('fixed'), ...LOSE, ...accept)).toMatchObject({
     code: 0,
     known: [],
     notOccurring: [{ line: 3 }],
+  });
+});
+
+it('each failure has one entry, which accepts all its runs and can be added to a file with faults', async () => {
+  const old =
+    'accepted: 1\nfailures:\n  - { result: wrongResult, message: "*lost*", faults: "loseReply at create /a" }\n';
+  const { found, path } = laboratory({ 'known.yaml': old });
+  const options = ['--faults', 'loseReply,loseRequest', '--accept', 'known.yaml', '--workers', '2'];
+  const first = await found(client('twoBugs'), ...options);
+  expect(first).toMatchObject({ code: 1, known: [{ runs: 1 }], failures: [{ runs: 3 }, { runs: 2 }] });
+  expect(first.toAccept.filter((line) => line.includes('message'))).toEqual([
+    '    message: "Error: * is lost"',
+    '    message: "Error: /c is late"',
+  ]);
+  writeFileSync(join(path, 'known.yaml'), old + first.toAccept.slice(0, 3).join('\n'));
+  expect(await found(client('twoBugs'), ...options)).toMatchObject({
+    known: [{ runs: 1 }, { runs: 4 }],
+    failures: [{ message: 'Error: /c is late' }],
   });
 });
 
@@ -72,7 +89,7 @@ it('a failure after an expiry counts with --strict, unless it is accepted', asyn
   const { found, path } = laboratory();
   const options = ['--workers', '6', '--strict'];
   const { code, toAccept } = await found(client('registers'), ...options);
-  expect([code, toAccept]).toEqual([1, expect.arrayContaining(['    faults: ["expire at create /a"]'])]);
+  expect([code, toAccept]).toEqual([1, expect.arrayContaining(['    after: "expire"'])]);
   writeFileSync(join(path, 'known.yaml'), toAccept.join('\n'));
   expect(await found(client('registers'), ...options, '--accept', 'known.yaml')).toMatchObject({ code: 0 });
 });

@@ -34,7 +34,7 @@ const kill = { at: '2s', kill: 'leader' };
 const storyOf = (steps: readonly object[] = [lock, set, kill], more: object = {}) => ({
   zablab: 2,
   ensemble: { servers: 3 },
-  steps: [start, ...steps],
+  steps: [start, ...steps] as (typeof start)[],
   until: '4s',
   ...more,
 });

@@ -1,12 +1,6 @@
 /** The file of `--accept`, and the verdict of `fuzz --exec`. test/full/execVerdicts.test.ts has whole searches. */
 import { describe, expect, it } from 'vitest';
-import {
-  accepts,
-  entryLines,
-  messagePattern,
-  pathPattern,
-  type Signature,
-} from '../../search/exec/accepted.ts';
+import { accepts, entryFor, entryLines, type Signature } from '../../search/exec/accepted.ts';
 import { errorsIn, strayErrorsIn } from '../../search/exec/errorMessage.ts';
 import { client, laboratory } from './execHost.ts';
 
@@ -14,35 +8,67 @@ const seen = (message: string, ...faults: string[]): Signature => ({
   result: 'wrongResult',
   test: null,
   message,
+  causes: [],
   faults,
 });
 const LATE = 'commitLate at create /lock/*';
 
-describe('an entry', () => {
+describe('the entry of a failure', () => {
   it.each([
-    ['no node /lock/_c_ac7d8eaa-7d51-4437-b586-d44e69a375cb-lock-0000000007', 'no node /lock/_c_*-lock-*'],
-    ['session 0x2a2b106f12d0000 at 127.0.0.1:40375 after 1.5 s or 30 ms', 'session * at * after * s or * ms'],
-    ['/home/a/project/t.py: the queue has 2 jobs', '*/t.py: the queue has 2 jobs'],
-  ])('leaves open what varies in %s', (message, pattern) => {
-    expect(messagePattern(message, [], ['/home/a/project'])).toBe(pattern);
-    expect(accepts(seen(pattern, LATE), seen(message, 'commitLate at create /lock/x'))).toBe(true);
+    [['no node /lock/_c_ac7d8eaa-7d51-4437-b586-d44e69a375cb-lock-0000000007'], 'no node *'],
+    [
+      ['session 0x2a2b106f12d0000 at 127.0.0.1:40375 after 1.5 s or 30 ms'],
+      'session * at *:* after * s or * ms',
+    ],
+    [['job a1b2c3d4 of T@1f2e3 at 2026-01-02 03:04:05'], 'job * of T@* at * *'],
+    [['/home/a/project/t.py has 2 jobs in /jobs'], '* has 2 jobs in /jobs'],
+    [['3 of /xkq are [a, b]', '7 of /zzp are [a, b]'], '* of * are [a, b]'],
+    [['Error [E_A]: are [a]', 'Error [E_A]: are [[b], [c]]'], 'Error [E_A]: are *'],
+    [[`${'word '.repeat(30)}one`, `${'word '.repeat(30)}two`], `${'word '.repeat(30)}…`],
+    [['word '.repeat(99)], `${'word '.repeat(40)}…`],
+  ])('leaves open what varies in %j', ([first = '', ...others], message) => {
+    const runs = [seen(first, LATE), ...others.map((other) => seen(other, 'loseReply at get /a'))] as const;
+    const entry = entryFor(runs, ['/home/a/project']);
+    expect(entry).toEqual({ result: 'wrongResult', test: null, message, faults: [] });
+    expect(runs.filter((run) => !accepts(entry, run))).toEqual([]);
   });
 
-  it('leaves open what differs between reruns, and a path that two clean runs do not share', () => {
-    expect(messagePattern('3 of /xkq are [a, b]', ['7 of /zzp are [a, b]'], [])).toBe('* of /* are [a, b]');
-    expect(messagePattern('are [a] now', ['are [b, c] now'], [])).toBe('are [*] now');
-    const clean = ['/lock/abc', '/lock/xyz'].map((path) => [{ request: { type: 'delete', path } }]) as never;
-    expect(['/lock/q', '/lock', '/other/a'].map((path) => pathPattern(path, clean))).toEqual([
-      '/lock/*',
-      '/lock',
-      '/*',
-    ]);
+  const run = { ...seen('client 1 has 2 jobs', LATE), test: 'test_a' };
+  it.each([
+    [true, { faults: ['disconnect at get /a'] }],
+    [true, { message: 'client 9 has 2 jobs' }],
+    [false, { message: 'client 1 has 0 jobs' }],
+    [false, { message: 'client 1 is gone and client 2 has 2 jobs' }],
+    [false, { message: 'client 1 has 2 jobs, and 1 is lost' }],
+    [false, { causes: ['expire'] }],
+    [false, { test: 'test_b' }],
+    [false, { result: 'connectionError' as const }],
+  ])('accepts (%s) %j', (isAccepted, other) => {
+    const entry = entryFor([run, { ...run, message: 'client 2 has 2 jobs' }], []);
+    expect(accepts(entry, { ...run, ...other })).toBe(isAccepted);
   });
 
+  it('names the last fault of a hang, and accepts a combination with it', () => {
+    const hang = (...causes: string[]): Signature => ({ ...seen(''), result: 'hang', causes });
+    const entry = entryFor([hang('get', 'create')], []);
+    expect(entryLines(entry)).toEqual(['  - result: hang', '    after: "create"', '    reason: ""']);
+    const runs = [
+      hang('create'),
+      hang('create', 'set'),
+      hang('get'),
+      hang('commitLate at create'),
+      hang('expire'),
+    ];
+    expect(runs.map((one) => accepts(entry, one))).toEqual([true, true, false, false, false]);
+  });
+});
+
+describe('an entry with faults', () => {
   const entry = { ...seen('the queue has 2 jobs', LATE), test: 'test_a' };
   const known = { ...entry, faults: ['commitLate at create /lock/x'] };
   it.each([
     [true, {}],
+    [true, { causes: ['expire'] }],
     [true, { faults: ['disconnect at get /a', ...known.faults] }],
     [false, { message: 'the queue has 0 jobs' }],
     [false, { message: 'the queue has 2 jobs, and 1 is lost' }],
@@ -108,7 +134,9 @@ it.each([
   ['', 'known.yaml:1: a list of accepted failures begins with "accepted: 1"'],
   ['accepted: 2\n', 'known.yaml'],
   ['accepted: 1\nfailures: [', 'not valid YAML'],
-  [ENTRY, 'known.yaml:3: the entry needs "faults"'],
+  [ENTRY, 'known.yaml:3: the entry needs "after"'],
+  [`${ENTRY}    after: craete\n`, ':4: unknown cause "craete": did you mean "create"?'],
+  [`${ENTRY.replace('hang', 'wrongResult')}    message: x\n    after: create\n`, '(known: expire, outage)'],
   [`${ENTRY}    fault: x\n`, 'known.yaml:4: unknown key "fault": did you mean "faults"?'],
   [
     `${ENTRY}    faults: [loseRepy at create /a]\n`,

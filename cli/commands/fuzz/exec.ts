@@ -9,7 +9,6 @@ import { type CommandRun, logsLike, requestsIn } from '../../search/exec/command
 import { CommandRunner } from '../../search/exec/commandRunner.ts';
 import { CommandSearch } from '../../search/exec/commandSearch.ts';
 import type { Judging } from '../../search/exec/endings.ts';
-import { EntriesToAccept } from '../../search/exec/entriesToAccept.ts';
 import { Findings } from '../../search/exec/findings.ts';
 import { FailureFolder } from '../../search/failureFolder.ts';
 import { Interruption } from '../../search/fuzzTask.ts';
@@ -81,7 +80,6 @@ export async function fuzzExec(
 class Searching {
   readonly clean: CommandRun[] = [];
   readonly findings: Findings;
-  readonly toAccept: EntriesToAccept;
   planned: readonly FaultKind[] = [];
   isInterrupted = false;
   private readonly setting: ExecSetting;
@@ -97,7 +95,6 @@ class Searching {
     const minds = isExpiryWanted ? 'expiry' : 'noExpiry';
     this.judging = { clean: this.clean, tolerates, accepted, minds, areGiven: given !== null };
     this.findings = new Findings(this.judging);
-    this.toAccept = new EntriesToAccept(this.clean, output.context.io.directory);
   }
 
   stop(): void {
@@ -166,12 +163,11 @@ class Searching {
   }
 
   private newSearch(ms: number): CommandSearch {
-    const { setting, runner, output, findings, toAccept } = this;
+    const { setting, runner, output, findings } = this;
     return new CommandSearch({
       ...this.judging,
       runner,
       findings,
-      toAccept,
       limit: { ms, isPatient: setting.timeoutMs === null },
       seed: setting.seed,
       workers: setting.workers,

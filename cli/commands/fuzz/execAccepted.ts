@@ -1,7 +1,13 @@
 /** Reads the file of `--accept`. */
 import { operations } from '../../../model/client/faults/clientFault.ts';
 import { ScenarioError, suggest } from '../../../api/index.ts';
-import { ACCEPTED_VERSION, type AcceptedEntry, resultKinds } from '../../../search/exec/accepted.ts';
+import {
+  ACCEPTED_VERSION,
+  type AcceptedEntry,
+  LOSSES,
+  type ResultKind,
+  resultKinds,
+} from '../../../search/exec/accepted.ts';
 import { faultKinds } from '../../../search/exec/sweep.ts';
 import { formsIn, namesOf } from '../../../scenarios/story/intervention/frontEnds.ts';
 import { plainValue } from '../../../scenarios/story/syntax/yaml/plainValue.ts';
@@ -93,6 +99,7 @@ class Reader {
       'result',
       'test',
       'message',
+      'after',
       'faults',
       'reason',
     ]);
@@ -108,7 +115,23 @@ class Reader {
     if (result === 'hang' && fields.has('message'))
       throw this.wrong(fields.get('message'), { is: 'hangMessage' });
     const message = result === 'hang' ? '' : this.textOf(required('message'), 'message');
-    const listed = required('faults');
+    // Nothing else tells one hang from another.
+    if (result === 'hang' && !fields.has('faults')) required('after');
+    const after = optional('after');
+    const mistake = after === null ? null : mistakeInCause(after, result);
+    if (mistake !== null) throw this.wrong(fields.get('after'), mistake);
+    return {
+      result,
+      test: optional('test'),
+      message,
+      ...(after !== null && { after }),
+      faults: fields.has('faults') ? this.faultsOf(fields.get('faults')) : [],
+      reason: optional('reason') || null,
+      line: this.lineOf(node),
+    };
+  }
+
+  private faultsOf(listed: unknown): readonly string[] {
     const faults = (isSeq(listed) ? listed.items : [listed]).map((one) =>
       this.textOf(this.document.resolved(one), 'faults'),
     );
@@ -116,14 +139,7 @@ class Reader {
       throw this.wrong(listed, { is: 'faults', max: FAULTS_MAX });
     const mistake = faults.map(mistakeInFault).find((one) => one !== null);
     if (mistake !== undefined) throw this.wrong(listed, mistake);
-    return {
-      result,
-      test: optional('test'),
-      message,
-      faults,
-      reason: optional('reason') || null,
-      line: this.lineOf(node),
-    };
+    return faults;
   }
 
   private fieldsOf(node: unknown, known: readonly string[]): ReadonlyMap<string, unknown> {
@@ -163,6 +179,12 @@ function mistakeInFault(fault: string): AcceptedMistake | null {
   return second !== 'at' || isAmong(operation, operations)
     ? null
     : unknown('operation', operation, operations);
+}
+
+function mistakeInCause(cause: string, result: ResultKind): AcceptedMistake | null {
+  if (result === 'hang' && cause.includes(' ')) return mistakeInFault(cause);
+  const known: readonly string[] = [...LOSSES, ...(result === 'hang' ? ['lostLeader', ...operations] : [])];
+  return known.includes(cause) ? null : unknown('cause', cause, known);
 }
 
 const unknown = (

@@ -10,7 +10,7 @@ export type AcceptedMistake =
   | { readonly is: 'faults' | 'tooManyValues'; readonly max: number }
   | {
       readonly is: 'unknown';
-      readonly what: 'key' | 'result' | 'fault' | 'operation';
+      readonly what: 'key' | 'result' | 'fault' | 'operation' | 'cause';
       readonly word: string;
       readonly suggestion: string | null;
       readonly known: readonly string[];
@@ -23,7 +23,7 @@ function mistakeInEnglish(p: AcceptedMistake): string {
     case 'notList':
       return 'failures: expected a list';
     case 'notEntry':
-      return 'expected an entry with result, message and faults';
+      return 'expected an entry with result and message';
     case 'hangMessage':
       return 'a hang has no message';
     case 'notYaml':
@@ -43,6 +43,7 @@ function mistakeInEnglish(p: AcceptedMistake): string {
 
 interface EntryParams {
   readonly title: string;
+  readonly after?: string;
   readonly faults: readonly string[];
   readonly reason: string | null;
   readonly runs: number;
@@ -54,8 +55,12 @@ export const english = {
   'accepted.known': (p: { path: string }) => `Known failures, which ${p.path} accepts:`,
   'accepted.gone': (p: { path: string }) =>
     `Entries of ${p.path} that did not occur in this search. Remove those whose bug is fixed:`,
-  'accepted.entry': (p: EntryParams) =>
-    `${p.title} (${p.faults.join(', ')}${p.runs === 0 ? '' : `; ${count(p.runs, 'run')}`})${p.reason === null ? '' : `: ${p.reason}`}`,
+  'accepted.entry': (p: EntryParams) => {
+    const facts = [p.after && `after ${p.after}`, p.faults.join(', '), p.runs > 0 && count(p.runs, 'run')]
+      .filter(Boolean)
+      .join('; ');
+    return `${p.title}${facts && ` (${facts})`}${p.reason === null ? '' : `: ${p.reason}`}`;
+  },
   'accepted.didNotOccur': (p: { entry: string }) => `an accepted failure did not occur: ${p.entry}`,
   'accepted.toPaste': (p: { path: string | null }) =>
     p.path === null

@@ -1,9 +1,10 @@
 /** What `fuzz --exec` has found, in sentences, with the files that it keeps. */
+import { homedir, tmpdir } from 'node:os';
 import { inquire } from '../../../search/damage/inquiry.ts';
 import { clientFaultLines } from '../../../search/explain/clientFaults.ts';
 import { lostSessions, type Remark, remarkText, resolveScenario } from '../../../api/index.ts';
 import type { LoggedRequest, RequestLog } from '../../../scenarios/run/requestLog.ts';
-import { type AcceptedEntry, entryLines, HEADING_LINES } from '../../../search/exec/accepted.ts';
+import { type AcceptedEntry, entryFor, entryLines, HEADING_LINES } from '../../../search/exec/accepted.ts';
 import { isAppliedAgain, repetitionsOf, type Suspicion } from '../../../search/exec/suspicions.ts';
 import { type FaultKind, kindOfStep, msOf } from '../../../search/exec/sweep.ts';
 import { storyOfRun } from '../../../search/programs/runRecorder.ts';
@@ -22,7 +23,6 @@ import {
 } from '../../search/exec/commandRun.ts';
 import type { CommandRunner } from '../../search/exec/commandRunner.ts';
 import { type Ending, stepText, type StrayError } from '../../search/exec/endings.ts';
-import type { EntriesToAccept } from '../../search/exec/entriesToAccept.ts';
 import type { Group, MissedWrite, Tally } from '../../search/exec/findings.ts';
 import { type FailureFolder, fileWord } from '../../search/failureFolder.ts';
 import { placeField } from '../../search/resultLines.ts';
@@ -103,7 +103,7 @@ interface Means {
 
 export function execReport(
   means: Means,
-  { clean, findings, toAccept, isInterrupted }: Searched & { readonly toAccept: EntriesToAccept },
+  { clean, findings, isInterrupted }: Searched,
   context: Context,
 ): ExecReport {
   const { runs, faults, runsWithFaults, unfired, missedWrites } = findings;
@@ -111,7 +111,12 @@ export function execReport(
   const [failures, [first]] = [findings.weighing('failure'), clean];
   const { accept, accepted } = means.setting;
   const listed = accepted.map((entry) => ({ ...entry, runs: findings.known.get(entry) ?? 0 }));
-  const lines = toAccept.of(failures.map(({ plainest }) => plainest.what)).flatMap(entryLines);
+  const folders = [context.io.directory, tmpdir(), homedir()].filter(({ length }) => length > 3);
+  // Runs end in any order.
+  const lines = failures
+    .map(({ plainest }) => entryLines(entryFor(findings.signaturesOf(plainest.what), folders)))
+    .toSorted((a, b) => (a.join() < b.join() ? -1 : 1))
+    .flat();
   const runsThat = (tally: Tally): number => findings.runsThat(tally);
   return {
     isInterrupted,

@@ -31,6 +31,15 @@ import { forUser, testContext, TestReport } from './report.ts';
 const rules = { ...claimRules, name: isText, ...reportRules };
 
 /**
+ * Runs the stories that an arbitrary of fast-check draws, such as `anyStory()`, and throws unless they pass. fast-check shrinks one that fails.
+ *
+ * @returns With `violated`, the simplest story with that failure; otherwise null.
+ */
+export function assertHolds<Memory = Record<string, unknown>>(
+  stories: Stories,
+  options?: DrawnOptions<Memory>,
+): Scenario | null;
+/**
  * Runs a story once, and throws unless it passes: the built-in properties, its expectations and the claims hold, and each of its
  * steps happens. It works in any test runner, alone or inside `fc.property`.
  *
@@ -40,15 +49,6 @@ export function assertHolds<Memory = Record<string, unknown>>(
   story: Invariant['story'],
   options?: OrIndex<HoldsOptions<Memory>>,
 ): void;
-/**
- * The same for the stories that an arbitrary of fast-check draws, such as `anyStory()`. fast-check shrinks one that fails.
- *
- * @returns With `violated`, the simplest story with that failure; otherwise null.
- */
-export function assertHolds<Memory = Record<string, unknown>>(
-  stories: Stories,
-  options?: DrawnOptions<Memory>,
-): Scenario | null;
 export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknown[]): Scenario | null | void {
   const [options = {}, ...more] = argumentsAfter(story, rest) as [HoldsOptions?, ...unknown[]];
   const context = testContext();

@@ -20,7 +20,6 @@ import {
 } from './commandRun.ts';
 import type { CommandRunner, TimeLimit } from './commandRunner.ts';
 import { type Ending, endingsOf, isAlike, type Judging } from './endings.ts';
-import type { EntriesToAccept } from './entriesToAccept.ts';
 import type { Findings, Group } from './findings.ts';
 
 type Steps = readonly AuthoredStep[];
@@ -28,7 +27,6 @@ type Steps = readonly AuthoredStep[];
 export interface SearchSetting extends Judging {
   readonly runner: CommandRunner;
   readonly findings: Findings;
-  readonly toAccept: EntriesToAccept;
   readonly limit: TimeLimit;
   readonly seed: string;
   readonly workers: number;
@@ -104,24 +102,23 @@ export class CommandSearch {
       tried.get(textsOf(shrunk?.story.steps.slice(this.kept) ?? steps).join('\n')) ?? group.plainest.run;
     const shortest = { ...(sameIn(run) ?? what), weight: what.weight };
     group.plainest = { what: shortest, run, part: partOf(run, shortest.test) };
-    if (what.weight === 'failure') this.setting.toAccept.add(shortest, run);
   }
 
   /** An outside process is not deterministic, so it is measured how often a failure repeats. */
   async rerun(group: Group<Ending>): Promise<void> {
     const { run: first, what } = group.plainest;
-    const messages: string[] = [];
+    let failed = 0;
     const quiet = { ...this.setting.listeners, onProgress: () => {}, onBroken: () => {} };
     const judge = async (): Promise<Judged> => {
       const run = await this.run(first.steps);
       const alike = endingsOf(run, this.setting).filter((ending) => isAlike(ending, what));
       const again = alike.find(({ test }) => test === what.test) ?? alike[0] ?? null;
-      if (again !== null) messages.push(again.message);
+      if (again !== null) failed++;
+      if (again?.name === what.name) this.findings.addSignature(again);
       return [run, again];
     };
     await this.play({ runs: RERUNS, forMs: Number.POSITIVE_INFINITY }, () => first.steps, judge, quiet);
-    group.reruns = { failed: messages.length, of: RERUNS };
-    this.setting.toAccept.addRepeated(what, [what.message, ...messages]);
+    group.reruns = { failed, of: RERUNS };
   }
 
   /** Runs the command without faults again. What fails like that is not blamed on a fault. */
@@ -185,7 +182,6 @@ export class CommandSearch {
       own.includes(one) ? ({ ...one, weight: 'failure' } as const) : one,
     );
     const failures = this.findings.add(run, weighed).filter(({ weight }) => weight === 'failure');
-    for (const failure of failures) this.setting.toAccept.add(failure, run);
     return [run, failures[0] ?? null];
   }
 
@@ -205,7 +201,7 @@ export class CommandSearch {
         .weighing('afterExpiry')
         .some(({ kinds: under, plainest }) => under.has('expire') && isAlike(plainest.what, ending));
     const open = endings.filter(
-      (one) => one.weight === 'afterExpiry' && findings.entriesFor(one, run).length === 0 && !isOfExpiry(one),
+      (one) => one.weight === 'afterExpiry' && findings.entriesFor(one).length === 0 && !isOfExpiry(one),
     );
     const confirmed = open.filter(({ name }) => findings.failureNamed(name) !== undefined);
     let doubtful = open.filter((one) => !confirmed.includes(one));

@@ -1,8 +1,13 @@
 /** How a run of a command has failed, and whether that counts. */
 import { type AuthoredStep, writeIntervention } from '../../../api/index.ts';
-import type { AcceptedEntry, ResultKind, Signature } from '../../../search/exec/accepted.ts';
+import {
+  type AcceptedEntry,
+  LOSSES,
+  type ResultKind,
+  type Signature,
+} from '../../../search/exec/accepted.ts';
 import { errorsIn, generalised, strayErrorsIn } from '../../../search/exec/errorMessage.ts';
-import { type FaultKind, kindOfStep } from '../../../search/exec/sweep.ts';
+import { kindOfStep } from '../../../search/exec/sweep.ts';
 import { failureName } from '../../../search/programs/programSubject.ts';
 import { type CommandRun, type Happened, happenedIn, kindsIn, partOf } from './commandRun.ts';
 
@@ -18,6 +23,7 @@ export interface Ending {
   readonly message: string;
   readonly test: string | null;
   readonly weight: Weight;
+  readonly signature: Signature;
   /** The same for runs that end alike. */
   readonly name: string;
 }
@@ -38,12 +44,11 @@ const HANG = { kind: 'hang', message: '', test: null } as const;
 export function endingsOf(run: CommandRun, judging: Judging): readonly Ending[] {
   if (run.exit === 0) return [];
   const { clean, minds } = judging;
-  const hasAny = (kind: FaultKind): boolean => kindsIn(run).includes(kind);
-  const loss = hasAny('expire') ? 'expired ' : hasAny('outage') ? 'outage ' : '';
+  const loss = LOSSES.find((kind) => kindsIn(run).includes(kind));
   const weightOf = (kind: ResultKind): Weight => {
     if (happenedIn(run).length === 0) return 'flaky';
     if (kind === 'connectionError' && mayLoseConnection(run, judging)) return 'accepted';
-    return loss !== '' && minds === 'noExpiry' ? 'afterExpiry' : 'failure';
+    return loss !== undefined && minds === 'noExpiry' ? 'afterExpiry' : 'failure';
   };
   const errors =
     run.exit === null
@@ -53,11 +58,13 @@ export function endingsOf(run: CommandRun, judging: Judging): readonly Ending[] 
             ({ ...error, kind: isOfConnection ? 'connectionError' : 'wrongResult' }) as const,
         );
   return errors.map((error) => {
-    const { kind, message } = error;
-    const weight = weightOf(kind);
-    const detail =
-      kind === 'hang' && loss === '' ? placeOf(partOf(run, null).happened.at(-1)) : generalised(message);
-    return { ...error, weight, name: failureName(`${weight === 'accepted' ? '' : loss}${kind} ${detail}`) };
+    const { kind, test } = error;
+    const [weight, { happened }] = [weightOf(kind), partOf(run, test)];
+    const message = kind === 'hang' ? '' : error.message || `exit ${run.exit}`;
+    const causes = loss !== undefined ? [loss] : kind === 'hang' ? happened.map(placeOf) : [];
+    const signature = { result: kind, test, message, causes, faults: happened.map(faultText) };
+    const words = [weight !== 'accepted' && causes.at(-1), kind, generalised(message)];
+    return { ...error, weight, signature, name: failureName(words.filter(Boolean).join(' ')) };
   });
 }
 
@@ -83,11 +90,12 @@ export function strayErrorsOf(run: CommandRun, judging: Judging): readonly Stray
 }
 
 /** A hang has no message, so its last fault tells it from others. Most faults are a lost connection to the client. */
-function placeOf(last: Happened | undefined): string {
-  const kind = last === undefined ? null : kindOfStep(last.step);
+function placeOf({ step, fired }: Happened): string {
+  const [kind, operation] = [kindOfStep(step), fired?.request?.operation];
   // It disconnects all clients, whichever request it comes at.
   if (kind === 'lostLeader') return kind;
-  return `${kind === 'commitLate' || kind === 'staleRead' ? kind : ''} ${last?.fired?.request?.operation ?? ''}`;
+  if (operation === undefined) return stepText(step);
+  return kind === 'commitLate' || kind === 'staleRead' ? `${kind} at ${operation}` : operation;
 }
 
 export const isAlike = (one: Ending, other: Ending): boolean =>
@@ -96,16 +104,8 @@ export const isAlike = (one: Ending, other: Ending): boolean =>
 /** As `--do` takes it. */
 export const stepText = (step: AuthoredStep): string => writeIntervention(step).replace(/^0s /, '');
 
-/** @param pathOf - What to write for the path of a request. */
-export function signatureOf(
-  { kind, message, test }: Ending,
-  run: CommandRun,
-  pathOf = (path: string): string => path,
-): Signature {
-  const faults = partOf(run, test).happened.map(({ step, fired }) => {
-    const [fault, request] = [kindOfStep(step), fired?.request ?? null];
-    if (fault === null || request === null) return stepText(step);
-    return `${fault} at ${request.operation}${request.path === null ? '' : ` ${pathOf(request.path)}`}`;
-  });
-  return { result: kind, test, message: kind === 'hang' ? '' : message || `exit ${run.exit}`, faults };
+function faultText({ step, fired }: Happened): string {
+  const [fault, request] = [kindOfStep(step), fired?.request ?? null];
+  if (fault === null || request === null) return stepText(step);
+  return `${fault} at ${request.operation}${request.path === null ? '' : ` ${request.path}`}`;
 }

@@ -1,7 +1,7 @@
 /** Groups the runs of a command that end alike, and keeps what the servers did in all of them. */
 import { type Account, type AuthoredStep, badIn, type Remark, together } from '../../../api/index.ts';
 import type { WriteOutcome } from '../../../scenarios/run/requestLog.ts';
-import { type AcceptedEntry, accepts, resultKinds } from '../../../search/exec/accepted.ts';
+import { type AcceptedEntry, accepts, resultKinds, type Signature } from '../../../search/exec/accepted.ts';
 import { generalised } from '../../../search/exec/errorMessage.ts';
 import { type Suspicion, suspicionsIn } from '../../../search/exec/suspicions.ts';
 import type { FaultKind } from '../../../search/exec/sweep.ts';
@@ -10,7 +10,6 @@ import { type CommandRun, happenedIn, kindsIn, logsLike, type Part, partOf } fro
 import {
   type Ending,
   type Judging,
-  signatureOf,
   stepText,
   type StrayError,
   strayErrorsOf,
@@ -51,6 +50,8 @@ export class Findings {
   readonly violations = new Map<string, Group<Remark>>();
   /** In how many runs each entry of `--accept` has occurred. */
   readonly known = new Map<AcceptedEntry, number>();
+  /** By the name of a failure, how each of its runs has ended; also those that repeat it. */
+  private readonly signatures = new Map<string, Signature[]>();
   /** Triggers of single faults that never fired. */
   readonly unfired: string[] = [];
   readonly missedWrites: MissedWrite[] = [];
@@ -96,16 +97,24 @@ export class Findings {
       this.missedWrites.push(...unseen.map((outcome) => ({ fault, outcome })));
   }
 
-  entriesFor(ending: Ending, run: CommandRun): readonly AcceptedEntry[] {
-    const seen = signatureOf(ending, run);
-    return ending.weight === 'flaky' ? [] : this.judging.accepted.filter((entry) => accepts(entry, seen));
+  entriesFor({ weight, signature }: Ending): readonly AcceptedEntry[] {
+    return weight === 'flaky' ? [] : this.judging.accepted.filter((entry) => accepts(entry, signature));
+  }
+
+  addSignature({ name, signature }: Ending): void {
+    this.signatures.set(name, [...(this.signatures.get(name) ?? []), signature]);
+  }
+
+  signaturesOf({ name, signature }: Ending): readonly [Signature, ...Signature[]] {
+    return [signature, ...(this.signatures.get(name) ?? [])];
   }
 
   /** @returns The endings that `--accept` does not list. */
   add(run: CommandRun, all: readonly Ending[]): readonly Ending[] {
-    const entries = new Set(all.flatMap((ending) => this.entriesFor(ending, run)));
+    const entries = new Set(all.flatMap((ending) => this.entriesFor(ending)));
     for (const entry of entries) this.known.set(entry, (this.known.get(entry) ?? 0) + 1);
-    const endings = all.filter((ending) => this.entriesFor(ending, run).length === 0);
+    const endings = all.filter((ending) => this.entriesFor(ending).length === 0);
+    for (const ending of endings) if (ending.weight === 'failure') this.addSignature(ending);
     const groups = firstOfEach(endings, keyOf);
     for (const [key, what] of groups) count(this.endings, key, { what, run, part: partOf(run, what.test) });
     const isViolated = run.parts.some(({ account }) => badIn(account).length > 0);

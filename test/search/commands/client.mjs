@@ -81,6 +81,10 @@ const commands = {
     await persist(() => create('/a'));
     await create('/b');
   },
+  async twoBugs() {
+    for (const path of ['/a', '/b']) await create(path).catch(() => fail(`${path} is lost`));
+    await create('/c').catch(() => fail('/c is late'));
+  },
   async refused() {
     await persist(() => create('/no/parent'));
   },

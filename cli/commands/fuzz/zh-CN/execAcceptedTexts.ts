@@ -8,7 +8,7 @@ function mistakeInChinese(p: AcceptedMistake): string {
     case 'notList':
       return 'failures：应为列表';
     case 'notEntry':
-      return '应为含 result、message 和 faults 的条目';
+      return '应为含 result 和 message 的条目';
     case 'hangMessage':
       return '挂起没有 message';
     case 'notYaml':
@@ -22,7 +22,7 @@ function mistakeInChinese(p: AcceptedMistake): string {
     case 'faults':
       return `faults：应为 1 到 ${p.max} 段文本，例如 “loseReply at create /a”`;
     case 'unknown':
-      return `未知的${{ key: '键', result: '结果', fault: '故障', operation: '操作' }[p.what]} “${p.word}”${p.suggestion === null ? `（可用：${p.known.join(', ')}）` : `：是不是想写 “${p.suggestion}”？`}`;
+      return `未知的${{ key: '键', result: '结果', fault: '故障', operation: '操作', cause: '起因' }[p.what]} “${p.word}”${p.suggestion === null ? `（可用：${p.known.join(', ')}）` : `：是不是想写 “${p.suggestion}”？`}`;
   }
 }
 
@@ -30,8 +30,12 @@ export const chinese: Translation<typeof english> = {
   'accepted.mistake': (p) => `${p.path}:${p.line}：${mistakeInChinese(p.mistake)}`,
   'accepted.known': (p) => `${p.path} 已接受的已知失败：`,
   'accepted.gone': (p) => `${p.path} 中的以下条目在本次搜索中没有出现。缺陷已修复的条目可以删除：`,
-  'accepted.entry': (p) =>
-    `${p.title}（${p.faults.join(', ')}${p.runs === 0 ? '' : `；${p.runs} 次运行`}）${p.reason === null ? '' : `：${p.reason}`}`,
+  'accepted.entry': (p) => {
+    const facts = [p.after && `${p.after} 之后`, p.faults.join(', '), p.runs > 0 && `${p.runs} 次运行`]
+      .filter(Boolean)
+      .join('；');
+    return `${p.title}${facts && `（${facts}）`}${p.reason === null ? '' : `：${p.reason}`}`;
+  },
   'accepted.didNotOccur': (p) => `已接受的失败没有出现：${p.entry}`,
   'accepted.toPaste': (p) =>
     p.path === null

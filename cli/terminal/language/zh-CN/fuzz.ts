@@ -5,7 +5,7 @@ import { type fuzzInEnglish, rate } from '../fuzz.ts';
 const meant = (suggestion: string | null, otherwise: string): string =>
   suggestion === null ? otherwise : `：是否想写 “${suggestion}”？`;
 
-const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault' | 'stuck', string>> = {
+const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault' | 'stuck' | 'long', string>> = {
   interrupted: '未缩短：被中断',
   late: '未缩短：时间内没有更短的',
   stuck: '未缩短：这样的运行每次耗时数秒，搜索到此结束',

@@ -51,6 +51,8 @@ export class RequestLog {
   /** Without pings and the like, in the order in which they were sent. */
   readonly requests: LoggedRequest[] = [];
   readonly faults: LoggedFault[] = [];
+  /** When clients have closed a session or a connection since the last other request. */
+  readonly lastClosesUs: number[] = [];
   /** How many clients have had a session. */
   clients = 0;
   /** Fills this log. It judges nothing, and the run cannot be forked. */
@@ -95,6 +97,8 @@ export class RequestLog {
     else if (kind === 'proposed') this.noteProposal(data as Of<typeof kind>);
     else if (kind === 'clientDisturbed') this.noteFault(data as Of<typeof kind>);
     else for (const event of events) if (event.caller.id >= 0) this.noteEvent(event, atUs);
+    // Of all commands, only the end of a client's socket changes its session.
+    if (kind === 'command' && events.some((event) => event.kind === 'session')) this.lastClosesUs.push(atUs);
   }
 
   /** Some clients number their requests from 0 or 1 again on each connection. */
@@ -145,6 +149,8 @@ export class RequestLog {
       const logged = { ...about, atUs, connected: this.connected.size, reply: null, proposal: null };
       this.requests.push(logged);
       this.waiting.set(pending, logged);
+      if (operation === 'close') this.lastClosesUs.push(atUs);
+      else this.lastClosesUs.length = 0;
       return;
     }
     const logged = this.waiting.get(pending);

@@ -132,7 +132,7 @@ function sitesIn(own: Counts, other: Counts, limits: SiteLimits): readonly Site[
 }
 
 /** A watch or an ephemeral znode. Curator watches the configuration by itself. */
-function leavesSomething({ request, operation, path }: LoggedRequest): boolean {
+export function leavesSomething({ request, operation, path }: LoggedRequest): boolean {
   if (isUnder(path ?? '/', '/zookeeper')) return false;
   const parts = request.type === 'multi' ? request.parts : [request];
   return (

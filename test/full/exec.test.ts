@@ -156,9 +156,10 @@ it('finds two holders of a lock in each run, unless the first one stops when it 
   const { found } = laboratory();
   const options = ['--faults', 'expire', '--client', '1'];
   const faults = ['on reply to 1st create under /lock by 1: isolate any refuse expiresAfter 1s for 3s'];
+  const atEnd = { holders: [{ client: 2, ephemerals: ['/lock'] }] };
   expect(await found(client('holdsUntilExpired'), ...options)).toMatchObject({
     code: 1,
-    failures: [{ message: 'Error: two holders', faults, reruns: { failed: 5, of: 5 } }],
+    failures: [{ message: 'Error: two holders', faults, reruns: { failed: 5, of: 5 }, atEnd }],
   });
   expect(await found(client('holdsUntilDisconnected'), ...options)).toMatchObject({ code: 0, passed: 1 });
 });

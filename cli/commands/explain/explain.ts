@@ -5,6 +5,8 @@
 import { basename, extname } from 'node:path';
 import { type Explanation, lostSessions, type Scenario, tell } from '../../../api/index.ts';
 import { clientFaultLines } from '../../../search/explain/clientFaults.ts';
+import { holdingsAtEnd } from '../../../search/explain/holdings.ts';
+import { holdingsBlocks } from '../../output/holdings.ts';
 import { outputLines } from '../../output/outputLine.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
@@ -57,7 +59,9 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
       throw new InputError({ id: 'capsule.ownChanged', params: { property: oneLine(property) } });
     if (options.strict !== true && !hasProblem(found.scenario))
       throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
-    return informed(options, printDiagnosis([word], original, options, context).accountOf, context);
+    const { accountOf } = printDiagnosis([word], original, options, context);
+    if (found.kind === 'recording') printHoldings(found.scenario, forLines(context, options));
+    return informed(options, accountOf, context);
   }
   const { story, resolved, failure, path } = broken;
   const ways = ['shrink', 'view'] as const;
@@ -94,15 +98,13 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   if (options.json === true) {
     const { property: violated, atUs } = failure;
     const chain = chainOf(explanation.lines, context);
-    const turn = explanation.loop;
-    const loop = turn && { fromMs: turn.fromUs / 1_000, untilMs: turn.untilUs / 1_000, times: turn.times };
     printJson(
       {
         ...params,
         violated,
         atMs: atUs / 1_000,
         chain,
-        loop,
+        loop: loopOf(explanation.loop),
         servers: serversOf(explanation.servers),
         knownBug,
         report: reportEntry(record, context),
@@ -114,6 +116,15 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   return exitCode();
 }
 
+function printHoldings(story: Scenario, context: Context): void {
+  const { columns, paint } = layoutOf(context.io.stdout, context);
+  const lines = table(holdingsBlocks(holdingsAtEnd(story), context), columns, paint);
+  if (lines.length > 0) context.io.stdout.write(`\n${lines.join('\n')}\n`);
+}
+
+const loopOf = (turn: Explanation['loop']) =>
+  turn && { fromMs: turn.fromUs / 1_000, untilMs: turn.untilUs / 1_000, times: turn.times };
+
 const serversOf = ({ ids, readings }: Explanation['servers']) =>
   ids.map((id, at) => ({
     id,
@@ -123,7 +134,7 @@ const serversOf = ({ ids, readings }: Explanation['servers']) =>
 const chainOf = (lines: Explanation['lines'], { language }: Context) =>
   lines.map((line) => ({ atMs: line.atUs / 1_000, text: tell(line, language) }));
 
-/** Prints the faults that hit clients of a recording, and the sessions that they lost. @returns Whether there were any. */
+/** Prints the faults that hit clients of a recording, the sessions that they lost, and what they hold at the end. @returns False if nothing has hit them. */
 function explainClients(
   story: Scenario,
   broken: object | null,
@@ -135,11 +146,13 @@ function explainClients(
   if (lost.length + faults.length === 0) return false;
   const [width, paint] = [Math.min(stdout.columns, COLUMNS_MAX), context.paint(stdout)];
   const heading = paint.bold(context.text(explainMessage('faults.heading')));
+  const atEnd = holdingsAtEnd(story);
   const blocks = [
     faults.length === 0
       ? []
       : [heading, '', ...faults.flatMap((line) => outputLines(line, width, context, paint))],
     lostSessionLines(lost, width, context, paint),
+    table(holdingsBlocks(atEnd, context), width, paint),
   ];
   stdout.write(`${blocks.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`);
   const sessions = lost.map(({ session, atUs, why, lines }) => ({
@@ -149,6 +162,6 @@ function explainClients(
     chain: chainOf(lines, context),
   }));
   if (options.json === true)
-    printJson({ lostSessions: sessions, clientFaults: chainOf(faults, context) }, context);
+    printJson({ lostSessions: sessions, clientFaults: chainOf(faults, context), atEnd }, context);
   return true;
 }

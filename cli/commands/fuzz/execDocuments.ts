@@ -1,6 +1,7 @@
 /** What `fuzz --exec` has found as the record that all reports are written from, and the fields of its own in JSON. */
 import { withHiddenNamed } from '../../../scenarios/text/hiddenCharacters.ts';
 import { type Account, resolveScenario } from '../../../api/index.ts';
+import { holdingsBlocks } from '../../output/holdings.ts';
 import { type FailureRecord, type Judged, judged, type Note } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
 import { commandOnFile, oneLine } from '../../terminal/oneLine.ts';
@@ -29,6 +30,7 @@ export function recordOf(finding: Finding, context: Context): FailureRecord {
     facts: [
       [label('test'), test === null ? [] : [shown(test)]],
       [label('runs'), [context.text(execMessage('exec.counts', finding))]],
+      ...holdingsBlocks(finding.atEnd, context),
     ],
     steps: faults,
     saved: recording,

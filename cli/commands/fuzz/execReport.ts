@@ -2,6 +2,7 @@
 import { homedir, tmpdir } from 'node:os';
 import { inquire } from '../../../search/damage/inquiry.ts';
 import { clientFaultLines } from '../../../search/explain/clientFaults.ts';
+import { type Holdings, holdingsAtEnd } from '../../../search/explain/holdings.ts';
 import { lostSessions, type Remark, remarkText, resolveScenario } from '../../../api/index.ts';
 import type { LoggedRequest, RequestLog } from '../../../scenarios/run/requestLog.ts';
 import { type AcceptedEntry, entryFor, entryLines, HEADING_LINES } from '../../../search/exec/accepted.ts';
@@ -47,6 +48,8 @@ export interface Finding {
   readonly runs: number;
   readonly faultKinds: readonly FaultKind[];
   readonly reruns: Group<What>['reruns'];
+  /** Only where the command has failed, and its clients use ephemeral znodes or watches. */
+  readonly atEnd: Holdings | null;
   readonly again: string;
   /** Paths of files; null: it could not be saved. */
   readonly recording: string | null;
@@ -186,6 +189,7 @@ function findingOf(
     runs,
     faultKinds: [...kinds],
     reruns,
+    atEnd: 'weight' in what ? holdingsAtEnd(storyOfRun(part.recorded)) : null,
     again: shellWords([...setting.again, ...settings, ...faults.flatMap((fault) => ['--do', fault])]),
     recording,
     output: folder.keep(kept, run.output, '.log'),

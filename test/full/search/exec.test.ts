@@ -31,6 +31,21 @@ it('finds the lost reply of the example, and keeps a recording that explains it'
   );
 }, 60_000);
 
+it('the report and explain end with the owners and the watches, as they were before the client left', async () => {
+  const { fuzz, zablab } = laboratory();
+  const { out } = await fuzz(client('waitsForItself'), '--do', 'on create under /lock-: loseReply any');
+  const end =
+    'before the last clients left) client 1 owns /lock-0000000005, /lock-0000000006, /member-a and 4 more ' +
+    'client 1 watches /lock-0000000005 (owned by client 1), the children of /';
+  expect(out.replaceAll(/\s+/g, ' ')).toContain(`${end} repeat`);
+  const recording = /zablab explain (\S+)/.exec(out)?.[1] ?? '';
+  const explained = (await zablab('explain', recording)).out.replaceAll(/\s+/g, ' ').trim();
+  expect(explained.slice(-end.length)).toBe(end);
+  expect(JSON.parse((await zablab('explain', recording, '--json')).out)).toMatchObject({
+    atEnd: { holders: [{ client: 1, isConnected: true, ephemerals: { length: 7 }, watches: { length: 2 } }] },
+  });
+}, 60_000);
+
 it("keeps a client's password out of its report and its recordings", async () => {
   const { found, path } = laboratory();
   const report = await found(client('logsIn'), '--faults', 'loseReply', '--workers', '2');

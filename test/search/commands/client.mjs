@@ -144,6 +144,17 @@ const commands = {
   async orphan() {
     await persist(() => create('/lock-', zookeeper.CreateMode.EPHEMERAL_SEQUENTIAL));
   },
+  /** It owns five other znodes, and closes its session when it gives up. */
+  async waitsForItself() {
+    for (const name of 'abcde') await create(`/member-${name}`, zookeeper.CreateMode.EPHEMERAL);
+    const own = [];
+    await persist(async () => own.push(await create('/lock-', zookeeper.CreateMode.EPHEMERAL_SEQUENTIAL)));
+    const [first] = (await getChildren('/', () => {})).sort();
+    if (own.includes(`/${first}`)) return;
+    await promisify(client.exists.bind(client))(`/${first}`, () => {});
+    console.error('no lock');
+    process.exitCode = 1;
+  },
   async careful() {
     const mine = async () => (await getChildren('/')).some((name) => name.startsWith('lock-'));
     await persist(async () => (await mine()) || create('/lock-', zookeeper.CreateMode.EPHEMERAL_SEQUENTIAL));

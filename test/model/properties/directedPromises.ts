@@ -30,7 +30,10 @@ export const directedPromises: readonly Directed[] = [
     story: story(3, 0, [
       atMs(
         1_000,
-        asks(3, { type: 'multi', parts: [creates('/a') as never, { type: 'check', path: '/none', version: 0 }] }),
+        asks(3, {
+          type: 'multi',
+          parts: [creates('/a') as never, { type: 'check', path: '/none', version: 0 }],
+        }),
       ),
       atMs(2_000, asks(3, { type: 'exists', path: '/a', watch: false })),
     ]),

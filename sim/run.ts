@@ -53,8 +53,7 @@ export interface RunSetting<State, V extends Vocabulary, Expectation> {
   readonly tidy?: ((run: Run<State, V, Expectation>) => void) | undefined;
 }
 
-const FORGOTTEN =
-  'this fork cannot be continued: another has freed what it needs; begin the run without `forgets`';
+const FORGOTTEN = 'a later fork has freed what this one needs; begin the run without `forgets`';
 
 const TIDY_MASK = 16_383;
 

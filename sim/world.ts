@@ -15,10 +15,9 @@ import { Decisions } from './randomness/decisions.ts';
 import { type Disk, writtenBack } from './disk/disk.ts';
 import { type Hits, NO_HITS } from './faults/hits.ts';
 import { EVENT, type PendingEvent } from './kernel/event.ts';
-import { faultsInForce, idleFaultsOf } from './faults/lastingFaults.ts';
-import type { LastingFault } from './faults/touches.ts';
+import type { FaultWatcher } from './kernel/anyWorld.ts';
 import { injectFault } from './faults/injectFault.ts';
-import type { Fault, FaultList } from './faults/fault.ts';
+import type { Fault, FaultList, LastingFault } from './faults/fault.ts';
 import { longestUs } from './network/latency.ts';
 import { defaultNetwork, Network } from './network/network.ts';
 import { type Pending, pendingOf } from './kernel/pending.ts';
@@ -60,7 +59,8 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   failedDisks: readonly ProcessId[] = [];
   /** The processes of which a fault has delayed an operation of the disk. */
   slowedDisks: readonly ProcessId[] = [];
-  /** The faults that are in force. @internal */
+  /** @internal */ watcher: FaultWatcher | null = null;
+  /** The faults that are in force, if it has a watcher. @internal */
   lasting: readonly LastingFault[] = [];
   /** Whether one of them has touched nothing so far. @internal */
   isAnyUntouched = false;
@@ -148,6 +148,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
     fork.idleFaults = this.idleFaults;
     fork.failedDisks = this.failedDisks;
     fork.slowedDisks = this.slowedDisks;
+    fork.watcher = this.watcher;
     fork.lasting = this.lasting;
     fork.isAnyUntouched = this.isAnyUntouched;
     fork.nextOrder = this.nextOrder;
@@ -286,16 +287,6 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   /** @returns What is on its way to a process: first what is held up, then the rest, soonest first. */
   inFlight(): readonly Pending[] {
     return pendingOf(this);
-  }
-
-  /** @returns `idleFaults`, and those that are in force and have touched nothing so far. */
-  faultsWithoutEffect(): FaultList | null {
-    return idleFaultsOf(this);
-  }
-
-  /** @returns Each with processes in the place of words, and when it began. */
-  faultsInForce(): readonly { readonly fault: Fault; readonly sinceUs: number }[] {
-    return faultsInForce(this);
   }
 
   /** @returns A look at all processes, for properties and symbolic targets. */

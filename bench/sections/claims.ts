@@ -1,5 +1,5 @@
 /** What the claims of the manual cost, as multiples of the same run without a claim. */
-import { always, assertHolds, type Claim, never, within } from '../../cli/entries/test.ts';
+import { always, breachOf, type Claim, never, within } from '../../api/fastCheck.ts';
 import { measureInTurns, type Subject } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
 import { scaled } from '../scale.ts';
@@ -32,7 +32,13 @@ function played(writes: number, claim?: Claim): Subject {
     { at: `${endMs}ms`, kill: 'leader' },
   ];
   const story = { zablab: 2, ensemble: { servers: 3 }, steps, until: `${endMs + 1_000}ms` };
-  return { count: 1, prepare: () => () => assertHolds(story, claim === undefined ? {} : { claim }) };
+  return {
+    count: 1,
+    prepare: () => () => {
+      if (breachOf(story, claim === undefined ? {} : { claim }) !== null)
+        throw new Error('the claims of the manual hold');
+    },
+  };
 }
 
 export const costOfClaims = (): readonly Row[] =>

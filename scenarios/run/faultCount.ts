@@ -2,6 +2,7 @@
 import type { ClientDisturbed } from '../../model/server/sessions/observation.ts';
 import type { ZabProcess } from '../../model/index.ts';
 import { hindranceOf, isEnd } from '../../sim/faults/fault.ts';
+import { idleFaultsOf } from '../../sim/faults/lastingFaults.ts';
 import { type Fault, type Property, property } from '../../sim/index.ts';
 import type { ZabRun } from './runWith.ts';
 
@@ -33,7 +34,7 @@ export const faultCount: Property<ZabProcess> = property<{ count: number }, ZabP
 /** @param run - It has `faultCount` among its properties. @returns Without those that have touched nothing. */
 export function faultsIn(run: Pick<ZabRun, 'ghostOf' | 'world'>): number {
   let { count = 0 } = (run.ghostOf(faultCount.name) ?? {}) as { readonly count?: number };
-  for (let one = run.world.faultsWithoutEffect(); one !== null; one = one.before)
+  for (let one = idleFaultsOf(run.world); one !== null; one = one.before)
     if (disturbs(one.fault)) count -= one.count ?? 1;
   return Math.max(0, count);
 }

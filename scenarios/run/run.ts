@@ -3,6 +3,7 @@ import { properties, zab, type ZabProcess } from '../../model/index.ts';
 import { disturbanceIn } from '../../model/client/faults/clientFault.ts';
 import { forgetting } from '../../model/properties/forgetting.ts';
 import { hindranceOf } from '../../sim/faults/fault.ts';
+import { watchFaults } from '../../sim/faults/lastingFaults.ts';
 import type { Fault, Property, Trace } from '../../sim/index.ts';
 import type { Expectation, ResolvedScenario, RunDescription } from '../story/resolve/resolved.ts';
 import type { ScenarioWarning } from '../text/mistakes/scenarioError.ts';
@@ -42,13 +43,15 @@ export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts: RunPart
   const tidy = forgets
     ? forgetting<Expectation>(scenario.run.ensemble.servers.map(({ id }) => id))
     : undefined;
-  return runWith(
+  const run = runWith(
     [...(isUnchecked ? [] : checking), ...recording, ...own],
     scenario,
     { ...parts, protocol: parts.protocol ?? zab },
     foundInstead,
     tidy,
   );
+  watchFaults(run.world);
+  return run;
 }
 
 /** A damaged disk sends a server back to an older snapshot. A trigger may damage one, and an invented bug may cut what is committed. */

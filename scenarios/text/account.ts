@@ -138,12 +138,12 @@ export type Idle =
   | 'owed'
   | 'excused';
 
-export interface IdleClaim {
+type IdleClaim = {
   readonly name: string;
   readonly idle?: Idle | null;
   /** Those that it waits for. */
   readonly events?: readonly string[];
-}
+};
 
 const idles: Readonly<Record<Idle, (events: string) => string>> = {
   nothing: () =>

@@ -9,13 +9,7 @@ import {
   together,
   verdictOf,
 } from '../../scenarios/run/account/account.ts';
-import type { JudgedAlone } from './judgeAlone.ts';
-
-export const isUnreached = (entry: Entry): boolean =>
-  entry.outcome === 'missed' &&
-  'id' in entry.text &&
-  entry.text.id === 'account.idleInvariant' &&
-  entry.text.params.idle === 'notReached';
+import { isUnreached, type JudgedAlone } from './judgeAlone.ts';
 
 /** More than four stories of five without a verdict are too many. Fewer than this many may be chance. */
 const [DROPPED_FOR_EACH_MAX, DROPPED_MIN] = [4, 40];

@@ -1,7 +1,13 @@
 /** The verdict on one story, which may be one of the many that fast-check draws. */
 import type { ZabProcess } from '../../model/index.ts';
 import type { Property } from '../../sim/index.ts';
-import { type Account, missedIn, together, verdictOf } from '../../scenarios/run/account/account.ts';
+import {
+  type Account,
+  type Entry,
+  missedIn,
+  together,
+  verdictOf,
+} from '../../scenarios/run/account/account.ts';
 import { ADDED_MISSED, ADDED_SEEN } from '../../scenarios/run/account/steps.ts';
 import { judgeClaims } from '../../scenarios/run/claims/judgeClaims.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
@@ -9,7 +15,6 @@ import { failureIn } from '../../scenarios/run/judge.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { isRequest, isService } from '../../scenarios/story/resolve/clients.ts';
-import { isUnreached } from './drawnStories.ts';
 
 export interface JudgedAlone {
   /** The story that the failure is of. */
@@ -21,6 +26,12 @@ export interface JudgedAlone {
   /** Nothing in the story excuses the refusal of a request, so it is a mistake in the test. */
   readonly isRefused: boolean;
 }
+
+export const isUnreached = (entry: Entry): boolean =>
+  entry.outcome === 'missed' &&
+  'id' in entry.text &&
+  entry.text.id === 'account.idleInvariant' &&
+  entry.text.params.idle === 'notReached';
 
 const isFault = (step: AuthoredStep): boolean =>
   !isRequest(step) && !isService(step) && !('expect' in step) && !('start' in step);

@@ -7,7 +7,6 @@ import { EVENT } from '../kernel/event.ts';
 import { drawLatency, isConstant, type Latency } from '../network/latency.ts';
 import type { Process } from '../kernel/process.ts';
 import type { DiskProfile } from '../kernel/worldSetting.ts';
-import { touchDisk } from '../faults/touches.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 
 /** So many unsynced operations stay, however old: `explore` tells states apart by them, and not by the time. */
@@ -94,7 +93,7 @@ export function completeLater(
   ticket: Ticket,
   failed: boolean,
 ): void {
-  if (world.isAnyUntouched) touchDisk(world, process.id, operation, failed);
+  if (world.isAnyUntouched) world.watcher?.onDisk(world, process.id, operation, failed);
   if (failed && !world.failedDisks.includes(process.id))
     world.failedDisks = [...world.failedDisks, process.id];
   const { condition } = process.disk;

@@ -197,6 +197,15 @@ export interface FaultList {
   readonly isUntouched?: true;
 }
 
+/** The faults of one step, while any of them is in force. */
+export interface LastingFault {
+  readonly asked: Fault;
+  /** With processes in the place of words. */
+  readonly faults: readonly Fault[];
+  readonly sinceUs: number;
+  readonly isTouched: boolean;
+}
+
 export type FaultKind = Fault['kind'];
 export type FaultOf<Kind extends FaultKind> = Extract<Fault, { readonly kind: Kind }>;
 

@@ -3,7 +3,7 @@ import type { AnyWorld } from '../kernel/anyWorld.ts';
 import { connectionsBetween } from '../network/forget.ts';
 import { NO_FLAP } from '../network/linkState.ts';
 import { changesContents } from './diskFaults.ts';
-import { diskHindranceOf, type Fault, isEnd, placeOf, type Target, TRUE_RATE_PPM } from './fault.ts';
+import { diskHindranceOf, type Fault, placeOf, type Target } from './fault.ts';
 import { knownProcess, hasUnresolved } from './targets.ts';
 
 /**
@@ -41,13 +41,4 @@ function isWhole(world: AnyWorld, pair: readonly [Target, Target]): boolean {
 function areConnected(world: AnyWorld, pair: readonly [Target, Target]): boolean {
   const [a = null, b = null] = pair.map((target) => knownProcess(world, target));
   return a !== null && b !== null && connectionsBetween(world, a, b).length > 0;
-}
-
-/** Whether it gives a link or a clock the true value that it has already: a loss of 0 %, a rate of 1. */
-export function changesNothing({ network, processes }: AnyWorld, fault: Fault): boolean {
-  if (fault.kind === 'clock')
-    return isEnd(fault) && processes[Number(fault.process)]?.clock.ratePpm === TRUE_RATE_PPM;
-  if (fault.kind !== 'loss' || !isEnd(fault)) return false;
-  const [from, to] = [Number(fault.from), Number(fault.to)];
-  return network.lossPpmOf(from, to) === 0 && (fault.ways === 'one' || network.lossPpmOf(to, from) === 0);
 }

@@ -8,8 +8,7 @@ import { disturbDisk, revealLie } from './diskFaults.ts';
 import type { Fault, FaultOf, Target, Unsynced } from './fault.ts';
 import { flap } from './flap.ts';
 import { hold, release } from './holdFaults.ts';
-import { changesNothing, isIdle } from './idleFaults.ts';
-import { beginLasting, endLasting } from './lastingFaults.ts';
+import { isIdle } from './idleFaults.ts';
 import { endHangs, hang } from '../kernel/hangs.ts';
 import { beginLife, endLife, kill } from '../kernel/life.ts';
 import { disturbLinks } from './linkFaults.ts';
@@ -52,11 +51,11 @@ export function injectCaused(world: AnyWorld, event: PendingEvent): boolean {
 
 function applyFault(world: AnyWorld, asked: Fault, cause: number): void {
   const faults = resolveTargets(world, asked);
-  if (faults.every((fault) => isIdle(world, fault) || changesNothing(world, fault)))
+  if (faults.every((fault) => isIdle(world, fault)))
     world.idleFaults = { fault: asked, before: world.idleFaults, count: faults.length };
-  else beginLasting(world, asked, faults);
+  else world.watcher?.begin(world, asked, faults);
   for (const fault of faults) applyResolved(world, fault, cause);
-  endLasting(world, faults);
+  world.watcher?.end(world, faults);
 }
 
 function applyResolved(world: AnyWorld, fault: Fault, cause: number): void {

@@ -1,15 +1,32 @@
 /** The faults that are in force, and whether each has touched anything: a packet, an event that had to wait, an operation of a disk. */
-import type { ProcessId } from '../actor.ts';
-import { type Fault, type FaultList, type FaultOf, isEnd, TRUE_RATE_PPM } from './fault.ts';
+import type { ProcessId, Vocabulary } from '../actor.ts';
+import {
+  type Fault,
+  type FaultList,
+  type FaultOf,
+  isEnd,
+  type LastingFault,
+  TRUE_RATE_PPM,
+} from './fault.ts';
 import { NO_FLAP } from '../network/linkState.ts';
 import { isAddressKnown } from '../network/names.ts';
-import type { AnyWorld } from '../kernel/anyWorld.ts';
+import type { AnyWorld, FaultWatcher } from '../kernel/anyWorld.ts';
+import type { World } from '../world.ts';
 import type { Process } from '../kernel/process.ts';
 import { targetsIn } from './targets.ts';
-import { actsOnLink, isWaitingToTouch, type LastingFault } from './touches.ts';
+import { actsOnLink, isWaitingToTouch, touchDisk, touchLink, touchProcess } from './touches.ts';
 
-/** Called before the faults of one step are applied, since applying them may already touch something. */
-export function beginLasting(world: AnyWorld, asked: Fault, resolved: readonly Fault[]): void {
+/** From now on the world and its forks keep track of them. */
+export function watchFaults<State, V extends Vocabulary>(world: World<State, V>): void {
+  world.watcher = watcher;
+}
+
+const watcher: FaultWatcher = { begin, end, onPacket: touchLink, onWait: touchProcess, onDisk: touchDisk };
+
+/** Applying them may already touch something. */
+function begin(world: AnyWorld, asked: Fault, resolved: readonly Fault[]): void {
+  if (resolved.every((fault) => changesNothing(world, fault)))
+    world.idleFaults = { fault: asked, before: world.idleFaults };
   const faults = resolved.filter((fault) => fault.kind !== 'command' && !isEnd(fault));
   if (faults.length === 0) return;
   const isTouched = !faults.every(isWaitingToTouch);
@@ -17,8 +34,8 @@ export function beginLasting(world: AnyWorld, asked: Fault, resolved: readonly F
   world.isAnyUntouched ||= !isTouched;
 }
 
-/** Called after them. A fault that has ended without touching anything was idle. */
-export function endLasting(world: AnyWorld, applied: readonly Fault[]): void {
+/** A fault that has ended without touching anything was idle. */
+function end(world: AnyWorld, applied: readonly Fault[]): void {
   if (world.lasting.length === 0 || applied.every(({ kind }) => kind === 'command')) return;
   const left: LastingFault[] = [];
   for (const one of world.lasting) {
@@ -32,7 +49,7 @@ export function endLasting(world: AnyWorld, applied: readonly Fault[]): void {
 }
 
 /** @returns The faults that found nothing to act on, and those that have touched nothing so far. */
-export const idleFaultsOf = (world: AnyWorld): FaultList | null =>
+export const idleFaultsOf = <State, V extends Vocabulary>(world: World<State, V>): FaultList | null =>
   world.lasting.reduce((list, one) => withUntouched(world, list, one), world.idleFaults);
 
 function withUntouched(world: AnyWorld, before: FaultList | null, one: LastingFault): FaultList | null {
@@ -43,7 +60,9 @@ function withUntouched(world: AnyWorld, before: FaultList | null, one: LastingFa
 }
 
 /** @returns Each with its processes in the place of words, and when it began. */
-export const faultsInForce = (world: AnyWorld): readonly { fault: Fault; sinceUs: number }[] =>
+export const faultsInForce = <State, V extends Vocabulary>(
+  world: World<State, V>,
+): readonly { fault: Fault; sinceUs: number }[] =>
   world.lasting.flatMap(({ faults, sinceUs }) =>
     faults.flatMap((fault) => (isInForce(world, fault) ? [{ fault, sinceUs }] : [])),
   );
@@ -111,3 +130,12 @@ function isOnDisk({ disk: { condition }, lie }: Process, { disk }: FaultOf<'disk
 
 const hasForgotten = ({ network }: AnyWorld, isMeant: (pair: readonly ProcessId[]) => boolean): boolean =>
   network.openConnections().some((one) => one.isForgotten && isMeant([one.initiator, one.acceptor]));
+
+/** Whether it gives a link or a clock the true value that it has already: a loss of 0 %, a rate of 1. */
+function changesNothing({ network, processes }: AnyWorld, fault: Fault): boolean {
+  if (fault.kind === 'clock')
+    return isEnd(fault) && processes[Number(fault.process)]?.clock.ratePpm === TRUE_RATE_PPM;
+  if (fault.kind !== 'loss' || !isEnd(fault)) return false;
+  const [from, to] = [Number(fault.from), Number(fault.to)];
+  return network.lossPpmOf(from, to) === 0 && (fault.ways === 'one' || network.lossPpmOf(to, from) === 0);
+}

@@ -1,18 +1,9 @@
-/** Notes that a fault has touched something. The kernel calls these only while `isAnyUntouched`, which is seldom. */
+/** Notes that a fault has touched something. These are called only while `isAnyUntouched`, which is seldom. */
 import type { ProcessId } from '../actor.ts';
 import type { DiskOperationKind } from '../disk/operation.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
-import type { Fault } from './fault.ts';
+import type { Fault, LastingFault } from './fault.ts';
 import { targetsIn } from './targets.ts';
-
-/** The faults of one step, while any of them is in force. */
-export interface LastingFault {
-  readonly asked: Fault;
-  /** With processes in the place of words. */
-  readonly faults: readonly Fault[];
-  readonly sinceUs: number;
-  readonly isTouched: boolean;
-}
 
 /** Whether it does nothing until a packet, an event or an operation meets it. */
 export function isWaitingToTouch(fault: Fault): boolean {

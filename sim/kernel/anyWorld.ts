@@ -4,7 +4,7 @@
  * leave out what only these files use, and would no longer fit the interface.
  */
 import type { ProcessId, ProcessStates } from '../actor.ts';
-import type { FaultList } from '../faults/fault.ts';
+import type { Fault, FaultList, LastingFault } from '../faults/fault.ts';
 import type { Network } from '../network/network.ts';
 import type { Decisions } from '../randomness/decisions.ts';
 import type { Streams } from '../randomness/streams.ts';
@@ -12,9 +12,19 @@ import type { Trace } from '../trace.ts';
 import type { PendingEvent } from './event.ts';
 import type { Process } from './process.ts';
 import type { PendingEvents } from './queue.ts';
-import type { LastingFault } from '../faults/touches.ts';
+import type { DiskOperationKind } from '../disk/operation.ts';
 import type { Hits } from '../faults/hits.ts';
 import type { WorldSetting } from './worldSetting.ts';
+
+/** Keeps `lasting` up to date. A world has one only if its run checks what its faults have done. */
+export interface FaultWatcher {
+  /** Before the faults of one step are applied, and after. */
+  begin(world: AnyWorld, asked: Fault, resolved: readonly Fault[]): void;
+  end(world: AnyWorld, applied: readonly Fault[]): void;
+  onPacket(world: AnyWorld, from: ProcessId, to: ProcessId, port: string): void;
+  onWait(world: AnyWorld, id: ProcessId, thread?: string): void;
+  onDisk(world: AnyWorld, id: ProcessId, operation: DiskOperationKind, fails: boolean): void;
+}
 
 export interface AnyWorld {
   readonly setting: WorldSetting;
@@ -25,6 +35,7 @@ export interface AnyWorld {
   idleFaults: FaultList | null;
   failedDisks: readonly ProcessId[];
   slowedDisks: readonly ProcessId[];
+  readonly watcher: FaultWatcher | null;
   lasting: readonly LastingFault[];
   isAnyUntouched: boolean;
   /** Rows of the trace so far, whether or not they are kept. */

@@ -14,7 +14,6 @@ import { waitsForThread } from './hangs.ts';
 import type { Process } from './process.ts';
 import { drainProcessAt } from './pauses.ts';
 import { takeTimer } from './timers.ts';
-import { touchProcess } from '../faults/touches.ts';
 import type { AnyWorld } from './anyWorld.ts';
 
 /** Hands an event to its process, or lets it wait while the process is paused. */
@@ -26,7 +25,7 @@ export function giveToProcess(world: AnyWorld, event: PendingEvent): boolean {
   if (event.kind === EVENT.disk && event.name === 'sync' && event.payload !== DISK_FAILED)
     process.disk = syncDisk(process.disk, event.key);
   if (process.isPaused || process.backlog.length > 0) {
-    if (world.isAnyUntouched) touchProcess(world, process.id);
+    if (world.isAnyUntouched) world.watcher?.onWait(world, process.id);
     process.backlog = process.backlog.push(event);
     return false;
   }

@@ -2,7 +2,6 @@
 import type { ThreadInput } from '../actor.ts';
 import { Backlog } from '../data/backlog.ts';
 import type { FaultOf } from '../faults/fault.ts';
-import { touchProcess } from '../faults/touches.ts';
 import type { AnyWorld } from './anyWorld.ts';
 import { EVENT, type PendingEvent } from './event.ts';
 import { drainProcessAt } from './pauses.ts';
@@ -44,7 +43,7 @@ export function waitsForThread(world: AnyWorld, process: Process, event: Pending
   process.hangs = process.hangs.map((one) =>
     one.thread === thread ? { ...one, waiting: one.waiting.push(event) } : one,
   );
-  if (world.isAnyUntouched) touchProcess(world, process.id, String(thread));
+  if (world.isAnyUntouched) world.watcher?.onWait(world, process.id, String(thread));
   return true;
 }
 

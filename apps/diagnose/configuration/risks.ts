@@ -2,7 +2,7 @@
 import { isLoopback, isSameHost, isWildcard } from '../../../model/configuration/zooCfg/address.ts';
 import { readZooCfg } from '../../../model/configuration/zooCfg/index.ts';
 import { readerOf } from '../../../model/configuration/zooCfg/propertyNames.ts';
-import { isMembershipKey } from '../../../model/configuration/zooCfg/readSettings.ts';
+import { isMembershipKey } from '../../../model/configuration/zooCfg/members.ts';
 import { isSettingKey } from '../../../model/configuration/zooCfg/settings.ts';
 import { nearestKey } from '../../../scenarios/text/mistakes/zooCfgWords.ts';
 import { duration } from '../../../scenarios/text/format.ts';

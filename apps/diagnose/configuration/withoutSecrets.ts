@@ -4,7 +4,7 @@
  */
 import { type Property, readProperties } from '../../../model/configuration/zooCfg/properties.ts';
 import { readerOf } from '../../../model/configuration/zooCfg/propertyNames.ts';
-import { isMembershipKey } from '../../../model/configuration/zooCfg/readSettings.ts';
+import { isMembershipKey } from '../../../model/configuration/zooCfg/members.ts';
 import { isSettingKey, settingRows } from '../../../model/configuration/zooCfg/settings.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 

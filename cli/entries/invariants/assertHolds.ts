@@ -24,8 +24,15 @@ import { inquiryPart } from '../../output/report/inquiry.ts';
 import { type Invariant, invariantRules, storyOf } from '../../search/code/invariant.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { fileOfCaller, framesOfCaller } from './caller.ts';
-import { areStories, searchDrawn, type Stories } from './drawnSearch.ts';
-import { type DrawnOptions, type HoldsOptions, reportRules, searchRules } from './options.ts';
+import { searchDrawn } from './drawnSearch.ts';
+import {
+  areStories,
+  type DrawnOptions,
+  type HoldsOptions,
+  reportRules,
+  searchRules,
+  type Stories,
+} from './options.ts';
 import { forUser, testContext, TestReport } from './report.ts';
 
 const rules = { ...claimRules, name: isText, ...reportRules };

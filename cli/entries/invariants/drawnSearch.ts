@@ -11,16 +11,8 @@ import { judgeAlone, type JudgedAlone } from '../../../search/arbitraries/judgeA
 import { storyOf } from '../../search/code/invariant.ts';
 import { fastCheck } from './arbitraries.ts';
 import { builtInMeant, isExpectedOf } from './canary.ts';
-import { type DrawnOptions, RUNS } from './options.ts';
+import { type DrawnOptions, RUNS, type Stories } from './options.ts';
 import type { TestReport } from './report.ts';
-
-/** An arbitrary of fast-check. Its type is not named, so that a project without fast-check compiles. */
-export interface Stories {
-  canShrinkWithoutContext(value: unknown): boolean;
-}
-
-export const areStories = (value: unknown): value is Stories =>
-  typeof value === 'object' && value !== null && 'canShrinkWithoutContext' in value;
 
 /** fast-check takes only a number as its seed. */
 const numberOf = (seed: string): number =>

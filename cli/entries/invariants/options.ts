@@ -11,8 +11,15 @@ import {
 } from '../../../scenarios/run/options.ts';
 import { type Invariant, invariantRules } from '../../search/code/invariant.ts';
 import { type Claims, requiredClaims } from '../../../scenarios/run/claims/stated.ts';
-import type { Stories } from './drawnSearch.ts';
 import { InputError } from '../../terminal/errors.ts';
+
+/** An arbitrary of fast-check. Its type is not named, so that a project without fast-check compiles. */
+export interface Stories {
+  canShrinkWithoutContext(value: unknown): boolean;
+}
+
+export const areStories = (value: unknown): value is Stories =>
+  typeof value === 'object' && value !== null && 'canShrinkWithoutContext' in value;
 
 export interface ReportOptions {
   /** Where a failure is saved; `zablab-failures` by default. */
@@ -88,7 +95,7 @@ export function requireValid(options: unknown): InvariantOptions {
   const [one] = requiredClaims(given, false);
   if (given.program === undefined) {
     const { faults, ...ofDrawn } = invariantRules;
-    const isDrawn = typeof given.story === 'object' && 'canShrinkWithoutContext' in given.story;
+    const isDrawn = areStories(given.story);
     checkOptions('', options, { ...ofDrawn, ...(!isDrawn && { faults }), ...searchRules }, [
       'story',
       ...requiredClaims(given, !isDrawn),

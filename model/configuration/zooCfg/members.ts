@@ -6,7 +6,6 @@
 import { isHexadecimal, parseDecimal, split, trim } from './javaText.ts';
 import type { Findings, Place, ZooCfgFile } from './problem.ts';
 import type { Property } from './properties.ts';
-import { isMembershipKey } from './readSettings.ts';
 import { LineError, readServerLine, type ServerLine } from './serverLine.ts';
 
 export interface Group {
@@ -31,6 +30,9 @@ export interface Members {
   /** Where the line of a server or of a group is. */
   readonly places: ReadonlyMap<string, Place>;
 }
+
+export const isMembershipKey = (key: string): boolean =>
+  key.startsWith('server.') || key.startsWith('group') || key.startsWith('weight');
 
 export const NO_MEMBERS: Members = {
   servers: [],

@@ -5,6 +5,7 @@
  * Source: `QuorumPeerConfig.parseProperties`.
  */
 import { parseDecimal, trim } from './javaText.ts';
+import { isMembershipKey } from './members.ts';
 import type { Property } from './properties.ts';
 import type { Findings, Place } from './problem.ts';
 import { isSettingKey, type SettingKey, settingRows } from './settings.ts';
@@ -24,9 +25,6 @@ export interface ReadSettings {
   /** What becomes `zookeeper.` + key. */
   readonly properties: ReadonlyMap<string, Located>;
 }
-
-export const isMembershipKey = (key: string): boolean =>
-  key.startsWith('server.') || key.startsWith('group') || key.startsWith('weight');
 
 export function readSettings(list: readonly Property[], findings: Findings): ReadSettings {
   const values = new Map<SettingKey, number | boolean | string>();

@@ -11,18 +11,12 @@ import { trim } from './javaText.ts';
 import { checkMembers } from './checkMembers.ts';
 import { checkServer, type OneServer } from './checkServer.ts';
 import { BEGINNING, checkSettings } from './checkSettings.ts';
-import { type Members, NO_MEMBERS, readMembers, refuseOtherKeys } from './members.ts';
+import { isMembershipKey, type Members, NO_MEMBERS, readMembers, refuseOtherKeys } from './members.ts';
 import { readMyid } from './myid.ts';
 import { Findings, type Place, type ZooCfgFile } from './problem.ts';
 import { type Property, readProperties } from './properties.ts';
 import { readerOf, rightNameOf } from './propertyNames.ts';
-import {
-  isMembershipKey,
-  type Located,
-  type ReadSettings,
-  readSettings,
-  warnOfRelativePath,
-} from './readSettings.ts';
+import { type Located, type ReadSettings, readSettings, warnOfRelativePath } from './readSettings.ts';
 import { isSettingKey, type ParserSettings, settingRows } from './settings.ts';
 import { type PropertySettings, propertySettingsOf } from './systemProperties.ts';
 import type { ServerFiles, ZooCfg } from './zooCfg.ts';

@@ -3,6 +3,7 @@ import { disturbanceIn, type LaterFault } from '../../../model/client/faults/cli
 import { pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import { takesZxid } from '../../../model/client/outcomes/replies.ts';
 import { type Fault, type FaultOf, hindranceOf, isEnd, type Target } from '../../../sim/faults/fault.ts';
+import { idleFaultsOf } from '../../../sim/faults/lastingFaults.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { isRequest, isService } from '../../story/resolve/clients.ts';
 import type { Expectation, ResolvedScenario, RunDescription } from '../../story/resolve/resolved.ts';
@@ -142,7 +143,7 @@ class StepReader {
     this.servers = ensemble.servers;
     this.run = run;
     this.effectOf = effectsOf(run);
-    for (let one = run.world.faultsWithoutEffect(); one !== null; one = one.before) {
+    for (let one = idleFaultsOf(run.world); one !== null; one = one.before) {
       const counts = one.isUntouched === true ? this.untouched : this.idle;
       counts.set(one.fault, (counts.get(one.fault) ?? 0) + 1);
     }

@@ -1,5 +1,6 @@
 /** The faults in force, by the verbs of stories. */
 import type { ZabProcess, ZabVocabulary } from '../../../model/index.ts';
+import { faultsInForce } from '../../../sim/faults/lastingFaults.ts';
 import { targetsIn } from '../../../sim/faults/targets.ts';
 import type { Fault, World } from '../../../sim/index.ts';
 import { FAULT, type FaultView } from '../ensembleView.ts';
@@ -27,13 +28,11 @@ export function faultViewsOf(
   before: readonly FaultView[],
 ): readonly FaultView[] {
   // The states of a run are its world.
-  const faults = (states as World<ZabProcess, ZabVocabulary>)
-    .faultsInForce()
-    .flatMap(({ fault, sinceUs }) => {
-      const servers = ids.filter((id) => targetsIn(fault).includes(id));
-      const view = { __proto__: FAULT, kind: verbOf(fault), servers, sinceMs: sinceUs / 1_000 };
-      return servers.length === 0 ? [] : [view];
-    });
+  const faults = faultsInForce(states as World<ZabProcess, ZabVocabulary>).flatMap(({ fault, sinceUs }) => {
+    const servers = ids.filter((id) => targetsIn(fault).includes(id));
+    const view = { __proto__: FAULT, kind: verbOf(fault), servers, sinceMs: sinceUs / 1_000 };
+    return servers.length === 0 ? [] : [view];
+  });
   const isSame =
     faults.length === before.length &&
     (faults.length === 0 || JSON.stringify(faults) === JSON.stringify(before));

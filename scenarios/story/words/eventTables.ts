@@ -4,27 +4,29 @@ import * as recovery from '../../../model/server/recoveryObservation.ts';
 import type { FieldTable } from '../shape/fields.ts';
 import { eventRecords, messageRecords } from './eventRecords.ts';
 
-type Entry = Omit<EventRecord, 'description' | 'fields'> & {
-  readonly fields: FieldTable;
-  /** The fields that only code reads, and that may be absent. */
-  readonly optional?: readonly string[];
-};
+type Entry = Omit<EventRecord, 'description' | 'fields'> & { readonly fields: FieldTable };
 
 function entryOf(record: MessageRecord): Entry {
   const { description: _, fields, ...rest } = record;
   const asked = Object.entries(fields).flatMap(([name, field]) =>
     'type' in field ? [[name, field.type] as const] : [],
   );
-  const optional = Object.entries(fields).flatMap(([name, field]) =>
-    'isOptional' in field && field.isOptional ? [name] : [],
-  );
-  return { ...rest, fields: Object.fromEntries(asked), ...(optional.length > 0 && { optional }) };
+  return { ...rest, fields: Object.fromEntries(asked) };
 }
 
 const tableOf = (records: Readonly<Record<string, MessageRecord>>): Readonly<Record<string, Entry>> =>
   Object.fromEntries(Object.entries(records).map(([name, record]) => [name, entryOf(record)]));
 
 export const eventTable = tableOf(eventRecords);
+/** By the kind of event: the fields that only code reads, and that may be absent. */
+export const optionalFields: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
+  Object.entries(eventRecords).map(([kind, { fields }]) => [
+    kind,
+    Object.entries(fields).flatMap(([name, field]) =>
+      'isOptional' in field && field.isOptional ? [name] : [],
+    ),
+  ]),
+);
 export const messageTable = tableOf(messageRecords);
 
 export const syncModes: readonly string[] = recovery.syncModes;

@@ -1,6 +1,6 @@
 /** What a step may wait for: the observations of the model and what the kernel does, each with the fields that `when` can ask about. */
 import type { FieldTable } from '../shape/fields.ts';
-import { eventTable } from './eventTables.ts';
+import { eventTable, optionalFields } from './eventTables.ts';
 
 export const eventKinds: readonly string[] = Object.keys(eventTable);
 
@@ -27,6 +27,6 @@ export const isSeenByClients = (word: string): boolean => eventTable[eventNamed(
 
 /** @returns The fields that an event of this kind may lack; null if they depend on its data, as those of a fault do. */
 export const optionalFieldsOf = (kind: string): readonly string[] | null =>
-  kind === 'diskFault' || eventTable[kind] === undefined ? null : (eventTable[kind].optional ?? []);
+  kind === 'diskFault' ? null : (optionalFields[kind] ?? null);
 
 export const plainNameOf = (kind: string): string => eventTable[kind]?.plainName ?? kind;

@@ -2,8 +2,9 @@
  * What ZAB promises, as properties of fast-check. Each claim holds in random stories with random faults. With a bug switched on, the same
  * stories violate it, and fast-check shrinks one to a few steps. This file uses only what the package exports: docs/invariants.md describes it.
  */
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { always, anyStory, assertHolds, type Claim, never, sometimes } from 'zablab/vitest';
+import { always, anyStory, assertHolds, type Claim, never, type Scenario, sometimes } from 'zablab/vitest';
 
 const runs = process.env['ZABLAB_FULL'] === undefined ? 40 : 400;
 const stories = (...variants: string[]) =>
@@ -57,9 +58,20 @@ it('ZAB keeps all of its promises, in stories whose logs diverge', () => {
   assertHolds(stories(), { runs, claims: { ...claims, 'a log is truncated': sometimes('truncated') } });
 });
 
+/** A bug also violates built-in properties. Only the claim itself counts here. */
+function violates(story: Scenario, claim: Claim): boolean {
+  try {
+    assertHolds(story, { claims: { 'the promise': claim } });
+    return false;
+  } catch (error) {
+    return String(error).endsWith('the promise');
+  }
+}
+
 describe.each(promises)('$name', ({ claim, bug }) => {
   it(`is violated by ${bug}, in a few steps`, () => {
-    const shortest = assertHolds(stories(bug), { claim, runs: 40, violated: true });
-    expect(shortest?.steps.length).toBeLessThanOrEqual(6);
+    const holds = fc.property(stories(bug), (story) => !violates(story, claim));
+    const { counterexample } = fc.check(holds, { numRuns: 40, seed: 1 });
+    expect(counterexample?.[0].steps.length).toBeLessThanOrEqual(6);
   });
 });

@@ -1,6 +1,6 @@
 /** `zablab/test`: what a test file needs in any test runner. `zablab/vitest` and `zablab/node-test` add `invariant`. */
-export type { AnsweredWrite } from '../../scenarios/run/answeredWrites.ts';
-export type { EnsembleView, FaultView, ServerView } from '../../scenarios/run/ensembleView.ts';
+export type { AnsweredWrite, WriteView } from '../../scenarios/run/answeredWrites.ts';
+export type { ClaimView, EnsembleView, FaultView, ServerView } from '../../scenarios/run/ensembleView.ts';
 export type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 export { anyFaultPlan, anyStory } from './invariants/arbitraries.ts';
 export { assertHolds } from './invariants/assertHolds.ts';

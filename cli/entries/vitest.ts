@@ -3,20 +3,22 @@ import { test } from 'vitest';
 import { checkArgument, isText } from '../../scenarios/run/options.ts';
 import { fileOfCaller } from './invariants/caller.ts';
 import { requireInvariant } from './invariants/invariant.ts';
-import type { InvariantOptions } from './invariants/options.ts';
+import type { TestOptions } from './invariants/options.ts';
 
 export * from './test.ts';
 export type {
+  ClaimInvariant,
   DrawnInvariant,
   InvariantOptions,
   ProgramInvariant,
   StoryInvariant,
+  TestOptions,
 } from './invariants/options.ts';
 
 /** Adds a test that searches for a run in which the invariant does not hold. It ends after its last run, however long that takes. */
 export function invariant<Memory = Record<string, unknown>>(
   name: string,
-  options: InvariantOptions<Memory>,
+  options: TestOptions<Memory>,
 ): void {
   checkArgument('invariant', 'name', name, isText);
   const path = fileOfCaller();

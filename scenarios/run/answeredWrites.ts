@@ -21,16 +21,20 @@ export interface AnsweredWrite {
   readonly zxid: number;
   /** When the answer arrived. */
   readonly atMs: number;
+}
+
+/** A write, as a claim gets it. */
+export interface WriteView extends AnsweredWrite {
   /** As the story names it: 1, or `alice`. */
   readonly client: Client;
   /** The write that the same client was answered before this one; null for its first. */
-  readonly previous: AnsweredWrite | null;
+  readonly previous: WriteView | null;
 }
 
 /** A client by its number or its name. */
 export type Client = number | string;
 
-type Change = Omit<AnsweredWrite, 'zxid' | 'atMs' | 'client' | 'previous'>;
+type Change = Omit<AnsweredWrite, 'zxid' | 'atMs'>;
 
 const WRITE = Object.create(
   refusingOthers(['type', 'path', 'data', 'ephemeral', 'zxid', 'atMs', 'client', 'previous']),
@@ -39,22 +43,32 @@ const WRITE = Object.create(
 export const isAnsweredWrite = (value: unknown): value is AnsweredWrite =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === WRITE;
 
-/** @param last - Of that client. @returns The writes that are answered in a row: for each path the last one. */
-export function writesAnsweredIn(
+/** @returns The writes that are answered in a row: for each path the last one. */
+export const writesAnsweredIn = (seen: SeenObservation): readonly AnsweredWrite[] =>
+  partsAnsweredIn(seen, 0, null).filter((write) => !replacedBy.has(write));
+
+/** A later part of the same `multi` has changed the znode again. */
+const replacedBy = new WeakMap<AnsweredWrite, AnsweredWrite>();
+
+/** @param last - Of that client. @returns The writes that are answered in a row, with each part of a `multi`. */
+export function partsAnsweredIn(
   seen: SeenObservation,
-  client: Client = 0,
-  last: AnsweredWrite | null = null,
-): readonly AnsweredWrite[] {
+  client: Client,
+  last: WriteView | null,
+): readonly WriteView[] {
   const answered = answeredIn(seen);
   if (answered?.reply.error !== 'OK') return [];
   const { zxid, body } = answered.reply;
-  const byPath = new Map(changesOf(answered.request, body).map((change) => [change.path, change]));
+  const byPath = new Map<string, AnsweredWrite>();
   let previous = last;
-  return [...byPath.values()].map((change) => {
+  return changesOf(answered.request, body).map((change) => {
     const write = { __proto__: WRITE, ...change, zxid, atMs: seen.atUs / 1_000, client };
     // A printer would follow it through all writes.
     previous = Object.freeze(Object.defineProperty(write, 'previous', { value: previous })) as typeof write &
-      AnsweredWrite;
+      WriteView;
+    const before = byPath.get(change.path);
+    if (before !== undefined) replacedBy.set(before, previous);
+    byPath.set(change.path, previous);
     return previous;
   });
 }
@@ -93,7 +107,8 @@ const lastTreeWith = new WeakMap<AnsweredWrite, Tree>();
 /** @returns Whether the write was applied to the tree, and its znode is as it, or a later transaction, has left it. */
 export function treeHas(tree: Tree, write: AnsweredWrite): boolean {
   if (lastTreeWith.get(write) === tree) return true;
-  const has = isIn(tree, write);
+  const later = replacedBy.get(write);
+  const has = later === undefined ? isIn(tree, write) : treeHas(tree, later);
   if (has) lastTreeWith.set(write, tree);
   return has;
 }

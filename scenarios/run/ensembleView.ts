@@ -3,7 +3,7 @@ import { readTree, znodesOf } from '../../model/index.ts';
 import type { Tree } from '../../model/server/database/tree.ts';
 import { pathMistake } from '../../model/znodes/requests/path.ts';
 import { wrongArgument } from '../text/mistakes/wrongArgument.ts';
-import { type AnsweredWrite, type Client, treeHas } from './answeredWrites.ts';
+import { type AnsweredWrite, type Client, treeHas, type WriteView } from './answeredWrites.ts';
 import { refusingOthers } from './misspeltFields.ts';
 import { modeOf, serverAt, type ZabStates } from './serverFacts.ts';
 
@@ -13,17 +13,22 @@ export interface EnsembleView<Memory = Record<string, unknown>> {
   readonly servers: readonly ServerView[];
   /** The writes that clients were told have succeeded, in the order of their answers. */
   readonly answered: readonly AnsweredWrite[];
+  /** Yours to change. Each run begins with a copy of the option `memory`, or with `{}`. */
+  readonly memory: Memory;
+}
+
+/** What a claim sees. */
+export interface ClaimView<Memory = Record<string, unknown>> extends EnsembleView<Memory> {
+  readonly answered: readonly WriteView[];
   /**
    * Those of `answered` that are new, or that a server has applied or may have lost, since the claim last looked at this list. A claim about
    * each of them takes time in proportion to the run.
    */
-  readonly changed: readonly AnsweredWrite[];
+  readonly changed: readonly WriteView[];
   /** The faults of servers, links and disks that are in force. */
   readonly faults: readonly FaultView[];
   /** Whether a write can succeed now: a leader serves, and reaches a quorum. */
   readonly writable: boolean;
-  /** Yours to change. Each run begins with a copy of the option `memory`, or with `{}`. */
-  readonly memory: Memory;
 }
 
 /** A fault that is in force. */
@@ -74,6 +79,8 @@ export class Looks {
   hasSeenAnswered = false;
   hasSeenMemory = false;
   hasSeenTime = false;
+  /** Of all its calls so far. A method that is only compared with something is a mistake. */
+  readonly methods = new Map<string, 'read' | 'called'>();
   others: { faults?: readonly FaultView[]; writable?: boolean } = {};
 
   clear(): void {
@@ -170,6 +177,16 @@ export class ServerView {
     return this.#tree !== null && treeHas(this.#tree, write);
   }
 
+  /** @internal */
+  static bound(view: ServerView, name: string, method: (value: unknown) => unknown): unknown {
+    const { methods } = view.#looks;
+    if (!methods.has(name)) methods.set(name, 'read');
+    return (value: unknown) => {
+      methods.set(name, 'called');
+      return method.call(view, value);
+    };
+  }
+
   /** Whether the server is still as this view shows it. @param readsDisk - Also if it is down. @internal */
   static shows(view: ServerView, states: ZabStates, readsDisk: boolean): boolean {
     const server = serverAt(states, view.id);
@@ -228,7 +245,7 @@ for (const name of METHODS) {
   const method = memberOf(name).value as (value: unknown) => unknown;
   Object.defineProperty(ServerView.prototype, name, {
     get(this: ServerView) {
-      return method.bind(this);
+      return ServerView.bound(this, name, method);
     },
   });
 }

@@ -15,7 +15,7 @@ function isReadByLibrary(): boolean {
 }
 
 /** Call it from the trap of a proxy. @throws ScenarioError if code of the user reads the field. */
-function refuse(key: string, known: readonly string[]): void {
+export function refuse(key: string, known: readonly string[]): void {
   if (!/^[a-z]\w*$/i.test(key) || PROBED.includes(key) || isReadByLibrary()) return;
   throw new ScenarioError([], {
     id: 'option.unknownField',

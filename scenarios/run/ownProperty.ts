@@ -78,7 +78,6 @@ export type WatchedEvent<Kind extends EventKind = EventKind> = {
     /** The server or client; 0: none, the event comes from outside. */
     readonly process: ProcessId;
     readonly atUs: number;
-    readonly atMs: number;
     /** Index of its row in the trace. */
     readonly row: number;
     readonly data: Events[One];
@@ -154,7 +153,7 @@ export function ownProperty<Ghost = Record<string, unknown>, const Kind extends 
         { ...seen, kind: words.get(seen.kind) ?? '' },
         [...words.keys()],
         guard,
-      ) as WatchedEvent<Kind>;
+      ) as unknown as WatchedEvent<Kind>;
       try {
         const dueUs = deadlineUs(ghost);
         const result = definition.observe(ghost, event, states);

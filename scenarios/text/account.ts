@@ -101,7 +101,8 @@ const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
   late: 'raise "until"',
   noFailure: 'add a write in that time',
   noWork: 'add a write in that time',
-  noPacket: 'let it last longer, or add a write in that time',
+  noPacket:
+    'let it last longer, or add a write in that time (two followers send each other nothing, so name the leader)',
   tooShort: 'let it last longer',
   unread: 'restart it afterwards',
   lastInstant: 'raise "until"',
@@ -131,6 +132,7 @@ export type Idle =
   | 'down'
   | 'unanswered'
   | 'noResult'
+  | 'uncalled'
   | 'noEvent'
   | 'noJudgement'
   | 'notReached'
@@ -154,13 +156,15 @@ const idles: Readonly<Record<Idle, (events: string) => string>> = {
   noResult: () => 'it only returned undefined and has no assertion; return true or false',
   noEvent: (events) =>
     `no event ${events} came; add a step that causes it, or claim never(${events}) if it must not come`,
+  uncalled: (methods) =>
+    `it read the method ${methods} of a server, but never called it; give it a path or a write`,
   noJudgement: (events) =>
     `it returned neither true nor false for any event ${events}; return true where it holds`,
   notReached: (events) =>
-    `${events === '' ? 'it was never true' : `no such event ${events} came`}; add steps that lead there, or raise the number of runs`,
+    `${events === '' ? 'it was never true' : `no such event ${events} came`}; add steps that lead there, or search more runs (with check: --fuzz 100)`,
   neverDue: (events) =>
     events === ''
-      ? 'it never became due; add a step that makes its condition false after it was true, such as kill: leader'
+      ? 'it never became due; add a step that makes its condition false after it was true, such as kill: leader, or search more runs (with check: --fuzz 100)'
       : `it never became due, because no event ${events} came; add a step that causes it`,
   owed: () => 'it was still due at the end; raise "until"',
   excused: () => 'while it was due, a fault kept each quorum from working; end that fault sooner, with "for"',

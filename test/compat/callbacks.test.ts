@@ -58,9 +58,11 @@ const TAKE_THE_INDEX = [
   'failureOf',
   'moment',
   'momentAt',
+  'never',
   'partition',
   'powerOff',
   'readRecorded',
+  'sometimes',
   'start',
   'together',
 ];

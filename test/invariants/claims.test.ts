@@ -118,6 +118,29 @@ describe('in one story', () => {
     ],
     ['found []', () => never(({ answered }) => answered.filter(() => false) as never)],
     ['found 0', () => never(({ answered }) => answered.length as never)],
+    [
+      'some: expected true or false',
+      () =>
+        never(({ servers }) =>
+          servers.some((one) => {
+            one.exists('/lock');
+          }),
+        ),
+    ],
+    ['unknown field "size"', () => never(({ answered }) => loose(answered)['size'] === 1)],
+    [
+      'did you mean "length"',
+      () => never(({ servers }) => loose(servers.filter(() => true))['lenght'] === 1),
+    ],
+    [
+      'memory.n is NaN',
+      () => never('applied', (_, { memory }) => (memory['n'] = Number(memory['n']) + 1) > 2),
+    ],
+    [
+      "the method 'owner' of a server, but never called it",
+      () =>
+        always(({ servers }) => servers.every((one) => one.mode === 'down' || loose(one)['owner'] !== 'bob')),
+    ],
     ['not async', () => sometimes((() => Promise.resolve(true)) as never)],
     ['but it threw: no', () => never(() => expect.fail('no'))],
     ['has no assertion', () => always(asserting(({ servers }) => servers.length))],
@@ -149,6 +172,20 @@ describe('in one story', () => {
   it('names the form for an option of that name', () => {
     expect(textOf({ never: 'kill' } as HoldsOptions)).toContain('write claim: never(…)');
     expect(textOf({ always: sometimes('kill') as never })).toContain('write claim: sometimes(…)');
+  });
+
+  it('has each part of a multi among the writes', () => {
+    const parts = [
+      { create: { path: '/p' } },
+      { delete: { path: '/p' } },
+      { create: { path: '/p', data: 'x' } },
+    ];
+    const claim = atEnd(
+      ({ servers, answered }) =>
+        answered.map(({ type }) => type).join() === 'create,delete,create' &&
+        answered.every((one) => servers[0]?.has(one) === true),
+    );
+    expect(textOf({ claim }, storyOf([{ at: '1s', multi: { parts } }]))).toBe('passed');
   });
 
   it('an event may lack its optional fields', () => {

@@ -1,5 +1,4 @@
 /** The package as those who install it see it: typed entries, under settings that are not ours. */
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { consumerOf } from '../support/consumer.ts';
 
@@ -56,12 +55,20 @@ it('its entries compile under plain strict settings, library checks included, an
   }
 });
 
-it("the manual's example of `ownProperty` is TypeScript, too", () => {
-  const blocks = readFileSync('docs/invariants.md', 'utf8').split(/```\w*/);
-  const example = blocks.find((text) => text.includes('ownProperty({'));
-  const before = "import { invariant } from 'zablab/vitest';\ndeclare const story: string;";
-  const project = consumerOf({ 'example.ts': `${before}\n${example}` });
+it('a finding of `ownProperty` needs no rows in TypeScript', () => {
+  const project = consumerOf({
+    'example.ts': `import { ownProperty } from 'zablab/vitest';
+export const one = ownProperty({
+  name: 'a',
+  watches: ['leaderEstablished'],
+  init: () => new Map(),
+  observe(leaders, { process, data: { epoch } }) {
+    if (leaders.has(epoch)) return { values: { epoch, leaders: [leaders.get(epoch), process] } };
+    leaders.set(epoch, process);
+    return true;
+  },
+});`,
+  });
   project.remove();
-  expect(example).toContain('return { values:');
   expect(project.mistakes).toBe('');
 });

@@ -23,7 +23,7 @@ import { castOf } from '../../../scenarios/story/resolve/resolve.ts';
 import { inquiryPart } from '../../output/report/inquiry.ts';
 import { type Invariant, invariantRules, storyOf } from '../../search/code/invariant.ts';
 import { InputError } from '../../terminal/errors.ts';
-import { fileOfCaller, framesOfCaller } from './caller.ts';
+import { fileOfCaller, framesOfCaller, lineOfCaller } from './caller.ts';
 import { searchDrawn } from './drawnSearch.ts';
 import {
   areStories,
@@ -38,25 +38,17 @@ import { forUser, testContext, TestReport } from './report.ts';
 const rules = { ...claimRules, name: isText, ...reportRules };
 
 /**
- * Runs the stories that an arbitrary of fast-check draws, such as `anyStory()`, and throws unless they pass. fast-check shrinks one that fails.
- *
- * @returns With `violated`, the simplest story with that failure; otherwise null.
- */
-export function assertHolds<Memory = Record<string, unknown>>(
-  stories: Stories,
-  options?: DrawnOptions<Memory>,
-): Scenario | null;
-/**
  * Runs a story once, and throws unless it passes: the built-in properties, its expectations and the claims hold, and each of its
- * steps happens. It works in any test runner, alone or inside `fc.property`.
+ * steps happens. It works in any test runner, alone or inside `fc.property`. Given an arbitrary of fast-check, such as `anyStory()`, it
+ * runs the stories that fast-check draws and shrinks.
  *
  * @throws Error with the report of the failure, whose capsule is saved; or one that names what was not checked.
  */
 export function assertHolds<Memory = Record<string, unknown>>(
-  story: Invariant['story'],
-  options?: OrIndex<HoldsOptions<Memory>>,
+  story: Invariant['story'] | Stories,
+  options?: OrIndex<DrawnOptions<Memory>>,
 ): void;
-export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknown[]): Scenario | null | void {
+export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknown[]): void {
   const [options = {}, ...more] = argumentsAfter(story, rest) as [HoldsOptions?, ...unknown[]];
   const context = testContext();
   try {
@@ -74,6 +66,7 @@ export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknow
       options,
       context,
     );
+    report.label = options.name ?? lineOfCaller();
     if (areStories(story)) return requireDrawn(name, story, options, report);
     const scenario = withSteadyEnd(storyOf(story, { directory: context.io.directory }));
     const { properties, absent } = stated(name, options, scenario);
@@ -104,14 +97,14 @@ export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknow
   }
 }
 
-/** @returns The simplest story with the failure that a canary expects; null for another test. @throws Error with the report. */
+/** @throws Error with the report. */
 export function requireDrawn(
   name: string,
   stories: Stories,
   options: DrawnOptions,
   report: TestReport,
   calling?: Calling,
-): Scenario | null {
+): void {
   const { drawn, account, failed } = searchDrawn(name, stories, options, report, calling);
   const { violated = false } = options;
   const { context } = report;
@@ -125,12 +118,11 @@ export function requireDrawn(
         params: { runs: drawn.stories + 1, steps: failed.story.steps.length },
       }),
     );
-    return failed.story;
+    return;
   }
   if (failed !== null) throw errorOf(failed, report);
   if (verdictOf(account) !== 'passed') throw new Error(report.textOf(account, [], drawn.stories));
   report.noteDrawn(drawn);
-  return null;
 }
 
 /** Whether an optional step, such as those of `anyFaultPlan`, is about other servers than the story has. */

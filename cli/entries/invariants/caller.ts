@@ -1,5 +1,5 @@
 /** Who has called this package, as the stack shows it. */
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { framesOfStack } from '../../../search/arbitraries/drawnStories.ts';
 
@@ -17,6 +17,12 @@ function fileOf(frame: string): string {
 export function framesOfCaller(): readonly string[] {
   const all = framesOfStack().slice(1);
   return all.slice(all.findIndex((frame) => fileOf(frame) !== '' && !fileOf(frame).startsWith(own)));
+}
+
+/** @returns The line that called this package, as `lock.test.js:12`. */
+export function lineOfCaller(): string {
+  const [frame = ''] = framesOfCaller();
+  return `${basename(fileOf(frame))}:${/(\d+):\d+\)?$/.exec(frame)?.[1] ?? ''}`;
 }
 
 /** @returns The file that called this package. */

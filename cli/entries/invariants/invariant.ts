@@ -17,7 +17,7 @@ import { InputError } from '../../terminal/errors.ts';
 import { tell } from '../../terminal/language/message.ts';
 import { Canary, preferring, type Violated, violatedFor } from './canary.ts';
 import { requireDrawn } from './assertHolds.ts';
-import { areStories, type DrawnInvariant, type InvariantOptions, requireValid, RUNS } from './options.ts';
+import { areStories, type DrawnInvariant, type TestOptions, requireValid, RUNS } from './options.ts';
 import { forUser, testContext, TestReport } from './report.ts';
 import { type Running, type Search, searchOf, watching } from './searches.ts';
 import { watchForLoops } from './watchdog.ts';
@@ -27,7 +27,7 @@ import type { Context } from '../../terminal/context.ts';
 /** @param path - The file of the test. @throws Error that describes the failure. */
 export async function requireInvariant<Memory>(
   name: string,
-  options: InvariantOptions<Memory>,
+  options: TestOptions<Memory>,
   path: string,
 ): Promise<void> {
   const context = testContext();
@@ -45,7 +45,7 @@ export async function requireInvariant<Memory>(
     const { runs = RUNS, violated = false } = valid;
     const seed = String(valid.seed ?? '1');
     const report = new TestReport(name, valid, context);
-    if (isDrawn(valid)) return void requireDrawn(name, valid.story, valid, report, watching(running));
+    if (isDrawn(valid)) return requireDrawn(name, valid.story, valid, report, watching(running));
     const search = searchOf(valid, { name, path, seed, running }, context);
     const test = new Test({ name, path, runs, seed, running, report }, search);
     const asked = valid.faults === false ? [] : [runs === 1 ? ONLY_FIRST_RUN : ADDED_MISSED];
@@ -62,7 +62,7 @@ export async function requireInvariant<Memory>(
   }
 }
 
-const isDrawn = (options: InvariantOptions): options is DrawnInvariant =>
+const isDrawn = (options: TestOptions): options is DrawnInvariant =>
   !('program' in options) && areStories(options.story);
 
 interface Setting {

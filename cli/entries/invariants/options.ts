@@ -47,8 +47,17 @@ interface SearchOptions extends ReportOptions {
   readonly violated?: boolean | string | RegExp;
 }
 
-/** A claim about the servers, whatever goes wrong. */
-export interface StoryInvariant<Memory = Record<string, unknown>> extends SearchOptions, Invariant<Memory> {}
+/** The options for claims about the servers, whatever goes wrong. */
+export interface ClaimInvariant<Memory = Record<string, unknown>> extends SearchOptions, Invariant<Memory> {}
+
+/** The options with `always`, as in earlier releases. */
+export interface StoryInvariant<Memory = Record<string, unknown>>
+  extends SearchOptions,
+    Pick<Invariant<Memory>, 'story' | 'memory'> {
+  readonly always: NonNullable<Invariant<Memory>['always']>;
+  /** Adds random faults to those of the story; true by default. */
+  readonly faults?: boolean;
+}
 
 /** The options for stories that fast-check draws. `runs` says how many. */
 export interface DrawnOptions<Memory = Record<string, unknown>> extends SearchOptions, HoldsOptions<Memory> {}
@@ -70,10 +79,13 @@ export interface ProgramInvariant extends SearchOptions {
   readonly until?: string;
 }
 
-export type InvariantOptions<Memory = Record<string, unknown>> =
-  | StoryInvariant<Memory>
-  | ProgramInvariant
-  | DrawnInvariant<Memory>;
+export type InvariantOptions<Memory = Record<string, unknown>> = StoryInvariant<Memory> | ProgramInvariant;
+
+/** The options of `invariant`, in all their forms. */
+export type TestOptions<Memory = Record<string, unknown>> =
+  | ClaimInvariant<Memory>
+  | DrawnInvariant<Memory>
+  | InvariantOptions<Memory>;
 
 export const RUNS = 100;
 
@@ -90,8 +102,8 @@ export const searchRules: OptionRules<SearchOptions> = {
 };
 
 /** Tests run without a type check. @throws An input error about an option that would not be used. */
-export function requireValid(options: unknown): InvariantOptions {
-  const given = (options ?? {}) as Partial<StoryInvariant & ProgramInvariant>;
+export function requireValid(options: unknown): TestOptions {
+  const given = (options ?? {}) as Partial<ClaimInvariant & ProgramInvariant>;
   const [one] = requiredClaims(given, false);
   if (given.program === undefined) {
     const { faults, ...ofDrawn } = invariantRules;
@@ -112,5 +124,5 @@ export function requireValid(options: unknown): InvariantOptions {
       ...searchRules,
     });
   }
-  return options as InvariantOptions;
+  return options as TestOptions;
 }

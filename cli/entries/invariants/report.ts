@@ -21,12 +21,15 @@ import type { ReportOptions } from './options.ts';
 export class TestReport {
   readonly context: Context;
   private readonly name: string;
+  /** What its notes begin with. */
+  label: string;
   private readonly folder: FailureFolder;
   private readonly page: string;
 
   /** @param name - Of the test; its capsule is named after it. @throws InputError if the folder or the page cannot be used. */
   constructor(name: string, { folder, page }: ReportOptions, context: Context) {
     this.name = name;
+    this.label = name;
     this.context = context;
     this.folder = new FailureFolder(folder, context.io, { option: 'folder' });
     this.page = pageAddress(page, process.env) ?? LOCAL_PAGE;
@@ -66,7 +69,7 @@ export class TestReport {
   }
 
   note(text: string): void {
-    this.context.io.stderr.write(`${this.name}: ${text}\n`);
+    this.context.io.stderr.write(`${this.label}: ${text}\n`);
   }
 
   private judgedText(runs: number, account: Account): readonly string[] {

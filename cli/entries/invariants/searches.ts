@@ -12,7 +12,7 @@ import { addedTo, storyOf } from '../../search/code/invariant.ts';
 import { ownProgramSubject, type PlayOwn } from '../../search/code/ownCode.ts';
 import type { Context } from '../../terminal/context.ts';
 import { type Claim, claimOfInvariant, claimOfProgram } from './canary.ts';
-import type { ProgramInvariant, StoryInvariant } from './options.ts';
+import type { ProgramInvariant, ClaimInvariant } from './options.ts';
 import { noteTurn } from './watchdog.ts';
 
 /** What the search is doing, for the report of an endless loop. */
@@ -41,12 +41,12 @@ export interface Search {
   readonly absent: ReadonlySet<string>;
 }
 
-const isOfProgram = (options: StoryInvariant | ProgramInvariant): options is ProgramInvariant =>
+const isOfProgram = (options: ClaimInvariant | ProgramInvariant): options is ProgramInvariant =>
   'program' in options && options.program !== undefined;
 
 /** @throws An input error about the story. */
 export const searchOf = (
-  options: StoryInvariant | ProgramInvariant,
+  options: ClaimInvariant | ProgramInvariant,
   setting: Setting,
   context: Context,
 ): Search =>
@@ -65,7 +65,7 @@ export const watching =
     }
   };
 
-function ofStory(invariant: StoryInvariant, { name, running }: Setting, { io }: Context): Search {
+function ofStory(invariant: ClaimInvariant, { name, running }: Setting, { io }: Context): Search {
   const story = storyOf(invariant.story, { directory: io.directory });
   const { properties, unseen, absent } = stated(name, invariant, story, watching(running));
   const subject = invariantSubject(story, properties, addedTo(invariant));

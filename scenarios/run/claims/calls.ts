@@ -164,6 +164,17 @@ export class Calls {
     return hasSeenAnswered ? null : 'nothing';
   }
 
+  /** Looks for mistakes that only a whole run shows. @throws ScenarioError about a NaN in its memory, with which each comparison is false. */
+  end(ghost: Ghost): void {
+    const [key] = Object.entries(ghost.memory).find(([, value]) => Number.isNaN(value)) ?? [];
+    if (key !== undefined)
+      this.setting.calling(() => {
+        throw new ScenarioError([], { id: 'option.notANumber', params: { key } });
+      });
+    const uncalled = [...this.looks.methods].flatMap(([name, use]) => (use === 'read' ? [name] : []));
+    if (uncalled.length > 0) ghost[DOUBT] = { idle: 'uncalled', events: uncalled, isOpen: true };
+  }
+
   /** Keeps the reason that says most. */
   noteIdle(ghost: Ghost, idle: Idle): void {
     if (IDLE_WEIGHTS.indexOf(idle) > IDLE_WEIGHTS.indexOf(ghost[DOUBT].idle)) ghost[DOUBT] = { idle };

@@ -4,6 +4,7 @@ import type { ZabProcess } from '../../../model/index.ts';
 import { type Finding, HELD, type Property, property, type SeenObservation } from '../../../sim/index.ts';
 import { isLastTick } from '../../../sim/tick.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
+import type { ZabStates } from '../serverFacts.ts';
 import { Calls, type Ghost, type Moment, onlyBooleans, rowsOf, type Setting } from './calls.ts';
 import type { Claim } from './forms.ts';
 import { WATCHING } from './watch.ts';
@@ -29,6 +30,29 @@ export function claimProperty(name: string, claim: Claim, setting: Setting): Pro
     return null;
   }
 
+  function observe(
+    ghost: Ghost,
+    seen: SeenObservation,
+    states: ZabStates,
+    known: Readonly<Requests>,
+  ): Finding | null {
+    if (word === null && form !== 'atEnd') {
+      let finding: Finding | null = null;
+      for (const moment of calls.momentsAt(ghost, seen, states, known)) {
+        finding = judge(ghost, moment, seen) ?? finding;
+        if (finding !== null && finding !== HELD) break;
+      }
+      return finding;
+    }
+    ghost.watch.note(seen, states, known);
+    const now = { state: ghost.watch.state, atUs: seen.atUs };
+    if (word !== null && calls.isEvent(seen, word))
+      return judge(ghost, { ...now, event: { seen, word } }, seen);
+    if (!isLastTick(seen)) return null;
+    // That an event has not come is known at the end.
+    return form === 'atEnd' ? judge(ghost, now, seen) : form === 'never' ? HELD : null;
+  }
+
   return property<Ghost, ZabProcess, Requests>({
     ...WATCHING,
     name,
@@ -40,21 +64,9 @@ export function claimProperty(name: string, claim: Claim, setting: Setting): Pro
       }),
     copy: (ghost) => calls.copy(ghost),
     observe(ghost, seen, states, known) {
-      if (word === null && form !== 'atEnd') {
-        let finding: Finding | null = null;
-        for (const moment of calls.momentsAt(ghost, seen, states, known)) {
-          finding = judge(ghost, moment, seen) ?? finding;
-          if (finding !== null && finding !== HELD) break;
-        }
-        return finding;
-      }
-      ghost.watch.note(seen, states, known);
-      const now = { state: ghost.watch.state, atUs: seen.atUs };
-      if (word !== null && calls.isEvent(seen, word))
-        return judge(ghost, { ...now, event: { seen, word } }, seen);
-      if (!isLastTick(seen)) return null;
-      // That an event has not come is known at the end.
-      return form === 'atEnd' ? judge(ghost, now, seen) : form === 'never' ? HELD : null;
+      const finding = observe(ghost, seen, states, known);
+      if (isLastTick(seen) && (finding === null || finding === HELD)) calls.end(ghost);
+      return finding;
     },
   });
 }

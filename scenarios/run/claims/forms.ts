@@ -2,7 +2,7 @@
 import { micros } from '../../story/syntax/latencyText.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { described, wrongArgument } from '../../text/mistakes/wrongArgument.ts';
-import type { EnsembleView } from '../ensembleView.ts';
+import type { ClaimView } from '../ensembleView.ts';
 import { checkArgument, isFunction, isOneOf } from '../options.ts';
 import type { EventKind, WatchedEvent } from '../ownProperty.ts';
 import { requireNoPromise } from '../refusingAsync.ts';
@@ -11,13 +11,14 @@ import { mayAssert } from './silence.ts';
 
 /** An event, as a claim gets it. */
 export type ClaimEvent<Kind extends EventKind = EventKind> = WatchedEvent<Kind> & {
+  readonly atMs: number;
   /** The server or the client that sees it, as a story names them; null if it comes from outside. */
   readonly by: number | string | null;
 };
 
 type Memory = Record<string, unknown>;
-type OfState<Own> = (ensemble: EnsembleView<Own>) => boolean;
-type OfEvent<Kind extends EventKind, Own> = (event: ClaimEvent<Kind>, ensemble: EnsembleView<Own>) => boolean;
+type OfState<Own> = (ensemble: ClaimView<Own>) => boolean;
+type OfEvent<Kind extends EventKind, Own> = (event: ClaimEvent<Kind>, ensemble: ClaimView<Own>) => boolean;
 
 export const FORMS = ['always', 'never', 'sometimes', 'atEnd', 'within'] as const;
 

@@ -37,9 +37,10 @@ export function judgeClaims(
     const { untilUs: endUs, expectAtUs = endUs } = resolved.run;
     let { run } = judged;
     for (let count = 0; count < EXTENSIONS_MAX; count++) {
-      const { isOpen = false, dueUs = Infinity } = doubtIn(run.ghostOf(name)) ?? {};
+      const { isOpen = false, dueUs } = doubtIn(run.ghostOf(name)) ?? {};
+      if (!isOpen || dueUs === undefined) break;
       const untilUs = 1_000 * Math.ceil((Number.isFinite(dueUs) ? dueUs + 1 : endUs + EXCUSE_US) / 1_000);
-      if (!isOpen || untilUs <= run.world.nowUs || untilUs > TIME_US_MAX) break;
+      if (untilUs <= run.world.nowUs || untilUs > TIME_US_MAX) break;
       const longer = { ...story, expectAt: duration(expectAtUs), until: duration(untilUs) };
       const parts = { properties: [claim], isUnchecked: true, skipsOutages: true };
       const played = playStory(resolveScenario(longer), { property: name, parts });

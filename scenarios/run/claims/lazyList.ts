@@ -1,12 +1,17 @@
-/** A list that costs nothing until a claim looks at it. Each call of a claim gets its own, which it may sort or keep. */
-import { refusingAsync } from '../refusingAsync.ts';
+/**
+ * The lists of a view. Each call of a claim gets its own, which it may sort or keep, and which costs nothing until the claim looks at it. It refuses
+ * a field that it lacks, and a callback that cannot say what it has found.
+ */
+import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
+import { refuse } from '../misspeltFields.ts';
+import { requireNoPromise } from '../refusingAsync.ts';
 
 export interface ListSource<Item> {
   /** Called at each look. */
-  onLook(): void;
+  readonly onLook?: () => void;
   /** A list that only grows, and how much of it is meant. Its length and single items are read without a copy. */
   readonly shared?: { readonly items: readonly Item[]; readonly length: number };
-  copy(): Item[];
+  readonly copy: () => Item[];
 }
 
 const INSPECT = Symbol.for('nodejs.util.inspect.custom');
@@ -14,15 +19,39 @@ const INSPECT = Symbol.for('nodejs.util.inspect.custom');
 /** They read only a part of the list. */
 const PARTIAL = new Set<unknown>(['at', 'slice', 'findLast']);
 
-export function lazyList<Item>(source: ListSource<Item>): readonly Item[] {
-  const { shared } = source;
+/** The callbacks of these are asked for true or false. */
+const ASKING = new Set(['every', 'some', 'filter', 'find', 'findLast', 'findIndex']);
+const CALLING = new Set([...ASKING, 'map', 'flatMap', 'forEach']);
+
+type Method = (...values: unknown[]) => unknown;
+
+const lacksReturn = (source: string): boolean =>
+  source.endsWith('}') && !/\breturn\b/.test(source) && /(?:=>|\))\s*\{/.test(source);
+
+/** A promise counts as true, and a block without `return` as false, whatever they find. */
+const checking =
+  (name: string, method: Method, list: unknown[]): Method =>
+  (callback, self) => {
+    const checked: Method = (item, index) => {
+      const result: unknown = (callback as Method).call(self, item, index, list);
+      if (typeof result === 'boolean') return result;
+      requireNoPromise(name, result);
+      if (result === undefined && ASKING.has(name) && lacksReturn(String(callback)))
+        throw new ScenarioError([], { id: 'option.claimResult', params: { form: name, found: 'undefined' } });
+      return result;
+    };
+    const result = method.call(list, typeof callback === 'function' ? checked : callback);
+    return name === 'filter' || name === 'map' ? lazyList({ copy: () => result as unknown[] }) : result;
+  };
+
+export function lazyList<Item>({ onLook, shared, copy: copyOf }: ListSource<Item>): readonly Item[] {
   let copy: Item[] | undefined;
   const whole = (): Item[] => {
-    source.onLook();
-    return (copy ??= refusingAsync(source.copy()));
+    onLook?.();
+    return (copy ??= copyOf());
   };
   // Node prints the target of a proxy.
-  const target = Object.defineProperty([] as Item[], INSPECT, { value: whole, configurable: true });
+  const target = Object.assign([] as Item[], { [INSPECT]: whole });
   const placeOf = (key: string | symbol): number =>
     copy === undefined && shared !== undefined && typeof key === 'string' && /^\d+$/.test(key)
       ? Number(key)
@@ -30,15 +59,20 @@ export function lazyList<Item>(source: ListSource<Item>): readonly Item[] {
   return new Proxy(target, {
     get(_target, key) {
       if (copy === undefined && shared !== undefined) {
-        source.onLook();
+        onLook?.();
         if (key === 'length') return shared.length;
         if (key === 'constructor' || PARTIAL.has(key)) return Reflect.get(target, key) as unknown;
         const place = placeOf(key);
         if (place >= 0) return place < shared.length ? shared.items[place] : undefined;
       }
-      const value: unknown = Reflect.get(whole(), key);
+      const list = whole();
+      const value: unknown = Reflect.get(list, key);
+      if (value === undefined && typeof key === 'string') refuse(key, ['length']);
+      if (typeof value !== 'function' || key === 'constructor') return value;
       // A method of the list itself is ten times as fast.
-      return typeof value === 'function' && key !== 'constructor' ? (value.bind(copy) as unknown) : value;
+      return typeof key === 'string' && CALLING.has(key)
+        ? checking(key, value as Method, list)
+        : (value.bind(list) as unknown);
     },
     has: (_target, key) => (placeOf(key) >= 0 ? placeOf(key) < (shared?.length ?? 0) : key in whole()),
     set: (_target, key, value) => Reflect.set(whole(), key, value),

@@ -4,10 +4,9 @@ import type { SeenObservation } from '../../../sim/index.ts';
 import { TICK } from '../../../sim/tick.ts';
 import type { Cast } from '../../story/resolve/servers.ts';
 import { eventKinds } from '../../story/words/events.ts';
-import { type AnsweredWrite, type Client, writesAnsweredIn } from '../answeredWrites.ts';
-import { type EnsembleView, type FaultView, type Looks, ServerView, VIEW } from '../ensembleView.ts';
+import { type WriteView, type Client, partsAnsweredIn } from '../answeredWrites.ts';
+import { type ClaimView, type FaultView, type Looks, ServerView, VIEW } from '../ensembleView.ts';
 import { SERVICE_WATCHES, servingServers } from '../outages/outages.ts';
-import { refusingAsync } from '../refusingAsync.ts';
 import type { ZabStates } from '../serverFacts.ts';
 import { faultViewsOf } from './faultViews.ts';
 import { lazyList } from './lazyList.ts';
@@ -47,9 +46,9 @@ export function clientOf(process: number, { servers, clients, names }: Who): Cli
 export class Watch {
   state: State = { servers: [], answered: 0, faults: [], writable: false, loads: 0 };
   /** In the order of their answers, and in that of their zxids. */
-  private writes: AnsweredWrite[] = [];
-  private byZxid: AnsweredWrite[] = [];
-  private lastOf = new Map<Client, AnsweredWrite>();
+  private writes: WriteView[] = [];
+  private byZxid: WriteView[] = [];
+  private lastOf = new Map<Client, WriteView>();
   /** The state in which the claim has last looked at `changed`. */
   private known: State | null = null;
   private readonly who: Who;
@@ -66,7 +65,7 @@ export class Watch {
     return Object.assign(new Watch(this.who, this.looks), fields);
   }
 
-  get lastWrite(): AnsweredWrite | undefined {
+  get lastWrite(): WriteView | undefined {
     return this.writes.at(-1);
   }
 
@@ -98,7 +97,7 @@ export class Watch {
 
   private noteAnswer(seen: SeenObservation): void {
     const client = clientOf(seen.process, this.who);
-    for (const write of writesAnsweredIn(seen, client, this.lastOf.get(client) ?? null)) {
+    for (const write of partsAnsweredIn(seen, client, this.lastOf.get(client) ?? null)) {
       this.writes.push(write);
       this.byZxid.splice(this.countUpTo(write.zxid), 0, write);
       this.lastOf.set(client, write);
@@ -116,7 +115,7 @@ export class Watch {
   }
 
   /** @returns The writes about which a server, or the list of answers, says something else than in the state `from`. */
-  private changedSince(from: State | null, to: State): AnsweredWrite[] {
+  private changedSince(from: State | null, to: State): WriteView[] {
     const steps = to.servers.map((server, at) => ServerView.progress(from?.servers[at], server));
     if (from === null || from.loads !== to.loads || steps.includes(null))
       return this.writes.slice(0, to.answered);
@@ -129,26 +128,22 @@ export class Watch {
   }
 
   /** @param isPlain - Its lists are real ones, which can be cloned. Naming one then counts as looking at it. */
-  viewOf<Memory>(state: State, atUs: number, memory: Memory, isPlain: boolean): EnsembleView<Memory> {
+  viewOf<Memory>(state: State, atUs: number, memory: Memory, isPlain: boolean): ClaimView<Memory> {
     const { looks, writes, known } = this;
-    const listOf = (
-      copy: () => AnsweredWrite[],
-      onLook: () => void,
-      isAll = false,
-    ): readonly AnsweredWrite[] => {
+    const listOf = <Item>(
+      copy: () => Item[],
+      onLook = (): void => {},
+      items?: readonly Item[],
+    ): readonly Item[] => {
       if (!isPlain)
-        return lazyList({
-          copy,
-          onLook,
-          ...(isAll && { shared: { items: writes, length: state.answered } }),
-        });
+        return lazyList({ copy, onLook, ...(items && { shared: { items, length: state.answered } }) });
       onLook();
-      return refusingAsync(copy());
+      return copy();
     };
     const onAnswered = (): void => {
       looks.hasSeenAnswered = true;
     };
-    const changedList = (): readonly AnsweredWrite[] =>
+    const changedList = (): readonly WriteView[] =>
       listOf(
         () => this.changedSince(known, state),
         () => {
@@ -157,8 +152,8 @@ export class Watch {
         },
       );
     let servers: readonly ServerView[] | undefined;
-    let answered: readonly AnsweredWrite[] | undefined;
-    let changed: readonly AnsweredWrite[] | undefined;
+    let answered: readonly WriteView[] | undefined;
+    let changed: readonly WriteView[] | undefined;
     const view = {
       __proto__: VIEW,
       get atMs() {
@@ -166,17 +161,17 @@ export class Watch {
         return atUs / 1_000;
       },
       get servers() {
-        return (servers ??= refusingAsync([...state.servers]));
+        return (servers ??= listOf(() => [...state.servers]));
       },
       get answered() {
-        return (answered ??= listOf(() => writes.slice(0, state.answered), onAnswered, true));
+        return (answered ??= listOf(() => writes.slice(0, state.answered), onAnswered, writes));
       },
       get changed() {
         return (changed ??= changedList());
       },
       get faults() {
         looks.others.faults = state.faults;
-        return refusingAsync([...state.faults]);
+        return listOf(() => [...state.faults]);
       },
       get writable() {
         return (looks.others.writable = state.writable);

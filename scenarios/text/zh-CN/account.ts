@@ -37,7 +37,7 @@ const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
   late: '请推迟 “until”',
   noFailure: '请在这段时间里加一次写入',
   noWork: '请在这段时间里加一次写入',
-  noPacket: '请延长它，或在这段时间里加一次写入',
+  noPacket: '请延长它，或在这段时间里加一次写入（两个跟随者之间不互发消息，请指明领导者）',
   tooShort: '请延长它',
   unread: '请在此之后重启它',
   lastInstant: '请推迟 “until”',
@@ -65,12 +65,13 @@ const idles: Readonly<Record<Idle, (events: string) => string>> = {
     '它查看 `answered` 时还没有写入得到应答；请在故事中加一次写入；如果不应有任何写入得到应答，请用 never(…)',
   noResult: () => '它只返回了 undefined，且没有断言；请返回 true 或 false',
   noEvent: (events) => `没有出现事件 ${events}；请加一个引发它的步骤；如果它不应出现，请用 never(${events})`,
+  uncalled: (methods) => `它读取了服务器的方法 ${methods}，却从未调用；请传入路径或写入`,
   noJudgement: (events) => `它对事件 ${events} 从未返回 true 或 false；请在成立时返回 true`,
   notReached: (events) =>
-    `${events === '' ? '它从未为真' : `没有出现这样的事件 ${events}`}；请加入通向它的步骤，或增加运行次数`,
+    `${events === '' ? '它从未为真' : `没有出现这样的事件 ${events}`}；请加入通向它的步骤，或搜索更多运行（用 check 时加 --fuzz 100）`,
   neverDue: (events) =>
     events === ''
-      ? '它从未开始计时；请加一个使其条件由真变假的步骤，例如 kill: leader'
+      ? '它从未开始计时；请加一个使其条件由真变假的步骤，例如 kill: leader，或搜索更多运行（用 check 时加 --fuzz 100）'
       : `它从未开始计时，因为没有出现事件 ${events}；请加一个引发它的步骤`,
   owed: () => '运行结束时它仍在计时；请推迟 “until”',
   excused: () => '它到期期间，有故障使任何法定人数都无法工作；请用 “for” 提早结束该故障',

@@ -112,7 +112,7 @@ describe('cases', () => {
   });
 });
 
-it("a user's property counts each event that it watches, or the cases that it names", () => {
+it("a user's property counts the cases that it names, or each event if it never says that one holds", () => {
   const own = (name: string, options: { readonly countsCases?: boolean }) =>
     ownProperty({
       name,
@@ -122,10 +122,20 @@ it("a user's property counts each event that it watches, or the cases that it na
       copy: () => null,
       observe: (_ghost, { process }) => (process === 1 ? HELD : null),
     });
-  const result = runScenario(resolveScenario(storyOf(start)), {
-    properties: [own('events', {}), own('cases', { countsCases: true })],
+  const silent = ownProperty({
+    name: 'silent',
+    watches: ['start'],
+    observe: (_ghost, { process }) => (process > 3 ? false : null),
   });
-  expect(counts(result.properties)).toMatchObject({ events: 3, cases: 1 });
+  const result = runScenario(resolveScenario(storyOf(start)), {
+    properties: [
+      own('events', {}),
+      own('cases', { countsCases: true }),
+      own('all', { countsCases: false }),
+      silent,
+    ],
+  });
+  expect(counts(result.properties)).toMatchObject({ events: 1, cases: 1, all: 3, silent: 3 });
 });
 
 it('`holds` is met by a property that has had no case so far, and leaves the run without a verdict', () => {

@@ -56,7 +56,8 @@ A step can wait for an event:
 \`by\` is the server that sees the event, \`2nd\` the second such event, and \`with\` compares fields.
 An event with two names may be written either way; files that zablab writes use the one in brackets.
 The fields \`by\`, \`nth\` and \`event\` belong to \`when\` itself. Fields that are only in code
-are in traces and in the data that a property watches; those with \`?\` may be absent.
+are in traces and in the data that a property watches; those with \`?\` may be absent. In code, a zxid is a number:
+\`'1.2'\` is \`1 * 2 ** 32 + 2\`. A claim gets the \`by\` of a client as its story names it.
 
 ${table(
   ['phase', 'what happens, in order'],

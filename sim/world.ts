@@ -60,10 +60,8 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   /** The processes of which a fault has delayed an operation of the disk. */
   slowedDisks: readonly ProcessId[] = [];
   /** @internal */ watcher: FaultWatcher | null = null;
-  /** The faults that are in force, if it has a watcher. @internal */
-  lasting: readonly LastingFault[] = [];
-  /** Whether one of them has touched nothing so far. @internal */
-  isAnyUntouched = false;
+  /** @internal */ lasting: readonly LastingFault[] = [];
+  /** @internal */ isAnyUntouched = false;
   /** Row of the event under way: the cause of what it does. @internal */
   currentRow = -1;
   /** Set it to keep the rows from now on. */

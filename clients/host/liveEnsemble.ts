@@ -101,13 +101,12 @@ export class LiveEnsemble {
     const ensemble = { ...run.ensemble, service: { ...serviceForTests, ...service } };
     this.config = configurationOf(ensemble);
     const options = { protocol: zab, isIncomparable: onInput === null };
-    this.run = Run.begin(createWorld({ ...run, ensemble }, options), {
+    this.run = Run.begin(watchFaults(createWorld({ ...run, ensemble }, options)), {
       plan: run.steps,
       inputs: run.inputs ?? [],
       properties: this.isChecked ? [conditionsProperty, effectsProperty, ...properties] : [],
       judge: () => true,
     });
-    watchFaults(this.run.world);
   }
 
   get nowUs(): number {
@@ -187,14 +186,7 @@ export class LiveEnsemble {
   }
 
   /** How many faults have happened, if `faultCount` is among its properties. */
-  get faults(): number {
-    return faultsIn(this.run);
-  }
-
-  /** @returns What a property of this run knows. */
-  ghostOf(name: string): unknown {
-    return this.run.ghostOf(name);
-  }
+  readonly faults = (): number => faultsIn(this.run);
 
   /** Whether the server takes connections of clients. */
   isServing(server: number): boolean {

@@ -143,7 +143,7 @@ export class ProgramRun {
           : ({ type: 'failed', error: new PropertyError(broken.property) } as const);
       const digest = this.hasDigest ? ensemble.summary().digest : '';
       const { events, verdicts } = ensemble;
-      const faults = ensemble.faults + this.paused.length;
+      const faults = ensemble.faults() + this.paused.length;
       const account =
         end.type === 'finished' ? this.account() : broken === null ? [] : [failureEntry(broken)];
       return { end, atUs, digest, history: this.client.history, broken, events, faults, verdicts, account };

@@ -54,6 +54,11 @@ export class Sleepers {
     if (request !== undefined) this.turns.set(request, this.turn);
   }
 
+  noteIntention(what: 'race' | 'refusal'): void {
+    if (what === 'race') this.turn.hasRace = true;
+    else this.expectsRefusal = true;
+  }
+
   /** Call it in the turn in which the program has returned. @returns Whether the request is of a task that has lost a race. */
   hasLostRace(request: object): boolean {
     const awaited = new Set(lineOf(this.turn));

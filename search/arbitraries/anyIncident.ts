@@ -1,6 +1,6 @@
 /** A fault between the writes of one client. Logs seldom diverge by independent steps: a write must be under way where the fault strikes. */
 import fc from 'fast-check';
-import type { AuthoredFault, AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
+import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { FaultWord } from './anyFaultPlan.ts';
 
 /** The most that an incident has. */
@@ -12,7 +12,7 @@ const CLIENT = 2;
 /** Longer than the timeouts of drawn stories. */
 const LASTING_MS = 1_500;
 
-const strikes: readonly (readonly [FaultWord, AuthoredFault])[] = [
+const strikes: readonly (readonly [FaultWord, object])[] = [
   ['kill', { kill: 'a follower', for: `${LASTING_MS}ms` }],
   ['partition', { partition: [['leader'], ['the rest']], for: `${LASTING_MS}ms` }],
   ['powerOff', { powerOff: 'all', unsynced: 'lost', for: '100ms' }],
@@ -40,7 +40,7 @@ export function anyIncident(
       const at = (afterMs: number) => ({ at: `${tenths * 100 + afterMs}ms` });
       const write = (path: string, value: string) =>
         ({ write: { through: 'leader', path, value, client: CLIENT, session: 'kept' } }) as const;
-      const steps = [
+      const steps: readonly (object | false)[] = [
         { ...at(0), ...write('/a', 'before') },
         { after: `clientAnswered by ${CLIENT}`, ...fault },
         during && { ...at(200), ...write('/b', 'during') },

@@ -16,9 +16,10 @@ import type { Process } from '../kernel/process.ts';
 import { targetsIn } from './targets.ts';
 import { actsOnLink, isWaitingToTouch, touchDisk, touchLink, touchProcess } from './touches.ts';
 
-/** From now on the world and its forks keep track of them. */
-export function watchFaults<State, V extends Vocabulary>(world: World<State, V>): void {
+/** @returns The same world. From now on, it and its forks keep track of them. */
+export function watchFaults<State, V extends Vocabulary>(world: World<State, V>): World<State, V> {
   world.watcher = watcher;
+  return world;
 }
 
 const watcher: FaultWatcher = { begin, end, onPacket: touchLink, onWait: touchProcess, onDisk: touchDisk };

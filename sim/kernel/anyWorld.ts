@@ -36,6 +36,7 @@ export interface AnyWorld {
   failedDisks: readonly ProcessId[];
   slowedDisks: readonly ProcessId[];
   readonly watcher: FaultWatcher | null;
+  /** The faults that are in force, and whether one of them has touched nothing so far. */
   lasting: readonly LastingFault[];
   isAnyUntouched: boolean;
   /** Rows of the trace so far, whether or not they are kept. */

@@ -97,7 +97,7 @@ describe('assertHolds', () => {
 
   it('reports the values of an own property, and what it throws', () => {
     const watching = (observe: () => never | object | boolean) => ({
-      always: ownProperty({ name: 'total order', watches: ['applied'], observe: observe as () => boolean }),
+      always: ownProperty({ name: 'total order', watches: ['applied'], observe }),
     });
     expect(
       textOf(

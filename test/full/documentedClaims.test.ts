@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
 import { afterAll, expect, it } from 'vitest';
 import { requireInvariant } from '../../cli/entries/invariants/invariant.ts';
-import type { InvariantOptions } from '../../cli/entries/invariants/options.ts';
+import type { TestOptions } from '../../cli/entries/invariants/options.ts';
 import * as forms from '../../cli/entries/test.ts';
 import { folderWith } from '../cli/terminal.ts';
 
@@ -19,13 +19,19 @@ const documented = new Map<
 >();
 const note = (
   name: string,
-  { claims, ...options }: { claims?: object; story: forms.Scenario; claim: forms.Claim },
+  { claims, ...options }: { claims?: Record<string, forms.Claim>; story: forms.Scenario; claim: forms.Claim },
 ): void => {
   for (const [key, claim] of Object.entries(claims ?? { [name]: options.claim }))
     documented.set(key, { ...options, claim });
 };
 const source = `({ always, never, sometimes, within }, invariant) => {${(first + second).replace(/^import.*/, '')}}`;
 (runInThisContext(source) as (...given: unknown[]) => void)(forms, note);
+
+function optionsOf(name: string) {
+  const options = documented.get(name);
+  if (options === undefined) throw new Error(`the manual has no claim "${name}"`);
+  return options;
+}
 
 const HALVES = {
   at: '1200ms',
@@ -43,7 +49,7 @@ interface Change {
 }
 
 function outcomeOf(name: string, { ensemble, steps = [], replaces, ...rest }: Change): Promise<string> {
-  const { story, ...options } = documented.get(name) ?? expect.fail(name);
+  const { story, ...options } = optionsOf(name);
   const own = replaces ? story.steps.slice(0, 1) : story.steps;
   const changed = {
     ...story,
@@ -51,7 +57,7 @@ function outcomeOf(name: string, { ensemble, steps = [], replaces, ...rest }: Ch
     ensemble: { ...story.ensemble, ...ensemble },
     steps: [...own, ...steps],
   };
-  const test = { ...options, story: changed, violated: true, folder: place.path } as InvariantOptions;
+  const test = { ...options, story: changed, violated: true, folder: place.path } as TestOptions;
   return requireInvariant(name, test, import.meta.filename).then(
     () => 'passed',
     (error: Error) => error.message,
@@ -109,7 +115,7 @@ it.each<[string, Change]>([
 });
 
 it('some run truncates a log', async () => {
-  const { story, claim } = documented.get('some run truncates a log') ?? expect.fail();
+  const { story, claim } = optionsOf('some run truncates a log');
   const steps = [
     { at: '0s', start: 'all' },
     { at: '1s', create: { path: '/a', through: 3 } },

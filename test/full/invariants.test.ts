@@ -56,7 +56,7 @@ describe('the examples of the manual', () => {
         page === 'docs/invariants.md'
           ? [all.filter((code) => !isModule(code)).join(''), ...all.filter(isModule)]
           : all;
-      return joined.map((code, index) => [`${basename(page, '.md')}-${index}.ts`, code]);
+      return joined.map((code, index) => [`${basename(page, '.md')}-${index}.ts`, code] as const);
     });
     expect(files.length).toBeGreaterThan(7);
     const untyped = "declare module 'node-zookeeper-client';";

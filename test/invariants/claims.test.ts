@@ -100,7 +100,9 @@ describe('in one story', () => {
       'passed',
       () =>
         always(
-          asserting(({ servers }) => expect(servers[0]).toMatchObject({ id: 1, epoch: expect.any(Number) })),
+          asserting(({ servers }) =>
+            expect(servers[0]).toMatchObject({ id: 1, epoch: expect.any(Number) as number }),
+          ),
         ),
     ],
     [

@@ -308,7 +308,10 @@ describe('an invariant over code with clients', () => {
     ['held', (zk) => [setInterval(() => void later(zk), 100), setTimeout(timeUp, 100).unref()]],
     ['fail (AssertionError: time is up)', () => void setTimeout(timeUp, 100)],
     ['held', (zk) => Promise.any(['/b', '/c', '/d'].map((path) => zk.create(path)))],
-    ['is an await missing?', (zk) => Promise.any([zk.create('/b')]).then(() => void zk.create('/c'))],
+    [
+      'is an await missing?',
+      (zk) => Promise.any([zk.create('/b'), zk.sleep(1_000)]).then(() => void zk.create('/c')),
+    ],
     ['Error: bad', () => new Error('bad')],
     ['is commit() missing?', (zk) => zk.transaction().delete('/a')],
     [

@@ -106,6 +106,7 @@ class Test {
           report.textOf(
             account.filter(({ outcome }) => outcome !== 'missed'),
             [failure],
+            summary.runs,
           ),
       };
     }

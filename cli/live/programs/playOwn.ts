@@ -150,11 +150,7 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
       ),
     fail: run.fail,
     isOver: () => run.waits.sleepers.isOver,
-    note(what) {
-      const { sleepers } = run.waits;
-      if (what === 'race') sleepers.turn.hasRace = true;
-      else sleepers.expectsRefusal = true;
-    },
+    note: (what) => run.waits.sleepers.noteIntention(what),
   };
   const turn = async (): Promise<void> => {
     onTurn(run.host.nowUs);

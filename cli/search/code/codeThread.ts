@@ -86,7 +86,7 @@ async function freshExports(): Promise<Exports> {
   );
   // CommonJS that a compiler has made of a module.
   const inner = exports.default as { readonly __esModule?: unknown } | null | undefined;
-  return inner?.__esModule === true ? (inner as Exports) : exports;
+  return inner?.__esModule === true ? inner : exports;
 }
 
 const program: OwnProgram = {

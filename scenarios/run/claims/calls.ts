@@ -17,9 +17,8 @@ import type { AbsentPaths } from './absentPaths.ts';
 import { clientOf, type State, Watch, type Who } from './watch.ts';
 
 /** Node and browsers have it, but it is no part of the language. */
-export const { structuredClone } = globalThis as unknown as {
-  structuredClone: <Value>(value: Value) => Value;
-};
+declare const structuredClone: <Value>(value: Value) => Value;
+export const cloned = <Value>(value: Value): Value => structuredClone(value);
 
 /** Calls the code of the user. @throws What is thrown for a mistake in that code. */
 export type Calling = <Result>(code: () => Result) => Result;
@@ -78,7 +77,7 @@ export class Calls {
 
   init(doubt: Doubt): Ghost {
     const { who, memory } = this.setting;
-    return { watch: new Watch(who, this.looks), memory: structuredClone(memory), last: null, [DOUBT]: doubt };
+    return { watch: new Watch(who, this.looks), memory: cloned(memory), last: null, [DOUBT]: doubt };
   }
 
   copy<Own extends Ghost>(ghost: Own): Own {

@@ -13,7 +13,7 @@ import { findingOf } from '../ownProperty.ts';
 import { beginRun } from '../run.ts';
 import { withUnseen } from '../watchedEvents.ts';
 import { AbsentPaths } from './absentPaths.ts';
-import { type Calling, structuredClone } from './calls.ts';
+import { type Calling, cloned } from './calls.ts';
 import { claimProperty } from './claimProperty.ts';
 import { type Claim, FORMS, isClaim } from './forms.ts';
 import { type Always, alwaysProperty } from './releasedAlways.ts';
@@ -36,7 +36,7 @@ const CLAIM = 'always(…) | never(…) | sometimes(…) | atEnd(…) | within(�
 
 function canBeCopied(value: unknown): boolean {
   try {
-    return typeof value === 'object' && structuredClone(value) !== null;
+    return typeof value === 'object' && cloned(value) !== null;
   } catch {
     return false;
   }
@@ -85,7 +85,7 @@ function requireNoInstance(memory: unknown): void {
   for (const value of values) {
     if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) continue;
     const name = (Object.getPrototypeOf(value) as object | null)?.constructor.name ?? 'Object';
-    if (name !== structuredClone(value).constructor.name && !Object.hasOwn(value, 'constructor'))
+    if (name !== cloned(value).constructor.name && !Object.hasOwn(value, 'constructor'))
       throw new ScenarioError([], { id: 'option.instance', params: { name } });
     const inner: unknown[] = value instanceof Map || value instanceof Set ? [...value] : Object.values(value);
     for (const one of inner) values.add(one);

@@ -38,22 +38,10 @@ function beginsFault({ kind, data }: SeenObservation): boolean {
   return hindranceOf(data as Fault) !== 'nothing' && !isEnd(data as Fault);
 }
 
-export function withinProperty(
-  name: string,
-  { event: next, bound }: Claim,
-  calls: Calls,
-): Property<ZabProcess> {
-  const { us = 0, text = '', after = null } = bound ?? {};
+export function withinProperty(name: string, claim: Claim, calls: Calls): Property<ZabProcess> {
+  const { event: next, bound } = claim;
+  const { us = 0, after = null } = bound ?? {};
   const { servers } = calls.setting.who;
-
-  function ask(ghost: Timed, atUs: number): boolean {
-    const { state } = ghost.watch;
-    const answer = calls.ask(ghost, { state, atUs });
-    if (typeof answer === 'string')
-      throw new ScenarioError([], { id: 'option.claimThrows', params: { form: 'within', message: answer } });
-    calls.setting.paths.note(calls.looks.questions, state.servers);
-    return answer;
-  }
 
   return property<Timed, ZabProcess, Requests>({
     ...WATCHING,
@@ -77,7 +65,7 @@ export function withinProperty(
       if (kind === 'stateChanged') ghost.lastRow = seen.row;
       const isNew = calls.momentsAt(ghost, seen, states, known).length > 0;
       const wasTrue = ghost.isTrue;
-      if (next === null && isNew) ghost.isTrue = ask(ghost, atUs);
+      if (next === null && isNew) ghost.isTrue = ask(ghost, atUs, calls);
       const isDue = after === null ? wasTrue === true && ghost.isTrue === false : calls.isEvent(seen, after);
       const isPaid = next === null ? ghost.isTrue === true : ghost.debt !== null && calls.isEvent(seen, next);
       const hasCounted = isPaid && (ghost.debt === null ? isDue : (ghost.debt.fromUs ?? Infinity) <= atUs);
@@ -100,24 +88,30 @@ export function withinProperty(
       }
       return hasCounted ? HELD : null;
     },
-    overdue(ghost): Violation {
-      const { sinceUs = 0, fromUs = 0, rows = [] } = ghost.debt ?? {};
-      const atUs = (fromUs ?? 0) + us;
-      const times = {
-        within: text,
-        since: moment(sinceUs),
-        ...(fromUs !== sinceUs && { countedFrom: moment(fromUs ?? 0) }),
-      };
-      if (next === null) ask(ghost, atUs);
-      else calls.looks.clear();
-      const values = { ...times, ...(next !== null && { waitsFor: next }) };
-      return calls.violation(
-        ghost,
-        { state: ghost.watch.state, atUs },
-        [...rows, ghost.lastRow],
-        false,
-        values,
-      );
-    },
+    overdue: (ghost) => overdue(ghost, claim, calls),
   });
+}
+
+function overdue(ghost: Timed, { event: next, bound }: Claim, calls: Calls): Violation {
+  const { us = 0, text = '' } = bound ?? {};
+  const { sinceUs = 0, fromUs = 0, rows = [] } = ghost.debt ?? {};
+  const atUs = (fromUs ?? 0) + us;
+  const times = {
+    within: text,
+    since: moment(sinceUs),
+    ...(fromUs !== sinceUs && { countedFrom: moment(fromUs ?? 0) }),
+  };
+  if (next === null) ask(ghost, atUs, calls);
+  else calls.looks.clear();
+  const values = { ...times, ...(next !== null && { waitsFor: next }) };
+  return calls.violation(ghost, { state: ghost.watch.state, atUs }, [...rows, ghost.lastRow], false, values);
+}
+
+function ask(ghost: Timed, atUs: number, calls: Calls): boolean {
+  const { state } = ghost.watch;
+  const answer = calls.ask(ghost, { state, atUs });
+  if (typeof answer === 'string')
+    throw new ScenarioError([], { id: 'option.claimThrows', params: { form: 'within', message: answer } });
+  calls.setting.paths.note(calls.looks.questions, state.servers);
+  return answer;
 }

@@ -136,9 +136,9 @@ it('a search judges the expectations of its story with other delays, and says ho
     code: 1,
     out: expect.stringContaining('with other delays (--seed 1/') as string,
   });
-  expect(JSON.parse(wide.out).checked[0].judged).toEqual([
-    { kind: 'expectation', name: 'expect 0', runs: 3 },
-  ]);
+  expect(JSON.parse(wide.out)).toMatchObject({
+    checked: [{ judged: [{ kind: 'expectation', name: 'expect 0', runs: 3 }] }],
+  });
 });
 
 it('a failure of what is built in has a location in SARIF, too', () => {

@@ -186,7 +186,7 @@ it('an earlier fork of a run that has forgotten says that it cannot be continued
     { at: '0s', start: 'all' },
     { at: '1s', write: { path: '/x', value: 'v', count: WRITES, window: 50 } },
   ];
-  const run = beginRun(resolveScenario({ zablab: 2, ensemble, steps, until: '5s' } as Scenario), {
+  const run = beginRun(resolveScenario({ zablab: 2, ensemble, steps, until: '5s' }), {
     forgets: true,
   });
   run.advance(1_010_000);

@@ -115,8 +115,9 @@ describe.each(runs)('the picture of %s', (_name, ran) => {
         expect(crosses(wall?.path ?? '', seatIn(seats, from), place)).toBe(false);
         // The measure can fail: the receiver is behind the wall.
         const isAmongServers = sideOf(from) >= 0 && sideOf(to) >= 0;
-        if (isAmongServers)
-          expect(crosses(wall?.path ?? '', seatIn(seats, from), seatIn(seats, to))).toBe(true);
+        expect(!isAmongServers || crosses(wall?.path ?? '', seatIn(seats, from), seatIn(seats, to))).toBe(
+          true,
+        );
       }
     }
   });

@@ -33,12 +33,15 @@ export interface ClaimView<Memory = Record<string, unknown>> extends EnsembleVie
 
 /** A fault that is in force. */
 export interface FaultView {
-  /** The verb of its step. `blockPort` is a `cut`, and `slow` a `delay`. */
+  /** The verb of its step. */
   readonly kind:
     | 'kill'
     | 'powerOff'
     | 'pause'
     | 'hang'
+    | 'lag'
+    | 'slow'
+    | 'blockPort'
     | 'clock'
     | 'newAddress'
     | 'loseName'
@@ -79,6 +82,8 @@ export class Looks {
   hasSeenAnswered = false;
   hasSeenMemory = false;
   hasSeenTime = false;
+  /** The last one that a callback has got: with `every` and `some`, the one that has decided. */
+  write: AnsweredWrite | null = null;
   /** Of all its calls so far. A method that is only compared with something is a mistake. */
   readonly methods = new Map<string, 'read' | 'called'>();
   others: { faults?: readonly FaultView[]; writable?: boolean } = {};
@@ -87,6 +92,7 @@ export class Looks {
     this.questions.length = 0;
     this.hasSeenRunning = this.hasSeenAnswered = this.hasSeenMemory = this.hasSeenTime = false;
     this.others = {};
+    this.write = null;
   }
 }
 

@@ -149,7 +149,7 @@ type IdleClaim = {
 
 const idles: Readonly<Record<Idle, (events: string) => string>> = {
   nothing: () =>
-    'it never read a value of a server or an answered write; check its conditions on atMs, or raise "until"',
+    'it never read a value of a server, a write or a fault; atMs alone is not enough, and a condition on it may need a later "until"',
   down: () => 'each server that it looked at was down; start one',
   unanswered: () =>
     'no write had been answered when it looked at `answered`; add a write to the story, or claim never(…) if none may be answered',

@@ -63,9 +63,9 @@ function withUntouched(world: AnyWorld, before: FaultList | null, one: LastingFa
 /** @returns Each with its processes in the place of words, and when it began. */
 export const faultsInForce = <State, V extends Vocabulary>(
   world: World<State, V>,
-): readonly { fault: Fault; sinceUs: number }[] =>
-  world.lasting.flatMap(({ faults, sinceUs }) =>
-    faults.flatMap((fault) => (isInForce(world, fault) ? [{ fault, sinceUs }] : [])),
+): readonly { asked: Fault; fault: Fault; sinceUs: number }[] =>
+  world.lasting.flatMap(({ asked, faults, sinceUs }) =>
+    faults.flatMap((fault) => (isInForce(world, fault) ? [{ asked, fault, sinceUs }] : [])),
   );
 
 const arranges = (fault: Fault): boolean => 'sides' in fault || 'among' in fault;

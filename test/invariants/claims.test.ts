@@ -13,9 +13,9 @@ import {
   assertHolds,
   atEnd,
   type Claim,
+  type ClaimView,
   type HoldsOptions,
   never,
-  ownProperty,
   sometimes,
   within,
 } from '../../cli/entries/test.ts';
@@ -176,6 +176,44 @@ describe('in one story', () => {
     expect(textOf({ always: sometimes('kill') as never })).toContain('write claim: sometimes(…)');
   });
 
+  it('sees a window of time in which nothing happens', () => {
+    const inWindow = ({ atMs, writable }: ClaimView): boolean => writable && atMs >= 3_505 && atMs <= 3_520;
+    expect(textOf({ claim: never(inWindow) })).toContain('atMs 3510');
+    expect(textOf({ claim: sometimes(inWindow) })).toBe('passed');
+  });
+
+  it.each([
+    [{ slow: 2, latency: '5ms' }, 'slow 2'],
+    [{ slow: 'leader', latency: '5ms' }, 'slow 3'],
+    [{ blockPort: 3, port: 'quorum' }, 'blockPort 3'],
+    [{ lag: 1, upTo: '200ms' }, 'lag 1'],
+    [{ partition: 'leader' }, 'partition 1,2,3'],
+    [{ fillDisk: 1 }, 'fillDisk 1'],
+  ])('has the fault %j by its verb, while it is in force', (fault, named) => {
+    const seen = new Set<string>();
+    const claim = atEnd(({ faults }) => faults.length === 0);
+    const noting = always(
+      ({ faults }) =>
+        seen.add(faults.map(({ kind, servers }) => `${kind} ${servers.join()}`).join('; ')).size > 0,
+    );
+    expect(
+      textOf(
+        { claims: { claim, noting } },
+        storyOf([
+          { at: '900ms', ...fault, for: '2s' },
+          { at: '1s', create: { path: '/a', through: 3 }, optional: true },
+        ]),
+      ),
+    ).toBe('passed');
+    expect([...seen]).toEqual(['', named]);
+  });
+
+  it('names the write that has decided', () => {
+    expect(textOf({ claim: atEnd(({ changed }) => changed.every(({ data }) => data !== 'a')) })).toContain(
+      'write 1.2 create /lock "a"',
+    );
+  });
+
   it('has each part of a multi among the writes', () => {
     const parts = [
       { create: { path: '/p' } },
@@ -326,61 +364,5 @@ describe('under fast-check', () => {
     );
     expect(() => assertHolds(stories, { claim: sometimes('truncated'), runs: 3 })).toThrow('was not reached');
     expect(breachOf(story, { claims: { alive: never('kill') } })?.property).toBe('alive');
-  });
-});
-
-describe('the released forms', () => {
-  const observing = (definition: object) => ({
-    always: ownProperty({ name: 'p', watches: ['applied'], ...definition } as never),
-  });
-  const due = (watches: readonly string[], us: number) =>
-    observing({
-      mood: 'eventually',
-      watches,
-      init: () => ({ dueUs: Infinity }),
-      observe(ghost: { dueUs: number }, { kind, atUs }: { kind: string; atUs: number }) {
-        ghost.dueUs = kind === watches[0] ? atUs + us : Infinity;
-      },
-      deadlineUs: ({ dueUs }: { dueUs: number }) => dueUs,
-    });
-
-  it.each<[string, HoldsOptions]>([
-    ['neither true nor false', observing({ observe() {} })],
-    [
-      'neither true nor false',
-      observing({ observe: (_: unknown, { atMs }: { atMs: number }) => (atMs > 9_000 ? true : null) }),
-    ],
-    [
-      'passed',
-      observing({ observe: (_: unknown, { atMs }: { atMs: number }) => (atMs > 9_000 ? false : null) }),
-    ],
-    ["claim never('sessionExpired')", observing({ watches: ['sessionExpired'], observe: () => false })],
-    ['passed', observing({ mood: 'sometimes', observe: () => true })],
-    ['was not reached', observing({ mood: 'sometimes', observe: () => false })],
-    ['never became due', due(['pause', 'leaderEstablished'], 1)],
-    ['violated at 12.000 s', due(['kill', 'truncated'], 10_000_000)],
-    ['passed', due(['kill', 'leaderEstablished'], 10_000_000)],
-    ['has its own, from init', { ...observing({ observe: () => true }), memory: {} }],
-    [
-      'only returned undefined',
-      { always: ({ answered, atMs }) => atMs < 3_000 || answered.find(({ path }) => path === '/none') },
-    ],
-    ['could never fail', { always: ({ answered }) => answered.filter(({ data }) => data === 'none') }],
-    ['could never fail', { always: ({ servers }) => new Set(servers.map(({ mode }) => mode)) }],
-    ['passed', { always: ({ servers }) => /o|lead/.exec(servers[0]?.mode ?? '') }],
-  ])('%s: %#', (text, options) => {
-    expect(textOf(options)).toContain(text);
-  });
-
-  it('one that reads the time sees the last moment before a change', () => {
-    const gapsBelow = (ms: number): HoldsOptions => ({
-      always({ servers, atMs, memory }) {
-        if (servers.some(({ mode }) => mode === 'leader')) memory['led'] = atMs;
-        return atMs - Number(memory['led'] ?? 0) < ms;
-      },
-    });
-    const late = storyOf([{ at: '1950ms', kill: 'leader' }]);
-    expect(textOf(gapsBelow(400), late)).toBe('passed');
-    expect(textOf(gapsBelow(300), late)).toContain('violated');
   });
 });

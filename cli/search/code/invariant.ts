@@ -8,6 +8,7 @@ import { addedVerbs } from '../../../search/added/faults.ts';
 import type { Exhibit } from '../../../search/subject.ts';
 import type { Added } from '../../../search/subjects/invariants.ts';
 import type { PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
+import { withListsOfSides } from '../../../scenarios/story/syntax/readStory.ts';
 import type { Place } from '../../files/files.ts';
 import { findStory } from '../../files/storySource.ts';
 import { InputError } from '../../terminal/errors.ts';
@@ -45,7 +46,7 @@ export function storyOf(story: Invariant['story'], place: Place): Scenario {
   if (story instanceof URL) return findStory(fileURLToPath(story), place).scenario;
   if (typeof story === 'string') return findStory(story, place).scenario;
   if ('canShrinkWithoutContext' in story) throw new InputError({ id: 'invariant.arbitrary', params: {} });
-  const checked = checkScenario(story);
+  const checked = checkScenario(withListsOfSides(story));
   resolveScenario(checked);
   return checked;
 }

@@ -59,6 +59,22 @@ const OF_PROCESSES = new Set(['start', 'boot', 'kill', 'pause', 'resume']);
 
 const IDLE_WEIGHTS: readonly Idle[] = ['nothing', 'down', 'unanswered', 'noResult'];
 
+/** A window of time in which nothing happens is seen if it is this long. Beyond some minutes, that would take more time than the run. */
+const [SAMPLE_US, SAMPLED_US] = [10_000, 600_000_000];
+
+/** @param hasChanged - The state has ended, so its last microsecond is among them. */
+function timesBetween(
+  fromUs: number,
+  toUs: number,
+  hasChanged: boolean,
+  isReleased: boolean,
+): readonly number[] {
+  const times = [];
+  const endUs = isReleased ? 0 : Math.min(toUs - 1, SAMPLED_US);
+  for (let us = fromUs - (fromUs % SAMPLE_US) + SAMPLE_US; us < endUs; us += SAMPLE_US) times.push(us);
+  return hasChanged && toUs - 1 > fromUs ? [...times, toUs - 1] : times;
+}
+
 /** One for each claim, and all its runs. */
 export class Calls {
   readonly looks = new Looks();
@@ -93,25 +109,25 @@ export class Calls {
   /**
    * Takes note of an observation.
    *
-   * @param isEager - It may count its calls in `memory`, so each new instant is a reason to call it.
-   * @returns The states that a claim about the state has to see. One that reads the time also sees the last microsecond of the old state.
+   * @param isReleased - It is the option `always`. That may count its calls in `memory`, so each new instant is a reason to call it.
+   * @returns The states that a claim about the state has to see. One that reads the time also sees the old state at some times until then.
    */
   momentsAt(
     ghost: Ghost,
     seen: SeenObservation,
     states: ZabStates,
     known: Readonly<Requests>,
-    isEager = false,
+    isReleased = false,
   ): readonly Moment[] {
     ghost.watch.note(seen, states, known);
     const [{ state }, { last }, { atUs }] = [ghost.watch, ghost, seen];
     if (last === null) return [{ state, atUs }];
-    if (state === last.state)
-      return atUs > last.atUs && ((isEager && last.hasSeenMemory) || last.hasSeenTime || seen.kind === TICK)
-        ? [{ state, atUs }]
-        : [];
-    const before = last.hasSeenTime && atUs - 1 > last.atUs ? [{ state: last.state, atUs: atUs - 1 }] : [];
-    return [...before, { state, atUs }];
+    const isNew = state !== last.state;
+    const isLater =
+      atUs > last.atUs && ((isReleased && last.hasSeenMemory) || last.hasSeenTime || seen.kind === TICK);
+    if (!isNew && !isLater) return [];
+    const before = last.hasSeenTime ? timesBetween(last.atUs, atUs, isNew, isReleased) : [];
+    return [...before.map((us) => ({ state: last.state, atUs: us })), { state, atUs }];
   }
 
   ask(ghost: Ghost, moment: Moment): Answer {
@@ -182,23 +198,26 @@ export class Calls {
   /** Of the last call. */
   violation(
     ghost: Ghost,
-    { state, event }: Moment,
+    { state, atUs, event }: Moment,
     rows: readonly number[],
     answer: Answer,
     more: object = {},
   ): Violation {
-    const { questions, server, hasSeenAnswered, hasSeenMemory, others } = this.looks;
+    const { questions, server, hasSeenAnswered, hasSeenMemory, hasSeenTime, others, write } = this.looks;
     const [last, lastWrite] = [questions.at(-1), ghost.watch.lastWrite];
     const values = {
       ...more,
       // With these two, the explanation follows the write.
       ...(last?.ask === 'has'
         ? { server, zxid: last.write.zxid }
-        : hasSeenAnswered && {
-            'answered.length': state.answered,
-            'answered.at(-1)': lastWrite && writeText(lastWrite),
-          }),
+        : write !== null
+          ? { write: writeText(write) }
+          : hasSeenAnswered && {
+              'answered.length': state.answered,
+              'answered.at(-1)': lastWrite && writeText(lastWrite),
+            }),
       ...(event !== undefined && { event: event.word }),
+      ...(hasSeenTime && !('within' in more) && { atMs: atUs / 1_000 }),
       ...others,
       ...(hasSeenMemory && { memory: ghost.memory }),
     };

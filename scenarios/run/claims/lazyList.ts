@@ -9,6 +9,8 @@ import { requireNoPromise } from '../refusingAsync.ts';
 export interface ListSource<Item> {
   /** Called at each look. */
   readonly onLook?: () => void;
+  /** Called with each item that a callback gets. */
+  readonly onItem?: ((item: unknown) => void) | undefined;
   /** A list that only grows, and how much of it is meant. Its length and single items are read without a copy. */
   readonly shared?: { readonly items: readonly Item[]; readonly length: number };
   readonly copy: () => Item[];
@@ -30,9 +32,10 @@ const lacksReturn = (source: string): boolean =>
 
 /** A promise counts as true, and a block without `return` as false, whatever they find. */
 const checking =
-  (name: string, method: Method, list: unknown[]): Method =>
+  (name: string, method: Method, list: unknown[], onItem: ListSource<unknown>['onItem']): Method =>
   (callback, self) => {
     const checked: Method = (item, index) => {
+      onItem?.(item);
       const result: unknown = (callback as Method).call(self, item, index, list);
       if (typeof result === 'boolean') return result;
       requireNoPromise(name, result);
@@ -44,7 +47,7 @@ const checking =
     return name === 'filter' || name === 'map' ? lazyList({ copy: () => result as unknown[] }) : result;
   };
 
-export function lazyList<Item>({ onLook, shared, copy: copyOf }: ListSource<Item>): readonly Item[] {
+export function lazyList<Item>({ onLook, onItem, shared, copy: copyOf }: ListSource<Item>): readonly Item[] {
   let copy: Item[] | undefined;
   const whole = (): Item[] => {
     onLook?.();
@@ -71,7 +74,7 @@ export function lazyList<Item>({ onLook, shared, copy: copyOf }: ListSource<Item
       if (typeof value !== 'function' || key === 'constructor') return value;
       // A method of the list itself is ten times as fast.
       return typeof key === 'string' && CALLING.has(key)
-        ? checking(key, value as Method, list)
+        ? checking(key, value as Method, list, onItem)
         : (value.bind(list) as unknown);
     },
     has: (_target, key) => (placeOf(key) >= 0 ? placeOf(key) < (shared?.length ?? 0) : key in whole()),

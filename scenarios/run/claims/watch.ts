@@ -4,7 +4,7 @@ import type { SeenObservation } from '../../../sim/index.ts';
 import { TICK } from '../../../sim/tick.ts';
 import type { Cast } from '../../story/resolve/servers.ts';
 import { eventKinds } from '../../story/words/events.ts';
-import { type WriteView, type Client, partsAnsweredIn } from '../answeredWrites.ts';
+import { type WriteView, type Client, isAnsweredWrite, partsAnsweredIn } from '../answeredWrites.ts';
 import { type ClaimView, type FaultView, type Looks, ServerView, VIEW } from '../ensembleView.ts';
 import { SERVICE_WATCHES, servingServers } from '../outages/outages.ts';
 import type { ZabStates } from '../serverFacts.ts';
@@ -72,12 +72,15 @@ export class Watch {
   note(seen: SeenObservation, states: ZabStates, known: Readonly<Requests>): void {
     const { state, who } = this;
     if (seen.kind === 'clientAnswered' || seen.kind === 'requestAnswered') this.noteAnswer(seen);
-    const isRare = RARE.has(seen.kind) || state.servers.length === 0;
+    const isRare =
+      RARE.has(seen.kind) ||
+      (seen.kind === 'command' && who.servers.includes(seen.process)) ||
+      state.servers.length === 0;
     const loads = state.loads + Number(LOADS.has(seen.kind));
     const isSame =
       state.servers.length > 0 && state.servers.every((one) => ServerView.shows(one, states, isRare));
     if (isSame && !isRare && state.answered === this.writes.length && loads === state.loads) return;
-    const faults = isRare ? faultViewsOf(states, who.servers, state.faults) : state.faults;
+    const faults = isRare ? faultViewsOf(states, who.servers, seen.atUs, state.faults) : state.faults;
     const writable = isRare ? servingServers(states).length > 0 : state.writable;
     const { length: answered } = this.writes;
     const isRest = faults === state.faults && writable === state.writable && loads === state.loads;
@@ -130,13 +133,21 @@ export class Watch {
   /** @param isPlain - Its lists are real ones, which can be cloned. Naming one then counts as looking at it. */
   viewOf<Memory>(state: State, atUs: number, memory: Memory, isPlain: boolean): ClaimView<Memory> {
     const { looks, writes, known } = this;
+    const onItem = (item: unknown): void => {
+      if (isAnsweredWrite(item)) looks.write = item;
+    };
     const listOf = <Item>(
       copy: () => Item[],
       onLook = (): void => {},
       items?: readonly Item[],
     ): readonly Item[] => {
       if (!isPlain)
-        return lazyList({ copy, onLook, ...(items && { shared: { items, length: state.answered } }) });
+        return lazyList({
+          copy,
+          onLook,
+          onItem,
+          ...(items && { shared: { items, length: state.answered } }),
+        });
       onLook();
       return copy();
     };

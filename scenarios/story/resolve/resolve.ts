@@ -12,6 +12,7 @@ import { asScenario, type PlainStory } from '../authored/plainStory.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { type Cast, memberOf } from './servers.ts';
 import { resolveZooCfg, zooCfgReader } from './zooCfgEnsemble.ts';
+import { withVerbsNoted } from './verbsOfFaults.ts';
 
 /**
  * @param fallbackName - What a story that has no name is called.
@@ -26,11 +27,12 @@ export function resolveScenario(given: PlainStory, fallbackName = 'unnamed'): Re
       ? { config: resolveEnsemble(ensemble, clients), warnings: [] }
       : resolveZooCfg(ensemble, clients);
   const warnings = [...known.warnings];
-  return resolveAmong({ config: known.config, warnings }, scenario, fallbackName, {
+  const resolved = resolveAmong({ config: known.config, warnings }, scenario, fallbackName, {
     decide: resolveDecisions,
     readRecorded: resolveRecorded,
     readZooCfg: zooCfgReader(ensemble, known.config, warnings),
   });
+  return withVerbsNoted(resolved);
 }
 
 /** @returns Who plays in a story. */

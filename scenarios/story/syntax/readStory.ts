@@ -44,7 +44,7 @@ export function readStory(text: string): StoryText {
 }
 
 /** A side of one word needs no brackets: `partition: leader`, `partition: [leader, the rest]`. A list without sides is one side. */
-function withListsOfSides(story: unknown): unknown {
+export function withListsOfSides(story: unknown): unknown {
   const { steps } = Object(story) as { readonly steps?: unknown };
   if (!Array.isArray(steps)) return story;
   const withLists = (step: unknown): unknown => {

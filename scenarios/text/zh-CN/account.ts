@@ -59,7 +59,7 @@ function missText({ why, error = '', returnedUs }: Miss, of: 'step' | 'verb'): s
 }
 
 const idles: Readonly<Record<Idle, (events: string) => string>> = {
-  nothing: () => '它从未读取服务器的值或已应答的写入；请检查它对 atMs 的条件，或推迟 “until”',
+  nothing: () => '它从未读取服务器、写入或故障的值；只读 atMs 是不够的，而关于它的条件可能需要更晚的 “until”',
   down: () => '它查看的服务器都已停机；请启动一台',
   unanswered: () =>
     '它查看 `answered` 时还没有写入得到应答；请在故事中加一次写入；如果不应有任何写入得到应答，请用 never(…)',

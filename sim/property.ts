@@ -18,6 +18,8 @@ export interface Finding {
   readonly rows: readonly number[];
   /** The values that show it, plain data. */
   readonly values: Readonly<Record<string, unknown>>;
+  /** When it was so, if that was before the observation that has shown it. */
+  readonly atUs?: number;
   /** Marks `HELD`, of which each bundle of the package has its own. */
   readonly isHeld?: true;
 }

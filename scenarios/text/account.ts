@@ -161,7 +161,7 @@ const idles: Readonly<Record<Idle, (events: string) => string>> = {
   noJudgement: (events) =>
     `it returned neither true nor false for any event ${events}; return true where it holds`,
   notReached: (events) =>
-    `${events === '' ? 'it was never true' : `no such event ${events} came`}; add steps that lead there, or search more runs (with check: --fuzz 100)`,
+    `${events === '' ? 'it was never true' : `no such event ${events} came`}; if it can happen, add steps that lead there, or search more runs (with check: --fuzz 100)`,
   neverDue: (events) =>
     events === ''
       ? 'it never became due; add a step that makes its condition false after it was true, such as kill: leader, or search more runs (with check: --fuzz 100)'

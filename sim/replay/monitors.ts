@@ -118,7 +118,7 @@ export class Monitors<State> {
       const finding = one.who.observe(ghost, seen, states, known, also);
       if (finding !== null || one.countsAll) monitor.cases++;
       if (finding === null || finding.isHeld === true) continue;
-      this.monitors[one.index] = { ...monitor, found: { finding, event, atUs: seen.atUs } };
+      this.monitors[one.index] = { ...monitor, found: { finding, event, atUs: finding.atUs ?? seen.atUs } };
       if (one.who.mood !== 'sometimes') this.breachCount++;
     }
     if (watchers.timed.length > 0) this.updateDeadlines(watchers.timed);

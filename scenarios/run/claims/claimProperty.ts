@@ -22,7 +22,9 @@ export function claimProperty(name: string, claim: Claim, setting: Setting): Pro
     if (typeof answer === 'string' && (form === 'sometimes' || form === 'never'))
       throw new ScenarioError([], { id: 'option.claimThrows', params: { form, message: answer } });
     if (answer !== (form === 'always' || form === 'atEnd'))
-      return calls.violation(ghost, moment, rowsOf(seen), answer);
+      return moment.atUs < seen.atUs
+        ? { ...calls.violation(ghost, moment, [], answer), atUs: moment.atUs }
+        : calls.violation(ghost, moment, rowsOf(seen), answer);
     const idle = calls.idleOf(moment.state, form === 'never' ? 'absence' : 'values');
     if (form === 'sometimes') return null;
     if (word !== null || idle === null) return HELD;

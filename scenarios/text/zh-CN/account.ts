@@ -68,7 +68,7 @@ const idles: Readonly<Record<Idle, (events: string) => string>> = {
   uncalled: (methods) => `它读取了服务器的方法 ${methods}，却从未调用；请传入路径或写入`,
   noJudgement: (events) => `它对事件 ${events} 从未返回 true 或 false；请在成立时返回 true`,
   notReached: (events) =>
-    `${events === '' ? '它从未为真' : `没有出现这样的事件 ${events}`}；请加入通向它的步骤，或搜索更多运行（用 check 时加 --fuzz 100）`,
+    `${events === '' ? '它从未为真' : `没有出现这样的事件 ${events}`}；如果它可能发生，请加入通向它的步骤，或搜索更多运行（用 check 时加 --fuzz 100）`,
   neverDue: (events) =>
     events === ''
       ? '它从未开始计时；请加一个使其条件由真变假的步骤，例如 kill: leader，或搜索更多运行（用 check 时加 --fuzz 100）'

@@ -6,7 +6,7 @@ import { table, wrap } from './markdown.ts';
 const values: Readonly<Record<string, string>> = {
   server: 'server id',
   integer: 'whole number',
-  zxid: "zxid: `'1.2'`",
+  zxid: "zxid: `'1.2'`, a number in code",
   boolean: '`true`, `false`',
   text: 'text',
 };

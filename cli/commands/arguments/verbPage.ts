@@ -36,7 +36,13 @@ function* settingsFor({ verb, group }: InterventionVerb): Generator<Changes> {
     [`5s kill ${whom}`],
   ];
   const servers = takes.kind === 'members' && group === 'link' ? '5' : undefined;
-  const after = [[], ['10.1s write 1 /b=1'], ['10.1s write leader /b=1']];
+  const after = [
+    [],
+    ['10.1s write 1 /b=1'],
+    ['10.1s write leader /b=1'],
+    [`11s restart ${whom}`],
+    [`11s start ${whom}`],
+  ];
   for (const first of before) for (const last of after) yield { servers, do: [...first, own, ...last] };
 }
 

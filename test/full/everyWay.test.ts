@@ -153,7 +153,11 @@ describe('a generated story', () => {
     'each request is refused': (story) => ({
       ...story,
       steps: story.steps.flatMap((step) =>
-        'write' in step ? [] : 'create' in step ? { ...step, create: { path: '/no/parent' } } : step,
+        'write' in step || step.after?.startsWith('clientAnswered')
+          ? []
+          : 'create' in step
+            ? { ...step, create: { path: '/no/parent' } }
+            : step,
       ),
     }),
     'a bug is on': (story) =>

@@ -161,7 +161,7 @@ describe('code', () => {
   it('so is a mistake in an invariant', async () => {
     const { code, err } = await zablab('fuzz typo.mjs --workers 1');
     expect(code).toBe(2);
-    expect(err).toMatch(/typo\.mjs:1:\d+: error in the invariant: Cannot read/);
+    expect(err).toMatch(/typo\.mjs:1:\d+: error in the invariant: unknown field "foo"/);
   });
 
   it('an invariant is judged beside the built-in properties', async () => {

@@ -198,12 +198,12 @@ export class Calls {
   /** Of the last call. */
   violation(
     ghost: Ghost,
-    { state, atUs, event }: Moment,
+    { state, event }: Moment,
     rows: readonly number[],
     answer: Answer,
     more: object = {},
   ): Violation {
-    const { questions, server, hasSeenAnswered, hasSeenMemory, hasSeenTime, others, write } = this.looks;
+    const { questions, server, hasSeenAnswered, hasSeenMemory, others, write } = this.looks;
     const [last, lastWrite] = [questions.at(-1), ghost.watch.lastWrite];
     const values = {
       ...more,
@@ -217,7 +217,6 @@ export class Calls {
               'answered.at(-1)': lastWrite && writeText(lastWrite),
             }),
       ...(event !== undefined && { event: event.word }),
-      ...(hasSeenTime && !('within' in more) && { atMs: atUs / 1_000 }),
       ...others,
       ...(hasSeenMemory && { memory: ghost.memory }),
     };

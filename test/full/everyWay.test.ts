@@ -153,7 +153,7 @@ describe('a generated story', () => {
     'each request is refused': (story) => ({
       ...story,
       steps: story.steps.flatMap((step) =>
-        'write' in step || step.after?.startsWith('clientAnswered')
+        'write' in step || ('after' in step && step.after.startsWith('clientAnswered'))
           ? []
           : 'create' in step
             ? { ...step, create: { path: '/no/parent' } }

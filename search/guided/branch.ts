@@ -4,6 +4,7 @@ import { ASSERTION, type Failure, failureOf } from '../../scenarios/run/failure.
 import { faultCount } from '../../scenarios/run/faultCount.ts';
 import { harmNames, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
 import { harmMonitors } from '../../scenarios/run/harm/monitors.ts';
+import type { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { AuthoredAction, AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
@@ -113,6 +114,9 @@ export interface Stretch {
 
 /** Longer than a synchronisation, and longer than the last wait of an election. */
 export const QUIET_US = { brief: 30_000, election: 250_000 } as const;
+
+export const drawQuietUs = ({ root }: Branch, choices: RandomChoices): number =>
+  choices.pick([QUIET_US.brief, QUIET_US.brief, QUIET_US.election, root.timeoutUs + 50_000]);
 
 /** A stretch ends after this many events, and one more for each millisecond: its servers are in a loop. */
 const STRETCH_EVENTS = 600;

@@ -4,9 +4,8 @@ import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { abstractStates, noteworthyIn } from './abstractStates.ts';
-import { Branch, type Point, QUIET_US, type Watcher } from './branch.ts';
+import { Branch, drawQuietUs, type Point, QUIET_US, type Watcher } from './branch.ts';
 import { decisionIn } from './decisions.ts';
-import { drawQuietUs } from './interrupt.ts';
 import { RareStates, type Source } from './rareStates.ts';
 import { quorumWithoutWrite } from './support.ts';
 import { REPLYING } from '../../model/client/outcomes/replies.ts';
@@ -90,6 +89,10 @@ const ROOT_SEEDS = 1_000_000_000;
 const BRANCH_EVENTS = 10;
 /** Of the branches of a search for a lost write, so many stop the servers that have a write once too few do. */
 const STOPPING_PERCENT = 80;
+/** Of the branches that interrupt a request, so many begin in a steady state. */
+const STEADY_PERCENT = 80;
+/** And so many get an end of all faults afterwards, by whether the interruption has left the servers recovered. */
+const CLOSED_PERCENT = { recovered: 15, disturbed: 60 } as const;
 
 const ANSWERS: ReadonlySet<string> = new Set(REPLYING);
 
@@ -128,22 +131,24 @@ export class GuidedSearch {
     const { space, choices, tactics, aim } = this;
     this.branches++;
     const interrupts = choices.chance(tactics.interruptedPercent);
-    const sources = interrupts && choices.chance(80) ? STEADY : tactics.sources;
+    const sources = interrupts && choices.chance(STEADY_PERCENT) ? STEADY : tactics.sources;
     const known = choices.chance(space.newPercent ?? 3) ? null : this.states.pick(sources);
     const from = known ?? space.begin(String(choices.below(ROOT_SEEDS)), choices);
     const branch = new Branch(from, this.watcher);
     this.lacking = aim === 'lost-write' && choices.chance(STOPPING_PERCENT);
     if (known === null) space.open(branch, choices);
-    if (!interrupts) this.disturb(branch, from);
-    else if (
-      choices.chance(space.interrupt(branch, choices) ? 15 : 60) &&
-      tactics.closedPercent > 0 &&
-      !branch.isOver
-    )
-      space.close(branch, choices);
+    if (interrupts) this.interrupt(branch);
+    else this.disturb(branch, from);
     this.stopHolders(branch);
     this.events += branch.run.world.eventCount - from.run.world.eventCount + BRANCH_EVENTS;
     return { from, branch };
+  }
+
+  private interrupt(branch: Branch): void {
+    const { space, choices, tactics } = this;
+    const hasRecovered = space.interrupt(branch, choices);
+    const closes = choices.chance(hasRecovered ? CLOSED_PERCENT.recovered : CLOSED_PERCENT.disturbed);
+    if (closes && tactics.closedPercent > 0 && !branch.isOver) space.close(branch, choices);
   }
 
   private disturb(branch: Branch, { concerned }: Point): void {

@@ -9,7 +9,7 @@ import { establishedLeader, serverAt } from '../../scenarios/run/serverFacts.ts'
 import type { AuthoredAction } from '../../scenarios/story/authored/authoredStep.ts';
 import { others } from '../fuzz/disturbances/context.ts';
 import { bareQuorum } from './bareQuorum.ts';
-import { type Branch, QUIET_US } from './branch.ts';
+import { type Branch, drawQuietUs, QUIET_US } from './branch.ts';
 import { drawChange } from './drawChange.ts';
 import { type Freedom, holding, OF_REJOINING, passing } from './freedom.ts';
 import { drawClient, drawWrite, writeThrough } from './requests.ts';
@@ -61,9 +61,6 @@ export function interrupt(freedom: Freedom, branch: Branch, choices: RandomChoic
   }
   return false;
 }
-
-export const drawQuietUs = ({ root }: Branch, choices: RandomChoices): number =>
-  choices.pick([QUIET_US.brief, QUIET_US.brief, QUIET_US.election, root.timeoutUs + 50_000]);
 
 const faults = ({ freedom, branch }: Scene, action: AuthoredAction): readonly AuthoredAction[] =>
   freedom.fault(branch, action, 2 * branch.root.timeoutUs);

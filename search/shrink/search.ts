@@ -2,7 +2,7 @@
 import { endEarly } from '../../scenarios/story/resolve/endEarly.ts';
 import type { ResolvedScenario, RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
-import type { Failure } from '../../scenarios/run/failure.ts';
+import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { complexityOf } from './complexity.ts';
 import { canonicalText } from './canonical.ts';
@@ -165,7 +165,11 @@ export class Search {
 
   private *breachOf({ story, resolved: { run } }: Candidate, patience: number): Trying<Failure | null> {
     const { atUs, event } = this.failure;
-    const breachUs = Math.ceil((atUs * patience * (100 + PATIENCE_PERCENT)) / 100) + PATIENCE_US;
+    // The lack of a leader is judged when the run ends. With more time, each accepted candidate would end later than the last.
+    const breachUs =
+      this.property === LEADERLESS
+        ? Math.min(atUs, run.untilUs)
+        : Math.ceil((atUs * patience * (100 + PATIENCE_PERCENT)) / 100) + PATIENCE_US;
     // Without `until`, a story ends five seconds after its last step.
     const untilUs =
       this.kept > 0 ? Math.min(breachUs, run.untilUs) : Math.max(breachUs, run.untilUs - 5_000_000);

@@ -8,6 +8,7 @@ import {
   resolveScenario,
   runScenario,
   type Scenario,
+  shrinkStory,
   storyNamed,
   tell,
 } from '../../api/index.ts';
@@ -139,6 +140,20 @@ steps:
 until: 6s`),
   );
   expect(explanation.bug?.acts.id).toBe('line.logUnreadable');
+});
+
+it('gives a story without a leader no later end for each step that shrinking removes', () => {
+  const { scenario } = readStory(`zablab: 2
+ensemble: { servers: 3, release: 3.5.9 }
+bugs: fixed
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, write: { through: 1, path: /x, value: 1 } }
+  - { at: 1s, fillDisk: [1, 2], for: 10ms }
+  - { at: 2s, write: { through: 3, path: /y, value: 1 } }
+until: 60s`);
+  const { story } = given(shrinkStory(scenario, 'the ensemble has a leader'));
+  expect(story.until).toBe('6.5s');
 });
 
 function leaderless(text: string) {

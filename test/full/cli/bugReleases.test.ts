@@ -21,6 +21,21 @@ const logOf = (release: string): string =>
 
 const folder = folderWith({
   'old.yaml': story('zookeeper-3911'),
+  'mixed.yaml': `zablab: 1
+ensemble: { servers: [{ id: 1, zxid: '1.4' }, { id: 2, zxid: '1.6' }], cnxTimeout: 500, variants: [ZOOKEEPER-3911] }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+bugs: as-released
+steps:
+  - { at: 0s, start: all }
+  - { at: 0s, kill: 1, for: 8s }
+  - { at: 1s, newAddress: 1 }
+  - { at: 10s, settle: [1, 2] }
+  - { at: 11.4s, restart: 2 }
+  - { at: 12s, write: { through: 1, path: /x, value: '1' } }
+decisions: ['disk 1 sync #1: 50ms', 'disk 2 sync #2: 50ms']
+until: 14s
+`,
   '3.9.0.log': logOf('3.9.0'),
   '3.9.2.log': logOf('3.9.2'),
 });
@@ -28,6 +43,12 @@ afterAll(() => folder.remove());
 
 const printed = async (...argv: string[]): Promise<string> =>
   (await zablab(argv, { directory: folder.path })).out.replaceAll(/\s+/g, ' ');
+
+it('does not call an open bug switched on, if it does harm together with one that is', async () => {
+  const out = await printed('explain', 'mixed.yaml');
+  expect(out).toContain('ZOOKEEPER-3911 (switched on)');
+  expect(out).toContain('This is ZOOKEEPER-1549, not fixed');
+});
 
 it.each([
   ['ZOOKEEPER-2872', 'release', 'loses it. This is ZOOKEEPER-2872, fixed in 3.5.10 and 3.6.0'],

@@ -24,7 +24,9 @@ export function remedyFor(failing: Scenario): Required<LocalText> | null {
   });
   if (diagnosis === null || diagnosis.remedy === null) return null;
   const text = remedyText(diagnosis, resolveScenario(story).run.ensemble);
-  return inEachLanguage((language) =>
-    tell(recordMessage('record.remedy', { text: say(text, language) }), language),
-  );
+  const { price } = diagnosis.remedy;
+  return inEachLanguage((language) => {
+    const params = { text: say(text, language), price: price.map((one) => say(one, language)) };
+    return tell(recordMessage('record.remedy', params), language);
+  });
 }

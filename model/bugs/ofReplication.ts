@@ -116,7 +116,7 @@ export const ofReplication = {
   'ZOOKEEPER-4882': {
     title: 'memory ahead of a log that cannot be written',
     sentence:
-      'A server that cannot write its log keeps the transactions in memory, and votes with them, although its disk lacks them.',
+      'After an error, such as a log that cannot be written, a server keeps the transactions in memory, and votes with them, although its disk lacks them.',
     isOpen: true,
   },
   'ZOOKEEPER-4541': {

@@ -82,7 +82,7 @@ export const ofRules = {
   },
   startsWithSnapshot: {
     sentence:
-      'A server whose snapshots are missing starts from its log alone, which may lack older transactions.',
+      'A server writes no snapshot at its first start, and accepts a log without one. That log may lack older transactions, and later releases refuse it unless snapshot.trust.empty is true.',
     history: { seenIn: '3.4.5', fixed: ['3.5.3', '3.6.0'] },
   },
   knowsTrustEmpty: {

@@ -141,14 +141,22 @@ function answered(
   // An old leader may answer after the newest one was established.
   const { epoch, leader, rival, held } = ghost;
   const last = longest.at(promised - 1)?.record.zxid ?? zxid;
-  if (promised > held && (epochOf(last) < epoch || (rival !== null && isLedBy(rival, server, states))))
+  if (promised > held && (epochOf(last) < epoch || isRivalled(leader, rival, server, states)))
     return { rows: [ghost.leaderRow, row], values: { server, zxid: last, leader, epoch } };
   ghost.promised = promised;
   ghost.row = row;
   return null;
 }
 
-export function isLedBy(leader: number, id: number, states: ProcessStates<ZabProcess>): boolean {
+/** Whether a server follows another leader of the same epoch, while the newest still leads. */
+export const isRivalled = (
+  newest: number,
+  rival: number | null,
+  id: number,
+  states: ProcessStates<ZabProcess>,
+): boolean => rival !== null && isLedBy(newest, newest, states) && isLedBy(rival, id, states);
+
+function isLedBy(leader: number, id: number, states: ProcessStates<ZabProcess>): boolean {
   const role = asServer(states.stateOf(id))?.role;
   if (role?.kind === 'leading') return id === leader;
   return (role?.kind === 'following' || role?.kind === 'observing') && role.leader === leader;

@@ -51,7 +51,7 @@ export interface Blamed {
  * @returns Null if no known fix helps, or if the story does not violate the property.
  */
 export function knownBugBehind({ run }: Pick<ResolvedScenario, 'run'>, property: string): KnownBug | null {
-  if (openBugsIn(run).length === 0 && fixesAfter(oldestOf(run)).length === 0) return null;
+  if (openBugsIn(run).length === 0 && fixesIn(run).length === 0) return null;
   const { failure } = play(run, property);
   if (failure === null || verbsBehind(run, property).length > 0) return null;
   const blamed = bugsBehind(run, { names: [property], atUs: failure.atUs }, openBugsIn(run));
@@ -211,11 +211,14 @@ export const switchedOff = (run: Story, names: readonly string[]): Story => ({
   ensemble: { ...run.ensemble, bugs: 'fixed', variants: others(variantsIn(run), names) },
 });
 
-const fixesIn = (run: Story): readonly string[] =>
-  suspectsIn(oldestOf(run), [...releasesOf(run), ...laterReleasesOf(run)]);
+/** An upgrade can bring a bug that the oldest release lacks. */
+function fixesIn(run: Story): readonly string[] {
+  const all = allReleasesOf(run);
+  return [...new Set(all.flatMap((release) => suspectsIn(release, all)))];
+}
 
 function fixedBugBehind(run: Story, effects: Effects): KnownBug | null {
-  const [release, fixes] = [oldestOf(run), fixesIn(run)];
+  const fixes = fixesIn(run);
   const holdsWithFixes = (names: readonly string[], story = run): boolean =>
     outcomeOf(withFixes(story, names), effects) === 'none';
   // A setting or a procedure that does it without any bug is the cause, even if one fix hides it by chance.
@@ -227,20 +230,20 @@ function fixedBugBehind(run: Story, effects: Effects): KnownBug | null {
   // Another delay may hide a bug by chance. Its own fix is also the one that cannot be missing.
   const doesItAlone = (name: string): boolean => !holdsWithFixes(others(fixes, [name]));
   const name = candidates.length < 2 ? candidates[0] : candidates.find(doesItAlone);
-  if (name !== undefined) return fixedBug([name], release);
+  if (name !== undefined) return fixedBug([name], run);
   if (candidates.length > 0) {
     // The story needs several. Those that only shape its timing are not needed with other delays.
     const stories = withOtherDelays(run);
     const held = candidates.map((one) => stories.filter((story) => holdsWithFixes([one], story)).length);
     const best = candidates.filter((_, at) => held[at] === Math.max(...held));
     // Later fixes of the same rule include the first.
-    const rulesOf = (one: string): readonly string[] => Object.keys(rulesOfFixes([one], release));
+    const rulesOf = (one: string): readonly string[] => Object.keys(rulesFor([one], run));
     const isNew = (one: string, at: number): boolean =>
       !best.slice(0, at).some((earlier) => rulesOf(earlier).some((rule) => rulesOf(one).includes(rule)));
-    return fixedBug(best.filter(isNew), release);
+    return fixedBug(best.filter(isNew), run);
   }
   if (fixes.length === 0 || !holdsWithFixes(fixes)) return null;
-  return fixedBug(needed(fixes, holdsWithFixes), release);
+  return fixedBug(needed(fixes, holdsWithFixes), run);
 }
 
 const isWait = (property: string): boolean =>
@@ -248,11 +251,11 @@ const isWait = (property: string): boolean =>
 
 const hasId = (name: string): boolean => name.startsWith('ZOOKEEPER-');
 
-const fixedBug = (names: readonly string[], release: Release): KnownBug => ({
-  names,
-  fixedIn: fixedIn(names, release),
-  fixedInReleases: releasesFixing(names),
-});
+function fixedBug(names: readonly string[], run: Story): KnownBug {
+  const hasOne = (release: Release): boolean => Object.keys(rulesOfFixes(names, release)).length > 0;
+  const newest = allReleasesOf(run).findLast(hasOne) ?? DEFAULT_RELEASE;
+  return { names, fixedIn: fixedIn(names, newest), fixedInReleases: releasesFixing(names) };
+}
 
 /** @returns Whether the release that a story names, such as `~3.5.10`, lacks a bug of the one that the model runs for it. */
 export function isSpared(named: NamedRelease | undefined, { names }: KnownBug): boolean {
@@ -272,8 +275,11 @@ const needed = <Name>(
 
 const withFixes = (run: Story, names: readonly string[]): Story => ({
   ...run,
-  ensemble: { ...run.ensemble, rules: rulesOfFixes(names, oldestOf(run)) },
+  ensemble: { ...run.ensemble, rules: rulesFor(names, run) },
 });
+
+const rulesFor = (names: readonly string[], run: Story): ReturnType<typeof rulesOfFixes> =>
+  Object.fromEntries(allReleasesOf(run).flatMap((release) => Object.entries(rulesOfFixes(names, release))));
 
 const play = (run: Story, property: string): Played =>
   playStory({ run }, { property, eventsMax: EVENTS_MAX });
@@ -303,5 +309,8 @@ const laterReleasesOf = ({ steps }: Story): readonly Release[] =>
     return isRelease(release) ? [release] : [];
   });
 
-const oldestOf = (run: Story): Release =>
-  releasesOf(run).toSorted((a, b) => fixesAfter(b).length - fixesAfter(a).length)[0] ?? DEFAULT_RELEASE;
+/** @returns The oldest first. */
+export const allReleasesOf = (run: Story): readonly Release[] =>
+  [...new Set([...releasesOf(run), ...laterReleasesOf(run)])].toSorted(
+    (a, b) => fixesAfter(b).length - fixesAfter(a).length,
+  );

@@ -57,8 +57,8 @@ export const damageInEnglish = {
     `The files of the servers have different groups or weights, whose quorums need not have a server in common (${sets.map((ids) => list(ids, 'en')).join(' against ')}). Give all servers the same group and weight lines.`,
   damagesFiles: (servers: readonly number[]) =>
     `The story damages the files of ${list(servers, 'en')}, and ZooKeeper does not repair them. This is not a bug. Bring one server back before the next loses its files.`,
-  stopsTooEarly:
-    'The story stops a server although its reconfig has not taken effect. Check /zookeeper/config after each reconfig, and repeat it if need be, before the next step.',
+  stopsTooEarly: (isEnabled: boolean) =>
+    `The story stops a server although its reconfig has not taken effect. ${isEnabled ? '' : 'Set reconfigEnabled=true. '}Check the reply to each reconfig, and /zookeeper/config, before the next step.`,
   settings: (needs: readonly NeededSetting[]) =>
     `No bug was found behind it, but it does not happen with the default of ${list(
       needs.map(({ name }) => name),

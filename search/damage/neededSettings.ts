@@ -3,7 +3,7 @@ import { configurationOf, type EnsembleConfig } from '../../model/configuration/
 import { flagNames } from '../../model/configuration/flags.ts';
 import { recoveryBoundMs } from '../../model/index.ts';
 import type { Moment } from '../../sim/index.ts';
-import type { Failure } from '../../scenarios/run/failure.ts';
+import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import { propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
 import { playStory } from '../../scenarios/run/play.ts';
@@ -73,15 +73,16 @@ export function neededSettings(run: RunDescription, { property, event }: Failure
   const { tickTime, initLimit, syncLimit } = usual;
   const needsLimits =
     unusual.length > 0 && passesWith({ tickTime, initLimit, syncLimit }, unusual.flatMap(stretchesOf));
-  const limits = (needsLimits ? unusual : []).filter((limit) =>
+  const alone = (needsLimits ? unusual : []).filter((limit) =>
     passesWith({ [limit]: Math.ceil(limitMs(usual, limit) / ensemble.tickTime) }, stretchesOf(limit)),
   );
+  const limits = needsLimits && alone.length === 0 ? unusual : alone;
   return [
     ...limits.map((limit) => ({
       name: `${limit} × tickTime`,
       value: duration(limitMs(ensemble, limit) * 1_000),
       usual: duration(limitMs(usual, limit) * 1_000),
-      ...(!hasDeadline && { isTiming: true as const }),
+      ...(!hasDeadline && property !== LEADERLESS && { isTiming: true as const }),
     })),
     ...SETTINGS.filter((name) => own[name] !== defaults[name] && passesWith({ [name]: defaults[name] })).map(
       (name) => ({ name, value: String(own[name]), usual: String(defaults[name]) }),

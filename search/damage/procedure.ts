@@ -1,4 +1,5 @@
 /** What is wrong with a story in which no bug does the harm: its lists of members, its disks, its settings or the order of its steps. */
+import { configurationOf } from '../../model/configuration/configuration.ts';
 import { asServer } from '../../model/index.ts';
 import { equalValues } from '../../sim/index.ts';
 import { conditionsOf } from '../../scenarios/run/account/conditions.ts';
@@ -21,7 +22,9 @@ export function procedureBehind(
 ): Required<LocalText> | null {
   const { run } = playStory({ run: description }, { property });
   const leaderless = property === LEADERLESS ? staysLeaderless(description, run) : null;
-  if (leaderless?.undone !== undefined) return inEachLanguage((language) => wordsIn(language).stopsTooEarly);
+  const { reconfigEnabled } = configurationOf(description.ensemble);
+  if (leaderless?.undone !== undefined)
+    return inEachLanguage((language) => wordsIn(language).stopsTooEarly(reconfigEnabled));
   const damaged = [
     ...(leaderless?.exited.map(({ server }) => server) ?? []),
     ...(leaderless?.damaged ?? []),

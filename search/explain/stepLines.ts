@@ -21,20 +21,23 @@ export function stepLines(
 ): readonly Line[] {
   const faults: Line[] = [];
   const requests: Line[] = [];
-  /** The clients that have got a step, and have not acted on it yet. */
-  const waiting = new Set<unknown>();
+  /** The client of each step on which it has not acted yet. */
+  const waiting: number[] = [];
   for (const row of rows) {
     const { kind, node, data, i, t: atUs } = row;
     const line = lines.get(i);
     if (line !== undefined && kind === 'messageHeld') faults.push(line);
-    if (line !== undefined && OF_CLIENTS.includes(kind) && waiting.delete(node)) requests.push(line);
+    if (line !== undefined && OF_CLIENTS.includes(kind) && waiting.includes(node)) {
+      waiting.splice(waiting.indexOf(node), 1);
+      requests.push(line);
+    }
     if (kind !== 'fault') continue;
     const fault = data as Fault;
     if (fault.kind === 'command') {
       const command = fault.command as ClientCommand;
       const [request] = command.do === 'ask' ? command.requests : [];
       const process = Number(fault.process);
-      if (request === undefined) waiting.add(process);
+      if (request === undefined) waiting.push(process);
       else {
         const params = { client: clientLabel(scenario, process), request };
         requests.push({ id: 'told.requestMade', params, row: i, atUs, node: process, weight: 'key' });

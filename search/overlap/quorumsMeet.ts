@@ -1,18 +1,23 @@
 /** Whether the protocol rules out a split brain in a story, whatever faults a search adds. */
 import type { ListedMember, StartArgument } from '../../model/configuration/configuration.ts';
+import { fixesAfter } from '../../model/index.ts';
+import { leadershipUniqueness } from '../../model/properties/leadershipUniqueness.ts';
 import { diskHindranceOf } from '../../sim/faults/fault.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { faultsBehind } from '../../scenarios/story/resolve/resolveSteps.ts';
+import { allReleasesOf } from '../../scenarios/run/knownBug.ts';
 import { reconfigsIn } from '../../scenarios/run/account/askedMembers.ts';
 
 /** Any two quorums of one list of members have a server in common, which remembers its promise unless its disk loses it. */
 export function allQuorumsMeet(story: Scenario): boolean {
   const { run, warnings } = resolveScenario(story);
   const { servers, forceSync, variants } = run.ensemble;
-  // A bug that is switched on is no part of the protocol, and with an oracle one of two servers is a quorum.
+  const bugs = allReleasesOf(run).flatMap(fixesAfter);
+  // A bug that is switched on, or that gives an old release two leaders, is no part of the protocol, and with an oracle one of two servers is a quorum.
   if (
     variants.length > 0 ||
+    leadershipUniqueness.violatedBy.some((name) => bugs.includes(name)) ||
     warnings.some(({ problem: { id, params } }) => id === 'zooCfg.keyIgnored' && params.key === 'oraclePath')
   )
     return false;

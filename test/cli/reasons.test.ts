@@ -17,7 +17,7 @@ describe('a leader whose disk fails', () => {
 
   it.each([
     ['--release 3.4.5', '3 exits with code 11: it could not write its log'],
-    ['--release 3.4.9', '3 steps down as leader of epoch 1, because its disk failed'],
+    ['--release 3.4.9', '3 steps down as leader of epoch 1, because its disk or one of its threads failed'],
     ['--release 3.4.9 --set variants=ZOOKEEPER-2247', 'leader server 3 (epoch 1)'],
   ])('with %s: %s', async (options, text) => {
     const { out } = await asked(options, ...steps);

@@ -59,7 +59,8 @@ export const english = {
     `With all other bugs fixed, this harm remains: ${p.harms.map(harmWords).join(', ')}.`,
   'record.noBug': (p: { verbs: readonly string[] }) =>
     `ZooKeeper relies on disks to keep what they have synced, and this story takes that away (${p.verbs.join(', ')}). This is not a bug.`,
-  'record.remedy': (p: { text: string }) => `Remedy: ${p.text}.`,
+  'record.remedy': (p: { text: string; price: readonly string[] }) =>
+    `Remedy: ${p.text}.${p.price.map((one, at) => ` ${at === 0 ? 'Price: ' : ''}${one}.`).join('')}`,
   'record.needs': () => 'needs',
   'record.shrink': () => 'shrink',
   'record.linkByView': (p: { characters: number }) =>

@@ -2,7 +2,7 @@
 import { epochOf, type Tree, type ZabProcess, znodesOf } from '../../../model/index.ts';
 import { answeredIn, REPLYING } from '../../../model/client/outcomes/replies.ts';
 import {
-  isLedBy,
+  isRivalled,
   newestEpochIn,
   SUCCEEDING,
   type Succession,
@@ -75,8 +75,7 @@ function answered(ghost: Ghost, seen: SeenObservation, states: ZabStates): Findi
     ghost.answers = ghost.answers.append(answer);
     if (newest === null) continue;
     const isOfOther =
-      epochOf(write.zxid) < newest.epoch ||
-      (newest.rival !== null && isLedBy(newest.rival, answer.through, states));
+      epochOf(write.zxid) < newest.epoch || isRivalled(newest.server, newest.rival, answer.through, states);
     if (isOfOther && lacks(newest.tree, write)) return found(ghost, answer, newest, states);
   }
   return null;

@@ -91,7 +91,7 @@ export const lifeInEnglish = {
       case 'zxidRolledOver':
         return `${stepsDown}: it has used up the zxids of this epoch, so a new one must begin`;
       case 'internalError':
-        return `${stepsDown}, because its disk failed`;
+        return `${stepsDown}, because its disk or one of its threads failed`;
       default:
         return `${p.server} gives up leading: within ${limit(p)} ${only} ${missing[p.reason]} ${enough}`;
     }
@@ -122,7 +122,7 @@ export const lifeInEnglish = {
       case 'nothingToCut':
         return `${server} leaves ${leader}: it has to cut its log, and its log has nothing to cut`;
       case 'internalError':
-        return `${server} leaves ${leader}, because its own disk failed`;
+        return `${server} leaves ${leader}, because its own disk or one of its threads failed`;
     }
   },
   'line.learnerDropped': (p: Seen<'learnerDropped'> & Limit) => {

@@ -42,8 +42,8 @@ export const damageInChinese: typeof damageInEnglish = {
     `各服务器文件中的分组或权重不同，它们的法定人数可以没有共同的服务器（${sets.map((ids) => `服务器 ${ids.join('、')}`).join('；')} 各不相同）。请让所有服务器使用相同的 group 和 weight 行。`,
   damagesFiles: (servers) =>
     `故事损坏了服务器 ${servers.join('、')} 的文件，而 ZooKeeper 不会修复它们。这不是缺陷。先让一台服务器恢复，再让下一台失去文件。`,
-  stopsTooEarly:
-    '故事在 reconfig 尚未生效时就停止了服务器。每次 reconfig 之后先检查 /zookeeper/config，必要时重做，再进行下一步。',
+  stopsTooEarly: (isEnabled) =>
+    `故事在 reconfig 尚未生效时就停止了服务器。${isEnabled ? '' : '请设置 reconfigEnabled=true。'}每次 reconfig 之后先检查其应答和 /zookeeper/config，再进行下一步。`,
   settings: (needs) =>
     `没有找到背后的缺陷，但 ${needs.map(({ name }) => name).join('、')} 取默认值时不会发生。`,
   empty: '所有日志都是空的。',

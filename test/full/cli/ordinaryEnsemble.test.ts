@@ -146,7 +146,9 @@ steps:
   const { mistake } = await inFolder({ 'disk.yaml': story }).reportOf(
     'fuzz disk.yaml --find lost-write --seed 2',
   );
-  expect(mistake?.text).toMatch(/\(loseDisk\)\. This is not a bug\.\nRemedy: Set db\.autocreate to false/);
+  expect(mistake?.text).toMatch(
+    /\(loseDisk\)\. This is not a bug\.\nRemedy: Set db\.autocreate to false.* Price: .*waits for its operator/,
+  );
 });
 
 const storyOf = (ensemble: string, ...steps: string[]): string =>
@@ -237,6 +239,7 @@ it('says that the story has damaged the files of the servers that do not start',
 
 it.each([
   ['a bug that is switched on', cfgOf(...serverLines(1, 2, 3)), ' --bug forget-accepted-epoch'],
+  ['a release that counts observers', TWO_SITES, ' --release 3.4.9'],
   ['an oracle', cfgOf(...serverLines(1, 2), 'oraclePath=/var/oracle'), ''],
 ])('does not say that all quorums meet with %s', async (_name, cfg, option) => {
   const { text } = await inFolder({ 'zoo.cfg': cfg }).type(

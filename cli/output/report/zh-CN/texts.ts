@@ -50,7 +50,8 @@ export const chinese: Translation<typeof english> = {
   'record.alone': (p) => `修复其他所有缺陷之后，仍有这一危害：${p.harms.map(harmWords).join('、')}。`,
   'record.noBug': (p) =>
     `ZooKeeper 依赖磁盘保住已同步的数据，而这个故事破坏了这一点（${p.verbs.join('、')}）。这不是缺陷。`,
-  'record.remedy': (p) => `办法：${p.text}。`,
+  'record.remedy': (p) =>
+    `办法：${p.text}。${p.price.map((one, at) => `${at === 0 ? '代价：' : ''}${one}。`).join('')}`,
   'record.needs': () => '需要',
   'record.shrink': () => '缩短',
   'record.linkByView': (p) => `上面的命令会给出链接（${grouped(p.characters)} 个字符），并提供页面`,

@@ -77,7 +77,7 @@ export const lifeInChinese: Translation<typeof lifeInEnglish> = {
       case 'zxidRolledOver':
         return `服务器 ${p.server} 卸任纪元 ${p.epoch} 的领导者：这个纪元的 zxid 已用尽，必须开始新的纪元`;
       case 'internalError':
-        return `服务器 ${p.server} 卸任纪元 ${p.epoch} 的领导者：它的磁盘出了故障`;
+        return `服务器 ${p.server} 卸任纪元 ${p.epoch} 的领导者：它的磁盘或某个线程出了故障`;
       default:
         return `服务器 ${p.server} 放弃领导：${limit(p)}内${who}${missing[p.reason]}${enough}`;
     }
@@ -108,7 +108,7 @@ export const lifeInChinese: Translation<typeof lifeInEnglish> = {
       case 'nothingToCut':
         return `服务器 ${server} 离开 ${leader}：它须截断日志，但日志里没有可截断的内容`;
       case 'internalError':
-        return `服务器 ${server} 离开 ${leader}：自己的磁盘出了故障`;
+        return `服务器 ${server} 离开 ${leader}：自己的磁盘或某个线程出了故障`;
     }
   },
   'line.learnerDropped': (p) => {

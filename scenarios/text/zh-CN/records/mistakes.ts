@@ -52,7 +52,8 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   'ZOOKEEPER-1154': '领导者不检查自己是否有加入者的最后一个事务，于是这个跟随者留下了从未提交的事务。',
   'ZOOKEEPER-1156': '必须截断日志的跟随者多删了一个事务。',
   'ack-outlives-log': '跟随者已把某个事务从日志中截掉，领导者仍计入它的确认，于是可能在不足法定人数时提交。',
-  'ZOOKEEPER-4882': '写不了日志的服务器把事务留在内存里并据此投票，而它的磁盘上没有这些事务。',
+  'ZOOKEEPER-4882':
+    '服务器在出错（例如写不了日志）之后保留内存中的数据库并据此投票，而它的磁盘上没有这些事务。',
   'ZOOKEEPER-4541': '与 ZOOKEEPER-4882 相同，这是它在这里的旧名。',
   'ZOOKEEPER-5094': '跟随者截断日志后、同步结束前失去领导者，内存里便留着日志中没有的事务。',
   'trunc-of-committed': '领导者让正在加入的跟随者截掉已提交但尚未应用的事务，之后才重新发送。',
@@ -194,7 +195,8 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   heedsLookingVoters: '投票给新领导者的服务器已在寻找别的领导者，新领导者却仍在等它。',
   syncLimitAtNewLeader: '跟随者确认新领导者的历史之后，等待该领导者 initLimit 个 tick，而不是 syncLimit 个。',
   snapshotAsItLeads: '服务器开始领导时不写快照。',
-  startsWithSnapshot: '缺少快照的服务器仅凭日志启动，而日志里可能没有更早的事务。',
+  startsWithSnapshot:
+    '服务器首次启动时不写快照，并接受没有快照的日志。这样的日志里可能没有更早的事务；除非 snapshot.trust.empty 为 true，后来的版本会拒绝它。',
   knowsTrustEmpty: '服务器忽略 snapshot.trust.empty；后来的版本凭它可以在只有日志、没有快照时启动。',
   snapshotAfterTrustEmpty: '没有快照就启动的跟随者在同步时也不写快照，因此下次仍需要 snapshot.trust.empty。',
   readsSuffixes: '服务器忽略名称带后缀的快照和日志，例如压缩的快照。',

@@ -5,7 +5,7 @@ import type { LogEvent } from './logEvent.ts';
 import { isId } from './roles.ts';
 import type { Timeline } from './timeline.ts';
 import { unheardIn } from './troubles.ts';
-import { type Wait, waitsOf } from './waits.ts';
+import type { Wait } from './waits.ts';
 
 export interface TimedAction {
   /** By the clock of the logs. */
@@ -32,7 +32,7 @@ export function inferredFaults(
   /** Until the end of the story if no line shows a repair. */
   const lasting = (from: number, signAt: number | null | undefined) =>
     signAt === null || signAt === undefined ? {} : { for: span(Math.max(1_000, signAt - repairMs - from)) };
-  const waits = waitsOf(timeline).filter(({ from }) => from >= timeline.fromAt);
+  const waits = timeline.waits.filter(({ from }) => from >= timeline.fromAt);
   const faults = [
     ...ofLeaders(timeline, waits, lasting),
     ...waits.flatMap((wait) => cutOf(wait, timeline, lasting)),

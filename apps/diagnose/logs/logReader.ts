@@ -2,6 +2,7 @@
 import { type Alarm, alarmAtEnd, alarmTexts, Entry, MAY_BE_ALARM } from './alarms/entry.ts';
 import { knownAlarms } from './alarms/known.ts';
 import { SeenAlarms } from './alarms/seen.ts';
+import { dueAfter } from './evidence.ts';
 import type { LogEvent } from './logEvent.ts';
 import { type EventKind, type Fields, type MessageRow, messages, type Reason } from './messages.ts';
 import {
@@ -11,12 +12,11 @@ import {
   LATE_MS,
   REPEATING,
   WAIT_FIRST_MS,
-  WAIT_MAX_MS,
   waitAfter,
 } from './repeats.ts';
 import { scannerOf } from './scanner.ts';
 import { nearDayOf, onDayOf, timeBefore, timeIn } from './time.ts';
-import { prefixOf, unescaped } from './wrappers.ts';
+import { prefixOf, unescaped, type Writer, writerOf } from './wrappers.ts';
 
 /** What one writer has written into a file: all of it, or the lines with one prefix. */
 interface Stream {
@@ -40,6 +40,8 @@ export interface ReadLog {
   readonly isReversed: boolean;
 }
 
+type Written = Pick<LogEvent, 'line' | 'at' | 'id' | 'hasId'>;
+
 interface OpenStream {
   readonly name: string;
   events: LogEvent[];
@@ -51,7 +53,6 @@ interface OpenStream {
   waitMs: number | null;
   /** How often a line was of another server than the one just before it. */
   switches: number;
-  hasUnnamedRole: boolean;
   /** The last event, with its line even if it was only counted. */
   last: LogEvent | null;
   lastLine: number;
@@ -59,7 +60,7 @@ interface OpenStream {
   readonly repeating: Map<number, LogEvent>;
   readonly alarms: SeenAlarms;
   /** The error or warning whose lines are being read, with its first line. */
-  open: (Pick<LogEvent, 'line' | 'at' | 'id'> & { readonly entry: Entry; lastLine: number }) | null;
+  open: (Written & { readonly entry: Entry; lastLine: number }) | null;
 }
 
 const EVENTS_MAX = 60_000;
@@ -83,7 +84,8 @@ const ENTRY_WITHIN = 50;
 type Row = MessageRow | { readonly text: string };
 const scan = scannerOf<Row>([...messages, ...alarmTexts.map((text) => ({ text }))]);
 
-const OWN_ID = /(?:myid[=:] ?|[Mm]y id = +|myId: ?)(\d{1,9})\b|(\d{1,9}) is accepting connections/;
+/** The id and the time of a line are looked for in this many characters before it. */
+const BEFORE_MAX = 2_000;
 const OF_ZOOKEEPER = /zookeeper|o\.a\.z\.|zkServer|myid|NIOServerCnxn|QuorumPeer/i;
 
 export class LogReader {
@@ -94,6 +96,8 @@ export class LogReader {
   private readonly withEntry = new Set<OpenStream>();
   private rest = '';
   private lastLine = '';
+  /** The end of the text that was read before. */
+  private tail = '';
   private lines = 0;
   private span: [number, number] | null = null;
   private isZooKeeper = false;
@@ -128,17 +132,16 @@ export class LogReader {
     const isRead = lastStream.open !== null && this.lines - lastStream.open.lastLine < 3;
     for (const stream of this.withEntry) this.closeEntry(stream);
     if (odd !== null && !isRead && lastStream.lastLine < this.lines && lastStream.events.length > 0)
-      this.addAlarm(lastStream, odd, { ...lastStream, line: this.lines });
+      this.addAlarm(lastStream, odd, { ...lastStream, line: this.lines, hasId: false });
+    if (lastStream.id === null) noteId(lastStream, this.writerOf(lastStream, '', () => this.tail).id);
     const { file, lines, span, isCut } = this;
     const all = [...this.streams.values()];
     for (const stream of all) dateFirstEvents([...stream.events, ...stream.alarms.all()], span?.[0] ?? 0);
-    const isMixed = all.some(({ switches, hasUnnamedRole }) => switches > SWITCHES_MAX && hasUnnamedRole);
-    const streams = (isMixed ? [] : all)
-      .map(({ name, events, alarms }) => ({
-        name,
-        events: [...events, ...alarms.all()].sort((a, b) => a.line - b.line),
-      }))
-      .filter(({ events }) => events.length > 0);
+    const isMixed = all.some(
+      ({ switches, events }) =>
+        switches > SWITCHES_MAX && events.some((one) => !one.hasId && one.kind === 'established'),
+    );
+    const streams = (isMixed ? [] : all).flatMap(streamsOf).filter(({ events }) => events.length > 0);
     return {
       file,
       lines,
@@ -166,22 +169,33 @@ export class LogReader {
       if (next > first || alarmAt < end || this.withEntry.size > 0) {
         const [line, own] = [text.slice(start, end), hits.slice(first, next)];
         const stream = this.streamOf(line);
-        this.noteAlarm(stream, line, alarmAt < end || own.some(([row]) => !('kind' in row)));
+        const before = (): string =>
+          (this.tail + text.slice(Math.max(0, start - BEFORE_MAX), start)).slice(-BEFORE_MAX);
+        this.noteAlarm(stream, line, before, alarmAt < end || own.some(([row]) => !('kind' in row)));
         for (const [row, at] of own)
           if ('reason' in row) this.noteReason(stream, row.reason);
-          else if ('kind' in row) this.note(stream, row, { text, start, line, column: at - start });
+          else if ('kind' in row) this.note(stream, row, { before, line, column: at - start });
       }
       start = end + 1;
       if (alarmAt < start) alarmAt = alarmFrom(start);
     }
     this.lastLine = text.slice(text.lastIndexOf('\n', text.length - 2) + 1, -1);
+    this.tail = (this.tail + text.slice(-BEFORE_MAX)).slice(-BEFORE_MAX);
     this.isZooKeeper ||= OF_ZOOKEEPER.test(text);
     const last = timeBefore(text, text.length, () => true);
     if (last !== null)
       this.span = [this.span?.[0] ?? timeIn(text) ?? last, Math.max(last, this.span?.[1] ?? last)];
   }
 
-  private noteAlarm(stream: OpenStream, line: string, mayBegin: boolean): void {
+  private writerOf({ name, lastLine }: OpenStream, line: string, before: () => string): Writer {
+    return writerOf(line, name, () =>
+      before()
+        .split('\n')
+        .slice(lastLine - this.lines - 1, -1),
+    );
+  }
+
+  private noteAlarm(stream: OpenStream, line: string, before: () => string, mayBegin: boolean): void {
     for (const other of this.withEntry)
       if (this.lines - (other.open?.lastLine ?? 0) > ENTRY_WITHIN) this.closeEntry(other);
     if (stream.open?.entry.takes(line) === true) {
@@ -192,8 +206,9 @@ export class LogReader {
     const entry = mayBegin ? Entry.at(unescaped(line)) : null;
     if (entry === null) return;
     // The journal's own lines have no year.
-    const at = nearDayOf(stream.at, timeIn(line) ?? stream.at);
-    stream.open = { entry, at, id: ownIdIn(line) ?? stream.id, line: this.lines + 1, lastLine: this.lines };
+    const { id, at: time, hasId } = this.writerOf(stream, line, before);
+    const at = nearDayOf(stream.at, time ?? stream.at);
+    stream.open = { entry, at, id: id ?? stream.id, hasId, line: this.lines + 1, lastLine: this.lines };
     this.withEntry.add(stream);
   }
 
@@ -206,11 +221,7 @@ export class LogReader {
     if (alarm !== null) this.addAlarm(stream, alarm, open);
   }
 
-  private addAlarm(
-    { alarms }: OpenStream,
-    alarm: Alarm,
-    { at, id, line }: Pick<LogEvent, 'line' | 'at' | 'id'>,
-  ): void {
+  private addAlarm({ alarms }: OpenStream, alarm: Alarm, { at, id, line, hasId }: Written): void {
     this.isZooKeeper ||= isOfZooKeeper(alarm);
     alarms.add({
       kind: 'alarm',
@@ -221,6 +232,8 @@ export class LogReader {
       reason: null,
       times: 1,
       lastAt: at,
+      lastLine: line,
+      hasId,
       quietMs: 0,
       alarm,
     });
@@ -229,31 +242,28 @@ export class LogReader {
   private note(
     stream: OpenStream,
     row: Extract<MessageRow, { readonly kind: EventKind }>,
-    { text, start, line, column }: { text: string; start: number; line: string; column: number },
+    { before, line, column }: { before: () => string; line: string; column: number },
   ): void {
     const { name } = stream;
     const fields = row.read === undefined ? {} : row.read(unescaped(line.slice(column)), unescaped(line));
     if (fields === null) return;
     const { kind } = row;
     if (kind === 'attempt') return countAttempt(stream.events.at(-1));
-    // The text may be in an exception, below the line with the time.
-    const at = onDayOf(stream.at, timeIn(line) ?? stream.open?.at ?? stream.at);
+    const { id, at: time, hasId } = this.writerOf(stream, line, before);
+    const at = onDayOf(stream.at, time ?? stream.open?.at ?? stream.at);
     // A standalone server reads its configuration twice.
     if (kind === 'start' && stream.last?.kind === 'standalone' && at - stream.at < 5_000) return;
     if (kind === 'start') stream.alarms.restart();
-    if (at < stream.at - DISORDER_MS || at > stream.at + (stream.waitMs ?? WAIT_MAX_MS) + LATE_MS)
-      stream.repeating.clear();
+    if (at < stream.at - DISORDER_MS) stream.repeating.clear();
     stream.waitMs = waitAfter(kind, fields, stream.waitMs);
     const quietMs = (stream.waitMs ?? WAIT_FIRST_MS) + LATE_MS;
     if (kind === 'start' || at < stream.at - STEP_BACK_MS) {
       stream.id = null;
       stream.unnamedFrom = stream.events.length;
     }
-    stream.id ??= kind === 'notListed' ? (stream.open?.id ?? null) : null;
-    const before = stream.id;
-    const isNamed = noteId(stream, unescaped(line));
-    if (before !== null && before !== stream.id && Math.abs(at - stream.at) < DISORDER_MS) stream.switches++;
-    stream.hasUnnamedRole ||= !isNamed && (kind === 'established' || kind === 'following');
+    if (id !== null && (stream.id ?? id) !== id && Math.abs(at - stream.at) < DISORDER_MS) stream.switches++;
+    // Lines before a start are of the process before it.
+    if (hasId || kind !== 'start') noteId(stream, id);
     if (stream.at > 0 && at !== stream.at) this.steps[at < stream.at ? 'back' : 'ahead']++;
     stream.at = at;
     stream.lastLine = this.lines + 1;
@@ -263,24 +273,21 @@ export class LogReader {
     const key = 16 * (fields.peer ?? 0) + (repeating ?? 0);
     const sessions = kind === 'session' && stream.last?.kind === kind ? stream.last : undefined;
     const same = repeating === undefined ? sessions : stream.repeating.get(key);
-    if (same !== undefined && same.id === stream.id && isRepetition(same, fields)) {
+    const isNext =
+      same !== undefined && (same === sessions || (at <= dueAfter(same) && quietMs >= same.quietMs));
+    if (isNext && same.id === stream.id && isRepetition(same, fields)) {
       same.times++;
       if (kind === 'session') same.unanswered = 0;
       same.lastAt = at;
+      same.lastLine = stream.lastLine;
       same.quietMs = quietMs;
       stream.last = same;
       return;
     }
+    const text = kind === 'start' ? before() : '';
+    const lineBeforeAt = timeBefore(text, text.length, (other) => prefixOf(other) === name);
     const lastAt =
-      kind === 'start'
-        ? Math.min(
-            at,
-            onDayOf(
-              at,
-              timeBefore(text, start, (other) => prefixOf(other) === name) ?? stream.last?.lastAt ?? at,
-            ),
-          )
-        : at;
+      kind === 'start' ? Math.min(at, onDayOf(at, lineBeforeAt ?? stream.last?.lastAt ?? at)) : at;
     const event = {
       kind,
       file: this.file,
@@ -290,6 +297,8 @@ export class LogReader {
       reason: null,
       times: 1,
       lastAt,
+      lastLine: stream.lastLine,
+      hasId,
       quietMs,
       ...numbersOf(fields),
       word: this.kept(fields.word ?? ''),
@@ -319,7 +328,6 @@ export class LogReader {
       at: 0,
       waitMs: null,
       switches: 0,
-      hasUnnamedRole: false,
       last: null,
       lastLine: 0,
       repeating: new Map(),
@@ -351,6 +359,17 @@ export class LogReader {
   }
 }
 
+/** Where the lines of several servers alternate, one without an id is of none of them. */
+function streamsOf({ name, events, alarms, switches }: OpenStream): readonly Stream[] {
+  const all = [...events, ...alarms.all()].sort((a, b) => a.line - b.line);
+  if (switches <= SWITCHES_MAX) return [{ name, events: all }];
+  const unnamed = alarms.all().flatMap((alarm) => (alarm.hasId ? [] : { ...alarm, id: null }));
+  return [
+    { name, events: all.filter(({ hasId }) => hasId) },
+    { name: `${name}?`, events: unnamed },
+  ];
+}
+
 /** An excerpt may begin with lines that have no time, such as the rest of a stack trace. */
 function dateFirstEvents(events: readonly LogEvent[], firstAt: number): void {
   for (const event of events.filter(({ at }) => at === 0))
@@ -368,18 +387,9 @@ const numbersOf = ({
 
 const isOfZooKeeper = ({ name }: Alarm): boolean => name !== null && knownAlarms[name].isGeneral !== true;
 
-function ownIdIn(line: string): number | null {
-  const found = OWN_ID.exec(line);
-  return found && Number(found[1] ?? found[2]);
-}
-
-/** The first lines of a process do not say whose they are. @returns Whether this one does. */
-function noteId(stream: OpenStream, line: string): boolean {
-  const id = ownIdIn(line);
-  if (id === null) return false;
-  if (stream.id === null)
-    for (let index = stream.unnamedFrom; index < stream.events.length; index++)
-      (stream.events[index] as LogEvent).id ??= id;
-  stream.id = id;
-  return true;
+/** The first lines of a process do not say whose they are. */
+function noteId(stream: OpenStream, id: number | null): void {
+  if (id !== null && stream.id === null)
+    for (const event of stream.events.slice(stream.unnamedFrom)) event.id ??= id;
+  stream.id = id ?? stream.id;
 }

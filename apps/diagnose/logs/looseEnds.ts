@@ -17,8 +17,8 @@ export function looseEndsOf(timeline: Timeline): readonly Statement[] {
   for (const { kind, peer, id, lastAt } of timeline.events.all)
     if ((kind === 'vote' && peer !== id) || kind === 'synchronizes') hear(peer, lastAt);
   for (const { served, server } of timeline.stints) if (served !== null) hear(server.id, served.at);
-  const isLoose = ({ peer, lastAt }: LogEvent): boolean =>
-    isId(peer) && (heardAt.get(peer) ?? -SLACK_MS - 1) < lastAt - SLACK_MS;
+  const isLoose = ({ peer, id, lastAt }: LogEvent): boolean =>
+    isId(peer) && (peer === id || (heardAt.get(peer) ?? -SLACK_MS - 1) < lastAt - SLACK_MS);
   return timeline.servers.flatMap((server) => {
     const last = new Map<number | undefined, LogEvent>();
     for (const event of server.events.filter(
@@ -31,14 +31,11 @@ export function looseEndsOf(timeline: Timeline): readonly Statement[] {
   });
 }
 
-const whyOf = ({ kind, reason }: LogEvent) =>
-  kind === 'smallerId'
-    ? 'noDialBack'
-    : kind === 'connectionBroken'
-      ? 'peerGone'
-      : reason === 'unresolved' || reason === 'noAnswer'
-        ? reason
-        : 'down';
+function whyOf({ kind, reason, peer, id }: LogEvent) {
+  if (peer === id) return 'ownId';
+  if (kind !== 'cannotDial') return kind === 'smallerId' ? 'noDialBack' : 'peerGone';
+  return reason === 'unresolved' || reason === 'noAnswer' ? reason : 'down';
+}
 
 const statementsOf = (events: readonly LogEvent[], server: LogServer): readonly Statement[] =>
   [...new Set(events.map(whyOf))].map((why) => {
@@ -46,8 +43,8 @@ const statementsOf = (events: readonly LogEvent[], server: LogServer): readonly 
     const ids = same.map(({ peer = 0 }) => peer).sort((a, b) => a - b);
     const isUntold = why === 'down' && same.some(({ reason }) => reason !== 'refused');
     const said = logText('ofServer', { server, what: logText(isUntold ? 'cannotDial' : why, { ids }) });
-    const isDoubt = why !== 'unresolved' && why !== 'noAnswer';
-    return stated('shown', same.slice(0, 1), said, { advice: logText(`${why}.advice`), needs: ids, isDoubt });
+    const isDoubt = !['unresolved', 'noAnswer', 'ownId'].includes(why);
+    return stated('shown', same, said, { advice: logText(`${why}.advice`), needs: ids, isDoubt });
   });
 
 function lostLearner(server: LogServer, timeline: Timeline): readonly Statement[] {

@@ -28,9 +28,8 @@ export type EventKind =
   | 'written'
   | 'session'
   | 'attempt'
-  // These two have no text of their own: an error or warning, and the last event before lines that are missing.
+  // An error or warning. It has no text of its own.
   | 'alarm'
-  | 'gap'
   // An election.
   | 'election'
   | 'vote'
@@ -60,6 +59,7 @@ export type EventKind =
   | 'transaction'
   | 'lostLeader'
   | 'disconnected'
+  | 'neverSynced'
   // Anything else.
   | 'slowSync'
   | 'jvmPause'
@@ -99,6 +99,9 @@ const zxid = (from: string): Fields => ({ zxid: number(HEX, from) });
 const amount = (from: string): Fields => ({ amount: number(FIRST_NUMBER, from) });
 const peer = (from: string): Fields => ({ peer: number(FIRST_NUMBER, from) });
 const host = (from: string): Fields => ({ word: ADDRESS.exec(from)?.[1] ?? '' });
+/** Votes and other messages name roles, too. */
+const role = (_: string, line: string): Fields | null =>
+  /(?:- |INFO +|"|^)(?:LEAD|FOLLOW|OBSERV)ING(?: - LEADER|"|\s*$|\\[rn]| +[([])/.test(line) ? {} : null;
 const setting =
   (word: string) =>
   (from: string): Fields => ({ word, amount: number(FIRST_NUMBER, from) });
@@ -190,12 +193,10 @@ export const messages: readonly MessageRow[] = [
     read: (from) => ({ peer: number(/(?:sid:|\((?=\d))(\d+)/, from) }),
   },
   { text: 'LEADING - LEADER ELECTION TOOK', kind: 'leading' },
-  { text: 'FOLLOWING - LEADER ELECTION TOOK', kind: 'following' },
-  {
-    text: 'OBSERVING',
-    kind: 'observing',
-    read: (_from, line) => (line.includes('Notification') ? null : {}),
-  },
+  // The word alone is too short for the search.
+  ...['- LEADING', 'O LEADING', '"LEADING"'].map((text) => ({ text, kind: 'leading' as const, read: role })),
+  { text: 'FOLLOWING', kind: 'following', read: role },
+  { text: 'OBSERVING', kind: 'observing', read: role },
 
   {
     text: 'Synchronizing with',
@@ -245,6 +246,11 @@ export const messages: readonly MessageRow[] = [
     kind: 'disconnected',
     read: (from) =>
       from.includes('state: true') ? { ...host(from), amount: number(/for (\d+) ?ms/, from) } : null,
+  },
+  {
+    text: 'Sync state: false',
+    kind: 'neverSynced',
+    read: (_, line) => ({ amount: number(/for (\d+) ?ms/, line) }),
   },
 
   {

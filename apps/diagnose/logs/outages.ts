@@ -1,9 +1,11 @@
 /** When no write could succeed, by the logs. */
+import { endsOf, type Piece, piecesOf } from './evidence.ts';
+import { InTime } from './inTime.ts';
+import type { LogEnsemble } from './logEnsemble.ts';
 import type { LogEvent } from './logEvent.ts';
 import { lastLoss, type Reign, refusalOf } from './reigns.ts';
-import type { Stint } from './roles.ts';
-import { type LogEnsemble, stintsAround } from './logEnsemble.ts';
-import { asFarAsShown } from './outageEnds.ts';
+import { LATE_MS } from './repeats.ts';
+import { LONG_WAIT_MS, type Wait } from './waits.ts';
 
 /** Why the leader was lost. `silent`: paused, cut off or without power, which only its own log can tell apart. */
 export type OutageCause =
@@ -27,7 +29,7 @@ export interface LogOutage {
   readonly isEndUnknown?: true;
   /** Of one without `to`: the last line that shows it. */
   readonly shownUntil?: number;
-  /** It may have begun as early as this: all logs are silent in between. */
+  /** It may have begun as early as this: no line shows the time in between. */
   readonly earliestAt?: number;
   readonly cause: OutageCause;
   /** The leader before it, and the one after it. */
@@ -35,149 +37,115 @@ export interface LogOutage {
   readonly after: Reign | null;
   /** The lines that give its beginning and its cause. */
   readonly proofs: readonly LogEvent[];
+  /** The lines that show how long it lasts. */
+  readonly lines: readonly LogEvent[];
 }
 
 export const shownMs = ({ from, to, shownUntil = from }: LogOutage): number => (to ?? shownUntil) - from;
 
 type Beginning = Pick<LogOutage, 'from' | 'earliestAt' | 'cause' | 'proofs'>;
 
-/** A first election that takes longer was delayed, even if no line says why. */
-const SLOW_START_MS = 15_000;
-/** A server that wrote its last line longer before its restart may have run until then. */
-const QUIET_MS = 60_000;
-
-export function outagesOf(ensemble: LogEnsemble, reigns: readonly Reign[]): readonly LogOutage[] {
-  const between = reigns.flatMap((before, index): readonly LogOutage[] => {
-    const after = reigns[index + 1] ?? null;
-    const beginning =
-      before.to === null || after?.from === null ? null : beginningOf(before, after, ensemble);
-    if (beginning === null || beginning.from >= (after?.from ?? Number.POSITIVE_INFINITY)) return [];
-    // Between epochs that do not follow each other there may have been leaders whose logs are missing.
-    const isGap =
-      after !== null && (after.epoch === null || before.epoch === null || after.epoch !== before.epoch + 1);
-    const isQuick = after !== null && (after.from ?? 0) - (before.to ?? 0) < SLOW_START_MS;
-    // A learner may have lost its leader long before the others did.
-    const isDoubtful = isGap || beginning.cause === 'silent' || beginning.cause === 'closed';
-    if (
-      after !== null &&
-      isDoubtful &&
-      !isQuick &&
-      leaderless(ensemble, before.to ?? 0, after.from ?? 0).length < ensemble.blocking
-    )
-      return [];
-    // A leader that has lost its quorum does not know whether the others have elected another.
-    const isOpen =
-      after === null && (beginning.cause !== 'stopped' || ensemble.endAt - (before.to ?? 0) > SLOW_START_MS);
-    if (
-      isOpen &&
-      leaderless(ensemble, before.to ?? 0, ensemble.endAt).length < ensemble.blocking &&
-      !areOthersDown(ensemble, before)
-    )
-      return [];
-    return [
-      { ...beginning, from: supported(beginning, after, ensemble), to: after?.from ?? null, before, after },
-    ];
-  });
-  return [...firstOutage(ensemble, reigns[0] ?? null), ...between].flatMap((outage) => {
-    if (outage.from >= (outage.to ?? ensemble.endAt + 1)) return [];
-    const { seenAt: end, isWhole } = asFarAsShown(outage, ensemble);
-    if (isWhole) return outage.to === null ? { ...outage, shownUntil: end } : outage;
-    const isShown = end - outage.from > (outage.before === null ? SLOW_START_MS / 3 : 0);
-    return isShown ? { ...outage, to: end, isEndUnknown: true, after: null } : [];
-  });
-}
-
-/** One learner may have lost its leader long before the others did. Then the outage is known only from when enough of them looked for one. */
-function supported({ from, cause, proofs }: Beginning, after: Reign | null, ensemble: LogEnsemble): number {
-  if (cause !== 'silent' && cause !== 'closed' && !(cause === 'stopped' && proofs[1]?.kind === 'start'))
-    return from;
-  const [lossAt, to] = [proofs[0]?.at ?? from, after?.from ?? ensemble.endAt];
-  const since = leaderless(ensemble, lossAt, to)
-    .map(({ events }) => events.find(({ lastAt }) => lastAt >= lossAt)?.at ?? to)
-    .toSorted((a, b) => a - b);
-  const enoughAt = since[ensemble.blocking - 1] ?? to;
-  if (enoughAt - lossAt <= 2 * ensemble.tickTime) return from;
-  // By then the first of them may have a leader again.
-  const isOver = enoughAt < to && leaderless(ensemble, enoughAt, to).length < ensemble.blocking;
-  return isOver ? Number.POSITIVE_INFINITY : enoughAt;
-}
-
-/** @returns For each voter that looked for a leader in this time, its first election. */
-function leaderless(ensemble: LogEnsemble, from: number, to: number): readonly Stint[] {
-  const { observers } = ensemble;
-  const looking = stintsAround(ensemble, from, to).filter((stint) => {
-    const { role, end, events, server } = stint;
-    if (role !== 'looking' || observers.includes(server.id ?? -1) || (events[0]?.at ?? 0) >= to) return false;
-    return (
-      (end?.at ?? events.reduce((due, { lastAt, quietMs }) => Math.max(due, lastAt + quietMs), 0)) >= from
-    );
-  });
-  return looking.filter(({ server }, index) => looking[index - 1]?.server !== server);
-}
-
-function areOthersDown(ensemble: LogEnsemble, { id, to }: Reign): boolean {
-  return (
-    ensemble.voters.filter((voter) => voter !== id && refusalOf(ensemble, voter, to ?? 0) !== undefined)
-      .length >= ensemble.blocking
+export function outagesOf(
+  ensemble: LogEnsemble,
+  reigns: readonly Reign[],
+  waits: readonly Wait[],
+): readonly LogOutage[] {
+  const idle = ensemble.voters.map((id) =>
+    waits.filter(({ server }) => server.id === id).flatMap((wait) => unservedIn(wait, ensemble)),
+  );
+  const refusals = ensemble.events.all.filter((one) => one.kind === 'cannotDial' && one.reason === 'refused');
+  const idleOrDown = ensemble.voters.map((id, at) => [
+    ...(idle[at] ?? []),
+    ...piecesOf(refusals.filter(({ peer }) => peer === id)),
+  ]);
+  // Before the first leader, a server that does not run has not been started yet.
+  const atStart = new InTime(withoutQuorum(idle, ensemble), ({ to }) => to);
+  const later = new InTime(withoutQuorum(idleOrDown, ensemble), ({ to }) => to);
+  return [null, ...reigns].flatMap((before, index) =>
+    before?.to === null ? [] : between(before, reigns[index] ?? null, before ? later : atStart, ensemble),
   );
 }
 
-/** Of another stint it is not known whether its server went on to serve. */
-const isUnbroken = ({ end, events }: Stint): boolean =>
-  (end !== null && end.kind !== 'gap') ||
-  events.some(({ kind, quietMs }) => kind === 'voteTimeout' && quietMs > SLOW_START_MS / 3);
+/** Silence began a whole limit before it was noticed. */
+function unservedIn({ pieces, lost }: Wait, { syncLimit, tickTime }: LogEnsemble): readonly Piece[] {
+  const [first, ...others] = pieces;
+  if (first === undefined || lost?.end?.reason !== 'silence' || lost.role === 'leading') return pieces;
+  const servedAt = lost.events.findLast(({ kind }) => ['serving', 'session'].includes(kind))?.lastAt ?? 0;
+  return [{ ...first, from: Math.max(servedAt, first.from - syncLimit * tickTime) }, ...others];
+}
 
-/** It counts from the moment at which a quorum runs, and only if something delayed it. */
-function firstOutage(ensemble: LogEnsemble, after: Reign | null): readonly LogOutage[] {
-  if (after?.from === null) return [];
-  const to = after?.from ?? ensemble.endAt;
-  // These show an earlier leader, of which no other line is left.
-  const earlier = ensemble.events
-    .between(ensemble.fromAt, (after?.own?.begin?.at ?? to) - 2_000)
-    .findLast(({ kind }) => ['session', 'transaction', 'synced', 'synchronizes'].includes(kind));
-  const sinceAt = earlier?.lastAt ?? ensemble.fromAt;
-  const firstEvents = leaderless(ensemble, sinceAt, to)
-    .filter(isUnbroken)
-    .flatMap(({ server, events: [election] }) => {
-      const start = server.events.findLast(
-        ({ kind, at }) =>
-          kind === 'ownAddress' &&
-          at >= sinceAt &&
-          at <= (election?.at ?? 0) &&
-          at > (election?.at ?? 0) - 4_000,
-      );
-      return election === undefined ? [] : [{ election, since: start ?? election }];
-    });
-  const last = firstEvents.toSorted((a, b) => a.election.at - b.election.at)[ensemble.blocking - 1];
-  if (last === undefined) return [];
-  const givingUpMs = Math.min(SLOW_START_MS / 3, ensemble.initLimit * ensemble.tickTime);
-  const isHindrance = ({ kind, reason, at, lastAt }: LogEvent): boolean =>
-    at < to &&
-    lastAt >= last.election.at &&
-    // Giving up takes a whole initLimit. An exception that seems to come sooner has lost the line with its time.
-    ((kind === 'gaveUp' && to - last.election.at > givingUpMs) ||
-      (kind === 'cannotDial' && reason === 'unresolved' && to - last.election.at > SLOW_START_MS / 3));
-  const events = ensemble.events.between(last.since.at - SLOW_START_MS, to);
-  const waiting = events.filter(
-    ({ kind, lastAt }) =>
-      ['voteTimeout', 'cannotConnect'].includes(kind) && lastAt > last.election.at + SLOW_START_MS / 3,
+/** @returns Pieces that overlap, or nearly, as one. */
+function merged(pieces: readonly Piece[]): readonly Piece[] {
+  const all: Piece[] = [];
+  for (const piece of pieces.toSorted((a, b) => a.from - b.from)) {
+    const last = all.at(-1);
+    if (last === undefined || piece.from > last.to + LATE_MS)
+      all.push({ ...piece, lines: [...endsOf(piece)] });
+    else if (piece.to >= last.to)
+      Object.assign(last, {
+        ...piece,
+        from: last.from,
+        lines: [...last.lines.slice(0, 1), ...endsOf(piece)],
+      });
+  }
+  return all;
+}
+
+/** @param byVoter - When each is shown not to serve. @returns When too few of them are left for a quorum. */
+function withoutQuorum(byVoter: readonly (readonly Piece[])[], { blocking }: LogEnsemble): readonly Piece[] {
+  const found: Piece[] = [];
+  let open: readonly Piece[] = [];
+  for (const piece of byVoter.flatMap(merged).toSorted((a, b) => a.from - b.from)) {
+    open = [...open.filter(({ to }) => to >= piece.from), piece].toSorted((a, b) => b.to - a.to);
+    const enough = open.slice(0, blocking);
+    const [to, dueAt] = [enough[blocking - 1]?.to, Math.min(...enough.map((one) => one.dueAt))];
+    if (to !== undefined) found.push({ from: piece.from, to, dueAt, lines: enough.flatMap(endsOf) });
+  }
+  return found;
+}
+
+/** @returns The times between two leaders in which lines show that there was no other. */
+function between(
+  before: Reign | null,
+  after: Reign | null,
+  shown: InTime<Piece>,
+  ensemble: LogEnsemble,
+): readonly LogOutage[] {
+  const beginning = before && beginningOf(before, after, ensemble);
+  const sinceAt = beginning?.from ?? before?.to ?? ensemble.fromAt;
+  const untilAt = after?.from ?? after?.knownAt ?? ensemble.endAt;
+  const pieces = [...shown.between(sinceAt, untilAt), ...shown.after(untilAt, ensemble.voters.length)]
+    .map((piece) => ({ ...piece, from: Math.max(sinceAt, piece.from), to: Math.min(untilAt, piece.to) }))
+    .filter(({ from, to }) => from <= to);
+  // No leader fits between two epochs that follow each other, or between two lines that do.
+  const isNextEpoch =
+    (before === null ? 0 : (before.epoch ?? -2)) + 1 === after?.epoch && after.proof?.kind === 'established';
+  const isOver =
+    beginning?.cause === 'restarted' ||
+    beginning?.proofs.some((line) => line === before?.own?.end && line.kind !== 'start');
+  const noticedAt = Math.max(sinceAt, beginning?.proofs[0]?.at ?? 0);
+  const isNext = beginning !== null && after?.from === untilAt && untilAt - noticedAt < LATE_MS;
+  const from = Math.min(
+    isNextEpoch ? (isOver === true ? sinceAt : (pieces[0]?.from ?? untilAt)) : untilAt,
+    isNext ? noticedAt : untilAt,
   );
-  const isDelayed =
-    (to - last.election.at > SLOW_START_MS &&
-      new Set(waiting.map(({ id }) => id)).size >= ensemble.blocking) ||
-    events.some(isHindrance);
-  return isDelayed
-    ? [
-        {
-          from: last.since.at,
-          to: after?.from ?? null,
-          cause: 'firstElection',
-          before: null,
-          after,
-          proofs: [last.election],
-        },
-      ]
-    : [];
+  const whole = from < untilAt ? [{ from, to: untilAt, dueAt: untilAt, lines: [] }] : [];
+  return merged([...pieces, ...whole]).flatMap((piece): readonly LogOutage[] => {
+    const lines = pieces.filter((one) => one.from >= piece.from && one.to <= piece.to);
+    const isFirst = beginning !== null && piece.from < noticedAt + LATE_MS && piece.to >= noticedAt;
+    if (isFirst ? after !== null && sinceAt >= untilAt : piece.to - piece.from < LONG_WAIT_MS) return [];
+    const cause = before === null ? 'firstElection' : 'unknown';
+    const outage = {
+      ...(isFirst ? beginning : ({ from: piece.from, cause, proofs: [] } as const)),
+      ...(isFirst && piece.from - sinceAt >= LATE_MS && { from: piece.from, earliestAt: sinceAt }),
+      before: isFirst ? before : null,
+      lines: [...new Set([...(lines[0]?.lines ?? []), ...(lines.at(-1)?.lines ?? [])])],
+    };
+    if (after?.from === untilAt && untilAt - piece.to < LATE_MS) return [{ ...outage, to: untilAt, after }];
+    return after === null && piece.dueAt >= untilAt
+      ? [{ ...outage, to: null, shownUntil: piece.to, after }]
+      : [{ ...outage, to: piece.to, isEndUnknown: true, after: null }];
+  });
 }
 
 function beginningOf(reign: Reign, next: Reign | null, ensemble: LogEnsemble): Beginning | null {
@@ -194,9 +162,9 @@ function beginningOf(reign: Reign, next: Reign | null, ensemble: LogEnsemble): B
   if (reconfig !== undefined && loss?.reason !== 'silence')
     return { from: endAt, cause: 'reconfig', proofs: [reconfig] };
   if (ownEnd?.kind === 'rollover') return { from: ownEnd.at, cause: 'rollover', proofs: [ownEnd] };
-  if (ownEnd === null || ownEnd.kind === 'start') return withoutOwnEnd(reign, next, ensemble, since);
+  if (ownEnd === null || ownEnd.kind === 'start') return withoutOwnEnd(reign, ensemble, since);
   if (ownEnd.kind !== 'lostQuorum' && ownEnd.kind !== 'election')
-    return withoutOwnEnd({ ...reign, endProof: loss }, next, ensemble, since);
+    return withoutOwnEnd({ ...reign, endProof: loss }, ensemble, since);
   const noticedAt = ownEnd.at - 1.5 * tickTime;
   const gaveUp = reign.learners.filter(({ end }) => end?.reason === 'silence' && end.at < noticedAt);
   if (loss?.reason === 'silence') {
@@ -214,8 +182,8 @@ function beginningOf(reign: Reign, next: Reign | null, ensemble: LogEnsemble): B
         at > noticedAt - syncLimit * tickTime,
     ) ?? [];
   const last = gone.findLast(({ reason }) => reason !== null) ?? gone.at(-1);
-  const cause =
-    last?.reason === 'silence' ? 'cutOff' : ownEnd.kind === 'lostQuorum' ? 'lostFollowers' : 'unknown';
+  // Only their logs show whether followers that fell silent were cut off.
+  const cause = ownEnd.kind === 'lostQuorum' || last?.reason === 'silence' ? 'lostFollowers' : 'unknown';
   return last === undefined || cause === 'unknown'
     ? { from: ownEnd.at, cause, proofs: [ownEnd] }
     : { from: since(last), cause, proofs: [last, ownEnd] };
@@ -223,7 +191,6 @@ function beginningOf(reign: Reign, next: Reign | null, ensemble: LogEnsemble): B
 
 function withoutOwnEnd(
   reign: Reign,
-  next: Reign | null,
   ensemble: LogEnsemble,
   since: (loss: LogEvent) => number,
 ): Beginning | null {
@@ -239,52 +206,19 @@ function withoutOwnEnd(
       proofs: refusal === undefined ? [endProof] : [endProof, refusal],
     };
   }
-  return endProof.kind === 'start' ? stoppedTogether(reign, next, ensemble) : null;
+  return endProof.kind === 'start' ? stoppedTogether(reign, ensemble) : null;
 }
 
-/** The logs of others may show a leader for longer than its own: it answers their votes, and they serve under it. */
-function lastLedAt(
-  { id, own, to, learners }: Reign,
-  next: Reign | null,
-  { events, endAt }: LogEnsemble,
-): number {
-  // If it was elected again, only its own log tells which answers are of which epoch.
-  const untilAt = own?.end?.at ?? (next === null ? endAt : (next.id ?? id) === id ? 0 : next.knownAt);
-  const answer = events
-    .between(to ?? 0, untilAt)
-    .findLast(({ kind, word, peer }) => kind === 'vote' && word === 'LEADING' && peer === id);
-  return learners
-    .flatMap((stint) => stint.events)
-    .filter(({ kind, at }) => ['serving', 'session', 'disconnected'].includes(kind) && at < untilAt)
-    .reduce((last, { at }) => Math.max(last, at), answer?.at ?? to ?? 0);
-}
-
-/** The outage began between the last line of any server and the first start. */
-function stoppedTogether(reign: Reign, next: Reign | null, ensemble: LogEnsemble): Beginning | null {
-  const { own } = reign;
-  const ledAt = lastLedAt(reign, next, ensemble);
-  // A learner whose first election after its start is missing may have joined the same leader again.
-  const unseen = stintsAround(ensemble, ledAt, next?.knownAt ?? ensemble.endAt)
-    .filter(({ role, end }) => role !== 'looking' || end?.kind === 'gap')
-    .map(({ before }) => before);
-  const starts = [own, ...reign.learners.filter((stint) => !unseen.includes(stint))].flatMap((stint) =>
-    stint?.end?.kind === 'start' && stint.end.at >= ledAt ? [stint.end] : [],
-  );
-  const firstAt = Math.min(...starts.map(({ at }) => at));
-  // In a rolling restart a server still writes lines when another is back, or serves again under the same leader.
-  const wasDown = ({ id: server, at, lastAt }: LogEvent): boolean =>
-    lastAt <= firstAt &&
-    !reign.learners.some((stint) => stint.server.id === server && (stint.events[0]?.at ?? 0) > at);
-  if (
-    own === null ? starts.filter(wasDown).length < ensemble.blocking : !starts.includes(own.end as LogEvent)
-  )
-    return null;
-  const lastAt = Math.max(ledAt, ...starts.map((start) => start.lastAt).filter((at) => at <= firstAt));
-  // The last line of one server says little about when it stopped.
-  const quietMs = starts.length < ensemble.blocking ? ensemble.tickTime : QUIET_MS;
-  return {
-    ...(firstAt - lastAt > quietMs ? { from: firstAt, earliestAt: lastAt } : { from: lastAt }),
-    cause: 'restarted',
-    proofs: starts.slice(0, 2),
-  };
+/** A process writes no line when it is stopped, so the outage is shown only from the starts. */
+function stoppedTogether({ own, learners, to }: Reign, { blocking }: LogEnsemble): Beginning | null {
+  const starts = [own, ...learners]
+    .flatMap((stint) => (stint?.end?.kind === 'start' && stint.end.at >= (to ?? 0) ? [stint.end] : []))
+    .toSorted((a, b) => a.at - b.at);
+  // In a rolling restart a server still writes lines when another is back.
+  const down = starts.filter(({ lastAt }) => lastAt <= (starts[0]?.at ?? 0));
+  const from = down[blocking - 1]?.at;
+  const earliestAt = Math.max(...down.map(({ lastAt }) => lastAt));
+  return from === undefined
+    ? null
+    : { from, earliestAt, cause: 'restarted', proofs: down.slice(0, blocking) };
 }

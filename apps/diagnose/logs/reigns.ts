@@ -1,9 +1,10 @@
 /** Who led when. A leader counts only if its own log says that it was established, or a learner has served under it: a vote is no proof. */
+import { areJoined } from './evidence.ts';
 import { InTime } from './inTime.ts';
 import { JOINING_MAX_MS } from './time.ts';
 import type { LogEvent } from './logEvent.ts';
-import { isLearner, NEAR_MS, type Stint } from './roles.ts';
-import { type LogEnsemble, stintsAround } from './logEnsemble.ts';
+import { isLearner, type Stint } from './roles.ts';
+import type { LogEnsemble } from './logEnsemble.ts';
 
 export interface Reign {
   /** Null where no line names it. */
@@ -24,8 +25,6 @@ export interface Reign {
   readonly learners: Stint[];
 }
 
-/** A learner that decides this soon after its election began has taken part in that of its leader. */
-const SAME_ELECTION_MS = 3_000;
 const CLOCK_MS = 1_000;
 /** A learner's leader is among this many before and after it. */
 const NEAR = 8;
@@ -62,13 +61,6 @@ export function reignsOf(ensemble: LogEnsemble): readonly Reign[] {
   const inferred: Reign[] = [];
   for (const stint of learners.toSorted((a, b) => servedAt(a) - servedAt(b))) {
     const at = servedAt(stint);
-    // Votes may name a server whose own log shows that it followed then.
-    const followsToo = (other: Stint): boolean =>
-      other.server.id === stint.leader &&
-      isLearner(other) &&
-      other.end === null &&
-      at - ((other.begin ?? other.served)?.at ?? 0) < NEAR_MS;
-    if (stintsAround(ensemble, at, at + NEAR_MS).some(followsToo)) stint.leader = null;
     const near = [
       ...owned.before(at, NEAR),
       ...owned.between(at, at + JOINING_MAX_MS).slice(0, NEAR),
@@ -105,7 +97,7 @@ function isUnder(stint: Stint, { id, epoch, from, own, learners }: Reign): boole
     own !== null &&
     epoch !== null &&
     stint.epoch === epoch &&
-    Math.abs(servedAt(stint) - (from ?? 0)) < NEAR_MS
+    Math.abs(servedAt(stint) - (from ?? 0)) < 2 * CLOCK_MS
   )
     return true;
   if (stint.leader !== null && id !== null && stint.leader !== id) return false;
@@ -120,27 +112,21 @@ function isUnder(stint: Stint, { id, epoch, from, own, learners }: Reign): boole
 }
 
 function newReign(stint: Stint): Reign {
-  const { served, leader: id, epoch, begin } = stint;
-  const election = stint.before;
-  // It has taken part in the election, and has not just found its result.
-  const hasVoted =
-    election?.events.some(
-      ({ kind, word, peer, lastAt }) =>
-        kind === 'vote' &&
-        word === 'LOOKING' &&
-        peer !== stint.server.id &&
-        (begin?.at ?? 0) - lastAt < NEAR_MS,
-    ) === true;
+  const { served, leader: id, epoch, before: election, events, role, isJoiner } = stint;
+  // It has taken part in the election, and has not just found its result. A leader does not wait for an observer.
+  const vote = election?.events.findLast(
+    ({ kind, word, peer }) => kind === 'vote' && word === 'LOOKING' && peer !== stint.server.id,
+  );
   const before = election?.before;
   const hasJustLost = before?.end?.kind === 'lostLeader' && before.leader !== id;
-  const isQuick = (begin?.at ?? 0) - (election?.begin?.at ?? 0) < SAME_ELECTION_MS;
   const knownAt = servedAt(stint);
-  // A leader does not wait for an observer.
-  const isLate = stint.role === 'observing' && knownAt - (begin?.at ?? 0) > SAME_ELECTION_MS;
-  const isFresh = !isLate && (stint.hasElected || (stint.isJoiner && hasVoted && isQuick && hasJustLost));
+  const isFresh =
+    role === 'following' &&
+    (!isJoiner || hasJustLost) &&
+    areJoined([...(election?.events ?? []), ...events], vote, served);
   return {
     id,
-    epoch: served && epoch,
+    epoch,
     from: isFresh ? knownAt : null,
     knownAt,
     to: null,
@@ -160,7 +146,9 @@ export function lastLoss({ learners }: Reign, before = Number.POSITIVE_INFINITY)
   if (loss === undefined) return null;
   // "Disconnected from leader" is written after a loss, and shows service before it.
   const servesLater = ({ served, begin }: Stint): boolean =>
-    served !== null && begin !== null && served.at - (served.kind === 'disconnected' ? NEAR_MS : 0) > loss.at;
+    served !== null &&
+    begin !== null &&
+    served.at - (served.kind === 'disconnected' ? CLOCK_MS : 0) > loss.at;
   return learners.some(servesLater) ? null : loss;
 }
 

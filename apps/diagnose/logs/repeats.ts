@@ -22,6 +22,8 @@ export const ASIDES: readonly EventKind[] = ['connectionBroken', 'written', 'not
 
 export function waitAfter(kind: EventKind, { amount }: Fields, before: number | null): number | null {
   if (kind === 'voteTimeout') return amount || WAIT_MAX_MS;
+  // The election of a server that starts follows soon.
+  if (kind === 'ownAddress') return LATE_MS;
   if (kind === 'election' || (kind === 'vote' && amount === 1 && before === null)) return WAIT_FIRST_MS;
   return ['leading', 'following', 'observing', 'start'].includes(kind) ? null : before;
 }

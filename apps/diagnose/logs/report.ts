@@ -1,6 +1,7 @@
 /** The answer to "what happened?": who led when, why each election began, the outages, and what to do. */
 import { alarmsOf } from './alarms/statements.ts';
 import { type Conclusion, conclusionOf, type Topics } from './conclusion.ts';
+import { endsOf } from './evidence.ts';
 import { InTime } from './inTime.ts';
 import type { LogEvent } from './logEvent.ts';
 import { lossesOf } from './losses.ts';
@@ -11,7 +12,7 @@ import { ENDS, isId, isLearner } from './roles.ts';
 import { clockOf, seconds, type Statement, stated, type Texts } from './statement.ts';
 import type { Timeline } from './timeline.ts';
 import { knownBugsOf, troublesOf, unexplainedOf } from './troubles.ts';
-import { isLong, lastedMs, LONG_WAIT_MS, type Wait, waitsOf } from './waits.ts';
+import { electedIn, isLong, shownOf, type Wait } from './waits.ts';
 import { logText } from './texts.ts';
 
 export type LogReport = Topics & Conclusion;
@@ -20,8 +21,7 @@ type Clock = (at: number) => string;
 
 export function reportOf(timeline: Timeline): LogReport {
   const clock = clockOf(timeline);
-  const { reigns, outages } = timeline;
-  const waits = waitsOf(timeline);
+  const { reigns, outages, waits } = timeline;
   const byTime = new InTime(outages, ({ from }) => from);
   const apart = waits.filter((wait) => isOwn(wait, timeline, byTime));
   // An election after a role that has no end may be a restart, whose first lines are missing.
@@ -30,17 +30,13 @@ export function reportOf(timeline: Timeline): LogReport {
   const own = apart.filter((wait) => !isUntold(wait));
   const elections = [
     ...outages
-      .filter(({ cause }) => cause !== 'firstElection')
+      .filter(({ before }) => before !== null)
       .map((outage) => ({ at: outage.from, said: electionOf(outage, clock) })),
     ...own.map((wait) => ({ at: wait.from, said: waitOf(wait, clock) })),
   ]
     .toSorted((a, b) => a.at - b.at)
     .map(({ said }) => said);
-  const [alarms, { losses, emptied }, found] = [
-    alarmsOf(timeline),
-    lossesOf(timeline),
-    troublesOf(timeline, waits),
-  ];
+  const [alarms, { losses, emptied }, found] = [alarmsOf(timeline), lossesOf(timeline), troublesOf(timeline)];
   const notes = notesOf(timeline, clock);
   const topics: Topics = {
     losses,
@@ -53,7 +49,9 @@ export function reportOf(timeline: Timeline): LogReport {
     unknown: [
       ...apart
         .filter(isUntold)
-        .map(({ server, lost }) => stated('shown', [lost?.end], logText('untold', { server }))),
+        .map(({ server, lost, stints }) =>
+          stated('shown', [lost?.end ?? stints[0]?.events[0]], logText('untold', { server })),
+        ),
       ...unseenOf(timeline, own),
       ...notes.filter(({ isDoubt }) => isDoubt),
       ...alarms.unknown.filter(({ isDoubt }) => isDoubt),
@@ -64,7 +62,11 @@ export function reportOf(timeline: Timeline): LogReport {
     ],
     notes: [...alarms.notes, ...notes.filter(({ isDoubt }) => isDoubt !== true)],
   };
-  return { ...topics, ...conclusionOf(timeline, topics, own) };
+  const conclusion = conclusionOf(timeline, topics, own);
+  const serving = (conclusion.answer === 'healthy' ? timeline.servers : []).map((server) =>
+    stated('shown', [proofOfService(server, timeline)], logText('serves', { server })),
+  );
+  return { ...topics, notes: [...serving, ...topics.notes], ...conclusion };
 }
 
 /** Whether a wait needs a statement of its own: no outage explains it, and it is more than a start. */
@@ -79,7 +81,7 @@ function isOwn(wait: Wait, { tickTime, syncLimit }: Timeline, outages: InTime<Lo
         from <= Math.max(one.to ?? from, one.before?.to ?? 0) + 1_000,
     );
   if (isInOutage) return false;
-  if (lost !== null) return lost.end?.reason !== 'bug4394' || lastedMs(wait) > LONG_WAIT_MS;
+  if (lost !== null) return lost.end?.reason !== 'bug4394' || isLong(wait);
   return to === null && isLong(wait);
 }
 
@@ -101,8 +103,14 @@ function unseenOf(timeline: Timeline, waits: readonly Wait[]): readonly Statemen
     ...(change === null ? [] : [stated('inferred', [change], logText('anotherReign'))]),
     ...(cut === undefined ? [] : [stated('shown', [cut], logText('logCut'))]),
     ...servers.flatMap((server) => {
-      const last = server.events.at(-1);
-      return last === undefined ? [] : stated('inferred', [last], logText('notSeenServing', { server }));
+      const [last, elected] = [
+        server.events.at(-1),
+        electedIn(timeline.waits.findLast((wait) => wait.server === server)),
+      ];
+      if (last === undefined) return [];
+      return elected === undefined
+        ? stated('inferred', [last], logText('notSeenServing', { server }))
+        : stated('shown', [elected], logText('elected', { server }), { advice: logText('elected.advice') });
     }),
   ];
 }
@@ -127,10 +135,11 @@ function rivalsOf(reigns: readonly Reign[]): readonly Statement[] {
 }
 
 function leaderOf(reign: Reign, clock: Clock): Statement {
-  const { proof, endProof } = reign;
+  const { proof, endProof, own, learners, id, epoch } = reign;
+  const naming = learners.find((one) => own === null && one.leader === id && one.epoch === epoch);
   return stated(
     proof?.kind === 'established' ? 'shown' : 'inferred',
-    [proof, endProof],
+    [proof, ...(naming?.named ?? []), endProof],
     logText('reign', { ...reign, clock }),
   );
 }
@@ -160,15 +169,23 @@ function electionOf(outage: LogOutage, clock: Clock): Statement {
 
 function waitOf(wait: Wait, clock: Clock): Statement {
   const { lost, stints } = wait;
-  return stated('shown', [lost?.end ?? stints[0]?.events[0]], logText('wait', { ...wait, clock }), {
+  const [shown, elected] = [lost === null ? shownOf(wait) : undefined, electedIn(wait)];
+  const served = wait.served ?? elected;
+  const said = logText('wait', { ...wait, from: shown?.from ?? wait.from, clock });
+  return stated('shown', [...(shown ? endsOf(shown) : [lost?.end]), served], said, {
+    ...(elected && { advice: logText('elected.advice') }),
     needs: [lost?.leader ?? stints.at(-1)?.leader].filter(isId),
   });
 }
 
 function outageOf(outage: LogOutage, clock: Clock): Statement {
-  const { proofs, after } = outage;
+  const { proofs, lines, after } = outage;
   const lasted = seconds(shownMs(outage));
-  return stated('inferred', [proofs[0], after?.proof], logText('outage', { ...outage, clock, lasted }));
+  return stated(
+    'inferred',
+    [...proofs, ...lines, after?.proof],
+    logText('outage', { ...outage, clock, lasted }),
+  );
 }
 
 /** So many clients do not end at once by themselves. */

@@ -1,4 +1,5 @@
 /** What each server was, from when to when: one stint for each role that its log shows. */
+import { areJoined, isStep, mayFollow } from './evidence.ts';
 import type { LogEvent } from './logEvent.ts';
 import type { LogServer } from './servers.ts';
 import { JOINING_MAX_MS } from './time.ts';
@@ -13,17 +14,17 @@ export interface Stint {
   readonly events: LogEvent[];
   /** The line that shows that it served. A role alone does not. */
   served: LogEvent | null;
-  /** The line that ends it: a reason, an election, a gap, or the next start. Null: it lasts to the end of the log. */
+  /** The line that ends it: a reason, one of another role, or the next start. Null: it lasts to the end of the log. */
   end: LogEvent | null;
   /** Of a learner: whom it followed. */
   leader: number | null;
   epoch: number | null;
   /** The stint of its server before it. */
   readonly before: Stint | null;
+  /** Of a learner: the lines that give its leader and its epoch. */
+  named: readonly LogEvent[];
   /** Of a learner: its leader was already leading when it decided. */
   isJoiner: boolean;
-  /** Of a learner: it has decided by votes of servers that had no leader either. */
-  hasElected: boolean;
 }
 
 export const epochOfZxid = (zxid = Number.NaN): number | null =>
@@ -62,18 +63,23 @@ export const isLearner = ({ role }: Pick<Stint, 'role'>): boolean =>
 export function stintsOf(server: LogServer, idsByHost: ReadonlyMap<string, number>): readonly Stint[] {
   const stints: Stint[] = [];
   let open: Stint | null = null;
+  let step: LogEvent | undefined;
   for (const [index, event] of server.events.entries()) {
     const { kind } = event;
     if (kind === 'serving' && isEarly(event, open, server.events[index + 1])) continue;
-    if (open !== null && endsInGap(open, event)) open = null;
+    // Other threads write their lines a moment before or after a change of role.
+    const isSettled: boolean = open === null || event.at - (open.events[0]?.at ?? 0) > 1_000;
+    if (open?.role === 'looking' && isSettled && showsRole(event)) {
+      open.end = event;
+      open = null;
+    }
     const role: Role | undefined =
-      open === null && kind === 'vote' && event.amount === 1 ? 'looking' : ROLE_OF[kind];
+      kind === 'vote' && event.amount === 1 && isSettled ? 'looking' : ROLE_OF[kind];
     const isOther =
       role !== undefined &&
       (open === null ||
-        BEGINS.includes(kind) ||
-        isOfLaterLeader(event, open) ||
-        (role !== open.role && !(isLearner({ role }) && isLearner(open))));
+        !mayFollow(step, event) ||
+        (role !== open.role && (BEGINS.includes(kind) || !(isLearner({ role }) && isLearner(open)))));
     // The threads of a leader report its end after it.
     const isEcho =
       ENDS.includes(kind) &&
@@ -99,11 +105,13 @@ export function stintsOf(server: LogServer, idsByHost: ReadonlyMap<string, numbe
               leader: null,
               epoch: null,
               before: stints.at(-1) ?? null,
+              named: [],
               isJoiner: false,
-              hasElected: false,
             };
       if (open !== null) stints.push(open);
+      step = undefined;
     }
+    if (isStep(event) && !isEcho && role !== undefined) step = event;
     open?.events.push(event);
     if (open !== null && !isEcho && ENDS.includes(kind)) open.end ??= event;
   }
@@ -115,19 +123,9 @@ export function stintsOf(server: LogServer, idsByHost: ReadonlyMap<string, numbe
   return stints;
 }
 
-/** A learner connects once, and does nothing after its end. So the lines of an election are missing. */
-const isOfLaterLeader = ({ kind }: LogEvent, open: Stint): boolean =>
-  isLearner(open) &&
-  ['cannotConnect', 'connected', 'synced', 'truncated', 'serving'].includes(kind) &&
-  (open.end !== null ||
-    open.events.some((one) => one.kind === 'disconnected') ||
-    (kind !== 'serving' &&
-      open.events.some(
-        (one) =>
-          one.kind === 'serving' ||
-          (['connected', 'synced', 'transaction'].includes(one.kind) &&
-            ['connected', 'cannotConnect'].includes(kind)),
-      )));
+/** Only a server that has a role writes these. */
+const showsRole = ({ kind, amount }: LogEvent): boolean =>
+  kind === 'vote' ? amount === 0 : ['session', 'written', 'transaction', 'synchronizes'].includes(kind);
 
 /** After a reconfiguration a server reports its new role with the phase of its old one, before it has a leader. */
 const isEarly = ({ at }: LogEvent, open: Stint | null, next: LogEvent | undefined): boolean =>
@@ -136,48 +134,15 @@ const isEarly = ({ at }: LogEvent, open: Stint | null, next: LogEvent | undefine
     at - (open.events.at(-1)?.at ?? 0) < 2_000) ||
   (next !== undefined && ['following', 'leading', 'observing'].includes(next.kind) && next.at - at < 2_000);
 
-/** @returns When it is last seen. */
-export const lastAtOf = ({ events }: Stint): number =>
-  events.reduce((last, { lastAt }) => Math.max(last, lastAt), 0);
-
-/** Lines are missing if a server that looks for a leader is silent for long, or has a role. Then the stint ends with what is known. */
-function endsInGap(open: Stint, event: LogEvent): boolean {
-  const [begin, last] = [open.events[0], open.events.at(-1)];
-  if (open.role !== 'looking' || begin === undefined || last === undefined) return false;
-  const hasRole =
-    ['session', 'written', 'transaction', 'synchronizes'].includes(event.kind) ||
-    (event.kind === 'vote' && event.amount === 0);
-  // Old releases dial in the thread that counts votes.
-  const wasBlocked =
-    event.kind === 'cannotDial' && event.reason !== 'refused' && event.at - last.lastAt < JOINING_MAX_MS;
-  const isSilent =
-    !wasBlocked &&
-    event.at > last.lastAt + last.quietMs &&
-    open.events.every(({ lastAt, quietMs }) => event.at > lastAt + quietMs);
-  if (!isSilent && !(hasRole && event.at - begin.at > 1_000)) return false;
-  const at = lastAtOf(open);
-  open.end = { ...last, kind: 'gap', at, lastAt: at };
-  return true;
-}
-
 const first = ({ events }: Stint, kind: LogEvent['kind']): LogEvent | undefined =>
   events.find((event) => event.kind === kind);
 
-/** Lines that are this close have no other role between them. */
-export const NEAR_MS = 1_500;
-
 /** A server's next vote for itself has the epoch of its last leader. That of an emptied server has 0, which no leader has. */
-function epochAfter(stint: Stint, next: Stint | undefined): number | null {
-  const own = next?.events.find(
-    ({ kind, peer, leader }) => kind === 'vote' && peer === next.server.id && leader === peer,
+const voteAfter = (next: Stint | undefined): LogEvent | undefined =>
+  next?.events.find(
+    ({ kind, peer, leader, epoch = 0 }) =>
+      kind === 'vote' && peer === next.server.id && leader === peer && epoch > 0,
   );
-  // A later vote may come after further roles, of which no line is left.
-  const isNext =
-    own !== undefined &&
-    (stint.role !== 'leading' || ENDS.includes(stint.end?.kind ?? '')) &&
-    own.at - (stint.end?.kind === 'start' ? (next?.events[0]?.at ?? 0) : (stint.end?.at ?? 0)) < NEAR_MS;
-  return isNext && (own.epoch ?? 0) > 0 ? (own.epoch ?? null) : null;
-}
 
 /** A session that is opened before the role ends. */
 export const sessionIn = ({ events, end }: Stint): LogEvent | undefined =>
@@ -188,7 +153,9 @@ function describeLeader(stint: Stint, next: Stint | undefined): void {
   // Only an established leader checks its quorum, or uses up its zxids.
   stint.served = established ?? first(stint, 'lostQuorum') ?? first(stint, 'rollover') ?? null;
   stint.leader = stint.server.id;
-  stint.epoch = epochOfZxid(established?.zxid) ?? epochAfter(stint, next);
+  const vote = voteAfter(next);
+  const isNext = areJoined([...stint.events, ...(next?.events ?? [])], stint.served, vote);
+  stint.epoch = epochOfZxid(established?.zxid) ?? (isNext ? (vote?.epoch ?? null) : null);
 }
 
 function describeLearner(
@@ -210,80 +177,64 @@ function describeLearner(
     first(stint, 'serving') ??
     first(stint, 'disconnected') ??
     (hasServed ? (synced ?? sessionIn(stint) ?? null) : null);
+  const { served, events, before, server } = stint;
+  const lines = [before?.events ?? [], events, next?.events ?? []].flat();
+  const untilEnd = lines.filter(({ kind }) => kind !== 'lostLeader');
   const vote = decidingVote(stint);
-  const naming = stint.events.filter(
-    ({ kind, word = '' }) =>
-      ['connected', 'disconnected', 'cannotConnect'].includes(kind) && known.idsByHost.has(word),
+  const leaderIn = ({ kind, word = '', leader }: LogEvent): number | undefined =>
+    kind === 'vote' ? leader : known.idsByHost.get(word);
+  const names = [
+    ...events.filter(({ kind }) => ['connected', 'disconnected', 'cannotConnect'].includes(kind)),
+    ...(vote === undefined ? [] : [vote]),
+  ].filter(
+    (line) => (leaderIn(line) ?? server.id) !== server.id && areJoined(untilEnd, line, served ?? events[0]),
   );
-  const named = naming.findLast(({ at }) => at <= (stint.served?.at ?? at)) ?? naming[0];
-  // A release that logs its phases also logs its connection. Where that line is missing, later votes may be, too.
-  const mayLackVotes =
-    vote?.word === 'LOOKING' &&
-    (stint.served?.kind === 'serving' || decidesLate(stint)) &&
-    first(stint, 'connected') === undefined;
-  // A session alone may have been opened under a later leader.
-  const isVoteValid =
-    !mayLackVotes &&
-    stint.served?.kind !== 'session' &&
-    (stint.served?.kind !== 'disconnected' || isSince(stint));
-  const leader = known.idsByHost.get(named?.word ?? '') ?? (isVoteValid ? vote?.leader : null) ?? null;
-  const [namedAt, servedAt] = [(named ?? stint.begin)?.at ?? 0, stint.served?.at ?? 0];
-  const stillLooks = stint.events.some(
-    ({ kind, peer, word, at, lastAt }) =>
-      kind === 'vote' && peer === leader && word === 'LOOKING' && at < servedAt && lastAt > namedAt + 1_000,
-  );
-  const isStale =
-    stillLooks ||
-    stint.served?.kind === 'session' ||
-    (named?.kind !== 'disconnected' && (synced?.at ?? servedAt) - namedAt > 2 * NEAR_MS);
-  stint.leader = leader === stint.server.id || isStale ? null : leader;
-  stint.isJoiner = vote?.word === 'LEADING';
-  stint.hasElected = vote?.word === 'LOOKING';
   // A DIFF can hold transactions of earlier epochs.
-  const isNew =
-    transaction !== undefined &&
-    stint.served !== null &&
-    (transaction.lastAt >= stint.served.at + (stint.served === synced ? NEAR_MS : 0) ||
-      (transaction.zxid ?? 0) % 4_294_967_296 === 1);
-  // Where lines are missing, the name may be of one leader and the epoch of the next.
-  const isOfLeader = (epoch: number | null, at = 0): boolean =>
-    stint.leader === null ||
-    naming.some((one) => Math.abs(one.at - at) < NEAR_MS && known.idsByHost.get(one.word ?? '') === leader) ||
-    (vote?.leader === leader && epoch === (vote.epoch ?? 0) + Number(stint.hasElected));
-  const epochs = [
-    [epochAfter(stint, next), next?.events[0]?.at],
-    [isNew ? epochOfZxid(transaction.zxid) : null, transaction?.at],
-  ] as const;
-  stint.epoch = epochs.find(([epoch, at]) => epoch !== null && isOfLeader(epoch, at))?.[0] ?? null;
+  const isNew = ({ zxid = 0, lastAt }: LogEvent): boolean =>
+    zxid % 4_294_967_296 === 1 || (served !== synced && lastAt >= (served?.at ?? 0));
+  const own = [voteAfter(next) ?? []].flat().find((one) => areJoined(lines, stint.end, one));
+  const ofEnd = names.find((one) => areJoined(lines, one, own));
+  const name = ofEnd ?? names[0];
+  // A leader has a later epoch than its vote had, so a transaction of the very next one is its own.
+  const isOfName = (line: LogEvent): boolean =>
+    name === undefined ||
+    (before?.events ?? []).some(
+      ({ kind, leader, word, epoch = 0 }) =>
+        kind === 'vote' &&
+        leader === leaderIn(name) &&
+        epoch + Number(word === 'LOOKING') === epochOfZxid(line.zxid),
+    );
+  const epoch = [name === ofEnd ? own : undefined, transaction].find(
+    (one) => served !== null && one !== undefined && (one === own || (isNew(one) && isOfName(one))),
+  );
+  stint.leader = (name && leaderIn(name)) ?? null;
+  stint.epoch = epoch?.kind === 'vote' ? (epoch.epoch ?? null) : epochOfZxid(epoch?.zxid);
+  stint.named = [name ?? [], epoch ?? []].flat();
+  stint.isJoiner = vote?.word === 'LEADING';
 }
 
-/** A server decides 200 ms after the last vote that it heeds. If it seems to take twice as long, a vote may be missing. */
-const decidesLate = ({ before, begin }: Stint): boolean =>
-  before?.events.some(({ kind, lastAt }) => kind === 'vote' && (begin?.at ?? 0) - lastAt < 400) !== true;
+/** The smallest ensemble that can replace a leader. */
+export const VOTERS_MIN = 3;
 
-/** Whether the connection that has ended is as old as the stint. */
-const isSince = ({ served, begin }: Stint): boolean =>
-  Math.abs((served?.at ?? 0) - (served?.amount ?? 0) - (begin?.at ?? 0)) < NEAR_MS;
-
-/** @returns The leader's own word, or a last vote that another server shares. It has come just before the learner decided. */
-function decidingVote({ before, begin }: Stint): LogEvent | undefined {
-  if (before?.role !== 'looking' || before.end?.kind === 'gap') return undefined;
-  const votes = before.events
-    .filter(({ kind, leader }) => kind === 'vote' && isId(leader))
-    .toSorted((a, b) => a.lastAt - b.lastAt);
-  const last = [...new Map(votes.map((vote) => [vote.peer, vote])).values()];
-  const isRecent = ({ lastAt }: LogEvent): boolean => (begin?.at ?? lastAt) - lastAt < NEAR_MS;
-  const ofLeader = last.find(
-    (vote) => vote.word === 'LEADING' && vote.peer === vote.leader && isRecent(vote),
+/** @returns The leader's own word, or a vote that no other can have beaten: each server has it, or does not run. */
+function decidingVote({ before }: Stint): LogEvent | undefined {
+  if (before?.role !== 'looking') return undefined;
+  const lines = before.events
+    .filter(({ kind, peer, leader = 0 }) => ABOUT_PEERS.includes(kind) && isId(peer) && !(leader < 0))
+    .toSorted((a, b) => Number(a.kind === 'vote') - Number(b.kind === 'vote') || a.lastAt - b.lastAt);
+  const last = [...new Map(lines.map((line) => [line.peer, line])).values()];
+  const newest = lines.at(-1);
+  const isAgreed = last.every(
+    ({ peer, leader, reason }) =>
+      leader === newest?.leader || (reason === 'refused' && peer !== newest?.leader),
   );
-  const [best] = last.toSorted(
-    (a, b) =>
-      (b.epoch ?? 0) - (a.epoch ?? 0) || (b.zxid ?? 0) - (a.zxid ?? 0) || (b.leader ?? 0) - (a.leader ?? 0),
+  return (
+    last.find(({ word, peer, leader }) => word === 'LEADING' && peer === leader) ??
+    (isAgreed && last.length >= VOTERS_MIN && newest?.kind === 'vote' ? newest : undefined)
   );
-  const shared = last.filter(({ leader }) => leader === best?.leader);
-  const isShared = begin?.kind === 'following' && shared.filter(isRecent).length > 1;
-  return ofLeader ?? (isShared ? best : undefined);
 }
+
+const ABOUT_PEERS: readonly string[] = ['vote', 'cannotDial', 'smallerId'];
 
 /** @returns The ids of hosts. A host that several servers share says nothing. */
 export function idsByHostOf(servers: readonly LogServer[]): ReadonlyMap<string, number> {

@@ -1,5 +1,6 @@
 /** From files to servers: which events belong together, and how the clocks of the servers differ. */
 import { isAlarm, type LogAlarm } from './alarms/seen.ts';
+import { isStep, piecesOf } from './evidence.ts';
 import type { LogEvent } from './logEvent.ts';
 import { DISORDER_MS, type ReadLog } from './logReader.ts';
 
@@ -138,52 +139,31 @@ function isDouble(part: Part, all: readonly Part[]): boolean {
 const SLACK_MS = 300;
 const ZONE_MS = 900_000;
 
-/** Before a rotated log begins, its server may have sent the same vote already. After one of these lines a vote is new. */
-const BEFORE_FIRST_VOTE: readonly string[] = ['start', 'lostLeader', 'lostQuorum'];
-
-/** @returns The zxids with which a server may have voted in more than one election. */
-function repeatedVotes(events: readonly LogEvent[]): readonly (number | undefined)[] {
-  const repeated: (number | undefined)[] = [];
-  let proposed: number | undefined;
-  let isComplete = false;
-  /** `missing`: the line of the last election is not in the log, so the next may repeat its vote. */
-  let election: 'none' | 'running' | 'missing' = 'none';
-  for (const { kind, zxid } of events) {
-    isComplete ||= BEFORE_FIRST_VOTE.includes(kind);
-    if (kind === 'election' && (zxid === proposed || election === 'missing')) repeated.push(zxid);
-    if (kind === 'election') [proposed, election] = [zxid, 'running'];
-    const endsElection = kind === 'following' || kind === 'leading' || kind === 'observing';
-    const needsElection =
-      endsElection || kind === 'voteTimeout' || (kind === 'synced' && proposed === undefined);
-    if (isComplete && election === 'none' && needsElection) election = 'missing';
-    if (election === 'running' && (endsElection || kind === 'start')) election = 'none';
-  }
-  return repeated;
-}
-
 /** What a server has sent and received that can be recognised in the log at the other end: the first time of each. */
 function exchangesOf({
   id,
   events,
 }: Part): Readonly<Record<'sent' | 'received', ReadonlyMap<string, number>>> {
   const [sent, received] = [new Map<string, number>(), new Map<string, number>()];
-  const first = (times: Map<string, number>, key: string, at: number): void =>
-    void times.set(key, times.get(key) ?? at);
-  const repeated = new Set(repeatedVotes(events).map((zxid) => `vote ${id} ${zxid}`));
-  let proposed: number | undefined;
-  let isComplete = false;
-  for (const { kind, at, peer, leader, word, zxid } of events) {
-    isComplete ||= BEFORE_FIRST_VOTE.includes(kind);
-    if (kind === 'election') proposed = zxid;
-    if (kind === 'synced' && received.has(`sync ${id} ${proposed}`)) repeated.add(`sync ${id} ${proposed}`);
-    if (kind === 'election' && isComplete) first(sent, `vote ${id} ${zxid}`, at);
-    if (kind === 'synchronizes' || (kind === 'vote' && word === 'LOOKING' && peer === leader && peer !== id))
-      first(received, `vote ${peer} ${zxid}`, at);
-    if (kind === 'synchronizes' && sent.has(`sync ${peer} ${zxid}`)) repeated.add(`sync ${peer} ${zxid}`);
-    if (kind === 'synchronizes') first(sent, `sync ${peer} ${zxid}`, at);
-    if (kind === 'synced' || kind === 'truncated') first(received, `sync ${id} ${proposed}`, at);
-  }
   // Of a vote or a synchronisation that is repeated, the two logs may not have the same one.
+  const repeated = new Set<string>();
+  const once = (times: Map<string, number>, key: string, at: number): void =>
+    void (times.has(key) ? repeated.add(key) : times.set(key, at));
+  let election: LogEvent | undefined;
+  for (const piece of piecesOf(events.filter((one) => isStep(one) || one.kind === 'ownAddress')))
+    for (const [place, line] of piece.lines.entries()) {
+      const { kind, at, zxid } = line;
+      election = kind === 'election' ? line : place === 0 ? undefined : election;
+      // Where a piece begins with an election, its server may have sent the same vote already.
+      if (kind === 'election' && place === 0) repeated.add(`vote ${id} ${zxid}`);
+      if (kind === 'election') once(sent, `vote ${id} ${zxid}`, at);
+      if (kind === 'synced' || kind === 'truncated') once(received, `sync ${id} ${election?.zxid}`, at);
+    }
+  for (const { kind, at, peer, leader, word, zxid } of events) {
+    if (kind === 'synchronizes' || (kind === 'vote' && word === 'LOOKING' && peer === leader && peer !== id))
+      received.set(`vote ${peer} ${zxid}`, received.get(`vote ${peer} ${zxid}`) ?? at);
+    if (kind === 'synchronizes') once(sent, `sync ${peer} ${zxid}`, at);
+  }
   for (const key of repeated) for (const times of [sent, received]) times.delete(key);
   return { sent, received };
 }

@@ -28,7 +28,11 @@ export const stated = (
 ): Statement => ({
   text: said,
   basis,
-  sources: [...new Set(lines)].flatMap((event) => (event ? [{ file: event.file, line: event.line }] : [])),
+  sources: [
+    ...new Map(
+      lines.flatMap((one) => (one ? [[`${one.line} ${one.file}`, { file: one.file, line: one.line }]] : [])),
+    ).values(),
+  ],
   ...more,
 });
 

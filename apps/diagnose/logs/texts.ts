@@ -5,7 +5,7 @@ import type { LogOutage } from './outages.ts';
 import type { Reign } from './reigns.ts';
 import type { LogServer } from './servers.ts';
 import { seconds, type Texts } from './statement.ts';
-import { endsForReconfig, lastedMs, type Wait } from './waits.ts';
+import { electedIn, endsForReconfig, lastedMs, type Wait } from './waits.ts';
 import { chinese } from './zh-CN/texts.ts';
 
 type Timed = { readonly clock: (at: number) => string };
@@ -17,8 +17,8 @@ const causes = {
   stopped: 'stopped: it closed its connections, and its process was gone',
   closed: 'closed its connections: it stopped, or stepped down',
   silent: 'fell silent: a pause, a partition or a dead machine',
-  paused: 'was paused: its followers timed out, and it noticed only later',
-  cutOff: 'was cut off by a partition: it kept running, and timed out on its followers',
+  paused: 'was paused or stalled: its followers timed out, and it noticed only later',
+  cutOff: 'was cut off by a partition: it kept running, and it and its followers timed out on each other',
   lostFollowers: 'lost its quorum: too few followers were left',
   rollover: 'had used up the zxids of its epoch, which is no fault',
   reconfig: 'ended its epoch for a reconfiguration, which is no fault',
@@ -57,6 +57,11 @@ export const english = {
   healthyAlone: () => 'Healthy: the server serves, and its log shows no fault',
   healthyPart: (p: { servers: readonly LogServer[] }) =>
     `Healthy, as far as these lines show: ${list(p.servers.map(nameOf), 'en')} ${p.servers.length === 1 ? 'serves' : 'serve'}, without a fault`,
+  serves: (p: { server: LogServer }) => `${nameOf(p.server)} serves`,
+  elected: (p: { server: LogServer }) =>
+    `${nameOf(p.server)} is elected, and its log ends before it shows whether a quorum joins`,
+  'elected.advice': () =>
+    'Fetch the lines after LEADING: within initLimit they show "Have quorum of supporters", or why it gave up',
   notKnown: (p: { why: Texts }) => `Not known: ${p.why.en}`,
   untold: (p: { server: LogServer }) => `${nameOf(p.server)} begins an election, and no line says why`,
   anotherReign: () => 'there may have been a change of leader, of which no line is here',
@@ -70,9 +75,11 @@ export const english = {
   outages: (p: { outages: number; lasted: string; isAtLeast: boolean }) =>
     `${count(p.outages, 'outage')}: no write could succeed for ${p.isAtLeast ? 'at least ' : ''}${p.lasted}`,
   endsWaiting: (p: Wait) =>
-    p.lost === null
-      ? `When its log ends, ${nameOf(p.server)} has found no leader for ${seconds(lastedMs(p))}`
-      : `${nameOf(p.server).replace(/^./, (first) => first.toUpperCase())} ${p.lost.role === 'leading' ? 'stopped leading' : 'lost its leader'}, and is not seen to serve again`,
+    electedIn(p) !== undefined
+      ? `When its log ends, ${nameOf(p.server)} has just been elected, and is not yet seen to serve`
+      : p.lost === null
+        ? `When its log ends, ${nameOf(p.server)} has found no leader for ${seconds(lastedMs(p))}`
+        : `${nameOf(p.server).replace(/^./, (first) => first.toUpperCase())} ${p.lost.role === 'leading' ? 'stopped leading' : 'lost its leader'}, and is not seen to serve again`,
   metKnownBug: () => 'These logs show no outage, but a server has met a known bug',
   electionOnly: () => 'These logs show an election, but no outage of all servers',
   reign: (p: Reign & Timed) => {
@@ -90,15 +97,17 @@ export const english = {
   checkJournal: () =>
     'A process logs nothing when it is killed: look at the journal of its machine (OOM killer, liveness probe, deployment)',
   wait: (p: Wait & Timed) => {
-    const outcome = !p.lost?.end
-      ? 'it is not seen to serve'
-      : p.to === null
-        ? 'it is not seen to serve again'
-        : `it served again after ${seconds(p.to - p.from)}`;
+    const elected = electedIn(p);
+    const outcome =
+      p.to !== null
+        ? `it is seen to serve again after ${seconds(p.to - p.from)}`
+        : elected === undefined
+          ? `it is not seen to serve${p.lost === null ? '' : ' again'}`
+          : `it is elected at ${p.clock(elected.at)}, and its log ends before it shows whether a quorum joins`;
     return `${p.clock(p.from)} ${nameOf(p.server)} ${whyItWaits(p)}; ${outcome}`;
   },
   outage: (p: LogOutage & Timed & { lasted: string }) =>
-    `${p.to === null || p.isEndUnknown ? `at least ${p.lasted}, from ${p.clock(p.from)} on${p.isEndUnknown ? '; no line shows its end' : ''}` : `${p.cause === 'restarted' ? 'about ' : ''}${p.lasted}, ${p.clock(p.from)} to ${p.clock(p.to)}`}${p.cause === 'firstElection' ? ', before the first leader' : ''}${p.earliestAt === undefined ? '' : `; it may have begun at any time since ${p.clock(p.earliestAt)}`}`,
+    `${p.to === null || p.isEndUnknown ? `at least ${p.lasted}, from ${p.clock(p.from)} on${p.isEndUnknown ? '; no line shows its end' : ''}` : `${p.earliestAt === undefined ? '' : 'at least '}${p.lasted}, ${p.clock(p.from)} to ${p.clock(p.to)}`}${p.cause === 'firstElection' ? ', before the first leader' : ''}${p.earliestAt === undefined ? '' : `; it may have begun at any time since ${p.clock(p.earliestAt)}`}`,
   clockOff: (p: { server: LogServer; by: string }) =>
     `the clock of ${nameOf(p.server)} is ${p.by} ${p.server.aheadMs > 0 ? 'ahead' : 'behind'}; its times were corrected`,
   restarted: (p: { server: LogServer; at: string }) => `${nameOf(p.server)} was restarted at ${p.at}`,
@@ -158,6 +167,10 @@ export const english = {
     `${nameOf(p.server)} runs standalone beside an ensemble, with data of its own`,
   'besideEnsemble.advice': () =>
     'If it is meant to be a member, give it the list of servers and an empty data directory. What was written through it is not in the ensemble',
+  ownId: (p: { ids: readonly number[] }) =>
+    `has an election connection to its own id, ${p.ids.join()}: it reaches itself, or another server has that myid`,
+  'ownId.advice': () =>
+    'Compare the files myid, and check that each line server.N leads to that server alone: not to 0.0.0.0, a proxy, or a name of several',
   peerGone: (p: { ids: readonly number[] }) =>
     `has lost its connection to ${list(p.ids, 'en')}, and hears no more from there`,
   'peerGone.advice': () => 'Check that all servers run and serve ("srvr")',
@@ -187,17 +200,17 @@ export const english = {
     `cannot connect to ${list(p.ids, 'en')}: nothing listens at the election port`,
   'down.advice': () => 'Find out why those servers were not running; a majority must run',
   noDialBack: (p: { ids: readonly number[] }) =>
-    `reaches ${list(p.ids, 'en')}, which must dial back and does not`,
+    `reaches ${list(p.ids, 'en')}, which must dial back, and no line shows a vote from there`,
   'noDialBack.advice': () =>
     'Check that the others reach its election port (3888) at the address in their zoo.cfg; 0.0.0.0 there does not work',
   noVote: (p: { id: number | null }) =>
     `gets no vote from ${p.id}, which looks for a leader at the same time`,
   'noVote.advice': () =>
     'Check firewalls on the election port (3888), in both directions: a blocked one shows only when a leader is lost',
-  fewVotes: (p: { ms: number; wasCut: boolean }) =>
-    `looks for a leader, and too few votes arrive${p.ms < 1_000 ? '' : ` for ${seconds(p.ms)}`}${p.wasCut ? ': a partition, and after its repair TCP retransmits only at long intervals' : ''}`,
+  fewVotes: (p: { ms: number }) =>
+    `looks for a leader, and too few votes arrive${p.ms < 1_000 ? '' : ` for ${seconds(p.ms)}`}`,
   'fewVotes.advice': () =>
-    'Check the network between the servers. If a server still waits after the repair, restart it: new connections work at once',
+    'Check that the others run, and are not busy or cut off. If it still waits when they serve and can be reached, restart it: an old connection may be dead',
   knownBug: (p: { name: keyof typeof bugs; fixed: readonly string[] }) =>
     `${p.name}, fixed in ${list(p.fixed, 'en')}: ${bugs[p.name]}`,
   noKnownBug: (p: { name: keyof typeof bugs; release: string }) =>

@@ -3,10 +3,11 @@ import { InTime } from './inTime.ts';
 import type { LogEnsemble } from './logEnsemble.ts';
 import type { LogEvent } from './logEvent.ts';
 import type { ReadLog } from './logReader.ts';
-import { idsByHostOf, isId, isLearner, stintsOf } from './roles.ts';
+import { idsByHostOf, isId, isLearner, stintsOf, VOTERS_MIN } from './roles.ts';
 import { serversOf } from './servers.ts';
 import { type LogOutage, outagesOf } from './outages.ts';
 import { type Reign, reignsOf } from './reigns.ts';
+import { type Wait, waitsOf } from './waits.ts';
 
 /** What a `zoo.cfg` adds to the logs. */
 export interface KnownSettings {
@@ -20,17 +21,19 @@ export interface KnownSettings {
 export interface Timeline extends LogEnsemble {
   readonly logs: readonly ReadLog[];
   readonly reigns: readonly Reign[];
+  readonly waits: readonly Wait[];
   readonly outages: readonly LogOutage[];
 }
 
 export function timelineOf(logs: readonly ReadLog[], known: KnownSettings = {}): Timeline {
   const ensemble = ensembleOf(logs, known);
-  const reigns = reignsOf(ensemble);
+  const [reigns, waits] = [reignsOf(ensemble), waitsOf(ensemble)];
   return {
     ...ensemble,
     logs,
     reigns: reigns.filter(({ proof }) => proof !== null),
-    outages: outagesOf(ensemble, reigns),
+    waits,
+    outages: outagesOf(ensemble, reigns, waits),
   };
 }
 
@@ -77,7 +80,7 @@ function ensembleOf(logs: readonly ReadLog[], known: KnownSettings): LogEnsemble
     stintsByTime: byServer.map((own) => new InTime(own, (stint) => stint.events[0]?.at ?? 0)),
     voters,
     observers,
-    blocking: Math.ceil(Math.max(known.voters === undefined ? 3 : 1, voters.length) / 2),
+    blocking: Math.ceil(Math.max(known.voters === undefined ? VOTERS_MIN : 1, voters.length) / 2),
     release: last('release')?.word || null,
     tickTime: last('setting', 'tickTime')?.amount ?? known.tickTime ?? 2_000,
     initLimit: last('setting', 'initLimit')?.amount ?? known.initLimit ?? 10,

@@ -1,20 +1,22 @@
 /** What single servers report that needs an explanation or an action, with the known bugs among it. */
 import { hasBug, nextFixing, releasesFixing } from '../../../model/bugs/affected.ts';
 import type { LogEvent } from './logEvent.ts';
+import { endsOf, piecesOf } from './evidence.ts';
 import { InTime } from './inTime.ts';
 import { stintsAround } from './logEnsemble.ts';
 import { looseEndsOf } from './looseEnds.ts';
 import type { LogOutage } from './outages.ts';
-import { ENDS, isId, lastAtOf, type Stint } from './roles.ts';
+import { ENDS, isId, type Stint } from './roles.ts';
 import { clockOf, type Statement, stated, type Texts } from './statement.ts';
+import { JOINING_MAX_MS } from './time.ts';
 import type { Timeline } from './timeline.ts';
-import { isLong, lastedMs, LONG_WAIT_MS, type Wait } from './waits.ts';
+import { isLong, lastedMs, LONG_WAIT_MS, shownOf, type Wait } from './waits.ts';
 import type { LogServer } from './servers.ts';
 import { logText } from './texts.ts';
 
 const ofServer = (server: LogServer, what: Texts): Texts => logText('ofServer', { server, what });
 
-export function troublesOf(timeline: Timeline, waits: readonly Wait[]): readonly Statement[] {
+export function troublesOf(timeline: Timeline): readonly Statement[] {
   const clock = clockOf(timeline);
   const delays = timeline.servers.flatMap((server) =>
     (['slowSync', 'jvmPause'] as const).flatMap((id) => {
@@ -42,7 +44,7 @@ export function troublesOf(timeline: Timeline, waits: readonly Wait[]): readonly
       );
     });
   const outages = new InTime(timeline.outages, ({ from }) => from);
-  const hindrances = waits.flatMap((wait) => hindranceOf(wait, timeline, outages) ?? []);
+  const hindrances = timeline.waits.flatMap((wait) => hindranceOf(wait, timeline, outages) ?? []);
   // Servers that wait for the same reason get one statement.
   const distinct = new Map<string | undefined, Statement>();
   for (const one of [...looseEndsOf(timeline), ...hindrances])
@@ -87,9 +89,6 @@ function outsidersOf({ servers, stints, events }: Timeline): readonly Statement[
       ];
 }
 
-/** A partition that has cut another server off this long before may still be the reason. */
-const SILENCE_AGO_MS = 300_000;
-
 const peersOf = (events: readonly LogEvent[]): readonly number[] =>
   [...new Set(events.map(({ peer }) => peer).filter(isId))].sort((a, b) => a - b);
 
@@ -104,7 +103,7 @@ function hindranceOf(wait: Wait, timeline: Timeline, outages: InTime<LogOutage>)
     const said = ofServer(server, logText(reason, { ids: needs }));
     return stated('shown', [dials(reason)[0]], said, { advice: logText(`${reason}.advice`), needs });
   };
-  if (to !== null && lastedMs(wait) < LONG_WAIT_MS) return null;
+  if (to !== null && !isLong(wait)) return null;
   if (dials('unresolved').length > 0) return about('unresolved');
   const unreached = stints.findLast((stint) =>
     stint.events.some(
@@ -132,25 +131,21 @@ function hindranceOf(wait: Wait, timeline: Timeline, outages: InTime<LogOutage>)
 
 /** @returns A server that looked for a leader at the same time, and whose votes did not arrive for long; with the first that did. */
 export function unheardIn(
-  { server, stints, from, to }: Wait,
+  wait: Wait,
   timeline: Timeline,
 ): { readonly other: Stint; readonly heard: LogEvent | undefined } | null {
+  const { server, stints } = wait;
+  const { from = 0, to = 0 } = shownOf(wait) ?? {};
   const votes = stints.flatMap(({ events }) => events).filter(({ kind }) => kind === 'vote');
-  const untilAt = to ?? server.endAt;
-  for (const other of stintsAround(timeline, from, untilAt).filter(
+  for (const other of stintsAround(timeline, from, to).filter(
     ({ role, server: { id } }) =>
       role === 'looking' && id !== server.id && timeline.voters.includes(id ?? -1),
-  )) {
-    const sinceAt = Math.max(from, other.events[0]?.at ?? 0);
-    const heard = votes.find(({ peer, lastAt }) => peer === other.server.id && lastAt >= sinceAt);
-    const endAt = Math.min(
-      heard?.at ?? untilAt,
-      other.end?.kind === 'start' ? other.end.lastAt : (other.end?.at ?? other.server.endAt),
-      // It is not known to wait beyond the wait that follows its last line.
-      2 * lastAtOf(other) - (other.events[0]?.at ?? 0) + 1_000,
-    );
-    if (endAt - sinceAt > LONG_WAIT_MS) return { other, heard };
-  }
+  ))
+    for (const piece of piecesOf(other.events)) {
+      const sinceAt = Math.max(from, piece.from);
+      const heard = votes.find(({ peer, lastAt }) => peer === other.server.id && lastAt >= sinceAt);
+      if (Math.min(heard?.at ?? to, piece.to) - sinceAt > LONG_WAIT_MS) return { other, heard };
+    }
   return null;
 }
 
@@ -162,8 +157,10 @@ function quietHindrance(
   outages: InTime<LogOutage>,
 ): Statement | null {
   const { blocking } = timeline;
-  const { server, to, lost, from } = wait;
-  const heard = peersOf(events.filter(({ kind, peer }) => kind === 'vote' && peer !== server.id));
+  const { server, to, from } = wait;
+  // An answer counts in any state of its receiver.
+  const votes = timeline.events.between(from, to ?? server.endAt + 1).filter(({ kind }) => kind === 'vote');
+  const heard = peersOf(votes.filter(({ id, peer }) => id === server.id && peer !== id));
   const refused = events.filter(
     ({ kind, reason, peer }) =>
       kind === 'cannotDial' && reason !== 'noAnswer' && (to !== null || !heard.includes(peer ?? -1)),
@@ -193,23 +190,19 @@ function quietHindrance(
   const silence =
     events.findLast(({ kind, times }) => kind === 'voteTimeout' && times > 1) ??
     events.findLast(({ kind }) => kind === 'voteTimeout' && to === null);
-  const wasCut =
-    lost?.end?.reason === 'silence' ||
-    lost?.end?.kind === 'lostQuorum' ||
-    timeline.events
-      .between(from - SILENCE_AGO_MS, from)
-      .some(({ kind, reason }) => kind === 'lostLeader' && reason === 'silence');
-  const other = wasCut ? undefined : unheardIn(wait, timeline)?.other;
+  const shown = endsOf(shownOf(wait) ?? { lines: [], to: 0 });
+  // Between servers that have lost each other, missing votes say nothing about the election port.
+  const hasTimedOut = timeline.events
+    .between(from - JOINING_MAX_MS, from + 1)
+    .some(({ kind, reason }) => kind === 'lostQuorum' || (kind === 'lostLeader' && reason === 'silence'));
+  const other = hasTimedOut ? undefined : unheardIn(wait, timeline)?.other;
   if (other !== undefined) {
     const said = ofServer(server, logText('noVote', other.server));
-    return stated('inferred', [silence ?? events[0], other.events[0]], said, {
-      advice: logText('noVote.advice'),
-    });
+    return stated('inferred', [...shown, other.events[0]], said, { advice: logText('noVote.advice') });
   }
-  if (silence === undefined || (to !== null && !wasCut) || (to === null && heard.length >= blocking))
-    return null;
-  const said = ofServer(server, logText('fewVotes', { ms: lastedMs(wait), wasCut }));
-  return stated('inferred', [silence], said, { advice: logText('fewVotes.advice') });
+  if (silence === undefined || (to === null ? heard.length >= blocking : !hasTimedOut)) return null;
+  const said = ofServer(server, logText('fewVotes', { ms: lastedMs(wait) }));
+  return stated('inferred', [silence, ...shown], said, { advice: logText('fewVotes.advice') });
 }
 
 /** What two known bugs leave in a log. They cost a server one try to join, or the ensemble an epoch. */

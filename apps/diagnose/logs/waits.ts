@@ -1,9 +1,10 @@
 /** The times in which a running server did not serve. */
+import { isStep, type Piece, piecesOf } from './evidence.ts';
+import { InTime } from './inTime.ts';
 import type { LogEnsemble } from './logEnsemble.ts';
 import type { LogEvent } from './logEvent.ts';
 import { ENDS, sessionIn, type Stint } from './roles.ts';
 import type { LogServer } from './servers.ts';
-import { JOINING_MAX_MS } from './time.ts';
 
 export interface Wait {
   readonly server: LogServer;
@@ -11,23 +12,42 @@ export interface Wait {
   readonly lost: Stint | null;
   readonly stints: readonly Stint[];
   readonly from: number;
-  /** Null: to the end of its log or its process, or to a gap. */
+  /** Null: to the end of its log or its process. */
   readonly to: number | null;
+  readonly served: LogEvent | null;
   /** Its log ends with it. */
   readonly isLast: boolean;
+  /** The parts of it that lines show. In between it may have served. */
+  readonly pieces: readonly Piece[];
 }
 
 /** Shorter waits are part of a start or an election. */
 export const LONG_WAIT_MS = 8_000;
 
-export function waitsOf({ servers, stints }: LogEnsemble): readonly Wait[] {
+export function waitsOf({ servers, stints, initLimit, tickTime }: LogEnsemble): readonly Wait[] {
   return servers.flatMap((server) => {
     const waits: Wait[] = [];
+    const starts = new InTime(
+      server.events.filter(({ kind }) => kind === 'ownAddress'),
+      ({ at }) => at,
+    );
     let idle: Stint[] = [];
     let lost: Stint | null = null;
-    const close = (to: number | null, isLast = false): void => {
-      const first = idle[0]?.events[0] ?? (ENDS.includes(lost?.end?.kind ?? '') ? lost?.end : null);
-      if (first) waits.push({ server, lost, stints: idle, from: lost?.end?.at ?? first.at, to, isLast });
+    const close = (served: LogEvent | null, joined?: Stint, isLast = false): void => {
+      const loss = lost?.end && ENDS.includes(lost.end.kind) ? [lost.end] : [];
+      const start = lost === null ? starts.before(idle[0]?.events[0]?.at ?? 0, 1) : [];
+      const lines = [...loss, ...idle.flatMap(({ events }) => events)].filter(showsWaiting);
+      const [first, to] = [lines[0], served?.at ?? null];
+      const joining = (served === null ? [] : (joined?.events ?? [])).filter(
+        (line) => showsWaiting(line) && line.at <= (to ?? 0),
+      );
+      // That line shows service long before it.
+      const last =
+        served === null || served.kind === 'disconnected'
+          ? []
+          : [{ ...served, lastAt: served.at, lastLine: served.line }];
+      const pieces = piecesOf([...start, ...lines, ...joining, ...last], initLimit * tickTime);
+      if (first) waits.push({ server, lost, stints: idle, from: first.at, to, served, isLast, pieces });
       [idle, lost] = [[], null];
     };
     for (const stint of stints.filter((one) => one.server === server)) {
@@ -42,53 +62,41 @@ export function waitsOf({ servers, stints }: LogEnsemble): readonly Wait[] {
         stint.begin === null &&
         stint.role !== 'looking' &&
         !stint.events.some(({ kind }) => kind === 'gaveUp' || kind === 'cannotConnect');
-      const nextAt = (served ?? stint.events[0])?.at ?? 0;
-      if (idle.length > 0 && nextAt - seenUntil(idle.slice(-2), 0) > JOINING_MAX_MS) close(null);
       if (served === undefined && !wasBefore) idle.push(stint);
       else {
-        close(served?.at ?? null);
+        close(served ?? null, stint);
         // Only a line that ends a role, or begins an election, shows a loss.
         lost = stint.end?.kind === 'voteTimeout' ? null : stint;
       }
-      if (stint.end?.kind === 'start' || stint.end?.kind === 'gap') close(null);
+      if (stint.end?.kind === 'start') close(null);
+      if (stint.end?.kind === 'session') close(stint.end);
     }
-    close(null, true);
+    close(null, undefined, true);
     return waits;
   });
 }
 
 /** Only a server without a leader writes these. */
-export const showsWaiting = ({ kind, amount }: LogEvent): boolean =>
-  kind === 'vote' ? amount === 1 : WAITING.includes(kind);
+const showsWaiting = (line: LogEvent): boolean =>
+  line.kind === 'vote'
+    ? line.amount === 1
+    : line.kind === 'cannotDial' || (isStep(line) && line.kind !== 'disconnected');
 
-const WAITING: readonly LogEvent['kind'][] = [
-  'election',
-  'voteTimeout',
-  'cannotDial',
-  'cannotConnect',
-  'gaveUp',
-  'lostLeader',
-  'lostQuorum',
-  'leading',
-  'following',
-  'observing',
-];
+/** @returns Its last piece if its log ends with it, else its longest. */
+export const shownOf = ({ pieces, isLast }: Wait): Piece | undefined =>
+  (isLast ? pieces : pieces.toSorted((a, b) => a.to - a.from - (b.to - b.from))).at(-1);
 
-const seenUntil = (stints: readonly Stint[], from: number): number =>
-  stints
-    .flatMap(({ events }) => events.filter(showsWaiting))
-    .reduce((last, { lastAt }) => Math.max(last, lastAt), from);
+/** As far as its lines show it. */
+export const lastedMs = (wait: Wait): number => (shownOf(wait)?.to ?? 0) - (shownOf(wait)?.from ?? 0);
 
-/** Of a wait without an end, as far as its lines show it. */
-export const lastedMs = ({ from, to, stints }: Wait): number => (to ?? seenUntil(stints, from)) - from;
+/** The wait for a vote doubles, so a long one shows the shorter ones before it. */
+export const isLong = ({ pieces }: Wait): boolean =>
+  pieces.some(({ from, to, dueAt }) => to - from > LONG_WAIT_MS || dueAt - to > 1.5 * LONG_WAIT_MS);
 
-/** Two elections that are far apart may have had a leader between them. Repeated failures show that they had none. */
-export function isLong(wait: Wait): boolean {
-  const hasLasted = lastedMs(wait) > LONG_WAIT_MS;
-  const showsIt = ({ kind, times, quietMs }: LogEvent): boolean =>
-    (kind === 'voteTimeout' && quietMs > 1.5 * LONG_WAIT_MS) ||
-    (hasLasted && (['gaveUp', 'cannotConnect', 'lostLeader'].includes(kind) || times > 3));
-  return wait.stints.some(({ events }) => events.some(showsIt));
+/** @returns The line with which it was elected, if its log ends before it leads or gives up. */
+export function electedIn(wait: Wait | undefined): LogEvent | undefined {
+  const last = wait?.isLast === true ? wait.stints.at(-1) : undefined;
+  return last?.role === 'leading' && last.end === null ? last.events[0] : undefined;
 }
 
 export const endsForReconfig = ({ events, end }: Stint): boolean =>

@@ -1,4 +1,5 @@
-/** What other programs put around the lines of a server. */
+/** Whose a line is: what other programs put around it, and the id in it. */
+import { timeIn } from './time.ts';
 
 const COLOURS = String.raw`(?:\u001b\[[\d;]*m)*`;
 /** Each has one group: the name of the writer. */
@@ -28,3 +29,32 @@ export const unescaped = (line: string): string =>
   line.includes('\\u003')
     ? line.replaceAll(/\\u00(3[c-e])/gi, (_, code: string) => String.fromCodePoint(Number.parseInt(code, 16)))
     : line;
+
+/** The threads of a standalone server have the number 0. */
+const OWN_ID =
+  /(?:myid[=:] ?|[Mm]y id =? *|myId: ?|(?:SyncThread|CommitProcessor):(?!0))(\d{1,9})\b|(\d{1,9}) is accepting connections/;
+
+function ownIdIn(line: string): number | null {
+  const found = OWN_ID.exec(unescaped(line));
+  return found && Number(found[1] ?? found[2]);
+}
+
+export interface Writer {
+  readonly id: number | null;
+  readonly at: number | null;
+  readonly hasId: boolean;
+}
+
+/** A line without a time continues the one above it. One without an id is of the last server that any line has named. */
+export function writerOf(line: string, prefix: string, above: () => readonly string[]): Writer {
+  let [id, at] = [ownIdIn(line), timeIn(line)];
+  let hasId = id !== null;
+  for (const other of hasId && at !== null ? [] : above().toReversed()) {
+    if (prefixOf(other) !== prefix) continue;
+    id ??= ownIdIn(other);
+    hasId ||= id !== null && at === null;
+    at ??= timeIn(other);
+    if (id !== null && at !== null) break;
+  }
+  return { id, at, hasId };
+}

@@ -160,7 +160,7 @@ export const english: AlarmTexts = {
     'its list has only one server, so it runs standalone',
     'List all servers of the ensemble in each zoo.cfg',
   ],
-  fewServers: ['its ensemble has two servers, and survives the loss of neither', 'Run three servers'],
+  fewServers: ['its list has at most two voters, so it survives the loss of none', 'Run three servers'],
   skipsAcl: ['it checks no permissions (skipACL)', 'Remove skipACL unless only trusted clients reach it'],
   adminPort: [
     'its AdminServer cannot start, usually because port 8080 is taken',

@@ -2,7 +2,7 @@ import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 import { alternatives, list } from '../../../../scenarios/text/format.ts';
 import type { LogServer } from '../servers.ts';
 import { seconds } from '../statement.ts';
-import { endsForReconfig, lastedMs, type Wait } from '../waits.ts';
+import { electedIn, endsForReconfig, lastedMs, type Wait } from '../waits.ts';
 import type { english } from '../texts.ts';
 
 const nameOf = ({ id, name }: LogServer): string => (id === null ? `${name} 的服务器` : `服务器 ${id} `);
@@ -11,8 +11,8 @@ const causes = {
   stopped: '停止了：连接被关闭，进程也不在了',
   closed: '关闭了连接：它停止了，或已退位',
   silent: '不再发声：暂停、网络分区或机器宕机',
-  paused: '被暂停：跟随者已超时，它后来才发现',
-  cutOff: '被网络分区隔离：它仍在运行，但等待跟随者超时',
+  paused: '被暂停或卡住：跟随者已超时，它后来才发现',
+  cutOff: '被网络分区隔离：它仍在运行，但它与跟随者互相等待超时',
   lostFollowers: '失去了法定人数：剩下的跟随者太少',
   rollover: '用完了本纪元的 zxid，这不是故障',
   reconfig: '因重新配置而结束了本纪元，这不是故障',
@@ -46,6 +46,10 @@ export const chinese: Translation<typeof english> = {
   healthy: () => '健康：没有中断，也没有服务器失去领导者',
   healthyAlone: () => '健康：服务器在提供服务，日志中没有故障',
   healthyPart: (p) => `就这些日志而言是健康的：${p.servers.map(nameOf).join('、')}在提供服务，没有故障`,
+  serves: (p) => `${nameOf(p.server)}在提供服务`,
+  elected: (p) => `${nameOf(p.server)}已当选，但日志到此结束，看不出是否有法定人数加入`,
+  'elected.advice': () =>
+    '取得 LEADING 之后的日志：在 initLimit 内会出现“Have quorum of supporters”，或它放弃的原因',
   notKnown: (p) => `无法确定：${p.why['zh-CN']}`,
   untold: (p) => `${nameOf(p.server)}开始了选举，但没有日志说明原因`,
   anotherReign: () => '领导者可能更换过，但这里没有相关日志',
@@ -56,9 +60,11 @@ export const chinese: Translation<typeof english> = {
   endsWithoutLeader: () => '日志结束时没有领导者',
   outages: (p) => `${p.outages} 次中断：${p.isAtLeast ? '至少' : '共'} ${p.lasted} 无法写入`,
   endsWaiting: (p) =>
-    p.lost === null
-      ? `日志结束时，${nameOf(p.server)}已有 ${seconds(lastedMs(p))} 找不到领导者`
-      : `${nameOf(p.server)}${p.lost.role === 'leading' ? '不再领导' : '失去了领导者'}，此后未见它恢复服务`,
+    electedIn(p) !== undefined
+      ? `日志结束时，${nameOf(p.server)}刚刚当选，尚未见它提供服务`
+      : p.lost === null
+        ? `日志结束时，${nameOf(p.server)}已有 ${seconds(lastedMs(p))} 找不到领导者`
+        : `${nameOf(p.server)}${p.lost.role === 'leading' ? '不再领导' : '失去了领导者'}，此后未见它恢复服务`,
   metKnownBug: () => '这些日志没有显示中断，但有服务器遇到了已知缺陷',
   electionOnly: () => '这些日志中有选举，但没有显示整个集群中断',
   reign: (p) => {
@@ -73,11 +79,13 @@ export const chinese: Translation<typeof english> = {
   checkNetwork: () => '检查当时领导者与其他服务器之间的网络',
   checkJournal: () => '进程被杀死时不写日志：请查看其机器的系统日志（OOM killer、存活探针、部署）',
   wait: (p) => {
-    const outcome = p.to === null ? '此后未见它恢复服务' : `${seconds(p.to - p.from)} 后恢复服务`;
+    const elected = electedIn(p);
+    const open = elected ? `它于 ${p.clock(elected.at)} 当选，日志到此结束` : '此后未见它恢复服务';
+    const outcome = p.to === null ? open : `${seconds(p.to - p.from)} 后可见它恢复服务`;
     return `${p.clock(p.from)} ${nameOf(p.server)}${whyItWaits(p)}；${outcome}`;
   },
   outage: (p) =>
-    `${p.to === null || p.isEndUnknown ? `至少 ${p.lasted}，自 ${p.clock(p.from)} 起${p.isEndUnknown ? '；没有日志表明它何时结束' : ''}` : `${p.cause === 'restarted' ? '约 ' : ''}${p.lasted}，${p.clock(p.from)} 至 ${p.clock(p.to)}`}${p.cause === 'firstElection' ? '，在首个领导者产生之前' : ''}${p.earliestAt === undefined ? '' : `；它可能始于 ${p.clock(p.earliestAt)} 之后的任何时刻`}`,
+    `${p.to === null || p.isEndUnknown ? `至少 ${p.lasted}，自 ${p.clock(p.from)} 起${p.isEndUnknown ? '；没有日志表明它何时结束' : ''}` : `${p.earliestAt === undefined ? '' : '至少 '}${p.lasted}，${p.clock(p.from)} 至 ${p.clock(p.to)}`}${p.cause === 'firstElection' ? '，在首个领导者产生之前' : ''}${p.earliestAt === undefined ? '' : `；它可能始于 ${p.clock(p.earliestAt)} 之后的任何时刻`}`,
   clockOff: (p) => `${nameOf(p.server)}的时钟${p.server.aheadMs > 0 ? '快' : '慢'} ${p.by}；其时间已校正`,
   restarted: (p) => `${nameOf(p.server)}于 ${p.at} 重启`,
   standalone: (p) => `${nameOf(p.server)}以单机模式运行：没有选举，也没有替补`,
@@ -118,6 +126,9 @@ export const chinese: Translation<typeof english> = {
   besideEnsemble: (p) => `${nameOf(p.server)}在集群之外以单机模式运行，拥有自己的一份数据`,
   'besideEnsemble.advice': () =>
     '如果它本应是成员，请为它配置服务器列表和空的数据目录。通过它写入的内容不在集群中',
+  ownId: (p) => `有一条通往自身编号 ${p.ids.join()} 的选举连接：它连到了自己，或另一台服务器的 myid 与它相同`,
+  'ownId.advice': () =>
+    '比较各 myid 文件，并确认每行 server.N 只指向那一台服务器，而不是 0.0.0.0、代理或多台共用的主机名',
   peerGone: (p) => `与 ${list(p.ids, 'zh-CN')} 的连接已断开，此后再无对方的消息`,
   'peerGone.advice': () => '检查所有服务器是否在运行并提供服务（“srvr”）',
   'learnerGone.advice': () => '查看那台服务器同一时段的日志：它可能被停止、暂停、过慢或被隔离',
@@ -140,14 +151,14 @@ export const chinese: Translation<typeof english> = {
   neverEstablished: () => '当选却未能确立：在 initLimit 内加入的跟随者太少',
   down: (p) => `连不上 ${list(p.ids, 'zh-CN')}：选举端口上没有进程在监听`,
   'down.advice': () => '查明这些服务器为什么没有运行；必须有过半数在运行',
-  noDialBack: (p) => `能连上 ${list(p.ids, 'zh-CN')}，对方应当回连却没有`,
+  noDialBack: (p) => `能连上 ${list(p.ids, 'zh-CN')}，对方应当回连，但日志中没有来自对方的选票`,
   'noDialBack.advice': () =>
     '检查其他服务器能否按各自 zoo.cfg 中的地址连上它的选举端口（3888）；那里不能写 0.0.0.0',
   noVote: (p) => `收不到 ${p.id} 的选票，而对方同时也在寻找领导者`,
   'noVote.advice': () => '检查选举端口（3888）两个方向上的防火墙：它被封住时，只有失去领导者才会暴露',
-  fewVotes: (p) =>
-    `在寻找领导者，${p.ms < 1_000 ? '' : `${seconds(p.ms)} 内`}收到的选票太少${p.wasCut ? '：网络分区；修复之后 TCP 也要隔很久才重传' : ''}`,
-  'fewVotes.advice': () => '检查服务器之间的网络。修复后若仍有服务器在等待，请重启它：新连接会立即生效',
+  fewVotes: (p) => `在寻找领导者，${p.ms < 1_000 ? '' : `${seconds(p.ms)} 内`}收到的选票太少`,
+  'fewVotes.advice': () =>
+    '检查其他服务器是否在运行、是否过忙或被隔离。若它们已在服务且可以连通，而它仍在等待，请重启它：旧连接可能已失效',
   knownBug: (p) => `${p.name}，已在 ${list(p.fixed, 'zh-CN')} 中修复：${bugs[p.name]}`,
   noKnownBug: (p) => `${p.release} 的已知缺陷都不能解释这一点：${bugs[p.name]}`,
   'knownBug.advice': (p) =>

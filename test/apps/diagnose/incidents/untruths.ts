@@ -1,5 +1,6 @@
 /** Removes lines from recorded logs, and finds what the report then says that did not happen. */
 import fc from 'fast-check';
+import { logTopics } from '../../../../apps/diagnose/logs/conclusion.ts';
 import { shownMs } from '../../../../apps/diagnose/logs/outages.ts';
 import { reportOf } from '../../../../apps/diagnose/logs/report.ts';
 import { namesIn } from './corpus.ts';
@@ -93,6 +94,9 @@ export function untruthsIn(logs: Logs, whole: Logs, truth: Truth): readonly stri
       )
         ? []
         : `outage ${report.outages[place]?.text.en}`,
+    ),
+    ...logTopics.flatMap((topic) =>
+      report[topic].filter(({ sources }) => sources.length === 0).map(({ text }) => `no line: ${text.en}`),
     ),
     ...(exits.length > 0 && !hasExited ? ['an exit'] : []),
     ...(losses.length > 0 && !truth.lostWrites ? ['a loss'] : []),

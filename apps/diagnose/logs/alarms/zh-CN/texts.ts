@@ -103,7 +103,7 @@ export const chinese: AlarmTexts = {
   clientAuth: ['客户端认证失败', '对比客户端的认证方式、用户名和密码与服务器的 JAAS 文件和 authProvider'],
   config: ['配置无效', '把 zoo.cfg 传给 “zablab diagnose” 可得到行号和列号'],
   oneServer: ['列表中只有一台服务器，因此以单机模式运行', '在每个 zoo.cfg 中列出集群的所有服务器'],
-  fewServers: ['集群只有两台服务器，任何一台故障都无法承受', '运行三台服务器'],
+  fewServers: ['列表中至多有两台投票服务器，任何一台故障都无法承受', '运行三台服务器'],
   skipsAcl: ['不检查权限（skipACL）', '除非只有可信的客户端能访问，否则去掉 skipACL'],
   adminPort: [
     'AdminServer 无法启动，通常是因为 8080 端口被占用',

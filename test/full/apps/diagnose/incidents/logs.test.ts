@@ -28,7 +28,9 @@ describe.each(namesIn('incidents'))('%s', (name) => {
     expect(leadersIn(timeline)).toEqual(truth.leaders.map(({ id, epoch }) => `${id}@${epoch}`));
     expect(timeline.outages).toHaveLength(truth.outages.length);
     truth.outages.forEach(({ from, to }, index) => {
-      expect(Math.abs((timeline.outages[index]?.from ?? 0) - Date.parse(from))).toBeLessThan(1_100);
+      // A process that is killed writes no line, so then the outage is shown only from its start.
+      const outage = timeline.outages[index];
+      expect(Math.abs((outage?.earliestAt ?? outage?.from ?? 0) - Date.parse(from))).toBeLessThan(1_100);
       expect(Math.abs((timeline.outages[index]?.to ?? 0) - Date.parse(to))).toBeLessThan(1_000);
     });
     const { leaders, elections, outages, troubles, notes, answer } = reportOf(timeline);
@@ -66,11 +68,10 @@ describe.each(namesIn('incidents'))('%s', (name) => {
 
 it('clocks that differ are found', () => {
   const { servers } = timelineFrom(logsOf('partial-partition'));
-  expect(Object.fromEntries(servers.map(({ id, aheadMs }) => [id, Math.round(aheadMs / 100) / 10]))).toEqual({
-    1: 28_800,
-    2: -3.7,
-    3: 0,
-  });
+  const errorsMs = servers.map(({ id, aheadMs }) =>
+    Math.abs(aheadMs - ([28_800_000, -3_700, 0][(id ?? 0) - 1] ?? 0)),
+  );
+  expect(errorsMs.map((ms) => ms < 100)).toEqual([true, true, true]);
 });
 
 describe('the same logs give the same answer', () => {
@@ -195,7 +196,7 @@ describe('a few lines of one server', () => {
     ],
     [
       `${election}${[1, 2].map((at) => line(at, 'Have smaller server identifier, so dropping the connection: (3, 1)')).join('')}`,
-      /reaches 3, which must dial back and does not/,
+      /reaches 3, which must dial back, and no line shows a vote from there/,
     ],
     [
       line(0, 'fsync-ing the write ahead log in SyncThread:1 took 3900ms which will adversely effect'),

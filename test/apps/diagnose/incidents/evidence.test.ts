@@ -1,0 +1,108 @@
+/** A statement about logs is of the server in its lines, and says no more than they do. */
+import { expect, it } from 'vitest';
+import { reportOf } from '../../../../apps/diagnose/logs/report.ts';
+import { timelineFrom } from './reading.ts';
+
+const line = (time: string, id: number | '', message: string, level = 'INFO'): string =>
+  `2024-05-06 09:${time} [myid:${id}] - ${level}  [thread:Class@1] - ${message}`;
+const report = (...lines: string[]) => reportOf(timelineFrom([['zk.log', `${lines.join('\n')}\n`]]));
+const said = (statements: ReturnType<typeof report>['leaders']) =>
+  statements.map(({ text, sources }) => `${text.en} [${sources.map((source) => source.line).join()}]`);
+
+const election = (time: string, id: number) =>
+  line(time, id, `New election. My id = ${id}, proposed zxid=0x0`);
+const vote = (time: string, id: number, from: number, leader: number, own = 'LOOKING') =>
+  line(
+    time,
+    id,
+    `Notification: my state:${own}; n.sid:${from}, n.state:LOOKING, n.leader:${leader}, n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0`,
+  );
+const timeout = (time: string, id: number, ms: number) => line(time, id, `Notification time out: ${ms}`);
+const stepsDown = (time: string, id: number) => [
+  line(time, id, 'Shutdown called'),
+  'java.lang.Exception: shutdown Leader! reason: Not sufficient followers synced, only synced with sids: [ [3] ]',
+];
+
+it('an exception has the id and the time of its message, whatever that is', () => {
+  const { leaders, verdict } = report(...stepsDown('10:01,300', 3), timeout('12:05,000', 2, 60_000));
+  expect(said(leaders)).toEqual(['server 3 led from before 09:10:01.3 to 09:10:01.3 [2]']);
+  expect(verdict.en).toBe('Server 2 looks for a leader, and too few votes arrive');
+});
+
+it('a step-down and a later timeout show neither a partition nor the time between them', () => {
+  const { troubles } = report(...stepsDown('10:01,300', 3), timeout('12:05,000', 3, 60_000));
+  expect(said(troubles)).toEqual(['server 3 looks for a leader, and too few votes arrive [3]']);
+});
+
+it('where servers alternate, a line without an id is of none of them', () => {
+  const { unknown } = report(
+    ...[1, 2, 1, 2, 1].map((id) => election('00:00,000', id)),
+    line('00:00,100', '', 'Oh no: No space left on device', 'ERROR'),
+  );
+  expect(unknown.slice(-1).map(({ text }) => text.en.slice(0, 42))).toEqual([
+    'the server of zk.log (?): its disk is full',
+  ]);
+});
+
+it('a vote is an answer in any state of its receiver', () => {
+  const dials = (time: string) =>
+    line(time, 1, 'Have smaller server identifier, so dropping the connection: (myId:1 --> sid:2)');
+  const { answer, notes } = report(
+    election('00:00,000', 1),
+    dials('00:00,800'),
+    dials('00:01,000'),
+    line('00:01,200', 1, 'FOLLOWING'),
+    vote('00:01,300', 1, 2, 3, 'FOLLOWING'),
+    line('00:01,500', 1, 'FOLLOWING - LEADER ELECTION TOOK - 1500 MS'),
+    line('00:02,000', 1, 'Peer state changed: following - broadcast'),
+  );
+  expect([answer, said(notes)]).toEqual(['healthy', ['server 1 serves [7]']]);
+});
+
+it('a warning that one voter gets, too, does not count two', () => {
+  const { notes } = report(line('00:00,000', 1, 'No server failure will be tolerated.', 'WARN'));
+  expect(notes[0]?.text.en).toContain('its list has at most two voters');
+});
+
+it('a connection to its own id is the finding', () => {
+  const { verdict } = report(line('00:00,000', 2, 'Connection broken for id 2, my id = 2', 'WARN'));
+  expect(verdict.en).toMatch(/^Server 2 has an election connection to its own id/);
+});
+
+it('a log that ends with LEADING has that election, and what to fetch', () => {
+  const { verdict, elections, advice } = report(
+    line('00:00,000', 2, 'Exception when following the leader', 'WARN'),
+    'java.io.EOFException',
+    election('00:00,100', 2),
+    line('00:00,400', 2, 'LEADING'),
+  );
+  expect(verdict.en).toBe('When its log ends, server 2 has just been elected, and is not yet seen to serve');
+  expect(said(elections)[0]).toMatch(/it is elected at 09:00:00\.4, .* \[1,4\]$/);
+  expect(advice[0]?.en).toMatch(/^Fetch the lines after LEADING/);
+});
+
+it.each([
+  ['all three', [1, 2, 3], 'server 2 led'],
+  ['two, of which the third may have beaten', [1, 2], 'an unnamed server led'],
+])('votes name a leader if they exclude another: those of %s', (_, voters, leader) => {
+  const { leaders } = report(
+    election('00:00,000', 1),
+    ...voters.map((from) => vote('00:00,100', 1, from, 2)),
+    line('00:00,300', 1, 'FOLLOWING'),
+    line('00:00,500', 1, 'Peer state changed: following - broadcast'),
+  );
+  expect(leaders.map(({ text }) => text.en)).toEqual([`${leader} from 09:00:00.5 on`]);
+});
+
+it('an outage ends where the lines that show it end, and cites both ends', () => {
+  const waits = (id: number) => [
+    election('00:00,000', id),
+    ...[1_600, 3_200, 6_400, 12_800].map((ms) =>
+      timeout(`00:${(ms / 1_000).toFixed(3).replace('.', ',').padStart(6, '0')}`, id, ms),
+    ),
+    timeout('30:00,000', id, 60_000),
+  ];
+  expect(said(report(...waits(1), ...waits(2)).outages)).toEqual([
+    'at least 12.8 s, from 09:00:00.0 on; no line shows its end, before the first leader [1,5,7,11]',
+  ]);
+});

@@ -1,7 +1,8 @@
 /** Prints the problems of a run, their causes, the remedy with its price, and the command that shows it. */
+import { faultSpans } from '../../apps/diagnose/remedies/faultsInEffect.ts';
 import { mainCause } from '../../apps/diagnose/remedies/findCause.ts';
 import { filesToCorrect } from '../../apps/diagnose/remedies/wrongAddresses.ts';
-import { mistakeTexts } from '../../apps/diagnose/remedies/remedyText.ts';
+import { mistakeTexts, useOf } from '../../apps/diagnose/remedies/remedyText.ts';
 import {
   badIn,
   diagnose,
@@ -72,16 +73,6 @@ export interface Remedied {
 const COLUMNS_MAX = 100;
 /** Ten seconds of work at most, on a slow machine. */
 const EVENTS_MAX = 5_000_000;
-
-/** Faults that keep a server from the others, whatever its settings are. */
-const CUTS: readonly string[] = [
-  'line.cut',
-  'line.partitioned',
-  'line.portBlocked',
-  'line.nameChanged',
-  'line.bridged',
-  'line.ring',
-];
 
 /** @param words - That name the input. @param original - Without the changes. */
 export function printDiagnosis(
@@ -187,7 +178,8 @@ export function diagnosedOf(
     const isCutOff =
       diagnosis?.before.cutShort === undefined &&
       ['late', 'outage'].includes(diagnosis?.problems[0] ?? '') &&
-      CUTS.includes(main?.id ?? '');
+      main !== null &&
+      (main.id === 'line.nameChanged' || faultSpans([main])[0]?.isCut === true);
     return say(
       isCutOff ? { id: 'remedy.cutOff', params: {} } : remedyText(diagnosis, resolved.run.ensemble),
       language,
@@ -233,12 +225,12 @@ export function problemBlocks(
   const { lateServers = [], endedAtUs = 0, elections = [] } = diagnosis?.before ?? {};
   const late = lateTexts(lateServers, { endedAtUs, elections }, context, Number.POSITIVE_INFINITY);
   return [
+    ...lossBlocks(advice, context),
     [
       context.text({ id: 'run.outages', params: {} }),
       [...(diagnosis === null ? [] : outageTexts(diagnosis.before, context)), ...late],
     ],
     ...(diagnosis === null ? [] : [rivalsBlock(diagnosis.before, context)]),
-    ...lossBlocks(advice, context),
     [context.text({ id: 'diagnose.network', params: {} }), networkNote === null ? [] : [networkNote]],
     [context.text({ id: 'diagnose.cause', params: {} }), causes],
   ];
@@ -315,6 +307,7 @@ export function diagnosisDocument({
     })),
     sessions: advice?.sessions ?? [],
     data: advice?.data ?? [],
+    repair: advice?.repair ?? null,
     cause: said.cause,
     causes: said.causes,
     remedy: remedy && {
@@ -323,6 +316,7 @@ export function diagnosisDocument({
         ? { setting: remedy.key, value: remedy.value, better: remedy.better }
         : {}),
       ...(remedy.kind === 'action' ? { action: remedy.action.do } : {}),
+      use: useOf(remedy),
       solves: remedy.problem,
       unavailableMs: ms(remedy.after.outageUs),
       price: advice?.price,

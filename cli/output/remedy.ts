@@ -1,7 +1,7 @@
 /** A diagnosis in words: what was lost, the remedy, its price, and the command that shows it. `run`, `explain` and `diagnose` print the same. */
 import { measure } from '../../apps/diagnose/remedies/measure.ts';
 import { problemsOf } from '../../apps/diagnose/remedies/problems.ts';
-import { changeText, discardedTexts, sessionTexts } from '../../apps/diagnose/remedies/remedyText.ts';
+import { changeText, dataTexts, sessionTexts, useOf } from '../../apps/diagnose/remedies/remedyText.ts';
 import {
   diagnose,
   type Diagnosis,
@@ -31,6 +31,7 @@ export interface Advice {
   readonly command: string | null;
   readonly sessions: readonly string[];
   readonly data: readonly string[];
+  readonly repair: string | null;
 }
 
 /** Events of all alternatives together, where a remedy is only an addition: less than a second of work. */
@@ -94,7 +95,7 @@ export interface Typed {
 }
 
 export function adviceOf(diagnosis: Diagnosis, story: Scenario, typed: Typed, { language }: Context): Advice {
-  const { before, remedy, declined, problems } = diagnosis;
+  const { before, remedy, declined, problems, repair } = diagnosis;
   const resolved = resolveScenario(story);
   const { ensemble } = resolved.run;
   const said = (message: Message): string => say(message, language);
@@ -117,7 +118,8 @@ export function adviceOf(diagnosis: Diagnosis, story: Scenario, typed: Typed, { 
     ].map(said),
     command: remedy && commandOf(remedy, typed),
     sessions: sessionTexts(resolved, before).slice(0, SESSIONS_MAX).map(said),
-    data: discardedTexts(before).map(said),
+    data: dataTexts(diagnosis).map(said),
+    repair: repair && typed.isStory ? said({ id: 'remedy.repair', params: repair }) : null,
   };
 }
 
@@ -139,10 +141,14 @@ export const remedyBlocks = (
   advice: Advice | null,
   context: Context,
   text = advice?.text ?? null,
-): readonly Block[] => [
-  [context.text({ id: 'run.remedy', params: {} }), text === null ? [] : [text]],
-  [context.text({ id: 'diagnose.price', params: {} }), advice?.price ?? []],
-];
+): readonly Block[] => {
+  const use = advice?.remedy && advice.repair !== null ? { use: useOf(advice.remedy) } : {};
+  return [
+    [context.text({ id: 'run.remedy', params: use }), text === null ? [] : [text]],
+    [context.text({ id: 'diagnose.price', params: {} }), advice?.price ?? []],
+    [context.text({ id: 'run.remedy', params: { use: 'repair' } }), [advice?.repair ?? []].flat()],
+  ];
+};
 
 /** @returns What `--json` of `run` and `explain` has of a remedy. */
 export const remedyDocument = (advice: Advice | null): object | null =>

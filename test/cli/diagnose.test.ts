@@ -38,11 +38,11 @@ describe('zablab diagnose', () => {
     const { code, out, err } = await zablab(['diagnose', 'incident.yaml'], here);
     expect({ code, err }).toEqual({ code: 0, err: '' });
     expect(out.split('\n').length).toBeLessThan(24);
-    expect(out).toMatch(/^outages {2}from 10\.000 s to the end: leader 3 stopped$/m);
+    expect(out).toMatch(/^outages +from 10\.000 s to the end: leader 3 stopped$/m);
     expect(out).toMatch(
-      /^cause {4}1's disk is slow.*\n +3 is killed.*\n +2 gives up leading: within 20s \(initLimit\)/m,
+      /^cause +1's disk is slow.*\n +3 is killed.*\n +2 gives up leading: within 20s \(initLimit\)/m,
     );
-    expect(out).toMatch(/^remedy {3}Change initLimit from 10 \(20s\) to 13 \(26s\)/m);
+    expect(out).toMatch(/^prevention +Change initLimit from 10 \(20s\) to 13 \(26s\)/m);
     expect(out).toContain(`\n  ${COMMAND}\n`);
   });
 
@@ -80,12 +80,12 @@ describe('zablab diagnose', () => {
 
 it('run --detail names the remedy below the outages, and suggests its command first', async () => {
   const { out } = await zablab(['run', 'incident.yaml', '--detail'], here);
-  expect(out).toMatch(/^remedy {6}Change initLimit from 10 \(20s\) to 13 \(26s\)/m);
+  expect(out).toMatch(/^prevention +Change initLimit from 10 \(20s\) to 13 \(26s\)/m);
   expect(out).toContain(`\nTry next\n  ${COMMAND}`);
 });
 
 it('explain explains an outage where no property is violated', async () => {
   const { code, out } = await zablab(['explain', 'incident.yaml'], here);
   expect(code).toBe(0);
-  expect(out).toMatch(/^remedy {3}Change initLimit/m);
+  expect(out).toMatch(/^prevention +Change initLimit/m);
 });

@@ -7,7 +7,7 @@ import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { type FaultOutcome, type FaultTrial, tryCommonFaults } from '../remedies/commonFaults.ts';
 import type { Measured } from '../remedies/measure.ts';
 import { addressWarnings } from '../remedies/wrongAddresses.ts';
-import { accountOfNotices, type Notice } from './notices.ts';
+import { accountOfNotices, type Notice, notice } from './notices.ts';
 
 /** The lost machine of the common faults is back after a minute. A shorter outage has ended without it. */
 const REPLACED_US = 59_000_000;
@@ -20,8 +20,10 @@ export interface JudgedConfiguration extends Pick<FaultTrial, 'outcomes'> {
 export function judgeConfiguration(story: Scenario, notices: readonly Notice[] = []): JudgedConfiguration {
   const trial = tryCommonFaults(story);
   const { calm, outcomes, isAlone } = trial;
+  const { names, fixedInReleases: fixed = [] } = trial.knownBug() ?? {};
+  const ofBug = names === undefined ? [] : [notice('failure', null, 'knownBug', { names, fixed })];
   const account = [
-    ...accountOfNotices(notices),
+    ...accountOfNotices([...notices, ...ofBug]),
     ...(calm === null ? [] : startEntries(story, calm)),
     ...failoverEntries(trial),
     ...outcomes.flatMap((outcome): Account => {

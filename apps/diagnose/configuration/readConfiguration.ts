@@ -40,6 +40,8 @@ export interface ReadConfiguration {
   readonly sources: readonly (readonly SourcedLine[])[];
   /** Only a list of servers was given, and the rest is as in ZooKeeper's sample file. */
   readonly isListOnly: boolean;
+  /** Whether the files show on what the data are kept. */
+  readonly isPlaced: boolean;
   /** What the file says of the release, such as `3.8`; null: nothing. */
   readonly release: string | null;
 }
@@ -58,28 +60,24 @@ const isDynamic = (lines: readonly SourcedLine[]): boolean =>
 /** @throws ConfigurationError for a template, or for a file that is missing. */
 export function readConfiguration(files: readonly TextFile[], beside: Beside): ReadConfiguration {
   const manifests = files.filter(({ text }) => isManifest(text));
-  const deployments = [
-    ...(manifests.length === 0 ? [] : [readManifests(manifests, beside)]),
-    ...files
-      .filter((file) => !manifests.includes(file))
-      .map((file) => {
-        const lines = linesOf(file);
-        const settings = isDynamic(lines) ? [] : [{ lines, id: idBeside(file, beside) }];
-        return { settings, dynamic: settings.length === 0 ? [lines] : [], release: null, notices: [] };
-      }),
-  ];
-  // The zoo.cfg of a running server answers what a manifest leaves open.
-  if (
-    deployments.length > 1 &&
-    ofKind(deployments[0]?.notices ?? [], 'unread').length > 0 &&
-    deployments.slice(1).some(({ settings }) => settings.length > 0)
-  )
-    deployments[0] = { settings: [], dynamic: [], release: deployments[0]?.release ?? null, notices: [] };
-  const dynamic = deployments.flatMap((one) => one.dynamic);
-  const given = deployments.flatMap((one) => one.settings);
+  const plain = files
+    .filter((file) => !manifests.includes(file))
+    .map((file) => ({ file, lines: linesOf(file) }));
+  const lists = plain.map(({ lines }) => lines).filter(isDynamic);
+  const own = plain.flatMap(({ file, lines }) =>
+    isDynamic(lines) ? [] : { lines, id: idBeside(file, beside) },
+  );
+  const listed = own.map((one, at) =>
+    lists.length > 0 ? withMembers(one, lists[at] ?? lists[0], beside) : one,
+  );
+  const deployment = manifests.length === 0 ? null : readManifests(manifests, beside, listed);
+  const dynamic = [...(deployment?.dynamic ?? []), ...lists];
+  // Without a container, a zoo.cfg replaces what a ConfigMap or an operator would write.
+  const isReplaced = own.length > 0 && deployment?.stores !== 'containers';
+  const given = isReplaced ? own : (deployment?.settings ?? []);
   const isListOnly = given.length === 0;
   const statics = isListOnly ? dynamic.map((lines) => sampleFor(lines)) : given;
-  const ofFiles = deployments.flatMap((one) => one.notices);
+  const ofFiles = (deployment?.notices ?? []).filter(({ kind }) => !isReplaced || kind !== 'unread');
   for (const lines of [...dynamic, ...statics.map((one) => one.lines)]) refuseLongList(lines);
   let whole: readonly Settings[] = [];
   let open: readonly Notice[] = [];
@@ -98,7 +96,7 @@ export function readConfiguration(files: readonly TextFile[], beside: Beside): R
     ? [...whole.flatMap(noticesOf), ...withWrittenPorts(each, whole).flatMap(portNotices)]
     : [];
   const notices = distinct([...ofFiles, ...open, ...ofSettings]);
-  const release = deployments.find((one) => one.release !== null)?.release ?? null;
+  const release = deployment?.release ?? null;
   const ensembleWith = (otherKeys: 'named' | 'dropped'): AuthoredZooCfg | null =>
     each.length === 0 ? null : ensembleOf(each, release, otherKeys);
   const sources = each.map(({ lines }) => lines);
@@ -108,6 +106,7 @@ export function readConfiguration(files: readonly TextFile[], beside: Beside): R
     notices,
     sources,
     isListOnly,
+    isPlaced: deployment?.stores !== undefined && !notices.some(({ id }) => id === 'placeNotShown'),
     release,
   };
 }

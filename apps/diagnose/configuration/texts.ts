@@ -69,6 +69,8 @@ export const english = {
   dataWithoutVolume: (p: Folder) =>
     `${p.key} (${p.path}) is on no volume: its files are deleted when the container restarts. Mount a persistent volume there`,
   lostWithPower: () => 'a power failure: answered writes can be LOST, because the data do not persist',
+  unplacedWithPower: (p: { time: string }) =>
+    `a power failure of 10s: ${p.time} without writes. Answered writes survive it only if dataDir and dataLogDir are on a disk that lasts, which these files do not show`,
   adminPort: (p: { port: number }) =>
     `admin.serverPort is ${p.port}, which the server already uses: the AdminServer does not start. Give it another port`,
   eachAlone: (p: { count: number }) =>
@@ -90,6 +92,8 @@ export const english = {
   invalid: (p: { why: Required<LocalText> }) => `the server does not start: ${p.why.en}`,
   heapTooSmall: () =>
     'the server does not start with so small a heap. -Xmx counts bytes: add a unit, as in -Xmx1024m',
+  knownBug: (p: Names & { fixed: readonly string[] }) =>
+    `this configuration meets ${list(p.names, 'en')}: after one server is restarted, not all serve as they should. ${p.fixed.length === 0 ? 'No release has a fix' : `Upgrade: it is fixed in ${list(p.fixed, 'en')}`}`,
   heapOrder: () => 'Java does not start if -Xms is larger than -Xmx',
   sameName: (p: Names) => `${list(p.names, 'en')} have the same container_name, which Compose refuses`,
   notDeclared: (p: { name: string; key: string }) =>
@@ -135,6 +139,9 @@ export const english = {
     `${list(p.names, 'en')} publish the same port of the host, ${p.port}, so only one of them starts. Give each its own`,
 
   // What is not known
+  placeNotShown: () => 'these files do not show on which volume this relative path is. Write the whole path',
+  otherCount: (p: { running: number; listed: number }) =>
+    `the number of containers here is ${p.running}, and that of the servers in zoo.cfg is ${p.listed}`,
   unknownKeys: (p: Names) =>
     `zablab does not follow ${p.names.join(', ')}, which can keep the ensemble from working`,
   behindProfile: (p: { name: string }) =>

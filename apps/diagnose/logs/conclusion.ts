@@ -49,12 +49,12 @@ export function conclusionOf(timeline: Timeline, topics: Topics, waits: readonly
   return {
     answer: 'unknown',
     verdict: doubtOf(topics),
-    advice: [...advice, ...ofNotes, logText('fetchWholeLog')],
+    advice: adviceIn([...advice, ...ofNotes, logText('fetchWholeLog')].map((one) => ({ advice: one }))),
     fetch,
   };
 }
 
-const adviceIn = (statements: readonly Statement[]): readonly Texts[] => [
+const adviceIn = (statements: readonly Pick<Statement, 'advice'>[]): readonly Texts[] => [
   ...new Map(statements.flatMap((one) => one.advice ?? []).map((one) => [one.en, one])).values(),
 ];
 
@@ -71,12 +71,14 @@ function adviceOf(timeline: Timeline, topics: Topics): Pick<Conclusion, 'advice'
   const isExplained = exits.length > 0 || (troubles.length > 0 && elections.length + outages.length === 0);
   if (isExplained && needed.length === 0) return { advice, fetch: [] };
   const fetch = needed.length > 0 ? needed : absent(timeline.voters);
-  return { advice: advice.toSpliced(1, 0, ...fetchAdvice(fetch, timeline)), fetch };
+  return { advice: advice.toSpliced(1, 0, ...fetchAdvice(fetch, timeline, advice)), fetch };
 }
 
-function fetchAdvice(fetch: readonly number[], { servers, stints }: Timeline): readonly Texts[] {
+function fetchAdvice(fetch: readonly number[], { servers, stints }: Timeline, advice: readonly Texts[]) {
   if (fetch.length > 0) return [logText('fetchLogs', { ids: fetch })];
-  return servers.length > 1 || stints.length === 0 ? [] : [logText('fetchOtherLogs')];
+  return stints.length === 0 || (servers.length > 1 && advice.length > 0)
+    ? []
+    : [logText(servers.length > 1 ? 'fetchWholeLog' : 'fetchOtherLogs')];
 }
 
 const briefOf = ({ brief, text }: Statement): Texts => brief ?? text;

@@ -20,11 +20,6 @@ export class InTime<Item> {
     return this.all.slice(Math.max(0, place - count), place);
   }
 
-  /** @returns The first `count` at `at` or later. */
-  after(at: number, count: number): readonly Item[] {
-    return this.all.slice(this.placeOf(at), this.placeOf(at) + count);
-  }
-
   private placeOf(at: number): number {
     let [low, high] = [0, this.all.length];
     while (low < high) {

@@ -206,9 +206,9 @@ function cutOf(
 /** Two servers share one election connection, which leads to the port of the smaller id. */
 function lostVotesOf(wait: Wait, timeline: Timeline, lasting: Lasting): readonly TimedAction[] {
   const unheard = unheardIn(wait, timeline);
-  const ids = [wait.server.id, unheard?.other.server.id];
+  const ids = [wait.server.id, unheard?.other.id];
   if (unheard === null || !ids.every(isId)) return [];
-  const at = Math.max(wait.from, unheard.other.events[0]?.at ?? 0) - 1_000;
+  const at = Math.max(wait.from, unheard.piece.from) - 1_000;
   return [
     { at, action: { blockPort: Math.min(...ids), port: 'election', ...lasting(at, unheard.heard?.at) } },
   ];

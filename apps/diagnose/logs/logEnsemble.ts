@@ -9,8 +9,6 @@ export interface LogEnsemble {
   readonly stints: readonly Stint[];
   /** Of all servers, by time. */
   readonly events: InTime<LogEvent>;
-  /** For each server, its stints by their first events. */
-  readonly stintsByTime: readonly InTime<Stint>[];
   /** Those that some log names. The list itself is not logged. */
   readonly voters: readonly number[];
   readonly observers: readonly number[];
@@ -25,7 +23,3 @@ export interface LogEnsemble {
   readonly fromAt: number;
   readonly endAt: number;
 }
-
-/** @returns The stints that begin in this time, and of each server the one before. */
-export const stintsAround = ({ stintsByTime }: LogEnsemble, from: number, to: number): readonly Stint[] =>
-  stintsByTime.flatMap((own) => [...own.before(from, 1), ...own.between(from, to)]);

@@ -16,7 +16,7 @@ import {
 } from './repeats.ts';
 import { scannerOf } from './scanner.ts';
 import { nearDayOf, onDayOf, timeBefore, timeIn } from './time.ts';
-import { prefixOf, unescaped, type Writer, writerOf } from './wrappers.ts';
+import { prefixOf, unescaped, writerOf } from './wrappers.ts';
 
 /** What one writer has written into a file: all of it, or the lines with one prefix. */
 interface Stream {
@@ -187,7 +187,7 @@ export class LogReader {
       this.span = [this.span?.[0] ?? timeIn(text) ?? last, Math.max(last, this.span?.[1] ?? last)];
   }
 
-  private writerOf({ name, lastLine }: OpenStream, line: string, before: () => string): Writer {
+  private writerOf({ name, lastLine }: OpenStream, line: string, before: () => string) {
     return writerOf(line, name, () =>
       before()
         .split('\n')

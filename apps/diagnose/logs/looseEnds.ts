@@ -1,6 +1,6 @@
 /** Connections between servers that fail or end, and are not seen to come back. */
 import type { LogEvent } from './logEvent.ts';
-import { isId, isLearner } from './roles.ts';
+import { isId } from './roles.ts';
 import type { LogServer } from './servers.ts';
 import { proofOfService } from './service.ts';
 import { type Statement, stated } from './statement.ts';
@@ -27,7 +27,7 @@ export function looseEndsOf(timeline: Timeline): readonly Statement[] {
       if (event.kind === 'cannotDial' || last.get(event.peer)?.kind !== 'cannotDial')
         last.set(event.peer, event);
     const loose = [...last.values()];
-    return loose.length > 0 ? statementsOf(loose, server) : lostLearner(server, timeline);
+    return loose.length > 0 ? unansweredOf(loose, server) : lostLearner(server, timeline);
   });
 }
 
@@ -37,14 +37,19 @@ function whyOf({ kind, reason, peer, id }: LogEvent) {
   return reason === 'unresolved' || reason === 'noAnswer' ? reason : 'down';
 }
 
-const statementsOf = (events: readonly LogEvent[], server: LogServer): readonly Statement[] =>
+export const peersOf = (events: readonly LogEvent[]): readonly number[] =>
+  [...new Set(events.map(({ peer }) => peer).filter(isId))].sort((a, b) => a - b);
+
+/** @returns One statement for each way in which these connections have failed. */
+export const unansweredOf = (events: readonly LogEvent[], server: LogServer): readonly Statement[] =>
   [...new Set(events.map(whyOf))].map((why) => {
     const same = events.filter((event) => whyOf(event) === why);
-    const ids = same.map(({ peer = 0 }) => peer).sort((a, b) => a - b);
+    const ids = peersOf(same);
     const isUntold = why === 'down' && same.some(({ reason }) => reason !== 'refused');
     const said = logText('ofServer', { server, what: logText(isUntold ? 'cannotDial' : why, { ids }) });
     const isDoubt = !['unresolved', 'noAnswer', 'ownId'].includes(why);
-    return stated('shown', same, said, { advice: logText(`${why}.advice`), needs: ids, isDoubt });
+    const lines = ids.map((id) => same.find(({ peer }) => peer === id));
+    return stated('shown', lines, said, { advice: logText(`${why}.advice`), needs: ids, isDoubt });
   });
 
 function lostLearner(server: LogServer, timeline: Timeline): readonly Statement[] {
@@ -58,9 +63,8 @@ function lostLearner(server: LogServer, timeline: Timeline): readonly Statement[
     .filter(({ kind }) => kind === 'synchronizes')
     .map(({ peer }) => peer);
   const hasReturned = new Set(peers).size < peers.length;
-  const isReplaced =
-    stint !== undefined &&
-    (isLearner(stint) || timeline.reigns.slice(0, -1).some(({ own }) => own === stint));
+  // Only a leader loses a learner. If it leads no longer, the logs must show who replaced it.
+  const isReplaced = timeline.reigns.slice(0, -1).some(({ id }) => id === server.id);
   const isBack =
     (hasReturned || isReplaced) &&
     timeline.servers.length >= timeline.voters.length + timeline.observers.length &&

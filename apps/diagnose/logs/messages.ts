@@ -4,66 +4,10 @@
  */
 
 /** What the exception below a message, or the message itself, gives as the reason. */
-export type Reason =
-  | 'closed'
-  | 'silence'
-  | 'refused'
-  | 'noAnswer'
-  | 'unresolved'
-  | 'nullPointer'
-  | 'bug4394'
-  | 'reconfig';
+export type Reason = Extract<(typeof table)[number], { readonly reason: string }>['reason'];
 
-export type EventKind =
-  // A process.
-  | 'start'
-  | 'standalone'
-  | 'release'
-  | 'setting'
-  | 'ownAddress'
-  | 'notListed'
-  | 'cannotBind'
-  | 'bindsClientPort'
-  | 'loaded'
-  | 'written'
-  | 'session'
-  | 'attempt'
-  // An error or warning. It has no text of its own.
-  | 'alarm'
-  // An election.
-  | 'election'
-  | 'vote'
-  | 'voteTimeout'
-  | 'cannotDial'
-  | 'connectionBroken'
-  | 'smallerId'
-  | 'leading'
-  | 'following'
-  | 'observing'
-  // A leader.
-  | 'synchronizes'
-  | 'established'
-  | 'lostQuorum'
-  | 'gaveUp'
-  | 'rollover'
-  | 'learnerLost'
-  | 'reconfig'
-  | 'notMember'
-  | 'wrongAck'
-  // A learner.
-  | 'cannotConnect'
-  | 'connected'
-  | 'synced'
-  | 'truncated'
-  | 'serving'
-  | 'transaction'
-  | 'lostLeader'
-  | 'disconnected'
-  | 'neverSynced'
-  // Anything else.
-  | 'slowSync'
-  | 'jvmPause'
-  | 'expired';
+/** An `alarm` is an error or warning, and has no text of its own. */
+export type EventKind = Extract<(typeof table)[number], { readonly kind: string }>['kind'] | 'alarm';
 
 export interface Fields {
   /** The other server. */
@@ -77,16 +21,16 @@ export interface Fields {
   readonly leader?: number;
 }
 
-export type MessageRow = {
+export type MessageRow<Kind = EventKind, Why = Reason> = {
   /** At least `TEXT_MIN` characters (`scanner.ts`). */
   readonly text: string;
 } & (
   | {
-      readonly kind: EventKind;
+      readonly kind: Kind;
       /** @param from - The line from `text` on. @returns Null if it is another message after all. */
       readonly read?: (from: string, line: string) => Fields | null;
     }
-  | { readonly reason: Reason }
+  | { readonly reason: Why }
 );
 
 const number = (pattern: RegExp, text: string): number => Number(pattern.exec(text)?.[1] ?? Number.NaN);
@@ -140,7 +84,7 @@ function vote(from: string): Fields | null {
   );
 }
 
-export const messages: readonly MessageRow[] = [
+const table = [
   { text: 'Reading configuration from', kind: 'start' },
   { text: 'running in standalone mode', kind: 'standalone' },
   { text: 'running  in standalone mode', kind: 'standalone' },
@@ -286,4 +230,6 @@ export const messages: readonly MessageRow[] = [
   { text: 'NullPointerException', reason: 'nullPointer' },
   { text: 'Learner.syncWithLeader', reason: 'bug4394' },
   { text: 'changes proposed in reconfig', reason: 'reconfig' },
-];
+] as const satisfies readonly MessageRow<string, string>[];
+
+export const messages: readonly MessageRow[] = table;

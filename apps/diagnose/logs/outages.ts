@@ -5,21 +5,12 @@ import type { LogEnsemble } from './logEnsemble.ts';
 import type { LogEvent } from './logEvent.ts';
 import { lastLoss, type Reign, refusalOf } from './reigns.ts';
 import { LATE_MS } from './repeats.ts';
+import type { causes } from './texts.ts';
+import { JOINING_MAX_MS } from './time.ts';
 import { LONG_WAIT_MS, type Wait } from './waits.ts';
 
 /** Why the leader was lost. `silent`: paused, cut off or without power, which only its own log can tell apart. */
-export type OutageCause =
-  | 'firstElection'
-  | 'stopped'
-  | 'closed'
-  | 'silent'
-  | 'paused'
-  | 'cutOff'
-  | 'lostFollowers'
-  | 'rollover'
-  | 'reconfig'
-  | 'restarted'
-  | 'unknown';
+export type OutageCause = keyof typeof causes | 'firstElection';
 
 export interface LogOutage {
   readonly from: number;
@@ -114,7 +105,8 @@ function between(
   const beginning = before && beginningOf(before, after, ensemble);
   const sinceAt = beginning?.from ?? before?.to ?? ensemble.fromAt;
   const untilAt = after?.from ?? after?.knownAt ?? ensemble.endAt;
-  const pieces = [...shown.between(sinceAt, untilAt), ...shown.after(untilAt, ensemble.voters.length)]
+  const pieces = shown
+    .between(sinceAt, untilAt + JOINING_MAX_MS)
     .map((piece) => ({ ...piece, from: Math.max(sinceAt, piece.from), to: Math.min(untilAt, piece.to) }))
     .filter(({ from, to }) => from <= to);
   // No leader fits between two epochs that follow each other, or between two lines that do.
@@ -162,9 +154,13 @@ function beginningOf(reign: Reign, next: Reign | null, ensemble: LogEnsemble): B
   if (reconfig !== undefined && loss?.reason !== 'silence')
     return { from: endAt, cause: 'reconfig', proofs: [reconfig] };
   if (ownEnd?.kind === 'rollover') return { from: ownEnd.at, cause: 'rollover', proofs: [ownEnd] };
-  if (ownEnd === null || ownEnd.kind === 'start') return withoutOwnEnd(reign, ensemble, since);
-  if (ownEnd.kind !== 'lostQuorum' && ownEnd.kind !== 'election')
-    return withoutOwnEnd({ ...reign, endProof: loss }, ensemble, since);
+  if (ownEnd === null || (ownEnd.kind !== 'lostQuorum' && ownEnd.kind !== 'election')) {
+    const end = ownEnd === null || ownEnd.kind === 'start' ? reign.endProof : loss;
+    if (end?.kind !== 'lostLeader') return end?.kind === 'start' ? stoppedTogether(reign, ensemble) : null;
+    if (end.reason === 'silence') return { from: since(end), cause: 'silent', proofs: [end] };
+    const gone = refusalOf(ensemble, reign.id, end.at) ?? (ownEnd?.kind === 'start' ? ownEnd : undefined);
+    return { from: end.at, cause: gone ? 'stopped' : 'closed', proofs: gone ? [end, gone] : [end] };
+  }
   const noticedAt = ownEnd.at - 1.5 * tickTime;
   const gaveUp = reign.learners.filter(({ end }) => end?.reason === 'silence' && end.at < noticedAt);
   if (loss?.reason === 'silence') {
@@ -187,26 +183,6 @@ function beginningOf(reign: Reign, next: Reign | null, ensemble: LogEnsemble): B
   return last === undefined || cause === 'unknown'
     ? { from: ownEnd.at, cause, proofs: [ownEnd] }
     : { from: since(last), cause, proofs: [last, ownEnd] };
-}
-
-function withoutOwnEnd(
-  reign: Reign,
-  ensemble: LogEnsemble,
-  since: (loss: LogEvent) => number,
-): Beginning | null {
-  const { endProof, own, id, to } = reign;
-  if (endProof === null || to === null) return null;
-  if (endProof.kind === 'lostLeader') {
-    const refusal =
-      refusalOf(ensemble, id, endProof.at) ?? (own?.end?.kind === 'start' ? own.end : undefined);
-    if (endProof.reason === 'silence') return { from: since(endProof), cause: 'silent', proofs: [endProof] };
-    return {
-      from: endProof.at,
-      cause: refusal === undefined ? 'closed' : 'stopped',
-      proofs: refusal === undefined ? [endProof] : [endProof, refusal],
-    };
-  }
-  return endProof.kind === 'start' ? stoppedTogether(reign, ensemble) : null;
 }
 
 /** A process writes no line when it is stopped, so the outage is shown only from the starts. */

@@ -2,8 +2,8 @@
 import type { LogEvent } from './logEvent.ts';
 import type { EventKind, Fields } from './messages.ts';
 
-/** The first and the longest wait for a vote, and how late a busy machine may report one. */
-export const [WAIT_FIRST_MS, WAIT_MAX_MS, LATE_MS] = [400, 60_000, 2_000];
+/** The first wait for a vote, and how late a busy machine may report one. */
+export const [WAIT_FIRST_MS, LATE_MS] = [400, 2_000];
 
 /** Counted, and kept once for each peer. The numbers keep the kinds apart. */
 export const REPEATING: Readonly<Partial<Record<EventKind, number>>> = {
@@ -21,7 +21,7 @@ export const REPEATING: Readonly<Partial<Record<EventKind, number>>> = {
 export const ASIDES: readonly EventKind[] = ['connectionBroken', 'written', 'notMember'];
 
 export function waitAfter(kind: EventKind, { amount }: Fields, before: number | null): number | null {
-  if (kind === 'voteTimeout') return amount || WAIT_MAX_MS;
+  if (kind === 'voteTimeout') return amount || null;
   // The election of a server that starts follows soon.
   if (kind === 'ownAddress') return LATE_MS;
   if (kind === 'election' || (kind === 'vote' && amount === 1 && before === null)) return WAIT_FIRST_MS;

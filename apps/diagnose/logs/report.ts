@@ -8,10 +8,10 @@ import { lossesOf } from './losses.ts';
 import { proofOfService } from './service.ts';
 import { type LogOutage, type OutageCause, shownMs } from './outages.ts';
 import { type Reign, rivalsIn } from './reigns.ts';
-import { ENDS, isId, isLearner } from './roles.ts';
+import { ENDS, isId } from './roles.ts';
 import { clockOf, seconds, type Statement, stated, type Texts } from './statement.ts';
 import type { Timeline } from './timeline.ts';
-import { knownBugsOf, troublesOf, unexplainedOf } from './troubles.ts';
+import { knownBugsOf, troublesOf } from './troubles.ts';
 import { electedIn, isLong, shownOf, type Wait } from './waits.ts';
 import { logText } from './texts.ts';
 
@@ -37,7 +37,7 @@ export function reportOf(timeline: Timeline): LogReport {
     .toSorted((a, b) => a.at - b.at)
     .map(({ said }) => said);
   const [alarms, { losses, emptied }, found] = [alarmsOf(timeline), lossesOf(timeline), troublesOf(timeline)];
-  const notes = notesOf(timeline, clock);
+  const [notes, bugs] = [notesOf(timeline, clock), knownBugsOf(timeline)];
   const topics: Topics = {
     losses,
     exits: alarms.exits,
@@ -45,7 +45,7 @@ export function reportOf(timeline: Timeline): LogReport {
     elections,
     outages: outages.map((outage) => outageOf(outage, clock)),
     troubles: [...found.filter(({ isDoubt }) => isDoubt !== true), ...emptied, ...alarms.troubles],
-    knownBugs: knownBugsOf(timeline),
+    knownBugs: bugs.filter(({ isDoubt }) => isDoubt !== true),
     unknown: [
       ...apart
         .filter(isUntold)
@@ -56,7 +56,7 @@ export function reportOf(timeline: Timeline): LogReport {
       ...notes.filter(({ isDoubt }) => isDoubt),
       ...alarms.unknown.filter(({ isDoubt }) => isDoubt),
       ...found.filter(({ isDoubt }) => isDoubt),
-      ...unexplainedOf(timeline),
+      ...bugs.filter(({ isDoubt }) => isDoubt),
       ...(losses.length > 0 ? [] : rivalsOf(reigns)),
       ...alarms.unknown.filter(({ isDoubt }) => isDoubt !== true),
     ],
@@ -95,7 +95,7 @@ function unseenOf(timeline: Timeline, waits: readonly Wait[]): readonly Statemen
       !server.alarms.some(({ alarm }) => alarm.exits) &&
       !waits.some((wait) => wait.isLast && wait.server === server),
   );
-  const change = waits.length + timeline.outages.length === 0 ? signOfAnotherLeader(timeline) : null;
+  const change = waits.length + timeline.outages.length === 0 ? (timeline.reigns[1]?.proof ?? null) : null;
   const cut = timeline.logs
     .find(({ isCut }) => isCut)
     ?.streams[0]?.events.find(({ kind }) => kind !== 'setting' && kind !== 'release' && kind !== 'alarm');
@@ -115,18 +115,6 @@ function unseenOf(timeline: Timeline, waits: readonly Wait[]): readonly Statemen
   ];
 }
 
-/** The last of several leaders. Or the loss of a learner, which only a leader reports, by a server that does not lead in the end. */
-function signOfAnotherLeader({ reigns, servers, stints }: Timeline): LogEvent | null {
-  if (reigns.length !== 1) return reigns.at(-1)?.proof ?? null;
-  const others = servers.filter((server) => {
-    const last = stints.findLast((stint) => stint.server === server);
-    return last === undefined
-      ? server.id !== null && server.id !== (reigns[0]?.id ?? server.id)
-      : isLearner(last);
-  });
-  return others.flatMap(({ events }) => events).findLast(({ kind }) => kind === 'learnerLost') ?? null;
-}
-
 function rivalsOf(reigns: readonly Reign[]): readonly Statement[] {
   const [first, second] = rivalsIn(reigns) ?? [];
   if (first === undefined || second === undefined) return [];
@@ -144,27 +132,22 @@ function leaderOf(reign: Reign, clock: Clock): Statement {
   );
 }
 
-/** How it is known what happened to the leader, and what to do. */
-const causes: Readonly<Record<Exclude<OutageCause, 'firstElection'>, readonly [Statement['basis'], Texts?]>> =
-  {
-    stopped: ['inferred', logText('checkJournal')],
-    closed: ['inferred'],
-    silent: ['inferred'],
-    paused: ['inferred', logText('checkPauses')],
-    cutOff: ['inferred', logText('checkNetwork')],
-    lostFollowers: ['shown'],
-    rollover: ['shown'],
-    reconfig: ['shown'],
-    restarted: ['inferred', logText('checkJournal')],
-    unknown: ['shown'],
-  };
+/** The leader has logged these causes itself. */
+const SHOWN: readonly OutageCause[] = ['lostFollowers', 'rollover', 'reconfig', 'unknown'];
+
+const adviceFor: Readonly<Partial<Record<OutageCause, Texts>>> = {
+  stopped: logText('checkJournal'),
+  paused: logText('checkPauses'),
+  cutOff: logText('checkNetwork'),
+  restarted: logText('checkJournal'),
+};
 
 function electionOf(outage: LogOutage, clock: Clock): Statement {
   const cause = outage.cause === 'firstElection' ? 'unknown' : outage.cause;
-  const [basis, advice] = causes[cause];
-  const id = outage.before?.id ?? null;
+  const [id, advice] = [outage.before?.id ?? null, adviceFor[cause]];
   const said = logText('election', { at: clock(outage.from), id, cause });
-  return stated(basis, outage.proofs, said, { ...(advice && { advice }), needs: [id].filter(isId) });
+  const more = { ...(advice && { advice }), needs: [id].filter(isId) };
+  return stated(SHOWN.includes(cause) ? 'shown' : 'inferred', outage.proofs, said, more);
 }
 
 function waitOf(wait: Wait, clock: Clock): Statement {

@@ -35,23 +35,15 @@ export const isId = (id: number | null | undefined): id is number =>
   typeof id === 'number' && id >= 0 && id < 2_147_483_648;
 
 /** The role in which alone a message is written. */
-const ROLE_OF: Readonly<Partial<Record<LogEvent['kind'], Role>>> = {
-  election: 'looking',
-  voteTimeout: 'looking',
-  leading: 'leading',
-  established: 'leading',
-  lostQuorum: 'leading',
-  rollover: 'leading',
-  gaveUp: 'leading',
-  following: 'following',
-  cannotConnect: 'following',
-  connected: 'following',
-  synced: 'following',
-  truncated: 'following',
-  serving: 'following',
-  lostLeader: 'following',
-  observing: 'observing',
-};
+const ONLY_IN: readonly (readonly [Role, readonly LogEvent['kind'][]])[] = [
+  ['looking', ['election', 'voteTimeout']],
+  ['leading', ['leading', 'established', 'lostQuorum', 'rollover', 'gaveUp']],
+  ['following', ['following', 'cannotConnect', 'connected', 'synced', 'truncated', 'serving', 'lostLeader']],
+  ['observing', ['observing']],
+];
+const roleOf = new Map(ONLY_IN.flatMap(([role, kinds]) => kinds.map((kind) => [kind, role])));
+
+const UNKNOWN = { served: null, end: null, leader: null, epoch: null, named: [], isJoiner: false };
 
 const BEGINS: readonly string[] = ['election', 'leading', 'following', 'observing'];
 export const ENDS: readonly string[] = ['lostQuorum', 'gaveUp', 'rollover', 'lostLeader'];
@@ -74,7 +66,7 @@ export function stintsOf(server: LogServer, idsByHost: ReadonlyMap<string, numbe
       open = null;
     }
     const role: Role | undefined =
-      kind === 'vote' && event.amount === 1 && isSettled ? 'looking' : ROLE_OF[kind];
+      kind === 'vote' && event.amount === 1 && isSettled ? 'looking' : roleOf.get(kind);
     const isOther =
       role !== undefined &&
       (open === null ||
@@ -92,22 +84,8 @@ export function stintsOf(server: LogServer, idsByHost: ReadonlyMap<string, numbe
     else if (kind === 'start' || isOther) {
       if (open !== null) open.end ??= event;
       const begin: LogEvent | null = BEGINS.includes(kind) || open !== null ? event : null;
-      open =
-        role === undefined
-          ? null
-          : {
-              server,
-              role,
-              begin,
-              events: [],
-              served: null,
-              end: null,
-              leader: null,
-              epoch: null,
-              before: stints.at(-1) ?? null,
-              named: [],
-              isJoiner: false,
-            };
+      const before = stints.at(-1) ?? null;
+      open = role === undefined ? null : { ...UNKNOWN, server, role, begin, before, events: [] };
       if (open !== null) stints.push(open);
       step = undefined;
     }
@@ -216,7 +194,7 @@ function describeLearner(
 /** The smallest ensemble that can replace a leader. */
 export const VOTERS_MIN = 3;
 
-/** @returns The leader's own word, or a vote that no other can have beaten: each server has it, or does not run. */
+/** @returns The leader's own word, or a vote that no other can have beaten: each server has it, or has just stopped. */
 function decidingVote({ before }: Stint): LogEvent | undefined {
   if (before?.role !== 'looking') return undefined;
   const lines = before.events
@@ -224,9 +202,11 @@ function decidingVote({ before }: Stint): LogEvent | undefined {
     .toSorted((a, b) => Number(a.kind === 'vote') - Number(b.kind === 'vote') || a.lastAt - b.lastAt);
   const last = [...new Map(lines.map((line) => [line.peer, line])).values()];
   const newest = lines.at(-1);
+  // At a start, a server that refuses may vote a moment later.
+  const hasStopped = ({ kind, reason }: LogEvent): boolean =>
+    kind === 'cannotDial' && reason === 'refused' && before.before?.end?.reason === 'closed';
   const isAgreed = last.every(
-    ({ peer, leader, reason }) =>
-      leader === newest?.leader || (reason === 'refused' && peer !== newest?.leader),
+    (one) => one.leader === newest?.leader || (hasStopped(one) && one.peer !== newest?.leader),
   );
   return (
     last.find(({ word, peer, leader }) => word === 'LEADING' && peer === leader) ??

@@ -13,7 +13,7 @@ type Timed = { readonly clock: (at: number) => string };
 const nameOf = ({ id, name }: LogServer): string => (id === null ? `the server of ${name}` : `server ${id}`);
 
 /** What happened to a leader. */
-const causes = {
+export const causes = {
   stopped: 'stopped: it closed its connections, and its process was gone',
   closed: 'closed its connections: it stopped, or stepped down',
   silent: 'fell silent: a pause, a partition or a dead machine',
@@ -136,7 +136,7 @@ export const english = {
   },
   quoting: (p: { brief: Texts; quotes: readonly string[]; at: string | null; times: number }) =>
     `${p.brief.en}. ${p.at === null ? '' : `${p.at} `}${p.quotes.map((text) => `"${text}"`).join(': ')}${p.times > 1 ? ` (${p.times} times)` : ''}`,
-  portTaken: (p: { port: number }) => `port ${p.port} is taken, often by a server that still runs`,
+  portTaken: (p: { port: number }) => `port ${p.port} is taken`,
   'unknown.advice': () => 'Read the lines around each message that is not understood',
   allLost: (p: { server: LogServer; at: string }) =>
     `data are lost: ${nameOf(p.server)} had transactions, and started without any at ${p.at}`,
@@ -177,8 +177,9 @@ export const english = {
   'learnerGone.advice': () =>
     'Read the log of that server for the same time: it was stopped, paused, slow or cut off',
   learnerGone: () => 'has lost a follower or observer, which is not seen to return',
-  slowSync: (p: { ms: number }) => `has a slow disk: a sync of its log took ${seconds(p.ms)}`,
-  'slowSync.advice': () => 'Give the transaction log a disk of its own (dataLogDir)',
+  slowSync: (p: { ms: number }) => `waited ${seconds(p.ms)} for a sync of its log`,
+  'slowSync.advice': () =>
+    'Unless it was paused, its disk is slow: give the transaction log its own (dataLogDir)',
   jvmPause: (p: { ms: number }) => `was paused for ${seconds(p.ms)}`,
   'jvmPause.advice': () => 'Look at its garbage collection, swapping and CPU limits',
   sameId: (p: { server: LogServer; other: LogServer | undefined; exits: boolean }) =>

@@ -41,8 +41,7 @@ function ensembleOf(logs: readonly ReadLog[], known: KnownSettings): LogEnsemble
   const servers = serversOf(logs);
   const events = servers.flatMap((server) => server.events);
   const idsByHost = idsByHostOf(servers);
-  const byServer = servers.filter(({ isDouble }) => !isDouble).map((server) => stintsOf(server, idsByHost));
-  const stints = byServer.flat();
+  const stints = servers.flatMap((server) => (server.isDouble ? [] : stintsOf(server, idsByHost)));
   const last = (kind: LogEvent['kind'], word?: string): LogEvent | undefined =>
     events.findLast(
       (event) =>
@@ -77,7 +76,6 @@ function ensembleOf(logs: readonly ReadLog[], known: KnownSettings): LogEnsemble
     servers,
     stints,
     events: new InTime(events, ({ at }) => at),
-    stintsByTime: byServer.map((own) => new InTime(own, (stint) => stint.events[0]?.at ?? 0)),
     voters,
     observers,
     blocking: Math.ceil(Math.max(known.voters === undefined ? VOTERS_MIN : 1, voters.length) / 2),

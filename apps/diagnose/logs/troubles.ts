@@ -1,12 +1,11 @@
 /** What single servers report that needs an explanation or an action, with the known bugs among it. */
 import { hasBug, nextFixing, releasesFixing } from '../../../model/bugs/affected.ts';
 import type { LogEvent } from './logEvent.ts';
-import { endsOf, piecesOf } from './evidence.ts';
+import { endsOf, type Piece } from './evidence.ts';
 import { InTime } from './inTime.ts';
-import { stintsAround } from './logEnsemble.ts';
-import { looseEndsOf } from './looseEnds.ts';
+import { looseEndsOf, peersOf, unansweredOf } from './looseEnds.ts';
 import type { LogOutage } from './outages.ts';
-import { ENDS, isId, type Stint } from './roles.ts';
+import { ENDS, isId } from './roles.ts';
 import { clockOf, type Statement, stated, type Texts } from './statement.ts';
 import { JOINING_MAX_MS } from './time.ts';
 import type { Timeline } from './timeline.ts';
@@ -89,62 +88,49 @@ function outsidersOf({ servers, stints, events }: Timeline): readonly Statement[
       ];
 }
 
-const peersOf = (events: readonly LogEvent[]): readonly number[] =>
-  [...new Set(events.map(({ peer }) => peer).filter(isId))].sort((a, b) => a - b);
-
 /** @returns Why a server had to wait long, or still waits. */
 function hindranceOf(wait: Wait, timeline: Timeline, outages: InTime<LogOutage>): Statement | null {
   const { server, stints, to } = wait;
-  const events = stints.flatMap((stint) => stint.events);
-  const dials = (reason: LogEvent['reason']): readonly LogEvent[] =>
-    events.filter((event) => event.kind === 'cannotDial' && event.reason === reason);
-  const about = (reason: 'unresolved' | 'noAnswer'): Statement => {
-    const needs = peersOf(dials(reason));
-    const said = ofServer(server, logText(reason, { ids: needs }));
-    return stated('shown', [dials(reason)[0]], said, { advice: logText(`${reason}.advice`), needs });
-  };
   if (to !== null && !isLong(wait)) return null;
-  if (dials('unresolved').length > 0) return about('unresolved');
-  const unreached = stints.findLast((stint) =>
-    stint.events.some(
-      ({ kind, reason, times }) => kind === 'cannotConnect' && (reason === 'noAnswer' || times > 2),
-    ),
+  const events = stints.flatMap((stint) => stint.events);
+  const about = (why: LogEvent['reason']): Statement | undefined =>
+    unansweredOf(
+      events.filter(({ kind, reason }) => kind === 'cannotDial' && reason === why),
+      server,
+    )[0];
+  const isUnreached = ({ kind, reason, times }: LogEvent): boolean =>
+    kind === 'cannotConnect' && (reason === 'noAnswer' || (times > 2 && to === null));
+  const { leader = null, events: tries = [] } = stints.findLast((one) => one.events.some(isUnreached)) ?? {};
+  const more = { advice: logText('checkQuorumPort'), needs: [leader].filter(isId) };
+  const unreached = stated(
+    'shown',
+    [tries.find(isUnreached)],
+    ofServer(server, logText('unreached', { leader })),
+    more,
   );
-  const gaveUp = events.findLast(({ kind }) => kind === 'gaveUp');
-  const quorumPort = logText('checkQuorumPort');
-  const isUnanswered = unreached?.events.some(({ reason }) => reason === 'noAnswer') === true;
-  if (unreached !== undefined && (isUnanswered || to === null)) {
-    const said = ofServer(server, logText('unreached', { leader: unreached.leader }));
-    return stated('shown', [unreached.events.find(({ kind }) => kind === 'cannotConnect')], said, {
-      advice: quorumPort,
-      needs: [unreached.leader].filter(isId),
-    });
-  }
-  if (dials('noAnswer').length > 0) return about('noAnswer');
+  const loud = about('unresolved') ?? (tries.length > 0 ? unreached : about('noAnswer'));
+  if (loud !== undefined) return loud;
   const quiet = quietHindrance(wait, timeline, events, outages);
-  if (quiet !== null)
+  if (quiet !== undefined)
     return { ...quiet, isDoubt: !isLong(wait) && !ENDS.includes(wait.lost?.end?.kind ?? '') };
-  return gaveUp === undefined
-    ? null
-    : stated('shown', [gaveUp], ofServer(server, logText('neverEstablished')), { advice: quorumPort });
+  const gaveUp = events.findLast(({ kind }) => kind === 'gaveUp');
+  return gaveUp ? stated('shown', [gaveUp], ofServer(server, logText('neverEstablished')), more) : null;
 }
 
 /** @returns A server that looked for a leader at the same time, and whose votes did not arrive for long; with the first that did. */
 export function unheardIn(
   wait: Wait,
-  timeline: Timeline,
-): { readonly other: Stint; readonly heard: LogEvent | undefined } | null {
-  const { server, stints } = wait;
-  const { from = 0, to = 0 } = shownOf(wait) ?? {};
-  const votes = stints.flatMap(({ events }) => events).filter(({ kind }) => kind === 'vote');
-  for (const other of stintsAround(timeline, from, to).filter(
-    ({ role, server: { id } }) =>
-      role === 'looking' && id !== server.id && timeline.voters.includes(id ?? -1),
-  ))
-    for (const piece of piecesOf(other.events)) {
-      const sinceAt = Math.max(from, piece.from);
-      const heard = votes.find(({ peer, lastAt }) => peer === other.server.id && lastAt >= sinceAt);
-      if (Math.min(heard?.at ?? to, piece.to) - sinceAt > LONG_WAIT_MS) return { other, heard };
+  { waits, voters }: Timeline,
+): { readonly other: LogServer; readonly piece: Piece; readonly heard: LogEvent | undefined } | null {
+  const { from = 0, to = 0, lines = [] } = shownOf(wait) ?? {};
+  for (const { server: other, pieces } of to - from > LONG_WAIT_MS ? waits : [])
+    for (const piece of other !== wait.server && voters.includes(other.id ?? -1) ? pieces : []) {
+      const [sinceAt, untilAt] = [Math.max(from, piece.from), Math.min(to, piece.to)];
+      if (untilAt < sinceAt || !piece.lines.some(({ kind }) => kind === 'voteTimeout')) continue;
+      const heard = lines.find(
+        (one) => one.kind === 'vote' && one.peer === other.id && one.lastAt >= sinceAt,
+      );
+      if (Math.min(heard?.at ?? to, untilAt) - sinceAt > LONG_WAIT_MS) return { other, piece, heard };
     }
   return null;
 }
@@ -155,84 +141,56 @@ function quietHindrance(
   timeline: Timeline,
   events: readonly LogEvent[],
   outages: InTime<LogOutage>,
-): Statement | null {
+): Statement | undefined {
   const { blocking } = timeline;
   const { server, to, from } = wait;
   // An answer counts in any state of its receiver.
   const votes = timeline.events.between(from, to ?? server.endAt + 1).filter(({ kind }) => kind === 'vote');
   const heard = peersOf(votes.filter(({ id, peer }) => id === server.id && peer !== id));
-  const refused = events.filter(
-    ({ kind, reason, peer }) =>
-      kind === 'cannotDial' && reason !== 'noAnswer' && (to !== null || !heard.includes(peer ?? -1)),
-  );
-  const down = peersOf(refused);
+  const isUnheard = ({ peer }: LogEvent): boolean => !heard.includes(peer ?? -1);
+  const refused = events.filter((one) => one.kind === 'cannotDial' && (to !== null || isUnheard(one)));
   const isOutage = outages
     .before(to ?? Number.POSITIVE_INFINITY, 2)
     .some((outage) => outage.cause !== 'firstElection' && (outage.to ?? from) >= from);
-  if (down.length >= (to === null && heard.length === 0 ? 1 : blocking) && (to === null || isOutage)) {
-    const said = ofServer(
-      server,
-      logText(refused[0]?.reason === 'refused' ? 'down' : 'cannotDial', { ids: down }),
-    );
-    return stated(refused[0]?.reason === 'refused' ? 'shown' : 'inferred', [refused[0]], said, {
-      advice: logText('down.advice'),
-      needs: down,
-    });
-  }
-  const dialled = events.filter(
-    ({ kind, peer, times }) => kind === 'smallerId' && times > 1 && !heard.includes(peer ?? -1),
-  );
-  if (dialled.length > 0) {
-    const needs = peersOf(dialled);
-    const said = ofServer(server, logText('noDialBack', { ids: needs }));
-    return stated('inferred', [dialled[0]], said, { advice: logText('noDialBack.advice'), needs });
-  }
-  const silence =
-    events.findLast(({ kind, times }) => kind === 'voteTimeout' && times > 1) ??
-    events.findLast(({ kind }) => kind === 'voteTimeout' && to === null);
+  const areDown =
+    peersOf(refused).length >= (to === null && heard.length === 0 ? 1 : blocking) &&
+    (to === null || isOutage);
+  const dialled = events.filter((one) => one.kind === 'smallerId' && one.times > 1 && isUnheard(one));
+  if (areDown || dialled.length > 0) return unansweredOf(areDown ? refused : dialled, server)[0];
+  const silence = events.findLast(({ kind, times }) => kind === 'voteTimeout' && (times > 1 || to === null));
   const shown = endsOf(shownOf(wait) ?? { lines: [], to: 0 });
   // Between servers that have lost each other, missing votes say nothing about the election port.
   const hasTimedOut = timeline.events
     .between(from - JOINING_MAX_MS, from + 1)
     .some(({ kind, reason }) => kind === 'lostQuorum' || (kind === 'lostLeader' && reason === 'silence'));
-  const other = hasTimedOut ? undefined : unheardIn(wait, timeline)?.other;
-  if (other !== undefined) {
-    const said = ofServer(server, logText('noVote', other.server));
-    return stated('inferred', [...shown, other.events[0]], said, { advice: logText('noVote.advice') });
+  const unheard = hasTimedOut ? null : unheardIn(wait, timeline);
+  if (unheard !== null) {
+    const said = ofServer(server, logText('noVote', unheard.other));
+    return stated('inferred', [...shown, ...endsOf(unheard.piece)], said, {
+      advice: logText('noVote.advice'),
+    });
   }
-  if (silence === undefined || (to === null ? heard.length >= blocking : !hasTimedOut)) return null;
+  if (silence === undefined || (to === null ? heard.length + 1 >= blocking : !hasTimedOut)) return undefined;
   const said = ofServer(server, logText('fewVotes', { ms: lastedMs(wait) }));
   return stated('inferred', [silence, ...shown], said, { advice: logText('fewVotes.advice') });
 }
 
-/** What two known bugs leave in a log. They cost a server one try to join, or the ensemble an epoch. */
-function symptomsOf({ servers }: Timeline) {
-  const events = servers.flatMap((server) => server.events);
+/** What two known bugs leave in a log. In a release that does not have the bug, that is a doubt. */
+export function knownBugsOf({ events: { all } }: Timeline): readonly Statement[] {
   // During an upgrade the logs name several.
-  const releases = events.flatMap(({ kind, word }) => (kind === 'release' && word ? word : []));
+  const releases = all.flatMap(({ kind, word }) => (kind === 'release' && word ? word : []));
   const known = [
-    ['ZOOKEEPER-4394', events.find(({ reason }) => reason === 'bug4394')],
-    ['ZOOKEEPER-4685', events.find(({ kind }) => kind === 'wrongAck')],
+    ['ZOOKEEPER-4394', all.find(({ reason }) => reason === 'bug4394')],
+    ['ZOOKEEPER-4685', all.find(({ kind }) => kind === 'wrongAck')],
   ] as const;
   return known.flatMap(([name, event]) => {
+    if (event === undefined) return [];
     const affected = releases.findLast((release) => hasBug(name, release) === true);
-    const spared = affected === undefined ? releases.at(-1) : undefined;
-    return event === undefined ? [] : [{ name, event, affected, spared }];
+    const release = affected === undefined ? releases.at(-1) : undefined;
+    if (release !== undefined)
+      return stated('inferred', [event], logText('noKnownBug', { name, release }), { isDoubt: true });
+    const [fixed, next] = [releasesFixing([name]), affected && nextFixing([name], affected)];
+    const advice = logText('knownBug.advice', { name, fixed: next ? [next] : fixed });
+    return stated('inferred', [event], logText('knownBug', { name, fixed }), { advice });
   });
 }
-
-export const knownBugsOf = (timeline: Timeline): readonly Statement[] =>
-  symptomsOf(timeline).flatMap(({ name, event, affected, spared }) => {
-    if (spared !== undefined) return [];
-    const fixed = releasesFixing([name]);
-    const next = affected === undefined ? null : nextFixing([name], affected);
-    return stated('inferred', [event], logText('knownBug', { name, fixed }), {
-      advice: logText('knownBug.advice', { name, fixed: next === null ? fixed : [next] }),
-    });
-  });
-
-/** The same symptoms in a release that does not have their bug. */
-export const unexplainedOf = (timeline: Timeline): readonly Statement[] =>
-  symptomsOf(timeline).flatMap(({ name, event, spared }) =>
-    spared === undefined ? [] : stated('inferred', [event], logText('noKnownBug', { name, release: spared })),
-  );

@@ -39,14 +39,8 @@ function ownIdIn(line: string): number | null {
   return found && Number(found[1] ?? found[2]);
 }
 
-export interface Writer {
-  readonly id: number | null;
-  readonly at: number | null;
-  readonly hasId: boolean;
-}
-
 /** A line without a time continues the one above it. One without an id is of the last server that any line has named. */
-export function writerOf(line: string, prefix: string, above: () => readonly string[]): Writer {
+export function writerOf(line: string, prefix: string, above: () => readonly string[]) {
   let [id, at] = [ownIdIn(line), timeIn(line)];
   let hasId = id !== null;
   for (const other of hasId && at !== null ? [] : above().toReversed()) {

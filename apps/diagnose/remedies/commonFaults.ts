@@ -3,8 +3,10 @@ import { recoveryBoundMs } from '../../../model/index.ts';
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
+import { isSpared, knownBugBehind } from '../../../scenarios/run/knownBug.ts';
+import type { KnownBug } from '../../../scenarios/run/runResult.ts';
 import { duration } from '../../../scenarios/text/format.ts';
-import { lastedUs, type Measured, measure } from './measure.ts';
+import { isStuck, lastedUs, type Measured, measure } from './measure.ts';
 import { expiredIn, losesData } from './problems.ts';
 
 const commonFaults = [
@@ -37,6 +39,8 @@ export interface FaultTrial {
   readonly isAlone: boolean;
   /** Runs it for as long as an election may take, with a leader that never comes back. Null as `calm` is, or without a leader. */
   readonly loseLeader: () => Measured | null;
+  /** The bug of its release that shows after the restart of a server, of the first five. */
+  readonly knownBug: () => KnownBug | null;
 }
 
 /** The timeouts of ordinary clients, in seconds. */
@@ -121,7 +125,23 @@ export function tryCommonFaults({
   const voters = members.filter(({ role }) => role === 'participant').map(({ id }) => id);
   const leader = voters.length === 1 ? voters[0] : calm?.elections.at(-1)?.leader;
   const isAlone = servers.length === 1;
-  if (calm === null || leader === undefined) return { calm, outcomes: [], isAlone, loseLeader: () => null };
+  const { connectToLearnerMasterLimit = settings.initLimit, maxNotificationInterval = 60_000 } = settings;
+  const limits = { ...settings, startupMs, connectToLearnerMasterLimit, maxNotificationInterval };
+  const boundS = recoveryBoundMs(limits) / 1_000;
+  const bugAfter = (restart: number): KnownBug | null => {
+    const story = { ...base, steps: [start, { at: at(0), restart }], until: at(10 + startupMs / 1_000) };
+    const run = measure(story, { events: EVENTS_MAX });
+    if (run === null || (!isStuck(run) && run.violations.length === 0)) return null;
+    const write = { at: at(11), write: { path: '/common', value: '1' } };
+    const steps = [...story.steps, { at: at(10), settle: servers }, write];
+    const longer = { ...story, steps, until: at(4 * boundS) };
+    const [violation] = measure(longer, { events: EVENTS_MAX })?.violations ?? [];
+    const bug = violation && knownBugBehind(resolveScenario(longer), violation.property);
+    return bug && !isSpared(ensemble.release, bug) ? bug : null;
+  };
+  const knownBug = () => servers.slice(0, 5).reduce<KnownBug | null>((bug, id) => bug ?? bugAfter(id), null);
+  if (calm === null || leader === undefined)
+    return { calm, outcomes: [], isAlone, knownBug, loseLeader: () => null };
   const cast = { leader, follower: voters.find((id) => id !== leader), servers, at };
   const outcomes = commonFaults.flatMap((fault) => {
     const steps = stepsOf(fault, cast);
@@ -141,19 +161,6 @@ export function tryCommonFaults({
       properties: run.properties,
     };
   });
-  const loseLeader = (): Measured | null => {
-    const { connectToLearnerMasterLimit = settings.initLimit, maxNotificationInterval = 60_000 } = settings;
-    const boundMs = recoveryBoundMs({
-      ...settings,
-      startupMs,
-      connectToLearnerMasterLimit,
-      maxNotificationInterval,
-    });
-    const until = duration(faultUs + boundMs * 1_000);
-    return measure(
-      { ...base, steps: [start, { at: at(0), powerOff: leader }], until },
-      { events: EVENTS_MAX },
-    );
-  };
-  return { calm, outcomes, isAlone, loseLeader };
+  const lost = { ...base, steps: [start, { at: at(0), powerOff: leader }], until: at(boundS) };
+  return { calm, outcomes, isAlone, knownBug, loseLeader: () => measure(lost, { events: EVENTS_MAX }) };
 }

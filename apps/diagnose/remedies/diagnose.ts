@@ -14,6 +14,7 @@ import { type Budget, type Measured, measure, NOTICEABLE_US } from './measure.ts
 import { type FoundRemedy, priceOf } from './price.ts';
 import { type Problem, problemsOf } from './problems.ts';
 import { releaseRemedy } from './releaseRemedy.ts';
+import { type Repair, repairOf } from './repair.ts';
 import { restartRemedy } from './restartRemedy.ts';
 import { serverRemedy } from './serverRemedy.ts';
 import { settingRemedy } from './settingRemedy.ts';
@@ -31,6 +32,8 @@ export interface Diagnosis {
   readonly problems: readonly Problem[];
   /** Of the worst problem that has one. Null if the run is fine, or if none of the changes tried helps without harm. */
   readonly remedy: Remedy | null;
+  /** What helps from the end of the run, if its harm lasts. A remedy is tried from the start, unless it is a restart. */
+  readonly repair?: Repair | null;
   /** Where there is none: a change that would be one, if the story did not expect what it prevents. */
   readonly declined: (Remedy & { readonly against: Measured['expectations'] }) | null;
   /** Whether clients waited noticeably longer than for an election, or lost a session or data, or a property is violated. */
@@ -65,7 +68,9 @@ export function diagnose(
   const { hasBug = problems.length > 0 && isOfBug(story, before) } = options;
   const whole = problems.filter((problem) => problem !== before.cutShort?.problem);
   const found = remedyOf(story, before, whole, budget, { ...options, hasBug });
-  return { before, problems, ...found, hasProblem: problems.length > 0, isComplete: budget.events > 0 };
+  const isComplete = budget.events > 0;
+  const repair = whole.length > 0 ? repairOf(story, before, found.remedy, { events: eventsMax }) : null;
+  return { before, problems, ...found, repair, hasProblem: problems.length > 0, isComplete };
 }
 
 function isOfBug(story: Scenario, { violations: [first] }: Measured): boolean {

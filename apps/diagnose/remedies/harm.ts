@@ -1,4 +1,5 @@
 /** What a changed run has lost that the original run kept, whether or not the story checks for it. */
+import { claimNamed } from '../../../model/properties/all.ts';
 import { lengthOf } from '../disks/histories.ts';
 import { lastedUs, type Measured, waitedUs } from './measure.ts';
 import { expiredIn, type Problem } from './problems.ts';
@@ -6,13 +7,17 @@ import { expiredIn, type Problem } from './problems.ts';
 /** One more election. */
 const BY_CHANCE_US = 1_000_000;
 
-/** @returns Whether it loses a session, a write or a property. A remedy of a wait must not make others wait, either. */
+/** @returns Whether it loses a session, a write or a property. A remedy of a wait must not make others wait; one that keeps lost data may. */
 export function doesHarm(problem: Problem, before: Measured, after: Measured): boolean {
   const rivalUs = ({ rivalLeaders, endedAtUs }: Measured): number => lastedUs(rivalLeaders, endedAtUs);
+  const lost = problem === 'safety' ? (before.lost ?? []).map(({ path }) => path) : [];
+  const isNew = (property: string): boolean =>
+    !before.violations.some((one) => one.property === property) &&
+    (lost.length === 0 || claimNamed(property)?.mood !== 'eventually');
   return (
-    losesSession(before, after) ||
-    losesWrite(before, after) ||
-    after.violations.some(({ property }) => !before.violations.some((one) => one.property === property)) ||
+    (lost.length === 0 && losesSession(before, after)) ||
+    losesWrite(before, after, lost) ||
+    after.violations.some(({ property }) => isNew(property)) ||
     lengthOf(after.discarded) > lengthOf(before.discarded) ||
     rivalUs(after) > rivalUs(before) + 2 * BY_CHANCE_US ||
     (problem !== 'safety' && problem !== 'discarded' && waitsLonger(before, after))
@@ -30,10 +35,13 @@ function losesSession(before: Measured, after: Measured): boolean {
   );
 }
 
-function losesWrite(before: Measured, after: Measured): boolean {
-  for (const [path, { answered }] of before.writes)
-    if ((after.writes.get(path)?.answered ?? 0) < answered) return true;
-  return false;
+/** @param lost - If there are any, only these paths count: later writes may fall into an outage. */
+function losesWrite(before: Measured, after: Measured, lost: readonly string[]): boolean {
+  const answered = ({ writes }: Measured, path: string): number => writes.get(path)?.answered ?? 0;
+  const paths = [...before.writes].map(([path]) => path);
+  return lost.length === 0
+    ? paths.some((path) => answered(after, path) < answered(before, path))
+    : paths.some((path) => lost.some((one) => one.startsWith(path)) && answered(after, path) === 0);
 }
 
 function waitsLonger(before: Measured, after: Measured): boolean {

@@ -1,11 +1,15 @@
 /** Runs a story without a trace and measures what its clients saw: waits, lost sessions, lost writes. */
 import { counterOf, type EnsembleServer, quorumSystemOf } from '../../../model/index.ts';
+import { isAbout } from '../../../model/properties/all.ts';
 import { AssertionError, type ProcessId } from '../../../sim/index.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { type Chronicle, chronicleOf, type ElectionEntry } from '../../../scenarios/run/chronicle.ts';
+import { type AnsweredWrite, writesAnsweredIn } from '../../../scenarios/run/answeredWrites.ts';
+import { lacks } from '../../../scenarios/run/harm/lostWrite.ts';
+import { serverAt } from '../../../scenarios/run/serverFacts.ts';
 import type { ExpectationResult } from '../../../scenarios/run/expectations/expectationResult.ts';
 import { type Outage, outagesOf, type RivalLeaders } from '../../../scenarios/run/outages/outages.ts';
 import { beginRun } from '../../../scenarios/run/run.ts';
@@ -43,6 +47,10 @@ export interface Measured {
   readonly writes: Chronicle['writes'];
   /** Transactions from before the story that may have been answered, and that its first leader lacks. */
   readonly discarded: readonly DiscardedSpan[];
+  /** The servers that run at the end. */
+  readonly running: readonly ProcessId[];
+  /** Set if that was looked for: the paths of answered writes that a last leader lacks, each with the running servers that have it. */
+  readonly lost?: readonly { readonly path: string; readonly holders: readonly ProcessId[] }[];
   /** Set if that was looked for, and the run ends within an outage or a wait that would end by itself: an `until` that shows its end. */
   readonly cutShort?: { readonly problem: 'outage' | 'late'; readonly untilUs: number };
 }
@@ -88,6 +96,10 @@ const isOpenIn = (
     ? outages.at(-1)?.untilUs === null
     : waits.some(({ server, untilUs }) => late.includes(server) && untilUs === endedAtUs);
 
+/** Whether an outage, or the wait of a server, lasts to the end of the run. */
+export const isStuck = (run: Measured): boolean =>
+  isOpenIn(run, []) || run.lateServers.some(({ untilUs }) => untilUs === run.endedAtUs);
+
 /** What a change does to the outages, or to the waits of these servers. One that lasts to the end has no length. */
 export function timesOf(before: Measured, after: Measured, late: readonly ProcessId[]): Effect {
   const endedUs = ({ outages, waits, endedAtUs }: Measured): number =>
@@ -110,11 +122,28 @@ export function measure(story: Scenario, budget: Budget, { looksAhead = false } 
     const run = beginRun(resolved, { properties: [sessionsProperty] });
     if (!runsWithin(run, resolved.run.untilUs, budget)) return null;
     const whole = measured(resolved, run);
-    return looksAhead ? withCutShort(whole, run) : whole;
+    return looksAhead ? withCutShort({ ...whole, lost: lostIn(resolved, whole) }, run) : whole;
   } catch (error) {
     if (error instanceof ScenarioError || error instanceof AssertionError) return null;
     throw error;
   }
+}
+
+/** Plays the story again, if it loses something. */
+function lostIn(resolved: ResolvedScenario, whole: Measured): NonNullable<Measured['lost']> {
+  if (!whole.violations.some(({ property }) => isAbout(property, 'loss'))) return [];
+  const run = beginRun(resolved, { isUnchecked: true });
+  const answers: AnsweredWrite[] = [];
+  while (run.step(whole.endedAtUs)) answers.push(...run.world.seen.flatMap(writesAnsweredIn));
+  const servers = whole.running.flatMap((id) => serverAt(run.world.states(), id) ?? []);
+  const leaders = servers.filter(
+    ({ id, role }) => ['leading', 'standalone'].includes(role.kind) || id === whole.elections.at(-1)?.leader,
+  );
+  const lost = answers.filter((write) => leaders.some(({ database }) => lacks(database.tree, write)));
+  return [...new Map(lost.map((write) => [write.path, write]))].map(([path, write]) => ({
+    path,
+    holders: servers.filter(({ database }) => !lacks(database.tree, write)).map(({ id }) => id),
+  }));
 }
 
 /** Continues the run, if it has ended within an outage or a wait. */
@@ -168,6 +197,7 @@ function measured(resolved: ResolvedScenario, run: ZabRun): Measured {
     properties,
     expectations,
     sessions: sessionsOf(run),
+    running: resolved.run.ensemble.servers.flatMap(({ id }) => (run.world.isUp(id) ? id : [])),
     writes: chronicleOf(run).writes,
     discarded: discardedIn(resolved.run.ensemble.servers, elections[0]?.leader),
   };

@@ -85,10 +85,16 @@ export const sessionTexts = (resolved: ResolvedScenario, { sessions }: Measured)
       params: { client: clientLabel(resolved, client), askedMs, grantedMs, expiredUs },
     }));
 
-/** @returns What the first leader lacked of the disks with which the story began. */
-export function discardedTexts({ discarded, elections }: Measured): readonly RemedyMessage[] {
+/** @returns The answered writes that are lost, and what the first leader lacked of the disks with which the story began. */
+export function dataTexts({ before, problems }: Diagnosis): readonly RemedyMessage[] {
+  const { discarded, elections, lost = [] } = before;
+  const byHolders = new Map(lost.map(({ holders }) => [holders.join(), holders]));
+  const paths = [...(problems.includes('safety') ? byHolders : [])].map(([key, holders]): RemedyMessage => {
+    const its = lost.filter((one) => one.holders.join() === key).map(({ path }) => path);
+    return { id: 'found.lost', params: { paths: its, holders } };
+  });
   const [first, last] = [discarded[0], discarded.at(-1)];
-  if (first === undefined || last === undefined) return [];
+  if (first === undefined || last === undefined) return paths;
   const params = {
     count: lengthOf(discarded),
     from: zxidAsPair(first.from),
@@ -96,8 +102,12 @@ export function discardedTexts({ discarded, elections }: Measured): readonly Rem
     holders: last.holders,
     leader: elections[0]?.leader ?? 0,
   };
-  return [{ id: 'found.discarded', params }];
+  return [...paths, { id: 'found.discarded', params }];
 }
+
+/** A restart at some time is tried in the state of that time. All other changes are tried from the start. */
+export const useOf = ({ option }: Remedy): 'prevention' | 'repair' =>
+  option?.[0] === '--do' ? 'repair' : 'prevention';
 
 /** @returns Mistakes of the story that no line of its narration shows. */
 export function mistakeTexts(

@@ -1,30 +1,21 @@
 /** The settings of `zoo.cfg` that a problem can depend on, and the values that are worth a try. */
-import { type EnsembleConfig, type FlagName, flagsOf } from '../../../model/index.ts';
+import { type EnsembleConfig, flagsOf } from '../../../model/index.ts';
 import { hindranceOf } from '../../../sim/faults/fault.ts';
 import type { RunDescription } from '../../../scenarios/story/resolve/resolved.ts';
 import type { Measured } from './measure.ts';
 import { expiredIn, losesData, type Problem } from './problems.ts';
 
 export type TriedSetting =
-  | 'initLimit'
-  | 'syncLimit'
-  | 'maxTimeToWaitForEpoch'
-  | 'maxNotificationInterval'
-  | 'cnxTimeout'
-  | 'connectToLearnerMasterLimit'
-  | 'snapCount'
-  | 'snapshotTrustEmpty'
-  | 'tcpKeepAlive'
-  | 'tickTime'
-  | 'forceSync'
-  | 'dbAutocreate'
+  | (typeof numberRows)[number]['key']
+  | (typeof flags)[number]
+  | (typeof safeValues)[number][0]
   | 'maxSessionTimeout';
 
 /** Of a setting. */
 export type SettingValue = number | boolean;
 
 interface NumberRow {
-  readonly key: TriedSetting;
+  readonly key: keyof EnsembleConfig;
   /** What the ensemble has now. */
   readonly now: (ensemble: EnsembleConfig) => number;
   /** In the order in which they are tried: small changes first. */
@@ -44,7 +35,7 @@ export const COUNTS_TICKS: readonly string[] = ['initLimit', 'syncLimit', 'conne
 const LONG_MS = 60_000;
 
 /** Settings with fewer side effects come first: of equal remedies the first is taken. The last one changes all limits, so it is tried alone. */
-const numberRows: readonly NumberRow[] = [
+const numberRows = [
   {
     key: 'maxTimeToWaitForEpoch',
     now: ({ maxTimeToWaitForEpoch = -1 }) => maxTimeToWaitForEpoch,
@@ -85,16 +76,16 @@ const numberRows: readonly NumberRow[] = [
     now: ({ tickTime }) => tickTime,
     values: (now) => [4 * now, ...(now > 500 ? [500] : [])],
   },
-];
+] as const satisfies readonly NumberRow[];
 
 /** What people switch on to be rid of a problem. */
-const flags: readonly (FlagName & TriedSetting)[] = ['snapshotTrustEmpty', 'tcpKeepAlive'];
+const flags = ['snapshotTrustEmpty', 'tcpKeepAlive'] as const;
 
 /** Of each: the value that is safe. Ensembles have the other because it is faster, or needs no extra step. */
-const safeValues: readonly (readonly [FlagName & TriedSetting, boolean])[] = [
+const safeValues = [
   ['forceSync', true],
   ['dbAutocreate', false],
-];
+] as const;
 
 /** @returns What is tried for a problem, in this order. */
 export function settingTrials(

@@ -3,6 +3,7 @@ import type { MessageOf } from '../../../scenarios/text/catalogue.ts';
 import { type FaultName, faults, roughly } from '../../../scenarios/text/commonFaults.ts';
 import { count, duration, list, moment } from '../../../scenarios/text/format.ts';
 import type { Message } from '../../../scenarios/text/message.ts';
+import type { Repair } from './repair.ts';
 
 /** What a change does to the time that clients had to wait. */
 export interface Effect {
@@ -24,8 +25,8 @@ export type Action =
   | { readonly do: 'sameLists' | 'correctMyid' };
 
 const kept = {
-  data: 'then no transaction is lost',
-  oneLeader: 'then there is one leader at a time',
+  data: 'had that been so from the start, no transaction would be lost',
+  oneLeader: 'had that been so from the start, there would be one leader at a time',
   sessions: 'then no session expires',
   properties: 'then no property is violated',
 };
@@ -48,11 +49,15 @@ const prices = {
   release: 'A rolling upgrade, with one election',
   restart: 'The clients of that server must reconnect, and it prevents no repetition',
   startFirst: 'The ensemble serves only when that server is back',
-  sameLists: 'A restart of each server whose list changes; then a quorum is counted among all servers',
+  sameLists: 'A quorum is counted among all servers',
   correctMyid: 'A start of that server',
 };
 
 export type PriceName = keyof typeof prices;
+
+/** The first few of many paths. */
+const some = (paths: readonly string[]): string =>
+  paths.slice(0, 5).join(', ') + (paths.length > 5 ? ` (+${paths.length - 5})` : '');
 
 const ms = (value: number): string => duration(value * 1_000);
 
@@ -115,9 +120,13 @@ export const remediesInEnglish = {
   'remedy.nearestRelease': (p: Effect & Readonly<Record<'release' | 'nearest' | 'better', string>>) =>
     `Upgrade from ${p.release} to ${p.nearest}, the next release with the fix (the model ran ${p.better} for it): ${waited(p)}`,
   'remedy.safety': (p: { readonly key: string; readonly better: string }) =>
-    p.key === 'db.autocreate'
-      ? `Set ${p.key} to ${p.better}: then no data are lost, because servers with an empty database have no vote`
-      : `Set ${p.key} to ${p.better}: then no data are lost`,
+    `Set ${p.key} to ${p.better}: had that been so from the start, no data would be lost${p.key === 'db.autocreate' ? ', because servers with an empty database have no vote' : ''}`,
+  'remedy.repair': (p: Repair): string =>
+    p.do === 'merge'
+      ? `The servers have diverged. First copy the data directories of ${list(p.others, 'en')}: a merge keeps only the data of ${p.keeper}${p.lost.length === 0 ? '' : `, and loses ${some(p.lost)}`}. Then stop all, empty those directories, and start ${p.keeper} first, all with the same list of servers`
+      : p.do === 'copy'
+        ? 'No setting brings lost data back. Copy all data directories before you start, restart or purge anything: a stopped server or an old file may still have them'
+        : 'Restart all servers with that change: tried from the end of this run, all serve again',
   'remedy.threeServers': (p: Effect) => `Run three servers: ${waited(p)}`,
   'remedy.action': (p: Effect & { readonly action: Action }) => `${actionText(p.action)}: ${waited(p)}`,
   'remedy.none': (p: { readonly isQuorumMissing: boolean; readonly isComplete?: boolean }): string =>
@@ -171,6 +180,8 @@ export const remediesInEnglish = {
       ? `${capped}; its session expired at ${at}`
       : `the session of ${client} expired at ${at} (timeout ${ms(p.grantedMs)})`;
   },
+  'found.lost': (p: { readonly paths: readonly string[]; readonly holders: readonly number[] }) =>
+    `${some(p.paths)}: a write was answered, and ${p.holders.length === 0 ? 'is LOST: no running server has it' : `is only on ${list(p.holders, 'en')}`}`,
   'found.discarded': (p: {
     readonly count: number;
     readonly from: string;

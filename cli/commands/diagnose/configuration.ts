@@ -22,6 +22,7 @@ import {
   say,
   together,
 } from '../../../api/index.ts';
+import { roughly } from '../../../scenarios/text/commonFaults.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type Configuration, configurationStory, NoEnsembleError } from '../../files/configurationStory.ts';
 import type { InputFile } from '../../files/inputFile.ts';
@@ -80,6 +81,7 @@ interface Judged {
   /** Empty where they would describe an ensemble that does not start, or settings that it may not have. */
   readonly outcomes: readonly FaultOutcome[];
   readonly hasProblem: boolean;
+  readonly isPlaced: boolean;
   readonly risks: readonly Risk[];
   readonly notes: readonly string[];
 }
@@ -154,6 +156,7 @@ function judgedOf(
     outcomes: isShown ? outcomes : [],
     hasProblem:
       run.diagnosis?.hasProblem !== false && (!hasDoubt || hasOwnFaults || badIn(account).length > 0),
+    isPlaced: read.configuration.isPlaced,
     risks: risksOf(read.configuration, [found.scenario.ensemble.zooCfg ?? []].flat(), release),
     notes: notesOn(read.configuration, options, release).map((note) => context.text(note)),
   };
@@ -179,6 +182,7 @@ const WITHOUT_RUN = {
   data: [],
   causes: [],
   remedy: null,
+  repair: null,
   next: null,
 };
 
@@ -215,18 +219,17 @@ function saidOf(notices: readonly Notice[], judged: Judged | null, context: Cont
     fetch: answer === 'unknown' ? [context.text(fetch)] : [],
     notes: [...textsOf('note'), ...(judged?.notes ?? [])],
     risks: risks.map((risk) => ({ id: risk.id, ...risk.place, text: risk[language] })),
-    faults: outcomes.map((one) => ({
-      fault: one.fault,
-      unavailableMs: one.outageUs / 1_000,
-      losesWrites: one.losesWrites,
-      text: say({ id: 'found.fault', params: { ...one, isAlone } }, language),
-      ...(one.fault === 'powerFailure' &&
-        !one.losesWrites &&
-        risks.some(isOfLostData) && {
-          losesWrites: true,
-          text: configurationText('lostWithPower')[language],
-        }),
-    })),
+    faults: outcomes.map((one) => {
+      const isOpen = one.fault === 'powerFailure' && !one.losesWrites;
+      const isLost = isOpen && risks.some(isOfLostData);
+      const text = isLost
+        ? configurationText('lostWithPower')[language]
+        : isOpen && judged?.isPlaced !== true
+          ? configurationText('unplacedWithPower', { time: roughly(one.outageUs) })[language]
+          : say({ id: 'found.fault', params: { ...one, isAlone } }, language);
+      const losesWrites = one.losesWrites || isLost;
+      return { fault: one.fault, unavailableMs: one.outageUs / 1_000, losesWrites, text };
+    }),
   };
 }
 

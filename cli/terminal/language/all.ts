@@ -134,7 +134,7 @@ export const english = {
   'run.outage': (p: { from: string; until: string | null; lasted: string; reason: string }) =>
     `${p.until === null ? `from ${p.from} to the end` : `${p.lasted} (${p.from} to ${p.until})`}: ${p.reason}`,
   'run.noOutage': (p: { since: string }) => `none since the first leader (${p.since})`,
-  'run.remedy': () => 'remedy',
+  'run.remedy': (p: { use?: 'prevention' | 'repair' }): string => p.use ?? 'remedy',
   'diagnose.correctFiles': (p: { servers: readonly string[] }) =>
     `Correct the address or port in ${p.servers.length === 0 ? 'zoo.cfg' : `the zoo.cfg of server ${p.servers.join(', ')}`}`,
   'diagnose.network': () => 'network',

@@ -57,6 +57,8 @@ export interface Container {
 export interface Started {
   /** Null if they are not known. */
   readonly lines: Lines | null;
+  /** What it sets for certain, whichever `zoo.cfg` it reads. */
+  readonly options: Lines;
   /** The path of its `zoo.cfg`. */
   readonly file: string | null;
   readonly id: number | null;
@@ -251,6 +253,7 @@ export function start(container: Container): Started {
       lines?.some(({ text }) => !isKnown(text) && !isAside(text)) === false
         ? lines.map(withoutUnknown)
         : null,
+    options: isSure ? (lines ?? []).filter(({ isDefault }) => isDefault !== true) : javaLines(machine, []),
     file: machine.file,
     id,
     unsetId: machine.unsetId,

@@ -199,12 +199,14 @@ function podOf(field: Field, pod: Pod): Found {
     ...started.notices.filter(({ kind }) => unread.length === 0 || kind !== 'failure'),
     ...refusals(field, pod),
     ...heapNotices(container.image, container.env, field.at('resources', 'limits', 'memory')),
-    ...nameNotices(pod, started.lines),
-    ...(started.lines === null ? [] : keyNotices(field, pod, { ...started, stores }, peersOf(pod))),
   ];
   return {
     ...started,
     notices,
+    noticesWith: (lines) => [
+      ...nameNotices(pod, lines),
+      ...keyNotices(field, pod, { ...started, lines, stores }, peersOf(pod)),
+    ],
     stores,
     image: container.image,
     name: pod.name,

@@ -4,8 +4,12 @@ import { type Notice, notice, ofKind } from '../notices.ts';
 import {
   type Beside,
   ConfigurationError,
+  hostOf,
   idsIn,
+  keyOf,
+  lineWith,
   made,
+  serverOf,
   type Settings,
   type SourcedLine,
   type TextFile,
@@ -13,7 +17,7 @@ import {
 import { refuseTemplatedYaml } from '../templates.ts';
 import { configurationText } from '../texts.ts';
 import { ofCompose } from './compose.ts';
-import { writtenBy } from './entryPoints.ts';
+import { lastOfEach, writtenBy } from './entryPoints.ts';
 import { imageLike, releaseOfImage } from './images.ts';
 import { ofKubernetes } from './kubernetes.ts';
 import { ensembleAmong, type Found, type Member } from './members.ts';
@@ -27,6 +31,8 @@ export interface Deployment {
   /** Dynamic files that came with them. */
   readonly dynamic: readonly (readonly SourcedLine[])[];
   readonly release: string | null;
+  /** What shows on what the data are kept, if anything does. */
+  readonly stores?: 'containers' | 'operator';
   readonly notices: readonly Notice[];
 }
 
@@ -42,9 +48,14 @@ const IS_SCRIPT = /^#!|^[ \t]*(?:echo|cat|export) /m;
 
 /**
  * @param files - Read together: a workload and its ConfigMap often have a file each.
+ * @param given - Each `zoo.cfg` that came with them.
  * @throws ConfigurationError if one is a template, or they have no ensemble.
  */
-export function readManifests(files: readonly TextFile[], beside: Beside): Deployment {
+export function readManifests(
+  files: readonly TextFile[],
+  beside: Beside,
+  given: readonly Settings[],
+): Deployment {
   for (const { name, text } of files)
     if (/apiVersion|^services:|^[ \t]*(?:\{%|<%)/m.test(toRecognise(text).replaceAll(/#.*/g, '')))
       refuseTemplatedYaml(name, text);
@@ -75,10 +86,13 @@ export function readManifests(files: readonly TextFile[], beside: Beside): Deplo
     const others = more.map((one) =>
       notice('unsimulated', one.place, 'otherEnsemble', { names: [one.at('metadata', 'name').text] }),
     );
-    return { settings: [{ lines, id: null }], dynamic: [], release: null, notices: [...notices, ...others] };
+    const settings = [{ lines, id: null }];
+    return { settings, dynamic: [], release: null, stores: 'operator', notices: [...notices, ...others] };
   }
-  if (found.length > 0)
-    return { ...ofContainers(found, statics), dynamic, release: releaseOfImage(found[0]?.image ?? '') };
+  if (found.length > 0) {
+    const read = given.length > 0 ? withSettings(found, given) : ofContainers(found, statics);
+    return { ...read, dynamic, stores: 'containers', release: releaseOfImage(found[0]?.image ?? '') };
+  }
   const place = { file: files[0]?.name ?? '', line: 1 };
   const isListed = dynamic.length > 0 || statics.some(({ text }) => IS_LIST.test(text));
   const other = documents.find(
@@ -116,12 +130,52 @@ export function readManifests(files: readonly TextFile[], beside: Beside): Deplo
   );
 }
 
+/** The `zoo.cfg` of a running server answers what is not known of a start. All else that is known of its container still counts. */
+function withSettings(
+  found: readonly Found[],
+  given: readonly Settings[],
+): Pick<Deployment, 'settings' | 'notices'> {
+  const read = found.map((one, at) => ({ ...one, lines: (given[at] ?? given[0])?.lines ?? [] }));
+  const servers = read[0]?.lines.filter((line) => serverOf(line) !== null) ?? [];
+  const counts = { running: found.length, listed: Math.max(1, servers.length) };
+  const isFewer = counts.running < counts.listed;
+  const place = found[0]?.place ?? null;
+  const ofCount =
+    isFewer && servers.every((line) => found[0]?.isLocalName(hostOf(line)))
+      ? notice('failure', place, 'tooFewServers', {
+          ...counts,
+          hasQuorum: 2 * counts.running > counts.listed,
+        })
+      : notice(isFewer && found[0]?.mayBeOneOfMany ? 'note' : 'doubt', place, 'otherCount', counts);
+  const options = found
+    .flatMap((one) => one.options)
+    .filter((line) => serverOf(line) === null && keyOf(line) !== 'peerType');
+  return {
+    settings: given.map(({ lines, id }) => ({
+      id,
+      lines: [...lastOfEach(options).filter((line) => lineWith(lines, keyOf(line)) === undefined), ...lines],
+    })),
+    notices: [
+      ...ofContainers(found, []).notices.filter(({ kind }) => kind === 'failure' || kind === 'risk'),
+      ...read.flatMap((one) => [
+        ...ofKind(one.notices, 'unsimulated'),
+        ...(one.noticesWith?.(one.lines) ?? []),
+      ]),
+      ...storageNotices(read),
+      ...(counts.running === counts.listed ? [] : [ofCount]),
+    ],
+  };
+}
+
 /** @param statics - Each `zoo.cfg` in a ConfigMap. Where a start is not understood, other commands can still run that. */
 function ofContainers(
   found: readonly Found[],
   statics: readonly Field[],
 ): Pick<Deployment, 'settings' | 'notices'> {
-  const notices = found.flatMap((one) => one.notices);
+  const notices = found.flatMap((one) => [
+    ...one.notices,
+    ...((one.lines && one.noticesWith?.(one.lines)) ?? []),
+  ]);
   const read = found.flatMap((one) => (one.lines === null ? [] : [{ ...one, lines: one.lines }]));
   const [first] = found;
   if (ofKind(notices, 'unread').length === 0 && read.length === found.length) {

@@ -26,7 +26,12 @@ export interface Member {
 
 /** A container as a manifest describes it. */
 export type Found = Omit<Member, 'lines'> &
-  Started & { readonly image: string; readonly stores: readonly Store[] };
+  Started & {
+    readonly image: string;
+    readonly stores: readonly Store[];
+    /** What else is wrong with it, if these are its settings. */
+    readonly noticesWith?: (lines: readonly SourcedLine[]) => readonly Notice[];
+  };
 
 const bare = (line: SourcedLine): string => hostOf(line).replaceAll(/[[\]]/g, '').toLowerCase();
 const serverLines = ({ lines }: Member): readonly SourcedLine[] =>

@@ -8,7 +8,7 @@ export interface Store {
   readonly at: string;
   readonly place: Place;
   /** What the data end with; null if they last. */
-  readonly endsWith: 'memory' | 'pod' | 'container' | 'project' | null;
+  readonly endsWith: 'memory' | 'pod' | 'container' | 'project' | 'unknown' | null;
   readonly isReadOnly: boolean;
   /** Equal for containers that mount the same folder; null if no other can. */
   readonly source: string | null;
@@ -44,7 +44,7 @@ function foldersOf({ lines, stores }: Omit<Stored, 'name'>) {
     // The path is printed, and a comment never is.
     const path = line === undefined ? '' : valueOf(line).replace(/\s#.*/, '');
     const files = normal(`${path}/version-2`);
-    const store = path.startsWith('/') ? storeOf(stores, files) : undefined;
+    const store = path.startsWith('/') ? storeOf(stores, files) : line && rootStore(line, 'unknown');
     if (store === undefined) return [];
     const { source, at } = store;
     const identity =
@@ -65,6 +65,7 @@ export function storageNotices(all: readonly Stored[]): readonly Notice[] {
       if (isReadOnly) return notice('failure', place, 'readOnlyData', { key, path });
       if (endsWith === 'memory') return notice('risk', place, 'dataInMemory', { key, path });
       if (endsWith === 'container') return notice('risk', place, 'dataWithoutVolume', { key, path });
+      if (endsWith === 'unknown') return notice('unsimulated', place, 'placeNotShown');
       if (endsWith === 'pod') return notice('risk', place, 'ephemeralData');
       if (endsWith === 'project')
         return foldersOf(one).some(({ store }) => store.endsWith === null)

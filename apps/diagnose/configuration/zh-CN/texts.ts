@@ -1,4 +1,5 @@
 import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import { list } from '../../../../scenarios/text/format.ts';
 import { filesInChinese } from '../../../../scenarios/text/mistakes/zh-CN/files.ts';
 import type { english } from '../texts.ts';
 
@@ -52,6 +53,8 @@ export const chinese: Translation<typeof english> = {
   dataWithoutVolume: (p) =>
     `${p.key}（${p.path}）不在任何卷上：容器重启时其中的文件会被删除。请在该处挂载持久卷`,
   lostWithPower: () => '断电：数据没有持久保存，已应答的写入可能丢失',
+  unplacedWithPower: (p) =>
+    `断电 10s：${p.time} 无法写入。只有 dataDir 和 dataLogDir 位于持久的磁盘上，已应答的写入才能保住；这些文件没有表明这一点`,
   adminPort: (p) => `admin.serverPort 为 ${p.port}，服务器已占用该端口：AdminServer 无法启动。请换一个端口`,
   eachAlone: (p) => `这 ${p.count} 个容器没有互相列出：各自单机运行，数据互不相通。只判断了第一个`,
   heapOverLimit: () => '堆可能超出容器的内存，届时容器会被杀死。请调低 -Xmx，或提高内存限制',
@@ -65,6 +68,8 @@ export const chinese: Translation<typeof english> = {
 
   invalid: (p) => `服务器无法启动：${p.why['zh-CN']}`,
   heapTooSmall: () => '堆这么小，服务器无法启动。-Xmx 以字节计：请加上单位，如 -Xmx1024m',
+  knownBug: (p) =>
+    `此配置会遇到 ${list(p.names, 'zh-CN')}：重启一台服务器之后，并非所有服务器都正常服务。${p.fixed.length === 0 ? '尚无版本修复它' : `请升级：已在 ${list(p.fixed, 'zh-CN')} 中修复`}`,
   heapOrder: () => '-Xms 大于 -Xmx 时 Java 无法启动',
   sameName: (p) => `${p.names.join('、')} 的 container_name 相同，Compose 会拒绝`,
   notDeclared: (p) => `Compose 会拒绝此文件：请把 ${p.name} 加到顶层的 “${p.key}” 中`,
@@ -100,6 +105,8 @@ export const chinese: Translation<typeof english> = {
   publishedTwice: (p) =>
     `${p.names.join('、')} 发布了主机的同一个端口 ${p.port}，只有一个能启动。请给每个不同的端口`,
 
+  placeNotShown: () => '这些文件没有表明这个相对路径位于哪个存储卷。请写完整路径',
+  otherCount: (p) => `这里有 ${p.running} 个容器，而 zoo.cfg 中有 ${p.listed} 台服务器`,
   unknownKeys: (p) => `zablab 不分析 ${p.names.join('、')}，而这可能使集群无法工作`,
   behindProfile: (p) =>
     `${p.name} 只在其 profile 启用时才启动：请传入带上所用 profile 的 “docker compose config” 的输出，并删去 “profiles” 键`,

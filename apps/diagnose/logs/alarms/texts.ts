@@ -70,8 +70,8 @@ export const english: AlarmTexts = {
     'Pass the data directories of all servers to "zablab diagnose" before you delete anything',
   ],
   emptyLog: [
-    'a transaction log or snapshot is empty, as after a full disk',
-    'Free space, and move the empty file in version-2 away; "zablab diagnose" names it if you pass the directory',
+    'a transaction log or snapshot is empty',
+    'Check for a full disk, and move the empty file in version-2 away; "zablab diagnose" names it if you pass the directory',
   ],
   partial: [
     'its last transaction was written only in part, and is dropped',
@@ -163,8 +163,8 @@ export const english: AlarmTexts = {
   fewServers: ['its list has at most two voters, so it survives the loss of none', 'Run three servers'],
   skipsAcl: ['it checks no permissions (skipACL)', 'Remove skipACL unless only trusted clients reach it'],
   adminPort: [
-    'its AdminServer cannot start, usually because port 8080 is taken',
-    'Set admin.serverPort to a free port, or admin.enableServer=false',
+    'its AdminServer cannot start',
+    'If port 8080 is taken, set admin.serverPort to a free port, or admin.enableServer=false',
   ],
   cannotBind: [
     'it cannot bind its election address, so it takes no part in elections',
@@ -179,7 +179,7 @@ export const english: AlarmTexts = {
     'Correct clientPortAddress or its own line server.N',
   ],
   portInUse: [
-    'its port is taken, often by a server that still runs',
+    'its port is taken',
     'Find the process on that port (ss -ltnp), and stop it or choose another clientPort',
   ],
   unresolved: [

@@ -108,7 +108,7 @@ export const chinese: Translation<typeof english> = {
   },
   quoting: (p) =>
     `${p.brief['zh-CN']}。${p.at === null ? '' : `${p.at} `}${p.quotes.map((text) => `“${text}”`).join('：')}${p.times > 1 ? `（${p.times} 次）` : ''}`,
-  portTaken: (p) => `端口 ${p.port} 被占用，常常是另一个仍在运行的服务器`,
+  portTaken: (p) => `端口 ${p.port} 被占用`,
   'unknown.advice': () => '查看每条未能理解的消息前后的日志',
   allLost: (p) => `数据已丢失：${nameOf(p.server)}原有事务，${p.at} 启动时却一个也没有`,
   lost: (p) =>
@@ -133,8 +133,8 @@ export const chinese: Translation<typeof english> = {
   'peerGone.advice': () => '检查所有服务器是否在运行并提供服务（“srvr”）',
   'learnerGone.advice': () => '查看那台服务器同一时段的日志：它可能被停止、暂停、过慢或被隔离',
   learnerGone: () => '失去了一个跟随者或观察者，此后未见它回来',
-  slowSync: (p) => `的磁盘很慢：日志的一次落盘耗时 ${seconds(p.ms)}`,
-  'slowSync.advice': () => '为事务日志使用单独的磁盘（dataLogDir）',
+  slowSync: (p) => `的日志一次落盘耗时 ${seconds(p.ms)}`,
+  'slowSync.advice': () => '若它当时没有暂停，就是磁盘慢：为事务日志使用单独的磁盘（dataLogDir）',
   jvmPause: (p) => `暂停了 ${seconds(p.ms)}`,
   'jvmPause.advice': () => '检查它的垃圾回收、内存交换和 CPU 限额',
   sameId: (p) =>

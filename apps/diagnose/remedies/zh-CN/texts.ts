@@ -12,8 +12,8 @@ const amount = (value: number | string, ms: number | null): string =>
 const spaced = (text: string): string => (text.endsWith('）') ? text : `${text} `);
 
 const kept = {
-  data: '这样就不会丢失事务',
-  oneLeader: '这样同一时刻只有一个领导者',
+  data: '若一开始就是这样，就不会丢失事务',
+  oneLeader: '若一开始就是这样，同一时刻就只有一个领导者',
   sessions: '这样就没有会话过期',
   properties: '这样就不违反任何性质',
 };
@@ -36,7 +36,7 @@ const prices: Readonly<Record<PriceName, string>> = {
   release: '需要一次滚动升级，其间有一次选举',
   restart: '该服务器的客户端必须重连，而且问题仍可能再次发生',
   startFirst: '要等该服务器恢复后，集群才能提供服务',
-  sameLists: '列表有变的服务器都要重启；此后法定人数按全部服务器计算',
+  sameLists: '法定人数按全部服务器计算',
   correctMyid: '需要再启动一次该服务器',
 };
 
@@ -82,9 +82,13 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
   'remedy.nearestRelease': (p) =>
     `从 ${p.release} 升级到 ${p.nearest}，即下一个包含该修复的版本（模型用 ${p.better} 代替它运行）：${waited(p)}`,
   'remedy.safety': (p) =>
-    p.key === 'db.autocreate'
-      ? `把 ${p.key} 设为 ${p.better}：数据库为空的服务器没有投票权，数据就不会丢失`
-      : `把 ${p.key} 设为 ${p.better}：数据就不会丢失`,
+    `把 ${p.key} 设为 ${p.better}：若一开始就是这样，${p.key === 'db.autocreate' ? '数据库为空的服务器就没有投票权，' : ''}数据就不会丢失`,
+  'remedy.repair': (p) =>
+    p.do === 'merge'
+      ? `各服务器的数据已经分叉。先复制服务器 ${all(p.others)} 的数据目录：合并后只保留 ${p.keeper} 的数据${p.lost.length === 0 ? '' : `，${p.lost.slice(0, 5).join('、')} 会丢失`}。然后全部停止，清空那些目录，让所有服务器使用相同的列表，并先启动 ${p.keeper}`
+      : p.do === 'copy'
+        ? '任何设置都找不回已丢失的数据。在启动、重启或清理之前，先复制所有数据目录：已停止的服务器或旧文件里可能还有这些数据'
+        : '带着这项修改重启所有服务器：从本次运行的结尾试过，它们都恢复了服务',
   'remedy.threeServers': (p) => `运行三台服务器：${waited(p)}`,
   'remedy.action': (p) => `${actionText(p.action)}：${waited(p)}`,
   'remedy.none': (p) =>
@@ -126,6 +130,8 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
       ? `${capped}；其会话在 ${at} 过期`
       : `${client}的会话在 ${at} 过期（超时 ${ms(p.grantedMs)}）`;
   },
+  'found.lost': (p) =>
+    `${p.paths.slice(0, 5).join('、')}${p.paths.length > 5 ? ' 等' : ''}：写入已应答，${p.holders.length === 0 ? '但已丢失：运行中的服务器都没有它' : `但只在服务器 ${all(p.holders)} 上`}`,
   'found.discarded': (p) =>
     `服务器 ${all(p.holders)} 的 ${p.count} 个事务（${p.from} 至 ${p.to}）被丢弃，而它们可能已经应答：领导者 ${p.leader} 没有这些事务`,
   'found.startOrder': (p) =>

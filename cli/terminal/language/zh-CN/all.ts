@@ -100,7 +100,7 @@ export const chinese: Translation<typeof english> = {
   'run.outage': (p) =>
     `${p.until === null ? `从 ${p.from} 直到结束` : `${p.lasted}（${p.from} 至 ${p.until}）`}：${p.reason}`,
   'run.noOutage': (p) => `首个领导者产生（${p.since}）之后没有中断`,
-  'run.remedy': () => '对策',
+  'run.remedy': (p) => (p.use === undefined ? '对策' : { prevention: '预防', repair: '修复' }[p.use]),
   'diagnose.correctFiles': (p) =>
     `更正${p.servers.length === 0 ? '' : `服务器 ${p.servers.join('、')} 的`} zoo.cfg 中的地址或端口`,
   'diagnose.network': () => '网络',

@@ -73,7 +73,7 @@ describe('a remedy is an action', () => {
       { ensemble: { servers }, until: '20s' },
     );
     expect(said(split).text).toBe(
-      'Give all servers the same list of servers: then there is one leader at a time',
+      'Give all servers the same list of servers: had that been so from the start, there would be one leader at a time',
     );
   });
 
@@ -86,7 +86,9 @@ describe('a remedy is an action', () => {
       ],
       { ensemble: { servers }, until: '10s' },
     );
-    expect(said(lagging).text).toBe('Start 3 first: then no transaction is lost');
+    expect(said(lagging).text).toBe(
+      'Start 3 first: had that been so from the start, no transaction would be lost',
+    );
     const { properties } = runScenario(resolveScenario(lagging));
     expect(properties.find(({ name }) => name === 'nothing answered is lost')).toMatchObject({
       exercised: 0,

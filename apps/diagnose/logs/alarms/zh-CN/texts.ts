@@ -40,8 +40,8 @@ export const chinese: AlarmTexts = {
   ],
   damagedFile: ['快照或事务日志已损坏', '删除任何文件之前，先把所有服务器的数据目录传给 “zablab diagnose”'],
   emptyLog: [
-    '某个事务日志或快照是空文件，常见于磁盘写满之后',
-    '释放空间，并移走 version-2 中的空文件；把目录传给 “zablab diagnose” 可以找出它',
+    '某个事务日志或快照是空文件',
+    '检查磁盘是否已满，并移走 version-2 中的空文件；把目录传给 “zablab diagnose” 可以找出它',
   ],
   partial: [
     '最后一个事务只写了一部分，已被丢弃',
@@ -106,8 +106,8 @@ export const chinese: AlarmTexts = {
   fewServers: ['列表中至多有两台投票服务器，任何一台故障都无法承受', '运行三台服务器'],
   skipsAcl: ['不检查权限（skipACL）', '除非只有可信的客户端能访问，否则去掉 skipACL'],
   adminPort: [
-    'AdminServer 无法启动，通常是因为 8080 端口被占用',
-    '把 admin.serverPort 设为空闲端口，或设置 admin.enableServer=false',
+    'AdminServer 无法启动',
+    '若 8080 端口被占用，把 admin.serverPort 设为空闲端口，或设置 admin.enableServer=false',
   ],
   cannotBind: [
     '无法绑定选举地址，因此不能参加选举',
@@ -115,10 +115,7 @@ export const chinese: AlarmTexts = {
   ],
   quorumPort: ['当选后无法绑定法定人数端口', '检查本机名是否解析到本机，以及法定人数端口（2888）是否空闲'],
   foreignAddress: ['要绑定的地址不属于本机', '改正 clientPortAddress 或它自己的 server.N 行'],
-  portInUse: [
-    '端口被占用，常常是另一个仍在运行的服务器',
-    '找出占用该端口的进程（ss -ltnp），停止它或改用其他 clientPort',
-  ],
+  portInUse: ['端口被占用', '找出占用该端口的进程（ss -ltnp），停止它或改用其他 clientPort'],
   unresolved: [
     '某台服务器的名称无法解析',
     '在启动前确保所有服务器的名称都能解析；在 Kubernetes 中为 headless service 设置 publishNotReadyAddresses',

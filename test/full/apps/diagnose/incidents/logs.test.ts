@@ -200,7 +200,7 @@ describe('a few lines of one server', () => {
     ],
     [
       line(0, 'fsync-ing the write ahead log in SyncThread:1 took 3900ms which will adversely effect'),
-      /has a slow disk: a sync of its log took 3\.9 s/,
+      /waited 3\.9 s for a sync of its log/,
     ],
     [
       `${line(0, 'Exception when following the leader')}java.net.SocketTimeoutException: Read timed out\n${election}`,

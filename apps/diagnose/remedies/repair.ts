@@ -1,0 +1,69 @@
+/** What helps from the state in which a run ends. Other remedies are tried from its start, so they only prevent. */
+import { fileKeyOf, fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
+import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
+import { duration } from '../../../scenarios/text/format.ts';
+import { type Budget, isStuck, type Measured, measure } from './measure.ts';
+import type { FoundRemedy } from './price.ts';
+
+export type Repair =
+  /** No server that runs has what is lost. */
+  | { readonly do: 'copy' }
+  /** Of all servers, with the remedy. */
+  | { readonly do: 'restart' }
+  | {
+      readonly do: 'merge';
+      readonly keeper: number;
+      readonly others: readonly number[];
+      readonly lost: readonly string[];
+    };
+
+/** @returns Null if the run ends well, or if nothing that was tried helps. */
+export function repairOf(
+  story: Scenario,
+  before: Measured,
+  remedy: FoundRemedy | null,
+  budget: Budget,
+): Repair | null {
+  const { lost = [], running, endedAtUs } = before;
+  const after = resolveScenario(remedy?.story ?? story).run.ensemble;
+  const at = (seconds: number): string => duration(endedAtUs + seconds * 1_000_000);
+  const until = at(10 + Math.ceil((2 * after.initLimit * after.tickTime) / 1_000));
+  const continued = (...steps: readonly AuthoredStep[]): Measured | null =>
+    measure({ ...story, steps: [...story.steps, ...steps], until }, budget, { looksAhead: true });
+  const members = after.servers.map(({ id }) => id);
+  if (lost.some(({ holders }) => holders.length > 0)) {
+    const keeper = continued({ at: at(0), restart: running, members })?.elections.at(-1)?.leader ?? -1;
+    const others = running.filter((id) => id !== keeper);
+    const merged = continued(
+      { at: at(0), kill: running },
+      { at: at(0), loseDisk: others },
+      { at: at(1), start: [keeper, ...others], members, apart: '1s' },
+    );
+    if (merged?.elections.at(-1)?.leader === keeper && !isStuck(merged))
+      return { do: 'merge', keeper, others, lost: (merged.lost ?? []).map(({ path }) => path) };
+  }
+  if (lost.length + before.discarded.length > 0) return { do: 'copy' };
+  if (remedy === null || remedy.option?.[0] === '--do' || !isStuck(before)) return null;
+  const { tickTime, initLimit, syncLimit, servers, release } = after;
+  const zooCfg = (key: string, value: string): string =>
+    [
+      ...Object.entries({ tickTime, initLimit, syncLimit, dataDir: '/data', clientPort: 2181, [key]: value }),
+      ...servers.map(({ id, role }) => [`server.${id}`, `zk${id}:2888:3888:${role}`]),
+    ]
+      .map((entry) => entry.join('='))
+      .join('\n');
+  const changeOf = (id: number) =>
+    remedy.kind === 'setting'
+      ? { zooCfg: zooCfg(fileKeyOf(remedy.key) ?? remedy.key, fileValueOf(remedy.key, remedy.better)) }
+      : { members, myid: id, release };
+  // A server with a wrong myid has exited.
+  const started = remedy.kind === 'action' ? members : running;
+  const restarted = continued(
+    { at: at(0), kill: running },
+    ...started.map((id) => ({ at: at(1), start: id, ...changeOf(id) })),
+  );
+  const isRepaired = restarted !== null && !isStuck(restarted) && (restarted.lost ?? []).length === 0;
+  return isRepaired && remedy.kind !== 'server' && remedy.kind !== 'restarts' ? { do: 'restart' } : null;
+}

@@ -1,0 +1,132 @@
+/** `diagnose` says of files and of remedies only what it has checked. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { zablab } from '../../../cli/terminal.ts';
+
+const directory = mkdtempSync(join(tmpdir(), 'zablab-'));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+/** @returns The screen, on one line. */
+async function diagnosed(files: Readonly<Record<string, unknown>>, ...options: string[]): Promise<string> {
+  for (const [name, value] of Object.entries(files))
+    writeFileSync(join(directory, name), typeof value === 'string' ? value : JSON.stringify(value, null, 1));
+  const { out, err } = await zablab(['diagnose', ...Object.keys(files), ...options], { directory });
+  return (out || err).replaceAll(/\s+/g, ' ');
+}
+
+const zooCfg = (...more: string[]): string =>
+  [
+    'tickTime=2000\ninitLimit=10\nsyncLimit=5\nclientPort=2181\nautopurge.purgeInterval=1\ndataDir=/kept/data',
+    ...[1, 2, 3].map((id) => `server.${id}=zk-${id - 1}.zk:2888:3888`),
+    ...more,
+  ].join('\n');
+
+const statefulSet = (replicas: number, env: readonly object[] = []) => ({
+  apiVersion: 'apps/v1',
+  kind: 'StatefulSet',
+  metadata: { name: 'zk' },
+  spec: {
+    serviceName: 'zk',
+    replicas,
+    template: {
+      spec: {
+        containers: [
+          { name: 'zk', image: 'example/own:1', env, volumeMounts: [{ name: 'data', mountPath: '/kept' }] },
+        ],
+      },
+    },
+    volumeClaimTemplates: [{ metadata: { name: 'data' } }],
+  },
+});
+
+describe('a manifest with an unknown image, beside a zoo.cfg', () => {
+  const forceSync = [{ name: 'JVMFLAGS', value: '-Dzookeeper.forceSync=no' }];
+
+  it.each([
+    ['all on a volume', statefulSet(3), zooCfg(), /^This configuration is sound .*no answered write is lost/],
+    [
+      'the log on none',
+      statefulSet(3),
+      zooCfg('dataLogDir=/log'),
+      /dataLogDir \(\/log\) is on no volume.*LOST/,
+    ],
+    ['a relative path', statefulSet(3), zooCfg('dataLogDir=log'), /^It is not known .*this relative path/],
+    ['too few pods', statefulSet(1), zooCfg(), /3 servers are listed, and only 1 started/],
+    ['too many pods', statefulSet(5), zooCfg(), /^It is not known .*containers here is 5/],
+    ['an option of Java', statefulSet(3, forceSync), zooCfg(), /forceSync=no: a power failure can lose/],
+  ])('%s', async (_, manifest, cfg, said) => {
+    expect(await diagnosed({ 'zk.yaml': manifest, 'zoo.cfg': cfg })).toMatch(said);
+  });
+});
+
+it('a zoo.cfg alone does not show that its data last', async () => {
+  const said = await diagnosed({ 'zoo.cfg': zooCfg() });
+  expect(said).toContain('only if dataDir and dataLogDir are on a disk that lasts');
+  expect(said).not.toContain('no answered write is lost');
+});
+
+it.each([
+  ['3.5.6', /meets ZOOKEEPER-2164: .* fixed in 3\.5\.8, 3\.6\.1 and 3\.7\.0/],
+  ['3.5.9', /^This configuration is sound/],
+])('servers of %s that list themselves as 0.0.0.0', async (release, said) => {
+  const cfg = zooCfg().replace('zk-0.zk', '0.0.0.0');
+  expect(await diagnosed({ 'zoo.cfg': cfg }, '--release', release)).toMatch(said);
+});
+
+const story = (servers: unknown, ...steps: object[]) => ({
+  'story.json': { zablab: 2, ensemble: { servers }, steps, until: '60s' },
+});
+
+it('of servers that have diverged, a merge keeps the data of one', async () => {
+  const said = await diagnosed(
+    story(
+      [1, 2, 3].map((id) => ({ id, members: [id] })),
+      { at: '0s', start: 'all' },
+      { at: '2s', create: { path: '/of-a', by: 'a', through: 1 } },
+      { at: '3s', create: { path: '/of-b', by: 'b', through: 2 } },
+    ),
+  );
+  expect(said).toMatch(/ data \/of-a: a write was answered, and is only on 1 \/of-b: .* only on 2 /);
+  expect(said).toContain(
+    'prevention Give all servers the same list of servers: had that been so from the start',
+  );
+  expect(said).toContain(
+    'copy the data directories of 1 and 3: a merge keeps only the data of 2, and loses /of-a',
+  );
+});
+
+it('a remedy that keeps a lost write may cost an outage', async () => {
+  const said = await diagnosed(
+    story(
+      3,
+      { at: '0s', start: 'all' },
+      { at: '2s', kill: 1 },
+      { at: '3s', create: { path: '/order', by: 'a', through: 3 } },
+      { at: '5s', kill: [2, 3] },
+      { at: '5s', loseDisk: 2 },
+      { at: '6s', start: [1, 2] },
+      { at: '10s', create: { path: '/later', by: 'b', through: 1 } },
+      { at: '30s', start: 3 },
+    ),
+    '--json',
+  );
+  expect(JSON.parse(said)).toMatchObject({
+    data: ['/order: a write was answered, and is LOST: no running server has it'],
+    remedy: { setting: 'dbAutocreate', better: false, use: 'prevention' },
+    repair: expect.stringMatching(/^No setting brings lost data back\. Copy all/) as unknown,
+  });
+});
+
+it('a setting is also tried from the outage in which a run ends', async () => {
+  const said = await diagnosed(
+    story(
+      [1, 2, 3].map((id) => ({ id, log: id === 1 ? '7.1-7.10' : '7.1-7.20' })),
+      { at: '0s', start: [1, 2] },
+      { at: '0s', slowDisk: 1, latency: '24s', operations: ['save'] },
+    ),
+    ...['--set', 'release=3.4.5', '--until', '120s'],
+  );
+  expect(said).toMatch(/prevention Change initLimit .* repair Restart all servers with that change/);
+});

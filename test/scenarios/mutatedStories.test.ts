@@ -11,6 +11,7 @@ import {
   tellError,
 } from '../../api/index.ts';
 import type { WriteCommand } from '../../model/index.ts';
+import { withListsOfSides } from '../../scenarios/story/syntax/readStory.ts';
 import type { Action } from '../../sim/index.ts';
 import { everyFault } from './everyFault.ts';
 import { everyKey } from './everyKey.ts';
@@ -153,9 +154,9 @@ describe('a randomly changed story', () => {
         const fromText = errorOf(() => readStory(JSON.stringify(value, null, 2)));
         // A number beyond 2^53 is refused wherever it stands in a text; as a value it has lost its digits already.
         fc.pre(fromText?.includes('too large: integers') !== true);
-        expect(fromText).toBe(
-          errorOf(() => resolveScenario(checkScenario(JSON.parse(JSON.stringify(value))))),
-        );
+        // Only a text may leave out the brackets of a side.
+        const written = withListsOfSides(JSON.parse(JSON.stringify(value)));
+        expect(fromText).toBe(errorOf(() => resolveScenario(checkScenario(written))));
       }),
       { numRuns: isFull ? 500 : 150 },
     );

@@ -91,7 +91,10 @@ export class SnapshotReader {
     if ((yield* this.int()) !== SNAPSHOT_MAGIC) throw new Damaged('header');
     yield* this.skip(12);
     yield* this.skip(Math.max(0, yield* this.int()) * SESSION_BYTES);
-    for (let lists = yield* this.int(); lists > 0; lists--) yield* this.acl();
+    let hasNull = false;
+    for (let lists = yield* this.int(); lists > 0; lists--) hasNull = (yield* this.acl()) || hasNull;
+    // Each list becomes the key of a map, once all are read.
+    if (hasNull) throw new Damaged('crash');
     yield* this.nodes();
     // The root cannot be deleted, so a tree without any zxid was never changed.
     if (this.statZxid === 0) this.changedZxid = 0;
@@ -105,15 +108,21 @@ export class SnapshotReader {
     yield* this.seal();
   }
 
-  private *acl(): Reading {
+  /** @returns Whether a scheme or an id is null. */
+  private *acl(): Reading<boolean> {
+    let hasNull = false;
     yield* this.skip(8);
     const count = yield* this.int();
     if (count === -1) throw new Damaged('crash');
     for (let left = count; left > 0; left--) {
       yield* this.skip(4);
-      yield* this.skip(this.lengthOf(yield* this.int()));
-      yield* this.skip(this.lengthOf(yield* this.int()));
+      for (let texts = 2; texts > 0; texts--) {
+        const length = yield* this.int();
+        hasNull ||= length === -1;
+        yield* this.skip(this.lengthOf(length));
+      }
     }
+    return hasNull;
   }
 
   /** They are written depth first, so the parent of each is on the path of the one before. */

@@ -2,8 +2,8 @@
 import type { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { type ClientSide, RealClient } from '../../apps/conform/lockstep/clients.ts';
-import type { ConnectionCue, Cue, Port } from '../../apps/conform/lockstep/cue.ts';
-import { End } from './end.ts';
+import type { ConnectionCue, Cue, CueOf, Port } from '../../apps/conform/lockstep/cue.ts';
+import { End, type Sent } from './end.ts';
 import type { Dial } from './loopback.ts';
 import type { RealServer } from './server.ts';
 import { LAG_US, type Stage } from './stage.ts';
@@ -16,6 +16,9 @@ interface Connection {
   /** Of the learner, until it is answered. */
   dial: Dial | null;
 }
+
+/** Without a packet: the end of the connection. */
+export type MayPass = (from: End, packet?: Sent) => boolean;
 
 export class Connections {
   private readonly stage: Stage;
@@ -52,6 +55,17 @@ export class Connections {
     return this.all.get(connection)?.ends.at(-1)?.socket?.localPort ?? 0;
   }
 
+  /** Whether a real server has sent the packet that the model's client gets here. A session is kept for later connections. */
+  hasReply({ connection, index, session }: CueOf<'receive'>): boolean {
+    const { client, ends = [] } = this.all.get(connection) ?? {};
+    if (session !== null && client?.session) this.side.sessions.set(session, client.session);
+    return ends[0]?.real[index] !== undefined;
+  }
+
+  isOpen(connection: number): boolean {
+    return this.all.get(connection)?.ends[0]?.socket?.destroyed === false;
+  }
+
   /** Whether a packet is under way. */
   hasWaiting(): boolean {
     return [...this.all.values()].some(
@@ -70,12 +84,11 @@ export class Connections {
     ];
     switch (cue.do) {
       case 'send':
-        return own?.noteOfModel(cue.key);
+        return own?.noteOfModel(cue.key, cue.disks);
       case 'receive':
       case 'receivePing': {
         const bytes = await (cue.do === 'receive' ? other?.take(cue.index) : other?.takePing());
-        if (cue.do === 'receive' && cue.session !== null && client?.session)
-          this.side.sessions.set(cue.session, client.session);
+        if (cue.do === 'receive') this.hasReply(cue);
         await own?.server.catchUp();
         return own?.write(bytes ?? []);
       }
@@ -91,7 +104,7 @@ export class Connections {
         return own?.write(client === null ? [] : [client.frameOf(cue.message, cue.creates)]);
       case 'closed':
         if (cue.isOrderly && other?.isOver === true) await other.expectClosed();
-        own?.checkSurplus();
+        if (own?.isOver === false) own.checkSurplus();
         await own?.server.catchUp();
         if (client === null) await own?.server.finishAppend();
         own?.hangUp();
@@ -110,8 +123,8 @@ export class Connections {
     for (const end of this.ends()) await end.checkLag();
   }
 
-  /** After the story: passes on all that can pass. @returns Whether there was something. */
-  async flow(): Promise<boolean> {
+  /** Passes on all that can pass, and is allowed to. @returns Whether there was something. */
+  async flow(mayPass: MayPass): Promise<boolean> {
     const { stage } = this;
     const reaches = (from: RealServer, to: RealServer): boolean =>
       !stage.isCut(from.id, to.id) && !to.isPaused;
@@ -120,10 +133,12 @@ export class Connections {
       for (const [from, to] of [ends, ends.toReversed()]) {
         if (from === undefined || to?.socket?.destroyed !== false || !reaches(from.server, to.server))
           continue;
-        const bytes = from.takeWaiting();
+        const bytes: Uint8Array[] = [];
+        while (from.waiting.length > 0 && mayPass(from, from.waiting[0])) bytes.push(...from.takeWaiting(1));
         to.write(bytes);
-        if (bytes.length === 0 && from.closedAtUs !== null) to.hangUp();
-        hasMoved ||= bytes.length > 0 || from.closedAtUs !== null;
+        const hangsUp = bytes.length + from.waiting.length === 0 && from.closedAtUs !== null && mayPass(from);
+        if (hangsUp) to.hangUp();
+        hasMoved ||= bytes.length > 0 || hangsUp;
       }
     return hasMoved;
   }
@@ -156,8 +171,8 @@ export class Connections {
     return hasMoved;
   }
 
-  private ends(): readonly End[] {
-    return [...this.all.values()].flatMap(({ ends }) => ends);
+  ends(): readonly End[] {
+    return [...this.all.values(), ...this.opened].flatMap(({ ends }) => ends);
   }
 
   private async dial(id: number, from: number, to: number, port: Port): Promise<void> {
@@ -184,7 +199,8 @@ export class Connections {
   ): Promise<void> {
     const { dial, port } = connection;
     if (step === 'close') {
-      end.checkSurplus();
+      await end.server.rest();
+      if (!end.isOver) end.checkSurplus();
       end.isOver = true;
       return;
     }

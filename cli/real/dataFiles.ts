@@ -8,11 +8,17 @@ import {
   readFileSync,
   readSync,
   rmSync,
-  truncateSync,
   writeFileSync,
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import type { CueOf, Kept } from '../../apps/conform/lockstep/cue.ts';
+import {
+  type Durable,
+  EMPTY,
+  EPOCH_FILES,
+  zxidOfFile as zxidOf,
+} from '../../apps/conform/lockstep/durable.ts';
 import type { Zxid } from '../../model/index.ts';
 
 /** Source: `FileTxnLog`. A record has a checksum, a length, a transaction with its zxid, and one more byte. */
@@ -24,10 +30,10 @@ interface Logged {
   readonly zxid: Zxid;
 }
 
-const zxidOf = (name: string): Zxid => Number.parseInt(name.slice(name.indexOf('.') + 1), 16);
 const nameOf = ({ file, offset, zxid }: Logged): string => `${file} ${offset} ${zxid}`;
 
 export class DataFiles {
+  durable = EMPTY;
   private readonly id: number;
   private readonly data: string;
   private readonly files: string;
@@ -51,6 +57,7 @@ export class DataFiles {
     mkdirSync(this.data, { recursive: true });
     writeFileSync(join(this.data, 'myid'), `${this.id}\n`);
     this.synced.clear();
+    this.durable = EMPTY;
   }
 
   /** The first start of a new ensemble trusts its empty database by this file. */
@@ -58,7 +65,7 @@ export class DataFiles {
     writeFileSync(join(this.data, 'initialize'), '');
   }
 
-  epoch(name: 'acceptedEpoch' | 'currentEpoch'): number | null {
+  epoch(name: string): number | null {
     const path = join(this.files, name);
     return existsSync(path) ? Number(readFileSync(path, 'utf8')) : null;
   }
@@ -68,12 +75,21 @@ export class DataFiles {
   }
 
   noteSync(name: string): void {
-    this.synced.add(name.replace(/\.tmp$/, ''));
-    if (name.startsWith('log.')) for (const record of this.recordsIn(name)) this.synced.add(nameOf(record));
+    const final = name.replace(/\.tmp$/, '');
+    const records = name.startsWith('log.') ? this.recordsIn(name) : [];
+    for (const one of [final, ...records.map(nameOf)]) this.synced.add(one);
+    const file = EPOCH_FILES.find((one) => one === final);
+    this.durable = {
+      ...this.durable,
+      ...(file !== undefined && { [file]: this.epoch(name) }),
+      ...(records.length > 0 && { log: records.at(-1)?.zxid }),
+      ...(name.startsWith('snapshot.') && { snapshot: zxidOf(name) }),
+    } as Durable;
   }
 
-  isSynced(zxid: Zxid): boolean {
-    const record = this.records().findLast((one) => one.zxid === zxid);
+  isSynced({ file, value }: NonNullable<CueOf<'diskEnds'>['synced']>): boolean {
+    if (file !== 'log') return this.durable[file] === value;
+    const record = this.records().findLast((one) => one.zxid === value);
     return record !== undefined && this.synced.has(nameOf(record));
   }
 
@@ -102,18 +118,24 @@ export class DataFiles {
   }
 
   /** Removes what was never synced, beyond what the disk of the model has kept. @returns What is gone. */
-  losePower(kept: { readonly log: readonly Zxid[]; readonly snapshot: Zxid }): readonly (string | Zxid)[] {
+  losePower(kept: Kept): readonly (string | Zxid)[] {
     const snapshots = this.names('snapshot.').filter(
       (name) => !this.synced.has(name) && zxidOf(name) > kept.snapshot,
     );
     const records = this.records().filter(
       (record) => !this.synced.has(nameOf(record)) && !kept.log.includes(record.zxid),
     );
-    for (const name of snapshots) rmSync(join(this.files, name));
+    const epochs = EPOCH_FILES.filter((name) => (this.epoch(name) ?? 0) !== this.durable[name]);
+    const temporary = EPOCH_FILES.map((name) => `${name}.tmp`).filter(
+      (name) => this.epoch(name) !== null && !kept.files.includes(name),
+    );
+    for (const name of epochs) writeFileSync(join(this.files, name), String(this.durable[name]));
+    for (const name of [...snapshots, ...temporary]) rmSync(join(this.files, name));
     for (const { file, offset } of records.toReversed())
       if (offset === HEADER_BYTES) rmSync(join(this.files, file));
-      else truncateSync(join(this.files, file), offset);
-    return [...snapshots, ...records.map(({ zxid }) => zxid)];
+      // A log keeps its padding, which counts towards the size of a DIFF.
+      else writeFileSync(join(this.files, file), readFileSync(join(this.files, file)).fill(0, offset));
+    return [...snapshots, ...temporary, ...epochs, ...records.map(({ zxid }) => zxid)];
   }
 
   private names(prefix: string): readonly string[] {

@@ -1,18 +1,19 @@
 /** A real server's end of a connection on the quorum or the client port. What it sends is compared with what the model sends there. */
 import type { Socket } from 'node:net';
 import type { RealClient } from '../../apps/conform/lockstep/clients.ts';
+import { brokenPromise, type Disks } from '../../apps/conform/lockstep/durable.ts';
+import type { Wait } from '../../apps/conform/lockstep/races.ts';
+import type { Help, PlayedDifference } from '../../apps/conform/lockstep/outcome.ts';
 import { type Frame, PING, readLengthFrame, readPacket } from '../../apps/conform/lockstep/packets.ts';
 import { onFrames } from './loopback.ts';
 import type { RealServer } from './server.ts';
-import { type Differs, LAG_US, type Stage } from './stage.ts';
+import { type Differs, LAG_US, type Sides, type Stage } from './stage.ts';
 
-interface Sent {
+export interface Sent {
   readonly key: string;
   readonly atUs: number;
+  readonly disks: Disks;
 }
-
-/** What was sent this shortly before the end of a connection may not have left a thread of the model. */
-const LAST_US = 50_000;
 
 const isAck = ({ key }: Sent): boolean => key.startsWith('ACK ');
 const isOfNewLeader = (sent: Sent): boolean => isAck(sent) && sent.key.endsWith('.0');
@@ -31,10 +32,11 @@ export class End {
   private readonly client: RealClient | null;
   /** Without pings, whose times are not compared. */
   private readonly ofModel: Sent[] = [];
-  private readonly real: (Sent & Frame)[] = [];
+  readonly real: (Sent & Frame)[] = [];
   /** What the player has not passed on, with pings. */
-  private readonly waiting: (Sent & Frame)[] = [];
+  readonly waiting: (Sent & Frame)[] = [];
   private equal = 0;
+  private isExcused = false;
 
   /** @param client - Null on the quorum port. */
   constructor(server: RealServer, peer: number, client: RealClient | null, stage: Stage) {
@@ -56,7 +58,7 @@ export class End {
       if (!this.isOver) stage.write(`real  ${this.name()} closed`);
     });
     onFrames(socket, client === null ? readPacket : readLengthFrame, ({ bytes, key }) => {
-      const frame = { bytes, key: client?.keyOf(bytes) ?? key, atUs: stage.nowUs };
+      const frame = { bytes, key: client?.keyOf(bytes) ?? key, atUs: stage.nowUs, disks: stage.disks };
       if (client === null) this.waiting.push(frame);
       if (key === PING) return;
       this.real.push(frame);
@@ -81,8 +83,8 @@ export class End {
     this.server.wake();
   }
 
-  noteOfModel(key: string): void {
-    this.ofModel.push({ key, atUs: this.stage.nowUs });
+  noteOfModel(key: string, disks: Disks): void {
+    this.ofModel.push({ key, atUs: this.stage.nowUs, disks });
     this.stage.write(`model ${this.name()} ${key}`);
   }
 
@@ -90,7 +92,6 @@ export class End {
   async take(index: number): Promise<readonly Uint8Array[]> {
     await this.expect(index);
     const frame = this.real[index] as Sent & Frame;
-    if (this.client === null) this.stage.write(`pass  ${this.name()} ${frame.key}`);
     return this.takeWaiting(this.waiting.indexOf(frame) + 1);
   }
 
@@ -102,36 +103,45 @@ export class End {
     return [];
   }
 
-  takeWaiting(count = this.waiting.length): readonly Uint8Array[] {
-    return this.waiting.splice(0, count).map(({ bytes }) => bytes);
+  takeWaiting(count: number): readonly Uint8Array[] {
+    return this.waiting.splice(0, count).map(({ key, bytes }) => {
+      if (key !== PING) this.stage.write(`pass  ${this.name()} ${key}`);
+      return bytes;
+    });
   }
 
   /** @throws Differs if one side has long since done what the other has not. */
   async checkLag(): Promise<void> {
     if (this.socket === null || this.isOver || !this.server.isInStep) return;
-    this.checkSurplus(LAG_US);
+    this.compare();
     const { nowUs } = this.stage;
-    if (nowUs - (this.closedAtUs ?? nowUs) > LAG_US)
-      throw this.stage.differs('close', this.server.id, this.client === null ? this.peer : null, [
-        true,
-        false,
-      ]);
+    if (nowUs - (this.real[this.ofModel.length]?.atUs ?? nowUs) > LAG_US)
+      throw this.difference(this.ofModel.length);
+    if (nowUs - (this.closedAtUs ?? nowUs) > LAG_US) throw this.differs('close', [true, false]);
     if (nowUs - (this.ofModel[this.equal]?.atUs ?? nowUs) > LAG_US) await this.expect(this.equal);
   }
 
-  /** @throws Differs if the real server has sent what the model has not. */
-  checkSurplus(lagUs = LAST_US): void {
-    if (this.isOver) return;
+  /** At the end of the connection. @throws Differs if the real server has sent more than the model, whose threads have nothing queued. */
+  checkSurplus(): void {
+    const { stage, server } = this;
     this.compare();
     const extra = this.real[this.ofModel.length];
-    if (extra !== undefined && this.server.isInStep && this.stage.nowUs - extra.atUs > lagUs)
-      throw this.difference(this.ofModel.length);
+    if (extra === undefined || this.isExcused) return;
+    const isQueued = ({ fromUs, toUs }: Wait): boolean => fromUs <= stage.nowUs && toUs >= stage.nowUs;
+    // The player's own help can also have brought it ahead.
+    const isEarly = ({ atUs, kind }: Help): boolean => atUs === extra.atUs && kind.endsWith('Early');
+    const isOwn = (one: Wait | Help): boolean => one.server === server.id;
+    this.isExcused = stage.waits.filter(isOwn).some(isQueued) || stage.helps.filter(isOwn).some(isEarly);
+    if (!this.isExcused) throw this.difference(this.ofModel.length);
+    stage.help(server.id, 'notSent');
   }
 
   /** @throws Differs if the real server keeps the connection. */
   async expectClosed(): Promise<void> {
-    if (this.socket === null || (await this.server.until(() => this.closedAtUs !== null))) return;
-    throw this.stage.differs('close', this.server.id, this.client === null ? this.peer : null, [false, true]);
+    const isClosed = this.socket === null || (await this.server.until(() => this.closedAtUs !== null));
+    this.checkSurplus();
+    if (isClosed) return;
+    throw this.differs('close', [false, true]);
   }
 
   private async expect(index: number): Promise<void> {
@@ -153,27 +163,36 @@ export class End {
           list.splice(list.indexOf(found), 0, ...list.splice(list.indexOf(later), 1));
         this.stage.help(this.server.id, 'acksSwapped');
       }
+      this.checkPromise(this.real[this.equal] as Sent, wanted);
       this.equal++;
       this.stage.compared[this.client === null ? 'packets' : 'replies']++;
     }
   }
 
-  /** One thread of a follower acknowledges proposals. Others forward requests, and answer UPTODATE with a second ACK of the leader's first zxid. */
+  /** One thread of a follower acknowledges proposals. Others forward requests, and acknowledge NEWLEADER and UPTODATE. A real ACK may not pass that of NEWLEADER. */
   private mayOvertake(wanted: Sent, found: Sent): boolean {
     if ([wanted, found].some(({ key }) => key === 'REQUEST')) return [wanted, found].some(isAck);
     return (
       isAck(wanted) &&
       isAck(found) &&
       isOfNewLeader(wanted) !== isOfNewLeader(found) &&
-      this.real.slice(0, this.equal).some(isOfNewLeader)
+      (isOfNewLeader(found) || this.real.slice(0, this.equal).some(isOfNewLeader))
     );
+  }
+
+  private checkPromise({ key, disks }: Sent, ofModel: Sent): void {
+    const { server } = this;
+    const broken = brokenPromise(key, server.id, [disks, ofModel.disks], (ids) => server.isQuorum(ids));
+    if (broken !== null) throw this.differs('promise', [broken[0].join(', '), broken[1].join(', ')], key);
   }
 
   private difference(index: number): Differs {
     const sides = [this.real[index]?.key ?? null, this.ofModel[index]?.key ?? null] as const;
-    return this.client === null
-      ? this.stage.differs('packet', this.server.id, this.peer, sides)
-      : this.stage.differs('reply', this.server.id, null, sides);
+    return this.differs(this.client === null ? 'packet' : 'reply', sides);
+  }
+
+  private differs(about: PlayedDifference['about'], sides: Sides, field?: string): Differs {
+    return this.stage.differs(about, this.server.id, this.client === null ? this.peer : null, sides, field);
   }
 
   private name(): string {

@@ -1,6 +1,5 @@
 /** After the last cue: compares what each server is with the model, lets all messages pass, and asks the real servers for harm. */
-import { setImmediate } from 'node:timers/promises';
-import { containsQuorum } from '../../model/configuration/quorum.ts';
+import { WAIT_US } from '../../apps/conform/lockstep/aftermath.ts';
 import type { RealHarm } from '../../apps/conform/lockstep/harms.ts';
 import {
   type Outcome,
@@ -12,13 +11,9 @@ import type { Script, Znodes } from '../../apps/conform/lockstep/script.ts';
 import type { Player } from './player.ts';
 import { viewOf, znodesOf } from './probe.ts';
 import type { RealServer } from './server.ts';
-import { configOf } from './settings.ts';
 
-/** Servers without a leader get this long to elect one. */
-const WAIT_US = 30_000_000;
-const STEP_US_MAX = 100_000;
-/** Servers that answer each other's votes without end never settle. */
-const ROUNDS_MAX = 40;
+/** Without the model's timers, the clocks move by this much at once. */
+export const stepUsOf = ({ ensemble }: Script): number => Math.min(100_000, ensemble.tickTime * 250);
 
 export async function endOf(
   player: Player,
@@ -31,8 +26,9 @@ export async function endOf(
     if (found !== null)
       differences.push({ ...found, about: 'state', server, peer: null, atUs: script.untilUs });
   };
+  const isCompared = !stage.isFree;
   for (const server of servers.filter(
-    ({ isInStep, isRunning, hasSpun }) => isInStep || !(isRunning || hasSpun),
+    ({ isInStep, isRunning, hasSpun }) => isCompared && (isInStep || !(isRunning || hasSpun)),
   )) {
     const model = script.ends.get(server.id);
     if (model === undefined) continue;
@@ -44,7 +40,9 @@ export async function endOf(
   }
   // Otherwise the servers now commit what the model has not.
   const isAtRest =
-    !connections.hasWaiting() && servers.every(({ isInStep, isRunning }) => isInStep || !isRunning);
+    isCompared &&
+    !connections.hasWaiting() &&
+    servers.every(({ isInStep, isRunning }) => isInStep || !isRunning);
   stage.write('end of the story: all messages pass');
   stage.isFree = true;
   const active = servers.filter(({ isRunning, isPaused }) => isRunning && !isPaused);
@@ -57,9 +55,7 @@ export async function endOf(
     stage.compared.trees++;
   }
   const later =
-    trees.size > 0 || !hasQuorum(player, script, active)
-      ? trees
-      : await afterElection(player, script, active);
+    trees.size > 0 || !hasQuorum(player, active) ? trees : await afterElection(player, script, active);
   const outage = { name: 'outage', lastedUs: WAIT_US, servers: active.map(({ id }) => id) } as const;
   const harms: readonly RealHarm[] = [
     ...stage.witness.splitBrain((id) => player.servers.get(id)?.files.zxids() ?? []),
@@ -70,11 +66,34 @@ export async function endOf(
       exitCode === null ? [] : ({ name: 'exit', server: id, code: exitCode } as const),
     ),
   ];
-  return { difference: differences[0] ?? null, harms, hasZnodes: (later?.size ?? 0) > 0 };
+  const difference = differences[0] ?? unforeseen(script, active, trees, harms);
+  return { difference, harms, hasZnodes: (later?.size ?? 0) > 0 };
+}
+
+/** @returns A harm that the model does not have, or a server that serves only there. */
+function unforeseen(
+  { aftermath, ensemble, ends, untilUs: atUs }: Script,
+  active: readonly RealServer[],
+  trees: ReadonlyMap<number, Znodes>,
+  harms: readonly RealHarm[],
+): PlayedDifference | null {
+  // A new session is a write, which the model is not asked for.
+  const canWrite = active.every(({ isDiskFailing }) => !isDiskFailing);
+  const harm = harms.find(({ name }) =>
+    name === 'outage' ? canWrite && aftermath.recovers : name !== 'exit' && !aftermath.isViolated,
+  );
+  const sides = { atUs, peer: null, recorded: true, simulated: false };
+  if (harm !== undefined) return { ...sides, about: 'harm', field: harm.name, server: active[0]?.id ?? 0 };
+  const serves = (id: number): boolean =>
+    aftermath.serving.includes(id) && (ends.get(id)?.state !== 'leader' || ensemble.leaderServes !== false);
+  const closed = active.find(({ id }) => canWrite && serves(id) && !trees.has(id));
+  return closed === undefined
+    ? null
+    : { ...sides, about: 'session', field: 'session', server: closed.id, recorded: false, simulated: true };
 }
 
 /** Whether servers that all reach each other are a quorum, by the configuration of one of them. */
-function hasQuorum({ stage }: Player, { ensemble }: Script, active: readonly RealServer[]): boolean {
+function hasQuorum({ stage }: Player, active: readonly RealServer[]): boolean {
   const ids = active.map(({ id }) => id);
   const groups = ids.reduce<readonly (readonly number[])[]>(
     (found, id) => [
@@ -85,25 +104,20 @@ function hasQuorum({ stage }: Player, { ensemble }: Script, active: readonly Rea
     ],
     [[]],
   );
-  return active.some((server) => {
-    const voters = server.voters();
-    const quorum = voters === null ? configOf(ensemble).quorum : ({ kind: 'majority', voters } as const);
-    return groups.some((group) => group.includes(server.id) && containsQuorum(quorum, group));
-  });
+  return active.some((server) => groups.some((group) => group.includes(server.id) && server.isQuorum(group)));
 }
 
 /** Lets the clocks run. @returns Null if no server opens a session in time. */
 async function afterElection(
   player: Player,
-  { ensemble, untilUs }: Script,
+  script: Script,
   active: readonly RealServer[],
 ): Promise<ReadonlyMap<number, Znodes> | null> {
   const { stage } = player;
-  const stepUs = Math.min(STEP_US_MAX, ensemble.tickTime * 250);
-  for (let steps = 1; stage.nowUs < untilUs + WAIT_US; steps++) {
-    stage.nowUs += stepUs;
+  for (let steps = 1, endUs = stage.nowUs + WAIT_US; stage.nowUs < endUs; steps++) {
+    stage.nowUs += stepUsOf(script);
     for (const server of active) await server.fire('all');
-    await settle(player);
+    await player.settle();
     const trees = steps % 10 === 0 ? await treesOf(player, active) : null;
     if (trees !== null && trees.size > 0) return trees;
   }
@@ -112,24 +126,12 @@ async function afterElection(
 
 async function treesOf(player: Player, active: readonly RealServer[]): Promise<ReadonlyMap<number, Znodes>> {
   const trees = new Map<number, Znodes>();
-  await settle(player);
+  await player.settle();
   for (const server of active) {
-    const tree = await znodesOf(server, player.stage.network, () => settle(player));
+    const tree = await znodesOf(server, player.stage.network, () => player.settle());
     if (tree !== null) trees.set(server.id, tree);
   }
   return trees;
-}
-
-async function settle({ stage, servers, votes, connections }: Player): Promise<void> {
-  for (let rounds = 0, hasMoved = true; hasMoved && rounds < ROUNDS_MAX; rounds++) {
-    await setImmediate();
-    for (const server of servers.values()) await server.rest();
-    hasMoved = await connections.flow();
-    for (const [from, { outbox }] of votes)
-      for (const { peer, bytes } of outbox.splice(0))
-        if (!stage.isCut(from, peer) && servers.get(peer)?.isPaused === false)
-          hasMoved = (await votes.get(peer)?.receive(from, bytes)) === true || hasMoved;
-  }
 }
 
 function differentData(trees: ReadonlyMap<number, Znodes>): readonly RealHarm[] {

@@ -1,20 +1,27 @@
-/** Finds what real servers need: Java, the classes of ZooKeeper and their release, and a C compiler for `shim.c`. */
-import { spawnSync } from 'node:child_process';
+/** Finds what real servers need: Java, the classes of ZooKeeper and their release, and a C compiler for `shim.c`. Checks that they work together. */
+import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { InputError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import { realMessage } from './texts.ts';
 
-export interface Installation {
+export interface ZooKeeper {
   /** The program itself, and not a script that starts it. */
   readonly java: string;
   readonly classPath: string;
-  /** The same for each server. */
-  readonly options: readonly string[];
+  /** Those of `--java`, which override all others. */
+  readonly ownOptions: readonly string[];
   /** As it calls itself: `3.8.0`. */
   readonly release: string;
+  readonly javaVersion: string;
+}
+
+export interface Installation extends ZooKeeper {
+  /** The same for each server. */
+  readonly options: readonly string[];
   /** The folder with `SHIM`, in which stories are played. */
   readonly folder: string;
 }
@@ -43,58 +50,87 @@ const OPTIONS = [
 /** The first server lists the classes that it loads here. */
 export const CLASS_LIST = 'classes.txt';
 
-/** @param path - A folder, a jar or a class path. @param folder - An empty one. @throws InputError that names what is missing. */
-export function openInstallation(
+type Place = Readonly<{ cwd: string; env: Io['env']; signal: AbortSignal }>;
+
+const PROGRAM_WITHIN_MS = 120_000;
+/** What Java logs as the time of its two clocks if they obey `shim.c`. */
+const STOPPED_CLOCKS = '[1700000000000ms][3600000000000ns]';
+
+/** It writes nothing, so Ctrl-C may end it. @param path - A folder, a jar or a class path. @throws InputError that names what is missing. */
+export function findZooKeeper(
   path: string,
-  folder: string,
+  ownOptions: readonly string[],
   { env, directory }: Pick<Io, 'env' | 'directory'>,
-): Installation {
+): ZooKeeper {
   if (process.platform !== 'linux') throw new InputError(realMessage('real.needsLinux'));
   const entries = path
     .split(':')
     .filter(Boolean)
     .flatMap((entry) => entriesOf(entry, directory));
-  for (const [name, text] of Object.entries(LOGGING)) writeFileSync(join(folder, name), `${text}\n`);
   const classPath = [...entries, ...loggerFor(entries)].join(':');
   const own = env['JAVA_HOME'] ? join(env['JAVA_HOME'], 'bin', 'java') : '';
+  const settings = ['-XshowSettings:properties', '-XX:-UsePerfData', '-cp', classPath];
   const asked = spawnSync(
     existsSync(own) ? own : 'java',
-    [
-      '-XshowSettings:properties',
-      '-XX:-UsePerfData',
-      '-cp',
-      classPath,
-      'org.apache.zookeeper.Version',
-      '--short',
-    ],
-    { env, encoding: 'utf8', timeout: 60_000 },
+    [...settings, 'org.apache.zookeeper.Version', '--short'],
+    { env, encoding: 'utf8', timeout: PROGRAM_WITHIN_MS, killSignal: 'SIGKILL' },
   );
   const home = /java\.home = (.+)/.exec(asked.error === undefined ? asked.stderr : '')?.[1];
-  if (home === undefined || Number(/java\.specification\.version = (\d+)/.exec(asked.stderr)?.[1]) < 11)
+  const javaVersion = /java\.version = (.+)/.exec(asked.stderr)?.[1] ?? '';
+  if (home === undefined || Number.parseInt(javaVersion, 10) < 11)
     throw new InputError(realMessage('real.needsJava'));
   const release = /^\d+\.\d+\.\d+/m.exec(asked.stdout)?.[0];
-  if (release === undefined) throw new InputError(realMessage('real.noZooKeeper', { path }));
-  compileShim(folder, env);
-  return { java: join(home, 'bin', 'java'), classPath, options: OPTIONS, release, folder };
+  if (release !== undefined)
+    return { java: join(home, 'bin', 'java'), javaVersion, classPath, ownOptions, release };
+  const isSource = entries.some((entry) => existsSync(join(entry, 'pom.xml')));
+  const isArchive = /\.(?:tar|tgz|zip)(?:\.\w+)?$/.test(path);
+  throw new InputError(realMessage('real.noZooKeeper', { path, isSource, isArchive }));
+}
+
+/** Builds the shim, and proves that Java obeys it. @param place - In an empty folder. @throws InputError with the remedy, or the reason of the signal. */
+export async function install(found: ZooKeeper, place: Place): Promise<Installation> {
+  const { cwd: folder } = place;
+  for (const [name, text] of Object.entries(LOGGING)) writeFileSync(join(folder, name), `${text}\n`);
+  await compileShim(place);
+  const words = [...OPTIONS, '-Xlog:gc:stdout:timemillis,timenanos', ...found.ownOptions, '-version'];
+  const { output, isOk } = await run([found.java, ...words], { ...place, env: { LD_PRELOAD: `./${SHIM}` } });
+  if (output.includes('cannot be preloaded'))
+    throw new InputError(realMessage('real.notLoaded', { folder: dirname(folder) }));
+  if (output.includes(STOPPED_CLOCKS)) return { ...found, options: OPTIONS, folder };
+  throw new InputError(
+    isOk ? realMessage('real.ownClock', found) : realMessage('real.javaFails', { why: firstError(output) }),
+  );
 }
 
 /** After the first story. @returns One whose servers start in half the time, with an archive of their classes, if Java can make one. */
-export function withArchive(installation: Installation): Installation {
+export async function withArchive(installation: Installation, signal: AbortSignal): Promise<Installation> {
   const { java, classPath, options, folder } = installation;
   const archive = `-XX:SharedArchiveFile=${join(folder, 'classes.jsa')}`;
   if (options.includes(archive) || !existsSync(join(folder, CLASS_LIST))) return installation;
-  spawnSync(
-    java,
-    ['-Xshare:dump', '-XX:-UsePerfData', `-XX:SharedClassListFile=${CLASS_LIST}`, archive, '-cp', classPath],
-    {
-      cwd: folder,
-      env: {},
-      stdio: 'ignore',
-    },
-  );
+  const words = ['-Xshare:dump', '-XX:-UsePerfData', `-XX:SharedClassListFile=${CLASS_LIST}`, archive];
+  await run([java, ...words, '-cp', classPath], { cwd: folder, env: {}, signal });
   // Java starts without an archive that is missing.
   return { ...installation, options: [...options, archive] };
 }
+
+/** @returns Both outputs, which are empty if there is no such program. @throws The reason of the signal. */
+async function run([program = '', ...words]: readonly string[], place: Place) {
+  const settings = { ...place, timeout: PROGRAM_WITHIN_MS, killSignal: 'SIGKILL' } as const;
+  const ended = await new Promise<{ readonly output: string; readonly isOk: boolean }>((done) => {
+    const child = execFile(program, words, settings, (error, out, err) =>
+      done({ output: err + out, isOk: error === null }),
+    );
+    // With stopped clocks, Java may never finish its exit.
+    child.stdout?.on('data', (text: string) => text.includes(STOPPED_CLOCKS) && child.kill('SIGKILL'));
+  });
+  // The terminal sends Ctrl-C to the child, too, which may end before this process has the signal.
+  if (!ended.isOk) await setTimeout(50);
+  place.signal.throwIfAborted();
+  return ended;
+}
+
+const firstError = (output: string): string =>
+  /^.*(?:error|space|unrecognized|invalid).*/im.exec(output)?.[0] ?? output.split('\n')[0] ?? '';
 
 /** An installation has its jars in `lib`, and old ones also beside it. Any other folder holds classes. */
 function entriesOf(entry: string, directory: string): readonly string[] {
@@ -121,19 +157,17 @@ function loggerFor(entries: readonly string[]): readonly string[] {
     .slice(0, 1);
 }
 
-function compileShim(folder: string, env: Io['env']): void {
-  const source = join(
-    dirname(createRequire(import.meta.url).resolve('zablab/package.json')),
-    'cli',
-    'real',
-    'shim.c',
-  );
-  const { status, error, stderr } = spawnSync(
-    env['CC'] || 'cc',
-    ['-O2', '-U_FORTIFY_SOURCE', '-shared', '-fPIC', '-o', SHIM, source, '-ldl', '-lpthread'],
-    { cwd: folder, env: { ...env, TMPDIR: folder }, encoding: 'utf8' },
-  );
-  if (status === 0) return;
-  const why = error === undefined ? (stderr.split('\n').find((line) => line.includes('error')) ?? '') : '';
+async function compileShim(place: Place): Promise<void> {
+  const env: Io['env'] = { ...place.env, LC_ALL: 'C', TMPDIR: place.cwd };
+  const source = join(createRequire(import.meta.url).resolve('zablab/package.json'), '../cli/real/shim.c');
+  const words = ['-O2', '-U_FORTIFY_SOURCE', '-shared', '-fPIC', '-o', SHIM, source, '-ldl', '-lpthread'];
+  let why = '';
+  for (const compiler of env['CC']?.trim() ? [env['CC'].trim()] : ['cc', 'gcc', 'clang']) {
+    const command = existsSync(compiler) ? [compiler] : compiler.split(/\s+/);
+    const { output, isOk } = await run([...command, ...words], { ...place, env });
+    if (isOk) return;
+    if (output.includes('No space left')) throw Object.assign(new Error(output), { code: 'ENOSPC' });
+    why ||= firstError(output);
+  }
   throw new InputError(realMessage('real.needsCompiler', { why }));
 }

@@ -12,13 +12,14 @@ export type Order =
   | readonly ['time', ms: number, waitsMs: number, readsMs: number, port: number]
   /** The bits are 1 for appends, 2 for small files, 4 for snapshots and 8 for syncs. */
   | readonly ['fail', bits: number, isFull: number]
-  /** From now on each append and each sync waits for a `finish`. */
-  | readonly ['holdDisk', yes: number]
+  /** Each append and each sync waits for this. */
   | readonly ['finish', isLog: number]
   /** The bits are 1 for the thread that commits, 2 for the one that prepares requests, and 4 for the log writer. */
   | readonly ['holdThreads', bits: number];
 
 export const LOG_FILE = 'zookeeper.log';
+/** By the clock on the wall, on a busy machine. */
+export const ANSWER_WITHIN_MS = 120_000;
 
 const SLEEPING = 'S'.charCodeAt(0);
 const stat = Buffer.alloc(64);
@@ -38,11 +39,12 @@ export class Jvm {
 
   /** @param folder - Two below that of the installation. @param start - The time, and what `fail` takes. */
   constructor(
-    { java, classPath, options, folder: root }: Installation,
+    { java, classPath, options, ownOptions, folder: root }: Installation,
     folder: string,
     properties: Readonly<Record<string, string | number | boolean>>,
     start: readonly number[],
     onActivity: () => void,
+    signal: AbortSignal,
   ) {
     const log = openSync(join(folder, LOG_FILE), 'a');
     const defines = Object.entries(properties).map(([key, value]) => `-D${key}=${value}`);
@@ -55,6 +57,7 @@ export class Jvm {
         ...options,
         ...listing,
         ...defines,
+        ...ownOptions,
         '-cp',
         classPath,
         'org.apache.zookeeper.server.quorum.QuorumPeerMain',
@@ -66,6 +69,8 @@ export class Jvm {
         stdio: ['ignore', log, log, 'pipe'],
         // Ctrl-C would begin a shutdown that waits for the clock.
         detached: true,
+        signal,
+        killSignal: 'SIGKILL',
       },
     );
     closeSync(log);
@@ -96,10 +101,15 @@ export class Jvm {
     return this.exitCode === undefined;
   }
 
-  async tell(...order: Order): Promise<void> {
-    if (!this.isRunning) return;
-    await new Promise<void>((resolve) => {
-      this.answers.push(resolve);
+  /** @returns False if it does not answer in time. */
+  async tell(...order: Order): Promise<boolean> {
+    if (!this.isRunning) return true;
+    return await new Promise<boolean>((resolve) => {
+      const limit = setTimeout(resolve, ANSWER_WITHIN_MS, false);
+      this.answers.push(() => {
+        clearTimeout(limit);
+        resolve(true);
+      });
       this.channel.write(`${order.join(' ')}\n`);
     });
   }

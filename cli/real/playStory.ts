@@ -1,13 +1,16 @@
 /** Plays one script on real servers, and leaves no process behind. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Outcome } from '../../apps/conform/lockstep/outcome.ts';
+import type { Outcome, PlayedDifference } from '../../apps/conform/lockstep/outcome.ts';
 import type { Script } from '../../apps/conform/lockstep/script.ts';
 import { endOf } from './ending.ts';
+import { FreeRun } from './freeRun.ts';
 import type { Installation } from './installation.ts';
 import { Loopback } from './loopback.ts';
 import { Player } from './player.ts';
-import { Differs, Stage } from './stage.ts';
+import { Differs, Stage, Stuck } from './stage.ts';
+
+const PACKETS_SHOWN = 3;
 
 /**
  * @param folder - Within that of the installation. It gets a folder for each server, and `packets.txt`.
@@ -19,20 +22,33 @@ export async function playStory(
   folder: string,
   signal: AbortSignal,
 ): Promise<Outcome> {
-  const stage = new Stage(
-    installation,
-    await Loopback.open(script.ensemble.servers.map(({ id }) => id)),
-    signal,
-  );
+  const network = await Loopback.open([...script.ends.keys()]);
+  const stage = new Stage(installation, network, signal, script.waits);
   const player = new Player(script, folder, stage);
   const { compared, helps } = stage;
+  const evidenceOf = (difference: PlayedDifference | null) => {
+    const isOwn = new RegExp(`^\\S+ (?:real  ${difference?.server}\\b|pass  \\d+→${difference?.server} )`);
+    const before = stage.lines
+      .filter((line) => isOwn.test(line))
+      .slice(-PACKETS_SHOWN)
+      .map((line) => line.replace(/^(\S+) \w+ +(.*?)(?: \(0x\w+\))?$/, '$1 s $2'));
+    return { difference, before, error: player.servers.get(difference?.server ?? -1)?.lastError() ?? null };
+  };
+  let first: ReturnType<typeof evidenceOf> | undefined;
   try {
-    await player.play();
-    return { ...(await endOf(player, script)), compared, helps };
+    const missedAtUs = await player.play().then(
+      () => null,
+      async (error: unknown) => {
+        if (!(error instanceof Differs)) throw error;
+        first = evidenceOf(error.difference);
+        return await new FreeRun(player, script).play();
+      },
+    );
+    const end = await endOf(player, script);
+    return { ...end, ...(first ?? evidenceOf(end.difference)), compared, helps, missedAtUs };
   } catch (error) {
-    if (error instanceof Differs)
-      return { difference: error.difference, compared, helps, harms: [], hasZnodes: false };
-    throw error;
+    if (first === undefined || !(error instanceof Stuck)) throw error;
+    return { ...first, compared, helps, harms: [], hasZnodes: false, missedAtUs: stage.nowUs };
   } finally {
     const lines = stage.lines.map((line) => `${line}\n`).join('');
     await Promise.all([...player.servers.values()].map((server) => server.kill()));

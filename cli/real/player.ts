@@ -2,7 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Cue, CueOf } from '../../apps/conform/lockstep/cue.ts';
 import type { Script } from '../../apps/conform/lockstep/script.ts';
-import { Connections } from './connections.ts';
+import { Connections, type MayPass } from './connections.ts';
 import { RealServer } from './server.ts';
 import { configOf, relocated } from './settings.ts';
 import type { Stage } from './stage.ts';
@@ -16,12 +16,16 @@ const OVERDUE_MS = 50;
 const RESUMING_US = 100_000;
 /** For each tick, a leader of the model counts a read as timed out this much early: see `hasTimedOut`. */
 const DRIFT_US = 5_000;
+/** Servers that answer each other's votes without end never settle. */
+const ROUNDS_MAX = 40;
 
 export class Player {
   readonly stage: Stage;
   readonly servers: ReadonlyMap<number, RealServer>;
   readonly votes: ReadonlyMap<number, Votes>;
   readonly connections: Connections;
+  /** How many cues it has followed. */
+  followed = 0;
   private readonly script: Script;
   private sweepAtUs = SWEEP_US;
 
@@ -43,7 +47,11 @@ export class Player {
       timeoutOf: (ms) =>
         Math.min(Math.max(ms, minSessionTimeout ?? 2 * tickTime), maxSessionTimeout ?? 20 * tickTime),
       relocated: (list) => relocated(list, stage.network),
-      onRequest: (request, session) => stage.witness.noteRequest(request, session),
+      onRequest: (request, session) => {
+        if (request.type !== 'ping')
+          stage.write(`asks  ${request.type}${'path' in request ? ` ${JSON.stringify(request.path)}` : ''}`);
+        stage.witness.noteRequest(request, session);
+      },
       onReply: (request, reply) => stage.witness.noteReply(request, reply),
     });
   }
@@ -60,11 +68,26 @@ export class Player {
     for (const cue of script.cues) {
       await this.advance(cue.atUs);
       await this.follow(cue);
+      this.followed++;
     }
     await this.advance(script.untilUs);
     for (const server of this.servers.values()) {
       await server.catchUp();
       for (const end of this.connections.endsOf(server)) end.checkSurplus();
+    }
+  }
+
+  /** Passes messages on until no server has more to do. */
+  async settle(mayPass: MayPass = () => true): Promise<void> {
+    const { stage, servers, votes, connections } = this;
+    for (let rounds = 0, hasMoved = true; hasMoved && rounds < ROUNDS_MAX; rounds++) {
+      await setImmediate();
+      for (const server of servers.values()) await server.rest();
+      hasMoved = await connections.flow(mayPass);
+      for (const [from, { outbox }] of votes)
+        for (const vote of outbox.splice(0))
+          if (stage.isCut(from, vote.peer) || servers.get(vote.peer)?.isPaused !== false) outbox.push(vote);
+          else hasMoved = (await votes.get(vote.peer)?.receive(from, vote.bytes)) === true || hasMoved;
     }
   }
 
@@ -83,13 +106,13 @@ export class Player {
     stage.nowUs = toUs;
   }
 
-  private async follow(cue: Cue): Promise<void> {
+  async follow(cue: Cue): Promise<void> {
     const [{ stage }, server] = [this, this.servers.get(cue.node)];
     // What it is sent has no effect. If the model makes it send something, that is a difference.
     if (server?.hasSpun === true && ['accept', 'receiveVote'].includes(cue.do)) return;
     if (cue.do === 'timer') return server && (await this.fire(server, cue));
     if ('connection' in cue) return await this.connections.follow(cue);
-    if (server === undefined) return;
+    if (server === undefined || cue.do === 'step') return;
     switch (cue.do) {
       case 'start':
         return server.start();
@@ -147,7 +170,7 @@ export class Player {
       end.checkSurplus();
       end.isOver = true;
     }
-    if ('log' in cue) await server.writeUpTo(cue.log.at(-1) ?? 0);
+    if ('written' in cue) await server.writeUpTo('log' in cue ? (cue.log.at(-1) ?? 0) : cue.written);
     stage.write(`${cue.do} ${server.id}`);
     if (cue.do === 'exit' && !(await server.exits()))
       throw stage.differs('exit', server.id, null, [false, true]);

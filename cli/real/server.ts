@@ -3,16 +3,15 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import type { EnsembleConfig, EnsembleServer, Zxid } from '../../model/index.ts';
-import { type CueOf, type DiskCue, type Thread, threads } from '../../apps/conform/lockstep/cue.ts';
+import { type DiskCue, type Kept, type Thread, threads } from '../../apps/conform/lockstep/cue.ts';
 import { firstDiskOf } from '../../apps/conform/lockstep/firstDisk.ts';
 import { pair } from '../../apps/conform/lockstep/packets.ts';
+import { containsQuorum, type QuorumSystem } from '../../model/configuration/quorum.ts';
 import { DataFiles } from './dataFiles.ts';
-import { Jvm, LOG_FILE, type Order } from './jvm.ts';
+import { ANSWER_WITHIN_MS, Jvm, LOG_FILE, type Order } from './jvm.ts';
 import { configOf, propertiesOf, settingFiles } from './settings.ts';
 import { type Stage, Stuck } from './stage.ts';
 
-/** By the clock on the wall, on a busy machine. */
-const REST_WITHIN_MS = 120_000;
 /** Java waits this often for 10 ms before it exits. */
 const EXIT_WAITS = 100;
 const LOOK_MS_MAX = 10;
@@ -38,7 +37,9 @@ export class RealServer {
   private readonly stage: Stage;
   private readonly folder: string;
   private readonly properties: ReturnType<typeof propertiesOf>;
+  private readonly quorum: QuorumSystem;
   private jvm: Jvm | null = null;
+  private isDiskFree = false;
   private isAwake = false;
   private isStarting = false;
   private clockMs = 0;
@@ -59,17 +60,28 @@ export class RealServer {
     const config = configOf(ensemble, member);
     this.id = member.id;
     this.stage = stage;
+    this.quorum = config.quorum;
     this.folder = join(folder, String(member.id));
     mkdirSync(this.folder, { recursive: true });
     for (const [name, text] of Object.entries(settingFiles(this.id, config, stage.network)))
       writeFileSync(join(this.folder, name), text);
     this.files = new DataFiles(this.id, this.folder, firstDiskOf(member, ensemble));
+    stage.files.set(this.id, this.files);
     if (config.isNewEnsemble && !config.dbAutocreate) this.files.markAsNew();
     this.properties = propertiesOf(this.id, config, stage.network, skipsAcl);
   }
 
   get isRunning(): boolean {
     return this.jvm?.isRunning === true;
+  }
+
+  /** By itself. */
+  get hasEnded(): boolean {
+    return this.jvm?.isRunning === false;
+  }
+
+  get isDiskFailing(): boolean {
+    return this.failing[0] !== 0;
   }
 
   /** Whether the model has had the time to do all that this server has done. */
@@ -79,7 +91,7 @@ export class RealServer {
 
   /** Does not wait, so that several servers start side by side. */
   start(): void {
-    const { installation, network, nowMs } = this.stage;
+    const { installation, network, nowMs, signal } = this.stage;
     this.stage.write(`start ${this.id}`);
     this.jvm = new Jvm(
       installation,
@@ -87,6 +99,7 @@ export class RealServer {
       this.properties,
       [nowMs, ...this.failing],
       () => network.activity++,
+      signal,
     );
     this.life++;
     this.clockMs = nowMs;
@@ -115,13 +128,26 @@ export class RealServer {
     return true;
   }
 
-  /** @returns The voters in the dynamic file that its `zoo.cfg` names now; null without one, or with groups. */
-  voters(): readonly number[] | null {
+  /** By the voters in the dynamic file that its `zoo.cfg` names now; without one, or with groups, by those of the story. */
+  isQuorum(servers: readonly number[]): boolean {
     const [, name] =
       /^dynamicConfigFile=(.+)/m.exec(readFileSync(join(this.folder, 'zoo.cfg'), 'utf8')) ?? [];
     const text = name === undefined ? '' : readFileSync(resolve(this.folder, name), 'utf8');
     const voters = [...text.matchAll(/^server\.(\d+)=.*:participant/gm)].map(([, id]) => Number(id));
-    return voters.length === 0 || /^group\./m.test(text) ? null : voters;
+    const isAsFirst = voters.length === 0 || /^group\./m.test(text);
+    return containsQuorum(isAsFirst ? this.quorum : { kind: 'majority', voters }, servers);
+  }
+
+  /** @returns The last error in its log, with the exception below it. */
+  lastError(): string | null {
+    const log = this.life === 0 ? '' : readFileSync(join(this.folder, LOG_FILE), 'utf8');
+    const errors = log.match(/^\d.* ERROR .*(?:\n[a-z].*)?/gm);
+    return errors?.at(-1)?.replace('\n', ' ') ?? null;
+  }
+
+  /** The file for which its first waiting thread waits. */
+  get waitsFor(): string | undefined {
+    return this.jvm?.waitsFor[0];
   }
 
   /** Something has been sent to it. */
@@ -132,7 +158,7 @@ export class RealServer {
   /** Waits until all its threads sleep, twice in a row, and all that it has sent has arrived. */
   async rest(): Promise<void> {
     const { network, signal } = this.stage;
-    const limit = performance.now() + REST_WITHIN_MS;
+    const limit = performance.now() + ANSWER_WITHIN_MS;
     let logBytes: number | undefined;
     for (let calm = 0, looks = 0; this.isAwake && this.jvm !== null; ) {
       signal.throwIfAborted();
@@ -147,9 +173,11 @@ export class RealServer {
       calm = isAsleep && before === network.activity ? calm + 1 : 0;
       if (calm < 2) continue;
       calm = 0;
-      this.isAwake = await this.whenAtRest();
+      // What a start writes takes no time in the model.
+      const isFinished = (this.isStarting || this.isDiskFree) && (await this.release(0));
+      this.isAwake = isFinished || (await this.whenAtRest());
     }
-    if (this.isStarting) await this.started();
+    if (this.isStarting) this.started();
   }
 
   /** Brings it to rest, and sets its clock. No timer fires. */
@@ -157,7 +185,8 @@ export class RealServer {
     await this.rest();
     if (this.clockMs === this.stage.nowMs) return;
     this.clockMs = this.stage.nowMs;
-    await this.jvm?.tell('time', this.clockMs, NEVER, NEVER, 0);
+    if ((await this.jvm?.tell('time', this.clockMs, NEVER, NEVER, 0)) === false)
+      throw new Stuck(this.id, null);
   }
 
   /** @param port - Of the peer whose read times out; 0: of any. */
@@ -253,7 +282,7 @@ export class RealServer {
     if (this.jvm?.waitsFor.includes(APPEND) === true) await this.finishOne(true);
   }
 
-  losePower(kept: CueOf<'powerOff'>): void {
+  losePower(kept: Kept): void {
     for (const lost of this.files.losePower(kept))
       this.stage.write(`lost  ${this.id} ${typeof lost === 'number' ? pair(lost) : lost}`);
   }
@@ -261,8 +290,9 @@ export class RealServer {
   /** From now on its disk and its threads take no time. */
   async setFree(): Promise<void> {
     await this.hold([]);
-    await this.tell('holdDisk', 0);
-    while (await this.finishOne());
+    this.isDiskFree = true;
+    this.wake();
+    await this.rest();
   }
 
   private async finishAsModel({
@@ -279,28 +309,39 @@ export class RealServer {
       this.jvm?.waitsFor.includes(APPEND) === true && (await this.finishOne(true));
     // A thread learns of a failed append when it syncs.
     if (operation === 'append') return void (hasFailed || (await append()));
-    if (synced !== null) while (!this.files.isSynced(synced) && (await this.finishOne(true)));
-    else if (this.earlySyncs > 0) this.earlySyncs--;
+    const first = this.waitsFor?.replace(/\.tmp$/, '') ?? null;
+    if (synced?.file === 'log') while (!this.files.isSynced(synced) && (await this.finishOne(true)));
+    else if (synced === null ? this.earlySyncs > 0 : this.files.isSynced(synced))
+      this.earlySyncs = Math.max(0, this.earlySyncs - 1);
     else if (!(await this.finishOne(false))) {
       await append();
       await this.finishOne(true);
+    }
+    if (synced !== null && !this.hasSpun && !this.files.isSynced(synced)) {
+      const wanted = `${synced.file} ${synced.file.endsWith('Epoch') ? synced.value : pair(synced.value)}`;
+      throw this.stage.differs('sync', this.id, null, [first === APPEND ? null : first, wanted], synced.file);
     }
     while (this.diskWork === 0 && isIdle && (await this.finishOne())) this.stage.help(this.id, 'extraSync');
   }
 
   /** Lets the first thread go on that waits for the log, for another file, or for any. @returns Whether there was one. */
-  private async finishOne(isLog?: boolean): Promise<boolean> {
+  async finishOne(isLog?: boolean): Promise<boolean> {
     await this.rest();
     const waitsFor = this.jvm?.waitsFor ?? [];
     const index = waitsFor.findIndex(
       (name) => (isLog ?? name.startsWith('log.')) === name.startsWith('log.'),
     );
-    const [name] = index < 0 ? [] : waitsFor.splice(index, 1);
+    const hasWaited = index >= 0 && (await this.release(index));
+    await this.rest();
+    return hasWaited;
+  }
+
+  private async release(index: number): Promise<boolean> {
+    const [name] = this.jvm?.waitsFor.splice(index, 1) ?? [];
     if (name === undefined) return false;
     this.stage.write(`disk  ${this.id} ${name === APPEND ? 'append' : `sync ${name}`}`);
-    this.files.noteSync(name);
+    if (name !== APPEND) this.files.noteSync(name);
     await this.tell('finish', Number(name.startsWith('log.')));
-    await this.rest();
     return true;
   }
 
@@ -315,14 +356,12 @@ export class RealServer {
   }
 
   private async tell(...order: Order): Promise<void> {
-    await this.jvm?.tell(...order);
+    if ((await this.jvm?.tell(...order)) === false) throw new Stuck(this.id, null);
     this.wake();
   }
 
-  /** What a start writes takes no time in the model. */
-  private async started(): Promise<void> {
+  private started(): void {
     this.isStarting = false;
-    await this.jvm?.tell('holdDisk', Number(!this.stage.isFree));
     const error =
       /^.*(?:NoClassDefFoundError|Could not find or load|BindException|Could not create the Java|cannot be preloaded).*/m.exec(
         this.life > 1

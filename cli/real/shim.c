@@ -2,7 +2,7 @@
  * Is preloaded into each real server, and gives the player its clock, its disk and one of its threads. Linux only.
  *
  * The player writes lines to descriptor 3, and each is answered with "done". `jvm.ts` describes them. A thread that waits for the disk
- * reports that with "waits NAME". The process ends when the player is gone.
+ * reports that with "waits NAME". The process ends when the player is gone. Without ZABLAB_START there is no player, and the clocks stand still.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -43,11 +43,12 @@ static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static pthread_cond_t thread_goes_on = PTHREAD_COND_INITIALIZER;
 static sem_t log_goes_on, file_goes_on;
 static _Atomic long long now_ms;
-static _Atomic int holds_disk, held_threads, failing, failure;
+static _Atomic int has_player, held_threads, failing, failure;
 
 static int (*next_clock_gettime)(clockid_t, struct timespec *);
 static int (*next_cond_wait)(pthread_cond_t *, pthread_mutex_t *);
 static int (*next_poll)(struct pollfd *, nfds_t, int);
+static void *(*next_dlopen)(const char *, int);
 static ssize_t (*next_write)(int, const void *, size_t);
 
 /* Time */
@@ -59,8 +60,15 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
   return 0;
 }
 
-int gettimeofday(struct timeval *time, void *zone) {
-  (void)zone;
+/* Java 11 looks `clock_gettime` up in librt, past this library. The whole process has all that librt has. */
+void *dlopen(const char *name, int flags) {
+  if (!next_dlopen) next_dlopen = dlsym(RTLD_NEXT, "dlopen");
+  return next_dlopen(name && strncmp(name, "librt.so", 8) == 0 ? NULL : name, flags);
+}
+
+/* Its second parameter has another type before glibc 2.31. */
+int time_of_day(struct timeval *) __asm__("gettimeofday");
+int time_of_day(struct timeval *time) {
   long long ms = now_ms + WALL_MS;
   *time = (struct timeval){ms / 1000, ms % 1000 * 1000};
   return 0;
@@ -185,7 +193,7 @@ static int is_log(const char *name) { return strncmp(name, "log.", 4) == 0; }
 
 static void wait_for_disk(const char *name) {
   char line[300];
-  if (!holds_disk) return;
+  if (!has_player) return;
   next_write(PLAYER, line, (size_t)snprintf(line, sizeof line, "waits %s\n", name));
   while (sem_wait(is_log(name) ? &log_goes_on : &file_goes_on) != 0) continue;
 }
@@ -203,7 +211,7 @@ int fdatasync(int file) { return fsync(file); }
 
 ssize_t write(int file, const void *bytes, size_t count) {
   char path[PATH_BYTES];
-  const char *name = file > PLAYER && (holds_disk || failing) ? name_of(file, path) : "";
+  const char *name = file > PLAYER ? name_of(file, path) : "";
   int is_failing = name[0] != 0 && failing & (is_log(name) ? APPEND : strncmp(name, "snapshot.", 9) == 0 ? SAVE : WRITE);
   if (is_log(name) && (is_failing || count > LOG_HEADER_BYTES)) wait_for_disk("log.append");
   if (is_failing) errno = failure;
@@ -221,8 +229,6 @@ static void obey(const char *line) {
   } else if (sscanf(line, "fail %d %d", &number, &is_full) == 2) {
     failure = is_full ? ENOSPC : EIO;
     failing = number;
-  } else if (sscanf(line, "holdDisk %d", &number) == 1) {
-    holds_disk = number;
   } else if (sscanf(line, "finish %d", &number) == 1) {
     sem_post(number ? &log_goes_on : &file_goes_on);
   } else if (sscanf(line, "holdThreads %d", &number) == 1) {
@@ -254,7 +260,9 @@ __attribute__((constructor)) static void begin(void) {
   const char *start = getenv("ZABLAB_START");
   int mask = 0, is_full = 0;
   long long ms = 0;
-  if (start) sscanf(start, "%lld %d %d", &ms, &mask, &is_full);
+  if (!start) return;
+  has_player = 1;
+  sscanf(start, "%lld %d %d", &ms, &mask, &is_full);
   now_ms = ms;
   failing = mask;
   failure = is_full ? ENOSPC : EIO;

@@ -1,6 +1,10 @@
 /** What the parts of the player share while one story is played: its time, its network, and what has been seen. */
 import type { Compared, Help, PlayedDifference } from '../../apps/conform/lockstep/outcome.ts';
 import { Witness } from '../../apps/conform/lockstep/harms.ts';
+import type { Disks } from '../../apps/conform/lockstep/durable.ts';
+import { inHex } from '../../apps/conform/lockstep/packets.ts';
+import type { Wait } from '../../apps/conform/lockstep/races.ts';
+import type { DataFiles } from './dataFiles.ts';
 import type { Installation } from './installation.ts';
 import type { Loopback } from './loopback.ts';
 
@@ -32,6 +36,9 @@ export class Stuck extends Error {
 /** The threads of the model take some time for what a real server does at once, with its clock stopped. */
 export const LAG_US = 300_000;
 
+/** What the real server did, and what the model did. */
+export type Sides = readonly [PlayedDifference['recorded'], PlayedDifference['simulated']];
+
 export class Stage {
   nowUs = 0;
   readonly installation: Installation;
@@ -42,11 +49,16 @@ export class Stage {
   readonly witness = new Witness();
   /** All that was sent and done, a line each. */
   readonly lines: string[] = [];
-  /** After the story all messages pass at once, except over links that it has left cut. */
+  readonly files = new Map<number, DataFiles>();
+  /** The times at which a packet was sent or passed on, by a line such as `real  1→3 ACK 1.2`. */
+  readonly seen = new Map<string, number[]>();
+  readonly waits: readonly Wait[];
+  /** After a difference, and after the story, messages pass at once, except over links that are cut. */
   isFree = false;
   private readonly cuts = new Set<string>();
 
-  constructor(installation: Installation, network: Loopback, signal: AbortSignal) {
+  constructor(installation: Installation, network: Loopback, signal: AbortSignal, waits: readonly Wait[]) {
+    this.waits = waits;
     this.installation = installation;
     this.network = network;
     this.signal = signal;
@@ -56,27 +68,34 @@ export class Stage {
     return Math.floor(this.nowUs / 1_000);
   }
 
+  get disks(): Disks {
+    return new Map([...this.files].map(([id, { durable }]) => [id, durable]));
+  }
+
   write(line: string): void {
-    this.lines.push(`${(this.nowUs / 1e6).toFixed(6)} ${line}`);
+    const [hex, plain] = [/0x\w\w+/.exec(inHex(line))?.[0], line.replace('→client ', '→')];
+    this.lines.push(`${(this.nowUs / 1e6).toFixed(6)} ${line}${hex === undefined ? '' : ` (${hex})`}`);
+    this.seen.set(plain, [...(this.seen.get(plain) ?? []), this.nowUs]);
   }
 
   help(server: number, kind: Help['kind']): void {
+    if (this.isFree) return;
     this.helps.push({ atUs: this.nowUs, server, kind });
     this.write(`help  ${server} ${kind}`);
   }
 
-  /** @param sides - What the real server did, and what the model did. */
   differs(
     about: PlayedDifference['about'],
     server: number,
     peer: number | null,
-    [recorded, simulated]: readonly [PlayedDifference['recorded'], PlayedDifference['simulated']],
+    [recorded, simulated]: Sides,
     field: string = about,
   ): Differs {
     return new Differs({ atUs: this.nowUs, about, server, peer, field, recorded, simulated });
   }
 
   setCut(from: number, to: number, isCut: boolean): void {
+    this.write(`${isCut ? 'cut  ' : 'heal '} ${from}→${to}`);
     if (isCut) this.cuts.add(`${from} ${to}`);
     else this.cuts.delete(`${from} ${to}`);
   }

@@ -2,6 +2,8 @@
 import type { Zxid } from '../../../model/index.ts';
 import type { ClientMessage } from '../../../model/server/message.ts';
 import type { DiskOperationKind } from '../../../sim/disk/operation.ts';
+import type { Fault } from '../../../sim/faults/fault.ts';
+import type { Disks, Durable } from './durable.ts';
 
 /** The threads that a story can keep waiting. */
 export const threads = ['commit', 'prep', 'log'] as const;
@@ -14,16 +16,21 @@ export type Cue = { readonly atUs: number; readonly node: number } & (ProcessCue
 
 type ProcessCue =
   | { readonly do: 'start' | 'pause' | 'resume' }
-  /** The process of the model has written this log. */
-  | { readonly do: 'kill'; readonly log: readonly Zxid[] }
+  /** A step of the story; the cues of its effects follow. `observer` has seen the event for which it waited. */
+  | { readonly do: 'step'; readonly fault: Fault; readonly observer: number | null; readonly disks: Disks }
+  /** The process of the model has written its log up to here. */
+  | { readonly do: 'kill'; readonly written: Zxid }
   /** The others go on. */
   | { readonly do: 'hold'; readonly threads: readonly Thread[] }
   /** `code` is null where the server refuses to start. */
   | { readonly do: 'exit'; readonly code: number | null }
-  /** Of what was not synced, the disk keeps these records, and the snapshots up to this one. */
-  | { readonly do: 'powerOff'; readonly log: readonly Zxid[]; readonly snapshot: Zxid }
+  | ({ readonly do: 'powerOff'; readonly written: Zxid } & Kept)
   /** `connection` is that of a read which times out; 0 for any read, and null for any other timer. */
   | { readonly do: 'timer'; readonly connection: number | null; readonly losesQuorum: boolean };
+
+/** Of what was not synced, a disk keeps these records, the snapshots up to this one, and these small files. */
+export type Kept = Readonly<{ log: readonly Zxid[]; snapshot: Zxid; files: readonly string[] }>;
+type Packet = Readonly<{ peer: number; key: string }>;
 
 export type DiskCue =
   | { readonly do: 'wipe' }
@@ -31,11 +38,12 @@ export type DiskCue =
   | { readonly do: 'flip'; readonly record: number }
   | { readonly do: 'diskBegins'; readonly operation: DiskOperationKind }
   | { readonly do: 'diskFails'; readonly operations: readonly DiskOperationKind[]; readonly isFull: boolean }
-  /** `synced` is the last transaction, if this was a sync of the log. `isIdle`: the disk gets no more work for now. */
+  /** `synced`: what has become durable, if it is compared. `isIdle`: the disk gets no more work for now. */
   | {
       readonly do: 'diskEnds';
       readonly operation: DiskOperationKind;
-      readonly synced: Zxid | null;
+      readonly synced: { readonly file: keyof Durable; readonly value: number } | null;
+      readonly tookUs: number;
       readonly isIdle: boolean;
       readonly hasFailed: boolean;
     };
@@ -54,9 +62,9 @@ export type ConnectionCue = { readonly connection: number } & (
   | { readonly do: 'connected' | 'refused' | 'close' | 'receivePing' }
   /** `isOrderly`: the other end has closed it, and did not die. */
   | { readonly do: 'closed'; readonly isOrderly: boolean }
-  | { readonly do: 'send'; readonly key: string }
+  | (Packet & { readonly do: 'send'; readonly disks: Disks })
   /** `index` counts what the other end has sent, without pings. `session` is the one that a client is given. */
-  | { readonly do: 'receive'; readonly index: number; readonly session: string | null }
+  | (Packet & { readonly do: 'receive'; readonly index: number; readonly session: string | null })
   /** `creates`: the znodes that a `write` does not find, parents first; null: only its own. */
   | { readonly do: 'request'; readonly message: ClientMessage; readonly creates: readonly string[] | null }
 );

@@ -1,5 +1,6 @@
 /** Turns the rows of a run into cues. */
 import type { Zxid } from '../../../model/index.ts';
+import type { StoredRecord } from '../../../model/server/database/database.ts';
 import type { LogRecord } from '../../../model/server/database/record.ts';
 import type {
   ClientMessage,
@@ -9,11 +10,14 @@ import type {
   ZabMessage,
 } from '../../../model/server/message.ts';
 import type { Request } from '../../../model/znodes/requests/request.ts';
+import type { Disk } from '../../../sim/disk/disk.ts';
 import type { DiskOperationKind } from '../../../sim/disk/operation.ts';
-import type { DiskFault } from '../../../sim/faults/fault.ts';
+import type { DiskFault, Fault } from '../../../sim/faults/fault.ts';
 import type { TraceRow } from '../../../sim/index.ts';
+import type { Moment } from '../../../sim/plan.ts';
 import { modelReplyKey } from './clients.ts';
-import type { Cue, Port, Thread } from './cue.ts';
+import type { Cue, CueOf, Port, Thread } from './cue.ts';
+import { type Disks, type Durable, durableOf, EMPTY, EPOCH_FILES, lastOf } from './durable.ts';
 import { type Hold, holdsIn, nextOf } from './holds.ts';
 import { modelPacketKey, modelVoteKey } from './packets.ts';
 
@@ -41,10 +45,14 @@ export const fieldsOf = (row: TraceRow | undefined): Partial<Fields> => row?.dat
 const NEXT_WORK_ROWS = 40;
 
 type Without<Union, Key extends string> = Union extends unknown ? Omit<Union, Key> : never;
+type When = Extract<Moment, { kind: 'when' }>;
 type Action = Without<Cue, 'atUs' | 'node'>;
 
-/** What the disk of a server has after the instant of a row. It is asked in the order of time. */
-type LogAfter = (row: TraceRow) => readonly Zxid[];
+/** The disk of a server after this many events. It is asked in the order of time. */
+type DiskAfter = (events: number, server: number) => Disk<unknown>;
+
+export const logOf = ({ contents: { log } }: Disk<unknown>): readonly Zxid[] =>
+  Array.from({ length: log.length }, (_, index) => (log.at(index) as StoredRecord).record.zxid);
 
 interface Known {
   readonly port: Port;
@@ -58,7 +66,17 @@ export class Cues {
   private readonly rows: readonly TraceRow[];
   private readonly servers: ReadonlySet<number>;
   private readonly connectionOf: ReadonlyMap<number, number>;
-  private readonly logAfter: LogAfter;
+  private readonly diskAfter: DiskAfter;
+  /** The steps that wait for an event, with the time from that event to each. */
+  private readonly waiting: When[] = [];
+  private readonly keys = new Map<number, string>();
+  /** By server: its last operation other than a sync. By the row that asks for a sync: the one that it follows. */
+  private readonly lastWork = new Map<number, DiskOperationKind>();
+  private readonly syncOf = new Map<number, DiskOperationKind | undefined>();
+  /** What the model has synced on purpose. */
+  private disks: Disks;
+  /** Those of the servers before the last step. */
+  private before = new Map<number, Disk<unknown>>();
   private readonly connections = new Map<number, Known>();
   /** By the row that sends: the number of the packet, or of the life of the voter. */
   private readonly numbers = new Map<number, number>();
@@ -79,12 +97,20 @@ export class Cues {
     rows: readonly TraceRow[],
     servers: ReadonlySet<number>,
     connectionOf: ReadonlyMap<number, number>,
-    logAfter: LogAfter,
+    diskAfter: DiskAfter,
+    moments: readonly Moment[],
   ) {
     this.rows = rows;
     this.servers = servers;
     this.connectionOf = connectionOf;
-    this.logAfter = logAfter;
+    this.diskAfter = diskAfter;
+    this.disks = new Map([...servers].map((id) => [id, durableOf(diskAfter(0, id).durable)]));
+    let last: When | undefined;
+    for (const moment of moments) {
+      if (moment.kind === 'then') last &&= { ...(last as When), us: last.us + moment.us };
+      else last = moment.kind === 'when' ? moment : undefined;
+      if (last !== undefined) this.waiting.push(last);
+    }
     for (const hold of holdsIn(rows))
       this.holds.set(hold.event, [...(this.holds.get(hold.event) ?? []), hold]);
     for (const row of rows) {
@@ -104,6 +130,7 @@ export class Cues {
     return this.rows.flatMap((row): readonly Cue[] => {
       const { t: atUs, kind } = row;
       const { from = 0, to = 0 } = fieldsOf(row);
+      if (kind === 'fault') return [{ atUs, node: 0, ...this.ofStep(row) }];
       if (kind === 'linkCut' || kind === 'linkHeal')
         return [{ atUs, node: from, do: kind === 'linkCut' ? 'cut' : 'heal', peer: to }];
       const actions = [
@@ -114,6 +141,18 @@ export class Cues {
       ];
       return actions.flatMap((action) => (action === null ? [] : { atUs, node: row.node, ...action }));
     });
+  }
+
+  private ofStep({ i, t, event, data }: TraceRow): Action {
+    if (event !== this.rows[i - 1]?.event)
+      this.before = new Map([...this.servers].map((id) => [id, this.diskAfter(event - 1, id)]));
+    const isAwaited = (row: TraceRow): boolean =>
+      row.i < i &&
+      this.waiting.some(
+        ({ observed, us, by = row.node }) => observed === row.kind && row.t + us === t && by === row.node,
+      );
+    const observer = this.waiting.length === 0 ? null : (this.rows.findLast(isAwaited)?.node ?? null);
+    return { do: 'step', fault: data as Fault, observer, disks: this.disks };
   }
 
   private ofThreads({ event, node, i }: TraceRow): readonly Action[] {
@@ -183,11 +222,14 @@ export class Cues {
     const next = fieldsOf(
       this.rows.find((one) => one.i > i && one.node === node && one.kind === 'recovered'),
     );
-    const log = this.logAfter(row);
-    if (kind === 'kill') return { do: 'kill', log };
+    const disk = this.diskAfter(row.event, node);
+    const written = lastOf(((kind === 'powerOff' && this.before.get(node)) || disk).contents);
+    if (kind === 'kill') return { do: 'kill', written };
     return {
       do: 'powerOff',
-      log,
+      written,
+      log: logOf(disk),
+      files: Object.keys(disk.contents.cells),
       snapshot: next.snapshot === undefined ? Number.MAX_SAFE_INTEGER : (next.snapshot ?? -1),
     };
   }
@@ -200,20 +242,39 @@ export class Cues {
 
   private ofDisk(row: TraceRow): Action | null {
     const { kind, node, i } = row;
-    if (kind === 'diskWrite') return { do: 'diskBegins', operation: fieldsOf(row).operation ?? 'sync' };
+    const { operation = 'sync', failed = false } = fieldsOf(row);
+    if (kind === 'diskWrite') {
+      if (operation === 'sync') this.syncOf.set(i, this.lastWork.get(node));
+      else this.lastWork.set(node, operation);
+      return { do: 'diskBegins', operation };
+    }
     if (kind === 'diskFault') return this.ofDiskFault(node, row.data as DiskFault);
     if (kind !== 'diskDone') return null;
-    const synced = fieldsOf(this.sameEvent(row, 1).find((other) => other.kind === 'logSynced')).zxid ?? null;
     const isIdle = !this.rows
       .slice(i, i + NEXT_WORK_ROWS)
       .some((other) => other.node === node && other.kind === 'diskWrite');
-    return {
-      do: 'diskEnds',
-      operation: fieldsOf(row).operation ?? 'sync',
-      synced,
-      isIdle,
-      hasFailed: fieldsOf(row).failed === true,
-    };
+    const synced = operation === 'sync' && !failed ? this.syncedBy(row) : null;
+    if (synced !== null) this.noteDurable(node, { [synced.file]: synced.value });
+    const tookUs = row.t - (this.rows[row.cause]?.t ?? row.t);
+    return { do: 'diskEnds', operation, synced, tookUs, isIdle, hasFailed: failed };
+  }
+
+  private noteDurable(server: number, change: Partial<Durable>): void {
+    this.disks = new Map(
+      [...this.disks].map(([id, disk]) => [id, id === server ? { ...disk, ...change } : disk]),
+    );
+  }
+
+  /** A sync of the model covers all that was written before it. A real one covers the file for which it is made. */
+  private syncedBy(row: TraceRow): CueOf<'diskEnds'>['synced'] {
+    const { zxid } = fieldsOf(this.sameEvent(row, 1).find((other) => other.kind === 'logSynced'));
+    if (zxid !== undefined) return { file: 'log', value: zxid };
+    const work = this.syncOf.get(row.cause);
+    const files =
+      work === 'append' ? (['log'] as const) : work === 'save' ? (['snapshot'] as const) : EPOCH_FILES;
+    const after = durableOf(this.diskAfter(row.event, row.node).durable);
+    const file = files.find((name) => after[name] !== this.disks.get(row.node)?.[name]);
+    return file === undefined ? null : { file, value: after[file] };
   }
 
   private ofDiskFault(node: number, fault: DiskFault): Action | null {
@@ -222,6 +283,7 @@ export class Cues {
       return 'record' in fault.what ? { do: 'flip', record: fault.what.record } : null;
     if (fault.kind === 'wipe') {
       this.failing.delete(node);
+      this.noteDurable(node, EMPTY);
       return { do: 'wipe' };
     }
     const { operations = [], isFull = false } = this.failing.get(node) ?? {};
@@ -265,7 +327,7 @@ export class Cues {
     return next?.kind === 'phaseChanged';
   }
 
-  private ofSend({ i, node, data }: TraceRow): Action | null {
+  private ofSend({ i, node, peer, data }: TraceRow): Action | null {
     const [message, connection] = [data as ZabMessage, this.connectionOf.get(i) ?? -1];
     if (message.type === 'notification') this.numbers.set(i, this.lives.get(node) ?? 0);
     const known = this.connections.get(connection);
@@ -280,7 +342,8 @@ export class Cues {
       known.port === 'quorum'
         ? modelPacketKey(message as QuorumPacket)
         : modelReplyKey(message as ClientMessage, known.asked);
-    return { do: 'send', connection, key };
+    this.keys.set(i, key);
+    return { do: 'send', connection, peer, key, disks: this.disks };
   }
 
   private ofDelivery({ msg, peer, data }: TraceRow): Action | null {
@@ -295,6 +358,6 @@ export class Cues {
       return { do: 'request', connection, message: message as ClientMessage, creates };
     }
     const session = message.type === 'sessionOpened' ? (message.session?.id ?? null) : null;
-    return { do: 'receive', connection, index: number, session };
+    return { do: 'receive', connection, peer, key: this.keys.get(msg) ?? '', index: number, session };
   }
 }

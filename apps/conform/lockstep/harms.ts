@@ -55,6 +55,11 @@ export class Witness {
     readonly zxid: Zxid;
   }[] = [];
 
+  /** The server that was established last. */
+  get leader(): number | undefined {
+    return this.leaders.at(-1)?.server;
+  }
+
   noteRequest(request: SentRequest, session: string): void {
     for (const part of request.type === 'multi' ? request.parts : [request]) {
       if (part.type === 'delete') this.passing.add(part.path);

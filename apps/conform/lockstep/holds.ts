@@ -28,7 +28,12 @@ export function holdsIn(rows: readonly TraceRow[]): readonly Hold[] {
       thread === 'log' ? endOfBatch(row, rows) : endOfWait(thread, row, handOvers.get(row.i), rows);
     // A real server hands an item from thread to thread at once, when it gets the input.
     const cause = rows[row.cause];
-    const { event } = (thread === 'log' && cause?.kind === 'handOver' && rows[cause.cause]) || row;
+    // It writes a file at once, too, and waits only for a sync.
+    const isAtOnce =
+      cause?.kind === 'diskDone'
+        ? (cause.data as { readonly operation: string }).operation === 'write'
+        : thread === 'log' && cause?.kind === 'handOver';
+    const { event } = (isAtOnce && rows[cause?.cause ?? -1]) || row;
     return until === null ? [] : { node: row.node, thread, event, until };
   });
 }

@@ -4,12 +4,14 @@ import type { RealHarm } from './harms.ts';
 import { pair } from './packets.ts';
 import type { Script, ServerView, Znodes } from './script.ts';
 
+type Exchange = 'packet' | 'reply' | 'vote' | 'dial' | 'accept' | 'close' | 'exit';
+
 /** `recorded` is what the real server did, and `simulated` what the model did; null: nothing. */
 export interface PlayedDifference extends Difference {
   readonly atUs: number;
   readonly server: number;
-  /** `state`: `field` names a part of what the server is at the end. */
-  readonly about: 'packet' | 'reply' | 'vote' | 'dial' | 'accept' | 'close' | 'exit' | 'state';
+  /** `field` names a part of what the server is at the end (`state`), a packet (`promise`), a file (`sync`) or a harm. */
+  readonly about: Exchange | 'state' | 'promise' | 'sync' | 'session' | 'harm';
   /** The other server; null for a client, or if there is none. */
   readonly peer: number | null;
 }
@@ -28,6 +30,7 @@ export interface Help {
     | 'pingSkipped'
     | 'answerDropped'
     | 'acceptedLate'
+    | 'notSent'
     | 'spinEnded';
 }
 
@@ -45,19 +48,25 @@ export interface Outcome {
   readonly difference: PlayedDifference | null;
   readonly compared: Compared;
   readonly helps: readonly Help[];
-  /** Empty after a difference before the end. */
+  /** The last packets of the server that differs, and the last error in its log. */
+  readonly before: readonly string[];
+  readonly error: string | null;
+  /** After a difference: the time of the first step that the real servers did not get as the model did. */
+  readonly missedAtUs: number | null;
   readonly harms: readonly RealHarm[];
   /** Whether the znodes of a server could be read at the end. Without them a lost write is not seen. */
   readonly hasZnodes: boolean;
 }
 
-/** Whether the difference is in what a server has applied, after it has lagged in the model. */
-export const mayBeOfLag = (
-  { about, field, server, atUs }: PlayedDifference,
-  { lagsFromUs }: Script,
-): boolean =>
-  (about === 'reply' || (about === 'state' && /^(?:zxid$|\/)/.test(field))) &&
-  atUs >= (lagsFromUs.get(server) ?? Number.POSITIVE_INFINITY);
+/** @returns Whether the real servers show a harm, or are rid of the model's; null if neither side has one. */
+export function harmVerdictOf(outcome: Outcome, { aftermath: { isViolated, recovers, harms } }: Script) {
+  // Another harm than the story's hides that one.
+  const isOwn = ({ name }: RealHarm): boolean =>
+    name !== 'exit' && !(name === 'outage' && recovers && isViolated);
+  if (outcome.harms.some(isOwn)) return 'present';
+  if (!isViolated || outcome.difference === null) return null;
+  return outcome.missedAtUs === null && outcome.hasZnodes && harms.length > 0 ? 'gone' : 'unknown';
+}
 
 /** @returns The first field in which a server differs at the end of a story. */
 export function viewDifference(real: ServerView, model: ServerView): Difference | null {

@@ -4,7 +4,7 @@
  *
  * Source: `QuorumPacket`, the constants of `Leader`, `FastLeaderElection.buildMsg`, `QuorumCnxManager.startConnection`.
  */
-import { epochOf, zxidAsPair } from '../../../model/index.ts';
+import { epochOf, makeZxid, zxidAsHex, zxidAsPair } from '../../../model/index.ts';
 import type { LogRecord } from '../../../model/server/database/record.ts';
 import type { Notification, QuorumPacket } from '../../../model/server/message.ts';
 import { serverStates } from '../../../model/server/vote.ts';
@@ -43,6 +43,13 @@ const TRANSACTIONS = new Map(
 );
 
 export const pair = (zxid: number): string => (zxid < 0 ? String(zxid) : zxidAsPair(zxid));
+/** @returns A line of text with its zxids as in the logs: `ACK 0x100000006` for `ACK 1.6`. Text in quotes stays. */
+export const inHex = (text: string): string =>
+  text.replaceAll(
+    /"(?:[^"\\]|\\.)*"|(?<![\w./])(\d+)\.(0|[1-9]\d*)(?!\.?\d| ?(?:m?s\b|秒))/g,
+    (all, epoch?: string, counter?: string) =>
+      epoch === undefined ? all : zxidAsHex(makeZxid(Number(epoch), Number(counter))),
+  );
 const longAt = (view: DataView, at: number): number => Number(view.getBigInt64(at));
 const latin1 = (bytes: Uint8Array): string => Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
 

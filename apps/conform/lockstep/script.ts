@@ -2,17 +2,19 @@
 import { asServer, type EnsembleConfig, type Zxid, znodesOf } from '../../../model/index.ts';
 import { configurationOf } from '../../../model/configuration/configuration.ts';
 import { membershipText } from '../../../model/configuration/membership.ts';
-import type { StoredRecord } from '../../../model/server/database/database.ts';
 import type { ZabMessage } from '../../../model/server/message.ts';
-import { LAG } from '../../../model/server/sessions/serviceState.ts';
 import { textOf } from '../../../model/znodes/wire/utf8.ts';
 import type { DiskFault, Fault } from '../../../sim/faults/fault.ts';
 import { Trace, type TraceRow } from '../../../sim/index.ts';
+import type { Line } from '../../../scenarios/run/narration/line.ts';
+import { narrateAll } from '../../../scenarios/run/narration/narrate.ts';
 import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
 import { type RecorderView, recorderView, type ZabWorld } from '../recordings/recorderView.ts';
+import { type Aftermath, aftermathOf } from './aftermath.ts';
 import type { Cue } from './cue.ts';
-import { Cues, fieldsOf } from './cues.ts';
+import { Cues, fieldsOf, logOf } from './cues.ts';
+import { type Wait, waitsIn } from './races.ts';
 
 /** By path, without `/zookeeper`. Null: the znode may not be read. */
 export type Znodes = ReadonlyMap<string, { readonly data: string; readonly mzxid: Zxid } | null>;
@@ -27,8 +29,10 @@ export interface Script {
   readonly cues: readonly Cue[];
   readonly untilUs: number;
   readonly ends: ReadonlyMap<number, ServerView & { readonly znodes: Znodes | null }>;
-  /** By server: when it first put off a commit. A real one cannot be made to. */
-  readonly lagsFromUs: ReadonlyMap<number, number>;
+  readonly waits: readonly Wait[];
+  readonly aftermath: Aftermath;
+  /** What the story does to the servers, in words. */
+  readonly steps: readonly Line[];
   /** Empty if it can be played. */
   readonly obstacles: readonly Obstacle[];
 }
@@ -37,6 +41,7 @@ export type Obstacle =
   | 'oldRelease'
   | 'mixedReleases'
   | 'manyServers'
+  | 'manyEvents'
   | 'outsideClients'
   | 'clocks'
   | 'flippedBytes'
@@ -57,11 +62,14 @@ export type Obstacle =
 
 /** Each takes about 100 MB. */
 export const SERVERS_MAX = 9;
+/** Real servers take about a millisecond for each, and the model cannot be interrupted. */
+export const EVENTS_MAX = 200_000;
 /** Servers of a story write no snapshot by count before half of `snapCount`. */
 const SNAP_COUNT = 100_000;
 
-/** @param run - At time 0. It is at its end afterwards. */
-export function scriptOf({ run: story }: ResolvedScenario, run: ZabRun): Script {
+/** @param run - At time 0. It is at its end afterwards, unless it is too long. */
+export function scriptOf(resolved: ResolvedScenario, run: ZabRun): Script {
+  const { run: story } = resolved;
   const { ensemble, untilUs } = story;
   const [{ world }, trace, connections] = [run, new Trace(), new Map<number, number>()];
   const ids = new Set(ensemble.servers.map(({ id }) => id));
@@ -71,18 +79,23 @@ export function scriptOf({ run: story }: ResolvedScenario, run: ZabRun): Script 
   const again = run.fork();
   trace.connections = connections;
   world.trace = trace;
-  run.advance(untilUs);
-  const rows = [...trace.rows()];
+  const moments = run.stepsLeft.map(({ moment }) => moment);
+  while (world.eventCount < EVENTS_MAX && run.step(untilUs));
+  const isWhole = world.eventCount < EVENTS_MAX;
+  if (isWhole) run.advance(untilUs);
+  const rows = isWhole ? [...trace.rows()] : [];
+  world.trace = null;
   const ends = new Map(
     [...ids].map((id) => [
       id,
-      { ...recorderView(world, id, false), log: logOf(world, id), znodes: znodesAt(world, id) },
+      { ...recorderView(world, id, false), log: logOf(world.diskOf(id)), znodes: znodesAt(world, id) },
     ]),
   );
   const proposals = rows.filter(({ kind }) => kind === 'proposed').length;
   const found: readonly (Obstacle | false)[] = [
     /^3\.[45]\./.test(ensemble.release) && 'oldRelease',
     ids.size > SERVERS_MAX && 'manyServers',
+    !isWhole && 'manyEvents',
     story.inputs !== undefined && 'outsideClients',
     ensemble.counterMax !== undefined && 'rollover',
     hasSnapshot && 'impliedSnapshot',
@@ -97,14 +110,21 @@ export function scriptOf({ run: story }: ResolvedScenario, run: ZabRun): Script 
     changesAddress(ensemble, rows) && 'newAddress',
     ...rows.map(obstacleIn),
   ];
-  const cues = new Cues(rows, ids, connections, ({ t, node }) => {
-    again.advance(t);
-    return logOf(again.world, node);
-  }).all();
-  const lags = rows.filter((row) => row.kind === 'timerSet' && fieldsOf(row).timer === LAG);
-  const lagsFromUs = new Map(lags.toReversed().map(({ node, t }) => [node, t]));
+  const diskAfter = (events: number, id: number) => {
+    while (again.world.eventCount < events && again.step(untilUs));
+    return again.world.diskOf(id);
+  };
+  const cues = new Cues(rows, ids, connections, diskAfter, moments).all();
   const obstacles = [...new Set(found.filter((one) => one !== false))];
-  return { ensemble, cues, untilUs, ends, lagsFromUs, obstacles };
+  const aftermath = aftermathOf(resolved, run, isWhole ? 2 * EVENTS_MAX : 1);
+  const waits = waitsIn(rows, story.handOver.kind !== 'constant' || story.handOver.us > 1);
+  const isStep = (row: TraceRow | undefined): boolean => row?.kind === 'fault' || row?.kind === 'command';
+  const steps = [...narrateAll(resolved, rows)].filter(
+    ({ row, id }) =>
+      id !== 'line.step' &&
+      (isStep(rows[row]) || isStep(rows[rows[row]?.cause ?? -1]) || rows[row]?.kind === 'messageHeld'),
+  );
+  return { ensemble, cues, untilUs, ends, waits, aftermath, steps, obstacles };
 }
 
 /** The real servers keep the addresses that the player has given them. */
@@ -155,11 +175,6 @@ function obstacleIn(row: TraceRow): Obstacle | false {
     default:
       return false;
   }
-}
-
-function logOf(world: ZabWorld, id: number): readonly Zxid[] {
-  const { log } = world.diskOf(id).contents;
-  return Array.from({ length: log.length }, (_, index) => (log.at(index) as StoredRecord).record.zxid);
 }
 
 function znodesAt(world: ZabWorld, id: number): Znodes | null {

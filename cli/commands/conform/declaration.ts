@@ -1,4 +1,4 @@
-import { type Declaration, valued } from '../arguments/declaration.ts';
+import { type Declaration, repeated, valued } from '../arguments/declaration.ts';
 import { json, reportOptions, storyOptions } from '../arguments/sharedOptions.ts';
 
 export const conformCommand = {
@@ -17,7 +17,8 @@ export const conformCommand = {
       '/usr/share/java/zookeeper.jar',
       'an installation of ZooKeeper, or a class path; needs Linux, Java and a C compiler',
     ),
-    out: valued('FOLDER', 'played', "keep each story here, with its packets and the servers' logs and disks"),
+    java: repeated('OPTION', '-ea', 'an option of Java for each real server (repeatable), as in --java=-ea'),
+    out: valued('FOLDER', 'played', 'keep a bug report for each story here, with packets, logs and disks'),
     ...storyOptions,
     release: { ...storyOptions.release, text: 'release of the model (default: that of the real servers)' },
     bugs: {
@@ -45,7 +46,7 @@ export const conformCommand = {
       rows: [
         [
           'a story',
-          'each vote, packet and reply is equal, and at the end each role, epoch, log and znode; there is one seed',
+          'each vote, packet, reply and sync is equal, and at the end each role, epoch, log, znode and harm; there is one seed',
         ],
         [
           'most cases',
@@ -66,6 +67,6 @@ export const conformCommand = {
   exitCodes: {
     0: 'everything agrees',
     1: 'something differs: the first different field of each case or step is printed',
-    3: 'a story has a step that real servers cannot play',
+    3: 'a story has a step, or needs an order of threads, that real servers cannot be given',
   },
 } as const satisfies Declaration;

@@ -1,5 +1,6 @@
 /** What is said of one story that was played on real servers: on the screen, in JSON, and in the record of reports. */
-import { mayBeOfLag, type Outcome } from '../../../apps/conform/lockstep/outcome.ts';
+import { harmVerdictOf, type Outcome } from '../../../apps/conform/lockstep/outcome.ts';
+import { raceOf } from '../../../apps/conform/lockstep/races.ts';
 import type { Script } from '../../../apps/conform/lockstep/script.ts';
 import { type About, type Judged, judged, localText } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -17,6 +18,8 @@ export interface Played {
   readonly unseen: readonly string[];
   /** Those that it lists, and that are violated there. */
   readonly violated: readonly string[];
+  /** A step had no effect in the model. */
+  readonly hasMissedStep: boolean;
   /** That of the real servers. */
   readonly release: string;
   /** A message says why there is none. */
@@ -29,16 +32,15 @@ const LOSSES_SHOWN = 3;
 
 const outcomeOf = ({ outcome }: Played): Outcome | null => ('compared' in outcome ? outcome : null);
 
-export function answerOf({
-  outcome,
-  script,
-}: Played): readonly ['agrees' | 'differs' | 'unplayed', CliMessage] {
+export function answerOf(played: Played): readonly ['agrees' | 'differs' | 'unplayed', CliMessage] {
+  const { outcome, script, hasMissedStep } = played;
   if (!('compared' in outcome)) return ['unplayed', outcome];
   const { difference, compared } = outcome;
-  if (difference !== null)
-    return mayBeOfLag(difference, script)
-      ? ['unplayed', playMessage('real.lagged', difference)]
-      : ['differs', playMessage('real.differs', difference)];
+  const race = difference && raceOf(difference, script.waits);
+  if (difference !== null && race !== null)
+    return ['unplayed', playMessage('real.race', { race, difference })];
+  if (difference !== null) return ['differs', playMessage('real.differs', difference)];
+  if (hasMissedStep && compared.replies === 0) return ['unplayed', playMessage('real.noReply')];
   return compared.votes + compared.packets + compared.replies === 0
     ? ['unplayed', playMessage('real.nothing')]
     : ['agrees', playMessage('real.agrees', compared)];
@@ -74,23 +76,46 @@ function helpsOf(played: Played): readonly CliMessage[] {
   });
 }
 
+type Sentence = readonly [CliMessage, 'answer' | 'harm' | 'log' | 'note'];
+const as = (kind: Sentence[1], all: readonly CliMessage[]) => all.map((said): Sentence => [said, kind]);
+
+/** @returns All that is said of a story. After a difference, the first question is whether its harm is still there. */
+export function sentencesOf(played: Played): readonly Sentence[] {
+  const [{ script }, outcome] = [played, outcomeOf(played)];
+  const { difference = null, before = [], error = null } = outcome ?? {};
+  const packets = (difference?.about === 'harm' ? [] : before).map((line) =>
+    playMessage('real.before', { line }),
+  );
+  const answer = [
+    ...as('answer', [answerOf(played)[1]]),
+    ...as('note', packets),
+    ...as('log', difference && error !== null ? [playMessage('real.error', { ...difference, error })] : []),
+  ];
+  const verdict = outcome && difference && script.aftermath.isViolated && harmVerdictOf(outcome, script);
+  const headline = outcome && verdict ? [playMessage('real.verdict', { ...outcome, verdict })] : [];
+  const harm = as('harm', [...headline, ...harmsOf(played)]);
+  const notes = as('note', [...notesOf(played), ...helpsOf(played)]);
+  return verdict ? [...harm, ...answer, ...notes] : [...answer, ...harm, ...notes];
+}
+
 export function printPlayed(played: Played, context: Context): void {
   const { stdout } = context.io;
-  const [paint, [answer, message]] = [context.paint(stdout), answerOf(played)];
+  const [paint, [answer]] = [context.paint(stdout), answerOf(played)];
   const print = (said: CliMessage, colour = (line: string): string => line): void => {
     for (const [index, line] of wrap(oneLine(context.text(said)), stdout.columns - 4).entries())
       stdout.write(`${index === 0 ? '  ' : '    '}${colour(line)}\n`);
   };
   stdout.write(`${paint.cyan(oneLine(played.about.shown))}\n`);
-  print(message, { agrees: paint.green, differs: paint.red, unplayed: paint.yellow }[answer]);
-  for (const harm of harmsOf(played)) print(harm, paint.bold);
-  for (const note of [...notesOf(played), ...helpsOf(played)]) print(note);
+  const colour = { agrees: paint.green, differs: paint.red, unplayed: paint.yellow }[answer];
+  for (const [said, kind] of sentencesOf(played))
+    print(said, kind === 'answer' ? colour : kind === 'harm' ? paint.bold : undefined);
   if (played.kept !== null) print(playMessage('real.kept', { path: played.kept }));
 }
 
 /** A harm that both sides have is no failure: the question is whether they agree. */
 export function recordOf(played: Played, context: Context): Judged {
   const [answer, message] = answerOf(played);
+  const others = sentencesOf(played).filter(([, kind]) => kind !== 'answer');
   const entry = { kind: 'finding', name: 'agreement' } as const;
   const outcome = answer === 'differs' ? 'bad' : 'missed';
   return judged(
@@ -100,9 +125,7 @@ export function recordOf(played: Played, context: Context): Judged {
         answer === 'agrees' ? { ...entry, outcome: 'seen' } : { ...entry, outcome, text: localText(message) },
       ],
       summary: context.text(message),
-      warnings: [...harmsOf(played), ...notesOf(played), ...helpsOf(played)].map((one) => ({
-        sentence: context.text(one),
-      })),
+      warnings: others.map(([said]) => ({ sentence: context.text(said) })),
       endedAtUs: outcomeOf(played)?.difference?.atUs ?? played.script.untilUs,
       command: played.command,
     },
@@ -112,7 +135,8 @@ export function recordOf(played: Played, context: Context): Judged {
 
 export function documentOf(played: Played, context: Context): object {
   const { about, script, release, kept } = played;
-  const { difference = null, compared = null, harms = [], helps = [] } = outcomeOf(played) ?? {};
+  const outcome = outcomeOf(played);
+  const { difference = null, compared = null, harms = [], helps = [] } = outcome ?? {};
   const [answer, message] = answerOf(played);
   return {
     story: about.shown,
@@ -124,6 +148,10 @@ export function documentOf(played: Played, context: Context): object {
     violated: played.violated,
     compared,
     difference,
+    race: difference && raceOf(difference, script.waits),
+    before: outcome?.before ?? [],
+    error: outcome?.error ?? null,
+    harmVerdict: outcome && harmVerdictOf(outcome, script),
     harms: harms.map((harm) => ({
       ...harm,
       text: context.text(playMessage('real.harm', { release, harm })),

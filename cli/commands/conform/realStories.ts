@@ -1,17 +1,20 @@
 /** `zablab conform STORY… --real PATH`: plays stories on real servers. */
+import { setMaxListeners } from 'node:events';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { releaseNamed } from '../../../model/nearestRelease.ts';
+import { DEFAULT_RELEASE } from '../../../model/release.ts';
 import { scriptOf } from '../../../apps/conform/lockstep/script.ts';
-import { resultOf, writeStory } from '../../../api/index.ts';
+import { remarkText, resultOf, writeStory } from '../../../api/index.ts';
+import { missedIn } from '../../../scenarios/run/account/account.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type PreparedRun, prepareRun } from '../../files/prepareRun.ts';
 import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
-import { accountOfAll } from '../../output/report/record.ts';
+import { accountOfAll, INTERRUPTED, judged } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
-import { type Installation, openInstallation, withArchive } from '../../real/installation.ts';
+import { findZooKeeper, type Installation, install, withArchive } from '../../real/installation.ts';
 import { playStory } from '../../real/playStory.ts';
 import { Stuck } from '../../real/stage.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
@@ -19,15 +22,15 @@ import { EXIT, exitCodeOf, InputError, systemCode } from '../../terminal/errors.
 import { joinShown } from '../../terminal/oneLine.ts';
 import { Progress } from '../../terminal/progress.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
+import { bugReport } from './bugReport.ts';
 import type { conformCommand } from './declaration.ts';
 import { answerOf, documentOf, type Played, printPlayed, recordOf, wasHelped } from './realReport.ts';
 import { playMessage } from './realTexts.ts';
 
 type Options = OptionsOf<typeof conformCommand> & { readonly real: string };
 
-interface Wanted {
-  readonly word: string;
-  readonly found: FoundStory;
+interface Wanted extends Pick<Played, 'about' | 'command'> {
+  readonly name: string;
   readonly prepared: PreparedRun;
 }
 
@@ -39,41 +42,55 @@ export async function conformStories(
 ): Promise<number> {
   const { io } = context;
   const stories = words.map((word) => ({ word, found: storyIn(openInput(word, STORY_KINDS, io)) }));
-  const reports = new Reports(
-    options,
-    stories.flatMap(({ found }) => found.path ?? []),
-    context,
+  const zooKeeper = findZooKeeper(options.real, options.java ?? [], io);
+  const wanted = stories.map(
+    ({ word, found }): Wanted => ({
+      name: found.fallbackName,
+      about: {
+        subject: found.kind === 'capsule' ? 'capsule' : 'story',
+        shown: word,
+        folder: found.path && word,
+      },
+      command: commandOf(word, options),
+      prepared: prepareRun(found, changesFor(found, zooKeeper.release, options)),
+    }),
   );
+  const inputs = stories.flatMap(({ found }) => found.path ?? []);
+  const reports = new Reports(options, inputs, context);
   const interruption = new AbortController();
+  const { signal } = interruption;
+  // Each server listens to it.
+  setMaxListeners(0, signal);
   // A second Ctrl-C must not end the process before its folder is removed.
   const stopListening = io.onInterrupt(() => interruption.abort(), 'each');
+  const [temporary, lines, all] = [io.env['TMPDIR'] || tmpdir(), forLines(context, options), [] as Played[]];
   let folder: string | null = null;
   try {
-    folder = writing(io.env['TMPDIR'] || tmpdir(), (parent) => mkdtempSync(join(parent, 'zablab-real-')));
-    const installation = openInstallation(options.real, folder, io);
-    const wanted = stories.map((one) => ({
-      ...one,
-      prepared: prepareRun(one.found, changesFor(one.found, installation, options)),
-    }));
     if (options.out !== undefined)
       writing(options.out, (out) => mkdirSync(resolve(io.directory, out), { recursive: true }));
-    const lines = forLines(context, options);
-    const all = await playAll(wanted, installation, options, interruption.signal, lines);
-    const checked = all.map((one) => recordOf(one, context));
+    try {
+      folder = mkdtempSync(join(temporary, 'zablab-real-'));
+      const installation = await install(zooKeeper, { cwd: folder, env: io.env, signal });
+      for await (const played of playAll(wanted, installation, options, signal, lines)) all.push(played);
+    } catch (error) {
+      if (!signal.aborted) throw unwritable(temporary, error);
+    }
+    const isInterrupted = all.length < wanted.length;
+    const stopped = { account: [INTERRUPTED], summary: remarkText(INTERRUPTED, context.language) };
+    const rest = wanted.slice(all.length).map((one) => judged(one.about, { ...one, ...stopped }, context));
+    const checked = [...all.map((one) => recordOf(one, context)), ...rest];
     const counts = countsOf(all);
     const summary = context.text(playMessage('real.total', counts));
-    if (all.length > 1) lines.io.stdout.write(`${summary}\n`);
+    if (wanted.length > 1) lines.io.stdout.write(`${summary}\n`);
     const report = { command: 'conform', checked, summary };
     reports.write(report);
     reports.printJson(report, {
-      release: installation.release,
+      release: zooKeeper.release,
       counts,
+      interrupted: isInterrupted,
       stories: all.map((one) => documentOf(one, context)),
     });
-    return exitCodeOf(accountOfAll(checked));
-  } catch (error) {
-    if (interruption.signal.aborted) return EXIT.interrupted;
-    throw error;
+    return isInterrupted ? EXIT.interrupted : exitCodeOf(accountOfAll(checked));
   } finally {
     if (folder !== null) rmSync(folder, { recursive: true, force: true });
     reports.abandon();
@@ -81,13 +98,16 @@ export async function conformStories(
   }
 }
 
+const commandOf = (word: string, { real, java = [], ...changes }: Options): readonly string[] => [
+  ...['conform', word, '--real', real],
+  ...java.map((option) => `--java=${option}`),
+  ...wordsOf(changes),
+];
+
 /** Unless an option says otherwise, the model plays as this release was shipped. A capsule that does so already keeps its run. */
-function changesFor(
-  { scenario: { ensemble } }: FoundStory,
-  { release }: Installation,
-  options: Options,
-): Changes {
-  const named = releaseNamed(`~${release}`);
+function changesFor({ scenario: { ensemble } }: FoundStory, release: string, options: Options): Changes {
+  const isNewer = release.localeCompare(DEFAULT_RELEASE, 'en', { numeric: true }) > 0;
+  const named = releaseNamed(`~${release}`) ?? (isNewer ? DEFAULT_RELEASE : null);
   if (named === null && options.release === undefined)
     throw new InputError(playMessage('real.unknownRelease', { release }));
   const isSet = (key: string): boolean =>
@@ -99,30 +119,30 @@ function changesFor(
   };
 }
 
-async function playAll(
+async function* playAll(
   wanted: readonly Wanted[],
   installation: Installation,
   options: Options,
   signal: AbortSignal,
   context: Context,
-): Promise<readonly Played[]> {
+): AsyncGenerator<Played> {
   const { io } = context;
-  const [progress, { release }, all] = [new Progress(io.stderr, false), installation, [] as Played[]];
+  const [progress, { release }] = [new Progress(io.stderr, false), installation];
   const { release: model = release, bugs } = wanted[0]?.prepared.resolved.run.ensemble ?? {};
   const heading = playMessage('real.heading', { release, model, isFixed: bugs !== 'as-released' });
   io.stdout.write(`${context.paint(io.stdout).bold(context.text(heading))}\n`);
   let ready = installation;
-  for (const { word, found, prepared } of wanted) {
-    progress.show(context.text(playMessage('real.playing', { name: word })));
+  for (const { name, about, command, prepared } of wanted) {
+    progress.show(context.text(playMessage('real.playing', { name: about.shown })));
     const [run, folder] = [prepared.begin(), join(installation.folder, 'story')];
     const script = scriptOf(prepared.resolved, run);
-    const { properties } = resultOf(prepared.resolved, run);
+    const { properties, account } = resultOf(prepared.resolved, run);
     const listed = (isHeld: boolean): readonly string[] =>
       (prepared.scenario.breaks ?? []).filter((name) =>
         properties.some((one) => one.name === name && one.held === isHeld),
       );
     const isPlayable = script.obstacles.length === 0;
-    if (isPlayable) ready = withArchive(ready);
+    if (isPlayable) ready = await withArchive(ready, signal);
     const outcome = isPlayable
       ? await playStory(script, ready, folder, signal)
           .catch((error: unknown) => {
@@ -132,29 +152,31 @@ async function playAll(
           .finally(() => progress.clear())
       : playMessage('real.unplayable', script);
     progress.clear();
-    if (isPlayable) writeFileSync(join(folder, 'story.yaml'), writeStory(prepared.scenario));
-    const played: Played = {
-      about: {
-        subject: found.kind === 'capsule' ? 'capsule' : 'story',
-        shown: word,
-        folder: found.path === null ? null : word,
-      },
-      command: ['conform', word, '--real', options.real, ...wordsOf(options)],
+    // Its servers were killed, so the story has no result.
+    signal.throwIfAborted();
+    let played: Played = {
+      about,
+      command,
       script,
       unseen: listed(true),
       violated: listed(false),
+      hasMissedStep: missedIn(account).some(({ kind }) => kind === 'step'),
       release,
       outcome,
-      kept:
-        isPlayable && options.out !== undefined
-          ? keep(folder, options.out, found.fallbackName, io.directory)
-          : null,
+      kept: null,
     };
+    if (isPlayable && options.out !== undefined) {
+      const real = options.real.replaceAll(/[^:]+/g, (entry) => resolve(io.directory, entry));
+      const model = { release: script.ensemble.release, bugs: script.ensemble.bugs ?? 'fixed' };
+      const again = commandOf('story.yaml', { real, java: installation.ownOptions, ...model });
+      writeFileSync(join(folder, 'story.yaml'), writeStory(prepared.scenario));
+      writeFileSync(join(folder, 'README.md'), bugReport(played, installation, again, context));
+      played = { ...played, kept: keep(folder, options.out, name, io.directory) };
+    }
     rmSync(folder, { recursive: true, force: true });
     printPlayed(played, context);
-    all.push(played);
+    yield played;
   }
-  return all;
 }
 
 /** An earlier run of the same story stays. @returns The new folder, as it is shown. */
@@ -176,9 +198,16 @@ function writing<Result>(path: string, write: (path: string) => Result): Result 
   try {
     return write(path);
   } catch (error) {
-    const code = systemCode(error);
-    throw code === null ? error : new InputError(playMessage('real.cannotWrite', { path, code }));
+    throw unwritable(path, error);
   }
+}
+
+/** An error of a socket has no path. */
+function unwritable(path: string, error: unknown): unknown {
+  const code = systemCode(error);
+  return code === null || 'address' in (error as object)
+    ? error
+    : new InputError(playMessage('real.cannotWrite', { path, code }));
 }
 
 function countsOf(all: readonly Played[]) {

@@ -2,7 +2,8 @@
 import type { RealHarm } from '../../../apps/conform/lockstep/harms.ts';
 import type { Compared, Help, PlayedDifference } from '../../../apps/conform/lockstep/outcome.ts';
 import { pair } from '../../../apps/conform/lockstep/packets.ts';
-import { type Obstacle, SERVERS_MAX } from '../../../apps/conform/lockstep/script.ts';
+import type { Wait } from '../../../apps/conform/lockstep/races.ts';
+import { EVENTS_MAX, type Obstacle, SERVERS_MAX } from '../../../apps/conform/lockstep/script.ts';
 import { count, duration, list, moment, propertyName, say } from '../../../api/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/realTexts.ts';
@@ -11,6 +12,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   oldRelease: 'the player speaks only with releases from 3.6 on',
   mixedReleases: 'its servers have different releases',
   manyServers: `it has more than ${SERVERS_MAX} servers`,
+  manyEvents: `it has more than ${count(EVENTS_MAX, 'event')}`,
   outsideClients: 'it is a recording of clients from outside',
   clocks: 'it changes a clock',
   lostData: 'it loses a part of a disk, restores one, or has one that lies',
@@ -40,6 +42,7 @@ const helps: Readonly<Record<Help['kind'], string>> = {
   spinEnded: 'it logged one error again and again, and was killed',
   answerDropped: 'its answer to a vote, from a role that was ending, was left out',
   acceptedLate: 'it got the connection of a client only when it had begun to serve',
+  notSent: 'its last packets on a connection were left out, as a thread of the model had not sent them yet',
   pingSkipped: 'a ping of the model was left out',
 };
 
@@ -80,6 +83,14 @@ function differenceOf({ about, server, peer, field, recorded, simulated }: Playe
       return `the connection of server ${server} with ${other}. ${either('it closes it', 'it keeps it')}`;
     case 'exit':
       return `the process of server ${server}. ${either('it exits', 'it runs on')}`;
+    case 'promise':
+      return `what is on disk when server ${server} sends ${field} to ${other}. ${sides((ids) => (ids === '' ? 'it is not synced' : `it is synced on ${String(ids)}`))}`;
+    case 'sync':
+      return `what server ${server} syncs next. ${plain}`;
+    case 'session':
+      return `a new session on server ${server} at the end. ${either('it is opened', 'none is opened')}`;
+    case 'harm':
+      return 'the harm. ZooKeeper has the one below; the model does not';
     case 'state':
       return `server ${server} at the end, in ${fields[field] ?? field}. ${plain}`;
   }
@@ -115,8 +126,27 @@ export const english = {
     `cannot be played: ${p.obstacles.map((one) => obstacles[one]).join('; ')}`,
   'real.stuck': (p: { server: number; error: string | null }) =>
     `cannot be played: server ${p.server} ${p.error === null ? 'never comes to rest' : `does not start: ${p.error}`}`,
-  'real.lagged': (p: PlayedDifference) =>
-    `cannot be played beyond ${moment(p.atUs)}: server ${p.server} lags, and a real server cannot be made to apply its commits late`,
+  'real.race': ({ race, difference }: { race: Wait; difference: PlayedDifference }) =>
+    `cannot be played beyond ${moment(race.fromUs)}: a race in server ${race.server}. In the model, ${race.thread} has work queued during "${race.passedBy}"; the player cannot give real threads that order. That may be why it differs at ${moment(difference.atUs)} in ${differenceOf(difference)}`,
+  'real.verdict': (p: { verdict: string; missedAtUs: number | null; hasZnodes: boolean }) =>
+    p.verdict === 'present'
+      ? 'The harm is still there'
+      : p.verdict === 'gone'
+        ? 'The harm is gone: the real servers got each step of the story, and show none'
+        : `No verdict on the harm: ${p.missedAtUs !== null ? `the step at ${moment(p.missedAtUs)} was not seen to happen as in the model` : p.hasZnodes ? 'the real servers show none, but in the model the story only violates a property' : "no real server's znodes could be read at the end"}`,
+  'real.before': (p: { line: string }) => `before that: ${p.line}`,
+  'real.error': (p: { server: number; error: string }) => `the last error of server ${p.server}: ${p.error}`,
+  'real.page': (
+    p: Record<'release' | 'javaVersion' | 'result' | 'steps' | 'command', string> & { servers: number },
+  ) =>
+    [
+      `# A test of ZooKeeper ${p.release}\n\nThe test ran ${count(p.servers, 'server')} on Java ${p.javaVersion}, with their network, disks and clocks under its control. It compared them with a model of ZooKeeper.`,
+      `## Result\n\n${p.result}`,
+      `## Steps\n\n${p.steps}`,
+      `## To repeat it\n\nInstall zablab, and run this in the folder of this page. \`--real\` names the ZooKeeper to test.\n\n${p.command}`,
+      `## Files\n\nEach numbered folder has the \`zoo.cfg\`, the \`zookeeper.log\` and the data of one server. In the logs, time 0 is 22:13:20. \`packets.txt\` lists each request, packet, sync and fault. Its 1.6 is the zxid 0x100000006.`,
+    ].join('\n\n'),
+  'real.noReply': () => 'no verdict: a step of this story has no effect, and no client gets a reply',
   'real.nothing': () => 'no verdict: no server sends anything in this story',
   'real.harm': (p: { release: string; harm: RealHarm }) => `On ZooKeeper ${p.release}, ${harmOf(p.harm)}`,
   'real.unseen': (p: { property: string; release: string }) =>
@@ -126,7 +156,7 @@ export const english = {
   'real.moreHarms': (p: { more: number }) => `and ${count(p.more, 'more write')}`,
   'real.help': (p: Help & { times: number }) =>
     `helped server ${p.server} at ${moment(p.atUs)}${p.times > 1 ? ` and ${count(p.times - 1, 'more time')}` : ''}: ${helps[p.kind]}`,
-  'real.kept': (p: { path: string }) => `story, packets, logs and disks: ${p.path}`,
+  'real.kept': (p: { path: string }) => `report, story, packets, logs and disks: ${p.path}`,
   'real.total': (p: {
     stories: number;
     agreeing: number;

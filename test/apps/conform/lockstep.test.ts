@@ -5,7 +5,8 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { type Dial, Loopback } from '../../../cli/real/loopback.ts';
 import { makeZxid } from '../../../model/index.ts';
 import { Witness } from '../../../apps/conform/lockstep/harms.ts';
-import { readPacket } from '../../../apps/conform/lockstep/packets.ts';
+import { brokenPromise, type Durable, EMPTY } from '../../../apps/conform/lockstep/durable.ts';
+import { inHex, readPacket } from '../../../apps/conform/lockstep/packets.ts';
 import { scriptOf } from '../../../apps/conform/lockstep/script.ts';
 import { beginRun, resolveScenario, runScenario, type Scenario, storyNamed } from '../../../api/index.ts';
 import { zablab } from '../../cli/terminal.ts';
@@ -34,6 +35,34 @@ it('a packet is read only when all of it has come', () => {
   const ack = Buffer.from('000000030000000200000005ffffffffffffffff', 'hex');
   expect(readPacket(ack)?.key).toBe('ACK 2.5');
   for (let length = 0; length < ack.length; length++) expect(readPacket(ack.subarray(0, length))).toBeNull();
+});
+
+describe('a promise', () => {
+  const zxid = makeZxid(1, 2);
+  const disks = (...all: readonly Partial<Durable>[]) =>
+    new Map(all.map((disk, index) => [index + 1, { ...EMPTY, ...disk }]));
+  const [has, lacks] = [{ log: zxid }, { log: zxid - 1 }];
+  const isQuorum = (servers: readonly number[]): boolean => servers.length > 1;
+
+  it.each([
+    ['ACK 1.2', disks(lacks, has), disks(has, has), [[], [1]]],
+    ['ACK 1.2', disks({ snapshot: zxid }), disks(has), null],
+    ['ACK 1.2', disks(lacks), disks(lacks), null],
+    ['ACK 2.0', disks({ currentEpoch: 1 }), disks({ currentEpoch: 2 }), [[], [1]]],
+    ['ACKEPOCH 1.2 epoch=1', disks({ acceptedEpoch: 1 }), disks({ acceptedEpoch: 2 }), [[], [1]]],
+    ['COMMIT 1.2', disks(has, lacks, lacks), disks(has, has, lacks), [[1], [1, 2]]],
+    ['reply 1.2 OK', disks(lacks, has, lacks), disks(has, has, has), [[2], [1, 2, 3]]],
+    ['COMMIT 1.2', disks(lacks, has, has), disks(has, has, has), null],
+    ['PROPOSAL 1.2 create', disks(lacks), disks(has), null],
+  ])('%s, case %#', (key, real, model, broken) => {
+    expect(brokenPromise(key, 1, [real, model], isQuorum)).toEqual(broken);
+  });
+});
+
+it('only zxids are written as in the logs', () => {
+  expect(inHex('at 2.103 s, 0.5s: ACK 1.16, "1.2" in 3.8.0. COMMIT 2.0.')).toBe(
+    'at 2.103 s, 0.5s: ACK 0x100000010, "1.2" in 3.8.0. COMMIT 0x200000000.',
+  );
 });
 
 describe('harm', () => {

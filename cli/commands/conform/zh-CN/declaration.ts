@@ -7,7 +7,8 @@ export const conformHelp: Help<typeof conformCommand> = {
   argument: { usage: '<故事 …|录制数据>' },
   options: {
     real: 'ZooKeeper 的安装目录或类路径；需要 Linux、Java 和 C 编译器',
-    out: '把每个故事连同数据包、服务器的日志和磁盘保存在这里',
+    java: '传给每台真实服务器的 Java 选项（可重复），如 --java=-ea',
+    out: '在这里为每个故事写一份缺陷报告，连同数据包、服务器的日志和磁盘',
     ...storyOptions,
     release: '模型的版本（默认：真实服务器的版本）',
     bugs: 'as-released（默认）：带有所有版本中都未修复的缺陷；fixed：不带这些缺陷',
@@ -27,7 +28,10 @@ export const conformHelp: Help<typeof conformCommand> = {
     {
       heading: '何为一致',
       rows: [
-        ['故事', '每张选票、每个数据包和应答都相等，结束时角色、纪元、日志和 znode 也相等；只用一个种子'],
+        [
+          '故事',
+          '每张选票、每个数据包、应答和同步都相等，结束时角色、纪元、日志、znode 和损害也相等；只用一个种子',
+        ],
         ['多数案例', '种子 0 到 255 中有一个得出录制的全部领导者、状态、zxid、epoch 文件、同步方式和节点'],
         ['逐台启动的案例', '此外，每个种子都得出相同的领导者、zxid 和同步方式'],
         ['服务器的应答', '在单机服务器上每个字段都相等，经由跟随者时除 zxid 外也相等；不比较时间'],
@@ -38,6 +42,6 @@ export const conformHelp: Help<typeof conformCommand> = {
   exitCodes: {
     0: '全部一致',
     1: '有不同之处；给出每个案例或每一步中第一个不同的字段',
-    3: '故事中有真实服务器无法执行的步骤',
+    3: '故事中有真实服务器无法执行的步骤，或需要无法给出的线程顺序',
   },
 };

@@ -1,7 +1,7 @@
 import type { RealHarm } from '../../../../apps/conform/lockstep/harms.ts';
 import type { Compared, Help, PlayedDifference } from '../../../../apps/conform/lockstep/outcome.ts';
 import { pair } from '../../../../apps/conform/lockstep/packets.ts';
-import { type Obstacle, SERVERS_MAX } from '../../../../apps/conform/lockstep/script.ts';
+import { EVENTS_MAX, type Obstacle, SERVERS_MAX } from '../../../../apps/conform/lockstep/script.ts';
 import { duration, list, moment, propertyName, say, type Translation } from '../../../../api/index.ts';
 import type { english } from '../realTexts.ts';
 
@@ -9,6 +9,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   oldRelease: '只能与 3.6 及以后的版本通信',
   mixedReleases: '各服务器的版本不同',
   manyServers: `服务器多于 ${SERVERS_MAX} 台`,
+  manyEvents: `事件多于 ${EVENTS_MAX} 个`,
   outsideClients: '这是外部客户端的录制',
   clocks: '它改变了时钟',
   lostData: '它丢失了磁盘的一部分、恢复了磁盘，或有谎报的磁盘',
@@ -38,6 +39,7 @@ const helps: Readonly<Record<Help['kind'], string>> = {
   spinEnded: '它不停地记录同一个错误，因此被终止',
   answerDropped: '略去了它在角色即将结束时对选票的回复',
   acceptedLate: '一个客户端的连接在它开始服务之后才交给它',
+  notSent: '略去了它在一条连接上最后的数据包，因为模型的线程还没有发出它们',
   pingSkipped: '略去了模型的一次 ping',
 };
 
@@ -78,6 +80,14 @@ function differenceOf({ about, server, peer, field, recorded, simulated }: Playe
       return `服务器 ${server} 与${other}的连接。${either('关闭', '保持')}`;
     case 'exit':
       return `服务器 ${server} 的进程。${either('退出', '继续运行')}`;
+    case 'promise':
+      return `服务器 ${server} 向${other}发送 ${field} 时磁盘上的内容。${sides((ids) => (ids === '' ? '尚未同步' : `已在 ${String(ids)} 上同步`))}`;
+    case 'sync':
+      return `服务器 ${server} 接下来同步的内容。${plain}`;
+    case 'session':
+      return `结束时服务器 ${server} 上的新会话。${either('已建立', '未建立')}`;
+    case 'harm':
+      return '损害。ZooKeeper 有下述损害，而模型没有';
     case 'state':
       return `结束时服务器 ${server} 的状态（${fields[field] ?? field}）。${plain}`;
   }
@@ -111,8 +121,25 @@ export const chinese: Translation<typeof english> = {
   'real.unplayable': (p) => `无法运行：${p.obstacles.map((one) => obstacles[one]).join('；')}`,
   'real.stuck': (p) =>
     `无法运行：服务器 ${p.server} ${p.error === null ? '始终没有静止下来' : `无法启动：${p.error}`}`,
-  'real.lagged': (p) =>
-    `无法运行到 ${moment(p.atUs)} 之后：服务器 ${p.server} 滞后，而真实服务器无法被要求推迟应用提交`,
+  'real.race': ({ race, difference }) =>
+    `无法运行到 ${moment(race.fromUs)} 之后：服务器 ${race.server} 中有竞争。在模型中，${race.thread} 在 “${race.passedBy}” 期间仍有工作在排队；无法让真实线程按此顺序运行。可能因此在 ${moment(difference.atUs)} 出现不同：${differenceOf(difference)}`,
+  'real.verdict': (p) =>
+    p.verdict === 'present'
+      ? '损害仍然存在'
+      : p.verdict === 'gone'
+        ? '损害已消失：真实服务器经历了故事的每一步，没有出现损害'
+        : `关于损害没有结论：${p.missedAtUs !== null ? `没有看到 ${moment(p.missedAtUs)} 的步骤像模型中那样发生` : p.hasZnodes ? '真实服务器没有出现损害，但这个故事在模型中也只是违反了性质' : '结束时无法读取任何真实服务器的 znode'}`,
+  'real.before': (p) => `此前：${p.line}`,
+  'real.error': (p) => `服务器 ${p.server} 最后的错误：${p.error}`,
+  'real.page': (p) =>
+    [
+      `# ZooKeeper ${p.release} 的一次测试\n\n测试在 Java ${p.javaVersion} 上运行了 ${p.servers} 台服务器，控制着它们的网络、磁盘和时钟，并与 ZooKeeper 的模型比较。`,
+      `## 结果\n\n${p.result}`,
+      `## 步骤\n\n${p.steps}`,
+      `## 如何重现\n\n安装 zablab，然后在本页所在的文件夹中运行以下命令。\`--real\` 指定要测试的 ZooKeeper。\n\n${p.command}`,
+      `## 文件\n\n每个以数字命名的文件夹包含一台服务器的 \`zoo.cfg\`、\`zookeeper.log\` 和数据。日志中的 22:13:20 即时刻 0。 \`packets.txt\` 列出每个请求、数据包、同步和故障，其中的 1.6 即 zxid 0x100000006。`,
+    ].join('\n\n'),
+  'real.noReply': () => '没有结论：这个故事中有一步没有生效，也没有客户端得到应答',
   'real.nothing': () => '没有结论：这个故事中没有服务器发送任何内容',
   'real.harm': (p) => `在 ZooKeeper ${p.release} 上，${harmOf(p.harm)}`,
   'real.unseen': (p) =>
@@ -122,7 +149,7 @@ export const chinese: Translation<typeof english> = {
   'real.moreHarms': (p) => `另有 ${p.more} 次写入`,
   'real.help': (p) =>
     `在 ${moment(p.atUs)} 协助了服务器 ${p.server}${p.times > 1 ? `（另有 ${p.times - 1} 次）` : ''}：${helps[p.kind]}`,
-  'real.kept': (p) => `故事、数据包、日志和磁盘：${p.path}`,
+  'real.kept': (p) => `报告、故事、数据包、日志和磁盘：${p.path}`,
   'real.total': (p) =>
     `${p.stories} 个故事：${p.agreeing} 个一致（${p.helped} 个经过协助），${p.differing} 个不同，${p.unplayed} 个没有结论`,
   'real.unknownRelease': (p) => `模型没有 ZooKeeper ${p.release} 这一系列的版本：请用 --release 选择一个`,

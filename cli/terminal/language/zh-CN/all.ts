@@ -52,7 +52,7 @@ export const chinese: Translation<typeof english> = {
   'serve.recordingStopped': (p) =>
     `警告：${p.path} 不再继续录制，因为${p.why === 'size' ? '已达 100 MB' : `无法写入（${p.why}）`}；集群继续运行`,
   'wrong.recordingForgotten': () =>
-    '比较哪份录制数据？请给出文件，每行一个 JSON 对象，可用 gzip 压缩：zablab conform elections.ndjson.gz；或者给出故事和 --real PATH',
+    '缺少故事或录制数据：请给出故事，如 “zablab conform one-write --real PATH”；或给出每行一个 JSON 对象的文件，如 elections.ndjson.gz',
   'wrong.gzip': (p) => `${p.path}:1:1：${filesInChinese['file.gzip']()}`,
   'wrong.usedFile': (p) =>
     `${p.option} ${p.path}：${p.other === null ? '这是该命令的输入文件，会被覆盖' : `${p.other} 也写入同一个文件`}`,

@@ -7,7 +7,7 @@ import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { binary, folderWith, repository, zablab } from '../../../../cli/terminal.ts';
 import { DEBIAN, played } from './played.ts';
 
-const folder = folderWith({});
+const folder = folderWith({ 'zookeeper.tar.gz': '', 'source/pom.xml': '' });
 afterAll(() => folder.remove());
 const textOf = (path: string): string => readFileSync(join(folder.path, path), 'utf8');
 
@@ -37,6 +37,9 @@ it('keeps the story, the packets, the logs and the disks, and writes JUnit', asy
   expect(textOf('kept/one-write/packets.txt')).toMatch(/real +3→1 PROPOSAL 1\.2 create/);
   expect(textOf('kept/one-write/3/zookeeper.log')).toContain('Have quorum of supporters');
   expect(textOf('kept/one-write/story.yaml')).toContain('3.8.0');
+  expect(textOf('kept/one-write/README.md')).toMatch(
+    /Java \d+[^]*agrees in[^]*3 starts[^]*zablab conform story\.yaml --real \/usr/,
+  );
   expect(textOf('j.xml')).toMatch(/agrees in \d+ votes[^]*different releases/);
   const disks = await zablab(['diagnose', '1', '2', '3', '--release', '3.8.0'], {
     directory: join(folder.path, 'kept/one-write'),
@@ -48,6 +51,11 @@ it.each([
   ['Java', { PATH: '/nowhere' }, DEBIAN, 'needs Java'],
   ['a compiler', { ...process.env, CC: '/nowhere/cc' }, DEBIAN, 'needs a C compiler'],
   ['ZooKeeper', process.env, '.', 'no ZooKeeper was found in .'],
+  ['an unpacked archive', process.env, 'zookeeper.tar.gz', 'unpack it'],
+  ['a built source tree', process.env, 'source', 'build it'],
+  // It compiles to an object file, which cannot be loaded.
+  ['a library that loads', { ...process.env, CC: 'cc -c' }, DEBIAN, 'cannot load a library'],
+  ['clocks that obey', { ...process.env, CC: 'cc -Dclock_gettime=other' }, DEBIAN, 'cannot stop the clocks'],
 ])('without %s, one line says so', async (_, env, real, line) => {
   const { code, out, err } = await zablab(['conform', 'one-write', '--real', real, '--lang', 'en'], {
     directory: folder.path,
@@ -70,7 +78,7 @@ it.each(['SIGINT', 'SIGKILL'] as const)('no server outlives %s', async (signal) 
   mkdirSync(temporary);
   const child = spawn(
     process.execPath,
-    [binary, 'conform', 'five-elections', 'fresh-five', '--real', DEBIAN, '--junit', 'gone.xml'],
+    [binary, 'conform', 'five-elections', 'fresh-five', '--real', DEBIAN, '--junit', `${signal}.xml`],
     {
       cwd: folder.path,
       env: { ...process.env, TMPDIR: temporary },
@@ -82,8 +90,21 @@ it.each(['SIGINT', 'SIGKILL'] as const)('no server outlives %s', async (signal) 
   child.kill(signal);
   const [code] = (await exited) as [number | null];
   await expect.poll(() => processesIn(temporary)).toEqual([]);
-  expect(existsSync(join(folder.path, 'gone.xml'))).toBe(false);
+  expect(existsSync(join(folder.path, `${signal}.xml`))).toBe(signal === 'SIGINT');
   expect([code, readdirSync(temporary).length]).toEqual(signal === 'SIGINT' ? [130, 0] : [null, 1]);
+});
+
+it('Ctrl-C keeps the results so far', async () => {
+  const words = ['conform', 'one-write', 'five-elections', '--real', DEBIAN, '--json', '--lang', 'en'];
+  const child = spawn(process.execPath, [binary, ...words], { stdio: ['ignore', 'pipe', 'pipe'] });
+  let out = '';
+  child.stdout.on('data', (text) => (out += String(text)));
+  child.stderr.on('data', (text) => String(text).includes('agrees in') && child.kill('SIGINT'));
+  const [code] = (await once(child, 'close')) as [number];
+  expect([code, JSON.parse(out)]).toMatchObject([
+    130,
+    { interrupted: true, stories: [{ answer: 'agrees' }] },
+  ]);
 });
 
 it('no folder outlives a Ctrl-C that is held down', async () => {
@@ -121,7 +142,7 @@ it.each([
     'a server that lags at the end',
     '',
     "lag: 2, upTo: 3s }\n  - { at: 3s, write: { path: /y, value: '2', through: 3 } }\nuntil: 3.1s\n#",
-    'server 2 lags',
+    'a race in server 2. In the model, CommitProcessor has work queued during "lag"',
   ],
   ['a forced expiry', '', 'expire: all', 'an "expire" step'],
 ])('%s is neither a difference nor a harm', async (_, settings, step, text) => {

@@ -6,6 +6,9 @@ interface PlayedStory {
   readonly story: string;
   readonly answer: 'agrees' | 'differs' | 'unplayed';
   readonly text: string;
+  readonly difference: { readonly about: string } | null;
+  readonly race: { readonly thread: string } | null;
+  readonly harmVerdict: string | null;
   readonly harms: readonly { readonly name: string; readonly text: string }[];
   readonly helps: readonly { readonly kind: string }[];
 }

@@ -26,6 +26,6 @@ it('most agree', async () => {
     .filter(({ answer }) => answer !== 'agrees')
     .map(({ story, text }) => `${story}: ${text}`);
   console.log([JSON.stringify(counts), ...others].join('\n'));
-  // Threads of real servers race, so a few differ. Twice the usual share, and two more, is no bad luck.
+  // Threads of real servers race, so a few have no verdict. Twice the usual share, and two more, is no bad luck.
   expect(others.length).toBeLessThanOrEqual(2 + seeds.length / 10);
 }, 7_200_000);

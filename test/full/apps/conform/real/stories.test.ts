@@ -35,8 +35,8 @@ const answers: Readonly<Record<string, RegExp>> = {
   'child-lost-in-replay': /^cannot be played: .*snapCount/,
   'config-write-may-fail': /^cannot be played: .*another address/,
   // Each needs one order of two threads that the player cannot hold. Their bugs have a second story, which does not.
-  'epoch-by-old-quorum': /^(?:agrees|differs)/,
-  'zookeeper-4882': /^(?:agrees|differs)/,
+  'epoch-by-old-quorum': /^agrees|a race in server 5/,
+  'zookeeper-4882': /^agrees|a race in server 1/,
 };
 
 /** Those of bugs as docs/open-bugs.md has them, then those of faults. */

@@ -1,0 +1,48 @@
+/** What the model does after the end of a story, without more faults. Real servers are asked for their harm in that time. */
+import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
+import { harmsOf } from '../../../scenarios/run/harm/harmsOf.ts';
+import type { ZabRun } from '../../../scenarios/run/runWith.ts';
+import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
+import { recorderView } from '../recordings/recorderView.ts';
+
+export interface Aftermath {
+  /** These servers serve at the end of the story, and continue to. */
+  readonly serving: readonly number[];
+  /** Whether a server serves for good, well within `WAIT_US`. */
+  readonly recovers: boolean;
+  /** Whether a property is violated, so that real data may be harmed, too. */
+  readonly isViolated: boolean;
+  /** Those of the story that last, so that real servers can show them. */
+  readonly harms: readonly HarmName[];
+}
+
+/** Servers without a leader get this long to elect one. */
+export const WAIT_US = 30_000_000;
+/** An election takes longer. */
+const LOOK_US = 100_000;
+
+/** @param ended - At the end of the story. @param eventsMax - Servers may answer each other's votes without end. */
+export function aftermathOf({ run: story }: ResolvedScenario, ended: ZabRun, eventsMax: number): Aftermath {
+  const [run, { untilUs, ensemble }] = [ended.fork(), story];
+  const ids = ensemble.servers.map(({ id }) => id);
+  // A server that is cut off serves until its reads time out.
+  const endUs = untilUs + WAIT_US + (ensemble.syncLimit + 1) * ensemble.tickTime * 1_000;
+  const idleUntilUs = new Map<number, number>();
+  for (let us = untilUs; us <= endUs; us += LOOK_US) {
+    if (run.world.eventCount < eventsMax) run.advance(us);
+    for (const id of ids)
+      if ((recorderView(run.world, id, false).state ?? 'looking') === 'looking') idleUntilUs.set(id, us);
+  }
+  // A server may serve, and commit nothing.
+  const isLive = run.verdicts().every(({ mood, found }) => mood !== 'eventually' || found === null);
+  const recovers = isLive && ids.some((id) => (idleUntilUs.get(id) ?? 0) < untilUs + WAIT_US / 2);
+  const harms = harmsOf({ run: { ...story, untilUs: endUs } }, { eventsMax })
+    .map(({ name }) => name)
+    .filter((name) => name !== 'outage' || !recovers);
+  return {
+    serving: ids.filter((id) => isLive && !idleUntilUs.has(id)),
+    recovers,
+    isViolated: run.breachCount > 0 || harms.length > 0,
+    harms,
+  };
+}

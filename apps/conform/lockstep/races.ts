@@ -1,0 +1,77 @@
+/** Where a thread of the model leaves work in its queue. A real thread takes it at once, unless the player holds that thread. */
+import type { ZabItem } from '../../../model/server/message.ts';
+import { LAG } from '../../../model/server/sessions/serviceState.ts';
+import type { TraceRow } from '../../../sim/index.ts';
+import { fieldsOf } from './cues.ts';
+import { nextOf } from './holds.ts';
+import type { PlayedDifference } from './outcome.ts';
+
+export interface Wait {
+  readonly server: number;
+  /** As ZooKeeper's source calls it. */
+  readonly thread: string;
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** The message or the event that the server has handled meanwhile. With one, the wait is a race. */
+  readonly passedBy: string | null;
+}
+
+const THREADS: Readonly<Record<ZabItem['type'], string>> = {
+  envelope: 'FastLeaderElection',
+  wake: 'QuorumPeer',
+  submitted: 'PrepRequestProcessor',
+  ownRequest: 'PrepRequestProcessor',
+  queued: 'CommitProcessor',
+  committed: 'CommitProcessor',
+  synced: 'CommitProcessor',
+  toLog: 'SyncRequestProcessor',
+  endOfLog: 'SyncRequestProcessor',
+  packet: 'LearnerHandler',
+};
+const [AT_ONCE_US, NEVER] = [100, Number.MAX_SAFE_INTEGER];
+/** A race shows within this time. */
+const SHOWS_WITHIN_US = 1_000_000;
+
+const typeOf = ({ data, kind }: TraceRow): string =>
+  (data as { readonly type?: string } | null)?.type ?? kind;
+
+/** @param isDelayed - Whether the story sets `handOver`. */
+export function waitsIn(rows: readonly TraceRow[], isDelayed: boolean): readonly Wait[] {
+  const handOvers = new Map(
+    rows.flatMap((row) => (/^(?:handOver|timerFire)$/.test(row.kind) ? [[row.cause, row]] : [])),
+  );
+  return rows.flatMap((post) => {
+    const own = { server: post.node, fromUs: post.t, toUs: post.t };
+    // The model chooses an order for all that is overdue after a pause, and for the end of a thread whose disk fails.
+    if (post.kind === 'resume' || fieldsOf(post).failed === true)
+      return { ...own, thread: THREADS.wake, passedBy: post.kind };
+    if (post.kind === 'timerSet' && fieldsOf(post).timer === LAG)
+      return { ...own, thread: THREADS.committed, toUs: handOvers.get(post.i)?.t ?? NEVER, passedBy: 'lag' };
+    if (post.kind !== 'post') return [];
+    const { type } = post.data as ZabItem;
+    const end =
+      handOvers.get(post.i) ?? nextOf(post, rows, ({ kind }) => kind === 'stateChanged' || kind === 'boot');
+    const toUs = end?.t ?? NEVER;
+    // By default each item takes 1 µs, and a vote waits only where a real one does.
+    const isLate = isDelayed ? toUs - post.t > 1 : toUs - post.t > AT_ONCE_US && type !== 'envelope';
+    const passes = (row: TraceRow): boolean => {
+      // A real log writer waits for its disk, too. Only the end of its role can pass it.
+      if (type === 'toLog') return typeOf(row) === 'endOfLog';
+      // A request is admitted by what the ones before it have done to its session.
+      if (!isLate) return type === 'submitted' && row.kind === 'deliver';
+      return row.event !== rows[row.i - 1]?.event && !(row.kind === 'handOver' && row.cause < post.i);
+    };
+    const first = nextOf(post, rows, (row) => row === end || passes(row));
+    const isDropped = !handOvers.has(post.i) && (isDelayed || type !== 'envelope');
+    const passedBy = first === undefined || (first === end && !isDropped) ? null : typeOf(first);
+    return { ...own, thread: THREADS[type], toUs, passedBy };
+  });
+}
+
+/** @returns The last race that may have led to a difference; those of the log writer most often do. None excuses a broken promise or a harm. */
+export function raceOf({ about, server, atUs }: PlayedDifference, waits: readonly Wait[]): Wait | null {
+  const isRecent = ({ fromUs, toUs }: Wait): boolean => fromUs <= atUs && atUs - toUs <= SHOWS_WITHIN_US;
+  const races = waits.filter((wait) => wait.server === server && wait.passedBy !== null && isRecent(wait));
+  if (['promise', 'session', 'harm'].includes(about)) return null;
+  return races.findLast(({ thread }) => thread === THREADS.toLog) ?? races.at(-1) ?? null;
+}

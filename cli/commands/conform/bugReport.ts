@@ -1,0 +1,33 @@
+/** The page that `--out` writes beside the logs, for a reader who does not have zablab. */
+import { inHex } from '../../../apps/conform/lockstep/packets.ts';
+import { moment, say } from '../../../api/index.ts';
+import type { ZooKeeper } from '../../real/installation.ts';
+import type { Context } from '../../terminal/context.ts';
+import { oneLine, shellWords } from '../../terminal/oneLine.ts';
+import { type Played, sentencesOf } from './realReport.ts';
+import { playMessage } from './realTexts.ts';
+
+const STEPS_SHOWN = 40;
+
+/** In a block of code, users' text stays text. */
+const block = (lines: readonly string[]): string => lines.map((line) => `    ${oneLine(line)}`).join('\n');
+
+/** @param again - The words after `zablab`, for the folder of the page. */
+export function bugReport(
+  played: Played,
+  found: ZooKeeper,
+  again: readonly string[],
+  context: Context,
+): string {
+  const { steps, ends } = played.script;
+  const told = steps.map((step) => `${moment(step.atUs).padStart(9)}  ${say(step, context.language)}`);
+  const result = sentencesOf(played).map(([said, kind]) =>
+    (kind === 'log' ? String : inHex)(context.text(said)),
+  );
+  const blocks = {
+    result: block(result),
+    steps: block(told.length > STEPS_SHOWN ? [...told.slice(0, STEPS_SHOWN), '…'] : told),
+    command: block([shellWords(['zablab', ...again])]),
+  };
+  return `${context.text(playMessage('real.page', { ...found, ...blocks, servers: ends.size }))}\n`;
+}

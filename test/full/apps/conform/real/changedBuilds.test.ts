@@ -1,0 +1,103 @@
+/** Debian's ZooKeeper with other properties than the model has, which stands for a changed build. */
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { folderWith } from '../../../../cli/terminal.ts';
+import { played } from './played.ts';
+
+const story = (head: string, ...steps: readonly string[]): string =>
+  `zablab: 2\n${head}\nsteps:\n${['at: 0s, start: all', ...steps].map((step) => `  - { ${step} }\n`).join('')}`;
+
+const write = (at: string, path: string): string =>
+  `at: ${at}, write: { path: ${path}, value: '1', through: 3, session: kept }`;
+
+const folder = folderWith({
+  'power.yaml': story(
+    'ensemble: { servers: 3, tickTime: 500 }\ndisk: { sync: 100ms }\nuntil: 6s',
+    write('2s', '/x'),
+    'at: 3s, powerOff: all, unsynced: lost, for: 500ms',
+  ),
+  // The folder of a server has its id as its name.
+  'OnlyOne.java': `public class OnlyOne { public static void premain(String words) {
+    System.setProperty("zookeeper.enforce.auth.enabled", "" + System.getProperty("user.dir").endsWith("/1")); } }`,
+  manifest: 'Premain-Class: OnlyOne\n',
+  'idle.yaml': story('ensemble: { servers: 3 }\nuntil: 1s'),
+  'paused.yaml': story('ensemble: { servers: 3 }\nuntil: 2s', 'at: 50ms, pause: all', write('1s', '/x')),
+  'promoted.yaml': story(
+    'ensemble: { servers: 4, observers: [4], reconfigEnabled: true, tickTime: 500 }\nuntil: 4s',
+    'at: 1s, reconfig: { add: [4], through: 3 }',
+  ),
+});
+afterAll(() => folder.remove());
+
+async function withProperties(name: string, properties: readonly string[], ...words: readonly string[]) {
+  const options = properties.map((property) => `--java=-Dzookeeper.${property}`);
+  const { code, stories } = await played([name, ...options, ...words], folder.path);
+  return { code, ...stories[0], harms: stories[0]?.harms.map((harm) => harm.name) };
+}
+
+it('a build that never syncs its log differs, loses the write, and gets a report', async () => {
+  expect(await withProperties('power.yaml', ['forceSync=no'], '--out', 'out')).toMatchObject({
+    code: 1,
+    difference: { about: 'sync', field: 'log' },
+    harms: ['lost-write'],
+  });
+  expect(readFileSync(join(folder.path, 'out/power/README.md'), 'utf8')).toMatch(
+    /the model: log 0x100000001\n[^]*\/x = 1 was answered and is gone[^]*set \/x = 1[^]*loses power[^]*--java=-Dzookeeper.forceSync=no/,
+  );
+});
+
+it('a harm that only the real servers have is a difference', async () => {
+  const properties = ['enforce.auth.enabled=true', 'enforce.auth.schemes=digest'];
+  expect(await withProperties('idle.yaml', properties)).toMatchObject({
+    code: 1,
+    difference: { about: 'harm', field: 'outage' },
+    error: expect.stringContaining('authentication scheme') as unknown,
+  });
+});
+
+it('a server that opens no session at the end is a difference', async () => {
+  const options = { cwd: folder.path };
+  execFileSync('javac', ['OnlyOne.java'], options);
+  execFileSync('jar', ['cfm', 'agent.jar', 'manifest', 'OnlyOne.class'], options);
+  const agent = `--java=-javaagent:${join(folder.path, 'agent.jar')}`;
+  expect(await withProperties('idle.yaml', ['enforce.auth.schemes=digest'], agent)).toMatchObject({
+    code: 1,
+    difference: { about: 'session', server: 1 },
+  });
+});
+
+it.each([
+  ['paused.yaml', 3],
+  ['promoted.yaml', 0],
+  ['power.yaml', 0],
+])('the unchanged build ends %s with %i', async (name, code) => {
+  expect(await withProperties(name, [])).toMatchObject({ code, difference: null });
+});
+
+it('a change that does not touch the bug leaves its harm', async () => {
+  expect(await withProperties('restart-forgets-pending', ['forceSnapshotSync=true'])).toMatchObject({
+    code: 1,
+    difference: { recorded: 'SNAP 0.0' },
+    harmVerdict: 'present',
+  });
+});
+
+it('a harm has no verdict if a step waits for a packet that never comes', async () => {
+  const found = await withProperties('ack-outlives-log', ['forceSnapshotSync=true']);
+  expect(found).toMatchObject({ code: 1, harmVerdict: 'unknown', harms: [] });
+});
+
+it('a build that syncs has rid a story of the harm of forceSync=no', async () => {
+  expect(await withProperties('force-sync-off', ['forceSync=yes'])).toMatchObject({
+    code: 1,
+    harmVerdict: 'gone',
+    harms: [],
+  });
+});
+
+it('names a race', async () => {
+  const { code, stories } = await played(['zookeeper-3104', '--set', 'variants=']);
+  expect([code, stories[0]?.race?.thread]).toEqual([3, 'LearnerHandler']);
+});

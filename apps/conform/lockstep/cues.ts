@@ -68,7 +68,7 @@ export class Cues {
   private readonly connectionOf: ReadonlyMap<number, number>;
   private readonly diskAfter: DiskAfter;
   /** The steps that wait for an event, with the time from that event to each. */
-  private readonly waiting: When[] = [];
+  private readonly waiting: readonly When[];
   private readonly keys = new Map<number, string>();
   /** By server: its last operation other than a sync. By the row that asks for a sync: the one that it follows. */
   private readonly lastWork = new Map<number, DiskOperationKind>();
@@ -105,12 +105,12 @@ export class Cues {
     this.connectionOf = connectionOf;
     this.diskAfter = diskAfter;
     this.disks = new Map([...servers].map((id) => [id, durableOf(diskAfter(0, id).durable)]));
-    let last: When | undefined;
-    for (const moment of moments) {
-      if (moment.kind === 'then') last &&= { ...(last as When), us: last.us + moment.us };
-      else last = moment.kind === 'when' ? moment : undefined;
-      if (last !== undefined) this.waiting.push(last);
-    }
+    const whenOf = (at: number): When[] => {
+      const moment = moments[at];
+      if (moment?.kind !== 'then') return moment?.kind === 'when' ? [moment] : [];
+      return whenOf(at - 1).map((before) => ({ ...before, us: before.us + moment.us }));
+    };
+    this.waiting = moments.some(({ kind }) => kind === 'when') ? moments.flatMap((_, at) => whenOf(at)) : [];
     for (const hold of holdsIn(rows))
       this.holds.set(hold.event, [...(this.holds.get(hold.event) ?? []), hold]);
     for (const row of rows) {

@@ -4,7 +4,6 @@ import { LAG } from '../../../model/server/sessions/serviceState.ts';
 import type { TraceRow } from '../../../sim/index.ts';
 import { fieldsOf } from './cues.ts';
 import { nextOf } from './holds.ts';
-import type { PlayedDifference } from './outcome.ts';
 
 export interface Wait {
   readonly server: number;
@@ -68,8 +67,10 @@ export function waitsIn(rows: readonly TraceRow[], isDelayed: boolean): readonly
   });
 }
 
+type Found = Readonly<{ about: string; server: number; atUs: number }>;
+
 /** @returns The last race that may have led to a difference; those of the log writer most often do. None excuses a broken promise or a harm. */
-export function raceOf({ about, server, atUs }: PlayedDifference, waits: readonly Wait[]): Wait | null {
+export function raceOf({ about, server, atUs }: Found, waits: readonly Wait[]): Wait | null {
   const isRecent = ({ fromUs, toUs }: Wait): boolean => fromUs <= atUs && atUs - toUs <= SHOWS_WITHIN_US;
   const races = waits.filter((wait) => wait.server === server && wait.passedBy !== null && isRecent(wait));
   if (['promise', 'session', 'harm'].includes(about)) return null;

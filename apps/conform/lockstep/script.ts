@@ -118,12 +118,11 @@ export function scriptOf(resolved: ResolvedScenario, run: ZabRun): Script {
   const obstacles = [...new Set(found.filter((one) => one !== false))];
   const aftermath = aftermathOf(resolved, run, isWhole ? 2 * EVENTS_MAX : 1);
   const waits = waitsIn(rows, story.handOver.kind !== 'constant' || story.handOver.us > 1);
-  const isStep = (row: TraceRow | undefined): boolean => row?.kind === 'fault' || row?.kind === 'command';
-  const steps = [...narrateAll(resolved, rows)].filter(
-    ({ row, id }) =>
-      id !== 'line.step' &&
-      (isStep(rows[row]) || isStep(rows[rows[row]?.cause ?? -1]) || rows[row]?.kind === 'messageHeld'),
-  );
+  const isStep = ({ row, id }: Line): boolean =>
+    /\.(?:clientAsks|clientWritesMany|requestAnswered|held)$/.test(id) ||
+    (!/\.(?:step|linkChanged)$/.test(id) &&
+      [row, rows[row]?.cause].some((at) => rows[at ?? -1]?.kind === 'fault'));
+  const steps = [...narrateAll(resolved, rows)].filter(isStep);
   return { ensemble, cues, untilUs, ends, waits, aftermath, steps, obstacles };
 }
 

@@ -20,7 +20,7 @@ export function bugReport(
   context: Context,
 ): string {
   const { steps, ends } = played.script;
-  const told = steps.map((step) => `${moment(step.atUs).padStart(9)}  ${say(step, context.language)}`);
+  const told = steps.map((step) => `${moment(step.atUs).padStart(9)}  ${inHex(say(step, context.language))}`);
   const result = sentencesOf(played).map(([said, kind]) =>
     (kind === 'log' ? String : inHex)(context.text(said)),
   );

@@ -99,7 +99,10 @@ export async function conformStories(
 }
 
 const commandOf = (word: string, { real, java = [], ...changes }: Options): readonly string[] => [
-  ...['conform', word, '--real', real],
+  'conform',
+  word,
+  '--real',
+  real,
   ...java.map((option) => `--java=${option}`),
   ...wordsOf(changes),
 ];

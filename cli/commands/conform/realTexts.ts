@@ -142,7 +142,7 @@ export const english = {
     [
       `# A test of ZooKeeper ${p.release}\n\nThe test ran ${count(p.servers, 'server')} on Java ${p.javaVersion}, with their network, disks and clocks under its control. It compared them with a model of ZooKeeper.`,
       `## Result\n\n${p.result}`,
-      `## Steps\n\n${p.steps}`,
+      `## Steps, with the times and replies of the model\n\n${p.steps}`,
       `## To repeat it\n\nInstall zablab, and run this in the folder of this page. \`--real\` names the ZooKeeper to test.\n\n${p.command}`,
       `## Files\n\nEach numbered folder has the \`zoo.cfg\`, the \`zookeeper.log\` and the data of one server. In the logs, time 0 is 22:13:20. \`packets.txt\` lists each request, packet, sync and fault. Its 1.6 is the zxid 0x100000006.`,
     ].join('\n\n'),

@@ -135,7 +135,7 @@ export const chinese: Translation<typeof english> = {
     [
       `# ZooKeeper ${p.release} 的一次测试\n\n测试在 Java ${p.javaVersion} 上运行了 ${p.servers} 台服务器，控制着它们的网络、磁盘和时钟，并与 ZooKeeper 的模型比较。`,
       `## 结果\n\n${p.result}`,
-      `## 步骤\n\n${p.steps}`,
+      `## 步骤（时间和应答来自模型）\n\n${p.steps}`,
       `## 如何重现\n\n安装 zablab，然后在本页所在的文件夹中运行以下命令。\`--real\` 指定要测试的 ZooKeeper。\n\n${p.command}`,
       `## 文件\n\n每个以数字命名的文件夹包含一台服务器的 \`zoo.cfg\`、\`zookeeper.log\` 和数据。日志中的 22:13:20 即时刻 0。 \`packets.txt\` 列出每个请求、数据包、同步和故障，其中的 1.6 即 zxid 0x100000006。`,
     ].join('\n\n'),

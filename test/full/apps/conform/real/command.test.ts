@@ -7,7 +7,7 @@ import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { binary, folderWith, repository, zablab } from '../../../../cli/terminal.ts';
 import { DEBIAN, played } from './played.ts';
 
-const folder = folderWith({ 'zookeeper.tar.gz': '', 'source/pom.xml': '' });
+const folder = folderWith({ 'zookeeper.tar.gz': '', 'pom.xml': '' });
 afterAll(() => folder.remove());
 const textOf = (path: string): string => readFileSync(join(folder.path, path), 'utf8');
 
@@ -50,9 +50,9 @@ it('keeps the story, the packets, the logs and the disks, and writes JUnit', asy
 it.each([
   ['Java', { PATH: '/nowhere' }, DEBIAN, 'needs Java'],
   ['a compiler', { ...process.env, CC: '/nowhere/cc' }, DEBIAN, 'needs a C compiler'],
-  ['ZooKeeper', process.env, '.', 'no ZooKeeper was found in .'],
+  ['ZooKeeper', process.env, 'pom.xml', 'pass the folder of an installation'],
   ['an unpacked archive', process.env, 'zookeeper.tar.gz', 'unpack it'],
-  ['a built source tree', process.env, 'source', 'build it'],
+  ['a built source tree', process.env, '.', 'no ZooKeeper was found in .: build it'],
   // It compiles to an object file, which cannot be loaded.
   ['a library that loads', { ...process.env, CC: 'cc -c' }, DEBIAN, 'cannot load a library'],
   ['clocks that obey', { ...process.env, CC: 'cc -Dclock_gettime=other' }, DEBIAN, 'cannot stop the clocks'],

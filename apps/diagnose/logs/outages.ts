@@ -5,12 +5,22 @@ import type { LogEnsemble } from './logEnsemble.ts';
 import type { LogEvent } from './logEvent.ts';
 import { lastLoss, type Reign, refusalOf } from './reigns.ts';
 import { LATE_MS } from './repeats.ts';
-import type { causes } from './texts.ts';
 import { JOINING_MAX_MS } from './time.ts';
 import { LONG_WAIT_MS, type Wait } from './waits.ts';
 
 /** Why the leader was lost. `silent`: paused, cut off or without power, which only its own log can tell apart. */
-export type OutageCause = keyof typeof causes | 'firstElection';
+export type OutageCause =
+  | 'firstElection'
+  | 'stopped'
+  | 'closed'
+  | 'silent'
+  | 'paused'
+  | 'cutOff'
+  | 'lostFollowers'
+  | 'rollover'
+  | 'reconfig'
+  | 'restarted'
+  | 'unknown';
 
 export interface LogOutage {
   readonly from: number;

@@ -195,16 +195,18 @@ function describeLearner(
 export const VOTERS_MIN = 3;
 
 /** @returns The leader's own word, or a vote that no other can have beaten: each server has it, or has just stopped. */
-function decidingVote({ before }: Stint): LogEvent | undefined {
+function decidingVote({ before, served }: Stint): LogEvent | undefined {
   if (before?.role !== 'looking') return undefined;
   const lines = before.events
     .filter(({ kind, peer, leader = 0 }) => ABOUT_PEERS.includes(kind) && isId(peer) && !(leader < 0))
     .toSorted((a, b) => Number(a.kind === 'vote') - Number(b.kind === 'vote') || a.lastAt - b.lastAt);
   const last = [...new Map(lines.map((line) => [line.peer, line])).values()];
   const newest = lines.at(-1);
-  // At a start, a server that refuses may vote a moment later.
+  // At a start, a server that refuses may vote a moment later, and lead.
   const hasStopped = ({ kind, reason }: LogEvent): boolean =>
-    kind === 'cannotDial' && reason === 'refused' && before.before?.end?.reason === 'closed';
+    kind === 'cannotDial' &&
+    reason === 'refused' &&
+    (served === null || before.before?.end?.reason === 'closed');
   const isAgreed = last.every(
     (one) => one.leader === newest?.leader || (hasStopped(one) && one.peer !== newest?.leader),
   );

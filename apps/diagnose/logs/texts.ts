@@ -13,7 +13,7 @@ type Timed = { readonly clock: (at: number) => string };
 const nameOf = ({ id, name }: LogServer): string => (id === null ? `the server of ${name}` : `server ${id}`);
 
 /** What happened to a leader. */
-export const causes = {
+const causes = {
   stopped: 'stopped: it closed its connections, and its process was gone',
   closed: 'closed its connections: it stopped, or stepped down',
   silent: 'fell silent: a pause, a partition or a dead machine',

@@ -7,14 +7,14 @@ import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { mistakeBehind } from '../../../search/damage/mistake.ts';
 import { asScenario, type PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
-import type { RemedyMessage } from './texts.ts';
+import type { RemedyMessage, Repair } from './texts.ts';
 import { actionRemedy } from './actionRemedy.ts';
 import { lostExpectations } from './harm.ts';
 import { type Budget, type Measured, measure, NOTICEABLE_US } from './measure.ts';
 import { type FoundRemedy, priceOf } from './price.ts';
 import { type Problem, problemsOf } from './problems.ts';
 import { releaseRemedy } from './releaseRemedy.ts';
-import { type Repair, repairOf } from './repair.ts';
+import { repairOf } from './repair.ts';
 import { restartRemedy } from './restartRemedy.ts';
 import { serverRemedy } from './serverRemedy.ts';
 import { settingRemedy } from './settingRemedy.ts';
@@ -69,7 +69,8 @@ export function diagnose(
   const whole = problems.filter((problem) => problem !== before.cutShort?.problem);
   const found = remedyOf(story, before, whole, budget, { ...options, hasBug });
   const isComplete = budget.events > 0;
-  const repair = whole.length > 0 ? repairOf(story, before, found.remedy, { events: eventsMax }) : null;
+  const needsRepair = options.isQuick || options.hasBug ? found.remedy !== null : whole.length > 0;
+  const repair = needsRepair ? repairOf(story, before, found.remedy, { events: eventsMax }) : null;
   return { before, problems, ...found, repair, hasProblem: problems.length > 0, isComplete };
 }
 

@@ -6,18 +6,7 @@ import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { duration } from '../../../scenarios/text/format.ts';
 import { type Budget, isStuck, type Measured, measure } from './measure.ts';
 import type { FoundRemedy } from './price.ts';
-
-export type Repair =
-  /** No server that runs has what is lost. */
-  | { readonly do: 'copy' }
-  /** Of all servers, with the remedy. */
-  | { readonly do: 'restart' }
-  | {
-      readonly do: 'merge';
-      readonly keeper: number;
-      readonly others: readonly number[];
-      readonly lost: readonly string[];
-    };
+import type { Repair } from './texts.ts';
 
 /** @returns Null if the run ends well, or if nothing that was tried helps. */
 export function repairOf(

@@ -3,7 +3,6 @@ import type { MessageOf } from '../../../scenarios/text/catalogue.ts';
 import { type FaultName, faults, roughly } from '../../../scenarios/text/commonFaults.ts';
 import { count, duration, list, moment } from '../../../scenarios/text/format.ts';
 import type { Message } from '../../../scenarios/text/message.ts';
-import type { Repair } from './repair.ts';
 
 /** What a change does to the time that clients had to wait. */
 export interface Effect {
@@ -23,6 +22,11 @@ export type Action =
   | { readonly do: 'startFirst'; readonly server: number }
   | { readonly do: 'longerTimeout'; readonly timeoutMs: number; readonly betterMs: number }
   | { readonly do: 'sameLists' | 'correctMyid' };
+
+/** From the end of a run. `copy`: no server that runs has what is lost. `restart`: of all servers, with the remedy. */
+export type Repair =
+  | { readonly do: 'copy' | 'restart' }
+  | Readonly<{ do: 'merge'; keeper: number; others: readonly number[]; lost: readonly string[] }>;
 
 const kept = {
   data: 'had that been so from the start, no transaction would be lost',

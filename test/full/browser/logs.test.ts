@@ -58,7 +58,7 @@ it('logs open on their outage, with the headline and advice of `diagnose` and th
     );
     await page
       .locator('.diagnosis')
-      .getByRole('heading', { name: /no write could succeed for 50\.8 s/i })
+      .getByRole('heading', { name: /no write could succeed for 50\.5 s/i })
       .waitFor();
     await shown(page);
     expect(await page.locator('.diagnosis .advice').textContent()).toContain('Check the quorum port');

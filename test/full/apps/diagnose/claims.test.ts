@@ -126,7 +126,10 @@ it('a setting is also tried from the outage in which a run ends', async () => {
       { at: '0s', start: [1, 2] },
       { at: '0s', slowDisk: 1, latency: '24s', operations: ['save'] },
     ),
-    ...['--set', 'release=3.4.5', '--until', '120s'],
+    '--set',
+    'release=3.4.5',
+    '--until',
+    '120s',
   );
   expect(said).toMatch(/prevention Change initLimit .* repair Restart all servers with that change/);
 });

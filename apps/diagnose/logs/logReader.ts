@@ -222,7 +222,7 @@ export class LogReader {
   }
 
   private addAlarm({ alarms }: OpenStream, alarm: Alarm, { at, id, line, hasId }: Written): void {
-    this.isZooKeeper ||= isOfZooKeeper(alarm);
+    this.isZooKeeper ||= alarm.name !== null && knownAlarms[alarm.name].isGeneral !== true;
     alarms.add({
       kind: 'alarm',
       file: this.file,
@@ -384,8 +384,6 @@ const numbersOf = ({
   amount = Number.NaN,
   leader = Number.NaN,
 }: Fields) => ({ peer, zxid, epoch, amount, leader });
-
-const isOfZooKeeper = ({ name }: Alarm): boolean => name !== null && knownAlarms[name].isGeneral !== true;
 
 /** The first lines of a process do not say whose they are. */
 function noteId(stream: OpenStream, id: number | null): void {

@@ -204,14 +204,3 @@ const deathOf = ({ own, knownAt }: Reign): LogEvent | undefined =>
     ({ lastAt, alarm }) =>
       lastAt > knownAt && (alarm.exits || /^Severe unrecoverable| exits, error code/.test(alarm.message)),
   );
-
-/** @returns Two servers that have each logged that they lead one and the same epoch. */
-export function rivalsIn(reigns: readonly Reign[]): readonly [Reign, Reign] | null {
-  const byEpoch = new Map<number | null, Reign>();
-  for (const reign of reigns.filter(({ proof, id }) => proof?.kind === 'established' && id !== null)) {
-    const other = byEpoch.get(reign.epoch);
-    if (other !== undefined && other.id !== reign.id && reign.epoch !== null) return [other, reign];
-    byEpoch.set(reign.epoch, reign);
-  }
-  return null;
-}

@@ -7,7 +7,7 @@ import type { LogEvent } from './logEvent.ts';
 import { lossesOf } from './losses.ts';
 import { proofOfService } from './service.ts';
 import { type LogOutage, type OutageCause, shownMs } from './outages.ts';
-import { type Reign, rivalsIn } from './reigns.ts';
+import type { Reign } from './reigns.ts';
 import { ENDS, isId } from './roles.ts';
 import { clockOf, seconds, type Statement, stated, type Texts } from './statement.ts';
 import type { Timeline } from './timeline.ts';
@@ -36,7 +36,9 @@ export function reportOf(timeline: Timeline): LogReport {
   ]
     .toSorted((a, b) => a.at - b.at)
     .map(({ said }) => said);
-  const [alarms, { losses, emptied }, found] = [alarmsOf(timeline), lossesOf(timeline), troublesOf(timeline)];
+  const alarms = alarmsOf(timeline);
+  const { losses, emptied } = lossesOf(timeline);
+  const found = troublesOf(timeline);
   const [notes, bugs] = [notesOf(timeline, clock), knownBugsOf(timeline)];
   const topics: Topics = {
     losses,
@@ -103,10 +105,8 @@ function unseenOf(timeline: Timeline, waits: readonly Wait[]): readonly Statemen
     ...(change === null ? [] : [stated('inferred', [change], logText('anotherReign'))]),
     ...(cut === undefined ? [] : [stated('shown', [cut], logText('logCut'))]),
     ...servers.flatMap((server) => {
-      const [last, elected] = [
-        server.events.at(-1),
-        electedIn(timeline.waits.findLast((wait) => wait.server === server)),
-      ];
+      const last = server.events.at(-1);
+      const elected = electedIn(timeline.waits.findLast((wait) => wait.server === server));
       if (last === undefined) return [];
       return elected === undefined
         ? stated('inferred', [last], logText('notSeenServing', { server }))
@@ -115,11 +115,17 @@ function unseenOf(timeline: Timeline, waits: readonly Wait[]): readonly Statemen
   ];
 }
 
+/** Two servers that have each logged that they lead one and the same epoch. */
 function rivalsOf(reigns: readonly Reign[]): readonly Statement[] {
-  const [first, second] = rivalsIn(reigns) ?? [];
-  if (first === undefined || second === undefined) return [];
-  const said = logText('rivals', { first, second });
-  return [stated('shown', [first.proof, second.proof], said, { advice: logText('rivals.advice') })];
+  const byEpoch = new Map<number | null, Reign>();
+  for (const second of reigns.filter(({ proof, id }) => proof?.kind === 'established' && id !== null)) {
+    const first = byEpoch.get(second.epoch);
+    byEpoch.set(second.epoch, second);
+    if (first === undefined || first.id === second.id || second.epoch === null) continue;
+    const said = logText('rivals', { first, second });
+    return [stated('shown', [first.proof, second.proof], said, { advice: logText('rivals.advice') })];
+  }
+  return [];
 }
 
 function leaderOf(reign: Reign, clock: Clock): Statement {

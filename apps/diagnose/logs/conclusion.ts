@@ -48,7 +48,7 @@ export function conclusionOf(timeline: Timeline, topics: Topics, waits: readonly
   const ofNotes = adviceIn(topics.notes).slice(-2);
   return {
     answer: 'unknown',
-    verdict: doubtOf(topics),
+    verdict: logText('notKnown', { why: topics.unknown.slice(-1).map(briefOf)[0] ?? logText('noService') }),
     advice: adviceIn([...advice, ...ofNotes, logText('fetchWholeLog')].map((one) => ({ advice: one }))),
     fetch,
   };
@@ -108,9 +108,6 @@ function problemOf({ outages, reigns }: Timeline, topics: Topics, waits: readonl
     return logText('electionOnly');
   return topics.knownBugs.length > 0 ? logText('metKnownBug') : null;
 }
-
-const doubtOf = ({ unknown }: Topics): Texts =>
-  logText('notKnown', { why: unknown.slice(-1).map(briefOf)[0] ?? logText('noService') });
 
 function healthOf({ servers, voters, stints, endAt }: Timeline): Texts {
   const isAlone =

@@ -134,7 +134,8 @@ export class Connections {
         if (from === undefined || to?.socket?.destroyed !== false || !reaches(from.server, to.server))
           continue;
         const bytes: Uint8Array[] = [];
-        while (from.waiting.length > 0 && mayPass(from, from.waiting[0])) bytes.push(...from.takeWaiting(1));
+        while (from.waiting.length > 0 && mayPass(from, from.waiting[0]))
+          bytes.push(...from.pass(from.waiting.slice(0, 1)));
         to.write(bytes);
         const hangsUp = bytes.length + from.waiting.length === 0 && from.closedAtUs !== null && mayPass(from);
         if (hangsUp) to.hangUp();

@@ -118,12 +118,12 @@ export class DataFiles {
   }
 
   /** Removes what was never synced, beyond what the disk of the model has kept. @returns What is gone. */
-  losePower(kept: Kept): readonly (string | Zxid)[] {
+  losePower(kept: Kept, isLogEarly: boolean): readonly (string | Zxid)[] {
     const snapshots = this.names('snapshot.').filter(
       (name) => !this.synced.has(name) && zxidOf(name) > kept.snapshot,
     );
     const records = this.records().filter(
-      (record) => !this.synced.has(nameOf(record)) && !kept.log.includes(record.zxid),
+      (record) => (isLogEarly || !this.synced.has(nameOf(record))) && !kept.log.includes(record.zxid),
     );
     const epochs = EPOCH_FILES.filter((name) => (this.epoch(name) ?? 0) !== this.durable[name]);
     const temporary = EPOCH_FILES.map((name) => `${name}.tmp`).filter(

@@ -92,21 +92,28 @@ export class End {
   async take(index: number): Promise<readonly Uint8Array[]> {
     await this.expect(index);
     const frame = this.real[index] as Sent & Frame;
-    return this.takeWaiting(this.waiting.indexOf(frame) + 1);
+    // An earlier request may not be due yet.
+    return this.pass(
+      this.waiting
+        .slice(0, this.waiting.indexOf(frame) + 1)
+        .filter((one) => one === frame || one.key === PING),
+    );
   }
 
   /** @returns Nothing if the next packet is no ping. */
   async takePing(): Promise<readonly Uint8Array[]> {
-    await this.server.until(() => this.waiting.length > 0, 'none');
-    if (this.waiting[0]?.key === PING) return this.takeWaiting(1);
+    const next = () => this.waiting.filter(({ key }) => key !== 'REQUEST').slice(0, 1);
+    await this.server.until(() => next().length > 0, 'none');
+    if (next()[0]?.key === PING) return this.pass(next());
     this.stage.help(this.server.id, 'pingSkipped');
     return [];
   }
 
-  takeWaiting(count: number): readonly Uint8Array[] {
-    return this.waiting.splice(0, count).map(({ key, bytes }) => {
-      if (key !== PING) this.stage.write(`pass  ${this.name()} ${key}`);
-      return bytes;
+  pass(frames: readonly (Sent & Frame)[]): readonly Uint8Array[] {
+    return frames.map((frame) => {
+      this.waiting.splice(this.waiting.indexOf(frame), 1);
+      if (frame.key !== PING) this.stage.write(`pass  ${this.name()} ${frame.key}`);
+      return frame.bytes;
     });
   }
 
@@ -171,7 +178,8 @@ export class End {
 
   /** One thread of a follower acknowledges proposals. Others forward requests, and acknowledge NEWLEADER and UPTODATE. A real ACK may not pass that of NEWLEADER. */
   private mayOvertake(wanted: Sent, found: Sent): boolean {
-    if ([wanted, found].some(({ key }) => key === 'REQUEST')) return [wanted, found].some(isAck);
+    if ([wanted, found].some(({ key }) => /^(?:REQUEST|REVALIDATE)$/.test(key)))
+      return [wanted, found].some(isAck);
     return (
       isAck(wanted) &&
       isAck(found) &&

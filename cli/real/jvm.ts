@@ -14,7 +14,7 @@ export type Order =
   | readonly ['fail', bits: number, isFull: number]
   /** Each append and each sync waits for this. */
   | readonly ['finish', isLog: number]
-  /** The bits are 1 for the thread that commits, 2 for the one that prepares requests, and 4 for the log writer. */
+  /** The bits are 1 for the thread that commits, and 2 for the log writer. */
   | readonly ['holdThreads', bits: number];
 
 export const LOG_FILE = 'zookeeper.log';

@@ -48,6 +48,8 @@ export class RealServer {
   private isAppending = false;
   /** Of files other than the log, which the model has yet to finish. */
   private earlySyncs = 0;
+  /** The player has finished a sync of the log before the model, which may still lose those records. */
+  private isLogEarly = false;
   private failing: readonly [bits: number, isFull: number] = [0, 0];
 
   constructor(
@@ -230,7 +232,8 @@ export class RealServer {
 
   /** @returns Whether a thread has waited for the disk. */
   async syncEarly(): Promise<boolean> {
-    if (this.jvm?.waitsFor[0]?.startsWith('log.') === false) this.earlySyncs++;
+    if (this.waitsFor?.startsWith('log.') === false) this.earlySyncs++;
+    else this.isLogEarly ||= this.waitsFor !== undefined;
     const hasWaited = await this.finishOne();
     if (hasWaited) this.stage.help(this.id, 'syncEarly');
     return hasWaited;
@@ -283,7 +286,7 @@ export class RealServer {
   }
 
   losePower(kept: Kept): void {
-    for (const lost of this.files.losePower(kept))
+    for (const lost of this.files.losePower(kept, this.isLogEarly && !this.stage.isFree))
       this.stage.write(`lost  ${this.id} ${typeof lost === 'number' ? pair(lost) : lost}`);
   }
 
@@ -309,7 +312,11 @@ export class RealServer {
       this.jvm?.waitsFor.includes(APPEND) === true && (await this.finishOne(true));
     // A thread learns of a failed append when it syncs.
     if (operation === 'append') return void (hasFailed || (await append()));
+    // The model has one sync for a configuration and the file after it.
+    while (synced !== null && synced.file !== 'log' && this.waitsFor?.startsWith('zoo.cfg') === true)
+      await this.finishOne(false);
     const first = this.waitsFor?.replace(/\.tmp$/, '') ?? null;
+    this.isLogEarly &&= synced?.file !== 'log';
     if (synced?.file === 'log') while (!this.files.isSynced(synced) && (await this.finishOne(true)));
     else if (synced === null ? this.earlySyncs > 0 : this.files.isSynced(synced))
       this.earlySyncs = Math.max(0, this.earlySyncs - 1);
@@ -317,7 +324,14 @@ export class RealServer {
       await append();
       await this.finishOne(true);
     }
-    if (synced !== null && !this.hasSpun && !this.files.isSynced(synced)) {
+    // A thread that is held may have the record.
+    const isSynced = (): boolean => synced === null || this.hasSpun || this.files.isSynced(synced);
+    if (!isSynced() && synced?.file === 'log' && this.held !== 0) {
+      this.stage.help(this.id, 'threadEarly');
+      await this.hold([]);
+      await this.until(isSynced, 'disk');
+    }
+    if (synced !== null && !isSynced()) {
       const wanted = `${synced.file} ${synced.file.endsWith('Epoch') ? synced.value : pair(synced.value)}`;
       throw this.stage.differs('sync', this.id, null, [first === APPEND ? null : first, wanted], synced.file);
     }

@@ -29,7 +29,7 @@ enum { LOG_HEADER_BYTES = 16 };
 static const long long MONOTONIC_MS = 3600000, WALL_MS = 1700000000000;
 
 /* Linux keeps 15 letters of a name. */
-static const char *const THREADS[] = {"CommitProcessor", "ProcessThread(", "SyncThread:"};
+static const char *const THREADS[] = {"CommitProcessor", "SyncThread:"};
 
 /* A thread that waits for a time: on a condition, or else for a socket. */
 static struct sleeper {
@@ -105,7 +105,7 @@ static void wait_if_held(pthread_mutex_t *mutex) {
   char name[16];
   int bit = 0;
   if (held_threads == 0 || prctl(PR_GET_NAME, name) != 0) return;
-  for (int index = 0; index < 3; index++)
+  for (int index = 0; index < 2; index++)
     if (strncmp(name, THREADS[index], strlen(THREADS[index])) == 0) bit = 1 << index;
   if (!(held_threads & bit)) return;
   pthread_mutex_unlock(mutex);

@@ -6,7 +6,7 @@ import type { Fault } from '../../../sim/faults/fault.ts';
 import type { Disks, Durable } from './durable.ts';
 
 /** The threads that a story can keep waiting. */
-export const threads = ['commit', 'prep', 'log'] as const;
+export const threads = ['commit', 'log'] as const;
 export type Thread = (typeof threads)[number];
 
 export type Port = 'quorum' | 'client';

@@ -41,6 +41,9 @@ interface Fields {
 
 export const fieldsOf = (row: TraceRow | undefined): Partial<Fields> => row?.data ?? {};
 
+const isRequest = ({ kind, data }: TraceRow): boolean =>
+  kind === 'post' && /^(?:submitted|queued)$/.test((data as ZabItem).type);
+
 /** A thread that works with the disk goes on within this many rows. */
 const NEXT_WORK_ROWS = 40;
 
@@ -69,6 +72,8 @@ export class Cues {
   private readonly diskAfter: DiskAfter;
   /** The steps that wait for an event, with the time from that event to each. */
   private readonly waiting: readonly When[];
+  /** By the row at which they are due. */
+  private readonly putOff = new Map<number, readonly Action[]>();
   private readonly keys = new Map<number, string>();
   /** By server: its last operation other than a sync. By the row that asks for a sync: the one that it follows. */
   private readonly lastWork = new Map<number, DiskOperationKind>();
@@ -133,10 +138,12 @@ export class Cues {
       if (kind === 'fault') return [{ atUs, node: 0, ...this.ofStep(row) }];
       if (kind === 'linkCut' || kind === 'linkHeal')
         return [{ atUs, node: from, do: kind === 'linkCut' ? 'cut' : 'heal', peer: to }];
+      const due = this.putOff.get(row.i) ?? [];
       const actions = [
         ...(this.servers.has(row.node)
           ? [...this.ofThreads(row), ...this.ofProcess(row), this.ofDisk(row)]
           : []),
+        ...due,
         this.ofConnection(row),
       ];
       return actions.flatMap((action) => (action === null ? [] : { atUs, node: row.node, ...action }));
@@ -302,7 +309,7 @@ export class Cues {
 
   private ofConnection(row: TraceRow): Action | null {
     if (row.kind === 'send') return this.ofSend(row);
-    if (row.kind === 'deliver') return this.ofDelivery(row);
+    if (row.kind === 'deliver') return this.whenPrepared(row, this.ofDelivery(row));
     const { connection = -1, port = 'election', reason } = fieldsOf(row);
     if (row.kind === 'open' && port === 'election') this.connections.delete(connection);
     else if (row.kind === 'open' && port !== 'election') {
@@ -316,6 +323,23 @@ export class Cues {
     return row.kind === 'connected' || row.kind === 'refused' || row.kind === 'close'
       ? { do: row.kind, connection }
       : null;
+  }
+
+  /** A real thread takes a request at once, so the server gets it when that of the model does, or else before its connection is used again. */
+  private whenPrepared(row: TraceRow, action: Action | null): Action | null {
+    const isQueued = (one: TraceRow): boolean =>
+      this.sameEvent(one, 1).every(({ kind }) => kind !== 'send') && this.sameEvent(one, 1).some(isRequest);
+    const post = this.sameEvent(row, 1).find(isRequest);
+    if (post === undefined || action === null || !isQueued(row)) return action;
+    const connection = this.connectionOf.get(row.msg);
+    const taken = nextOf(post, this.rows, ({ kind, cause }) => kind === 'handOver' && cause === post.i);
+    const isLast = (one: TraceRow): boolean =>
+      one.kind === 'deliver'
+        ? action.do === 'request' && this.connectionOf.get(one.msg) === connection && !isQueued(one)
+        : one === taken || (one.kind.startsWith('close') && fieldsOf(one).connection === connection);
+    const at = (taken && nextOf(post, this.rows, isLast)?.i) ?? -1;
+    this.putOff.set(at, [...(this.putOff.get(at) ?? []), action]);
+    return null;
   }
 
   private servesBefore(accepted: TraceRow, connection: number): boolean {

@@ -13,7 +13,6 @@ export interface Hold {
 
 const THREADS: Readonly<Partial<Record<ZabItem['type'], Thread>>> = {
   committed: 'commit',
-  submitted: 'prep',
   toLog: 'log',
 };
 /** What waits longer for its thread was put off by the story. */
@@ -24,15 +23,14 @@ export function holdsIn(rows: readonly TraceRow[]): readonly Hold[] {
   return rows.flatMap((row) => {
     const thread = row.kind === 'post' ? THREADS[(row.data as ZabItem).type] : undefined;
     if (thread === undefined) return [];
-    const until =
-      thread === 'log' ? endOfBatch(row, rows) : endOfWait(thread, row, handOvers.get(row.i), rows);
+    const until = thread === 'log' ? endOfBatch(row, rows) : endOfWait(row, handOvers.get(row.i), rows);
     // A real server hands an item from thread to thread at once, when it gets the input.
     const cause = rows[row.cause];
     // It writes a file at once, too, and waits only for a sync.
     const isAtOnce =
       cause?.kind === 'diskDone'
         ? (cause.data as { readonly operation: string }).operation === 'write'
-        : thread === 'log' && cause?.kind === 'handOver';
+        : thread === 'log' && cause?.kind === 'handOver' && (cause.data as ZabItem).type !== 'submitted';
     const { event } = (isAtOnce && rows[cause?.cause ?? -1]) || row;
     return until === null ? [] : { node: row.node, thread, event, until };
   });
@@ -49,18 +47,10 @@ export function nextOf(
 }
 
 /** What a thread never gets is dropped at the end of its role. */
-function endOfWait(
-  thread: Thread,
-  post: TraceRow,
-  handOver: TraceRow | undefined,
-  rows: readonly TraceRow[],
-): number | null {
+function endOfWait(post: TraceRow, handOver: TraceRow | undefined, rows: readonly TraceRow[]): number | null {
   if (handOver === undefined)
     return nextOf(post, rows, ({ kind }) => kind === 'stateChanged' || kind === 'boot')?.i ?? rows.length;
-  const isOvertaken =
-    thread === 'prep' &&
-    nextOf(post, rows, ({ kind, i }) => kind === 'committed' || i === handOver.i) !== handOver;
-  return isOvertaken || handOver.t - post.t > HAND_OVER_US_MAX ? handOver.i : null;
+  return handOver.t - post.t > HAND_OVER_US_MAX ? handOver.i : null;
 }
 
 /** A real log writer syncs the first record that it gets. That of the model may get more first. */

@@ -28,8 +28,8 @@ const THREADS: Readonly<Record<ZabItem['type'], string>> = {
   packet: 'LearnerHandler',
 };
 const [AT_ONCE_US, NEVER] = [100, Number.MAX_SAFE_INTEGER];
-/** A race shows within this time. */
-const SHOWS_WITHIN_US = 1_000_000;
+/** A race shows within this time, and one of two votes with the next vote. */
+const [SHOWS_WITHIN_US, VOTE_WITHIN_US] = [1_000_000, 20_000];
 
 const typeOf = ({ data, kind }: TraceRow): string =>
   (data as { readonly type?: string } | null)?.type ?? kind;
@@ -44,6 +44,13 @@ export function waitsIn(rows: readonly TraceRow[], isDelayed: boolean): readonly
     // The model chooses an order for all that is overdue after a pause, and for the end of a thread whose disk fails.
     if (post.kind === 'resume' || fieldsOf(post).failed === true)
       return { ...own, thread: THREADS.wake, passedBy: post.kind };
+    // A server's own vote, or one that it puts back into its queue, can end up behind a later one.
+    if (post.kind === 'voteChanged' || post.kind === 'finalizeWaitBroken') {
+      const next = nextOf(post, rows, ({ kind }) => kind === 'voteCompared');
+      const from = post.kind === 'voteChanged' ? post.node : fieldsOf(post).from;
+      const isPassed = next !== undefined && next.t - post.t <= 2 && fieldsOf(next).from !== from;
+      return isPassed ? { ...own, thread: THREADS.envelope, passedBy: 'vote' } : [];
+    }
     if (post.kind === 'timerSet' && fieldsOf(post).timer === LAG)
       return { ...own, thread: THREADS.committed, toUs: handOvers.get(post.i)?.t ?? NEVER, passedBy: 'lag' };
     if (post.kind !== 'post') return [];
@@ -71,7 +78,8 @@ type Found = Readonly<{ about: string; server: number; atUs: number }>;
 
 /** @returns The last race that may have led to a difference; those of the log writer most often do. None excuses a broken promise or a harm. */
 export function raceOf({ about, server, atUs }: Found, waits: readonly Wait[]): Wait | null {
-  const isRecent = ({ fromUs, toUs }: Wait): boolean => fromUs <= atUs && atUs - toUs <= SHOWS_WITHIN_US;
+  const isRecent = ({ fromUs, toUs, passedBy }: Wait): boolean =>
+    fromUs <= atUs && atUs - toUs <= (passedBy === 'vote' ? VOTE_WITHIN_US : SHOWS_WITHIN_US);
   const races = waits.filter((wait) => wait.server === server && wait.passedBy !== null && isRecent(wait));
   if (['promise', 'session', 'harm'].includes(about)) return null;
   return races.findLast(({ thread }) => thread === THREADS.toLog) ?? races.at(-1) ?? null;

@@ -58,6 +58,8 @@ export type Obstacle =
   | 'readOnly'
   | 'forcedExpiry'
   | 'aclOfAddress'
+  | 'localSessions'
+  | 'connectionLimit'
   | 'unusualRequest';
 
 /** Each takes about 100 MB. */
@@ -107,6 +109,9 @@ export function scriptOf(resolved: ResolvedScenario, run: ZabRun): Script {
       (myid !== id || (zooCfg?.misaddressed ?? []).length + (zooCfg?.wrongQuorumPorts ?? []).length > 0) &&
         ('wrongAddresses' as const),
     ]),
+    ensemble.localSessionsEnabled === true &&
+      rows.some(({ kind }) => kind === 'clientAsks') &&
+      'localSessions',
     changesAddress(ensemble, rows) && 'newAddress',
     ...rows.map(obstacleIn),
   ];
@@ -142,6 +147,8 @@ function obstacleIn(row: TraceRow): Obstacle | false {
   switch (row.kind) {
     case 'clockChange':
       return 'clocks';
+    case 'limitExceeded':
+      return (row.data as { readonly what: string }).what === 'connection' && 'connectionLimit';
     case 'hang':
       return 'hungThreads';
     case 'diskFault': {

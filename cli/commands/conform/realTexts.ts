@@ -29,6 +29,8 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   readOnly: 'it has servers in read-only mode',
   forcedExpiry: 'an "expire" step ends a session within the servers; let its client be silent instead',
   aclOfAddress: 'an ACL names an IP address, and real clients have other addresses than those of the model',
+  localSessions: 'it has local sessions, and the model gives a "write" or a "read" a global one',
+  connectionLimit: 'it reaches maxClientCnxns, which real servers here do not have',
   unusualRequest: 'a step is not one request of the client protocol',
 };
 

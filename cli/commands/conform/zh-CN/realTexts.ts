@@ -26,6 +26,8 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   readOnly: '有服务器处于只读模式',
   forcedExpiry: '“expire” 步骤在服务器内部结束会话；请改为让其客户端保持沉默',
   aclOfAddress: 'ACL 指定了 IP 地址，而真实客户端的地址与模型中的不同',
+  localSessions: '它启用了本地会话，而模型给 “write” 和 “read” 的是全局会话',
+  connectionLimit: '它达到了 maxClientCnxns，而这里的真实服务器没有这个限制',
   unusualRequest: '有一步不是客户端协议中的单个请求',
 };
 

@@ -46,7 +46,7 @@ export const pair = (zxid: number): string => (zxid < 0 ? String(zxid) : zxidAsP
 /** @returns A line of text with its zxids as in the logs: `ACK 0x100000006` for `ACK 1.6`. Text in quotes stays. */
 export const inHex = (text: string): string =>
   text.replaceAll(
-    /"(?:[^"\\]|\\.)*"|(?<![\w./])(\d+)\.(0|[1-9]\d*)(?!\.?\d| ?(?:m?s\b|秒))/g,
+    /"(?:[^"\\]|\\.)*"|(?<![\w./])(\d+)\.(0|[1-9]\d*)(?!\.?\d| ?(?:m?s\b|\u79d2))/g,
     (all, epoch?: string, counter?: string) =>
       epoch === undefined ? all : zxidAsHex(makeZxid(Number(epoch), Number(counter))),
   );

@@ -34,6 +34,8 @@ const nameOf = ({ file, offset, zxid }: Logged): string => `${file} ${offset} ${
 
 export class DataFiles {
   durable = EMPTY;
+  /** Syncs of `zoo.cfg` and its dynamic files that the model has not made yet. */
+  configSyncs = 0;
   private readonly id: number;
   private readonly data: string;
   private readonly files: string;
@@ -48,7 +50,7 @@ export class DataFiles {
     if (first.size > 0) mkdirSync(this.files);
     for (const [name, content] of first) {
       writeFileSync(join(this.files, name), content);
-      this.noteSync(name);
+      this.noteSync(name, true);
     }
   }
 
@@ -74,11 +76,13 @@ export class DataFiles {
     return this.records().map(({ zxid }) => zxid);
   }
 
-  noteSync(name: string): void {
+  noteSync(name: string, isFirst = false): void {
     const final = name.replace(/\.tmp$/, '');
     const records = name.startsWith('log.') ? this.recordsIn(name) : [];
     for (const one of [final, ...records.map(nameOf)]) this.synced.add(one);
-    const file = EPOCH_FILES.find((one) => one === final);
+    this.configSyncs += Number(name.startsWith('zoo.cfg'));
+    // An epoch that is renamed before its sync can be empty after a power failure.
+    const file = EPOCH_FILES.find((one) => one === final && (isFirst || name !== final));
     this.durable = {
       ...this.durable,
       ...(file !== undefined && { [file]: this.epoch(name) }),

@@ -2,7 +2,6 @@
 import type { Socket } from 'node:net';
 import type { RealClient } from '../../apps/conform/lockstep/clients.ts';
 import { brokenPromise, type Disks } from '../../apps/conform/lockstep/durable.ts';
-import type { Wait } from '../../apps/conform/lockstep/races.ts';
 import type { Help, PlayedDifference } from '../../apps/conform/lockstep/outcome.ts';
 import { type Frame, PING, readLengthFrame, readPacket } from '../../apps/conform/lockstep/packets.ts';
 import { onFrames } from './loopback.ts';
@@ -134,11 +133,10 @@ export class End {
     this.compare();
     const extra = this.real[this.ofModel.length];
     if (extra === undefined || this.isExcused) return;
-    const isQueued = ({ fromUs, toUs }: Wait): boolean => fromUs <= stage.nowUs && toUs >= stage.nowUs;
     // The player's own help can also have brought it ahead.
-    const isEarly = ({ atUs, kind }: Help): boolean => atUs === extra.atUs && kind.endsWith('Early');
-    const isOwn = (one: Wait | Help): boolean => one.server === server.id;
-    this.isExcused = stage.waits.filter(isOwn).some(isQueued) || stage.helps.filter(isOwn).some(isEarly);
+    const isEarly = (help: Help): boolean =>
+      help.server === server.id && help.atUs === extra.atUs && help.kind.endsWith('Early');
+    this.isExcused = stage.busyThreads(server.id).length > 0 || stage.helps.some(isEarly);
     if (!this.isExcused) throw this.difference(this.ofModel.length);
     stage.help(server.id, 'notSent');
   }

@@ -49,8 +49,9 @@ export async function endOf(
   for (const server of active) await server.setFree();
   const trees = await treesOf(player, active);
   for (const [id, tree] of isAtRest ? trees : []) {
-    const { znodes = null, state } = script.ends.get(id) ?? {};
-    if (znodes === null || state === 'looking') continue;
+    const { znodes = null } = script.ends.get(id) ?? {};
+    // Any other may have found a new leader by now.
+    if (znodes === null || !script.aftermath.serving.includes(id)) continue;
     note(id, treeDifference(tree, znodes));
     stage.compared.trees++;
   }
@@ -67,16 +68,23 @@ export async function endOf(
     ),
   ];
   const difference = differences[0] ?? unforeseen(script, active, trees, harms);
-  return { difference, harms, hasZnodes: (later?.size ?? 0) > 0 };
+  const isRead = (id: number): boolean =>
+    later?.has(id) === true || player.servers.get(id)?.isPaused === true;
+  return { difference, harms, hasZnodes: (later?.size ?? 0) > 0 && opening(script).every(isRead) };
 }
+
+/** @returns The servers that open a session in the model. */
+const opening = ({ aftermath, ends, ensemble }: Script): readonly number[] =>
+  aftermath.serving.filter((id) => ends.get(id)?.state !== 'leader' || ensemble.leaderServes !== false);
 
 /** @returns A harm that the model does not have, or a server that serves only there. */
 function unforeseen(
-  { aftermath, ensemble, ends, untilUs: atUs }: Script,
+  script: Script,
   active: readonly RealServer[],
   trees: ReadonlyMap<number, Znodes>,
   harms: readonly RealHarm[],
 ): PlayedDifference | null {
+  const { aftermath, untilUs: atUs } = script;
   // A new session is a write, which the model is not asked for.
   const canWrite = active.every(({ isDiskFailing }) => !isDiskFailing);
   const harm = harms.find(({ name }) =>
@@ -84,9 +92,7 @@ function unforeseen(
   );
   const sides = { atUs, peer: null, recorded: true, simulated: false };
   if (harm !== undefined) return { ...sides, about: 'harm', field: harm.name, server: active[0]?.id ?? 0 };
-  const serves = (id: number): boolean =>
-    aftermath.serving.includes(id) && (ends.get(id)?.state !== 'leader' || ensemble.leaderServes !== false);
-  const closed = active.find(({ id }) => canWrite && serves(id) && !trees.has(id));
+  const closed = active.find(({ id }) => canWrite && opening(script).includes(id) && !trees.has(id));
   return closed === undefined
     ? null
     : { ...sides, about: 'session', field: 'session', server: closed.id, recorded: false, simulated: true };

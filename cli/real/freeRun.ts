@@ -47,7 +47,7 @@ export class FreeRun {
     const last = new Map<number, Omit<Trigger, 'waitUs'> & { readonly atUs: number }>();
     const counts = new Map<string, number>();
     for (const [index, cue] of script.cues.entries()) {
-      const packet = cue.do === 'step' ? last.get(cue.observer ?? -1) : undefined;
+      const packet = cue.do === 'step' ? last.get(cue.awaited?.node ?? -1) : undefined;
       if (packet !== undefined && index >= player.followed)
         this.triggers.set(cue, { ...packet, waitUs: cue.atUs - packet.atUs });
       const line = this.lineOf(cue);
@@ -116,7 +116,7 @@ export class FreeRun {
       [...stage.disks].every(isAsModel) &&
       (trigger === undefined || this.timeOf(trigger) !== undefined);
     // An outage can depend on the order of single votes, which is not kept here.
-    if (this.script.aftermath.harms.join() === 'outage' || (cue.observer !== null && trigger === undefined))
+    if (this.script.aftermath.harms.join() === 'outage' || (cue.awaited && trigger === undefined))
       this.missedAtUs ??= cue.atUs;
     await this.require(cue, isDue);
     if (trigger !== undefined) await this.runUntil((this.timeOf(trigger) ?? 0) + trigger.waitUs);

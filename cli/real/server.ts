@@ -298,12 +298,8 @@ export class RealServer {
     await this.rest();
   }
 
-  private async finishAsModel({
-    operation,
-    synced,
-    isIdle,
-    hasFailed,
-  }: DiskCue & { readonly do: 'diskEnds' }): Promise<void> {
+  private async finishAsModel(cue: DiskCue & { readonly do: 'diskEnds' }): Promise<void> {
+    const { operation, synced, isIdle, hasFailed } = cue;
     this.diskWork = Math.max(0, this.diskWork - 1);
     this.isAppending &&= operation !== 'append';
     if (operation !== 'append' && operation !== 'sync') return;
@@ -315,7 +311,7 @@ export class RealServer {
     // The model has one sync for a configuration and the file after it.
     while (synced !== null && synced.file !== 'log' && this.waitsFor?.startsWith('zoo.cfg') === true)
       await this.finishOne(false);
-    const first = this.waitsFor?.replace(/\.tmp$/, '') ?? null;
+    const first = this.waitsFor ?? null;
     this.isLogEarly &&= synced?.file !== 'log';
     if (synced?.file === 'log') while (!this.files.isSynced(synced) && (await this.finishOne(true)));
     else if (synced === null ? this.earlySyncs > 0 : this.files.isSynced(synced))
@@ -332,10 +328,15 @@ export class RealServer {
       await this.until(isSynced, 'disk');
     }
     if (synced !== null && !isSynced()) {
-      const wanted = `${synced.file} ${synced.file.endsWith('Epoch') ? synced.value : pair(synced.value)}`;
-      throw this.stage.differs('sync', this.id, null, [first === APPEND ? null : first, wanted], synced.file);
+      const { file, value } = synced;
+      const wanted = file.endsWith('Epoch') ? `${file}.tmp with ${value}` : `${file} up to ${pair(value)}`;
+      const found = first?.startsWith('log.') ? `log up to ${pair(this.files.durable.log)}` : first;
+      throw this.stage.differs('sync', this.id, null, [found, wanted], file);
     }
-    while (this.diskWork === 0 && isIdle && (await this.finishOne())) this.stage.help(this.id, 'extraSync');
+    if (cue.isOfConfig && !hasFailed && !this.isDiskFailing && this.files.configSyncs-- <= 0)
+      throw this.stage.differs('sync', this.id, null, [first, 'zoo.cfg'], 'configuration');
+    if (!isIdle || this.stage.busyThreads(this.id).includes('SyncRequestProcessor')) return;
+    while (this.diskWork === 0 && (await this.finishOne())) this.stage.help(this.id, 'extraSync');
   }
 
   /** Lets the first thread go on that waits for the log, for another file, or for any. @returns Whether there was one. */

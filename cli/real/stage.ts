@@ -52,7 +52,7 @@ export class Stage {
   readonly files = new Map<number, DataFiles>();
   /** The times at which a packet was sent or passed on, by a line such as `real  1→3 ACK 1.2`. */
   readonly seen = new Map<string, number[]>();
-  readonly waits: readonly Wait[];
+  private readonly waits: readonly Wait[];
   /** After a difference, and after the story, messages pass at once, except over links that are cut. */
   isFree = false;
   private readonly cuts = new Set<string>();
@@ -92,6 +92,14 @@ export class Stage {
     field: string = about,
   ): Differs {
     return new Differs({ atUs: this.nowUs, about, server, peer, field, recorded, simulated });
+  }
+
+  /** @returns The threads of a server that have work queued in the model now. */
+  busyThreads(id: number): readonly string[] {
+    const { waits, nowUs } = this;
+    return waits.flatMap(({ server, fromUs, toUs, thread }) =>
+      server === id && fromUs <= nowUs && toUs >= nowUs ? thread : [],
+    );
   }
 
   setCut(from: number, to: number, isCut: boolean): void {

@@ -18,7 +18,6 @@ export interface Aftermath {
 
 /** Servers without a leader get this long to elect one. */
 export const WAIT_US = 30_000_000;
-/** An election takes longer. */
 const LOOK_US = 100_000;
 
 /** @param ended - At the end of the story. @param eventsMax - Servers may answer each other's votes without end. */
@@ -27,11 +26,16 @@ export function aftermathOf({ run: story }: ResolvedScenario, ended: ZabRun, eve
   const ids = ensemble.servers.map(({ id }) => id);
   // A server that is cut off serves until its reads time out.
   const endUs = untilUs + WAIT_US + (ensemble.syncLimit + 1) * ensemble.tickTime * 1_000;
-  const idleUntilUs = new Map<number, number>();
+  const [idleUntilUs, epochs] = [new Map<number, number>(), new Map<number, number | null>()];
   for (let us = untilUs; us <= endUs; us += LOOK_US) {
     if (run.world.eventCount < eventsMax) run.advance(us);
-    for (const id of ids)
-      if ((recorderView(run.world, id, false).state ?? 'looking') === 'looking') idleUntilUs.set(id, us);
+    for (const id of ids) {
+      // A server can find a new leader between two looks.
+      const { state, currentEpoch } = recorderView(run.world, id, false);
+      const isNew = currentEpoch !== (epochs.get(id) ?? currentEpoch);
+      if ((state ?? 'looking') === 'looking' || isNew) idleUntilUs.set(id, us);
+      epochs.set(id, currentEpoch);
+    }
   }
   // A server may serve, and commit nothing.
   const isLive = run.verdicts().every(({ mood, found }) => mood !== 'eventually' || found === null);

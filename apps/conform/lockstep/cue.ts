@@ -3,6 +3,7 @@ import type { Zxid } from '../../../model/index.ts';
 import type { ClientMessage } from '../../../model/server/message.ts';
 import type { DiskOperationKind } from '../../../sim/disk/operation.ts';
 import type { Fault } from '../../../sim/faults/fault.ts';
+import type { TraceRow } from '../../../sim/index.ts';
 import type { Disks, Durable } from './durable.ts';
 
 /** The threads that a story can keep waiting. */
@@ -16,8 +17,8 @@ export type Cue = { readonly atUs: number; readonly node: number } & (ProcessCue
 
 type ProcessCue =
   | { readonly do: 'start' | 'pause' | 'resume' }
-  /** A step of the story; the cues of its effects follow. `observer` has seen the event for which it waited. */
-  | { readonly do: 'step'; readonly fault: Fault; readonly observer: number | null; readonly disks: Disks }
+  /** A step of the story; the cues of its effects follow. `awaited` is the row of the event for which it waited. */
+  | { readonly do: 'step'; readonly fault: Fault; readonly awaited?: TraceRow; readonly disks: Disks }
   /** The process of the model has written its log up to here. */
   | { readonly do: 'kill'; readonly written: Zxid }
   /** The others go on. */
@@ -43,6 +44,7 @@ export type DiskCue =
       readonly do: 'diskEnds';
       readonly operation: DiskOperationKind;
       readonly synced: { readonly file: keyof Durable; readonly value: number } | null;
+      readonly isOfConfig: boolean;
       readonly tookUs: number;
       readonly isIdle: boolean;
       readonly hasFailed: boolean;

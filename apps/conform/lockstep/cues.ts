@@ -158,8 +158,8 @@ export class Cues {
       this.waiting.some(
         ({ observed, us, by = row.node }) => observed === row.kind && row.t + us === t && by === row.node,
       );
-    const observer = this.waiting.length === 0 ? null : (this.rows.findLast(isAwaited)?.node ?? null);
-    return { do: 'step', fault: data as Fault, observer, disks: this.disks };
+    const awaited = this.waiting.length === 0 ? undefined : this.rows.findLast(isAwaited);
+    return { do: 'step', fault: data as Fault, ...(awaited && { awaited }), disks: this.disks };
   }
 
   private ofThreads({ event, node, i }: TraceRow): readonly Action[] {
@@ -263,7 +263,8 @@ export class Cues {
     const synced = operation === 'sync' && !failed ? this.syncedBy(row) : null;
     if (synced !== null) this.noteDurable(node, { [synced.file]: synced.value });
     const tookUs = row.t - (this.rows[row.cause]?.t ?? row.t);
-    return { do: 'diskEnds', operation, synced, tookUs, isIdle, hasFailed: failed };
+    const isOfConfig = operation === 'sync' && this.rows[row.cause + 1]?.kind === 'configurationWritten';
+    return { do: 'diskEnds', operation, synced, isOfConfig, tookUs, isIdle, hasFailed: failed };
   }
 
   private noteDurable(server: number, change: Partial<Durable>): void {

@@ -54,7 +54,7 @@ export interface Outcome {
   /** After a difference: the time of the first step that the real servers did not get as the model did. */
   readonly missedAtUs: number | null;
   readonly harms: readonly RealHarm[];
-  /** Whether the znodes of a server could be read at the end. Without them a lost write is not seen. */
+  /** Whether the znodes of a server, and of each that serves in the model, could be read at the end. Without them a lost write is not seen. */
   readonly hasZnodes: boolean;
 }
 

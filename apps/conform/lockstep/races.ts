@@ -42,8 +42,10 @@ export function waitsIn(rows: readonly TraceRow[], isDelayed: boolean): readonly
   return rows.flatMap((post) => {
     const own = { server: post.node, fromUs: post.t, toUs: post.t };
     // The model chooses an order for all that is overdue after a pause, and for the end of a thread whose disk fails.
-    if (post.kind === 'resume' || fieldsOf(post).failed === true)
-      return { ...own, thread: THREADS.wake, passedBy: post.kind };
+    if (post.kind === 'resume') return { ...own, thread: THREADS.wake, passedBy: 'resume' };
+    const { failed, operation, timer } = fieldsOf(post);
+    const thread = operation === 'write' ? THREADS.wake : THREADS.toLog;
+    if (failed === true) return { ...own, fromUs: rows[post.cause]?.t ?? 0, thread, passedBy: 'diskFault' };
     // A server's own vote, or one that it puts back into its queue, can end up behind a later one.
     if (post.kind === 'voteChanged' || post.kind === 'finalizeWaitBroken') {
       const next = nextOf(post, rows, ({ kind }) => kind === 'voteCompared');
@@ -51,7 +53,7 @@ export function waitsIn(rows: readonly TraceRow[], isDelayed: boolean): readonly
       const isPassed = next !== undefined && next.t - post.t <= 2 && fieldsOf(next).from !== from;
       return isPassed ? { ...own, thread: THREADS.envelope, passedBy: 'vote' } : [];
     }
-    if (post.kind === 'timerSet' && fieldsOf(post).timer === LAG)
+    if (post.kind === 'timerSet' && timer === LAG)
       return { ...own, thread: THREADS.committed, toUs: handOvers.get(post.i)?.t ?? NEVER, passedBy: 'lag' };
     if (post.kind !== 'post') return [];
     const { type } = post.data as ZabItem;

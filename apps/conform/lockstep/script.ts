@@ -123,8 +123,10 @@ export function scriptOf(resolved: ResolvedScenario, run: ZabRun): Script {
   const obstacles = [...new Set(found.filter((one) => one !== false))];
   const aftermath = aftermathOf(resolved, run, isWhole ? 2 * EVENTS_MAX : 1);
   const waits = waitsIn(rows, story.handOver.kind !== 'constant' || story.handOver.us > 1);
+  const awaited = new Set(cues.map((cue) => cue.do === 'step' && cue.awaited?.i));
   const isStep = ({ row, id }: Line): boolean =>
-    /\.(?:clientAsks|clientWritesMany|requestAnswered|held)$/.test(id) ||
+    /\.(?:client(?:Asks|Answered|WritesMany)|requestAnswered|held|leaderActive)$/.test(id) ||
+    awaited.has(row) ||
     (!/\.(?:step|linkChanged)$/.test(id) &&
       [row, rows[row]?.cause].some((at) => rows[at ?? -1]?.kind === 'fault'));
   const steps = [...narrateAll(resolved, rows)].filter(isStep);

@@ -2,6 +2,7 @@
 import { harmVerdictOf, type Outcome } from '../../../apps/conform/lockstep/outcome.ts';
 import { raceOf } from '../../../apps/conform/lockstep/races.ts';
 import type { Script } from '../../../apps/conform/lockstep/script.ts';
+import { listNotes } from '../../output/report/markdown.ts';
 import { type About, type Judged, judged, localText } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
@@ -32,7 +33,7 @@ const LOSSES_SHOWN = 3;
 
 const outcomeOf = ({ outcome }: Played): Outcome | null => ('compared' in outcome ? outcome : null);
 
-export function answerOf(played: Played): readonly ['agrees' | 'differs' | 'unplayed', CliMessage] {
+function answerOf(played: Played): readonly ['agrees' | 'differs' | 'unplayed', CliMessage] {
   const { outcome, script, hasMissedStep } = played;
   if (!('compared' in outcome)) return ['unplayed', outcome];
   const { difference, compared } = outcome;
@@ -45,8 +46,6 @@ export function answerOf(played: Played): readonly ['agrees' | 'differs' | 'unpl
     ? ['unplayed', playMessage('real.nothing')]
     : ['agrees', playMessage('real.agrees', compared)];
 }
-
-export const wasHelped = (played: Played): boolean => (outcomeOf(played)?.helps.length ?? 0) > 0;
 
 function harmsOf(played: Played): readonly CliMessage[] {
   const all = outcomeOf(played)?.harms ?? [];
@@ -92,7 +91,10 @@ export function sentencesOf(played: Played): readonly Sentence[] {
     ...as('log', difference && error !== null ? [playMessage('real.error', { ...difference, error })] : []),
   ];
   const verdict = outcome && difference && script.aftermath.isViolated && harmVerdictOf(outcome, script);
-  const headline = outcome && verdict ? [playMessage('real.verdict', { ...outcome, verdict })] : [];
+  const headline =
+    outcome && verdict
+      ? [playMessage('real.verdict', { ...outcome, verdict, names: script.aftermath.harms })]
+      : [];
   const harm = as('harm', [...headline, ...harmsOf(played)]);
   const notes = as('note', [...notesOf(played), ...helpsOf(played)]);
   return verdict ? [...harm, ...answer, ...notes] : [...answer, ...harm, ...notes];
@@ -159,4 +161,20 @@ export function documentOf(played: Played, context: Context): object {
     helps,
     out: kept,
   };
+}
+
+/** @returns The counts, and the harms for `--summary`. */
+export function totalOf(all: readonly Played[], context: Context) {
+  const having = (wanted: string): readonly Played[] => all.filter((one) => answerOf(one)[0] === wanted);
+  const [agreeing, differing, unplayed] = [
+    having('agrees'),
+    having('differs').length,
+    having('unplayed').length,
+  ];
+  const helped = agreeing.filter((one) => helpsOf(one).length > 0).length;
+  const notes = all.flatMap((one) => {
+    const harms = sentencesOf(one).flatMap(([said, kind]) => (kind === 'harm' ? context.text(said) : []));
+    return harms.length === 0 ? [] : listNotes([one.about.shown, ...harms]);
+  });
+  return { counts: { stories: all.length, agreeing: agreeing.length, helped, differing, unplayed }, notes };
 }

@@ -24,7 +24,7 @@ import { Progress } from '../../terminal/progress.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { bugReport } from './bugReport.ts';
 import type { conformCommand } from './declaration.ts';
-import { answerOf, documentOf, type Played, printPlayed, recordOf, wasHelped } from './realReport.ts';
+import { documentOf, type Played, printPlayed, recordOf, totalOf } from './realReport.ts';
 import { playMessage } from './realTexts.ts';
 
 type Options = OptionsOf<typeof conformCommand> & { readonly real: string };
@@ -43,18 +43,12 @@ export async function conformStories(
   const { io } = context;
   const stories = words.map((word) => ({ word, found: storyIn(openInput(word, STORY_KINDS, io)) }));
   const zooKeeper = findZooKeeper(options.real, options.java ?? [], io);
-  const wanted = stories.map(
-    ({ word, found }): Wanted => ({
-      name: found.fallbackName,
-      about: {
-        subject: found.kind === 'capsule' ? 'capsule' : 'story',
-        shown: word,
-        folder: found.path && word,
-      },
-      command: commandOf(word, options),
-      prepared: prepareRun(found, changesFor(found, zooKeeper.release, options)),
-    }),
-  );
+  const wanted = stories.map(({ word, found }): Wanted => {
+    const subject = found.kind === 'capsule' ? 'capsule' : 'story';
+    const prepared = prepareRun(found, changesFor(found, zooKeeper.release, options));
+    const about = { subject, shown: word, folder: found.path && word } as const;
+    return { name: found.fallbackName, about, command: commandOf(word, options), prepared };
+  });
   const inputs = stories.flatMap(({ found }) => found.path ?? []);
   const reports = new Reports(options, inputs, context);
   const interruption = new AbortController();
@@ -63,26 +57,26 @@ export async function conformStories(
   setMaxListeners(0, signal);
   // A second Ctrl-C must not end the process before its folder is removed.
   const stopListening = io.onInterrupt(() => interruption.abort(), 'each');
-  const [temporary, lines, all] = [io.env['TMPDIR'] || tmpdir(), forLines(context, options), [] as Played[]];
-  let folder: string | null = null;
+  const [lines, all] = [forLines(context, options), [] as Played[]];
+  let [folder, written]: [string | null, string] = [null, options.out ?? ''];
   try {
-    if (options.out !== undefined)
-      writing(options.out, (out) => mkdirSync(resolve(io.directory, out), { recursive: true }));
     try {
-      folder = mkdtempSync(join(temporary, 'zablab-real-'));
+      if (options.out !== undefined) mkdirSync(resolve(io.directory, options.out), { recursive: true });
+      written = io.env['TMPDIR'] || tmpdir();
+      folder = mkdtempSync(join(written, 'zablab-real-'));
       const installation = await install(zooKeeper, { cwd: folder, env: io.env, signal });
       for await (const played of playAll(wanted, installation, options, signal, lines)) all.push(played);
     } catch (error) {
-      if (!signal.aborted) throw unwritable(temporary, error);
+      if (!signal.aborted) throw unwritable(written, error);
     }
     const isInterrupted = all.length < wanted.length;
     const stopped = { account: [INTERRUPTED], summary: remarkText(INTERRUPTED, context.language) };
     const rest = wanted.slice(all.length).map((one) => judged(one.about, { ...one, ...stopped }, context));
     const checked = [...all.map((one) => recordOf(one, context)), ...rest];
-    const counts = countsOf(all);
+    const { counts, notes } = totalOf(all, context);
     const summary = context.text(playMessage('real.total', counts));
     if (wanted.length > 1) lines.io.stdout.write(`${summary}\n`);
-    const report = { command: 'conform', checked, summary };
+    const report = { command: 'conform', checked, summary, notes };
     reports.write(report);
     reports.printJson(report, {
       release: zooKeeper.release,
@@ -189,20 +183,14 @@ function keep(folder: string, out: string, name: string, directory: string): str
     shown = joinShown(out, `${name}-${number}`);
   const path = resolve(directory, shown);
   try {
-    writing(shown, () => cpSync(folder, `${path}.part`, { recursive: true }));
+    cpSync(folder, `${path}.part`, { recursive: true });
     renameSync(`${path}.part`, path);
+  } catch (error) {
+    throw unwritable(shown, error);
   } finally {
     rmSync(`${path}.part`, { recursive: true, force: true });
   }
   return shown;
-}
-
-function writing<Result>(path: string, write: (path: string) => Result): Result {
-  try {
-    return write(path);
-  } catch (error) {
-    throw unwritable(path, error);
-  }
 }
 
 /** An error of a socket has no path. */
@@ -211,15 +199,4 @@ function unwritable(path: string, error: unknown): unknown {
   return code === null || 'address' in (error as object)
     ? error
     : new InputError(playMessage('real.cannotWrite', { path, code }));
-}
-
-function countsOf(all: readonly Played[]) {
-  const having = (wanted: string): readonly Played[] => all.filter((one) => answerOf(one)[0] === wanted);
-  return {
-    stories: all.length,
-    agreeing: having('agrees').length,
-    helped: having('agrees').filter(wasHelped).length,
-    differing: having('differs').length,
-    unplayed: having('unplayed').length,
-  };
 }

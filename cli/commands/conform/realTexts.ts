@@ -130,12 +130,17 @@ export const english = {
     `cannot be played: server ${p.server} ${p.error === null ? 'never comes to rest' : `does not start: ${p.error}`}`,
   'real.race': ({ race, difference }: { race: Wait; difference: PlayedDifference }) =>
     `cannot be played beyond ${moment(race.fromUs)}: a race in server ${race.server}. In the model, ${race.thread} has work queued during "${race.passedBy}"; the player cannot give real threads that order. That may be why it differs at ${moment(difference.atUs)} in ${differenceOf(difference)}`,
-  'real.verdict': (p: { verdict: string; missedAtUs: number | null; hasZnodes: boolean }) =>
+  'real.verdict': (p: {
+    verdict: string;
+    missedAtUs: number | null;
+    hasZnodes: boolean;
+    names: readonly string[];
+  }) =>
     p.verdict === 'present'
       ? 'The harm is still there'
       : p.verdict === 'gone'
-        ? 'The harm is gone: the real servers got each step of the story, and show none'
-        : `No verdict on the harm: ${p.missedAtUs !== null ? `the step at ${moment(p.missedAtUs)} was not seen to happen as in the model` : p.hasZnodes ? 'the real servers show none, but in the model the story only violates a property' : "no real server's znodes could be read at the end"}`,
+        ? `The harm is gone: the real servers got each step of the story, and show no ${p.names.join(' or ')}`
+        : `No verdict on the harm: ${p.missedAtUs !== null ? `the step at ${moment(p.missedAtUs)} was not seen to happen as in the model` : p.hasZnodes ? 'the real servers show none, but in the model the story only violates a property' : 'the znodes of a real server could not be read at the end'}`,
   'real.before': (p: { line: string }) => `before that: ${p.line}`,
   'real.error': (p: { server: number; error: string }) => `the last error of server ${p.server}: ${p.error}`,
   'real.page': (

@@ -129,8 +129,8 @@ export const chinese: Translation<typeof english> = {
     p.verdict === 'present'
       ? '损害仍然存在'
       : p.verdict === 'gone'
-        ? '损害已消失：真实服务器经历了故事的每一步，没有出现损害'
-        : `关于损害没有结论：${p.missedAtUs !== null ? `没有看到 ${moment(p.missedAtUs)} 的步骤像模型中那样发生` : p.hasZnodes ? '真实服务器没有出现损害，但这个故事在模型中也只是违反了性质' : '结束时无法读取任何真实服务器的 znode'}`,
+        ? `损害已消失：真实服务器经历了故事的每一步，没有出现 ${p.names.join(' 或 ')}`
+        : `关于损害没有结论：${p.missedAtUs !== null ? `没有看到 ${moment(p.missedAtUs)} 的步骤像模型中那样发生` : p.hasZnodes ? '真实服务器没有出现损害，但这个故事在模型中也只是违反了性质' : '结束时有真实服务器的 znode 无法读取'}`,
   'real.before': (p) => `此前：${p.line}`,
   'real.error': (p) => `服务器 ${p.server} 最后的错误：${p.error}`,
   'real.page': (p) =>

@@ -22,6 +22,13 @@ const folder = folderWith({
   'OnlyOne.java': `public class OnlyOne { public static void premain(String words) {
     System.setProperty("zookeeper.enforce.auth.enabled", "" + System.getProperty("user.dir").endsWith("/1")); } }`,
   manifest: 'Premain-Class: OnlyOne\n',
+  // Server 1 has not noticed yet that its leader is gone.
+  'stale.yaml': story(
+    'ensemble: { servers: 3 }\nuntil: 3s',
+    'at: 1s, powerOff: [2, 3], for: 200ms',
+    write('2.5s', '/a'),
+  ),
+  'minority.yaml': story('ensemble: { servers: 5 }\nuntil: 3s', 'at: 1s, powerOff: [2, 3, 4], for: 200ms'),
   'idle.yaml': story('ensemble: { servers: 3 }\nuntil: 1s'),
   'paused.yaml': story('ensemble: { servers: 3 }\nuntil: 2s', 'at: 50ms, pause: all', write('1s', '/x')),
   'promoted.yaml': story(
@@ -44,7 +51,7 @@ it('a build that never syncs its log differs, loses the write, and gets a report
     harms: ['lost-write'],
   });
   expect(readFileSync(join(folder.path, 'out/power/README.md'), 'utf8')).toMatch(
-    /the model: log 0x100000001\n[^]*\/x = 1 was answered and is gone[^]*set \/x = 1[^]*loses power[^]*--java=-Dzookeeper.forceSync=no/,
+    /the model: log up to 0x100000001\n[^]*\/x = 1 was answered and is gone[^]*set \/x = 1[^]*\/x = 1 written[^]*loses power[^]*--java=-Dzookeeper.forceSync=no/,
   );
 });
 
@@ -57,12 +64,15 @@ it('a harm that only the real servers have is a difference', async () => {
   });
 });
 
+/** @returns An option with which server 1 refuses all clients. */
+function closingOne(): string {
+  execFileSync('javac', ['OnlyOne.java'], { cwd: folder.path });
+  execFileSync('jar', ['cfm', 'agent.jar', 'manifest', 'OnlyOne.class'], { cwd: folder.path });
+  return `--java=-javaagent:${join(folder.path, 'agent.jar')}`;
+}
+
 it('a server that opens no session at the end is a difference', async () => {
-  const options = { cwd: folder.path };
-  execFileSync('javac', ['OnlyOne.java'], options);
-  execFileSync('jar', ['cfm', 'agent.jar', 'manifest', 'OnlyOne.class'], options);
-  const agent = `--java=-javaagent:${join(folder.path, 'agent.jar')}`;
-  expect(await withProperties('idle.yaml', ['enforce.auth.schemes=digest'], agent)).toMatchObject({
+  expect(await withProperties('idle.yaml', ['enforce.auth.schemes=digest'], closingOne())).toMatchObject({
     code: 1,
     difference: { about: 'session', server: 1 },
   });
@@ -72,6 +82,8 @@ it.each([
   ['paused.yaml', 3],
   ['promoted.yaml', 0],
   ['power.yaml', 0],
+  ['stale.yaml', 0],
+  ['minority.yaml', 0],
 ])('the unchanged build ends %s with %i', async (name, code) => {
   expect(await withProperties(name, [])).toMatchObject({ code, difference: null });
 });
@@ -90,11 +102,18 @@ it('a harm has no verdict if a step waits for a packet that never comes', async 
 });
 
 it('a build that syncs has rid a story of the harm of forceSync=no', async () => {
-  expect(await withProperties('force-sync-off', ['forceSync=yes'])).toMatchObject({
-    code: 1,
-    harmVerdict: 'gone',
-    harms: [],
-  });
+  const found = await withProperties('force-sync-off', ['forceSync=yes'], '--summary', 'gone.md');
+  expect(found).toMatchObject({ code: 1, harmVerdict: 'gone', harms: [] });
+  expect(readFileSync(join(folder.path, 'gone.md'), 'utf8')).toMatch(/The harm is gone: .* no lost-write/);
+});
+
+it('but not if a server cannot be read', async () => {
+  const found = await withProperties(
+    'force-sync-off',
+    ['forceSync=yes', 'enforce.auth.schemes=digest'],
+    closingOne(),
+  );
+  expect(found).toMatchObject({ code: 1, harmVerdict: 'unknown', harms: [] });
 });
 
 it('names a race', async () => {

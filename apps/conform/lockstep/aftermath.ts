@@ -4,6 +4,7 @@ import { harmsOf } from '../../../scenarios/run/harm/harmsOf.ts';
 import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
 import { recorderView } from '../recordings/recorderView.ts';
+import { lastOf } from './durable.ts';
 
 export interface Aftermath {
   /** These servers serve at the end of the story, and continue to. */
@@ -24,6 +25,7 @@ const LOOK_US = 100_000;
 export function aftermathOf({ run: story }: ResolvedScenario, ended: ZabRun, eventsMax: number): Aftermath {
   const [run, { untilUs, ensemble }] = [ended.fork(), story];
   const ids = ensemble.servers.map(({ id }) => id);
+  const viewOf = (id: number) => recorderView(run.world, id, false);
   // A server that is cut off serves until its reads time out.
   const endUs = untilUs + WAIT_US + (ensemble.syncLimit + 1) * ensemble.tickTime * 1_000;
   const [idleUntilUs, epochs] = [new Map<number, number>(), new Map<number, number | null>()];
@@ -31,22 +33,19 @@ export function aftermathOf({ run: story }: ResolvedScenario, ended: ZabRun, eve
     if (run.world.eventCount < eventsMax) run.advance(us);
     for (const id of ids) {
       // A server can find a new leader between two looks.
-      const { state, currentEpoch } = recorderView(run.world, id, false);
+      const { state, currentEpoch } = viewOf(id);
       const isNew = currentEpoch !== (epochs.get(id) ?? currentEpoch);
       if ((state ?? 'looking') === 'looking' || isNew) idleUntilUs.set(id, us);
       epochs.set(id, currentEpoch);
     }
   }
   // A server may serve, and commit nothing.
-  const isLive = run.verdicts().every(({ mood, found }) => mood !== 'eventually' || found === null);
+  const isDone = (id: number) => lastOf(run.world.diskOf(id).contents) <= (viewOf(id).zxid ?? Infinity);
+  const isLive = ids.every(isDone) && run.verdicts().every((one) => one.held || one.mood !== 'eventually');
   const recovers = isLive && ids.some((id) => (idleUntilUs.get(id) ?? 0) < untilUs + WAIT_US / 2);
   const harms = harmsOf({ run: { ...story, untilUs: endUs } }, { eventsMax })
     .map(({ name }) => name)
     .filter((name) => name !== 'outage' || !recovers);
-  return {
-    serving: ids.filter((id) => isLive && !idleUntilUs.has(id)),
-    recovers,
-    isViolated: run.breachCount > 0 || harms.length > 0,
-    harms,
-  };
+  const serving = ids.filter((id) => isLive && !idleUntilUs.has(id));
+  return { serving, recovers, isViolated: run.breachCount > 0 || harms.length > 0, harms };
 }

@@ -36,16 +36,15 @@ const typeOf = ({ data, kind }: TraceRow): string =>
 
 /** @param isDelayed - Whether the story sets `handOver`. */
 export function waitsIn(rows: readonly TraceRow[], isDelayed: boolean): readonly Wait[] {
-  const handOvers = new Map(
-    rows.flatMap((row) => (/^(?:handOver|timerFire)$/.test(row.kind) ? [[row.cause, row]] : [])),
-  );
+  const ends = rows.filter(({ kind }) => kind === 'handOver' || kind === 'timerFire');
+  const handOvers = new Map(ends.map((row) => [row.cause, row]));
   return rows.flatMap((post) => {
     const own = { server: post.node, fromUs: post.t, toUs: post.t };
     // The model chooses an order for all that is overdue after a pause, and for the end of a thread whose disk fails.
     if (post.kind === 'resume') return { ...own, thread: THREADS.wake, passedBy: 'resume' };
     const { failed, operation, timer } = fieldsOf(post);
-    const thread = operation === 'write' ? THREADS.wake : THREADS.toLog;
-    if (failed === true) return { ...own, fromUs: rows[post.cause]?.t ?? 0, thread, passedBy: 'diskFault' };
+    const writer = operation === 'write' ? THREADS.wake : THREADS.toLog;
+    if (failed) return { ...own, fromUs: rows[post.cause]?.t ?? 0, thread: writer, passedBy: 'diskFault' };
     // A server's own vote, or one that it puts back into its queue, can end up behind a later one.
     if (post.kind === 'voteChanged' || post.kind === 'finalizeWaitBroken') {
       const next = nextOf(post, rows, ({ kind }) => kind === 'voteCompared');
@@ -53,8 +52,10 @@ export function waitsIn(rows: readonly TraceRow[], isDelayed: boolean): readonly
       const isPassed = next !== undefined && next.t - post.t <= 2 && fieldsOf(next).from !== from;
       return isPassed ? { ...own, thread: THREADS.envelope, passedBy: 'vote' } : [];
     }
-    if (post.kind === 'timerSet' && timer === LAG)
-      return { ...own, thread: THREADS.committed, toUs: handOvers.get(post.i)?.t ?? NEVER, passedBy: 'lag' };
+    if (post.kind === 'timerSet' && (timer === LAG || timer === 'startup')) {
+      const [thread, passedBy] = timer === LAG ? [THREADS.committed, 'lag'] : [THREADS.wake, timer];
+      return { ...own, thread, toUs: handOvers.get(post.i)?.t ?? NEVER, passedBy };
+    }
     if (post.kind !== 'post') return [];
     const { type } = post.data as ZabItem;
     const end =

@@ -1,31 +1,42 @@
-/** Random stories on real servers. `ZABLAB_REAL` names other servers than Debian's, and `ZABLAB_STORIES` how many stories. */
+/**
+ * Stories of the default search on real servers. `ZABLAB_REAL` names other servers than Debian's, `ZABLAB_STORIES` how many stories, and
+ * `ZABLAB_SEARCH` the seed of the search.
+ */
 import { expect, it, onTestFinished } from 'vitest';
-import { writeStory } from '../../../../../api/index.ts';
+import { scriptOf } from '../../../../../apps/conform/lockstep/script.ts';
+import { applyChanges, beginRun, resolveScenario, writeStory } from '../../../../../api/index.ts';
+import { endEarly } from '../../../../../scenarios/story/resolve/endEarly.ts';
+import { fuzzCase, seedOfCase } from '../../../../../search/fuzz/fuzzCase.ts';
 import { folderWith } from '../../../../cli/terminal.ts';
 import { isFull } from '../../../../support/amount.ts';
 import { DEBIAN, played } from './played.ts';
-import { randomStory } from './randomStory.ts';
 
 const { ZABLAB_REAL = DEBIAN, ZABLAB_STORIES = isFull ? '20' : '4', ZABLAB_PROPERTY_SEED = '' } = process.env;
+const { ZABLAB_SEARCH = ZABLAB_PROPERTY_SEED } = process.env;
 
-it('most agree', async () => {
-  const seeds = Array.from(
-    { length: Number(ZABLAB_STORIES) },
-    (_, index) => `${ZABLAB_PROPERTY_SEED}-${index}`,
-  );
-  const folder = folderWith(
-    Object.fromEntries(seeds.map((seed) => [`${seed}.yaml`, writeStory(randomStory(seed))])),
-  );
+/** @returns The first that can be played, by file name. Each ends where the search ends it. */
+function playable(count: number): Record<string, string> {
+  const files: [string, string][] = [];
+  for (let index = 0; files.length < count; index++) {
+    const drawn = fuzzCase({ profile: 'all' }, seedOfCase(ZABLAB_SEARCH, index));
+    const story = endEarly({ ...drawn.story, until: `${Math.ceil(drawn.played.run.world.nowUs / 1_000)}ms` });
+    const resolved = resolveScenario(applyChanges(story, ['release=3.8.0', 'bugs=as-released'], []));
+    if (scriptOf(resolved, beginRun(resolved)).obstacles.length === 0)
+      files.push([`${index}.yaml`, writeStory(story)]);
+  }
+  return Object.fromEntries(files);
+}
+
+it('most agree, and the others have a race', async () => {
+  const files = playable(Number(ZABLAB_STORIES));
+  const folder = folderWith(files);
   onTestFinished(() => folder.remove());
-  const { stories, counts } = await played(
-    seeds.map((seed) => `${seed}.yaml`),
-    folder.path,
-    ZABLAB_REAL,
-  );
+  const { stories, counts } = await played(Object.keys(files), folder.path, ZABLAB_REAL);
   const others = stories
     .filter(({ answer }) => answer !== 'agrees')
     .map(({ story, text }) => `${story}: ${text}`);
   console.log([JSON.stringify(counts), ...others].join('\n'));
-  // Threads of real servers race, so a few have no verdict. Twice the usual share, and two more, is no bad luck.
-  expect(others.length).toBeLessThanOrEqual(2 + seeds.length / 10);
+  // Twice the usual shares, and a little more, are no bad luck.
+  expect(counts['differing']).toBeLessThanOrEqual(1 + stories.length / 25);
+  expect(others.length).toBeLessThanOrEqual(2 + stories.length / 4);
 }, 7_200_000);

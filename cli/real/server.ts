@@ -48,7 +48,7 @@ export class RealServer {
   private isAppending = false;
   /** Of files other than the log, which the model has yet to finish. */
   private earlySyncs = 0;
-  /** The player has finished a sync of the log before the model, which may still lose those records. */
+  /** The player has finished a sync of the log before the model, which can lose those records while its disk works. */
   private isLogEarly = false;
   private failing: readonly [bits: number, isFull: number] = [0, 0];
 
@@ -113,6 +113,7 @@ export class RealServer {
     this.jvm?.kill();
     await this.jvm?.ended;
     this.jvm = null;
+    this.isLogEarly &&= this.diskWork > 0;
     [this.isPaused, this.isAppending, this.held, this.diskWork, this.earlySyncs] = [false, false, 0, 0, 0];
   }
 

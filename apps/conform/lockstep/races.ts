@@ -28,8 +28,8 @@ const THREADS: Readonly<Record<ZabItem['type'], string>> = {
   packet: 'LearnerHandler',
 };
 const [AT_ONCE_US, NEVER] = [100, Number.MAX_SAFE_INTEGER];
-/** A race shows within this time, and one of two votes with the next vote. */
-const [SHOWS_WITHIN_US, VOTE_WITHIN_US] = [1_000_000, 20_000];
+/** A race shows within this time, and one of two votes or with a failing disk at once. */
+const [WITHIN_US, SOON_US] = [1_000_000, 20_000];
 
 const typeOf = ({ data, kind }: TraceRow): string =>
   (data as { readonly type?: string } | null)?.type ?? kind;
@@ -65,7 +65,7 @@ export function waitsIn(rows: readonly TraceRow[], isDelayed: boolean): readonly
     const isLate = isDelayed ? toUs - post.t > 1 : toUs - post.t > AT_ONCE_US && type !== 'envelope';
     const passes = (row: TraceRow): boolean => {
       // A real log writer waits for its disk, too. Only the end of its role can pass it.
-      if (type === 'toLog') return typeOf(row) === 'endOfLog';
+      if (THREADS[type] === THREADS.toLog) return typeOf(row) === 'endOfLog';
       // A request is admitted by what the ones before it have done to its session.
       if (!isLate) return type === 'submitted' && row.kind === 'deliver';
       return row.event !== rows[row.i - 1]?.event && !(row.kind === 'handOver' && row.cause < post.i);
@@ -82,7 +82,7 @@ type Found = Readonly<{ about: string; server: number; atUs: number }>;
 /** @returns The last race that may have led to a difference; those of the log writer most often do. None excuses a broken promise or a harm. */
 export function raceOf({ about, server, atUs }: Found, waits: readonly Wait[]): Wait | null {
   const isRecent = ({ fromUs, toUs, passedBy }: Wait): boolean =>
-    fromUs <= atUs && atUs - toUs <= (passedBy === 'vote' ? VOTE_WITHIN_US : SHOWS_WITHIN_US);
+    fromUs <= atUs && atUs - toUs <= (passedBy === 'vote' || passedBy === 'diskFault' ? SOON_US : WITHIN_US);
   const races = waits.filter((wait) => wait.server === server && wait.passedBy !== null && isRecent(wait));
   if (['promise', 'session', 'harm'].includes(about)) return null;
   return races.findLast(({ thread }) => thread === THREADS.toLog) ?? races.at(-1) ?? null;

@@ -84,7 +84,9 @@ it('agree, and real servers show their harms', async () => {
 }, 3_600_000);
 
 it.each([
-  ['zookeeper-4409 --release 3.9.5', 'differs'],
+  ['resync-diff --release 3.9.5', 'differs'],
+  // Its difference follows a race of the log writer.
+  ['zookeeper-4409 --release 3.9.5', 'unplayed'],
   ['ack-outlives-log-by-network --bugs fixed --set variants=', 'differs'],
   ['snap-keeps-log --bugs fixed --set variants=', 'differs'],
   // It touches no rule that has changed.
@@ -94,5 +96,5 @@ it.each([
     code,
     stories: [found],
   } = await played(line.split(' '));
-  expect([found?.answer, code]).toEqual([answer, answer === 'agrees' ? 0 : 1]);
+  expect([found?.answer, code]).toEqual([answer, { agrees: 0, differs: 1, unplayed: 3 }[answer]]);
 });

@@ -8,6 +8,7 @@ import type { AuthoredZooCfg } from '../../../scenarios/story/authored/authoredE
 import { portNotices } from './ports.ts';
 import { noticesOf } from './risks.ts';
 import { isManifest, readManifests } from './containers/manifests.ts';
+import { leavesDataOpen } from './containers/storage.ts';
 import { distinct, type Notice, notice, ofKind } from './notices.ts';
 import {
   type Beside,
@@ -40,7 +41,7 @@ export interface ReadConfiguration {
   readonly sources: readonly (readonly SourcedLine[])[];
   /** Only a list of servers was given, and the rest is as in ZooKeeper's sample file. */
   readonly isListOnly: boolean;
-  /** Whether the files show on what the data are kept. */
+  /** Whether the files show on what the data are kept, and all that may touch them. */
   readonly isPlaced: boolean;
   /** What the file says of the release, such as `3.8`; null: nothing. */
   readonly release: string | null;
@@ -106,7 +107,7 @@ export function readConfiguration(files: readonly TextFile[], beside: Beside): R
     notices,
     sources,
     isListOnly,
-    isPlaced: deployment?.stores !== undefined && !notices.some(({ id }) => id === 'placeNotShown'),
+    isPlaced: deployment?.stores !== undefined && !deployment.notices.some(leavesDataOpen),
     release,
   };
 }

@@ -7,6 +7,7 @@ import { isSettingKey } from '../../../model/configuration/zooCfg/settings.ts';
 import { nearestKey } from '../../../scenarios/text/mistakes/zooCfgWords.ts';
 import { duration } from '../../../scenarios/text/format.ts';
 import type { Release } from '../../../model/release.ts';
+import { TEMPORARY } from './containers/storage.ts';
 import { type Notice, notice, ofKind } from './notices.ts';
 import {
   hostOf,
@@ -100,7 +101,6 @@ function keyMeantBy(key: string): string | null {
 export const isOfLostData = ({ id }: Risk): boolean =>
   ['temporaryData', 'ephemeralData', 'dataInMemory', 'dataWithoutVolume'].includes(id);
 
-const TEMPORARY = /^(?:\/tmp|\/var\/tmp|\/dev\/shm|\/private\/tmp|\/run)(?:\/|$)|[\\/]te?mp(?:[\\/]|$)/i;
 /** Clients give up long before. */
 const LONG_LIMIT_MS = 600_000;
 const LONG_SYNC_MS = 40_000;
@@ -132,7 +132,6 @@ function risksIn(zooCfg: string, lines: readonly SourcedLine[], release: Release
   const voters = servers.filter(({ role }) => role === 'participant');
   const hosts = voters.map(({ addresses }) => addresses[0]?.host ?? '');
   const isQuorum = voters.length > 1;
-  const ticks = (count: number): string => duration(count * tickTimeMs * 1_000);
   const temporary = (['dataDir', 'dataLogDir'] as const).find((key) => TEMPORARY.test(settings[key] ?? ''));
   const risk = (id: string, key: string, texts: Texts): Risk => {
     const line = key === '' ? undefined : lineWith(lines, key);
@@ -144,6 +143,9 @@ function risksIn(zooCfg: string, lines: readonly SourcedLine[], release: Release
       ...texts,
     };
   };
+  const [initMs, syncMs] = [initLimitTicks * tickTimeMs, syncLimitTicks * tickTimeMs];
+  const ofLimit = (id: 'longInitLimit' | 'longSyncLimit' | 'shortSyncLimit', key: string, ms: number) =>
+    isQuorum && risk(id, key, configurationText(id, { time: duration(ms * 1_000) }));
   const found: readonly (Risk | false)[] = [
     settings.forceSync === 0 && risk('forceSync', 'forceSync', configurationText('forceSync')),
     !isQuorum && risk('oneServer', '', configurationText('oneServer')),
@@ -153,19 +155,9 @@ function risksIn(zooCfg: string, lines: readonly SourcedLine[], release: Release
       risk('oneMachine', '', configurationText('oneMachine')),
     temporary !== undefined &&
       risk('temporaryData', temporary, configurationText('temporaryData', { key: temporary })),
-    isQuorum &&
-      initLimitTicks * tickTimeMs > LONG_LIMIT_MS &&
-      risk('longInitLimit', 'initLimit', configurationText('longInitLimit', { time: ticks(initLimitTicks) })),
-    isQuorum &&
-      syncLimitTicks * tickTimeMs > LONG_SYNC_MS &&
-      risk('longSyncLimit', 'syncLimit', configurationText('longSyncLimit', { time: ticks(syncLimitTicks) })),
-    isQuorum &&
-      syncLimitTicks * tickTimeMs < SHORT_SYNC_MS &&
-      risk(
-        'shortSyncLimit',
-        'syncLimit',
-        configurationText('shortSyncLimit', { time: ticks(syncLimitTicks) }),
-      ),
+    initMs > LONG_LIMIT_MS && ofLimit('longInitLimit', 'initLimit', initMs),
+    syncMs > LONG_SYNC_MS && ofLimit('longSyncLimit', 'syncLimit', syncMs),
+    syncMs < SHORT_SYNC_MS && ofLimit('shortSyncLimit', 'syncLimit', syncMs),
     settings.autopurgePurgeIntervalHours <= 0 && {
       ...risk('noPurging', 'autopurge.purgeInterval', configurationText('noPurging')),
       isSlow: true,

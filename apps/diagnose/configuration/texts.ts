@@ -77,8 +77,8 @@ export const english = {
     `These ${p.count} containers do not list each other: each runs alone, with data of its own. Only the first was judged`,
   heapOverLimit: () =>
     'The heap may grow beyond the memory of its container, which is then killed. Lower -Xmx, or raise the limit',
-  halfKept: (p: Folder) =>
-    `${p.key} (${p.path}) has no volume in this file, unlike the other folder of data: after "compose down" the server has only a part of its data. Mount a volume there`,
+  halfKept: (p: Folder & Names) =>
+    `${p.key} (${p.path}) of ${list(p.names, 'en')} has no volume of its own in this file: after "compose down" the ensemble has only a part of its data. Mount a volume at that very path`,
   publishedInVain: (p: { name: string; port: number }) =>
     `${p.name} publishes its port ${p.port}, on which it does not listen. The number after the colon must be its client port`,
   localClients: () =>

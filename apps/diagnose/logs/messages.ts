@@ -46,6 +46,8 @@ const host = (from: string): Fields => ({ word: ADDRESS.exec(from)?.[1] ?? '' })
 /** Votes and other messages name roles, too. */
 const role = (_: string, line: string): Fields | null =>
   /(?:- |INFO +|"|^)(?:LEAD|FOLLOW|OBSERV)ING(?: - LEADER|"|\s*$|\\[rn]| +[([])/.test(line) ? {} : null;
+const tracker = (_: string, line: string): Fields =>
+  line.includes('LeaderSessionT') ? { word: 'LEADING' } : {};
 const setting =
   (word: string) =>
   (from: string): Fields => ({ word, amount: number(FIRST_NUMBER, from) });
@@ -118,7 +120,7 @@ const table = [
   },
   { text: 'Client attempting to establish', kind: 'attempt' },
   { text: 'Established session', kind: 'session' },
-  { text: 'Committing global session', kind: 'session' },
+  { text: 'Committing global session', kind: 'session', read: tracker },
   // Since 3.5 this is the last line of a start that has succeeded.
   { text: 'Using checkIntervalMs', kind: 'written' },
 

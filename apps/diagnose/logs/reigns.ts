@@ -20,6 +20,8 @@ export interface Reign {
   readonly proof: LogEvent | null;
   /** The line that gives its end. */
   endProof: LogEvent | null;
+  /** That line only shows a later leader, so this one may have ended before. */
+  isAtLatest?: boolean;
   /** The stint of the leader, if its log is there. */
   readonly own: Stint | null;
   readonly learners: Stint[];
@@ -42,10 +44,11 @@ export function reignsOf(ensemble: LogEnsemble): readonly Reign[] {
   const reigns: Reign[] = stints.flatMap((own) => {
     const { served, leader: id, epoch } = own;
     if (own.role !== 'leading' || served === null) return [];
+    const from = served.kind === 'established' ? served.at : null;
     return {
       id,
       epoch,
-      from: served.kind === 'established' ? served.at : null,
+      from,
       knownAt: served.at,
       to: null,
       proof: served,
@@ -79,10 +82,23 @@ export function reignsOf(ensemble: LogEnsemble): readonly Reign[] {
     if (stint.served !== null && stint.leader === reign.id) reign.epoch ??= stint.epoch;
   }
   for (const reign of inferred) reigns.push(reign);
-  reigns.sort((a, b) => (a.from ?? a.knownAt) - (b.from ?? b.knownAt));
-  reigns.forEach((reign, index) => setEnd(reign, reigns[index + 1], ensemble));
-  return reigns;
+  // A leader that was cut off or paused logs its end after the next one has begun.
+  const placeOf = ({ from, knownAt, own, epoch }: Reign): number => {
+    if (from !== null || own === null || epoch === null) return from ?? knownAt;
+    return Math.min(knownAt, (reigns.find((one) => (one.epoch ?? 0) > epoch)?.knownAt ?? knownAt) - 1);
+  };
+  const sorted = reigns.toSorted((a, b) => placeOf(a) - placeOf(b));
+  for (const [index, reign] of sorted.entries()) {
+    const next = sorted.slice(index + 1, index + NEAR).find((one) => replaces(one, reign));
+    setEnd(reign, next, ensemble);
+  }
+  return sorted;
 }
+
+/** A rival in the same epoch ends no term, and neither does a leader of which only the end is seen. */
+const replaces = (next: Reign, { id, epoch }: Reign): boolean =>
+  next.id === id ||
+  (epoch !== null && next.epoch !== null ? next.epoch !== epoch : next.own === null || next.from !== null);
 
 /** Its log begins with the loss of a leader, and not with a failure to join one. */
 const hasOnlyLost = ({ begin, end, events }: Stint): boolean =>
@@ -124,17 +140,8 @@ function newReign(stint: Stint): Reign {
     role === 'following' &&
     (!isJoiner || hasJustLost) &&
     areJoined([...(election?.events ?? []), ...events], vote, served);
-  return {
-    id,
-    epoch,
-    from: isFresh ? knownAt : null,
-    knownAt,
-    to: null,
-    proof: served,
-    endProof: null,
-    own: null,
-    learners: [],
-  };
+  const from = isFresh ? knownAt : null;
+  return { id, epoch, from, knownAt, to: null, proof: served, endProof: null, own: null, learners: [] };
 }
 
 /** @returns The last loss of a leader that a voter reports, if no learner has served under it afterwards. */
@@ -195,6 +202,7 @@ function setEnd(reign: Reign, next: Reign | undefined, ensemble: LogEnsemble): v
   );
   const lastLearner = reign.own === null ? restarts.at(-1) : undefined;
   reign.endProof = loss ?? ownEnd ?? lastLearner ?? next?.proof ?? null;
+  reign.isAtLatest = reign.endProof === next?.proof;
   reign.to = loss?.at ?? Math.max(reign.knownAt, reign.endProof?.lastAt ?? limit);
 }
 

@@ -8,7 +8,7 @@ import { lossesOf } from './losses.ts';
 import { proofOfService } from './service.ts';
 import { type LogOutage, type OutageCause, shownMs } from './outages.ts';
 import type { Reign } from './reigns.ts';
-import { ENDS, isId } from './roles.ts';
+import { ENDS, epochOfZxid, isId } from './roles.ts';
 import { clockOf, seconds, type Statement, stated, type Texts } from './statement.ts';
 import type { Timeline } from './timeline.ts';
 import { knownBugsOf, troublesOf } from './troubles.ts';
@@ -36,6 +36,7 @@ export function reportOf(timeline: Timeline): LogReport {
   ]
     .toSorted((a, b) => a.at - b.at)
     .map(({ said }) => said);
+  const later = laterLeaderIn(timeline);
   const alarms = alarmsOf(timeline);
   const { losses, emptied } = lossesOf(timeline);
   const found = troublesOf(timeline);
@@ -43,7 +44,7 @@ export function reportOf(timeline: Timeline): LogReport {
   const topics: Topics = {
     losses,
     exits: alarms.exits,
-    leaders: reigns.map((reign) => leaderOf(reign, clock)),
+    leaders: reigns.map((reign) => leaderOf(reign, reign === reigns.at(-1) ? later : undefined, clock)),
     elections,
     outages: outages.map((outage) => outageOf(outage, clock)),
     troubles: [...found.filter(({ isDoubt }) => isDoubt !== true), ...emptied, ...alarms.troubles],
@@ -54,7 +55,7 @@ export function reportOf(timeline: Timeline): LogReport {
         .map(({ server, lost, stints }) =>
           stated('shown', [lost?.end ?? stints[0]?.events[0]], logText('untold', { server })),
         ),
-      ...unseenOf(timeline, own),
+      ...unseenOf(timeline, own, later),
       ...notes.filter(({ isDoubt }) => isDoubt),
       ...alarms.unknown.filter(({ isDoubt }) => isDoubt),
       ...found.filter(({ isDoubt }) => isDoubt),
@@ -87,8 +88,23 @@ function isOwn(wait: Wait, { tickTime, syncLimit }: Timeline, outages: InTime<Lo
   return to === null && isLong(wait);
 }
 
+/** @returns A line of a later epoch than that of the last known leader, or of a second server that acts as the leader. */
+function laterLeaderIn({ reigns, events }: Timeline): LogEvent | undefined {
+  const last = reigns.at(-1);
+  if (last !== undefined && last.to !== null) return undefined;
+  const lines = events.between(last?.knownAt ?? 0, Number.POSITIVE_INFINITY);
+  const leading = lines.filter(({ kind, word }) => kind === 'session' && word === 'LEADING');
+  const isLater = ({ kind, zxid }: LogEvent): boolean =>
+    ['transaction', 'written'].includes(kind) && (epochOfZxid(zxid) ?? 0) > (last?.epoch ?? Number.NaN);
+  return lines.find(isLater) ?? leading.find(({ id }) => id !== (last?.id ?? leading[0]?.id));
+}
+
 /** Servers of which no line shows that they serve in the end, and lines that were not read. */
-function unseenOf(timeline: Timeline, waits: readonly Wait[]): readonly Statement[] {
+function unseenOf(
+  timeline: Timeline,
+  waits: readonly Wait[],
+  later: LogEvent | undefined,
+): readonly Statement[] {
   const servers = timeline.servers.filter(
     (server) =>
       proofOfService(server, timeline) === null &&
@@ -97,12 +113,12 @@ function unseenOf(timeline: Timeline, waits: readonly Wait[]): readonly Statemen
       !server.alarms.some(({ alarm }) => alarm.exits) &&
       !waits.some((wait) => wait.isLast && wait.server === server),
   );
-  const change = waits.length + timeline.outages.length === 0 ? (timeline.reigns[1]?.proof ?? null) : null;
+  const change = later ?? (waits.length + timeline.outages.length === 0 ? timeline.reigns[1]?.proof : null);
   const cut = timeline.logs
     .find(({ isCut }) => isCut)
     ?.streams[0]?.events.find(({ kind }) => kind !== 'setting' && kind !== 'release' && kind !== 'alarm');
   return [
-    ...(change === null ? [] : [stated('inferred', [change], logText('anotherReign'))]),
+    ...(change ? [stated('inferred', [change], logText('anotherReign'))] : []),
     ...(cut === undefined ? [] : [stated('shown', [cut], logText('logCut'))]),
     ...servers.flatMap((server) => {
       const last = server.events.at(-1);
@@ -128,11 +144,13 @@ function rivalsOf(reigns: readonly Reign[]): readonly Statement[] {
   return [];
 }
 
-function leaderOf(reign: Reign, clock: Clock): Statement {
-  const { proof, endProof, own, learners, id, epoch } = reign;
+function leaderOf(known: Reign, later: LogEvent | undefined, clock: Clock): Statement {
+  const isOver = later !== undefined && later.kind !== 'session';
+  const reign = isOver ? { ...known, to: later.at, endProof: later, isAtLatest: true } : known;
+  const { proof, endProof, own, learners, id, epoch, isAtLatest } = reign;
   const naming = learners.find((one) => own === null && one.leader === id && one.epoch === epoch);
   return stated(
-    proof?.kind === 'established' ? 'shown' : 'inferred',
+    proof?.kind === 'established' && isAtLatest !== true ? 'shown' : 'inferred',
     [proof, ...(naming?.named ?? []), endProof],
     logText('reign', { ...reign, clock }),
   );

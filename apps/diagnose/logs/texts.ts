@@ -64,7 +64,7 @@ export const english = {
     'Fetch the lines after LEADING: within initLimit they show "Have quorum of supporters", or why it gave up',
   notKnown: (p: { why: Texts }) => `Not known: ${p.why.en}`,
   untold: (p: { server: LogServer }) => `${nameOf(p.server)} begins an election, and no line says why`,
-  anotherReign: () => 'there may have been a change of leader, of which no line is here',
+  anotherReign: () => 'a line shows a second leader or a later epoch, and none shows how that came about',
   noService: () => 'these lines do not show a fault, nor that a server serves',
   notSeenServing: (p: { server: LogServer }) =>
     `no line shows that ${nameOf(p.server)} serves when its log ends`,
@@ -84,7 +84,7 @@ export const english = {
   electionOnly: () => 'These logs show an election, but no outage of all servers',
   reign: (p: Reign & Timed) => {
     const who = p.id === null ? 'an unnamed server' : `server ${p.id}`;
-    return `${who} led${p.epoch === null ? '' : ` epoch ${p.epoch}`} from ${p.from === null ? `before ${p.clock(p.knownAt)}` : p.clock(p.from)}${p.to === null ? ' on' : ` to ${p.clock(p.to)}`}`;
+    return `${who} led${p.epoch === null ? '' : ` epoch ${p.epoch}`} from ${p.from === null ? `before ${p.clock(p.knownAt)}` : p.clock(p.from)}${p.to === null ? ' on' : ` to ${p.clock(p.to)}${p.isAtLatest === true ? ' at the latest' : ''}`}`;
   },
   rivals: (p: { first: Reign; second: Reign }) =>
     `servers ${p.first.id} and ${p.second.id} have both led epoch ${p.first.epoch}, which cannot happen in one ensemble that keeps its data`,
@@ -107,7 +107,7 @@ export const english = {
     return `${p.clock(p.from)} ${nameOf(p.server)} ${whyItWaits(p)}; ${outcome}`;
   },
   outage: (p: LogOutage & Timed & { lasted: string }) =>
-    `${p.to === null || p.isEndUnknown ? `at least ${p.lasted}, from ${p.clock(p.from)} on${p.isEndUnknown ? '; no line shows its end' : ''}` : `${p.earliestAt === undefined ? '' : 'at least '}${p.lasted}, ${p.clock(p.from)} to ${p.clock(p.to)}`}${p.cause === 'firstElection' ? ', before the first leader' : ''}${p.earliestAt === undefined ? '' : `; it may have begun at any time since ${p.clock(p.earliestAt)}`}`,
+    `${p.to === null || p.isEndUnknown ? `at least ${p.lasted}, from ${p.clock(p.from)} on${p.isEndUnknown ? '; no line shows its end' : ''}` : `${p.earliestAt === undefined ? '' : 'at least '}${p.lasted}, ${p.clock(p.from)} to ${p.clock(p.to)}`}${p.cause === 'firstElection' ? ', before any leader that these lines show' : ''}${p.earliestAt === undefined ? '' : `; it may have begun at any time since ${p.clock(p.earliestAt)}`}`,
   clockOff: (p: { server: LogServer; by: string }) =>
     `the clock of ${nameOf(p.server)} is ${p.by} ${p.server.aheadMs > 0 ? 'ahead' : 'behind'}; its times were corrected`,
   restarted: (p: { server: LogServer; at: string }) => `${nameOf(p.server)} was restarted at ${p.at}`,

@@ -29,21 +29,17 @@ const BEGINNING_US = 1_000_000;
 /** Loops repeat their first turn. */
 const EVENTS_OF_WAIT_MAX = 30_000;
 
-const longestOf = (windows: readonly Window[]): Window | null =>
-  windows.toSorted((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))[0] ?? null;
-
 /** @returns The longest outage; for `late`, the longest wait of one server. */
-export const longestWait = ({ outages, lateServers, endedAtUs }: Measured, problem: Problem): Window | null =>
-  longestOf(
-    problem === 'late'
-      ? lateServers
-      : outages.map(({ fromUs, untilUs }) => ({
-          server: null,
-          sinceUs: fromUs,
-          fromUs,
-          untilUs: untilUs ?? endedAtUs,
-        })),
-  );
+export function longestWait({ outages, lateServers, endedAtUs }: Measured, problem: Problem): Window | null {
+  const ofAll = outages.map(({ fromUs, untilUs }) => ({
+    server: null,
+    sinceUs: fromUs,
+    fromUs,
+    untilUs: untilUs ?? endedAtUs,
+  }));
+  const windows: readonly Window[] = problem === 'late' ? lateServers : ofAll;
+  return windows.toSorted((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))[0] ?? null;
+}
 
 function windowOf(run: Measured, problem: Problem): Window | null {
   if (problem === 'outage' || problem === 'late') return longestWait(run, problem);

@@ -7,7 +7,7 @@ import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { type Chronicle, chronicleOf, type ElectionEntry } from '../../../scenarios/run/chronicle.ts';
-import { type AnsweredWrite, writesAnsweredIn } from '../../../scenarios/run/answeredWrites.ts';
+import { type AnsweredWrite, treeHas, writesAnsweredIn } from '../../../scenarios/run/answeredWrites.ts';
 import { lacks } from '../../../scenarios/run/harm/lostWrite.ts';
 import { serverAt } from '../../../scenarios/run/serverFacts.ts';
 import type { ExpectationResult } from '../../../scenarios/run/expectations/expectationResult.ts';
@@ -17,7 +17,7 @@ import { factsOf, type RunResult } from '../../../scenarios/run/runResult.ts';
 import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import { type DiscardedSpan, discardedBy, type History } from '../disks/histories.ts';
 import { type LateServer, waitsOf } from '../../../scenarios/run/outages/lateServers.ts';
-import type { Effect } from './texts.ts';
+import type { Effect, Fate } from './texts.ts';
 import { endAheadOf } from '../../../scenarios/run/steadyEnd.ts';
 import { type SessionFate, sessionsOf, sessionsProperty } from './sessionRecord.ts';
 
@@ -49,8 +49,8 @@ export interface Measured {
   readonly discarded: readonly DiscardedSpan[];
   /** The servers that run at the end. */
   readonly running: readonly ProcessId[];
-  /** Set if that was looked for: the paths of answered writes that a last leader lacks, each with the running servers that have it. */
-  readonly lost?: readonly { readonly path: string; readonly holders: readonly ProcessId[] }[];
+  /** Set if that was looked for: the answered writes that a last leader lacks. */
+  readonly lost?: readonly (Fate & { readonly path: string })[];
   /** Set if that was looked for, and the run ends within an outage or a wait that would end by itself: an `until` that shows its end. */
   readonly cutShort?: { readonly problem: 'outage' | 'late'; readonly untilUs: number };
 }
@@ -134,7 +134,13 @@ function lostIn(resolved: ResolvedScenario, whole: Measured): NonNullable<Measur
   if (!whole.violations.some(({ property }) => isAbout(property, 'loss'))) return [];
   const run = beginRun(resolved, { isUnchecked: true });
   const answers: AnsweredWrite[] = [];
-  while (run.step(whole.endedAtUs)) answers.push(...run.world.seen.flatMap(writesAnsweredIn));
+  const stopped = resolved.run.ensemble.servers.flatMap(({ id }) => (whole.running.includes(id) ? [] : id));
+  const lastTrees = new Map<ProcessId, Parameters<typeof lacks>[0]>();
+  while (run.step(whole.endedAtUs)) {
+    answers.push(...run.world.seen.flatMap(writesAnsweredIn));
+    for (const { id, database } of stopped.flatMap((one) => serverAt(run.world.states(), one) ?? []))
+      lastTrees.set(id, database.tree);
+  }
   const servers = whole.running.flatMap((id) => serverAt(run.world.states(), id) ?? []);
   const leaders = servers.filter(
     ({ id, role }) => ['leading', 'standalone'].includes(role.kind) || id === whole.elections.at(-1)?.leader,
@@ -142,7 +148,9 @@ function lostIn(resolved: ResolvedScenario, whole: Measured): NonNullable<Measur
   const lost = answers.filter((write) => leaders.some(({ database }) => lacks(database.tree, write)));
   return [...new Map(lost.map((write) => [write.path, write]))].map(([path, write]) => ({
     path,
+    isDeletion: write.type === 'delete',
     holders: servers.filter(({ database }) => !lacks(database.tree, write)).map(({ id }) => id),
+    stopped: [...lastTrees].flatMap(([id, tree]) => (treeHas(tree, write) ? id : [])),
   }));
 }
 

@@ -23,7 +23,8 @@ export function repairOf(
     measure({ ...story, steps: [...story.steps, ...steps], until }, budget, { looksAhead: true });
   const members = after.servers.map(({ id }) => id);
   if (lost.some(({ holders }) => holders.length > 0)) {
-    const keeper = continued({ at: at(0), restart: running, members })?.elections.at(-1)?.leader ?? -1;
+    const kept = (id: number): number => lost.filter(({ holders }) => holders.includes(id)).length;
+    const keeper = running.toSorted((a, b) => kept(a) - kept(b)).at(-1) ?? -1;
     const others = running.filter((id) => id !== keeper);
     const merged = continued(
       { at: at(0), kill: running },

@@ -4,6 +4,9 @@ import { type FaultName, faults, roughly } from '../../../scenarios/text/commonF
 import { count, duration, list, moment } from '../../../scenarios/text/format.ts';
 import type { Message } from '../../../scenarios/text/message.ts';
 
+/** Of an answered write: the running servers that have it, and the others that had it when they stopped. */
+export type Fate = Readonly<Record<'holders' | 'stopped', readonly number[]> & { isDeletion: boolean }>;
+
 /** What a change does to the time that clients had to wait. */
 export interface Effect {
   readonly beforeUs: number;
@@ -127,7 +130,7 @@ export const remediesInEnglish = {
     `Set ${p.key} to ${p.better}: had that been so from the start, no data would be lost${p.key === 'db.autocreate' ? ', because servers with an empty database have no vote' : ''}`,
   'remedy.repair': (p: Repair): string =>
     p.do === 'merge'
-      ? `The servers have diverged. First copy the data directories of ${list(p.others, 'en')}: a merge keeps only the data of ${p.keeper}${p.lost.length === 0 ? '' : `, and loses ${some(p.lost)}`}. Then stop all, empty those directories, and start ${p.keeper} first, all with the same list of servers`
+      ? `The servers have diverged. First copy the data directories of ${list(p.others, 'en')}: a merge keeps only the data of ${p.keeper}${p.lost.length === 0 ? '' : `, and undoes the writes to ${some(p.lost)}`}. Then stop all. On the copied servers, empty version-2 in dataDir and dataLogDir, and keep myid. Then start ${p.keeper} first, all with the same list of servers`
       : p.do === 'copy'
         ? 'No setting brings lost data back. Copy all data directories before you start, restart or purge anything: a stopped server or an old file may still have them'
         : 'Restart all servers with that change: tried from the end of this run, all serve again',
@@ -184,8 +187,8 @@ export const remediesInEnglish = {
       ? `${capped}; its session expired at ${at}`
       : `the session of ${client} expired at ${at} (timeout ${ms(p.grantedMs)})`;
   },
-  'found.lost': (p: { readonly paths: readonly string[]; readonly holders: readonly number[] }) =>
-    `${some(p.paths)}: a write was answered, and ${p.holders.length === 0 ? 'is LOST: no running server has it' : `is only on ${list(p.holders, 'en')}`}`,
+  'found.lost': (p: Fate & { readonly paths: readonly string[] }) =>
+    `${some(p.paths)}: a ${p.isDeletion ? 'deletion' : 'write'} was answered, and ${p.holders.length === 0 ? 'is LOST: no running server has it' : `${p.isDeletion ? 'has happened' : 'is'} only on ${list(p.holders, 'en')}`}${p.stopped.length === 0 ? '' : `. ${list(p.stopped, 'en')} had it before stopping: copy those data before a start`}`,
   'found.discarded': (p: {
     readonly count: number;
     readonly from: string;

@@ -67,6 +67,10 @@ function environmentOf(field: Field, variables: Environment): readonly (readonly
   ]);
 }
 
+function mountAt(at: string, read: Volume['read']): Mount {
+  return { at, within: '', volume: { read, written: new Map() } };
+}
+
 function mountsOf(root: Field, service: Field, near: Near, variables: Environment): readonly Mount[] {
   const bound =
     (source: string): Volume['read'] =>
@@ -75,15 +79,10 @@ function mountsOf(root: Field, service: Field, near: Near, variables: Environmen
       const file = near(path);
       return file === null ? path : linesOf(file);
     };
-  const mount = (at: string, read: Volume['read']): Mount => ({
-    at,
-    within: '',
-    volume: { read, written: new Map() },
-  });
   const volumes = service.at('volumes').items.flatMap((one) => {
     const text = substituted(one.text || `${one.at('source').text}:${one.at('target').text}`, variables);
     const [, source = '', at] = /^(.+?):(\/[^:]*)(?::[\w,]+)?$/.exec(text) ?? [];
-    return at !== undefined && /^[./~$]|^\w:/.test(source) ? mount(at, bound(source)) : [];
+    return at !== undefined && /^[./~$]|^\w:/.test(source) ? mountAt(at, bound(source)) : [];
   });
   const configs = service.at('configs').items.map((one) => {
     const name = one.text || one.at('source').text;
@@ -91,7 +90,7 @@ function mountsOf(root: Field, service: Field, near: Near, variables: Environmen
     const read = config.at('content').isThere
       ? () => config.at('content').lines
       : bound(config.at('file').text || name);
-    return mount(one.at('target').text || `/${name}`, read);
+    return mountAt(one.at('target').text || `/${name}`, read);
   });
   return [...volumes, ...configs];
 }
@@ -131,9 +130,10 @@ export function ofCompose(
     const envFiles = [field('env_file'), ...field('env_file').items]
       .flatMap((one) => one.text || one.at('path').text || [])
       .map((path) => ({ path, found: near(path) }));
+    const written = layers.flatMap((one) => environmentOf(one.at('environment'), variables));
     const env: Environment = new Map([
       ...envFiles.flatMap(({ found }) => [...variablesIn(found)]),
-      ...layers.flatMap((one) => environmentOf(one.at('environment'), variables)),
+      ...written,
     ]);
     const command = JSON.stringify([field('entrypoint').value, field('command').value]);
     const isStarted = /zookeeper-server-start|zkServer\.sh start|start-zookeeper|bin\/pulsar zookeeper/.test(
@@ -142,40 +142,25 @@ export function ofCompose(
     const isClient = !isStarted && /zkCli|zookeeper-shell|kafka-|\bcub\b/.test(command);
     const isNamed = /^(?:zookeeper|zoo|zk)[-_]?\d*$/i.test(name);
     // Services that share a file of variables all have those of ZooKeeper.
-    const isLike =
-      imageLike(new Map(layers.flatMap((one) => environmentOf(one.at('environment'), variables)))) !==
-      undefined;
+    const isLike = imageLike(new Map(written)) !== undefined;
     const isOurs =
       (isLike || !isClient) &&
       own.entries.length > 0 &&
       // Without "services" above it, this may be a part of the values of a chart.
       (services !== root || image !== '' || field('build').isThere || field('extends').isThere) &&
       (isZooKeeper(image) || isStarted || isNamed || isLike);
-    return isOurs
-      ? [
-          {
-            name,
-            own,
-            layers,
-            field,
-            image,
-            env,
-            missing: envFiles.find(({ found }) => found === null)?.path,
-          },
-        ]
-      : [];
+    const missing = envFiles.find(({ found }) => found === null)?.path;
+    return isOurs ? [{ name, own, layers, field, image, env, missing }] : [];
   });
   refuseOversize(
     all.reduce((sum, one) => sum + (replicasOf(one) || 0), 0),
     root.place,
   );
   const names = all.map(({ name }) => name);
-  const ofPorts = publishedTwice(
-    all.filter((one) => replicasOf(one) !== 0),
-    services.entries.filter(([name]) => !names.includes(name)),
-    ({ text }) => substituted(text, variables),
-  );
   const textOf = ({ text }: Field): string => substituted(text, variables);
+  const started = all.filter((one) => replicasOf(one) !== 0);
+  const others = services.entries.filter(([name]) => !names.includes(name));
+  const ofPorts = publishedTwice(started, others, textOf);
   const refused = refusals(all, [...earlier, root, ...later], textOf);
   return all.flatMap((service) => {
     const [found, count] = [containerOf(service, root, near, variables), replicasOf(service)];

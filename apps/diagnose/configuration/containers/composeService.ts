@@ -2,8 +2,9 @@
 import { type Notice, notice } from '../notices.ts';
 import { overlap } from '../ports.ts';
 import type { Started } from './container.ts';
+import { volumesOf } from './images.ts';
 import { always, isEnoughMemory, listedHosts, otherKeys } from './otherKeys.ts';
-import { rootStore, type Store, writesOnlyToMounts } from './storage.ts';
+import { endOnHost, rootStore, type Store, writesOnlyToMounts } from './storage.ts';
 import type { Field } from './yamlFields.ts';
 
 export interface Layered {
@@ -29,14 +30,12 @@ export function storesOf(root: Field, service: Layered, text: Text): readonly St
     const [, from = '', to, options = ''] = /^(?:(.+?):)?(\/[^:]*)(?::([\w,]+))?$/.exec(text(one)) ?? [];
     const name = from || text(one.at('source'));
     const declared = root.at('volumes', name);
-    const isMemory =
-      [one, declared.at('driver_opts')].some((its) => its.at('type').text === 'tmpfs') ||
-      /^\/dev\/shm(?:\/|$)/.test(name);
+    const isMemory = [one, declared.at('driver_opts')].some((its) => its.at('type').text === 'tmpfs');
     const folder = `${text(declared.at('name')) || name}/${text(one.at('volume', 'subpath'))}`;
     return {
       at: to ?? text(one.at('target')),
       place: one.place,
-      endsWith: isMemory ? 'memory' : null,
+      endsWith: isMemory ? 'memory' : endOnHost(text(declared.at('driver_opts', 'device')) || name),
       isReadOnly: options.split(',').includes('ro') || text(one.at('read_only')) === 'true',
       // Another file may be for another machine.
       source:
@@ -47,7 +46,9 @@ export function storesOf(root: Field, service: Layered, text: Text): readonly St
     ...rootStore(one.place, 'memory'),
     at: text(one).replace(/:.*/, ''),
   }));
-  return [rootStore(root.place, 'project'), ...volumes, ...memory];
+  const image = service.field('image');
+  const unnamed = ['', ...volumesOf(text(image))].map((at) => ({ ...rootStore(image.place, 'project'), at }));
+  return [...unnamed, ...volumes, ...memory];
 }
 
 function publishedBy(service: Omit<Layered, 'field'>, text: Text) {

@@ -186,22 +186,16 @@ function run(
   const { entrypoint, command, place } = container;
   const own = machine.image?.command ?? [];
   const entry = own.length > 1 ? own.slice(0, 1) : [];
-  const words =
-    entrypoint === null
-      ? command === null
-        ? own
-        : [...entry, ...command]
-      : [...entrypoint, ...(command ?? [])];
+  const ofImage = command === null ? own : [...entry, ...command];
+  const words = entrypoint === null ? ofImage : [...entrypoint, ...(command ?? [])];
   const shell = new Shell(machine, place);
   try {
     if (words.length > 0) shell.start(words);
     return { used: shell.used, notices: [] };
   } catch (error) {
     if (!(error instanceof NotUnderstood)) throw error;
-    return {
-      used: shell.used,
-      notices: [notice('unread', shell.place, 'script', { word: error.message.slice(0, 40) })],
-    };
+    const word = error.message.slice(0, 40);
+    return { used: shell.used, notices: [notice('unread', shell.place, 'script', { word })] };
   }
 }
 
@@ -229,30 +223,20 @@ export function start(container: Container): Started {
   );
   const myid = textOf(lines && machine.read(myidOf(lines))).trim();
   const id = /^\d{1,9}$/.test(myid) ? Number(myid) : null;
+  const lacksId = id === null && lines?.some((line) => keyOf(line).startsWith('server.')) === true;
+  const ofId =
+    isKnown(myid) && isKnownImage ? notice('failure', place, 'noId') : notice('unread', place, 'unknownId');
   const unread = [
     ...(isUnderstood ? [] : [notice('unread', place, 'unknownImage', { image })]),
     ...ofScript,
     ...(isUnderstood && ofScript.length === 0 && found === null ? [notice('unread', place, 'noStart')] : []),
     ...unknownValues(machine, lines ?? []),
     ...unreadMounts(machine, container),
-    ...(lines?.some((line) => keyOf(line).startsWith('server.')) === true &&
-    id === null &&
-    ofKind(machine.notices, 'failure').length === 0
-      ? [
-          notice(
-            isKnown(myid) && isKnownImage ? 'failure' : 'unread',
-            place,
-            isKnown(myid) && isKnownImage ? 'noId' : 'unknownId',
-          ),
-        ]
-      : []),
+    ...(lacksId && ofKind(machine.notices, 'failure').length === 0 ? [ofId] : []),
   ];
   const isSure = ofKind(unread, 'unread').length === 0;
   return {
-    lines:
-      lines?.some(({ text }) => !isKnown(text) && !isAside(text)) === false
-        ? lines.map(withoutUnknown)
-        : null,
+    lines: lines?.some(isOpen) === false ? lines.map(withoutUnknown) : null,
     options: isSure ? (lines ?? []).filter(({ isDefault }) => isDefault !== true) : javaLines(machine, []),
     file: machine.file,
     id,
@@ -274,15 +258,16 @@ function withDynamicFile(machine: Running, lines: Lines): Lines {
   return [...lines.filter((line) => line !== named), ...members.filter((line) => keyOf(line) !== 'version')];
 }
 
-/** A value that is not known, and that is not simulated either. */
-const isAside = (text: string): boolean => /^(?:ssl\.|metricsProvider\.|admin\.|4lw\.)[\w.]*=/.test(text);
+/** A value that is not known does not matter if it is not simulated. */
+const isOpen = ({ text }: Lines[number]): boolean =>
+  !isKnown(text) && !/^(?:ssl\.|metricsProvider\.|admin\.|4lw\.)[\w.]*=/.test(text);
 const withoutUnknown = (line: Lines[number]): Lines[number] => ({
   ...line,
   text: line.text.replaceAll(UNKNOWN, ''),
 });
 
 function unknownValues({ env, image, hasEntered }: Running, lines: Lines): readonly Notice[] {
-  const line = lines.find(({ text }) => !isKnown(text) && !isAside(text));
+  const line = lines.find(isOpen);
   const [name, variable] =
     [...env].find(
       ([one, { value }]) =>
@@ -296,25 +281,16 @@ function unknownValues({ env, image, hasEntered }: Running, lines: Lines): reado
 }
 
 /** Files that are mounted to change the configuration, where zablab or the image does not look. */
-function unreadMounts(
-  machine: Running,
-  { mounts, entrypoint, command, place }: Container,
-): readonly Notice[] {
-  const isRead = (at: string): boolean =>
-    normal(at) === machine.file && machine.image?.family !== 'confluent';
+function unreadMounts({ file, image }: Running, container: Container): readonly Notice[] {
+  const { mounts, entrypoint, command, place } = container;
+  if (file === null) return [];
+  const isRead = (at: string): boolean => normal(at) === file && image?.family !== 'confluent';
+  const isIgnored = (at: string): boolean =>
+    /(?:zoo\.cfg|zookeeper\.properties|\/conf\/?)$/.test(at) && !isRead(at) && !isRead(`${at}/zoo.cfg`);
+  const isOwnStart = entrypoint !== null || command !== null;
   return mounts
-    .filter(
-      ({ at }) =>
-        at.startsWith('/etc/confluent/docker') ||
-        (entrypoint === null &&
-          command === null &&
-          /(?:zoo\.cfg|zookeeper\.properties|\/conf\/?)$/.test(at) &&
-          !isRead(at) &&
-          !isRead(`${at}/zoo.cfg`)),
-    )
-    .flatMap(({ at }) =>
-      machine.file === null ? [] : notice('unread', place, 'mountNotRead', { path: at, file: machine.file }),
-    );
+    .filter(({ at }) => at.startsWith('/etc/confluent/docker') || (!isOwnStart && isIgnored(at)))
+    .map(({ at }) => notice('unread', place, 'mountNotRead', { path: at, file }));
 }
 
 /** Keys of the file override properties of the Java process, and the parser's own keys are no such properties. */

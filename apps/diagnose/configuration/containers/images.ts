@@ -156,6 +156,12 @@ const repositoryOf = (image: string): string => image.replace(/@.*/, '').replace
 export const imageNamed = (image: string): Image | undefined =>
   images.find(({ name }) => name.test(repositoryOf(image)));
 
+/** @returns The folders of data that an image declares as VOLUME: Docker hides a mount of their parent there. */
+export function volumesOf(name: string): readonly string[] {
+  const image = imageNamed(name);
+  return image === bitnami ? [] : ['dataDir', 'dataLogDir'].flatMap((key) => image?.defaults[key] ?? []);
+}
+
 /** @returns The image from which another one may be derived, by its variables. */
 export function imageLike(env: Environment): Image | undefined {
   const list = env.get(official.servers)?.value ?? '';

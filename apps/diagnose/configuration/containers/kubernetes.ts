@@ -72,14 +72,10 @@ function environmentOf(
       ? configMapNamed(documents, reference.at('name').text)?.at(reference.at('key').text)
       : undefined;
     const path = from.at('fieldRef', 'fieldPath').text;
-    const known =
-      path === 'metadata.name'
-        ? pod
-        : path === 'metadata.namespace'
-          ? namespaceOf(workload)
-          : path.includes('pod-index')
-            ? String(index)
-            : UNKNOWN;
+    const fields = new Map(
+      Object.entries({ 'metadata.name': pod, 'metadata.namespace': namespaceOf(workload) }),
+    );
+    const known = fields.get(path) ?? (path.includes('pod-index') ? String(index) : UNKNOWN);
     const value =
       mapped?.isThere === true ? mapped.text : from.isThere ? known : expanded(entry.at('value').text, env);
     env.set(entry.at('name').text, { ...entry.place, value });
@@ -89,7 +85,7 @@ function environmentOf(
 
 function containerOf(field: Field, pod: Pod): Container {
   const env = environmentOf(field, pod);
-  const parts = [...field.at('command').items, ...field.at('args').items];
+  const lines = [...field.at('command').items, ...field.at('args').items].at(-1)?.lines ?? [];
   const words = (key: string): readonly string[] | null =>
     field.at(key).items.length === 0 ? null : field.at(key).items.map(({ text }) => expanded(text, env));
   return {
@@ -105,10 +101,7 @@ function containerOf(field: Field, pod: Pod): Container {
     }),
     host: pod.host,
     place: field.place,
-    linesOf: (script) => {
-      const lines = parts.at(-1)?.lines ?? [];
-      return script.split('\n').map((text, index) => made(text, lines[index] ?? field.place));
-    },
+    linesOf: (script) => script.split('\n').map((text, index) => made(text, lines[index] ?? field.place)),
   };
 }
 
@@ -242,15 +235,9 @@ function nameNotices(pod: Pod, lines: Found['lines']): readonly Notice[] {
   const service = peersOf(pod);
   if (host === undefined || documentsOfKind(pod.documents, 'Service').length === 0) return [];
   const selector = service?.at('spec', 'selector');
-  if (
-    selector !== undefined &&
-    selector.entries.length > 0 &&
-    service !== undefined &&
-    !selects(service, pod)
-  )
-    return [
-      notice('failure', selector.place, 'notSelected', { service: name, workload: nameOf(pod.workload) }),
-    ];
+  const names = { service: name, workload: nameOf(pod.workload) };
+  if (service && selector && selector.entries.length > 0 && !selects(service, pod))
+    return [notice('failure', selector.place, 'notSelected', names)];
   return selector?.isThere === true && service?.at('spec', 'clusterIP').text === 'None'
     ? []
     : [notice('unsimulated', (service ?? pod.workload).place, 'noHeadlessService', { service: name })];

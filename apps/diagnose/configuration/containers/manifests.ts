@@ -116,12 +116,8 @@ export function readManifests(
   const image = imageLike(new Map(variables));
   if (image !== undefined) {
     const { lines } = writtenBy(image, new Map(variables), null, place);
-    return {
-      settings: [{ lines, id: null }],
-      dynamic,
-      release: null,
-      notices: [notice('unread', place, 'noWorkload')],
-    };
+    const notices = [notice('unread', place, 'noWorkload')];
+    return { settings: [{ lines, id: null }], dynamic, release: null, notices };
   }
   const isValues = documents.length === 0 && !composed.some((one) => one.at('services').isThere);
   throw new ConfigurationError(
@@ -130,7 +126,13 @@ export function readManifests(
   );
 }
 
-/** The `zoo.cfg` of a running server answers what is not known of a start. All else that is known of its container still counts. */
+/** A `zoo.cfg` shows what the image has made of its settings, and neither Java's options nor what a script does. */
+const stillUnknown = ({ notices, place }: Found): readonly Notice[] =>
+  ofKind(notices, 'unread', 'doubt', 'unsimulated')
+    .filter(({ id, place: at }) => id !== 'unknownId' && (id !== 'unknownImage' || at?.line !== place.line))
+    .map((one) => ({ ...one, kind: 'unsimulated' }));
+
+/** The `zoo.cfg` of a running server gives the settings. All else about its container still counts, known or not. */
 function withSettings(
   found: readonly Found[],
   given: readonly Settings[],
@@ -157,10 +159,7 @@ function withSettings(
     })),
     notices: [
       ...ofContainers(found, []).notices.filter(({ kind }) => kind === 'failure' || kind === 'risk'),
-      ...read.flatMap((one) => [
-        ...ofKind(one.notices, 'unsimulated'),
-        ...(one.noticesWith?.(one.lines) ?? []),
-      ]),
+      ...read.flatMap((one) => [...stillUnknown(one), ...(one.noticesWith?.(one.lines) ?? [])]),
       ...storageNotices(read),
       ...(counts.running === counts.listed ? [] : [ofCount]),
     ],

@@ -3,7 +3,7 @@ import { type Notice, notice } from '../notices.ts';
 import type { Started } from './container.ts';
 import { imageNamed, releaseOfImage } from './images.ts';
 import { always, isEnoughMemory, type KeyRules, listedHosts, otherKeys } from './otherKeys.ts';
-import { rootStore, type Store, writesOnlyToMounts } from './storage.ts';
+import { endOnHost, rootStore, type Store, writesOnlyToMounts } from './storage.ts';
 import type { Field } from './yamlFields.ts';
 
 interface Specified {
@@ -40,11 +40,12 @@ export function storesOf(
         : type === 'persistentVolumeClaim'
           ? `${pod.workload.at('metadata', 'namespace').text}/${its.at('claimName').text}`
           : null;
+    const onHost = type === 'hostPath' ? endOnHost(its.at('path').text) : null;
+    const ofType = /^(?:emptyDir|ephemeral)$/.test(type) ? 'pod' : onHost;
     return {
       ...own,
       place: own.isReadOnly ? mount.place : volume.place,
-      endsWith:
-        its.at('medium').text === 'Memory' ? 'memory' : /^(?:emptyDir|ephemeral)$/.test(type) ? 'pod' : null,
+      endsWith: its.at('medium').text === 'Memory' ? 'memory' : ofType,
       isReadOnly:
         own.isReadOnly ||
         its.at('readOnly').value === true ||

@@ -8,7 +8,7 @@ export interface Store {
   readonly at: string;
   readonly place: Place;
   /** What the data end with; null if they last. */
-  readonly endsWith: 'memory' | 'pod' | 'container' | 'project' | 'unknown' | null;
+  readonly endsWith: 'memory' | 'cleaning' | 'pod' | 'container' | 'project' | 'unknown' | null;
   readonly isReadOnly: boolean;
   /** Equal for containers that mount the same folder; null if no other can. */
   readonly source: string | null;
@@ -21,7 +21,21 @@ interface Stored {
   readonly stores: readonly Store[];
 }
 
-const normal = (path: string): string => `${path}/`.replaceAll(/\/(?:\.?\/)+/g, '/');
+export const TEMPORARY =
+  /^(?:\/tmp|\/var\/tmp|\/dev\/shm|\/private\/tmp|\/run)(?:\/|$)|[\\/]te?mp(?:[\\/]|$)/i;
+
+function normal(path: string): string {
+  const shorter = `${path}/`.replaceAll(/\/(?:\.?\/)+/g, '/').replace(/\/(?!\.\.\/)[^/]+\/\.\.\//, '/');
+  return shorter.length < path.length ? normal(shorter) : shorter;
+}
+
+/** @returns What the data in a folder of the host end with. */
+export const endOnHost = (path: string): Store['endsWith'] =>
+  normal(path).startsWith('/dev/shm/') ? 'memory' : TEMPORARY.test(normal(path)) ? 'cleaning' : null;
+
+/** Data are promised to last only if they are on a volume, and all of the manifest is understood. */
+export const leavesDataOpen = ({ kind, id }: Notice): boolean =>
+  ['unread', 'doubt', 'unsimulated'].includes(kind) || id === 'halfKept' || id === 'notKept';
 
 /** The files of the container itself, below all mounts. */
 export const rootStore = (place: Place, endsWith: Store['endsWith']): Store => ({
@@ -49,7 +63,8 @@ function foldersOf({ lines, stores }: Omit<Stored, 'name'>) {
     const { source, at } = store;
     const identity =
       source !== null && isKnown(source) ? normal(`${source}/${files.slice(normal(at).length)}`) : null;
-    return { key, path, store, identity };
+    const isBelowVolume = stores.some((one) => one.endsWith === null && files.startsWith(normal(one.at)));
+    return { key, path, store, identity, isBelowVolume };
   });
 }
 
@@ -60,6 +75,9 @@ export const writesOnlyToMounts = (one: Omit<Stored, 'name'> & { readonly file: 
   );
 
 export function storageNotices(all: readonly Stored[]): readonly Notice[] {
+  const isAnyKept = all.some((one) => foldersOf(one).some(({ isBelowVolume }) => isBelowVolume));
+  const namesWith = (test: (folder: ReturnType<typeof foldersOf>[number]) => boolean): readonly string[] =>
+    all.filter((one) => foldersOf(one).some(test)).map(({ name }) => name);
   return all.flatMap((one) =>
     foldersOf(one).flatMap(({ key, path, store: { place, endsWith, isReadOnly }, identity }) => {
       if (isReadOnly) return notice('failure', place, 'readOnlyData', { key, path });
@@ -67,13 +85,13 @@ export function storageNotices(all: readonly Stored[]): readonly Notice[] {
       if (endsWith === 'container') return notice('risk', place, 'dataWithoutVolume', { key, path });
       if (endsWith === 'unknown') return notice('unsimulated', place, 'placeNotShown');
       if (endsWith === 'pod') return notice('risk', place, 'ephemeralData');
-      if (endsWith === 'project')
-        return foldersOf(one).some(({ store }) => store.endsWith === null)
-          ? notice('risk', place, 'halfKept', { key, path })
-          : notice('note', null, 'notKept');
-      const names = all
-        .filter((other) => identity !== null && foldersOf(other).some((its) => its.identity === identity))
-        .map(({ name }) => name);
+      if (endsWith === 'cleaning') return notice('risk', place, 'temporaryData', { key });
+      if (endsWith === 'project' && !isAnyKept) return notice('note', null, 'notKept');
+      if (endsWith === 'project') {
+        const names = namesWith((its) => its.key === key && its.store.endsWith === endsWith);
+        return notice('risk', place, 'halfKept', { key, path, names });
+      }
+      const names = namesWith((its) => identity !== null && its.identity === identity);
       return names.length > 1 ? notice('failure', place, 'sharedData', { key, names }) : [];
     }),
   );

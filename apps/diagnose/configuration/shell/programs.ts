@@ -47,13 +47,8 @@ export function printedBy(
   }
   if (name === 'hostname') {
     const [short = '', ...domain] = host.split('.');
-    return line === '' || line === '-s'
-      ? short
-      : line === '-d'
-        ? domain.join('.')
-        : line === '-f'
-          ? host
-          : null;
+    if (line === '' || line === '-s') return short;
+    return line === '-d' ? domain.join('.') : line === '-f' ? host : null;
   }
   if (name === 'seq' && words.length <= 2)
     return sequence(words.length === 1 ? 1 : Number(first), Number(words.at(-1))).join('\n');

@@ -36,6 +36,8 @@ const STEPS_MAX = 5_000;
 const DEPTH_MAX = 300;
 const LINES_MAX = 5_000;
 const ASSIGNMENT = /^([A-Za-z_]\w*)(\+?)=(.*)$/s;
+/** Any other argument of `rm` may take the data with it. */
+const isOneFile = (word: string): boolean => isKnown(word) && !/^-[^f]|^-f.|[*?[]|version-2/.test(word);
 const textOf = (lines: Lines): string => lines.map(({ text }) => text).join('\n');
 
 export class Shell {
@@ -62,13 +64,8 @@ export class Shell {
     get: (name) => {
       this.used.add(name);
       const found = this.own.get(name) ?? this.machine.env.get(name);
-
-      return (
-        found?.value ??
-        (name === 'HOSTNAME'
-          ? (this.machine.host.split('.')[0] ?? '')
-          : (this.machine.preset(name) ?? UNKNOWN))
-      );
+      const preset = name === 'HOSTNAME' ? this.machine.host.split('.')[0] : this.machine.preset(name);
+      return found?.value ?? preset ?? UNKNOWN;
     },
     set: (name, value) =>
       void (this.machine.env.has(name) ? this.machine.env : this.own).set(name, {
@@ -255,7 +252,8 @@ export class Shell {
     else if (name === 'cat')
       output.push(...(paths.length === 0 ? input : paths.flatMap(read)).slice(0, LINES_MAX + 1));
     else if (name === 'touch') for (const path of paths) this.write(path, [], { isAdded: true });
-    else if (name === 'rm' && this.doubt === 0) for (const path of paths) this.machine.write(path, null);
+    else if (name === 'rm' && this.doubt === 0 && words.every(isOneFile))
+      for (const path of paths) this.machine.write(path, null);
     else if (name === 'tee') {
       for (const path of paths) this.write(path, input, { isAdded: words.includes('-a') });
       output.push(...input);

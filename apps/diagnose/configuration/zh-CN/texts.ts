@@ -59,7 +59,7 @@ export const chinese: Translation<typeof english> = {
   eachAlone: (p) => `这 ${p.count} 个容器没有互相列出：各自单机运行，数据互不相通。只判断了第一个`,
   heapOverLimit: () => '堆可能超出容器的内存，届时容器会被杀死。请调低 -Xmx，或提高内存限制',
   halfKept: (p) =>
-    `${p.key}（${p.path}）在此文件中没有卷，而另一个数据目录有：执行 “compose down” 后服务器只剩部分数据。请在该处挂载卷`,
+    `${p.names.join('、')} 的 ${p.key}（${p.path}）在此文件中没有自己的卷：执行 “compose down” 后集群只剩部分数据。请把卷挂载到这个路径本身`,
   publishedInVain: (p) => `${p.name} 发布了端口 ${p.port}，但并未监听该端口。冒号后的数字应为其客户端端口`,
   localClients: () => '客户端端口只监听回环地址：其他机器或容器中的客户端无法连接',
   misspelt: (p) =>

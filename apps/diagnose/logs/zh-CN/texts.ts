@@ -52,7 +52,7 @@ export const chinese: Translation<typeof english> = {
     '取得 LEADING 之后的日志：在 initLimit 内会出现“Have quorum of supporters”，或它放弃的原因',
   notKnown: (p) => `无法确定：${p.why['zh-CN']}`,
   untold: (p) => `${nameOf(p.server)}开始了选举，但没有日志说明原因`,
-  anotherReign: () => '领导者可能更换过，但这里没有相关日志',
+  anotherReign: () => '有一行日志表明存在另一个领导者或更新的纪元，但没有日志说明其由来',
   noService: () => '这些日志既没有显示故障，也没有表明有服务器在提供服务',
   notSeenServing: (p) => `没有日志表明${nameOf(p.server)}在日志结束时提供服务`,
   headline: (p) => `${p.what['zh-CN']}${p.more === 0 ? '' : `（另有 ${p.more} 项）`}`,
@@ -69,7 +69,7 @@ export const chinese: Translation<typeof english> = {
   electionOnly: () => '这些日志中有选举，但没有显示整个集群中断',
   reign: (p) => {
     const who = p.id === null ? '一台未被提及的服务器' : `服务器 ${p.id} `;
-    return `${who}${p.epoch === null ? '担任领导者' : `领导纪元 ${p.epoch}`}，自 ${p.clock(p.from ?? p.knownAt)}${p.from === null ? ' 之前' : ' '}起${p.to === null ? '' : `，至 ${p.clock(p.to)}`}`;
+    return `${who}${p.epoch === null ? '担任领导者' : `领导纪元 ${p.epoch}`}，自 ${p.clock(p.from ?? p.knownAt)}${p.from === null ? ' 之前' : ' '}起${p.to === null ? '' : `，${p.isAtLatest === true ? '最迟' : ''}至 ${p.clock(p.to)}`}`;
   },
   rivals: (p) =>
     `服务器 ${p.first.id} 和 ${p.second.id} 都领导过纪元 ${p.first.epoch}；在数据未丢失的同一个集群中，这不可能发生`,
@@ -85,7 +85,7 @@ export const chinese: Translation<typeof english> = {
     return `${p.clock(p.from)} ${nameOf(p.server)}${whyItWaits(p)}；${outcome}`;
   },
   outage: (p) =>
-    `${p.to === null || p.isEndUnknown ? `至少 ${p.lasted}，自 ${p.clock(p.from)} 起${p.isEndUnknown ? '；没有日志表明它何时结束' : ''}` : `${p.earliestAt === undefined ? '' : '至少 '}${p.lasted}，${p.clock(p.from)} 至 ${p.clock(p.to)}`}${p.cause === 'firstElection' ? '，在首个领导者产生之前' : ''}${p.earliestAt === undefined ? '' : `；它可能始于 ${p.clock(p.earliestAt)} 之后的任何时刻`}`,
+    `${p.to === null || p.isEndUnknown ? `至少 ${p.lasted}，自 ${p.clock(p.from)} 起${p.isEndUnknown ? '；没有日志表明它何时结束' : ''}` : `${p.earliestAt === undefined ? '' : '至少 '}${p.lasted}，${p.clock(p.from)} 至 ${p.clock(p.to)}`}${p.cause === 'firstElection' ? '，早于这些日志中出现的任何领导者' : ''}${p.earliestAt === undefined ? '' : `；它可能始于 ${p.clock(p.earliestAt)} 之后的任何时刻`}`,
   clockOff: (p) => `${nameOf(p.server)}的时钟${p.server.aheadMs > 0 ? '快' : '慢'} ${p.by}；其时间已校正`,
   restarted: (p) => `${nameOf(p.server)}于 ${p.at} 重启`,
   standalone: (p) => `${nameOf(p.server)}以单机模式运行：没有选举，也没有替补`,

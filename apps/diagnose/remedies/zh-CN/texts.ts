@@ -85,7 +85,7 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
     `把 ${p.key} 设为 ${p.better}：若一开始就是这样，${p.key === 'db.autocreate' ? '数据库为空的服务器就没有投票权，' : ''}数据就不会丢失`,
   'remedy.repair': (p) =>
     p.do === 'merge'
-      ? `各服务器的数据已经分叉。先复制服务器 ${all(p.others)} 的数据目录：合并后只保留 ${p.keeper} 的数据${p.lost.length === 0 ? '' : `，${p.lost.slice(0, 5).join('、')} 会丢失`}。然后全部停止，清空那些目录，让所有服务器使用相同的列表，并先启动 ${p.keeper}`
+      ? `各服务器的数据已经分叉。先复制服务器 ${all(p.others)} 的数据目录：合并后只保留 ${p.keeper} 的数据${p.lost.length === 0 ? '' : `，对 ${p.lost.slice(0, 5).join('、')} 的写入会被撤销`}。然后全部停止，在已复制的服务器上清空 dataDir 和 dataLogDir 中的 version-2，保留 myid；让所有服务器使用相同的列表，并先启动 ${p.keeper}`
       : p.do === 'copy'
         ? '任何设置都找不回已丢失的数据。在启动、重启或清理之前，先复制所有数据目录：已停止的服务器或旧文件里可能还有这些数据'
         : '带着这项修改重启所有服务器：从本次运行的结尾试过，它们都恢复了服务',
@@ -131,7 +131,7 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
       : `${client}的会话在 ${at} 过期（超时 ${ms(p.grantedMs)}）`;
   },
   'found.lost': (p) =>
-    `${p.paths.slice(0, 5).join('、')}${p.paths.length > 5 ? ' 等' : ''}：写入已应答，${p.holders.length === 0 ? '但已丢失：运行中的服务器都没有它' : `但只在服务器 ${all(p.holders)} 上`}`,
+    `${p.paths.slice(0, 5).join('、')}${p.paths.length > 5 ? ' 等' : ''}：${p.isDeletion ? '删除' : '写入'}已应答，${p.holders.length === 0 ? '但已丢失：运行中的服务器都没有它' : `但只在服务器 ${all(p.holders)} 上${p.isDeletion ? '生效' : ''}`}${p.stopped.length === 0 ? '' : `。服务器 ${all(p.stopped)} 停止前还有它：启动前请先复制其数据`}`,
   'found.discarded': (p) =>
     `服务器 ${all(p.holders)} 的 ${p.count} 个事务（${p.from} 至 ${p.to}）被丢弃，而它们可能已经应答：领导者 ${p.leader} 没有这些事务`,
   'found.startOrder': (p) =>

@@ -34,6 +34,51 @@ it('a step-down and a later timeout show neither a partition nor the time betwee
   expect(said(troubles)).toEqual(['server 3 looks for a leader, and too few votes arrive [3]']);
 });
 
+const leads = (time: string, id: number, epoch: number) =>
+  line(
+    time,
+    id,
+    `Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x${epoch}00000000`,
+  );
+const session = (time: string, id: number, tracker = 'Leader') =>
+  `2024-05-06 09:${time} [myid:${id}] - INFO  [thread:${tracker}SessionTracker@1] - Committing global session 0x1`;
+const ofFiles = (...files: string[][]) =>
+  reportOf(timelineFrom(files.map((lines, at) => [`${at}.log`, `${lines.join('\n')}\n`])));
+
+it('the late step-down of an old leader does not end the term of the new one', () => {
+  const { leaders } = ofFiles([leads('10:00,000', 2, 2)], stepsDown('10:03,000', 3));
+  expect(said(leaders)).toContain('server 2 led epoch 2 from 09:10:00.0 on [1]');
+});
+
+it('a later leader only bounds a term, and a rival in the same epoch does not', () => {
+  const firstOf = (epoch: number) =>
+    ofFiles([leads('10:00,000', 1, 1)], [leads('10:09,000', 3, epoch)]).leaders[0];
+  expect(firstOf(1)?.text.en).toBe('server 1 led epoch 1 from 09:10:00.0 on');
+  expect(firstOf(2)).toMatchObject({
+    text: { en: 'server 1 led epoch 1 from 09:10:00.0 to 09:10:09.0 at the latest' },
+    basis: 'inferred',
+  });
+});
+
+it.each([
+  [1, 'healthy', 'on [1]'],
+  [2, 'unknown', 'to 09:10:09.0 at the latest [1,2]'],
+])('a zxid of epoch %i after the leader of epoch 1', (epoch, answer, end) => {
+  const written = line('10:09,000', 3, `Creating new log file: log.${epoch}00000001`);
+  const found = report(leads('10:00,000', 3, 1), written);
+  expect([found.answer, ...said(found.leaders)]).toEqual([
+    answer,
+    `server 3 led epoch 1 from 09:10:00.0 ${end}`,
+  ]);
+});
+
+it.each([
+  ['Learner', 'healthy'],
+  ['Leader', 'unknown'],
+])('sessions of a leader, and of a %s beside it', (tracker, answer) => {
+  expect(ofFiles([session('10:00,000', 1)], [session('10:00,500', 3, tracker)]).answer).toBe(answer);
+});
+
 it('where servers alternate, a line without an id is of none of them', () => {
   const { unknown } = report(
     ...[1, 2, 1, 2, 1].map((id) => election('00:00,000', id)),
@@ -103,6 +148,6 @@ it('an outage ends where the lines that show it end, and cites both ends', () =>
     timeout('30:00,000', id, 60_000),
   ];
   expect(said(report(...waits(1), ...waits(2)).outages)).toEqual([
-    'at least 12.8 s, from 09:00:00.0 on; no line shows its end, before the first leader [1,5,7,11]',
+    'at least 12.8 s, from 09:00:00.0 on; no line shows its end, before any leader that these lines show [1,5,7,11]',
   ]);
 });

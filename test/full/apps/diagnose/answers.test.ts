@@ -115,8 +115,12 @@ it('`measure` says what its figures leave out', async () => {
   });
 });
 
-it('the zoo.cfg of a running server answers what a manifest leaves open', async () => {
-  expect(await documentOf('diagnose image.yaml plain.cfg')).toMatchObject({ answer: 'healthy', servers: 3 });
+it('the zoo.cfg of a running server gives the settings, and not the effect of a variable', async () => {
+  expect(await documentOf('diagnose image.yaml plain.cfg')).toMatchObject({
+    answer: 'unknown',
+    servers: 3,
+    unknown: [containing('the effect of MYID')],
+  });
 });
 
 it('release 3.4 trims a space after a server, and later ones do not', async () => {

@@ -23,7 +23,7 @@ const zooCfg = (...more: string[]): string =>
     ...more,
   ].join('\n');
 
-const statefulSet = (replicas: number, env: readonly object[] = []) => ({
+const statefulSet = (replicas: number, env: readonly object[] = [], more: object = {}) => ({
   apiVersion: 'apps/v1',
   kind: 'StatefulSet',
   metadata: { name: 'zk' },
@@ -33,7 +33,13 @@ const statefulSet = (replicas: number, env: readonly object[] = []) => ({
     template: {
       spec: {
         containers: [
-          { name: 'zk', image: 'example/own:1', env, volumeMounts: [{ name: 'data', mountPath: '/kept' }] },
+          {
+            name: 'zk',
+            image: 'example/own:1',
+            env,
+            volumeMounts: [{ name: 'data', mountPath: '/kept' }],
+            ...more,
+          },
         ],
       },
     },
@@ -53,12 +59,60 @@ describe('a manifest with an unknown image, beside a zoo.cfg', () => {
       /dataLogDir \(\/log\) is on no volume.*LOST/,
     ],
     ['a relative path', statefulSet(3), zooCfg('dataLogDir=log'), /^It is not known .*this relative path/],
+    [
+      'a path that leaves the volume',
+      statefulSet(3),
+      zooCfg('dataLogDir=/kept/../log'),
+      /is on no volume.*LOST/,
+    ],
     ['too few pods', statefulSet(1), zooCfg(), /3 servers are listed, and only 1 started/],
     ['too many pods', statefulSet(5), zooCfg(), /^It is not known .*containers here is 5/],
     ['an option of Java', statefulSet(3, forceSync), zooCfg(), /forceSync=no: a power failure can lose/],
   ])('%s', async (_, manifest, cfg, said) => {
     expect(await diagnosed({ 'zk.yaml': manifest, 'zoo.cfg': cfg })).toMatch(said);
   });
+
+  it.each([
+    ['beyond "java"', { command: ['java', '-Dzookeeper.forceSync=no', 'QuorumPeerMain'] }],
+    ['beyond "rm"', { command: ['sh', '-c', 'rm -rf /kept/data; exec zkServer.sh start-foreground'] }],
+    ['reads ConfigMap more', { envFrom: [{ configMapRef: { name: 'more' } }] }],
+  ])('stays not known: %s', async (why, more) => {
+    const said = await diagnosed({ 'zk.yaml': statefulSet(3, [], more), 'zoo.cfg': zooCfg() });
+    expect(said).toMatch(new RegExp(`^It is not known .*${why}`));
+    expect(said).not.toContain('no answered write is lost');
+  });
+});
+
+const service = (id: number, volumes: readonly string[]) => ({
+  image: 'zookeeper:3.9.3',
+  environment: {
+    ZOO_MY_ID: id,
+    ZOO_SERVERS: [1, 2, 3].map((one) => `server.${one}=zk${one}:2888:3888;2181`).join(' '),
+  },
+  volumes,
+});
+const confluent = (id: number) => ({
+  image: 'confluentinc/cp-zookeeper:7.5.0',
+  environment: {
+    ZOOKEEPER_SERVER_ID: id,
+    ZOOKEEPER_CLIENT_PORT: 2181,
+    ZOOKEEPER_SERVERS: 'zk1:2888:3888;zk2:2888:3888;zk3:2888:3888',
+  },
+  volumes: [`./${id}:/var/lib/zookeeper`],
+});
+const below = (folder: string) => [`${folder}/d:/data`, `${folder}/l:/datalog`];
+
+it.each([
+  ['(/data) of zk2 and zk3 has no volume', (id: number) => service(id, id === 1 ? below('.') : [])],
+  ['(/datalog) of zk1, zk2 and zk3 has no volume', (id: number) => service(id, [`./${id}:/data`])],
+  ['dataDir is a temporary directory', (id: number) => service(id, below(`/var/tmp/${id}`))],
+  ['(/var/lib/zookeeper/data) of zk1, zk2 and zk3 has no volume', confluent],
+  ['No volume is named', (id: number) => service(id, [])],
+])('Compose, without a promise: %s', async (why, serviceOf) => {
+  const services = Object.fromEntries([1, 2, 3].map((id) => [`zk${id}`, serviceOf(id)]));
+  const said = await diagnosed({ 'compose.yaml': { services } });
+  expect(said).toContain(why);
+  expect(said).not.toContain('no answered write is lost');
 });
 
 it('a zoo.cfg alone does not show that its data last', async () => {
@@ -93,8 +147,39 @@ it('of servers that have diverged, a merge keeps the data of one', async () => {
     'prevention Give all servers the same list of servers: had that been so from the start',
   );
   expect(said).toContain(
-    'copy the data directories of 1 and 3: a merge keeps only the data of 2, and loses /of-a',
+    'copy the data directories of 1 and 3: a merge keeps only the data of 2, and undoes the writes to /of-a',
   );
+  expect(said).toContain('empty version-2 in dataDir and dataLogDir, and keep myid');
+});
+
+it('a merge keeps the side that loses least, and a deletion is called one', async () => {
+  const said = await diagnosed(
+    story(
+      3,
+      { at: '0s', start: 'all' },
+      { at: '2s', create: { path: '/old', by: 'a', through: 2 } },
+      { at: '4s', restart: 1, members: [1] },
+      { at: '8s', create: { path: '/one', by: 'b', through: 1 } },
+      { at: '9s', delete: { path: '/old', by: 'a' } },
+      { at: '10s', create: { path: '/two', by: 'a' } },
+    ),
+  );
+  expect(said).toContain('/old: a deletion was answered, and has happened only on 2 and 3');
+  expect(said).toContain('keeps only the data of 3, and undoes the writes to /one.');
+});
+
+it('a stopped server that had a lost write is named', async () => {
+  const said = await diagnosed(
+    story(
+      3,
+      { at: '0s', start: 'all' },
+      { at: '6s', create: { path: '/order', by: 'a', through: 1 } },
+      { at: '8s', kill: 'all' },
+      { at: '9s', restoreDisk: [1, 2], asOf: '4s' },
+      { at: '10s', start: [1, 2] },
+    ),
+  );
+  expect(said).toContain('no running server has it. 3 had it before stopping');
 });
 
 it('a remedy that keeps a lost write may cost an outage', async () => {

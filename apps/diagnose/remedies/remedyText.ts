@@ -113,7 +113,7 @@ export const useOf = ({ option }: Remedy): 'prevention' | 'repair' =>
 /** @returns Mistakes of the story that no line of its narration shows. */
 export function mistakeTexts(
   { run }: ResolvedScenario,
-  { problems, before }: Diagnosis,
+  { problems, before, remedy }: Diagnosis,
 ): readonly RemedyMessage[] {
   const { servers, variants } = run.ensemble;
   const lists = new Map<string, number[]>();
@@ -124,8 +124,10 @@ export function mistakeTexts(
   const groups = [...lists].map(([listed, readers]) => ({ readers, listed: listed.split(',').map(Number) }));
   const empty = servers.filter(({ disk }) => (disk?.zxid ?? 0) <= 0).map(({ id }) => id);
   const late = before.discarded.at(-1)?.holders ?? [];
+  const isOfLists = remedy?.kind === 'action' && remedy.action.do === 'sameLists';
   const found: readonly (readonly [boolean, RemedyMessage])[] = [
     [groups.length > 1, { id: 'found.lists', params: { groups } }],
+    [isOfLists && groups.length === 1, { id: 'found.otherList', params: {} }],
     [before.discarded.length > 0, { id: 'found.startOrder', params: { empty, late } }],
     [variants.length > 0 && before.violations.length > 0, { id: 'found.variants', params: { variants } }],
   ];

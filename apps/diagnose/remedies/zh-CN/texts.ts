@@ -136,6 +136,7 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
     `服务器 ${all(p.holders)} 的 ${p.count} 个事务（${p.from} 至 ${p.to}）被丢弃，而它们可能已经应答：领导者 ${p.leader} 没有这些事务`,
   'found.startOrder': (p) =>
     `法定人数在没有服务器 ${all(p.late)} 的情况下形成${p.empty.length === 0 ? '' : `，其中服务器 ${all(p.empty)} 的磁盘是空的`}`,
+  'found.otherList': () => '有服务器启动时使用的服务器列表与其他服务器不同',
   'found.lists': (p) =>
     `服务器列表不一致：${p.groups.map(({ readers, listed }) => `${all(readers)} 列出 ${listed.join('、')}`).join('；')}`,
   'found.variants': (p) => `故事开启了 ${all(p.variants)}`,

@@ -164,6 +164,7 @@ it('a merge keeps the side that loses least, and a deletion is called one', asyn
       { at: '10s', create: { path: '/two', by: 'a' } },
     ),
   );
+  expect(said).toContain('cause A server is started with another list of servers');
   expect(said).toContain('/old: a deletion was answered, and has happened only on 2 and 3');
   expect(said).toContain('keeps only the data of 3, and undoes the writes to /one.');
 });

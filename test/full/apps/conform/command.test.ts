@@ -153,7 +153,7 @@ describe('bad input', () => {
   });
 
   it('no file, two files, an unknown option', async () => {
-    expect((await conform()).err).toMatch(/^zablab: missing recording/);
+    expect((await conform()).err).toMatch(/^zablab: missing story or recording/);
     expect((await conform(join(repository, 'scenarios/stories/openBugs/zookeeper-2099.yaml'))).err).toMatch(
       /stories with --real PATH/,
     );

@@ -68,8 +68,9 @@ export async function endOf(
     ),
   ];
   const difference = differences[0] ?? unforeseen(script, active, trees, harms);
-  const isRead = (id: number): boolean =>
-    later?.has(id) === true || player.servers.get(id)?.isPaused === true;
+  // A fix may rightly keep a server from serving that is cut off from all that do.
+  const isApart = (id: number): boolean => [...(later?.keys() ?? [])].every((to) => stage.isCut(id, to));
+  const isRead = (id: number) => later?.has(id) || player.servers.get(id)?.isPaused || isApart(id);
   return { difference, harms, hasZnodes: (later?.size ?? 0) > 0 && opening(script).every(isRead) };
 }
 

@@ -52,7 +52,9 @@ export const epochsNeverDecrease = {
       const observation = data as ZabObservation;
       switch (observation.kind) {
         case 'recovered': {
-          const finding = fall(ghost, process, row, observation.acceptedEpoch, observation.currentEpoch);
+          // An untrusted database has the epochs -1, which promise as little as 0.
+          const [accepted, current] = [observation.acceptedEpoch, observation.currentEpoch];
+          const finding = fall(ghost, process, row, Math.max(0, accepted), Math.max(0, current));
           if (finding !== null) return finding;
           const held = heldIfKnown(ghost, process);
           raiseToDurable(ghost, process, row, states);

@@ -133,7 +133,7 @@ function observeBoot(self: Server, out: ZabOutbox): void {
   });
 }
 
-/** @returns Whether the server can start with what it finds. A fresh one writes an empty snapshot and epochs of 0. */
+/** @returns Whether the server can start with what it finds. A fresh one writes an empty snapshot and epochs of 0, an untrusted one epochs of -1. */
 function readDisk(
   self: Server,
   disk: DiskContents<ZabStored>,
@@ -160,7 +160,7 @@ function readDisk(
   writer.followsGap = nextFollowsGap(self);
   writer.soundLength = self.log.length;
   const zxid = self.database.lastProcessedZxid;
-  const epochOfLog = epochOf(zxid);
+  const epochOfLog = epochOf(votedZxid(self));
   self.currentEpoch = epochCell(disk, 'currentEpoch') ?? epochOfLog;
   self.acceptedEpoch = epochCell(disk, 'acceptedEpoch') ?? epochOfLog;
   adoptMarkedEpoch(self, disk, epochOfLog, out);

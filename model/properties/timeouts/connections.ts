@@ -106,7 +106,7 @@ export function onEpochAccepted(
   scene: Scene,
 ): void {
   const line = lineOf(known, scene.seen.process);
-  if (line?.state !== 'counted' || (currentEpoch !== null && zxid >= 0)) return;
+  if (line?.state !== 'counted' || ((currentEpoch ?? -1) >= 0 && zxid >= 0)) return;
   put(known, line.learner, changed(line, { state: 'uncounted' }));
   noteReady(known, line.leader, scene);
 }

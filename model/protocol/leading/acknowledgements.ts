@@ -76,7 +76,7 @@ export function joinEpochAck(
 ): boolean {
   const role = leaderRole(self);
   if (role.isElectionFinished) return true;
-  const counted = currentEpoch !== null && zxid !== -1 && countsInDiscovery(self, sid);
+  const counted = (currentEpoch ?? -1) !== -1 && zxid !== -1 && countsInDiscovery(self, sid);
   if (sid !== self.id) out.observe({ kind: 'epochAcked', learner: sid, currentEpoch, zxid, counted });
   const electing = counted ? withSid(role.electing, sid) : role.electing;
   setLeader(self, { electing });

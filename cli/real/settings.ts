@@ -76,7 +76,8 @@ export function propertiesOf(
     cnxTimeout: config.cnxTimeout,
     commitLogCount: config.commitLogCount,
     snapCount: config.snapCount,
-    snapshotSizeFactor: config.snapshotSizeFactor,
+    // A file of the log has 16 kB here instead of 64 MB, and must still be too large to be sent instead of a snapshot.
+    snapshotSizeFactor: Math.min(config.snapshotSizeFactor, 1 / 256),
     'fastleader.minNotificationInterval': config.minNotificationInterval,
     'fastleader.maxNotificationInterval': config.maxNotificationInterval,
     'leader.maxTimeToWaitForEpoch': config.maxTimeToWaitForEpoch,

@@ -25,7 +25,7 @@ type ProcessCue =
   | { readonly do: 'hold'; readonly threads: readonly Thread[] }
   /** `code` is null where the server refuses to start. */
   | { readonly do: 'exit'; readonly code: number | null }
-  | ({ readonly do: 'powerOff'; readonly written: Zxid } & Kept)
+  | ({ readonly do: 'powerOff'; readonly written: Zxid; readonly undoesTruncation: boolean } & Kept)
   /** `connection` is that of a read which times out; 0 for any read, and null for any other timer. */
   | { readonly do: 'timer'; readonly connection: number | null; readonly losesQuorum: boolean };
 

@@ -230,11 +230,13 @@ export class Cues {
       this.rows.find((one) => one.i > i && one.node === node && one.kind === 'recovered'),
     );
     const disk = this.diskAfter(row.event, node);
-    const written = lastOf(((kind === 'powerOff' && this.before.get(node)) || disk).contents);
+    const before = (kind === 'powerOff' && this.before.get(node)) || disk;
+    const [written, had] = [lastOf(before.contents), logOf(before)];
     if (kind === 'kill') return { do: 'kill', written };
     return {
       do: 'powerOff',
       written,
+      undoesTruncation: logOf(disk).some((zxid, at) => zxid !== had[at]),
       log: logOf(disk),
       files: Object.keys(disk.contents.cells),
       snapshot: next.snapshot === undefined ? Number.MAX_SAFE_INTEGER : (next.snapshot ?? -1),

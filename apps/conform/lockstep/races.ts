@@ -64,8 +64,8 @@ export function waitsIn(rows: readonly TraceRow[], isDelayed: boolean): readonly
     // By default each item takes 1 µs, and a vote waits only where a real one does.
     const isLate = isDelayed ? toUs - post.t > 1 : toUs - post.t > AT_ONCE_US && type !== 'envelope';
     const passes = (row: TraceRow): boolean => {
-      // A real log writer waits for its disk, too. Only the end of its role can pass it.
-      if (THREADS[type] === THREADS.toLog) return typeOf(row) === 'endOfLog';
+      // A real log writer waits for its disk, too. Only its end can pass it.
+      if (THREADS[type] === THREADS.toLog) return ['endOfLog', 'logWriterDied'].includes(typeOf(row));
       // A request is admitted by what the ones before it have done to its session.
       if (!isLate) return type === 'submitted' && row.kind === 'deliver';
       return row.event !== rows[row.i - 1]?.event && !(row.kind === 'handOver' && row.cause < post.i);

@@ -46,6 +46,7 @@ export type Obstacle =
   | 'clocks'
   | 'flippedBytes'
   | 'lostData'
+  | 'undoneTruncation'
   | 'hungThreads'
   | 'countedErrors'
   | 'otherSettings'
@@ -93,6 +94,11 @@ export function scriptOf(resolved: ResolvedScenario, run: ZabRun): Script {
       { ...recorderView(world, id, false), log: logOf(world.diskOf(id)), znodes: znodesAt(world, id) },
     ]),
   );
+  const diskAfter = (events: number, id: number) => {
+    while (again.world.eventCount < events && again.step(untilUs));
+    return again.world.diskOf(id);
+  };
+  const cues = new Cues(rows, ids, connections, diskAfter, moments).all();
   const proposals = rows.filter(({ kind }) => kind === 'proposed').length;
   const found: readonly (Obstacle | false)[] = [
     /^3\.[45]\./.test(ensemble.release) && 'oldRelease',
@@ -113,13 +119,9 @@ export function scriptOf(resolved: ResolvedScenario, run: ZabRun): Script {
       rows.some(({ kind }) => kind === 'clientAsks') &&
       'localSessions',
     changesAddress(ensemble, rows) && 'newAddress',
+    cues.some((cue) => cue.do === 'powerOff' && cue.undoesTruncation) && 'undoneTruncation',
     ...rows.map(obstacleIn),
   ];
-  const diskAfter = (events: number, id: number) => {
-    while (again.world.eventCount < events && again.step(untilUs));
-    return again.world.diskOf(id);
-  };
-  const cues = new Cues(rows, ids, connections, diskAfter, moments).all();
   const obstacles = [...new Set(found.filter((one) => one !== false))];
   const aftermath = aftermathOf(resolved, run, isWhole ? 2 * EVENTS_MAX : 1);
   const waits = waitsIn(rows, story.handOver.kind !== 'constant' || story.handOver.us > 1);

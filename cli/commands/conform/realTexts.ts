@@ -24,6 +24,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   newAddress: 'a reconfig gives a server another address',
   rollover: 'it shortens the counter of an epoch',
   laterRound: 'a server begins in a later round of elections',
+  undoneTruncation: 'a power failure takes back the truncation of a log',
   impliedSnapshot: 'a disk begins with a snapshot whose znodes are not given',
   randomSnapshots: 'it reaches snapCount, and real servers choose the moment of that snapshot at random',
   readOnly: 'it has servers in read-only mode',

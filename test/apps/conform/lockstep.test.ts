@@ -1,7 +1,10 @@
 /** The parts of `conform --real` that need no real server. */
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
+import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { DataFiles } from '../../../cli/real/dataFiles.ts';
 import { type Dial, Loopback } from '../../../cli/real/loopback.ts';
 import { makeZxid } from '../../../model/index.ts';
 import { Witness } from '../../../apps/conform/lockstep/harms.ts';
@@ -9,10 +12,10 @@ import { brokenPromise, type Durable, EMPTY } from '../../../apps/conform/lockst
 import { inHex, readPacket } from '../../../apps/conform/lockstep/packets.ts';
 import { scriptOf } from '../../../apps/conform/lockstep/script.ts';
 import { beginRun, resolveScenario, runScenario, type Scenario, storyNamed } from '../../../api/index.ts';
-import { zablab } from '../../cli/terminal.ts';
+import { folderWith, zablab } from '../../cli/terminal.ts';
 
-function scriptFor(name: string) {
-  const resolved = resolveScenario(storyNamed(name) as Scenario);
+function scriptFor(story: string | object) {
+  const resolved = resolveScenario((typeof story === 'string' ? storyNamed(story) : story) as Scenario);
   const run = beginRun(resolved);
   return { ...scriptOf(resolved, run), run, resolved };
 }
@@ -29,6 +32,43 @@ it('a script has what a leader sends to a follower, in order, and is of the ordi
 
 it('a script names what cannot be played', () => {
   expect(scriptFor('rolling-upgrade').obstacles).toContain('mixedReleases');
+});
+
+it.each([
+  ['1ms', ['undoneTruncation']],
+  ['100ms', []],
+])('a power failure %s after a truncation', (wait, obstacles) => {
+  const servers = [{ id: 1, zxid: '1.6' }, ...[2, 3].map((id) => ({ id, zxid: '1.5' }))];
+  const steps = [
+    { at: '0s', start: [2, 3] },
+    { at: '1s', start: 1 },
+    { after: 'syncReceived by 1', wait, powerOff: 1, unsynced: 'lost' },
+  ];
+  const story = { zablab: 2, ensemble: { servers }, disk: { sync: '5ms' }, steps, until: '3s' };
+  expect(scriptFor(story).obstacles).toEqual(obstacles);
+});
+
+it('a script awaits a sync of the configuration on each server that a reconfig reaches', () => {
+  const steps = [
+    { at: '0s', start: 'all' },
+    { at: '1s', reconfig: { add: [4], through: 3 } },
+  ];
+  const ensemble = { servers: 4, observers: [4], reconfigEnabled: true };
+  const { cues } = scriptFor({ zablab: 2, ensemble, steps, until: '2s' });
+  const synced = cues.filter((cue) => cue.do === 'diskEnds' && cue.isOfConfig && cue.atUs > 1_000_000);
+  expect(new Set(synced.map(({ node }) => node))).toEqual(new Set([1, 2, 3, 4]));
+});
+
+it.each([
+  ['currentEpoch.tmp', 2],
+  ['currentEpoch', 1],
+])('after a sync of %s with the epoch 2, the epoch %i is durable', (name, epoch) => {
+  const folder = folderWith({});
+  onTestFinished(() => folder.remove());
+  const files = new DataFiles(1, folder.path, new Map([['currentEpoch', '1']]));
+  writeFileSync(join(folder.path, 'data/version-2', name), '2');
+  files.noteSync(name);
+  expect(files.durable.currentEpoch).toBe(epoch);
 });
 
 it('a packet is read only when all of it has come', () => {

@@ -21,6 +21,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   newAddress: 'reconfig 给服务器换了地址',
   rollover: '它缩短了纪元的计数器',
   laterRound: '有服务器从较晚的选举轮次开始',
+  undoneTruncation: '断电撤销了对日志的截断',
   impliedSnapshot: '磁盘一开始就有快照，但未给出其中的 znode',
   randomSnapshots: '它达到了 snapCount，而真实服务器随机选择快照的时刻',
   readOnly: '有服务器处于只读模式',

@@ -31,6 +31,26 @@ const folder = folderWith({
   'minority.yaml': story('ensemble: { servers: 5 }\nuntil: 3s', 'at: 1s, powerOff: [2, 3, 4], for: 200ms'),
   'idle.yaml': story('ensemble: { servers: 3 }\nuntil: 1s'),
   'paused.yaml': story('ensemble: { servers: 3 }\nuntil: 2s', 'at: 50ms, pause: all', write('1s', '/x')),
+  // Server 1 comes back with the epochs -1.
+  'untrusted.yaml': story(
+    'ensemble: { servers: 3, tickTime: 500, dbAutocreate: false }\nuntil: 3s',
+    write('1s', '/x'),
+    'at: 1.5s, kill: 1',
+    'at: 1.6s, loseDisk: 1',
+    'at: 1.7s, repairDisk: 1',
+    'at: 1.8s, start: 1',
+  ),
+  // The snapshot is larger than a file of the player's log, and the leader has no committed log after its restart.
+  'large.yaml': story(
+    "ensemble: { servers: [{ id: 1, zxid: '1.499' }, { id: 2, zxid: '1.499' }, { id: 3, zxid: '1.499' }], tickTime: 500, snapshotSizeFactor: 1 }\nuntil: 6s",
+    write('1s', '/x'),
+    'at: 1.5s, kill: 1',
+    'at: 1.6s, restart: [2, 3]',
+    write('2.5s', '/y'),
+    'at: 3s, restart: [2, 3]',
+    write('4s', '/z'),
+    'at: 5s, start: 1',
+  ),
   'promoted.yaml': story(
     'ensemble: { servers: 4, observers: [4], reconfigEnabled: true, tickTime: 500 }\nuntil: 4s',
     'at: 1s, reconfig: { add: [4], through: 3 }',
@@ -84,6 +104,8 @@ it.each([
   ['power.yaml', 0],
   ['stale.yaml', 0],
   ['minority.yaml', 0],
+  ['untrusted.yaml', 0],
+  ['large.yaml', 0],
 ])('the unchanged build ends %s with %i', async (name, code) => {
   expect(await withProperties(name, [])).toMatchObject({ code, difference: null });
 });

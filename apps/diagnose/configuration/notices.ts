@@ -6,11 +6,12 @@ import { configurationText, type english } from './texts.ts';
 
 /**
  * - `failure`: it cannot work.
+ * - `loss`: a risk that fails it: it works until a power failure, which deletes its data.
  * - `unread`: the settings or the servers may be other than those that were read, so no run says anything.
  * - `doubt`: a setting may be other than its default. What fails by the written settings still fails.
  * - `unsimulated`: the runs are right, if something works that they leave out.
  */
-export type NoticeKind = 'failure' | 'unread' | 'doubt' | 'unsimulated' | 'risk' | 'note';
+export type NoticeKind = 'failure' | 'loss' | 'unread' | 'doubt' | 'unsimulated' | 'risk' | 'note';
 
 export interface Notice extends Texts {
   readonly kind: NoticeKind;
@@ -45,9 +46,9 @@ export const withPlace = ({ place, ...texts }: Omit<Notice, 'kind'>): Texts =>
 
 /** A search or a measurement asks about what is simulated, so only `diagnose` counts the kind `unsimulated`. */
 export const accountOfNotices = (notices: readonly Notice[], ...more: readonly NoticeKind[]): Account =>
-  ofKind(notices, 'failure', 'unread', 'doubt', ...more).map((one) => ({
+  ofKind(notices, 'failure', 'loss', 'unread', 'doubt', ...more).map((one) => ({
     kind: 'finding',
     name: `${one.id} ${notices.indexOf(one) + 1}`,
-    outcome: one.kind === 'failure' ? 'bad' : 'missed',
+    outcome: one.kind === 'failure' || one.kind === 'loss' ? 'bad' : 'missed',
     text: withPlace(one),
   }));

@@ -8,7 +8,7 @@ import type { AuthoredZooCfg } from '../../../scenarios/story/authored/authoredE
 import { portNotices } from './ports.ts';
 import { noticesOf } from './risks.ts';
 import { isManifest, readManifests } from './containers/manifests.ts';
-import { leavesDataOpen } from './containers/storage.ts';
+import { leavesDataOpen, storageNotices } from './containers/storage.ts';
 import { distinct, type Notice, notice, ofKind } from './notices.ts';
 import {
   type Beside,
@@ -94,7 +94,11 @@ export function readConfiguration(files: readonly TextFile[], beside: Beside): R
   const isRead = ofKind(ofFiles, 'unread').length === 0 && !ofFiles.some(({ id }) => id === 'listSyntax');
   const each = ofEachServer(whole);
   const ofSettings = isRead
-    ? [...whole.flatMap(noticesOf), ...withWrittenPorts(each, whole).flatMap(portNotices)]
+    ? [
+        ...whole.flatMap(noticesOf),
+        ...storageNotices(whole.map((one) => ({ ...one, name: '', stores: [] }))),
+        ...withWrittenPorts(each, whole).flatMap(portNotices),
+      ]
     : [];
   const notices = distinct([...ofFiles, ...open, ...ofSettings]);
   const release = deployment?.release ?? null;

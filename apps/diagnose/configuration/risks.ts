@@ -7,7 +7,7 @@ import { isSettingKey } from '../../../model/configuration/zooCfg/settings.ts';
 import { nearestKey } from '../../../scenarios/text/mistakes/zooCfgWords.ts';
 import { duration } from '../../../scenarios/text/format.ts';
 import type { Release } from '../../../model/release.ts';
-import { TEMPORARY } from './containers/storage.ts';
+import { endOnHost } from './containers/storage.ts';
 import { type Notice, notice, ofKind } from './notices.ts';
 import {
   hostOf,
@@ -18,6 +18,7 @@ import {
   type Settings,
   type SourcedLine,
   type Texts,
+  valueIn,
   valueOf,
 } from './sourced.ts';
 import { configurationText } from './texts.ts';
@@ -38,20 +39,18 @@ interface Read {
 /** @returns What one file shows without a run: no port for clients, and what the model leaves out although a quorum depends on it. */
 export function noticesOf({ lines, id }: Settings): readonly Notice[] {
   const servers = lines.filter((line) => serverOf(line) !== null);
-  const isOn = (key: string): SourcedLine | undefined => {
-    const line = lineWith(lines, key);
-    return line !== undefined && valueOf(line).toLowerCase() === 'true' ? line : undefined;
-  };
+  const isOn = (key: string): boolean => /^true$/i.test(valueIn(lines, key));
   const hasPort =
     lines.some((line) => /^(?:clientPort|secureClientPort)$/.test(keyOf(line))) ||
     servers.some(
       (line) => (id === serverOf(line) || !idsIn(lines).includes(id ?? -1)) && line.text.includes(';'),
     );
-  const outside = [isOn('sslQuorum'), isOn('quorum.auth.enableSasl'), lineWith(lines, 'oraclePath')].flatMap(
-    (line) => line ?? [],
+  const outside = [...['sslQuorum', 'quorum.auth.enableSasl'].filter(isOn), 'oraclePath'].flatMap(
+    (key) => lineWith(lines, key) ?? [],
   );
-  const wildcard =
-    isOn('reconfigEnabled') && servers.find((line) => isWildcard(hostOf(line).replaceAll(/[[\]]/g, '')));
+  const wildcard = servers.find(
+    (line) => isOn('reconfigEnabled') && isWildcard(hostOf(line).replaceAll(/[[\]]/g, '')),
+  );
   const commented = lines.filter(
     (line) => /^(?:dataDir|dataLogDir|forceSync)$/.test(keyOf(line)) && /\s#/.test(valueOf(line)),
   );
@@ -78,7 +77,7 @@ export function noticesOf({ lines, id }: Settings): readonly Notice[] {
       ? [notice('unsimulated', wildcard, 'wildcardReconfig')]
       : []),
     ...commented.map((line) => notice('risk', line, 'comment', { key: keyOf(line) })),
-    ...(secure !== undefined && lineWith(lines, 'serverCnxnFactory')?.text.includes('Netty') !== true
+    ...(secure !== undefined && !valueIn(lines, 'serverCnxnFactory').includes('Netty')
       ? [notice('unsimulated', secure, 'secureWithoutNetty')]
       : []),
     ...(local !== undefined && servers.some((line) => !isLoopback(hostOf(line)))
@@ -116,7 +115,7 @@ export function risksOf(
   if (ofKind(notices, 'unread').length > 0) return [];
   const hasDoubt = ofKind(notices, 'doubt').length > 0;
   const all: readonly Risk[] = [
-    ...ofKind(notices, 'risk'),
+    ...ofKind(notices, 'loss', 'risk'),
     ...texts.flatMap((text, index) => risksIn(text, sources[index] ?? [], release)),
   ];
   return all
@@ -132,7 +131,9 @@ function risksIn(zooCfg: string, lines: readonly SourcedLine[], release: Release
   const voters = servers.filter(({ role }) => role === 'participant');
   const hosts = voters.map(({ addresses }) => addresses[0]?.host ?? '');
   const isQuorum = voters.length > 1;
-  const temporary = (['dataDir', 'dataLogDir'] as const).find((key) => TEMPORARY.test(settings[key] ?? ''));
+  const temporary = (['dataDir', 'dataLogDir'] as const).find(
+    (key) => endOnHost(settings[key] ?? '') === 'cleaning',
+  );
   const risk = (id: string, key: string, texts: Texts): Risk => {
     const line = key === '' ? undefined : lineWith(lines, key);
     const isOfDefault = line === undefined ? key !== '' || servers.length === 0 : line.isDefault === true;

@@ -64,11 +64,15 @@ export const made = (text: string, { file, line }: Place): SourcedLine => ({
 const ENTRY = /^\s*([^\s=:#!][^\s=:]*)\s*[=:]?(.*)/;
 
 export const keyOf = ({ text }: SourcedLine): string => ENTRY.exec(text)?.[1] ?? '';
-export const valueOf = ({ text }: SourcedLine): string => ENTRY.exec(text)?.[2]?.trim() ?? '';
+export const valueOf = ({ text }: Pick<SourcedLine, 'text'>): string => ENTRY.exec(text)?.[2]?.trim() ?? '';
 
 /** Of several, the last counts. */
 export const lineWith = (lines: readonly SourcedLine[], key: string): SourcedLine | undefined =>
   lines.findLast((line) => keyOf(line) === key);
+
+/** @returns The value of a key; empty if it is not set. */
+export const valueIn = (lines: readonly SourcedLine[], key: string): string =>
+  valueOf(lineWith(lines, key) ?? { text: '' });
 
 /** @returns The id of a line `server.N`; null for any other. */
 export function serverOf(line: SourcedLine): number | null {
@@ -81,6 +85,9 @@ export const hostOf = (line: SourcedLine): string => /^(?:\[.*?\]|[^:]*)/.exec(v
 export const idsIn = (lines: readonly SourcedLine[]): readonly number[] => [
   ...new Set(lines.flatMap((line) => serverOf(line) ?? [])),
 ];
+
+export const votersIn = (lines: readonly SourcedLine[]): readonly number[] =>
+  idsIn(lines.filter(({ text }) => !/:observer\b/i.test(text))).toSorted((a, b) => a - b);
 
 /** The work of judging an ensemble grows with the square of its size. */
 const SERVERS_MAX = 31;

@@ -77,8 +77,8 @@ export const english = {
     `These ${p.count} containers do not list each other: each runs alone, with data of its own. Only the first was judged`,
   heapOverLimit: () =>
     'The heap may grow beyond the memory of its container, which is then killed. Lower -Xmx, or raise the limit',
-  halfKept: (p: Folder & Names) =>
-    `${p.key} (${p.path}) of ${list(p.names, 'en')} has no volume of its own in this file: after "compose down" the ensemble has only a part of its data. Mount a volume at that very path`,
+  notKept: (p: Folder & Names) =>
+    `${p.key} (${p.path}) of ${list(p.names, 'en')} has no named volume or folder of the host: its files survive a restart, but not "compose down". Mount one at that very path, and likewise for each folder of data`,
   publishedInVain: (p: { name: string; port: number }) =>
     `${p.name} publishes its port ${p.port}, on which it does not listen. The number after the colon must be its client port`,
   localClients: () =>
@@ -139,7 +139,8 @@ export const english = {
     `${list(p.names, 'en')} publish the same port of the host, ${p.port}, so only one of them starts. Give each its own`,
 
   // What is not known
-  placeNotShown: () => 'these files do not show on which volume this relative path is. Write the whole path',
+  placeNotShown: (p: Folder) =>
+    `these files do not show where ${p.key} (${p.path}) is kept. Write its whole path, and the source of its volume`,
   otherCount: (p: { running: number; listed: number }) =>
     `the number of containers here is ${p.running}, and that of the servers in zoo.cfg is ${p.listed}`,
   unknownKeys: (p: Names) =>
@@ -180,7 +181,6 @@ export const english = {
   containers: (p: { count: number }) => `These files start ${p.count} containers of ZooKeeper`,
   assumedServers: (p: { ids: readonly number[] }) =>
     `No container here is server ${p.ids.join(', ')}: the same settings on other machines were assumed`,
-  notKept: () => 'No volume is named for the data: they survive a restart, but not "compose down"',
   anonymousLogin: () =>
     "Older builds of Bitnami's image exit unless ALLOW_ANONYMOUS_LOGIN or ZOO_ENABLE_AUTH is yes",
   purgeMisspelt: () =>

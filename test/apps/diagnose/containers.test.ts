@@ -9,8 +9,10 @@ function read(texts: string | readonly string[], beside: Record<string, string> 
   const { ensemble, notices, release } = readConfiguration(files, (_, name) =>
     beside[name] === undefined ? null : { name, text: beside[name] },
   );
+  // These cases are not about volumes, and most have none.
+  const others = notices.filter(({ kind, id }) => kind !== 'note' && id !== 'notKept');
   return {
-    found: [...new Set(notices.filter(({ kind }) => kind !== 'note').map(({ kind, id }) => `${kind} ${id}`))],
+    found: [...new Set(others.map(({ kind, id }) => `${kind} ${id}`))],
     said: notices.map(({ en }) => en).join('\n'),
     lines: [ensemble?.zooCfg ?? []].flat().flatMap((text) => text.split('\n')),
     notices,

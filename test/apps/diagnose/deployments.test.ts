@@ -55,11 +55,6 @@ it.each<Case>([
     [],
   ],
   [
-    'snapshots on a volume, and logs on none',
-    compose((id) => ({ volumes: [`d${id}:/data`] })),
-    ['risk halfKept'],
-  ],
-  [
     'a volume that is not declared',
     compose((id) => ({ volumes: [`other${id}:/logs`] })),
     ['failure notDeclared'],
@@ -82,8 +77,8 @@ it.each<Case>([
     })),
     ['risk localClients'],
   ],
-  ['tmpfs', each({ tmpfs: '/datalog:size=1g' }), ['risk dataInMemory']],
-  ['tmpfs as a volume', each({ volumes: [{ type: 'tmpfs', target: '/data' }] }), ['risk dataInMemory']],
+  ['tmpfs', each({ tmpfs: '/datalog:size=1g' }), ['loss dataInMemory']],
+  ['tmpfs as a volume', each({ volumes: [{ type: 'tmpfs', target: '/data' }] }), ['loss dataInMemory']],
   [
     'one folder',
     compose((id) => ({ volumes: [id === 1 ? './d/:/data' : './d:/data', `l${id}:/datalog`] })),
@@ -193,17 +188,17 @@ it.each<Case>([
   [
     'a volume beside the data',
     pods({ volumeMounts: [{ name: 'kept', mountPath: '/dat' }] }),
-    ['risk dataWithoutVolume'],
+    ['loss dataWithoutVolume'],
   ],
   [
     'no volume for the logs',
     pods({ volumeMounts: [{ name: 'kept', mountPath: '/data' }] }),
-    ['risk dataWithoutVolume'],
+    ['loss dataWithoutVolume'],
   ],
   [
     'memory',
     pods(mounts('v'), { volumes: [{ name: 'v', emptyDir: { medium: 'Memory' } }] }),
-    ['risk dataInMemory'],
+    ['loss dataInMemory'],
   ],
   [
     'memory in thousandths of a byte',
@@ -244,11 +239,50 @@ it.each<Case>([
   ['the AdminServer on the election port', `${THREE}admin.serverPort=3888`, ['failure portTwice']],
 ])('ports: %s', expectFound);
 
-const folder = folderWith({ 'memory.yaml': each({ tmpfs: ['/data', '/datalog'] }) });
+const onVolumes = (id: number): Fields => ({ volumes: [`d${id}:/data`, `l${id}:/datalog`] });
+const purging = (id: number, role = ''): Fields => ({
+  environment: {
+    ZOO_MY_ID: id,
+    ZOO_SERVERS: listOf((one) => `n${one}`).replace('n3:2888:3888', `$&${role}`),
+    ZOO_AUTOPURGE_PURGEINTERVAL: 1,
+  },
+});
+const inMemory = (id: number): Fields => (id === 3 ? { tmpfs: ['/data', '/datalog'] } : onVolumes(id));
+const folder = folderWith({
+  'memory.yaml': each({ tmpfs: ['/data', '/datalog'] }),
+  'one.yaml': compose(inMemory),
+  'shm.cfg': `${THREE}dataLogDir=/dev/shm/log`,
+  'none.yaml': compose((id) => purging(id)),
+  'half.yaml': compose((id) => ({ ...purging(id), volumes: [`d${id}:/data`] })),
+  'anonymous.yaml': compose((id) => ({ ...purging(id), volumes: ['/data', '/datalog'] })),
+  'variable.yaml': compose((id) => ({ ...purging(id), volumes: [`d${id}:/data`, `$LOGS/${id}:/datalog`] })),
+  'kept.yaml': compose((id) => ({ ...purging(id), ...onVolumes(id) })),
+});
 afterAll(() => folder.remove());
+
+it('no answered write rests on the memory of an observer', () => {
+  const text = compose((id) => ({ ...inMemory(id), ...purging(id, ':observer') }));
+  expectFound('', text, ['risk dataInMemory']);
+});
 
 it('data that do not persist are not said to survive a power failure', async () => {
   const { out } = await zablab(['diagnose', 'memory.yaml'], { directory: folder.path });
   expect(out).toContain('answered writes can be LOST');
   expect(out).not.toMatch(/is sound|no answered write is lost/);
+});
+
+it.each([
+  ['memory.yaml', 1, 'problem', 'dataInMemory'],
+  ['one.yaml', 1, 'problem', 'dataInMemory'],
+  ['shm.cfg', 1, 'problem', 'dataInMemory'],
+  ['none.yaml', 0, 'problem', 'notKept'],
+  ['half.yaml', 0, 'problem', 'notKept'],
+  ['anonymous.yaml', 0, 'problem', 'notKept'],
+  ['variable.yaml', 3, 'unknown', undefined],
+  ['kept.yaml', 0, 'healthy', undefined],
+])('the place of the data in %s: --strict exits %i', async (file, ...expected) => {
+  const { code, out } = await zablab(['diagnose', file, '--strict', '--json'], { directory: folder.path });
+  const { answer, risks } = JSON.parse(out) as { answer: string; risks: { id: string }[] };
+  expect([code, answer, risks[0]?.id]).toEqual(expected);
+  expect(out.includes('no answered write is lost')).toBe(file === 'kept.yaml');
 });

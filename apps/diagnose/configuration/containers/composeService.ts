@@ -25,17 +25,25 @@ const itemsOf = ({ layers }: Pick<Layered, 'layers'>, key: string): readonly Fie
 const isPlaced = ({ layers }: Pick<Layered, 'layers'>): boolean =>
   layers.some((one) => one.at('deploy', 'placement').isThere);
 
+/** It begins with a variable that has no value here, and may be any folder. */
+const OPEN_SOURCE = /^\$(?!\{?(?:PWD|HOME)\b)/;
+
 export function storesOf(root: Field, service: Layered, text: Text): readonly Store[] {
   const volumes = itemsOf(service, 'volumes').map((one): Store => {
     const [, from = '', to, options = ''] = /^(?:(.+?):)?(\/[^:]*)(?::([\w,]+))?$/.exec(text(one)) ?? [];
     const name = from || text(one.at('source'));
     const declared = root.at('volumes', name);
-    const isMemory = [one, declared.at('driver_opts')].some((its) => its.at('type').text === 'tmpfs');
+    const isMemory = [one, declared.at('driver_opts')].some((its) =>
+      /^(?:tmp|ram)fs$/.test(its.at('type').text),
+    );
+    const source = text(declared.at('driver_opts', 'device')) || name;
+    // A volume without a name is not mounted again after "compose down".
+    const ofSource = name === '' ? 'project' : OPEN_SOURCE.test(source) ? 'unknown' : endOnHost(source);
     const folder = `${text(declared.at('name')) || name}/${text(one.at('volume', 'subpath'))}`;
     return {
       at: to ?? text(one.at('target')),
       place: one.place,
-      endsWith: isMemory ? 'memory' : endOnHost(text(declared.at('driver_opts', 'device')) || name),
+      endsWith: isMemory ? 'memory' : ofSource,
       isReadOnly: options.split(',').includes('ro') || text(one.at('read_only')) === 'true',
       // Another file may be for another machine.
       source:
@@ -47,7 +55,9 @@ export function storesOf(root: Field, service: Layered, text: Text): readonly St
     at: text(one).replace(/:.*/, ''),
   }));
   const image = service.field('image');
-  const unnamed = ['', ...volumesOf(text(image))].map((at) => ({ ...rootStore(image.place, 'project'), at }));
+  // That key may bring volumes, and is listed as not followed.
+  const own = rootStore(image.place, service.field('volumes_from').isThere ? null : 'project');
+  const unnamed = ['', ...volumesOf(text(image))].map((at) => ({ ...own, at }));
   return [...unnamed, ...volumes, ...memory];
 }
 

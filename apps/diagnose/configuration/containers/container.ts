@@ -12,6 +12,7 @@ import {
   type Place,
   refuseLongList,
   type Variable,
+  valueIn,
   valueOf,
 } from '../sourced.ts';
 import { lastOfEach, writtenBy, writtenByFlags } from './entryPoints.ts';
@@ -174,10 +175,7 @@ class Running implements Machine {
   }
 }
 
-function myidOf(lines: Lines): string {
-  const folder = lineWith(lines, 'dataDir');
-  return `${folder === undefined ? '' : valueOf(folder)}/myid`;
-}
+const myidOf = (lines: Lines): string => `${valueIn(lines, 'dataDir')}/myid`;
 
 function run(
   machine: Running,

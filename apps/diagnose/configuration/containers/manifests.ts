@@ -158,7 +158,15 @@ function withSettings(
       lines: [...lastOfEach(options).filter((line) => lineWith(lines, keyOf(line)) === undefined), ...lines],
     })),
     notices: [
-      ...ofContainers(found, []).notices.filter(({ kind }) => kind === 'failure' || kind === 'risk'),
+      // Where the data are depends on the zoo.cfg.
+      ...ofKind(
+        ofContainers(
+          found.map((one) => ({ ...one, stores: [] })),
+          [],
+        ).notices,
+        'failure',
+        'risk',
+      ),
       ...read.flatMap((one) => [...stillUnknown(one), ...(one.noticesWith?.(one.lines) ?? [])]),
       ...storageNotices(read),
       ...(counts.running === counts.listed ? [] : [ofCount]),

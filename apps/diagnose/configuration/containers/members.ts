@@ -1,7 +1,7 @@
 /** Compares the containers that run with the servers that they list. */
 import { isLoopback, isWildcard } from '../../../../model/configuration/zooCfg/address.ts';
 import { type Notice, notice } from '../notices.ts';
-import { hostOf, idsIn, lineWith, type Place, serverOf, type SourcedLine, valueOf } from '../sourced.ts';
+import { hostOf, idsIn, type Place, serverOf, type SourcedLine, valueIn, votersIn } from '../sourced.ts';
 import type { Started } from './container.ts';
 import type { Store } from './storage.ts';
 
@@ -105,8 +105,7 @@ function addressNotices(
   members: readonly Member[],
   all: readonly Member[],
 ): readonly Notice[] {
-  const everywhere = lineWith(reader.lines, 'quorumListenOnAllIPs');
-  const listensEverywhere = everywhere !== undefined && valueOf(everywhere).toLowerCase() === 'true';
+  const listensEverywhere = /^true$/i.test(valueIn(reader.lines, 'quorumListenOnAllIPs'));
   return serverLines(reader).flatMap((line) => {
     const [host, id] = [bare(line), serverOf(line) ?? 0];
     const owner = members.find((one) => one.id === id);
@@ -163,9 +162,8 @@ function absentNotices(first: Member, members: readonly Member[], all: readonly 
         ? notice('note', line, 'assumedServers', { ids })
         : notice('unread', line, 'otherManifests', { ids }),
     ];
-  const voters = (some: readonly SourcedLine[]): number =>
-    some.filter(({ text }) => !/:observer\b/i.test(text)).length;
-  const hasQuorum = 2 * voters(absent) < voters(lines) || lineWith(first.lines, 'group.1') !== undefined;
+  const hasQuorum =
+    2 * votersIn(absent).length < votersIn(lines).length || valueIn(first.lines, 'group.1') !== '';
   return [
     notice('failure', line, 'tooFewServers', { running: members.length, listed: lines.length, hasQuorum }),
   ];

@@ -58,8 +58,8 @@ export const chinese: Translation<typeof english> = {
   adminPort: (p) => `admin.serverPort 为 ${p.port}，服务器已占用该端口：AdminServer 无法启动。请换一个端口`,
   eachAlone: (p) => `这 ${p.count} 个容器没有互相列出：各自单机运行，数据互不相通。只判断了第一个`,
   heapOverLimit: () => '堆可能超出容器的内存，届时容器会被杀死。请调低 -Xmx，或提高内存限制',
-  halfKept: (p) =>
-    `${p.names.join('、')} 的 ${p.key}（${p.path}）在此文件中没有自己的卷：执行 “compose down” 后集群只剩部分数据。请把卷挂载到这个路径本身`,
+  notKept: (p) =>
+    `${p.names.join('、')} 的 ${p.key}（${p.path}）没有具名卷或主机目录：其中的文件在重启后仍在，但执行 “compose down” 后会丢失。请挂载到这个路径本身，每个数据目录都是如此`,
   publishedInVain: (p) => `${p.name} 发布了端口 ${p.port}，但并未监听该端口。冒号后的数字应为其客户端端口`,
   localClients: () => '客户端端口只监听回环地址：其他机器或容器中的客户端无法连接',
   misspelt: (p) =>
@@ -105,7 +105,7 @@ export const chinese: Translation<typeof english> = {
   publishedTwice: (p) =>
     `${p.names.join('、')} 发布了主机的同一个端口 ${p.port}，只有一个能启动。请给每个不同的端口`,
 
-  placeNotShown: () => '这些文件没有表明这个相对路径位于哪个存储卷。请写完整路径',
+  placeNotShown: (p) => `这些文件没有表明 ${p.key}（${p.path}）保存在哪里。请写出完整路径和卷的来源`,
   otherCount: (p) => `这里有 ${p.running} 个容器，而 zoo.cfg 中有 ${p.listed} 台服务器`,
   unknownKeys: (p) => `zablab 不分析 ${p.names.join('、')}，而这可能使集群无法工作`,
   behindProfile: (p) =>
@@ -136,7 +136,6 @@ export const chinese: Translation<typeof english> = {
 
   containers: (p) => `这些文件启动 ${p.count} 个 ZooKeeper 容器`,
   assumedServers: (p) => `这里没有哪个容器是服务器 ${p.ids.join('、')}：已假定其他机器上的设置相同`,
-  notKept: () => '没有为数据指定卷：数据在重启后仍在，但执行 “compose down” 后会丢失',
   anonymousLogin: () =>
     '较早构建的 Bitnami 镜像要求 ALLOW_ANONYMOUS_LOGIN 或 ZOO_ENABLE_AUTH 为 yes，否则会退出',
   purgeMisspelt: () => '公开发布的 start-zookeeper 拼错了 --purge_interval 对应的键，因此该参数不起作用',

@@ -58,7 +58,12 @@ describe('a manifest with an unknown image, beside a zoo.cfg', () => {
       zooCfg('dataLogDir=/log'),
       /dataLogDir \(\/log\) is on no volume.*LOST/,
     ],
-    ['a relative path', statefulSet(3), zooCfg('dataLogDir=log'), /^It is not known .*this relative path/],
+    [
+      'a relative path',
+      statefulSet(3),
+      zooCfg('dataLogDir=log'),
+      /^It is not known .*where dataLogDir \(log\) is kept/,
+    ],
     [
       'a path that leaves the volume',
       statefulSet(3),
@@ -103,11 +108,11 @@ const confluent = (id: number) => ({
 const below = (folder: string) => [`${folder}/d:/data`, `${folder}/l:/datalog`];
 
 it.each([
-  ['(/data) of zk2 and zk3 has no volume', (id: number) => service(id, id === 1 ? below('.') : [])],
-  ['(/datalog) of zk1, zk2 and zk3 has no volume', (id: number) => service(id, [`./${id}:/data`])],
+  ['(/data) of zk2 and zk3 has no named volume', (id: number) => service(id, id === 1 ? below('.') : [])],
+  ['(/datalog) of zk1, zk2 and zk3 has no named volume', (id: number) => service(id, [`./${id}:/data`])],
   ['dataDir is a temporary directory', (id: number) => service(id, below(`/var/tmp/${id}`))],
-  ['(/var/lib/zookeeper/data) of zk1, zk2 and zk3 has no volume', confluent],
-  ['No volume is named', (id: number) => service(id, [])],
+  ['(/var/lib/zookeeper/data) of zk1, zk2 and zk3 has no named volume', confluent],
+  ['(/data) of zk1, zk2 and zk3 has no named volume', (id: number) => service(id, [])],
 ])('Compose, without a promise: %s', async (why, serviceOf) => {
   const services = Object.fromEntries([1, 2, 3].map((id) => [`zk${id}`, serviceOf(id)]));
   const said = await diagnosed({ 'compose.yaml': { services } });
@@ -164,7 +169,7 @@ it('a merge keeps the side that loses least, and a deletion is called one', asyn
       { at: '10s', create: { path: '/two', by: 'a' } },
     ),
   );
-  expect(said).toContain('cause A server is started with another list of servers');
+  expect(said).toContain('cause The lists of servers differ: 1 lists 1; 2 and 3 list 1, 2, 3');
   expect(said).toContain('/old: a deletion was answered, and has happened only on 2 and 3');
   expect(said).toContain('keeps only the data of 3, and undoes the writes to /one.');
 });

@@ -55,9 +55,11 @@ export function outagesOf(
     waits.filter(({ server }) => server.id === id).flatMap((wait) => unservedIn(wait, ensemble)),
   );
   const refusals = ensemble.events.all.filter((one) => one.kind === 'cannotDial' && one.reason === 'refused');
+  const stopped = waits.flatMap((wait) => stoppedDuring(wait, ensemble));
   const idleOrDown = ensemble.voters.map((id, at) => [
     ...(idle[at] ?? []),
     ...piecesOf(refusals.filter(({ peer }) => peer === id)),
+    ...stopped.filter((one) => one.id === id),
   ]);
   // Before the first leader, a server that does not run has not been started yet.
   const atStart = new InTime(withoutQuorum(idle, ensemble), ({ to }) => to);
@@ -65,6 +67,37 @@ export function outagesOf(
   return [null, ...reigns].flatMap((before, index) =>
     before?.to === null ? [] : between(before, reigns[index] ?? null, before ? later : atStart, ensemble),
   );
+}
+
+/**
+ * A process writes no line when it is killed. A follower is down if its log ends while it follows, its leader sees the connection closed,
+ * and it does not answer the election after that. If the connection only falls silent, it may have found another leader.
+ */
+function stoppedDuring({ lost, pieces: [piece], to }: Wait, { stints }: LogEnsemble) {
+  const ownEnd = lost?.end;
+  if (
+    to !== null ||
+    ownEnd?.kind !== 'lostQuorum' ||
+    !piece?.lines.some(({ kind }) => kind === 'voteTimeout')
+  )
+    return [];
+  const isHeard = (id: number | null) => piece.lines.some(({ kind, peer }) => kind === 'vote' && peer === id);
+  const ended = stints.filter(
+    ({ role, end, server }) =>
+      role === 'following' && end === null && server.endAt < ownEnd.at && !isHeard(server.id),
+  );
+  // These lines do not name the follower, so each needs one.
+  const losses = lost?.events.filter(({ kind, reason }) => kind === 'learnerLost' && reason !== null) ?? [];
+  const closed = losses.slice(-ended.length).filter(({ reason }) => reason === 'closed');
+  const last = closed[ended.length - 1];
+  if (last === undefined) return [];
+  const lines = [last, ...endsOf(piece)];
+  return ended.map(({ server }) => ({
+    ...piece,
+    id: server.id,
+    from: Math.max(last.at, server.endAt),
+    lines,
+  }));
 }
 
 /** Silence began a whole limit before it was noticed. */
@@ -154,7 +187,6 @@ function beginningOf(reign: Reign, next: Reign | null, ensemble: LogEnsemble): B
   const { tickTime, syncLimit, blocking } = ensemble;
   const ownEnd = reign.own?.end ?? null;
   const loss = lastLoss(reign, next?.knownAt);
-  /** Silence began a whole limit before it was noticed. */
   const since = ({ at, reason }: LogEvent): number =>
     Math.max(reign.from ?? 0, reason === 'silence' ? at - syncLimit * tickTime : at);
   const endAt = Math.min(ownEnd?.at ?? Number.POSITIVE_INFINITY, loss?.at ?? reign.to ?? 0);

@@ -50,6 +50,37 @@ it('the late step-down of an old leader does not end the term of the new one', (
   expect(said(leaders)).toContain('server 2 led epoch 2 from 09:10:00.0 on [1]');
 });
 
+const drops = (time: string, why: string) => [
+  line(time, 3, 'Unexpected exception causing shutdown while sock still open', 'ERROR'),
+  why,
+];
+const follows = (id: number) => [
+  line('09:59,900', id, 'FOLLOWING'),
+  line('10:00,010', id, 'Peer state changed: following - broadcast'),
+];
+const CLOSED = 'java.io.EOFException';
+
+it.each([
+  ['both close', CLOSED, [1, 2], [], ['at least 3.0 s, from 09:10:20.0 on']],
+  ['one falls silent', 'java.net.SocketTimeoutException: Read timed out', [1, 2], [], []],
+  ['their logs are missing', CLOSED, [], [], []],
+  ['they answer', CLOSED, [1, 2], [1, 2], []],
+])('a leader loses its followers for good, and %s', (_, why, logs, voters, expected) => {
+  const leader = [
+    leads('10:00,000', 3, 1),
+    ...drops('10:10,000', CLOSED),
+    ...drops('10:20,000', why),
+    ...stepsDown('10:21,600', 3),
+    election('10:21,600', 3),
+    ...voters.map((from) => vote('10:21,700', 3, from, 3)),
+    timeout('10:21,800', 3, 400),
+    timeout('10:22,200', 3, 800),
+    timeout('10:23,000', 3, 1_600),
+  ];
+  const { outages } = ofFiles(leader, ...logs.map(follows));
+  expect(outages.map(({ text }) => text.en)).toEqual(expected);
+});
+
 it('a later leader only bounds a term, and a rival in the same epoch does not', () => {
   const firstOf = (epoch: number) =>
     ofFiles([leads('10:00,000', 1, 1)], [leads('10:09,000', 3, epoch)]).leaders[0];

@@ -181,7 +181,9 @@ export function knownSettingsIn(files: readonly InputFile[]): KnownSettings {
   const { servers, tickTime, initLimit, syncLimit } = resolveScenario(scenario).run.ensemble;
   const idsOf = (role: string): readonly number[] =>
     servers.filter((server) => server.role === role).map(({ id }) => id);
-  return { tickTime, initLimit, syncLimit, voters: idsOf('participant'), observers: idsOf('observer') };
+  const mistakes = configuration.notices.filter(({ id }) => id === 'listsDiffer' || id === 'runsAlone');
+  const members = { voters: idsOf('participant'), observers: idsOf('observer') };
+  return { tickTime, initLimit, syncLimit, ...members, mistakes };
 }
 
 function read(files: readonly InputFile[]): ReadConfiguration {

@@ -6,7 +6,7 @@ import { readerOf } from '../../../model/configuration/zooCfg/propertyNames.ts';
 import { isSettingKey, settingRows } from '../../../model/configuration/zooCfg/settings.ts';
 import type { AuthoredZooCfg } from '../../../scenarios/story/authored/authoredEnsemble.ts';
 import { portNotices } from './ports.ts';
-import { noticesOf } from './risks.ts';
+import { listNotices, noticesOf } from './risks.ts';
 import { isManifest, readManifests } from './containers/manifests.ts';
 import { leavesDataOpen, storageNotices } from './containers/storage.ts';
 import { distinct, type Notice, notice, ofKind } from './notices.ts';
@@ -96,6 +96,7 @@ export function readConfiguration(files: readonly TextFile[], beside: Beside): R
   const ofSettings = isRead
     ? [
         ...whole.flatMap(noticesOf),
+        ...listNotices(whole),
         ...storageNotices(whole.map((one) => ({ ...one, name: '', stores: [] }))),
         ...withWrittenPorts(each, whole).flatMap(portNotices),
       ]

@@ -20,6 +20,7 @@ import {
   type Texts,
   valueIn,
   valueOf,
+  votersIn,
 } from './sourced.ts';
 import { configurationText } from './texts.ts';
 
@@ -85,6 +86,21 @@ export function noticesOf({ lines, id }: Settings): readonly Notice[] {
       : []),
     ...misspelt.slice(0, 1).map(({ line }) => notice('risk', line, 'misspelt', { keys: misspelt })),
   ];
+}
+
+/** @returns The first file that counts other voters than the first one with a list, whether or not a run suffers from it. */
+export function listNotices(all: readonly Settings[]): readonly Notice[] {
+  const lists = all.map(({ lines, id }) => {
+    const place = lines.find((line) => serverOf(line) !== null) ?? lines.at(-1) ?? { file: '', line: 1 };
+    return { id, place, name: place.file, voters: votersIn(lines) };
+  });
+  const one = lists.find(({ voters }) => voters.length > 0);
+  const other = lists.find(({ voters }) => voters.join() !== one?.voters.join());
+  if (one === undefined || other === undefined) return [];
+  const { id, name, place, voters } = other;
+  return voters.length === 0 && id !== null && one.voters.includes(id)
+    ? [notice('failure', place, 'runsAlone', { name, id })]
+    : [notice('risk', place, 'listsDiffer', { lists: [one, other] })];
 }
 
 /** @returns The key of ZooKeeper that a line has missed by a letter or two, by its case, or by a `zookeeper.` before it. */

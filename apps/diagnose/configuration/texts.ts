@@ -75,6 +75,8 @@ export const english = {
     `admin.serverPort is ${p.port}, which the server already uses: the AdminServer does not start. Give it another port`,
   eachAlone: (p: { count: number }) =>
     `These ${p.count} containers do not list each other: each runs alone, with data of its own. Only the first was judged`,
+  listsDiffer: (p: { lists: readonly { id: number | null; name: string; voters: readonly number[] }[] }) =>
+    `The lists of servers differ: ${p.lists.map(({ id, name, voters }) => `${id === null ? name : `server ${id}`} has ${voters.length === 0 ? 'no voters' : `the voters ${voters.join(', ')}`}`).join('; ')}. Give all servers the same list`,
   heapOverLimit: () =>
     'The heap may grow beyond the memory of its container, which is then killed. Lower -Xmx, or raise the limit',
   notKept: (p: Folder & Names) =>

@@ -16,7 +16,7 @@ export interface Fields {
   readonly epoch?: number;
   /** Milliseconds, a port, or the value of a setting. Of a vote, 1 if its receiver is LOOKING, else 0. */
   readonly amount?: number;
-  /** A host, a release, a setting, or the state in a vote. */
+  /** A host, a release, a setting, the state in a vote, or the ids that have established a leader. */
   readonly word?: string;
   readonly leader?: number;
 }
@@ -40,6 +40,10 @@ const HEX = /(0x[0-9a-f]+)/;
 const ADDRESS = /(?:address:?|to|port:) +\/?(?!leader|address)(\[[0-9a-f:]+\]|[\w.-]+)(?:\/\S*?)?:(\d+)/;
 
 const zxid = (from: string): Fields => ({ zxid: number(HEX, from) });
+const supported = (from: string): Fields => ({
+  ...zxid(from),
+  word: /\[ ?(\d[\d, ]*)\]/.exec(from)?.[1] ?? '',
+});
 const amount = (from: string): Fields => ({ amount: number(FIRST_NUMBER, from) });
 const peer = (from: string): Fields => ({ peer: number(FIRST_NUMBER, from) });
 const host = (from: string): Fields => ({ word: ADDRESS.exec(from)?.[1] ?? '' });
@@ -149,7 +153,7 @@ const table = [
     kind: 'synchronizes',
     read: (from) => ({ peer: number(FIRST_NUMBER, from), zxid: number(/peerLastZxid=(\w+)/, from) }),
   },
-  { text: 'Have quorum of supporters', kind: 'established', read: zxid },
+  { text: 'Have quorum of supporters', kind: 'established', read: supported },
   { text: 'Not sufficient followers synced', kind: 'lostQuorum' },
   { text: ' followers, need', kind: 'lostQuorum' },
   { text: 'Timeout while waiting for epoch', kind: 'gaveUp' },

@@ -74,30 +74,19 @@ export function outagesOf(
  * and it does not answer the election after that. If the connection only falls silent, it may have found another leader.
  */
 function stoppedDuring({ lost, pieces: [piece], to }: Wait, { stints }: LogEnsemble) {
-  const ownEnd = lost?.end;
-  if (
-    to !== null ||
-    ownEnd?.kind !== 'lostQuorum' ||
-    !piece?.lines.some(({ kind }) => kind === 'voteTimeout')
-  )
-    return [];
-  const isHeard = (id: number | null) => piece.lines.some(({ kind, peer }) => kind === 'vote' && peer === id);
-  const ended = stints.filter(
-    ({ role, end, server }) =>
-      role === 'following' && end === null && server.endAt < ownEnd.at && !isHeard(server.id),
-  );
+  const isUnanswered = to === null && piece?.lines.some(({ kind }) => kind === 'voteTimeout') === true;
+  if (!isUnanswered || lost?.end?.kind !== 'lostQuorum') return [];
+  const heard = piece.lines.flatMap(({ kind, peer }) => (kind === 'vote' ? peer : []));
+  const ended = stints
+    .flatMap(({ role, end, server }) => (role === 'following' && end === null ? server : []))
+    .filter(({ id, endAt }) => endAt < piece.from && !heard.includes(id ?? -1));
   // These lines do not name the follower, so each needs one.
-  const losses = lost?.events.filter(({ kind, reason }) => kind === 'learnerLost' && reason !== null) ?? [];
+  const losses = lost.events.filter(({ kind, reason }) => kind === 'learnerLost' && reason !== null);
   const closed = losses.slice(-ended.length).filter(({ reason }) => reason === 'closed');
   const last = closed[ended.length - 1];
   if (last === undefined) return [];
   const lines = [last, ...endsOf(piece)];
-  return ended.map(({ server }) => ({
-    ...piece,
-    id: server.id,
-    from: Math.max(last.at, server.endAt),
-    lines,
-  }));
+  return ended.map(({ id, endAt }) => ({ ...piece, id, from: Math.max(last.at, endAt), lines }));
 }
 
 /** Silence began a whole limit before it was noticed. */

@@ -41,13 +41,15 @@ export function reportOf(timeline: Timeline): LogReport {
   const { losses, emptied } = lossesOf(timeline);
   const found = troublesOf(timeline);
   const [notes, bugs] = [notesOf(timeline, clock), knownBugsOf(timeline)];
+  const rivals = rivalsOf(reigns);
+  const split = rivals.filter(({ isDoubt }) => isDoubt !== true);
   const topics: Topics = {
     losses,
     exits: alarms.exits,
     leaders: reigns.map((reign) => leaderOf(reign, reign === reigns.at(-1) ? later : undefined, clock)),
     elections,
     outages: outages.map((outage) => outageOf(outage, clock)),
-    troubles: [...found.filter(({ isDoubt }) => isDoubt !== true), ...emptied, ...alarms.troubles],
+    troubles: [...found.filter(({ isDoubt }) => isDoubt !== true), ...emptied, ...alarms.troubles, ...split],
     knownBugs: bugs.filter(({ isDoubt }) => isDoubt !== true),
     unknown: [
       ...apart
@@ -55,12 +57,12 @@ export function reportOf(timeline: Timeline): LogReport {
         .map(({ server, lost, stints }) =>
           stated('shown', [lost?.end ?? stints[0]?.events[0]], logText('untold', { server })),
         ),
-      ...unseenOf(timeline, own, later),
+      ...unseenOf(timeline, own, split.length > 0 ? null : later),
       ...notes.filter(({ isDoubt }) => isDoubt),
       ...alarms.unknown.filter(({ isDoubt }) => isDoubt),
       ...found.filter(({ isDoubt }) => isDoubt),
       ...bugs.filter(({ isDoubt }) => isDoubt),
-      ...(losses.length > 0 ? [] : rivalsOf(reigns)),
+      ...(losses.length + split.length > 0 ? [] : rivals),
       ...alarms.unknown.filter(({ isDoubt }) => isDoubt !== true),
     ],
     notes: [...alarms.notes, ...notes.filter(({ isDoubt }) => isDoubt !== true)],
@@ -99,11 +101,11 @@ function laterLeaderIn({ reigns, events }: Timeline): LogEvent | undefined {
   return lines.find(isLater) ?? leading.find(({ id }) => id !== (last?.id ?? leading[0]?.id));
 }
 
-/** Servers of which no line shows that they serve in the end, and lines that were not read. */
+/** Servers of which no line shows that they serve in the end, and lines that were not read. @param later - Null if a second leader is explained. */
 function unseenOf(
   timeline: Timeline,
   waits: readonly Wait[],
-  later: LogEvent | undefined,
+  later: LogEvent | null | undefined,
 ): readonly Statement[] {
   const servers = timeline.servers.filter(
     (server) =>
@@ -113,7 +115,8 @@ function unseenOf(
       !server.alarms.some(({ alarm }) => alarm.exits) &&
       !waits.some((wait) => wait.isLast && wait.server === server),
   );
-  const change = later ?? (waits.length + timeline.outages.length === 0 ? timeline.reigns[1]?.proof : null);
+  const isCalm = later !== null && waits.length + timeline.outages.length === 0;
+  const change = later ?? (isCalm ? timeline.reigns[1]?.proof : null);
   const cut = timeline.logs
     .find(({ isCut }) => isCut)
     ?.streams[0]?.events.find(({ kind }) => kind !== 'setting' && kind !== 'release' && kind !== 'alarm');
@@ -138,8 +141,14 @@ function rivalsOf(reigns: readonly Reign[]): readonly Statement[] {
     const first = byEpoch.get(second.epoch);
     byEpoch.set(second.epoch, second);
     if (first === undefined || first.id === second.id || second.epoch === null) continue;
-    const said = logText('rivals', { first, second });
-    return [stated('shown', [first.proof, second.proof], said, { advice: logText('rivals.advice') })];
+    const lines = [first.proof, second.proof];
+    const [one = [], other = []] = lines.map((line) => line?.word?.match(/\d+/g)?.map(Number) ?? []);
+    // Two quorums of one list always share a server.
+    const isSplit = one.length > 0 && other.length > 0 && !one.some((id) => other.includes(id));
+    const id = isSplit ? 'split' : 'rivals';
+    const said = logText(id, { first, second, one, other });
+    const more = { advice: logText(`${id}.advice`), isDoubt: !isSplit };
+    return [stated(isSplit ? 'inferred' : 'shown', lines, said, more)];
   }
   return [];
 }

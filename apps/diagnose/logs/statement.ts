@@ -1,6 +1,5 @@
 /** What is said of logs. Each statement cites its lines, and says whether they show it or it is inferred from them. */
 import type { LocalText } from '../../../scenarios/text/language.ts';
-import type { LogEvent } from './logEvent.ts';
 import { DAY_MS, isoTime } from './time.ts';
 import type { LogEnsemble } from './logEnsemble.ts';
 
@@ -22,7 +21,7 @@ export interface Statement {
 
 export const stated = (
   basis: Statement['basis'],
-  lines: readonly (LogEvent | null | undefined)[],
+  lines: readonly (Statement['sources'][number] | null | undefined)[],
   said: Texts,
   more: Pick<Statement, 'advice' | 'needs' | 'isDoubt'> = {},
 ): Statement => ({

@@ -90,6 +90,10 @@ export const english = {
     `servers ${p.first.id} and ${p.second.id} have both led epoch ${p.first.epoch}, which cannot happen in one ensemble that keeps its data`,
   'rivals.advice': () =>
     'Check that these logs are of one ensemble, that all servers have the same list, and that no data directory was emptied',
+  split: (p: Record<'first' | 'second', Reign> & Record<'one' | 'other', readonly number[]>) =>
+    `the lists of servers differ: ${p.first.id} and ${p.second.id} have both led epoch ${p.first.epoch}, with quorums that share no server (${p.one.join(', ')}; ${p.other.join(', ')})`,
+  'split.advice': () =>
+    'If these logs are of one ensemble, copy all data directories before you give all servers the same list: only the data of one side survive that',
   election: (p: { at: string; id: number | null; cause: keyof typeof causes }) =>
     `${p.at} ${p.id === null ? 'the leader' : `leader ${p.id}`} ${causes[p.cause]}`,
   checkPauses: () => 'Look for a long garbage collection, swapping or a frozen machine at the leader',

@@ -1,4 +1,5 @@
 /** What the logs say together: the ensemble, its leaders, and the outages between them. Nothing is listed that no line supports. */
+import type { Notice } from '../configuration/notices.ts';
 import { InTime } from './inTime.ts';
 import type { LogEnsemble } from './logEnsemble.ts';
 import type { LogEvent } from './logEvent.ts';
@@ -16,10 +17,13 @@ export interface KnownSettings {
   readonly syncLimit?: number;
   readonly voters?: readonly number[];
   readonly observers?: readonly number[];
+  /** Where the files disagree about the servers. */
+  readonly mistakes?: readonly Notice[];
 }
 
 export interface Timeline extends LogEnsemble {
   readonly logs: readonly ReadLog[];
+  readonly mistakes: readonly Notice[];
   readonly reigns: readonly Reign[];
   readonly waits: readonly Wait[];
   readonly outages: readonly LogOutage[];
@@ -31,6 +35,7 @@ export function timelineOf(logs: readonly ReadLog[], known: KnownSettings = {}):
   return {
     ...ensemble,
     logs,
+    mistakes: known.mistakes ?? [],
     reigns: reigns.filter(({ proof }) => proof !== null),
     waits,
     outages: outagesOf(ensemble, reigns, waits),

@@ -49,7 +49,8 @@ export function troublesOf(timeline: Timeline): readonly Statement[] {
   for (const one of [...looseEndsOf(timeline), ...hindrances])
     if (one.isDoubt !== true || distinct.get(one.advice?.en)?.isDoubt !== false)
       distinct.set(one.advice?.en, { isDoubt: false, ...one });
-  return [...delays, ...distinct.values(), ...outsidersOf(timeline), ...doubles];
+  const ofFiles = timeline.mistakes.map((one) => stated('shown', [one.place], one));
+  return [...delays, ...distinct.values(), ...outsidersOf(timeline), ...doubles, ...ofFiles];
 }
 
 /** Servers that run beside the ensemble, or follow it without being members. */

@@ -41,7 +41,7 @@ export function longestWait({ outages, lateServers, endedAtUs }: Measured, probl
   return windows.toSorted((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))[0] ?? null;
 }
 
-function windowOf(run: Measured, problem: Problem): Window | null {
+export function windowOf(run: Measured, problem: Problem): Window | null {
   if (problem === 'outage' || problem === 'late') return longestWait(run, problem);
   const [expired] = expiredIn(run);
   if (problem === 'sessions' && expired !== undefined) {

@@ -6,6 +6,8 @@ import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved
 import type { Effect, Fate, RemedyMessage } from './texts.ts';
 import { lengthOf } from '../disks/histories.ts';
 import type { Diagnosis, Remedy } from './diagnose.ts';
+import { differentLists } from './differentLists.ts';
+import { windowOf } from './findCause.ts';
 import { type Measured, timesOf } from './measure.ts';
 import { lateIn, losesData } from './problems.ts';
 import { COUNTS_TICKS, type SettingValue } from './settingTrials.ts';
@@ -112,24 +114,23 @@ export const useOf = ({ option }: Remedy): 'prevention' | 'repair' =>
 
 /** @returns Mistakes of the story that no line of its narration shows. */
 export function mistakeTexts(
-  { run }: ResolvedScenario,
-  { problems, before, remedy }: Diagnosis,
+  resolved: ResolvedScenario,
+  { problems: [problem], before, remedy }: Diagnosis,
 ): readonly RemedyMessage[] {
-  const { servers, variants } = run.ensemble;
-  const lists = new Map<string, number[]>();
-  for (const { id, zooCfg } of servers) {
-    const listed = (zooCfg?.servers ?? servers).map((member) => member.id).join();
-    lists.set(listed, [...(lists.get(listed) ?? []), id]);
-  }
-  const groups = [...lists].map(([listed, readers]) => ({ readers, listed: listed.split(',').map(Number) }));
-  const empty = servers.filter(({ disk }) => (disk?.zxid ?? 0) <= 0).map(({ id }) => id);
-  const late = before.discarded.at(-1)?.holders ?? [];
+  if (problem === undefined) return [];
+  const { servers, variants } = resolved.run.ensemble;
+  const { fromUs = 0, untilUs = before.endedAtUs } = windowOf(before, problem) ?? {};
+  const isAtEnd = problem === 'safety' || problem === 'violation';
+  const shownUs = isAtEnd ? untilUs : Math.floor((fromUs + untilUs) / 2);
+  // Lists that are equal again by then are the cause only if the run goes well without the difference.
   const isOfLists = remedy?.kind === 'action' && remedy.action.do === 'sameLists';
-  const found: readonly (readonly [boolean, RemedyMessage])[] = [
-    [groups.length > 1, { id: 'found.lists', params: { groups } }],
-    [isOfLists && groups.length === 1, { id: 'found.otherList', params: {} }],
-    [before.discarded.length > 0, { id: 'found.startOrder', params: { empty, late } }],
-    [variants.length > 0 && before.violations.length > 0, { id: 'found.variants', params: { variants } }],
-  ];
-  return problems.length === 0 ? [] : found.flatMap(([isThere, message]) => (isThere ? [message] : []));
+  const stepsUs = resolved.run.steps.flatMap(({ moment }) => (moment.kind === 'at' ? moment.us + 1 : []));
+  const lists = differentLists(resolved, [shownUs]) ?? differentLists(resolved, isOfLists ? stepsUs : []);
+  const found: RemedyMessage[] = lists === null ? [] : [lists];
+  const empty = servers.filter(({ disk }) => (disk?.zxid ?? 0) <= 0).map(({ id }) => id);
+  const late = before.discarded.at(-1)?.holders;
+  if (late !== undefined) found.push({ id: 'found.startOrder', params: { empty, late } });
+  if (variants.length > 0 && before.violations.length > 0)
+    found.push({ id: 'found.variants', params: { variants } });
+  return found;
 }

@@ -199,11 +199,10 @@ export const remediesInEnglish = {
     `${count(p.count, 'transaction')} of ${list(p.holders, 'en')} (${p.from} to ${p.to}) ${p.count === 1 ? 'is' : 'are'} discarded and may have been answered: leader ${p.leader} lacks ${p.count === 1 ? 'it' : 'them'}`,
   'found.startOrder': (p: { readonly empty: readonly number[]; readonly late: readonly number[] }) =>
     `A quorum formed without ${list(p.late, 'en')}${p.empty.length === 0 ? '' : `, with the vote of ${list(p.empty, 'en')} and an empty disk`}`,
-  'found.otherList': () => 'A server is started with another list of servers than the others have',
   'found.lists': (p: {
-    readonly groups: readonly { readonly readers: readonly number[]; readonly listed: readonly number[] }[];
+    readonly groups: readonly Record<'readers' | 'listed' | 'observers', readonly number[]>[];
   }) =>
-    `The lists of servers differ: ${p.groups.map(({ readers, listed }) => `${list(readers, 'en')} ${readers.length === 1 ? 'lists' : 'list'} ${listed.join(', ')}`).join('; ')}`,
+    `The lists of servers differ: ${p.groups.map(({ readers, listed, observers }) => `${list(readers, 'en')} ${readers.length === 1 ? 'lists' : 'list'} ${listed.map((id) => (observers.includes(id) ? `${id} (observer)` : id)).join(', ')}`).join('; ')}`,
   'found.variants': (p: { readonly variants: readonly string[] }) =>
     `The story switches on ${list(p.variants, 'en')}`,
   'remedy.droppedPackets': (p: Effect) =>

@@ -131,8 +131,10 @@ function judgedOf(
     context.io.stderr.write(`${oneLine(line)}\n`);
   const isBroken = isUnread || ofKind(notices, 'failure').length > 0;
   const hasOwnFaults = (options.do ?? []).length > 0;
+  const isOfLists = (problem: string) => problem === 'late' && notices.some(({ id }) => id === 'listsDiffer');
   const run = diagnosedOf([...names, ...wordsOf(options)], found, context, {
-    matters: (problem, measured) => !isBroken && (hasOwnFaults || isUnusual(measured, problem)),
+    matters: (problem, measured) =>
+      !isBroken && (hasOwnFaults || isOfLists(problem) || isUnusual(measured, problem)),
   });
   const { release } = run.resolved.run.ensemble;
   const { account: ofFaults, outcomes } = isBroken

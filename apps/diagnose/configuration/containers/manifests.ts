@@ -149,6 +149,8 @@ function withSettings(
           hasQuorum: 2 * counts.running > counts.listed,
         })
       : notice(isFewer && found[0]?.mayBeOneOfMany ? 'note' : 'doubt', place, 'otherCount', counts);
+  // Where the data are depends on the zoo.cfg.
+  const unplaced = found.map((one) => ({ ...one, stores: [] }));
   const options = found
     .flatMap((one) => one.options)
     .filter((line) => serverOf(line) === null && keyOf(line) !== 'peerType');
@@ -158,15 +160,7 @@ function withSettings(
       lines: [...lastOfEach(options).filter((line) => lineWith(lines, keyOf(line)) === undefined), ...lines],
     })),
     notices: [
-      // Where the data are depends on the zoo.cfg.
-      ...ofKind(
-        ofContainers(
-          found.map((one) => ({ ...one, stores: [] })),
-          [],
-        ).notices,
-        'failure',
-        'risk',
-      ),
+      ...ofKind(ofContainers(unplaced, []).notices, 'failure', 'risk'),
       ...read.flatMap((one) => [...stillUnknown(one), ...(one.noticesWith?.(one.lines) ?? [])]),
       ...storageNotices(read),
       ...(counts.running === counts.listed ? [] : [ofCount]),

@@ -57,6 +57,8 @@ export const chinese: Translation<typeof english> = {
     `断电 10s：${p.time} 无法写入。只有 dataDir 和 dataLogDir 位于持久的磁盘上，已应答的写入才能保住；这些文件没有表明这一点`,
   adminPort: (p) => `admin.serverPort 为 ${p.port}，服务器已占用该端口：AdminServer 无法启动。请换一个端口`,
   eachAlone: (p) => `这 ${p.count} 个容器没有互相列出：各自单机运行，数据互不相通。只判断了第一个`,
+  listsDiffer: (p) =>
+    `服务器列表不一致：${p.lists.map(({ id, name, voters }) => `${id === null ? name : `服务器 ${id}`} ${voters.length === 0 ? '没有列出投票者' : `列出的投票者是 ${voters.join('、')}`}`).join('；')}。请给所有服务器同样的列表`,
   heapOverLimit: () => '堆可能超出容器的内存，届时容器会被杀死。请调低 -Xmx，或提高内存限制',
   notKept: (p) =>
     `${p.names.join('、')} 的 ${p.key}（${p.path}）没有具名卷或主机目录：其中的文件在重启后仍在，但执行 “compose down” 后会丢失。请挂载到这个路径本身，每个数据目录都是如此`,

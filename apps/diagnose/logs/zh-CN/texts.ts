@@ -74,6 +74,10 @@ export const chinese: Translation<typeof english> = {
   rivals: (p) =>
     `服务器 ${p.first.id} 和 ${p.second.id} 都领导过纪元 ${p.first.epoch}；在数据未丢失的同一个集群中，这不可能发生`,
   'rivals.advice': () => '确认这些日志属于同一个集群、所有服务器的列表相同，并且没有数据目录被清空',
+  split: (p) =>
+    `服务器列表不一致：${p.first.id} 和 ${p.second.id} 都领导过纪元 ${p.first.epoch}，而两者的法定人数没有共同的服务器（${p.one.join('、')}；${p.other.join('、')}）`,
+  'split.advice': () =>
+    '如果这些日志属于同一个集群，请先复制所有数据目录，再给所有服务器同样的列表：此后只有一方的数据会保留',
   election: (p) => `${p.at} 领导者${p.id === null ? '' : ` ${p.id} `}${causes[p.cause]}`,
   checkPauses: () => '检查领导者是否有长时间的垃圾回收、内存交换或机器卡死',
   checkNetwork: () => '检查当时领导者与其他服务器之间的网络',

@@ -136,9 +136,8 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
     `服务器 ${all(p.holders)} 的 ${p.count} 个事务（${p.from} 至 ${p.to}）被丢弃，而它们可能已经应答：领导者 ${p.leader} 没有这些事务`,
   'found.startOrder': (p) =>
     `法定人数在没有服务器 ${all(p.late)} 的情况下形成${p.empty.length === 0 ? '' : `，其中服务器 ${all(p.empty)} 的磁盘是空的`}`,
-  'found.otherList': () => '有服务器启动时使用的服务器列表与其他服务器不同',
   'found.lists': (p) =>
-    `服务器列表不一致：${p.groups.map(({ readers, listed }) => `${all(readers)} 列出 ${listed.join('、')}`).join('；')}`,
+    `服务器列表不一致：${p.groups.map(({ readers, listed, observers }) => `${all(readers)} 列出 ${listed.map((id) => (observers.includes(id) ? `${id}（观察者）` : id)).join('、')}`).join('；')}`,
   'found.variants': (p) => `故事开启了 ${all(p.variants)}`,
   'remedy.droppedPackets': (p) =>
     `在第 1 版格式中，链路恢复后立即送达。如果数据包是被丢弃的，TCP 稍后才会重传，${waited(p)}：--set partitions=drop`,

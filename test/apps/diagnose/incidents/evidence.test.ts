@@ -81,6 +81,15 @@ it.each([
   expect(outages.map(({ text }) => text.en)).toEqual(expected);
 });
 
+it.each([
+  ['[[3, 4, 5]]', /^The lists of servers differ: 1 and 3 have both led epoch 1, .* \(1, 2; 3, 4, 5\)$/],
+  ['[ 3,4,5 ]', /^The lists of servers differ/],
+  ['[[2, 3]]', /^Not known: servers 1 and 3 have both led epoch 1/],
+])('two leaders of one epoch, of [1, 2] and of %s', (quorum, verdict) => {
+  const second = leads('10:01,000', 3, 1).replace('[[1, 2]]', quorum);
+  expect(ofFiles([leads('10:00,000', 1, 1)], [second]).verdict.en).toMatch(verdict);
+});
+
 it('a later leader only bounds a term, and a rival in the same epoch does not', () => {
   const firstOf = (epoch: number) =>
     ofFiles([leads('10:00,000', 1, 1)], [leads('10:09,000', 3, epoch)]).leaders[0];

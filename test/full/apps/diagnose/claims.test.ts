@@ -174,6 +174,65 @@ it('a merge keeps the side that loses least, and a deletion is called one', asyn
   expect(said).toContain('keeps only the data of 3, and undoes the writes to /one.');
 });
 
+it('lists that differ after a restart are the cause, also without a remedy', async () => {
+  const said = await diagnosed(
+    story(
+      5,
+      { at: '0s', start: [1, 2, 3], members: [1, 2, 3] },
+      {
+        at: '4s',
+        partition: [
+          [1, 2],
+          [3, 4, 5],
+        ],
+      },
+      { at: '5s', restart: [3, 4, 5], members: [1, 2, 3, 4, 5] },
+      { at: '25s', create: { path: '/left', by: 'a', through: 1 } },
+      { at: '26s', create: { path: '/right', by: 'b', through: 4 } },
+    ),
+  );
+  expect(said).toContain(
+    'cause The lists of servers differ: 1 and 2 list 1, 2, 3; 3, 4 and 5 list 1, 2, 3, 4, 5',
+  );
+});
+
+it('lists that were made equal are not the cause of a later outage', async () => {
+  const said = await diagnosed(
+    story(
+      3,
+      { at: '0s', start: [1, 2], members: [1, 2] },
+      { at: '1s', start: 3 },
+      { at: '3s', restart: [1, 2], members: [1, 2, 3] },
+      { at: '20s', powerOff: 'leader' },
+    ),
+  );
+  expect(said).toMatch(/cause \d loses power/);
+});
+
+describe('files with different lists', () => {
+  const withFirst = (first: string) => ({ 'zk1.cfg': first, 'zk2.cfg': zooCfg(), 'zk3.cfg': zooCfg() });
+  const short = zooCfg().replace(/server\.3.*/, '');
+
+  it.each([
+    [short, /cause The lists of servers differ: 1 lists 1, 2; 2 and 3 list 1, 2, 3/],
+    [
+      zooCfg().replace('zk-1.zk:2888:3888', '$&:observer'),
+      /cause The lists .*: 1 lists 1, 2 \(observer\), 3;/,
+    ],
+    [zooCfg().replaceAll(/server\..*/g, ''), /^This configuration has 1 risk .*zk1.cfg has no voters/],
+  ])('are named: %#', async (first, said) => {
+    expect(await diagnosed(withFirst(first))).toMatch(said);
+  });
+
+  it('are named beside logs', async () => {
+    const log =
+      '2024-05-06 09:00:00,000 [myid:1] - INFO  [t:C@1] - New election. My id = 1, proposed zxid=0x0\n';
+    expect(await diagnosed({ 'zk1.log': log, ...withFirst(short) })).toMatch(
+      /^The lists of servers differ: zk1.cfg has the voters 1, 2; zk2.cfg has the voters 1, 2, 3.*shown: zk2.cfg:7/,
+    );
+  });
+});
+
 it('a stopped server that had a lost write is named', async () => {
   const said = await diagnosed(
     story(

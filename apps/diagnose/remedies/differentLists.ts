@@ -1,0 +1,24 @@
+/** Servers that run at the same time with different lists, and so count different quorums. */
+import { beginRun } from '../../../scenarios/run/run.ts';
+import { serverAt } from '../../../scenarios/run/serverFacts.ts';
+import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
+
+/** @returns The lists at the earliest of these times at which they differ. */
+export function differentLists(resolved: ResolvedScenario, timesUs: readonly number[]) {
+  const run = beginRun(resolved, { isUnchecked: true });
+  for (const atUs of timesUs.toSorted((a, b) => a - b)) {
+    run.advance(atUs);
+    const running = resolved.run.ensemble.servers.flatMap(({ id }) => serverAt(run.world.states(), id) ?? []);
+    const lists = new Map<string, Record<'readers' | 'listed' | 'observers', readonly number[]>>();
+    for (const { id, config } of running) {
+      const { version, servers, observers } = config.membership;
+      // A reconfiguration reaches the servers one after another, which is no mistake.
+      if (version !== running[0]?.config.membership.version) continue;
+      const listed = [...new Set([id, ...servers.map((one) => one.id)])].toSorted((a, b) => a - b);
+      const key = listed.map((one) => [one, observers.includes(one)]).join();
+      lists.set(key, { readers: [...(lists.get(key)?.readers ?? []), id], listed, observers });
+    }
+    if (lists.size > 1) return { id: 'found.lists', params: { groups: [...lists.values()] } } as const;
+  }
+  return null;
+}

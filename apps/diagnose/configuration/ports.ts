@@ -1,16 +1,7 @@
 /** Ports that one server opens twice. Those of two servers are found by the runs. */
 import { isSameHost, isWildcard } from '../../../model/configuration/zooCfg/address.ts';
 import { type Notice, notice } from './notices.ts';
-import {
-  hostOf,
-  idsIn,
-  lineWith,
-  serverOf,
-  type Settings,
-  type SourcedLine,
-  valueIn,
-  valueOf,
-} from './sourced.ts';
+import { hostOf, idsIn, lineWith, serverOf, type Settings, type SourcedLine, valueOf } from './sourced.ts';
 
 interface Listener {
   readonly key: string;
@@ -22,7 +13,10 @@ interface Listener {
 }
 
 function listenersOf({ lines, id }: Settings): readonly Listener[] {
-  const valueAt = (key: string): string => valueIn(lines, key);
+  const valueAt = (key: string): string => {
+    const line = lineWith(lines, key);
+    return line === undefined ? '' : valueOf(line);
+  };
   const keyed = (purpose: Listener['purpose'], key: string, address: string): readonly Listener[] => {
     const line = lineWith(lines, key);
     return line === undefined

@@ -27,17 +27,6 @@ export interface DiscardedSpan extends Span {
 export const lengthOf = (spans: readonly Span[]): number =>
   spans.reduce((sum, { from, to }) => sum + to - from + 1, 0);
 
-/** @param spans - In rising order. */
-export function isIn(spans: readonly Span[], zxid: Zxid): boolean {
-  let [low, high] = [0, spans.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((spans[middle] as Span).to < zxid) low = middle + 1;
-    else high = middle;
-  }
-  return low < spans.length && (spans[low] as Span).from <= zxid;
-}
-
 /** @returns The same transactions in rising order, in as few spans as possible. */
 export function mergedSpans(all: readonly Span[]): readonly Span[] {
   const spans: Span[] = [];

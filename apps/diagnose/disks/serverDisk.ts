@@ -3,7 +3,7 @@ import { counterOf, epochOf, type Zxid } from '../../../model/index.ts';
 import { type DiskFiles, type EpochFile, numberIn } from './diskFiles.ts';
 import { epochsOf } from './epochs.ts';
 import { type DiskFinding, fatal, found, hasEffect } from './findings.ts';
-import { type History, isIn, mergedSpans, type Span } from './histories.ts';
+import { type History, mergedSpans, type Span } from './histories.ts';
 import { restored } from './restore.ts';
 import type { StartRules } from './startRules.ts';
 import { damageText } from './texts.ts';
@@ -97,7 +97,8 @@ function historyOf(
   spans: readonly Span[],
   snapshots: DiskFiles['snapshots'],
 ): Pick<History, 'base' | 'spans'> {
-  const received = snapshots.findLast(({ zxid, damage }) => damage === null && !isIn(spans, zxid))?.zxid ?? 0;
+  const isLogged = (zxid: Zxid): boolean => spans.some(({ from, to }) => from <= zxid && zxid <= to);
+  const received = snapshots.findLast(({ zxid, damage }) => damage === null && !isLogged(zxid))?.zxid ?? 0;
   const later = spans.filter(({ from }) => from > received);
   const first = later[0]?.from ?? 0;
   // Older logs have been purged.

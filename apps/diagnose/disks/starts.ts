@@ -51,13 +51,7 @@ export function startsOf(ensemble: StoppedEnsemble): readonly Start[] {
     [[]],
   );
   const isSmallest = (ids: readonly number[]): boolean =>
-    containsQuorum(quorum, ids) &&
-    !ids.some((id) =>
-      containsQuorum(
-        quorum,
-        ids.filter((other) => other !== id),
-      ),
-    );
+    containsQuorum(quorum, ids) && ids.every((_, at) => !containsQuorum(quorum, ids.toSpliced(at, 1)));
   const histories = members.map(
     ({ id }): History =>
       disks.find((disk) => disk.id === id)?.history ?? { id, base: 0, spans: [], isUnknown: true },
@@ -106,7 +100,10 @@ function storyOf(
   const weights = Object.fromEntries(
     members.flatMap(({ id, weight }) => (weight === undefined ? [] : [[id, weight]])),
   );
-  const start = (at: string, ids: readonly number[]) => (ids.length === 0 ? [] : [{ at, start: ids }]);
+  const steps = [
+    { at: '0s', start: starting.filter((id) => first.includes(id)) },
+    { at: `${FIRST_US}us`, start: starting.filter((id) => !first.includes(id) && !stopped.includes(id)) },
+  ];
   return {
     zablab: 2,
     name: 'disks',
@@ -119,26 +116,15 @@ function storyOf(
       ...(groups.length > 0 && { groups, weights }),
       ...(release !== undefined && { release }),
     },
-    steps: [
-      ...start(
-        '0s',
-        starting.filter((id) => first.includes(id)),
-      ),
-      ...start(
-        `${FIRST_US}us`,
-        starting.filter((id) => !first.includes(id) && !stopped.includes(id)),
-      ),
-    ],
+    steps: steps.filter(({ start }) => start.length > 0),
     until: `${2 * FIRST_US}us`,
   };
 }
 
 function diskOf(disk: ServerDisk | undefined): Omit<AuthoredServer, 'id'> {
   if (disk === undefined) return {};
-  const {
-    lastZxid,
-    history: { spans },
-  } = disk;
+  const { lastZxid, history } = disk;
+  const { spans } = history;
   const isWhole =
     counterOf(lastZxid) > 0 &&
     spans.at(-1)?.to === lastZxid &&

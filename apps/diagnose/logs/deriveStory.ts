@@ -68,26 +68,26 @@ export function deriveStory(timeline: Timeline): DerivedStory | null {
   for (const seed of SEEDS)
     for (const latency of LATENCIES)
       for (const repairMs of REPAIRS_MS) {
-        const story = { ...storyOf(part, repairMs), network: { latency }, seed };
+        const { story: base, zeroAt } = storyOf(part, repairMs);
+        const story = { ...base, network: { latency }, seed };
         const key = JSON.stringify(story);
         const run = tried.has(key) ? null : measure(story, budget);
         tried.add(key);
-        if (run !== null && agrees(run, part)) return { story, agrees: true, zeroAt: zeroOf(part, repairMs) };
+        if (run !== null && agrees(run, part)) return { story, agrees: true, zeroAt };
         if (run !== null) first ??= story;
       }
   const title = logText('disagreeingTitle');
   return first && { story: { ...first, title }, agrees: false };
 }
 
-function zeroOf(timeline: Timeline, repairMs: number): number {
-  const { actions, running } = inferredFaults(timeline, repairMs);
-  return Math.min(timeline.fromAt, ...actions.map(({ at }) => at)) - (running.length > 0 ? LEAD_IN_MS : 0);
-}
-
-function storyOf(timeline: Timeline, repairMs: number): Scenario {
+function storyOf(
+  timeline: Timeline,
+  repairMs: number,
+): { readonly story: Scenario; readonly zeroAt: number } {
   const { voters, observers, release, tickTime, initLimit, syncLimit, endAt, reigns } = timeline;
   const { actions, running } = inferredFaults(timeline, repairMs);
-  const zeroAt = zeroOf(timeline, repairMs);
+  const firstAt = Math.min(timeline.fromAt, ...actions.map(({ at }) => at));
+  const zeroAt = firstAt - (running.length > 0 ? LEAD_IN_MS : 0);
   const time = (at: number): string => duration(Math.max(0, Math.round(at - zeroAt)) * 1_000);
   const stepOf = ({ at, action }: TimedAction): AuthoredStep => ({ at: time(at), ...action });
   const untilAt = Math.max(endAt, ...actions.map(({ at }) => at)) + 5_000;
@@ -114,7 +114,8 @@ function storyOf(timeline: Timeline, repairMs: number): Scenario {
     initLimit,
     syncLimit,
   };
-  return {
+  const write = { path: '/load', value: 'x', through: 'leader' as const };
+  const story: Scenario = {
     zablab: 2,
     name: 'reconstruction',
     title: logText('title'),
@@ -123,19 +124,11 @@ function storyOf(timeline: Timeline, repairMs: number): Scenario {
     steps: [
       ...(running.length > 0 ? [{ at: '0s', start: running }] : []),
       ...actions.toSorted((a, b) => a.at - b.at).map(stepOf),
-      ...(times > 0
-        ? [
-            {
-              every: duration(everyMs * 1_000),
-              from: time(writesFrom),
-              times,
-              write: { path: '/load', value: 'x', through: 'leader' as const },
-            },
-          ]
-        : []),
+      ...(times > 0 ? [{ every: duration(everyMs * 1_000), from: time(writesFrom), times, write }] : []),
     ],
     until: time(untilAt),
   };
+  return { story, zeroAt };
 }
 
 const priorless = (id: number, leader: number | null) => (id === leader ? { zxid: '0.1' } : {});

@@ -2,6 +2,7 @@
 import type { AuthoredAction } from '../../../scenarios/story/authored/authoredStep.ts';
 import { duration } from '../../../scenarios/text/format.ts';
 import type { LogEvent } from './logEvent.ts';
+import { peersOf } from './looseEnds.ts';
 import { isId } from './roles.ts';
 import type { Timeline } from './timeline.ts';
 import { unheardIn } from './troubles.ts';
@@ -153,17 +154,13 @@ function ofLeaders(
       },
       { at: from - 250, action: { write: { path: '/last', value: 'x', through: id, client: 2 } } },
     ]);
-    if (cause === 'paused')
-      return [...lag, { at: from, action: { pause: id, for: span((before.to ?? from) - from) } }];
-    if (cause === 'cutOff')
-      return [
-        ...lag,
-        {
-          at: from,
-          action: { partition: [[id], others], ...lasting(from, wait && firstVoteFromOthers(wait)?.at) },
-        },
-      ];
-    return cause === 'silent' ? [...lag, { at: from, action: { powerOff: id } }] : lag;
+    const faults: Partial<Record<typeof cause, AuthoredAction>> = {
+      paused: { pause: id, for: span((before.to ?? from) - from) },
+      cutOff: { partition: [[id], others], ...lasting(from, wait && firstVoteFromOthers(wait)?.at) },
+      silent: { powerOff: id },
+    };
+    const action = faults[cause];
+    return action === undefined ? lag : [...lag, { at: from, action }];
   });
 }
 
@@ -173,11 +170,8 @@ function cutOf(
   { outages, voters, observers, tickTime, syncLimit }: Timeline,
   lasting: Lasting,
 ): readonly TimedAction[] {
-  const {
-    server: { id },
-    lost,
-    from: noticedAt,
-  } = wait;
+  const { server, lost, from: noticedAt } = wait;
+  const { id } = server;
   const from = noticedAt - syncLimit * tickTime;
   const leader = lost?.leader;
   if (
@@ -188,19 +182,12 @@ function cutOf(
   )
     return [];
   const heard = firstVoteFromOthers(wait);
-  if (heard !== undefined && heard.at - noticedAt < tickTime)
-    return [
-      { at: from, action: { cut: [id, leader], ...lasting(from, firstVoteFromOthers(wait, leader)?.at) } },
-    ];
-  return [
-    {
-      at: from,
-      action: {
-        partition: [[id], [...voters, ...observers].filter((other) => other !== id)],
-        ...lasting(from, heard?.at),
-      },
-    },
-  ];
+  const others = [...voters, ...observers].filter((other) => other !== id);
+  const action: AuthoredAction =
+    heard !== undefined && heard.at - noticedAt < tickTime
+      ? { cut: [id, leader], ...lasting(from, firstVoteFromOthers(wait, leader)?.at) }
+      : { partition: [[id], others], ...lasting(from, heard?.at) };
+  return [{ at: from, action }];
 }
 
 /** Two servers share one election connection, which leads to the port of the smaller id. */
@@ -221,27 +208,17 @@ function ofPortsAndNames(
 ): readonly TimedAction[] {
   const failed = (kind: LogEvent['kind'], reason: LogEvent['reason']) =>
     events.filter((event) => event.kind === kind && event.reason === reason && event.at >= fromAt);
-  const peersOf = (found: readonly LogEvent[]): readonly number[] => [
-    ...new Set(found.map(({ peer }) => peer).filter(isId)),
-  ];
   const nextVote = (peer: number, after: number): number | undefined =>
     events.find(
       (event) => event.kind === 'vote' && event.peer === peer && event.id !== peer && event.at > after,
     )?.at;
   const unresolved = failed('cannotDial', 'unresolved');
+  const lastOf = (some: readonly LogEvent[]): number => Math.max(...some.map(({ lastAt }) => lastAt));
   const names = peersOf(unresolved).map((peer): TimedAction => {
-    const lastAt = Math.max(
-      ...unresolved.filter((event) => event.peer === peer).map((event) => event.lastAt),
-    );
+    const [lastAt, allAt] = [lastOf(unresolved.filter((event) => event.peer === peer)), lastOf(unresolved)];
     // Names tend to come back together, after the last failure of any.
-    const allAt = Math.max(...unresolved.map((event) => event.lastAt));
-    return {
-      at: fromAt,
-      action: {
-        loseName: peer,
-        ...lasting(fromAt, nextVote(peer, allAt - lastAt < 10_000 ? allAt : lastAt)),
-      },
-    };
+    const backAt = nextVote(peer, allAt - lastAt < 10_000 ? allAt : lastAt);
+    return { at: fromAt, action: { loseName: peer, ...lasting(fromAt, backAt) } };
   });
   const isAlive = (peer: number, { at, lastAt }: LogEvent): boolean =>
     events.some(
@@ -253,17 +230,21 @@ function ofPortsAndNames(
   const unanswered = failed('cannotDial', 'noAnswer').filter(
     (event) => isAlive(event.peer ?? -1, event) && !isCutOff(event),
   );
+  /** It is blocked a second before its first sign. */
+  const blocked = (
+    id: number,
+    port: 'election' | 'quorum',
+    firstAt: number,
+    openAt?: number,
+  ): TimedAction => {
+    const at = Math.max(fromAt, firstAt - 1_000);
+    return { at, action: { blockPort: id, port, ...lasting(at, openAt) } };
+  };
   const ports = peersOf(unanswered).map((peer): TimedAction => {
     const own = unanswered.filter((event) => event.peer === peer);
     const firstAt = own[0]?.at ?? fromAt;
-    const at = Math.max(
-      fromAt,
-      (outages.findLast(({ from }) => from <= firstAt)?.from ?? firstAt - 5_000) - 1_000,
-    );
-    return {
-      at,
-      action: { blockPort: peer, port: 'election', ...lasting(at, nextVote(peer, own.at(-1)?.lastAt ?? at)) },
-    };
+    const sinceAt = outages.findLast(({ from }) => from <= firstAt)?.from ?? firstAt - 5_000;
+    return blocked(peer, 'election', sinceAt, nextVote(peer, own.at(-1)?.lastAt ?? firstAt));
   });
   const unreached = stints.filter((stint) =>
     stint.events.some(({ kind, reason }) => kind === 'cannotConnect' && reason === 'noAnswer'),
@@ -277,15 +258,8 @@ function ofPortsAndNames(
         .filter(({ leader }) => leader === id)
         .map(({ begin, end }) => begin?.at ?? (end?.at ?? 0) - initLimit * tickTime),
     );
-    const at = Math.max(fromAt, firstAt - 1_000);
-    return {
-      at,
-      action: {
-        blockPort: id,
-        port: 'quorum',
-        ...lasting(at, reigns.find((reign) => reign.id === id && reign.knownAt > firstAt)?.knownAt),
-      },
-    };
+    const reign = reigns.find((one) => one.id === id && one.knownAt > firstAt);
+    return blocked(id, 'quorum', firstAt, reign?.knownAt);
   });
   return [...names, ...ports, ...quorumPorts];
 }

@@ -221,22 +221,14 @@ export class LogReader {
     if (alarm !== null) this.addAlarm(stream, alarm, open);
   }
 
-  private addAlarm({ alarms }: OpenStream, alarm: Alarm, { at, id, line, hasId }: Written): void {
+  private addAlarm({ alarms }: OpenStream, alarm: Alarm, written: Written): void {
     this.isZooKeeper ||= alarm.name !== null && knownAlarms[alarm.name].isGeneral !== true;
-    alarms.add({
-      kind: 'alarm',
-      file: this.file,
-      line,
-      at,
-      id,
-      reason: null,
-      times: 1,
-      lastAt: at,
-      lastLine: line,
-      hasId,
-      quietMs: 0,
-      alarm,
-    });
+    alarms.add({ ...this.eventOf('alarm', written), alarm });
+  }
+
+  private eventOf<Kind extends EventKind>(kind: Kind, { at, id, line, hasId }: Written) {
+    const once = { times: 1, lastAt: at, lastLine: line };
+    return { kind, file: this.file, line, at, id, reason: null, ...once, hasId, quietMs: 0 };
   }
 
   private note(
@@ -289,16 +281,8 @@ export class LogReader {
     const lastAt =
       kind === 'start' ? Math.min(at, onDayOf(at, lineBeforeAt ?? stream.last?.lastAt ?? at)) : at;
     const event = {
-      kind,
-      file: this.file,
-      line: stream.lastLine,
-      at,
-      id: stream.id,
-      reason: null,
-      times: 1,
+      ...this.eventOf(kind, { line: stream.lastLine, at, id: stream.id, hasId }),
       lastAt,
-      lastLine: stream.lastLine,
-      hasId,
       quietMs,
       ...numbersOf(fields),
       word: this.kept(fields.word ?? ''),

@@ -48,6 +48,7 @@ const TIMEOUTS_S: readonly number[] = [10, 20, 40];
 const SECOND_US = 1_000_000;
 /** An ensemble that needs more for one fault is in a loop. */
 const EVENTS_MAX = 200_000;
+const played = (story: Scenario): Measured | null => measure(story, { events: EVENTS_MAX });
 
 interface Cast {
   readonly leader: number;
@@ -120,7 +121,7 @@ export function tryCommonFaults({
   // By then the operating system has written back what the start wrote.
   const faultUs = 40 * SECOND_US + startupMs * 1_000;
   const at = (seconds: number): string => duration(faultUs + seconds * SECOND_US);
-  const calm = measure({ ...base, until: at(0) }, { events: EVENTS_MAX });
+  const calm = played({ ...base, until: at(0) });
   const servers = members.map(({ id }) => id);
   const voters = members.filter(({ role }) => role === 'participant').map(({ id }) => id);
   const leader = voters.length === 1 ? voters[0] : calm?.elections.at(-1)?.leader;
@@ -130,12 +131,12 @@ export function tryCommonFaults({
   const boundS = recoveryBoundMs(limits) / 1_000;
   const bugAfter = (restart: number): KnownBug | null => {
     const story = { ...base, steps: [start, { at: at(0), restart }], until: at(10 + startupMs / 1_000) };
-    const run = measure(story, { events: EVENTS_MAX });
+    const run = played(story);
     if (run === null || (!isStuck(run) && run.violations.length === 0)) return null;
     const write = { at: at(11), write: { path: '/common', value: '1' } };
     const steps = [...story.steps, { at: at(10), settle: servers }, write];
     const longer = { ...story, steps, until: at(4 * boundS) };
-    const [violation] = measure(longer, { events: EVENTS_MAX })?.violations ?? [];
+    const [violation] = played(longer)?.violations ?? [];
     const bug = violation && knownBugBehind(resolveScenario(longer), violation.property);
     return bug && !isSpared(ensemble.release, bug) ? bug : null;
   };
@@ -145,12 +146,7 @@ export function tryCommonFaults({
   const cast = { leader, follower: voters.find((id) => id !== leader), servers, at };
   const outcomes = commonFaults.flatMap((fault) => {
     const steps = stepsOf(fault, cast);
-    const run =
-      steps &&
-      measure(
-        { ...base, steps: [start, ...steps], until: at(70 + startupMs / 1_000) },
-        { events: EVENTS_MAX },
-      );
+    const run = steps && played({ ...base, steps: [start, ...steps], until: at(70 + startupMs / 1_000) });
     if (run === null) return [];
     return {
       fault,
@@ -162,5 +158,5 @@ export function tryCommonFaults({
     };
   });
   const lost = { ...base, steps: [start, { at: at(0), powerOff: leader }], until: at(boundS) };
-  return { calm, outcomes, isAlone, knownBug, loseLeader: () => measure(lost, { events: EVENTS_MAX }) };
+  return { calm, outcomes, isAlone, knownBug, loseLeader: () => played(lost) };
 }

@@ -5,6 +5,7 @@ import { stallsByFormat } from '../../../scenarios/story/migrate.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import type { RemedyMessage } from './texts.ts';
 import { measure, timesOf, waitedUs } from './measure.ts';
+import { lateIn } from './problems.ts';
 
 /** Faults during which packets are lost. */
 const isLosing = (fault: Fault): boolean => hindranceOf(fault) === 'links' || fault.kind === 'powerOff';
@@ -31,13 +32,6 @@ export function droppedPacketsNote(given: PlainStory, eventsMax: number): Remedy
   if (Math.abs(dropped.outageUs - stalled.outageUs) >= DIFFERENCE_US)
     return { id, params: timesOf(stalled, dropped, []) };
   if (Math.abs(waitedUs(dropped.lateServers) - waitedUs(stalled.lateServers)) < DIFFERENCE_US) return null;
-  const late = [...new Set([...stalled.lateServers, ...dropped.lateServers].map(({ server }) => server))];
-  return {
-    id,
-    params: timesOf(
-      stalled,
-      dropped,
-      late.toSorted((a, b) => a - b),
-    ),
-  };
+  const late = lateIn({ lateServers: [...stalled.lateServers, ...dropped.lateServers] });
+  return { id, params: timesOf(stalled, dropped, late) };
 }

@@ -36,7 +36,7 @@ export function problemsOf(run: Measured): readonly Problem[] {
   return found.flatMap(([problem, isThere]) => (isThere ? [problem] : []));
 }
 
-export const lateIn = ({ lateServers }: Measured): readonly number[] =>
+export const lateIn = ({ lateServers }: Pick<Measured, 'lateServers'>): readonly number[] =>
   [...new Set(lateServers.map(({ server }) => server))].sort((a, b) => a - b);
 
 const saves = (savedUs: number, ofUs: number): boolean =>

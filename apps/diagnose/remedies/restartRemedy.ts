@@ -1,7 +1,7 @@
 /** A rolling restart that continues too early stops a second server before the first one serves again: finds the interval that it needs. */
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario, Time } from '../../../scenarios/story/authored/scenario.ts';
-import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
+import { micros } from '../../../scenarios/story/syntax/latencyText.ts';
 import { duration } from '../../../scenarios/text/format.ts';
 import type { Change, Tried, Trials } from './trials.ts';
 
@@ -87,10 +87,7 @@ function restartsOf({ steps }: Scenario): readonly Restart[] {
   return restarts.toSorted((a, b) => a.atUs - b.atUs);
 }
 
-function timeOf(step: AuthoredStep): number | null {
-  const us = 'at' in step ? readTimeFrom(step.at, 0) : null;
-  return typeof us === 'number' ? us : null;
-}
+const timeOf = (step: AuthoredStep): number | null => ('at' in step ? micros(step.at) : null);
 
 /** Restarts at least `gapUs` apart; what comes after the last one comes later by as much. */
 function spread(story: Scenario, restarts: readonly Restart[], gapUs: number): Scenario {
@@ -104,10 +101,7 @@ function spread(story: Scenario, restarts: readonly Restart[], gapUs: number): S
     for (const step of steps) delays.set(-1 - step, delayUs);
   });
   const lastUs = restarts.at(-1)?.atUs ?? 0;
-  const later = (time: Time, byUs: number): Time => {
-    const us = readTimeFrom(time, 0);
-    return typeof us === 'number' ? duration(us + byUs) : time;
-  };
+  const later = (time: Time, byUs: number): Time => duration(micros(time) + byUs);
   return {
     ...story,
     steps: story.steps.map((step, index) => {

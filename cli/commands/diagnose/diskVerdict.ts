@@ -5,7 +5,7 @@ import { lostBy, type Start } from '../../../apps/diagnose/disks/starts.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 import { diskMessage as message } from './diskTexts.ts';
 
-export interface Sentence {
+interface Sentence {
   readonly outcome: 'seen' | 'bad' | 'missed';
   readonly message: CliMessage;
 }
@@ -20,7 +20,7 @@ interface Evidence {
   readonly withoutMyid: readonly number[];
 }
 
-const bad = (said: CliMessage): Sentence => ({ outcome: 'bad', message: said });
+export const bad = (said: CliMessage): Sentence => ({ outcome: 'bad', message: said });
 const idsOf = (disks: readonly ServerDisk[]): readonly number[] => disks.map(({ id }) => id);
 
 /** @returns Lost data first, then servers that would not start, then what is not known. "Safe" only if there is nothing else. */

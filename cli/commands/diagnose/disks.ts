@@ -24,7 +24,7 @@ import type { CliMessage } from '../../terminal/language/message.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import type { Block } from '../../terminal/table.ts';
 import { type Label, diskMessage as message } from './diskTexts.ts';
-import { type Sentence, sentencesOf } from './diskVerdict.ts';
+import { bad, sentencesOf } from './diskVerdict.ts';
 import type { StoryOutput } from './logs.ts';
 
 /** Eleven have 462 smallest quorums. */
@@ -80,10 +80,11 @@ export async function diagnoseDisks(
     myid === null ? [{ name: shown, id: ids[index] ?? 0 }] : [],
   );
   const withoutMyid = unnamed.length < directories.length ? unnamed.map(({ id }) => id) : [];
-  const sentences = withJoining(
-    sentencesOf({ disks, starts, safest, missing, withoutMyid }),
-    joiningOf({ disks, members }, starts, safest),
-  );
+  const joining = joiningOf({ disks, members }, starts, safest);
+  // A server that cannot join is a problem, so "safe" gives way.
+  const sentences = sentencesOf({ disks, starts, safest, missing, withoutMyid })
+    .filter(({ outcome }) => joining.length === 0 || outcome !== 'seen')
+    .concat(joining.map(bad));
   const verdict = said(message('disks.sentences', { all: sentences.map((one) => said(one.message)) }));
   const findings = disks.flatMap((disk) => disk.findings);
   const notes = [
@@ -97,85 +98,55 @@ export async function diagnoseDisks(
   const histories = historiesOf(disks, safest);
   const remedies = remediesOf(disks, safest, context);
   const account = sentences.map((one, index) => finding(String(index), one.outcome, said(one.message)));
+  const report = { histories, remedies, notes, text: verdict, release: rules.release };
   if (options.json === true) {
+    const lines = { histories: histories.map((line) => said(line())) };
     const answer = ANSWERS[verdictOf(account)];
-    const document = documentOf(disks, starts, context);
-    printJson(
-      {
-        ...document,
-        histories: histories.map((line) => said(line())),
-        remedies,
-        notes,
-        text: verdict,
-        answer,
-        release: rules.release,
-      },
-      context,
-    );
-    return account;
-  }
-  const rulesOf = { release: rules.release, isNamed: options.release !== undefined };
-  printReport({ disks, starts, verdict, histories, remedies, notes, release: rulesOf }, context);
+    printJson({ ...documentOf(disks, starts, context), ...report, ...lines, answer }, context);
+  } else printReport({ ...report, disks, starts, isNamed: options.release !== undefined }, context);
   return account;
 }
 
-interface Report {
+interface Report extends Record<'remedies' | 'notes', readonly string[]> {
   readonly disks: readonly ServerDisk[];
   readonly starts: readonly Start[];
-  readonly verdict: string;
+  readonly text: string;
   readonly histories: readonly Line[];
-  readonly remedies: readonly string[];
-  readonly notes: readonly string[];
-  readonly release: { readonly release: string; readonly isNamed: boolean };
+  readonly release: string;
+  readonly isNamed: boolean;
 }
 
 function printReport(report: Report, context: Context): void {
-  const { disks, starts, verdict, histories, remedies, notes, release } = report;
+  const { disks, starts, text, histories, remedies, notes, release, isNamed } = report;
   const said = (one: CliMessage): string => oneLine(context.text(one));
   const shown =
     starts.length > STARTS_SHOWN
       ? starts.toSorted((a, b) => lostBy(b) - lostBy(a)).slice(0, STARTS_SHOWN)
       : starts;
-  const block = (of: Label, lines: readonly string[], count = lines.length): Block => [
-    said(message('disks.label', { of })),
-    count > LINES_SHOWN
-      ? [...lines.slice(0, LINES_SHOWN), said(message('disks.more', { count: count - LINES_SHOWN }))]
-      : lines,
-  ];
+  const block = <Item>(of: Label, items: readonly Item[], textOf: (item: Item) => string): Block => {
+    const count = items.length - LINES_SHOWN;
+    const more = count > 0 ? [said(message('disks.more', { count }))] : [];
+    return [said(message('disks.label', { of })), [...items.slice(0, LINES_SHOWN).map(textOf), ...more]];
+  };
+  const unknown = disks.flatMap(({ unknownFiles }) => unknownFiles);
   const damage = disks
     .flatMap(({ findings }) => findings)
     .filter(isDamage)
     .toSorted((a, b) => Number(b.effect === 'fatal') - Number(a.effect === 'fatal'));
   const blocks = [
-    block(
-      'servers',
-      disks.map((disk) => said(message('disks.server', disk))),
+    block('servers', disks, (disk) => said(message('disks.server', disk))),
+    block('damage', damage, (one) => lineOf(one, context)),
+    block('unknown', unknown, (file) => oneLine(file)),
+    block('histories', histories, (line) => said(line())),
+    block('starts', shown, (start) =>
+      said(message('disks.start', { ...start, discarded: lengthOf(start.discarded), lost: lostBy(start) })),
     ),
-    block(
-      'damage',
-      damage.map((one) => lineOf(one, context)),
-    ),
-    block(
-      'unknown',
-      disks.flatMap(({ unknownFiles }) => unknownFiles.map(oneLine)),
-    ),
-    block(
-      'histories',
-      histories.slice(0, LINES_SHOWN).map((line) => said(line())),
-      histories.length,
-    ),
-    block(
-      'starts',
-      shown.map((start) =>
-        said(message('disks.start', { ...start, discarded: lengthOf(start.discarded), lost: lostBy(start) })),
-      ),
-    ),
-    block('remedies', remedies),
-    block('notes', notes),
+    block('remedies', remedies, String),
+    block('notes', notes, String),
   ];
   const counts = { directories: disks.length, shown: shown.length, starts: starts.length };
-  const heading = said(message('disks.heading', { ...counts, ...release }));
-  printScreen({ title: verdict, heading, blocks, commands: [] }, context);
+  const heading = said(message('disks.heading', { ...counts, release, isNamed }));
+  printScreen({ title: text, heading, blocks, commands: [] }, context);
 }
 
 const lineOf = (one: DiskFinding, { language }: Context): string => oneLine(`${one.file}: ${one[language]}`);
@@ -210,12 +181,6 @@ function joiningOf(
     ...(ids.length > 0 ? [message('disks.keepStopped', { ids })] : []),
   ];
 }
-
-/** A server that cannot join is a problem, so "safe" gives way. */
-const withJoining = (sentences: readonly Sentence[], joining: readonly CliMessage[]): readonly Sentence[] => [
-  ...sentences.filter(({ outcome }) => joining.length === 0 || outcome !== 'seen'),
-  ...joining.map((said): Sentence => ({ outcome: 'bad', message: said })),
-];
 
 /** @returns What to do with the servers that would not start or cannot join. */
 function remediesOf(
@@ -259,17 +224,11 @@ function historiesOf(disks: readonly ServerDisk[], safest: Start | undefined): r
     ...safest.discarded.map(
       (span) => () => message('disks.diverges', { ...span, leader: leader.id, count: lengthOf([span]) }),
     ),
-    ...behind.map(
-      ({ id, lastZxid }) =>
-        () =>
-          message('disks.behind', { id, lastZxid, leader: leader.id }),
-    ),
+    ...behind.map((disk) => () => message('disks.behind', { ...disk, leader: leader.id })),
     ...disks
       .filter(({ id }) => safest.cannotJoin.includes(id))
       .map(
-        ({ id, lastZxid }) =>
-          () =>
-            message('disks.laterEpoch', { id, lastZxid, leader: leader.id, epoch: safest.epoch ?? 0 }),
+        (disk) => () => message('disks.laterEpoch', { ...disk, leader: leader.id, epoch: safest.epoch ?? 0 }),
       ),
   ];
 }

@@ -24,7 +24,7 @@ import {
 } from './composeService.ts';
 import { type Mount, start, type Volume } from './container.ts';
 import { heapNotices } from './heap.ts';
-import { imageLike, imageNamed, isSetting, isZooKeeper } from './images.ts';
+import { imageLike, imageNamed, isSetting, isZooKeeper, STARTS_SERVER } from './images.ts';
 import type { Found } from './members.ts';
 import type { Field } from './yamlFields.ts';
 
@@ -136,9 +136,7 @@ export function ofCompose(
       ...written,
     ]);
     const command = JSON.stringify([field('entrypoint').value, field('command').value]);
-    const isStarted = /zookeeper-server-start|zkServer\.sh start|start-zookeeper|bin\/pulsar zookeeper/.test(
-      command,
-    );
+    const isStarted = STARTS_SERVER.test(command);
     const isClient = !isStarted && /zkCli|zookeeper-shell|kafka-|\bcub\b/.test(command);
     const isNamed = /^(?:zookeeper|zoo|zk)[-_]?\d*$/i.test(name);
     // Services that share a file of variables all have those of ZooKeeper.
@@ -245,12 +243,7 @@ function refuseOpenVariables(name: string, env: Environment): void {
       /SERVERS$|DIR$/.test(variable) && /:\d+:\d|\//.test(found.value)
         ? []
         : (PLACEHOLDER.exec(found.value) ?? []);
-    if (
-      open !== undefined &&
-      image !== undefined &&
-      isSetting(image, variable) &&
-      !/password/i.test(variable)
-    )
+    if (open !== undefined && image !== undefined && isSetting(image, variable))
       throw templateError(found, open, toolOf(open, found, 'compose'));
   }
 }

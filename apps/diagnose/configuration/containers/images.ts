@@ -172,6 +172,9 @@ export function imageLike(env: Environment): Image | undefined {
   );
 }
 
+export const STARTS_SERVER =
+  /zookeeper-server-start|zkServer\.sh start|start-zookeeper|bin\/pulsar zookeeper/;
+
 /** Not the programs that only talk to one. */
 export const isZooKeeper = (image: string): boolean =>
   /(?:^|[/_-])(?:zookeeper|zk|k8szk)(?:[-_]?(?:server|cluster|node|k8s|\d[\d.]*))?$/i.test(

@@ -5,7 +5,7 @@ import { type Environment, made, refuseOversize, type Variable } from '../source
 import { PLACEHOLDER, templateError } from '../templates.ts';
 import { type Container, prepare, start, type Volume } from './container.ts';
 import { heapNotices } from './heap.ts';
-import { imageLike, imageNamed, isSetting, isZooKeeper } from './images.ts';
+import { imageLike, imageNamed, isSetting, isZooKeeper, STARTS_SERVER } from './images.ts';
 import type { Found } from './members.ts';
 import { listedHosts } from './otherKeys.ts';
 import { keyNotices, refusals, storesOf } from './podSpec.ts';
@@ -113,9 +113,7 @@ export function ofKubernetes(documents: readonly Field[]): readonly Found[] {
     const isOurs = (one: Field): boolean =>
       isZooKeeper(one.at('image').text) ||
       /^(?:zookeeper|zk)[-_]?\d*$/.test(one.at('name').text) ||
-      /zookeeper-server-start|zkServer\.sh start|start-zookeeper|bin\/pulsar zookeeper/.test(
-        JSON.stringify([one.at('command').value, one.at('args').value]),
-      ) ||
+      STARTS_SERVER.test(JSON.stringify([one.at('command').value, one.at('args').value])) ||
       imageLike(environmentOf(one, { documents, workload, name: '', index: 0 })) !== undefined;
     const container = kind === 'Job' ? undefined : spec.at('containers').items.find(isOurs);
     if (container === undefined) return [];
@@ -156,8 +154,7 @@ function podOf(field: Field, pod: Pod): Found {
   const image = imageNamed(container.image);
   for (const [name, found] of container.env) {
     const [open] = /SERVERS$|DIR$/.test(name) ? [] : (PLACEHOLDER.exec(found.value) ?? []);
-    if (open !== undefined && image !== undefined && isSetting(image, name) && !/password/i.test(name))
-      throw templateError(found, open);
+    if (open !== undefined && image !== undefined && isSetting(image, name)) throw templateError(found, open);
   }
   const prepared = pod.spec
     .at('initContainers')

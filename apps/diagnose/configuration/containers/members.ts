@@ -5,13 +5,10 @@ import { hostOf, idsIn, type Place, serverOf, type SourcedLine, valueIn, votersI
 import type { Started } from './container.ts';
 import type { Store } from './storage.ts';
 
-export interface Member {
+export interface Member extends Pick<Started, 'id' | 'unsetId'> {
   readonly name: string;
   readonly place: Place;
   readonly lines: readonly SourcedLine[];
-  readonly id: number | null;
-  /** The variable that gives the id, if it is not set. */
-  readonly unsetId: string | null;
   /** `proxy`: the name leads to it, but is not an address that it can listen on. */
   readonly isAt: (host: string) => 'own' | 'proxy' | null;
   /** Whether a name that it looks up can only be of a container in these files. */

@@ -71,7 +71,7 @@ function foldersOf({ lines, stores }: Pick<Stored, 'lines' | 'stores'>) {
 
 /** @returns Whether a container with a read-only root has its data and its `zoo.cfg` elsewhere. */
 export const writesOnlyToMounts = (
-  one: Omit<Stored, 'name' | 'id'> & { readonly file: string | null },
+  one: Pick<Stored, 'lines' | 'stores'> & { readonly file: string | null },
 ): boolean =>
   [storeOf(one.stores, one.file ?? ''), ...foldersOf(one).map(({ store }) => store)].every(
     (store) => store !== undefined && store.at !== '',
@@ -84,21 +84,20 @@ export function storageNotices(all: readonly Stored[]): readonly Notice[] {
     // No answer rests on the disk of an observer.
     const isObserver = id !== null && idsIn(lines ?? []).includes(id) && !votersIn(lines ?? []).includes(id);
     const loss = isObserver ? 'risk' : 'loss';
-    return foldersOf({ lines, stores }).flatMap(
-      ({ key, path, store: { place, endsWith, isReadOnly }, identity }) => {
-        if (isReadOnly) return notice('failure', place, 'readOnlyData', { key, path });
-        if (endsWith === 'memory') return notice(loss, place, 'dataInMemory', { key, path });
-        if (endsWith === 'container') return notice(loss, place, 'dataWithoutVolume', { key, path });
-        if (endsWith === 'unknown') return notice('unsimulated', place, 'placeNotShown', { key, path });
-        if (endsWith === 'pod') return notice('risk', place, 'ephemeralData');
-        if (endsWith === 'cleaning') return notice('risk', place, 'temporaryData', { key });
-        if (endsWith === 'project') {
-          const names = namesWith((its) => its.key === key && its.store.endsWith === endsWith);
-          return notice('risk', place, 'notKept', { key, path, names });
-        }
-        const names = namesWith((its) => identity !== null && its.identity === identity);
-        return names.length > 1 ? notice('failure', place, 'sharedData', { key, names }) : [];
-      },
-    );
+    return foldersOf({ lines, stores }).flatMap(({ key, path, store, identity }) => {
+      const { place, endsWith, isReadOnly } = store;
+      if (isReadOnly) return notice('failure', place, 'readOnlyData', { key, path });
+      if (endsWith === 'memory') return notice(loss, place, 'dataInMemory', { key, path });
+      if (endsWith === 'container') return notice(loss, place, 'dataWithoutVolume', { key, path });
+      if (endsWith === 'unknown') return notice('unsimulated', place, 'placeNotShown', { key, path });
+      if (endsWith === 'pod') return notice('risk', place, 'ephemeralData');
+      if (endsWith === 'cleaning') return notice('risk', place, 'temporaryData', { key });
+      if (endsWith === 'project') {
+        const names = namesWith((its) => its.key === key && its.store.endsWith === endsWith);
+        return notice('risk', place, 'notKept', { key, path, names });
+      }
+      const names = namesWith((its) => identity !== null && its.identity === identity);
+      return names.length > 1 ? notice('failure', place, 'sharedData', { key, names }) : [];
+    });
   });
 }

@@ -86,11 +86,7 @@ export class Entry {
   static at(line: string): Entry | null {
     const entry = new Entry(line, LEVEL.exec(line));
     if (entry.level === null)
-      return FRAME.test(line) && entry.exception === ''
-        ? null
-        : entry.exception !== '' || entry.found.size > 0
-          ? entry
-          : null;
+      return entry.exception !== '' || (entry.found.size > 0 && !FRAME.test(line)) ? entry : null;
     if (/^[WEFS]/.test(entry.levelName())) return entry;
     return names.some((name) => knownAlarms[name].isInfo && entry.found.has(name)) ? entry : null;
   }

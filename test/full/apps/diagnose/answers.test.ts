@@ -10,8 +10,9 @@ const LIMITS = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientP
 const SERVERS = 'server.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888\n';
 const SECRETS =
   '# was: hush1\n! hush2\nvendor.key=hush3\nssl.keyStore.location=/hush4\nhush5\ndataLogDir=/log # hush6\n';
+const volumesOf = (name: string): string => `volumes: ['d${name}:/data', 'l${name}:/datalog']`;
 const compose = (image: string, env: string): string =>
-  `services:\n${['a', 'b', 'c'].map((name, at) => `  ${name}: { image: '${image}', environment: { ${env.replace('#', String(at + 1))} } }\n`).join('')}`;
+  `services:\n${['a', 'b', 'c'].map((name, at) => `  ${name}: { image: '${image}', ${volumesOf(name)}, environment: { ${env.replace('#', String(at + 1))} } }\n`).join('')}volumes: { da:, db:, dc:, la:, lb:, lc: }\n`;
 const LIST = `ZOO_SERVERS: '${SERVERS.trim().replaceAll('\n', ';2181 ')};2181'`;
 const story = (...files: string[]): string =>
   JSON.stringify({

@@ -106,7 +106,7 @@ function problemOf({ outages, reigns }: Timeline, topics: Topics, waits: readonl
   if (open !== undefined) return logText('endsWaiting', open);
   if (waits.length > 0 || reigns.some(({ endProof }) => ENDS.includes(endProof?.kind ?? '')))
     return logText('electionOnly');
-  return topics.knownBugs.length > 0 ? logText('metKnownBug') : null;
+  return headline(topics.knownBugs) ?? null;
 }
 
 function healthOf({ servers, voters, stints, endAt }: Timeline): Texts {

@@ -38,6 +38,10 @@ export const mayFollow = (step: LogEvent | undefined, { kind }: LogEvent): boole
     ? !ONCE.includes(kind)
     : (stepOf.get(kind) ?? STEPS.length) >= (stepOf.get(step?.kind ?? 'start') ?? 0);
 
+/** @returns The first step of a log, if no start comes before it: that attempt may have begun long before. */
+export const midwayIn = (lines: readonly LogEvent[]): LogEvent | undefined =>
+  [lines.find((one) => isStep(one) || ['start', 'ownAddress'].includes(one.kind)) ?? []].flat().find(isStep);
+
 export const dueAfter = ({ lastAt, quietMs }: LogEvent): number => lastAt + quietMs;
 
 /** The default of `cnxTimeout`. */

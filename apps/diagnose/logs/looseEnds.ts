@@ -1,6 +1,6 @@
 /** Connections between servers that fail or end, and are not seen to come back. */
 import type { LogEvent } from './logEvent.ts';
-import { isId } from './roles.ts';
+import { idsOf, isId } from './roles.ts';
 import type { LogServer } from './servers.ts';
 import { proofOfService } from './service.ts';
 import { type Statement, stated } from './statement.ts';
@@ -16,6 +16,7 @@ export function looseEndsOf(timeline: Timeline): readonly Statement[] {
     void heardAt.set(id, Math.max(at, heardAt.get(id) ?? 0));
   for (const { kind, peer, id, lastAt } of timeline.events.all)
     if ((kind === 'vote' && peer !== id) || kind === 'synchronizes') hear(peer, lastAt);
+    else if (kind === 'transaction') hear(id, lastAt);
   for (const { served, server } of timeline.stints) if (served !== null) hear(server.id, served.at);
   const isLoose = ({ peer, id, lastAt }: LogEvent): boolean =>
     isId(peer) && (peer === id || (heardAt.get(peer) ?? -SLACK_MS - 1) < lastAt - SLACK_MS);
@@ -34,19 +35,18 @@ export function looseEndsOf(timeline: Timeline): readonly Statement[] {
 function whyOf({ kind, reason, peer, id }: LogEvent) {
   if (peer === id) return 'ownId';
   if (kind !== 'cannotDial') return kind === 'smallerId' ? 'noDialBack' : 'peerGone';
-  return reason === 'unresolved' || reason === 'noAnswer' ? reason : 'down';
+  return reason === 'unresolved' || reason === 'noAnswer' ? reason : 'cannotDial';
 }
 
 export const peersOf = (events: readonly LogEvent[]): readonly number[] =>
-  [...new Set(events.map(({ peer }) => peer).filter(isId))].sort((a, b) => a - b);
+  idsOf(events.map(({ peer }) => peer));
 
 /** @returns One statement for each way in which these connections have failed. */
 export const unansweredOf = (events: readonly LogEvent[], server: LogServer): readonly Statement[] =>
   [...new Set(events.map(whyOf))].map((why) => {
     const same = events.filter((event) => whyOf(event) === why);
     const ids = peersOf(same);
-    const isUntold = why === 'down' && same.some(({ reason }) => reason !== 'refused');
-    const said = logText('ofServer', { server, what: logText(isUntold ? 'cannotDial' : why, { ids }) });
+    const said = logText('ofServer', { server, what: logText(why, { ids }) });
     const isDoubt = !['unresolved', 'noAnswer', 'ownId'].includes(why);
     const lines = ids.map((id) => same.find(({ peer }) => peer === id));
     return stated('shown', lines, said, { advice: logText(`${why}.advice`), needs: ids, isDoubt });

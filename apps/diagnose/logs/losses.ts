@@ -1,8 +1,9 @@
 /** Servers that came back without their data, and what the ensemble has lost by that. */
 import { zxidAsPair } from '../../../model/zxid.ts';
+import { areJoined } from './evidence.ts';
 import type { LogEvent } from './logEvent.ts';
 import type { Reign } from './reigns.ts';
-import { epochOfZxid } from './roles.ts';
+import { epochOfZxid, type Stint } from './roles.ts';
 import type { LogServer } from './servers.ts';
 import { clockOf, type Statement, stated } from './statement.ts';
 import { logText } from './texts.ts';
@@ -40,67 +41,64 @@ export function lossesOf(timeline: Timeline): Readonly<Record<'losses' | 'emptie
   const clock = clockOf(timeline);
   const emptied = timeline.servers.flatMap(emptiedOf);
   const advice = logText('emptied.advice');
+  const saidAs = (id: 'allLost' | 'emptied', { server, had, has }: Emptied): Statement =>
+    stated('shown', [had, has], logText(id, { server, at: clock(has.at) }), { advice });
   const ofEnsemble = timeline.reigns
-    .flatMap((reign) => {
-      const helper = helperOf(reign, emptied);
-      return helper === null ? [] : { reign, helper };
-    })
+    .flatMap((reign) => helperOf(reign, emptied) ?? [])
     .slice(-LOOKED_AT_MAX)
-    .flatMap(({ reign, helper }) => lossUnder(reign, helper, timeline) ?? []);
+    .flatMap((helper) => lossUnder(helper, timeline) ?? []);
   const isAlone = ({ server }: Emptied): boolean => server.events.some(({ kind }) => kind === 'standalone');
-  const losses = [
-    ...emptied
-      .filter(isAlone)
-      .map(({ server, had, has }) =>
-        stated('shown', [had, has], logText('allLost', { server, at: clock(has.at) }), { advice }),
-      ),
-    ...ofEnsemble,
-  ];
+  const losses = [...emptied.filter(isAlone).map((one) => saidAs('allLost', one)), ...ofEnsemble];
   const others =
     losses.length > 0
       ? []
       : timeline.servers.flatMap((one) => emptied.findLast(({ server }) => server === one) ?? []);
-  return {
-    losses,
-    emptied: others.map(({ server, had, has }) =>
-      stated('shown', [had, has], logText('emptied', { server, at: clock(has.at) }), { advice }),
-    ),
-  };
+  return { losses, emptied: others.map((one) => saidAs('emptied', one)) };
 }
 
 interface Helper {
+  readonly reign: Reign;
   readonly id: number | null;
   readonly line: LogEvent;
+  /** Its log shows that it had data. A server that is new to an ensemble is empty, too. */
+  readonly wasMember?: boolean;
 }
 
-/** @returns A server without data in the quorum that has elected this leader. */
-function helperOf({ own, learners, from }: Reign, emptied: readonly Emptied[]): Helper | null {
+const electionBefore = (stint: Stint | null) => stint?.before?.events.find(({ kind }) => kind === 'election');
+
+/** @returns A server without data in the quorum that has elected this leader. Its log need not show what it had before. */
+function helperOf(reign: Reign, emptied: readonly Emptied[]): Helper | null {
+  const { own, learners, from } = reign;
   if (from === null) return null;
-  for (const { server, before, isJoiner } of [...(own === null ? [] : [own]), ...learners]) {
-    const election = before?.events[0];
-    const isEmptied = emptied.some((one) => one.server === server && one.has.at <= (election?.at ?? 0));
-    if (isEmptied && !isJoiner && election?.kind === 'election' && election.zxid === 0 && election.at < from)
-      return { id: server.id, line: election };
+  for (const stint of [...(own === null ? [] : [own]), ...learners]) {
+    const [{ server, isJoiner, served }, line] = [stint, electionBefore(stint)];
+    if (isJoiner || line?.zxid !== 0 || line.at >= from) continue;
+    const wasMember = emptied.some((one) => one.server === server && one.has.at <= line.at);
+    if (wasMember || areJoined(server.events, line, served)) return { reign, id: server.id, line, wasMember };
   }
   // The leader's log alone shows it, if that server was its only follower.
   const [first, other] = own?.events.filter(({ kind, at }) => kind === 'synchronizes' && at <= from) ?? [];
-  return first?.zxid === 0 && other === undefined && (own?.before?.events[0]?.zxid ?? 0) > 0
-    ? { id: first.peer ?? null, line: first }
+  return first?.zxid === 0 && other === undefined && (electionBefore(own)?.zxid ?? 0) > 0
+    ? { reign, id: first.peer ?? null, line: first }
     : null;
 }
 
-function lossUnder(reign: Reign, helper: Helper, timeline: Timeline): Statement | null {
-  const { id, own, learners, epoch, knownAt, to } = reign;
+function lossUnder(helper: Helper, timeline: Timeline): Statement | null {
+  const { id, own, learners, epoch, knownAt, to } = helper.reign;
   const candidacy =
-    own?.before?.events.find(({ kind }) => kind === 'election') ??
+    electionBefore(own) ??
     learners[0]?.before?.events.findLast(({ kind, leader }) => kind === 'vote' && leader === id);
   const zxid = candidacy?.zxid ?? Number.NaN;
   const sinceAt = timeline.reigns.findLast((one) => one.knownAt < knownAt)?.from ?? timeline.fromAt;
+  const members = [id, ...learners.map(({ server }) => server.id)];
+  // An empty leader may be the first of a new ensemble: then only what was on a disk counts.
+  const isOfMember = (one: LogEvent) => members.includes(one.id) && (zxid > 0 || one.kind === 'loaded');
   const [latest] = timeline.events
     .between(sinceAt, to ?? Number.POSITIVE_INFINITY)
     .filter(
       (one) =>
         showsTransaction(one) &&
+        (helper.wasMember === true || isOfMember(one)) &&
         (one.zxid ?? 0) > zxid &&
         (one.at < knownAt - 1_000 || (epochOfZxid(one.zxid) ?? 0) < (epoch ?? 0)),
     )

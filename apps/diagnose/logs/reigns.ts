@@ -144,11 +144,11 @@ function newReign(stint: Stint): Reign {
   return { id, epoch, from, knownAt, to: null, proof: served, endProof: null, own: null, learners: [] };
 }
 
+const lossIn = ({ role, end }: Stint) => (role === 'following' && end?.kind === 'lostLeader' ? [end] : []);
+
 /** @returns The last loss of a leader that a voter reports, if no learner has served under it afterwards. */
 export function lastLoss({ learners }: Reign, before = Number.POSITIVE_INFINITY): LogEvent | null {
-  const losses = learners.flatMap(({ role, end }) =>
-    role === 'following' && end?.kind === 'lostLeader' && end.at <= before ? [end] : [],
-  );
+  const losses = learners.flatMap(lossIn).filter(({ at }) => at <= before);
   const loss = losses.toSorted((a, b) => a.at - b.at).at(-1);
   if (loss === undefined) return null;
   // "Disconnected from leader" is written after a loss, and shows service before it.
@@ -177,16 +177,8 @@ function setEnd(reign: Reign, next: Reign | undefined, ensemble: LogEnsemble): v
   const lastOwnAt = ownEnd === null ? (reign.own?.events.at(-1)?.at ?? 0) : ownEnd.lastAt;
   const found = lastLoss(reign, limit);
   const loss = found !== null && found.at >= lastOwnAt - CLOCK_MS ? found : null;
-  const lost = new Set(
-    reign.learners
-      .filter(
-        ({ role, end }) =>
-          role === 'following' &&
-          end?.kind === 'lostLeader' &&
-          end.at >= (loss?.at ?? 0) - 2 * ensemble.tickTime,
-      )
-      .map(({ server }) => server),
-  );
+  const isRecent = ({ at }: LogEvent): boolean => at >= (loss?.at ?? 0) - 2 * ensemble.tickTime;
+  const lost = new Set(reign.learners.filter((one) => lossIn(one).some(isRecent)).map((one) => one.server));
   // One learner that has lost its leader may be alone in that.
   const isOver =
     Number.isFinite(limit) ||

@@ -1,7 +1,7 @@
 /** The answer to "what happened?": who led when, why each election began, the outages, and what to do. */
 import { alarmsOf } from './alarms/statements.ts';
 import { type Conclusion, conclusionOf, type Topics } from './conclusion.ts';
-import { endsOf } from './evidence.ts';
+import { endsOf, midwayIn } from './evidence.ts';
 import { InTime } from './inTime.ts';
 import type { LogEvent } from './logEvent.ts';
 import { lossesOf } from './losses.ts';
@@ -28,6 +28,12 @@ export function reportOf(timeline: Timeline): LogReport {
   const isUntold = (wait: Wait): boolean =>
     wait.lost !== null && !ENDS.includes(wait.lost.end?.kind ?? '') && !isLong(wait);
   const own = apart.filter((wait) => !isUntold(wait));
+  const untold = timeline.servers.flatMap((server) => {
+    const wait = apart.find((one) => one.server === server && isUntold(one));
+    const isCalm = own.length + outages.length === 0 && proofOfService(server, timeline) !== null;
+    const line = wait?.lost?.end ?? wait?.stints[0]?.events[0] ?? (isCalm ? midwayIn(server.events) : null);
+    return line ? stated('shown', [line], logText('untold', { server })) : [];
+  });
   const elections = [
     ...outages
       .filter(({ before }) => before !== null)
@@ -52,11 +58,7 @@ export function reportOf(timeline: Timeline): LogReport {
     troubles: [...found.filter(({ isDoubt }) => isDoubt !== true), ...emptied, ...alarms.troubles, ...split],
     knownBugs: bugs.filter(({ isDoubt }) => isDoubt !== true),
     unknown: [
-      ...apart
-        .filter(isUntold)
-        .map(({ server, lost, stints }) =>
-          stated('shown', [lost?.end ?? stints[0]?.events[0]], logText('untold', { server })),
-        ),
+      ...untold,
       ...unseenOf(timeline, own, split.length > 0 ? null : later),
       ...notes.filter(({ isDoubt }) => isDoubt),
       ...alarms.unknown.filter(({ isDoubt }) => isDoubt),
@@ -235,7 +237,8 @@ function notesOf(
       standalone !== undefined && stated('shown', [standalone], logText('standalone', { server })),
       reconfig !== undefined &&
         stated('shown', [reconfig], logText('reconfig', { server, at: clock(reconfig.at) })),
-      truncated !== undefined && stated('shown', [truncated], logText('truncated', { server })),
+      truncated !== undefined &&
+        stated('shown', [truncated], logText('truncated', { server }), { isDoubt: outages.length === 0 }),
       sessions > 0 &&
         stated(
           'shown',

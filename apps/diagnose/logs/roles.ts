@@ -34,6 +34,9 @@ export const epochOfZxid = (zxid = Number.NaN): number | null =>
 export const isId = (id: number | null | undefined): id is number =>
   typeof id === 'number' && id >= 0 && id < 2_147_483_648;
 
+export const idsOf = (ids: readonly (number | null | undefined)[]): readonly number[] =>
+  [...new Set(ids.filter(isId))].sort((a, b) => a - b);
+
 /** The role in which alone a message is written. */
 const ONLY_IN: readonly (readonly [Role, readonly LogEvent['kind'][]])[] = [
   ['looking', ['election', 'voteTimeout']],

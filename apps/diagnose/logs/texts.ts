@@ -63,7 +63,7 @@ export const english = {
   'elected.advice': () =>
     'Fetch the lines after LEADING: within initLimit they show "Have quorum of supporters", or why it gave up',
   notKnown: (p: { why: Texts }) => `Not known: ${p.why.en}`,
-  untold: (p: { server: LogServer }) => `${nameOf(p.server)} begins an election, and no line says why`,
+  untold: (p: { server: LogServer }) => `no line shows why, or since when, ${nameOf(p.server)} had no leader`,
   anotherReign: () => 'a line shows a second leader or a later epoch, and none shows how that came about',
   noService: () => 'these lines do not show a fault, nor that a server serves',
   notSeenServing: (p: { server: LogServer }) =>
@@ -80,8 +80,7 @@ export const english = {
       : p.lost === null
         ? `When its log ends, ${nameOf(p.server)} has found no leader for ${seconds(lastedMs(p))}`
         : `${nameOf(p.server).replace(/^./, (first) => first.toUpperCase())} ${p.lost.role === 'leading' ? 'stopped leading' : 'lost its leader'}, and is not seen to serve again`,
-  metKnownBug: () => 'These logs show no outage, but a server has met a known bug',
-  electionOnly: () => 'These logs show an election, but no outage of all servers',
+  electionOnly: () => 'These logs show an election, and neither show nor exclude an outage',
   reign: (p: Reign & Timed) => {
     const who = p.id === null ? 'an unnamed server' : `server ${p.id}`;
     return `${who} led${p.epoch === null ? '' : ` epoch ${p.epoch}`} from ${p.from === null ? `before ${p.clock(p.knownAt)}` : p.clock(p.from)}${p.to === null ? ' on' : ` to ${p.clock(p.to)}${p.isAtLatest === true ? ' at the latest' : ''}`}`;
@@ -152,7 +151,7 @@ export const english = {
     transactions: number | null;
     isAtLeast: boolean;
   }) =>
-    `data are lost: ${p.empty === null ? 'a server' : `server ${p.empty}`} came back empty and ${p.empty === p.leader ? 'was elected' : `helped to elect ${p.leader ?? 'a leader'}, which was at ${p.at}`}. ${
+    `data are lost: ${p.empty === null ? 'a server' : `server ${p.empty}`} started empty and ${p.empty === p.leader ? 'was elected' : `helped to elect ${p.leader ?? 'a leader'}, which was at ${p.at}`}. ${
       p.transactions === null
         ? `Transactions up to ${p.upTo} or later are`
         : `${p.isAtLeast ? 'At least ' : ''}${count(p.transactions, 'transaction')}, up to ${p.upTo}, ${p.transactions === 1 ? 'is' : 'are'}`
@@ -201,9 +200,8 @@ export const english = {
   checkQuorumPort: () =>
     'Check the quorum port (2888) of the elected server: firewalls, and the address that it binds',
   neverEstablished: () => 'is elected, and never established: too few followers join it within initLimit',
-  down: (p: { ids: readonly number[] }) =>
-    `cannot connect to ${list(p.ids, 'en')}: nothing listens at the election port`,
-  'down.advice': () => 'Find out why those servers were not running; a majority must run',
+  'cannotDial.advice': () =>
+    'Check whether those servers ran at that time, and whether a firewall rejects port 3888',
   noDialBack: (p: { ids: readonly number[] }) =>
     `reaches ${list(p.ids, 'en')}, which must dial back, and no line shows a vote from there`,
   'noDialBack.advice': () =>

@@ -4,7 +4,7 @@ import { InTime } from './inTime.ts';
 import type { LogEnsemble } from './logEnsemble.ts';
 import type { LogEvent } from './logEvent.ts';
 import type { ReadLog } from './logReader.ts';
-import { idsByHostOf, isId, isLearner, stintsOf, VOTERS_MIN } from './roles.ts';
+import { idsByHostOf, idsOf, isLearner, stintsOf, VOTERS_MIN } from './roles.ts';
 import { serversOf } from './servers.ts';
 import { type LogOutage, outagesOf } from './outages.ts';
 import { type Reign, reignsOf } from './reigns.ts';
@@ -96,6 +96,3 @@ function ensembleOf(logs: readonly ReadLog[], known: KnownSettings): LogEnsemble
     endAt: servers.length === 0 ? (spans.at(-1) ?? 0) : Math.max(...servers.map(({ endAt }) => endAt)),
   };
 }
-
-const idsOf = (ids: readonly (number | null | undefined)[]): readonly number[] =>
-  [...new Set(ids.filter(isId))].sort((a, b) => a - b);

@@ -78,15 +78,9 @@ function outsidersOf({ servers, stints, events }: Timeline): readonly Statement[
   }
   const stranger = events.all.findLast(({ kind, peer }) => kind === 'notMember' && isId(peer));
   const isChanged = events.all.some(({ kind, reason }) => kind === 'reconfig' || reason === 'reconfig');
-  return stranger === undefined || isChanged
-    ? alone
-    : [
-        ...alone,
-        stated('shown', [stranger], logText('notMember', { id: stranger.peer ?? 0 }), {
-          advice: logText('notMember.advice'),
-          isDoubt: true,
-        }),
-      ];
+  if (stranger === undefined || isChanged) return alone;
+  const more = { advice: logText('notMember.advice'), isDoubt: true };
+  return [...alone, stated('shown', [stranger], logText('notMember', { id: stranger.peer ?? 0 }), more)];
 }
 
 /** @returns Why a server had to wait long, or still waits. */

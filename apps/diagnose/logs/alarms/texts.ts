@@ -83,7 +83,7 @@ export const english: AlarmTexts = {
   ],
   rootDigest: [
     'a write to the root znode has made its check of digests fail; that says nothing about its data',
-    'Restart it to get that check back',
+    'Restart no server for a failed check of digests now: the check comes back with the next planned restart',
   ],
   digest: [
     'the digest of its data differs from that of a transaction, so its data may differ from that of the others',
@@ -200,7 +200,7 @@ export const english: AlarmTexts = {
   ],
   stranger: [
     'it hears of a server that is not in its list',
-    'Give all servers the same list, and restart those that still have an old one',
+    'Give all servers the same list, and restart those that still have an old one, one at a time',
   ],
   foreignProtocol: [
     'its election or quorum port gets a message that it cannot read',

@@ -51,7 +51,7 @@ export const chinese: Translation<typeof english> = {
   'elected.advice': () =>
     '取得 LEADING 之后的日志：在 initLimit 内会出现“Have quorum of supporters”，或它放弃的原因',
   notKnown: (p) => `无法确定：${p.why['zh-CN']}`,
-  untold: (p) => `${nameOf(p.server)}开始了选举，但没有日志说明原因`,
+  untold: (p) => `没有日志表明${nameOf(p.server)}为何没有领导者、从何时起没有`,
   anotherReign: () => '有一行日志表明存在另一个领导者或更新的纪元，但没有日志说明其由来',
   noService: () => '这些日志既没有显示故障，也没有表明有服务器在提供服务',
   notSeenServing: (p) => `没有日志表明${nameOf(p.server)}在日志结束时提供服务`,
@@ -65,8 +65,7 @@ export const chinese: Translation<typeof english> = {
       : p.lost === null
         ? `日志结束时，${nameOf(p.server)}已有 ${seconds(lastedMs(p))} 找不到领导者`
         : `${nameOf(p.server)}${p.lost.role === 'leading' ? '不再领导' : '失去了领导者'}，此后未见它恢复服务`,
-  metKnownBug: () => '这些日志没有显示中断，但有服务器遇到了已知缺陷',
-  electionOnly: () => '这些日志中有选举，但没有显示整个集群中断',
+  electionOnly: () => '这些日志中有选举，既不能证实也不能排除中断',
   reign: (p) => {
     const who = p.id === null ? '一台未被提及的服务器' : `服务器 ${p.id} `;
     return `${who}${p.epoch === null ? '担任领导者' : `领导纪元 ${p.epoch}`}，自 ${p.clock(p.from ?? p.knownAt)}${p.from === null ? ' 之前' : ' '}起${p.to === null ? '' : `，${p.isAtLatest === true ? '最迟' : ''}至 ${p.clock(p.to)}`}`;
@@ -116,7 +115,7 @@ export const chinese: Translation<typeof english> = {
   'unknown.advice': () => '查看每条未能理解的消息前后的日志',
   allLost: (p) => `数据已丢失：${nameOf(p.server)}原有事务，${p.at} 启动时却一个也没有`,
   lost: (p) =>
-    `数据已丢失：${p.empty === null ? '一台服务器' : `服务器 ${p.empty} `}数据清空后重新加入，${p.empty === p.leader ? '并且当选' : `并帮助选出了停在 ${p.at} 的 ${p.leader ?? '领导者'}`}。${
+    `数据已丢失：${p.empty === null ? '一台服务器' : `服务器 ${p.empty} `}启动时没有数据，${p.empty === p.leader ? '并且当选' : `并帮助选出了停在 ${p.at} 的 ${p.leader ?? '领导者'}`}。${
       p.transactions === null
         ? `至少到 ${p.upTo} 为止的事务`
         : `到 ${p.upTo} 为止的${p.isAtLeast ? '至少' : ''} ${p.transactions} 个事务`
@@ -153,8 +152,7 @@ export const chinese: Translation<typeof english> = {
     `选出了${p.leader === null ? '一个领导者（日志未指明是哪台）' : ` ${p.leader}`}，却连不上它的集群通信端口`,
   checkQuorumPort: () => '检查当选服务器的集群通信端口（2888）：防火墙，以及它绑定的地址',
   neverEstablished: () => '当选却未能确立：在 initLimit 内加入的跟随者太少',
-  down: (p) => `连不上 ${list(p.ids, 'zh-CN')}：选举端口上没有进程在监听`,
-  'down.advice': () => '查明这些服务器为什么没有运行；必须有过半数在运行',
+  'cannotDial.advice': () => '检查这些服务器当时是否在运行，以及是否有防火墙拒绝 3888 端口',
   noDialBack: (p) => `能连上 ${list(p.ids, 'zh-CN')}，对方应当回连，但日志中没有来自对方的选票`,
   'noDialBack.advice': () =>
     '检查其他服务器能否按各自 zoo.cfg 中的地址连上它的选举端口（3888）；那里不能写 0.0.0.0',

@@ -29,7 +29,7 @@ const headlines: Readonly<Record<string, RegExp>> = {
   'disk-full-standalone': /exited: its disk is full/,
   'emptied-follower-harmless': /Server 1 came back with an empty/,
   'emptied-follower-loses-writes':
-    /^Data are lost: server 2 came back empty and helped to elect 1.* 22 transactions/,
+    /^Data are lost: server 2 started empty and helped to elect 1.* 22 transactions/,
   'file-size-limit': /exited: its disk or file system refuses/,
   'file-size-limit-follower': /Server 1: its disk or file system refuses/,
   'file-size-limit-leader': /^1 outage.*its disk or file system refuses/,

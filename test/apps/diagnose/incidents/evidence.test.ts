@@ -1,7 +1,7 @@
 /** A statement about logs is of the server in its lines, and says no more than they do. */
 import { expect, it } from 'vitest';
 import { reportOf } from '../../../../apps/diagnose/logs/report.ts';
-import { timelineFrom } from './reading.ts';
+import { logsOf, timelineFrom } from './reading.ts';
 
 const line = (time: string, id: number | '', message: string, level = 'INFO'): string =>
   `2024-05-06 09:${time} [myid:${id}] - ${level}  [thread:Class@1] - ${message}`;
@@ -17,6 +17,7 @@ const vote = (time: string, id: number, from: number, leader: number, own = 'LOO
     id,
     `Notification: my state:${own}; n.sid:${from}, n.state:LOOKING, n.leader:${leader}, n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0`,
   );
+const started = (id: number) => line('00:00,000', id, 'Reading configuration from: zoo.cfg');
 const timeout = (time: string, id: number, ms: number) => line(time, id, `Notification time out: ${ms}`);
 const stepsDown = (time: string, id: number) => [
   line(time, id, 'Shutdown called'),
@@ -101,11 +102,11 @@ it('a later leader only bounds a term, and a rival in the same epoch does not', 
 });
 
 it.each([
-  [1, 'healthy', 'on [1]'],
-  [2, 'unknown', 'to 09:10:09.0 at the latest [1,2]'],
+  [1, 'healthy', 'on [2]'],
+  [2, 'unknown', 'to 09:10:09.0 at the latest [2,3]'],
 ])('a zxid of epoch %i after the leader of epoch 1', (epoch, answer, end) => {
   const written = line('10:09,000', 3, `Creating new log file: log.${epoch}00000001`);
-  const found = report(leads('10:00,000', 3, 1), written);
+  const found = report(started(3), leads('10:00,000', 3, 1), written);
   expect([found.answer, ...said(found.leaders)]).toEqual([
     answer,
     `server 3 led epoch 1 from 09:10:00.0 ${end}`,
@@ -133,6 +134,7 @@ it('a vote is an answer in any state of its receiver', () => {
   const dials = (time: string) =>
     line(time, 1, 'Have smaller server identifier, so dropping the connection: (myId:1 --> sid:2)');
   const { answer, notes } = report(
+    started(1),
     election('00:00,000', 1),
     dials('00:00,800'),
     dials('00:01,000'),
@@ -141,7 +143,7 @@ it('a vote is an answer in any state of its receiver', () => {
     line('00:01,500', 1, 'FOLLOWING - LEADER ELECTION TOOK - 1500 MS'),
     line('00:02,000', 1, 'Peer state changed: following - broadcast'),
   );
-  expect([answer, said(notes)]).toEqual(['healthy', ['server 1 serves [7]']]);
+  expect([answer, said(notes)]).toEqual(['healthy', ['server 1 serves [8]']]);
 });
 
 it('a warning that one voter gets, too, does not count two', () => {
@@ -190,4 +192,62 @@ it('an outage ends where the lines that show it end, and cites both ends', () =>
   expect(said(report(...waits(1), ...waits(2)).outages)).toEqual([
     'at least 12.8 s, from 09:00:00.0 on; no line shows its end, before any leader that these lines show [1,5,7,11]',
   ]);
+});
+
+const afterStart = (...ids: number[]) =>
+  reportOf(timelineFrom(logsOf('empty-and-lagging/start0', 'disks').filter((_, at) => ids.includes(at + 1))));
+
+it.each([[[1, 2, 3]], [[1]], [[1, 3]]])(
+  'logs %j show a loss, although none shows what the empty server had',
+  (ids) => {
+    expect(afterStart(...ids).verdict.en).toBe(
+      'Data are lost: server 2 started empty and helped to elect 1, which was at 1.2. 5 transactions, up to 1.7, are gone, and may have been answered',
+    );
+  },
+);
+
+it('a truncation that no line explains is not healthy', () => {
+  expect(afterStart(3).verdict.en).toBe(
+    'Not known: server 3 discarded transactions that its leader lacks (TRUNC)',
+  );
+});
+
+it.each([
+  [
+    'it is elected',
+    [line('09:54,000', 3, 'LEADING - LEADER ELECTION TOOK - 5 MS'), leads('10:00,000', 3, 1)],
+  ],
+  ['it follows', follows(3)],
+  ['it votes', [election('09:59,000', 3), ...follows(3)]],
+])('a log that begins where %s is healthy only after a start', (_, lines) => {
+  expect(report(...lines).verdict.en).toBe(
+    'Not known: no line shows why, or since when, server 3 had no leader',
+  );
+  expect(report(started(3), ...lines).answer).toBe('healthy');
+});
+
+it('one log excludes no outage, and a refusal does not show that a server was down', () => {
+  const { verdict, advice } = reportOf(timelineFrom(logsOf('election-port-blocked').slice(0, 1)));
+  expect(verdict.en).toBe('These logs show an election, and neither show nor exclude an outage');
+  expect(advice[0]?.en).toMatch(/^Check whether those servers ran at that time, and whether a firewall/);
+});
+
+it('a failed dial is over when its peer gets a transaction', () => {
+  const dial = [
+    line('10:00,000', 2, 'Cannot open channel to 1 at election address zk1/10.0.0.1:3888', 'WARN'),
+  ];
+  const withProposal = (time: string) =>
+    said(ofFiles([line(time, 1, 'Got zxid 0x100000001 expected 0x1', 'WARN')], dial).unknown);
+  const failed = 'server 2 cannot connect to the election port of 1 [1]';
+  expect(withProposal('10:01,000')).not.toContain(failed);
+  expect(withProposal('09:01,000')).toContain(failed);
+});
+
+it('a failed check of digests is no reason to restart a server while another is missing', () => {
+  const { advice } = report(
+    line('10:00,000', 2, 'Connection broken for id 1, my id = 2', 'WARN'),
+    line('10:09,000', 2, 'First digest mismatch on txn: 1,28,4294967369,1798202594388,5', 'ERROR'),
+    ", '/,#78,63",
+  );
+  expect(advice.map(({ en }) => en).join()).toContain('Restart no server for a failed check of digests now');
 });

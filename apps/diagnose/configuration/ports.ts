@@ -13,10 +13,7 @@ interface Listener {
 }
 
 function listenersOf({ lines, id }: Settings): readonly Listener[] {
-  const valueAt = (key: string): string => {
-    const line = lineWith(lines, key);
-    return line === undefined ? '' : valueOf(line);
-  };
+  const valueAt = (key: string): string => valueOf(lineWith(lines, key) ?? { text: '' });
   const keyed = (purpose: Listener['purpose'], key: string, address: string): readonly Listener[] => {
     const line = lineWith(lines, key);
     return line === undefined

@@ -8,7 +8,7 @@ import type { AuthoredZooCfg } from '../../../scenarios/story/authored/authoredE
 import { portNotices } from './ports.ts';
 import { listNotices, noticesOf } from './risks.ts';
 import { isManifest, readManifests } from './containers/manifests.ts';
-import { leavesDataOpen, storageNotices } from './containers/storage.ts';
+import { placeOfData, storageNotices } from './containers/storage.ts';
 import { distinct, type Notice, notice, ofKind } from './notices.ts';
 import {
   type Beside,
@@ -42,7 +42,7 @@ export interface ReadConfiguration {
   /** Only a list of servers was given, and the rest is as in ZooKeeper's sample file. */
   readonly isListOnly: boolean;
   /** Whether the files show on what the data are kept, and all that may touch them. */
-  readonly isPlaced: boolean;
+  readonly dataPlace: ReturnType<typeof placeOfData>;
   /** What the file says of the release, such as `3.8`; null: nothing. */
   readonly release: string | null;
 }
@@ -112,7 +112,7 @@ export function readConfiguration(files: readonly TextFile[], beside: Beside): R
     notices,
     sources,
     isListOnly,
-    isPlaced: deployment?.stores !== undefined && !deployment.notices.some(leavesDataOpen),
+    dataPlace: deployment?.stores === undefined ? 'unshown' : placeOfData(deployment.notices),
     release,
   };
 }
@@ -179,16 +179,10 @@ function withMembers(
       ? null
       : (beside(named.file, path) ?? beside(named.file, path.replace(/^.*[\\/]/, '')));
   const members = given ?? (file === null ? undefined : linesOf(file));
-  if (members !== undefined)
-    return {
-      lines: [
-        ...lines.filter((line) => line !== named),
-        ...members.filter((line) => keyOf(line) !== 'version'),
-      ],
-      id,
-    };
-  if (named === undefined) return { lines, id };
-  throw new ConfigurationError(named, configurationText('noDynamicFile', { path }));
+  if (members === undefined && named !== undefined)
+    throw new ConfigurationError(named, configurationText('noDynamicFile', { path }));
+  const listed = (members ?? []).filter((line) => keyOf(line) !== 'version');
+  return { lines: [...lines.filter((line) => line !== named), ...listed], id };
 }
 
 /** Keys that are not simulated may have placeholders. In paths and hosts they are doubts. */

@@ -69,16 +69,20 @@ export const english = {
   dataWithoutVolume: (p: Folder) =>
     `${p.key} (${p.path}) is on no volume: its files are deleted when the container restarts. Mount a persistent volume there`,
   lostWithPower: () => 'a power failure: answered writes can be LOST, because the data do not persist',
-  unplacedWithPower: (p: { time: string }) =>
-    `a power failure of 10s: ${p.time} without writes. Answered writes survive it only if dataDir and dataLogDir are on a disk that lasts, which these files do not show`,
+  unplacedWithPower: (p: { time: string; isShown: boolean }) =>
+    `a power failure of 10s: ${p.time} without writes. ${p.isShown ? 'Whether answered writes survive it is not judged, since not all of the manifest is understood' : 'Answered writes survive it only if dataDir and dataLogDir are on a disk that lasts, which these files do not show'}`,
+  cutOff: (p: { limit: string }) =>
+    `a follower is cut off: no outage. It holds its clients until it notices, so their sessions of up to about ${p.limit} can expire`,
   adminPort: (p: { port: number }) =>
     `admin.serverPort is ${p.port}, which the server already uses: the AdminServer does not start. Give it another port`,
   eachAlone: (p: { count: number }) =>
     `These ${p.count} containers do not list each other: each runs alone, with data of its own. Only the first was judged`,
   listsDiffer: (p: { lists: readonly { id: number | null; name: string; voters: readonly number[] }[] }) =>
     `The lists of servers differ: ${p.lists.map(({ id, name, voters }) => `${id === null ? name : `server ${id}`} has ${voters.length === 0 ? 'no voters' : `the voters ${voters.join(', ')}`}`).join('; ')}. Give all servers the same list`,
-  heapOverLimit: () =>
-    'The heap may grow beyond the memory of its container, which is then killed. Lower -Xmx, or raise the limit',
+  heapOverLimit: (p: { heap: string }) =>
+    `The heap of ${p.heap} may grow beyond the memory of its container, which is then killed. Set a smaller heap, or raise the limit`,
+  javaNotJudged: (p: Names) =>
+    `Not judged: ${p.names.join(', ')}. Java does not start with an option that it does not know`,
   notKept: (p: Folder & Names) =>
     `${p.key} (${p.path}) of ${list(p.names, 'en')} has no named volume or folder of the host: its files survive a restart, but not "compose down". Mount one at that very path, and likewise for each folder of data`,
   publishedInVain: (p: { name: string; port: number }) =>
@@ -96,7 +100,8 @@ export const english = {
     'the server does not start with so small a heap. -Xmx counts bytes: add a unit, as in -Xmx1024m',
   knownBug: (p: Names & { fixed: readonly string[] }) =>
     `this configuration meets ${list(p.names, 'en')}: after one server is restarted, not all serve as they should. ${p.fixed.length === 0 ? 'No release has a fix' : `Upgrade: it is fixed in ${list(p.fixed, 'en')}`}`,
-  heapOrder: () => 'Java does not start if -Xms is larger than -Xmx',
+  heapOrder: (p: { first: string; most: string }) =>
+    `Java does not start: it gets -Xms${p.first}, which is more than its -Xmx${p.most}. Set both`,
   sameName: (p: Names) => `${list(p.names, 'en')} have the same container_name, which Compose refuses`,
   notDeclared: (p: { name: string; key: string }) =>
     `Compose refuses this file: add ${p.name} to its top-level "${p.key}"`,

@@ -49,9 +49,6 @@ export function wrongAddresses(
     outages.some(({ fromUs, untilUs }) => (untilUs ?? endedAtUs) - fromUs >= NOTICEABLE_US) ||
     servers?.some(({ up, mode }) => up && mode === 'looking') === true;
   if (!isWaiting) return [];
-  const found = addressWarnings({ warnings });
-  return found.slice(0, SHOWN_MAX).map((warning) => textOf(warning, language));
+  const found = addressWarnings({ warnings }).slice(0, SHOWN_MAX);
+  return found.map((warning) => `${placeIn(warning)} ${say(warning.problem, language)}`.trimStart());
 }
-
-const textOf = (warning: ScenarioWarning, language: Language): string =>
-  `${placeIn(warning)} ${say(warning.problem, language)}`.trimStart();

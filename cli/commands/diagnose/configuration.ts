@@ -81,7 +81,7 @@ interface Judged {
   /** Empty where they would describe an ensemble that does not start, or settings that it may not have. */
   readonly outcomes: readonly FaultOutcome[];
   readonly hasProblem: boolean;
-  readonly isPlaced: boolean;
+  readonly dataPlace: ReadConfiguration['dataPlace'];
   readonly risks: readonly Risk[];
   readonly notes: readonly string[];
 }
@@ -158,7 +158,7 @@ function judgedOf(
     outcomes: isShown ? outcomes : [],
     hasProblem:
       run.diagnosis?.hasProblem !== false && (!hasDoubt || hasOwnFaults || badIn(account).length > 0),
-    isPlaced: read.configuration.isPlaced,
+    dataPlace: read.configuration.dataPlace,
     risks: risksOf(read.configuration, [found.scenario.ensemble.zooCfg ?? []].flat(), release),
     notes: notesOn(read.configuration, options, release).map((note) => context.text(note)),
   };
@@ -191,7 +191,7 @@ const WITHOUT_RUN = {
 /** What is said of the files, in the language of the user. The names are those of the JSON. */
 function saidOf(notices: readonly Notice[], judged: Judged | null, context: Context) {
   const { language } = context;
-  const { run, outcomes = [], risks = [], account = [] } = judged ?? {};
+  const { run, risks = [], account = [] } = judged ?? {};
   const textsOf = (...kinds: readonly NoticeKind[]): readonly string[] =>
     ofKind(notices, ...kinds).map((one) => placed(one, context));
   const answer = answerOf(notices, judged);
@@ -204,9 +204,9 @@ function saidOf(notices: readonly Notice[], judged: Judged | null, context: Cont
       : message('configuration.verdict', {
           isSound: answer === 'healthy',
           risks: failures.length > 0 ? 0 : risks.length,
+          isJavaOpen: notices.some(({ id }) => id === 'javaNotJudged'),
         });
   const ensemble = run?.resolved.run.ensemble;
-  const isAlone = ensemble?.servers.length === 1;
   return {
     answer,
     sound: answer === 'healthy',
@@ -221,18 +221,29 @@ function saidOf(notices: readonly Notice[], judged: Judged | null, context: Cont
     fetch: answer === 'unknown' ? [context.text(fetch)] : [],
     notes: [...textsOf('note'), ...(judged?.notes ?? [])],
     risks: risks.map((risk) => ({ id: risk.id, ...risk.place, text: risk[language] })),
-    faults: outcomes.map((one) => {
-      const isOpen = one.fault === 'powerFailure' && !one.losesWrites;
-      const isLost = isOpen && risks.some(isOfLostData);
-      const text = isLost
-        ? configurationText('lostWithPower')[language]
-        : isOpen && judged?.isPlaced !== true
-          ? configurationText('unplacedWithPower', { time: roughly(one.outageUs) })[language]
-          : say({ id: 'found.fault', params: { ...one, isAlone } }, language);
-      const losesWrites = one.losesWrites || isLost;
-      return { fault: one.fault, unavailableMs: one.outageUs / 1_000, losesWrites, text };
-    }),
+    faults: judged?.outcomes.map((one) => faultOf(one, judged, context)) ?? [],
   };
+}
+
+function faultOf(one: FaultOutcome, { run, risks, dataPlace }: Judged, { language }: Context) {
+  const { fault, outageUs, expiredMs, losesWrites } = one;
+  const { servers, syncLimit, tickTime } = run.resolved.run.ensemble;
+  const row = { fault, unavailableMs: outageUs / 1_000, losesWrites };
+  const isOpen = fault === 'powerFailure' && !losesWrites;
+  if (isOpen && risks.some(isOfLostData))
+    return { ...row, losesWrites: true, text: configurationText('lostWithPower')[language] };
+  // A session about as long as this limit races with it, so one run cannot show that it is kept.
+  const limit = roughly(Math.max(expiredMs, syncLimit * tickTime) * 1_000);
+  const text =
+    isOpen && dataPlace !== 'lasting'
+      ? configurationText('unplacedWithPower', {
+          time: roughly(outageUs),
+          isShown: dataPlace === 'unjudged',
+        })[language]
+      : fault === 'followerCutOff' && !losesWrites && outageUs === 0
+        ? configurationText('cutOff', { limit })[language]
+        : say({ id: 'found.fault', params: { ...one, isAlone: servers.length === 1 } }, language);
+  return { ...row, text };
 }
 
 const placed = (one: Omit<Notice, 'kind'>, { language }: Context): string =>

@@ -67,6 +67,31 @@ it.each<Case>([
     ['risk publishedInVain'],
   ],
   ['a heap that fits', withJava('-Xms512m -Xmx1G', { mem_limit: '2g' }), []],
+  ['a first heap above the default of zkEnv.sh', withJava('-Xms2g'), ['failure heapOrder']],
+  [
+    'that heap in 3.4, which has no default',
+    withJava('-Xms2g', { image: 'zookeeper:3.4.14' }).replaceAll(';2181', ''),
+    [],
+  ],
+  ['a first heap below the default', withJava('-Xms512m -Dother=1'), []],
+  [
+    'a first heap below ZK_SERVER_HEAP',
+    withJava('-Xms2g').replaceAll('"JVMFLAGS"', '"ZK_SERVER_HEAP":4096,"JVMFLAGS"'),
+    [],
+  ],
+  [
+    'a heap that JVMFLAGS replaces',
+    withJava('-Xmx4g').replaceAll('"JVMFLAGS"', '"SERVER_JVMFLAGS":"-Xms2g -Xmx1g","JVMFLAGS"'),
+    [],
+  ],
+  [
+    'a heap that the default replaces',
+    withJava('-Xms2g -Xmx2g').replaceAll('JVMFLAGS', 'JAVA_TOOL_OPTIONS'),
+    ['failure heapOrder'],
+  ],
+  ['the default heap above the limit', each({ mem_limit: '256m' }), ['risk heapOverLimit']],
+  ['an option that is not judged', withJava('-XX:+UseConcMarkSweepGC'), ['note javaNotJudged']],
+  ['a size that Java does not read', withJava('-Xmx2gb'), ['note javaNotJudged']],
   ['a heap without a unit', withJava('-Xmx1024'), ['failure heapTooSmall']],
   ['a first heap above the largest', withJava('-Xms2g -Xmx1g'), ['failure heapOrder']],
   ['a heap above the limit', withJava('-Xmx4g', { mem_limit: '256m' }), ['risk heapOverLimit']],
@@ -124,7 +149,7 @@ it.each<Case>([
   ["names in the host's network", each({ network_mode: 'host' }), ['unsimulated unknownHost']],
   ['a profile', compose((id) => (id === 3 ? { profiles: ['all'] } : {})), ['unsimulated behindProfile']],
   ['a read-only root', each({ read_only: true }), OPEN],
-  ['little memory', each({ mem_limit: '16m' }), OPEN],
+  ['little memory', each({ mem_limit: '16m' }), ['risk heapOverLimit', ...OPEN]],
   [
     'waiting for a healthy server',
     compose((id) => (id > 1 ? { depends_on: { n1: { condition: 'service_healthy' } } } : {})),
@@ -203,7 +228,7 @@ it.each<Case>([
   [
     'memory in thousandths of a byte',
     pods({ ...mounts('kept'), resources: { limits: { memory: '512m' } } }),
-    ['failure milliBytes'],
+    ['risk heapOverLimit', 'failure milliBytes'],
   ],
   ['one claim', pods(mounts('v'), claim), ['failure sharedData']],
   [
@@ -256,6 +281,13 @@ const folder = folderWith({
   'half.yaml': compose((id) => ({ ...purging(id), volumes: [`d${id}:/data`] })),
   'anonymous.yaml': compose((id) => ({ ...purging(id), volumes: ['/data', '/datalog'] })),
   'variable.yaml': compose((id) => ({ ...purging(id), volumes: [`d${id}:/data`, `$LOGS/${id}:/datalog`] })),
+  'java.yaml': compose((id) => ({
+    environment: { ...(purging(id).environment as Fields), JVMFLAGS: '-XX:+Old -javaagent:a.jar=secret' },
+    ...onVolumes(id),
+  })),
+  'user.yaml': compose((id) => ({ ...purging(id), ...onVolumes(id), user: '1234' })),
+  'five.cfg': `${THREE}server.4=d:2888:3888\nserver.5=e:2888:3888\n`,
+  'three.cfg': THREE,
   'kept.yaml': compose((id) => ({ ...purging(id), ...onVolumes(id) })),
 });
 afterAll(() => folder.remove());
@@ -285,4 +317,17 @@ it.each([
   const { answer, risks } = JSON.parse(out) as { answer: string; risks: { id: string }[] };
   expect([code, answer, risks[0]?.id]).toEqual(expected);
   expect(out.includes('no answered write is lost')).toBe(file === 'kept.yaml');
+});
+
+const CUT_OFF = 'so their sessions of up to about 10s can expire';
+
+it.each([
+  ['java.yaml', 'is sound if Java accepts its options'],
+  ['java.yaml', 'Not judged: -XX:+Old, -javaagent. Java'],
+  ['user.yaml', 'not judged, since not all of the manifest is understood'],
+  ['variable.yaml', 'on a disk that lasts, which these files do not show'],
+  ['three.cfg', CUT_OFF],
+  ['five.cfg', CUT_OFF],
+])('of %s it says "%s"', async (file, sentence) => {
+  expect((await zablab(['diagnose', file, '--json'], { directory: folder.path })).out).toContain(sentence);
 });

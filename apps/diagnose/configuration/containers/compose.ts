@@ -6,12 +6,11 @@ import {
   ConfigurationError,
   type Environment,
   linesOf,
-  made,
   refuseOversize,
   type TextFile,
   type Variable,
 } from '../sourced.ts';
-import { PLACEHOLDER, templateError, toolOf } from '../templates.ts';
+import { templateError } from '../templates.ts';
 import { configurationText } from '../texts.ts';
 import {
   keyNotices,
@@ -23,8 +22,7 @@ import {
   storesOf,
 } from './composeService.ts';
 import { type Mount, start, type Volume } from './container.ts';
-import { heapNotices } from './heap.ts';
-import { imageLike, imageNamed, isSetting, isZooKeeper, STARTS_SERVER } from './images.ts';
+import { imageLike, imageNamed, isZooKeeper, refuseOpenVariables, STARTS_SERVER } from './images.ts';
 import type { Found } from './members.ts';
 import type { Field } from './yamlFields.ts';
 
@@ -169,7 +167,6 @@ export function ofCompose(
         ...ofPorts,
         ...refused,
         ...portsInVain(service, found, textOf),
-        ...heapNotices(service.image, service.env, memoryOf(service)),
         ...keyNotices(service, found, names),
       ],
     };
@@ -195,7 +192,7 @@ function containerOf(service: Service, root: Field, near: Near, variables: Envir
   const { name, own, layers, field, image, env, missing } = service;
   const { place } = own;
   if (layers[0]?.at('extends').isThere === true) throw templateError(place, 'extends', 'compose');
-  refuseOpenVariables(image, env);
+  refuseOpenVariables(imageNamed(image) ?? imageLike(env), env, 'compose');
   const words = (key: string): readonly string[] | null => {
     const one = field(key);
     const text = (part: Field): string => substituted(part.text, variables, () => UNKNOWN);
@@ -210,11 +207,9 @@ function containerOf(service: Service, root: Field, near: Near, variables: Envir
     command: words('command'),
     mounts: layers.flatMap((one) => mountsOf(root, one, near, variables)),
     host: host || UNKNOWN,
+    memory: memoryOf(service),
     place,
-    linesOf: (script) =>
-      script
-        .split('\n')
-        .map((text, index) => made(text, scripts.findLast(({ isThere }) => isThere)?.lines[index] ?? place)),
+    scriptAt: scripts.findLast(({ isThere }) => isThere)?.lines ?? [],
   });
   if (started.missing !== null)
     throw new ConfigurationError(place, configurationText('notMounted', { path: started.missing }));
@@ -233,19 +228,6 @@ function containerOf(service: Service, root: Field, near: Near, variables: Envir
     networks: networksOf(root, service, started, textOf),
     ...networkOf(root, field, [name, host], variables),
   };
-}
-
-function refuseOpenVariables(name: string, env: Environment): void {
-  const image = imageNamed(name) ?? imageLike(env);
-  for (const [variable, found] of env) {
-    // In a host name or a path a placeholder is only a doubt.
-    const [open] =
-      /SERVERS$|DIR$/.test(variable) && /:\d+:\d|\//.test(found.value)
-        ? []
-        : (PLACEHOLDER.exec(found.value) ?? []);
-    if (open !== undefined && image !== undefined && isSetting(image, variable))
-      throw templateError(found, open, toolOf(open, found, 'compose'));
-  }
 }
 
 function networkOf(

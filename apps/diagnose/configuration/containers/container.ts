@@ -27,6 +27,8 @@ import {
   presetOf,
   releaseOfImage,
 } from './images.ts';
+import { javaNotices } from './java.ts';
+import type { Field } from './yamlFields.ts';
 
 export interface Volume {
   /** @param path - Within it; empty for a single file. @returns Null if there is no such file; a name, if that was not passed. */
@@ -51,8 +53,8 @@ export interface Container {
   /** Its full name. */
   readonly host: string;
   readonly place: Place;
-  /** Lines of a script in its command. */
-  readonly linesOf: (script: string) => Lines;
+  /** Where the lines of a script in its command are. */
+  readonly scriptAt: readonly Place[];
 }
 
 export interface Started {
@@ -76,7 +78,6 @@ const textOf = (lines: Lines | null): string => (lines ?? []).map(({ text }) => 
 class Running implements Machine {
   readonly host: string;
   readonly env: Map<string, Variable>;
-  readonly linesOf: Container['linesOf'];
   readonly notices: Notice[] = [];
   readonly image: Image | undefined;
   /** The file with which ZooKeeper has started. */
@@ -92,7 +93,6 @@ class Running implements Machine {
     this.container = container;
     this.host = container.host;
     this.env = new Map(container.env);
-    this.linesOf = container.linesOf;
     this.image = imageNamed(container.image) ?? imageLike(container.env);
     this.mounts = [...container.mounts.map((one) => ({ ...one, at: normal(one.at) })), root].toSorted(
       (a, b) => b.at.length - a.at.length,
@@ -121,6 +121,9 @@ class Running implements Machine {
     volume?.written.set(within, lines);
   };
 
+  readonly linesOf = (script: string): Lines =>
+    script.split('\n').map((text, at) => made(text, this.container.scriptAt[at] ?? this.container.place));
+
   readonly hasStarted = (): boolean => this.file !== null;
 
   readonly preset = (name: string): string | null => presetOf(imageNamed(this.container.image), name);
@@ -128,6 +131,14 @@ class Running implements Machine {
   get defaultFile(): string {
     const folder = this.image?.family === 'official' ? this.env.get('ZOO_CONF_DIR')?.value : undefined;
     return folder === undefined ? (this.image?.file ?? '') : `${folder}/zoo.cfg`;
+  }
+
+  /** The lines that `zkEnv.sh` runs before it starts Java. */
+  get scripts(): Lines {
+    return ['java.env', 'zookeeper-env.sh']
+      .map((name) => this.find((this.file ?? '').replace(/[^/]*$/, name)))
+      .flatMap((found) => (typeof found === 'string' ? [] : (found ?? [])))
+      .filter(({ text }) => /^\s*[^\s#]/.test(text));
   }
 
   readonly launch = ([path = '', ...words]: readonly string[], place: Place): readonly string[] | null => {
@@ -203,8 +214,8 @@ export const prepare = (container: Container): readonly Notice[] =>
     ? [notice('unread', container.place, 'unknownImage', { image: container.image })]
     : run(new Running(container), container).notices;
 
-export function start(container: Container): Started {
-  const { image, place } = container;
+export function start(container: Container & { readonly memory: Field }): Started {
+  const { image, place, memory } = container;
   const machine = new Running(container);
   const { used, notices: ofScript } = run(machine, container);
   const isKnownImage = imageNamed(image) !== undefined;
@@ -244,6 +255,7 @@ export function start(container: Container): Started {
       ...(isSure ? unread : ofKind(unread, 'unread')),
       ...(isSure ? machine.notices : []),
       ...variableNotices(isKnownImage && machine.hasEntered ? machine.image : undefined, unknown),
+      ...(ofScript.length > 0 ? [] : javaNotices(image, machine.env, memory, machine.scripts[0])),
     ],
   };
 }
@@ -293,15 +305,11 @@ function unreadMounts({ file, image }: Running, container: Container): readonly 
 
 /** Keys of the file override properties of the Java process, and the parser's own keys are no such properties. */
 function javaLines(machine: Running, file: Lines): Lines {
-  const folder = (machine.file ?? '').replace(/[^/]*$/, '');
-  const scripts = ['java.env', 'zookeeper-env.sh']
-    .map((name) => machine.find(folder + name))
-    .flatMap((found) => (typeof found === 'string' ? [] : (found ?? [])));
   const options = [
     ...javaOptionsOf(machine.image)
       .flatMap((name) => machine.env.get(name) ?? [])
       .map((one) => made(one.value, one)),
-    ...scripts.filter(({ text }) => !/^\s*#/.test(text)),
+    ...machine.scripts,
   ];
   const lines = options.flatMap((option) =>
     [...option.text.matchAll(/-Dzookeeper\.([\w.]+=[^\s"']+)/g)].map(([, entry = '']) => made(entry, option)),

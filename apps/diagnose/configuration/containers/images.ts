@@ -5,6 +5,7 @@
  * bitnami/containers; `configure` and `zookeeper.properties.template` of confluentinc/kafka-images; wurstmeister/zookeeper-docker.
  */
 import type { Environment } from '../sourced.ts';
+import { PLACEHOLDER, templateError, toolOf } from '../templates.ts';
 
 export interface Image {
   readonly family: 'official' | 'bitnami' | 'confluent' | 'wurstmeister';
@@ -206,15 +207,25 @@ export function presetOf(image: Image | undefined, name: string): string | null 
   );
 }
 
-/** Variables whose `-Dzookeeper.key=value` reaches Java. */
+/** Variables whose options reach Java. Of two that set the same, the later one counts. */
 export const javaOptionsOf = (image: Image | undefined): readonly string[] => [
   'JAVA_TOOL_OPTIONS',
   'JDK_JAVA_OPTIONS',
-  '_JAVA_OPTIONS',
   ...(image === confluent
-    ? ['KAFKA_OPTS', 'KAFKA_JVM_PERFORMANCE_OPTS', 'KAFKA_HEAP_OPTS', 'KAFKA_JMX_OPTS', 'EXTRA_ARGS']
-    : ['JVMFLAGS', 'SERVER_JVMFLAGS']),
+    ? ['KAFKA_HEAP_OPTS', 'KAFKA_JVM_PERFORMANCE_OPTS', 'KAFKA_JMX_OPTS', 'KAFKA_OPTS', 'EXTRA_ARGS']
+    : ['SERVER_JVMFLAGS', 'JVMFLAGS']),
+  '_JAVA_OPTIONS',
 ];
+
+/** @throws ConfigurationError if a setting has a placeholder. In a host name or a path that is only a doubt. */
+export function refuseOpenVariables(image: Image | undefined, env: Environment, shell?: 'compose'): void {
+  for (const [name, found] of env) {
+    const isDoubt = /SERVERS$|DIR$/.test(name) && (shell === undefined || /:\d+:\d|\//.test(found.value));
+    const [open] = isDoubt ? [] : (PLACEHOLDER.exec(found.value) ?? []);
+    if (open !== undefined && image !== undefined && isSetting(image, name))
+      throw templateError(found, open, toolOf(open, found, shell));
+  }
+}
 
 /** Of ZooKeeper's own start scripts: logging and memory. */
 const HARMLESS = /^(?:ZOO_LOG_(?:DIR|FILE)|ZOO_LOG4J_PROP|ZK_(?:SERVER|CLIENT)_HEAP|SERVER_JVMFLAGS)$/;

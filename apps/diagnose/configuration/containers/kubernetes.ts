@@ -1,11 +1,10 @@
 /** The pods of ZooKeeper in Kubernetes manifests. */
 import { type Notice, notice, ofKind } from '../notices.ts';
 import { UNKNOWN } from '../shell/words.ts';
-import { type Environment, made, refuseOversize, type Variable } from '../sourced.ts';
-import { PLACEHOLDER, templateError } from '../templates.ts';
+import { type Environment, refuseOversize, type Variable } from '../sourced.ts';
+import { templateError } from '../templates.ts';
 import { type Container, prepare, start, type Volume } from './container.ts';
-import { heapNotices } from './heap.ts';
-import { imageLike, imageNamed, isSetting, isZooKeeper, STARTS_SERVER } from './images.ts';
+import { imageLike, imageNamed, isZooKeeper, refuseOpenVariables, STARTS_SERVER } from './images.ts';
 import type { Found } from './members.ts';
 import { listedHosts } from './otherKeys.ts';
 import { keyNotices, refusals, storesOf } from './podSpec.ts';
@@ -85,7 +84,6 @@ function environmentOf(
 
 function containerOf(field: Field, pod: Pod): Container {
   const env = environmentOf(field, pod);
-  const lines = [...field.at('command').items, ...field.at('args').items].at(-1)?.lines ?? [];
   const words = (key: string): readonly string[] | null =>
     field.at(key).items.length === 0 ? null : field.at(key).items.map(({ text }) => expanded(text, env));
   return {
@@ -101,7 +99,7 @@ function containerOf(field: Field, pod: Pod): Container {
     }),
     host: pod.host,
     place: field.place,
-    linesOf: (script) => script.split('\n').map((text, index) => made(text, lines[index] ?? field.place)),
+    scriptAt: [...field.at('command').items, ...field.at('args').items].at(-1)?.lines ?? [],
   };
 }
 
@@ -151,17 +149,13 @@ export function ofKubernetes(documents: readonly Field[]): readonly Found[] {
 
 function podOf(field: Field, pod: Pod): Found {
   const container = containerOf(field, pod);
-  const image = imageNamed(container.image);
-  for (const [name, found] of container.env) {
-    const [open] = /SERVERS$|DIR$/.test(name) ? [] : (PLACEHOLDER.exec(found.value) ?? []);
-    if (open !== undefined && image !== undefined && isSetting(image, name)) throw templateError(found, open);
-  }
+  refuseOpenVariables(imageNamed(container.image), container.env);
   const prepared = pod.spec
     .at('initContainers')
     .items.map((one) => containerOf(one, pod))
     .filter(({ mounts }) => mounts.length > 0)
     .flatMap(prepare);
-  const started = start(container);
+  const started = start({ ...container, memory: field.at('resources', 'limits', 'memory') });
   const hook = field.at('lifecycle', 'postStart');
   const absent = field.at('envFrom').items.flatMap((source) => {
     const name = source.at('configMapRef', 'name').text;
@@ -188,7 +182,6 @@ function podOf(field: Field, pod: Pod): Found {
     ...unread,
     ...started.notices.filter(({ kind }) => unread.length === 0 || kind !== 'failure'),
     ...refusals(field, pod),
-    ...heapNotices(container.image, container.env, field.at('resources', 'limits', 'memory')),
   ];
   return {
     ...started,

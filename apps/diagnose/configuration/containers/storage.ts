@@ -1,5 +1,5 @@
 /** Where the data of a container are kept: whether they last, can be written, and are its own. */
-import { type Notice, notice } from '../notices.ts';
+import { type Notice, notice, ofKind } from '../notices.ts';
 import { isKnown } from '../shell/words.ts';
 import { idsIn, lineWith, type Place, type SourcedLine, valueOf, votersIn } from '../sourced.ts';
 
@@ -34,8 +34,10 @@ export const endOnHost = (path: string): Store['endsWith'] =>
   normal(path).startsWith('/dev/shm/') ? 'memory' : TEMPORARY.test(normal(path)) ? 'cleaning' : null;
 
 /** Data are promised to last only if they are on a volume, and all of the manifest is understood. */
-export const leavesDataOpen = ({ kind, id }: Notice): boolean =>
-  ['unread', 'doubt', 'unsimulated'].includes(kind) || id === 'notKept';
+export function placeOfData(notices: readonly Notice[]): 'lasting' | 'unshown' | 'unjudged' {
+  if (notices.some(({ id }) => id === 'notKept' || id === 'placeNotShown')) return 'unshown';
+  return ofKind(notices, 'unread', 'doubt', 'unsimulated').length > 0 ? 'unjudged' : 'lasting';
+}
 
 /** The files of the container itself, below all mounts. */
 export const rootStore = (place: Place, endsWith: Store['endsWith']): Store => ({

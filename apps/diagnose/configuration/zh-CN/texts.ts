@@ -54,12 +54,14 @@ export const chinese: Translation<typeof english> = {
     `${p.key}（${p.path}）不在任何卷上：容器重启时其中的文件会被删除。请在该处挂载持久卷`,
   lostWithPower: () => '断电：数据没有持久保存，已应答的写入可能丢失',
   unplacedWithPower: (p) =>
-    `断电 10s：${p.time} 无法写入。只有 dataDir 和 dataLogDir 位于持久的磁盘上，已应答的写入才能保住；这些文件没有表明这一点`,
+    `断电 10s：${p.time} 无法写入。${p.isShown ? '清单未被完全理解，因此不判断已应答的写入能否保住' : '只有 dataDir 和 dataLogDir 位于持久的磁盘上，已应答的写入才能保住；这些文件没有表明这一点'}`,
+  cutOff: (p) => `一个跟随者被隔离：没有中断。它察觉前仍留住客户端，超时不超过约 ${p.limit} 的会话可能过期`,
   adminPort: (p) => `admin.serverPort 为 ${p.port}，服务器已占用该端口：AdminServer 无法启动。请换一个端口`,
   eachAlone: (p) => `这 ${p.count} 个容器没有互相列出：各自单机运行，数据互不相通。只判断了第一个`,
   listsDiffer: (p) =>
     `服务器列表不一致：${p.lists.map(({ id, name, voters }) => `${id === null ? name : `服务器 ${id}`} ${voters.length === 0 ? '没有列出投票者' : `列出的投票者是 ${voters.join('、')}`}`).join('；')}。请给所有服务器同样的列表`,
-  heapOverLimit: () => '堆可能超出容器的内存，届时容器会被杀死。请调低 -Xmx，或提高内存限制',
+  heapOverLimit: (p) => `堆（${p.heap}）可能超出容器的内存，届时容器会被杀死。请调小堆，或提高内存限制`,
+  javaNotJudged: (p) => `未判断：${p.names.join('、')}。遇到不认识的选项，Java 无法启动`,
   notKept: (p) =>
     `${p.names.join('、')} 的 ${p.key}（${p.path}）没有具名卷或主机目录：其中的文件在重启后仍在，但执行 “compose down” 后会丢失。请挂载到这个路径本身，每个数据目录都是如此`,
   publishedInVain: (p) => `${p.name} 发布了端口 ${p.port}，但并未监听该端口。冒号后的数字应为其客户端端口`,
@@ -72,7 +74,7 @@ export const chinese: Translation<typeof english> = {
   heapTooSmall: () => '堆这么小，服务器无法启动。-Xmx 以字节计：请加上单位，如 -Xmx1024m',
   knownBug: (p) =>
     `此配置会遇到 ${list(p.names, 'zh-CN')}：重启一台服务器之后，并非所有服务器都正常服务。${p.fixed.length === 0 ? '尚无版本修复它' : `请升级：已在 ${list(p.fixed, 'zh-CN')} 中修复`}`,
-  heapOrder: () => '-Xms 大于 -Xmx 时 Java 无法启动',
+  heapOrder: (p) => `Java 无法启动：它得到的 -Xms${p.first} 大于 -Xmx${p.most}。请同时设置两者`,
   sameName: (p) => `${p.names.join('、')} 的 container_name 相同，Compose 会拒绝`,
   notDeclared: (p) => `Compose 会拒绝此文件：请把 ${p.name} 加到顶层的 “${p.key}” 中`,
   selectorDiffers: () => '工作负载的 selector 与其 Pod 的标签不匹配，Kubernetes 会拒绝',

@@ -2,6 +2,7 @@
 import { byResult, list, type RunResult, type ZabRun } from '../../api/index.ts';
 import type { Requests } from '../../model/client/outcomes/requests.ts';
 import { zxidAsPair } from '../../model/index.ts';
+import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
 import type { AnsweredWrite } from '../../scenarios/run/answeredWrites.ts';
 import { valueText } from '../../search/damage/harmWords.ts';
 import type { Elections } from '../../scenarios/run/narration/elections.ts';
@@ -152,7 +153,7 @@ export function writesOf(
   const fates = counter.fates(view, tree);
   const isDoubtful = byResult(result.properties).violated.length > 0 || readsThePast(resolved.run);
   const canLook = fates.answered > 0 && result.events <= EVENTS_MAX;
-  const lost = isDoubtful ? (canLook ? lostWritesIn(begin(), result.endedAtUs, leader) : null) : [];
+  const lost = isDoubtful ? (canLook ? lostWritesIn(begin(UNWATCHED), result.endedAtUs, leader) : null) : [];
   return { ...fates, leader, lost: leader === null && lost?.length === 0 ? null : lost };
 }
 

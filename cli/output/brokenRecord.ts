@@ -23,7 +23,12 @@ interface Opened extends Asked {
 }
 
 export function brokenRecord(
-  { story, resolved, failure, begin }: Pick<BrokenRun, 'story' | 'resolved' | 'failure' | 'begin'>,
+  {
+    story,
+    resolved,
+    failure,
+    begin,
+  }: Pick<BrokenRun, 'story' | 'resolved' | 'failure'> & Pick<Asked, 'begin'>,
   { words, ways, find, shrunk, ...asked }: Opened,
   context: Context,
 ): FailureRecord & ReturnType<typeof inquiryPart> {

@@ -34,6 +34,7 @@ import type { FoundStory } from '../files/storySource.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { fullName } from './propertyText.ts';
 import { damageOf } from '../../search/damage/damage.ts';
+import { traceToBreach } from '../../search/explain/traceToBreach.ts';
 import { isBuiltIn } from '../../search/damage/inquiry.ts';
 import { lateTexts, outageTexts, rivalsBlock } from './outages.ts';
 import { ensembleText, knownBugLabel, ownBug, ownBugTexts } from './releaseText.ts';
@@ -199,7 +200,11 @@ export function diagnosedOf(
     violated: broken?.failure.property ?? null,
     damage:
       broken !== null && isBuiltIn(broken.failure)
-        ? damageOf(broken.resolved, broken.failure, broken.begin).headline[language]
+        ? damageOf(
+            broken.resolved,
+            broken.failure,
+            traceToBreach(broken.resolved, broken.failure, broken.begin),
+          ).headline[language]
         : null,
     knownBug: broken && knownBugOf(broken),
     commands: [...[advice?.command ?? []].flat(), ...explain],

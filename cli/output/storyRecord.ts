@@ -66,7 +66,7 @@ export function mainFailureOf(
   if (failure === undefined || failure.event > EVENTS_MAX) return null;
   const isExpected = unexpected === undefined;
   const record = brokenRecord(
-    { story, resolved, failure, begin },
+    { story, resolved, failure, begin: found.capsule && begin },
     {
       words: [word, ...wordsOf(changes)],
       ways: found.kind === 'configuration' ? [] : ['shrink', 'explain', 'view'],

@@ -29,6 +29,10 @@ export interface Campaign {
   readonly endsAtFailure?: boolean;
   /** The user has named its run, with whatever faults it has. */
   readonly isChosen?: boolean;
+  /** The user has not said how many threads to use, so it uses only those that shorten the wait. */
+  readonly savesThreads?: boolean;
+  /** The harm at which it ends. */
+  readonly find?: string | null;
 }
 
 export interface TimedChunk extends ChunkResult {
@@ -73,6 +77,10 @@ const CHUNK_MS = 150;
 const CHUNK_RUNS_MAX = 256;
 /** Chunks queued for each thread, so that it never waits for the next. */
 const WAITING = 1;
+/** A new thread compiles the code again. That pays only if there are this many events for it, or this much time. */
+const WORTH_A_THREAD = { events: 400_000, ms: 10_000 };
+/** Fewer runs say too little about the others. */
+const SAMPLE_RUNS = 20;
 const POLL_MS = 100;
 /** After an interruption, a run that does not end within this time is abandoned. */
 const STOP_TIMEOUT_MS = 2_000;
@@ -110,6 +118,7 @@ class CampaignRun {
   /** Numbers of the next run to distribute, and of the next to count. */
   private next: number;
   private counted: number;
+  private threads = 1;
   private msPerRun = CHUNK_MS;
   private fault: WorkerError | null = null;
   private isInterrupted = false;
@@ -141,7 +150,7 @@ class CampaignRun {
 
   private async distribute(): Promise<void> {
     for (;;) {
-      while (this.isWanted() && this.underWay.size < this.pool.workers * (1 + WAITING)) this.sendChunk();
+      while (this.isWanted() && this.underWay.size < this.chunksAtOnce()) this.sendChunk();
       if (this.underWay.size === 0 || this.hasEnded) break;
       if (this.isInterrupted || this.fault !== null || this.elapsedMs() >= this.setting.forMs)
         this.pool.withdraw?.();
@@ -171,15 +180,32 @@ class CampaignRun {
     this.checkInterruption();
     if (this.isInterrupted) return;
     const counted = this.builder.summary();
-    const sum = (at: number): number =>
-      [...this.uncounted.values()].reduce((all, one) => all + (one[at] ?? 0), 0);
     const reached = Object.fromEntries(
       probeNames
-        .map((name, at) => [name, (counted.reached[name] ?? 0) + sum(2 + at)] as const)
+        .map((name, at) => [name, (counted.reached[name] ?? 0) + this.uncountedAt(2 + at)] as const)
         .filter(([, runs]) => runs > 0),
     );
-    const done = { ...counted, runs: counted.runs + sum(0), events: counted.events + sum(1), reached };
-    this.listeners.onProgress(done, this.elapsedMs());
+    this.listeners.onProgress({ ...counted, ...this.played(), reached }, this.elapsedMs());
+  }
+
+  private uncountedAt(at: number): number {
+    return [...this.uncounted.values()].reduce((all, one) => all + (one[at] ?? 0), 0);
+  }
+
+  private played(): Pick<Summary, 'runs' | 'events'> {
+    const { runs, events } = this.builder;
+    return { runs: runs + this.uncountedAt(0), events: events + this.uncountedAt(1) };
+  }
+
+  /** A pool starts a thread for each chunk that would have to wait, up to its limit. */
+  private chunksAtOnce(): number {
+    const { savesThreads = false, find = null, runs: all, forMs } = this.setting;
+    const [{ runs, events }, ms] = [this.played(), this.elapsedMs()];
+    // A search for a harm may end at any moment. It is likely to take as long again as it has taken.
+    const left = find === null ? Math.min(all / Math.max(runs, SAMPLE_RUNS), forMs / ms) - 1 : 1;
+    const worth = left * Math.max(events / WORTH_A_THREAD.events, Math.floor(ms / WORTH_A_THREAD.ms));
+    this.threads = Math.max(this.threads, savesThreads ? 1 + Math.floor(worth || 0) : this.pool.workers);
+    return this.threads < this.pool.workers ? this.threads : this.pool.workers * (1 + WAITING);
   }
 
   private checkInterruption(): void {
@@ -234,7 +260,8 @@ class CampaignRun {
     const beganMs = performance.now();
     const chunk = await this.pool.runChunk(task);
     const ms = performance.now() - beganMs;
-    if (chunk.runs > 0) this.msPerRun = ms / chunk.runs / (1 + WAITING);
+    if (chunk.runs > 0)
+      this.msPerRun = ms / chunk.runs / (this.threads < this.pool.workers ? 1 : 1 + WAITING);
     return { at: new Date().toISOString(), ms: Math.round(ms), ...chunk };
   }
 

@@ -35,7 +35,10 @@ export async function firstFailure(
     first = 1,
     workers = 1,
     ...limits
-  }: Pick<Campaign, 'seed' | 'runs' | 'forMs' | 'isChosen'> & { first?: number; workers?: number },
+  }: Pick<Campaign, 'seed' | 'runs' | 'forMs' | 'isChosen' | 'savesThreads'> & {
+    first?: number;
+    workers?: number;
+  },
   { onProgress = () => {}, isInterrupted = () => false }: Listeners = {},
 ): Promise<Searched> {
   const pool = poolOfThisThread(() => subject, workers);

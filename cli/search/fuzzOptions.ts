@@ -86,6 +86,8 @@ export interface FuzzSetting {
   /** Wall time in milliseconds; Infinity: no limit. */
   readonly forMs: number;
   readonly workers: number;
+  /** `workers` is only a limit. */
+  readonly savesThreads: boolean;
   readonly plan: Plan;
   /** The words after `zablab fuzz` that determine the runs, with the seed. */
   readonly drawOptions: readonly string[];
@@ -169,14 +171,19 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
 export function limitsOf(
   typed: CampaignOptions,
   isForOverlaps = false,
-): Pick<FuzzSetting, 'seed' | 'first' | 'runs' | 'forMs' | 'workers' | 'plan'> {
+): Pick<FuzzSetting, 'seed' | 'first' | 'runs' | 'forMs' | 'workers' | 'savesThreads' | 'plan'> {
   const seed = seedOf(typed.seed);
   const limits = runLimitsOf(
     typed,
     typed.find === undefined ? DEFAULT_RUNS : isForOverlaps ? RUNS_FOR_OVERLAPS : RUNS_TO_FIND,
   );
   const workers = numberOf('--workers', typed.workers, 1, WORKERS_MAX) ?? defaultWorkers();
-  return { seed, ...limits, workers: Math.min(workers, limits.runs) };
+  return {
+    seed,
+    ...limits,
+    workers: Math.min(workers, limits.runs),
+    savesThreads: typed.workers === undefined,
+  };
 }
 
 const newestRelease: Release = releases[releases.length - 1] ?? '3.9.5';

@@ -30,8 +30,8 @@ export function headingLines(
   context: Context,
   paint: Paint,
 ): readonly string[] {
-  const { profile, file, story, bug, release, seed, servers, workers, settings } = setting;
-  const params = { profile, file, bug: bug?.name ?? null, release, seed, servers, workers };
+  const { profile, file, story, bug, release, seed, servers, workers, savesThreads, settings } = setting;
+  const params = { profile, file, bug: bug?.name ?? null, release, seed, servers, workers, savesThreads };
   const parts = oneLine(context.text({ id: 'fuzz.heading', params })).split(SEPARATOR);
   const aim =
     setting.find === null ? [] : [context.text(guidedMessage('guided.heading', { harm: setting.find }))];

@@ -13,7 +13,7 @@ import { subjectOf } from './subjects.ts';
 import { entryOfThread } from './threadEntry.ts';
 
 export interface WorkerPool {
-  /** Number of threads. */
+  /** The most threads that it uses. */
   readonly workers: number;
   runChunk(task: ChunkTask): Promise<ChunkResult>;
   shrink(task: ShrinkTask): Promise<Shrunk | null>;
@@ -61,7 +61,7 @@ export function poolOfThisThread(
 const isCode = (options: SubjectOptions | null): options is SubjectOptions =>
   options !== null && 'code' in options;
 
-/** Threads start with the first task that needs them. */
+/** A thread starts when a task needs it. */
 export function startPool(workers: number): WorkerPool {
   const ofCode = poolOfThisThread((options) => subjectOf(options as SubjectOptions), workers);
   let started: Promise<Tinypool> | null = null;
@@ -75,9 +75,9 @@ export function startPool(workers: number): WorkerPool {
         name: 'runChunk',
         // Not the arguments of this process: a test runner has its own.
         execArgv: [],
-        // With a limit of 2 GB or more, V8 lets the heap grow to four times what is in use; below that, to twice.
-        resourceLimits: { maxOldGenerationSizeMb: 2_000 },
-        minThreads: workers,
+        // With a lower limit, V8 calls its builtins in a slower way.
+        resourceLimits: { maxOldGenerationSizeMb: 2_048 },
+        minThreads: 1,
         maxThreads: workers,
         idleTimeout: Number.POSITIVE_INFINITY,
         isolateWorkers: false,

@@ -90,9 +90,9 @@ export function accountOfChunk({
 const OTHERS_MAX = 5;
 
 export class SummaryBuilder {
+  runs = 0;
+  events = 0;
   private account: Account = [];
-  private runs = 0;
-  private events = 0;
   private recoverable = 0;
   private slowestMs = 0;
   private cutShort = 0;

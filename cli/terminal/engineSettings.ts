@@ -26,7 +26,7 @@ const oneScavenger: Setting = ['--no-parallel-scavenge', '--parallel-scavenge'];
 
 const settings = {
   /** Half of the CPU time of a few thousand short runs would go to the compiler. */
-  shortRuns: [hasMaglev ? optimiseLater : inlineLess],
+  shortRuns: [hasMaglev ? optimiseLater : inlineLess, smallHeap],
   longRun: [noPretenuring, smallHeap, oneScavenger, inlineLess],
   /** While the search goes deeper, all worlds are kept. */
   exploration: [noPretenuring],

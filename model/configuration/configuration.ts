@@ -7,6 +7,7 @@ import {
   type ProcessSettings,
 } from './processSettings.ts';
 import type { LearnerType } from './learnerType.ts';
+import { inOneShape } from './inOneShape.ts';
 import { type Addresses, inBucketOrder, type Membership, usualAddresses } from './membership.ts';
 import type { QuorumGroup, QuorumSystem } from './quorum.ts';
 import type { Release, ReleaseRules } from '../release.ts';
@@ -265,7 +266,7 @@ export function configurationOf(config: EnsembleConfig): Configuration {
     config.reconfigEnabled === undefined && (config.isDynamic ?? config.service?.reconfigEnabled ?? false);
   const hasOneList = config.servers.every(({ isSpare, zooCfg }) => isSpare ?? zooCfg?.servers === undefined);
   const membership = membershipOf(config, isDynamic && hasOneList ? FIRST_VERSION : 0);
-  return {
+  return inOneShape({
     membership,
     quorum: membership.quorum,
     observers: membership.observers,
@@ -306,7 +307,7 @@ export function configurationOf(config: EnsembleConfig): Configuration {
     rules: config.rules ?? null,
     ...flagsOf(config),
     reconfigEnabled: config.reconfigEnabled ?? isDynamic,
-  };
+  });
 }
 
 /** What the first leader of a new ensemble makes of version 0. */
@@ -336,14 +337,15 @@ function membershipOf({ servers, addresses, service }: EnsembleConfig, version: 
 }
 
 /** @returns What a server knows that has another active configuration. Its lines replace any wrong address. */
-export const withActive = (config: Configuration, membership: Membership): Configuration => ({
-  ...config,
-  membership,
-  quorum: membership.quorum,
-  observers: membership.observers,
-  misaddressed: [],
-  wrongQuorumPorts: [],
-});
+export const withActive = (config: Configuration, membership: Membership): Configuration =>
+  inOneShape({
+    ...config,
+    membership,
+    quorum: membership.quorum,
+    observers: membership.observers,
+    misaddressed: [],
+    wrongQuorumPorts: [],
+  });
 
 /** @returns What a server knows that has a `zoo.cfg` of its own. */
 export function ownConfigurationOf(ensemble: EnsembleConfig, own: OwnZooCfg): Configuration {
@@ -351,7 +353,7 @@ export function ownConfigurationOf(ensemble: EnsembleConfig, own: OwnZooCfg): Co
   const ofFile = configurationOf({ ...ensemble, ...others });
   const membership = own.servers === undefined ? ofFile.membership : { ...ofFile.membership, version: 0 };
   const existing = ensemble.servers.map(({ id }) => id);
-  return {
+  return inOneShape({
     ...ofFile,
     membership,
     existing,
@@ -360,7 +362,7 @@ export function ownConfigurationOf(ensemble: EnsembleConfig, own: OwnZooCfg): Co
     wrongQuorumPorts,
     hidesAddress,
     isOwn: true,
-  };
+  });
 }
 
 /** Source: `QuorumPeerConfig.createQuorumVerifier`: hierarchical as soon as a group or a weight is named. */

@@ -4,6 +4,9 @@ import type { Property } from '../../sim/index.ts';
 import { harmMonitors } from './harm/monitors.ts';
 import type { RunParts } from './runWith.ts';
 
+/** For a run that is only played to look at its events. */
+export const UNWATCHED: RunParts = { isUnchecked: true, skipsOutages: true, isIncomparable: true };
+
 /** A run without a digest and with this property alone saves a third of the time. An assertion may be in any property. */
 export function checkingOnly(
   property: string | readonly string[],
@@ -11,5 +14,5 @@ export function checkingOnly(
 ): RunParts {
   const wanted = [...builtIn, ...harmMonitors, ...own].filter(({ name }) => [property].flat().includes(name));
   if (wanted.length === 0) return { properties: own };
-  return { properties: wanted, isUnchecked: true, skipsOutages: true, isIncomparable: true };
+  return { ...UNWATCHED, properties: wanted };
 }

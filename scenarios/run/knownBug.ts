@@ -52,9 +52,9 @@ export interface Blamed {
  */
 export function knownBugBehind({ run }: Pick<ResolvedScenario, 'run'>, property: string): KnownBug | null {
   if (openBugsIn(run).length === 0 && fixesIn(run).length === 0) return null;
-  const { failure } = play(run, property);
-  if (failure === null || verbsBehind(run, property).length > 0) return null;
-  const blamed = bugsBehind(run, { names: [property], atUs: failure.atUs }, openBugsIn(run));
+  const played = play(run, property);
+  if (played.failure === null || verbsBehind(run, property).length > 0) return null;
+  const blamed = bugsBehind(run, { names: [property], atUs: played.failure.atUs }, openBugsIn(run), played);
   return blamed && knownOf(blamed);
 }
 
@@ -70,9 +70,15 @@ export function knownOf({ variants, fixed }: Blamed): KnownBug | null {
  * with these bugs alone, and none of the effects without them (docs/decisions/0046-the-report-of-a-failure.md).
  *
  * @param suspects - The variants and open bugs that may be switched off.
+ * @param played - The story up to the first of the effects, if the caller has played it.
  * @returns A smallest set of such bugs; null if there is none.
  */
-export function bugsBehind(whole: Story, effects: Effects, suspects = variantsIn(whole)): Blamed | null {
+export function bugsBehind(
+  whole: Story,
+  effects: Effects,
+  suspects = variantsIn(whole),
+  played?: Played,
+): Blamed | null {
   const run = { ...whole, untilUs: Math.max(whole.untilUs, graceEndUs(effects)) };
   const isClean = (story: Story): boolean => outcomeOf(story, effects) === 'none';
   const isShown = (story: Story): boolean => outcomeOf(story, effects) === 'some';
@@ -89,7 +95,8 @@ export function bugsBehind(whole: Story, effects: Effects, suspects = variantsIn
   }
   const areBehind = (names: readonly string[]): boolean =>
     names.length > 0 && isClean(switchedOff(run, names)) && isShown(only(names));
-  const ranked = suspects.length > 1 ? likeliestLast(suspects, play(run, effects.names[0] ?? '')) : [];
+  const ranked =
+    suspects.length > 1 ? likeliestLast(suspects, played ?? play(run, effects.names[0] ?? '')) : [];
   const one = ranked.findLast((name) => areBehind([name]));
   const variants = one !== undefined ? [one] : ranked.length > 0 ? needed(ranked, areBehind) : suspects;
   // What the story has switched on by name is meant to run in its release.
@@ -188,15 +195,22 @@ export function isBehind(bug: KnownBug, run: Story, effects: Effects): boolean {
 }
 
 /**
- * @param suspects - Open bugs that are on in the story. Where the fix of either of two would do, the later one is named.
+ * @param suspects - Open bugs that are on in the story, the likeliest last. Where the fix of either of two would do, the later one is named.
  * @param isAsIfFixed - Whether a story ends as it does with all of them fixed. With none of them fixed it does not.
  * @returns Those that must be fixed for that.
  */
-export const openBugsBehind = (
+export function openBugsBehind(
   run: Story,
   suspects: readonly VariantName[],
   isAsIfFixed: (story: Story) => boolean,
-): readonly VariantName[] => needed(suspects, (names) => isAsIfFixed(switchedOff(run, names)));
+): readonly VariantName[] {
+  const areEnough = (names: readonly string[]): boolean =>
+    names.length > 0 && isAsIfFixed(switchedOff(run, names));
+  // The likeliest one alone, then two, then four.
+  let count = 1;
+  while (count < suspects.length && !areEnough(suspects.slice(-count))) count *= 2;
+  return needed(suspects.slice(-count), areEnough);
+}
 
 /** A story has all open bugs, or those that it names as variants. */
 const openBugsIn = ({ ensemble }: Story): readonly VariantName[] =>
@@ -282,7 +296,7 @@ const rulesFor = (names: readonly string[], run: Story): ReturnType<typeof rules
   Object.fromEntries(allReleasesOf(run).flatMap((release) => Object.entries(rulesOfFixes(names, release))));
 
 const play = (run: Story, property: string): Played =>
-  playStory({ run }, { property, eventsMax: EVENTS_MAX });
+  playStory({ run }, { property, eventsMax: EVENTS_MAX, parts: { isIncomparable: true } });
 
 const VARIATIONS = 24;
 

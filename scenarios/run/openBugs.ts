@@ -40,9 +40,12 @@ export function withOpenBugs(scenario: ResolvedScenario, whole: RunResult): RunR
   const other = resultFor({ ...scenario.run, ensemble });
   if (outcomeOf(other) === outcomeOf(result)) return { ...result, bugs: same };
   const fixed = mode === 'fixed' ? result : other;
+  const named = Object.values(result.knownBugs ?? {}).flatMap(({ names }) => names);
   const outcomeDependsOn = openBugsBehind(
     { ...scenario.run, ensemble: { ...ensemble, bugs: 'as-released' } },
-    openBugs.filter((bug) => !ensemble.variants.includes(bug)),
+    openBugs
+      .filter((bug) => !ensemble.variants.includes(bug))
+      .toSorted((a, b) => Number(named.includes(a)) - Number(named.includes(b))),
     (run) => outcomeOf(resultFor(run)) === outcomeOf(fixed),
   );
   return { ...result, bugs: { mode, outcomeDependsOn } };

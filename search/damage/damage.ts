@@ -11,7 +11,7 @@ import { list, moment } from '../../scenarios/text/format.ts';
 import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import { translatedProperty } from '../../scenarios/text/zh-CN/records/all.ts';
 import { serverValuesOf } from '../explain/serverValues.ts';
-import { traceToBreach } from '../explain/traceToBreach.ts';
+import type { PathToBreach } from '../explain/traceToBreach.ts';
 import { type Evidence, evidenceIn, evidenceOfValues, type Focus } from './evidence.ts';
 import { wordsIn } from './damageView.ts';
 
@@ -25,9 +25,8 @@ export interface Damage {
   readonly evidence: Evidence;
 }
 
-/** Runs the scenario again up to the violation. @param begin - As for `explainFailure`. */
-export function damageOf(scenario: ResolvedScenario, failure: Failure, begin?: () => ZabRun): Damage {
-  const { rows, breach, values, run } = traceToBreach(scenario, failure, begin);
+export function damageOf(scenario: ResolvedScenario, failure: Failure, retraced: PathToBreach): Damage {
+  const { rows, breach, values, run } = retraced;
   const { property } = failure;
   const ids = scenario.run.ensemble.servers.map(({ id }) => id);
   const numberAt = (key: string): number | null => (typeof values[key] === 'number' ? values[key] : null);

@@ -15,6 +15,7 @@ import type { LocalText } from '../../scenarios/text/language.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { bugEventOf } from '../explain/bugEvent.ts';
 import { type Explanation, explainUpTo } from '../explain/explain.ts';
+import { traceToBreach } from '../explain/traceToBreach.ts';
 import { type Damage, damageOf } from './damage.ts';
 import { harmsInEnglish } from './harmWords.ts';
 import { blameFor, EVENTS_MAX, type Mistake, mistakeOf, withoutMistake } from './mistake.ts';
@@ -87,17 +88,17 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const isWhole = depth === 'all' && worst !== null && worst.event <= EVENTS_REPEATED_MAX;
   const needs = isWhole ? neededSettings(endingAfter(run, worst), worst) : [];
   const faults = mistake === null && worst !== null ? verbsBehind(run, worst.property) : [];
+  const retraced = traceToBreach(scenario, failure, begin);
   return {
     harms: seen?.map((one) => ({ name: one.name, atUs: one.atUs, text: harmText(one, run) })) ?? null,
     firstHarm: seen?.[0] ?? null,
-    damage: damageOf(scenario, failure, begin),
+    damage: damageOf(scenario, failure, retraced),
     mistake,
     knownBug: violation === null ? (asked.knownBug ?? null) : (mistake?.known ?? null),
     faults,
     procedure: isWhole && mistake === null && faults.length === 0 ? procedureBehind(run, worst, needs) : null,
     needs,
-    explanation: explainUpTo(scenario, failure, {
-      begin,
+    explanation: explainUpTo(scenario, failure, retraced, {
       harms: seen ?? [],
       bugEvent,
       isBrief,

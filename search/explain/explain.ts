@@ -65,11 +65,10 @@ export function explainFailure(
   failure: Failure,
   begin?: () => ZabRun,
 ): Explanation {
-  return explainUpTo(scenario, failure, { begin });
+  return explainUpTo(scenario, failure, traceToBreach(scenario, failure, begin));
 }
 
 export interface Reach {
-  readonly begin?: (() => ZabRun) | undefined;
   /** The chain continues up to these. */
   readonly harms?: readonly HarmSeen[];
   readonly bugEvent?: BugEvent | null;
@@ -79,9 +78,14 @@ export interface Reach {
   readonly hasSteps?: boolean;
 }
 
-export function explainUpTo(scenario: ResolvedScenario, failure: Failure, reach: Reach): Explanation {
-  const { begin, harms = [], bugEvent = null, isBrief = false, hasSteps = false } = reach;
-  const retraced = traceToBreach(scenario, failure, begin);
+/** @param retraced - Its run is continued up to the harms. */
+export function explainUpTo(
+  scenario: ResolvedScenario,
+  failure: Failure,
+  retraced: PathToBreach,
+  reach: Reach = {},
+): Explanation {
+  const { harms = [], bugEvent = null, isBrief = false, hasSteps = false } = reach;
   const atBreach = {
     property: failure.property,
     sentence: sentenceOf(scenario, failure, retraced.run),

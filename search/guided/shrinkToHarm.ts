@@ -1,6 +1,7 @@
 /** Shrinks a story for its violation together with a harm that can follow from it. */
 import { claimNamed } from '../../model/properties/all.ts';
 import { type Mistake, mistakeBehind, withoutMistake } from '../damage/mistake.ts';
+import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type HarmName, harmNames, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
 import { playStory } from '../../scenarios/run/play.ts';
@@ -138,8 +139,7 @@ class Cause {
   isNeededFor(story: Scenario, harm: HarmName): boolean {
     if (this.mistake === null) return true;
     const run = withoutMistake(this.mistake, resolveScenario(story).run);
-    const parts = { isUnchecked: true, skipsOutages: true };
-    return playStory({ run }, { property: propertyOfHarm(harm), parts }).failure === null;
+    return playStory({ run }, { property: propertyOfHarm(harm), parts: UNWATCHED }).failure === null;
   }
 
   isBlamedFor(story: Scenario, harm: HarmName): boolean {

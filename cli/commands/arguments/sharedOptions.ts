@@ -88,7 +88,7 @@ export const programLimit = valued(
 export const workers = valued(
   'N',
   '2',
-  'worker threads (default: one per core); results do not depend on it',
+  'worker threads (default: as many as shorten the wait, up to one per core); results do not depend on it',
 );
 
 /** The story that `npm start` runs and `zablab view` shows by default. */

@@ -29,7 +29,7 @@ import { checkMessage } from './texts.ts';
 
 interface CodeOptions {
   /** For random faults; null: none. */
-  readonly limits: Pick<FuzzSetting, 'seed' | 'first' | 'runs' | 'forMs' | 'workers'> | null;
+  readonly limits: Pick<FuzzSetting, 'seed' | 'first' | 'runs' | 'forMs' | 'workers' | 'savesThreads'> | null;
   readonly changes: Changes;
   /** Address of the page for links. */
   readonly page: string;

@@ -9,6 +9,7 @@ import { errorOf } from '../../search/fuzzTask.ts';
 import { startPool } from '../../search/pool.ts';
 import { searchRecord } from '../../search/searchRecord.ts';
 import { shortenFailures } from '../../search/shortenFailures.ts';
+import { subjectOf } from '../../search/subjects.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { Candidate } from './checkResult.ts';
 
@@ -35,7 +36,8 @@ export function searchCandidate(
       const pool = startPool(setting.workers);
       try {
         const listeners = { onProgress: () => {}, onBroken: () => {}, isInterrupted };
-        const done = await campaign(setting, pool, listeners);
+        const { spanFrom } = await subjectOf(setting.options);
+        const done = await campaign({ ...setting, spanFrom }, pool, listeners);
         if (done.fault !== null) throw errorOf(done.fault);
         if (done.isInterrupted) return null;
         const means = { pool, kept, progress: silent };

@@ -145,7 +145,12 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   const progress = new FuzzProgress(setting, context);
   const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS, store: results };
   const ran = await run(
-    { ...setting, ...chunks, spanFrom: subject.spanFrom },
+    {
+      ...setting,
+      ...chunks,
+      spanFrom: subject.spanFrom,
+      savesThreads: setting.savesThreads && queue === null,
+    },
     pool,
     progress,
     isInterrupted,

@@ -61,6 +61,7 @@ export const fuzzInEnglish = {
     seed: string;
     servers: number | null;
     workers: number;
+    savesThreads: boolean;
   }) =>
     [
       p.file ?? `profile ${p.profile}`,
@@ -68,7 +69,7 @@ export const fuzzInEnglish = {
       `ZooKeeper\u00a0${p.release}`,
       ...(p.servers === null ? [] : [count(p.servers, 'server')]),
       `seed ${p.seed}`,
-      count(p.workers, 'worker'),
+      (p.savesThreads && p.workers > 1 ? 'up to ' : '') + count(p.workers, 'worker'),
     ].join(' · '),
   'fuzz.alsoInNewest': (p: { release: string }) =>
     `That release has other bugs, too, so half of the runs have ${p.release} with only this one.`,

@@ -88,9 +88,13 @@ export function sendNotifications(self: Server, out: ZabOutbox): void {
 
 /** Old releases know no version of the format. Newer ones send their active configuration. */
 export function inFormatOf({ release, config }: Server, notification: Notification): Notification {
-  if (!release.votesHaveVersion) return { ...notification, version: 0 };
+  // With spreads, V8 would make hundreds of shapes of these.
+  const { type, vote, round, state } = notification;
+  if (!release.votesHaveVersion) return { type, vote, round, state, version: 0 };
   const { membership } = config;
-  return membership.version > 0 && release.knowsReconfig ? { ...notification, membership } : notification;
+  return membership.version > 0 && release.knowsReconfig
+    ? { type, vote, round, state, membership }
+    : notification;
 }
 
 export const ignoreNotification = (from: number, reason: IgnoredReason, out: ZabOutbox): void =>

@@ -86,15 +86,13 @@ export function onLeaderConnected(self: Server, connection: ConnectionId, out: Z
   setLearner(self, { connection, stage: { kind: 'registering', zxid: votedZxid(self) } });
   out.setTimer(LEADER_READ, initLimit * tickTime * 1_000);
   const { version } = self.config.membership;
-  const info: PacketOf<'followerInfo'> = {
-    type: 'followerInfo',
-    sid: self.id,
-    learnerType: isParticipant(self) ? 'participant' : 'observer',
-    acceptedEpoch: self.acceptedEpoch,
-  };
+  const { id: sid, acceptedEpoch } = self;
+  const learnerType = isParticipant(self) ? 'participant' : 'observer';
   out.send(
     connection,
-    version > 0 && self.release.knowsReconfig ? { ...info, configVersion: version } : info,
+    version > 0 && self.release.knowsReconfig
+      ? { type: 'followerInfo', sid, learnerType, acceptedEpoch, configVersion: version }
+      : { type: 'followerInfo', sid, learnerType, acceptedEpoch },
   );
 }
 

@@ -15,7 +15,7 @@ export function harmsOf(
   const { run, failure } = playStory(scenario, {
     ...limits,
     property: LEADERLESS,
-    parts: { ...parts, properties, skipsOutages: true },
+    parts: { ...parts, properties, skipsOutages: true, isIncomparable: true },
   });
   const harms = harmsIn(run);
   if (failure?.property !== LEADERLESS || harms.some(({ name }) => name === 'outage')) return harms;

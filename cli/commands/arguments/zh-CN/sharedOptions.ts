@@ -46,7 +46,8 @@ export const findOrProperty: Help<typeof english.findOrProperty> = `${find}；�
 export const programLimit: Help<typeof english.programLimit> =
   '仅用于程序：到这一虚拟时间仍在等待即为失败（默认：2m）';
 
-export const workers: Help<typeof english.workers> = '工作线程数（默认每个核心一个）；结果与此无关';
+export const workers: Help<typeof english.workers> =
+  '工作线程数（默认只启动能缩短等待的数量，每个核心最多一个）；结果与此无关';
 
 export const serverWords = {
   '3   1,2   all': '按编号',

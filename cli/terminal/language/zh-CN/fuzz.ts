@@ -45,7 +45,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
       `ZooKeeper\u00a0${p.release}`,
       ...(p.servers === null ? [] : [`${p.servers} 台服务器`]),
       `种子 ${p.seed}`,
-      `${p.workers} 个线程`,
+      `${p.savesThreads && p.workers > 1 ? '最多 ' : ''}${p.workers} 个线程`,
     ].join(' · '),
   'fuzz.alsoInNewest': (p) => `该版本还有其他缺陷，因此一半的运行使用只带这一个缺陷的 ${p.release}。`,
   'fuzz.otherReasons': (p) => `${grouped(p.runs)} 次因其他原因不可恢复（--detail 可列出）`,

@@ -48,7 +48,7 @@ const PATIENCE_PERCENT = 25;
 const PATIENCE_US = 2_000_000;
 /** How many events it may take compared with the best story so far: this factor plus this number. */
 const EVENTS_TIMES = 6;
-const EVENTS_MORE = 50_000;
+const EVENTS_MORE = 5_000;
 
 interface Candidate {
   readonly story: Scenario;

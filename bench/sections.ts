@@ -131,6 +131,11 @@ export const sections: readonly Section[] = [
     load: async () => (await import('./sections/fuzz.ts')).shrinking,
   },
   {
+    name: 'waits',
+    title: 'Commands that users wait for, each in a new process',
+    load: async () => (await import('./sections/waits.ts')).waits,
+  },
+  {
     name: 'explore',
     title: 'Every order: three servers, distinct states',
     load: async () => (await import('./sections/explore.ts')).explore,

@@ -16,11 +16,13 @@ export interface FoundFailure {
   readonly drawn?: Drawn;
   /** In a search for a harm: it has led to that harm. */
   readonly harm?: HarmName;
+  /** The search was for such a failure. */
+  readonly isLast?: true;
 }
 
 /** No run after it is wanted. */
-export const isLast = ({ failure, harm }: FoundFailure): boolean =>
-  harm !== undefined || failure.property === STUCK;
+export const isLast = (found: FoundFailure): boolean =>
+  found.isLast ?? (found.harm !== undefined || found.failure.property === STUCK);
 
 export const withGuided = (sum: GuidedCounts | undefined, more: GuidedCounts): GuidedCounts => ({
   runs: (sum?.runs ?? 0) + more.runs,
@@ -87,6 +89,7 @@ export function count(counts: Counts, index: number, outcome: Outcome): void {
       failure,
       ...(failed && isNew && { drawn: failed }),
       ...(harm && { harm }),
+      ...(outcome.isLast === true && { isLast: true }),
     });
   }
   if (guided !== undefined) counts.guided = withGuided(counts.guided, guided);

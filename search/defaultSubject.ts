@@ -1,4 +1,5 @@
 /** What `zablab fuzz` searches when it is given no file: random stories of the model, guided runs and built-in programs. */
+import { fixesAfter, releaseMeant } from '../model/index.ts';
 import type { HarmName } from '../scenarios/run/harm/harm.ts';
 import { RandomChoices } from '../scenarios/run/randomChoices.ts';
 import type { CaseOptions } from './fuzz/fuzzCase.ts';
@@ -22,6 +23,8 @@ const GUIDED_EVENTS = 1_000;
 export interface ProfileOptions extends FuzzOptions {
   /** The harm that is aimed at. */
   readonly find?: HarmName;
+  /** The search ends at the first failure of a run that has no other bug than its variants. */
+  readonly endsAtBug?: boolean;
 }
 
 /** The model, by profile. In the profile `all` some runs are guided, and some are programs, unless a harm is aimed at. */
@@ -34,10 +37,22 @@ export function profileSubject(
   const plain = modelSubject(options, playing);
   const model = find === undefined ? plain : aimedAt(plain, find, anyFaults);
   if (options.profile !== 'all') return model;
-  const share = find === 'split-brain' ? 'most' : find === 'lost-write' ? 'early' : 'some';
+  const hasBugs = options.bugs === 'as-released' || (options.variants ?? []).length > 0;
+  const share =
+    find === 'split-brain' ? (hasBugs ? 'first' : 'most') : find === 'lost-write' ? 'early' : 'some';
   const guide = { space: modelSpace(options, find), events: GUIDED_EVENTS, find, share } as const;
-  return withGuidedRuns(find === undefined ? withPrograms(model, options, playMain) : model, guide);
+  const all = withGuidedRuns(find === undefined ? withPrograms(model, options, playMain) : model, guide);
+  return options.endsAtBug === true ? endingAtBug(all) : all;
 }
+
+const endingAtBug = (subject: Subject): Subject => ({
+  ...subject,
+  async play(drawn, watching) {
+    const outcome = await subject.play(drawn, watching);
+    const { release } = (outcome.failed ?? drawn).story.ensemble;
+    return { ...outcome, isLast: fixesAfter(releaseMeant(release)).length === 0 };
+  },
+});
 
 function withPrograms(model: Subject, options: FuzzOptions, playMain: PlayMain): Subject {
   const clients = clientsSubject(options, playMain);

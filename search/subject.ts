@@ -48,6 +48,8 @@ export interface Outcome {
   /** Null where recovery was not checked. */
   readonly convergence: Convergence | null;
   readonly isCutShort: boolean;
+  /** If it has a failure, no later run is wanted. */
+  readonly isLast?: boolean;
   /** The run that has the failure, if it is not the one that was drawn. */
   readonly failed?: Drawn;
   /** In a search for a harm: the failure has led to it. */

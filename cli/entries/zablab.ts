@@ -23,7 +23,8 @@ export async function main(argv: readonly string[], io: Io): Promise<number> {
   let language = languageFor([], io.env);
   try {
     language = languageFor(argv, io.env);
-    return await answer(argv, contextOf(io, language));
+    const context = contextOf(io, language);
+    return await answer(argv, context).finally(() => context.progress.clear());
   } catch (error) {
     return await printError(error, argv, language, guarded(io));
   }

@@ -33,6 +33,7 @@ export function brokenRecord(
   context: Context,
 ): FailureRecord & ReturnType<typeof inquiryPart> {
   const { kind, name } = failureEntry(failure);
+  context.progress.show(context.text({ id: 'progress.cause', params: {} }));
   const inquiry = inquire(resolved, failure, { begin, ...asked });
   const told = {
     story,

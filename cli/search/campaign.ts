@@ -31,8 +31,6 @@ export interface Campaign {
   readonly isChosen?: boolean;
   /** The user has not said how many threads to use, so it uses only those that shorten the wait. */
   readonly savesThreads?: boolean;
-  /** The harm at which it ends. */
-  readonly find?: string | null;
 }
 
 export interface TimedChunk extends ChunkResult {
@@ -199,10 +197,11 @@ class CampaignRun {
 
   /** A pool starts a thread for each chunk that would have to wait, up to its limit. */
   private chunksAtOnce(): number {
-    const { savesThreads = false, find = null, runs: all, forMs } = this.setting;
+    const { savesThreads = false, options, runs: all, forMs } = this.setting;
+    const isAimed = options !== null && ('find' in options || 'endsAtBug' in options);
     const [{ runs, events }, ms] = [this.played(), this.elapsedMs()];
-    // A search for a harm may end at any moment. It is likely to take as long again as it has taken.
-    const left = find === null ? Math.min(all / Math.max(runs, SAMPLE_RUNS), forMs / ms) - 1 : 1;
+    // A search for a harm or a bug may end at any moment. It is likely to take as long again as it has taken.
+    const left = isAimed ? 1 : Math.min(all / Math.max(runs, SAMPLE_RUNS), forMs / ms) - 1;
     const worth = left * Math.max(events / WORTH_A_THREAD.events, Math.floor(ms / WORTH_A_THREAD.ms));
     this.threads = Math.max(this.threads, savesThreads ? 1 + Math.floor(worth || 0) : this.pool.workers);
     return this.threads < this.pool.workers ? this.threads : this.pool.workers * (1 + WAITING);

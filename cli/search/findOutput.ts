@@ -1,7 +1,10 @@
 /** What `fuzz --find` prints besides the report of its harm. */
-import { badIn, say, seedOfCase } from '../../api/index.ts';
+import { badIn, resolveScenario, say, seedOfCase } from '../../api/index.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
+import { harmText } from '../../search/damage/inquiry.ts';
+import { EVENTS_MAX } from '../../search/damage/mistake.ts';
 import { isRequest, isService } from '../../scenarios/story/resolve/clients.ts';
 import { storyLines } from '../../search/shrink/storyToPaste.ts';
 import { fullName } from '../output/propertyText.ts';
@@ -71,6 +74,16 @@ export function unrecoveredLines(
     '',
     ...waysToOpen(chosen, { story, row: 0, kind: 'unrecovered' }, layout, context),
   ];
+}
+
+/** @returns The harm that a search has reached, as its own run shows it. Shrinking takes seconds, and changes the times. */
+export function harmNowLines({ harmed }: Summary, context: Context): readonly string[] {
+  if (harmed?.drawn === undefined) return [];
+  const resolved = resolveScenario(harmed.drawn.story);
+  return harmsOf(resolved, { eventsMax: EVENTS_MAX })
+    .filter(({ name }) => name === harmed.harm)
+    .map((harm) => harmText(harm, resolved.run)[context.language])
+    .map((text) => oneLine(context.text(guidedMessage('guided.harmNow', { text, run: harmed.index }))));
 }
 
 /** @returns The harms of several reports again, since only the last report stays on the screen. */

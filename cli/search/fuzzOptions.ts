@@ -149,10 +149,16 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
     ...(typed.full === true || typed.only !== undefined ? {} : { stopsEarly: true }),
     ...(typed.full === true && isMixed && { isFull: true }),
   };
+  const isLimited = ['runs', 'for', 'only', 'shard', 'results', 'queue'].some((key) => key in typed);
+  // A setting or an open bug may cause a failure, too.
+  const isAlone = variants.length > 0 && settings.length === 0 && bugs !== 'as-released';
+  const endsAtBug = profile === 'all' && find === null && isAlone && !isLimited;
   return {
     ...limits,
     options:
-      profile === 'clients' ? { profile, ...drawn } : { profile, ...drawn, ...(find !== null && { find }) },
+      profile === 'clients'
+        ? { profile, ...drawn }
+        : { profile, ...drawn, ...(find !== null && { find }), ...(endsAtBug && { endsAtBug }) },
     find,
     profile,
     file: null,

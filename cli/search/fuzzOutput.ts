@@ -83,6 +83,9 @@ export function summaryLines(
     ...(runs > 0 || reused.runs === 0 ? [size] : []),
     ...(reused.runs > 0 ? [context.text({ id: 'fuzz.reused', params: reused })] : []),
     ...(summary.runs > 0 ? [context.text({ id: 'program.faultsOfRuns', params: summary })] : []),
+    ...('endsAtBug' in setting.options && groups.length > 0 && summary.runs < setting.runs && !isInterrupted
+      ? [context.text(guidedMessage('guided.endedAtBug'))]
+      : []),
   ];
   return [
     '',

@@ -6,10 +6,8 @@ import type { Context } from '../terminal/context.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { probeNames } from '../../search/counts.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
-import { Progress } from '../terminal/progress.ts';
 import { possibleProbes } from './searchedBugs.ts';
 import type { Summary } from './summary.ts';
-import { clipped } from '../terminal/width.ts';
 
 /** Time between two lines without a terminal. */
 const LINE_EVERY_MS = 10_000;
@@ -21,7 +19,6 @@ export class FuzzProgress {
   private readonly setting: Limits;
   private readonly messageOf: LineMessage;
   private readonly context: Context;
-  private readonly progress: Progress;
   private lineDueMs = LINE_EVERY_MS;
 
   constructor(
@@ -32,13 +29,12 @@ export class FuzzProgress {
     this.messageOf = messageOf;
     this.setting = setting;
     this.context = context;
-    this.progress = new Progress(context.io.stderr, false);
   }
 
   show(done: Pick<Summary, 'runs' | 'events' | 'reached' | 'groups'>, elapsedMs: number): void {
     const line = this.line(done, elapsedMs);
     const { stderr } = this.context.io;
-    if (stderr.isTTY) this.progress.show(clipped(line, stderr.columns - 1));
+    if (stderr.isTTY) this.context.progress.show(line);
     else if (elapsedMs >= this.lineDueMs) {
       this.lineDueMs = elapsedMs + LINE_EVERY_MS;
       stderr.write(`${line}\n`);
@@ -47,17 +43,16 @@ export class FuzzProgress {
 
   /** Prints a permanent line above the progress line. */
   say(line: string): void {
-    this.clear();
     this.context.io.stderr.write(`${line}\n`);
   }
 
   /** Shows another text as the progress line. */
   showText(text: string): void {
-    this.progress.show(clipped(text, this.context.io.stderr.columns - 1));
+    this.context.progress.show(text);
   }
 
   clear(): void {
-    this.progress.clear();
+    this.context.progress.clear();
   }
 
   private line(

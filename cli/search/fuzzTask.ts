@@ -6,7 +6,8 @@ import type { Drawn, GuidedCounts } from '../../search/subject.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
-import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+import { type HarmName, harmNames } from '../../scenarios/run/harm/harm.ts';
+import type { Progress } from '../../search/shrink/search.ts';
 
 /** Consecutive runs of a campaign. */
 export interface ChunkTask {
@@ -95,7 +96,7 @@ export interface ShrinkTask {
   /** Limit of attempts; then the shortest story so far is returned. */
   readonly attemptsMax: number;
   readonly stop: Int32Array;
-  /** Progress: attempts, steps, events. Shared between threads. */
+  /** Progress: attempts, steps, events, harm. Shared between threads. */
   readonly sharedProgress: Int32Array;
 }
 
@@ -106,24 +107,27 @@ export const requestStop = (stop: Int32Array): void => {
   Atomics.store(stop, 0, 1);
 };
 
-export interface ShrinkProgress {
-  readonly attempts: number;
-  readonly steps: number;
-  readonly events: number;
-}
+export type ShrinkProgress = Progress;
 
-export const newSharedProgress = (): Int32Array => new Int32Array(new SharedArrayBuffer(12));
+export const newSharedProgress = (): Int32Array => new Int32Array(new SharedArrayBuffer(16));
 export const writeProgress = (
   sharedProgress: Int32Array,
-  { attempts, steps, events }: ShrinkProgress,
+  { attempts, steps, events, harm }: ShrinkProgress,
 ): void => {
-  for (const [index, value] of [attempts, steps, events].entries())
+  for (const [index, value] of [
+    attempts,
+    steps,
+    events,
+    1 + harmNames.findIndex((name) => name === harm),
+  ].entries())
     Atomics.store(sharedProgress, index, value);
 };
 /** @returns Null before the first attempt. */
 export function readProgress(sharedProgress: Int32Array): ShrinkProgress | null {
-  const [attempts = 0, steps = 0, events = 0] = [0, 1, 2].map((index) => Atomics.load(sharedProgress, index));
-  return attempts === 0 ? null : { attempts, steps, events };
+  const [attempts = 0, steps = 0, events = 0, harm = 0] = [0, 1, 2, 3].map((index) =>
+    Atomics.load(sharedProgress, index),
+  );
+  return attempts === 0 ? null : { attempts, steps, events, harm: harmNames[harm - 1] };
 }
 
 /** The result of a chunk of which no run was done. */

@@ -7,6 +7,8 @@ import type { CampaignResult } from './campaign.ts';
 import type { FailureFolder } from './failureFolder.ts';
 import { examine } from './failureRecord.ts';
 import { type FailureReport, failureReport, originOf } from './failureReport.ts';
+import { guidedMessage } from './guidedTexts.ts';
+import { harmWordsIn } from '../../search/damage/inquiry.ts';
 import { Interruption, isStopped, type ShrinkProgress } from './fuzzTask.ts';
 import type { WorkerPool } from './pool.ts';
 import { startShrinking, waitForShrinking } from './shrinking.ts';
@@ -20,8 +22,8 @@ const SHRINK_MS_MAX = 60_000;
 interface Means {
   readonly pool: WorkerPool;
   readonly kept: { readonly folder: FailureFolder; readonly page: string };
-  /** A line that changes. */
-  readonly progress: { showText(text: string): void; clear(): void };
+  /** Gets a line about the harm of a failure, as soon as that is known. */
+  readonly onHarm?: (line: string) => void;
   readonly msMax?: number;
 }
 
@@ -41,7 +43,7 @@ function groupsToShow({ find, isChosen }: FuzzSetting, { groups, harmed }: Summa
 export async function* shortenFailures(
   setting: FuzzSetting,
   { summary, isInterrupted: wasInterrupted }: Pick<CampaignResult, 'summary' | 'isInterrupted'>,
-  { pool, kept, progress, msMax = SHRINK_MS_MAX }: Means,
+  { pool, kept, onHarm, msMax = SHRINK_MS_MAX }: Means,
   isInterrupted: () => boolean,
   context: Context,
 ): AsyncGenerator<ShortenedFailure> {
@@ -65,12 +67,18 @@ export async function* shortenFailures(
   for (const [index, { group, drawn, shrinking }] of searches.entries()) {
     const params = { property: fullName(group.property, context), number: index + 1, of: groups.length };
     const showing = context.text({ id: 'fuzz.shrinking', params });
-    progress.showText(showing);
+    context.progress.show(showing);
+    let isHarmSaid = group.first.harm !== undefined;
     const waiting = {
       msMax,
       isInterrupted,
-      onProgress: (soFar: ShrinkProgress) =>
-        progress.showText(`${showing} · ${context.text({ id: 'shrink.progress', params: soFar })}`),
+      onProgress({ harm, ...soFar }: ShrinkProgress) {
+        const text = harm === undefined || isHarmSaid ? null : harmWordsIn(context.language).names[harm];
+        if (text !== null)
+          onHarm?.(context.text(guidedMessage('guided.harmNow', { text, run: group.first.index })));
+        isHarmSaid ||= text !== null;
+        context.progress.show(`${showing} · ${context.text({ id: 'shrink.progress', params: soFar })}`);
+      },
     };
     // A failure is reported and saved even if shrinking it fails.
     let fault: unknown = null;
@@ -81,7 +89,7 @@ export async function* shortenFailures(
             if (!(error instanceof Interruption)) fault = error;
             return null;
           });
-    progress.clear();
+    context.progress.show(context.text({ id: 'progress.cause', params: {} }));
     const isInTime = shrinking !== null && !isInterrupted();
     const why = fault !== null ? 'fault' : isInTime ? 'late' : 'interrupted';
     const examined = await examine(subject, { group, drawn, shrunk, sought: group.first.harm });

@@ -7,6 +7,7 @@ import type { Io, Output } from './io.ts';
 import { type CliMessage, tell } from './language/message.ts';
 import { termExplainer } from './language/zh-CN/terms.ts';
 import { type Paint, paintFor } from './paint.ts';
+import { Progress } from './progress.ts';
 import { BUILD } from '../../scenarios/run/version.ts';
 
 export interface Context {
@@ -14,6 +15,7 @@ export interface Context {
   readonly language: Language;
   /** The reports that the command has written, by format. */
   readonly reported: Set<string>;
+  readonly progress: Progress;
   /** @returns The message in the language of this command. */
   text(message: CliMessage): string;
   /** Explains the terms that a text is the first of this output to mention. */
@@ -22,8 +24,11 @@ export interface Context {
 }
 
 export function contextOf(io: Io, language: Language): Context {
+  const own = guarded(io, () => progress.clear());
+  const progress = new Progress(own.stderr);
   return {
-    io: { ...guarded(io), usedFiles: [], unwritten: [] },
+    io: { ...own, usedFiles: [], unwritten: [] },
+    progress,
     language,
     reported: new Set(),
     text: (message) => tell(message, language),

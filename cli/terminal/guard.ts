@@ -30,12 +30,14 @@ function escaped(character: string): string {
 class GuardedOutput implements Output {
   private readonly output: Output;
   private readonly isInJob: boolean;
+  private readonly beforeWrite: () => void;
   /** The end of a line that is not complete. An order may come in two pieces. */
   private begun = '';
 
-  constructor(output: Output, isInJob: boolean) {
+  constructor(output: Output, isInJob: boolean, beforeWrite: () => void) {
     this.output = output;
     this.isInJob = isInJob;
+    this.beforeWrite = beforeWrite;
   }
 
   get isTTY(): boolean {
@@ -49,6 +51,7 @@ class GuardedOutput implements Output {
   readonly unread = (): number => this.output.unread?.() ?? 0;
 
   write(text: string): void {
+    this.beforeWrite();
     const parts = text.split(SEAL).map((part, at) => {
       const own = at === 0 ? 0 : 1;
       return part.slice(0, own) + this.withoutOrders(part.slice(own).replace(CONTROL, escaped), own === 1);
@@ -70,12 +73,12 @@ class GuardedOutput implements Output {
   }
 }
 
-export function guarded(io: Io): Io {
+export function guarded(io: Io, beforeWrite = (): void => {}): Io {
   if (io.stdout instanceof GuardedOutput) return io;
   const isInJob = RUNNERS.some((name) => (io.env[name] ?? '') !== '');
   return {
     ...io,
-    stdout: new GuardedOutput(io.stdout, isInJob),
-    stderr: new GuardedOutput(io.stderr, isInJob),
+    stdout: new GuardedOutput(io.stdout, isInJob, beforeWrite),
+    stderr: new GuardedOutput(io.stderr, isInJob, beforeWrite),
   };
 }

@@ -1,28 +1,27 @@
-/** A progress line at the bottom of the terminal. */
+/** A line at the bottom of the terminal that says what a command is doing. Anything else that the command prints removes it. */
 import { sealed } from './guard.ts';
 import type { Output } from './io.ts';
-import { widthOf } from './width.ts';
+import { clipped, widthOf } from './width.ts';
 
 export class Progress {
   private readonly output: Output;
-  private readonly isShown: boolean;
   private width = 0;
 
-  /** @param isNarrated - The narration is printed to a terminal, so a progress line is not needed. */
-  constructor(output: Output, isNarrated: boolean) {
+  constructor(output: Output) {
     this.output = output;
-    this.isShown = output.isTTY && !isNarrated;
   }
 
   show(line: string): void {
-    if (!this.isShown) return;
+    if (!this.output.isTTY) return;
+    const shown = clipped(line, this.output.columns - 1);
     this.clear();
-    this.output.write(line);
-    this.width = widthOf(line);
+    this.output.write(shown);
+    this.width = widthOf(shown);
   }
 
   clear(): void {
-    if (this.width > 0) this.output.write(sealed(`\r${' '.repeat(this.width)}\r`));
+    const { width } = this;
     this.width = 0;
+    if (width > 0) this.output.write(sealed(`\r${' '.repeat(width)}\r`));
   }
 }

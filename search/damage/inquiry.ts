@@ -155,7 +155,7 @@ function mistakeFor(
 export const harmWordsIn = (language: keyof LocalText): typeof harmsInEnglish =>
   language === 'en' ? harmsInEnglish : harmsInChinese;
 
-function harmText(harm: HarmSeen, run: RunDescription): Required<LocalText> {
+export function harmText(harm: HarmSeen, run: RunDescription): Required<LocalText> {
   const lasting = harm.name === 'outage' && failureOfHarm(run, harm).property === LEADERLESS;
   // It says how long no leader comes after the end of the story, and which servers have exited.
   const params = lasting ? staysLeaderless(run, playStory({ run }, { property: LEADERLESS }).run) : null;

@@ -22,6 +22,14 @@ const SPANS = {
   early: [[{ from: 20, to: 320 }], LATER],
   /** For a harm that independent runs hardly ever reach. */
   most: [MOST, MOST],
+  /** The same where a bug is on, so that the harm is likely. Independent runs only measure how leaders overlap. */
+  first: [
+    [
+      { from: 0, to: 490 },
+      { from: 510, to: 1_000 },
+    ],
+    MOST,
+  ],
 } as const;
 
 export type Share = keyof typeof SPANS;

@@ -10,16 +10,19 @@ import { replaced } from './parts.ts';
 const LOST_MAX = 20;
 
 /**
+ * @param isWanted - Asked before the story is resolved, which takes as long as a short run.
  * @returns The story without impossible steps (starting a running server, a `letGo` without a hold, a delay
- *   on a removed link), and the resolved story; null if it has another mistake.
+ *   on a removed link), and the resolved story; null if it has another mistake, or is not wanted.
  */
 export function removeContradictions(
   candidate: Scenario,
+  isWanted: (story: Scenario) => boolean = () => true,
 ): { readonly story: Scenario; readonly resolved: ResolvedScenario } | null {
   let story = candidate;
   for (let lost = 0; lost <= LOST_MAX; lost++) {
     try {
-      return { story, resolved: resolveScenario(checkScenario(story)) };
+      const checked = checkScenario(story);
+      return isWanted(story) ? { story, resolved: resolveScenario(checked) } : null;
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       const [room, index] = error.path;

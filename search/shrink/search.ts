@@ -41,6 +41,8 @@ export interface Progress {
   /** Of the best story so far. */
   readonly steps: number;
   readonly events: number;
+  /** The first of the harms that it keeps. */
+  readonly harm?: HarmName | undefined;
 }
 
 /** How much later than the best story so far a candidate may break: this many percent plus this time. */
@@ -65,6 +67,8 @@ export class Search {
   readonly harms: readonly HarmName[];
   private readonly options: SearchOptions;
   private readonly tried = new Set<string>();
+  /** The limits within which a candidate has not broken the property. It is only played again with wider ones. */
+  private readonly passed = new Map<string, { readonly untilUs: number; readonly eventsMax: number }>();
   private seen: ObservedRun | null = null;
   /** How many steps at the beginning no candidate may change. */
   readonly kept: number;
@@ -115,27 +119,28 @@ export class Search {
    * @returns Whether it breaks the property. Then it is the best story so far.
    */
   *take(candidate: Scenario, patience = 1): Trying<boolean> {
-    const found = this.admitted(candidate);
-    if (found === null || complexityOf(found.story) >= this.complexity) return false;
-    if (stopsOfUnstarted(found.story) > stopsOfUnstarted(this.story)) return false;
+    const found = this.admitted(candidate, (story) => complexityOf(story) < this.complexity);
+    if (found === null || stopsOfUnstarted(found.story) > stopsOfUnstarted(this.story)) return false;
     const text = canonicalText(found.story);
     if (this.tried.has(text) || this.isOver) return false;
     this.tried.add(text);
-    this.attempts++;
-    const breach = yield* this.breachOf(found, patience);
+    const breach = yield* this.breachOf(found, patience, text);
     const failure = breach !== null && this.startsMore(found.story, breach) ? null : breach;
     if (failure !== null) this.keep(found.story, failure);
     const { story, attempts } = this;
-    this.options.onProgress({ attempts, steps: story.steps.length, events: this.failure.event });
+    this.options.onProgress({
+      attempts,
+      steps: story.steps.length,
+      events: this.failure.event,
+      harm: this.harms[0],
+    });
     return failure !== null;
   }
 
   /** Runs a story without accepting it, whatever its complexity. */
   *breaks(candidate: Scenario): Trying<boolean> {
     const found = this.admitted(candidate);
-    if (found === null || this.isOver) return false;
-    this.attempts++;
-    return (yield* this.breachOf(found, 1)) !== null;
+    return found !== null && !this.isOver && (yield* this.breachOf(found, 1)) !== null;
   }
 
   /** Accepts the first candidate that works. */
@@ -145,10 +150,11 @@ export class Search {
   }
 
   /** @returns Null if the candidate is not a valid story, or changes what must stay. */
-  private admitted(candidate: Scenario): Candidate | null {
+  private admitted(candidate: Scenario, isWanted?: (story: Scenario) => boolean): Candidate | null {
     if (this.kept === 0)
-      return removeContradictions(changed(candidate, { until: undefined, expectAt: undefined }));
-    const found = this.keptPartOf(candidate) === this.keptText ? removeContradictions(candidate) : null;
+      return removeContradictions(changed(candidate, { until: undefined, expectAt: undefined }), isWanted);
+    const found =
+      this.keptPartOf(candidate) === this.keptText ? removeContradictions(candidate, isWanted) : null;
     if (found === null || this.keptPartOf(found.story) !== this.keptText) return null;
     // A fault without an end would be a simpler reason for a program to wait forever.
     return found.story.steps.slice(this.kept).some(isEndless) ? null : found;
@@ -163,7 +169,11 @@ export class Search {
     return canonicalText(changed(story, { steps: story.steps.slice(0, this.kept), seed: undefined }));
   }
 
-  private *breachOf({ story, resolved: { run } }: Candidate, patience: number): Trying<Failure | null> {
+  private *breachOf(
+    { story, resolved: { run } }: Candidate,
+    patience: number,
+    text = canonicalText(story),
+  ): Trying<Failure | null> {
     const { atUs, event } = this.failure;
     // The lack of a leader is judged when the run ends. With more time, each accepted candidate would end later than the last.
     const breachUs =
@@ -174,8 +184,20 @@ export class Search {
     const untilUs =
       this.kept > 0 ? Math.min(breachUs, run.untilUs) : Math.max(breachUs, run.untilUs - 5_000_000);
     const eventsMax = event * patience * EVENTS_TIMES + EVENTS_MORE;
+    const before = this.passed.get(text);
+    // What is judged at the end of a run can be violated in a shorter one.
+    const isAtEnd = this.property === LEADERLESS || this.failure.own === true;
+    if (
+      before !== undefined &&
+      eventsMax <= before.eventsMax &&
+      (isAtEnd ? untilUs === before.untilUs : untilUs <= before.untilUs)
+    )
+      return null;
+    this.attempts++;
     const failure = yield { story, run: { ...run, untilUs }, eventsMax };
-    return failure?.property === this.property ? failure : null;
+    if (failure?.property === this.property) return failure;
+    this.passed.set(text, { untilUs, eventsMax });
+    return null;
   }
 
   private keep(story: Scenario, failure: Failure): void {

@@ -32,7 +32,7 @@ it('the colours and the progress line of zablab pass, and the same sequences in 
     const { stdout } = context.io;
     const { red, dim } = context.paint(stdout);
     stdout.write(red(`a\u001b[31m${dim('b')}`));
-    const progress = new Progress(stdout, false);
+    const progress = new Progress(stdout);
     progress.show('c');
     progress.clear();
   });

@@ -20,7 +20,7 @@ it('names the time limit', async () => {
   const isInterrupted = (): boolean => false;
   const done = await campaign(setting, pool, { onProgress: () => {}, onBroken: () => {}, isInterrupted });
   const kept = { folder: new FailureFolder(undefined, context.io), page: 'http://localhost/' };
-  const means = { pool, kept, progress: { showText: () => {}, clear: () => {} }, msMax: 0 };
+  const means = { pool, kept, msMax: 0 };
   const first = await shortenFailures(setting, done, means, isInterrupted, context).next();
   expect(first.value).toMatchObject({
     isOutOfTime: true,

@@ -169,6 +169,8 @@ async function checkAll(
   for (const [index, candidate] of candidates.entries()) {
     // Signals are delivered between two turns of the event loop, and a short story never ends one.
     await setImmediate();
+    const params = { name: oneLine(candidate.about.shown), number: index + 1, of: candidates.length };
+    context.progress.show(context.text({ id: 'progress.file', params }));
     const checked = isInterrupted() ? null : await checkOne(candidate, isInterrupted, context);
     if (checked === null) break;
     done.push(checked);

@@ -13,8 +13,6 @@ import { subjectOf } from '../../search/subjects.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { Candidate } from './checkResult.ts';
 
-const silent = { showText: () => {}, clear: () => {} };
-
 interface Searched extends Pick<Evidence, 'positionOf'> {
   /** Of the story that is searched; null: the model is. */
   readonly folder: string | null;
@@ -40,7 +38,7 @@ export function searchCandidate(
         const done = await campaign({ ...setting, spanFrom }, pool, listeners);
         if (done.fault !== null) throw errorOf(done.fault);
         if (done.isInterrupted) return null;
-        const means = { pool, kept, progress: silent };
+        const means = { pool, kept };
         const reports: FailureReport[] = [];
         for await (const report of shortenFailures(setting, done, means, isInterrupted, context))
           reports.push(report);

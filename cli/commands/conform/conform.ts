@@ -17,7 +17,6 @@ import { openFile, readWith } from '../../files/inputFile.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import type { Paint } from '../../terminal/paint.ts';
-import { Progress } from '../../terminal/progress.ts';
 import { readRecordings } from '../../files/recordingFile.ts';
 import { wrap } from '../../terminal/width.ts';
 import { conformCommand } from './declaration.ts';
@@ -122,7 +121,6 @@ class Report {
   private readonly context: Context;
   private readonly output: Context['io']['stdout'];
   private readonly paint: Paint;
-  private readonly progress: Progress;
 
   constructor(file: string, { json = false }: ConformOptions, context: Context) {
     const { io } = context;
@@ -131,7 +129,6 @@ class Report {
     this.context = context;
     this.output = json ? io.stderr : io.stdout;
     this.paint = context.paint(this.output);
-    this.progress = new Progress(io.stderr, false);
   }
 
   open(heading: CliMessage): void {
@@ -140,9 +137,9 @@ class Report {
 
   /** Shows a message as long as `work` takes. */
   during<Outcome>(message: CliMessage, work: () => Outcome): Outcome {
-    this.progress.show(this.context.text(message));
+    this.context.progress.show(this.context.text(message));
     const outcome = work();
-    this.progress.clear();
+    this.context.progress.clear();
     return outcome;
   }
 

@@ -20,7 +20,6 @@ import { Stuck } from '../../real/stage.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError, systemCode } from '../../terminal/errors.ts';
 import { joinShown } from '../../terminal/oneLine.ts';
-import { Progress } from '../../terminal/progress.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { bugReport } from './bugReport.ts';
 import type { conformCommand } from './declaration.ts';
@@ -124,7 +123,7 @@ async function* playAll(
   context: Context,
 ): AsyncGenerator<Played> {
   const { io } = context;
-  const [progress, { release }] = [new Progress(io.stderr, false), installation];
+  const [progress, { release }] = [context.progress, installation];
   const { release: model = release, bugs } = wanted[0]?.prepared.resolved.run.ensemble ?? {};
   const heading = playMessage('real.heading', { release, model, isFixed: bugs !== 'as-released' });
   io.stdout.write(`${context.paint(io.stdout).bold(context.text(heading))}\n`);

@@ -21,6 +21,7 @@ export async function diagnose(
   options: OptionsOf<typeof diagnoseCommand>,
   context: Context,
 ): Promise<number> {
+  context.progress.show(context.text({ id: 'progress.reading', params: {} }));
   const { logs, directories, others } = await openAll(words, diagnoseCommand.argument.takes, context.io);
   const files = others.flatMap((input) => (input.kind === 'configuration' ? [input] : []));
   const [story, ...moreStories] = others.filter(({ kind }) => kind !== 'configuration');
@@ -46,6 +47,7 @@ export async function diagnose(
       files.length === 0 ? null : resolveScenario(configurationStory(files).scenario).run.ensemble;
     return ended(await diagnoseDisks(directories, ensemble, { ...options, out }, context));
   }
+  context.progress.show(context.text({ id: 'progress.trying', params: {} }));
   const { remedied, accountOf } =
     story === undefined
       ? diagnoseConfiguration(files, options, context)

@@ -29,7 +29,6 @@ import { exploredLines, type Explored } from './exploreOutput.ts';
 import { exploredAccount } from './exploredAccount.ts';
 import { leftOutOf } from './leftOut.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
-import { Progress } from '../../terminal/progress.ts';
 import { FailureFolder } from '../../search/failureFolder.ts';
 import { SearchFile } from './savedSearch.ts';
 import { exploreCommand } from './declaration.ts';
@@ -130,7 +129,7 @@ async function searchAll(
   const stopListening = io.onInterrupt(() => {
     isInterrupted = true;
   });
-  const progress = new Progress(io.stderr, false);
+  const { progress } = context;
   for (let isOver = false; !isOver && !isInterrupted && !isEnough(); ) {
     const endMs = performance.now() + SLICE_MS;
     while (!isOver && performance.now() < endMs) isOver = search.states.size >= statesMax || !search.step();

@@ -91,7 +91,11 @@ export const fuzzCommand = {
       ...ensembleOptions.bugs,
       text: 'with the bugs that are open in every release of ZooKeeper; fixed by default',
     },
-    runs: valued('N', '1000', 'number of runs (default: 1000; with --find 5000, or 200 if all quorums meet)'),
+    runs: valued(
+      'N',
+      '1000',
+      'number of runs (default: 1000; with --find 5000, or 200 if all quorums meet). Without it, --bug ends when the bug is found',
+    ),
     for: valued('TIME', '60s', 'run for this time instead: 60s, 5m, 2h'),
     only: valued('K', '17', 'run only the run with this number'),
     full: flag(

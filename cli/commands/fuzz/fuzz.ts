@@ -22,7 +22,13 @@ import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { FailureFolder } from '../../search/failureFolder.ts';
 import { fuzzDocument } from './fuzzDocument.ts';
-import { besidesLines, harmsAgainLines, notFoundLines, unrecoveredLines } from '../../search/findOutput.ts';
+import {
+  besidesLines,
+  harmNowLines,
+  harmsAgainLines,
+  notFoundLines,
+  unrecoveredLines,
+} from '../../search/findOutput.ts';
 import { type FuzzSetting, fuzzSetting } from '../../search/fuzzOptions.ts';
 import { FuzzProgress } from '../../search/fuzzProgress.ts';
 import { headingLines, summaryLines } from '../../search/fuzzOutput.ts';
@@ -157,6 +163,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     context,
   );
   if (ran.fault?.problem !== undefined) throw errorOf(ran.fault);
+  for (const line of harmNowLines(ran.summary, context)) progress.say(line);
   // The story of a failure says what is left of the setup.
   const isSetupShown = setting.runs === 1 && (isDetailed || ran.summary.groups.length === 0);
   const swarm = isSetupShown ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
@@ -173,7 +180,8 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   if (!isHarmed) print(besides);
   print(summaryLines({ ...ran, cpuMs }, { setting, isDetailed }, columns, context, paint));
   const found: ShortenedFailure[] = [];
-  for await (const one of shortenFailures(setting, ran, { pool, kept, progress }, isInterrupted, context)) {
+  const means = { pool, kept, onHarm: (line: string) => progress.say(line) };
+  for await (const one of shortenFailures(setting, ran, means, isInterrupted, context)) {
     found.push(one);
     results?.addFailure(one, writeSteps(one.story));
     print(failureLines(about, one.record, layout, context));

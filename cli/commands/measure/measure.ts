@@ -43,7 +43,6 @@ import {
   timesOf,
   measuredPicture,
 } from './measureOutput.ts';
-import { Progress } from '../../terminal/progress.ts';
 import { storyWriter } from '../../search/failureFolder.ts';
 import { measureCommand } from './declaration.ts';
 import { measureMessage } from './texts.ts';
@@ -177,7 +176,7 @@ async function runAll(
   const stopListening = io.onInterrupt(() => {
     isInterrupted = true;
   });
-  const progress = new Progress(io.stderr, false);
+  const { progress } = context;
   const measurements: { change: string | null; samples: Sampled[] }[] = [];
   for (const { change, base } of ensembles) {
     const samples: Sampled[] = [];

@@ -29,7 +29,6 @@ import { examineFirst, firstFailure } from '../../search/firstFailure.ts';
 import { Interruption } from '../../search/fuzzTask.ts';
 import { programFailures } from '../../search/searchRecord.ts';
 import { commandOnFile, shellWords } from '../../terminal/oneLine.ts';
-import { Progress } from '../../terminal/progress.ts';
 import type { runCommand } from './declaration.ts';
 
 type ProgramOptions = OptionsOf<typeof runCommand>;
@@ -200,7 +199,7 @@ async function search(
   const { shown } = code.bundle;
   const print = (message: Parameters<Context['text']>[0]): void =>
     io.stdout.write(`${context.text(message)}\n`);
-  const progress = new Progress(io.stderr, false);
+  const { progress } = context;
   const subject = ownProgramSubject(code.play, { ...options, seed: undefined }, within);
   const limits = { seed: options.seed ?? '1', runs, forMs: Number.POSITIVE_INFINITY };
   const { found, summary, ...done } = await firstFailure(subject, limits, {

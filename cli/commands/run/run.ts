@@ -23,7 +23,6 @@ import { runInSlices } from '../../terminal/runInSlices.ts';
 import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { openOutput, type OutputFile } from '../../files/files.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
-import { Progress } from '../../terminal/progress.ts';
 import { prepareOpenRun, type PreparedRun, withEndOfRun } from '../../files/prepareRun.ts';
 import { findAdvice, findLosses, mayLose, networkNoteOf, remedyDocument } from '../../output/remedy.ts';
 import { pageAddress } from '../../files/link.ts';
@@ -43,6 +42,9 @@ import type { Io } from '../../terminal/io.ts';
 import { BUILD, buildName } from '../../../scenarios/run/version.ts';
 
 type RunOptions = OptionsOf<typeof runCommand>;
+
+/** A shorter run is played again in no time. */
+const EVENTS_WORTH_A_LINE = 4_000;
 
 /** @returns The exit code. */
 export async function run(
@@ -209,7 +211,7 @@ async function execute(
     release: open.scenario.ensemble.release,
   } as const;
   const narrator = new RunOutput(about, output, context);
-  const progress = new Progress(io.stderr, output.isTTY);
+  const { progress } = context;
   const running = begin({ forgets: true });
   open.resolved.warnings.forEach((warning, index) =>
     io.stderr.write(`${oneLine(tellWarning(warning, language, word, warnedAt[index]))}\n`),
@@ -226,7 +228,6 @@ async function execute(
     runInSlices(running, untilUs, {
       isInterrupted,
       onRow: (row: TraceRow) => {
-        progress.clear();
         trace?.add(row);
         history?.add(row);
         narrator.row(row);
@@ -241,8 +242,9 @@ async function execute(
   const prepared = hasReachedPlannedEnd ? withEndOfRun(open, running) : open;
   const isOver = hasReachedPlannedEnd && (await playTo(prepared));
   const { scenario, resolved } = prepared;
-  progress.clear();
   const whole = resultOf(resolved, running);
+  if (isOver && whole.events > EVENTS_WORTH_A_LINE)
+    progress.show(context.text({ id: 'progress.again', params: {} }));
   if (isOver) {
     trace?.finish(originOf(prepared), {
       digest: whole.digest,

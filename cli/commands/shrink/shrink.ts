@@ -26,9 +26,8 @@ import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import { playStory } from '../../../scenarios/run/play.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { startPool } from '../../search/pool.ts';
-import { Progress } from '../../terminal/progress.ts';
 import { startShrinking, waitForShrinking } from '../../search/shrinking.ts';
-import { clipped, unbroken, wrap } from '../../terminal/width.ts';
+import { unbroken, wrap } from '../../terminal/width.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { informed } from '../../output/strict.ts';
@@ -63,7 +62,7 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
     interrupted = true;
   });
   const pool = startPool(1);
-  const progress = new Progress(io.stderr, false);
+  const { progress } = context;
   try {
     // A property that was asked for gets its shortest story, whatever might follow.
     const find = sought.property === undefined ? (sought.harm ?? 'any') : undefined;
@@ -71,10 +70,7 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
     const inTime = await waitForShrinking(shrinking, {
       msMax: Number.POSITIVE_INFINITY,
       isInterrupted: () => interrupted,
-      onProgress: (soFar) => {
-        const line = context.text({ id: 'shrink.progress', params: soFar });
-        progress.show(clipped(line, io.stderr.columns - 1));
-      },
+      onProgress: (params) => progress.show(context.text({ id: 'shrink.progress', params })),
     });
     // Only the thread has the story. A second interruption ends the process.
     const shrunk = inTime ?? (await shrinking.result);

@@ -165,5 +165,11 @@ export const fuzzInEnglish = {
   // Shrinking
   'shrink.progress': (p: { attempts: number; steps: number; events: number }) =>
     `${grouped(p.attempts)} attempts · ${count(p.steps, 'step')} · ${grouped(p.events)} events`,
+  'progress.cause': () => 'looking for the cause of the failure',
+  'progress.again': () => 'playing the story again, to see which bugs matter',
+  'progress.file': (p: { name: string; number: number; of: number }) =>
+    `checking ${p.name} (${p.number} of ${p.of})`,
+  'progress.reading': () => 'reading the files',
+  'progress.trying': () => 'playing faults, and trying remedies',
   'shrink.explain': () => 'explain',
 };

@@ -185,7 +185,7 @@ describe('progress', () => {
 
   it('is not printed without a terminal', async () => {
     expect((await zablab(long)).err).toBe('');
-    expect((await zablab(long, { isTTY: true })).err).toBe('');
+    expect((await zablab(long, { isTTY: true, isErrorTTY: false })).err).toBe('');
   });
 });
 

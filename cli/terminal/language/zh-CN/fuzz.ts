@@ -104,5 +104,10 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'capsule.ownChanged': (p) => `运行已经改变，而只有提出该性质的测试才能检查它：${p.property}`,
 
   'shrink.progress': (p) => `尝试 ${grouped(p.attempts)} 次 · ${p.steps} 步 · ${grouped(p.events)} 个事件`,
+  'progress.cause': () => '正在查找失败的原因',
+  'progress.again': () => '正在重新运行故事，以确定哪些缺陷有影响',
+  'progress.file': (p) => `正在检查 ${p.name}（第 ${p.number} 个，共 ${p.of} 个）`,
+  'progress.reading': () => '正在读取文件',
+  'progress.trying': () => '正在注入故障并尝试补救办法',
   'shrink.explain': () => '解释',
 };

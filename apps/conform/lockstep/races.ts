@@ -77,12 +77,17 @@ export function waitsIn(rows: readonly TraceRow[], isDelayed: boolean): readonly
   });
 }
 
-type Found = Readonly<{ about: string; server: number; atUs: number }>;
+type Found = Readonly<{ about: string; field: string; server: number; atUs: number }>;
 
 /** @returns The last race that may have led to a difference; those of the log writer most often do. None excuses a broken promise or a harm. */
-export function raceOf({ about, server, atUs }: Found, waits: readonly Wait[]): Wait | null {
-  const isRecent = ({ fromUs, toUs, passedBy }: Wait): boolean =>
-    fromUs <= atUs && atUs - toUs <= (passedBy === 'vote' || passedBy === 'diskFault' ? SOON_US : WITHIN_US);
+export function raceOf({ about, field, server, atUs }: Found, waits: readonly Wait[]): Wait | null {
+  // A log keeps what its writer has done, and is only compared at the end.
+  const isInLog = (thread: string): boolean =>
+    about === 'state' && field === 'log' && thread === THREADS.toLog;
+  const isRecent = ({ thread, fromUs, toUs, passedBy }: Wait): boolean =>
+    fromUs <= atUs &&
+    (isInLog(thread) ||
+      atUs - toUs <= (passedBy === 'vote' || passedBy === 'diskFault' ? SOON_US : WITHIN_US));
   const races = waits.filter((wait) => wait.server === server && wait.passedBy !== null && isRecent(wait));
   if (['promise', 'session', 'harm'].includes(about)) return null;
   return races.findLast(({ thread }) => thread === THREADS.toLog) ?? races.at(-1) ?? null;

@@ -32,9 +32,15 @@ export function hasUnresolved(fault: Fault): boolean {
 /** @returns All that a fault names, in the order of its fields. */
 export function targetsIn(fault: Fault): readonly Target[] {
   const fields: Fields = fault;
-  const flat = (targets: Targets = []): readonly Target[] =>
-    typeof targets === 'object' ? targets.flatMap((one) => flat(one)) : [targets];
-  return fieldsOf(fault).flatMap((field) => flat(fields[field]));
+  const all: Target[] = [];
+  for (const field of fieldsOf(fault)) collect(fields[field], all);
+  return all;
+}
+
+/** `flatMap` takes ten times as long. */
+function collect(targets: Targets | undefined, all: Target[]): void {
+  if (typeof targets === 'object') for (const one of targets) collect(one, all);
+  else if (targets !== undefined) all.push(targets);
 }
 
 /** @returns The process of this number, if there is one. */

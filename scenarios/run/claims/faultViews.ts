@@ -36,23 +36,30 @@ export function faultViewsOf(
   atUs: number,
   before: readonly FaultView[],
 ): readonly FaultView[] {
+  const faults: FaultView[] = [];
+  const add = (view: FaultView): void => {
+    if (view.servers.length > 0 && !faults.some((other) => isSame(view, other))) faults.push(view);
+  };
   // The states of a run are its world.
-  const ofKernel = faultsInForce(states as World<ZabProcess, ZabVocabulary>).map(
-    ({ asked, fault, sinceUs }) => {
-      const verb = verbsOfFaults.get(asked);
-      const servers = ids.filter((id) => namedBy(fault, verb).includes(id));
-      return { kind: verb ?? verbOf(fault), servers, sinceMs: sinceUs / 1_000 };
-    },
-  );
-  const lags = ids
-    .filter((id) => (serverAt(states, id)?.lagUs ?? 0) > 0)
-    .map((id) => {
-      const { sinceMs = atUs / 1_000 } =
-        before.find(({ kind, servers }) => kind === 'lag' && servers[0] === id) ?? {};
-      return { kind: 'lag', servers: [id], sinceMs } as const;
+  for (const { asked, fault, sinceUs } of faultsInForce(states as World<ZabProcess, ZabVocabulary>)) {
+    const verb = verbsOfFaults.get(asked);
+    const named = namedBy(fault, verb);
+    add({
+      kind: verb ?? verbOf(fault),
+      servers: ids.filter((id) => named.includes(id)),
+      sinceMs: sinceUs / 1_000,
     });
-  if (ofKernel.length + lags.length + before.length === 0) return before;
-  const all = [...ofKernel, ...lags].filter(({ servers }) => servers.length > 0);
-  const faults = [...new Map(all.map((one) => [JSON.stringify(one), { __proto__: FAULT, ...one }])).values()];
-  return JSON.stringify(faults) === JSON.stringify(before) ? before : faults;
+  }
+  for (const id of ids) {
+    if ((serverAt(states, id)?.lagUs ?? 0) === 0) continue;
+    const { sinceMs = atUs / 1_000 } =
+      before.find(({ kind, servers }) => kind === 'lag' && servers[0] === id) ?? {};
+    add({ kind: 'lag', servers: [id], sinceMs });
+  }
+  return faults.length === before.length && before.every((one, at) => isSame(one, faults[at]))
+    ? before
+    : faults.map((one) => ({ __proto__: FAULT, ...one }));
 }
+
+const isSame = (one: FaultView, other?: FaultView): boolean =>
+  one.kind === other?.kind && one.sinceMs === other.sinceMs && one.servers.join() === other.servers.join();

@@ -32,21 +32,23 @@ const EVERY = 5;
 export function withOtherDelays(own: Scenario, seed = '1'): Account {
   const isOfOneRun = own.seed !== undefined || own.decisions !== undefined || (own.breaks ?? []).length > 0;
   if (isOfOneRun || numberIn(seed) % EVERY !== 0 || !hasExpectations(own)) return [];
-  return judgeStory(resolveScenario({ ...own, seed })).account.flatMap((entry): Account => {
-    if (entry.kind !== 'expectation' || entry.outcome === 'missed') return [];
-    if (entry.outcome === 'seen') return [{ ...entry, runs: 1 }];
-    const sentenceIn = (language: Language): string =>
-      say({ id: 'account.withSeed', params: { seed, sentence: remarkText(entry, language) } }, language);
-    const text = { en: sentenceIn('en'), 'zh-CN': sentenceIn('zh-CN') };
-    return [
-      {
-        kind: 'run',
-        name: `delays ${entry.name}`,
-        outcome: 'bad',
-        text,
-        ...(entry.path && { path: entry.path }),
-      },
-      { ...entry, outcome: 'seen', runs: 1 },
-    ];
-  });
+  return judgeStory(resolveScenario({ ...own, seed }), { parts: { isIncomparable: true } }).account.flatMap(
+    (entry): Account => {
+      if (entry.kind !== 'expectation' || entry.outcome === 'missed') return [];
+      if (entry.outcome === 'seen') return [{ ...entry, runs: 1 }];
+      const sentenceIn = (language: Language): string =>
+        say({ id: 'account.withSeed', params: { seed, sentence: remarkText(entry, language) } }, language);
+      const text = { en: sentenceIn('en'), 'zh-CN': sentenceIn('zh-CN') };
+      return [
+        {
+          kind: 'run',
+          name: `delays ${entry.name}`,
+          outcome: 'bad',
+          text,
+          ...(entry.path && { path: entry.path }),
+        },
+        { ...entry, outcome: 'seen', runs: 1 },
+      ];
+    },
+  );
 }

@@ -2,6 +2,7 @@
 import type { ZabProcess } from '../../model/index.ts';
 import type { Property } from '../../sim/index.ts';
 import { together } from '../../scenarios/run/account/account.ts';
+import { effectsProperty } from '../../scenarios/run/account/effects.ts';
 import { judgeClaims } from '../../scenarios/run/claims/judgeClaims.ts';
 import { EXPECTED, type Failure, isLate } from '../../scenarios/run/failure.ts';
 import { faultCount } from '../../scenarios/run/faultCount.ts';
@@ -35,6 +36,8 @@ export function invariantSubject(
     (known ??= { ...frameOf(given), ...(typeof faults === 'object' && { verbs: faults }) });
   const { shrink, exhibit } = ofStories({ properties: claims });
   const parts = { properties: [faultCount] };
+  // Only expectations ask for outages, and a run with added faults has none.
+  const withoutOutages = { skipsOutages: true, properties: [effectsProperty, faultCount] };
   const isFirst = ({ seed }: Scenario): boolean => seed === own.seed;
   const judge = ({ story, kept }: Drawn) =>
     judgeClaims(story, claims, {
@@ -43,7 +46,7 @@ export function invariantSubject(
         eventsMax: frame().eventsMax,
         outlasts: 'any',
         expected: frame().expected,
-        ...(faults !== false && { kept }),
+        ...(faults !== false && { kept, parts: withoutOutages }),
       }),
     });
   // The last run that has failed, by its story.

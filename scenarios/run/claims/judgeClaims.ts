@@ -29,7 +29,7 @@ export function judgeClaims(
 ): Judged & { readonly story: Scenario } {
   const resolved = resolveScenario(story);
   const properties = [...claims, ...(options.parts?.properties ?? [])];
-  const judged = judgeStory(resolved, { ...options, parts: { properties } });
+  const judged = judgeStory(resolved, { ...options, parts: { ...options.parts, properties } });
   let { account } = judged;
   if (judged.failure !== null || judged.isCutShort) return { ...judged, story };
   for (const claim of claims) {

@@ -237,14 +237,14 @@ export function mayChangeService({ kind, data }: SeenObservation): boolean {
 
 /** @returns The servers through which a write can succeed now: each leader that has a quorum, with the learners that it reaches. */
 export function servingServers(states: ZabStates): readonly ProcessId[] {
-  return states.ids.flatMap((id) => {
+  const serving: ProcessId[] = [];
+  for (const id of states.ids) {
     const server = runningAt(states, id);
-    if (server === null || writableLeader([server], states) === null) return [];
+    if (server === null || writableLeader([server], states) === null) continue;
     const isUpToDate = (one: ProcessId): boolean => isServing(runningAt(states, one) ?? server);
-    return [id, ...reachedLearners(server, states).filter(isUpToDate)].filter(
-      (one) => !states.hangs(one, 'commit'),
-    );
-  });
+    serving.push(id, ...reachedLearners(server, states).filter(isUpToDate));
+  }
+  return serving.filter((one) => !states.hangs(one, 'commit'));
 }
 
 /** The servers that have started up and are not paused. */

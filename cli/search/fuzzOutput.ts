@@ -79,25 +79,27 @@ export function summaryLines(
     summary.recoverable + summary.unrecoverable.length + summary.cutShort > 0 ||
     summary.guided !== undefined ||
     (isOfModel && summary.requests === 0 && summary.runs > 0);
+  const isAtBug =
+    'endsAtBug' in setting.options && groups.length > 0 && summary.runs < setting.runs && !isInterrupted;
+  const ending = isAtBug ? [context.text(guidedMessage('guided.endedAtBug'))] : [];
+  // A search that has found what it was for has not missed the other situations.
+  const listsProbes = isDetailed || (isOfModel && !isAtBug && summary.harmed === undefined);
   const sizes = [
     ...(runs > 0 || reused.runs === 0 ? [size] : []),
     ...(reused.runs > 0 ? [context.text({ id: 'fuzz.reused', params: reused })] : []),
     ...(summary.runs > 0 ? [context.text({ id: 'program.faultsOfRuns', params: summary })] : []),
-    ...('endsAtBug' in setting.options && groups.length > 0 && summary.runs < setting.runs && !isInterrupted
-      ? [context.text(guidedMessage('guided.endedAtBug'))]
-      : []),
   ];
   return [
     '',
     ...interrupted,
     ...table(
       [
-        [label('fuzz.runs', context), [...sizes, ...requests, ...perCpuMinute]],
+        [label('fuzz.runs', context), [...sizes, ...requests, ...perCpuMinute, ...ending]],
         [label('fuzz.verdicts', context), hasRecovery ? verdictTexts(summary, isDetailed, context) : []],
         [
           label('fuzz.probes', context),
           Object.keys(summary.reached).length > 0
-            ? probeTexts(summary, isDetailed || isOfModel, possibleProbes(setting), context)
+            ? probeTexts(summary, listsProbes, possibleProbes(setting), context)
             : [],
         ],
         [label('fuzz.properties', context), results],
@@ -137,7 +139,9 @@ function verdictTexts(
   const others = unrecoverable.slice(listed.length).reduce((sum, { runs }) => sum + runs, 0);
   const slowest = unbroken(moment(slowestMs * 1_000, 1));
   return [
-    `${NEUTRAL} ${context.text({ id: 'fuzz.recoverable', params: { runs: recoverable, slowest } })}`,
+    ...(summary.guided?.runs === summary.runs
+      ? []
+      : [`${NEUTRAL} ${context.text({ id: 'fuzz.recoverable', params: { runs: recoverable, slowest } })}`]),
     ...listed.map(({ because, runs, first = null }) => {
       const params = { runs, first, because: say(because, context.language) };
       return `${NEUTRAL} ${context.text({ id: 'fuzz.unrecoverable', params })}`;

@@ -29,8 +29,8 @@ export function withGuidedRuns(subject: Subject, guide: Guide): Subject {
   let current: { readonly seed: string; readonly search: GuidedSearch; next: number } | null = null;
   function playGuided(runSeed: string): Outcome {
     const run = numberIn(runSeed);
-    const { from, to } = spanFrom(run, share);
-    const seed = `${runSeed.slice(0, runSeed.lastIndexOf('/'))}/${from}`;
+    const { from, to, seed: number = from } = spanFrom(run, share);
+    const seed = `${runSeed.slice(0, runSeed.lastIndexOf('/'))}/${number}`;
     const known = current?.seed === seed && current.next <= run ? current : null;
     const { search, next } = known ?? {
       search: new GuidedSearch(space, seed, find === undefined ? [] : [find]),

@@ -4,6 +4,8 @@
 export interface Span {
   readonly from: number;
   readonly to: number;
+  /** The number in the seed of its search, if that is not `from`. */
+  readonly seed?: number;
 }
 
 const PERIOD = 1_000;
@@ -22,10 +24,10 @@ const SPANS = {
   early: [[{ from: 20, to: 320 }], LATER],
   /** For a harm that independent runs hardly ever reach. */
   most: [MOST, MOST],
-  /** The same where a bug is on, so that the harm is likely. Independent runs only measure how leaders overlap. */
+  /** The same searches where a bug is on, and the harm is likely. The independent runs, which measure how leaders overlap, come later. */
   first: [
     [
-      { from: 0, to: 490 },
+      { from: 0, to: 490, seed: 20 },
       { from: 510, to: 1_000 },
     ],
     MOST,
@@ -38,5 +40,7 @@ export type Share = keyof typeof SPANS;
 export function spanFrom(run: number, share: Share = 'some'): Span {
   const base = run - (run % PERIOD);
   const span = SPANS[share][base === 0 ? 0 : 1].find(({ to }) => base + to > run);
-  return span === undefined ? spanFrom(base + PERIOD, share) : { from: base + span.from, to: base + span.to };
+  return span === undefined
+    ? spanFrom(base + PERIOD, share)
+    : { ...span, from: base + span.from, to: base + span.to };
 }

@@ -39,10 +39,6 @@ export const commonFaultsInEnglish = {
         : p.fault === 'powerFailure'
           ? ['no answered write is lost']
           : []),
-      ...(p.expiredMs > 0
-        ? [`its sessions of up to ${duration(p.expiredMs * 1_000)} expire`]
-        : p.fault === 'followerCutOff'
-          ? ['its clients keep their sessions']
-          : []),
+      ...(p.expiredMs > 0 ? [`its sessions of up to ${duration(p.expiredMs * 1_000)} expire`] : []),
     ].join(', ')}`,
 };

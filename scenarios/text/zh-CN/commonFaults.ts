@@ -26,10 +26,6 @@ export const commonFaultsInChinese: Translation<typeof commonFaultsInEnglish> = 
         : p.fault === 'powerFailure'
           ? ['已应答的写入不会丢失']
           : []),
-      ...(p.expiredMs > 0
-        ? [`其上超时不超过 ${duration(p.expiredMs * 1_000)} 的会话会过期`]
-        : p.fault === 'followerCutOff'
-          ? ['其客户端保住会话']
-          : []),
+      ...(p.expiredMs > 0 ? [`其上超时不超过 ${duration(p.expiredMs * 1_000)} 的会话会过期`] : []),
     ].join('，')}`,
 };

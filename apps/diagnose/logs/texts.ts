@@ -56,7 +56,7 @@ export const english = {
   healthy: () => 'Healthy: no outage, and no server lost its leader',
   healthyAlone: () => 'Healthy: the server serves, and its log shows no fault',
   healthyPart: (p: { servers: readonly LogServer[] }) =>
-    `Healthy, as far as these lines show: ${list(p.servers.map(nameOf), 'en')} ${p.servers.length === 1 ? 'serves' : 'serve'}, without a fault`,
+    `Healthy, as far as these lines show: ${list(p.servers.map(nameOf), 'en')} ${p.servers.length === 1 ? 'serves' : 'serve'}`,
   serves: (p: { server: LogServer }) => `${nameOf(p.server)} serves`,
   elected: (p: { server: LogServer }) =>
     `${nameOf(p.server)} is elected, and its log ends before it shows whether a quorum joins`,
@@ -139,6 +139,7 @@ export const english = {
   },
   quoting: (p: { brief: Texts; quotes: readonly string[]; at: string | null; times: number }) =>
     `${p.brief.en}. ${p.at === null ? '' : `${p.at} `}${p.quotes.map((text) => `"${text}"`).join(': ')}${p.times > 1 ? ` (${p.times} times)` : ''}`,
+  servedSince: (p: { what: Texts }) => `${p.what.en}; it has served since`,
   portTaken: (p: { port: number }) => `port ${p.port} is taken`,
   'unknown.advice': () => 'Read the lines around each message that is not understood',
   allLost: (p: { server: LogServer; at: string }) =>

@@ -19,7 +19,6 @@ const weightOf = ({ alarm: { name, isError } }: LogAlarm): number =>
 
 /** @returns In each topic, the last says most. */
 export function alarmsOf(ensemble: LogEnsemble): Readonly<Record<Topic, readonly Statement[]>> {
-  const clock = clockOf(ensemble);
   const all = ensemble.servers
     .flatMap((server) =>
       server.alarms.map((seen) => ({ server, seen, topic: topicOf(seen, server, ensemble) })),
@@ -29,7 +28,7 @@ export function alarmsOf(ensemble: LogEnsemble): Readonly<Record<Topic, readonly
     all
       .filter(({ topic }) => topic === wanted)
       .toSorted((a, b) => weightOf(a.seen) - weightOf(b.seen))
-      .map(({ server, seen }) => statementOf(seen, server, clock));
+      .map(({ server, seen }) => statementOf(seen, server, ensemble, wanted));
   return { exits: of('exits'), troubles: of('troubles'), notes: of('notes'), unknown: of('unknown') };
 }
 
@@ -53,7 +52,7 @@ function topicOf({ alarm, lastAt }: LogAlarm, server: LogServer, ensemble: LogEn
   return isNote ? 'notes' : isDoubt || isOfClient ? 'unknown' : 'troubles';
 }
 
-function statementOf(seen: LogAlarm, server: LogServer, clock: (at: number) => string): Statement {
+function statementOf(seen: LogAlarm, server: LogServer, ensemble: LogEnsemble, topic: Topic): Statement {
   const { alarm, at, times } = seen;
   const { name, message, exception, exits, isError } = alarm;
   const part = (place: 0 | 1): Texts | null =>
@@ -64,16 +63,14 @@ function statementOf(seen: LogAlarm, server: LogServer, clock: (at: number) => s
       : undefined;
   const port = Number.isFinite(bound?.amount) ? (bound?.amount ?? null) : null;
   const meaning = port === null ? part(0) : logText('portTaken', { port });
-  const brief = logText('alarm', {
-    server: name !== null && knownAlarms[name].isOfClient ? null : server,
-    meaning,
-    exits,
-    isError,
-  });
+  const who = name !== null && knownAlarms[name].isOfClient ? null : server;
+  const what = logText('alarm', { server: who, meaning, exits, isError });
+  const hasServed = topic === 'troubles' && isError && servesAfter(server, seen.lastAt + 1, ensemble);
+  const brief = hasServed ? logText('servedSince', { what }) : what;
   const quotes = [...(exception !== '' && message.includes(exception) ? [] : [message]), exception].filter(
     (text) => text !== '',
   );
-  const said = logText('quoting', { brief, quotes, at: at === 0 ? null : clock(at), times });
+  const said = logText('quoting', { brief, quotes, at: at === 0 ? null : clockOf(ensemble)(at), times });
   return {
     ...stated('shown', [seen], said, { advice: part(1) ?? logText('unknown.advice'), isDoubt: !isError }),
     brief,

@@ -228,7 +228,7 @@ export const english: AlarmTexts = {
     'Set reconfigEnabled=true on all servers, and start new members before you add them',
   ],
   ackAfterLoss: [
-    'its log writer died when it acknowledged to a leader that was gone (ZOOKEEPER-4409)',
+    'its log writer died when it acknowledged on a closed connection (ZOOKEEPER-4409)',
     `Upgrade to ${releasesFixing(['ZOOKEEPER-4409']).join(' or ')} or later, for ZOOKEEPER-4409`,
   ],
   script: [

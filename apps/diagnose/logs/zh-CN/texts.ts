@@ -45,7 +45,7 @@ export const chinese: Translation<typeof english> = {
     '取得每台服务器自上次启动以来 INFO 级别的完整日志。如果某份日志没有报错就结束了，请查看进程的退出码和机器的系统日志',
   healthy: () => '健康：没有中断，也没有服务器失去领导者',
   healthyAlone: () => '健康：服务器在提供服务，日志中没有故障',
-  healthyPart: (p) => `就这些日志而言是健康的：${p.servers.map(nameOf).join('、')}在提供服务，没有故障`,
+  healthyPart: (p) => `就这些日志而言是健康的：${p.servers.map(nameOf).join('、')}在提供服务`,
   serves: (p) => `${nameOf(p.server)}在提供服务`,
   elected: (p) => `${nameOf(p.server)}已当选，但日志到此结束，看不出是否有法定人数加入`,
   'elected.advice': () =>
@@ -111,6 +111,7 @@ export const chinese: Translation<typeof english> = {
   },
   quoting: (p) =>
     `${p.brief['zh-CN']}。${p.at === null ? '' : `${p.at} `}${p.quotes.map((text) => `“${text}”`).join('：')}${p.times > 1 ? `（${p.times} 次）` : ''}`,
+  servedSince: (p) => `${p.what['zh-CN']}；此后它又提供了服务`,
   portTaken: (p) => `端口 ${p.port} 被占用`,
   'unknown.advice': () => '查看每条未能理解的消息前后的日志',
   allLost: (p) => `数据已丢失：${nameOf(p.server)}原有事务，${p.at} 启动时却一个也没有`,

@@ -21,6 +21,21 @@ it('no text is too short for the search', () => {
   expect(texts.filter(({ length }) => length < TEXT_MIN)).toEqual([]);
 });
 
+it('a log writer that dies shows a closed connection, and only a later line shows that the server has served since', () => {
+  const died = (time: string): string =>
+    line(
+      time,
+      'ERROR',
+      'Severe unrecoverable error, from thread : SyncThread:1',
+      'java.lang.NullPointerException',
+      '\tat org.apache.zookeeper.server.quorum.SendAckRequestProcessor.flush(SendAckRequestProcessor.java:67)',
+    );
+  const headline =
+    'Server 1: its log writer died when it acknowledged on a closed connection (ZOOKEEPER-4409)';
+  expect(report(died('08:59:59'), serves).verdict.en).toBe(`${headline}; it has served since`);
+  expect(report(serves, died('09:00:01')).verdict.en).toBe(headline);
+});
+
 describe('beside a line that shows service', () => {
   it('routine warnings leave it healthy, as far as that one log goes', () => {
     const closed = line(
@@ -29,9 +44,7 @@ describe('beside a line that shows service', () => {
       'Unexpected exception',
       'EndOfStreamException: Unable to read additional data from client',
     );
-    expect(report(serves, closed).verdict.en).toBe(
-      'Healthy, as far as these lines show: server 1 serves, without a fault',
-    );
+    expect(report(serves, closed).verdict.en).toBe('Healthy, as far as these lines show: server 1 serves');
   });
 
   it.each([

@@ -153,7 +153,7 @@ export const chinese: AlarmTexts = {
   ],
   reconfigRefused: ['拒绝了一次重新配置', '在所有服务器上设置 reconfigEnabled=true，并先启动新成员再添加'],
   ackAfterLoss: [
-    '向已失去的领导者发送确认时，日志写入线程终止（ZOOKEEPER-4409）',
+    '在已关闭的连接上发送确认时，日志写入线程终止（ZOOKEEPER-4409）',
     `升级到 ${releasesFixing(['ZOOKEEPER-4409']).join(' 或 ')} 或更高版本，以修复 ZOOKEEPER-4409`,
   ],
   script: ['启动脚本出错', '改正该行指出的问题：路径、引号、权限，或镜像的处理器架构不符'],

@@ -4,6 +4,7 @@ import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { castOf, resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import type { RunDescription } from '../../../scenarios/story/resolve/resolved.ts';
 import { clientIn, isService } from '../../../scenarios/story/resolve/clients.ts';
+import { serviceVerbs } from '../../../scenarios/story/verbs/znodes.ts';
 import { clientNumber } from '../../../scenarios/run/narration/processes.ts';
 import { beginRun } from '../../../scenarios/run/run.ts';
 import { establishedLeader } from '../../../scenarios/run/serverFacts.ts';
@@ -155,7 +156,7 @@ function* longerTimeouts({ story, before }: Trials): Generator<ActionChange | nu
     if (named === null || !clients.includes(numberOf(named, cast))) return step;
     const entries = Object.entries(step).map(([verb, value]): [string, unknown] => [
       verb,
-      CONNECTING.includes(verb) ? { ...value, timeout } : value,
+      verb in serviceVerbs && !ENDING.includes(verb) ? { ...value, timeout } : value,
     ]);
     // Each of these verbs takes a timeout.
     return Object.fromEntries(entries) as AuthoredStep;
@@ -168,14 +169,5 @@ function* longerTimeouts({ story, before }: Trials): Generator<ActionChange | nu
   }
 }
 
-/** Steps that open a session if their client has none. */
-const CONNECTING: readonly string[] = [
-  'create',
-  'set',
-  'delete',
-  'get',
-  'children',
-  'exists',
-  'watch',
-  'multi',
-];
+/** The other verbs of clients open a session if their client has none. */
+const ENDING: readonly string[] = ['closeSession', 'killClient', 'pauseClient'];

@@ -58,16 +58,11 @@ function byNature(
   const [value, better] = [Number(remedy.value), Number(remedy.better)];
   switch (key) {
     case 'syncLimit':
-      return {
-        id: 'price.syncLimit',
-        params: { beforeMs: value * tickTime, afterMs: better * tickTime, longestSessionMs: null },
-      };
     case 'tickTime': {
-      const longestSessionMs = maxSessionTimeout === undefined ? 20 * better : null;
-      return {
-        id: 'price.syncLimit',
-        params: { beforeMs: value * syncLimit, afterMs: better * syncLimit, longestSessionMs },
-      };
+      const factor = key === 'tickTime' ? syncLimit : tickTime;
+      const longestSessionMs = key === 'tickTime' && maxSessionTimeout === undefined ? 20 * better : null;
+      const params = { beforeMs: value * factor, afterMs: better * factor, longestSessionMs };
+      return { id: 'price.syncLimit', params };
     }
     case 'initLimit':
     case 'connectToLearnerMasterLimit':

@@ -45,14 +45,8 @@ export function releaseRemedy(trials: Trials, { hasBug = false } = {}): ReleaseR
   }
   const newest = trials.first([changeTo(DEFAULT_RELEASE)]);
   if (newest === null) return null;
-  return (
-    trials.first(
-      releases
-        .slice(releases.indexOf(release) + 1)
-        .filter(isUnlikeTheOneBefore)
-        .map(changeTo),
-    ) ?? newest
-  );
+  const later = releases.slice(releases.indexOf(release) + 1).filter(isUnlikeTheOneBefore);
+  return trials.first(later.map(changeTo)) ?? newest;
 }
 
 /** Many releases behave the same. */

@@ -60,17 +60,13 @@ function noteClient(watch: Watch, { kind, process: client, data }: SeenObservati
     if ('timeoutMs' in command && !watch.asked.has(client))
       watch.asked = new Map([...watch.asked, [client, command.timeoutMs]]);
   } else if (kind === 'sessionChanged') {
-    const {
-      state,
-      session,
-      timeoutMs: grantedMs,
-    } = data as Extract<ZabObservation, { readonly kind: typeof kind }>;
+    const { state, session, timeoutMs } = data as Extract<ZabObservation, { readonly kind: typeof kind }>;
     if (state === 'closed' || state === 'expired')
       watch.asked = new Map([...watch.asked].filter(([id]) => id !== client));
     if (state !== 'connected' || session === null || watch.sessions.some((one) => one.session === session))
       return;
-    const askedMs = watch.asked.get(client) ?? grantedMs;
-    watch.sessions = [...watch.sessions, { session, client, askedMs, grantedMs, expiredUs: null }];
+    const askedMs = watch.asked.get(client) ?? timeoutMs;
+    watch.sessions = [...watch.sessions, { session, client, askedMs, grantedMs: timeoutMs, expiredUs: null }];
   }
 }
 

@@ -273,10 +273,8 @@ function idsOf(directories: readonly DataDirectory[], listed: EnsembleConfig | n
 /** Ensembles have an odd number of voters, so of an even number one is taken to be missing. That is the more careful guess. */
 function membersOf(disks: readonly ServerDisk[]): StoppedEnsemble['members'] {
   const ids = disks.map(({ id }) => id);
-  const missing =
-    ids.length % 2 === 0
-      ? [[...ids, 0].map((_, index) => index + 1).find((id) => !ids.includes(id)) ?? 0]
-      : [];
+  const unused = [...ids, 0].map((_, index) => index + 1).filter((id) => !ids.includes(id));
+  const missing = ids.length % 2 === 0 ? unused.slice(0, 1) : [];
   return [...ids, ...missing].sort((a, b) => a - b).map((id) => ({ id, role: 'participant' }));
 }
 

@@ -1,8 +1,7 @@
 /** What the output says about a release: which open bugs the model has fixed, and the known bug behind a violation. */
 import { type EnsembleConfig, openBugs } from '../../model/index.ts';
 import type { StartArgument } from '../../model/configuration/configuration.ts';
-import { hasBug, originOf } from '../../model/bugs/affected.ts';
-import { origins } from '../../model/bugs/histories.ts';
+import { bugsOnlyIn, originOf } from '../../model/bugs/affected.ts';
 import { variantMeant } from '../../model/bugs/variants.ts';
 import { type NamedRelease, releaseAsked, releaseMeant } from '../../model/nearestRelease.ts';
 import type { KnownBug, ResolvedScenario } from '../../api/index.ts';
@@ -63,11 +62,7 @@ export function ensembleText(ensemble: EnsembleConfig, context: Context): string
 /** @returns For a release that is not modelled: the known bugs in which it differs from the one that runs. */
 export function nearestTexts(release: NamedRelease | undefined, context: Context): readonly string[] {
   const [own, modelled] = [releaseAsked(release), releaseMeant(release)];
-  const only = (one: string, other: string): readonly string[] =>
-    origins.flatMap(({ name, jiraIds }) =>
-      jiraIds.includes(name) && hasBug(name, one) === true && hasBug(name, other) === false ? [name] : [],
-    );
-  const params = { own, modelled, has: only(own, modelled), lacks: only(modelled, own) };
+  const params = { own, modelled, has: bugsOnlyIn(own, modelled), lacks: bugsOnlyIn(modelled, own) };
   return own === modelled ? [] : [context.text(releaseMessage('release.nearest', params))];
 }
 

@@ -41,6 +41,12 @@ export function hasBug(bug: string, release: string): boolean | null {
   return rankOf(release) >= rankOf(seenIn) ? true : null;
 }
 
+/** @returns The JIRA ids of the bugs that one release has and the other lacks. */
+export const bugsOnlyIn = (one: string, other: string): readonly string[] =>
+  origins.flatMap(({ name, jiraIds }) =>
+    jiraIds.includes(name) && hasBug(name, one) === true && hasBug(name, other) === false ? [name] : [],
+  );
+
 /** @returns The first release of each line that has the fixes of all these bugs, oldest first; none if one has no fix. */
 export function releasesFixing(bugs: readonly string[]): readonly string[] {
   const lists = bugs.map(originOf).map((origin) => origin?.fixed ?? origin?.partlyFixed ?? []);

@@ -1,26 +1,19 @@
 /** Faults that every ensemble meets sooner or later. A configuration is judged by them, and a remedy is tried against them. */
-import { recoveryBoundMs } from '../../../model/index.ts';
+import { bugsOnlyIn } from '../../../model/bugs/affected.ts';
+import { hasBug, recoveryBoundMs, type Release, releases } from '../../../model/index.ts';
+import { releaseAsked } from '../../../model/nearestRelease.ts';
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { isSpared, knownBugBehind } from '../../../scenarios/run/knownBug.ts';
 import type { KnownBug } from '../../../scenarios/run/runResult.ts';
+import { type FaultName, faults } from '../../../scenarios/text/commonFaults.ts';
 import { duration } from '../../../scenarios/text/format.ts';
 import { isStuck, lastedUs, type Measured, measure } from './measure.ts';
 import { expiredIn, losesData } from './problems.ts';
 
-const commonFaults = [
-  'leaderKilled',
-  'machineLost',
-  'leaderPaused',
-  'slowSync',
-  'followerCutOff',
-  'powerFailure',
-] as const;
-type CommonFault = (typeof commonFaults)[number];
-
 export interface FaultOutcome {
-  readonly fault: CommonFault;
+  readonly fault: FaultName;
   /** Time without writes. */
   readonly outageUs: number;
   /** Whether the fault ended the term of the leader. */
@@ -59,10 +52,7 @@ interface Cast {
 }
 
 /** @returns Null where the ensemble has no server for the fault. */
-function stepsOf(
-  fault: CommonFault,
-  { leader, follower, servers, at }: Cast,
-): readonly AuthoredStep[] | null {
+function stepsOf(fault: FaultName, { leader, follower, servers, at }: Cast): readonly AuthoredStep[] | null {
   const write = { path: '/common', value: '1' };
   switch (fault) {
     case 'leaderKilled':
@@ -129,8 +119,14 @@ export function tryCommonFaults({
   const { connectToLearnerMasterLimit = settings.initLimit, maxNotificationInterval = 60_000 } = settings;
   const limits = { ...settings, startupMs, connectToLearnerMasterLimit, maxNotificationInterval };
   const boundS = recoveryBoundMs(limits) / 1_000;
-  const bugAfter = (restart: number): KnownBug | null => {
-    const story = { ...base, steps: [start, { at: at(0), restart }], until: at(10 + startupMs / 1_000) };
+  const own = releaseAsked(ensemble.release);
+  // A bug of 3.6.0 that is fixed in 3.6.4, which the model runs for it, is looked for in the last release that has it.
+  const standIns = bugsOnlyIn(own, settings.release).flatMap(
+    (name) => releases.findLast((one) => hasBug(name, one)) ?? [],
+  );
+  const bugAfter = (restart: number, release: Release): KnownBug | null => {
+    const subject = { ...base, ensemble: { ...ensemble, release } };
+    const story = { ...subject, steps: [start, { at: at(0), restart }], until: at(10 + startupMs / 1_000) };
     const run = played(story);
     if (run === null || (!isStuck(run) && run.violations.length === 0)) return null;
     const write = { at: at(11), write: { path: '/common', value: '1' } };
@@ -138,13 +134,17 @@ export function tryCommonFaults({
     const longer = { ...story, steps, until: at(4 * boundS) };
     const [violation] = played(longer)?.violations ?? [];
     const bug = violation && knownBugBehind(resolveScenario(longer), violation.property);
-    return bug && !isSpared(ensemble.release, bug) ? bug : null;
+    const isOwn = release === settings.release || bug?.names.every((name) => hasBug(name, own) === true);
+    return bug && isOwn === true && !isSpared(ensemble.release, bug) ? bug : null;
   };
-  const knownBug = () => servers.slice(0, 5).reduce<KnownBug | null>((bug, id) => bug ?? bugAfter(id), null);
+  const knownBug = () =>
+    [...new Set([settings.release, ...standIns])]
+      .flatMap((release) => servers.slice(0, 5).map((id) => [id, release] as const))
+      .reduce<KnownBug | null>((bug, one) => bug ?? bugAfter(...one), null);
   if (calm === null || leader === undefined)
     return { calm, outcomes: [], isAlone, knownBug, loseLeader: () => null };
   const cast = { leader, follower: voters.find((id) => id !== leader), servers, at };
-  const outcomes = commonFaults.flatMap((fault) => {
+  const outcomes = (Object.keys(faults) as FaultName[]).flatMap((fault) => {
     const steps = stepsOf(fault, cast);
     const run = steps && played({ ...base, steps: [start, ...steps], until: at(70 + startupMs / 1_000) });
     if (run === null) return [];

@@ -22,6 +22,7 @@ import {
   say,
   together,
 } from '../../../api/index.ts';
+import { bugsOnlyIn } from '../../../model/bugs/affected.ts';
 import { roughly } from '../../../scenarios/text/commonFaults.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type Configuration, configurationStory, NoEnsembleError } from '../../files/configurationStory.ts';
@@ -62,12 +63,12 @@ const failuresIn = (
     .filter(({ name }) => !outcomes.some(({ fault }) => fault === name))
     .map((remark) => oneLine(remarkText(remark, language)));
 
-/** @param used - The release that is simulated. */
-const notesOn = ({ isListOnly, release }: ReadConfiguration, options: Changes, used: string) => [
+/** @param named - By the option or the files. @param release - The one that is simulated. */
+const notesOn = ({ isListOnly }: ReadConfiguration, named: string | null, release: string) => [
   ...(isListOnly ? [message('configuration.listOnly')] : []),
-  ...(release === null && options.release === undefined ? [message('configuration.noRelease')] : []),
-  ...(release !== null && options.release === undefined && release !== used
-    ? [message('configuration.nearRelease', { named: release, release: used })]
+  ...(named === null ? [message('configuration.noRelease')] : []),
+  ...(named !== null && named !== release
+    ? [message('configuration.nearRelease', { named, release, has: bugsOnlyIn(named, release) })]
     : []),
 ];
 
@@ -147,6 +148,7 @@ function judgedOf(
       ? accountOfDiagnosis(run, context)
       : runScenario(run.resolved).account;
   const account = together(own, ofFaults);
+  const named = options.release?.replace('~', '') ?? read.configuration.release;
   const hasDoubt = ofKind(notices, 'doubt').length > 0;
   const isShown =
     !badIn(account).some(({ name }) => name === 'ports') &&
@@ -160,7 +162,7 @@ function judgedOf(
       run.diagnosis?.hasProblem !== false && (!hasDoubt || hasOwnFaults || badIn(account).length > 0),
     dataPlace: read.configuration.dataPlace,
     risks: risksOf(read.configuration, [found.scenario.ensemble.zooCfg ?? []].flat(), release),
-    notes: notesOn(read.configuration, options, release).map((note) => context.text(note)),
+    notes: notesOn(read.configuration, named, release).map((note) => context.text(note)),
   };
 }
 

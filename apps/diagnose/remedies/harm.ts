@@ -14,9 +14,12 @@ export function doesHarm(problem: Problem, before: Measured, after: Measured): b
   const isNew = (property: string): boolean =>
     !before.violations.some((one) => one.property === property) &&
     (lost.length === 0 || claimNamed(property)?.mood !== 'eventually');
+  // What a second leader has answered is rightly refused where there is only one.
+  const endsSplit =
+    lost.length > 0 && after.elections.length > 0 && rivalUs(after) < rivalUs(before) - BY_CHANCE_US;
   return (
     (lost.length === 0 && losesSession(before, after)) ||
-    losesWrite(before, after, lost) ||
+    (!endsSplit && losesWrite(before, after, lost)) ||
     after.violations.some(({ property }) => isNew(property)) ||
     lengthOf(after.discarded) > lengthOf(before.discarded) ||
     rivalUs(after) > rivalUs(before) + 2 * BY_CHANCE_US ||

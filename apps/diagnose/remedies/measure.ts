@@ -5,6 +5,7 @@ import { AssertionError, type ProcessId } from '../../../sim/index.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
+import { clip } from '../../../scenarios/story/syntax/time.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { type Chronicle, chronicleOf, type ElectionEntry } from '../../../scenarios/run/chronicle.ts';
 import { type AnsweredWrite, treeHas, writesAnsweredIn } from '../../../scenarios/run/answeredWrites.ts';
@@ -49,8 +50,8 @@ export interface Measured {
   readonly discarded: readonly DiscardedSpan[];
   /** The servers that run at the end. */
   readonly running: readonly ProcessId[];
-  /** Set if that was looked for: the answered writes that a last leader lacks. */
-  readonly lost?: readonly (Fate & { readonly path: string })[];
+  /** Set if that was looked for: the answered writes that a last leader lacks; of a path, the last of each side. `name` has the value, if there are several. */
+  readonly lost?: readonly (Fate & Readonly<Record<'path' | 'name', string>>)[];
   /** Set if that was looked for, and the run ends within an outage or a wait that would end by itself: an `until` that shows its end. */
   readonly cutShort?: { readonly problem: 'outage' | 'late'; readonly untilUs: number };
 }
@@ -146,13 +147,22 @@ function lostIn(resolved: ResolvedScenario, whole: Measured): NonNullable<Measur
     ({ id, role }) => ['leading', 'standalone'].includes(role.kind) || id === whole.elections.at(-1)?.leader,
   );
   const lost = answers.filter((write) => leaders.some(({ database }) => lacks(database.tree, write)));
-  return [...new Map(lost.map((write) => [write.path, write]))].map(([path, write]) => ({
-    path,
-    isDeletion: write.type === 'delete',
-    holders: servers.filter(({ database }) => !lacks(database.tree, write)).map(({ id }) => id),
-    stopped: [...lastTrees].flatMap(([id, tree]) => (treeHas(tree, write) ? id : [])),
-  }));
+  const fates = lost.map((write) => {
+    const { path, data } = write;
+    const isContested = data !== null && lost.some((other) => other.path === path && other.data !== data);
+    return {
+      path,
+      name: isContested ? `${path} = ${clip(data)}` : path,
+      isDeletion: write.type === 'delete',
+      holders: servers.filter(({ database }) => !lacks(database.tree, write)).map(({ id }) => id),
+      stopped: [...lastTrees].flatMap(([id, tree]) => (treeHas(tree, write) ? id : [])),
+    };
+  });
+  return [...new Map(fates.map((one) => [`${one.path} ${keyOfFate(one)}`, one])).values()];
 }
+
+export const keyOfFate = ({ isDeletion, holders, stopped }: Fate): string =>
+  [isDeletion, holders, stopped].join(' ');
 
 /** Continues the run, if it has ended within an outage or a wait. */
 function withCutShort(whole: Measured, run: ZabRun): Measured {

@@ -3,12 +3,12 @@ import { type EnsembleConfig, zxidAsPair } from '../../../model/index.ts';
 import { fileKeyOf, fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
 import { clientLabel } from '../../../scenarios/run/narration/processes.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
-import type { Effect, Fate, RemedyMessage } from './texts.ts';
+import type { Effect, RemedyMessage } from './texts.ts';
 import { lengthOf } from '../disks/histories.ts';
 import type { Diagnosis, Remedy } from './diagnose.ts';
 import { differentLists } from './differentLists.ts';
 import { windowOf } from './findCause.ts';
-import { type Measured, timesOf } from './measure.ts';
+import { keyOfFate, type Measured, timesOf } from './measure.ts';
 import { lateIn, losesData } from './problems.ts';
 import { COUNTS_TICKS, type SettingValue } from './settingTrials.ts';
 
@@ -90,10 +90,9 @@ export const sessionTexts = (resolved: ResolvedScenario, { sessions }: Measured)
 /** @returns The answered writes that are lost, and what the first leader lacked of the disks with which the story began. */
 export function dataTexts({ before, problems }: Diagnosis): readonly RemedyMessage[] {
   const { discarded, elections, lost = [] } = before;
-  const keyOf = ({ isDeletion, holders, stopped }: Fate): string => [isDeletion, holders, stopped].join(' ');
-  const fates = new Map(problems.includes('safety') ? lost.map((one) => [keyOf(one), one]) : []);
-  const paths = [...fates].map(([key, { path: _path, ...fate }]): RemedyMessage => {
-    const its = lost.filter((one) => keyOf(one) === key).map(({ path }) => path);
+  const fates = new Map(problems.includes('safety') ? lost.map((one) => [keyOfFate(one), one]) : []);
+  const paths = [...fates].map(([key, { path: _path, name: _name, ...fate }]): RemedyMessage => {
+    const its = lost.filter((one) => keyOfFate(one) === key).map(({ name }) => name);
     return { id: 'found.lost', params: { paths: its, ...fate } };
   });
   const [first, last] = [discarded[0], discarded.at(-1)];

@@ -1,4 +1,5 @@
 /** What helps from the state in which a run ends. Other remedies are tried from its start, so they only prevent. */
+import { containsQuorum, quorumSystemOf } from '../../../model/index.ts';
 import { fileKeyOf, fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
@@ -18,21 +19,29 @@ export function repairOf(
   const { lost = [], running, endedAtUs } = before;
   const after = resolveScenario(remedy?.story ?? story).run.ensemble;
   const at = (seconds: number): string => duration(endedAtUs + seconds * 1_000_000);
-  const until = at(10 + Math.ceil((2 * after.initLimit * after.tickTime) / 1_000));
+  const until = at(10 + after.servers.length + Math.ceil((2 * after.initLimit * after.tickTime) / 1_000));
   const continued = (...steps: readonly AuthoredStep[]): Measured | null =>
     measure({ ...story, steps: [...story.steps, ...steps], until }, budget, { looksAhead: true });
   const members = after.servers.map(({ id }) => id);
   if (lost.some(({ holders }) => holders.length > 0)) {
-    const kept = (id: number): number => lost.filter(({ holders }) => holders.includes(id)).length;
-    const keeper = running.toSorted((a, b) => kept(a) - kept(b)).at(-1) ?? -1;
-    const others = running.filter((id) => id !== keeper);
+    const undone = (id: number) => lost.filter(({ holders }) => !holders.includes(id));
+    const quorums = quorumSystemOf(after.servers);
+    const ready = running.filter((id) => quorums.voters.includes(id));
+    const keeper = ready.toSorted((a, b) => undone(b).length - undone(a).length).at(-1) ?? -1;
+    const others = [...new Set([...ready, ...quorums.voters, ...members])].filter((id) => id !== keeper);
+    // Empty servers that are a quorum by themselves elect one of them, which then empties the kept one.
+    const isQuorum = (ids: readonly number[]): boolean => containsQuorum(quorums, ids);
+    const first = others.filter((_, index) => !isQuorum([keeper, ...others.slice(0, index)]));
     const merged = continued(
       { at: at(0), kill: running },
+      { at: at(0), heal: 'all' },
       { at: at(0), loseDisk: others },
-      { at: at(1), start: [keeper, ...others], members, apart: '1s' },
+      { at: at(1), start: [keeper, ...first], members, apart: '1s' },
+      ...others.slice(first.length).map((start) => ({ at: at(5 + first.length), start, members })),
     );
-    if (merged?.elections.at(-1)?.leader === keeper && !isStuck(merged))
-      return { do: 'merge', keeper, others, lost: (merged.lost ?? []).map(({ path }) => path) };
+    const more = merged?.lost?.filter(({ path }) => !undone(keeper).some((one) => one.path === path)) ?? [];
+    if (!isQuorum(first) && merged?.elections.at(-1)?.leader === keeper && !isStuck(merged))
+      return { do: 'merge', keeper, first, lost: [...undone(keeper), ...more].map(({ name }) => name) };
   }
   if (lost.length + before.discarded.length > 0) return { do: 'copy' };
   if (remedy === null || remedy.option?.[0] === '--do' || !isStuck(before)) return null;

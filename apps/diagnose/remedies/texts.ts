@@ -26,10 +26,10 @@ export type Action =
   | { readonly do: 'longerTimeout'; readonly timeoutMs: number; readonly betterMs: number }
   | { readonly do: 'sameLists' | 'correctMyid' };
 
-/** From the end of a run. `copy`: no server that runs has what is lost. `restart`: of all servers, with the remedy. */
+/** From the end of a run. `copy`: no server that runs has what is lost. `restart`: of all servers, with the remedy. `first`: the empty servers that are a quorum only with the kept one. */
 export type Repair =
   | { readonly do: 'copy' | 'restart' }
-  | Readonly<{ do: 'merge'; keeper: number; others: readonly number[]; lost: readonly string[] }>;
+  | Readonly<{ do: 'merge'; keeper: number; first: readonly number[]; lost: readonly string[] }>;
 
 const kept = {
   data: 'had that been so from the start, no transaction would be lost',
@@ -56,7 +56,7 @@ const prices = {
   release: 'A rolling upgrade, with one election',
   restart: 'The clients of that server must reconnect, and it prevents no repetition',
   startFirst: 'The ensemble serves only when that server is back',
-  sameLists: 'A quorum is counted among all servers',
+  sameLists: 'A quorum is counted among all servers, so a minority answers no writes',
   correctMyid: 'A start of that server',
 };
 
@@ -130,9 +130,9 @@ export const remediesInEnglish = {
     `Set ${p.key} to ${p.better}: had that been so from the start, no data would be lost${p.key === 'db.autocreate' ? ', because servers with an empty database have no vote' : ''}`,
   'remedy.repair': (p: Repair): string =>
     p.do === 'merge'
-      ? `The servers have diverged. First copy the data directories of ${list(p.others, 'en')}: a merge keeps only the data of ${p.keeper}${p.lost.length === 0 ? '' : `, and undoes the writes to ${some(p.lost)}`}. Then stop all. On the copied servers, empty version-2 in dataDir and dataLogDir, and keep myid. Then start ${p.keeper} first, all with the same list of servers`
+      ? `The servers have diverged. A merge keeps only the data of ${p.keeper}${p.lost.length === 0 ? '' : `, and undoes the writes to ${some(p.lost)}`}. Stop all servers and copy all data directories, also that of ${p.keeper}. Give all the same list of servers, and let them reach each other. On all but ${p.keeper}, empty version-2 in dataDir and dataLogDir, and keep myid. Start ${p.keeper}${p.first.length === 0 ? '' : `, and wait until it logs "New election". Then start only ${list(p.first, 'en')}`}. Start any others only when ${p.keeper} leads: a quorum of empty servers would erase its data`
       : p.do === 'copy'
-        ? 'No setting brings lost data back. Copy all data directories before you start, restart or purge anything: a stopped server or an old file may still have them'
+        ? 'No setting brings lost data back. Copy all data directories before you start, restart or purge anything: another server or an old file may still have them'
         : 'Restart all servers with that change: tried from the end of this run, all serve again',
   'remedy.threeServers': (p: Effect) => `Run three servers: ${waited(p)}`,
   'remedy.action': (p: Effect & { readonly action: Action }) => `${actionText(p.action)}: ${waited(p)}`,

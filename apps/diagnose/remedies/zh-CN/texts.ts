@@ -36,7 +36,7 @@ const prices: Readonly<Record<PriceName, string>> = {
   release: '需要一次滚动升级，其间有一次选举',
   restart: '该服务器的客户端必须重连，而且问题仍可能再次发生',
   startFirst: '要等该服务器恢复后，集群才能提供服务',
-  sameLists: '法定人数按全部服务器计算',
+  sameLists: '法定人数按全部服务器计算，因此少数派不应答写入',
   correctMyid: '需要再启动一次该服务器',
 };
 
@@ -85,9 +85,9 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
     `把 ${p.key} 设为 ${p.better}：若一开始就是这样，${p.key === 'db.autocreate' ? '数据库为空的服务器就没有投票权，' : ''}数据就不会丢失`,
   'remedy.repair': (p) =>
     p.do === 'merge'
-      ? `各服务器的数据已经分叉。先复制服务器 ${all(p.others)} 的数据目录：合并后只保留 ${p.keeper} 的数据${p.lost.length === 0 ? '' : `，对 ${p.lost.slice(0, 5).join('、')} 的写入会被撤销`}。然后全部停止，在已复制的服务器上清空 dataDir 和 dataLogDir 中的 version-2，保留 myid；让所有服务器使用相同的列表，并先启动 ${p.keeper}`
+      ? `各服务器的数据已经分叉。合并后只保留 ${p.keeper} 的数据${p.lost.length === 0 ? '' : `，对 ${p.lost.slice(0, 5).join('、')} 的写入会被撤销`}。停止所有服务器，复制所有数据目录，包括 ${p.keeper} 的。让所有服务器使用相同的列表，并能互相连通。在 ${p.keeper} 以外的服务器上清空 dataDir 和 dataLogDir 中的 version-2，保留 myid。启动 ${p.keeper}${p.first.length === 0 ? '' : `，等它的日志出现“New election”，然后只启动 ${all(p.first)}`}。等 ${p.keeper} 成为领导者后再启动其余服务器：空服务器自己构成法定人数时会抹掉它的数据`
       : p.do === 'copy'
-        ? '任何设置都找不回已丢失的数据。在启动、重启或清理之前，先复制所有数据目录：已停止的服务器或旧文件里可能还有这些数据'
+        ? '任何设置都找不回已丢失的数据。在启动、重启或清理之前，先复制所有数据目录：其他服务器或旧文件里可能还有这些数据'
         : '带着这项修改重启所有服务器：从本次运行的结尾试过，它们都恢复了服务',
   'remedy.threeServers': (p) => `运行三台服务器：${waited(p)}`,
   'remedy.action': (p) => `${actionText(p.action)}：${waited(p)}`,

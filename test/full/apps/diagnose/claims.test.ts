@@ -129,6 +129,8 @@ it('a zoo.cfg alone does not show that its data last', async () => {
 it.each([
   ['3.5.6', /meets ZOOKEEPER-2164: .* fixed in 3\.5\.8, 3\.6\.1 and 3\.7\.0/],
   ['3.5.9', /^This configuration is sound/],
+  ['~3.6.0', /meets ZOOKEEPER-2164: .* 3\.6\.0 is judged as 3\.6\.4\. Unlike it, 3\.6\.0 has /],
+  ['~3.6.1', /^This configuration is sound/],
 ])('servers of %s that list themselves as 0.0.0.0', async (release, said) => {
   const cfg = zooCfg().replace('zk-0.zk', '0.0.0.0');
   expect(await diagnosed({ 'zoo.cfg': cfg }, '--release', release)).toMatch(said);
@@ -152,7 +154,7 @@ it('of servers that have diverged, a merge keeps the data of one', async () => {
     'prevention Give all servers the same list of servers: had that been so from the start',
   );
   expect(said).toContain(
-    'copy the data directories of 1 and 3: a merge keeps only the data of 2, and undoes the writes to /of-a',
+    'A merge keeps only the data of 2, and undoes the writes to /of-a. Stop all servers and copy all data directories',
   );
   expect(said).toContain('empty version-2 in dataDir and dataLogDir, and keep myid');
 });
@@ -174,7 +176,35 @@ it('a merge keeps the side that loses least, and a deletion is called one', asyn
   expect(said).toContain('keeps only the data of 3, and undoes the writes to /one.');
 });
 
-it('lists that differ after a restart are the cause, also without a remedy', async () => {
+describe('two sides with different lists', () => {
+  const sides = [
+    [1, 2],
+    [3, 4, 5],
+  ];
+  const split = (...steps: object[]) =>
+    story(
+      [1, 2, 3, 4, 5].map((id) => (id < 3 ? { id, members: [1, 2, 3] } : id)),
+      { at: '0s', start: 'all' },
+      { at: '0s', partition: sides },
+      { at: '10s', write: { path: '/cfg', value: 'x', through: 1 } },
+      ...steps,
+    );
+
+  it('are merged while the partition lasts, without a quorum of empty servers; both values are named', async () => {
+    const said = await diagnosed(
+      split({ at: '11s', write: { path: '/cfg', value: 'y', through: 4, client: 2 } }),
+    );
+    expect(said).toMatch(/ data \/cfg = x: [^/]* only on 1 and 2 \/cfg = y: [^/]* only on 3, 4 and 5 /);
+    expect(said).toContain('keeps only the data of 5, and undoes the writes to /cfg = x. Stop all');
+    expect(said).toContain('Then start only 1 and 2. Start any others only when 5 leads');
+  });
+
+  it('are prevented by equal lists, although the minority then answers no write', async () => {
+    expect(await diagnosed(split())).toContain('prevention Give all servers the same list of servers');
+  });
+});
+
+it('lists that differ after a restart are the cause', async () => {
   const said = await diagnosed(
     story(
       5,

@@ -15,7 +15,8 @@ import type { handleAsClient } from './client/client.ts';
 import { copyClient, newClient } from './client/clientState.ts';
 import { afterFiles } from './protocol/membership/afterFiles.ts';
 import { isOfFiles, onFileDone } from './protocol/membership/files.ts';
-import { dropClient, findClient, onClientAccepted } from './server/sessions/connection.ts';
+import { findClient } from './server/sessions/clientList.ts';
+import { dropClient, onClientAccepted } from './server/sessions/connection.ts';
 import { onClientMessage } from './server/sessions/clientPort.ts';
 import {
   configurationOf,

@@ -254,6 +254,8 @@ export interface TimerView {
 /** A read-only look at all processes at one instant. */
 export interface ProcessStates<State> {
   readonly ids: readonly ProcessId[];
+  /** The same without the clients, which can be thousands. */
+  readonly servers: readonly ProcessId[];
   /** The state of a running process (paused or not), or null of one that is down. */
   stateOf(id: ProcessId): Readonly<State> | null;
   isPaused(id: ProcessId): boolean;

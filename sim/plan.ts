@@ -1,6 +1,7 @@
 /** A plan: what happens to a world from outside, and when, as plain data. */
 import type { ProcessId } from './actor.ts';
 import { assert } from './assert.ts';
+import { countWhile } from './data/countWhile.ts';
 import { hasFields } from './data/equalValues.ts';
 import type { Fault } from './faults/fault.ts';
 import type { SeenObservation } from './kernel/seenObservation.ts';
@@ -70,10 +71,10 @@ export class PlanProgress {
   private isShared = false;
   /** How many of the timed steps are over. */
   private timedOver = 0;
-  /** The other steps that are due. Replaced, never edited. */
-  private armed: readonly number[];
+  /** The other steps that are due, the next one last. Shared with forks as `counts` is. */
+  private armed: number[];
 
-  private constructor(outline: Outline, counts: Counts, armed: readonly number[]) {
+  private constructor(outline: Outline, counts: Counts, armed: number[]) {
     this.outline = outline;
     this.counts = counts;
     this.armed = armed;
@@ -98,9 +99,14 @@ export class PlanProgress {
       waiting.get(moment.observed)?.push(index);
     }
     const progress = new PlanProgress({ plan, timed, waiting }, counts, armed);
-    timed.sort((a, b) => progress.compare(a, b));
-    progress.findNext();
-    return progress;
+    return progress.sorted(timed);
+  }
+
+  private sorted(timed: number[]): this {
+    timed.sort((a, b) => this.compare(a, b));
+    this.armed.sort((a, b) => this.compare(b, a));
+    this.findNext();
+    return this;
   }
 
   fork(): PlanProgress {
@@ -132,9 +138,7 @@ export class PlanProgress {
     const due = timed.slice(this.timedOver).filter((index) => counts.dueUs[index] !== NEVER);
     const outline = { plan: plan.concat(more), timed: due.concat(shifted(added.outline.timed)), waiting };
     const progress = new PlanProgress(outline, counts, this.armed.concat(shifted(added.armed)));
-    outline.timed.sort((a, b) => progress.compare(a, b));
-    progress.findNext();
-    return progress;
+    return progress.sorted(outline.timed);
   }
 
   stepHappened(index: number, nowUs: number): void {
@@ -193,15 +197,18 @@ export class PlanProgress {
     if (!this.isShared) return this.counts;
     const { dueUs, left, taken, seen } = this.counts;
     this.isShared = false;
+    this.armed = this.armed.slice();
     this.counts = { dueUs: dueUs.slice(), left: left.slice(), taken: taken.slice(), seen: seen.slice() };
     return this.counts;
   }
 
   private setDue(index: number, us: number): void {
-    this.ownCounts().dueUs[index] = us;
-    const place = this.armed.indexOf(index);
-    if (us === NEVER && place >= 0) this.armed = this.armed.toSpliced(place, 1);
-    if (us !== NEVER && place < 0) this.armed = [...this.armed, index];
+    const { dueUs } = this.ownCounts();
+    const { armed } = this;
+    const placeOf = (): number => countWhile(armed, (other) => this.compare(other, index) > 0);
+    if (dueUs[index] !== NEVER && armed[placeOf()] === index) armed.splice(placeOf(), 1);
+    dueUs[index] = us;
+    if (us !== NEVER) armed.splice(placeOf(), 0, index);
   }
 
   private findNext(): void {
@@ -209,8 +216,9 @@ export class PlanProgress {
     const { dueUs } = this.counts;
     while (this.timedOver < timed.length && dueUs[timed[this.timedOver] as number] === NEVER)
       this.timedOver++;
-    let next = timed[this.timedOver] ?? -1;
-    for (const index of this.armed) if (next < 0 || this.compare(index, next) < 0) next = index;
+    const first = timed[this.timedOver] ?? -1;
+    const other = this.armed.at(-1) ?? -1;
+    const next = first < 0 || (other >= 0 && this.compare(other, first) < 0) ? other : first;
     this.next = next;
     this.nextUs = next < 0 ? NEVER : unboxed(dueUs[next] as number);
   }

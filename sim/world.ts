@@ -29,6 +29,7 @@ import { isHindered } from './network/retransmission.ts';
 import { underWayUntilUs } from './faults/settle.ts';
 import { renewScratch, settingOf, type WorldOptions, type WorldSetting } from './kernel/worldSetting.ts';
 import type { SharedLog } from './data/sharedLog.ts';
+import { SharedMap } from './data/sharedMap.ts';
 import { Streams } from './randomness/streams.ts';
 import { permuteOrder } from './kernel/tieOrder.ts';
 import { workBoundUs } from './kernel/workBound.ts';
@@ -45,8 +46,9 @@ const NOTHING_SEEN: readonly SeenObservation[] = [];
 const RENEWAL_STEPS = 4_096;
 
 export class World<State, V extends Vocabulary> implements ProcessStates<State> {
-  /** @internal */
-  readonly setting: WorldSetting;
+  /** @internal */ readonly setting: WorldSetting;
+  readonly ids: readonly ProcessId[];
+  readonly servers: readonly ProcessId[];
   /** A record whose `owner` is this token may be changed in place. @internal */
   token: object = {};
   nowUs = 0;
@@ -60,16 +62,15 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   /** The processes of which a fault has delayed an operation of the disk. */
   slowedDisks: readonly ProcessId[] = [];
   /** @internal */ watcher: FaultWatcher | null = null;
-  /** @internal */ lasting: readonly LastingFault[] = [];
-  /** @internal */ isAnyUntouched = false;
+  /** @internal */ lasting = SharedMap.empty<readonly LastingFault[]>();
+  /** @internal */ untouched = 0;
   /** Row of the event under way: the cause of what it does. @internal */
   currentRow = -1;
   /** Set it to keep the rows from now on. */
   trace: Trace | null = null;
   /** Observations of the last event or fault; another list each time there are any. */
   seen: readonly SeenObservation[] = NOTHING_SEEN;
-  /** @internal */
-  readonly queue: PendingEvents;
+  /** @internal */ readonly queue: PendingEvents;
   /** @internal */
   readonly network: Network;
   /** @internal */
@@ -90,6 +91,8 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
     },
   ) {
     this.setting = setting;
+    this.ids = setting.ids;
+    this.servers = setting.servers;
     this.queue = parts.queue;
     this.network = parts.network;
     this.processes = parts.processes;
@@ -148,7 +151,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
     fork.slowedDisks = this.slowedDisks;
     fork.watcher = this.watcher;
     fork.lasting = this.lasting;
-    fork.isAnyUntouched = this.isAnyUntouched;
+    fork.untouched = this.untouched;
     fork.nextOrder = this.nextOrder;
     fork.outsideRow = this.outsideRow;
     this.token = {};
@@ -260,10 +263,6 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
 
   timersOf(id: ProcessId): readonly TimerView[] {
     return this.processes[id]?.timers ?? [];
-  }
-
-  get ids(): readonly ProcessId[] {
-    return this.setting.ids;
   }
 
   /** @returns The disk of a process, running or not. Read only. */

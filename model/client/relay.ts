@@ -107,11 +107,9 @@ export function onRelayInput(relay: Relay, input: RelayInput, out: ClientOutbox)
         return withLine(withClient(relay, session ?? ''), connection, opened);
       }
       if (asked === undefined) return relay;
-      const rest =
-        asked === unanswered.first() ? unanswered.rest() : unanswered.filter((one) => one !== asked);
       const isClosed = asked.request.type === 'closeSession';
       const known = isClosed ? { ...relay, clients: relay.clients.delete(line.session ?? '') } : relay;
-      return withLine(known, connection, withUnanswered(line, rest));
+      return withLine(known, connection, withUnanswered(line, unanswered.without(asked)));
     }
     case 'refused':
     case 'closed':

@@ -14,7 +14,9 @@ import type { ClientCommand } from '../client/command.ts';
 import { type Requests, requests } from '../client/outcomes/requests.ts';
 import { znodesOf } from '../server/database/tree.ts';
 import type { ZabObservation } from '../server/observation.ts';
+import { queueOf } from '../server/pipeline.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
+import { clientsOf, connectionsFrom } from '../server/sessions/clientList.ts';
 import { isServing } from '../server/serving.ts';
 import { serviceRulesOf } from '../znodes/requests/serviceRules.ts';
 import type { Request } from '../znodes/requests/request.ts';
@@ -124,7 +126,7 @@ function judgeCount(
   const max = server?.config.maxClientCnxns ?? 0;
   if (server === null || max <= 0 || server.config.service.clientAddress !== null) return null;
   const machine = server.config.process.clientHosts.find((clients) => clients.includes(process)) ?? [process];
-  const open = server.clients.filter(({ client }) => machine.includes(client)).length;
+  const open = machine.flatMap((client) => connectionsFrom(server, client)).length;
   return open > max ? { rows: [row], values: { server: server.id, why: 'tooMany' } } : null;
 }
 
@@ -154,8 +156,8 @@ function judgeEnd(
   const result = server.database.tree.service?.result;
   const hasEnded = seen.kind === 'treeChanged' ? result?.type === 'closeSession' : seen.isLocal === true;
   if (!hasEnded || isOpen(seen.session, server)) return null;
-  if (server.clients.every(({ session }) => session !== seen.session)) return HELD;
-  const awaitsReply = server.pipeline.waiting
+  if (clientsOf(server, seen.session).length === 0) return HELD;
+  const awaitsReply = queueOf(server, seen.session)
     .toJSON()
     .some(
       ({ session, operation }) =>
@@ -212,7 +214,7 @@ function judgeLoss(
   // A role ends with all its connections, and a client can learn that much later.
   if (!isServing(server) || roles[id] !== 1) return HELD;
   // Then the client has left by itself.
-  if (server.clients.some((one) => one.client === process && (one.holder === null) === (session === null)))
+  if (connectionsFrom(server, process).some((one) => (one.holder === null) === (session === null)))
     return null;
   if (session !== null && !isOpen(session, server)) return HELD;
   if (session !== null && serviceRulesOf(server.release.name).unknown.length > 0) return null;

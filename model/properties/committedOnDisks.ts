@@ -61,7 +61,7 @@ export const committedOnDisks = {
       const { zxid, voters } = data as Extract<ZabObservation, { readonly kind: 'committed' }>;
       // Nearly always the logs of those that the leader has counted are enough.
       if (areInLogs(voters, zxid, states) && mayCommit(server, zxid, voters)) return HELD;
-      const synced = states.ids.filter((id) => isOnDisk(states.diskOf(id), zxid));
+      const synced = states.servers.filter((id) => isOnDisk(states.diskOf(id), zxid));
       if (mayCommit(server, zxid, synced)) return HELD;
       if (mayCommit(server, zxid, [...synced, ...exempt])) return null;
       return { rows: [row], values: { server: process, zxid, voters: synced } };

@@ -2,7 +2,13 @@
  * Gives the reference server the order of writes: the proposals of the newest leader, each with the request that its client sent. If servers
  * disagree about the order, or a committed write is lost, there is no such order. Other properties report that, and nothing more is predicted.
  */
-import { Backlog, type ProcessId, type ProcessStates, type SeenObservation } from '../../sim/index.ts';
+import {
+  Backlog,
+  type ProcessId,
+  type ProcessStates,
+  type SeenObservation,
+  SharedMap,
+} from '../../sim/index.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import type { Requests } from '../client/outcomes/requests.ts';
@@ -35,7 +41,7 @@ export interface CommittedOrder extends Identities {
   epoch: number;
   modesCoexist: boolean;
   /** Sessions whose expiry the leader has decided and not yet proposed. */
-  expiring: readonly string[];
+  expiring: SharedMap<true>;
   /** The last writes whose connection was lost: they can still be proposed. */
   lostWrites: Backlog<Sent>;
 }
@@ -60,7 +66,7 @@ export function noteOrder(
   else if (process !== order.leader) return;
   else if (kind === 'proposed') noteProposal(order, (data as Of<typeof kind>).record, server, view, states);
   else if ((data as Of<'sessionExpired'>).isLocal !== true)
-    order.expiring = [...order.expiring, (data as Of<'sessionExpired'>).session];
+    order.expiring = order.expiring.set((data as Of<'sessionExpired'>).session, true);
 }
 
 function breakOrder(order: CommittedOrder): void {
@@ -97,7 +103,7 @@ function noteServing(order: CommittedOrder, server: Readonly<Server>): void {
   order.committedZxid = (order.steps.last() as Step).zxid;
   order.leader = id;
   order.epoch = epoch;
-  order.expiring = [];
+  order.expiring = SharedMap.empty();
 }
 
 function noteProposal(
@@ -114,7 +120,7 @@ function noteProposal(
   if (txn.type === 'service') {
     const sent = cxid === 0 ? null : sentAs(txn.session, cxid, view, order.lostWrites, states);
     const write = sent === null ? null : writeIn(sent.request);
-    const isUnsure = leader.config.localSessionsEnabled || order.expiring.includes(txn.session);
+    const isUnsure = leader.config.localSessionsEnabled || order.expiring.get(txn.session) === true;
     if (sent !== null && write !== null)
       asked = {
         write,
@@ -123,8 +129,7 @@ function noteProposal(
         asker: sent.isLost && order.hasProofs ? null : askerOf(order, sent.caller),
         isSettled,
       };
-    if (txn.body.type === 'closeSession')
-      order.expiring = order.expiring.filter((one) => one !== txn.session);
+    if (txn.body.type === 'closeSession') order.expiring = order.expiring.delete(txn.session);
   }
   order.steps = withProposal(order.steps, record, asked);
 }

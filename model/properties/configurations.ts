@@ -320,7 +320,7 @@ export const changeEnds = {
       const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
       if (seen.kind === 'fault' && !isDisturbance(seen)) return null;
       ghost.deadlineUs = Number.POSITIVE_INFINITY;
-      for (const id of states.ids) {
+      for (const id of states.servers) {
         const server = asServer(states.stateOf(id));
         if (server?.role.kind !== 'leading' || server.role.step !== 'broadcast' || pendingAt(server) === null)
           continue;

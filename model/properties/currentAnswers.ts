@@ -1,4 +1,4 @@
-import { HELD, type ProcessStates } from '../../sim/index.ts';
+import { Backlog, HELD, type ProcessStates, SharedMap } from '../../sim/index.ts';
 import { CONFIG_PATH } from '../configuration/membership.ts';
 import { type Requests, requests } from '../client/outcomes/requests.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
@@ -6,17 +6,25 @@ import { epochOf, type Zxid } from '../zxid.ts';
 import { check, type PropertyRecord, type Watched } from './record.ts';
 
 interface Ghost {
-  /** Syncs without an answer, oldest first, with what was committed when each was asked for. */
-  syncs: readonly { readonly caller: number; readonly zxid: Zxid }[];
+  /** By caller, for each sync without an answer, oldest first: what was committed when it was asked for. */
+  syncs: SharedMap<Backlog<Zxid>>;
 }
 
 function lastCommitted(states: ProcessStates<ZabProcess>): Zxid {
   let zxid = 0;
-  for (const id of states.ids) {
+  for (const id of states.servers) {
     const role = asServer(states.stateOf(id))?.role;
     if (role?.kind === 'leading') zxid = Math.max(zxid, role.proposals.lastCommitted);
   }
   return zxid;
+}
+
+/** @param asked - Null: a sync is answered or lost. @returns What was committed at the oldest. */
+function noteSync(ghost: Ghost, caller: string, asked: Zxid | null): Zxid | undefined {
+  const before = ghost.syncs.get(caller) ?? Backlog.empty();
+  const syncs = asked === null ? before.rest() : before.push(asked);
+  ghost.syncs = syncs.length === 0 ? ghost.syncs.delete(caller) : ghost.syncs.replace(caller, syncs);
+  return before.first();
 }
 
 /**
@@ -35,7 +43,7 @@ export const currentAnswers = {
   violatedBy: ['ZOOKEEPER-1412', 'local-sync'],
   check: check<Ghost, Requests>({
     watches: requests.watches as readonly Watched[],
-    init: () => ({ syncs: [] }),
+    init: () => ({ syncs: SharedMap.empty() }),
     copy: ({ syncs }) => ({ syncs }),
     knows: requests,
     observe(ghost, { row }, states, { latest }) {
@@ -44,16 +52,13 @@ export const currentAnswers = {
         if (event.kind === 'session' || event.kind === 'notified') continue;
         const { id, client } = event.caller;
         const isSync = event.pending.request.type === 'sync';
-        if (event.kind === 'asked') {
-          if (isSync) ghost.syncs = [...ghost.syncs, { caller: id, zxid: lastCommitted(states) }];
-          continue;
-        }
-        const sync = isSync ? ghost.syncs.find(({ caller }) => caller === id) : undefined;
-        if (sync !== undefined) ghost.syncs = ghost.syncs.filter((one) => one !== sync);
+        const sync = isSync
+          ? noteSync(ghost, String(id), event.kind === 'asked' ? lastCommitted(states) : null)
+          : undefined;
         if (event.kind !== 'answered' || event.answered.reply.error !== 'OK') continue;
         const { zxid, body } = event.answered.reply;
         const shown = body?.type === 'data' || body?.type === 'stat' ? body.stat.mzxid : zxid;
-        const expected = sync !== undefined && epochOf(sync.zxid) === epochOf(zxid) ? sync.zxid : shown;
+        const expected = sync !== undefined && epochOf(sync) === epochOf(zxid) ? sync : shown;
         // A server writes `/zookeeper/config` itself, before it has applied the transaction of that version.
         const { request } = event.pending;
         if (zxid < expected && !('path' in request && request.path === CONFIG_PATH && !isSync))

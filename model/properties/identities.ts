@@ -1,4 +1,5 @@
 /** Tells the reference server who its clients are, from the `auth` requests that they have sent. */
+import { ofCaller } from '../client/outcomes/byCaller.ts';
 import type { Caller, RequestEvent, Requests } from '../client/outcomes/requests.ts';
 import type { Server } from '../server/server.ts';
 import { settingsOf } from '../server/sessions/serviceState.ts';
@@ -52,7 +53,7 @@ export function noteProofs(known: Identities, event: RequestEvent, { queues }: R
   const { id } = event.caller;
   const request = event.kind === 'asked' ? event.pending.request : null;
   if (request?.type !== 'auth' && known.proofs.length === 0) return;
-  const waiting = queues.find(({ caller }) => caller.id === id)?.waiting.toJSON() ?? [];
+  const waiting = ofCaller(queues, id)?.waiting.toJSON() ?? [];
   if (request?.type === 'auth' && request.scheme === 'digest') {
     const before = waiting.slice(
       0,

@@ -13,7 +13,13 @@ import {
   SharedMap,
 } from '../../sim/index.ts';
 import { disturbanceIn } from '../client/faults/clientFault.ts';
-import { type Caller, type RequestEvent, type Requests, requests } from '../client/outcomes/requests.ts';
+import {
+  type Caller,
+  ofSession,
+  type RequestEvent,
+  type Requests,
+  requests,
+} from '../client/outcomes/requests.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
 import { isNear } from './nearClients.ts';
@@ -73,8 +79,8 @@ export const liveSessionsStay = {
       else {
         const expiry = data as Extract<SessionObservation, { readonly kind: 'sessionExpired' }>;
         if ('isForced' in expiry) return null;
-        const live = view.queues.find(
-          ({ caller }) => caller.session === expiry.session && isHeard(ghost, caller, seen, quiet, states),
+        const live = ofSession(view, expiry.session).find(({ caller }) =>
+          isHeard(ghost, caller, seen, quiet, states),
         );
         return live === undefined
           ? HELD

@@ -81,7 +81,7 @@ export const situationsOfElection = [
       'stateChanged',
       ({ to }, process, states) =>
         to === 'LEADING' &&
-        states.ids.some((id) => id !== process && asServer(states.stateOf(id))?.role.kind === 'leading'),
+        states.servers.some((id) => id !== process && asServer(states.stateOf(id))?.role.kind === 'leading'),
     ),
   },
   {
@@ -91,7 +91,7 @@ export const situationsOfElection = [
       'A leader is established while the leader of an older epoch does not know yet that it was replaced.',
     ...situation,
     check: reached('leaderActive', (_observation, process, states) =>
-      states.ids.some((id) => {
+      states.servers.some((id) => {
         const role = asServer(states.stateOf(id))?.role;
         return id !== process && role?.kind === 'leading' && role.step === 'broadcast';
       }),

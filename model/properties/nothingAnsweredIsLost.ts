@@ -118,7 +118,7 @@ export function newestEpochIn(
     epoch >= newest ||
     (kind === 'leaderActive'
       ? proposers.includes(process)
-      : states.ids.every((id) => id === process || asServer(states.stateOf(id)) === null));
+      : states.servers.every((id) => id === process || asServer(states.stateOf(id)) === null));
   if (!isLater) return null;
   succession.proposers = [];
   return epoch;

@@ -9,12 +9,11 @@ import {
   type SeenObservation,
 } from '../../sim/index.ts';
 import { type Answered, answeredIn, isReadOnlyIn, takesZxid } from '../client/outcomes/replies.ts';
+import { ofCaller, ofProcess } from '../client/outcomes/byCaller.ts';
 import {
   type Caller,
   noteRequests,
   OF_SESSIONS,
-  placeOf,
-  putInPlace,
   type RequestEvent,
   requests,
 } from '../client/outcomes/requests.ts';
@@ -31,10 +30,9 @@ import { judgeExpiry, judgeProposal, judgeReadOnly, type Refusing } from './refu
 import { permits, READ } from './reference/permissions.ts';
 import { indexAfter, type Step, stepAt } from './reference/order.ts';
 import { type Judgement, judgeAuth, judgeRead, judgeWrite } from './reference/replies.ts';
-import { isOrdinary, parentOf } from './reference/state.ts';
+import { isOrdinary } from './reference/state.ts';
 import {
   advanced,
-  isUnconcerned,
   type Judged,
   judgeSecrecy,
   newWatcher,
@@ -45,21 +43,18 @@ import {
   type Watcher,
 } from './reference/watcher.ts';
 import { kindSetBy } from './reference/watches.ts';
+import {
+  advanceAll,
+  advanceAt,
+  forget,
+  keep,
+  listUnder,
+  putWatching,
+  type Watchers,
+  type Watching,
+} from './watchers.ts';
 
-/** A client that has set a watch, or whose server is read-only. */
-interface Watching {
-  readonly caller: Caller;
-  /** Null: its events are not predicted. */
-  readonly watcher: Watcher | null;
-  /** Its server has no leader, and may have a tree that no leader had. */
-  readonly isReadOnly: boolean;
-  /** Since when it has waited for its next event; Infinity if none is due. */
-  readonly dueUs: number;
-}
-
-export interface Predictions extends Refusing {
-  /** In the order of their callers' ids. Edited in place, so `copy` slices it. */
-  watching: Watching[];
+export interface Predictions extends Refusing, Watchers {
   /** The results of the last row: a violation, `HELD`, or null. */
   readonly latest: { reply: Finding | null; event: Finding | null; order: Finding | null };
 }
@@ -75,10 +70,12 @@ export const predictions: Knowledge<Predictions, ZabProcess> = {
     leader: -1,
     epoch: -1,
     modesCoexist: true,
-    expiring: [],
+    expiring: SharedMap.empty(),
     lostWrites: Backlog.empty(),
     view: requests.init(),
     watching: [],
+    byPath: SharedMap.empty(),
+    due: [],
     moved: SharedMap.empty(),
     rules: undefined,
     config: null,
@@ -91,6 +88,7 @@ export const predictions: Knowledge<Predictions, ZabProcess> = {
     ...known,
     view: requests.copy(known.view),
     watching: known.watching.slice(),
+    due: known.due.slice(),
     latest: { ...known.latest },
   }),
   note(known, seen, states) {
@@ -98,6 +96,7 @@ export const predictions: Knowledge<Predictions, ZabProcess> = {
     latest.reply = null;
     latest.event = null;
     latest.order = null;
+    if (known.due.length > 0) known.due = [];
     switch (seen.kind) {
       case 'delivered':
       case 'proposed':
@@ -123,8 +122,8 @@ export const predictions: Knowledge<Predictions, ZabProcess> = {
 
 function forgetProcess(known: Predictions, process: number): void {
   const { watching, proofs, view } = known;
-  known.watching = watching.filter(({ caller }) => caller.process !== process);
-  known.proofs = proofs.filter((proof) => view.queues.some(({ caller }) => caller.id === proof.caller));
+  for (const { caller } of ofProcess(watching, process)) forget(known, caller);
+  known.proofs = proofs.filter((proof) => ofCaller(view.queues, proof.caller) !== undefined);
 }
 
 function noteResumption(known: Predictions, command: ClientCommand): void {
@@ -165,36 +164,19 @@ function onOrdering(known: Predictions, seen: SeenObservation, states: ProcessSt
     if (zxid > committedZxid) break;
     if (isOvertaken) latest.order = { rows: [seen.row], values: { server: seen.process, zxid } };
     else if (record?.txn.type === 'service' && record.cxid !== 0 && changes.length > 0) latest.order ??= HELD;
-    if (watching.length > 0) for (const { path } of changes) addWithParents(paths, path);
+    if (watching.length > 0) for (const { path } of changes) paths.push(path);
   }
   if (watching.length === 0) return;
-  const last = stepAt(steps, committedZxid);
-  const isAllKnown = known.modesCoexist === modesCoexist && stepAt(steps, before) !== null && last !== null;
-  for (let place = 0; place < watching.length; place++) {
-    const one = watching[place] as Watching;
-    if (one.watcher === null || (isAllKnown && isUnconcerned(one.watcher, paths, steps, last))) continue;
-    const watcher = advanced(one.watcher, known, before);
-    if (watcher !== one.watcher) watching[place] = withWatcher(one, watcher, Math.min(one.dueUs, seen.atUs));
-  }
+  const [from, to] = [stepAt(steps, before), stepAt(steps, committedZxid)];
+  // A new leader may have taken back what a client has seen.
+  const isOrdinaryCommit =
+    seen.kind === 'delivered' &&
+    known.modesCoexist === modesCoexist &&
+    from !== null &&
+    from.state.isRestricted === to?.state.isRestricted;
+  if (isOrdinaryCommit) advanceAt(known, paths, before, seen.atUs);
+  else advanceAll(known, before, seen.atUs);
 }
-
-function addWithParents(paths: string[], path: string): void {
-  for (let above = path; ; above = parentOf(above)) {
-    paths.push(above);
-    if (above === '/') return;
-  }
-}
-
-const withWatcher = (
-  { caller, isReadOnly }: Omit<Watching, 'watcher' | 'dueUs'>,
-  watcher: Watcher | null,
-  sinceUs: number,
-): Watching => ({
-  caller,
-  watcher,
-  isReadOnly,
-  dueUs: watcher === null || watcher.due.length === 0 ? Number.POSITIVE_INFINITY : sinceUs,
-});
 
 /** The reply to a `write` or `read` step. */
 function onStepAnswered(known: Predictions, answered: Answered, { process, row }: SeenObservation): void {
@@ -223,8 +205,7 @@ function onStepAnswered(known: Predictions, answered: Answered, { process, row }
 
 function onRequestEvent(known: Predictions, event: RequestEvent, seen: SeenObservation): void {
   const { caller } = event;
-  const found = known.watching[placeOf(known.watching, caller.id)];
-  const watching = found?.caller.id === caller.id ? found : undefined;
+  const watching = ofCaller(known.watching, caller.id);
   const watcher = watching === undefined ? newWatcher : watching.watcher;
   switch (event.kind) {
     case 'asked': {
@@ -234,6 +215,7 @@ function onRequestEvent(known: Predictions, event: RequestEvent, seen: SeenObser
         return keep(known, caller, { ...watcher, asker: null }, seen);
       if (watcher === null || (request.type !== 'setWatches' && request.type !== 'setWatches2')) return;
       const next = caller.id < 0 ? null : resumed({ ...watcher, asker: askerOf(known, caller) }, request);
+      for (const path of next?.watches.keys() ?? []) listUnder(known, path, caller);
       return keep(known, caller, next === null ? null : advanced(next, known), seen);
     }
     case 'lost':
@@ -262,7 +244,7 @@ function onSession(
 ): void {
   const isOutside = caller.id >= 0;
   if (state === 'connected' && isReadOnlyIn(seen.data as SessionObservation)) {
-    putInPlace(known.watching, withWatcher({ caller, isReadOnly: true }, null, seen.atUs));
+    putWatching(known, { caller, isReadOnly: true }, null, seen.atUs);
   } else if (state === 'connected' && (isOutside || watching?.isReadOnly === true)) {
     // After a read-only server, a client sets watches again that were not followed.
     if (watching !== undefined) keep(known, caller, watching.watcher, seen);
@@ -300,6 +282,7 @@ function onAnswered(
   const isEarly =
     caller.id >= 0 && watcher.resuming > 0 && request.type !== 'setWatches' && request.type !== 'setWatches2';
   if (step === null || isEarly) return keep(known, caller, null, seen);
+  if (setsWatch && 'path' in request) listUnder(known, request.path, caller);
   judged(known, caller, onReply({ ...watcher, asker }, request, reply, step, known), reply.zxid, seen);
 }
 
@@ -312,14 +295,4 @@ function judged(
 ): void {
   known.latest.event = findingOf(judgement, caller.client, zxid, seen.row);
   keep(known, caller, watcher, seen);
-}
-
-function keep(known: Predictions, caller: Caller, watcher: Watcher | null, { atUs }: SeenObservation): void {
-  if (watcher?.watches.size === 0 && watcher.resuming === 0) forget(known, caller);
-  else putInPlace(known.watching, withWatcher({ caller, isReadOnly: false }, watcher, atUs));
-}
-
-function forget({ watching }: Predictions, { id }: Caller): void {
-  const place = placeOf(watching, id);
-  if (watching[place]?.caller.id === id) watching.splice(place, 1);
 }

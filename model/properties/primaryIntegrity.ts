@@ -13,6 +13,8 @@ import { check, type PropertyRecord } from './record.ts';
 interface Broadcasting {
   readonly leader: number;
   readonly epoch: number;
+  /** Of this and all older ones. */
+  readonly epochMax: number;
   readonly row: number;
   /** What it had delivered when it proposed for the first time. */
   readonly history: SharedLog<LogRecord>;
@@ -64,11 +66,12 @@ function begins(
   states: ProcessStates<ZabProcess>,
 ) {
   const { epoch } = data as Extract<ZabObservation, { readonly kind: 'proposed' }>;
-  for (let one = ghost.newest; one !== undefined; one = one.older)
+  for (let one = ghost.newest; one !== undefined && one.epochMax >= epoch; one = one.older)
     if (one.leader === process && one.epoch === epoch) return null;
   const tree = treeOf(process, states);
   if (tree === null) return null;
-  ghost.newest = { leader: process, epoch, row, history: tree.history, older: ghost.newest };
+  const epochMax = Math.max(epoch, ghost.newest?.epochMax ?? epoch);
+  ghost.newest = { leader: process, epoch, epochMax, row, history: tree.history, older: ghost.newest };
   const owed = linksUpTo(longest, makeZxid(epoch, 0));
   if (beginsWith(tree, longest, owed)) return owed > 0 ? HELD : null;
   const lacking = longest.at(firstDifference(tree, longest));

@@ -11,6 +11,8 @@ import { treeOf } from './sequences.ts';
 export interface Primary {
   readonly leader: number;
   readonly epoch: number;
+  /** No older one has a higher epoch than this. */
+  readonly epochMax: number;
   /** In the order in which it proposed them. */
   readonly proposed: SharedLog<LogRecord>;
   readonly older: Primary | undefined;
@@ -57,21 +59,20 @@ function notePrimary(
   const kept = isAlone ? before.truncate(countUpTo(before, record.zxid - 1, ({ zxid }) => zxid)) : before;
   const proposed = kept.append(record);
   const older = known === undefined ? ghost.newest : without(ghost.newest, known);
-  ghost.newest = { leader, epoch, proposed, older };
+  ghost.newest = { leader, epoch, epochMax: Math.max(epoch, older?.epochMax ?? epoch), proposed, older };
 }
 
 function primaryOf(newest: Primary | undefined, leader: number, epoch: number): Primary | undefined {
-  let primary = newest;
-  while (primary !== undefined && (primary.leader !== leader || primary.epoch !== epoch))
-    primary = primary.older;
-  return primary;
+  for (let one = newest; one !== undefined && one.epochMax >= epoch; one = one.older)
+    if (one.leader === leader && one.epoch === epoch) return one;
+  return undefined;
 }
 
 /** It is the newest, or near it: leaders of two epochs propose side by side only for a while. */
 function without(newest: Primary | undefined, primary: Primary): Primary | undefined {
   if (newest === undefined || newest === primary) return newest?.older;
-  const { leader, epoch, proposed, older } = newest;
-  return { leader, epoch, proposed, older: without(older, primary) };
+  const { leader, epoch, epochMax, proposed, older } = newest;
+  return { leader, epoch, epochMax, proposed, older: without(older, primary) };
 }
 
 /** @returns Who proposed this very transaction, and as which of its proposals; null if no leader did. */

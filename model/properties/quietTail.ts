@@ -14,6 +14,7 @@ import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import { isJointQuorum, isQuorum } from './reference/quorums.ts';
 import { bearableUs, slowedBy } from './slowServers.ts';
 import { isLag } from '../server/vocabulary.ts';
+import { equalValues } from '../../sim/data/equalValues.ts';
 import { mapped } from '../../sim/data/mapped.ts';
 
 /** What disturbs: faults, links that flap, processes that end themselves or stop voting; and starts, for whom to count on is known once they have read their disks; and other quorums. */
@@ -42,22 +43,26 @@ export interface QuietTail {
   boundUs: number;
   /** Number of the event of the last disturbance. */
   disturbedIn: number;
+  /** The client that it concerns, if it has changed nothing for any other process. */
+  onlyClient: ProcessId | null;
 }
 
 /** With each disturbance the quiet begins again. */
 export const quietTail: Knowledge<QuietTail, ZabProcess> = {
   watches: DISTURBING,
-  init: () => ({ sinceUs: 0, slow: [], held: [], calm: null, boundUs: 0, disturbedIn: -1 }),
-  copy: ({ sinceUs, slow, held, calm, boundUs, disturbedIn }) => ({
+  init: () => ({ sinceUs: 0, slow: [], held: [], calm: null, boundUs: 0, disturbedIn: -1, onlyClient: null }),
+  copy: ({ sinceUs, slow, held, calm, boundUs, disturbedIn, onlyClient }) => ({
     sinceUs,
     slow,
     held,
     calm,
     boundUs,
     disturbedIn,
+    onlyClient,
   }),
   note(tail, seen, states, event) {
     if (!isDisturbance(seen)) return;
+    tail.onlyClient = onlyClientIn(seen, states);
     // A partition has a row for each link. All rows of an event are seen after it, so the first is enough.
     if (event === tail.disturbedIn && seen.kind !== 'fault') return;
     tail.disturbedIn = event ?? -1;
@@ -68,13 +73,27 @@ export const quietTail: Knowledge<QuietTail, ZabProcess> = {
     }
     tail.sinceUs = Math.max(tail.sinceUs, seen.atUs);
     const calm = calmServers(tail, states);
+    const before = tail.calm;
     tail.calm = calm === null ? null : mapped(calm, ({ id }) => id);
+    if (!equalValues(before, tail.calm)) tail.onlyClient = null;
     tail.boundUs = (calm ?? []).reduce(
       (us, { config }) => Math.max(us, (recoveryBoundMs(config) + config.process.followerLagMs) * 1_000),
       0,
     );
   },
 };
+
+/** A fault of several links has a row for each of them, too. */
+function onlyClientIn(
+  { kind, data }: SeenObservation,
+  { servers }: ProcessStates<ZabProcess>,
+): ProcessId | null {
+  const { from, to } = data as { readonly from?: Target; readonly to?: Target };
+  const named = kind === 'fault' ? targetsIn(data as Fault) : [from, to];
+  const clients = named.filter((id) => typeof id !== 'number' || !servers.includes(id));
+  const [client] = clients;
+  return clients.length === 1 && named.length <= 2 && typeof client === 'number' ? client : null;
+}
 
 /** A request of a client is not a fault. */
 export const isDisturbance = ({ kind, data }: SeenObservation): boolean =>
@@ -126,7 +145,7 @@ type Group = readonly Readonly<Server>[];
 
 function calmServers({ slow, held }: QuietTail, states: ProcessStates<ZabProcess>): Group | null {
   const left: Readonly<Server>[] = [];
-  for (const id of states.ids) {
+  for (const id of states.servers) {
     const server = asServer(states.stateOf(id));
     if (server !== null && !states.isPaused(id) && !isStoppedByDamage(server)) left.push(server);
   }

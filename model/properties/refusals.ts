@@ -46,7 +46,7 @@ export function judgeExpiry(
   { session }: Caller,
   { error, zxid }: Reply,
 ): Judgement {
-  if (error !== 'SESSIONEXPIRED' || session === null || epochOf(zxid) !== epoch || expiring.includes(session))
+  if (error !== 'SESSIONEXPIRED' || session === null || epochOf(zxid) !== epoch || expiring.get(session))
     return null;
   const isOpenAt = (step: Step | null | undefined): boolean =>
     step?.state.sessions.get(session) !== undefined;

@@ -64,7 +64,7 @@ export const onlyOpenSessionsResume = {
         state === 'connected'
           ? ended !== null && ended.connection !== connectionOf(process, states)
           : known.steps.last()?.state.sessions.get(session) !== undefined &&
-            !known.expiring.includes(session);
+            known.expiring.get(session) === undefined;
       return isWrong ? { rows: [row], values: { client: process, server } } : HELD;
     },
   }),
@@ -73,14 +73,15 @@ export const onlyOpenSessionsResume = {
 function noteEnd(
   { holders }: Ghost,
   { atUs, data }: SeenObservation,
-  { steps, committedZxid }: Readonly<Predictions>,
+  { steps, committedZxid, view }: Readonly<Predictions>,
   states: ProcessStates<ZabProcess>,
 ): void {
   const { session, zxid } = data as Of<'treeChanged'>;
   const txn = zxid > committedZxid ? undefined : stepAt(steps, zxid)?.record?.txn;
   if (txn?.type !== 'service' || txn.body.type !== 'closeSession') return;
-  const client = holders.findIndex((one) => one?.session === session && one.ended === null);
-  if (client >= 0)
+  const client = view.clients.get(session) ?? 0;
+  const holder = holders[client];
+  if (holder?.session === session && holder.ended === null)
     holders[client] = { session, sinceUs: atUs, ended: { connection: connectionOf(client, states) } };
 }
 

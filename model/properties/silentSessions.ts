@@ -3,16 +3,18 @@
  *
  * Source: "Sessions" of ZooKeeper's Programmer's Guide.
  */
-import { HELD, type ProcessStates, type SeenObservation } from '../../sim/index.ts';
+import { HELD, type ProcessStates, type SeenObservation, SharedMap } from '../../sim/index.ts';
+import { mapped } from '../../sim/data/mapped.ts';
 import type { ClientCommand } from '../client/command.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
 import { type Predictions, predictions } from './predictions.ts';
 import { DISTURBING, establishedLeader, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 import { stepAt } from './reference/order.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { longestWait, noteWait, type Wait } from './waitingSince.ts';
 
 interface Open {
-  readonly session: string;
   /** The longest that its client has asked for or was given. */
   readonly timeoutMs: number;
   /** Its client has sent nothing after this time, unless it is one of a story, whose pings are no rows. */
@@ -20,7 +22,11 @@ interface Open {
 }
 
 interface Ghost {
-  sessions: readonly Open[];
+  sessions: SharedMap<Open>;
+  /** For each timeout, the sessions whose clients may be silent, by their `activeUs`. */
+  readonly silent: { readonly timeoutMs: number; readonly waits: Wait<string>[] }[];
+  /** The last session of each client of a story. */
+  readonly held: ByProcess<string>;
   /** When a server last began or ended a role. A new leader restarts all timeouts. */
   changedUs: number;
   /** The session that must end first, and when. */
@@ -37,28 +43,45 @@ export const silentSessionsEnd = {
   violatedBy: ['sessions-not-taken-over'],
   check: check<Ghost, Predictions, QuietTail>({
     watches: [...DISTURBING, 'phaseChanged', 'treeChanged', 'sessionChanged', 'command'],
-    init: () => ({ sessions: [], changedUs: 0, first: null, deadlineUs: Number.POSITIVE_INFINITY }),
-    copy: (ghost) => ({ ...ghost }),
+    init: () => ({
+      sessions: SharedMap.empty(),
+      silent: [],
+      held: [],
+      changedUs: 0,
+      first: null,
+      deadlineUs: Number.POSITIVE_INFINITY,
+    }),
+    copy: (ghost) => ({
+      ...ghost,
+      silent: mapped(ghost.silent, ({ timeoutMs, waits }) => ({ timeoutMs, waits: waits.slice() })),
+      held: ghost.held.slice(),
+    }),
     knows: predictions,
     alsoKnows: quietTail,
     observe(ghost, seen, states, known, quiet) {
-      const { kind, atUs, data } = seen;
+      const { kind, process, atUs, data } = seen;
       const { sessions: before, first } = ghost;
+      if (kind === 'sessionChanged') {
+        mayBeSilent(ghost, ghost.held[process]);
+        setFor(ghost.held, process, (data as { readonly session: string | null }).session ?? undefined);
+      }
       if (kind === 'treeChanged')
         noteSession(ghost, (data as { readonly session: string }).session, known, atUs);
       else if (kind === 'phaseChanged') {
         ghost.changedUs = atUs;
         const open = stepAt(known.steps, known.committedZxid)?.state.sessions;
-        if (before.length > 0 || (open?.size ?? 0) > 0)
-          for (const session of [...before.map((one) => one.session), ...(open?.keys() ?? [])])
+        if (before.size > 0 || (open?.size ?? 0) > 0)
+          for (const session of [...before.keys(), ...(open?.keys() ?? [])])
             noteSession(ghost, session, known, atUs);
-      } else if (before.length === 0) return null;
+      } else if (before.size === 0) return null;
       else if (kind === 'command' || kind === 'sessionChanged') noteClient(ghost, seen, known);
+      else if (isDisturbance(seen))
+        for (const session of quiet.onlyClient === null ? ghost.held : [ghost.held[quiet.onlyClient]])
+          mayBeSilent(ghost, session);
       if (ghost.sessions === before && kind !== 'phaseChanged' && !isDisturbance(seen)) return null;
       if (kind === 'sessionChanged' && connectsOtherThan(first, known)) return null;
       setDeadline(ghost, known, quiet, states);
-      const hasEnded =
-        first !== null && !known.isBroken && ghost.sessions.every(({ session }) => session !== first);
+      const hasEnded = first !== null && !known.isBroken && ghost.sessions.get(first) === undefined;
       return hasEnded ? HELD : null;
     },
     deadlineUs: ({ deadlineUs }) => deadlineUs,
@@ -72,11 +95,22 @@ function noteSession(
   atUs: number,
 ): void {
   const open = stepAt(steps, committedZxid)?.state.sessions.get(session);
-  if (ghost.sessions.some((one) => one.session === session) === (open !== undefined)) return;
-  ghost.sessions =
-    open === undefined
-      ? ghost.sessions.filter((one) => one.session !== session)
-      : [...ghost.sessions, { session, timeoutMs: open.timeoutMs, activeUs: atUs }];
+  if (open === undefined) ghost.sessions = ghost.sessions.delete(session);
+  else if (ghost.sessions.get(session) === undefined) keep(ghost, session, open.timeoutMs, atUs);
+}
+
+function keep(ghost: Ghost, session: string, timeoutMs: number, activeUs: number): void {
+  ghost.sessions = ghost.sessions.replace(session, { timeoutMs, activeUs });
+  mayBeSilent(ghost, session);
+}
+
+function mayBeSilent({ sessions, silent }: Ghost, session = ''): void {
+  const open = sessions.get(session);
+  if (open === undefined) return;
+  const { timeoutMs, activeUs } = open;
+  const waits = silent.find((group) => group.timeoutMs === timeoutMs)?.waits ?? [];
+  if (silent.every((group) => group.waits !== waits)) silent.push({ timeoutMs, waits });
+  noteWait(waits, session, activeUs);
 }
 
 function noteClient(
@@ -89,8 +123,8 @@ function noteClient(
   const message = command?.do === 'relay' && command.message !== 'close' ? command.message : null;
   if (kind === 'command' && message === null) return;
   const opening = message?.type === 'openSession' ? message.asked : null;
-  const session = opening?.session?.id ?? event?.caller.session;
-  const before = ghost.sessions.find((one) => one.session === session);
+  const session = opening?.session?.id ?? event?.caller.session ?? '';
+  const before = ghost.sessions.get(session);
   if (before === undefined || (event?.kind === 'asked' && atUs <= before.activeUs)) return;
   const timeoutMs = Math.max(
     before.timeoutMs,
@@ -98,8 +132,7 @@ function noteClient(
     event?.kind === 'session' ? event.timeoutMs : 0,
   );
   // Half a timeout ahead, so that most requests change nothing here.
-  const active = { session: before.session, timeoutMs, activeUs: atUs + timeoutMs * 500 };
-  ghost.sessions = ghost.sessions.map((one) => (one === before ? active : one));
+  keep(ghost, session, timeoutMs, atUs + timeoutMs * 500);
 }
 
 /** A client that connects only postpones the end of its own session. */
@@ -117,15 +150,21 @@ function setDeadline(
 ): void {
   ghost.first = null;
   ghost.deadlineUs = Number.POSITIVE_INFINITY;
-  const leader = ghost.sessions.length === 0 || known.isBroken ? null : leaderOf(known, quiet, states);
+  const leader = ghost.sessions.size === 0 || known.isBroken ? null : leaderOf(known, quiet, states);
   if (leader === null) return;
   const { tickTime, initLimit, syncLimit } = leader.config;
-  const pinging = pingingSessions(states);
-  for (const { session, timeoutMs, activeUs } of ghost.sessions) {
+  for (const { timeoutMs, waits } of ghost.silent) {
+    const longest = longestWait(waits, (session) => {
+      const open = ghost.sessions.get(session);
+      return open?.timeoutMs !== timeoutMs || isPinged(session, known, states)
+        ? Number.POSITIVE_INFINITY
+        : open.activeUs;
+    });
+    if (longest === undefined) continue;
     const waitMs = 2 * timeoutMs + (initLimit + syncLimit + 1) * tickTime;
-    const deadlineUs = Math.max(activeUs, quiet.sinceUs, ghost.changedUs) + waitMs * 1_000;
-    if (deadlineUs >= ghost.deadlineUs || pinging.has(session)) continue;
-    ghost.first = session;
+    const deadlineUs = Math.max(longest.sinceUs, quiet.sinceUs, ghost.changedUs) + waitMs * 1_000;
+    if (deadlineUs >= ghost.deadlineUs) continue;
+    ghost.first = longest.who;
     ghost.deadlineUs = deadlineUs;
   }
 }
@@ -139,15 +178,15 @@ function leaderOf(
   return server?.role.kind === 'standalone' || establishedLeader(quiet, states) === server ? server : null;
 }
 
-/** @returns The sessions of clients of a story that run and can reach a server. */
-function pingingSessions(states: ProcessStates<ZabProcess>): ReadonlySet<string> {
-  const sessions = new Set<string>();
-  for (const id of states.ids) {
-    const client = states.stateOf(id);
-    if (client?.kind !== 'client' || states.isPaused(id)) continue;
-    const session = client.handle?.session?.id;
-    if (session !== undefined && client.servers.some((server) => states.isLinked(id, server)))
-      sessions.add(session);
-  }
-  return sessions;
+/** @returns Whether the session is that of a client of a story that runs and can reach a server. */
+function isPinged(
+  session: string,
+  { view }: Readonly<Predictions>,
+  states: ProcessStates<ZabProcess>,
+): boolean {
+  const id = view.clients.get(session) ?? -1;
+  const client = id < 0 ? null : states.stateOf(id);
+  if (client?.kind !== 'client' || states.isPaused(id) || client.handle?.session?.id !== session)
+    return false;
+  return client.servers.some((server) => states.isLinked(id, server));
 }

@@ -1,10 +1,13 @@
-import { HELD, type ProcessStates } from '../../sim/index.ts';
+import { HELD, type ProcessStates, type SeenObservation } from '../../sim/index.ts';
+import { ofCaller, ofProcess } from '../client/outcomes/byCaller.ts';
 import { type Caller, OF_SESSIONS } from '../client/outcomes/requests.ts';
 import type { ZabProcess } from '../server/server.ts';
 import { isNear } from './nearClients.ts';
 import { type Predictions, predictions } from './predictions.ts';
-import { DISTURBING, type QuietTail, quietTail } from './quietTail.ts';
+import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { longestWait, noteWait, type Wait } from './waitingSince.ts';
+import type { Watching } from './watchers.ts';
 
 /** A client outside may keep a connection on which a past fault still delays packets. That of a story gives it up. */
 function canReceive(caller: Caller, quiet: Readonly<QuietTail>, states: ProcessStates<ZabProcess>): boolean {
@@ -12,28 +15,17 @@ function canReceive(caller: Caller, quiet: Readonly<QuietTail>, states: ProcessS
   return connectedUs !== null && (id < 0 || connectedUs > quiet.sinceUs) && isNear(caller, quiet, states);
 }
 
-type Watching = Predictions['watching'][number];
-
 const NEVER = Number.POSITIVE_INFINITY;
 
-const deadlineOf = ({ dueUs }: Watching, quiet: Readonly<QuietTail>): number =>
-  Math.max(dueUs, quiet.sinceUs) + 2 * quiet.boundUs;
-
-/** @param earliestUs - No deadline is earlier. */
-function longestWaiting(
+/** A client's isolation ends with a command to it. */
+function mayReceiveAgain(
   watching: readonly Watching[],
-  quiet: Readonly<QuietTail>,
-  earliestUs: number,
-): Watching | null {
-  let first: Watching | null = null;
-  let dueUs = NEVER;
-  for (const one of watching) {
-    if (one.dueUs >= dueUs) continue;
-    first = one;
-    dueUs = one.dueUs;
-    if (deadlineOf(one, quiet) <= earliestUs) break;
-  }
-  return first;
+  seen: SeenObservation,
+  { onlyClient }: Readonly<QuietTail>,
+): readonly Watching[] {
+  if (isDisturbance(seen)) return onlyClient === null ? watching : ofProcess(watching, onlyClient);
+  const { command } = seen.data as { readonly command?: { readonly do?: string } };
+  return seen.kind === 'command' && command?.do === 'disturb' ? ofProcess(watching, seen.process) : [];
 }
 
 /** Also for a client that sends nothing but pings. `events match the reference` notices a missing event only at the next reply. */
@@ -45,29 +37,28 @@ export const watchFires = {
   harm: 'clients',
   damage: 'A watched znode changes, and its client gets no event',
   violatedBy: ['watch-gap'],
-  check: check<{ deadlineUs: number }, Predictions, QuietTail>({
+  check: check<{ deadlineUs: number; readonly waits: Wait<number>[] }, Predictions, QuietTail>({
     watches: [...DISTURBING, ...OF_SESSIONS, 'command', 'relayClosed', 'delivered', 'phaseChanged'],
-    init: () => ({ deadlineUs: NEVER }),
-    copy: ({ deadlineUs }) => ({ deadlineUs }),
+    init: () => ({ deadlineUs: NEVER, waits: [] }),
+    copy: ({ deadlineUs, waits }) => ({ deadlineUs, waits: waits.slice() }),
     knows: predictions,
     alsoKnows: quietTail,
-    observe(ghost, { kind }, states, { watching, view }, quiet) {
+    observe(ghost, seen, states, { watching, due, view }, quiet) {
+      const { kind } = seen;
       const wasOwed = ghost.deadlineUs !== NEVER;
       if (!wasOwed && watching.length === 0) return null;
       const isReceived = (kind === 'watchFired' || kind === 'relayed') && view.latest[0]?.kind === 'notified';
-      // An event that arrives makes no deadline earlier, so the search ends at a client that still has the same one.
-      const earliestUs = wasOwed && isReceived ? ghost.deadlineUs : 0;
-      const first = longestWaiting(watching, quiet, earliestUs);
-      // Tuned: `canReceive` is slow, and nearly always true.
-      const owed =
-        first === null || canReceive(first.caller, quiet, states)
-          ? first
-          : longestWaiting(
-              watching.filter(({ caller, dueUs }) => dueUs < NEVER && canReceive(caller, quiet, states)),
-              quiet,
-              earliestUs,
-            );
-      ghost.deadlineUs = owed === null ? NEVER : deadlineOf(owed, quiet);
+      for (const id of due) noteWait(ghost.waits, id, ofCaller(watching, id)?.dueUs ?? NEVER);
+      for (const { caller, dueUs } of mayReceiveAgain(watching, seen, quiet))
+        noteWait(ghost.waits, caller.id, dueUs);
+      const owed = longestWait(ghost.waits, (id) => {
+        const one = ofCaller(watching, id);
+        return one !== undefined && one.dueUs < NEVER && canReceive(one.caller, quiet, states)
+          ? one.dueUs
+          : NEVER;
+      });
+      ghost.deadlineUs =
+        owed === undefined ? NEVER : Math.max(owed.sinceUs, quiet.sinceUs) + 2 * quiet.boundUs;
       return wasOwed && isReceived ? HELD : null;
     },
     deadlineUs: ({ deadlineUs }) => deadlineUs,

@@ -1,4 +1,5 @@
-import { HELD, type ProcessStates } from '../../sim/index.ts';
+import { HELD, type ProcessStates, SharedMap } from '../../sim/index.ts';
+import { ofCaller, ofProcess } from '../client/outcomes/byCaller.ts';
 import { type ClientRequest, takesZxid } from '../client/outcomes/replies.ts';
 import {
   type Caller,
@@ -12,15 +13,20 @@ import { asServer, type ZabProcess } from '../server/server.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 import { type Retries, withRetry } from './retriedWrites.ts';
 import { check, type PropertyRecord, type Watched } from './record.ts';
+import { longestWait, noteWait, type Wait } from './waitingSince.ts';
+
+type Callers = SharedMap<true>;
 
 interface Ghost {
   /** When the oldest write that is owed a reply was sent, and by which caller. */
   oldestUs: number;
   oldest: number;
+  /** The same of each caller. */
+  readonly waits: Wait<number>[];
   /** Callers that cannot reach their server, or whose server is not one that is left to itself. */
-  excused: readonly number[];
+  excused: Callers;
   /** Callers whose server has lost power while they waited for it. */
-  stranded: readonly number[];
+  stranded: Callers;
   /** Since when nothing disturbs, and how long an answer may take from then on, in microseconds. */
   sinceUs: number;
   boundUs: number;
@@ -49,16 +55,18 @@ export const writeAnswered = {
     init: () => ({
       oldestUs: Number.POSITIVE_INFINITY,
       oldest: 0,
-      excused: [],
-      stranded: [],
+      waits: [],
+      excused: SharedMap.empty(),
+      stranded: SharedMap.empty(),
       sinceUs: 0,
       boundUs: 0,
       retries: [],
     }),
-    copy: ({ oldestUs, oldest, excused, stranded, sinceUs, boundUs, retries }) => ({
+    copy: ({ oldestUs, oldest, waits, excused, stranded, sinceUs, boundUs, retries }) => ({
       retries,
       oldestUs,
       oldest,
+      waits: waits.slice(),
       excused,
       stranded,
       sinceUs,
@@ -69,7 +77,7 @@ export const writeAnswered = {
     observe(ghost, seen, states, quiet, { queues, latest }) {
       if (seen.kind === 'stateChanged' || isDisturbance(seen)) ghost.retries = [];
       if (seen.kind === 'stateChanged') return null;
-      if (seen.kind === 'clientAnswered')
+      if (seen.kind === 'clientAnswered' && ghost.retries.length > 0)
         ghost.retries = ghost.retries.filter(({ client }) => client !== seen.process);
       if (seen.kind === 'command') {
         const retries = withRetry(ghost.retries, seen, quiet, states);
@@ -85,7 +93,11 @@ export const writeAnswered = {
       if (isDisturbance(seen)) {
         ghost.sinceUs = quiet.sinceUs;
         ghost.boundUs = 2 * quiet.boundUs;
-        ghost.excused = queues.flatMap(({ caller }) => (isOwed(quiet, caller, states) ? [] : caller.id));
+        if (quiet.onlyClient === null) ghost.excused = SharedMap.empty();
+        for (const { caller } of quiet.onlyClient === null ? queues : ofProcess(queues, quiet.onlyClient)) {
+          ghost.excused = (isOwed(quiet, caller, states) ? excluding : including)(ghost.excused, caller.id);
+          noteWait(ghost.waits, caller.id, owedSinceUs(ghost, queues, caller.id));
+        }
         hasChanged = true;
       } else if (seen.kind !== 'fault')
         for (const event of latest) {
@@ -94,6 +106,11 @@ export const writeAnswered = {
           if (kind === 'lost') ghost.stranded = excluding(ghost.stranded, caller.id);
           if (kind === 'session' || (event.kind === 'asked' && isAwaited(event.pending.request)))
             ghost.excused = (isOwed(quiet, caller, states) ? excluding : including)(ghost.excused, caller.id);
+          if (
+            event.kind === 'session' ||
+            (event.kind !== 'notified' && (kind === 'lost' || isAwaited(event.pending.request)))
+          )
+            noteWait(ghost.waits, caller.id, owedSinceUs(ghost, queues, caller.id));
           hasChanged ||= changesOldest(ghost, event);
         }
       if (hasChanged) findOldest(ghost, queues);
@@ -104,7 +121,7 @@ export const writeAnswered = {
 } as const satisfies PropertyRecord;
 
 const answersOwed = ({ excused }: Ghost, event: RequestEvent): boolean =>
-  event.kind === 'answered' && isAwaited(event.pending.request) && !excused.includes(event.caller.id);
+  event.kind === 'answered' && isAwaited(event.pending.request) && !has(excused, event.caller.id);
 
 function changesOldest({ oldestUs, oldest }: Ghost, event: RequestEvent): boolean {
   if (event.kind === 'session') return true;
@@ -113,24 +130,24 @@ function changesOldest({ oldestUs, oldest }: Ghost, event: RequestEvent): boolea
 }
 
 function findOldest(ghost: Ghost, queues: readonly Queue[]): void {
-  ghost.oldestUs = Number.POSITIVE_INFINITY;
-  for (const queue of queues) {
-    if (queue.waiting.length === 0) continue;
-    const sentUs = oldestWriteUs(queue);
-    const { id } = queue.caller;
-    if (sentUs >= ghost.oldestUs || ghost.excused.includes(id) || ghost.stranded.includes(id)) continue;
-    ghost.oldestUs = sentUs;
-    ghost.oldest = id;
-  }
+  const oldest = longestWait(ghost.waits, (id) => owedSinceUs(ghost, queues, id));
+  ghost.oldestUs = oldest?.sinceUs ?? Number.POSITIVE_INFINITY;
+  ghost.oldest = oldest?.who ?? ghost.oldest;
+}
+
+function owedSinceUs({ excused, stranded }: Ghost, queues: readonly Queue[], id: number): number {
+  const queue = has(excused, id) || has(stranded, id) ? undefined : ofCaller(queues, id);
+  return queue === undefined ? Number.POSITIVE_INFINITY : oldestWriteUs(queue);
 }
 
 /** Some releases never answer a `check` outside a multi. */
 const isAwaited = (request: ClientRequest): boolean =>
   takesZxid(request) && request.type !== 'check' && request.type !== 'closeSession';
 
-const including = (ids: readonly number[], id: number) => (ids.includes(id) ? ids : [...ids, id]);
-const excluding = (ids: readonly number[], id: number) =>
-  ids.includes(id) ? ids.filter((other) => other !== id) : ids;
+const has = (callers: Callers, id: number): boolean => callers.size > 0 && callers.get(String(id)) === true;
+const including = (callers: Callers, id: number): Callers => callers.set(String(id), true);
+const excluding = (callers: Callers, id: number): Callers =>
+  callers.size > 0 ? callers.delete(String(id)) : callers;
 
 /** @returns When the oldest write without a reply was sent. */
 function oldestWriteUs({ caller: { connectedUs }, waiting }: Queue): number {

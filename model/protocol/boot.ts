@@ -4,13 +4,12 @@
  * Source: `QuorumPeer.start`, `loadDataBase`, `startLeaderElection`; `FileTxnSnapLog.restore`; alone, `ZooKeeperServerMain.runFromConfig`.
  */
 import type { DiskContents, SharedLog } from '../../sim/index.ts';
-import { listsOf } from '../../sim/disk/entries.ts';
 import type { EnsembleServer, StartArgument } from '../configuration/configuration.ts';
 import {
-  byZxid,
   emptyDatabase,
   fromSnapshot,
   refusedInReplay,
+  replayed,
   restored,
   type Snapshot,
   snapshotFile,
@@ -18,7 +17,8 @@ import {
   withLastProcessed,
 } from '../server/database/database.ts';
 import { failsReplay } from '../server/database/damage.ts';
-import { saveSnapshot, trustsEmptySnapshot } from '../server/database/snapshots.ts';
+import { rememberReplay, takeEarlierReplay } from '../server/database/earlierReplay.ts';
+import { readSnapshots, saveSnapshot, trustsEmptySnapshot } from '../server/database/snapshots.ts';
 import { emptyTree } from '../server/database/tree.ts';
 import { lookForLeader } from './election/lookForLeader.ts';
 import { writeConfigZnode } from '../server/configZnode.ts';
@@ -142,8 +142,11 @@ function readDisk(
 ): boolean {
   self.log = disk.log as SharedLog<StoredRecord>;
   self.snapshots = readSnapshots(disk);
+  const earlier = takeEarlierReplay(self);
+  const first = earlier === null ? undefined : () => earlier.length;
   const refusal =
-    refusalOf(self, disk) ?? (cannotReadLog(self, newestZxid(self.snapshots), out) ? 'recordTooLarge' : null);
+    refusalOf(self, disk) ??
+    (cannotReadLog(self, newestZxid(self.snapshots), out, earlier?.length) ? 'recordTooLarge' : null);
   if (refusal !== null) return refuse(refusal, out);
   if (disk.cells[EMPTY_LOG] === 1) out.write(EMPTY_LOG, 0);
   if (self.snapshots.length === 0 && self.log.length > 0 && !self.release.replaysTrustedLog) {
@@ -152,10 +155,15 @@ function readDisk(
   }
   const isFresh = self.snapshots.length === 0 && self.log.length === 0;
   self.isUntrusted = isFresh && isUntrusted;
-  if (!isFresh && refusedInReplay(fromSnapshot(self.snapshots), self.log, self.release) !== null)
+  if (
+    !isFresh &&
+    refusedInReplay(earlier?.database ?? fromSnapshot(self.snapshots), self.log, self.release, first) !== null
+  )
     return refuse('logGap', out);
   if (isFresh) self.database = emptyDatabase();
-  else self.database = restored(self.snapshots, self.log, self);
+  else if (earlier === null) self.database = restored(self.snapshots, self.log, self);
+  else self.database = replayed(earlier.database, self.log, self, first);
+  rememberReplay(self);
   const writer = editSyncProcessor(self);
   writer.followsGap = nextFollowsGap(self);
   writer.soundLength = self.log.length;
@@ -235,21 +243,6 @@ function writeWhatIsMissing(self: Server, disk: DiskContents<ZabStored>, out: Za
   if (disk.cells['currentEpoch'] === undefined) out.write('currentEpoch', self.currentEpoch);
   if (disk.cells['acceptedEpoch'] === undefined) out.write('acceptedEpoch', self.acceptedEpoch);
   if (isFresh || disk.cells['acceptedEpoch'] === undefined) out.sync();
-}
-
-/** Oldest first, without those that cannot be read: their checksums tell. */
-function readSnapshots(disk: DiskContents<ZabStored>): readonly Snapshot[] {
-  const snapshots: Snapshot[] = [];
-  const { names, values } = listsOf(disk.files);
-  let isSorted = true;
-  for (let place = 0; place < values.length; place++) {
-    const value = values[place];
-    if (typeof value !== 'object' || value.type !== 'snapshot') continue;
-    if (disk.unreadableFiles.length > 0 && disk.unreadableFiles.includes(names[place] as string)) continue;
-    isSorted &&= newestZxid(snapshots) <= value.zxid;
-    snapshots.push(value);
-  }
-  return isSorted ? snapshots : snapshots.sort(byZxid);
 }
 
 const newestZxid = (oldestFirst: readonly Snapshot[]): Zxid =>

@@ -11,14 +11,8 @@ import { lookForLeader } from './election/lookForLeader.ts';
 import { hasRetry } from './processors/logFile.ts';
 import { editSyncProcessor } from '../server/roles/syncProcessorState.ts';
 import { takeRandom } from '../server/random.ts';
-import {
-  emptyPipeline,
-  type Ending,
-  isParticipant,
-  processTimeUs,
-  type Server,
-  serverState,
-} from '../server/server.ts';
+import { type Ending, isParticipant, processTimeUs, type Server, serverState } from '../server/server.ts';
+import { emptyPipeline } from '../server/pipeline.ts';
 import { cannotReadLog } from '../server/sessions/limits.ts';
 import { endService } from '../server/sessions/serviceState.ts';
 import { isOn } from '../bugs/variants.ts';

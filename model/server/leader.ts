@@ -25,7 +25,7 @@ export function backersOf(
   states: ProcessStates<ZabProcess>,
 ): readonly number[] {
   const backers: number[] = [];
-  for (const id of states.ids) {
+  for (const id of states.servers) {
     const server = asServer(states.stateOf(id));
     const held = server === null ? null : voteHeld(server);
     if (held !== null && held.leader === leader && held.round === round) backers.push(id);
@@ -37,7 +37,7 @@ export function backersOf(
 export function electedLeader(states: ProcessStates<ZabProcess>): number | null {
   let elected: number | null = null;
   let roundMax = Number.NEGATIVE_INFINITY;
-  for (const id of states.ids) {
+  for (const id of states.servers) {
     const server = asServer(states.stateOf(id));
     if (server === null || server.role.kind !== 'leading') continue;
     const { round } = server.currentVote;
@@ -45,7 +45,7 @@ export function electedLeader(states: ProcessStates<ZabProcess>): number | null 
     elected = id;
     roundMax = round;
   }
-  return elected ?? states.ids.find((id) => isFollowedByQuorum(id, states)) ?? null;
+  return elected ?? states.servers.find((id) => isFollowedByQuorum(id, states)) ?? null;
 }
 
 /** Votes that arrive late can make a leader decide in another round than its followers. It leads them all the same. */
@@ -56,7 +56,7 @@ function isFollowedByQuorum(leader: number, states: ProcessStates<ZabProcess>): 
     const role = asServer(states.stateOf(id))?.role;
     return role?.kind === 'following' && role.leader === leader && role.stage.kind === 'broadcasting';
   };
-  return containsQuorum(server.config.quorum, [leader, ...states.ids.filter(follows)]);
+  return containsQuorum(server.config.quorum, [leader, ...states.servers.filter(follows)]);
 }
 
 /** @returns What `srvr` of the server shows as its state, or null of one that is down. */

@@ -8,7 +8,8 @@ import { copyLeader, type LeaderRole } from './roles/leaderRole.ts';
 import type { LearnerRole } from './roles/learnerRole.ts';
 import { isMember } from '../configuration/membership.ts';
 import { type ReconfigState, reconfigStateOf } from './roles/reconfigState.ts';
-import type { Notification, Request, ToLog, ZabMessage } from './message.ts';
+import type { Notification, ToLog, ZabMessage } from './message.ts';
+import { emptyPipeline, type Pipeline } from './pipeline.ts';
 import { isVoter } from '../configuration/quorum.ts';
 import { DEFAULT_RELEASE, type ReleaseRules, rulesOf } from '../release.ts';
 import type { Identity } from '../znodes/requests/identity.ts';
@@ -155,16 +156,6 @@ interface SessionHolder {
   /** Whether the client has the answer that its session is open. */
   readonly isOpen: boolean;
 }
-
-/** The request processors' state, while a server serves. */
-export interface Pipeline {
-  /** `CommitProcessor`: requests of clients here that wait, in the order they came. */
-  readonly waiting: Backlog<Request>;
-  /** Of a learner: syncs that its leader has not answered. */
-  readonly pendingSyncs: readonly Request[];
-}
-
-export const emptyPipeline: Pipeline = { waiting: Backlog.empty<Request>(), pendingSyncs: [] };
 
 /** How a role ends, while its main thread leaves it. */
 export interface Ending {

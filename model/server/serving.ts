@@ -4,7 +4,8 @@
  * Source: `ZooKeeperServer.startup`, `setupRequestProcessors`; `QuorumPeer.updateElectionVote`.
  */
 import { takeRandom } from './random.ts';
-import { emptyPipeline, type Server } from './server.ts';
+import { emptyPipeline } from './pipeline.ts';
+import type { Server } from './server.ts';
 import { takeOverSessions } from './sessions/serviceState.ts';
 import { isOn } from '../bugs/variants.ts';
 import type { ZabOutbox } from './vocabulary.ts';

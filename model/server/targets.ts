@@ -15,15 +15,15 @@ export function resolveTarget(
     case 'leader': {
       const leader = electedLeader(states);
       return leader === null
-        ? states.ids.filter((id) => asServer(states.stateOf(id))?.role.kind === 'standalone')
+        ? states.servers.filter((id) => asServer(states.stateOf(id))?.role.kind === 'standalone')
         : [leader];
     }
     case 'a follower':
-      return states.ids.filter((id) => asServer(states.stateOf(id))?.role.kind === 'following');
+      return states.servers.filter((id) => asServer(states.stateOf(id))?.role.kind === 'following');
     case 'an observer':
-      return states.ids.filter((id) => asServer(states.stateOf(id))?.role.kind === 'observing');
+      return states.servers.filter((id) => asServer(states.stateOf(id))?.role.kind === 'observing');
     case 'a server':
-      return states.ids.filter((id) => asServer(states.stateOf(id)) !== null);
+      return states.servers.filter((id) => asServer(states.stateOf(id)) !== null);
     case 'the rest': {
       const leaders = resolveTarget('leader', states) ?? [];
       return states.ids.filter((id) => !leaders.includes(id));

@@ -52,7 +52,6 @@ interface WriteCount {
 }
 
 interface SessionEntry {
-  readonly client: ProcessId;
   readonly session: string | null;
   readonly state: AuthoredSessionState;
 }
@@ -64,8 +63,8 @@ export interface Chronicle {
   exits: readonly ExitEntry[];
   /** By path. */
   writes: SharedMap<WriteCount>;
-  /** Of each client that has had a session, the last one. */
-  sessions: readonly SessionEntry[];
+  /** By the process of each client that has had a session, the last one. */
+  sessions: SharedMap<SessionEntry>;
   expiries: Expiries;
 }
 
@@ -76,7 +75,7 @@ const begin = (): Chronicle => ({
   syncs: [],
   exits: [],
   writes: SharedMap.empty<WriteCount>(),
-  sessions: [],
+  sessions: SharedMap.empty(),
   expiries: noExpiries,
 });
 
@@ -94,14 +93,15 @@ export const chronicleProperty: Property<ZabProcess> = property<Chronicle, ZabPr
     expiries,
   }),
   knows: requests,
-  observe(chronicle, seen, _states, { latest, row }) {
+  observe(chronicle, seen, _states, { latest, row, clients }) {
     note(chronicle, seen);
     if (row === seen.row) for (const event of latest) noteRequest(chronicle, event);
     chronicle.expiries = expiriesAfter(chronicle.expiries, seen);
-    for (const { session } of chronicle.expiries.ended)
-      chronicle.sessions = chronicle.sessions.map((entry) =>
-        entry.session === session ? { ...entry, state: 'expired' } : entry,
-      );
+    for (const { session } of chronicle.expiries.ended) {
+      const client = String(clients.get(session));
+      if (chronicle.sessions.get(client)?.session === session)
+        chronicle.sessions = chronicle.sessions.set(client, { session, state: 'expired' });
+    }
     return null;
   },
 });
@@ -147,11 +147,10 @@ function noteRequest(chronicle: Chronicle, event: RequestEvent): void {
     for (const path of writtenPaths(event.pending.request)) count(chronicle, path, 'refused');
   if (event.kind !== 'session') return;
   const { client, session } = event.caller;
-  const before = chronicle.sessions.find((entry) => entry.client === client);
+  const before = chronicle.sessions.get(String(client));
   // Its client may not know yet.
   if (before?.session === session && before.state === 'expired') return;
-  const others = chronicle.sessions.filter((entry) => entry !== before);
-  chronicle.sessions = [...others, { client, session, state: event.state }];
+  chronicle.sessions = chronicle.sessions.replace(String(client), { session, state: event.state });
 }
 
 /** Who refuses to start says so, and exits in the same instant. */

@@ -113,9 +113,11 @@ export function createWorld(run: RunDescription, parts: WorldParts): World<ZabPr
     given: new Map(given.map(({ meaning, value }) => [meaning, value])),
     isKept: keepsDecisions,
   };
+  const servers = mapped(run.ensemble.servers, ({ id }) => id);
   return World.create(protocol(run.ensemble), {
     seed: run.seed,
-    processes: processesOf(run),
+    processes: processesOf(run, servers),
+    servers,
     network: run.network,
     disk: run.disk,
     handOver: run.handOver,
@@ -125,8 +127,7 @@ export function createWorld(run: RunDescription, parts: WorldParts): World<ZabPr
 }
 
 /** The servers, and after them the clients. */
-function processesOf({ ensemble }: RunDescription): readonly ProcessId[] {
-  const servers = mapped(ensemble.servers, ({ id }) => id);
+function processesOf({ ensemble }: RunDescription, servers: readonly ProcessId[]): readonly ProcessId[] {
   const clients = Array.from({ length: ensemble.clients ?? 0 }, (_, index) =>
     clientProcess({ servers }, index + 1),
   );

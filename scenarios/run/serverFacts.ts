@@ -83,7 +83,7 @@ export function phaseOf({ role }: Readonly<Server>): Phase {
 export function establishedLeader(states: ZabStates): ProcessId | null {
   let leader: ProcessId | null = null;
   let epochMax = -1;
-  for (const id of states.ids) {
+  for (const id of states.servers) {
     const role = serverAt(states, id)?.role;
     if (role?.kind !== 'leading' || role.step !== 'broadcast' || role.epoch <= epochMax) continue;
     leader = id;

@@ -28,7 +28,7 @@ const QUIET_TIMES_MAX = 3;
 
 /** All that an operator could see change. Pings and retries do not. */
 const outlineOf = (states: ZabStates): string =>
-  states.ids
+  states.servers
     .map((id) => {
       const server = serverAt(states, id);
       if (server === null) return '';
@@ -40,7 +40,7 @@ const outlineOf = (states: ZabStates): string =>
 
 /** @returns How long the timeouts can take that may still be running. */
 function quietUsOf(states: ZabStates): number {
-  const servers = states.ids.flatMap((id) => asServer(states.stateOf(id)) ?? []);
+  const servers = states.servers.flatMap((id) => asServer(states.stateOf(id)) ?? []);
   const serving = servingServers(states);
   const boundsMs = servers.map(({ config }) =>
     serving.length < servers.length

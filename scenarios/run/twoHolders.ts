@@ -3,7 +3,7 @@
  * up, and takes its own session for connected. ZooKeeper allows this, so it is no property.
  */
 import { writtenPaths } from '../../model/client/outcomes/replies.ts';
-import type { RequestEvent, Requests } from '../../model/client/outcomes/requests.ts';
+import { ofSession, type RequestEvent, type Requests } from '../../model/client/outcomes/requests.ts';
 import type { ProcessId, SeenObservation } from '../../sim/index.ts';
 import { writesAnsweredIn } from './answeredWrites.ts';
 
@@ -25,7 +25,7 @@ export class Holders {
   private readonly byPath = new Map<string, { readonly session: string; readonly atUs: number }>();
 
   /** @param view - It has noted this row. @returns The znodes that get their second holder there. */
-  note(event: RequestEvent, seen: SeenObservation, view: Pick<Requests, 'queues'>): readonly TwoHolders[] {
+  note(event: RequestEvent, seen: SeenObservation, view: Readonly<Requests>): readonly TwoHolders[] {
     const { client, session } = event.caller;
     if (event.kind === 'asked') {
       const { request } = event.pending;
@@ -44,8 +44,8 @@ export class Holders {
       if (!ephemeral || session === null) return [];
       this.byPath.set(path, { session, atUs });
       if (before === undefined || before.session === session) return [];
-      const holder = view.queues.find(
-        ({ caller }) => caller.session === before.session && caller.connectedUs !== null,
+      const holder = ofSession(view, before.session).find(
+        ({ caller }) => caller.connectedUs !== null,
       )?.caller;
       if (holder === undefined) return [];
       const first = { client: holder.client, server: holder.server, atUs: before.atUs };

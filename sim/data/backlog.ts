@@ -67,6 +67,11 @@ export class Backlog<T> {
     return Backlog.of(this.elements.slice(head, head + length));
   }
 
+  /** Fast for the first. */
+  without(element: T): Backlog<T> {
+    return this.first() === element ? this.rest() : this.filter((other) => other !== element);
+  }
+
   /** @returns Only what fits. */
   filter(fits: (element: T) => boolean): Backlog<T> {
     return Backlog.of(this.toJSON().filter(fits));

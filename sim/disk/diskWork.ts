@@ -93,7 +93,7 @@ export function completeLater(
   ticket: Ticket,
   failed: boolean,
 ): void {
-  if (world.isAnyUntouched) world.watcher?.onDisk(world, process.id, operation, failed);
+  if (world.untouched > 0) world.watcher?.onDisk(world, process.id, operation, failed);
   if (failed && !world.failedDisks.includes(process.id))
     world.failedDisks = [...world.failedDisks, process.id];
   const { condition } = process.disk;

@@ -4,6 +4,7 @@
  * Tuned: V8 copies a record with thousands of names a hundred times more slowly than two lists, and each restart can leave a snapshot. So a large
  * record is kept as two lists, and is filled from them when somebody first looks at it.
  */
+import { SharedMap } from '../data/sharedMap.ts';
 
 type Entries<T> = Readonly<Record<string, T>>;
 
@@ -15,6 +16,8 @@ interface Lists<T> {
 const PLAIN_MAX = 64;
 
 const listsOfLarge = new WeakMap<object, Lists<unknown>>();
+/** By a list of names: the place of each. */
+const placesIn = new WeakMap<readonly string[], SharedMap<number>>();
 
 /** @returns The same as `Object.keys` and `Object.values`. */
 export const listsOf = <T>(record: Entries<T>): Lists<T> =>
@@ -41,10 +44,13 @@ export function withEntry<T>(record: Entries<T>, name: string, value: T): Entrie
 export function withOneOfMany<T>(record: Entries<T>, name: string, value: T): Entries<T> {
   const { names, values } = listsOf(record);
   if (names.length < PLAIN_MAX) return withEntry(record, name, value);
-  const place = names.lastIndexOf(name);
-  return place < 0
-    ? recordOf({ names: [...names, name], values: [...values, value] })
-    : recordOf({ names, values: values.with(place, value) });
+  const places =
+    placesIn.get(names) ?? names.reduce((map, one, index) => map.set(one, index), SharedMap.empty<number>());
+  const place = places.get(name);
+  if (place !== undefined) return recordOf({ names, values: values.with(place, value) });
+  const longer = names.concat([name]);
+  placesIn.set(longer, places.set(name, names.length));
+  return recordOf({ names: longer, values: values.concat([value]) });
 }
 
 function recordOf<T>(lists: Lists<T>): Entries<T> {

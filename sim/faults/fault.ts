@@ -203,6 +203,7 @@ export interface LastingFault {
   /** With processes in the place of words. */
   readonly faults: readonly Fault[];
   readonly sinceUs: number;
+  readonly row: number;
   readonly isTouched: boolean;
 }
 

@@ -14,7 +14,16 @@ import type { AnyWorld, FaultWatcher } from '../kernel/anyWorld.ts';
 import type { World } from '../world.ts';
 import type { Process } from '../kernel/process.ts';
 import { targetsIn } from './targets.ts';
-import { actsOnLink, isWaitingToTouch, touchDisk, touchLink, touchProcess } from './touches.ts';
+import {
+  actsOnLink,
+  groupOf,
+  isWaitingToTouch,
+  OF_SERVERS,
+  setGroup,
+  touchDisk,
+  touchLink,
+  touchProcess,
+} from './touches.ts';
 
 /** @returns The same world. From now on, it and its forks keep track of them. */
 export function watchFaults<State, V extends Vocabulary>(world: World<State, V>): World<State, V> {
@@ -31,27 +40,38 @@ function begin(world: AnyWorld, asked: Fault, resolved: readonly Fault[]): void 
   const faults = resolved.filter((fault) => fault.kind !== 'command' && !isEnd(fault));
   if (faults.length === 0) return;
   const isTouched = !faults.every(isWaitingToTouch);
-  world.lasting = [...world.lasting, { asked, faults, sinceUs: world.nowUs, isTouched }];
-  world.isAnyUntouched ||= !isTouched;
+  const group = groupOf(world, faults);
+  const one = { asked, faults, sinceUs: world.nowUs, row: world.rowCount, isTouched };
+  setGroup(world, group, [...(world.lasting.get(group) ?? []), one]);
 }
 
 /** A fault that has ended without touching anything was idle. */
 function end(world: AnyWorld, applied: readonly Fault[]): void {
-  if (world.lasting.length === 0 || applied.every(({ kind }) => kind === 'command')) return;
+  if (world.lasting.size === 0 || applied.every(({ kind }) => kind === 'command')) return;
+  for (const group of [OF_SERVERS, ...applied.flatMap(targetsIn).map(String)]) endIn(world, group, applied);
+}
+
+function endIn(world: AnyWorld, group: string, applied: readonly Fault[]): void {
+  const before = world.lasting.get(group) ?? [];
   const left: LastingFault[] = [];
-  for (const one of world.lasting) {
+  for (const one of before) {
     const lasts = (fault: Fault): boolean =>
       isInForce(world, fault) && !applied.some((later) => !one.faults.includes(later) && ends(later, fault));
     if (one.faults.some(lasts)) left.push(one);
     else world.idleFaults = withUntouched(world, world.idleFaults, one);
   }
-  world.lasting = left;
-  world.isAnyUntouched = left.some(({ isTouched }) => !isTouched);
+  if (left.length < before.length) setGroup(world, group, left);
 }
+
+const oldestFirst = ({ lasting }: AnyWorld): readonly LastingFault[] =>
+  lasting
+    .toJSON()
+    .flatMap(([, faults]) => faults)
+    .sort((a, b) => a.row - b.row);
 
 /** @returns The faults that found nothing to act on, and those that have touched nothing so far. */
 export const idleFaultsOf = <State, V extends Vocabulary>(world: World<State, V>): FaultList | null =>
-  world.lasting.reduce((list, one) => withUntouched(world, list, one), world.idleFaults);
+  oldestFirst(world).reduce((list, one) => withUntouched(world, list, one), world.idleFaults);
 
 function withUntouched(world: AnyWorld, before: FaultList | null, one: LastingFault): FaultList | null {
   // A clock or a name needs only time to pass.
@@ -64,7 +84,7 @@ function withUntouched(world: AnyWorld, before: FaultList | null, one: LastingFa
 export const faultsInForce = <State, V extends Vocabulary>(
   world: World<State, V>,
 ): readonly { asked: Fault; fault: Fault; sinceUs: number }[] =>
-  world.lasting.flatMap(({ asked, faults, sinceUs }) =>
+  oldestFirst(world).flatMap(({ asked, faults, sinceUs }) =>
     faults.flatMap((fault) => (isInForce(world, fault) ? [{ asked, fault, sinceUs }] : [])),
   );
 

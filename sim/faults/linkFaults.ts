@@ -59,11 +59,12 @@ function heal(world: AnyWorld, { between, port }: FaultOf<'heal'>): void {
     if (port === undefined) setCut(world, from, to, false);
     unblockPorts(world, from, to, port);
   };
-  if (between === 'all') return forEachPair(world.setting.ids, healOneWay);
-  onPair(world, between, (a, b) => {
-    healOneWay(a, b);
-    healOneWay(b, a);
-  });
+  if (between === 'all') for (const { from, to } of world.network.knownLinks()) healOneWay(from, to);
+  else
+    onPair(world, between, (a, b) => {
+      healOneWay(a, b);
+      healOneWay(b, a);
+    });
 }
 
 /** Cuts and heals links between the named processes. All other links stay as they are. */

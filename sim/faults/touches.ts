@@ -1,4 +1,4 @@
-/** Notes that a fault has touched something. These are called only while `isAnyUntouched`, which is seldom. */
+/** Notes that a fault has touched something. These are called only while one is untouched, which is seldom. */
 import type { ProcessId } from '../actor.ts';
 import type { DiskOperationKind } from '../disk/operation.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
@@ -36,11 +36,33 @@ export function actsOnLink(
   return isWaitingToTouch(fault) && network.isCutEitherWay(from, to);
 }
 
-function touch(world: AnyWorld, isMet: (fault: Fault) => boolean): void {
+export const OF_SERVERS = '';
+
+/** Thousands of clients can be down or paused. So each has a group of its own, at which only its own faults and events look. */
+export function groupOf({ setting }: AnyWorld, faults: readonly Fault[]): string {
+  const [fault] = faults;
+  const id =
+    faults.length === 1 && (fault?.kind === 'kill' || fault?.kind === 'pause') ? fault.process : null;
+  return typeof id === 'number' && !setting.servers.includes(id) ? String(id) : OF_SERVERS;
+}
+
+const untouchedIn = (faults: readonly LastingFault[] = []): number =>
+  faults.filter(({ isTouched }) => !isTouched).length;
+
+export function setGroup(world: AnyWorld, group: string, faults: readonly LastingFault[]): void {
+  world.untouched += untouchedIn(faults) - untouchedIn(world.lasting.get(group));
+  world.lasting = faults.length === 0 ? world.lasting.delete(group) : world.lasting.replace(group, faults);
+}
+
+function touch(world: AnyWorld, isMet: (fault: Fault) => boolean, group = OF_SERVERS): void {
   const isNew = ({ isTouched, faults }: LastingFault): boolean => !isTouched && faults.some(isMet);
-  if (!world.lasting.some(isNew)) return;
-  world.lasting = world.lasting.map((one) => (isNew(one) ? { ...one, isTouched: true } : one));
-  world.isAnyUntouched = world.lasting.some(({ isTouched }) => !isTouched);
+  const lasting = world.lasting.get(group);
+  if (lasting?.some(isNew) === true)
+    setGroup(
+      world,
+      group,
+      lasting.map((one) => (isNew(one) ? { ...one, isTouched: true } : one)),
+    );
 }
 
 /** A packet is sent, or is stopped on its way. */
@@ -48,12 +70,14 @@ export const touchLink = (world: AnyWorld, from: ProcessId, to: ProcessId, port:
   touch(world, (fault) => actsOnLink(world, fault, from, to, port));
 
 /** An event waits for a process that is paused, or for one of its threads. */
-export const touchProcess = (world: AnyWorld, id: ProcessId, thread?: string): void =>
-  touch(world, (fault) =>
+export function touchProcess(world: AnyWorld, id: ProcessId, thread?: string): void {
+  const isMet = (fault: Fault): boolean =>
     thread === undefined
       ? fault.kind === 'pause' && fault.process === id
-      : fault.kind === 'hang' && fault.process === id && (fault.thread ?? thread) === thread,
-  );
+      : fault.kind === 'hang' && fault.process === id && (fault.thread ?? thread) === thread;
+  touch(world, isMet);
+  touch(world, isMet, String(id));
+}
 
 /** An operation is asked of a disk. */
 export const touchDisk = (

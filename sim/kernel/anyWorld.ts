@@ -4,6 +4,7 @@
  * leave out what only these files use, and would no longer fit the interface.
  */
 import type { ProcessId, ProcessStates } from '../actor.ts';
+import type { SharedMap } from '../data/sharedMap.ts';
 import type { Fault, FaultList, LastingFault } from '../faults/fault.ts';
 import type { Network } from '../network/network.ts';
 import type { Decisions } from '../randomness/decisions.ts';
@@ -36,9 +37,9 @@ export interface AnyWorld {
   failedDisks: readonly ProcessId[];
   slowedDisks: readonly ProcessId[];
   readonly watcher: FaultWatcher | null;
-  /** The faults that are in force, and whether one of them has touched nothing so far. */
-  lasting: readonly LastingFault[];
-  isAnyUntouched: boolean;
+  /** The faults that are in force, by `groupOf`, and how many of them have touched nothing so far. */
+  lasting: SharedMap<readonly LastingFault[]>;
+  untouched: number;
   /** Rows of the trace so far, whether or not they are kept. */
   readonly rowCount: number;
   /** Row of the event that is being executed: the cause of everything it does. */

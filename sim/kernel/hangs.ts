@@ -43,7 +43,7 @@ export function waitsForThread(world: AnyWorld, process: Process, event: Pending
   process.hangs = process.hangs.map((one) =>
     one.thread === thread ? { ...one, waiting: one.waiting.push(event) } : one,
   );
-  if (world.isAnyUntouched) world.watcher?.onWait(world, process.id, String(thread));
+  if (world.untouched > 0) world.watcher?.onWait(world, process.id, String(thread));
   return true;
 }
 

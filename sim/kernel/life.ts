@@ -75,8 +75,7 @@ export function endLife(world: AnyWorld, process: Process, peers: 'reset' | 'sil
   process.backlog = Backlog.empty();
   process.listening = [];
   process.drawn = NOTHING_DRAWN;
-  for (const { id: connectionId, initiator, acceptor } of world.network.openConnections()) {
-    if (initiator !== id && acceptor !== id) continue;
+  for (const { id: connectionId, initiator, acceptor } of world.network.openAt(id)) {
     const connection = world.network.ownConnection(connectionId, world.token);
     if (connection === undefined) continue;
     const peer = initiator === id ? acceptor : initiator;

@@ -142,15 +142,16 @@ export interface Process {
   lastRow: number;
 }
 
-/** @returns The processes, all down, by id; undefined where no process has that id. */
+/** @param ids - Ascending. @returns The processes, all down, by id; undefined where no process has that id. */
 export function createProcesses(
   ids: readonly ProcessId[],
   actor: AnyActor,
   owner: object,
 ): (Process | undefined)[] {
   const processes: (Process | undefined)[] = [];
-  for (let id = 0; id <= Math.max(0, ...ids); id++) {
-    processes.push(ids.includes(id) ? createProcess(id, actor, owner) : undefined);
+  for (const id of ids) {
+    while (processes.length < id) processes.push(undefined);
+    processes.push(createProcess(id, actor, owner));
   }
   return processes;
 }

@@ -21,6 +21,8 @@ export interface WorldOptions {
   /** Any string of 1 to 64 characters. */
   readonly seed: string;
   readonly processes: readonly ProcessId[];
+  /** Those of the processes that are not clients; by default all. */
+  readonly servers?: readonly ProcessId[];
   readonly network?: Partial<NetworkProfile>;
   readonly disk?: Partial<DiskProfile>;
   /** How long an item takes from one activity of a process to the next; at least 1 µs is taken. */
@@ -39,6 +41,7 @@ export interface WorldSetting {
   readonly actor: AnyActor;
   readonly seed: string;
   readonly ids: readonly ProcessId[];
+  readonly servers: readonly ProcessId[];
   readonly disk: DiskProfile;
   readonly handOver: Latency;
   /** Null where ties keep the order in which they were asked for. */
@@ -77,6 +80,7 @@ export function settingOf(actor: AnyActor, options: WorldOptions): WorldSetting 
     actor,
     seed,
     ids: processes.toSorted((a, b) => a - b),
+    servers: (options.servers ?? processes).toSorted((a, b) => a - b),
     disk: latencies,
     handOver,
     tieKey: permuteTies ? tieKeyOf(seed) : null,

@@ -16,10 +16,10 @@ const FAILURE_LASTS_US = 10_000_000;
 /** The address of a name that did not resolve. */
 const NO_ADDRESS = -1;
 
-/** @returns What a process that starts now knows: no address of the hosts whose names it cannot resolve. */
+/** @returns What a process that starts now knows: no address of the servers whose names it cannot resolve. */
 export function lookupsAtStart(world: AnyWorld, id: ProcessId): readonly Lookup[] {
   let lookups = NO_LOOKUPS;
-  for (const peer of world.setting.ids)
+  for (const peer of world.setting.servers)
     if (isHidden(world, id, peer)) lookups = [...lookups, { peer, address: NO_ADDRESS, atUs: world.nowUs }];
   return lookups;
 }
@@ -48,9 +48,8 @@ export function move(world: AnyWorld, process: Process): void {
     other.lookups = [...other.lookups, { peer, address, atUs: other.startedUs }];
   }
   process.address = address + 1;
-  for (const { id, initiator, acceptor } of world.network.openConnections()) {
-    const isOwn = initiator === peer || acceptor === peer;
-    const connection = isOwn ? world.network.ownConnection(id, world.token) : undefined;
+  for (const { id } of world.network.openAt(peer)) {
+    const connection = world.network.ownConnection(id, world.token);
     if (connection !== undefined) forgetConnection(world, connection);
   }
 }

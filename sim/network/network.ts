@@ -45,12 +45,14 @@ export const defaultNetwork: NetworkProfile = {
 
 /** A connection's id is its serial number times this, plus its place in the table. */
 const PLACES_MAX = 65_536;
+/** More connections than this get an index. */
+const SEARCHED_MAX = 128;
 
 /** Tables of records that are copied when first written after a fork: forking copies the tables only. */
 export class Network {
   readonly profile: NetworkProfile;
   private readonly seed: string;
-  /** Index: from × stride + to. Empty where nothing was ever sent or changed. */
+  /** Index: `placeOf`. Empty where nothing was ever sent or changed. */
   private readonly links: (Link | undefined)[];
   private readonly stride: number;
   private readonly connections: (Connection | undefined)[];
@@ -58,6 +60,8 @@ export class Network {
   private nextSerial: number;
   /** How many links are cut. Usually 0, and then no link has to be looked up. */
   private cutCount = 0;
+  /** The ids of connections under each of their `keysOf`. Made when a search would be long, and not passed on to forks. */
+  private index: Map<number, Set<ConnectionId>> | null = null;
 
   private constructor(fields: {
     profile: NetworkProfile;
@@ -117,8 +121,13 @@ export class Network {
     return fork;
   }
 
+  /** By the lower id first: clients come after the servers and talk only to them, so the table does not grow with the square of their number. */
+  private placeOf(from: ProcessId, to: ProcessId): number {
+    return from < to ? 2 * (from * this.stride + to) : 2 * (to * this.stride + from) + 1;
+  }
+
   isCut(from: ProcessId, to: ProcessId): boolean {
-    return this.cutCount > 0 && this.links[from * this.stride + to]?.isCut === true;
+    return this.cutCount > 0 && this.links[this.placeOf(from, to)]?.isCut === true;
   }
 
   /** @returns Whether a message, or its acknowledgement, cannot pass. */
@@ -134,7 +143,7 @@ export class Network {
 
   /** @returns The fault by which a link flaps, `NO_FLAP` if it does not. */
   flapOf(from: ProcessId, to: ProcessId): number {
-    return this.links[from * this.stride + to]?.flap ?? NO_FLAP;
+    return this.links[this.placeOf(from, to)]?.flap ?? NO_FLAP;
   }
 
   setFlap(from: ProcessId, to: ProcessId, flap: number, owner: object): void {
@@ -147,25 +156,25 @@ export class Network {
 
   /** @returns The ports of `to` that `from` cannot use. */
   blockedPorts(from: ProcessId, to: ProcessId): readonly BlockedPort[] {
-    return this.links[from * this.stride + to]?.blockedPorts ?? NO_PORTS;
+    return this.links[this.placeOf(from, to)]?.blockedPorts ?? NO_PORTS;
   }
 
   lossPpmOf(from: ProcessId, to: ProcessId): number {
-    return this.links[from * this.stride + to]?.lossPpm ?? 0;
+    return this.links[this.placeOf(from, to)]?.lossPpm ?? 0;
   }
 
   latencyOf(from: ProcessId, to: ProcessId): Latency {
-    return this.links[from * this.stride + to]?.latency ?? this.profile.latency;
+    return this.links[this.placeOf(from, to)]?.latency ?? this.profile.latency;
   }
 
   /** @returns The link, made if need be, writable by `owner`. */
   ownLink(from: ProcessId, to: ProcessId, owner: object): Link {
-    const link = this.links[from * this.stride + to];
+    const link = this.links[this.placeOf(from, to)];
     return link !== undefined && link.owner === owner ? link : this.makeOwnLink(from, to, owner);
   }
 
   private makeOwnLink(from: ProcessId, to: ProcessId, owner: object): Link {
-    const index = from * this.stride + to;
+    const index = this.placeOf(from, to);
     const shared = this.links[index];
     const link =
       shared === undefined ? newLink(from, to, this.profile.latency, owner) : copyLink(shared, owner);
@@ -221,6 +230,7 @@ export class Network {
 
   addConnection(connection: Connection): void {
     this.connections[connection.id % PLACES_MAX] = connection;
+    if (this.index !== null) addTo(this.index, connection);
   }
 
   /** @returns The connection, or undefined once both its ends are closed. */
@@ -251,6 +261,7 @@ export class Network {
     const place = connection.id % PLACES_MAX;
     this.connections[place] = undefined;
     this.freePlaces.push(place);
+    if (this.index !== null) for (const key of keysOf(connection)) this.index.get(key)?.delete(connection.id);
   }
 
   /** @returns All connections with an end still open, oldest first. */
@@ -269,15 +280,42 @@ export class Network {
 
   /** @returns Those of `openConnections` that are between two processes. */
   openBetween(a: ProcessId, b: ProcessId): readonly Connection[] {
-    const between = this.connections.filter(
-      (one): one is Connection =>
-        (one?.initiator === a && one.acceptor === b) || (one?.initiator === b && one.acceptor === a),
-    );
-    return between.length < 2 ? between : between.sort((one, other) => one.id - other.id);
+    return this.openUnder(keyOf(a, b));
+  }
+
+  /** @returns Those of `openConnections` that have an end at a process. */
+  openAt(process: ProcessId): readonly Connection[] {
+    return this.openUnder(process);
+  }
+
+  private openUnder(key: number): readonly Connection[] {
+    if (this.connections.length <= SEARCHED_MAX)
+      return this.connections
+        .filter((one): one is Connection => one !== undefined && hasKey(one, key))
+        .sort(byId);
+    if (this.index === null) {
+      this.index = new Map();
+      for (const one of this.connections) if (one !== undefined) addTo(this.index, one);
+    }
+    return [...(this.index.get(key) ?? [])].flatMap((id) => this.findConnection(id) ?? []).sort(byId);
   }
 
   /** @returns All links that exist, by sender, then receiver. */
   knownLinks(): readonly Link[] {
-    return this.links.filter((link) => link !== undefined);
+    return this.links.filter((link) => link !== undefined).sort((a, b) => a.from - b.from || a.to - b.to);
   }
+}
+
+const byId = (a: Connection, b: Connection): number => a.id - b.id;
+
+/** Of a pair, in either order; the key of one process is its id. */
+const keyOf = (a: ProcessId, b: ProcessId): number => (Math.min(a, b) + 1) * PLACES_MAX + Math.max(a, b);
+
+const keysOf = ({ initiator, acceptor }: Connection) => [initiator, acceptor, keyOf(initiator, acceptor)];
+
+const hasKey = ({ initiator, acceptor }: Connection, key: number): boolean =>
+  key === initiator || key === acceptor || key === keyOf(initiator, acceptor);
+
+function addTo(index: Map<number, Set<ConnectionId>>, connection: Connection): void {
+  for (const key of keysOf(connection)) index.set(key, (index.get(key) ?? new Set()).add(connection.id));
 }

@@ -2,7 +2,7 @@
  * Which sessions have expired. The row `sessionExpired` is only a leader's decision: the session ends when its `closeSession` is committed,
  * and a leader that is cut off never commits it.
  */
-import type { ProcessId, SeenObservation } from '../../../sim/index.ts';
+import { type ProcessId, type SeenObservation, SharedMap } from '../../../sim/index.ts';
 import type { ZabObservation } from '../../server/observation.ts';
 import { epochOf, type Zxid } from '../../zxid.ts';
 
@@ -23,13 +23,13 @@ interface Expiry {
 
 /** Replaced, never edited. */
 export interface Expiries {
-  /** Decided and not committed. */
-  readonly decided: readonly Expiry[];
+  /** Decided and not committed: by server and session until they are proposed, then by zxid. */
+  readonly decided: SharedMap<readonly Expiry[]>;
   /** Committed in the last row. */
   readonly ended: readonly Expiry[];
 }
 
-export const noExpiries: Expiries = { decided: [], ended: [] };
+export const noExpiries: Expiries = { decided: SharedMap.empty(), ended: [] };
 
 /** The kinds of rows that `expiriesAfter` needs. */
 export const EXPIRING = [
@@ -47,7 +47,7 @@ export function expiriesAfter(
   { decided }: Expiries,
   { kind, process, row, data }: SeenObservation,
 ): Expiries {
-  if (decided.length === 0 && kind !== 'sessionExpired') return noExpiries;
+  if (decided.size === 0 && kind !== 'sessionExpired') return noExpiries;
   switch (kind) {
     case 'sessionExpired': {
       const { session, timeoutMs, silentMs, isLocal = false, isForced = false } = data as Of<typeof kind>;
@@ -62,49 +62,55 @@ export function expiriesAfter(
         isAlone: false,
       };
       if (isLocal) return { decided, ended: [expiry] };
-      const others = decided.filter(
-        (one) => one.session !== session || one.zxid !== null || one.server !== process,
-      );
-      return { decided: [...others, expiry], ended: [] };
+      return { decided: decided.replace(`${process} ${session}`, [expiry]), ended: [] };
     }
     case 'proposed':
       return { decided: withProposal(decided, process, data as Of<typeof kind>), ended: [] };
     case 'committed':
     case 'delivered': {
       const { zxid } = data as Of<typeof kind>;
-      return settled(decided, zxid, (one) => one.zxid === zxid && one.isAlone === (kind === 'delivered'));
+      return settled(decided, [String(zxid)], zxid, ({ isAlone }) => isAlone === (kind === 'delivered'));
     }
     case 'leaderActive': {
       const { zxid, epoch } = data as Of<typeof kind>;
-      return settled(decided, zxid, (one) => epochOf(one.zxid ?? 0) < epoch);
+      return settled(decided, decided.keys(), zxid, (one) => epochOf(one.zxid ?? 0) < epoch);
     }
     case 'recovered':
-      return settled(decided, (data as Of<typeof kind>).zxid, ({ isAlone }) => isAlone);
+      return settled(decided, decided.keys(), (data as Of<typeof kind>).zxid, ({ isAlone }) => isAlone);
     default:
       return { decided, ended: [] };
   }
 }
 
 function withProposal(
-  decided: readonly Expiry[],
+  decided: Expiries['decided'],
   server: ProcessId,
   { record, epoch }: Of<'proposed'>,
-): readonly Expiry[] {
+): Expiries['decided'] {
   const { zxid, cxid, txn } = record;
   if (cxid !== 0 || txn.type !== 'service' || txn.body.type !== 'closeSession') return decided;
-  return decided.map((one) =>
-    one.session === txn.session && one.server === server && one.zxid === null
-      ? { ...one, zxid, isAlone: epoch === 0 }
-      : one,
-  );
+  const key = `${server} ${txn.session}`;
+  const proposed = (decided.get(key) ?? []).map((one) => ({ ...one, zxid, isAlone: epoch === 0 }));
+  if (proposed.length === 0) return decided;
+  return decided.delete(key).replace(String(zxid), [...(decided.get(String(zxid)) ?? []), ...proposed]);
 }
 
 /** Of the decisions that a row settles, those are committed that a history ending at `last` holds; the others never will be. */
-function settled(decided: readonly Expiry[], last: Zxid, isSettled: (expiry: Expiry) => boolean): Expiries {
+function settled(
+  before: Expiries['decided'],
+  keys: readonly string[],
+  last: Zxid,
+  isSettled: (expiry: Expiry) => boolean,
+): Expiries {
   const isCommitted = ({ zxid }: Expiry): boolean =>
     zxid !== null && zxid <= last && epochOf(zxid) === epochOf(last);
-  return {
-    decided: decided.filter((one) => !isSettled(one)),
-    ended: decided.filter(isSettled).filter(isCommitted),
-  };
+  let decided = before;
+  const ended: Expiry[] = [];
+  for (const key of keys) {
+    const all = decided.get(key) ?? [];
+    const left = all.filter((one) => !isSettled(one));
+    decided = left.length === 0 ? decided.delete(key) : decided.replace(key, left);
+    ended.push(...all.filter(isSettled).filter(isCommitted));
+  }
+  return { decided, ended: ended.sort((a, b) => a.row - b.row) };
 }

@@ -20,6 +20,8 @@ import type { WatchEvent } from '../../znodes/watches/watches.ts';
 import type { Zxid } from '../../zxid.ts';
 import { type Answered, answeredIn, type ClientRequest, requestOf } from './replies.ts';
 import { withChanges } from '../../withChanges.ts';
+import { mapped } from '../../../sim/data/mapped.ts';
+import { ofCaller, ofProcess, ofWrites, ofZnodes, putInPlace, takeOut } from './byCaller.ts';
 
 export interface Pending {
   readonly request: ClientRequest;
@@ -70,6 +72,8 @@ export interface Requests {
   readonly queues: Queue[];
   /** The client of each session. */
   clients: SharedMap<ProcessId>;
+  /** The ids of the callers in `queues` that have each session, ascending. */
+  callers: SharedMap<readonly number[]>;
   /** How many clients outside have had a session. */
   outsiders: number;
   /** The last row that was noted, and what it meant. */
@@ -96,10 +100,18 @@ export const requests: Knowledge<Requests, ZabProcess> = {
     'kill',
     'powerOff',
   ],
-  init: () => ({ queues: [], clients: SharedMap.empty(), outsiders: 0, row: -1, latest: NOTHING }),
-  copy: ({ queues, clients, outsiders, row, latest }) => ({
+  init: () => ({
+    queues: [],
+    clients: SharedMap.empty(),
+    callers: SharedMap.empty(),
+    outsiders: 0,
+    row: -1,
+    latest: NOTHING,
+  }),
+  copy: ({ queues, clients, callers, outsiders, row, latest }) => ({
     queues: queues.slice(),
     clients,
+    callers,
     outsiders,
     row,
     latest,
@@ -111,10 +123,6 @@ export function noteRequests(view: Requests, row: SeenObservation): void {
   view.row = row.row;
   view.latest = eventsIn(view, row);
 }
-
-/** A client of a story has one connection for `write` and `read` steps, and one for znode steps. */
-const ofWrites = (process: ProcessId): number => -2 * process;
-const ofZnodes = (process: ProcessId): number => -2 * process - 1;
 
 function eventsIn(view: Requests, row: SeenObservation): readonly RequestEvent[] {
   const { kind, process, atUs, data } = row;
@@ -151,9 +159,7 @@ function eventsIn(view: Requests, row: SeenObservation): readonly RequestEvent[]
       return disconnect(view, queueOf(view, (data as Of<typeof kind>).socket, process));
     case 'kill':
     case 'powerOff':
-      return view.queues
-        .filter(({ caller }) => caller.process === process)
-        .flatMap((queue) => loseAll(view, queue));
+      return ofProcess(view.queues, process).flatMap((queue) => loseAll(view, queue));
     default:
       return NOTHING;
   }
@@ -269,39 +275,39 @@ function take(view: Requests, { caller, waiting }: Queue, request: ClientRequest
   return pending ?? { request, atUs };
 }
 
-function loseAll({ queues }: Requests, { caller, waiting }: Queue): readonly RequestEvent[] {
-  const place = placeOf(queues, caller.id);
-  if (queues[place]?.caller.id === caller.id) queues.splice(place, 1);
+function loseAll(view: Requests, { caller, waiting }: Queue): readonly RequestEvent[] {
+  noteCaller(view, caller.id, takeOut(view.queues, caller.id)?.caller.session ?? null, null);
   return waiting.toJSON().map((pending) => ({ kind: 'lost', caller, pending }));
 }
 
 function queueOf({ queues }: Requests, id: number, process: ProcessId): Queue {
-  const queue = queues[placeOf(queues, id)];
-  if (queue?.caller.id === id) return queue;
+  const queue = ofCaller(queues, id);
+  if (queue !== undefined) return queue;
   const client = id < 0 ? process : 0;
   const caller = { id, process, client, server: 0, session: null, connectedUs: null, claimedZxid: null };
   return { caller, waiting: Backlog.empty() };
 }
 
-const keep = ({ queues }: Requests, queue: Queue): void => putInPlace(queues, queue);
-
-/** Puts an element into a list in the order of its callers' ids, instead of the one with the same caller. */
-export function putInPlace<T extends Pick<Queue, 'caller'>>(list: T[], element: T): void {
-  const place = placeOf(list, element.caller.id);
-  if (list[place]?.caller.id === element.caller.id) list[place] = element;
-  else list.splice(place, 0, element);
+function keep(view: Requests, queue: Queue): void {
+  const { id, session } = queue.caller;
+  noteCaller(view, id, putInPlace(view.queues, queue)?.caller.session ?? null, session);
 }
 
-/** @returns How many elements of such a list have a caller with a lower id. */
-export function placeOf(queues: readonly Pick<Queue, 'caller'>[], id: number): number {
-  let low = 0;
-  for (let high = queues.length; low < high; ) {
-    const middle = (low + high) >> 1;
-    if ((queues[middle] as Pick<Queue, 'caller'>).caller.id < id) low = middle + 1;
-    else high = middle;
+function noteCaller(view: Requests, id: number, before: string | null, session: string | null): void {
+  if (before === session) return;
+  if (before !== null) {
+    const others = view.callers.get(before)?.filter((other) => other !== id) ?? [];
+    view.callers = others.length === 0 ? view.callers.delete(before) : view.callers.set(before, others);
   }
-  return low;
+  if (session !== null)
+    view.callers = view.callers.set(
+      session,
+      [...(view.callers.get(session) ?? []), id].sort((a, b) => a - b),
+    );
 }
+
+export const ofSession = ({ queues, callers }: Readonly<Requests>, session: string): readonly Queue[] =>
+  mapped(callers.get(session) ?? [], (id) => ofCaller(queues, id) as Queue);
 
 /** One literal for all copies: see `roles/leaderState.ts`. */
 function changed({ caller, waiting }: Queue, changes: Partial<Caller>): Queue {

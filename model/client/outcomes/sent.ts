@@ -3,7 +3,7 @@ import type { Backlog, ProcessStates, SeenObservation } from '../../../sim/index
 import type { Request } from '../../znodes/requests/request.ts';
 import type { ZabProcess } from '../../server/server.ts';
 import { takesZxid } from './replies.ts';
-import type { Caller, Pending, Requests } from './requests.ts';
+import { type Caller, ofSession, type Pending, type Requests } from './requests.ts';
 
 export interface Sent {
   readonly session: string;
@@ -43,18 +43,20 @@ export function withLost(
 export function sentAs(
   session: string,
   xid: number,
-  { queues }: Requests,
+  view: Requests,
   lost: Backlog<Sent>,
   states: ProcessStates<ZabProcess>,
 ): Sent | null {
   const found: Sent[] = [];
-  for (const { caller, waiting } of queues) {
-    if (caller.session !== session) continue;
+  for (const { caller, waiting } of ofSession(view, session)) {
     const isNumbered = caller.id < 0;
     // A client of a story numbers a request when it sends it, which is no row.
     const client = isNumbered ? states.stateOf(caller.process) : null;
     const unanswered = (client?.kind === 'client' ? client.handle?.unanswered : undefined) ?? waiting;
-    for (let index = 0; index < unanswered.length; index++) {
+    // Its numbers rise, nearly always by one.
+    const likely = xid - (unanswered.at(0)?.xid ?? xid);
+    const from = isNumbered && unanswered.at(likely)?.xid === xid ? likely : 0;
+    for (let index = from; index < unanswered.length; index++) {
       const one = unanswered.at(index);
       if (one?.xid !== xid || !takesZxid(one.request)) continue;
       found.push({

@@ -88,19 +88,9 @@ export function judgeSecrecy(steps: Steps, event: WatchEvent, asker: Asker | nul
   return isSecret ? { expected: 'no event', got: textOf(event) } : null;
 }
 
-/**
- * @param paths - Of the znodes that a commit has changed, and of all above them.
- * @param last - The step of that commit.
- * @returns Whether `advanced` would change nothing.
- */
-export function isUnconcerned(watcher: Watcher, paths: readonly string[], steps: Steps, last: Step): boolean {
-  const { watches, seen, checked, due, resuming } = watcher;
-  if (resuming > 0) {
-    if (last.state.isRestricted || !canResume(steps, seen)) return false;
-  } else if (checked !== ALL_COMMITTED) return due.length > 0 && !isTooOld(steps, checked);
-  for (const path of paths) if (kindsAt(watches, path) !== 0) return false;
-  return true;
-}
+/** @returns Whether any commit may change a watcher, and not only one at or below a path that it watches. */
+export const isUnsettled = ({ checked, due, resuming }: Watcher): boolean =>
+  resuming === 0 && due.length === 0 && checked !== ALL_COMMITTED;
 
 /**
  * @param before - What was committed before this row.
@@ -212,8 +202,8 @@ function hasHappened(
 ): boolean {
   if (isTooOld(steps, seen)) return true;
   const kinds = kindsAt(watches, event.path);
-  const end = indexAfter(steps, committedZxid);
-  for (let index = Math.max(0, indexAfter(steps, seen) - 1); index < end; index++) {
+  const oldest = Math.max(0, indexAfter(steps, seen) - 1);
+  for (let index = indexAfter(steps, committedZxid) - 1; index >= oldest; index--) {
     const { zxid, state, changes } = steps.at(index) as Step;
     const reasons = [...(zxid > seen ? changes : []), ...missedAt(state, event.path, kinds, seen)];
     if (reasons.some((one) => isSame(one, event))) return true;

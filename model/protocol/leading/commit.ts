@@ -121,9 +121,10 @@ export function finishCommit(self: Server, out: ZabOutbox): void {
 /** From here on every later leader has the transaction, whatever happens. */
 function commit(self: Server, index: number, designated: number | undefined, out: ZabOutbox): void {
   const proposals = editProposals(self);
-  const { outstanding, pendingSyncs } = proposals;
+  const { outstanding } = proposals;
   const { record, acks: voters } = outstanding[index] as Outstanding;
   const { zxid } = record;
+  const pendingSyncs = (proposals.pendingSyncs[0]?.zxid ?? zxid) > zxid ? [] : proposals.pendingSyncs;
   proposals.lastCommitted = zxid;
   if (index === 0) outstanding.shift();
   else outstanding.splice(index, 1);

@@ -257,9 +257,9 @@ function answerToPing(self: Server, ping: PacketOf<'ping'>): PacketOf<'ping'> {
 
 /** The answer to the oldest sync; it carries no number. */
 function onSync(self: Server, out: ZabOutbox): void {
-  const { waiting, pendingSyncs } = self.pipeline;
-  const [oldest, ...others] = pendingSyncs;
+  const { pendingSyncs } = self.pipeline;
+  const oldest = pendingSyncs.first();
   if (oldest === undefined) return;
-  self.pipeline = { waiting, pendingSyncs: others };
+  self.pipeline = { ...self.pipeline, pendingSyncs: pendingSyncs.rest() };
   out.post('commit', { type: 'synced', request: oldest });
 }

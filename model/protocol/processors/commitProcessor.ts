@@ -13,6 +13,7 @@ import { type LogRecord, recordOf } from '../../server/database/record.ts';
 import { editProposals } from '../../server/roles/leaderState.ts';
 import { learnerRole, observeBad, setBroadcasting } from '../../server/roles/learnerState.ts';
 import type { Request } from '../../server/message.ts';
+import { queueName, queueOf } from '../../server/pipeline.ts';
 import type { Server } from '../../server/server.ts';
 import { answerService, onServiceApplied } from '../../server/sessions/applied.ts';
 import { isOn } from '../../bugs/variants.ts';
@@ -24,11 +25,19 @@ import { exitFor } from '../../server/exit.ts';
 
 /** A request of a client here. */
 export function onQueued(self: Server, request: Request, out: ZabOutbox): void {
-  const { waiting, pendingSyncs } = self.pipeline;
-  const mustWait = waitsItself(self, request) || hasWaiting(self, request);
-  if (mustWait) self.pipeline = { waiting: waiting.push(request), pendingSyncs };
-  else execute(self, request, out);
+  const queue = queueOf(self, request.session);
+  if (queue.length === 0 && !waitsItself(self, request)) return execute(self, request, out);
+  const { queues, length, writes, readers, pendingSyncs } = self.pipeline;
+  self.pipeline = {
+    queues: queues.replace(queueName(self, request.session), queue.push(request)),
+    length: length + 1,
+    writes: isWrite(request) ? writes.push(request) : writes,
+    readers: request.after === undefined ? readers : readers.push(request),
+    pendingSyncs,
+  };
 }
+
+const isWrite = ({ operation }: Request): boolean => operationClass(operation) === 'write';
 
 /** Writes, and on a learner syncs, wait for their commit. A read at the leader may wait for that of a forwarded write. */
 function waitsItself({ role, config, database }: Server, { operation, after }: Request): boolean {
@@ -83,20 +92,15 @@ function asApplied(self: Server, record: LogRecord): LogRecord {
 
 /** The client that waits for a transaction, if it is connected here. */
 function answerWriter(self: Server, record: LogRecord, out: ZabOutbox): void {
-  const { waiting } = self.pipeline;
-  if (waiting.length === 0) return;
-  const first = firstWrite(waiting);
+  const first = self.pipeline.writes.first();
   if (first === undefined || first.cxid !== record.cxid || first.session !== record.txn.session) return;
   answer(self, first, out);
 }
 
 /** The first read that has waited for a forwarded write. */
 function answerReader(self: Server, { zxid }: LogRecord, out: ZabOutbox): void {
-  const { waiting } = self.pipeline;
-  for (let index = 0; index < waiting.length; index++) {
-    const request = waiting.at(index) as Request;
-    if (request.after === zxid) return answer(self, request, out);
-  }
+  const reader = self.pipeline.readers.toJSON().find(({ after }) => after === zxid);
+  if (reader !== undefined) answer(self, reader, out);
 }
 
 /** An exception in the thread that applies: the server is in state ERROR, and its main thread leaves the role. */
@@ -111,32 +115,25 @@ export function onSynced(self: Server, request: Request, out: ZabOutbox): void {
   answer(self, request, out);
 }
 
-/** From the newest on: a client mostly sends several requests at once. */
-function hasWaiting(self: Server, request: Request): boolean {
-  const { waiting } = self.pipeline;
-  for (let index = waiting.length - 1; index >= 0; index--)
-    if (shareQueue(self, waiting.at(index) as Request, request)) return true;
-  return false;
-}
-
-const shareQueue = ({ release }: Server, a: Request, b: Request): boolean =>
-  a.session === b.session || !release.queuesBySession;
-
-function firstWrite(waiting: Backlog<Request>): Request | undefined {
-  for (let index = 0; index < waiting.length; index++) {
-    const { operation } = waiting.at(index) as Request;
-    if (operationClass(operation) === 'write') return waiting.at(index);
-  }
-  return undefined;
-}
-
 /** Answers a request that has waited, and then what its queue has after it, up to the next that must wait. */
 function answer(self: Server, request: Request, out: ZabOutbox): void {
-  const { waiting, pendingSyncs } = self.pipeline;
-  const ready = readyWith(self, waiting, request);
-  const areOldest = ready.every((one, index) => one === waiting.at(index));
-  const kept = areOldest ? waiting.rest(ready.length) : waiting.filter((other) => !ready.includes(other));
-  self.pipeline = { waiting: kept, pendingSyncs };
+  const { queues, length, pendingSyncs } = self.pipeline;
+  let { writes, readers } = self.pipeline;
+  const before = queueOf(self, request.session);
+  const ready = readyWith(self, before, request);
+  const queue = ready.reduce((left, one) => left.without(one), before);
+  for (const one of ready) {
+    if (isWrite(one)) writes = writes.without(one);
+    if (one.after !== undefined) readers = readers.without(one);
+  }
+  const name = queueName(self, request.session);
+  self.pipeline = {
+    queues: queue.length === 0 ? queues.delete(name) : queues.replace(name, queue),
+    length: length - before.length + queue.length,
+    writes,
+    readers,
+    pendingSyncs,
+  };
   for (const one of ready) execute(self, one, out);
 }
 
@@ -145,7 +142,7 @@ function readyWith(self: Server, waiting: Backlog<Request>, request: Request): r
   const ready = [request];
   for (let index = 0; index < waiting.length; index++) {
     const other = waiting.at(index) as Request;
-    if (other === request || !shareQueue(self, other, request)) continue;
+    if (other === request) continue;
     if (waitsItself(self, other)) break;
     ready.push(other);
   }

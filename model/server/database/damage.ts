@@ -12,7 +12,7 @@ type Files = Pick<Server, 'log' | 'damage'>;
 
 /** @returns Index of the first damaged record that a reader from `zxid` on meets; infinite if it meets none. */
 export function firstDamaged({ log, damage }: Files, zxid: Zxid): number {
-  if (damage === null) return Number.POSITIVE_INFINITY;
+  if (damage === null || damage.unreadableRecords.length === 0) return Number.POSITIVE_INFINITY;
   const begin = fileWith(log, zxid)?.index ?? 0;
   return damage.unreadableRecords.find((index) => index >= begin) ?? Number.POSITIVE_INFINITY;
 }

@@ -151,10 +151,11 @@ export function refusedInReplay(
   { lastProcessedZxid, committedLog }: Database,
   log: SharedLog<StoredRecord>,
   { gapsRefused }: ReleaseRules,
+  first = firstBeyond,
 ): Zxid | null {
   if (!gapsRefused) return null;
   let max = isEmptyCommittedLog(committedLog) ? null : maxCommittedLog(committedLog);
-  for (let index = firstBeyond(log, lastProcessedZxid); index < log.length; index++) {
+  for (let index = first(log, lastProcessedZxid); index < log.length; index++) {
     const { zxid } = (log.at(index) as StoredRecord).record;
     if (max !== null && isGap(max, zxid)) return zxid;
     max = Math.max(max ?? 0, zxid);

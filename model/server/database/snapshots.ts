@@ -1,9 +1,11 @@
-/** Writing a snapshot. Source: `ZooKeeperServer.takeSnapshot`, `FileTxnSnapLog.save`. */
-import { SharedMap, type Ticket } from '../../../sim/index.ts';
+/** Writing and reading snapshots. Source: `ZooKeeperServer.takeSnapshot`, `FileTxnSnapLog.save`. */
+import { listsOf } from '../../../sim/disk/entries.ts';
+import { type DiskContents, SharedMap, type Ticket } from '../../../sim/index.ts';
+import type { ZabStored } from '../message.ts';
 import type { Server } from '../server.ts';
 import { isOn } from '../../bugs/variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import { newestSnapshot, type Snapshot, snapshotFile } from './database.ts';
+import { byZxid, newestSnapshot, type Snapshot, snapshotFile } from './database.ts';
 import { takeRandom } from '../random.ts';
 import { isOutdated, writtenMeanwhile } from './fuzzySnapshot.ts';
 import { withZnodes, znodesOf } from './tree.ts';
@@ -47,6 +49,37 @@ const withoutIndex = (snapshot: Snapshot): Snapshot => ({
   ...snapshot,
   tree: withZnodes(snapshot.tree, { ...znodesOf(snapshot.tree), ephemerals: SharedMap.empty() }),
 });
+
+/** Tuned: each restart can leave a snapshot, so the next one looks only at those that the last did not find. By the first file of a disk. */
+const foundLast = new WeakMap<object, readonly Snapshot[]>();
+const FILES_MIN = 64;
+
+/** Oldest first, without those that cannot be read: their checksums tell. */
+export function readSnapshots({ files, unreadableFiles }: DiskContents<ZabStored>): readonly Snapshot[] {
+  const { names, values } = listsOf(files);
+  const key =
+    values.length < FILES_MIN || unreadableFiles.length > 0
+      ? undefined
+      : values.find((one) => typeof one === 'object');
+  const known = (key && foundLast.get(key)) ?? [];
+  let same = 0;
+  const others: Snapshot[] = [];
+  for (let place = 0; place < values.length; place++) {
+    const value = values[place];
+    if (value === known[same]) same++;
+    else if (
+      typeof value === 'object' &&
+      value.type === 'snapshot' &&
+      !unreadableFiles.includes(names[place] as string)
+    )
+      others.push(value);
+  }
+  const snapshots = known.slice(0, same).concat(others.sort(byZxid));
+  if ((known[same - 1]?.zxid ?? Number.NEGATIVE_INFINITY) > (others[0]?.zxid ?? Number.POSITIVE_INFINITY))
+    snapshots.sort(byZxid);
+  if (key !== undefined) foundLast.set(key, snapshots);
+  return snapshots;
+}
 
 /** @returns Whether a log without a snapshot is read from its beginning. Source: `FileTxnSnapLog.restore`. */
 export const trustsEmptySnapshot = ({ config, release }: Pick<Server, 'config' | 'release'>): boolean =>

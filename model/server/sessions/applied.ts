@@ -4,7 +4,8 @@
  * Source: `FinalRequestProcessor.processRequest`, `applyRequest`; `ZooKeeperServer.processTxnInSessionTracker`.
  */
 import { resultAt, znodesFor } from '../configZnode.ts';
-import { dropClient, findClient } from './connection.ts';
+import { clientsOf, findClient } from './clientList.ts';
+import { dropClient } from './connection.ts';
 import { alignContainerCheck } from './containers.ts';
 import type { LogRecord, ServiceTxn } from '../database/record.ts';
 import type { Request, ServiceOperation } from '../message.ts';
@@ -14,6 +15,7 @@ import { type Answer, answer, answerToWrite, refusal } from '../../znodes/reques
 import { isRead, isWrite } from '../../znodes/requests/request.ts';
 import { deletionsInOrder } from '../../znodes/requests/hashOrder.ts';
 import { serviceRulesOf } from '../../znodes/requests/serviceRules.ts';
+import { queueOf } from '../pipeline.ts';
 import type { ClientConnection, Server } from '../server.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { fire, noWatches } from '../../znodes/watches/watches.ts';
@@ -76,13 +78,13 @@ function noteSession(self: Server, { cxid }: LogRecord, { session, body }: Servi
   });
   if (cxid === 0 && isOn(self.config, 'ended-session-connected')) return;
   // It has expired, or was closed on another connection: a client that still holds it here is disconnected.
-  const client = self.clients.find((other) => other.session === session);
+  const [client] = clientsOf(self, session);
   if (client !== undefined && (cxid === 0 || !awaitsAnswer(self, client, cxid)))
     dropClient(self, client, out);
 }
 
-const awaitsAnswer = ({ pipeline }: Server, { connection }: ClientConnection, xid: number): boolean =>
-  pipeline.waiting
+const awaitsAnswer = (self: Server, { connection, session }: ClientConnection, xid: number): boolean =>
+  queueOf(self, session ?? '')
     .toJSON()
     .some(
       ({ cxid, operation }) =>

@@ -12,6 +12,7 @@ import type { ClientConnection, Server } from '../server.ts';
 import { onAskReadOnly, onOpenReadOnly } from './readOnlySessions.ts';
 import { onAsk, onOpenSession } from './port.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
+import { clientsOf } from './clientList.ts';
 import { changeClient, dropClient, submit, takeSessionId, turnAway } from './connection.ts';
 import { readTree, znodesOf } from '../database/tree.ts';
 import { isAllowed, permissions } from '../../znodes/requests/accessControl.ts';
@@ -91,7 +92,7 @@ function onConnectRequest(
 
 /** Answers a client, if it is still connected. */
 export function reply(self: Server, { session, cxid, operation }: Request, out: ZabOutbox): void {
-  const client = self.clients.find((other) => other.session === session);
+  const [client] = clientsOf(self, session);
   if (client === undefined) return;
   const { connection } = client;
   if (operation.type === 'createSession') return out.send(connection, { type: 'connectResponse', session });

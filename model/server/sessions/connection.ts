@@ -8,7 +8,7 @@ import type { ZabOutbox } from '../vocabulary.ts';
 import { withoutWatcher } from '../../znodes/watches/watches.ts';
 import { refusesConnection } from './limits.ts';
 import { setService } from './serviceState.ts';
-import { mapped } from '../../../sim/data/mapped.ts';
+import { findClient, replaceClient } from './clientList.ts';
 import { noteIfLate } from './lateRequests.ts';
 import { OWN } from './sessionTracker.ts';
 
@@ -19,14 +19,7 @@ export function onClientAccepted(
   out: ZabOutbox,
 ): void {
   if (refusesConnection(self, client, out)) return out.close(connection);
-  self.clients = [...self.clients, { connection, client, session: null, holder: null }];
-}
-
-export function findClient(self: Readonly<Server>, connection: ConnectionId): ClientConnection | undefined {
-  const { clients } = self;
-  for (let index = 0; index < clients.length; index++)
-    if (clients[index]?.connection === connection) return clients[index];
-  return undefined;
+  replaceClient(self, undefined, { connection, client, session: null, holder: null });
 }
 
 export function changeClient(
@@ -34,15 +27,15 @@ export function changeClient(
   { connection }: ClientConnection,
   changes: Partial<Pick<ClientConnection, 'session' | 'holder'>>,
 ): void {
-  self.clients = mapped(self.clients, (other) =>
-    other.connection === connection ? { ...other, ...changes } : other,
-  );
+  const before = findClient(self, connection);
+  if (before !== undefined) replaceClient(self, before, { ...before, ...changes });
 }
 
 /** Its watches end with the connection; its session does not. */
 export function dropClient(self: Server, { connection, holder }: ClientConnection, out: ZabOutbox): void {
   out.close(connection);
-  self.clients = self.clients.filter((other) => other.connection !== connection);
+  const before = findClient(self, connection);
+  if (before !== undefined) replaceClient(self, before, undefined);
   if (holder === null) return;
   const { service } = self;
   setService(self, { watches: withoutWatcher(service.watches, String(connection)) });
@@ -72,8 +65,7 @@ export function submit(self: Server, request: Request, out: ZabOutbox): void {
   if (kind === 'read') return;
   if (kind === 'sync') {
     if (isOn(self.config, 'local-sync')) return;
-    const { waiting, pendingSyncs } = self.pipeline;
-    self.pipeline = { waiting, pendingSyncs: [...pendingSyncs, request] };
+    self.pipeline = { ...self.pipeline, pendingSyncs: self.pipeline.pendingSyncs.push(request) };
   }
   out.send(role.connection, { type: 'request', request });
 }

@@ -1,4 +1,5 @@
 /** A story ends sessions before their timeout. Source: `ZooKeeperServer.expire`. */
+import { clientsOf } from './clientList.ts';
 import { dropClient } from './connection.ts';
 import { isServing } from '../serving.ts';
 import type { Server } from '../server.ts';
@@ -19,7 +20,7 @@ export function onExpireCommand(self: Server, wanted: string, out: ZabOutbox): v
   for (const expiry of expiries(self.service.local)) {
     out.observe({ ...expiry, isLocal: true });
     closeLocally(self, expiry.session);
-    const client = self.clients.find(({ session }) => session === expiry.session);
+    const [client] = clientsOf(self, expiry.session);
     if (client !== undefined) dropClient(self, client, out);
   }
   if (!isServing(self) || (self.role.kind !== 'leading' && self.role.kind !== 'standalone')) return;

@@ -10,6 +10,7 @@ import type { Request } from '../../znodes/requests/request.ts';
 import { serviceRulesOf } from '../../znodes/requests/serviceRules.ts';
 import type { Release } from '../../release.ts';
 import type { Server } from '../server.ts';
+import { connectionsFrom } from './clientList.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import type { Zxid } from '../../zxid.ts';
 
@@ -23,11 +24,12 @@ export const machineOf = ({ process }: Configuration, client: number): number =>
   process.clientHosts.find((clients) => clients.includes(client))?.[0] ?? client;
 
 /** Connections from outside are counted by their host, which knows their addresses and sees them before their first byte. */
-export function refusesConnection({ config, clients }: Server, client: number, out: ZabOutbox): boolean {
+export function refusesConnection(self: Server, client: number, out: ZabOutbox): boolean {
+  const { config, clients } = self;
   const max = config.maxClientCnxns ?? CONNECTIONS_BY_DEFAULT;
   if (!isOneTooMany(clients.length, max) || config.service.clientAddress !== null) return false;
-  const machine = machineOf(config, client);
-  const open = clients.filter((other) => machineOf(config, other.client) === machine).length;
+  const machine = config.process.clientHosts.find((others) => others.includes(client)) ?? [client];
+  const open = machine.reduce((count, other) => count + connectionsFrom(self, other).length, 0);
   if (!isOneTooMany(open, max)) return false;
   out.observe({ kind: 'limitExceeded', what: 'connection', peer: client, size: open + 1, max });
   return true;
@@ -70,9 +72,9 @@ export function isTooLarge(
   return size > max;
 }
 
-/** @returns Whether the log has a transaction after `zxid` that is too large to be read. */
-export function cannotReadLog(self: Server, zxid: Zxid, out: ZabOutbox): boolean {
-  for (let index = self.log.length - 1; index >= 0; index--) {
+/** @returns Whether the log has a transaction after `zxid`, from the index `from` on, that is too large to be read. */
+export function cannotReadLog(self: Server, zxid: Zxid, out: ZabOutbox, from = 0): boolean {
+  for (let index = self.log.length - 1; index >= from; index--) {
     const record = self.log.at(index)?.record;
     if (record === undefined || record.zxid <= zxid) return false;
     if (isTooLarge(self, record, 'log', out)) return true;

@@ -5,6 +5,7 @@
  * Source: `UpgradeableSessionTracker`, `LearnerSessionTracker`, `QuorumZooKeeperServer.checkUpgradeSession`, `setLocalSessionFlag`.
  */
 import { type ConnectionId, SharedMap } from '../../../sim/index.ts';
+import { clientsOf } from './clientList.ts';
 import { dropClient, submit } from './connection.ts';
 import type { Request, ServiceOperation } from '../message.ts';
 import { isEphemeral } from '../../znodes/requests/checkCreate.ts';
@@ -108,7 +109,7 @@ export function onLocalExpiryTick(self: Server, out: ZabOutbox): void {
     const silentMs = elapsedMs(self) - heardMs;
     out.observe({ kind: 'sessionExpired', session, timeoutMs, silentMs, isLocal: true });
     closeLocally(self, session);
-    const client = self.clients.find((other) => other.session === session);
+    const [client] = clientsOf(self, session);
     if (client !== undefined) dropClient(self, client, out);
   }
   arm(self, tracker, out);

@@ -5,6 +5,7 @@
  * `Leader.revalidateSession`.
  */
 import type { ConnectionId } from '../../../sim/index.ts';
+import { clientsOf, findClient } from './clientList.ts';
 import { changeClient, dropClient, submit, takeSessionId, turnAway } from './connection.ts';
 import type { PacketOf } from '../message.ts';
 import { servesClients } from '../serving.ts';
@@ -77,8 +78,7 @@ export function admit(
   ];
   const session = asked.session?.id ?? takeSessionId(self);
   // The client has left this connection, whether or not the server has noticed.
-  if (asked.session !== null)
-    for (const other of self.clients) if (other.session === session) dropClient(self, other, out);
+  if (asked.session !== null) for (const other of clientsOf(self, session)) dropClient(self, other, out);
   changeClient(self, client, { session, holder: { timeoutMs, ids, isOpen: false } });
   if (decision !== 'expired') return { session, timeoutMs };
   finishOpening(self, client.connection, 'expired', out);
@@ -122,7 +122,7 @@ export function onRevalidated(
   { session, isValid }: PacketOf<'revalidated'>,
   out: ZabOutbox,
 ): void {
-  const waiting = self.clients.find((other) => other.session === session && other.holder?.isOpen === false);
+  const waiting = clientsOf(self, session).find((other) => other.holder?.isOpen === false);
   if (waiting !== undefined) finishOpening(self, waiting.connection, isValid ? 'open' : 'expired', out);
 }
 
@@ -132,7 +132,7 @@ export function finishOpening(
   outcome: 'open' | 'expired',
   out: ZabOutbox,
 ): void {
-  const client = self.clients.find((other) => other.connection === connection);
+  const client = findClient(self, connection);
   if (client?.session === undefined || client.session === null || client.holder === null) return;
   const { session: id, holder } = client;
   if (outcome === 'expired') {

@@ -47,24 +47,39 @@ export interface Outstanding {
   readonly records: Backlog<ChangeRecord>;
   /** The last one of each path. */
   readonly byPath: SharedMap<ChangeRecord>;
+  /** By session: the zxid of the last one that leaves an ephemeral of it. */
+  readonly byOwner: SharedMap<Zxid>;
 }
 
-export const nothingOutstanding: Outstanding = { records: Backlog.empty(), byPath: SharedMap.empty() };
+export const nothingOutstanding: Outstanding = {
+  records: Backlog.empty(),
+  byPath: SharedMap.empty(),
+  byOwner: SharedMap.empty(),
+};
 
-export const withRecord = ({ records, byPath }: Outstanding, record: ChangeRecord): Outstanding => ({
-  records: records.push(record),
-  byPath: byPath.replace(record.path, record),
-});
+const ownerIn = ({ znode }: ChangeRecord): string | null =>
+  znode?.lifetime.type === 'ephemeral' ? znode.lifetime.session : null;
+
+export function withRecord({ records, byPath, byOwner }: Outstanding, record: ChangeRecord): Outstanding {
+  const owner = ownerIn(record);
+  return {
+    records: records.push(record),
+    byPath: byPath.replace(record.path, record),
+    byOwner: owner === null ? byOwner : byOwner.set(owner, record.zxid),
+  };
+}
 
 /** @returns What is left once a transaction is applied. */
 export function withoutApplied(outstanding: Outstanding, zxid: Zxid): Outstanding {
-  let { records, byPath } = outstanding;
+  let { records, byPath, byOwner } = outstanding;
   for (let first = records.first(); first !== undefined && first.zxid <= zxid; first = records.first()) {
     if ((byPath.get(first.path)?.zxid ?? Number.POSITIVE_INFINITY) <= zxid)
       byPath = byPath.delete(first.path);
+    const owner = ownerIn(first);
+    if (owner !== null && byOwner.get(owner) === first.zxid) byOwner = byOwner.delete(owner);
     records = records.rest();
   }
-  return { records, byPath };
+  return { records, byPath, byOwner };
 }
 
 /** @returns The znode as the next transaction will find it; null if there will be none. */

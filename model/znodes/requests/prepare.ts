@@ -90,7 +90,10 @@ function outcomeOf(check: Check, request: WriteRequest): Outcome {
 function closeSession(check: Check): Passed {
   const { tree, outstanding, session } = check;
   const paths = new Set(tree.ephemerals.get(session)?.keys());
-  for (const { path, znode } of outstanding.records) {
+  const { records, byPath, byOwner } = outstanding;
+  const isChanging =
+    byOwner.get(session) !== undefined || [...paths].some((path) => byPath.get(path) !== undefined);
+  for (const { path, znode } of isChanging ? records : []) {
     if (znode === null) paths.delete(path);
     else if (znode.lifetime.type === 'ephemeral' && znode.lifetime.session === session) paths.add(path);
   }

@@ -6,6 +6,7 @@ import type { ClientDisturbed } from '../../../model/server/sessions/observation
 import { type DisturbCommand, disturbanceIn } from '../../../model/client/faults/clientFault.ts';
 import { isSuccess, pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import type { ClientCommand, Reply, Txn, ZabObservation, ZabProcess } from '../../../model/index.ts';
+import { ofProcess } from '../../../model/client/outcomes/byCaller.ts';
 import { type ClientRequest, takesZxid } from '../../../model/client/outcomes/replies.ts';
 import {
   type Caller,
@@ -175,9 +176,13 @@ function note(effects: Effects, seen: SeenObservation, view: Readonly<Requests>)
 function noteCommand(
   effects: Effects,
   { process, atUs, data }: SeenObservation,
-  { queues }: Readonly<Requests>,
+  view: Readonly<Requests>,
 ): void {
   const { command, peer } = data as { readonly command: Command; readonly peer: ProcessId };
+  const meant = command.do === 'disturb' ? command.client : null;
+  // A client outside has a number of its own, and its faults go to the relay.
+  const queues =
+    typeof meant === 'number' ? [meant, process].flatMap((id) => ofProcess(view.queues, id)) : view.queues;
   if (command.do === 'disturb' && command.fault.kind === 'move') {
     const { servers: named } = command.fault;
     const move = { process, client: command.client, named, servers: named.length > 0 ? named : [peer] };

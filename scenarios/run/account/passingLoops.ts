@@ -58,7 +58,7 @@ export class PassingLoops {
   /** Whether each server has a quorum within reach, and time is left: what a fault has held up may arrive seconds after its end. */
   private mayRecover(run: ZabRun): boolean {
     const states = run.world.states();
-    const running = states.ids.flatMap((id) => serverAt(states, id) ?? []);
+    const running = states.servers.flatMap((id) => serverAt(states, id) ?? []);
     const near = (from: number): readonly number[] =>
       running.flatMap(({ id }) => (id === from || states.isLinked(from, id) ? [id] : []));
     return running.every(

@@ -118,7 +118,7 @@ export function serversMeant(server: Whose, states: ZabStates): readonly Process
 }
 
 const running = (states: ZabStates): readonly ProcessId[] =>
-  states.ids.filter((id) => serverAt(states, id) !== null);
+  states.servers.filter((id) => serverAt(states, id) !== null);
 
 /** Named ones, or all that run, less the leader and those that have only just started. */
 function followersExpected(
@@ -168,7 +168,7 @@ const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 export const sessionStateOf = (
   client: ProcessId,
   { sessions }: Readonly<Chronicle>,
-): AuthoredSessionState | null => sessions.find((entry) => entry.client === client)?.state ?? null;
+): AuthoredSessionState | null => sessions.get(String(client))?.state ?? null;
 
 function areEpochsMet(expected: ExpectedEpochs, id: ProcessId, states: ZabStates): boolean {
   const { current, accepted } = epochsOf(states, id);

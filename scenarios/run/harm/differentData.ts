@@ -56,7 +56,7 @@ function differenceIn({ kind, process, row, atUs }: SeenObservation, states: Zab
   const one = servingAt(states, process);
   if (one === null) return null;
   const zxid = one.database.lastProcessedZxid;
-  for (const id of states.ids) {
+  for (const id of states.servers) {
     const other = id === process ? null : servingAt(states, id);
     if (other?.database.lastProcessedZxid !== zxid || other.currentEpoch !== one.currentEpoch) continue;
     const [ours, theirs] = [znodesOf(one.database.tree), znodesOf(other.database.tree)];

@@ -96,7 +96,7 @@ function foundIn(tree: Tree, { path }: AnsweredWrite): LostWrite['found'] {
 function found(ghost: Ghost, { write, through, row }: Answer, newest: Newest, states: ZabStates): Finding {
   const { server, epoch } = newest;
   const tree = serverAt(states, server)?.database.tree ?? newest.tree;
-  const keptBy = states.ids.find((id) => {
+  const keptBy = states.servers.find((id) => {
     const other = id === server ? null : serverAt(states, id);
     return (
       other?.role.kind === 'leading' && other.role.step === 'broadcast' && !lacks(other.database.tree, write)

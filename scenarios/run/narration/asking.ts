@@ -3,11 +3,12 @@
  * first few are.
  */
 import type { ClientCommand, ZabObservation } from '../../../model/index.ts';
-import type { ProcessId } from '../../../sim/index.ts';
+import { Backlog, type ProcessId, SharedMap } from '../../../sim/index.ts';
 
 export interface Asking {
-  /** Requests without an answer. */
-  readonly open: readonly Request[];
+  /** Requests without an answer, oldest first: by client, and writes also by `keyOf`. */
+  readonly open: SharedMap<Backlog<Request>>;
+  readonly writes: SharedMap<readonly Request[]>;
   /** Commands that write too many values to narrate each one. */
   readonly bursts: readonly Burst[];
   /** Index: the client's process. */
@@ -15,7 +16,6 @@ export interface Asking {
 }
 
 interface Request {
-  readonly client: ProcessId;
   readonly cxid: number;
   /** Null for a request that writes nothing. */
   readonly path: string | null;
@@ -46,7 +46,23 @@ const VALUES_MAX = 3;
 const ROW_MAX = 5;
 const PAUSE_US = 900_000;
 
-export const nothingAsked: Asking = { open: [], bursts: [], rows: [] };
+export const nothingAsked: Asking = {
+  open: SharedMap.empty(),
+  writes: SharedMap.empty(),
+  bursts: [],
+  rows: [],
+};
+
+const keyOf = ({ cxid, path }: Pick<Request, 'cxid' | 'path'>): string => `${cxid} ${path}`;
+
+const openOf = ({ open }: Asking, client: ProcessId): Backlog<Request> =>
+  open.get(String(client)) ?? Backlog.empty();
+
+function withoutWrite(writes: Asking['writes'], request: Request): Asking['writes'] {
+  const key = keyOf(request);
+  const others = writes.get(key)?.filter((one) => one !== request) ?? [];
+  return others.length === 0 ? writes.delete(key) : writes.replace(key, others);
+}
 
 export const isBurst = (command: ClientCommand): boolean =>
   command.do === 'write' && command.count > VALUES_MAX;
@@ -68,7 +84,7 @@ export function requestOf(
   const burst = burstOf(asking, client, path)?.path ?? null;
   const isReported =
     burst === null && operation.type !== 'closeSession' && rowAt(asking, client, atUs).count <= ROW_MAX;
-  return { client, cxid, path, isReported, burst };
+  return { cxid, path, isReported, burst };
 }
 
 export function asked(
@@ -79,26 +95,29 @@ export function asked(
 ): Asking {
   const request = requestOf(asking, client, atUs, observation);
   const burst = burstOf(asking, client, request.path);
+  const { open, writes } = asking;
+  const key = keyOf(request);
   const rows = [...asking.rows];
   rows[client] = rowAt(asking, client, atUs);
   return {
-    open: [...asking.open, request],
+    open: open.replace(String(client), openOf(asking, client).push(request)),
+    writes: request.path === null ? writes : writes.replace(key, [...(writes.get(key) ?? []), request]),
     bursts: asking.bursts.map((one) => (one === burst ? { ...one, asked: one.asked + 1 } : one)),
     rows,
   };
 }
 
-export const openRequest = (asking: Asking, client: ProcessId, cxid: number): Request | undefined =>
-  asking.open.find((request) => request.client === client && request.cxid === cxid);
+export function openRequest(asking: Asking, client: ProcessId, cxid: number): Request | undefined {
+  for (const request of openOf(asking, client)) if (request.cxid === cxid) return request;
+  return undefined;
+}
 
 export const openRequests = (asking: Asking, client: ProcessId): readonly Request[] =>
-  asking.open.filter((request) => request.client === client);
+  openOf(asking, client).toJSON();
 
 /** @returns Whether a transaction is narrated: its request was, or its request is unknown. */
-export function isWriteReported({ open }: Asking, cxid: number, path: string): boolean {
-  const request = open.find((one) => one.cxid === cxid && one.path === path);
-  return request?.isReported ?? true;
-}
+export const isWriteReported = ({ writes }: Asking, cxid: number, path: string): boolean =>
+  writes.get(keyOf({ cxid, path }))?.[0]?.isReported ?? true;
 
 /** @returns The number of values of a burst, if this answers its last write. */
 export function burstEndingWith(asking: Asking, client: ProcessId, cxid: number): number | null {
@@ -109,8 +128,11 @@ export function burstEndingWith(asking: Asking, client: ProcessId, cxid: number)
 export function answered(asking: Asking, client: ProcessId, cxid: number): Asking {
   const request = openRequest(asking, client, cxid);
   const burst = burstAnswered(asking, client, cxid);
+  if (request === undefined) return asking;
+  const open = openOf(asking, client);
   return {
-    open: asking.open.filter((one) => one !== request),
+    open: asking.open.replace(String(client), open.without(request)),
+    writes: withoutWrite(asking.writes, request),
     bursts: asking.bursts.flatMap((one) => {
       if (one !== burst) return [one];
       return one.answered + 1 === one.total ? [] : [{ ...one, answered: one.answered + 1 }];
@@ -128,7 +150,8 @@ function burstAnswered(asking: Asking, client: ProcessId, cxid: number): Burst |
 export function failed(asking: Asking, client: ProcessId): Asking {
   const burst = asking.bursts.find((one) => one.client === client && one.asked > 0);
   return {
-    open: asking.open.filter((request) => request.client !== client),
+    open: asking.open.delete(String(client)),
+    writes: openRequests(asking, client).reduce(withoutWrite, asking.writes),
     bursts: asking.bursts.filter((one) => one !== burst),
     rows: asking.rows,
   };

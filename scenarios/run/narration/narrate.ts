@@ -36,7 +36,7 @@ export function beginNarration(scenario: ResolvedScenario): Narration {
 }
 
 export const copyNarration = (narration: Narration): Narration =>
-  withHolders({ ...narration, requests: requests.copy(narration.requests) });
+  withHolders({ ...narration, notes: narration.notes.slice(), requests: requests.copy(narration.requests) });
 
 const holders = {
   get(this: Narration): Narration['holders'] {

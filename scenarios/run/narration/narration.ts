@@ -9,6 +9,7 @@ import type { Weight } from './line.ts';
 import type { Asking } from './asking.ts';
 import type { Awaited } from './awaited.ts';
 import type { Opening } from './opening.ts';
+import type { ByProcess } from '../../../model/properties/byProcess.ts';
 import type { Expiries } from '../../../model/client/outcomes/expiries.ts';
 import type { NotServing } from '../../../model/server/sessions/observation.ts';
 import type { Requests } from '../../../model/client/outcomes/requests.ts';
@@ -63,8 +64,8 @@ export interface ServerNotes {
 export interface Narration {
   readonly scenario: ResolvedScenario;
   readonly quorum: QuorumSystem;
-  /** Index: process. Replaced, never edited. */
-  notes: readonly (ServerNotes | undefined)[];
+  /** Edited in place, so `copyNarration` slices it. */
+  notes: ByProcess<ServerNotes>;
   /** Epochs with a proposal in this run. Replaced, never edited. */
   proposed: readonly number[];
   /** The last zxid known to be committed, for each epoch. Replaced, never edited. */

@@ -14,6 +14,7 @@ import { isObservation, measureOf, type Narration, noNotes, type ServerNotes, no
 import { afterOpening } from './opening.ts';
 import { startsSoon } from './opening.ts';
 import { startingWith } from './starting.ts';
+import { setFor } from '../../../model/properties/byProcess.ts';
 import { expiriesAfter } from '../../../model/client/outcomes/expiries.ts';
 import { noteRequests } from '../../../model/client/outcomes/requests.ts';
 import { seenIn } from '../../../sim/trace.ts';
@@ -55,11 +56,8 @@ function noteTurnedAway(narration: Narration, { kind, node, data }: TraceRow): v
     setNotes(narration, node, { ...notesOf(narration, node), turnedAway: undefined });
 }
 
-function setNotes(narration: Narration, process: ProcessId, notes: ServerNotes): void {
-  const all = [...narration.notes];
-  all[process] = notes;
-  narration.notes = all;
-}
+const setNotes = (narration: Narration, process: ProcessId, notes: ServerNotes): void =>
+  setFor(narration.notes, process, notes);
 
 function afterKernelRow(narration: Narration, before: ServerNotes, { kind, t }: TraceRow): ServerNotes {
   // One that has stopped does not begin an election with the others.
@@ -211,14 +209,15 @@ function noteAcceptance(narration: Narration, learner: ProcessId, leader: Proces
 }
 
 function noteProposed(narration: Narration, epoch: number): void {
-  if (!narration.proposed.includes(epoch)) narration.proposed = [...narration.proposed, epoch];
+  if (narration.proposed.lastIndexOf(epoch) < 0) narration.proposed = [...narration.proposed, epoch];
 }
 
 function noteCommitted(narration: Narration, zxid: number): void {
   if (counterOf(zxid) === 0) return;
-  const others = narration.committed.filter((last) => epochOf(last) !== epochOf(zxid));
-  const before = narration.committed.find((last) => epochOf(last) === epochOf(zxid)) ?? 0;
-  narration.committed = [...others, Math.max(before, zxid)];
+  const { committed } = narration;
+  const place = committed.findLastIndex((last) => epochOf(last) === epochOf(zxid));
+  if (place < 0) narration.committed = [...committed, zxid];
+  else if (zxid > (committed[place] ?? 0)) narration.committed = committed.with(place, zxid);
 }
 
 /** @returns Whether a transaction was proposed in this run, and not before it. */

@@ -51,7 +51,8 @@ export const lateServersProperty: Property<ZabProcess> = property<Watch, ZabProc
     const waiting = watch.due.filter((id) => !serving.includes(id) && !states.isPaused(id));
     const isServed = serving.length > 0;
     const ended = watch.waits.filter(({ server }) => !isServed || !waiting.includes(server));
-    if (ended.length > 0) watch.late = [...watch.late, ...lateUntil(ended, seen.atUs)];
+    const late = lateUntil(ended, seen.atUs);
+    if (late.length > 0) watch.late = watch.late.concat(late);
     watch.waits = waiting.map((server) => {
       const { sinceUs = seen.atUs, fromUs = null } = watch.waits.find((wait) => wait.server === server) ?? {};
       return { server, sinceUs, fromUs: isServed ? (fromUs ?? seen.atUs) : null };

@@ -159,7 +159,7 @@ export const outagesProperty: Property<ZabProcess> = property<Watch, ZabProcess>
     const mayChange =
       seen.kind === 'phaseChanged' ? isStandalone(states.stateOf(seen.process)) : mayChangeService(seen);
     if (!mayChange) return null;
-    const running = states.ids.map((id) => runningAt(states, id)).filter((server) => server !== null);
+    const running = states.servers.map((id) => runningAt(states, id)).filter((server) => server !== null);
     noteOutage(watch, seen, running, states);
     noteRivals(watch, seen.atUs, running);
     return null;
@@ -238,7 +238,7 @@ export function mayChangeService({ kind, data }: SeenObservation): boolean {
 /** @returns The servers through which a write can succeed now: each leader that has a quorum, with the learners that it reaches. */
 export function servingServers(states: ZabStates): readonly ProcessId[] {
   const serving: ProcessId[] = [];
-  for (const id of states.ids) {
+  for (const id of states.servers) {
     const server = runningAt(states, id);
     if (server === null || writableLeader([server], states) === null) continue;
     const isUpToDate = (one: ProcessId): boolean => isServing(runningAt(states, one) ?? server);

@@ -258,6 +258,7 @@ export class Watch {
   private states(): ProcessStates<ZabProcess> {
     return {
       ids: [...this.servers.keys()],
+      servers: [...this.servers.keys()],
       stateOf: (id) => this.servers.get(id) ?? null,
       isPaused: () => false,
       hangs: () => false,

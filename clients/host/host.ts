@@ -84,6 +84,7 @@ export class Host implements Surroundings {
   private offsetUs = 0;
   private alarm: { readonly ms: number; readonly cancel: () => void } | null = null;
   private isEnded = false;
+  private hasInput = false;
 
   /** Runs the story until its servers serve clients. @throws ScenarioError about the story. */
   constructor(scenario: Scenario, options: HostOptions = {}) {
@@ -208,7 +209,14 @@ export class Host implements Surroundings {
     return true;
   }
 
-  /** Advances virtual time to the clock. A transport calls it before an input that comes from another process. */
+  /** A transport calls it before an input that comes from another process. Inputs that arrive together happen in one instant. */
+  beforeInput(): void {
+    if (!this.hasInput) this.catchUp();
+    this.hasInput = true;
+    this.setAlarm(0);
+  }
+
+  /** Advances virtual time to the clock. */
   catchUp(): void {
     if (this.clock === null) return;
     const untilUs = Math.max(this.nowUs, Math.floor(this.clock.elapsedUs() + this.offsetUs));
@@ -219,6 +227,7 @@ export class Host implements Surroundings {
 
   /** Does what can be done at once, and sets the alarm for what comes next. */
   settle(): void {
+    this.hasInput = false;
     this.catchUp();
     do this.ensemble.settle();
     while (this.deliver());

@@ -22,7 +22,7 @@ import { MissedVerbs } from './missedVerbs.ts';
 import { onlyEnds } from './onlyEnds.ts';
 
 /** The properties need the whole history. Without them an ensemble keeps this many transactions, too. */
-const JUDGED_TRANSACTIONS_MAX = 30_000;
+export const JUDGED_TRANSACTIONS_MAX = 30_000;
 
 export type JudgeNews =
   /** A property is violated now. */

@@ -1,4 +1,4 @@
-import { isPlainRecord, presentKeys, writesJson } from './plain.ts';
+import { isPlainRecord, writesJson } from './plain.ts';
 
 /**
  * @returns Whether two plain values are equal in every field, as the digest sees it: key order does not matter, a key whose value is
@@ -12,12 +12,16 @@ export function equalValues(a: unknown, b: unknown): boolean {
   if (writesJson(b)) return false;
   if (Array.isArray(a)) return Array.isArray(b) && equalLists(a, b);
   if (Array.isArray(b) || !isPlainRecord(a) || !isPlainRecord(b)) return false;
-  const keys = presentKeys(a);
-  if (keys.length !== presentKeys(b).length) return false;
-  for (const key of keys) {
-    if (!Object.hasOwn(b, key) || !equalValues(a[key], b[key])) return false;
+  // Tuned: no lists of keys.
+  let count = 0;
+  for (const key in a) {
+    const value = a[key];
+    if (value === undefined) continue;
+    if (value !== b[key] && !(Object.hasOwn(b, key) && equalValues(value, b[key]))) return false;
+    count++;
   }
-  return true;
+  for (const key in b) if (b[key] !== undefined) count--;
+  return count === 0;
 }
 
 /** @returns Whether a value has these fields, each with an equal value. */

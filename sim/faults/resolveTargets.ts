@@ -7,7 +7,16 @@ import type { AnyWorld } from '../kernel/anyWorld.ts';
 import { drawBelow } from '../randomness/random.ts';
 import { type Fault, hindranceOf, isEnd, type Target } from './fault.ts';
 import { isIdle } from './idleFaults.ts';
-import { type Field, type Fields, fieldsOf, hasWord, REST, type Targets, targetsIn } from './targets.ts';
+import {
+  type Field,
+  type Fields,
+  fieldsOf,
+  hasUnresolved,
+  hasWord,
+  REST,
+  type Targets,
+  targetsIn,
+} from './targets.ts';
 
 /** `the rest of 1,2,3`: see `restOf` and `othersOf`. */
 const GROUP = /^(the rest|the others) of ([\d,]*)/;
@@ -29,6 +38,7 @@ export function resolveTargets(world: AnyWorld, asked: Fault): readonly Fault[] 
   const named = withWords(world, asked);
   if (hindranceOf(named) !== 'nothing' && !isEnd(named) && !targetsIn(named).some(isRest))
     noteHit(world, named);
+  if (!hasUnresolved(named)) return [named];
   return withGroups(world, withGroups(world, [named], isRest), isOthers);
 }
 

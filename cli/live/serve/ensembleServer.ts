@@ -127,7 +127,7 @@ export class EnsembleServer {
   private accept(socket: Socket, server: number): void {
     const { host } = this;
     const gate = new RequestGate(socket, (bytes) => {
-      host.catchUp();
+      host.beforeInput();
       connection.send(bytes);
     });
     /** Null once it has sent something other than a four-letter word. */

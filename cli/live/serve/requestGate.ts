@@ -9,11 +9,12 @@ const UNANSWERED_MAX = 128;
 /** A client can send this much to a server that is paused, and leave this much unread, before it must wait. */
 const BYTES_MAX = 4_194_304;
 const LENGTH_BYTES = 4;
+const NOTHING = Buffer.alloc(0);
 
 export class RequestGate {
   private readonly socket: Socket;
   private readonly send: (bytes: Buffer) => void;
-  private held: Buffer = Buffer.alloc(0);
+  private held: Buffer = NOTHING;
   /** Bytes of a request whose beginning has been passed on. */
   private rest = 0;
   private unanswered = 0;
@@ -47,7 +48,7 @@ export class RequestGate {
   /** The client has closed its connection. What it sent before still reaches the server. */
   end(): void {
     if (this.held.length > 0) this.send(this.held);
-    this.held = Buffer.alloc(0);
+    this.held = NOTHING;
   }
 
   private pass(): void {
@@ -61,9 +62,9 @@ export class RequestGate {
       this.unanswered++;
     }
     this.rest = Math.max(0, end - held.length);
-    this.held = held.subarray(end);
+    this.held = end >= held.length ? NOTHING : held.subarray(end);
     this.unansweredBytes += held.length - this.held.length;
-    if (end > 0 && held.length > 0) this.send(held.subarray(0, end));
+    if (end > 0 && held.length > 0) this.send(end >= held.length ? held : held.subarray(0, end));
     if (this.unansweredBytes + this.held.length > BYTES_MAX) socket.pause();
     else socket.resume();
   }

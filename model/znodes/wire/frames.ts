@@ -1,5 +1,5 @@
 /** Cuts the bytes of a connection into frames. Source: `NIOServerCnxn.doIO`, `readLength`. */
-import { MalformedFrame } from './juteReader.ts';
+import { intAt, MalformedFrame } from './juteReader.ts';
 
 export class FrameSplitter {
   private readonly bytesMax: number;
@@ -21,18 +21,28 @@ export class FrameSplitter {
    * @throws MalformedFrame at a length that no frame has. The connection cannot continue after it.
    */
   add(bytes: Uint8Array): readonly Uint8Array[] {
-    this.append(bytes);
+    return this.cut(bytes).map((frame) => frame.slice());
+  }
+
+  /** As `add`, without copies: the frames may be parts of `bytes`. */
+  cut(bytes: Uint8Array): readonly Uint8Array[] {
+    const isWhole = this.length === 0;
+    if (!isWhole) this.append(bytes);
+    const [all, length] = isWhole ? [bytes, bytes.length] : [this.waiting, this.length];
     const frames: Uint8Array[] = [];
     let start = 0;
-    while (this.length - start >= 4) {
-      const size = new DataView(this.waiting.buffer).getInt32(start);
+    while (length - start >= 4) {
+      const size = intAt(all, start);
       if (size < 0 || size > this.bytesMax) throw new OversizeFrame(size >>> 0, this.bytesMax);
-      if (this.length - start - 4 < size) break;
-      frames.push(this.waiting.slice(start + 4, start + 4 + size));
+      if (length - start - 4 < size) break;
+      frames.push(new Uint8Array(all.buffer, all.byteOffset + start + 4, size));
       start += 4 + size;
     }
-    this.waiting.copyWithin(0, start, this.length);
-    this.length -= start;
+    if (!isWhole && start === 0) return frames;
+    // The frames keep what has waited.
+    if (!isWhole) this.waiting = new Uint8Array(0);
+    this.length = 0;
+    if (start < length) this.append(all.subarray(start, length));
     return frames;
   }
 

@@ -10,15 +10,24 @@ export class MalformedFrame extends Error {
 /** Beyond it a long is not an exact number. A zxid stays far below. */
 const LONG_MAX = BigInt(Number.MAX_SAFE_INTEGER);
 
+/** Tuned: making a `DataView` takes longer than reading a request. */
+export const intAt = (bytes: Uint8Array, at: number): number =>
+  ((bytes[at] ?? 0) << 24) |
+  ((bytes[at + 1] ?? 0) << 16) |
+  ((bytes[at + 2] ?? 0) << 8) |
+  (bytes[at + 3] ?? 0);
+
 export class JuteReader {
   private readonly bytes: Uint8Array;
-  private readonly view: DataView;
   private position = 0;
 
   /** @param bytes - A frame without its length. */
   constructor(bytes: Uint8Array) {
     this.bytes = bytes;
-    this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  }
+
+  private get view(): DataView {
+    return new DataView(this.bytes.buffer, this.bytes.byteOffset, this.bytes.byteLength);
   }
 
   get isAtEnd(): boolean {
@@ -30,7 +39,7 @@ export class JuteReader {
   }
 
   int(): number {
-    return this.view.getInt32(this.take(4));
+    return intAt(this.bytes, this.take(4));
   }
 
   long(): number {
@@ -50,7 +59,7 @@ export class JuteReader {
     let text = '';
     // In pieces, because a call takes a limited number of arguments.
     for (let start = 0; start < bytes.length; start += 8_192)
-      text += String.fromCharCode(...bytes.subarray(start, start + 8_192));
+      text += Reflect.apply(String.fromCharCode, null, bytes.subarray(start, start + 8_192));
     return text;
   }
 

@@ -4,16 +4,25 @@ import { eachByte } from './utf8.ts';
 
 const LENGTH_OF_NULL = -1;
 
+/** Tuned: the next writer takes over the room of the last one. */
+let spare: Uint8Array | null = null;
+const ROOM_BYTES = 256;
+
 /** Writes one frame: its length is filled in at the end. */
 export class JuteWriter {
-  private bytes = new Uint8Array(256);
-  private view = new DataView(this.bytes.buffer);
+  private bytes = spare ?? new Uint8Array(ROOM_BYTES);
   private end = 4;
+
+  constructor() {
+    spare = null;
+  }
 
   /** @returns The frame, with its length before it. */
   frame(): Uint8Array {
-    this.view.setInt32(0, this.end - 4);
-    return this.bytes.slice(0, this.end);
+    this.setInt(0, this.end - 4);
+    const frame = this.bytes.slice(0, this.end);
+    if (this.end < ROOM_BYTES && this.bytes.length === ROOM_BYTES) [spare, this.bytes] = [this.bytes, frame];
+    return frame;
   }
 
   bool(value: boolean): void {
@@ -22,22 +31,21 @@ export class JuteWriter {
 
   int(value: number): void {
     this.reserve(4);
-    this.view.setInt32(this.end, value);
+    this.setInt(this.end, value);
     this.end += 4;
   }
 
   /** @param value - An integer that a number holds exactly. */
   long(value: number): void {
-    this.reserve(8);
-    this.view.setBigInt64(this.end, BigInt(value));
-    this.end += 8;
+    this.int(Math.floor(value / 4_294_967_296));
+    this.int(value);
   }
 
   /** @param value - 64 bits as hexadecimal text: `0x100012345670000`. */
   id(value: string): void {
-    this.reserve(8);
-    this.view.setBigUint64(this.end, BigInt.asUintN(64, BigInt(value)));
-    this.end += 8;
+    const id = BigInt(value);
+    this.int(Number(BigInt.asIntN(32, id >> 32n)));
+    this.int(Number(BigInt.asIntN(32, id)));
   }
 
   buffer(value: Bytes | null): void {
@@ -55,13 +63,17 @@ export class JuteWriter {
     eachByte(value, (byte) => {
       this.bytes[this.end++] = byte;
     });
-    this.view.setInt32(start, this.end - start - 4);
+    this.setInt(start, this.end - start - 4);
   }
 
   list<Entry>(entries: readonly Entry[] | null, write: (entry: Entry) => void): void {
     if (entries === null) return this.int(LENGTH_OF_NULL);
     this.int(entries.length);
     for (const entry of entries) write(entry);
+  }
+
+  private setInt(at: number, value: number): void {
+    for (let index = 0; index < 4; index++) this.bytes[at + index] = value >> (24 - 8 * index);
   }
 
   private byte(value: number): void {
@@ -74,6 +86,5 @@ export class JuteWriter {
     const grown = new Uint8Array(Math.max(2 * this.bytes.length, this.end + count));
     grown.set(this.bytes);
     this.bytes = grown;
-    this.view = new DataView(grown.buffer);
   }
 }

@@ -56,12 +56,16 @@ export class WireConnection {
    * @throws MalformedFrame where the connection must end.
    */
   admit(bytes: Uint8Array): Uint8Array {
-    const frames = this.outside.add(bytes).map((frame, at) => {
+    const wasBetween = this.outside.pending === 0;
+    const given = this.outside.cut(bytes);
+    const frames = given.map((frame, at) => {
       if (this.asked !== null || at > 0) return withoutPasswords(frame);
       // A client may send its password in place of a handshake.
       readConnectRequest(frame);
       return frame;
     });
+    if (wasBetween && this.outside.pending === 0 && frames.every((frame, at) => frame === given[at]))
+      return bytes;
     const whole = new Uint8Array(frames.reduce((sum, { length }) => sum + LENGTH_BYTES + length, 0));
     const lengths = new DataView(whole.buffer);
     let at = 0;
@@ -78,7 +82,7 @@ export class WireConnection {
    * @throws MalformedFrame where the connection must end.
    */
   receive(bytes: Uint8Array): readonly Sent[] {
-    return this.frames.add(bytes).map((frame) => (this.asked === null ? this.open(frame) : this.ask(frame)));
+    return this.frames.cut(bytes).map((frame) => (this.asked === null ? this.open(frame) : this.ask(frame)));
   }
 
   get isBetweenFrames(): boolean {

@@ -57,3 +57,25 @@ it('follows its clock, stays ahead of it after a tick, and leaves no alarm', () 
   host.end();
   expect(alarms.size).toBe(0);
 });
+
+it('gives inputs that arrive together the time of the first, and later ones that of the clock', () => {
+  let elapsedUs = 0;
+  let alarm = (): void => {};
+  const after: Clock['after'] = (_ms, run) => {
+    alarm = run;
+    return () => {};
+  };
+  const host = new Host(servingStory({ servers: 1 }), {
+    clock: { dateMs: () => 0, elapsedUs: () => elapsedUs, after },
+  }).start();
+  const startUs = host.nowUs;
+  const inputAt = (us: number): number => {
+    elapsedUs = us;
+    host.beforeInput();
+    return Math.round((host.nowUs - startUs) / 10_000);
+  };
+  expect([inputAt(100_000), inputAt(200_000)]).toEqual([10, 10]);
+  alarm();
+  expect(inputAt(300_000)).toBe(30);
+  host.end();
+});

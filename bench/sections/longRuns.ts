@@ -19,6 +19,42 @@ const storyOf = (steps: readonly object[], seconds: number, settings: object = {
 const restarts = (times: number) =>
   storyOf([{ every: '2s', from: '1s', times, restart: 'leader' }], 2 * times + 2);
 
+/** It takes no snapshot, so each start has more to replay. */
+const followerRestarts = (times: number) =>
+  storyOf(
+    [
+      { every: '2s', from: '1s', times, restart: 1 },
+      { every: '2s', from: '2s', times, write: { path: '/x', value: 'v', through: 'leader' } },
+    ],
+    2 * times + 2,
+  );
+
+/** Each has an ephemeral and a watch, keeps its session over a restart of the leader, and then writes. */
+const clients = (length: number) =>
+  storyOf(
+    [
+      ...Array.from({ length }, (_, client) => {
+        const [path, by] = [`/a${client}`, `c${client}`];
+        return [
+          { at: '1s', create: { path, ephemeral: true, by } },
+          { at: '2s', get: { path, watch: true, by } },
+          { at: '8s', set: { path, data: 'v', by } },
+        ];
+      }).flat(),
+      { at: '4s', restart: 'leader' },
+    ],
+    10,
+  );
+
+const expiringClients = (length: number) =>
+  storyOf(
+    Array.from({ length }, (_, client) => [
+      { at: '1s', create: { path: `/a${client}`, ephemeral: true, by: `c${client}` } },
+      { at: '3s', killClient: { by: `c${client}` } },
+    ]).flat(),
+    12,
+  );
+
 const underWay = (window: number) =>
   storyOf([{ at: '1s', write: { path: '/x', value: 'v', count: 2 * window, window } }], 30);
 
@@ -64,7 +100,10 @@ function tenTimes(what: string, story: typeof restarts, fullSize: number): Row {
 }
 
 export const growthOfStories = (): readonly Row[] => [
+  tenTimes('clients, with a restart of the leader', clients, 300),
+  tenTimes('clients whose sessions expire', expiringClients, 300),
   tenTimes('restarts of the leader', restarts, 400),
+  tenTimes('restarts of a follower, with writes between', followerRestarts, 100),
   tenTimes('writes under way', underWay, 1_000),
   tenTimes('watchers of a znode', watchers, 25),
   tenTimes('watchers, each of its own znode', watchersApart, 25),

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { JUDGED_TRANSACTIONS_MAX } from '../../clients/host/judge.ts';
 import { atLeast, atMost, type Row, row } from '../row.ts';
 import { SCALE, scaled } from '../scale.ts';
 import {
@@ -22,6 +23,10 @@ const SECONDS = 2 * SCALE;
 const CLIENTS = 50;
 /** Reads, and as many writes, before memory is measured again. */
 const WORK = scaled(10_000);
+/** How many of the starts go on to that work and the rates. */
+const WORKING = scaled(3);
+/** The writes that are timed end before `serve` would stop judging the properties. */
+const WRITES_LEFT = JUDGED_TRANSACTIONS_MAX - WORK - 10 * CLIENTS;
 
 type Start = (port: number) => Server;
 
@@ -48,8 +53,12 @@ const startReal: Start = (port) => {
 };
 
 export async function serve(): Promise<readonly Row[]> {
-  const ours = await measured(startSimulated);
-  const theirs = isRealInstalled ? await measured(startReal) : null;
+  const ours = nothingMeasured();
+  const theirs = isRealInstalled ? nothingMeasured() : null;
+  for (let round = 0; round < STARTS; round++) {
+    await measure(startSimulated, round, ours);
+    if (theirs !== null) await measure(startReal, round, theirs);
+  }
   const { startMs, memoryMb, ownMemoryMb, laterMemoryMb, rates } = ours;
   const rows = [
     row('from the start to the first answered write', 'ms', startMs),
@@ -66,6 +75,9 @@ export async function serve(): Promise<readonly Row[]> {
     row('real: of it, other than files', 'MB', theirs.ownMemoryMb),
     row('real: memory after 10,000 reads and writes', 'MB', theirs.laterMemoryMb),
     ...[...theirs.rates].map(([what, values]) => row(`real: ${what}`, 'requests/s', values)),
+    ...[...rates].map(([what, values]) =>
+      row(`${what}, against the real one`, '×', quotients(values, theirs.rates.get(what) ?? []), atLeast(1)),
+    ),
     row('starts faster than the real one', '×', quotients(theirs.startMs, startMs), atLeast(10)),
     row('memory, against the real one', '×', quotients(memoryMb, theirs.memoryMb), atMost(0.5)),
     // Processes share the pages of Node and of the Java machine, which are most of the memory of both.
@@ -82,42 +94,39 @@ export async function serve(): Promise<readonly Row[]> {
 const quotients = (a: readonly number[], b: readonly number[]): number[] =>
   a.map((value, index) => value / (b[index] ?? value));
 
-interface Measured {
-  readonly startMs: readonly number[];
-  readonly memoryMb: readonly number[];
-  readonly ownMemoryMb: readonly number[];
-  readonly laterMemoryMb: readonly number[];
-  readonly rates: ReadonlyMap<string, readonly number[]>;
-}
+const nothingMeasured = () => ({
+  startMs: [] as number[],
+  memoryMb: [] as number[],
+  ownMemoryMb: [] as number[],
+  laterMemoryMb: [] as number[],
+  rates: new Map<string, readonly number[]>(),
+});
 
-async function measured(start: Start): Promise<Measured> {
-  const startMs: number[] = [];
-  const memoryMb: number[] = [];
-  const ownMemoryMb: number[] = [];
-  const laterMemoryMb: number[] = [];
-  const rates = new Map<string, readonly number[]>();
-  for (let round = 0; round < STARTS; round++) {
-    const port = await freePort();
-    const beganMs = performance.now();
-    const server = start(port);
-    try {
-      const client = await firstClient(server.address);
-      await client.ask({ type: 'create', path: '/first', data: 'x', acl: anyone, flags: 0 });
-      startMs.push(performance.now() - beganMs);
-      memoryMb.push(megabytesOf(server.process.pid, 'VmRSS'));
-      ownMemoryMb.push(megabytesOf(server.process.pid, 'RssAnon'));
-      client.close();
-      if (round === STARTS - 1) {
-        await work(server.address);
-        laterMemoryMb.push(megabytesOf(server.process.pid, 'VmRSS'));
-        for (const clients of [1, CLIENTS])
-          for (const [what, rate] of await ratesWith(server.address, clients)) rates.set(what, [rate]);
-      }
-    } finally {
-      await server.stop();
-    }
+async function measure(
+  start: Start,
+  round: number,
+  measured: ReturnType<typeof nothingMeasured>,
+): Promise<void> {
+  const { startMs, memoryMb, ownMemoryMb, laterMemoryMb, rates } = measured;
+  const port = await freePort();
+  const beganMs = performance.now();
+  const server = start(port);
+  try {
+    const client = await firstClient(server.address);
+    await client.ask({ type: 'create', path: '/first', data: 'x', acl: anyone, flags: 0 });
+    startMs.push(performance.now() - beganMs);
+    memoryMb.push(megabytesOf(server.process.pid, 'VmRSS'));
+    ownMemoryMb.push(megabytesOf(server.process.pid, 'RssAnon'));
+    client.close();
+    if (round < STARTS - WORKING) return;
+    await work(server.address);
+    laterMemoryMb.push(megabytesOf(server.process.pid, 'VmRSS'));
+    for (const clients of [1, CLIENTS])
+      for (const [what, rate] of await ratesWith(server.address, clients))
+        rates.set(what, [...(rates.get(what) ?? []), rate]);
+  } finally {
+    await server.stop();
   }
-  return { startMs, memoryMb, ownMemoryMb, laterMemoryMb, rates };
 }
 
 async function work(address: string): Promise<void> {
@@ -141,10 +150,10 @@ async function ratesWith(address: string, count: number): Promise<readonly (read
     ),
   );
   const who = count === 1 ? 'one client' : `${count} clients`;
-  const reads = await rateOf(clients, (client, n) =>
+  const reads = await rateOf(clients, Number.POSITIVE_INFINITY, (client, n) =>
     client.ask({ type: 'getData', path: path(n), watch: false }),
   );
-  const writes = await rateOf(clients, (client, n) =>
+  const writes = await rateOf(clients, WRITES_LEFT * (count === 1 ? 0.1 : 0.9), (client, n) =>
     client.ask({ type: 'setData', path: path(n), data: 'y', version: -1 }),
   );
   for (const client of clients) client.close();
@@ -156,6 +165,7 @@ async function ratesWith(address: string, count: number): Promise<readonly (read
 
 async function rateOf(
   clients: readonly WireClient[],
+  countMax: number,
   ask: (client: WireClient, n: number) => Promise<void>,
 ): Promise<number> {
   const beganMs = performance.now();
@@ -163,7 +173,7 @@ async function rateOf(
   let count = 0;
   await Promise.all(
     clients.map(async (client, n) => {
-      for (; performance.now() < endMs; count++) await ask(client, n);
+      for (; performance.now() < endMs && count < countMax; count++) await ask(client, n);
     }),
   );
   return (1_000 * count) / (performance.now() - beganMs);

@@ -83,7 +83,9 @@ export function count(counts: Counts, index: number, outcome: Outcome): void {
   if (failure !== null) {
     // Only the first of each property is shrunk.
     const isNew =
-      harm !== undefined || !counts.failures.some((one) => one.failure.property === failure.property);
+      harm !== undefined ||
+      outcome.isLast === true ||
+      !counts.failures.some((one) => one.failure.property === failure.property);
     counts.failures.push({
       index,
       failure,

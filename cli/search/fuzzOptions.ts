@@ -151,8 +151,8 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   };
   const isLimited = ['runs', 'for', 'only', 'shard', 'results', 'queue'].some((key) => key in typed);
   // A setting or an open bug may cause a failure, too.
-  const isAlone = variants.length > 0 && settings.length === 0 && bugs !== 'as-released';
-  const endsAtBug = profile === 'all' && find === null && isAlone && !isLimited;
+  const isAlone = settings.length === 0 && bugs !== 'as-released';
+  const endsAtBug = profile === 'all' && find === null && isAlone && !isLimited && bug?.name;
   return {
     ...limits,
     options:

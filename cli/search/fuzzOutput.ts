@@ -79,8 +79,7 @@ export function summaryLines(
     summary.recoverable + summary.unrecoverable.length + summary.cutShort > 0 ||
     summary.guided !== undefined ||
     (isOfModel && summary.requests === 0 && summary.runs > 0);
-  const isAtBug =
-    'endsAtBug' in setting.options && groups.length > 0 && summary.runs < setting.runs && !isInterrupted;
+  const isAtBug = summary.ofBug !== undefined;
   const ending = isAtBug ? [context.text(guidedMessage('guided.endedAtBug'))] : [];
   // A search that has found what it was for has not missed the other situations.
   const listsProbes = isDetailed || (isOfModel && !isAtBug && summary.harmed === undefined);

@@ -32,7 +32,7 @@ export const english = {
     `This is ${p.found}, and not ${p.asked}, which --bug has asked for.`,
   'guided.otherSeed': () => 'The search has ended at this harm; another --seed may reach one of that bug.',
   'guided.endedAtBug': () =>
-    'The search has ended at the first failure of this bug. For its other failures, add --runs 1000.',
+    'The search has ended at the first failure that needs this bug, and reports only that. For all failures, add --runs 1000.',
   'guided.harmNow': (p: { text: string; run: number }) => `run ${p.run} leads to: ${p.text}`,
   'guided.asked': () => 'other bug',
   'guided.harms': () => 'The harms of the reports above:',

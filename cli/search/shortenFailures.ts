@@ -32,10 +32,13 @@ export interface ShortenedFailure extends FailureReport {
   readonly fault: unknown;
 }
 
-/** A search for a harm shows only that harm, unless the user has chosen a run without it. */
-function groupsToShow({ find, isChosen }: FuzzSetting, { groups, harmed }: Summary): readonly FailureGroup[] {
-  if (harmed !== undefined)
-    return [{ property: harmed.failure.property, first: harmed, runs: 1, others: [] }];
+/** A search for a harm or a bug shows only what it has ended at, unless the user has chosen a run without it. */
+function groupsToShow(
+  { find, isChosen }: FuzzSetting,
+  { groups, harmed, ofBug }: Summary,
+): readonly FailureGroup[] {
+  const first = harmed ?? ofBug;
+  if (first !== undefined) return [{ property: first.failure.property, first, runs: 1, others: [] }];
   return find === null || isChosen === true ? groups : [];
 }
 

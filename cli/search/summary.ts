@@ -49,6 +49,8 @@ export interface Summary {
   readonly guided?: GuidedCounts;
   /** In a search for a harm: the run that has reached it. */
   readonly harmed?: FoundFailure;
+  /** The failure at which a search for a bug has ended. */
+  readonly ofBug?: FoundFailure;
   /** In the order of their first runs. */
   readonly groups: readonly FailureGroup[];
   /** 16 hexadecimal digits, computed from the digests of all runs. */
@@ -105,6 +107,7 @@ export class SummaryBuilder {
   private readonly reused = { runs: 0, events: 0 };
   private guided: GuidedCounts | undefined;
   private harmed: FoundFailure | undefined;
+  private ofBug: FoundFailure | undefined;
   private overlaps: OverlapTally | null = null;
   private readonly groups = new Map<string, FailureGroup>();
   private readonly hash = createHash('sha256');
@@ -136,6 +139,7 @@ export class SummaryBuilder {
     if (chunk.overlaps !== undefined) this.overlaps = withRuns(this.overlaps, chunk.runs, chunk.overlaps);
     if (chunk.guided !== undefined) this.guided = withGuided(this.guided, chunk.guided);
     this.harmed ??= chunk.failures.find(({ harm }) => harm !== undefined);
+    this.ofBug ??= chunk.failures.find(({ isLast }) => isLast);
     if (chunk.isReused === true) {
       this.reused.runs += chunk.runs;
       this.reused.events += chunk.events;
@@ -177,6 +181,7 @@ export class SummaryBuilder {
       ...(this.overlaps !== null && { overlaps: this.overlaps }),
       ...(this.guided && { guided: this.guided }),
       ...(this.harmed && { harmed: this.harmed }),
+      ...(this.ofBug && { ofBug: this.ofBug }),
       unrecoverable: [...this.unrecoverable.values()].sort((a, b) => b.runs - a.runs),
       groups: [...this.groups.values()],
       digest: this.hash.copy().digest('hex').slice(0, 16),

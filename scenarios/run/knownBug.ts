@@ -194,6 +194,17 @@ export function isBehind(bug: KnownBug, run: Story, effects: Effects): boolean {
   );
 }
 
+/** @returns Whether the effects need this bug, in a story that has no other bugs than those of its release. It takes at most two runs. */
+export function needsBug(name: string, run: Story, effects: Effects): boolean {
+  if (fixesIn(run).length === 0) return true;
+  const longer = { ...run, untilUs: Math.max(effects.atUs, graceEndUs(effects)) };
+  return (
+    outcomeOf(withFixOf({ names: [name] }, longer), effects) === 'none' &&
+    (variantsIn(run).includes(name) ||
+      outcomeOf(withFixes(longer, others(fixesIn(run), [name])), effects) === 'some')
+  );
+}
+
 /**
  * @param suspects - Open bugs that are on in the story, the likeliest last. Where the fix of either of two would do, the later one is named.
  * @param isAsIfFixed - Whether a story ends as it does with all of them fixed. With none of them fixed it does not.

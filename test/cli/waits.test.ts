@@ -72,6 +72,10 @@ it('the search for a bug, which ends when it is found', async () => {
   expect(found).toMatchObject({ runs: 1, played: [154, 7_068] });
 });
 
+it('also in an old release, which has other bugs', async () => {
+  expect(await searched({ bug: '4394', release: '3.8.0' })).toMatchObject({ runs: 2, steps: [4] });
+});
+
 it.each([{ runs: '1000' }, { for: '1m' }, { bugs: 'as-released' }, { set: ['tickTime=500'] }])(
   'but not with %j',
   (more) => {

@@ -14,11 +14,3 @@ export function isPlainRecord(value: object): value is Readonly<Record<string, u
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
 }
-
-/** @returns The keys that count: one whose value is undefined is not written. */
-export function presentKeys(record: Readonly<Record<string, unknown>>): string[] {
-  const keys = Object.keys(record);
-  for (const key in record)
-    if (record[key] === undefined) return keys.filter((one) => record[one] !== undefined);
-  return keys;
-}

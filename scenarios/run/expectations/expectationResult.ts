@@ -33,12 +33,33 @@ export function expectationsOf(scenario: ResolvedScenario, run: Judged): readonl
   ];
 }
 
+const indexes = new WeakMap<object, Map<Expectation | null, number[]>>();
+
+/** A story can have an expectation for each of thousands of clients or restarts, so each list is searched once. */
+function placesOf<T>(
+  expectation: Expectation,
+  list: readonly T[],
+  of: (one: T) => Expectation | null,
+): readonly number[] {
+  const index = indexes.get(list) ?? new Map<Expectation | null, number[]>();
+  if (index.size === 0)
+    for (const [place, one] of list.entries()) {
+      const places = index.get(of(one));
+      if (places === undefined) index.set(of(one), [place]);
+      else places.push(place);
+    }
+  indexes.set(list, index);
+  return index.get(expectation) ?? [];
+}
+
 export function resultsOf(
   scenario: ResolvedScenario,
   expectation: Expectation,
   { judgements }: Judged,
 ): readonly ExpectationResult[] {
-  const ours = judgements.filter((judgement) => judgement.expectation === expectation);
+  const ours = placesOf(expectation, judgements, (one) => one.expectation).flatMap(
+    (place) => judgements[place] ?? [],
+  );
   if (ours.length > 0) return ours.map((judgement) => toldExpectation(scenario, judgement));
   const text = expectationText(scenario, expectation, scenario.run.untilUs);
   const unjudged = { id: 'unjudged.neverCame', params: {} } as const;
@@ -78,8 +99,8 @@ export function toldExpectation(
 
 /** The author's words, or ours. */
 function expectationText({ run, texts }: ResolvedScenario, expectation: Expectation, atUs: number): Expected {
-  const index = run.steps.findIndex(
-    ({ action }) => action.do === 'expect' && action.expectation === expectation,
+  const [index = -1] = placesOf(expectation, run.steps, ({ action }) =>
+    action.do === 'expect' ? action.expectation : null,
   );
   // In a trace that was read from a file the same expectation is another object.
   const found =

@@ -24,7 +24,7 @@ interface Slowing {
 
 /** Fields are assigned; what they hold is replaced. */
 export interface Conditions {
-  /** The processes that have ever been started. */
+  /** The servers that have ever been started. */
   started: readonly ProcessId[];
   /** Those that a fault has stopped. One that has ended itself is not among them. */
   stopped: readonly ProcessId[];
@@ -87,6 +87,7 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
       else if (fault.kind === 'move' && typeof fault.process === 'number')
         known.moved = including(known.moved, fault.process);
     } else if (kind === 'start') {
+      if (!states.servers.includes(process)) return null;
       if (!refusesData(process, states)) known.refused = without(known.refused, process);
       known.started = including(known.started, process);
       known.stopped = without(known.stopped, process);
@@ -101,7 +102,8 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
     else if (['kill', 'powerOff', 'exit', 'leaderActive'].includes(kind)) {
       known.changedUs = atUs;
       if (kind === 'leaderActive') known.hasServed = true;
-      else if (kind !== 'exit') known.stopped = including(known.stopped, process);
+      else if (kind !== 'exit' && states.servers.includes(process))
+        known.stopped = including(known.stopped, process);
     }
     return null;
   },

@@ -84,6 +84,10 @@ async function perform(command: Command, argv: readonly string[], context: Conte
       (one) => command.argument?.takes !== undefined && existsSync(resolve(context.io.directory, one)),
     ))
       context.io.usedFiles?.push({ path: resolve(context.io.directory, word), shown: word, option: null });
+    if ((context.io.usedFiles ?? []).length > 0)
+      context.progress.show(
+        context.text({ id: 'progress.files', params: { names: oneLine(words.join(' ')) } }),
+      );
     const action = await command.load();
     const code = await action(words, options, context);
     if (code === EXIT.interrupted) await leaveReports({ how: 'interrupted' });

@@ -21,7 +21,6 @@ export async function diagnose(
   options: OptionsOf<typeof diagnoseCommand>,
   context: Context,
 ): Promise<number> {
-  context.progress.show(context.text({ id: 'progress.reading', params: {} }));
   const { logs, directories, others } = await openAll(words, diagnoseCommand.argument.takes, context.io);
   const files = others.flatMap((input) => (input.kind === 'configuration' ? [input] : []));
   const [story, ...moreStories] = others.filter(({ kind }) => kind !== 'configuration');

@@ -169,7 +169,7 @@ export const fuzzInEnglish = {
   'progress.again': () => 'playing the story again, to see which bugs matter',
   'progress.file': (p: { name: string; number: number; of: number }) =>
     `checking ${p.name} (${p.number} of ${p.of})`,
-  'progress.reading': () => 'reading the files',
+  'progress.files': (p: { names: string }) => `working on ${p.names}`,
   'progress.trying': () => 'playing faults, and trying remedies',
   'shrink.explain': () => 'explain',
 };

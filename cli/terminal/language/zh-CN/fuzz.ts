@@ -107,7 +107,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'progress.cause': () => '正在查找失败的原因',
   'progress.again': () => '正在重新运行故事，以确定哪些缺陷有影响',
   'progress.file': (p) => `正在检查 ${p.name}（第 ${p.number} 个，共 ${p.of} 个）`,
-  'progress.reading': () => '正在读取文件',
+  'progress.files': (p) => `正在处理 ${p.names}`,
   'progress.trying': () => '正在注入故障并尝试补救办法',
   'shrink.explain': () => '解释',
 };

@@ -79,7 +79,7 @@ export function findAdvice(
 
 /** Whether a run has sessions, or data from before its start. */
 export const mayLose = ({ run: { ensemble } }: ResolvedScenario, run: ZabRun): boolean =>
-  chronicleOf(run).sessions.size > 0 || ensemble.servers.some(({ disk }) => (disk?.zxid ?? 0) > 0);
+  chronicleOf(run).sessions.length > 0 || ensemble.servers.some(({ disk }) => (disk?.zxid ?? 0) > 0);
 
 /** @returns What a run has lost of sessions and of earlier data, without a search for a remedy; null if it is too long to play it again. */
 export function findLosses(story: Scenario, result: Result, context: Context): Advice | null {

@@ -4,22 +4,23 @@ import type { ReleaseRules } from '../release.ts';
 import type { Request } from './message.ts';
 
 export interface Pipeline {
-  /** `CommitProcessor`: requests of clients here that wait, in the order they came. By session; before 3.6, all under one name. */
+  /** `CommitProcessor`: requests of clients here that wait, in the order they came. */
+  readonly waiting: Backlog<Request>;
+  /** The same by session; before 3.6, all under one name. */
   readonly queues: SharedMap<Backlog<Request>>;
-  readonly length: number;
   /** Those of them that wait for a commit: writes, and reads with `after`. */
   readonly writes: Backlog<Request>;
   readonly readers: Backlog<Request>;
   /** Of a learner: syncs that its leader has not answered. */
-  readonly pendingSyncs: Backlog<Request>;
+  readonly pendingSyncs: readonly Request[];
 }
 
 export const emptyPipeline: Pipeline = {
+  waiting: Backlog.empty(),
   queues: SharedMap.empty(),
-  length: 0,
   writes: Backlog.empty(),
   readers: Backlog.empty(),
-  pendingSyncs: Backlog.empty(),
+  pendingSyncs: [],
 };
 
 interface Serving {

@@ -2,6 +2,7 @@
  * What a run reports when it is over, and what expectations examine: which leader was established when, how learners were synchronised,
  * which writes were answered. It watches as a property does, so it forks with the run; it claims nothing.
  */
+import { countWhile } from '../../sim/data/countWhile.ts';
 import { isSuccess } from '../../model/client/faults/requestPattern.ts';
 import type {
   BootRefusal,
@@ -52,6 +53,7 @@ interface WriteCount {
 }
 
 interface SessionEntry {
+  readonly client: ProcessId;
   readonly session: string | null;
   readonly state: AuthoredSessionState;
 }
@@ -63,8 +65,8 @@ export interface Chronicle {
   exits: readonly ExitEntry[];
   /** By path. */
   writes: SharedMap<WriteCount>;
-  /** By the process of each client that has had a session, the last one. */
-  sessions: SharedMap<SessionEntry>;
+  /** Of each client that has had a session, the last one. In the order of the clients. */
+  sessions: readonly SessionEntry[];
   expiries: Expiries;
 }
 
@@ -75,7 +77,7 @@ const begin = (): Chronicle => ({
   syncs: [],
   exits: [],
   writes: SharedMap.empty<WriteCount>(),
-  sessions: SharedMap.empty(),
+  sessions: [],
   expiries: noExpiries,
 });
 
@@ -98,9 +100,8 @@ export const chronicleProperty: Property<ZabProcess> = property<Chronicle, ZabPr
     if (row === seen.row) for (const event of latest) noteRequest(chronicle, event);
     chronicle.expiries = expiriesAfter(chronicle.expiries, seen);
     for (const { session } of chronicle.expiries.ended) {
-      const client = String(clients.get(session));
-      if (chronicle.sessions.get(client)?.session === session)
-        chronicle.sessions = chronicle.sessions.set(client, { session, state: 'expired' });
+      const before = sessionOf(chronicle, clients.get(session) ?? 0);
+      if (before?.session === session) putSession(chronicle, { ...before, state: 'expired' });
     }
     return null;
   },
@@ -147,10 +148,23 @@ function noteRequest(chronicle: Chronicle, event: RequestEvent): void {
     for (const path of writtenPaths(event.pending.request)) count(chronicle, path, 'refused');
   if (event.kind !== 'session') return;
   const { client, session } = event.caller;
-  const before = chronicle.sessions.get(String(client));
+  const before = sessionOf(chronicle, client);
   // Its client may not know yet.
   if (before?.session === session && before.state === 'expired') return;
-  chronicle.sessions = chronicle.sessions.replace(String(client), { session, state: event.state });
+  putSession(chronicle, { client, session, state: event.state });
+}
+
+const placeOf = ({ sessions }: Readonly<Chronicle>, client: ProcessId): number =>
+  countWhile(sessions, (entry) => entry.client < client);
+
+export function sessionOf(chronicle: Readonly<Chronicle>, client: ProcessId): SessionEntry | undefined {
+  const entry = chronicle.sessions[placeOf(chronicle, client)];
+  return entry?.client === client ? entry : undefined;
+}
+
+function putSession(chronicle: Chronicle, entry: SessionEntry): void {
+  const replaced = Number(sessionOf(chronicle, entry.client) !== undefined);
+  chronicle.sessions = chronicle.sessions.toSpliced(placeOf(chronicle, entry.client), replaced, entry);
 }
 
 /** Who refuses to start says so, and exits in the same instant. */

@@ -69,7 +69,10 @@ export class Backlog<T> {
 
   /** Fast for the first. */
   without(element: T): Backlog<T> {
-    return this.first() === element ? this.rest() : this.filter((other) => other !== element);
+    if (this.first() === element) return this.rest();
+    const all = this.toJSON();
+    const at = all.indexOf(element);
+    return at < 0 ? this : Backlog.of(all.toSpliced(at, 1));
   }
 
   /** @returns Only what fits. */

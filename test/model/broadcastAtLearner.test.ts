@@ -192,7 +192,7 @@ describe.each([
     expect([answers(talk), talk.self.pipeline.pendingSyncs.length]).toEqual([['request sync'], 2]);
     talk.settles();
     expect(repliesTo(leaderSays(talk, { type: 'sync' }).settles(), 1)).toEqual(['clientReply 1.1']);
-    expect(talk.self.pipeline.pendingSyncs.toJSON()).toMatchObject([{ cxid: 2 }]);
+    expect(talk.self.pipeline.pendingSyncs).toMatchObject([{ cxid: 2 }]);
     expect(
       leaderSays(leaderSays(talk, { type: 'sync' }).settles(), { type: 'sync' }).said('badState'),
     ).toEqual([]);

@@ -14,6 +14,7 @@ import {
   replaceClient,
 } from '../../model/server/sessions/clientList.ts';
 import { faultsInForce } from '../../sim/faults/lastingFaults.ts';
+import type { Network } from '../../sim/network/network.ts';
 
 const storyOf = (steps: readonly object[], until: string) =>
   resolveScenario({
@@ -84,7 +85,7 @@ it('the network finds the connections of a process among many, and faults of cli
   const run = beginRun(storyOf([...clients.flat(), { at: '1.5s', restart: 'leader' }], '4s'));
   const inForce = [1_200, 1_600, 1_900, 2_500, 3_500].map((ms) => {
     run.advance(ms * 1_000);
-    for (const { network } of [run.world, run.world.fork()])
+    for (const { network } of [run.world, run.world.fork()] as unknown as { network: Network }[])
       for (const id of [1, 3, 4, 77]) {
         const at = network.openConnections().filter((one) => one.initiator === id || one.acceptor === id);
         expect(network.openAt(id)).toEqual(at);

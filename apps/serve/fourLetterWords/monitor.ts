@@ -48,7 +48,7 @@ function gaugesOf(asked: ServerInfo): Values {
     packets_received: received,
     packets_sent: sent,
     num_alive_connections: port.connections.length,
-    outstanding_requests: state.pipeline.length,
+    outstanding_requests: state.pipeline.waiting.length,
     znode_count: nodeCountOf(asked),
     watch_count: [...data.byPath, ...child.byPath].reduce((sum, [, watchers]) => sum + watchers.size, 0),
     ephemerals_count: [...ephemerals].reduce((sum, [, paths]) => sum + paths.size, 0),

@@ -33,7 +33,7 @@ function counts(asked: ServerInfo): string {
     `Received: ${received}`,
     `Sent: ${sent}`,
     `Connections: ${port.connections.length}`,
-    `Outstanding: ${state.pipeline.length}`,
+    `Outstanding: ${state.pipeline.waiting.length}`,
     `Zxid: ${zxidAsHex(state.database.lastProcessedZxid)}`,
     `Mode: ${mode}`,
     `Node count: ${nodeCountOf(asked)}`,

@@ -258,8 +258,8 @@ function answerToPing(self: Server, ping: PacketOf<'ping'>): PacketOf<'ping'> {
 /** The answer to the oldest sync; it carries no number. */
 function onSync(self: Server, out: ZabOutbox): void {
   const { pendingSyncs } = self.pipeline;
-  const oldest = pendingSyncs.first();
+  const [oldest] = pendingSyncs;
   if (oldest === undefined) return;
-  self.pipeline = { ...self.pipeline, pendingSyncs: pendingSyncs.rest() };
+  self.pipeline = { ...self.pipeline, pendingSyncs: pendingSyncs.slice(1) };
   out.post('commit', { type: 'synced', request: oldest });
 }

@@ -27,10 +27,10 @@ import { exitFor } from '../../server/exit.ts';
 export function onQueued(self: Server, request: Request, out: ZabOutbox): void {
   const queue = queueOf(self, request.session);
   if (queue.length === 0 && !waitsItself(self, request)) return execute(self, request, out);
-  const { queues, length, writes, readers, pendingSyncs } = self.pipeline;
+  const { waiting, queues, writes, readers, pendingSyncs } = self.pipeline;
   self.pipeline = {
+    waiting: waiting.push(request),
     queues: queues.replace(queueName(self, request.session), queue.push(request)),
-    length: length + 1,
     writes: isWrite(request) ? writes.push(request) : writes,
     readers: request.after === undefined ? readers : readers.push(request),
     pendingSyncs,
@@ -117,19 +117,20 @@ export function onSynced(self: Server, request: Request, out: ZabOutbox): void {
 
 /** Answers a request that has waited, and then what its queue has after it, up to the next that must wait. */
 function answer(self: Server, request: Request, out: ZabOutbox): void {
-  const { queues, length, pendingSyncs } = self.pipeline;
-  let { writes, readers } = self.pipeline;
+  const { queues, pendingSyncs } = self.pipeline;
+  let { waiting, writes, readers } = self.pipeline;
   const before = queueOf(self, request.session);
   const ready = readyWith(self, before, request);
   const queue = ready.reduce((left, one) => left.without(one), before);
   for (const one of ready) {
+    waiting = waiting.without(one);
     if (isWrite(one)) writes = writes.without(one);
     if (one.after !== undefined) readers = readers.without(one);
   }
   const name = queueName(self, request.session);
   self.pipeline = {
+    waiting,
     queues: queue.length === 0 ? queues.delete(name) : queues.replace(name, queue),
-    length: length - before.length + queue.length,
     writes,
     readers,
     pendingSyncs,

@@ -12,7 +12,7 @@ import { onCommitted } from './commitProcessor.ts';
 export function onCommitArrived(self: Server, record: LogRecord, out: ZabOutbox): void {
   const { lagUs, role, service } = self;
   if (lagUs === 0) return onCommitted(self, record, out);
-  if ((role.kind !== 'following' && role.kind !== 'observing') || self.pipeline.length > 0) {
+  if ((role.kind !== 'following' && role.kind !== 'observing') || self.pipeline.waiting.length > 0) {
     catchUp(self, out);
     return onCommitted(self, record, out);
   }

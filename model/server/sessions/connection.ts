@@ -65,7 +65,7 @@ export function submit(self: Server, request: Request, out: ZabOutbox): void {
   if (kind === 'read') return;
   if (kind === 'sync') {
     if (isOn(self.config, 'local-sync')) return;
-    self.pipeline = { ...self.pipeline, pendingSyncs: self.pipeline.pendingSyncs.push(request) };
+    self.pipeline = { ...self.pipeline, pendingSyncs: [...self.pipeline.pendingSyncs, request] };
   }
   out.send(role.connection, { type: 'request', request });
 }

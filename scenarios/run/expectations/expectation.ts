@@ -2,7 +2,7 @@
 import { resolveTarget } from '../../../model/server/targets.ts';
 import { electedLeader, readTree, serverMode, znodesOf } from '../../../model/index.ts';
 import type { ProcessId, PropertyVerdict } from '../../../sim/index.ts';
-import type { Chronicle } from '../chronicle.ts';
+import { type Chronicle, sessionOf } from '../chronicle.ts';
 import { claimOf } from './claim.ts';
 import type { AuthoredSessionState } from '../../story/authored/authoredService.ts';
 import type {
@@ -167,8 +167,8 @@ const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 export const sessionStateOf = (
   client: ProcessId,
-  { sessions }: Readonly<Chronicle>,
-): AuthoredSessionState | null => sessions.get(String(client))?.state ?? null;
+  chronicle: Readonly<Chronicle>,
+): AuthoredSessionState | null => sessionOf(chronicle, client)?.state ?? null;
 
 function areEpochsMet(expected: ExpectedEpochs, id: ProcessId, states: ZabStates): boolean {
   const { current, accepted } = epochsOf(states, id);

@@ -1,5 +1,6 @@
 /** The expectations of a story in a search. They are judged in the runs that have no added faults. */
 import type { Account } from '../../scenarios/run/account/account.ts';
+import { conditionsProperty } from '../../scenarios/run/account/conditions.ts';
 import { remarkText } from '../../scenarios/run/account/remarkText.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
@@ -32,23 +33,28 @@ const EVERY = 5;
 export function withOtherDelays(own: Scenario, seed = '1'): Account {
   const isOfOneRun = own.seed !== undefined || own.decisions !== undefined || (own.breaks ?? []).length > 0;
   if (isOfOneRun || numberIn(seed) % EVERY !== 0 || !hasExpectations(own)) return [];
-  return judgeStory(resolveScenario({ ...own, seed }), { parts: { isIncomparable: true } }).account.flatMap(
-    (entry): Account => {
-      if (entry.kind !== 'expectation' || entry.outcome === 'missed') return [];
-      if (entry.outcome === 'seen') return [{ ...entry, runs: 1 }];
-      const sentenceIn = (language: Language): string =>
-        say({ id: 'account.withSeed', params: { seed, sentence: remarkText(entry, language) } }, language);
-      const text = { en: sentenceIn('en'), 'zh-CN': sentenceIn('zh-CN') };
-      return [
-        {
-          kind: 'run',
-          name: `delays ${entry.name}`,
-          outcome: 'bad',
-          text,
-          ...(entry.path && { path: entry.path }),
-        },
-        { ...entry, outcome: 'seen', runs: 1 },
-      ];
-    },
+  const resolved = resolveScenario({ ...own, seed });
+  // Only the expectations of this run count.
+  const isUnchecked = !resolved.run.steps.some(
+    ({ action }) =>
+      action.do === 'expect' && ['reached', 'breaks', 'holds'].includes(action.expectation.kind),
   );
+  const parts = { isIncomparable: true, isUnchecked, properties: isUnchecked ? [conditionsProperty] : [] };
+  return judgeStory(resolved, { parts }).account.flatMap((entry): Account => {
+    if (entry.kind !== 'expectation' || entry.outcome === 'missed') return [];
+    if (entry.outcome === 'seen') return [{ ...entry, runs: 1 }];
+    const sentenceIn = (language: Language): string =>
+      say({ id: 'account.withSeed', params: { seed, sentence: remarkText(entry, language) } }, language);
+    const text = { en: sentenceIn('en'), 'zh-CN': sentenceIn('zh-CN') };
+    return [
+      {
+        kind: 'run',
+        name: `delays ${entry.name}`,
+        outcome: 'bad',
+        text,
+        ...(entry.path && { path: entry.path }),
+      },
+      { ...entry, outcome: 'seen', runs: 1 },
+    ];
+  });
 }

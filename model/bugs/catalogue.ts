@@ -1,4 +1,4 @@
-/** The records of bugs without their texts and histories. Every run loads this module, so bundles have only its values (`tools/build/asData.ts`). */
+/** The records of bugs without their texts and histories. Bundles have only its values (`tools/build/asData.ts`). */
 import { type VariantName, variantRecords } from './all.ts';
 import { ofReleases } from './ofReleases.ts';
 import type { BugRecord, DescribedBug, VariantRecord } from './record.ts';

@@ -90,7 +90,7 @@ describe('the commit processor', () => {
   it('applies what other servers have written, and answers no client', () => {
     const talk = asks(serving(), 1, 1, set('/a'));
     expect(replies(applies(talk, txn(1, 3)))).toEqual([]);
-    expect(talk.self.pipeline).toHaveLength(1);
+    expect(talk.self.pipeline.waiting).toHaveLength(1);
   });
 
   it('knows its own write by session and number', () => {

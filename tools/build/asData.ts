@@ -9,6 +9,7 @@ import { normalizePath, type Plugin } from 'vite';
 const COMPUTED = [
   'model/bugs/catalogue.ts',
   'model/bugs/histories.ts',
+  'model/bugs/names.ts',
   'model/bugs/sentences.ts',
   'model/bugs/texts.ts',
   'model/properties/catalogue.ts',

@@ -15,7 +15,7 @@ import {
   type Vote,
 } from '../../../model/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
-import { typicalMaxUs } from '../../story/syntax/latencyText.ts';
+import { typicalMaxUs } from '../../../sim/network/latency.ts';
 import type { RunDescription } from '../../story/resolve/resolved.ts';
 import type { ExpectationMessage } from '../../text/words.ts';
 import { type Start, startTimes } from './startTimes.ts';

@@ -38,22 +38,6 @@ export function micros(time: string): number {
   return us;
 }
 
-/** The largest latency this can reasonably give; the tails of skewed distributions are cut at 16 means. */
-export function typicalMaxUs(latency: Latency): number {
-  switch (latency.kind) {
-    case 'constant':
-      return latency.us;
-    case 'uniform':
-      return latency.maxUs;
-    case 'exponential':
-      return (latency.minUs ?? 0) + 16 * latency.meanUs;
-    case 'bimodal':
-      return Math.max(latency.fast[1], latency.slow[1]);
-    case 'heavyTailed':
-      return 16 * latency.minUs;
-  }
-}
-
 function range(text: string): [number, number] {
   const latency = checked(readLatencyText(text));
   if (latency.kind === 'uniform') return [latency.minUs, latency.maxUs];

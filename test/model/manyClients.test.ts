@@ -134,3 +134,14 @@ it.each([
   }
   expect(starts).toBeGreaterThan(times / 2);
 });
+
+it('an event is no false alarm while more proposals are under way than the reference keeps', () => {
+  const steps = [
+    { at: '1s', watch: { path: '/', below: true, by: 'a' } },
+    { at: '2s', slowDisk: 'all', latency: '500ms', operations: ['sync'] },
+    { at: '2s', write: { path: '/n', value: 'v', count: 2_100, window: 2_100 } },
+  ];
+  const run = beginRun(storyOf(steps, '8s'));
+  run.advance(8_000_000);
+  expect(run.verdicts().filter(({ mood, held }) => mood !== 'sometimes' && !held)).toEqual([]);
+});

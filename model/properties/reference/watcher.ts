@@ -168,6 +168,8 @@ function withWatch(watcher: Watcher, path: string, kind: number): Watcher {
 
 export function onEvent(watcher: Watcher, event: WatchEvent, committed: Committed): Judged {
   if (!isOrdinary(event.path)) return [watcher, null];
+  // With thousands of proposals under way, the steps that are being committed are no longer kept.
+  if (isTooOld(committed.steps, committed.committedZxid)) return UNKNOWN;
   if (watcher.resuming > 0) return onResumingEvent(watcher, event, committed);
   const { watches, due, checked } = watcher;
   const place = due.findIndex((one) => isSame(one, event));

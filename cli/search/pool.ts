@@ -79,7 +79,8 @@ export function startPool(workers: number): WorkerPool {
         resourceLimits: { maxOldGenerationSizeMb: 2_048 },
         minThreads: 1,
         maxThreads: workers,
-        idleTimeout: Number.POSITIVE_INFINITY,
+        // The longest time that a timer takes.
+        idleTimeout: 2 ** 31 - 1,
         isolateWorkers: false,
       });
     }));

@@ -48,6 +48,10 @@ class GuardedOutput implements Output {
     return this.output.columns;
   }
 
+  get narrowColumns(): number | undefined {
+    return this.output.narrowColumns;
+  }
+
   readonly unread = (): number => this.output.unread?.() ?? 0;
 
   write(text: string): void {

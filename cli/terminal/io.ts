@@ -6,6 +6,8 @@ export interface Output {
   readonly isTTY: boolean;
   /** Width of the terminal; 80 without one. */
   readonly columns: number;
+  /** The real width of a terminal that is too narrow for the layout. */
+  readonly narrowColumns?: number | undefined;
   write(text: string): void;
   /** How many bytes wait for a reader. */
   readonly unread?: () => number;
@@ -77,6 +79,7 @@ function outputOf(stream: NodeJS.WriteStream, onBroken: (code: string) => void):
     isTTY: stream.isTTY === true,
     // Some terminals report 0 columns.
     columns: Math.max(COLUMNS_MIN, stream.columns || DEFAULT_COLUMNS),
+    ...(stream.columns > 0 && stream.columns < COLUMNS_MIN && { narrowColumns: stream.columns }),
     write: (text) => {
       if (!isClosed) stream.write(text);
     },

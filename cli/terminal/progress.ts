@@ -13,7 +13,7 @@ export class Progress {
 
   show(line: string): void {
     if (!this.output.isTTY) return;
-    const shown = clipped(line, this.output.columns - 1);
+    const shown = clipped(line, (this.output.narrowColumns ?? this.output.columns) - 1);
     this.clear();
     this.output.write(shown);
     this.width = widthOf(shown);

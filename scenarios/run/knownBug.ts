@@ -36,6 +36,8 @@ export interface Effects {
   readonly names: readonly string[];
   /** The time of the last of them. */
   readonly atUs: number;
+  /** Bugs that are behind another effect of the story. They are tried first. */
+  readonly likely?: readonly string[] | undefined;
 }
 
 /** Bugs that are behind some effects together. */
@@ -80,10 +82,18 @@ export function bugsBehind(
   played?: Played,
 ): Blamed | null {
   const run = { ...whole, untilUs: Math.max(whole.untilUs, graceEndUs(effects)) };
-  const isClean = (story: Story): boolean => outcomeOf(story, effects) === 'none';
-  const isShown = (story: Story): boolean => outcomeOf(story, effects) === 'some';
+  // The stories differ only in their bugs.
+  const known = new Map<string, ReturnType<typeof outcomeOf>>();
+  const outcome = (story: Story): ReturnType<typeof outcomeOf> => {
+    const key = JSON.stringify([story.ensemble.variants, story.ensemble.rules]);
+    const found = known.get(key) ?? outcomeOf(story, effects);
+    known.set(key, found);
+    return found;
+  };
+  const isClean = (story: Story): boolean => outcome(story) === 'none';
+  const isShown = (story: Story): boolean => outcome(story) === 'some';
   const only = (names: readonly string[]): Story => switchedOff(run, others(suspects, names));
-  const bare = suspects.length === 0 ? 'some' : outcomeOf(only([]), effects);
+  const bare = suspects.length === 0 ? 'some' : outcome(only([]));
   if (bare !== 'none') {
     const fixed = bare === 'some' ? fixedBugBehind(run, effects) : null;
     if (fixed !== null) return { variants: [], fixed };
@@ -95,16 +105,42 @@ export function bugsBehind(
   }
   const areBehind = (names: readonly string[]): boolean =>
     names.length > 0 && isClean(switchedOff(run, names)) && isShown(only(names));
-  const ranked =
-    suspects.length > 1 ? likeliestLast(suspects, played ?? play(run, effects.names[0] ?? '')) : [];
-  const one = ranked.findLast((name) => areBehind([name]));
-  const variants = one !== undefined ? [one] : ranked.length > 0 ? needed(ranked, areBehind) : suspects;
+  const { likely = [] } = effects;
+  const smallest = (): readonly string[] => {
+    if (others(likely, suspects).length === 0 && areBehind(likely)) return likely;
+    const ranked = likeliestLast(suspects, played ?? play(run, effects.names[0] ?? ''));
+    const first = ranked.slice(-TRIED_FIRST).findLast((name) => areBehind([name]));
+    if (first !== undefined) return [first];
+    const few = enough(ranked, areBehind);
+    // Another delay can hide an effect, so more bugs are not always worse.
+    if (areBehind(few)) return needed(few, areBehind);
+    const one = ranked.findLast((name) => areBehind([name]));
+    return one === undefined ? needed(ranked, areBehind) : [one];
+  };
+  const variants = suspects.length > 1 ? smallest() : suspects;
   // What the story has switched on by name is meant to run in its release.
   const isAlone =
     variants.some((name) => whole.ensemble.variants.map(variantMeant).includes(name)) ||
     fixesIn(run).length === 0 ||
     isShown(withFixes(only(variants), fixesIn(run)));
   return { variants, fixed: isAlone ? null : fixedBugBehind(run, effects) };
+}
+
+/** So many of the likeliest bugs are tried alone, before the list is halved. */
+const TRIED_FIRST = 3;
+
+/** Halves a list, the likeliest last, that is enough together with `base`. @returns A part of it that is, too. Source: Junker, *QuickXplain* (2004). */
+function enough(
+  names: readonly string[],
+  isEnough: (names: readonly string[]) => boolean,
+  base: readonly string[] = [],
+): readonly string[] {
+  if (names.length < 2) return names;
+  const [early, late] = [names.slice(0, names.length >> 1), names.slice(names.length >> 1)];
+  const half = [late, early].find((one) => isEnough([...base, ...one]));
+  if (half !== undefined) return enough(half, isEnough, base);
+  const first = enough(early, isEnough, [...base, ...late]);
+  return [...first, ...enough(late, isEnough, [...base, ...first])];
 }
 
 /** @returns Those of the effects that the story still has if it has no other bugs than these. */
@@ -248,6 +284,14 @@ function fixedBugBehind(run: Story, effects: Effects): KnownBug | null {
     outcomeOf(withFixes(story, names), effects) === 'none';
   // A setting or a procedure that does it without any bug is the cause, even if one fix hides it by chance.
   if (outcomeOf(withFixes(switchedOff(run, variantsIn(run)), fixes), effects) === 'some') return null;
+  const [likely = '', ...more] = effects.likely ?? [];
+  if (
+    more.length === 0 &&
+    fixes.includes(likely) &&
+    holdsWithFixes([likely]) &&
+    !holdsWithFixes(others(fixes, [likely]))
+  )
+    return fixedBug([likely], run);
   const sufficient = fixes.filter((name) => holdsWithFixes([name]));
   const ofData = sufficient.filter((name) => !onlyDelays(name));
   const fitting = ofData.length > 0 && !effects.names.every(isWait) ? ofData : sufficient;

@@ -142,7 +142,11 @@ function mistakeFor(
   known: KnownBug | null = null,
 ): Mistake | null {
   const names = failures.map(({ property }) => property);
-  const effects: Effects = { names, atUs: Math.max(...failures.map(({ atUs }) => atUs)) };
+  const effects: Effects = {
+    names,
+    atUs: Math.max(...failures.map(({ atUs }) => atUs)),
+    likely: known?.names,
+  };
   if (known !== null && harms.length === 0 && run.ensemble.variants.length === 0)
     return { known, switchedOn: [] };
   const blamed = blameFor(run, effects);

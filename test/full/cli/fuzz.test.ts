@@ -94,7 +94,7 @@ describe('zablab fuzz, with a failure', () => {
 
   it('gives the same results with one worker and with two', async () => {
     const one = await type([...typed, '--workers', '1']);
-    const two = found.out.includes('2 workers') ? found : await type([...typed, '--workers', '2']);
+    const two = await type([...typed, '--workers', '2']);
     const withoutTimes = ({ out }: Answer): string =>
       out
         .replace(/^runs .*$/m, '')

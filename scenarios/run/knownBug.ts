@@ -127,7 +127,7 @@ export function bugsBehind(
 }
 
 /** So many of the likeliest bugs are tried alone, before the list is halved. */
-const TRIED_FIRST = 3;
+const TRIED_FIRST = 6;
 
 /** Halves a list, the likeliest last, that is enough together with `base`. @returns A part of it that is, too. Source: Junker, *QuickXplain* (2004). */
 function enough(

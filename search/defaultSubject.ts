@@ -1,8 +1,6 @@
 /** What `zablab fuzz` searches when it is given no file: random stories of the model, guided runs and built-in programs. */
 import type { HarmName } from '../scenarios/run/harm/harm.ts';
-import { needsBug } from '../scenarios/run/knownBug.ts';
 import { RandomChoices } from '../scenarios/run/randomChoices.ts';
-import { resolveScenario } from '../scenarios/story/resolve/resolve.ts';
 import type { CaseOptions } from './fuzz/fuzzCase.ts';
 import type { FuzzOptions } from './fuzz/swarm.ts';
 import { aimedAt } from './guided/aimedAt.ts';
@@ -24,8 +22,6 @@ const GUIDED_EVENTS = 1_000;
 export interface ProfileOptions extends FuzzOptions {
   /** The harm that is aimed at. */
   readonly find?: HarmName;
-  /** The search ends at the first failure that this bug is behind. */
-  readonly endsAtBug?: string;
 }
 
 /** The model, by profile. In the profile `all` some runs are guided, and some are programs, unless a harm is aimed at. */
@@ -42,26 +38,8 @@ export function profileSubject(
   const share =
     find === 'split-brain' ? (hasBugs ? 'first' : 'most') : find === 'lost-write' ? 'early' : 'some';
   const guide = { space: modelSpace(options, find), events: GUIDED_EVENTS, find, share } as const;
-  const all = withGuidedRuns(find === undefined ? withPrograms(model, options, playMain) : model, guide);
-  return options.endsAtBug === undefined ? all : endingAt(options.endsAtBug, all);
+  return withGuidedRuns(find === undefined ? withPrograms(model, options, playMain) : model, guide);
 }
-
-const endingAt = (bug: string, subject: Subject): Subject => ({
-  ...subject,
-  async play(drawn, watching) {
-    const outcome = await subject.play(drawn, watching);
-    const { failure, failed = drawn } = outcome;
-    if (failure === null) return outcome;
-    const effects = { names: [failure.property], atUs: failure.atUs };
-    // The story of a program is the recording of what it has sent.
-    const story =
-      drawn.program === undefined ? failed.story : (await subject.exhibit(failed, failure.property))?.story;
-    return {
-      ...outcome,
-      isLast: story !== undefined && needsBug(bug, resolveScenario(story).run, effects),
-    };
-  },
-});
 
 function withPrograms(model: Subject, options: FuzzOptions, playMain: PlayMain): Subject {
   const clients = clientsSubject(options, playMain);

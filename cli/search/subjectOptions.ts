@@ -15,7 +15,7 @@ interface CodeOptions {
 }
 
 export type SubjectOptions =
-  | ProfileOptions
+  | (ProfileOptions & { readonly endsAtBug?: string })
   | (ClientsOptions & { readonly profile: 'clients' })
   | (StoryOptions & { readonly story: Scenario })
   | CodeOptions;

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { breachesOf, resolveScenario } from '../../api/index.ts';
+import { needsBug } from '../../scenarios/run/knownBug.ts';
 import { withOverlaps } from '../../search/overlap/withOverlaps.ts';
 import { profileSubject } from '../../search/defaultSubject.ts';
 import { clientsSubject } from '../../search/programs/builtIn.ts';
@@ -32,12 +33,31 @@ const isForSplitBrain = (options: SubjectOptions): boolean =>
 
 async function newSubject(options: SubjectOptions): Promise<Subject> {
   const subject = await plainSubject(options);
+  if ('endsAtBug' in options) return endingAt(options.endsAtBug, subject);
   if (!isForSplitBrain(options)) return subject;
   return withOverlaps(
     subject,
     'story' in options ? { expected: breachesOf(resolveScenario(options.story).run) } : {},
   );
 }
+
+/** The search ends at the first failure that needs this bug. */
+const endingAt = (bug: string, subject: Subject): Subject => ({
+  ...subject,
+  async play(drawn, watching) {
+    const outcome = await subject.play(drawn, watching);
+    const { failure, failed = drawn } = outcome;
+    if (failure === null) return outcome;
+    const effects = { names: [failure.property], atUs: failure.atUs };
+    // The story of a program is the recording of what it has sent.
+    const story =
+      drawn.program === undefined ? failed.story : (await subject.exhibit(failed, failure.property))?.story;
+    return {
+      ...outcome,
+      isLast: story !== undefined && needsBug(bug, resolveScenario(story).run, effects),
+    };
+  },
+});
 
 async function plainSubject(options: SubjectOptions): Promise<Subject> {
   if ('story' in options) return storySubject(options.story, options);

@@ -91,9 +91,13 @@ it.each(parts.map((bugs) => [bugs.map(({ name }) => name).join(', '), bugs] as c
       expect(effectsWith(switchable), about).not.toEqual([]);
       const isSwitchable = named.length > 0 && switchable.length === named.length;
       expect(isSwitchable ? effectsWith(on.filter((name) => !named.includes(name))) : [], about).toEqual([]);
-      const times = story.steps.flatMap((step) =>
-        'at' in step && TOLD_AT_ONCE.some((verb) => verb in step) ? micros(step.at) : [],
-      );
+      // A kill that comes before the first start finds no server, so there is nothing to say of it.
+      const first = story.steps.findIndex((step) => !('kill' in step && 'at' in step && step.at === '0s'));
+      const times = story.steps
+        .slice(first)
+        .flatMap((step) =>
+          'at' in step && TOLD_AT_ONCE.some((verb) => verb in step) ? micros(step.at) : [],
+        );
       expect(
         times.filter((us) => !explanation.lines.some(({ atUs }) => atUs === us)),
         about,

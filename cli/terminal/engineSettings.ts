@@ -24,9 +24,12 @@ const smallHeap: Setting = ['--heap-growing-percent=100', '--heap-growing-percen
 /** So few young objects survive that further threads only add CPU time. */
 const oneScavenger: Setting = ['--no-parallel-scavenge', '--parallel-scavenge'];
 
+/** A new thread would collect often while its young generation grows from 1 MB to this size. */
+const grownYoungGeneration: Setting = ['--min-semi-space-size=16', '--min-semi-space-size=0'];
+
 const settings = {
   /** Half of the CPU time of a few thousand short runs would go to the compiler. */
-  shortRuns: [hasMaglev ? optimiseLater : inlineLess, smallHeap],
+  shortRuns: [hasMaglev ? optimiseLater : inlineLess, smallHeap, oneScavenger, grownYoungGeneration],
   longRun: [noPretenuring, smallHeap, oneScavenger, inlineLess],
   /** While the search goes deeper, all worlds are kept. */
   exploration: [noPretenuring],

@@ -57,6 +57,15 @@ const endingAt = (bug: string, subject: Subject): Subject => ({
       isLast: story !== undefined && needsBug(bug, resolveScenario(story).run, effects),
     };
   },
+  async shrink(drawn, property, options) {
+    const short = await subject.shrink(drawn, property, options);
+    if (short === null) return null;
+    // A shorter story may violate the same property through another bug of an old release.
+    const { run } = resolveScenario(short.story);
+    return needsBug(bug, run, { names: [property], atUs: run.untilUs })
+      ? short
+      : ((await subject.shrink(drawn, property, { ...options, bug })) ?? short);
+  },
 });
 
 async function plainSubject(options: SubjectOptions): Promise<Subject> {

@@ -7,6 +7,7 @@ import { AssertionError, type Property } from '../../sim/index.ts';
 import { castOf, resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
+import { needsBug } from '../../scenarios/run/knownBug.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
@@ -36,6 +37,8 @@ export interface ShrinkOptions {
   readonly harms?: readonly HarmName[];
   /** A subject continues from the violation until it reaches this harm. */
   readonly find?: HarmName | 'any';
+  /** The violation must also keep needing this bug. In an old release, each candidate that fails takes two more runs. */
+  readonly bug?: string;
 }
 
 export interface Shrunk {
@@ -64,7 +67,7 @@ const ATTEMPTS_MAX = 5_000;
  * @returns Null where the story does not break the property.
  */
 export function shrinkStory(story: Scenario, property: string, options: ShrinkOptions = {}): Shrunk | null {
-  const { harms = [] } = options;
+  const { harms = [], bug } = options;
   const parts = checkingOnly(property, options.properties);
   // With harms, the run continues after the violation.
   const observe = (best: Scenario): ObservedRun =>
@@ -73,9 +76,13 @@ export function shrinkStory(story: Scenario, property: string, options: ShrinkOp
   let next = attempts.next();
   while (next.done !== true) {
     const { run, eventsMax }: Attempt = next.value;
-    next = attempts.next(
-      playStory({ run }, { property, harms, parts, ...(eventsMax === null ? {} : { eventsMax }) }).failure,
+    const { failure } = playStory(
+      { run },
+      { property, harms, parts, ...(eventsMax === null ? {} : { eventsMax }) },
     );
+    const isOtherBug =
+      failure !== null && bug !== undefined && !needsBug(bug, run, { names: [property], atUs: failure.atUs });
+    next = attempts.next(isOtherBug ? null : failure);
   }
   const shrunk = next.value;
   return shrunk === null ? null : { ...shrunk, story: ending(shrunk.story, property) };

@@ -394,3 +394,9 @@ it('a failure folder does not overwrite files', () => {
     'kept/x-2.zsim',
   ]);
 });
+
+it('shrinks to the bug that was asked for, although a shorter story has another bug of its release', async () => {
+  const { out } = await zablab(['fuzz', '--bug', '1551'], { directory: folder.path });
+  expect(out.replaceAll(/\s+/g, ' ')).toContain('This is ZOOKEEPER-1551, fixed in');
+  expect(out).not.toContain('other bug');
+}, 120_000);

@@ -36,7 +36,7 @@ import { countsText, expectationText, propertyTexts, violationTexts } from './ve
 import { padEnd, unbroken, widthOf } from '../terminal/width.ts';
 import { runMessage } from './runTexts.ts';
 
-export interface Outcome extends TypedRun {
+export interface EndedRun extends TypedRun {
   readonly result: RunResult;
   /** At its end. */
   readonly run: ZabRun;
@@ -62,7 +62,7 @@ const SUGGESTIONS = 2;
 
 /** The rows answer what people ask, in this order: who leads, what became of the writes, who was not served, and what was checked. */
 export function outcomeLines(
-  outcome: Outcome,
+  outcome: EndedRun,
   context: Context,
   paint: Paint,
   columns: number,
@@ -128,7 +128,7 @@ export function outcomeLines(
 
 /** One line for all that went well, and one for each thing that did not. In detail, one for each. */
 function checkBlocks(
-  { scenario, result, isInterrupted, isDetailed, main }: Outcome,
+  { scenario, result, isInterrupted, isDetailed, main }: EndedRun,
   context: Context,
   paint: Paint,
 ): readonly Block[] {
@@ -157,7 +157,7 @@ function checkBlocks(
 
 /** Of the story as it was written: after a change it may be wrong. */
 function answerTexts(
-  { scenario, settings, result, isInterrupted }: Outcome,
+  { scenario, settings, result, isInterrupted }: EndedRun,
   context: Context,
 ): readonly string[] {
   const { answer } = scenario.texts;
@@ -211,7 +211,7 @@ function openBugsTexts(
   return [context.text(runMessage('run.openBugs', params))];
 }
 
-function remedySuggestions({ advice, isDetailed }: Outcome): readonly Suggestion[] {
+function remedySuggestions({ advice, isDetailed }: EndedRun): readonly Suggestion[] {
   const { remedy = null, command = null } = advice ?? {};
   if (!isDetailed || remedy === null || command === null) return [];
   return [
@@ -221,7 +221,7 @@ function remedySuggestions({ advice, isDetailed }: Outcome): readonly Suggestion
 
 /** @param hidden - How many decisions the narration has left out. */
 export function nextLines(
-  outcome: Outcome,
+  outcome: EndedRun,
   hidden: number,
   context: Context,
   paint: Paint,

@@ -22,7 +22,7 @@ import { WriteCounter } from '../../scenarios/run/writeFates.ts';
 import type { PreparedRun } from '../files/prepareRun.ts';
 import { type Writes, writesOf } from './answers.ts';
 import { answerMessage } from './answerTexts.ts';
-import { nextLines, type Outcome, outcomeLines } from './outcome.ts';
+import { nextLines, type EndedRun, outcomeLines } from './outcome.ts';
 import { outputLines, sentenceLines } from './outputLine.ts';
 import { ensembleText, nearestTexts, quorumOfOneTexts, stillOnTexts, storyBugTexts } from './releaseText.ts';
 import { type Repeated, Repeats } from './repeats.ts';
@@ -152,7 +152,7 @@ export class RunOutput {
   }
 
   /** Prints the decisions that fit on the screen above the summary, and then the summary. */
-  end(facts: Omit<Outcome, keyof TypedRun | 'elections' | 'staleReads' | 'isDetailed'>): void {
+  end(facts: Omit<EndedRun, keyof TypedRun | 'elections' | 'staleReads' | 'isDetailed'>): void {
     const { context, paint, about, staleReads, outline } = this;
     const columns = this.columns();
     const outcome = {

@@ -2,7 +2,7 @@
 import { WAIT_US } from '../../apps/conform/lockstep/aftermath.ts';
 import type { RealHarm } from '../../apps/conform/lockstep/harms.ts';
 import {
-  type Outcome,
+  type RealOutcome,
   type PlayedDifference,
   treeDifference,
   viewDifference,
@@ -18,7 +18,7 @@ export const stepUsOf = ({ ensemble }: Script): number => Math.min(100_000, ense
 export async function endOf(
   player: Player,
   script: Script,
-): Promise<Pick<Outcome, 'difference' | 'harms' | 'hasZnodes'>> {
+): Promise<Pick<RealOutcome, 'difference' | 'harms' | 'hasZnodes'>> {
   const { stage, connections } = player;
   const servers = [...player.servers.values()];
   const differences: PlayedDifference[] = [];

@@ -1,7 +1,7 @@
 /** Plays one script on real servers, and leaves no process behind. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Outcome, PlayedDifference } from '../../apps/conform/lockstep/outcome.ts';
+import type { RealOutcome, PlayedDifference } from '../../apps/conform/lockstep/outcome.ts';
 import type { Script } from '../../apps/conform/lockstep/script.ts';
 import { endOf } from './ending.ts';
 import { FreeRun } from './freeRun.ts';
@@ -21,7 +21,7 @@ export async function playStory(
   installation: Installation,
   folder: string,
   signal: AbortSignal,
-): Promise<Outcome> {
+): Promise<RealOutcome> {
   const network = await Loopback.open([...script.ends.keys()]);
   const stage = new Stage(installation, network, signal, script.waits);
   const player = new Player(script, folder, stage);

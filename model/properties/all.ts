@@ -42,7 +42,7 @@ import { prefixConsistency } from './prefixConsistency.ts';
 import { primaryIntegrity } from './primaryIntegrity.ts';
 import { globalPrimaryOrder, localPrimaryOrder } from './primaryOrder.ts';
 import { quorumBehindDecision } from './quorumBehindDecision.ts';
-import { type Claim, type PropertyRecord, propertyOf, type Topic } from './record.ts';
+import { type RequiredProperty, type PropertyRecord, propertyOf, type Topic } from './record.ts';
 import { restartEqualsMemory } from './restartEqualsMemory.ts';
 import { onlyOpenSessionsResume } from './resumedSessions.ts';
 import { leaderExpires, noOrphans, timeoutsRestart } from './sessionEnds.ts';
@@ -130,8 +130,10 @@ export const propertyRecords: readonly PropertyRecord[] = records;
 export const properties: readonly Property<ZabProcess>[] = propertyRecords.map(propertyOf);
 
 /** @returns Undefined for a user's own property, or an assertion of the model. */
-export const claimNamed = (name: string): Claim | undefined =>
-  propertyRecords.find((record): record is Claim => record.name === name && record.mood !== 'sometimes');
+export const claimNamed = (name: string): RequiredProperty | undefined =>
+  propertyRecords.find(
+    (record): record is RequiredProperty => record.name === name && record.mood !== 'sometimes',
+  );
 
 export const isAbout = (name: string, topic: Topic): boolean =>
   claimNamed(name)?.about?.includes(topic) ?? false;

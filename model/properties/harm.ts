@@ -2,7 +2,7 @@
 import type { ProcessId } from '../../sim/index.ts';
 
 export const harms = ['lost', 'disagree', 'election', 'stuck', 'clients'] as const;
-export type Harm = (typeof harms)[number];
+export type DamageKind = (typeof harms)[number];
 
 export interface Facts {
   /** One of the values that the check reports, as text. */

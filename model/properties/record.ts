@@ -2,10 +2,10 @@
 import { type Property, type PropertyDefinition, property } from '../../sim/index.ts';
 import type { VariantName } from '../bugs/variants.ts';
 import type { ZabProcess } from '../server/server.ts';
-import type { DamageSentence, Harm } from './harm.ts';
+import type { DamageSentence, DamageKind } from './harm.ts';
 import type { ZabObservation } from '../server/observation.ts';
 
-export type PropertyRecord = Claim | Situation;
+export type PropertyRecord = RequiredProperty | Situation;
 
 interface Described {
   /** It stands in stories, capsules and links, so it never changes. */
@@ -17,9 +17,9 @@ interface Described {
 }
 
 /** What must be true, now or in the end. Its check returns `HELD` for each case that it judges, and null where there is none. */
-export interface Claim extends Described {
+export interface RequiredProperty extends Described {
   readonly mood: 'always' | 'eventually';
-  readonly harm: Harm;
+  readonly harm: DamageKind;
   /** The headline of a violation. */
   readonly damage: DamageSentence;
   /** How the answer of `run --fuzz` begins, before "if …"; by default, it says that the property is violated. */

@@ -12,6 +12,6 @@ export type ExpectationMessage = MessageOf<typeof expectationsInEnglish>;
 export type Expected = LocalText | ExpectationMessage;
 
 /** What a property says, or what the model objected to. */
-export type Claim = LocalText | MessageOf<typeof propertySentencesInEnglish>;
+export type PropertySentence = LocalText | MessageOf<typeof propertySentencesInEnglish>;
 
-export type Words = Expected | Claim | MessageOf<typeof propertiesInEnglish>;
+export type Words = Expected | PropertySentence | MessageOf<typeof propertiesInEnglish>;

@@ -1,7 +1,7 @@
 /** What a violation has damaged: a sentence that says what was lost or who disagrees, and where that can be seen. */
 import { asServer, type LogRecord, type Zxid, zxidAsPair } from '../../model/index.ts';
 import { claimNamed, isAbout } from '../../model/properties/all.ts';
-import type { DamageSentence, Facts, Harm } from '../../model/properties/harm.ts';
+import type { DamageSentence, Facts, DamageKind } from '../../model/properties/harm.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import { type Failure, isOwn } from '../../scenarios/run/failure.ts';
 import { logEntryOf } from '../../scenarios/run/logEntry.ts';
@@ -16,7 +16,7 @@ import { type Evidence, evidenceIn, evidenceOfValues, type Focus } from './evide
 import { wordsIn } from './damageView.ts';
 
 export interface Damage {
-  readonly harm: Harm;
+  readonly harm: DamageKind;
   readonly headline: Required<LocalText>;
   readonly focus: Focus;
   /** Whether the logs can show it. */

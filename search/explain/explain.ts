@@ -10,7 +10,7 @@ import { type HarmSeen, ruleAgainst } from '../../scenarios/run/harm/harm.ts';
 import { accountInChinese } from '../../scenarios/text/zh-CN/account.ts';
 import { propertySentence } from '../../scenarios/text/property.ts';
 import type { TellingMessage } from '../../scenarios/text/tellingTypes.ts';
-import type { Claim } from '../../scenarios/text/words.ts';
+import type { PropertySentence } from '../../scenarios/text/words.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import { narrateAll } from '../../scenarios/run/narration/narrate.ts';
 import { isOutside, type TraceRow } from '../../sim/index.ts';
@@ -36,7 +36,7 @@ export interface Explanation {
   /** As a story writes it. */
   readonly property: string;
   /** The statement of the property, or the assertion of the model that failed. */
-  readonly sentence: Claim;
+  readonly sentence: PropertySentence;
   /** Virtual microseconds: the time of the breach. */
   readonly atUs: number;
   /** The values that show the breach; null if there are none. */
@@ -203,7 +203,7 @@ function sentenceOf(
   { run: description }: ResolvedScenario,
   { property, message }: Failure,
   run: ZabRun,
-): Claim {
+): PropertySentence {
   if (message === null && properties.some(({ name }) => name === property)) return propertySentence(property);
   const leaderless = property === LEADERLESS ? staysLeaderless(description, run) : null;
   return {

@@ -10,7 +10,7 @@ import type { Replay } from '../../viz/trace/replay.ts';
 import { known, rowAt } from '../../viz/trace/rows.ts';
 import { timeAt } from '../../viz/trace/columns.ts';
 import { hasOutageAt, leadershipAt } from '../../viz/trace/leadership.ts';
-import { type Verdict, verdictOf } from '../../viz/picture/verdict.ts';
+import { type LeaderStatus, verdictOf } from '../../viz/picture/verdict.ts';
 import type { Words } from '../../viz/words/words.ts';
 import { loadSpeech } from '../../viz/words/speech.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
@@ -18,7 +18,7 @@ import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 const english = (await loadSpeech('en', true)).words;
 const chinese = (await loadSpeech('zh-CN', true)).words;
 
-function verdictAt(replay: Replay, i: number, words: Words): Verdict {
+function verdictAt(replay: Replay, i: number, words: Words): LeaderStatus {
   const { cast, leaders } = replay.summary;
   const state = replay.store.stateAfter(i);
   return verdictOf(state, cast, leadershipAt(leaders, i), words, hasOutageAt(replay, i));
@@ -104,7 +104,7 @@ const ensembleText = (leader: number, servers: readonly number[]): string =>
   `${leader} with ${servers.filter((id) => id !== leader).join(' ')}`;
 
 /** @returns Each leader that can commit writes, with its followers, as the text of the headline has it. */
-function readVerdict({ headline, because }: Verdict): string {
+function readVerdict({ headline, because }: LeaderStatus): string {
   const numbers = (text = ''): readonly number[] => text.match(/\d+/g)?.map(Number) ?? [];
   const [, leader] = /^Server (\d+) leads epoch \d+$/.exec(headline) ?? [];
   if (leader !== undefined) {

@@ -7,7 +7,7 @@ import type { PictureWords } from '../words/picture.ts';
 import { clientStanding, type ClientView } from '../trace/clientView.ts';
 import { clientSign, clientText } from '../trace/clientText.ts';
 import { xy } from './lane.ts';
-import { type Outcome, outcomeOf } from '../trace/outcome.ts';
+import { type ClientOutcome, outcomeOf } from '../trace/outcome.ts';
 import { isCut, type NetworkState } from '../trace/networkState.ts';
 import { directionFrom, type Point, type Seats, seatIn, towards, widthOf } from './ring.ts';
 import type { Layers } from '../state/lab.ts';
@@ -23,7 +23,7 @@ export interface ClientMark extends Point {
   /** What its last answer says; empty: nothing. */
   readonly result: string;
   readonly radius: number;
-  readonly outcome: Outcome;
+  readonly outcome: ClientOutcome;
   readonly isFocused: boolean;
   readonly isSelected: boolean;
   readonly brackets: string;

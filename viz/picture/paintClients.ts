@@ -3,11 +3,11 @@ import type { ClientMark } from './clientMarks.ts';
 import { placed } from './lane.ts';
 import { paintCells } from './paintPlates.ts';
 import type { ZnodeLine, ZnodeMarks } from './znodeMarks.ts';
-import type { Outcome } from '../trace/outcome.ts';
+import type { ClientOutcome } from '../trace/outcome.ts';
 import { EYE_PATH, glyphPaths, PADLOCK, TICK_PATH } from './shapes.ts';
 import { attr, type Layer, text } from './attributes.ts';
 
-const outcomePaths: Readonly<Record<Outcome, string | null>> = {
+const outcomePaths: Readonly<Record<ClientOutcome, string | null>> = {
   idle: null,
   waits: glyphPaths.dots,
   answered: TICK_PATH,

@@ -8,7 +8,7 @@ import { configIn, configOf, type QuorumConfig } from '../trace/members.ts';
 import { type Measure, measureOf, tallyOf } from '../trace/tally.ts';
 import type { Words } from '../words/words.ts';
 
-export interface Verdict {
+export interface LeaderStatus {
   /** The one server that leads; null: none, or several that can all commit writes. */
   readonly leader: ProcessId | null;
   /** A quorum has its history, and it serves clients. */
@@ -30,7 +30,7 @@ export function verdictOf(
   { leader, lastLeader }: Leadership,
   words: Words,
   isOutage = false,
-): Verdict {
+): LeaderStatus {
   const alone = state.servers.find(({ isStandalone }) => isStandalone);
   if (alone !== undefined) return standaloneVerdict(alone, words);
   const all = leadersIn(state, cast.config);
@@ -52,7 +52,7 @@ export function verdictOf(
   return noLeader(headline, isBereft ? words.ledUntilNow({ leader: lastLeader, ...measure }) : votes);
 }
 
-const noLeader = (headline: string, because: string): Verdict => ({
+const noLeader = (headline: string, because: string): LeaderStatus => ({
   leader: null,
   isEstablished: false,
   canCommit: false,
@@ -60,7 +60,7 @@ const noLeader = (headline: string, because: string): Verdict => ({
   because,
 });
 
-function standaloneVerdict(alone: ServerView, words: Words): Verdict {
+function standaloneVerdict(alone: ServerView, words: Words): LeaderStatus {
   const look = lookOf(alone);
   const headline = alone.isServing
     ? words.runsAlone({ server: alone.id })
@@ -70,7 +70,7 @@ function standaloneVerdict(alone: ServerView, words: Words): Verdict {
 }
 
 /** Two leaders that commit writes independently of each other. No correct ensemble gets here. */
-const splitBrain = (leaders: readonly LeaderNow[], words: Words): Verdict => ({
+const splitBrain = (leaders: readonly LeaderNow[], words: Words): LeaderStatus => ({
   leader: null,
   isEstablished: true,
   canCommit: true,
@@ -92,7 +92,7 @@ function leaderVerdict(
   { server, isEstablished, followers, canCommit: hasQuorum }: LeaderNow,
   all: readonly LeaderNow[],
   { leader, measure, words, isOutage }: Context,
-): Verdict {
+): LeaderStatus {
   const canCommit = hasQuorum && !isOutage;
   const { id, isPaused, phase, facts, voters, round } = server;
   const epoch = facts.memory?.currentEpoch ?? 0;

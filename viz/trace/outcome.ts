@@ -1,9 +1,9 @@
 /** What became of a client, or of its last request. */
 import { clientStanding, type ClientView } from './clientView.ts';
 
-export type Outcome = 'idle' | 'waits' | 'answered' | 'failed' | 'expired' | 'paused' | 'dead';
+export type ClientOutcome = 'idle' | 'waits' | 'answered' | 'failed' | 'expired' | 'paused' | 'dead';
 
-export function outcomeOf(client: ClientView): Outcome {
+export function outcomeOf(client: ClientView): ClientOutcome {
   const { condition, last, waiting } = client;
   if (condition !== 'running') return condition;
   if (clientStanding(client) === 'expired') return 'expired';

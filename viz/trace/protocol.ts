@@ -319,13 +319,13 @@ export interface WhatIf {
   /** Of the run that was asked about. */
   readonly digest: string;
   /** One server starts at another time. */
-  readonly starts: readonly (Outcome & { readonly start: Start })[];
+  readonly starts: readonly (ElectionOutcome & { readonly start: Start })[];
   /** The winner never starts; null: the story does not allow that. */
-  readonly withoutWinner: Outcome | null;
-  readonly seeds: readonly Outcome[];
+  readonly withoutWinner: ElectionOutcome | null;
+  readonly seeds: readonly ElectionOutcome[];
 }
 
-export interface Outcome {
+export interface ElectionOutcome {
   /** Runs it. */
   readonly request: RunRequest;
   /** Who was established first; null: no server within the events that were run. */

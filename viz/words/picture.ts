@@ -7,7 +7,7 @@ import { type ClientLabel, clientText } from '../trace/clientText.ts';
 import type { Entry } from '../trace/entries.ts';
 import type { SideStanding } from '../trace/members.ts';
 import type { Measure } from '../trace/tally.ts';
-import type { Outcome } from '../trace/outcome.ts';
+import type { ClientOutcome } from '../trace/outcome.ts';
 
 const standings: Readonly<Record<Standing, string>> = {
   elected: 'elected, not established yet',
@@ -24,7 +24,7 @@ const clientStandings: Readonly<Record<ClientStanding, (server: number | null) =
   dead: () => 'dead',
 };
 
-const outcomes: Readonly<Record<Outcome, string | null>> = {
+const outcomes: Readonly<Record<ClientOutcome, string | null>> = {
   idle: null,
   waits: 'waiting for an answer',
   answered: 'answered',
@@ -118,7 +118,7 @@ export const clusterInEnglish = {
     client: ClientLabel;
     server: number | null;
     standing: ClientStanding;
-    outcome: Outcome;
+    outcome: ClientOutcome;
     holds: readonly string[];
     believes: readonly string[];
     watches: readonly string[];

@@ -1,7 +1,7 @@
 /** Words of the workbench and its ladder: English. */
 import { list } from '../../scenarios/text/format.ts';
 
-export interface Outcome {
+export interface VoteComparison {
   readonly best: number;
   readonly behind: readonly number[];
 }
@@ -40,11 +40,11 @@ export const settingsInEnglish = {
   bestSoFar: (p: { best: number }) =>
     `${p.best} has the best vote so far, but a leader needs the votes of more than half of all voters`,
   decides: {
-    round: (p: Outcome) =>
+    round: (p: VoteComparison) =>
       `The round comes first: ${names(p.behind)} must move to the highest round and vote again`,
-    peerEpoch: (p: Outcome) => `${p.best} has the latest epoch, so zxids and ids do not count`,
-    zxid: (p: Outcome) => `${p.best} has a newer zxid than ${names(p.behind)}, so ids do not count`,
-    sid: (p: Outcome) =>
+    peerEpoch: (p: VoteComparison) => `${p.best} has the latest epoch, so zxids and ids do not count`,
+    zxid: (p: VoteComparison) => `${p.best} has a newer zxid than ${names(p.behind)}, so ids do not count`,
+    sid: (p: VoteComparison) =>
       `${names([...p.behind, p.best])} have the same epoch and zxid, so the largest id wins`,
   },
   out: 'out',

@@ -10,7 +10,7 @@ import { duration } from '../../scenarios/text/format.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import { startTimes } from '../../scenarios/run/expectations/startTimes.ts';
 import { AssertionError, type ProcessId } from '../../sim/index.ts';
-import type { Outcome, RunRequest, WhatIf } from '../trace/protocol.ts';
+import type { ElectionOutcome, RunRequest, WhatIf } from '../trace/protocol.ts';
 import { changed, storyOfSource } from './runStory.ts';
 
 /** This many starts are moved. */
@@ -42,7 +42,7 @@ export function* findAlternatives(
   }
   const absence = { ...ownSettings, [`start.${winner}`]: duration(own.run.untilUs) };
   const withoutWinner = yield* outcomeOf(story, { ...request, settings: absence });
-  const seeds: Outcome[] = [];
+  const seeds: ElectionOutcome[] = [];
   for (const seed of otherSeeds(own.run.seed)) {
     const outcome = yield* outcomeOf(story, { ...request, seed });
     if (outcome !== null) seeds.push(outcome);
@@ -80,7 +80,7 @@ const otherSeeds = (own: string): readonly string[] =>
     .slice(0, SEEDS);
 
 /** @returns Null where the story does not allow the change. */
-function* outcomeOf(story: Scenario, request: RunRequest): Generator<void, Outcome | null> {
+function* outcomeOf(story: Scenario, request: RunRequest): Generator<void, ElectionOutcome | null> {
   const scenario = resolvedOrNull(story, request);
   if (scenario === null) return null;
   return { request, ...(yield* firstEstablished(scenario)) };
@@ -95,7 +95,9 @@ function resolvedOrNull(story: Scenario, request: RunRequest): ResolvedScenario 
   }
 }
 
-function* firstEstablished(scenario: ResolvedScenario): Generator<void, Pick<Outcome, 'leader' | 'atUs'>> {
+function* firstEstablished(
+  scenario: ResolvedScenario,
+): Generator<void, Pick<ElectionOutcome, 'leader' | 'atUs'>> {
   const run = beginRun(scenario);
   const noLeader = () => ({ leader: null, atUs: run.world.nowUs });
   try {

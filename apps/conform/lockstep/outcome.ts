@@ -44,7 +44,7 @@ export interface Compared {
   trees: number;
 }
 
-export interface Outcome {
+export interface RealOutcome {
   readonly difference: PlayedDifference | null;
   readonly compared: Compared;
   readonly helps: readonly Help[];
@@ -59,7 +59,7 @@ export interface Outcome {
 }
 
 /** @returns Whether the real servers show a harm, or are rid of the model's; null if neither side has one. */
-export function harmVerdictOf(outcome: Outcome, { aftermath: { isViolated, recovers, harms } }: Script) {
+export function harmVerdictOf(outcome: RealOutcome, { aftermath: { isViolated, recovers, harms } }: Script) {
   // Another harm than the story's hides that one.
   const isOwn = ({ name }: RealHarm): boolean =>
     name !== 'exit' && !(name === 'outage' && recovers && isViolated);

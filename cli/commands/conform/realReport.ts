@@ -1,5 +1,5 @@
 /** What is said of one story that was played on real servers: on the screen, in JSON, and in the record of reports. */
-import { harmVerdictOf, type Outcome } from '../../../apps/conform/lockstep/outcome.ts';
+import { harmVerdictOf, type RealOutcome } from '../../../apps/conform/lockstep/outcome.ts';
 import { raceOf } from '../../../apps/conform/lockstep/races.ts';
 import type { Script } from '../../../apps/conform/lockstep/script.ts';
 import { listNotes } from '../../output/report/markdown.ts';
@@ -24,14 +24,14 @@ export interface Played {
   /** That of the real servers. */
   readonly release: string;
   /** A message says why there is none. */
-  readonly outcome: Outcome | CliMessage;
+  readonly outcome: RealOutcome | CliMessage;
   /** The folder of `--out`. */
   readonly kept: string | null;
 }
 
 const LOSSES_SHOWN = 3;
 
-const outcomeOf = ({ outcome }: Played): Outcome | null => ('compared' in outcome ? outcome : null);
+const outcomeOf = ({ outcome }: Played): RealOutcome | null => ('compared' in outcome ? outcome : null);
 
 function answerOf(played: Played): readonly ['agrees' | 'differs' | 'unplayed', CliMessage] {
   const { outcome, script, hasMissedStep } = played;

@@ -35,7 +35,7 @@ type ProgramOptions = OptionsOf<typeof runCommand>;
 
 const RUNS_MAX = 1_000_000;
 
-interface Outcome extends Evidence {
+interface ProgramEvidence extends Evidence {
   /** Those that only the document of `run` has. */
   readonly fields: { readonly interrupted?: true; readonly [field: string]: unknown };
 }
@@ -78,7 +78,7 @@ export async function runProgram(program: Program, typed: ProgramOptions, contex
     const outcome = await (runs === null
       ? runAlone(programStory(options, story), setting, lines)
       : search({ runs, within: story }, setting, lines)
-    ).catch((error: unknown): Outcome => {
+    ).catch((error: unknown): ProgramEvidence => {
       if (error instanceof Interruption) return stopped(setting, {}, context);
       throw error;
     });
@@ -111,7 +111,7 @@ const placedIn = (
     ? evidence
     : { ...evidence, storyFile: story.shown, positionOf: (path) => story.positionOf({ path, within: null }) };
 
-const stopped = (setting: Setting, fields: object, context: Context): Outcome => ({
+const stopped = (setting: Setting, fields: object, context: Context): ProgramEvidence => ({
   account: [INTERRUPTED],
   summary: context.text(recordMessage('record.interrupted')),
   command: commandOf(setting, setting.options.seed),
@@ -128,7 +128,7 @@ const fieldsOf = ({ seed = '1' }: Scenario, { end, digest, atUs, faults }: Progr
   faults,
 });
 
-async function runAlone(story: Scenario, setting: Setting, context: Context): Promise<Outcome> {
+async function runAlone(story: Scenario, setting: Setting, context: Context): Promise<ProgramEvidence> {
   const { result, saved } = await runOnce(story, setting, context);
   const { options, code } = setting;
   const { seed = '1' } = story;
@@ -193,7 +193,7 @@ async function search(
   { runs, within }: { readonly runs: number; readonly within: Scenario | undefined },
   setting: Setting,
   context: Context,
-): Promise<Outcome> {
+): Promise<ProgramEvidence> {
   const { io } = context;
   const { code, options, isInterrupted } = setting;
   const { shown } = code.bundle;

@@ -6,7 +6,7 @@ import { endAheadOf } from '../../../scenarios/run/steadyEnd.ts';
 import { type Changes, keyAndValue, wordsOf } from '../../files/changes.ts';
 import type { PreparedRun } from '../../files/prepareRun.ts';
 import { wholeWaits } from '../../output/outages.ts';
-import type { Outcome } from '../../output/outcome.ts';
+import type { EndedRun } from '../../output/outcome.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 
 /** A server that joins its leader needs less. */
@@ -22,7 +22,7 @@ export function serviceOf(
   { open, prepared }: { readonly open: PreparedRun; readonly prepared: PreparedRun },
   run: ZabRun,
   result: RunResult | null,
-): Pick<Outcome, 'waits' | 'end'> {
+): Pick<EndedRun, 'waits' | 'end'> {
   const { nowUs } = run.world;
   const { outages } = outagesOf(run);
   // No server serves during an outage, so a wait that runs into one lasts at least as long.

@@ -17,14 +17,14 @@ import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 export type Violated = true | string | RegExp;
 
 /** What a search needs to know about the claim of its test. */
-export interface Claim {
+export interface TestTarget {
   /** Of an invariant; none for a program, which ends at its first failure. */
   readonly properties: readonly string[];
   /** What the failure of the last run was: the claim's own, an uncaught error of ZooKeeper, a mistake in the test, or something else. */
   kindOf(failure: Failure): 'own' | 'keeperError' | 'mistake' | 'other';
 }
 
-export const claimOfInvariant = (properties: readonly string[]): Claim => ({
+export const claimOfInvariant = (properties: readonly string[]): TestTarget => ({
   properties,
   kindOf: (failure) =>
     properties.includes(failure.property) ? 'own' : failure.property === EXPECTED ? 'mistake' : 'other',
@@ -34,7 +34,7 @@ export const claimOfInvariant = (properties: readonly string[]): Claim => ({
 const OF_CLIENT = /^(?:PathError|PropertyError): /;
 const OF_ZOOKEEPER = /^KeeperError: /;
 
-export const claimOfProgram = (last: () => ProgramResult | null): Claim => ({
+export const claimOfProgram = (last: () => ProgramResult | null): TestTarget => ({
   properties: [],
   kindOf(failure) {
     const { end, requests = 0, account = [] } = last() ?? {};
@@ -103,7 +103,7 @@ export function isExpectedOf(
 }
 
 /** An error of ZooKeeper that a program also meets without faults, such as that of a missing parent, shows nothing about the search. */
-async function needsFaults(subject: Subject, claim: Claim, { story }: Drawn): Promise<boolean> {
+async function needsFaults(subject: Subject, claim: TestTarget, { story }: Drawn): Promise<boolean> {
   const steps = story.steps.filter(
     (step) => 'start' in step || !('pauseClient' in step || isFaultVerb(verbIn(step) ?? '')),
   );
@@ -113,7 +113,7 @@ async function needsFaults(subject: Subject, claim: Claim, { story }: Drawn): Pr
 }
 
 /** @returns The value of `violated` that expects this failure, as code. */
-export function violatedFor({ property, message }: Failure, { properties }: Claim): string {
+export function violatedFor({ property, message }: Failure, { properties }: TestTarget): string {
   if (properties.length === 1 && properties.includes(property)) return 'true';
   const [line = ''] = (message ?? '').replace(OF_ZOOKEEPER, '').split('\n');
   const text = line === '' || propertyNames.includes(property) ? property : line;
@@ -133,7 +133,7 @@ export class Canary {
   } | null = null;
   readonly subject: Subject;
 
-  constructor(subject: Subject, claim: Claim, violated: Violated) {
+  constructor(subject: Subject, claim: TestTarget, violated: Violated) {
     const { properties } = claim;
     const named = builtInMeant(violated) ?? properties.find((name) => name === violated);
     const searched = preferring(

@@ -11,7 +11,7 @@ import { stated } from '../../../scenarios/run/claims/stated.ts';
 import { addedTo, storyOf } from '../../search/code/invariant.ts';
 import { ownProgramSubject, type PlayOwn } from '../../search/code/ownCode.ts';
 import type { Context } from '../../terminal/context.ts';
-import { type Claim, claimOfInvariant, claimOfProgram } from './canary.ts';
+import { type TestTarget, claimOfInvariant, claimOfProgram } from './canary.ts';
 import type { ProgramInvariant, ClaimInvariant } from './options.ts';
 import { noteTurn } from './watchdog.ts';
 
@@ -32,7 +32,7 @@ interface Setting {
 
 export interface Search {
   readonly subject: Subject;
-  readonly claim: Claim;
+  readonly claim: TestTarget;
   /** Of an invariant; null for a program. */
   readonly story: Scenario | null;
   /** The events that an own property watches and has not seen in any run so far. */

@@ -123,13 +123,13 @@ function warnOfAddresses(server: ZooCfg, findings: Findings): void {
     findings.warning(placeOf(server, `server.${id}`), 'zooCfg.addressOfReader', { server: id });
 }
 
-interface Claim extends Address {
+interface ServerAddress extends Address {
   readonly server: number;
 }
 
 /** Two servers on one machine need ports of their own. What a server listens on is what it says of itself. */
 function compareAddresses(servers: readonly ZooCfg[], findings: readonly Findings[]): void {
-  const claims: Claim[] = [];
+  const claims: ServerAddress[] = [];
   servers.forEach((server, index) => {
     const own = server.kind === 'quorum' ? claimsOf(server) : [];
     for (const claim of own) {
@@ -145,7 +145,7 @@ function compareAddresses(servers: readonly ZooCfg[], findings: readonly Finding
   });
 }
 
-function claimsOf({ servers, myid }: ZooCfg): readonly Claim[] {
+function claimsOf({ servers, myid }: ZooCfg): readonly ServerAddress[] {
   const own = servers.find(({ id }) => id === myid);
   if (own === undefined) return [];
   const server = own.id;

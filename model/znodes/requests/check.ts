@@ -28,7 +28,7 @@ export interface Passed {
 }
 
 /** The first check that fails decides. */
-export type Outcome = Passed | ErrorCode;
+export type CheckResult = Passed | ErrorCode;
 
 /** Notes znodes as a write will leave them; null for one that it deletes. */
 export const noting = (

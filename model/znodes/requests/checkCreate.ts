@@ -3,7 +3,7 @@ import { parentOf } from '../tree/dataTree.ts';
 import type { CreationBody } from '../tree/transaction.ts';
 import { type Acl, type Counters, type Lifetime, PERSISTENT } from '../tree/znode.ts';
 import { isAllowed, permissions, storedAcl } from './accessControl.ts';
-import { type Check, nextVersion, noting, type Outcome } from './check.ts';
+import { type Check, nextVersion, noting, type CheckResult } from './check.ts';
 import type { ErrorCode } from './errorCode.ts';
 import { pendingWith, type PendingZnode, pendingZnode } from './outstanding.ts';
 import { pathMistake } from './path.ts';
@@ -13,7 +13,7 @@ import type { CreateRequest } from './request.ts';
 /** The longest time to live that `ephemeralOwner` has room for. */
 const TTL_MAX_MS = 0xff_ffff_ffff;
 
-export function checkCreate(check: Check, request: CreateRequest): Outcome {
+export function checkCreate(check: Check, request: CreateRequest): CheckResult {
   const { tree, outstanding, settings, ids } = check;
   const refused = refusedMode(check, request);
   if (refused !== null) return refused;

@@ -1,14 +1,14 @@
 /** The leader's checks of a write that is not a create, in their order. Source: `PrepRequestProcessor.pRequest2Txn`. */
 import { parentOf } from '../tree/dataTree.ts';
 import { isAllowed, permissions, storedAcl } from './accessControl.ts';
-import { type Check, isExpected, nextVersion, noting, type Outcome } from './check.ts';
+import { type Check, isExpected, nextVersion, noting, type CheckResult } from './check.ts';
 import { checkCreate } from './checkCreate.ts';
 import { pendingWith, pendingZnode } from './outstanding.ts';
 import { pathMistake } from './path.ts';
 import { exceedsQuota } from './quotaCheck.ts';
 import type { CheckRequest, DeleteRequest, PartRequest, SetDataRequest, WriteRequest } from './request.ts';
 
-export function checkPart(check: Check, request: PartRequest): Outcome {
+export function checkPart(check: Check, request: PartRequest): CheckResult {
   switch (request.type) {
     case 'delete':
       return checkDelete(check, request);
@@ -27,7 +27,7 @@ const lasting = ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
 const canBeDeleted = (path: string): boolean =>
   path.includes('/') && !path.includes('\0') && !lasting.includes(path);
 
-function checkDelete(check: Check, { path, version }: DeleteRequest): Outcome {
+function checkDelete(check: Check, { path, version }: DeleteRequest): CheckResult {
   const { tree, outstanding, settings, ids } = check;
   if (check.refused !== null) return check.refused;
   if (!canBeDeleted(path)) return 'BADARGUMENTS';
@@ -49,7 +49,7 @@ function checkDelete(check: Check, { path, version }: DeleteRequest): Outcome {
 }
 
 /** No session asks for it, and no version is compared: a persistent znode that was made there meanwhile is deleted too. */
-export function checkDeleteContainer(check: Check, path: string): Outcome {
+export function checkDeleteContainer(check: Check, path: string): CheckResult {
   const { tree, outstanding } = check;
   if (!canBeDeleted(path)) return 'BADARGUMENTS';
   const znode = pendingZnode(tree, outstanding, path);
@@ -67,7 +67,7 @@ export function checkDeleteContainer(check: Check, path: string): Outcome {
   };
 }
 
-function checkSetData(check: Check, { path, data, version }: SetDataRequest): Outcome {
+function checkSetData(check: Check, { path, data, version }: SetDataRequest): CheckResult {
   const { tree, outstanding, settings, ids } = check;
   if (check.refused !== null) return check.refused;
   if (pathMistake(path) !== null) return 'BADARGUMENTS';
@@ -86,7 +86,7 @@ function checkSetData(check: Check, { path, data, version }: SetDataRequest): Ou
   };
 }
 
-function checkVersion(check: Check, { path, version }: CheckRequest): Outcome {
+function checkVersion(check: Check, { path, version }: CheckRequest): CheckResult {
   const { tree, outstanding, settings, ids } = check;
   if (check.refused !== null) return check.refused;
   if (pathMistake(path) !== null) return 'BADARGUMENTS';
@@ -100,7 +100,7 @@ function checkVersion(check: Check, { path, version }: CheckRequest): Outcome {
 export function checkSetAcl(
   check: Check,
   { path, acl, version }: Extract<WriteRequest, { type: 'setACL' }>,
-): Outcome {
+): CheckResult {
   const { tree, outstanding, settings, ids } = check;
   if (check.refused !== null) return check.refused;
   if (pathMistake(path) !== null) return 'BADARGUMENTS';

@@ -6,18 +6,18 @@ import { type Application, applyTransaction } from '../tree/applyTransaction.ts'
 import { type DataTree, OPEN_ACL, parentOf, pathsDownTo } from '../tree/dataTree.ts';
 import type { Transaction, TransactionBody } from '../tree/transaction.ts';
 import type { Bytes } from '../tree/znode.ts';
-import type { Check, Outcome } from './check.ts';
+import type { Check, CheckResult } from './check.ts';
 import { checkPart } from './checkWrite.ts';
 import { pendingZnode } from './outstanding.ts';
 
-export function checkCreateOrSet(check: Check, path: string, data: Bytes): Outcome {
+export function checkCreateOrSet(check: Check, path: string, data: Bytes): CheckResult {
   return pendingZnode(check.tree, check.outstanding, path) === null
     ? checkCreateWithParents(check, path, data)
     : checkPart(check, { type: 'setData', path, data, version: -1 });
 }
 
 /** Parents have no data. */
-function checkCreateWithParents(check: Check, path: string, data: Bytes | null): Outcome {
+function checkCreateWithParents(check: Check, path: string, data: Bytes | null): CheckResult {
   const request = { type: 'create', path, data, acl: OPEN_ACL, flags: 0 } as const;
   const alone = checkPart(check, request);
   if (alone !== 'NONODE') return alone;

@@ -1,6 +1,6 @@
 /** The parts of a multi. Source: `MultiOperationRecord.deserialize`, `Op.Create`, `PrepRequestProcessor.pRequestHelper`. */
 import type { TransactionBody } from '../tree/transaction.ts';
-import type { Check, Outcome } from './check.ts';
+import type { Check, CheckResult } from './check.ts';
 import { checkPart } from './checkWrite.ts';
 import type { CreateRequest, PartRequest } from './request.ts';
 import type { ServiceRules } from './serviceRules.ts';
@@ -10,7 +10,7 @@ import type { ServiceRules } from './serviceRules.ts';
  *
  * @param parts - As `understoodParts` gives them.
  */
-export function checkMulti(check: Check, parts: readonly (PartRequest | null)[]): Outcome {
+export function checkMulti(check: Check, parts: readonly (PartRequest | null)[]): CheckResult {
   const bodies: TransactionBody[] = [];
   let { outstanding } = check;
   let hasFailed = false;
@@ -31,7 +31,7 @@ export function checkMulti(check: Check, parts: readonly (PartRequest | null)[])
   return { body: { type: 'multi', bodies }, outstanding: hasFailed ? check.outstanding : outstanding };
 }
 
-const checkUnderstood = (check: Check, part: PartRequest | null): Outcome =>
+const checkUnderstood = (check: Check, part: PartRequest | null): CheckResult =>
   part === null ? 'MARSHALLINGERROR' : checkPart(check, part);
 
 /**

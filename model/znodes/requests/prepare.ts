@@ -9,7 +9,7 @@ import type { Transaction } from '../tree/transaction.ts';
 import type { SessionId } from '../tree/znode.ts';
 import type { Zxid } from '../../zxid.ts';
 import type { Identity } from './identity.ts';
-import { type Check, noting, type Outcome, type Passed } from './check.ts';
+import { type Check, noting, type CheckResult, type Passed } from './check.ts';
 import { checkDeleteContainer, checkPart, checkSetAcl } from './checkWrite.ts';
 import { checkMulti, understoodParts } from './multi.ts';
 import { type Outstanding, pendingZnode } from './outstanding.ts';
@@ -60,7 +60,7 @@ export function prepare(leader: LeaderState, submitted: SubmittedWrite, timeMs: 
   };
 }
 
-function outcomeOf(check: Check, request: WriteRequest): Outcome {
+function outcomeOf(check: Check, request: WriteRequest): CheckResult {
   switch (request.type) {
     case 'setACL':
       return checkSetAcl(check, request);

@@ -19,13 +19,13 @@ import { LineError, readServerLine, type ServerLine } from '../../configuration/
 import type { Zxid } from '../../zxid.ts';
 import { isAllowed, permissions } from './accessControl.ts';
 import { parseDecimal, split, trim } from '../../configuration/zooCfg/javaText.ts';
-import { type Check, noting, type Outcome } from './check.ts';
+import { type Check, noting, type CheckResult } from './check.ts';
 import type { ErrorCode } from './errorCode.ts';
 import { pendingWith, pendingZnode } from './outstanding.ts';
 import type { ReconfigRequest } from './request.ts';
 import type { LeaderMembers } from './serviceRules.ts';
 
-export function checkReconfig(check: Check, request: ReconfigRequest): Outcome {
+export function checkReconfig(check: Check, request: ReconfigRequest): CheckResult {
   const { settings, refused, tree, outstanding, ids, zxid } = check;
   const { leader, reconfigEnabled } = settings;
   if (!reconfigEnabled) return 'RECONFIGDISABLED';

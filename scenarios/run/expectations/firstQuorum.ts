@@ -87,7 +87,7 @@ function timing({ network, handOver, ensemble }: RunDescription): Timing {
   };
 }
 
-interface Outcome {
+interface FirstElection {
   readonly leader: ProcessId;
   readonly overUs: number;
   /** Servers that start after the first quorum and are heard all the same. */
@@ -101,7 +101,7 @@ function settle(
   first: ProcessId,
   isBetter: (one: ProcessId, other: ProcessId) => boolean,
   { heardUs, overUs }: Timing,
-): Outcome | ExpectationMessage {
+): FirstElection | ExpectationMessage {
   let leader = first;
   let decisiveUs = quorumUs;
   let lastUs = quorumUs;

@@ -63,7 +63,7 @@ export interface DifferentData {
   readonly zxid: Zxid;
 }
 
-export interface Outage {
+export interface LastingOutage {
   readonly name: 'outage';
   /** They have a quorum, and reach each other. */
   readonly servers: readonly ProcessId[];
@@ -72,7 +72,7 @@ export interface Outage {
 }
 
 /** Plain data, with the rows of the trace that show it. */
-export type HarmFacts = (SplitBrain | LostWrite | DifferentData | Outage) & {
+export type HarmFacts = (SplitBrain | LostWrite | DifferentData | LastingOutage) & {
   readonly rows: readonly number[];
 };
 

@@ -3,14 +3,14 @@ import { propertyTitle } from '../../../model/index.ts';
 import { sayFrom } from '../catalogue.ts';
 import { moment } from '../format.ts';
 import { propertySentencesInEnglish } from '../propertySentences.ts';
-import type { Claim } from '../words.ts';
+import type { PropertySentence } from '../words.ts';
 
-const said = (claim: Claim): string =>
+const said = (claim: PropertySentence): string =>
   sayFrom({ language: 'en', sentences: propertySentencesInEnglish }, claim);
 
 export const breachesInEnglish = {
-  'line.propertyBroken': (p: { name: string; sentence: Claim; atUs: number }) =>
+  'line.propertyBroken': (p: { name: string; sentence: PropertySentence; atUs: number }) =>
     `"${propertyTitle(p.name)}" is violated at ${moment(p.atUs, 4)}. The rule: ${said(p.sentence)}`,
-  'line.brokenAsExpected': (p: { name: string; sentence: Claim; atUs: number }) =>
+  'line.brokenAsExpected': (p: { name: string; sentence: PropertySentence; atUs: number }) =>
     `"${propertyTitle(p.name)}" is violated at ${moment(p.atUs, 4)}, as expected. The rule: ${said(p.sentence)}`,
 };

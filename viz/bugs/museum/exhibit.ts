@@ -1,6 +1,6 @@
 /** A bug of the museum. */
 import type { Fix } from '../../../search/damage/fix.ts';
-import type { Harm } from '../../../model/properties/harm.ts';
+import type { DamageKind } from '../../../model/properties/harm.ts';
 import type { LocalText } from '../../../scenarios/text/language.ts';
 
 /** In the order of the page. */
@@ -13,7 +13,7 @@ export interface Exhibit {
   /** The wrong rule, in a sentence. */
   readonly mistake: Required<LocalText>;
   readonly standing: (typeof standings)[number];
-  readonly harm: Harm;
+  readonly harm: DamageKind;
   /** Its story has two leaders that each have a quorum. */
   readonly isSplitBrain: boolean;
   /** The releases that fixed and introduced it. */

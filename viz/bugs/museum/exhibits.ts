@@ -2,7 +2,7 @@
 import { originOf } from '../../../model/bugs/affected.ts';
 import { bugRecords, DEFAULT_RELEASE, hasBug, releases } from '../../../model/index.ts';
 import { claimNamed } from '../../../model/properties/all.ts';
-import { type Harm, harms } from '../../../model/properties/harm.ts';
+import { type DamageKind, harms } from '../../../model/properties/harm.ts';
 import { ruleAgainst } from '../../../scenarios/run/harm/harm.ts';
 import { bugStories } from '../../../scenarios/story/builtIn/generated/bugStories.ts';
 import type { Story } from '../../../scenarios/story/builtIn/story.ts';
@@ -12,7 +12,7 @@ import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import type { Exhibit } from './exhibit.ts';
 
 /** Of stories that violate no property; the others of them keep servers from serving. */
-const HARMS: Readonly<Record<string, Harm>> = { 'zookeeper-2872': 'lost' };
+const HARMS: Readonly<Record<string, DamageKind>> = { 'zookeeper-2872': 'lost' };
 
 const SPLIT_BRAIN = [ruleAgainst['split-brain'], 'one backed leader'];
 

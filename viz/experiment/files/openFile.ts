@@ -4,13 +4,13 @@ import { readAddress, writeAddress } from '../../state/address.ts';
 import type { Lab } from '../../state/lab.ts';
 import type { Mistake } from '../../trace/protocol.ts';
 
-type Outcome =
+type OpenResult =
   | { readonly kind: 'opened'; readonly isLinkable: boolean }
   | { readonly kind: 'wrong'; readonly mistake: Mistake }
   | { readonly kind: 'unreadable' };
 
 /** What became of the last file. */
-export const opened = signal<(Outcome & { readonly name: string }) | null>(null);
+export const opened = signal<(OpenResult & { readonly name: string }) | null>(null);
 
 /** Names can be as long as one likes. */
 const NAME_CHARACTERS_MAX = 60;
@@ -26,7 +26,7 @@ export async function openFiles(lab: Lab, [first, ...others]: readonly File[]): 
 async function open(
   { act, language, theme, notice, words }: Lab,
   files: readonly [File, ...File[]],
-): Promise<Outcome> {
+): Promise<OpenResult> {
   notice.value = words.peek().computing;
   const reply = await act.query('opened', { files });
   notice.value = null;

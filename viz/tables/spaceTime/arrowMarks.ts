@@ -11,7 +11,7 @@ import type { Page } from './page.ts';
 /** `plain`: what it says has not come yet. `outside`: no message, but something done to a process. */
 export type ArrowFamily = Family | 'plain' | 'outside';
 
-type Outcome =
+type ArrowEnd =
   | 'arrives'
   /** Its end is the row that lost it. */
   | 'lost'
@@ -28,7 +28,7 @@ export interface Arrow {
   readonly family: ArrowFamily;
   /** A step of the story has held it for a while. */
   readonly isHeld: boolean;
-  readonly outcome: Outcome;
+  readonly outcome: ArrowEnd;
   readonly relation: Relation | null;
   /** Its name on the wire, or the leader that a vote proposes. */
   readonly label: string;

@@ -2,7 +2,7 @@
 import { list } from '../../../scenarios/text/format.ts';
 import type { ClientStanding } from '../../trace/clientView.ts';
 import type { Standing } from '../../trace/serverView.ts';
-import type { Outcome } from '../../trace/outcome.ts';
+import type { ClientOutcome } from '../../trace/outcome.ts';
 import { clientText } from '../../trace/clientText.ts';
 import type { clusterInEnglish } from '../picture.ts';
 
@@ -21,7 +21,7 @@ const clientStandings: Readonly<Record<ClientStanding, (server: number | null) =
   dead: () => '已死亡',
 };
 
-const outcomes: Readonly<Record<Outcome, string | null>> = {
+const outcomes: Readonly<Record<ClientOutcome, string | null>> = {
   idle: null,
   waits: '等待答复',
   answered: '已答复',

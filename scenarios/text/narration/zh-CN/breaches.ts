@@ -3,10 +3,10 @@ import { sayFrom, type Translation } from '../../catalogue.ts';
 import { moment } from '../../format.ts';
 import { propertyInChinese } from '../../zh-CN/properties.ts';
 import { propertySentencesInChinese } from '../../zh-CN/propertySentences.ts';
-import type { Claim } from '../../words.ts';
+import type { PropertySentence } from '../../words.ts';
 import type { breachesInEnglish } from '../breaches.ts';
 
-const said = (claim: Claim): string =>
+const said = (claim: PropertySentence): string =>
   sayFrom({ language: 'zh-CN', sentences: propertySentencesInChinese }, claim);
 
 export const breachesInChinese: Translation<typeof breachesInEnglish> = {

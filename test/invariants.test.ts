@@ -1,6 +1,6 @@
 /**
  * What ZAB promises, as properties of fast-check. Each claim holds in random stories with random faults. With a bug switched on, the same
- * stories violate it, and fast-check shrinks one to a few steps. This file uses only what the package exports: docs/invariants.md describes it.
+ * stories violate it, and fast-check shrinks one to a few steps. This file uses only what the package exports: docs/reference/invariants.md describes it.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

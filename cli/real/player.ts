@@ -1,4 +1,4 @@
-/** Makes real servers follow the cues of one run. docs/real.md says how, and decision 0052 why. */
+/** Makes real servers follow the cues of one run. docs/reference/real.md says how, and decision 0052 why. */
 import { setImmediate } from 'node:timers/promises';
 import type { Cue, CueOf } from '../../apps/conform/lockstep/cue.ts';
 import type { Script } from '../../apps/conform/lockstep/script.ts';

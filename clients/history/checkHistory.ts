@@ -7,7 +7,7 @@
 import { type Finding, type Guarantee, guarantees, type Reason } from './guarantees.ts';
 import { missedEphemerals } from './missedEphemerals.ts';
 import { byRequest, changes, type History, INITIAL, type Operation } from './operation.ts';
-import { type Demand, search, type Linearizability } from './search.ts';
+import { type Demand, search, type SearchAnswer } from './search.ts';
 import { treeFactsOf, withDescendants } from './treeRules.ts';
 import { isVanishing, type SignsOfLife, signsOfLife, withVanishing } from './vanishing.ts';
 import { type Contradiction, checkViews, groupBy } from './views.ts';
@@ -101,7 +101,7 @@ const keyed = (operations: readonly Operation[]): ReadonlyMap<string, readonly O
 
 /** What the searches have found; the witness of the first key that no order explains. */
 interface Order {
-  readonly verdict: Linearizability;
+  readonly verdict: SearchAnswer;
   readonly reason: Reason | null;
   readonly witness: readonly Operation[];
 }
@@ -125,7 +125,7 @@ function searchKey(all: readonly Operation[], key: KeySearch): void {
     all.filter((operation) => operation.to !== Infinity || changes(operation)),
     key.signs,
   );
-  const find = (operations: readonly Operation[], demand: Demand): Linearizability =>
+  const find = (operations: readonly Operation[], demand: Demand): SearchAnswer =>
     search(operations, demand, key.isKnownAtFirst, key.statesMax);
   // One witness is reported for each guarantee, and the keys without an order are the slow ones.
   const isOpen = (guarantee: Guarantee): boolean => key.orders.get(guarantee)?.verdict !== 'broken';
@@ -144,7 +144,7 @@ function searchKey(all: readonly Operation[], key: KeySearch): void {
 
 function note(
   guarantee: Guarantee,
-  verdict: Linearizability,
+  verdict: SearchAnswer,
   operations: readonly Operation[],
   demand: Demand,
   { isKnownAtFirst, orders, signs }: KeySearch,

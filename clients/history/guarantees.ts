@@ -1,5 +1,5 @@
 /** What is checked, and what the check found. */
-import type { Linearizability } from './search.ts';
+import type { SearchAnswer } from './search.ts';
 import type { Operation } from './operation.ts';
 
 /** Source: "Consistency Guarantees" in ZooKeeper's Programmer's Guide. */
@@ -34,7 +34,7 @@ export type Reason =
   | 'staleAfterSync';
 
 /** `none`: the history contains nothing that could break it. */
-export type HistoryVerdict = Linearizability | 'none';
+export type HistoryVerdict = SearchAnswer | 'none';
 
 export interface Finding {
   readonly guarantee: Guarantee;

@@ -18,7 +18,7 @@ import { IMPOSSIBLE, ZnodeStates } from './znodeStates.ts';
  */
 export type Demand = 'linearizable' | 'ordered';
 
-export type Linearizability = 'holds' | 'broken' | 'unknown';
+export type SearchAnswer = 'holds' | 'broken' | 'unknown';
 
 /** Places kept; then the search gives up. Each takes four bytes per chain. */
 const PLACES_MAX = 1_000_000;
@@ -38,7 +38,7 @@ export function search(
   demand: Demand,
   isKnownAtFirst: boolean,
   placesMax: number = PLACES_MAX,
-): Linearizability {
+): SearchAnswer {
   return new Search(operations, demand, isKnownAtFirst).run(placesMax);
 }
 
@@ -83,7 +83,7 @@ class Search {
     this.left = operations.reduce((sum, { to }) => (to === Infinity ? sum : sum + 1), 0);
   }
 
-  run(placesMax: number): Linearizability {
+  run(placesMax: number): SearchAnswer {
     const branches: Branch[] = [];
     // Most searches never have a choice.
     let visited: Visited | undefined;

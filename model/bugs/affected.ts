@@ -27,7 +27,7 @@ function hasChange(firsts: readonly string[], release: string): boolean {
 }
 
 /**
- * @param bug - A name of docs/bugs.md, or a JIRA id such as `ZOOKEEPER-2872`.
+ * @param bug - A name of docs/reference/bugs.md, or a JIRA id such as `ZOOKEEPER-2872`.
  * @param release - Any release, such as `3.6.3`.
  * @returns Null if Apache's history does not show it, or if the bug or the release is unknown.
  */

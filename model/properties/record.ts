@@ -55,7 +55,7 @@ export type Topic =
   /** The evidence marks what a server lacks. */
   | 'lag';
 
-/** An event by the name that traces use; `docs/events.md` has it in brackets. */
+/** An event by the name that traces use; `docs/reference/events.md` has it in brackets. */
 export type Watched =
   | ZabObservation['kind']
   | 'start'

@@ -1,6 +1,6 @@
 /**
  * How an event or a message is declared: one record, with its description and fields. Its type follows from the record, and so do the
- * words that stories may use and `docs/events.md`. The model imports only the types, so a run loads no record.
+ * words that stories may use and `docs/reference/events.md`. The model imports only the types, so a run loads no record.
  */
 import type { Zxid } from '../zxid.ts';
 

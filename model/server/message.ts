@@ -106,7 +106,7 @@ export const quorumPackets = {
     description: 'NEWLEADER: the end of the history that a learner must store.',
     fields: { zxid, membership },
   },
-  /** With its active one, which ZooKeeper does not send: see docs/open-bugs.md. */
+  /** With its active one, which ZooKeeper does not send: see docs/reference/open-bugs.md. */
   upToDate: { description: 'UPTODATE: the learner may serve clients.', fields: { membership } },
   proposal: { description: 'PROPOSAL: a transaction to log.', fields: { record } },
   ack: {

@@ -67,7 +67,7 @@ type Observed = { readonly [One in ZabObservation as One['kind']]: One };
 type OwnEvents = Observed & OutsideEvents;
 type Events = OwnEvents & { readonly [Name in keyof KindsByPlainName]: OwnEvents[KindsByPlainName[Name]] };
 
-/** Name of an event, or its other name: `docs/events.md` lists them with their data. */
+/** Name of an event, or its other name: `docs/reference/events.md` lists them with their data. */
 export type EventKind = keyof Events;
 
 /** An event that a property watches. `kind` decides the type of `data`. */

@@ -60,7 +60,7 @@ export type RunFacts = Omit<RunResult, 'account' | 'verdict' | 'isOk'>;
 
 export interface KnownBug {
   /**
-   * Its JIRA id; where none is known, the name of the rule in docs/releases.md. Several where only their fixes together
+   * Its JIRA id; where none is known, the name of the rule in docs/reference/releases.md. Several where only their fixes together
    * help.
    */
   readonly names: readonly string[];

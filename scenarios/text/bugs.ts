@@ -20,7 +20,7 @@ export const bugsInEnglish = {
   introduced: (p: { text: string; releases: Releases }) =>
     `${p.text}; introduced in ${list(p.releases, 'en')}`,
   sparedLine: (p: { text: string; line: string }) => `${p.text}, so no release of ${p.line} has it`,
-  rule: (name: string) => `rule ${name} of docs/releases.md`,
+  rule: (name: string) => `rule ${name} of docs/reference/releases.md`,
   aside: (p: { name: string; notes: readonly string[] }) => `${p.name} (${p.notes.join(', ')})`,
   switchedOn: () => 'switched on',
   named: (p: { name: string; fix: string }) => `${p.name}, ${p.fix}`,

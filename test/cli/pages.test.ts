@@ -69,7 +69,7 @@ describe('help pages', () => {
 
   it('--version prints the version of the package', async () => {
     for (const option of ['--version', '-V'])
-      expect(await zablab([option])).toEqual({ code: 0, out: 'zablab 0.3.0-dev\n', err: '' });
+      expect(await zablab([option])).toEqual({ code: 0, out: 'zablab 0.3.0\n', err: '' });
   });
 });
 

@@ -112,7 +112,7 @@ describe.concurrent('the command', () => {
   it('runs in any directory', ({ expect }) => {
     writeFileSync(join(folder.path, 'package.json'), '{"name":"elsewhere"}');
     const run = spawnSync(process.execPath, [binary, '--version'], { cwd: folder.path, encoding: 'utf8' });
-    expect(run).toMatchObject({ status: 0, stdout: 'zablab 0.3.0-dev\n' });
+    expect(run).toMatchObject({ status: 0, stdout: 'zablab 0.3.0\n' });
   });
 });
 

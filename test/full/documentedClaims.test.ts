@@ -1,4 +1,4 @@
-/** Each claim of docs/invariants.md, as it is printed there, is violated by a fitting bug or setting. `invariants.test.ts` beside this file sees them pass. */
+/** Each claim of docs/reference/invariants.md, as it is printed there, is violated by a fitting bug or setting. `invariants.test.ts` beside this file sees them pass. */
 import { readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
 import { afterAll, expect, it } from 'vitest';
@@ -11,7 +11,7 @@ const place = folderWith({});
 afterAll(() => place.remove());
 
 const [first = '', second = ''] = [
-  ...readFileSync('docs/invariants.md', 'utf8').matchAll(/```ts\n(.*?)```/gs),
+  ...readFileSync('docs/reference/invariants.md', 'utf8').matchAll(/```ts\n(.*?)```/gs),
 ].map(([, code]) => code);
 const documented = new Map<
   string,

@@ -1,4 +1,4 @@
-/** Follows docs/install.md as it is written, outside the checkout. It installs the last commit, and needs the npm registry. */
+/** Follows docs/guides/install.md as it is written, outside the checkout. It installs the last commit, and needs the npm registry. */
 import { spawnSync } from 'node:child_process';
 import {
   copyFileSync,
@@ -15,7 +15,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../api/index.ts';
 import { folderWith, repository } from '../cli/host.ts';
 
-const page = readFileSync('docs/install.md', 'utf8').replaceAll(
+const page = readFileSync('docs/guides/install.md', 'utf8').replaceAll(
   'https://git.example.org/zablab.git',
   pathToFileURL(repository).href,
 );

@@ -1,12 +1,13 @@
 /** Invariants as a user meets them: the examples of the manual, the report in each runner, and the types of a plain story. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { anyFaultPlan, assertHolds, type EnsembleView } from '../../cli/entries/test.ts';
 import { Opener } from '../browser/opener.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
+import { manual } from '../docs/manual.ts';
 import { consumerOf } from '../support/consumer.ts';
 
 const project = folderWith({ 'package.json': '{ "type": "module" }' });
@@ -33,7 +34,7 @@ function runTests(runner: 'vitest' | 'node', name: string, text: string) {
 describe('the examples of the manual', () => {
   const blocksOf = (page: string): string[] =>
     [...readFileSync(page, 'utf8').matchAll(/```[jt]s\n(.*?)```/gs)].map(([, code = '']) => code);
-  const blocks = blocksOf('docs/invariants.md');
+  const blocks = blocksOf('docs/reference/invariants.md');
   const isModule = (code: string): boolean => code.startsWith('// invariant.mjs');
 
   it('pass in vitest, as one file', () => {
@@ -46,17 +47,15 @@ describe('the examples of the manual', () => {
 
   it('all compile in strict TypeScript', () => {
     const isGenerated = (page: string): boolean => /\/(?:api|exports)\.md$/.test(page);
-    const pages = ['README.md', ...readdirSync('docs').map((name) => `docs/${name}`)].filter(
-      (page) => page.endsWith('.md') && !isGenerated(page),
-    );
+    const pages = ['README.md', ...manual].filter((page) => !isGenerated(page));
     const files = pages.flatMap((page) => {
       const all = blocksOf(page);
       // One page continues its first example.
       const joined =
-        page === 'docs/invariants.md'
+        page === 'docs/reference/invariants.md'
           ? [all.filter((code) => !isModule(code)).join(''), ...all.filter(isModule)]
           : all;
-      return joined.map((code, index) => [`${basename(page, '.md')}-${index}.ts`, code] as const);
+      return joined.map((code, index) => [`${page.replaceAll(/\W/g, '-')}-${index}.ts`, code] as const);
     });
     expect(files.length).toBeGreaterThan(7);
     const untyped = "declare module 'node-zookeeper-client';";

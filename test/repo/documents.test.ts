@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { main } from '../../cli/entries/zablab.ts';
 import { codeOf } from '../docs/codeOf.ts';
+import { manual } from '../docs/manual.ts';
 import { readIntervention, readStory, resolveScenario, runScenario } from '../../api/index.ts';
 import { moments } from '../../scenarios/story/words/vocabulary.ts';
 import { parse } from 'yaml';
@@ -16,7 +17,7 @@ const documents = [
   'ARCHITECTURE.md',
   'CONTRIBUTING.md',
   'CHANGELOG.md',
-  ...readdirSync('docs').flatMap((name) => (name.endsWith('.md') ? [`docs/${name}`] : [])),
+  ...manual,
   ...readdirSync('docs/decisions').map((name) => `docs/decisions/${name}`),
 ];
 const folders = 'sim|model|scenarios|clients|search|apps|api|viz|test|cli|docs|bench|tools|\\.ci';
@@ -83,12 +84,11 @@ it('the index lists every decision with its title', () => {
 
 it('the README lists every page of the manual', () => {
   const readme = readFileSync('README.md', 'utf8');
-  const pages = readdirSync('docs').filter((name) => name.endsWith('.md'));
-  expect(pages.filter((name) => !readme.includes(`(docs/${name})`))).toEqual([]);
+  expect(manual.filter((page) => !readme.includes(`(${page})`))).toEqual([]);
 });
 
-describe('docs/stories.md', () => {
-  const text = readFileSync('docs/stories.md', 'utf8');
+describe('docs/reference/stories.md', () => {
+  const text = readFileSync('docs/reference/stories.md', 'utf8');
   const block = (language: string): string => text.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
 
   it('shows a story that ends as it expects', () => {
@@ -114,9 +114,9 @@ describe('docs/stories.md', () => {
   });
 });
 
-describe('docs/serve.md', () => {
+describe('docs/reference/serve.md', () => {
   it('shows tests that pass as they stand', () => {
-    const script = codeOf('docs/serve.md', 'js');
+    const script = codeOf('docs/reference/serve.md', 'js');
     const run = spawnSync(process.execPath, ['--test-reporter=tap', '--input-type=module', '-e', script], {
       encoding: 'utf8',
       timeout: 30_000,
@@ -126,8 +126,10 @@ describe('docs/serve.md', () => {
   });
 });
 
-it('docs/verbs.md shows the same step as a line and in a story', () => {
-  const rows = [...readFileSync('docs/verbs.md', 'utf8').matchAll(/\| `(2s .+?)` \| `(\{.+\})` \|$/gm)];
+it('docs/reference/verbs.md shows the same step as a line and in a story', () => {
+  const rows = [
+    ...readFileSync('docs/reference/verbs.md', 'utf8').matchAll(/\| `(2s .+?)` \| `(\{.+\})` \|$/gm),
+  ];
   expect(rows.length).toBeGreaterThan(50);
   for (const [, line = '', step = ''] of rows)
     expect(parse(step)).toEqual(readIntervention(line.replaceAll('\\|', '|')));

@@ -1,8 +1,8 @@
-/** Stories that hold every key of the format between them: the one of docs/stories.md, every expectation, and a `zoo.cfg`. */
+/** Stories that hold every key of the format between them: the one of docs/reference/stories.md, every expectation, and a `zoo.cfg`. */
 import { readFileSync } from 'node:fs';
 import { readStory, type Scenario } from '../../api/index.ts';
 
-const documented = readFileSync(new URL('../../docs/stories.md', import.meta.url), 'utf8');
+const documented = readFileSync(new URL('../../docs/reference/stories.md', import.meta.url), 'utf8');
 
 const everyExpectation: Scenario = {
   zablab: 1,

@@ -1,4 +1,4 @@
-/** Help pages and `docs/commands.md`, both made from the declarations of the commands. */
+/** Help pages and `docs/reference/commands.md`, both made from the declarations of the commands. */
 import { alternatives, type Language } from '../../../api/index.ts';
 import { translated } from '../../../scenarios/text/translated.ts';
 import { fileKindsInEnglish } from '../../../scenarios/text/mistakes/files.ts';
@@ -145,7 +145,7 @@ export function pageText({ command, title, sections }: Page, context: Context): 
   return `${lines.join('\n')}\n`;
 }
 
-/** @returns The text of `docs/commands.md`. */
+/** @returns The text of `docs/reference/commands.md`. */
 export function referencePage(commands: readonly Command[]): string {
   const inEnglish = [mainPage(commands, 'en'), ...commands.map((one) => commandPage(one, 'en'))];
   const pages = inEnglish.flatMap(({ command, title, sections }) => [

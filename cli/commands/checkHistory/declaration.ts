@@ -40,7 +40,7 @@ export const checkHistoryCommand = {
     {
       heading: 'Formats, gzipped or not',
       rows: [
-        ['NDJSON', 'one operation per line, as docs/history.md describes'],
+        ['NDJSON', 'one operation per line, as docs/reference/history.md describes'],
         ['EDN', 'histories of Jepsen, and the key-value histories of Porcupine'],
         ['text', 'logs of Jepsen: 0 :invoke :write 3'],
       ],

@@ -55,7 +55,7 @@ export const runCommand = {
     'zablab run fresh-five --set start.4=0.5s': 'the same story, but server 4 starts earlier',
     'zablab run my-story.yaml --json': 'your own story (YAML or JSON)',
     'zablab run fresh-five --trace five.ndjson': 'save every row of the run',
-    'zablab run lock.ts': 'in virtual time: docs/programs.md',
+    'zablab run lock.ts': 'in virtual time: docs/reference/programs.md',
     'zablab run lock.ts --fuzz 1000': 'with different faults each time, until it fails',
   },
   notes: [

@@ -1,5 +1,5 @@
 # GitHub Actions: copy this file to .github/workflows/zookeeper.yml.
-# The project has installed zablab, as docs/install.md describes.
+# The project has installed zablab, as docs/guides/install.md describes.
 # Four machines share the files in stories/, and each searches them for five minutes.
 name: zookeeper
 on: [push, pull_request]

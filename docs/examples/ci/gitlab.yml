@@ -1,5 +1,5 @@
 # GitLab: copy this job into .gitlab-ci.yml.
-# The project has installed zablab, as docs/install.md describes.
+# The project has installed zablab, as docs/guides/install.md describes.
 # Four machines share the files in stories/, and each searches them for five minutes.
 zookeeper:
   image: node:22

@@ -53,7 +53,7 @@ function consider(
 ): void {
   const { round, state, version = 2 } = notification;
   const vote = state === 'LOOKING' && isForRemoved(self, notification.vote) ? null : notification.vote;
-  // A pending voter has no candidate, and reads no vote of a lower round. ZooKeeper never learns its round: see docs/open-bugs.md.
+  // A pending voter has no candidate, and reads no vote of a lower round. ZooKeeper never learns its round: see docs/reference/open-bugs.md.
   if (vote === null && state === 'LOOKING' && round > self.logicalClock && heedsRoundOf(self, from))
     return joinRound(self, election, from, round, out);
   if (vote === null || !isValidVoter(self, from) || !isValidVoter(self, vote.leader)) {

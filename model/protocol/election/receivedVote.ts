@@ -124,7 +124,7 @@ function joinIfConfirmed(
 ): boolean {
   const { vote, round } = recorded;
   const voters = votersFor(self, votes, recorded);
-  // To follow is safe if the others are a quorum already. ZooKeeper asks for the pending quorum too, which may never come: see docs/open-bugs.md.
+  // To follow is safe if the others are a quorum already. ZooKeeper asks for the pending quorum too, which may never come: see docs/reference/open-bugs.md.
   const mayFollow = vote.leader !== self.id && !isOn(self.config, 'pending-blocks-joining');
   const rest = voters.filter((id) => id !== self.id);
   if (!isQuorum(self, voters) && !(mayFollow && isActiveQuorum(self, rest))) return false;

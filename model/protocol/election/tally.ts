@@ -50,7 +50,7 @@ export function compareWithOurs(
 
 /**
  * A follower without a vote proposes no one. In ZooKeeper it still adopts no candidate that has less than it has itself, although an election
- * may need it as a pending voter: see docs/open-bugs.md.
+ * may need it as a pending voter: see docs/reference/open-bugs.md.
  */
 const historyOfNonVoter = (self: Server): Vote | null =>
   isParticipant(self) && isOn(self.config, 'joiner-ahead-blocks')

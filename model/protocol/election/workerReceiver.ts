@@ -24,7 +24,7 @@ export function onReceived(self: Server, envelope: Envelope, out: ZabOutbox): vo
   const { vote, round } = self.currentVote;
   // An observer gets the last decision, with the present round; its own vote counts nowhere.
   if (!isValidVoter(self, from)) {
-    // Others may know it as a pending voter, and count the old vote that it adopts from ZooKeeper: see docs/open-bugs.md.
+    // Others may know it as a pending voter, and count the old vote that it adopts from ZooKeeper: see docs/reference/open-bugs.md.
     const isCurrent =
       self.role.kind === 'looking' && keepsFiles(self) && !isOn(self.config, 'stale-vote-for-joiner');
     return answer(self, from, { vote: isCurrent ? self.proposal : vote, round: self.logicalClock }, out);

@@ -137,7 +137,7 @@ const countsInDiscovery = (self: Readonly<Server>, sid: number): boolean =>
   isOn(self.config, 'ZOOKEEPER-2959') ||
   (asksPendingForEpoch(self) && votesInPending(self, sid));
 
-/** ZooKeeper chooses an epoch with the active configuration alone, although the pending one may be in use already: see docs/open-bugs.md. */
+/** ZooKeeper chooses an epoch with the active configuration alone, although the pending one may be in use already: see docs/reference/open-bugs.md. */
 const asksPendingForEpoch = (self: Readonly<Server>): boolean =>
   keepsFiles(self) && !isOn(self.config, 'epoch-by-old-quorum');
 

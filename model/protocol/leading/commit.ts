@@ -43,7 +43,7 @@ export function processAck(self: Server, sid: number, zxid: Zxid, out: ZabOutbox
   }
   if (index > 0 && !isOn(self.config, 'commit-out-of-order')) return; // Strictly in order.
   const isCommitted = tryToCommit(self, index, proposal, out);
-  // ZooKeeper looks at the next one only when another acknowledgement of it comes: see docs/open-bugs.md.
+  // ZooKeeper looks at the next one only when another acknowledgement of it comes: see docs/reference/open-bugs.md.
   if (isCommitted && joint !== null && !isOn(self.config, 'old-quorum-still-needed'))
     commitFollowing(self, out);
 }

@@ -84,7 +84,7 @@ function syncedAt(self: Server, { handlers }: LeaderRole, tick: number): readonl
   const synced = [self.id];
   for (const handler of handlers) {
     const { sid } = handler;
-    // ZooKeeper also counts an observer that is about to become a voter, which acknowledges nothing: see docs/open-bugs.md.
+    // ZooKeeper also counts an observer that is about to become a voter, which acknowledges nothing: see docs/reference/open-bugs.md.
     const acknowledges = handler.learnerType === 'participant' || isOn(self.config, 'observer-keeps-leader');
     const isCounted = counts(self, sid) || (acknowledges && votesInPending(self, sid));
     if (isCounted && !synced.includes(sid) && hasAnswered(self, handler, tick)) synced.push(sid);
@@ -99,7 +99,7 @@ const hasAnswered = (self: Server, handler: LearnerHandler, tick: number): boole
   tick <= answersUntilTick(self, handler) &&
   !hasTimedOut(self, handler);
 
-/** A proposal from the time of a change needs the old quorum even after it. ZooKeeper no longer checks for that one: see docs/open-bugs.md. */
+/** A proposal from the time of a change needs the old quorum even after it. ZooKeeper no longer checks for that one: see docs/reference/open-bugs.md. */
 function lacksOldQuorum(self: Server, { proposals, handlers }: LeaderRole, tick: number): boolean {
   const oldest = proposals.outstanding[0];
   const old = oldest?.joint?.[0];

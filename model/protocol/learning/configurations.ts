@@ -60,7 +60,7 @@ export function activateCommitted(
 
 /**
  * UPTODATE brings the leader's active configuration. In ZooKeeper it brings none, and the learner activates that of NEWLEADER, which may
- * still be pending: see docs/open-bugs.md.
+ * still be pending: see docs/reference/open-bugs.md.
  */
 export function activateAtUpToDate(self: Server, packet: PacketOf<'upToDate'>, out: ZabOutbox): Activation {
   const { offered } = self.reconfig;

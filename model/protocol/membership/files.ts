@@ -38,7 +38,7 @@ export function configFilesOn({ cells }: DiskContents<unknown>): {
 
 /**
  * A start takes both configurations from their files. ZooKeeper then deletes `.next`, so a second start knows of no pending change: see
- * docs/open-bugs.md. Nor does the first, if `zoo.cfg` names no dynamic file yet.
+ * docs/reference/open-bugs.md. Nor does the first, if `zoo.cfg` names no dynamic file yet.
  */
 export function loadConfigurations(self: Server, disk: DiskContents<ZabStored>, out: ZabOutbox): void {
   const { dynamic, next } = configFilesOn(disk);
@@ -137,7 +137,7 @@ export const isOfFiles = ({ reconfig: { underWay } }: Readonly<Server>, ticket: 
   underWay.some((one) => one.ticket === ticket);
 
 /**
- * An operation on one of the files has completed. ZooKeeper only logs a failure, and continues as if it had the file: see docs/open-bugs.md.
+ * An operation on one of the files has completed. ZooKeeper only logs a failure, and continues as if it had the file: see docs/reference/open-bugs.md.
  *
  * @returns What continues now.
  */

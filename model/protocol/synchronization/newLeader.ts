@@ -1,7 +1,7 @@
 /**
  * What a learner does at NEWLEADER, step by step. Which steps, and in which order, is the heart of recovery: each release has its own.
  *
- * Paper: step f.2.1. Source: `Learner.syncWithLeader`, case NEWLEADER; docs/protocol.md has the orders of seven releases side by side.
+ * Paper: step f.2.1. Source: `Learner.syncWithLeader`, case NEWLEADER; docs/internals/protocol.md has the orders of seven releases side by side.
  */
 import { assert, assertNever, Backlog } from '../../../sim/index.ts';
 import type { LogRecord } from '../../server/database/record.ts';

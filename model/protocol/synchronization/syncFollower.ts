@@ -49,7 +49,7 @@ function withFixes(self: Server, handler: LearnerHandler, decision: SyncDecision
   return isPromoted(self, handler) ? snapshot('promoted', last) : decision;
 }
 
-/** Its ACK of NEWLEADER counts for the pending configuration, and an observer logs a DIFF only later: see docs/open-bugs.md. */
+/** Its ACK of NEWLEADER counts for the pending configuration, and an observer logs a DIFF only later: see docs/reference/open-bugs.md. */
 function isPromoted(self: Server, { learnerType, sid }: LearnerHandler): boolean {
   if (learnerType !== 'observer' || isOn(self.config, 'observer-acks-without-log')) return false;
   return pendingOf(self)?.quorum.voters.includes(sid) ?? false;

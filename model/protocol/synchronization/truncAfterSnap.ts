@@ -1,7 +1,7 @@
 /**
  * The model's fix of `trunc-after-snap`. A snapshot from a leader that is never established can hold transactions that are never committed. The next
  * leader sends TRUNC, but the learner has no log from which to build what comes before them. ZooKeeper exits there, after each start. Here
- * the learner leaves, and asks for a snapshot when it comes back: see docs/open-bugs.md.
+ * the learner leaves, and asks for a snapshot when it comes back: see docs/reference/open-bugs.md.
  *
  * Source: `Learner.syncWithLeader`, `FileTxnLog.truncate`.
  */

@@ -133,7 +133,7 @@ export interface Violations {
 
 interface Declared<Authored, Whom, Of, Effect, More> {
   readonly group: VerbGroup;
-  /** For editors and `docs/verbs.md`. */
+  /** For editors and `docs/reference/verbs.md`. */
   readonly description: string;
   /** The rest of a line of `--do` for three servers. The docs show it, and a test plays it. */
   readonly example: string;

@@ -73,7 +73,7 @@ const kernelEvents = {
   messageReleased: { seenBy: 'none', description: 'A message that was held back is sent on.', fields: held },
 } as const satisfies Events;
 
-/** By their headings in `docs/events.md`. */
+/** By their headings in `docs/reference/events.md`. */
 export const observationGroups = {
   Election: electionEvents,
   Connections: connectionEvents,

@@ -55,7 +55,11 @@ it.each([
   ['ZOOKEEPER-4925', 'release', 'ZOOKEEPER-4925, fixed in 3.9.4; introduced in 3.9.3'],
   ['ZOOKEEPER-1653', 'release', 'fixed in 3.4.6, but not in 3.5.0 or later; introduced in 3.4.0'],
   ['ZOOKEEPER-2832', 'release', 'ZOOKEEPER-2832, not fixed in any release, except one form in 3.5.0'],
-  ['gapsRefused', 'release', 'missing. This is rule gapsRefused of docs/releases.md, changed in 3.9.4'],
+  [
+    'gapsRefused',
+    'release',
+    'missing. This is rule gapsRefused of docs/reference/releases.md, changed in 3.9.4',
+  ],
   ['ZOOKEEPER-1699', 'switchedOn', 'ZOOKEEPER-1699 (switched on), fixed before 3.5.0 was released'],
   ['no-rollover', 'switchedOn', 'no-rollover (ZOOKEEPER-1277, switched on), fixed in 3.3.5, 3.4.4 and 3.5.0'],
   ['ZOOKEEPER-4882', 'switchedOn', 'ZOOKEEPER-4882 (switched on), not fixed in any release'],

@@ -178,7 +178,7 @@ describe('zablab check --json', () => {
     const document = JSON.parse(out) as CheckDocument;
     expect(code).toBe(2);
     expect(err).toContain('✓ wrong/b.yaml');
-    expect(document).toMatchObject({ version: '0.3.0-dev', wrong: 3, ok: false });
+    expect(document).toMatchObject({ version: '0.3.0', wrong: 3, ok: false });
     expect(document.passed + document.failed + document.wrong).toBe(document.stories.length);
     const [a, b] = document.stories.filter(({ story }) => story.startsWith('wrong/'));
     expect(a).toEqual({

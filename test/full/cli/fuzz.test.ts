@@ -112,7 +112,7 @@ describe('zablab fuzz, with a failure', () => {
     const { elapsedMs, failures, ...rest } = document;
     expect(elapsedMs).toBeGreaterThan(0);
     expect(rest).toMatchObject({
-      version: '0.3.0-dev',
+      version: '0.3.0',
       profile: 'all',
       bug: 'half-is-a-quorum',
       release: '3.9.5',

@@ -49,7 +49,7 @@ it('each link of a page in the package leads to a file and a heading in the pack
   );
   expect(links.length).toBeGreaterThan(200);
   expect(links.filter(({ page, link }) => !isAlive(page, link))).toEqual([]);
-  const wrong = ['docs/stories.md#none', 'model/index.ts', '#none'];
+  const wrong = ['docs/reference/stories.md#none', 'model/index.ts', '#none'];
   expect(wrong.filter((link) => isAlive('README.md', link))).toEqual([]);
 });
 

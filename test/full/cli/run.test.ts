@@ -302,7 +302,7 @@ describe('zablab run --trace', () => {
     const header = JSON.parse(first) as Readonly<Record<string, unknown>>;
     expect(Object.keys(header).slice(0, 4)).toEqual(['version', 'story', 'seed', 'digest']);
     expect(header).toMatchObject({
-      version: '0.3.0-dev',
+      version: '0.3.0',
       story: 'small',
       seed: 'a/1',
       digest: documentOf(out).digest,
@@ -339,7 +339,7 @@ describe('an internal error', () => {
     expect(code).toBe(70);
     expect(err.trimEnd().split('\n')).toEqual([
       'zablab: internal error of zablab: TypeError: the pen broke',
-      'zablab: to reproduce it with zablab 0.3.0-dev: zablab run fresh-five --seed 1 --set start.4=0.5s',
+      'zablab: to reproduce it with zablab 0.3.0: zablab run fresh-five --seed 1 --set start.4=0.5s',
     ]);
     expect(readdirSync(folder.path).filter((name) => name.startsWith('.x') || name === 'x.ndjson')).toEqual(
       [],

@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { documentsWithOutput, withOutput } from '../../../tools/generate/docs/shownOutput.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
-const tour = readFileSync('docs/tour.md', 'utf8');
+const tour = readFileSync('docs/tutorials/election.md', 'utf8');
 
 it.each(documentsWithOutput)('%s shows what the program prints (npm run docs writes it again)', (name) => {
   const text = readFileSync(name, 'utf8');

@@ -1,6 +1,6 @@
 /**
  * Bugs of old releases, each as a short story: that release breaks it, and the first modelled release with
- * the fix does not. `docs/bugs.md` describes those with an id. Two have none:
+ * the fix does not. `docs/reference/bugs.md` describes those with an id. Two have none:
  * - `logged-and-not-counted` (3.8): between NEWLEADER and UPTODATE a server logs and acknowledges without applying, and its next
  *   vote has the zxid of its tree. So an acknowledged transaction can be lost although only the leader has crashed.
  * - `snap-over-a-longer-log` (3.4): a leader with an empty committed log sends a SNAP however far the learner is, and a restart

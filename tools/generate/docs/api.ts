@@ -1,4 +1,4 @@
-/** `docs/api.md` and `docs/exports.md`: the package as a program uses it. */
+/** `docs/reference/api.md` and `docs/reference/exports.md`: the package as a program uses it. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { type Exported, exportsOf } from './exported.ts';

@@ -1,4 +1,4 @@
-# The sentence of each export in docs/api.md whose comment does not give one. It continues the name.
+# The sentence of each export in docs/reference/api.md whose comment does not give one. It continues the name.
 # Where two exports share a name, the key is `name in FILE`.
 
 # Steps and expectations

@@ -1,4 +1,4 @@
-/** `docs/bugs.md`: one row for each bug of the catalogue. */
+/** `docs/reference/bugs.md`: one row for each bug of the catalogue. */
 import { variantRecords } from '../../../model/bugs/all.ts';
 import { ofReleases } from '../../../model/bugs/ofReleases.ts';
 import { ofRules } from '../../../model/bugs/ofRules.ts';
@@ -33,7 +33,7 @@ export const bugsPage = `# Bugs
 
 \`zablab fuzz --bug NAME\` searches for one bug. \`zablab fuzz --release 3.8.0\` searches for those that later releases have
 fixed; add \`--bugs as-released\` for the [open bugs](open-bugs.md), too. A run ends at its first violation,
-so a frequent bug hides rarer ones. [The README](../README.md#figures) says how many
+so a frequent bug hides rarer ones. [The README](../../README.md#figures) says how many
 the search finds.
 
 *Releases* names the first release of each line (3.5, 3.6, …) that has the change; lines after the last one have it, too. So a bug

@@ -1,4 +1,4 @@
-/** `docs/events.md`: what a story can wait for, and what it can hold back. */
+/** `docs/reference/events.md`: what a story can wait for, and what it can hold back. */
 import type { EventRecord, FieldType } from '../../../model/server/field.ts';
 import { eventGroups, messageRecords } from '../../../scenarios/story/words/eventRecords.ts';
 import { table, wrap } from './markdown.ts';

@@ -9,12 +9,12 @@ import { releasesPage } from './releases.ts';
 import { verbsPage } from './verbs.ts';
 
 export const pages: Readonly<Record<string, string>> = {
-  'docs/api.md': apiPage,
-  'docs/exports.md': exportsPage,
-  'docs/commands.md': referencePage(commands),
-  'docs/events.md': eventsPage,
-  'docs/properties.md': propertiesPage,
-  'docs/releases.md': releasesPage,
-  'docs/verbs.md': verbsPage,
-  'docs/bugs.md': bugsPage,
+  'docs/reference/api.md': apiPage,
+  'docs/reference/exports.md': exportsPage,
+  'docs/reference/commands.md': referencePage(commands),
+  'docs/reference/events.md': eventsPage,
+  'docs/reference/properties.md': propertiesPage,
+  'docs/reference/releases.md': releasesPage,
+  'docs/reference/verbs.md': verbsPage,
+  'docs/reference/bugs.md': bugsPage,
 };

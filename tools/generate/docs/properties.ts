@@ -1,4 +1,4 @@
-/** `docs/properties.md`: what each property says. */
+/** `docs/reference/properties.md`: what each property says. */
 import { propertyCatalogue, propertyTitle } from '../../../model/index.ts';
 import type { PropertyName } from '../../../model/properties/catalogue.ts';
 import type { Mood } from '../../../sim/index.ts';

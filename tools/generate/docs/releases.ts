@@ -1,4 +1,4 @@
-/** `docs/releases.md`: what each release does, from the rules of `model/release.ts` and the comments on them. */
+/** `docs/reference/releases.md`: what each release does, from the rules of `model/release.ts` and the comments on them. */
 import { readFileSync } from 'node:fs';
 import { type ReleaseRules, releases } from '../../../model/index.ts';
 import { rulesOf } from '../../../model/release.ts';
@@ -50,7 +50,7 @@ export const releasesPage = `# Releases
 
 ${wrap(`zablab models ${releases.length} releases of ZooKeeper. Choose one with \`--release 3.8.0\`, or in a story with \`release: 3.8.0\`, for the ensemble, for a server, or at a restart. \`~3.6.3\` stands for the nearest release in this list. Releases in one column behave the same in the model.`)}
 
-${wrap('[bugs.md](bugs.md) lists their bugs, and the releases that fixed them, also those that are not modelled. The nearest release can have other bugs than yours, as 3.5.9 has for 3.5.10. `diagnose` says so if yours lacks the bug behind a violation. [protocol.md](protocol.md) compares the model with ZooKeeper 3.9.5.')}
+${wrap('[bugs.md](bugs.md) lists their bugs, and the releases that fixed them, also those that are not modelled. The nearest release can have other bugs than yours, as 3.5.9 has for 3.5.10. `diagnose` says so if yours lacks the bug behind a violation. [protocol.md](../internals/protocol.md) compares the model with ZooKeeper 3.9.5.')}
 
 ${table(['rule', 'name', ...columns.map((same) => same.join(', '))], rows)}
 `;

@@ -1,4 +1,4 @@
-/** Runs the examples of `docs/api.md` and prints what each of them prints, as JSON. */
+/** Runs the examples of `docs/reference/api.md` and prints what each of them prints, as JSON. */
 import { readdirSync } from 'node:fs';
 
 const folder = new URL('examples/', import.meta.url);

@@ -9,7 +9,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 
 /** The documents that show output. */
-export const documentsWithOutput: readonly string[] = ['README.md', 'docs/tour.md', 'docs/operators.md'];
+export const documentsWithOutput: readonly string[] = [
+  'README.md',
+  'docs/tutorials/election.md',
+  'docs/reference/operators.md',
+];
 
 const block =
   /<!-- prints(?: from ([\d.]+) s to ([\d.]+) s|( its summary))?: zablab (.*?) -->\n```text\n[^]*?```/g;

@@ -1,4 +1,4 @@
-/** `docs/verbs.md`, from the records of the verbs. */
+/** `docs/reference/verbs.md`, from the records of the verbs. */
 import { readIntervention } from '../../../api/index.ts';
 import { propertyTitle } from '../../../model/index.ts';
 import { writeYaml } from '../../../scenarios/story/syntax/yaml/writeYaml.ts';

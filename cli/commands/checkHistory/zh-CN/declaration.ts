@@ -22,7 +22,7 @@ export const checkHistoryHelp: Help<typeof checkHistoryCommand> = {
     {
       heading: '格式（可用 gzip 压缩）',
       rows: [
-        ['NDJSON', '每行一个操作，见 docs/history.md'],
+        ['NDJSON', '每行一个操作，见 docs/reference/history.md'],
         ['EDN', 'Jepsen 的历史，以及 Porcupine 的键值历史'],
         ['文本', 'Jepsen 的日志：0 :invoke :write 3'],
       ],

@@ -31,7 +31,7 @@ export const runHelp: Help<typeof runCommand> = {
     'zablab run fresh-five --set start.4=0.5s': '同一个故事，服务器 4 提早启动',
     'zablab run my-story.yaml --json': '自己的故事（YAML 或 JSON）',
     'zablab run fresh-five --trace five.ndjson': '保存运行的每一行',
-    'zablab run lock.ts': '在虚拟时间中运行：docs/programs.md',
+    'zablab run lock.ts': '在虚拟时间中运行：docs/reference/programs.md',
     'zablab run lock.ts --fuzz 1000': '每次使用不同的故障，直到程序失败',
   },
   notes: [

@@ -39,7 +39,7 @@ const answers: Readonly<Record<string, RegExp>> = {
   'zookeeper-4882': /^agrees|a race in server 1/,
 };
 
-/** Those of bugs as docs/open-bugs.md has them, then those of faults. */
+/** Those of bugs as docs/reference/open-bugs.md has them, then those of faults. */
 const harms: Readonly<Record<string, RegExp>> = {
   'ack-outlives-log-by-network': /^On ZooKeeper 3.8.0, \/x = 1 was answered and is gone$/,
   'restart-forgets-pending': /server 3 committed 1.6 after server 2 had become the leader of epoch 2/,

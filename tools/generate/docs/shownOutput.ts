@@ -5,15 +5,16 @@
  * `npx tsx tools/generate/docs/shownOutput.ts` writes all of these blocks again.
  */
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 
 /** The documents that show output. */
 export const documentsWithOutput: readonly string[] = [
   'README.md',
-  'docs/tutorials/election.md',
-  'docs/reference/operators.md',
-];
+  ...readdirSync('docs', { recursive: true, encoding: 'utf8' }).map(
+    (name) => `docs/${name.replaceAll('\\', '/')}`,
+  ),
+].filter((page) => page.endsWith('.md') && readFileSync(page, 'utf8').includes('<!-- prints'));
 
 const block =
   /<!-- prints(?: from ([\d.]+) s to ([\d.]+) s|( its summary))?: zablab (.*?) -->\n```text\n[^]*?```/g;

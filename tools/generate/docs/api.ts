@@ -1,4 +1,4 @@
-/** `docs/reference/api.md` and `docs/reference/exports.md`: the package as a program uses it. */
+/** The package as a program uses it: `docs/reference/api.md`, and the list of all other exports, which only the site has. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { type Exported, exportsOf } from './exported.ts';
@@ -195,7 +195,8 @@ ${entryList}
 A function that checks its options can be the callback of an array, as in \`scenarios.map(runScenario)\`: it ignores the
 index and the array. Other arguments that it would not use are errors.
 
-This page has the core, which is the supported way to use zablab from code. [exports.md](exports.md) lists the rest.
+This page has the core, which is the supported way to use zablab from code. Your editor shows all other
+exports with their types, and zablab's web site lists them on the page "Other exports".
 \`readonly\` is left out of the fields below.
 
 ## The core

@@ -1,7 +1,7 @@
 /** The documents that are made from the code, by their paths. `npm run docs` writes them. */
 import { commands } from '../../../cli/commands/commandTable.ts';
 import { referencePage } from '../../../cli/commands/arguments/helpPages.ts';
-import { apiPage, exportsPage } from './api.ts';
+import { apiPage } from './api.ts';
 import { bugsPage } from './bugs.ts';
 import { eventsPage } from './events.ts';
 import { propertiesPage } from './properties.ts';
@@ -10,7 +10,6 @@ import { verbsPage } from './verbs.ts';
 
 export const pages: Readonly<Record<string, string>> = {
   'docs/reference/api.md': apiPage,
-  'docs/reference/exports.md': exportsPage,
   'docs/reference/commands.md': referencePage(commands),
   'docs/reference/events.md': eventsPage,
   'docs/reference/properties.md': propertiesPage,

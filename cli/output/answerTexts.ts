@@ -84,7 +84,7 @@ export const english = {
     [
       ...(p.met === 0 ? [] : [`${count(p.met, 'expectation')} met`]),
       `${count(p.held, 'property', 'properties')} held`,
-      ...(p.reached === 0 ? [] : [`${count(p.reached, 'situation')} reached`]),
+      ...(p.reached === 0 ? [] : [`${count(p.reached, 'coverage goal')} reached`]),
     ].join(', '),
   'next.long': (p: { lines: number }) => `${count(p.lines, 'more decision')}`,
   'next.later': () => 'the same story, to its real end',

@@ -184,7 +184,7 @@ function factsOf(
     fixesAfter(release).length > 0;
   return [
     [
-      context.text(recordMessage('record.mistake')),
+      context.text(recordMessage('record.cause')),
       isUnknown ? [context.text({ id: 'fuzz.noKnownBug', params: { release } })] : [],
     ],
     [label('fuzz.program'), drawn.program === undefined ? [] : [drawn.program]],

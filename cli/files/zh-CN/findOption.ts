@@ -8,7 +8,7 @@ export const chinese: Translation<typeof english> = {
     p.suggestion === null
       ? `--find：应为 ${alternatives([...harmNames, ...(p.takesProperty ? ['某条性质的名称'] : [])], 'zh-CN')}，实为 “${p.word}”`
       : `--find：没有 “${p.word}”：是否想写 “${p.suggestion}”？`,
-  'find.notViolated': (p) => `${p.word}：这次运行没有破坏 “${p.property}”`,
+  'find.notViolated': (p) => `${p.word}：这次运行没有违反 “${p.property}”`,
   'find.noHarm': (p) =>
     `${p.word}：这个故事中没有出现${harmsInChinese.names[p.harm]}；继续寻找：${p.command}`,
 };

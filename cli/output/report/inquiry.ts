@@ -107,12 +107,22 @@ export function harmlessTexts({ inquiry, commands }: Failed, context: Context): 
   ];
 }
 
-export function mistakeTexts({ inquiry, knownBug = null }: Failed, context: Context): readonly string[] {
-  const { known = knownBug, switchedOn = [], ofRelease = [], alone } = inquiry?.mistake ?? {};
+function bugTexts({ inquiry, knownBug = null }: Failed, context: Context): readonly string[] {
+  const { known = knownBug, switchedOn = [], ofRelease = [] } = inquiry?.mistake ?? {};
+  return known === null
+    ? knownBugTexts(null, context, switchedOn, (name) => ofRelease.includes(name))
+    : ownBugTexts(known, inquiry?.release, context);
+}
+
+/** @returns The label of `mistakeTexts`: "bug", or "cause" if no bug is at fault. */
+export const mistakeLabel = (failure: Failed, context: Context): string =>
+  context.text(recordMessage(bugTexts(failure, context).length > 0 ? 'record.mistake' : 'record.cause'));
+
+export function mistakeTexts(failure: Failed, context: Context): readonly string[] {
+  const { inquiry } = failure;
+  const alone = inquiry?.mistake?.alone;
   return [
-    ...(known === null
-      ? knownBugTexts(null, context, switchedOn, (name) => ofRelease.includes(name))
-      : ownBugTexts(known, inquiry?.release, context)),
+    ...bugTexts(failure, context),
     ...(alone === undefined ? [] : [context.text(recordMessage('record.alone', { harms: alone }))]),
     ...(inquiry?.faults === undefined
       ? []

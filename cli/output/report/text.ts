@@ -7,7 +7,7 @@ import { type Block, table } from '../../terminal/table.ts';
 import { unbroken, wrap } from '../../terminal/width.ts';
 import { fullName } from '../propertyText.ts';
 import { causeLines, causesOf } from './causes.ts';
-import { harmlessTexts, headlinesOf, mistakeTexts, needTexts } from './inquiry.ts';
+import { harmlessTexts, headlinesOf, mistakeLabel, mistakeTexts, needTexts } from './inquiry.ts';
 import { linkOf, placeOf } from './problems.ts';
 import { type About, type FailureRecord, type Judged, WAYS } from './record.ts';
 import { recordMessage } from './texts.ts';
@@ -132,7 +132,7 @@ export function ruleBlocks(
 
 export const factBlocks = (failure: FailureRecord, context: Context): readonly Block[] => [
   [context.text(recordMessage('record.harm')), harmlessTexts(failure, context).map(oneLine)],
-  [context.text(recordMessage('record.mistake')), mistakeTexts(failure, context).map(oneLine)],
+  [mistakeLabel(failure, context), mistakeTexts(failure, context).map(oneLine)],
   ...(failure.facts ?? []),
   [context.text(recordMessage('record.needs')), needTexts(failure, context).map(oneLine)],
 ];

@@ -36,25 +36,26 @@ export const english = {
   'record.program': (p: { runs: number; faults: number; ended: string }) =>
     `${runs(p.runs)}, ${p.ended}; ${count(p.faults, 'fault')} happened`,
   'record.searched': (p: { runs: number; events: number }) => `${runs(p.runs)}, ${grouped(p.events)} events`,
-  'record.judged': () => 'judged',
+  'record.judged': () => 'checked',
   'record.claimRuns': (p: { name: string | null; runs: number; isReached: boolean }) =>
-    `${p.name === null ? '' : `"${p.name}" `}${p.isReached ? 'reached' : 'judged'} in ${runs(p.runs)}`,
+    `${p.name === null ? '' : `"${p.name}" `}${p.isReached ? 'reached' : 'checked'} in ${runs(p.runs)}`,
   'record.expectationRuns': (p: { count: number; texts: readonly string[]; runs: number }) =>
-    `${p.texts.length === 0 ? count(p.count, 'expectation') : p.texts.map((text) => `"${text}"`).join(', ')} judged in ${runs(p.runs)} without added faults`,
+    `${p.texts.length === 0 ? count(p.count, 'expectation') : p.texts.map((text) => `"${text}"`).join(', ')} checked in ${runs(p.runs)} without added faults`,
   'record.notRecovered': (p: { runs: number }) => `${runs(p.runs)} did not recover`,
   'record.identity': (p: { seed: string; digest: string; events: number }) =>
     `seed ${p.seed}, digest ${p.digest}, ${grouped(p.events)} events`,
   'record.place': () => 'place',
-  'record.rule': () => 'rule',
+  'record.rule': () => 'property',
   'record.violatedAt': (p: { property: string; at: string; isExpected: boolean }) =>
     `"${p.property}" is violated at ${p.at}${p.isExpected ? ', as this story expects' : ''}`,
-  'record.alsoViolated': (p: { names: string }) => `other violated rules: ${p.names}`,
+  'record.alsoViolated': (p: { names: string }) => `other violated properties: ${p.names}`,
   'record.harm': () => 'harm',
   'record.harmless': (p: { sought: HarmName | null; command: string | null }) =>
     `${p.sought === null ? 'none' : `no ${harmWords(p.sought)}`} seen before the story ends${p.command === null ? '' : `; to look for one: ${p.command}`}`,
   'record.notReached': (p: { continuations: number; sought: HarmName | null }) =>
     `${p.continuations === 1 ? 'the one continuation of this run reached no' : `none of ${grouped(p.continuations)} continuations of this run reached any`} ${harmWords(p.sought)}`,
-  'record.mistake': () => 'mistake',
+  'record.mistake': () => 'bug',
+  'record.cause': () => 'cause',
   'record.alone': (p: { harms: readonly HarmName[] }) =>
     `With all other bugs fixed, this harm remains: ${p.harms.map(harmWords).join(', ')}.`,
   'record.noBug': (p: { verbs: readonly string[] }) =>

@@ -65,7 +65,7 @@ export const chinese: Translation<typeof english> = {
     [
       ...(p.met === 0 ? [] : [`${grouped(p.met)} 项预期满足`]),
       `${p.held} 项性质成立`,
-      ...(p.reached === 0 ? [] : [`出现过 ${p.reached} 种情形`]),
+      ...(p.reached === 0 ? [] : [`达到 ${p.reached} 个覆盖目标`]),
     ].join('，'),
   'next.long': (p) => `另外 ${grouped(p.lines)} 个决定`,
   'next.later': () => '同一个故事，直到真正结束',

@@ -33,9 +33,9 @@ export const chinese: Translation<typeof english> = {
   'guided.bugsOff': () => '未修复的缺陷处于关闭状态',
   'guided.openBugs': (p) => `这些运行关闭了 ZooKeeper 仍有的缺陷；要带着它们搜索，请加上 ${p.option}`,
   'guided.others': (p) =>
-    `有 ${grouped(p.properties)} 条性质被破坏，但没有导致这种危害。查看其中一条的首次运行：`,
+    `有 ${grouped(p.properties)} 条性质被违反，但没有导致这种危害。查看其中一条的首次运行：`,
   'guided.other': (p) =>
     `${p.property}：${p.runs === 1 ? `运行 ${p.first}` : `${grouped(p.runs)} 次运行，首次为 ${p.first}`}`,
   'guided.othersBrief': (p) =>
-    `此前有 ${grouped(p.runs)} 次运行破坏了性质，但没有导致这种危害；--detail 会列出它们。`,
+    `此前有 ${grouped(p.runs)} 次运行违反了性质，但没有导致这种危害；--detail 会列出它们。`,
 };

@@ -91,7 +91,7 @@ export const fuzzInEnglish = {
       p.of === null ? runs(p.runs) : `${grouped(p.runs)} of ${runs(p.of)}`,
       `${rate(p.runsPerSecond)}/s`,
       `${rate(p.eventsPerSecond)} events/s`,
-      `${p.probes} of ${p.allProbes} probes`,
+      `${p.probes} of ${p.allProbes} coverage goals`,
       ...(p.broken === 0 ? [] : [`${p.broken} violated`]),
       ...(p.left === null ? [] : [`${p.left} left`]),
     ].join(' · '),
@@ -140,7 +140,7 @@ export const fuzzInEnglish = {
     `${grouped(p.runs)} with ${grouped(p.events)} events in ${p.elapsed} (${rate(p.runsPerSecond)} runs/s, ${rate(p.eventsPerSecond)} events/s)`,
   'fuzz.perCpuMinute': (p: { runsPerCpuMinute: number; failuresPerCpuMinute: number }) =>
     `per CPU minute: ${rate(p.runsPerCpuMinute)} runs, ${rate(p.failuresPerCpuMinute)} of them failures`,
-  'fuzz.verdicts': () => 'verdicts',
+  'fuzz.verdicts': () => 'recovery',
   'fuzz.recoverable': (p: { runs: number; slowest: string }) =>
     `${grouped(p.runs)} recovered${p.runs === 0 ? '' : `, the slowest in ${p.slowest}`}`,
   'fuzz.unrecoverable': (p: { runs: number; first: number | null; because: string }) =>
@@ -149,7 +149,7 @@ export const fuzzInEnglish = {
     `${grouped(p.runs)} read from the file of results, and not run again`,
   'fuzz.undecided': (p: { runs: number }) => `${grouped(p.runs)} failed before recovery was checked`,
   'fuzz.cutShort': (p: { runs: number }) => `${grouped(p.runs)} stopped early: too many events`,
-  'fuzz.probes': () => 'probes',
+  'fuzz.probes': () => 'coverage',
   'fuzz.reached': (p: { reached: number; all: number }) =>
     p.reached === p.all ? `all ${p.all} reached` : `${p.reached} of ${p.all} reached`,
   'fuzz.notReached': (p: { names: string }) => `not reached: ${p.names}`,

@@ -79,31 +79,31 @@ const idles: Readonly<Record<Idle, (events: string) => string>> = {
 };
 
 export const accountInChinese: Translation<typeof accountInEnglish> = {
-  'account.nothingJudged': () => '没有判定任何内容：没有任何性质、预期或不变式遇到可判定的情形',
+  'account.nothingJudged': () => '没有检查任何内容：没有任何性质、预期或不变式遇到可检查的情形',
   'account.step': (p) => `步骤 ${p.step} ${missText(p, 'step')}`,
   'account.noAddedFault': () => '随机故障一个也没有发生；请增加运行次数',
   'account.dropped': (p) =>
     `生成的 ${p.stories} 个故事中有 ${p.dropped} 个没有结论，超过五分之四；请生成能避开下面原因的故事`,
   'account.unmet': (p) => `未满足：${p.claim}${p.because === null ? '' : `；实际：${p.because}`}`,
-  'account.unjudged': (p) => `未判定：${p.claim}${p.because === null ? '' : `（${p.because}）`}`,
+  'account.unjudged': (p) => `未检查：${p.claim}${p.because === null ? '' : `（${p.because}）`}`,
   'account.violated': (p) =>
     `${[translatedProperty(p.name)?.consequence ?? [], `违反了“${propertyInChinese(p.name)}”`].flat().join('，')}${p.message === null ? '' : `：${p.message}`}`,
   'account.idleInvariant': ({ name, idle = null, events }) =>
-    `不变式“${name}”${idle === 'notReached' ? '从未达到' : idle === 'owed' || idle === 'excused' ? '没有得到判定' : '没有可判定的情形'}${idle === null ? '' : `：${idles[idle](eventsText(events))}`}`,
+    `不变式“${name}”${idle === 'notReached' ? '从未达到' : idle === 'owed' || idle === 'excused' ? '没有得到检查' : '没有可检查的情形'}${idle === null ? '' : `：${idles[idle](eventsText(events))}`}`,
   'account.expectedError': (p) => `步骤 ${p.step} 得到 ${p.errors.join(' 或 ')}`,
   'account.otherReply': (p) => (p.error === 'OK' ? '它成功了' : p.error),
   'account.withSeed': (p) => `在其他延迟下（--seed ${p.seed}）：${p.sentence}`,
   'account.recorded': (p) =>
-    `如记录所示，在 ${moment(p.atUs)} 被破坏：${p.name}${p.message === null ? '' : `：${p.message}`}`,
+    `如记录所示，在 ${moment(p.atUs)} 被违反：${p.name}${p.message === null ? '' : `：${p.message}`}`,
   'account.otherRun': (p) => `“${p.name}”没有得到检查：这不是记录的那次运行，只有它自己的测试才能检查`,
   'account.asWritten': (p) => `在未加改动的故事中：${p.sentence}`,
   'account.cutShort': () => '运行在结束之前就用完了事件数',
   'account.loop': (p) =>
     `种子为 ${p.seed} 的运行因陷入循环而被停止（每虚拟秒 ${grouped(p.eventsPerSecond)} 个事件）：服务器 ${list(p.servers, 'zh-CN')} 不停地${p.message === null ? '取得角色又失去角色' : `发送 ${p.message}`}`,
   'account.passingLoop': (p) =>
-    `种子为 ${p.seed} 的运行在故障结束前出现过循环：服务器 ${list(p.servers, 'zh-CN')} 不停地${p.message === null ? '取得角色又失去角色' : `发送 ${p.message}`}。这些运行也得到了判定`,
+    `种子为 ${p.seed} 的运行在故障结束前出现过循环：服务器 ${list(p.servers, 'zh-CN')} 不停地${p.message === null ? '取得角色又失去角色' : `发送 ${p.message}`}。这些运行也得到了检查`,
   'account.endlessVotes': (p) =>
-    `没有领导者的投票者与没有投票权的服务器不停地互相应答（ZOOKEEPER-3534）：种子为 ${p.seed} 的运行中的服务器 ${list(p.servers, 'zh-CN')}。这些运行也得到了判定`,
+    `没有领导者的投票者与没有投票权的服务器不停地互相应答（ZOOKEEPER-3534）：种子为 ${p.seed} 的运行中的服务器 ${list(p.servers, 'zh-CN')}。这些运行也得到了检查`,
   'account.noStart': () => '没有启动任何服务器',
   'account.allDown': () => `结束时没有服务器在运行；如果本意如此，故事中需要写 ${NO_LEADER}`,
   'account.neverServed': (p) =>
@@ -138,7 +138,7 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
   'live.verbFailed': (p) => `命令 “${p.verb}” 得到了错误应答`,
   'live.verb': (p) => `命令 “${p.verb}” ${missText(p, 'verb')}`,
   'live.allRefused': (p) => `客户端的请求没有一个成功（${p.first}：${p.error}）`,
-  'live.tooLong': (p) => `只对启动或 reset 之后的前 ${p.transactionsMax} 个事务判定了性质`,
+  'live.tooLong': (p) => `只对启动或 reset 之后的前 ${p.transactionsMax} 个事务检查了性质`,
   'account.noClient': () => '程序从未连接',
   'account.underWay': (p) => `程序返回时还有 ${p.count} 个请求未完成（${p.first}）：是否漏写了 await？`,
   'account.asleep': (p) =>

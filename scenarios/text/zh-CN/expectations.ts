@@ -128,10 +128,10 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
     return `最长的中断持续${list(limits, 'zh-CN')}`;
   },
   'expect.reached': (p) => `${quoted(p.properties)}已达到`,
-  'expect.breaks': (p) => `性质${quoted(p.properties)}被破坏`,
+  'expect.breaks': (p) => `性质${quoted(p.properties)}被违反`,
   'expect.holds': (p) => `性质${quoted(p.properties)}成立`,
-  'expect.broken': (p) => `性质“${propertyInChinese(p.property)}”被破坏`,
-  'expect.notBroken': (p) => `故事预期性质“${propertyInChinese(p.property)}”被破坏，但本次运行中没有发生`,
+  'expect.broken': (p) => `性质“${propertyInChinese(p.property)}”被违反`,
+  'expect.notBroken': (p) => `故事预期性质“${propertyInChinese(p.property)}”被违反，但本次运行中没有发生`,
 
   'found.outage': (p) => (p.longestUs === 0 ? '没有中断' : `中断 ${moment(p.longestUs)}`),
   'found.noSync': (p) => `服务器 ${p.learner} 没有同步过`,
@@ -146,7 +146,7 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
   'unjudged.race': (p) => `服务器 ${p.server} 的选票更优，并在其他服务器作决定时启动：结果取决于种子`,
   'unjudged.slowNetwork': () => '消息比选举最后的等待更慢：结果取决于种子',
   'unjudged.tooEarly': () => '此时选举可能尚未结束',
-  'unjudged.notExercised': (p) => `性质${quoted(p.properties)}未经检验`,
+  'unjudged.notExercised': (p) => `性质${quoted(p.properties)}未经检查`,
   'unjudged.outageLasts': () => '当时有一次中断尚未结束',
   'unjudged.noRole': (p) => `没有${p.isLeader ? '领导者' : '跟随者'}`,
   'unjudged.noneRuns': () => '当时没有服务器在运行',

@@ -5,8 +5,8 @@ import type { damageInEnglish } from '../damageWords.ts';
 export const damageInChinese: typeof damageInEnglish = {
   logs: '日志',
   trees: 'znode',
-  values: '被破坏时',
-  violated: (time, claim) => `在 ${time} 被破坏：${claim}`,
+  values: '被违反时',
+  violated: (time, claim) => `在 ${time} 被违反：${claim}`,
   epoch: (epoch) => `，纪元 ${epoch}`,
   server: (id) => `服务器 ${id}`,
   roles: {

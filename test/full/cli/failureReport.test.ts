@@ -31,8 +31,8 @@ it('the parts come in order on one screen, and the story fails again in the same
     new RegExp(
       [
         '^✗ Lost write: /job = seven was answered at 1.016 s, and is gone: leader 3 of epoch 2 has no /job',
-        'rule "truncation durability" is violated at 1.428 s',
-        'mistake ',
+        'property "truncation durability" is violated at 1.428 s',
+        'bug ',
         'zablab: 2',
         'start: all.*failDisk: 3.*write:',
         '▶ 3 sends 2 a TRUNC .* Here the bug acts. With the fix: 3 rejects 2',
@@ -74,7 +74,7 @@ it('without a harm, the damage comes first, and the report says how to look for 
 it('explain --find chooses a property, and names the command that looks for a harm which the story lacks', async () => {
   const explained = (find: string) => zablab(['explain', 'lost.yaml', '--find', find], { directory });
   expect((await explained('leader completeness')).out).toMatch(
-    /^rule +"leader completeness" is violated at 1\.431 s/m,
+    /^property +"leader completeness" is violated at 1\.431 s/m,
   );
   expect(await explained('outage')).toMatchObject({
     code: 2,

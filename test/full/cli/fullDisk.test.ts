@@ -48,11 +48,11 @@ const DISK_LINE = /^(?:(?!zablab: ).*\n)*zablab: .*cannot write this file: no sp
 it.each([
   [FUZZ, /^repeat +zablab fuzz /m],
   [`${FUZZ} --results r.ndjson --junit j.xml`, /^repeat +zablab fuzz /m],
-  ['fuzz two.yaml --find split-brain --runs 3 --workers 1', /^rule /m],
+  ['fuzz two.yaml --find split-brain --runs 3 --workers 1', /^property /m],
   ['fuzz fails.mjs --runs 1 --workers 1', /no luck/],
   ['check never.mjs --no-built-in --fuzz 1s', /✗ never\.mjs.*violated/],
   ['check two.yaml --no-built-in --sarif s.sarif', /✗ two\.yaml/],
-  ['run two.yaml --trace t.ndjson --history h.ndjson', /^rule /m],
+  ['run two.yaml --trace t.ndjson --history h.ndjson', /^property /m],
   ['run fails.mjs --record r.ndjson', /no luck[^]*^repeat /m],
   ['run fails.mjs --fuzz 2', /no luck[^]*^repeat /m],
   ['shrink two.yaml', /^ {2}steps:/m],

@@ -37,7 +37,7 @@ describe('zablab fuzz, with a failure', () => {
       /^profile all · bug half-is-a-quorum · ZooKeeper 3\.9\.5 · 4 servers · seed a b ·\n(?:up to )?\d+ workers? · open bugs fixed\n/,
     );
     expect(found.out).toMatch(
-      /^✗ (?:Split brain|Server \d leads).*^rule +quorum behind a decision: violated in run \d+/ms,
+      /^✗ (?:Split brain|Server \d leads).*^property +quorum behind a decision: violated in run \d+/ms,
     );
     expect(found.out).not.toMatch(/^setup/m);
     expect(found.out).not.toMatch(/busyMs|privateWrites|bimodal|[{]append/);
@@ -58,7 +58,7 @@ describe('zablab fuzz, with a failure', () => {
     expect(found.out).toMatch(/^runs {8}6 with [\d,]+ events in/m);
     expect(found.out).toMatch(/^ +per CPU minute: [\d,.]+ runs, [\d,.]+ of them failures$/m);
     expect(found.out).toMatch(/recovered/);
-    expect(found.out).toMatch(/^probes {6}· \d+ of \d+ reached$/m);
+    expect(found.out).toMatch(/^coverage {4}· \d+ of \d+ reached$/m);
     expect(found.out).toMatch(/^properties {2}✗ \d+ violated\n +✓ \d+ held, \d+ not exercised$/m);
     expect(found.out).toMatch(/^digest {6}[0-9a-f]{16}$/m);
   });
@@ -139,7 +139,7 @@ describe('zablab fuzz, with a failure', () => {
   it('prints Chinese only with --lang zh-CN', async () => {
     const { code, out } = await type(typed, { ZABLAB_LANG: 'zh-CN' });
     expect(code).toBe(1);
-    expect(out).toMatch(/^规则 .*（quorum behind a decision）：在运行 \d 中被破坏/m);
+    expect(out).toMatch(/^性质 .*（quorum behind a decision）：在运行 \d 中被违反/m);
     expect(
       out
         .split('\n')
@@ -196,14 +196,14 @@ describe('a capsule file', () => {
     expect(code).toBe(1);
     expect(out).toMatch(/✗ no longer violated: the rule "quorum behind a decision"/);
     expect(out).toMatch(/^fidelity {2}\d+(\.\d)? %: \d+ of \d+ recorded\s+decisions\s+and\s+faults/m);
-    expect((await type(['explain', 'fixed.zsim'])).out).not.toMatch(/^rule /m);
+    expect((await type(['explain', 'fixed.zsim'])).out).not.toMatch(/^property /m);
   });
 
   it('can be explained', async () => {
     const path = behind('replay', found.out).split(' ').at(-1) ?? '';
     const { code, out } = await type(['explain', path]);
     expect(code).toBe(0);
-    expect(out).toMatch(/^rule +"quorum behind a decision" is violated at /m);
+    expect(out).toMatch(/^property +"quorum behind a decision" is violated at /m);
     expect(out).toMatch(/a variant\s+accepts\s+as\s+a\s+quorum/);
   });
 });
@@ -251,7 +251,7 @@ describe('a capsule as a story', () => {
     const { code, out, err } = await type(['run', capsule()]);
     expect({ code, err }).toEqual({ code: 0, err: '' });
     expect(out).toMatch(/a variant\s+accepts\s+as\s+a\s+quorum/);
-    expect(out).toMatch(/^rule +"quorum behind a decision" is violated at .*, as this story\s+expects/m);
+    expect(out).toMatch(/^property +"quorum behind a decision" is violated at .*, as this story\s+expects/m);
   });
 
   it('can be checked: the recorded failure happens again', async () => {
@@ -275,7 +275,7 @@ describe('a capsule as a story', () => {
     expect((await type(['replay', `${name}.zsim`])).out).toMatch(/^fidelity {2}100 %/m);
     const { code, out } = await type(['shrink', `${name}.zsim`]);
     expect(code).toBe(0);
-    expect(out).toMatch(new RegExp(`^${name} · seed other\\n.*^rule +"${property}" is violated`, 'ms'));
+    expect(out).toMatch(new RegExp(`^${name} · seed other\\n.*^property +"${property}" is violated`, 'ms'));
     expect(behind('written', out)).toBe(`${name}.short.zsim`);
     expect((await type(['replay', `${name}.short.zsim`])).code).toBe(0);
   });
@@ -360,7 +360,7 @@ describe('zablab fuzz, without a failure', () => {
       directory: folder.path,
       isErrorTTY: true,
     });
-    expect(err).toMatch(/\d+ runs? · [\d,]+\/s · [\d,]+ events\/s · \d+ of \d+ probes .*left/);
+    expect(err).toMatch(/\d+ runs? · [\d,]+\/s · [\d,]+ events\/s · \d+ of \d+ coverage goals .*left/);
     expect(err).not.toContain('\n');
   });
 });

@@ -80,7 +80,7 @@ describe('zablab run', () => {
     expect(out).toMatch(/^ {2}2\.\d{3} s {2}3 is LEADING: /m);
     expect(out).toMatch(/^leader +server 3 \(epoch 1\), elected by 1, 2 and 3: same zxid, largest id$/m);
     expect(out).toMatch(/^digest +[0-9a-f]{16}$/m);
-    expect(out).toMatch(/^checks +✓ 3 expectations met, \d+ properties held, \d+ situations reached$/m);
+    expect(out).toMatch(/^checks +✓ 3 expectations met, \d+ properties held, \d+ coverage goals reached$/m);
     expect(out).toContain('zablab run fresh-five --set start.4=0.5s');
     expect(out).not.toContain('\u001b');
   });

@@ -137,7 +137,7 @@ describe('a violation that comes from a known bug', () => {
     });
     // Its variant only makes certain a race that the release has without it.
     expect(oneLine(err)).toMatch(
-      /mistake A follower does not wait .+\. This is ZOOKEEPER-4785, fixed in 3\.8\.5 and 3\.9\.2/,
+      /bug A follower does not wait .+\. This is ZOOKEEPER-4785, fixed in 3\.8\.5 and 3\.9\.2/,
     );
     expect(JSON.parse(out)).toMatchObject({ knownBug: { names: ['ZOOKEEPER-4785'] } });
   });
@@ -152,7 +152,7 @@ describe('a violation that comes from a known bug', () => {
       .replace(/breaks:[^]*(?=until:)/, 'bugs: as-released\n');
     const directory = folderOf({ 'open.yaml': story });
     expect(await printed(['check', '.'], directory)).toMatch(
-      /mistake A follower .+\. This is snap-keeps-log, not fixed in any release/,
+      /bug A follower .+\. This is snap-keeps-log, not fixed in any release/,
     );
     expect(await printed(['explain', 'ack-outlives-log'])).toContain(
       'ack-outlives-log, not fixed in any release',

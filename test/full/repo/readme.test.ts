@@ -39,7 +39,7 @@ describe('the README', () => {
     const [, command = ''] = /npx zablab (fuzz --find .*)/.exec(readFileSync('README.md', 'utf8')) ?? [];
     const { code, out } = await typed({}, ...command.split(' '));
     expect(code).toBe(1);
-    for (const part of blockWith('Split brain').split(/\n(?=mistake|\n)/))
+    for (const part of blockWith('Split brain').split(/\n(?=bug |\n)/))
       expect(out).toContain(part.replaceAll(/\s+/g, ' ').trim());
   });
 

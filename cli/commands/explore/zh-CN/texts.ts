@@ -11,7 +11,7 @@ export const chinese: Translation<typeof english> = {
       : `${grouped(p.states)} 个状态，共约 ${grouped(p.expected)} 个，深度 ${p.depth}`,
   'explore.symmetry': (p) => `服务器 ${p.servers.join('、')} 可以互换：只是它们互换了位置的状态只计一次`,
   'explore.complete': () => '在此界限内完整：没有性质被违反',
-  'explore.noCase': () => '在所有顺序中都没有性质得到检验：请提高 --bound，或用 --until 从更早的时刻开始',
+  'explore.noCase': () => '在所有顺序中都没有性质得到检查：请提高 --bound，或用 --until 从更早的时刻开始',
   'explore.noVerdict': (p) => `没有结论：${p.why}`,
   'explore.incomplete': (p) =>
     `不完整：粗略估计已覆盖${p.expected === null ? '不到 1' : ` ${Math.min(99, Math.round((100 * p.states) / p.expected))}`}%（--states 设置上限）`,
@@ -23,7 +23,7 @@ export const chinese: Translation<typeof english> = {
   'left.steps': (p) => `故事中之后的 ${p.steps} 个步骤（“zablab run” 会执行全部步骤）`,
   'left.expectations': () => '故事自身的顺序以外的故事预期',
   'left.progress': (p) => `不检查活性：${p.names}`,
-  'left.notExercised': (p) => `${p.count} 项性质未经任何一步检验（--detail 逐一列出）`,
+  'left.notExercised': (p) => `${p.count} 项性质未经任何一步检查（--detail 逐一列出）`,
   'left.faults': (p) =>
     `${p.notTried.length === 0 ? '' : `${p.notTried.join('、')}（在 --bound 中为 0），以及`}其他各类故障`,
   'left.requests': (p) => (p.path === null ? '客户端的新请求' : `写入 ${p.path} 以外的新请求`),

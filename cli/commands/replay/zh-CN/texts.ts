@@ -3,7 +3,7 @@ import type { english } from '../texts.ts';
 
 export const chinese: Translation<typeof english> = {
   'capsule.heading': (p) => `${p.name} · 种子 ${p.seed} · 由 zablab ${p.version} 写出`,
-  'capsule.breaks': (p) => `与记录一致，被破坏：${p.property}，时间 ${p.at}，第 ${grouped(p.event)} 个事件`,
+  'capsule.breaks': (p) => `与记录一致，被违反：${p.property}，时间 ${p.at}，第 ${grouped(p.event)} 个事件`,
   'capsule.fidelity': () => '吻合度',
   'capsule.exact': () => '完全一致：事件相同，摘要相同',
   'capsule.matched': (p) =>

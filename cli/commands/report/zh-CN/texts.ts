@@ -5,7 +5,7 @@ export const chinese: Translation<typeof english> = {
   'report.written': (p) =>
     (p.runs === 0
       ? '没有任何运行，因此未做检查'
-      : `${p.isComplete ? '' : '不完整：'}${grouped(p.runs)} 次运行，${p.found} 条性质被破坏`) +
+      : `${p.isComplete ? '' : '不完整：'}${grouped(p.runs)} 次运行，${p.found} 条性质被违反`) +
     (p.path === null ? '' : `：${p.path}`),
   'report.incomplete': (p) =>
     `“${p.command}” 缺少${p.planned === null ? '部分运行' : ` ${grouped(p.planned)} 次运行中的 ${grouped(p.missing)} 次`}${
@@ -21,17 +21,17 @@ export const chinese: Translation<typeof english> = {
   'report.knownEntry': (p) => `${p.file}:${p.line}：${p.text} · ${grouped(p.runs)} 次运行`,
   'report.noRuns': () => '没有任何运行，因此未做检查。',
   'report.title': () => 'ZooKeeper 的随机运行',
-  'report.size': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件，${p.found} 条性质被破坏`,
-  'report.found': () => '被破坏的性质',
-  'report.nothing': () => '没有性质被破坏。',
+  'report.size': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件，${p.found} 条性质被违反`,
+  'report.found': () => '被违反的性质',
+  'report.nothing': () => '没有性质被违反。',
   'report.needsPage': () => '在本机运行 “zablab view” 时，这些链接才能打开。',
-  'report.failure': (p) => `${p.name}：${p.isOfProgram ? '失败' : '被破坏'}，${p.times}`,
+  'report.failure': (p) => `${p.name}：${p.isOfProgram ? '失败' : '被违反'}，${p.times}`,
   'report.fact': (p) => `${p.what}：${p.text}`,
   'report.runs': (p) => `共 ${grouped(p.runs)} 次运行；首次为运行 ${p.first}`,
   'report.saturation': () => '随运行次数增加而见到的不同情形',
   'report.unseen': (p) =>
     p.seenOnce === 0
-      ? '每种情形都在多次运行中出现过。这不能排除罕见的破坏。'
+      ? '每种情形都在多次运行中出现过。这不能排除罕见的违反。'
       : `有 ${p.seenOnce} 种情形只在一次运行中出现：此后大约每 ${grouped(Math.round(p.runs / p.seenOnce))} 次运行会出现新的情形。`,
   'report.missing': (p) => `未出现：${list(p.names, 'zh-CN')}`,
   'report.properties': () => '性质',

@@ -6,7 +6,7 @@ export const chinese: Translation<typeof english> = {
   'wrong.outKind': (p) => `--out ${p.path}：应为胶囊（….zsim）或故事（….yaml、….json）`,
   'wrong.ownShrunk': (p) => `${p.path}：只有提出 “${p.property}” 的测试才能检查该性质，而它已缩短了这次运行`,
   'wrong.onlyByPlaces': (p) =>
-    `${p.path}：其中的故事本身已不再破坏性质，加上记录的决定也不会，只有各故障落在记录的位置时才会：没有可缩短的故事（“zablab explain” 仍可解释）`,
+    `${p.path}：其中的故事本身已不再违反性质，加上记录的决定也不会，只有各故障落在记录的位置时才会：没有可缩短的故事（“zablab explain” 仍可解释）`,
   'wrong.notReached': (p) =>
     `${p.path}：这个故事的 ${grouped(p.continuations)} 种后续都没有出现${harmsInChinese.names[p.harm]}，因此没有写入任何文件；缩短它已有的失败：${p.command}`,
   'shrink.done': (p) =>

@@ -27,29 +27,30 @@ export const chinese: Translation<typeof english> = {
   'record.noSearch': () => '搜索没有时间完成任何带随机故障的运行',
   'record.interrupted': () => '在结束之前被中断',
   'record.story': (p) => `${grouped(p.events)} 个事件，${p.ended}；${p.results}`,
-  'record.violated': (p) => `${p.held}，${p.violated} 项被破坏`,
+  'record.violated': (p) => `${p.held}，${p.violated} 项被违反`,
   'record.program': (p) => `${grouped(p.runs)} 次运行，${p.ended}；发生了 ${p.faults} 个故障`,
   'record.searched': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件`,
-  'record.judged': () => '判定',
+  'record.judged': () => '检查',
   'record.claimRuns': (p) =>
-    `${p.name === null ? '' : `“${p.name}”`}在 ${grouped(p.runs)} 次运行中${p.isReached ? '达到' : '得到判定'}`,
+    `${p.name === null ? '' : `“${p.name}”`}在 ${grouped(p.runs)} 次运行中${p.isReached ? '达到' : '得到检查'}`,
   'record.expectationRuns': (p) =>
-    `${p.texts.length === 0 ? `${p.count} 个预期` : p.texts.map((text) => `“${text}”`).join('、')}在 ${grouped(p.runs)} 次不添加故障的运行中得到判定`,
+    `${p.texts.length === 0 ? `${p.count} 个预期` : p.texts.map((text) => `“${text}”`).join('、')}在 ${grouped(p.runs)} 次不添加故障的运行中得到检查`,
   'record.notRecovered': (p) => `${grouped(p.runs)} 次运行没有恢复`,
   'record.identity': (p) => `种子 ${p.seed}，摘要 ${p.digest}，${grouped(p.events)} 个事件`,
   'record.place': () => '位置',
-  'record.rule': () => '规则',
-  'record.violatedAt': (p) => `“${p.property}”在 ${p.at} 被破坏${p.isExpected ? '，正如本故事所预期' : ''}`,
-  'record.alsoViolated': (p) => `其他被破坏的规则：${p.names}`,
+  'record.rule': () => '性质',
+  'record.violatedAt': (p) => `“${p.property}”在 ${p.at} 被违反${p.isExpected ? '，正如本故事所预期' : ''}`,
+  'record.alsoViolated': (p) => `其他被违反的性质：${p.names}`,
   'record.harm': () => '危害',
   'record.harmless': (p) =>
     `到故事结束为止，没有见到${p.sought === null ? '危害' : harmWords(p.sought)}${p.command === null ? '' : `；继续寻找：${p.command}`}`,
   'record.notReached': (p) =>
     `这次运行的 ${grouped(p.continuations)} 种后续中，都没有出现${harmWords(p.sought)}`,
   'record.mistake': () => '缺陷',
+  'record.cause': () => '原因',
   'record.alone': (p) => `修复其他所有缺陷之后，仍有这一危害：${p.harms.map(harmWords).join('、')}。`,
   'record.noBug': (p) =>
-    `ZooKeeper 依赖磁盘保住已同步的数据，而这个故事破坏了这一点（${p.verbs.join('、')}）。这不是缺陷。`,
+    `ZooKeeper 依赖磁盘保住已同步的数据，而这个故事使磁盘丢失了已同步的数据（${p.verbs.join('、')}）。这不是缺陷。`,
   'record.remedy': (p) =>
     `办法：${p.text}。${p.price.map((one, at) => `${at === 0 ? '代价：' : ''}${one}。`).join('')}`,
   'record.needs': () => '需要',

@@ -36,7 +36,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
     p.command === 'replay'
       ? '重放哪次失败？请给出胶囊：zablab replay zablab-failures/….zsim'
       : `哪次失败？请给出胶囊、故事或文件：zablab ${p.command} ack-outlives-log`,
-  'wrong.nothingBreaks': (p) => `${p.word}：这次运行没有破坏任何性质，无可解释，也无可缩短`,
+  'wrong.nothingBreaks': (p) => `${p.word}：这次运行没有违反任何性质，无可解释，也无可缩短`,
 
   'fuzz.heading': (p) =>
     [
@@ -50,14 +50,14 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.alsoInNewest': (p) => `该版本还有其他缺陷，因此一半的运行使用只带这一个缺陷的 ${p.release}。`,
   'fuzz.otherReasons': (p) => `${grouped(p.runs)} 次因其他原因不可恢复（--detail 可列出）`,
   'fuzz.added': () => '每次运行都会加入请求，以及 ZooKeeper 理应承受的故障。',
-  'fuzz.notJudged': () => '不判定故事中的预期：有选项改动了这个故事。',
+  'fuzz.notJudged': () => '不检查故事中的预期：有选项改动了这个故事。',
   'fuzz.progress': (p) =>
     [
       p.of === null ? `${grouped(p.runs)} 次运行` : `${grouped(p.runs)} / ${grouped(p.of)} 次运行`,
       `每秒 ${rate(p.runsPerSecond)} 次`,
       `每秒 ${rate(p.eventsPerSecond)} 个事件`,
-      `路标 ${p.probes} / ${p.allProbes}`,
-      ...(p.broken === 0 ? [] : [`${p.broken} 条性质被破坏`]),
+      `覆盖目标 ${p.probes} / ${p.allProbes}`,
+      ...(p.broken === 0 ? [] : [`${p.broken} 条性质被违反`]),
       ...(p.left === null ? [] : [`还剩 ${p.left}`]),
     ].join(' · '),
   'fuzz.shrinking': (p) => `正在缩短 ${p.number} / ${p.of}：${p.property}`,
@@ -67,7 +67,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
       p.others.length === 0
         ? ''
         : `，还有 ${p.others.join('、')}${more > 0 ? ` 和另外 ${grouped(more)} 次` : ''}`;
-    return `${p.property}：在运行 ${p.first} 中${p.isOfProgram ? `失败（种子 ${p.seed}）` : '被破坏'}${also}`;
+    return `${p.property}：在运行 ${p.first} 中${p.isOfProgram ? `失败（种子 ${p.seed}）` : '被违反'}${also}`;
   },
   'fuzz.swarm': () => '配置',
   'fuzz.shrunk': () => '缩短',
@@ -84,23 +84,23 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
     `${grouped(p.runs)} 次，${grouped(p.events)} 个事件，用时 ${p.elapsed}（每秒 ${rate(p.runsPerSecond)} 次、${rate(p.eventsPerSecond)} 个事件）`,
   'fuzz.perCpuMinute': (p) =>
     `每分钟 CPU 时间：${rate(p.runsPerCpuMinute)} 次运行，其中 ${rate(p.failuresPerCpuMinute)} 次失败`,
-  'fuzz.verdicts': () => '结论',
+  'fuzz.verdicts': () => '恢复',
   'fuzz.recoverable': (p) => `${grouped(p.runs)} 次可恢复${p.runs === 0 ? '' : `，最慢的用时 ${p.slowest}`}`,
   'fuzz.unrecoverable': (p) =>
     `${grouped(p.runs)} 次不可恢复：${p.because}${p.first === null ? '' : `（${p.runs === 1 ? '' : '首次为'}运行 ${p.first}）`}`,
   'fuzz.reused': (p) => `${grouped(p.runs)} 次读自结果文件，未重新运行`,
-  'fuzz.undecided': (p) => `${grouped(p.runs)} 次没有结论：性质已被破坏`,
+  'fuzz.undecided': (p) => `${grouped(p.runs)} 次没有结论：性质已被违反`,
   'fuzz.cutShort': (p) => `${grouped(p.runs)} 次提前结束：事件过多`,
-  'fuzz.probes': () => '路标',
+  'fuzz.probes': () => '覆盖率',
   'fuzz.reached': (p) =>
     p.reached === p.all ? `全部 ${p.all} 个都已到达` : `到达 ${p.reached} 个，共 ${p.all} 个`,
   'fuzz.notReached': (p) => `未到达：${p.names}`,
   'fuzz.properties': () => '性质',
-  'fuzz.brokenProperties': (p) => `${p.broken} 项被破坏`,
+  'fuzz.brokenProperties': (p) => `${p.broken} 项被违反`,
   'fuzz.digest': () => '摘要',
   'fuzz.interrupted': (p) => `完成 ${grouped(p.runs)} 次运行后被中断。到此为止：`,
   'capsule.holds': (p) =>
-    `不再被破坏：${p.property}${p.objection === null ? '' : `；在此之前模型自身的断言失败：${p.objection}`}`,
+    `不再被违反：${p.property}${p.objection === null ? '' : `；在此之前模型自身的断言失败：${p.objection}`}`,
   'capsule.ownChanged': (p) => `运行已经改变，而只有提出该性质的测试才能检查它：${p.property}`,
 
   'shrink.progress': (p) => `尝试 ${grouped(p.attempts)} 次 · ${p.steps} 步 · ${grouped(p.events)} 个事件`,

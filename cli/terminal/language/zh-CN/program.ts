@@ -36,7 +36,7 @@ export const programInChinese: Translation<typeof programInEnglish> = {
   'program.faults': (p) => `发生了 ${p.faults} 个故障`,
   'program.faultsOfRuns': faultsOfRuns,
   'program.survived': (p) => `${p.runs} 次运行，没有失败；${faultsOfRuns(p)}`,
-  'program.partlyJudged': () => '故事的预期每隔一次运行判定一次：其余运行加入了故障',
+  'program.partlyJudged': () => '故事的预期每隔一次运行检查一次：其余运行加入了故障',
   'program.notRecorded': (p) => `未写出 ${p.path}：只录制失败的运行`,
   'program.found': (p) => `${p.runs} 次运行中第 ${p.run} 次失败（种子 ${p.seed}）`,
   'program.needs': (p) =>

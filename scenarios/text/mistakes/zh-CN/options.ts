@@ -24,7 +24,7 @@ export const optionsInChinese: Translation<typeof optionsInEnglish> = {
     `${p.form}：应返回 true 或 false，却抛出了：${p.message}。只有 always 和 atEnd 接受 assert`,
   'option.noAssertion': () => 'asserting：这个函数里没有 assert；请去掉 asserting，并返回 true 或 false',
   'option.assertedResult': (p) =>
-    `asserting：函数返回了 ${p.found}，它不会被判定；请对它使用 assert，或去掉 asserting`,
+    `asserting：函数返回了 ${p.found}，它不会被检查；请对它使用 assert，或去掉 asserting`,
   'option.formAsOption': (p) => `${p.key}：请从 'zablab/test' 导入 ${p.form}，并写成 claim: ${p.form}(…)`,
   'option.notANumber': (p) => `memory.${p.key} 是 NaN：请给它初值，例如 memory: { ${p.key}: 0 }`,
   'option.unusedMemory': () => 'memory：ownProperty 的性质有自己的记忆，来自 init',

@@ -61,7 +61,7 @@ export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
         ? `没有步骤以 “${p.name}” 之名扣住消息（现有 ${known(p.known)}）`
         : `没有步骤以 “${p.name}” 之名扣住消息：是否想写 “${p.suggestion}”？`,
   'warning.judgedEarly': (p) =>
-    `最终预期是在 ${duration(p.atUs)} 判定的，到运行结束时会得到另一个答案。要在那时判定，请加上 --set expectAt=${duration(p.untilUs)}`,
+    `最终预期是在 ${duration(p.atUs)} 检查的，到运行结束时会得到另一个答案。要在那时检查，请加上 --set expectAt=${duration(p.untilUs)}`,
   'error.stepAfterEnd': (p) => `该步骤发生在 ${duration(p.atUs)}，晚于终点（until ${duration(p.untilUs)}）`,
   'error.serverStartAfterEnd': (p) =>
     `服务器 ${p.server} 将在 ${duration(p.atUs)} 启动，晚于终点（until ${duration(p.untilUs)}）`,

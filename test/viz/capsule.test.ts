@@ -80,7 +80,7 @@ describe('a link to a failure', () => {
       title: '"quorum behind a decision" is violated',
       sentence: `${said} (${values}).`,
       when: 'At 0.2189 s, event 128',
-      provenance: `Found by zablab ${recorded.zablab}. This is the recorded run. Shown up to 7.0601 s.`,
+      provenance: `Found by zablab ${recorded.zablab}. This is the original run. Shown up to 7.0601 s.`,
     });
     const texts = breachTexts(summary, null, chinese);
     if (texts === null) throw new Error('nothing is said');
@@ -137,7 +137,7 @@ describe('a link to a failure', () => {
     });
     const texts = breachTexts(summary, null, english);
     expect(texts?.title).toBe('Not violated here: quorum behind a decision');
-    expect(texts?.when).toBe('It was violated at 0.2189 s in the recorded run');
+    expect(texts?.when).toBe('The property was violated at 0.2189 s in the original run');
   });
 
   it('shows the violation of a property that only a test of the user knows', () => {

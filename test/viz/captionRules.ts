@@ -176,7 +176,7 @@ export const rules: readonly (readonly [
     },
   ],
   [
-    String.raw`#(\d+) removes (".*"|\d+ entries) from its log(, and with that something that was committed)?(?:; likewise .*)?`,
+    String.raw`#(\d+) removes (".*"|\d+ entries) from its log(, including committed data)?(?:; likewise .*)?`,
     [],
     ([id, what = ''], seen) =>
       seen

@@ -3,18 +3,18 @@ export const aboutInEnglish = {
   // What is modelled, and what is not.
   honesty: 'What this is',
   modelled: (p: { release: string }) =>
-    `ZAB as ZooKeeper ${p.release} implements it: election, discovery, synchronisation, broadcast, recovery, and clients with znodes, sessions and watches. Each rule follows the source code of ZooKeeper. The page shows what the trace of the run contains.`,
+    `ZAB as ZooKeeper ${p.release} implements it: election, discovery, synchronisation, broadcast, recovery, and clients with znodes, sessions and watches. The model follows the source code of ZooKeeper. The page shows what the trace of the run contains.`,
   otherRelease: (p: { servers: string }) => `Some servers run another release: ${p.servers}.`,
   releaseOf: (p: { server: number; release: string }) => `${p.server} runs ${p.release}`,
   abstracted: 'What is left out',
   leftOut: [
     'Time is virtual. Computation takes no time; messages, disks and queues between threads take the time that the story sets. Playback slows down busy milliseconds and shortens idle periods.',
-    'Known bugs in 3.9.5 are fixed, unless the story names a release. Variants turn them back on.',
-    'A snapshot file is written in two parts, while transactions are applied. A SNAP sends the tree of one instant; ZooKeeper reads it while it changes.',
+    'The model fixes the open bugs of 3.9.5, unless the story names a release or injects a bug.',
+    'A snapshot file is written in two parts, while transactions are applied. In the model, a SNAP sends the znodes of one instant; real ZooKeeper reads the znodes while they change.',
     'Servers find each other by id, so a wrong address in a reconfig has no effect.',
     'SASL, TLS, observer masters and the purging of old files are not modelled.',
   ],
-  variant: (p: { name: string; title: string }) => `Bug switched on: ${p.title} (${p.name}).`,
+  variant: (p: { name: string; title: string }) => `Injected bug: ${p.title} (${p.name}).`,
 
   thisRun: 'This run',
   story: 'Story',
@@ -25,7 +25,7 @@ export const aboutInEnglish = {
   digestHelp: 'The same story, settings and seed give the same 16 digits on every machine.',
   length: 'Length',
   lengthOf: (p: { time: string; events: string; rows: string }) =>
-    `${p.time}, ${p.events} events, ${p.rows} trace rows`,
+    `${p.time}, ${p.events} events, ${p.rows} trace entries`,
   provenance: 'Origin',
   shown: 'Results of this run',
   nothingShown: 'This run checks nothing.',
@@ -35,8 +35,8 @@ export const aboutInEnglish = {
   uses: [
     'Beside each server are the last entries of its log: hollow when proposed, solid when committed, struck out when truncated.',
     'Play the run, or step through it. Shift with an arrow key goes to the next key moment.',
-    'Select a server to kill it, write through it, pause it or disconnect it. Undo goes back.',
-    'Learn has an article and lessons. Experiment poses an election of your own. Bugs replays failures of real releases.',
+    'Select a server to kill it, write through it, pause it or disconnect it. Undo takes back your last change.',
+    'Learn has an article and lessons. Experiment lets you set up an election of your own. Bugs replays failures of real releases.',
     'The address of the page holds everything you see: copy it to share it.',
   ],
   settings: 'Settings',
@@ -66,10 +66,10 @@ export const aboutInEnglish = {
     summarize: 'announce who leads, what happened last, and how many messages are in flight',
     search: 'search all events',
     kill: 'kill the selected server',
-    restart: 'start or restart it',
-    pause: 'pause or resume it',
+    restart: 'start or restart the selected server',
+    pause: 'pause or resume the selected server',
     partition: 'open the partition editor',
     undo: 'undo the last change',
-    redo: 'redo it',
+    redo: 'redo the change',
   },
 };

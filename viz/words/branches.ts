@@ -18,10 +18,10 @@ export const branchesInEnglish = {
   notReached: 'not reached',
   drift: (p: Drift) => {
     const made = `This link was made with zablab ${p.zablab}.`;
-    if (p.divergence === null) return `${made} This version runs it differently.`;
+    if (p.divergence === null) return `${made} This version runs the story differently.`;
     const { from, to } = p.divergence;
-    if (to === null) return `${made} This version runs it differently from some event after ${from}.`;
-    return `${made} This version runs it differently from an event between ${from} and ${to}.`;
+    if (to === null) return `${made} This version runs the story differently from some event after ${from}.`;
+    return `${made} This version runs the story differently from an event between ${from} and ${to}.`;
   },
   keepLooking: 'Keep the link',
   forget: 'Link to this run instead',

@@ -5,8 +5,8 @@ import { moment } from '../../scenarios/text/format.ts';
 export const museumInEnglish = {
   title: 'Bugs',
   intro:
-    'Real bugs of ZooKeeper, and rules that are left out. Open one to see its damage, then run the same story with the fix.',
-  byHarm: 'Filter by harm',
+    'Real bugs of ZooKeeper, and invented bugs that leave out a rule of the protocol. Open a bug to see what goes wrong, then run the same story with the fix.',
+  byHarm: 'Filter by effect',
   all: 'All',
   harms: {
     splitBrain: 'Split brain',
@@ -16,22 +16,22 @@ export const museumInEnglish = {
     stuck: 'Servers cannot serve',
     clients: 'Clients see something wrong',
   },
-  standings: { open: 'Open in ZooKeeper', fixed: 'Fixed', invented: 'Invented: a rule is left out' },
+  standings: { open: 'Open in ZooKeeper', fixed: 'Fixed', invented: 'Invented: ZooKeeper never had it' },
   stepThrough: 'See how it came about',
-  toHarm: 'To the harm',
+  toHarm: 'Go to the failure',
   withFix: 'Run with the fix',
   before: 'What happened before',
   lostSession: (p: { client: string; time: string }) => `${p.client} lost its session at ${p.time}`,
   whyLost(why: LossReason): string {
     switch (why.kind) {
       case 'expired':
-        return 'The test ended it.';
+        return 'The test ended the session.';
       case 'left':
-        return `It closed its connection at ${moment(why.sinceUs)}, and did not connect again within its timeout of ${why.timeoutMs} ms.`;
+        return `The client closed its connection at ${moment(why.sinceUs)}, and did not connect again within its session timeout of ${why.timeoutMs} ms.`;
       case 'silent':
-        return `No server received anything from it after ${moment(why.sinceUs)}. Its timeout is ${why.timeoutMs} ms.`;
+        return `No server received anything from the client after ${moment(why.sinceUs)}. The session timeout is ${why.timeoutMs} ms.`;
       case 'unheard':
-        return `It was connected to server ${why.server}, but leader ${why.leader} heard nothing of it for ${why.timeoutMs} ms.`;
+        return `The client was connected to server ${why.server}, but leader ${why.leader} heard nothing of the client for ${why.timeoutMs} ms.`;
     }
   },
 };

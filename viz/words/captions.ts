@@ -54,7 +54,7 @@ export const captionsInEnglish = {
     SNAP: (p: Hop) => `${p.server} sends ${names(p)} all its data (SNAP)`,
   },
   remove: (p: { server: number; what: string; wasCommitted: boolean }) =>
-    `${p.server} removes ${p.what} from its log${p.wasCommitted ? ', and with that something that was committed' : ''}`,
+    `${p.server} removes ${p.what} from its log${p.wasCommitted ? ', including committed data' : ''}`,
   replace: (p: { server: number; leader: number; what: string }) =>
     `${p.server} replaces its data with that of ${p.leader}, and loses ${p.what} of its own`,
   serve: (p: Servers) => `${does(p, 'begin')} to serve clients`,
@@ -87,7 +87,7 @@ export const captionsInEnglish = {
   stillRun: (p: Share) => `Still running: ${weighed(p)}, ${quorum(p)}`,
   stillSplit: (p: Servers) => `${names(p)} still lead: that does not undo a split brain`,
   more: (count: number) => `And ${count} more ${count === 1 ? 'request' : 'requests'}`,
-  violates: (property: string) => `This violates the rule "${property}"`,
+  violates: (property: string) => `This violates the property "${property}"`,
   bugActs: 'The bug acts here',
   ends: 'The run ends here.',
   tryIt:

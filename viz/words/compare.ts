@@ -15,7 +15,7 @@ export const compareInEnglish = {
   fixed: (p: { changes: readonly string[] }) => `With the fix: ${p.changes.join(', ')}`,
   result(p: Difference & { isFix: boolean; hasOtherEvents: boolean }): string {
     if (p.failing === 'unjudged')
-      return 'One run misses an expectation of the story; the run with your faults is not checked against it';
+      return 'One run does not meet an expectation of the story; expectations are not checked in the run with your faults';
     if (p.isFix)
       return p.failing === 'shown' || p.failing === 'both'
         ? '✗ The story still fails with the fix'
@@ -33,7 +33,7 @@ export const compareInEnglish = {
     `${p.time === null ? 'Their events differ from the start.' : `Their events are the same until ${p.time}.`} ${
       p.first === null
         ? 'Only their times and minor messages differ.'
-        : `Only in the ${p.first.isShown ? 'second' : 'first'}, at ${p.first.time}: ${p.first.what}.`
+        : `Only in the ${p.first.isShown ? 'second' : 'first'} run, at ${p.first.time}: ${p.first.what}.`
     }`,
   goThere: 'Show where they diverge',
   holds: '✓ No property is violated.',

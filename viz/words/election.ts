@@ -35,6 +35,6 @@ export const electionInEnglish = {
       'en',
     )}.`,
   withSeed: (p: { seed: string; leader: number | null }) => `With seed ${p.seed}, ${wins(p.leader)}`,
-  executed: 'Each of these was run until a leader was established. Select one to open it.',
+  executed: 'Each alternative was run until a leader was established. Select an alternative to open its run.',
   noOtherStart: 'Other start times do not change the result.',
 };

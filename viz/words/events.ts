@@ -26,15 +26,15 @@ export const eventsInEnglish = {
     faults: 'faults',
     all: 'everything',
   },
-  causesOf: (p: { row: number }) => `Only causes of row ${p.row}`,
-  asIs: 'Show all rows',
-  count: (p: { rows: string; all: string }) => `${p.rows} of ${p.all} rows`,
-  none: 'No matching rows.',
+  causesOf: (p: { row: number }) => `Only causes of entry ${p.row}`,
+  asIs: 'Show all entries',
+  count: (p: { rows: string; all: string }) => `${p.rows} of ${p.all} entries`,
+  none: 'No matching entries.',
   partly: (p: { here: string; all: string }) =>
-    `Text was searched in the ${p.here} loaded rows of ${p.all}, kinds in all rows.`,
+    `Text was searched only in the loaded entries (${p.here} of ${p.all}). Kinds of events were searched in all entries.`,
   mistake: ({ term, problem }: QueryMistake) => `${term}: ${mistakes[problem]}.`,
-  columns: { row: 'Row', time: 'Time', since: 'Delta', node: 'Process', what: 'Event' },
-  list: 'Trace rows. Up and Down move, Enter goes to the row.',
+  columns: { row: 'Entry', time: 'Time', since: 'Delta', node: 'Process', what: 'Event' },
+  list: 'Trace entries. Up and Down move, Enter goes to the entry.',
   onItsWay: '…',
   /** Rows without a sentence of their own, by their kind in the trace. */
   kinds: {

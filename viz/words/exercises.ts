@@ -1,7 +1,8 @@
 /** Words about exercises: English. The tasks are in `exercises.ts`. */
 export const exercisesInEnglish = {
   title: 'Exercises',
-  intro: 'Change a run. The page marks it, and gives you a link or a file to hand in.',
+  intro:
+    'Change a run to solve a task. The page checks your solution, and gives you a link or a file to hand in.',
   met: 'met:',
   notMet: 'not met:',
   solved: 'Solved.',
@@ -12,8 +13,8 @@ export const exercisesInEnglish = {
     title: (p: { homework: string; student: string }) =>
       `Homework ${p.homework}${p.student === '' ? '' : `: ${p.student}`}`,
     student: 'Your name',
-    draw: 'Draw my case',
-    task: 'After a power failure, five servers have this on their disks. You can answer once, and play the election afterwards.',
+    draw: 'Show my election',
+    task: 'After a power failure, five servers have these values on their disks. You can answer once, and play the election afterwards.',
     whoLeads: 'Which server will lead?',
     whichRung: 'What decides between that server and the next best?',
     answer: 'Answer',

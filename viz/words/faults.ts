@@ -76,8 +76,8 @@ export const faultsInEnglish = {
   setClock: 'Set the clock',
   hold: 'Hold',
   release: 'Release',
-  alreadyHeld: 'It is already held.',
-  notHeld: 'It is not held.',
+  alreadyHeld: 'The message is already held.',
+  notHeld: 'The message is not held.',
   healAll: 'Heal all links',
   notNow: (p: { reason: string }) => `Not possible now: ${p.reason}`,
 };

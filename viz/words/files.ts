@@ -3,7 +3,7 @@ import { grouped } from '../../scenarios/text/format.ts';
 
 export const filesInEnglish = {
   open: 'Open a file',
-  chooseFile: 'Story, failure, recording, trace or logs of servers',
+  chooseFile: 'Story, capsule, recording, trace or logs of servers',
   openHelp: 'You can also drop the file on the page. It is not uploaded.',
   opened: (p: { name: string }) => `Opened ${p.name}.`,
   openedInMemory: (p: { name: string }) =>
@@ -15,9 +15,9 @@ export const filesInEnglish = {
     'The roles that the logs show. Nothing here is simulated: no story was found whose run agrees with these logs.',
   logOf: (p: { name: string }) => `Server ${p.name}`,
   noWrites: 'No writes',
-  badLogsLink: 'This link is damaged or cut off. Open the logs again.',
+  badLogsLink: 'This link is invalid or incomplete. Open the logs again.',
   keep: 'Save or share this run',
-  link: 'Link to this row',
+  link: 'Link to this moment',
   noLink: 'This run is too large for a link. Save it as a story.',
   command: 'Command for this run',
   saveFirst: (p: { file: string }) => `First save the story as ${p.file}.`,
@@ -34,7 +34,7 @@ export const filesInEnglish = {
   working: 'Working …',
   failed: 'Nothing to save.',
   saved: (p: { name: string }) => `Saved as ${p.name}.`,
-  savedRows: (p: { rows: number }) => `Saved ${grouped(p.rows)} rows.`,
+  savedRows: (p: { rows: number }) => `Saved ${grouped(p.rows)} trace entries.`,
   savedFirstRows: (p: { rows: number }) =>
-    `Saved the first ${grouped(p.rows)} rows. The whole trace is too large for a browser; use the command with --trace.`,
+    `Saved the first ${grouped(p.rows)} trace entries. The whole trace is too large for a browser; use the command with --trace.`,
 };

@@ -33,7 +33,7 @@ export const pageInEnglish = {
   heal: 'Heal',
   undo: 'Undo',
   halfIsEnough: 'Half is enough',
-  halfHelp: 'A mistake on purpose: 2 of 4 count as a quorum. Cut them in half, and write on each side.',
+  halfHelp: 'An injected bug: 2 of 4 count as a quorum. Cut the network in half, and write on each side.',
   leadsPlainly: (p: { leader: number }) => `Server ${p.leader} leads`,
   asks: 'Question',
   tellMe: 'Show the answer',
@@ -51,7 +51,7 @@ export const pageInEnglish = {
   changes: (p: { shown: readonly string[]; more: number }) =>
     `Changed: ${p.shown.join('; ')}${p.more === 0 ? '' : `; and ${p.more} more`}.`,
   startsAt: (p: { server: string; time: string }) => `${p.server} starts at ${p.time}`,
-  withoutBugs: 'no bug switched on',
+  withoutBugs: 'no injected bug',
   resetChanges: 'Reset',
   compare: 'Compare',
   startOf: (p: { server: number }) => `Server ${p.server}`,
@@ -102,7 +102,7 @@ export const pageInEnglish = {
     active: readonly number[];
     pending: readonly number[];
   }) =>
-    `The members are changing: it needs a quorum of ${names(p.active)}, and one of ${names(p.pending)}. It reaches ${p.followers.length === 0 ? 'no follower' : names(p.followers)}.`,
+    `The members are changing: it needs a quorum of ${names(p.active)}, and a quorum of ${names(p.pending)}. It reaches ${p.followers.length === 0 ? 'no follower' : names(p.followers)}.`,
   notLoggedBecause: 'No quorum logs its writes: disks or threads hang, or messages do not arrive.',
   pausedBecause: 'It is paused. Its followers look for a new leader if the pause lasts too long.',
   splitBrain: (p: { leaders: readonly number[] }) =>
@@ -197,7 +197,7 @@ export const pageInEnglish = {
   pause: 'Pause',
   position: 'Position in the run',
   positionText: (p: { row: number; rows: number; time: string; text: string }) =>
-    `row ${p.row} of ${p.rows}, ${p.time}, ${p.text}`,
+    `entry ${p.row} of ${p.rows}, ${p.time}, ${p.text}`,
   speed: 'Speed',
 
   // The picture.

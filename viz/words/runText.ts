@@ -48,7 +48,7 @@ export const runTextInEnglish = {
     watch: 'a watch fires',
   },
   tracks:
-    'The bar of a server is high while it leads, half as high while it follows, and thin while it looks for a leader. That of a session is thin while its client is away. A jagged gap is compressed time.',
+    'The bar of a server is high while it leads, half as high while it follows, and thin while it looks for a leader. The bar of a session is thin while its client is disconnected. A jagged gap is compressed time.',
   signOf: {
     leading: 'leads, established',
     overlap: 'two leaders at once',

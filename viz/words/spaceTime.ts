@@ -33,7 +33,7 @@ export const spaceTimeInEnglish = {
   folded: (p: { count: number }) => `(${count(p.count, 'ping')} hidden)`,
   counts,
   countsOfBreach: (p: ConeCounts) =>
-    `${events(p.before)} could have caused the violated property. ${p.concurrent} concurrent events could not.`,
+    `${events(p.before)} could have caused the violation. ${p.concurrent} concurrent events could not.`,
   countsInPart: (p: ConeCounts) => `In the part shown, ${counts(p)}`,
   said: (p: { who: string; time: string; what: string; more: number }) =>
     `${p.time}, ${p.who}: ${p.what}${p.more === 0 ? '' : ` (and ${p.more} more)`}`,

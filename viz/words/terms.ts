@@ -2,9 +2,9 @@
 export const termsInEnglish = {
   sentences: {
     quorum:
-      'More than half of the servers that vote. Nothing is decided or saved without one, and any two quorums have a server in common.',
+      'More than half of the servers that vote. Nothing is decided or saved without a quorum, and any two quorums have a server in common.',
     epoch: 'The number of a leader’s term: each new leader begins a new epoch.',
-    zxid: 'The number of a transaction: the epoch, then a counter. The larger one is newer.',
+    zxid: 'The number of a transaction: the epoch, then a counter. The larger zxid is newer.',
     round: 'The number of an election: votes of different rounds are not counted together.',
     session:
       'What connects a client to the ensemble. It survives a lost connection, and ends when the leader has heard nothing for the session timeout.',

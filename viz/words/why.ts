@@ -8,8 +8,8 @@ export const whyInEnglish = {
   comesFrom: {
     beginning: 'The run starts here.',
     story: 'This is a step of the story; nothing in the run caused it.',
-    request: 'It follows from a request of a client.',
-    expectation: 'No event causes this: it compares the run with what the story expects.',
+    request: 'This event follows from a request of a client.',
+    expectation: 'No event caused this entry: here the run is compared with what the story expects.',
   },
   loading: 'Loading …',
   next: 'Next',
@@ -36,19 +36,22 @@ export const whyInEnglish = {
   // How a learner is brought up to date.
   syncRule: {
     equal: 'Both are at the same zxid, so nothing needs to be sent.',
-    peerAhead: 'It has transactions after the last one the leader has committed. They must be removed.',
-    inCommittedLog: 'The committed log in the leader’s memory has everything it needs.',
-    onDisk: 'It needs older transactions than the committed log in memory has, but the log on disk has them.',
+    peerAhead: 'The learner has transactions after the leader’s last commit, and must remove them.',
+    inCommittedLog: 'The committed log in the leader’s memory has everything that the learner needs.',
+    onDisk:
+      'The learner needs transactions that are no longer in the leader’s memory, but the leader’s log on disk has them.',
     otherEpoch:
-      'Its zxid is within the range of the committed log but not in it, and the next transaction is from another epoch. It is sent everything.',
-    gap: 'There is a gap between the log on disk and the committed log in memory. It is sent everything.',
-    damaged: 'The log on disk is damaged. It is sent everything.',
-    tooOld: 'It needs older transactions than any log of the leader has. It is sent everything.',
+      'The learner’s zxid is within the range of the committed log but not in it, and the next transaction is from another epoch. The leader sends a snapshot.',
+    gap: 'There is a gap between the log on disk and the committed log in memory. The leader sends a snapshot.',
+    damaged: 'The log on disk is damaged. The leader sends a snapshot.',
+    tooOld:
+      'The learner needs older transactions than any log of the leader has. The leader sends a snapshot.',
     promoted:
-      'It is an observer that is about to vote. It would not log a DIFF in time, so it gets everything.',
-    requested: 'It cannot cut what a snapshot has brought, so it has asked for everything.',
+      'The learner is an observer that is about to become a voter. It would not log a DIFF in time, so the leader sends a snapshot.',
+    requested:
+      'The learner cannot truncate transactions that came in a snapshot, so it has asked for a new snapshot.',
     epochOnly:
-      'Its zxid is the start of an epoch after everything committed. There is no transaction to remove, so it is sent everything.',
+      'The learner’s zxid is the start of an epoch that is later than the leader’s last commit. There is no transaction to remove, so the leader sends a snapshot.',
   },
   syncBounds: 'What was compared',
   peerZxid: (p: { learner: number }) => `last zxid of ${p.learner}`,

@@ -23,7 +23,7 @@ export const settingsInEnglish = {
   askClass: 'Ask the class',
   homework: 'Set as homework',
   homeworkHelp:
-    'Each student gets an election of their own, drawn from their name, and hands in a link. Put the links into a text file: "zablab check links.txt" marks them.',
+    'Each student gets an election of their own, generated from their name, and hands in a link. Put the links into a text file: "zablab check links.txt" grades them.',
   homeworkName: 'Name of this homework',
   homeworkLink: 'Link for students',
   homeworkFile: 'Save a file for students',
@@ -56,7 +56,7 @@ export const settingsInEnglish = {
       cutOff: `${was} cut off`,
       late: 'came too late',
     };
-    return `${names(p.servers)} ${why[p.why]}, and had no part in it`;
+    return `${names(p.servers)} ${why[p.why]}, and had no part in the election`;
   },
   notShown: (p: { count: number }) => `${p.count} more servers have worse votes`,
 };

@@ -63,7 +63,7 @@ const lookAt = (page: Page, rows: readonly number[]): Promise<readonly Look[]> =
       scrubber.dispatchEvent(new Event('input', { bubbles: true }));
       // Rows far away come with their window, and what draws partitions comes with the first one.
       while (
-        !scrubber.ariaValueText?.startsWith(`row ${row} `) ||
+        !scrubber.ariaValueText?.startsWith(`entry ${row} `) ||
         document.querySelector('svg[aria-busy="true"]') !== null
       )
         await new Promise((drawn) => setTimeout(drawn));

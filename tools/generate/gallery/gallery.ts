@@ -7,7 +7,8 @@ export const entries: readonly GalleryEntry[] = [
   clusterEntry(
     {
       name: 'votes',
-      caption: 'A vote for 3 reaches 1 and 2, and wins by its id. Three of five are a quorum.',
+      caption:
+        'A vote for server 3 reaches servers 1 and 2, and wins by its larger id. Three of five votes are a quorum.',
       story: 'fresh-five',
     },
     lineOf('line.waiting', 3, -1_000),
@@ -17,7 +18,7 @@ export const entries: readonly GalleryEntry[] = [
     {
       name: 'red-and-blue',
       caption:
-        'In a partition, 5 and 1 have only proposed "red", so it is hollow. 2, 3 and 4 are a quorum: 4 has sent "blue" to 2 and 3, and committed it.',
+        'The network is partitioned. Servers 1 and 5 have logged "red" but cannot commit it, so the entry is hollow. Servers 2, 3 and 4 are a quorum, and their leader, server 4, has committed "blue".',
       story: 'why-a-quorum',
     },
     lineOf('line.healed', null, -1),
@@ -26,7 +27,7 @@ export const entries: readonly GalleryEntry[] = [
   clusterEntry(
     {
       name: 'first-votes',
-      caption: 'Two of five run: both vote for 2, and a quorum takes three.',
+      caption: 'Two of five servers are running. Both vote for server 2, but a quorum needs three votes.',
       story: 'fresh-five',
     },
     lineOf('line.asksAgain', 2),
@@ -35,7 +36,7 @@ export const entries: readonly GalleryEntry[] = [
     {
       name: 'tally',
       caption:
-        '1 and 2 have compared the vote of 3 with their own. It has the votes of 1, 2 and 3, a quorum. It waits 200 ms for a better vote.',
+        'Servers 1 and 2 have changed their votes to server 3. Server 3 now has three of five votes, a quorum, and waits 200 ms for a better vote.',
       story: 'fresh-five',
     },
     lineOf('line.waiting', 3),
@@ -45,7 +46,7 @@ export const entries: readonly GalleryEntry[] = [
     {
       name: 'elected',
       caption:
-        'Server 3 is elected and not established: its crown is open, and no server serves clients yet.',
+        'Server 3 is elected but not yet established: its crown is open, and no server serves clients yet.',
       story: 'fresh-five',
     },
     lineOf('line.epochProposed', 3, 2_900),
@@ -54,7 +55,7 @@ export const entries: readonly GalleryEntry[] = [
     {
       name: 'established',
       caption:
-        'Server 3 leads epoch 1: a quorum has its history. 4 and 5 will find a leader when they start.',
+        'Server 3 leads epoch 1: a quorum has its history. Servers 4 and 5 will follow this leader after they start.',
       story: 'fresh-five',
     },
     lineOf('line.started', 4),
@@ -63,7 +64,7 @@ export const entries: readonly GalleryEntry[] = [
     {
       name: 'split-brain',
       caption:
-        'A partition, two against three. 5 still calls itself leader, but its quorum is gone; the other side has elected 4.',
+        'A partition separates two servers from the other three. Server 5 still calls itself leader, but has lost its quorum. The larger side has elected server 4.',
       story: 'split-brain',
     },
     lineOf('line.elected', 4),
@@ -71,7 +72,8 @@ export const entries: readonly GalleryEntry[] = [
   clusterEntry(
     {
       name: 'proposal',
-      caption: 'A write: the leader proposes 1.2 to its followers, and the client of 1 waits.',
+      caption:
+        'The leader proposes a write with the zxid 1.2 to its followers. The client, which is connected to server 1, waits for the answer.',
       story: 'one-write',
     },
     lineOf('line.proposed', 3, 700),
@@ -79,7 +81,7 @@ export const entries: readonly GalleryEntry[] = [
   clusterEntry(
     {
       name: 'commit',
-      caption: 'Two of three have 1.2 on disk: the leader commits it.',
+      caption: 'Two of three servers have transaction 1.2 on disk, so the leader commits the transaction.',
       story: 'one-write',
     },
     lineOf('line.committed', 3, 350),
@@ -95,7 +97,8 @@ export const entries: readonly GalleryEntry[] = [
   clusterEntry(
     {
       name: 'observers',
-      caption: 'Observers sit outside: they hear what is committed, and never vote.',
+      caption:
+        'Observers are drawn outside the ring of voters. They receive committed writes, and never vote.',
       story: 'observers',
     },
     lineOf('line.committed', 2, 500),
@@ -103,7 +106,7 @@ export const entries: readonly GalleryEntry[] = [
   clusterEntry(
     {
       name: 'one-way-link',
-      caption: 'A link that works one way: nothing comes through in the direction of the arrow.',
+      caption: 'A link is cut in one direction: no message passes in the direction of the arrow.',
       story: 'one-way-link',
     },
     lineOf('line.cut', null, 400_000),
@@ -112,7 +115,7 @@ export const entries: readonly GalleryEntry[] = [
     {
       name: 'election-in-time',
       caption:
-        'The election of fresh-five in time: votes as arrows, and what could have led to the decision of server 3 is lit.',
+        'A space-time diagram of an election, with votes as arrows. The events that could have caused the decision of server 3 are highlighted.',
       story: 'fresh-five',
     },
     lineOf('line.elected', 3),
@@ -122,7 +125,7 @@ export const entries: readonly GalleryEntry[] = [
     {
       name: 'split-brain-in-time',
       caption:
-        'Two leaders at once: 5 has not noticed the partition when 4 is elected, and nothing on one side could know of the other.',
+        'A space-time diagram of a partition. When server 4 is elected, the old leader, server 5, has not yet noticed the partition, because no message passes between the two sides.',
       story: 'split-brain',
     },
     lineOf('line.elected', 4),
@@ -131,7 +134,7 @@ export const entries: readonly GalleryEntry[] = [
   minimapEntry({
     name: 'paused-leader-lanes',
     caption:
-      'A whole run on a time axis: who leads (hatched where two lead at once), and a track for each server and client.',
+      'The timeline of a whole run. The top track shows which server leads, and is hatched where two servers lead at once. Below it is a track for each server and each client.',
     story: 'paused-leader',
   }),
 ];
@@ -140,10 +143,10 @@ export const entries: readonly GalleryEntry[] = [
 function listing(): string {
   const pictures = entries.map(
     ({ name, caption, story, row }) =>
-      `## ${name}\n\n${wrap(caption)}\n\n\`zablab view ${story}\`, row ${row}\n\n${wrap(`![${caption}](${name}.svg)`)}\n`,
+      `## ${name}\n\n${wrap(caption)}\n\n\`zablab view ${story}\` shows this picture at trace entry ${row}.\n\n${wrap(`![${caption}](${name}.svg)`)}\n`,
   );
   const intro =
-    'Pictures of the page, drawn from built-in stories. `npm run gallery` draws them again. A test fails when they are outdated.\n';
+    'These pictures show built-in stories as [the page](../guides/page.md) draws them. `npm run gallery` regenerates the pictures and this list, and a test fails if they are out of date.\n';
   return `# Gallery\n\n${wrap(intro)}\n${pictures.join('\n')}`;
 }
 

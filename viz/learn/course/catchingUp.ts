@@ -14,7 +14,7 @@ const diff = {
       asks: '#1 starts again. What will the leader send it?',
       choices: [
         wrong('all data', 'That would work, but #1 has most of it.'),
-        right('the three writes', '#1 has all before them.'),
+        right('the three writes', '#1 already has all earlier writes.'),
         wrong('nothing', 'Then its copy would have a gap.'),
       ],
     },
@@ -34,8 +34,8 @@ const snap = {
   steps: [
     {
       at: { line: 'leaderActive', by: 3 },
-      headline: 'Server 1 was away for long',
-      says: '#1 is at 1.3. The leader is at 1.700, and keeps only the last 500 writes at hand.',
+      headline: 'Server 1 was down for a long time',
+      says: '#1 is at 1.3. The leader is at 1.700, and keeps only the last 500 writes in memory.',
       scene: ['1: 1.3', '3: 1.700', '3 leads'],
       asks: '#1 starts. What will it get?',
       choices: [

@@ -11,7 +11,7 @@ const session = {
     {
       at: { line: 'killed', isJustBefore: true },
       headline: 'alice holds a lock',
-      says: 'The lock is /lock, an ephemeral znode: it lasts as long as her session, the ring. She is connected to #1.',
+      says: 'The lock is /lock, an ephemeral znode: it lasts as long as her session, drawn as a ring. She is connected to #1.',
       scene: ['alice holds', 'alice owns /lock', 'alice has a session', 'alice is connected to 1'],
       asks: 'Server #1 crashes. Does she keep the lock?',
       choices: [

@@ -83,8 +83,8 @@ const weights = {
       scene: ['3 leads', '4,5 follows 3'],
       asks: '#1 and #2 crash. Are #3, #4 and #5 a quorum?',
       choices: [
-        wrong('Yes', 'They are three of five, but they weigh one of three.'),
-        right('No', 'Together they weigh one of three.'),
+        wrong('Yes', 'They are three of five, but their weight is only 1 of 3.'),
+        right('No', 'Their weight together is only 1 of 3.'),
       ],
     },
     {

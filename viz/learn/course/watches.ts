@@ -36,7 +36,7 @@ const lostReply = {
       at: { line: 'requestLost' },
       layers: ['clients'],
       headline: 'A request without a reply',
-      says: 'alice has asked for a place in a line: a znode with a number. Her server has crashed before its reply.',
+      says: 'alice has asked for a place in a queue: a znode with a number. Her server has crashed before its reply.',
       scene: ['1 is down', 'alice is failed'],
       asks: 'She asks again. How many places will she have?',
       choices: [
@@ -47,7 +47,7 @@ const lostReply = {
     {
       at: 'end',
       headline: 'alice waits for herself',
-      says: 'She owns /lock/place-0, the lock, and waits with /lock/place-1. With an id of her own in the name, she would have found the first.',
+      says: 'She owns /lock/place-0, the lock, and waits with /lock/place-1. If the names held an id of her own, she could have recognised her first znode.',
       scene: ['alice owns /lock/place-0000000000', 'alice owns /lock/place-0000000001', 'alice holds'],
     },
   ],
@@ -72,8 +72,8 @@ const herd = {
     },
     {
       at: { line: 'requestAnswered', by: 6, skip: 2 },
-      headline: 'A line wakes one at a time',
-      says: 'dave has got /lock. For another lock they form a line: bob watches only /line/1, and carol only /line/2, the place before their own.',
+      headline: 'A queue wakes one client at a time',
+      says: 'dave has got /lock. For another lock the clients form a queue: bob watches only /line/1, and carol only /line/2, the place before their own.',
       scene: [
         'bob watches /line/1',
         'carol watches /line/2',
@@ -87,8 +87,8 @@ const herd = {
 
 export const watches = {
   name: 'watches',
-  title: 'Watches and lines',
-  about: 'What a watch misses, a request that is sent twice, and the herd.',
+  title: 'Watches and queues',
+  about: 'What a watch misses, a request that is sent twice, and the herd effect.',
   minutes: 5,
   parts: [watch, lostReply, herd],
 } as const satisfies Lesson;

@@ -45,7 +45,7 @@ const stale = {
     },
     {
       at: { line: 'requestAnswered', by: 5 },
-      headline: 'A read can be old',
+      headline: 'A read can be stale',
       says: 'bob gets "old", although "new" is committed. A server answers reads from its own copy.',
       scene: ['bob reads "old"', '2,3: new committed', '1: last is old'],
       asks: 'What helps bob to read the newer value?',
@@ -66,7 +66,7 @@ const stale = {
 export const writes = {
   name: 'writes',
   title: 'Writes and reads',
-  about: 'A write without a reply, and a read that is old.',
+  about: 'A write without a reply, and a stale read.',
   minutes: 4,
   parts: [noAnswer, stale],
 } as const satisfies Lesson;

@@ -72,7 +72,7 @@ export const exercises = [
     changesMax: 2,
     conditions: [
       {
-        text: 'All five servers run at the end, with sound disks',
+        text: 'All five servers run at the end, with working disks',
         isMet: (run) =>
           hasVoters(run, 5) &&
           run.last.servers.every(({ isUp, isPaused, facts }) => isUp && !isPaused && facts.disk.length === 0),

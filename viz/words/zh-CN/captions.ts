@@ -69,7 +69,7 @@ export const captionsInChinese: CaptionWords = {
   stillRun: (p) => `仍在运行：${weighed(p)}，${quorum(p)}`,
   stillSplit: (p) => `${names(p)} 仍然各自领导：这并不能消除脑裂`,
   more: (count) => `另有 ${count} 个请求`,
-  violates: (property) => `这违反了规则“${property}”`,
+  violates: (property) => `这违反了性质“${property}”`,
   bugActs: '缺陷在这里起作用',
   ends: '运行到此结束。',
   tryIt: '轮到你了：选一台服务器，杀死它或通过它写入；或者拖一条线穿过圆环来切断网络。',

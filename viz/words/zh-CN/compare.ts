@@ -31,6 +31,6 @@ export const compareInChinese: typeof compareInEnglish = {
         : `只在第${first.isShown ? '二' : '一'}次运行中，${first.time}：${first.what}。`
     }`,
   goThere: '跳到分歧处',
-  holds: '✓ 没有性质被破坏。',
+  holds: '✓ 没有性质被违反。',
   endsEarly: '故事在领导者恢复服务之前就结束了；这不算违反性质。',
 };

@@ -13,7 +13,7 @@ export const exercisesInChinese: typeof exercisesInEnglish = {
   homework: {
     title: (p) => `作业 ${p.homework}${p.student === '' ? '' : `：${p.student}`}`,
     student: '你的姓名',
-    draw: '抽取我的题目',
+    draw: '显示我的题目',
     task: '断电之后，五台服务器的磁盘上是这些数据。你只能回答一次，之后可以播放这次选举。',
     whoLeads: '哪台服务器会成为领导者？',
     whichRung: '它与次优的服务器之间，由哪一项决定胜负？',

@@ -4,7 +4,7 @@ import type { filesInEnglish } from '../files.ts';
 
 export const filesInChinese: typeof filesInEnglish = {
   open: '打开文件',
-  chooseFile: '故事、失败、录制文件、轨迹或服务器日志',
+  chooseFile: '故事、胶囊、录制文件、轨迹或服务器日志',
   openHelp: '也可以把文件拖到页面上。文件不会上传。',
   opened: ({ name }) => `已打开 ${name}。`,
   openedInMemory: ({ name }) => `已打开 ${name}。它太大，放不进链接，关闭页面后就会丢失。`,
@@ -14,9 +14,9 @@ export const filesInChinese: typeof filesInEnglish = {
   rolesOnly: '日志所示的角色。这里没有任何模拟：未找到运行结果与这些日志相符的故事。',
   logOf: ({ name }) => `服务器 ${name}`,
   noWrites: '无法写入',
-  badLogsLink: '这个链接已损坏或不完整。请重新打开日志。',
+  badLogsLink: '这个链接无效或不完整。请重新打开日志。',
   keep: '保存或分享这次运行',
-  link: '指向这一行的链接',
+  link: '指向这一时刻的链接',
   noLink: '这次运行太大，放不进链接。请保存为故事。',
   command: '在命令行中重现这次运行',
   saveFirst: ({ file }) => `请先把故事保存为 ${file}。`,
@@ -33,7 +33,7 @@ export const filesInChinese: typeof filesInEnglish = {
   working: '正在处理 …',
   failed: '没有可以保存的内容。',
   saved: ({ name }) => `已保存为 ${name}。`,
-  savedRows: ({ rows }) => `已保存：${grouped(rows)} 行。`,
+  savedRows: ({ rows }) => `已保存：${grouped(rows)} 个轨迹条目。`,
   savedFirstRows: ({ rows }) =>
-    `已保存前 ${grouped(rows)} 行。完整的轨迹对浏览器来说太大：请用命令行加 --trace。`,
+    `已保存前 ${grouped(rows)} 个轨迹条目。完整的轨迹对浏览器来说太大：请用命令行加 --trace。`,
 };

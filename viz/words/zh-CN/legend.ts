@@ -41,7 +41,7 @@ export const legendInChinese: typeof legendInEnglish = {
   cut: '链路切断',
   oneWay: '单向切断：箭头方向不通',
   wall: '网络分区',
-  here: '这一行发生在这里；箭头是它收到的消息',
+  here: '当前事件发生在这里；箭头是它收到的消息',
   selected: '选中',
   clientMark: '客户端：等待、已答复、没有答复',
 };

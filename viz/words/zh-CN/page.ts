@@ -35,7 +35,7 @@ export const pageInChinese: typeof pageInEnglish = {
   heal: '恢复网络',
   undo: '撤销',
   halfIsEnough: '一半就够',
-  halfHelp: '故意犯的错误：4 台中的 2 台就算法定人数。把它们对半切开，再在两侧各写入一次。',
+  halfHelp: '注入的缺陷：4 台中的 2 台就算法定人数。把它们对半切开，再在两侧各写入一次。',
   leadsPlainly: ({ leader }) => `服务器 ${leader} 是领导者`,
   asks: '问题',
   tellMe: '看答案',
@@ -47,7 +47,7 @@ export const pageInChinese: typeof pageInEnglish = {
   seed: '种子',
   changes: ({ shown, more }) => `已改动：${shown.join('；')}${more === 0 ? '' : `；另有 ${more} 处`}。`,
   startsAt: ({ server, time }) => `${server} 在 ${time} 启动`,
-  withoutBugs: '没有开启缺陷',
+  withoutBugs: '没有注入缺陷',
   resetChanges: '重置',
   compare: '对比',
   startOf: ({ server }) => `服务器 ${server}`,
@@ -79,10 +79,10 @@ export const pageInChinese: typeof pageInEnglish = {
   noLink: '这个链接不完整，或者不是 zablab 的链接：请完整复制，再试一次。现在显示的是第一个故事。',
   badLink: ({ why }) => `这个链接打不开：${why}。现在显示的是第一个故事。`,
 
-  leads: ({ leader, epoch }) => `服务器 ${leader} 是领导者（epoch ${epoch}）`,
+  leads: ({ leader, epoch }) => `服务器 ${leader} 是领导者（纪元 ${epoch}）`,
   leadsBecause: (p) =>
     `${p.followers.length === 0 ? '没有服务器跟随它' : `${names(p.followers)} 跟随它`}。它可以提交写入：${measure(p)}。`,
-  leadsCutOff: ({ leader, epoch }) => `服务器 ${leader} 是领导者（epoch ${epoch}），但无法提交写入`,
+  leadsCutOff: ({ leader, epoch }) => `服务器 ${leader} 是领导者（纪元 ${epoch}），但无法提交写入`,
   cutOffBecause: (p) =>
     `它${p.followers.length === 0 ? '联系不到任何跟随者' : `只能与 ${names(p.followers)} 通信`}，而${measure(p)}。如果法定人数没有及时答复，它就卸任。`,
   changingBecause: (p) =>
@@ -160,7 +160,7 @@ export const pageInChinese: typeof pageInEnglish = {
   playFromStart: '从头播放',
   pause: '暂停',
   position: '在这次运行中的位置',
-  positionText: ({ row, rows, time, text }) => `第 ${row} 行，共 ${rows} 行，${time}，${text}`,
+  positionText: ({ row, rows, time, text }) => `第 ${row} 条，共 ${rows} 条，${time}，${text}`,
   speed: '速度',
 
   looks: {

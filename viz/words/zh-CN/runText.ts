@@ -11,12 +11,12 @@ export const runTextInChinese: typeof runTextInEnglish = {
   led: ({ server, epoch, from, established, to }) =>
     established === null
       ? `服务器 ${server}：${from} 当选，从未确立，${until(to)}`
-      : `服务器 ${server}：${from} 当选，${established} 确立${epoch === null ? '' : `（epoch ${epoch}）`}，${until(to)}`,
+      : `服务器 ${server}：${from} 当选，${established} 确立${epoch === null ? '' : `（纪元 ${epoch}）`}，${until(to)}`,
   overlap: ({ servers, from, to }) => `${from} 至 ${to}，${list(servers, 'zh-CN')} 同时领导`,
   outages: '中断（outage）',
   outage: ({ why, from, to }) => `自 ${from} 起，${until(to)}，任何写入都不会成功：${why}`,
   epochs: '纪元（epoch）',
-  epochFrom: ({ epoch, from }) => `epoch ${epoch}，自 ${from} 起`,
+  epochFrom: ({ epoch, from }) => `纪元 ${epoch}，自 ${from} 起`,
   troubles: '故障',
   kinds: {
     down: '停机',

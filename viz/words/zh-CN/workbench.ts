@@ -25,7 +25,7 @@ export const settingsInChinese: typeof settingsInEnglish = {
   askClass: '向全班提问',
   homework: '布置为作业',
   homeworkHelp:
-    '每个学生得到一道按姓名抽取的选举题，并交回一个链接。把链接放进一个文本文件，用 “zablab check links.txt” 批改。',
+    '每个学生得到一道按姓名生成的选举题，并交回一个链接。把链接放进一个文本文件，用 “zablab check links.txt” 批改。',
   homeworkName: '这次作业的名称',
   homeworkLink: '给学生的链接',
   homeworkFile: '保存给学生的文件',

@@ -123,7 +123,7 @@ describe('a link to a failure', () => {
     });
     const percent = summary.capsule?.fidelity.kind === 'byMeaning' ? summary.capsule.fidelity.percent : -1;
     expect(breachTexts(summary, null, english)?.provenance).toContain(
-      `its random decisions were replayed; ${percent} % of them still apply`,
+      `the random decisions of the original run were replayed; ${percent} % of them still apply`,
     );
   });
 

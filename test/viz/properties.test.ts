@@ -52,7 +52,7 @@ describe('in a run in which all is well', () => {
     expect(eventually(lastRow)).toMatchObject({ now: 'holds', exercised: 1 });
   });
 
-  it('what had nothing to judge is not exercised', () => {
+  it('a property that had nothing to check says so', () => {
     for (const property of ['a write is answered', 'leader completeness'])
       expect(itemsAt(replay, lastRow).find(({ name }) => name === property)).toMatchObject({
         now: 'notExercised',

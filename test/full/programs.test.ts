@@ -11,7 +11,7 @@ const folder = folderWith({});
 afterAll(() => folder.remove());
 
 it.each([
-  ['docs/reference/programs.md', 1, 'KeeperError: CONNECTIONLOSS'],
+  ['docs/guides/programs.md', 1, 'KeeperError: CONNECTIONLOSS'],
   ['docs/reference/recipes.md', 2, 'have the lock at the same time'],
 ])('the program in %s fails as shown', async (page, nth, failure) => {
   const file = join(folder.path, 'program.ts');

@@ -1,4 +1,4 @@
-/** Each claim of docs/reference/invariants.md, as it is printed there, is violated by a fitting bug or setting. `invariants.test.ts` beside this file sees them pass. */
+/** Each claim of the guide and the reference on invariants, as it is printed there, is violated by a fitting bug or setting. `invariants.test.ts` beside this file sees them pass. */
 import { readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
 import { afterAll, expect, it } from 'vitest';
@@ -10,27 +10,38 @@ import { folderWith } from '../cli/terminal.ts';
 const place = folderWith({});
 afterAll(() => place.remove());
 
-const [first = '', second = ''] = [
-  ...readFileSync('docs/reference/invariants.md', 'utf8').matchAll(/```ts\n(.*?)```/gs),
-].map(([, code]) => code);
-const documented = new Map<
-  string,
-  { story: forms.Scenario; claim: forms.Claim; faults?: readonly string[] }
->();
-const note = (
-  name: string,
-  { claims, ...options }: { claims?: Record<string, forms.Claim>; story: forms.Scenario; claim: forms.Claim },
-): void => {
-  for (const [key, claim] of Object.entries(claims ?? { [name]: options.claim }))
-    documented.set(key, { ...options, claim });
-};
-const source = `({ always, never, sometimes, within }, invariant) => {${(first + second).replace(/^import.*/, '')}}`;
-(runInThisContext(source) as (...given: unknown[]) => void)(forms, note);
+interface Documented {
+  readonly story: forms.Scenario;
+  readonly claim: forms.Claim;
+  readonly faults?: readonly string[];
+}
 
-function optionsOf(name: string) {
-  const options = documented.get(name);
-  if (options === undefined) throw new Error(`the manual has no claim "${name}"`);
-  return options;
+/** @returns The claims of the first examples of a page, by their names. */
+function claimsOf(page: string, examples: number): ReadonlyMap<string, Documented> {
+  const code = [...readFileSync(page, 'utf8').matchAll(/```ts\n(.*?)```/gs)]
+    .slice(0, examples)
+    .map(([, block = '']) => block.replaceAll(/^import.*/gm, ''))
+    .join('');
+  const found = new Map<string, Documented>();
+  const note = (
+    name: string,
+    { claims, ...options }: Documented & { claims?: Record<string, forms.Claim> },
+  ): void => {
+    for (const [key, claim] of Object.entries(claims ?? { [name]: options.claim }))
+      found.set(key, { ...options, claim });
+  };
+  const source = `({ always, never, sometimes, within }, invariant) => {${code}}`;
+  (runInThisContext(source) as (...given: unknown[]) => void)(forms, note);
+  return found;
+}
+
+const documented = [claimsOf('docs/guides/invariants.md', 3), claimsOf('docs/reference/invariants.md', 2)];
+
+/** @returns The claim of this name on each page that has it. */
+function optionsOf(name: string): readonly [Documented, ...Documented[]] {
+  const [first, ...more] = documented.flatMap((page) => page.get(name) ?? []);
+  if (first === undefined) throw new Error(`the manual has no claim "${name}"`);
+  return [first, ...more];
 }
 
 const HALVES = {
@@ -48,8 +59,11 @@ interface Change {
   readonly replaces?: true;
 }
 
-function outcomeOf(name: string, { ensemble, steps = [], replaces, ...rest }: Change): Promise<string> {
-  const { story, ...options } = optionsOf(name);
+function outcomeOf(
+  name: string,
+  { story, ...options }: Documented,
+  { ensemble, steps = [], replaces, ...rest }: Change,
+): Promise<string> {
   const own = replaces ? story.steps.slice(0, 1) : story.steps;
   const changed = {
     ...story,
@@ -111,11 +125,11 @@ it.each<[string, Change]>([
     { ensemble: { variants: ['timeouts-not-restarted'] }, steps: [{ at: '4s', restart: 'leader' }] },
   ],
 ])('%s', async (name, change) => {
-  expect(await outcomeOf(name, change)).toBe('passed');
+  for (const options of optionsOf(name)) expect(await outcomeOf(name, options, change)).toBe('passed');
 });
 
 it('some run truncates a log', async () => {
-  const { story, claim } = optionsOf('some run truncates a log');
+  const [{ story, claim }] = optionsOf('some run truncates a log');
   const steps = [
     { at: '0s', start: 'all' },
     { at: '1s', create: { path: '/a', through: 3 } },
@@ -127,4 +141,11 @@ it('some run truncates a log', async () => {
   expect(holds({})).not.toThrow();
   // The leader outlasts the partition.
   expect(holds({ tickTime: 2_000 })).toThrow('was not reached');
+});
+
+it('some run has a second leader', () => {
+  const [{ story, claim }] = optionsOf('some run has a second leader');
+  const steps = [...story.steps, { at: '4s', restart: 'leader' }];
+  expect(() => forms.assertHolds({ ...story, steps }, { claim })).not.toThrow();
+  expect(() => forms.assertHolds(story, { claim })).toThrow('was not reached');
 });

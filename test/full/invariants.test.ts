@@ -34,14 +34,27 @@ function runTests(runner: 'vitest' | 'node', name: string, text: string) {
 describe('the examples of the manual', () => {
   const blocksOf = (page: string): string[] =>
     [...readFileSync(page, 'utf8').matchAll(/```[jt]s\n(.*?)```/gs)].map(([, code = '']) => code);
-  const blocks = blocksOf('docs/reference/invariants.md');
+  const [guide, reference] = ['docs/guides/invariants.md', 'docs/reference/invariants.md'] as const;
   const isModule = (code: string): boolean => code.startsWith('// invariant.mjs');
 
-  it('pass in vitest, as one file', () => {
-    const text = blocks.filter((code) => !isModule(code)).join('\n');
-    const tests = text.match(/^(?:invariant|test)\(/gm)?.length;
+  /** Each of these two pages continues its first example. */
+  const testFileOf = (page: string): string =>
+    blocksOf(page)
+      .filter((code) => !isModule(code))
+      .join('\n');
+  const testsIn = (text: string) => text.match(/^(?:invariant|test)\(/gm)?.length;
+
+  it.each([guide, reference])('of %s pass in vitest, as one file', (page) => {
+    const text = testFileOf(page);
     const { status, output } = runTests('vitest', 'manual.test.ts', text);
-    expect(output).toContain(`${tests} passed (${tests})`);
+    expect(output).toContain(`${testsIn(text)} passed (${testsIn(text)})`);
+    expect(status).toBe(0);
+  });
+
+  it('of the guide pass in node:test, as JavaScript', () => {
+    const text = testFileOf(guide).replaceAll('zablab/vitest', 'zablab/node-test');
+    const { status, output } = runTests('node', 'ensemble.test.mjs', text);
+    expect(output).toContain(`pass ${testsIn(text)}\n`);
     expect(status).toBe(0);
   });
 
@@ -50,11 +63,7 @@ describe('the examples of the manual', () => {
     const pages = ['README.md', ...manual].filter((page) => !isGenerated(page));
     const files = pages.flatMap((page) => {
       const all = blocksOf(page);
-      // One page continues its first example.
-      const joined =
-        page === 'docs/reference/invariants.md'
-          ? [all.filter((code) => !isModule(code)).join(''), ...all.filter(isModule)]
-          : all;
+      const joined = page === guide || page === reference ? [testFileOf(page), ...all.filter(isModule)] : all;
       return joined.map((code, index) => [`${page.replaceAll(/\W/g, '-')}-${index}.ts`, code] as const);
     });
     expect(files.length).toBeGreaterThan(7);
@@ -65,7 +74,7 @@ describe('the examples of the manual', () => {
   });
 
   it('pass in `zablab fuzz`', async () => {
-    writeFileSync(join(project.path, 'invariant.mjs'), blocks.find(isModule) ?? '');
+    writeFileSync(join(project.path, 'invariant.mjs'), blocksOf(reference).find(isModule) ?? '');
     expect(
       await zablab(['fuzz', 'invariant.mjs', '--runs', '20'], { directory: project.path }),
     ).toMatchObject({ code: 0 });

@@ -6,6 +6,7 @@ import { InputError } from '../terminal/errors.ts';
 import { messagesOf } from '../terminal/language/message.ts';
 import { shellWords } from '../terminal/oneLine.ts';
 import { chinese } from './zh-CN/findOption.ts';
+import { propertyTitle } from '../../model/index.ts';
 
 export const english = {
   'wrong.find': (p: { word: string; suggestion: string | null; takesProperty: boolean }) =>
@@ -51,7 +52,7 @@ export function notFound(
   const [word = ''] = words;
   return new InputError(
     harm === undefined
-      ? findMessage('find.notViolated', { word, property })
+      ? findMessage('find.notViolated', { word, property: propertyTitle(property) })
       : findMessage('find.noHarm', {
           word,
           harm,

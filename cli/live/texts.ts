@@ -6,7 +6,7 @@ const reasons = {
   notSimulated: 'not simulated',
   standalone: 'a standalone server has no leader',
   latencies: 'a live ensemble takes its latencies from --set only',
-  notStrict: 'only --strict judges it',
+  notStrict: 'only --strict checks it',
 };
 
 /** Why a setting is ignored: one of the reasons, or the release that does not have it. */
@@ -18,7 +18,7 @@ export const english = {
   'live.manyConnections': (p: { server: number; max: number }) =>
     `warning: server ${p.server} has more than ${p.max} connections from one address, which ZooKeeper refuses by default (--set maxClientCnxns=${p.max} does so here)`,
   'live.notAMember': (p: { server: number }) =>
-    `server ${p.server} exits: its configuration does not list it. Write its zoo.cfg anew with "start ${p.server} members IDS", naming the members and itself`,
+    `server ${p.server} exits: its configuration does not list it. Rewrite its zoo.cfg with "start ${p.server} members IDS", naming the members and itself`,
 };
 
 export const liveMessage = messagesOf(english, chinese);

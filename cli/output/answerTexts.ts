@@ -75,7 +75,8 @@ export const english = {
   'text.clauses': (p: { parts: readonly string[] }) => p.parts.join('; '),
   'late.servers': (p: Servers & { from: string; lasted: string | null; why: LateKind }) =>
     `${one(p.servers, 'server', 'servers')} ${names(p.servers)} ${lateKinds[p.why]} ${p.lasted === null ? `from ${p.from} to the end` : `for ${p.lasted}, from ${p.from}`}`,
-  'late.more': (p: { times: number }) => `${count(p.times, 'shorter wait')} of single servers`,
+  'late.more': (p: { times: number }) =>
+    `and ${count(p.times, 'shorter period')} in which single servers could take no writes`,
   'end.label': () => 'end',
   'end.early': (p: { at: string }) => `the run ends at ${p.at}, before its faults have had their effect`,
   'end.restless': (p: { at: string }) => `the servers still keep changing at ${p.at}, where the run ends`,
@@ -87,7 +88,7 @@ export const english = {
       ...(p.reached === 0 ? [] : [`${count(p.reached, 'coverage goal')} reached`]),
     ].join(', '),
   'next.long': (p: { lines: number }) => `${count(p.lines, 'more decision')}`,
-  'next.later': () => 'the same story, to its real end',
+  'next.later': () => 'the same story, until its faults have had their effect',
 };
 
 export const answerMessage = messagesOf(english, chinese);

@@ -16,10 +16,10 @@ export const english = {
   'release.fixed': () => 'open bugs fixed',
   'release.othersFixed': () => 'other open bugs fixed',
   'release.spared': (p: { own: string; modelled: string; bug: string }) =>
-    `none in ${p.own}: the model ran ${p.modelled} for it, where the cause is ${p.bug}`,
+    `none in ${p.own}: the model ran ${p.modelled} in its place, where the cause is ${p.bug}`,
   'release.ofStory': (p: { name: string; history: string }) => `${p.name}: ${p.history}`,
   'release.stillOn': (p: { option: string }) =>
-    `--bugs fixed leaves on what the story names under variants. To run with the fix, add ${p.option}`,
+    `--bugs fixed does not remove a bug that the story injects under "variants". To run with the fix, add ${p.option}`,
   'release.nearest': (p: {
     own: string;
     modelled: string;
@@ -28,7 +28,7 @@ export const english = {
   }) =>
     [
       `The model runs ${p.modelled} for ${p.own}.`,
-      ...(p.has.length === 0 ? [] : [`Unlike it, ${p.own} has ${p.has.join(', ')}.`]),
+      ...(p.has.length === 0 ? [] : [`Unlike ${p.modelled}, ${p.own} has ${p.has.join(', ')}.`]),
       ...(p.lacks.length === 0 ? [] : [`${p.own} does not have ${p.lacks.join(', ')}, which this run has.`]),
     ].join(' '),
   'release.quorumOfOne': (p: { server: number }) =>

@@ -6,20 +6,20 @@ import { chinese } from './zh-CN/runTexts.ts';
 export const english = {
   'wrong.programOption': (p: { option: string }) =>
     `${p.option} is for stories: it does not apply to a program`,
-  'run.variant': (p: { name: string; title: string }) => `Bug switched on: ${p.title} (${p.name})`,
+  'run.variant': (p: { name: string; title: string }) => `Injected bug: ${p.title} (${p.name})`,
   'run.changed': (p: { settings: string }) => `Changed for this run: ${p.settings}`,
-  'run.dropped': () => 'The expectations of the built-in story are not judged.',
+  'run.dropped': () => 'The expectations of the built-in story are not checked.',
   'run.otherLeaders': (p: { servers: readonly number[] }) =>
     `${list(p.servers.map(String), 'en')} also ${p.servers.length === 1 ? 'acts' : 'act'} as leader`,
   'run.repeats': (p: { lines: number; times: number }) =>
     `${p.lines === 1 ? 'The last line repeats' : `The last ${p.lines} lines repeat`} ${p.times === 1 ? 'once more' : `${grouped(p.times)} more times`}`,
   'run.repeatsAbove': (p: { lines: number }) =>
     `${grouped(p.lines)} more ${p.lines === 1 ? 'line repeats one' : 'lines repeat those'} above`,
-  'run.acts': () => 'it acts',
+  'run.acts': () => 'bug acts',
   'run.actsAt': (p: { at: string; text: string }) => `at ${p.at}: ${p.text}`,
   'next.explain': () => 'only the causes, and the story',
   'explained.loop': (p: { from: string; times: number }) =>
-    `The steps since ${p.from} begin again: they are one of ${grouped(p.times)} turns of a loop`,
+    `The steps since ${p.from} begin again: this loop runs ${grouped(p.times)} times`,
   'run.answer': () => 'answer',
   'run.leader': () => 'leader',
   'run.leaderIs': (p: { server: number }) => `server ${p.server}`,
@@ -48,17 +48,17 @@ export const english = {
   'run.digest': () => 'digest',
   'run.size': (p: { events: number; ended: string }) => `${grouped(p.events)}, in ${p.ended} of virtual time`,
   'run.events': () => 'events',
-  'run.broken': (p: { sentence: string }) => `violated. The rule: ${p.sentence}`,
+  'run.broken': (p: { sentence: string }) => `violated. The property requires: ${p.sentence}`,
   'run.brokenAsExpected': () => 'violated, as this story expects',
   'run.held': (p: { held: number; notExercised: number }) =>
-    `${p.held} held${p.notExercised === 0 ? '' : `, ${p.notExercised} not exercised`}`,
+    `${p.held} held${p.notExercised === 0 ? '' : `, ${p.notExercised} had nothing to check`}`,
   'result.violated': () => 'violated',
   'result.held': (p: { cases: number }) => `held in ${grouped(p.cases)} ${p.cases === 1 ? 'case' : 'cases'}`,
-  'result.notExercised': () => 'not exercised',
+  'result.notExercised': () => 'nothing to check',
   'run.reached': (p: { names: string }) => `reached: ${p.names}`,
   'run.notReached': (p: { names: string }) => `not reached in this run: ${p.names}`,
   'run.unjudged': (p: { why: string }) => `does not apply (${p.why})`,
-  'run.notJudged': (p: { why: string }) => `not judged (${p.why})`,
+  'run.notJudged': (p: { why: string }) => `not checked (${p.why})`,
   'run.unmet': (p: { found: string | null }) => (p.found === null ? 'not met' : `not met; found: ${p.found}`),
   'run.interrupted': (p: { at: string }) => `Interrupted at ${p.at}. Results so far:`,
   'run.progress': (p: { at: string; until: string; events: number }) =>

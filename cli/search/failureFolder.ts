@@ -5,6 +5,7 @@ import { type Scenario, writeStory } from '../../api/index.ts';
 import { InputError, systemCode } from '../terminal/errors.ts';
 import { keepOutput, openOutput, type Place, writeOutput } from '../files/files.ts';
 import { joinShown } from '../terminal/oneLine.ts';
+import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 
 const DEFAULT_FOLDER = 'zablab-failures';
 
@@ -97,5 +98,6 @@ export function storyWriter(out: string, io: Place): (story: Scenario) => boolea
   const extension = extname(out).toLowerCase();
   if (!['.yaml', '.yml', '.json'].includes(extension))
     throw new InputError({ id: 'wrong.outStory', params: { path: out } });
-  return (story) => write(extension === '.json' ? `${JSON.stringify(story, null, 2)}\n` : writeStory(story));
+  return (story) =>
+    write(extension === '.json' ? `${JSON.stringify(story, null, 2)}\n` : writeStory(withShownNames(story)));
 }

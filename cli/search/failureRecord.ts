@@ -21,6 +21,7 @@ import { recordMessage } from '../output/report/texts.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Block } from '../terminal/table.ts';
 import type { FailureGroup } from './summary.ts';
+import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 
 export interface Examined extends Inquiry, Pick<InquiryRecord, 'remedy'> {
   readonly group: FailureGroup;
@@ -122,7 +123,7 @@ export function failureOf(examined: Examined, context: Context, why: Unshrunk = 
     ...briefFailure(examined, context),
     atUs: exhibit.failure.atUs,
     facts: factsOf(examined, isStuck ? 'stuck' : isLate(exhibit.failure) ? 'long' : why, context),
-    steps: shrunk === null ? [] : writeSteps(story),
+    steps: shrunk === null ? [] : writeSteps(withShownNames(story)),
     ...(!isStuck && inquiryPart(examined, told, context)),
   };
 }

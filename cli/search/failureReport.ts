@@ -32,6 +32,7 @@ import { type Examined, failureOf, programPart, type Unshrunk } from './failureR
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { guidedMessage } from './guidedTexts.ts';
 import type { StoredDamage } from './resultLines.ts';
+import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 
 export interface FailureReport extends Examined {
   readonly record: FailureRecord;
@@ -95,7 +96,7 @@ export function failureReport(
   const name = [...origin.words, String(first.index), property].map(fileWord).join('-').slice(0, NAME_MAX);
   const saved = folder.keep(name, writeCapsule(capsule));
   const program = exhibit.story.recorded === undefined ? null : origin.file;
-  const faults = program && folder.keep(name, writeStory(savedStory(story)), '.yaml');
+  const faults = program && folder.keep(name, writeStory(withShownNames(savedStory(story))), '.yaml');
   const isOpen = shrunk === null || (shrunk.continuations === undefined && examined.harms?.length === 0);
   const mayGoOn = isOpen && exhibit.story.recorded === undefined && isBuiltIn(exhibit.failure);
   const commands = {

@@ -12,13 +12,15 @@ const harms: Readonly<Record<HarmName, string>> = {
   'split-brain': 'No split brain was found',
   'lost-write': 'No lost write was found',
   'different-data': 'No servers that keep serving different data were found',
-  outage: 'No outage after all faults have ended was found',
+  outage: 'No outage that outlasts its faults was found',
 };
 
 export const english = {
   'guided.runs': (p: GuidedCounts) =>
-    `${grouped(p.runs)} ${p.runs === 1 ? 'was' : 'were'} guided, with ${counted(p.branches, 'branch', 'branches')} from rare states${
-      p.loops === 0 ? '' : `; ${grouped(p.loops)} of these ended in a loop, before recovery was checked`
+    `${counted(p.runs, 'coverage-guided run')}, with ${counted(p.branches, 'continuation')} from rare states${
+      p.loops === 0
+        ? ''
+        : `; ${counted(p.loops, 'continuation')} ended in a loop, before recovery was checked`
     }`,
   'guided.heading': (p: { harm: HarmName }) => `find ${p.harm}`,
   'guided.notFound': (p: { harm: HarmName; runs: number }) =>
@@ -29,10 +31,11 @@ export const english = {
   'guided.storyOfRun': (p: { leftOut: number }) =>
     `The story of this run${p.leftOut === 0 ? '' : `, without ${counted(p.leftOut, 'added step')} of clients`}:`,
   'guided.otherBug': (p: { asked: string; found: string }) =>
-    `This is ${p.found}, and not ${p.asked}, which --bug has asked for.`,
-  'guided.otherSeed': () => 'The search has ended at this harm; another --seed may reach one of that bug.',
+    `This is ${p.found}, and not ${p.asked}, which you asked for with --bug.`,
+  'guided.otherSeed': () =>
+    'The search ended at this harm. With another --seed it may find a harm that the requested bug causes.',
   'guided.endedAtBug': () =>
-    'The search has ended at the first failure that needs this bug, and reports only that. For all failures, add --runs 1000.',
+    'The search ended at the first failure that this bug causes, and reports only that one. For all failures, add --runs 1000.',
   'guided.harmNow': (p: { text: string; run: number }) => `run ${p.run} leads to: ${p.text}`,
   'guided.asked': () => 'other bug',
   'guided.harms': () => 'The harms of the reports above:',
@@ -42,7 +45,7 @@ export const english = {
   'guided.openBugs': (p: { option: string }) =>
     `the bugs that ZooKeeper still has were off in these runs; to search with them, add ${p.option}`,
   'guided.others': (p: { properties: number }) =>
-    `${counted(p.properties, 'property was', 'properties were')} violated without leading to this harm. To see the first run of one:`,
+    `${counted(p.properties, 'property was', 'properties were')} violated without leading to this harm. Each command repeats the first such run:`,
   'guided.other': (p: { property: string; runs: number; first: number }) =>
     `${p.property}: ${p.runs === 1 ? `run ${p.first}` : `${counted(p.runs, 'run')}, first ${p.first}`}`,
   'guided.othersBrief': (p: { runs: number }) =>

@@ -79,6 +79,6 @@ export function withUnseen(
 
 export const unseenWarning = (name: string, kind: string): ScenarioWarning => ({
   path: ['properties', name, 'watches'],
-  problem: { id: 'error.neverSeen', params: { kind } },
+  problem: { id: 'error.neverSeen', params: { kind: plainNameOf(kind) } },
   within: null,
 });

@@ -106,7 +106,7 @@ const misses: Readonly<Record<Miss['why'], string>> = {
   noMessage: 'held nothing: no such message was sent',
   noFailure: 'had no effect: no such operation of the disk was asked for',
   noWork: 'had no effect: that thread got no work while it hung',
-  noPacket: 'had no effect: no packet met it',
+  noPacket: 'had no effect: it affected no packet',
   tooShort: 'had no effect: nothing was due while it lasted',
   unread: 'had no effect: the server did not read its disk again',
   lastInstant: 'had no effect: it came in the last instant of the run',
@@ -200,8 +200,8 @@ function idleText({ name, idle = null, events }: IdleClaim): string {
     idle === 'notReached'
       ? 'was not reached'
       : idle === 'owed' || idle === 'excused'
-        ? 'was not judged'
-        : 'had nothing to judge';
+        ? 'was not checked'
+        : 'had nothing to check';
   return `the invariant "${name}" ${state}${idle === null ? '' : `: ${idles[idle](eventsText(events))}`}`;
 }
 
@@ -209,15 +209,16 @@ const claimText = ({ name, message }: { name: string; message: string | null }):
   message === null ? name : `${name}: ${message}`;
 
 export const accountInEnglish = {
-  'account.nothingJudged': () => 'nothing was judged: no property, expectation or invariant had a case',
+  'account.nothingJudged': () =>
+    'nothing was checked: no property, expectation or invariant applied to this run',
   'account.step': (p: Miss & { step: string }) => `the step ${p.step} ${missText(p, 'step')}`,
   'account.noAddedFault': () => 'none of the random faults happened; raise the number of runs',
   'account.dropped': (p: { dropped: number; stories: number }) =>
-    `${p.dropped} of ${p.stories} drawn stories had no verdict, which is more than four of five; draw stories that avoid the reason below`,
+    `${p.dropped} of ${p.stories} generated stories had no verdict, which is more than four of five; generate stories that avoid the reason below`,
   'account.unmet': (p: { claim: string; because: string | null }) =>
     `not met: ${p.claim}${p.because === null ? '' : `; found: ${p.because}`}`,
   'account.unjudged': (p: { claim: string; because: string | null }) =>
-    `not judged: ${p.claim}${p.because === null ? '' : ` (${p.because})`}`,
+    `not checked: ${p.claim}${p.because === null ? '' : ` (${p.because})`}`,
   'account.violated': (p: { name: string; message: string | null }) =>
     `${consequences[p.name] === undefined ? `"${propertyTitle(p.name)}" is violated` : `${consequences[p.name]}, which violates "${propertyTitle(p.name)}"`}${p.message === null ? '' : `: ${p.message}`}`,
   'account.idleInvariant': idleText,
@@ -231,13 +232,13 @@ export const accountInEnglish = {
   'account.otherRun': (p: { name: string }) =>
     `"${p.name}" was not checked: this is not the recorded run, and only its own test can check it`,
   'account.asWritten': (p: { sentence: string }) => `in the story as it is written: ${p.sentence}`,
-  'account.cutShort': () => 'the run used up its events before its end',
+  'account.cutShort': () => 'the run reached the limit of events before its end',
   'account.loop': (p: Loop & { seed: string }) =>
     `the run with the seed ${p.seed} was stopped in a loop of ${grouped(p.eventsPerSecond)} events per virtual second: ${loopText(p)}`,
   'account.passingLoop': (p: Loop & { seed: string }) =>
-    `the run with the seed ${p.seed} had a loop before its faults were over: ${loopText(p)}. Such runs were judged, too`,
+    `the run with the seed ${p.seed} had a loop before its faults were over: ${loopText(p)}. Such runs were checked, too`,
   'account.endlessVotes': (p: Loop & { seed: string }) =>
-    `a voter without a leader and a server without a vote answered each other without a pause (ZOOKEEPER-3534): ${list(p.servers, 'en')} in the run with the seed ${p.seed}. Such runs were judged, too`,
+    `a voter without a leader and a server without a vote answered each other without a pause (ZOOKEEPER-3534): ${list(p.servers, 'en')} in the run with the seed ${p.seed}. Such runs were checked, too`,
   'account.noStart': () => 'no server was started',
   'account.allDown': () => `no server runs at the end; if that is meant, the story needs ${NO_LEADER}`,
   'account.neverServed': (p: { atUs: number; tooFew: readonly number[] | null }) =>
@@ -280,7 +281,7 @@ export const accountInEnglish = {
   'live.allRefused': (p: { first: string; error: string }) =>
     `no request of a client succeeded (${p.first}: ${p.error})`,
   'live.tooLong': (p: { transactionsMax: number }) =>
-    `the properties were judged only for the first ${p.transactionsMax} transactions after a start or reset`,
+    `the properties were checked only for the first ${p.transactionsMax} transactions after a start or reset`,
   'account.noClient': () => 'the program never connected',
   'account.underWay': (p: { count: number; first: string }) =>
     `the program returned while ${p.count === 1 ? 'a request was' : `${p.count} requests were`} under way (${p.first}): is an await missing?`,

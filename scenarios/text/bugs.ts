@@ -22,7 +22,7 @@ export const bugsInEnglish = {
   sparedLine: (p: { text: string; line: string }) => `${p.text}, so no release of ${p.line} has it`,
   rule: (name: string) => `rule ${name} of docs/reference/releases.md`,
   aside: (p: { name: string; notes: readonly string[] }) => `${p.name} (${p.notes.join(', ')})`,
-  switchedOn: () => 'switched on',
+  switchedOn: () => 'injected',
   named: (p: { name: string; fix: string }) => `${p.name}, ${p.fix}`,
   mistake: (p: { sentence: string; bug: string }) => `${p.sentence} This is ${p.bug}`,
 };

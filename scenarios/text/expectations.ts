@@ -192,14 +192,14 @@ export const expectationsInEnglish = {
   'unjudged.noQuorumYet': () => 'no quorum had started by then',
   'unjudged.startsUnknown': () => 'the start times are known only in the run',
   'unjudged.disturbed': () => 'the story does more than start servers before the election',
-  'unjudged.variants': () => 'a variant is enabled',
+  'unjudged.variants': () => 'a bug is injected',
   'unjudged.race': (p: { server: number }) =>
     `${p.server} has a better vote and starts while the others decide: the outcome depends on the seed`,
   'unjudged.slowNetwork': () =>
     'messages take longer than the last wait of an election: the outcome depends on the seed',
   'unjudged.tooEarly': () => 'the election may still be running then',
   'unjudged.notExercised': (p: { properties: readonly string[] }) =>
-    `${quoted(p.properties)} ${p.properties.length === 1 ? 'was' : 'were'} not exercised`,
+    `${quoted(p.properties)} had nothing to check`,
   'unjudged.outageLasts': () => 'an outage had not ended yet',
   'unjudged.noRole': (p: { isLeader: boolean }) => `no server ${p.isLeader ? 'leads' : 'follows'}`,
   'unjudged.noneRuns': () => 'no server was running',

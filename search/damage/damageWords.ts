@@ -60,7 +60,7 @@ export const damageInEnglish = {
   stopsTooEarly: (isEnabled: boolean) =>
     `The story stops a server although its reconfig has not taken effect. ${isEnabled ? '' : 'Set reconfigEnabled=true. '}Check the reply to each reconfig, and /zookeeper/config, before the next step.`,
   settings: (needs: readonly NeededSetting[]) =>
-    `No bug was found behind it, but it does not happen with the default of ${list(
+    `No bug was found behind this failure, but it does not happen with the default of ${list(
       needs.map(({ name }) => name),
       'en',
     )}.`,
@@ -71,5 +71,5 @@ export const damageInEnglish = {
     isSwitchedOn: boolean;
     fix: string | null;
   }): string =>
-    `${list(p.names, 'en')}, ${p.isSwitchedOn ? 'switched on in the model of' : 'in'} ZooKeeper ${p.release}${p.fix === null ? '' : `; ${p.fix}`}`,
+    `${list(p.names, 'en')}, ${p.isSwitchedOn ? 'injected into the model of' : 'in'} ZooKeeper ${p.release}${p.fix === null ? '' : `; ${p.fix}`}`,
 };

@@ -1,5 +1,6 @@
 /** Failures of a command that are known, as a committed file lists them (docs/decisions/0040-accepted-failures.md). */
 import { partsOf } from './errorMessage.ts';
+import { shownFault } from './sweep.ts';
 
 export const ACCEPTED_VERSION = 1;
 
@@ -119,7 +120,7 @@ export function entryLines({ result, test, message, after }: Entry): readonly st
     `  - result: ${result}`,
     ...(test === null ? [] : [`    test: ${quoted(test)}`]),
     ...(result === 'hang' ? [] : [`    message: ${quoted(message)}`]),
-    ...(after === undefined ? [] : [`    after: ${quoted(after)}`]),
+    ...(after === undefined ? [] : [`    after: ${quoted(shownFault(after))}`]),
     '    reason: ""',
   ];
 }

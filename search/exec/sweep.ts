@@ -29,6 +29,12 @@ export const faultKinds: readonly FaultKind[] = [
   ...(otherVerbs('clients', FIRST) as readonly FaultKind[]),
 ];
 
+/** @returns A text that begins with a kind of fault, as people read it. To them an outage is a time without writes. */
+export const shownFault = (text: string): string => text.replace(/^outage\b/, 'allDown');
+
+/** @returns The same text with the name that JSON and the code have. */
+export const faultMeant = (text: string): string => text.replace(/^allDown\b/, 'outage');
+
 export const needsSeveralServers = (kind: FaultKind): boolean =>
   kind === 'commitLate' || kind === 'staleRead' || kind === 'lostLeader';
 

@@ -16,6 +16,7 @@ import { knownUs } from './moments.ts';
 import { observeRun } from './observedRun.ts';
 import { changed, withEnsemble, withSteps } from './parts.ts';
 import { withoutClaims } from './shrink.ts';
+import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 
 /** A report indents the story by two columns, in a terminal of 80. */
 const LINE_WIDTH = 78;
@@ -53,8 +54,9 @@ export const storyLines = (story: Scenario): readonly string[] =>
   );
 
 function linesOf(story: Scenario, order: readonly number[], kept: number): readonly string[] {
+  const shown = withShownNames(story).steps;
   const steps = order.flatMap((index) =>
-    writeSteps({ steps: story.steps.slice(index, index + 1) }).map(
+    writeSteps({ steps: shown.slice(index, index + 1) }).map(
       (line, at, all) => `  ${line}${kept > 0 && index >= kept && at === all.length - 1 ? '  # added' : ''}`,
     ),
   );

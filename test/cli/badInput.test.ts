@@ -173,13 +173,16 @@ const cases: readonly (readonly [typed: readonly string[], line: RegExp])[] = [
   [['diff', 'format.ndjson', 'fresh-five'], /format\.ndjson:1: this trace has format 9/],
   [
     ['diff', 'truncated.ndjson', 'fresh-five'],
-    /truncated\.ndjson:3: the trace is truncated: it ends after 1 of 2 rows/,
+    /truncated\.ndjson:3: the trace is truncated: it ends after 1 of 2 entries/,
   ],
-  [['diff', 'cut.ndjson', 'fresh-five'], /cut\.ndjson:3: the trace is truncated: it ends after 1 of 2 rows/],
-  [['diff', 'row.ndjson', 'fresh-five'], /row\.ndjson:3: expected row 1 of the trace/],
+  [
+    ['diff', 'cut.ndjson', 'fresh-five'],
+    /cut\.ndjson:3: the trace is truncated: it ends after 1 of 2 entries/,
+  ],
+  [['diff', 'row.ndjson', 'fresh-five'], /row\.ndjson:3: expected entry 1 of the trace/],
   [
     ['diff', 'more.ndjson', 'fresh-five'],
-    /more\.ndjson:4: expected the end of the trace after 2 rows, found more/,
+    /more\.ndjson:4: expected the end of the trace after 2 entries, found more/,
   ],
   [
     ['diff', 'fresh-five@', 'fresh-five'],
@@ -203,9 +206,12 @@ const cases: readonly (readonly [typed: readonly string[], line: RegExp])[] = [
   [['fuzz', '--for', '60'], /^zablab: --for: expected a real time such as 60s, 5m or 2h, found "60"$/],
   [['fuzz', '--for', '0s'], /--for: .* found "0s"$/],
   [['fuzz', '--for', '9999999h'], /--for: .* found "9999999h"$/],
-  [['fuzz', '--bug', '4634'], /^zablab: --bug: unknown bug "4634" \(expected a variant/],
+  [['fuzz', '--bug', '4634'], /^zablab: --bug: unknown bug "4634" \(expected the name of a bug/],
   [['fuzz', '--bug', 'half-is-quorum'], /--bug: .*did you mean "half-is-a-quorum"\?$/],
-  [['fuzz', '--bug', 'qqqqqqqqqqqq'], /--bug: unknown bug "qqqqqqqqqqqq" \(expected a variant or a JIRA id/],
+  [
+    ['fuzz', '--bug', 'qqqqqqqqqqqq'],
+    /--bug: unknown bug "qqqqqqqqqqqq" \(expected the name of a bug or a JIRA id/,
+  ],
   [
     ['fuzz', '--release', '3.6.0'],
     /^zablab: --release: unknown release "3\.6\.0": use 3\.6\.4, the nearest known release, .* \(known: 3\.4\.5, .*, 3\.9\.5\)$/,

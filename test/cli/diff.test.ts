@@ -101,8 +101,8 @@ describe('runs that differ', () => {
       const { code, out } = await diff(file, 'one.ndjson');
       expect(code).toBe(1);
       expect(out).toContain(`${file} was changed after it was written`);
-      expect(out).toMatch(/^The runs diverge at row 4, at 0\.\d+ s\.$/m);
-      expect(out).toMatch(/^Fields of this row that differ\n {4}t {2}A 424242 {2}B \d+$/m);
+      expect(out).toMatch(/^The runs diverge at trace entry 4, at 0\.\d+ s\.$/m);
+      expect(out).toMatch(/^Fields of this entry that differ\n {4}t {2}A 424242 {2}B \d+$/m);
     }
   });
 
@@ -113,7 +113,9 @@ describe('runs that differ', () => {
     ]);
     const { code, out } = await diff(name, 'one.ndjson');
     expect(code).toBe(1);
-    expect(out).toMatch(/^The same rows in \d+ events, but the two traces state different digests\.$/m);
+    expect(out).toMatch(
+      /^The same trace entries in \d+ events, but the two traces state different digests\.$/m,
+    );
   });
 
   it('a trace without a valid story', async () => {

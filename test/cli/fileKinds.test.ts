@@ -123,7 +123,7 @@ describe('the page and zablab view', () => {
     ['gzip file is damaged', gzipSync(golden('pair.yaml')).subarray(0, 40)],
     ['no message of a ZooKeeper server', '2026-01-01 12:00:00 INFO started\n'],
     [
-      'plays its story differently',
+      'runs its story differently',
       String(samples.trace[0]).replace(/"digest":"\w+"/, `"digest":"${'0'.repeat(16)}"`),
     ],
   ])('both say: %s', async (sentence, content) => {
@@ -158,8 +158,8 @@ it.each([
   ['zablab: 1\nensemble:\n  zooCfg: |\n    tickTime=500\n', 'a story'],
   ['{\n "steps": [{ "client": 1, "op": 2 }], "ensemble": {}, "zablab": 1 }', 'a story'],
   ['const story = {\n  zablab: 1 };\nexport default () => {};', 'a client program'],
-  ['{:process 0, :type :invoke, :f :read}', 'a history'],
-  ['{"case": "a", "config": {"servers": [1', 'a recording of a real ZooKeeper'],
+  ['{:process 0, :type :invoke, :f :read}', 'a client history'],
+  ['{"case": "a", "config": {"servers": [1', 'a capture of a real ZooKeeper'],
 ])('%j is %s', async (content, kind) => {
   expect((await answer('report FILE', 'a', content)).err).toContain(`found ${kind}:`);
 });

@@ -87,7 +87,7 @@ it('the help explains the parts of a disk', async () => {
 
 it('a fix whose line reads as that of the bug is left out', async () => {
   const { out } = await typed('run', 'zookeeper-4925');
-  expect(out).toContain('it acts');
+  expect(out).toContain('bug acts');
   expect(out).not.toContain('With the fix: 3 sends 2 an empty DIFF');
 });
 

@@ -35,7 +35,7 @@ it('a sound story is green in each format', async () => {
   expect(markdown).toContain('✅');
 });
 
-it('run gives no ✓ to an expectation that had nothing to judge, and ends with what it has missed', async () => {
+it('run gives no ✓ to an expectation that had nothing to check, and ends with what it has missed', async () => {
   const { code, out } = await type('run dead.yaml');
   expect(code).toBe(3);
   expect(out).toMatch(/\nchecks +\? /);
@@ -63,7 +63,7 @@ describe('a command that exits with 2', () => {
     ['fuzz wrong.yaml', 'wrong.yaml:3:19'],
     ['fuzz wrong.yaml --exec true', 'wrong.yaml:3:19'],
     ['check missing', 'missing'],
-    ['report sound.yaml', 'expected results of a campaign'],
+    ['report sound.yaml', 'expected results of a search'],
     ['run sound.yaml --sed 2', '--seed'],
   ])('replaces the reports of an earlier run: %s', async (line, error) => {
     expect((await inEachFormat('run sound.yaml')).code).toBe(0);

@@ -339,7 +339,7 @@ it.each<[string, (wrong: never) => unknown, unknown]>([
   ['found [5, 3]', anyStory, { servers: [5, 3] }],
   ['"no-trunk" is not known: did you mean "no-trunc"?', anyStory, { variants: ['no-trunk'] }],
   ['anyFaultPlan: kinds: "crash" is not known', anyFaultPlan, { kinds: ['crash'] }],
-  ['ring cannot be drawn among 2 servers', anyFaultPlan, { ids: [1, 2], kinds: ['ring'] }],
+  ['ring cannot be generated for 2 servers', anyFaultPlan, { ids: [1, 2], kinds: ['ring'] }],
   ['did you mean "properties"', (wrong) => breachOf(story, wrong), { propertes: [] }],
   ['assertHolds: unknown option "runs"', (wrong) => assertHolds(story, wrong), { runs: 5 }],
   ['ownProperty: observe: expected', ownProperty, { name: 'a', watches: ['applied'] }],

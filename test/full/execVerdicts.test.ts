@@ -175,6 +175,17 @@ it('the pytest fixture resets the ensemble and sends verbs, and the failure name
   expect(await found(command, ...LOSE, '--accept', 'known.yaml')).toMatchObject({ code: 0 });
 });
 
+it.each(['allDown', 'outage'])('%s is the fault that text calls allDown, and JSON outage', async (word) => {
+  const entry = `  - { result: hang, after: ${word}, faults: [${word} at create /never] }`;
+  const { found, path } = laboratory({ 'known.yaml': `accepted: 1\nfailures:\n${entry}\n` });
+  const options = ['--faults', word, '--under', '/fixture', '--accept', 'known.yaml', '--junit', 'j.xml'];
+  expect(await found(client('plain'), ...options)).toMatchObject({
+    runsWithFaults: 1,
+    notOccurring: [{ after: 'outage', faults: ['outage at create /never'] }],
+  });
+  expect(readFileSync(join(path, 'j.xml'), 'utf8')).toContain('(after allDown; allDown at create /never)');
+});
+
 describe("an outage with Curator's LeaderLatch", () => {
   const search = async (mode: string) => {
     const { found, path } = laboratory();

@@ -75,7 +75,7 @@ it('nothing of clients that have gone stays', async () => {
   const warm = heapBytes();
   // With the last of these the properties end, and free what they remember.
   for (let n = 2; n <= WAVES; n++) await wave();
-  expect(ensemble.do('verdict')).toContain('no verdict: the properties were judged only');
+  expect(ensemble.do('verdict')).toContain('no verdict: the properties were checked only');
   const full = heapBytes();
   expect(full - warm).toBeLessThan(BYTES_MAX);
   for (let n = 0; n < WAVES; n++) await wave();

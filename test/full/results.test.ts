@@ -64,7 +64,7 @@ it('the page has each failure with a command and a link; foreign text stays text
   expect(page).toMatch(
     /<h3>(?:Split brain|Server \d leads without the votes).*<table class="evidence">.*bug: .*<pre>zablab: .*▶.*<a href/s,
   );
-  expect(page).toContain('half-is-a-quorum (switched on)');
+  expect(page).toContain('half-is-a-quorum (injected)');
   expect(page).not.toContain('<script');
   expect(page.match(/<svg /g)).toHaveLength(2);
 });

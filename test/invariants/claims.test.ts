@@ -349,10 +349,10 @@ describe('under fast-check', () => {
 
   it('shows the share of stories without a verdict, and limits it', async () => {
     const late = single({ after: 'truncated', kill: 1 });
-    expect(errorOf(seldom(single(), late), {})).toMatch(/4\d of \d+ drawn stories had no verdict/);
+    expect(errorOf(seldom(single(), late), {})).toMatch(/4\d of \d+ generated stories had no verdict/);
     expect(errorOf(fc.constantFrom(single(), late), {})).toBe('null');
     await Promise.resolve();
-    expect(lastNote()).toMatch(/\d of \d+ drawn stories had no verdict; the first: the step/);
+    expect(lastNote()).toMatch(/\d of \d+ generated stories had no verdict; the first: the step/);
   });
 
   it('`assertHolds` draws and shrinks, and `breachOf` takes claims', () => {

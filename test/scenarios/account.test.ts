@@ -48,11 +48,11 @@ describe('a step', () => {
     ],
     [
       'at: 2500ms, partition: [[3], [1, 2]], for: 1ms',
-      'no packet met it',
+      'it affected no packet',
       'at: 2500ms, partition: [[3], [1, 2]], for: 1s',
     ],
-    ['at: 2s, cut: [1, 2]', 'no packet met it', 'at: 2s, cut: [1, 3]'],
-    ['at: 2s, delay: [1, 2], latency: 5ms', 'no packet met it', 'at: 2s, delay: [1, 3], latency: 5ms'],
+    ['at: 2s, cut: [1, 2]', 'it affected no packet', 'at: 2s, cut: [1, 3]'],
+    ['at: 2s, delay: [1, 2], latency: 5ms', 'it affected no packet', 'at: 2s, delay: [1, 3], latency: 5ms'],
     [
       'at: 2s, dropPackets: [1, 3], percent: 0, for: 1s',
       'nothing to act on',
@@ -210,7 +210,7 @@ describe('an expectation', () => {
     'holds: [a write is answered]',
   ])('{ %s } has nothing to judge when all servers are down', (claim) => {
     const steps = `{ at: 1s, kill: all }, { at: 2s, expect: { ${claim} } }, { at: 3s, start: all }`;
-    expect(said(storyOf(steps))).toMatch(/^noVerdict: not judged: /);
+    expect(said(storyOf(steps))).toMatch(/^noVerdict: not checked: /);
   });
 
   it('does not judge the length of an outage that still lasts', () => {
@@ -222,9 +222,9 @@ describe('an expectation', () => {
     ]);
   });
 
-  it('whose event never comes is not judged', () => {
+  it('whose event never comes is not checked', () => {
     expect(said(storyOf('{ after: 5th leaderActive, expect: { leader: 1 } }'))).toMatch(
-      /^noVerdict: not judged: 1 leads/,
+      /^noVerdict: not checked: 1 leads/,
     );
   });
 
@@ -236,7 +236,11 @@ describe('an expectation', () => {
 });
 
 it.each([
-  ['[/no/x]', '', 'noVerdict: not judged: the write to /no/x was answered (each write to /no/x was refused)'],
+  [
+    '[/no/x]',
+    '',
+    'noVerdict: not checked: the write to /no/x was answered (each write to /no/x was refused)',
+  ],
   ['all', '', expect.stringMatching(/^noVerdict.*refused/) as string],
   ['all', SESSION, 'passed'],
 ])('`answered: %s` needs a write that was not refused: %s', (paths, more, verdict) => {

@@ -51,7 +51,7 @@ const mistakes: Readonly<Record<string, readonly (readonly [string, string])[]>>
     ],
     [
       withEnsemble('servers: 5, variants: [▲half-is-quorum]'),
-      'ensemble.variants[0]: unknown variant "half-is-quorum": did you mean "half-is-a-quorum"?',
+      'ensemble.variants[0]: unknown bug "half-is-quorum": did you mean "half-is-a-quorum"?',
     ],
     [
       withLine('breaks: [▲leadership uniquenes]'),

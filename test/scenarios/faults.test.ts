@@ -241,7 +241,7 @@ describe('an event to wait for', () => {
   });
 
   it.each([
-    ['after: ▲appended by no-one', '"appended by no-one" is not an event: write "leaderActive",'],
+    ['after: ▲appended by no-one', '"appended by no-one" is not an event: write "leaderEstablished",'],
     ['after: ▲2th appended', '"2th appended" is not an event'],
     ['after: ▲0th appended', '"0th appended" is not an event'],
     ['after: ▲appended with zxid', '"appended with zxid" is not an event'],

@@ -29,6 +29,6 @@ it('a better vote that is not adopted', () => {
   const row = { kind: 'voteCompared', from: 2, against: 'proposal', decidedBy: 'sid', accepted: false };
   expect(said([], { ...row, mine: vote(3), theirs: vote(2) })).toMatch(/smaller id 2 < 3$/);
   expect(said(['never-change-vote'], { ...row, mine: vote(1), theirs: vote(2) })).toMatch(
-    /larger id 2 > 1, but a variant makes it keep its vote$/,
+    /larger id 2 > 1, but a bug makes it keep its vote$/,
   );
 });

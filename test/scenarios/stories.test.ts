@@ -112,7 +112,7 @@ describe('fresh-five, changed', () => {
     expect(falseAlarms(result)).toEqual([]);
   });
 
-  it('with 4 half a second after 1, 4 leads; what was expected of 1 and 2 alone is not judged', () => {
+  it('with 4 half a second after 1, 4 leads; what was expected of 1 and 2 alone is not checked', () => {
     const result = run(freshFive, 'start.4=0.5s');
     expect(result.leader).toBe(4);
     expect(falseAlarms(result)).toEqual([]);

@@ -136,7 +136,7 @@ it.each([
   ['accepted: 1\nfailures: [', 'not valid YAML'],
   [ENTRY, 'known.yaml:3: the entry needs "after"'],
   [`${ENTRY}    after: craete\n`, ':4: unknown cause "craete": did you mean "create"?'],
-  [`${ENTRY.replace('hang', 'wrongResult')}    message: x\n    after: create\n`, '(known: expire, outage)'],
+  [`${ENTRY.replace('hang', 'wrongResult')}    message: x\n    after: create\n`, '(known: expire, allDown)'],
   [`${ENTRY}    fault: x\n`, 'known.yaml:4: unknown key "fault": did you mean "faults"?'],
   [
     `${ENTRY}    faults: [loseRepy at create /a]\n`,
@@ -198,4 +198,15 @@ it('a property that is violated without faults fails the search, and its report'
   const { code, out } = await zablab('report', 'r.ndjson', '--strict');
   expect([code, out]).toEqual([1, expect.stringContaining(report.failures[0]?.again ?? '?')]);
   expect(out).not.toContain('--only');
+});
+
+it.each(['allDown', 'outage'])('--faults takes %s, and lists that fault as allDown', async (word) => {
+  const { code, err } = await laboratory().fuzz('exit 0', '--faults', `${word},nonsense`);
+  expect(code).toBe(2);
+  expect(err).toMatch(/unknown fault "nonsense" \(known: .*expire, allDown/);
+});
+
+it('the entry for a failure after all servers were down says allDown', () => {
+  const entry = entryFor([{ ...seen('gone'), causes: ['outage'] }], []);
+  expect(entryLines(entry)).toContain('    after: "allDown"');
 });

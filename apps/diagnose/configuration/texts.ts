@@ -70,19 +70,19 @@ export const english = {
     `${p.key} (${p.path}) is on no volume: its files are deleted when the container restarts. Mount a persistent volume there`,
   lostWithPower: () => 'a power failure: answered writes can be LOST, because the data do not persist',
   unplacedWithPower: (p: { time: string; isShown: boolean }) =>
-    `a power failure of 10s: ${p.time} without writes. ${p.isShown ? 'Whether answered writes survive it is not judged, since not all of the manifest is understood' : 'Answered writes survive it only if dataDir and dataLogDir are on a disk that lasts, which these files do not show'}`,
+    `a power failure of 10s: ${p.time} without writes. ${p.isShown ? 'Whether answered writes survive it is not checked, since not all of the manifest is understood' : 'Answered writes survive it only if dataDir and dataLogDir are on a disk that lasts, which these files do not show'}`,
   cutOff: (p: { limit: string }) =>
     `a follower is cut off: no outage. It holds its clients until it notices, so their sessions of up to about ${p.limit} can expire`,
   adminPort: (p: { port: number }) =>
     `admin.serverPort is ${p.port}, which the server already uses: the AdminServer does not start. Give it another port`,
   eachAlone: (p: { count: number }) =>
-    `These ${p.count} containers do not list each other: each runs alone, with data of its own. Only the first was judged`,
+    `These ${p.count} containers do not list each other: each runs alone, with data of its own. Only the first was checked`,
   listsDiffer: (p: { lists: readonly { id: number | null; name: string; voters: readonly number[] }[] }) =>
     `The lists of servers differ: ${p.lists.map(({ id, name, voters }) => `${id === null ? name : `server ${id}`} has ${voters.length === 0 ? 'no voters' : `the voters ${voters.join(', ')}`}`).join('; ')}. Give all servers the same list`,
   heapOverLimit: (p: { heap: string }) =>
     `The heap of ${p.heap} may grow beyond the memory of its container, which is then killed. Set a smaller heap, or raise the limit`,
   javaNotJudged: (p: Names) =>
-    `Not judged: ${p.names.join(', ')}. Java does not start with an option that it does not know`,
+    `Not checked: ${p.names.join(', ')}. Java does not start with an option that it does not know`,
   notKept: (p: Folder & Names) =>
     `${p.key} (${p.path}) of ${list(p.names, 'en')} has no named volume or folder of the host: its files survive a restart, but not "compose down". Mount one at that very path, and likewise for each folder of data`,
   publishedInVain: (p: { name: string; port: number }) =>
@@ -176,7 +176,7 @@ export const english = {
   otherManifests: (p: { ids: readonly number[] }) =>
     `no pod here is server ${p.ids.join(', ')}: pass the other manifests, too`,
   otherEnsemble: (p: Names) =>
-    `only the first ensemble was judged: pass ${list(p.names, 'en')} in another file`,
+    `only the first ensemble was checked: pass ${list(p.names, 'en')} in another file`,
   notSimulated: (p: { key: string }) =>
     `with ${p.key} a quorum depends on files that zablab does not check. The logs of all servers show whether it forms`,
   secureWithoutNetty: () =>

@@ -32,8 +32,8 @@ export type Repair =
   | Readonly<{ do: 'merge'; keeper: number; first: readonly number[]; lost: readonly string[] }>;
 
 const kept = {
-  data: 'had that been so from the start, no transaction would be lost',
-  oneLeader: 'had that been so from the start, there would be one leader at a time',
+  data: 'with this change from the start, no transaction would be lost',
+  oneLeader: 'with this change from the start, there would be one leader at a time',
   sessions: 'then no session expires',
   properties: 'then no property is violated',
 };
@@ -54,7 +54,7 @@ const prices = {
   restarts: 'The rolling restart takes longer',
   server: 'More machines, and each write goes to more servers',
   release: 'A rolling upgrade, with one election',
-  restart: 'The clients of that server must reconnect, and it prevents no repetition',
+  restart: 'The clients of that server must reconnect, and the problem can happen again',
   startFirst: 'The ensemble serves only when that server is back',
   sameLists: 'A quorum is counted among all servers, so a minority answers no writes',
   correctMyid: 'A start of that server',
@@ -127,7 +127,7 @@ export const remediesInEnglish = {
   'remedy.nearestRelease': (p: Effect & Readonly<Record<'release' | 'nearest' | 'better', string>>) =>
     `Upgrade from ${p.release} to ${p.nearest}, the next release with the fix (the model ran ${p.better} for it): ${waited(p)}`,
   'remedy.safety': (p: { readonly key: string; readonly better: string }) =>
-    `Set ${p.key} to ${p.better}: had that been so from the start, no data would be lost${p.key === 'db.autocreate' ? ', because servers with an empty database have no vote' : ''}`,
+    `Set ${p.key} to ${p.better}: with this change from the start, no data would be lost${p.key === 'db.autocreate' ? ', because servers with an empty database have no vote' : ''}`,
   'remedy.repair': (p: Repair): string =>
     p.do === 'merge'
       ? `The servers have diverged. A merge keeps only the data of ${p.keeper}${p.lost.length === 0 ? '' : `, and undoes the writes to ${some(p.lost)}`}. Stop all servers and copy all data directories, also that of ${p.keeper}. Give all the same list of servers, and let them reach each other. On all but ${p.keeper}, empty version-2 in dataDir and dataLogDir, and keep myid. Start ${p.keeper}${p.first.length === 0 ? '' : `, and wait until it logs "New election". Then start only ${list(p.first, 'en')}`}. Start any others only when ${p.keeper} leads: a quorum of empty servers would erase its data`
@@ -141,13 +141,14 @@ export const remediesInEnglish = {
       ? 'No setting helps: too few servers were running and connected'
       : p.isComplete === false
         ? 'None was found: this run is too long to try every change'
-        : 'None was found: no setting or restart that was tried helps without harm',
+        : 'None was found: no setting or restart that was tried helps without making something else worse',
   'remedy.cutShort': (p: { readonly untilUs: number }) =>
-    `None was looked for: the run ends before the servers have recovered by themselves. Add --until ${duration(p.untilUs)}`,
+    `No remedy was looked for: the run ends before the servers have recovered by themselves. Add --until ${duration(p.untilUs)}`,
   'remedy.cutOff': (): string => 'No setting helps a server that cannot reach the others: repair the network',
   'remedy.declined': (p: { readonly expected: string; readonly change: string }) =>
-    `None that keeps what the story expects (${p.expected}). Otherwise: ${p.change}`,
-  'remedy.onlyPartly': (): string => 'This is for a lesser problem; for the worst one no remedy was found',
+    `No remedy keeps what the story expects (${p.expected}). Otherwise: ${p.change}`,
+  'remedy.onlyPartly': (): string =>
+    'This remedy is for a lesser problem; for the worst one no remedy was found',
 
   'price.fixed': (p: { readonly of: PriceName }) => prices[p.of],
   'price.syncLimit': (p: {
@@ -156,7 +157,7 @@ export const remediesInEnglish = {
     readonly longestSessionMs: number | null;
   }) =>
     (p.afterMs < p.beforeMs
-      ? `A pause or a stall of more than ${ms(p.afterMs)} causes an election; before, ${ms(p.beforeMs)}`
+      ? `A pause or a stall of more than ${ms(p.afterMs)} causes an election; without the change, one of more than ${ms(p.beforeMs)}`
       : `A lost leader is noticed after ${ms(p.afterMs)} instead of ${ms(p.beforeMs)}, and a server that is cut off keeps its clients that long`) +
     (p.longestSessionMs === null ? '' : `. The longest session timeout becomes ${ms(p.longestSessionMs)}`),
   'price.initLimit': (p: { readonly beforeMs: number; readonly afterMs: number }) =>
@@ -168,10 +169,11 @@ export const remediesInEnglish = {
   'price.longer': (p: { readonly fault: FaultName; readonly beforeUs: number; readonly afterUs: number }) =>
     `If ${faults[p.fault]}, writes are unavailable for ${roughly(p.afterUs)} instead of ${roughly(p.beforeUs)}`,
   'price.election': (p: { readonly fault: FaultName }) =>
-    `If ${faults[p.fault]}, there is an election; before, there was none`,
+    `If ${faults[p.fault]}, there is an election; without the change there is none`,
   'price.sessions': (p: { readonly fault: FaultName; readonly expiredMs: number }) =>
     `If ${faults[p.fault]}, its clients lose sessions of up to ${ms(p.expiredMs)}, while they still believe that they hold their locks`,
-  'price.noneWorse': (p: { readonly faults: number }) => `None of ${p.faults} common faults is worse with it`,
+  'price.noneWorse': (p: { readonly faults: number }) =>
+    `None of ${p.faults} common faults is worse with this change`,
 
   'found.session': (p: {
     readonly client: number | string;
@@ -204,7 +206,7 @@ export const remediesInEnglish = {
   }) =>
     `The lists of servers differ: ${p.groups.map(({ readers, listed, observers }) => `${list(readers, 'en')} ${readers.length === 1 ? 'lists' : 'list'} ${listed.map((id) => (observers.includes(id) ? `${id} (observer)` : id)).join(', ')}`).join('; ')}`,
   'found.variants': (p: { readonly variants: readonly string[] }) =>
-    `The story switches on ${list(p.variants, 'en')}`,
+    `The story injects ${list(p.variants, 'en')}`,
   'remedy.droppedPackets': (p: Effect) =>
     `In format 1 a healed link delivers at once. If packets were dropped, TCP retransmits them later, and ${waited(p)}: --set partitions=drop`,
   'remedy.notNeeded': (): string => 'None needed',

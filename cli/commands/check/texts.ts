@@ -45,11 +45,11 @@ export const english = {
     `--fuzz: expected a number of runs such as 500 or a real time such as 60s, found "${p.word}"`,
   'check.properties': (p: { isOwn: boolean; results: string }) =>
     `Properties in ${p.isOwn ? 'your' : 'the built-in'} stories: ${p.results}`,
-  'check.notExercised': (p: { names: string }) => `Not exercised by any of them: ${p.names}`,
+  'check.notExercised': (p: { names: string }) => `Not checked in any of these stories: ${p.names}`,
   'check.capsule': (p: { property: string; at: string }) =>
-    `violated again at ${p.at}: the rule "${p.property}"`,
+    `violated again at ${p.at}: the property "${p.property}"`,
   'check.capsuleMatched': (p: { property: string; percent: number }) =>
-    `violated again, ${p.percent} % as recorded: the rule "${p.property}"`,
+    `violated again, ${p.percent} % as recorded: the property "${p.property}"`,
   'check.answer': (p: { homework: string; answer: Answer; right: Answer | null }) =>
     `homework ${p.homework}: ${answerText(p.answer)}${p.right === null ? '' : `; right is ${answerText(p.right)}`}`,
   'check.noAnswer': () => 'this link has no answer, or is cut off',
@@ -63,7 +63,7 @@ export const english = {
   'check.programDiffers': (p: { seed: string; digests: readonly string[] }) =>
     `seed ${p.seed}: two runs differ (digests ${p.digests.join(' and ')}): the program uses an unseeded source of randomness, such as crypto`,
   'check.survives': (p: { run: string; faults: number }) =>
-    `${p.run}; ${p.faults} common faults, and an answered write survives a power failure on disks that are kept`,
+    `${p.run}; ${p.faults} common faults were tried, and an answered write survives a power failure if the disks are kept`,
   'check.more': (p: { first: string; more: number }) => `${p.first}, and ${p.more} more`,
   'check.wrong': () => 'invalid story',
   'check.wrongAt': (p: { line: number; column: number }) =>

@@ -9,7 +9,7 @@ import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/realTexts.ts';
 
 const obstacles: Readonly<Record<Obstacle, string>> = {
-  oldRelease: 'the player speaks only with releases from 3.6 on',
+  oldRelease: 'the test driver supports only releases from 3.6 on',
   mixedReleases: 'its servers have different releases',
   manyServers: `it has more than ${SERVERS_MAX} servers`,
   manyEvents: `it has more than ${count(EVENTS_MAX, 'event')}`,
@@ -121,16 +121,16 @@ function harmOf(harm: RealHarm): string {
 export const english = {
   'real.heading': (p: { release: string; model: string; isFixed: boolean }) =>
     `ZooKeeper ${p.release} against the model of ${p.model}, ${p.isFixed ? 'with its open bugs fixed' : 'as released'}`,
-  'real.playing': (p: { name: string }) => `playing ${p.name}`,
+  'real.playing': (p: { name: string }) => `running ${p.name}`,
   'real.agrees': (p: Compared) =>
     `agrees in ${count(p.votes, 'vote')}, ${count(p.packets, 'packet')} and ${count(p.replies, 'reply', 'replies')}; ${endOf(p)}`,
   'real.differs': (p: PlayedDifference) => `differs at ${moment(p.atUs)} in ${differenceOf(p)}`,
   'real.unplayable': (p: { obstacles: readonly Obstacle[] }) =>
-    `cannot be played: ${p.obstacles.map((one) => obstacles[one]).join('; ')}`,
+    `cannot run on real servers: ${p.obstacles.map((one) => obstacles[one]).join('; ')}`,
   'real.stuck': (p: { server: number; error: string | null }) =>
-    `cannot be played: server ${p.server} ${p.error === null ? 'never comes to rest' : `does not start: ${p.error}`}`,
+    `cannot run on real servers: server ${p.server} ${p.error === null ? 'never comes to rest' : `does not start: ${p.error}`}`,
   'real.race': ({ race, difference }: { race: Wait; difference: PlayedDifference }) =>
-    `cannot be played beyond ${moment(race.fromUs)}: a race in server ${race.server}. In the model, ${race.thread} has work queued during "${race.passedBy}"; the player cannot give real threads that order. That may be why it differs at ${moment(difference.atUs)} in ${differenceOf(difference)}`,
+    `cannot run on real servers beyond ${moment(race.fromUs)}: a race in server ${race.server}. In the model, ${race.thread} has work queued during "${race.passedBy}"; the test driver cannot force that order on real threads. That may be why it differs at ${moment(difference.atUs)} in ${differenceOf(difference)}`,
   'real.verdict': (p: {
     verdict: string;
     missedAtUs: number | null;
@@ -163,7 +163,7 @@ export const english = {
     `with these steps the model violates "${titleOf(p.property)}"; ${p.hasZnodes ? 'clients of the real servers saw no harm' : "the harm is not known, because no real server's znodes could be read at the end"}`,
   'real.moreHarms': (p: { more: number }) => `and ${count(p.more, 'more write')}`,
   'real.help': (p: Help & { times: number }) =>
-    `helped server ${p.server} at ${moment(p.atUs)}${p.times > 1 ? ` and ${count(p.times - 1, 'more time')}` : ''}: ${helps[p.kind]}`,
+    `the test driver helped server ${p.server} at ${moment(p.atUs)}${p.times > 1 ? ` and ${count(p.times - 1, 'more time')}` : ''}: ${helps[p.kind]}`,
   'real.kept': (p: { path: string }) => `report, story, packets, logs and disks: ${p.path}`,
   'real.total': (p: {
     stories: number;
@@ -179,7 +179,7 @@ export const english = {
     `${p.path}: this folder cannot be written (${p.code})`,
   'real.onlyWith': (p: { option: string }) => `${p.option} needs --real`,
   'real.oneRecording': (p: { argument: string | undefined }) =>
-    `${p.argument === undefined ? '' : `unexpected argument "${p.argument}": `}conform takes one recording, or stories with --real PATH`,
+    `${p.argument === undefined ? '' : `unexpected argument "${p.argument}": `}conform takes one capture, or stories with --real PATH`,
 };
 
 export const playMessage = messagesOf(english, chinese);

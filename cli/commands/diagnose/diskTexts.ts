@@ -67,8 +67,8 @@ export const english = {
   'disks.repair': (p: { isAlternative: boolean }) =>
     `${p.isAlternative ? 'Or copy' : 'Copy'} the directories, repair the files as follows, and run diagnose again before any start: a repair can change which server is elected`,
   'disks.noLogs': (p: { ids: Ids }) =>
-    `No order can be named: there is no transaction log of ${en(p.ids)}. If there is a dataLogDir, pass it, too; if not, the starts below hold`,
-  'disks.anyOrder': () => 'Any order is safe: no answered transaction is lost',
+    `No start order can be recommended: there is no transaction log of ${en(p.ids)}. If there is a dataLogDir, pass it, too; if not, the results below are valid`,
+  'disks.anyOrder': () => 'Any start order is safe: no answered transaction is lost',
   'disks.lossy': (p: { ids: Ids }) =>
     `Do not start ${en(p.ids)} yet: transactions are missing from what ${p.ids.length === 1 ? 'it' : 'they'} would load`,
   'disks.refusing': (p: { refusing: Ids }) => `${servers(p.refusing)} would not start`,
@@ -88,7 +88,7 @@ export const english = {
   'disks.wouldLoad': () =>
     'These data would load. For an order of starts, pass the directories of all servers',
   'disks.noList': (p: { isEven: boolean }) =>
-    `These are taken for all voters${p.isEven ? ' but one' : ''}. If there are more, or observers, pass zoo.cfg, too`,
+    `zablab assumes that these servers are all voters of the ensemble${p.isEven ? ' but one' : ''}. If it has more voters, or observers, pass zoo.cfg, too`,
   'disks.notGiven': (p: { missing: Ids }) =>
     `Not known: the directory of ${en(p.missing)} was not given, and may have later transactions`,
   'disks.noMyid': (p: { name: string; id: number }) =>

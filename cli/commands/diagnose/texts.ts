@@ -43,7 +43,7 @@ export const english = {
       : `${p.path} is written, but its run does not give the leaders and outages of the logs, so no what-if is offered. Correct its steps by hand`,
   'logs.whatIf': (p: { change: string; price: string }) => `What if: ${p.change}. ${p.price}`,
   'logs.noStory': (p: { path: string }) =>
-    `--out ${p.path}: these logs are too little for a story: pass the logs of all servers, with an election in them`,
+    `--out ${p.path}: these logs are not enough for a story: pass the logs of all servers, with an election in them`,
   'wrong.optionFor': (p: { option: string; input: string }) =>
     `${p.option} changes a story or a configuration, and does not apply to ${p.input}`,
   'configuration.verdict': (p: { isSound: boolean; risks: number; isJavaOpen: boolean }) =>
@@ -63,12 +63,12 @@ export const english = {
   'configuration.faults': () => 'if',
   'configuration.tradeOffLabel': () => 'trade-off',
   'configuration.tradeOff': (p: { limitMs: number }) =>
-    `syncLimit × tickTime is ${duration(p.limitMs * 1_000)}. With less, a lost leader is replaced sooner, but shorter pauses cause elections; with more, the reverse`,
+    `syncLimit × tickTime is ${duration(p.limitMs * 1_000)}. A lower value replaces a lost leader sooner, but lets shorter pauses cause elections; a higher value does the reverse`,
   'configuration.listOnly': () =>
     "This file lists only servers, so the limits of ZooKeeper's sample file were used. Pass zoo.cfg, too",
   'configuration.noRelease': () => 'The file names no release: choose yours with --release',
   'configuration.nearRelease': (p: { named: string; release: string; has: readonly string[] }) =>
-    `Release ${p.named} is judged as ${p.release}${p.has.length === 0 ? '' : `. Unlike it, ${p.named} has ${p.has.join(', ')}. Their effects are not known, except those that the model shows after a restart`}`,
+    `Release ${p.named} is checked as ${p.release}${p.has.length === 0 ? '' : `. Unlike ${p.release}, ${p.named} has ${p.has.join(', ')}. Their effects are not known, except those that the model shows after a restart`}`,
   'wrong.mixed': (p: { one: string; other: string }) =>
     `${p.one} and ${p.other} cannot be diagnosed together: pass one story, or configuration files, or logs, or data directories`,
 };

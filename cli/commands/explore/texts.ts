@@ -15,7 +15,8 @@ export const english = {
   'explore.symmetry': (p: { servers: readonly number[] }) =>
     `servers ${p.servers.join(', ')} are interchangeable: states that differ only by swapping them count once`,
   'explore.complete': () => 'complete for this bound: no property is violated',
-  'explore.noCase': () => 'no property had a case in any order: raise --bound, or begin earlier with --until',
+  'explore.noCase': () =>
+    'no property had anything to check in any order: raise --bound, or begin earlier with --until',
   'explore.noVerdict': (p: { why: string }) => `no verdict: ${p.why}`,
   'explore.incomplete': (p: { states: number; expected: number | null }) =>
     `not complete: by a rough estimate ${p.expected === null ? 'less than 1' : Math.min(99, Math.round((100 * p.states) / p.expected))} % is covered (--states sets the limit)`,
@@ -27,9 +28,9 @@ export const english = {
   'left.steps': (p: { steps: number }) =>
     `${count(p.steps, 'later step')} of the story ("zablab run" takes all steps)`,
   'left.expectations': () => 'the expectations of the story, in other orders than its own',
-  'left.progress': (p: { names: string }) => `progress is not checked: ${p.names}`,
+  'left.progress': (p: { names: string }) => `liveness properties are not checked: ${p.names}`,
   'left.notExercised': (p: { count: number }) =>
-    `${count(p.count, 'property', 'properties')} that no step exercised (--detail lists all)`,
+    `${count(p.count, 'property', 'properties')} that had nothing to check (--detail lists all)`,
   'left.faults': (p: { notTried: readonly string[] }) =>
     `${p.notTried.length === 0 ? '' : `${list(p.notTried, 'en')} (0 in --bound), and `}all other kinds of faults`,
   'left.requests': (p: { path: string | null }) =>

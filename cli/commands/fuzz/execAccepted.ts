@@ -8,7 +8,7 @@ import {
   type ResultKind,
   resultKinds,
 } from '../../../search/exec/accepted.ts';
-import { faultKinds } from '../../../search/exec/sweep.ts';
+import { faultKinds, faultMeant, shownFault } from '../../../search/exec/sweep.ts';
 import { formsIn, namesOf } from '../../../scenarios/story/intervention/frontEnds.ts';
 import { plainValue } from '../../../scenarios/story/syntax/yaml/plainValue.ts';
 import { placed } from '../../../scenarios/story/syntax/yaml/position.ts';
@@ -124,7 +124,7 @@ class Reader {
       result,
       test: optional('test'),
       message,
-      ...(after !== null && { after }),
+      ...(after !== null && { after: faultMeant(after) }),
       faults: fields.has('faults') ? this.faultsOf(fields.get('faults')) : [],
       reason: optional('reason') || null,
       line: this.lineOf(node),
@@ -139,7 +139,7 @@ class Reader {
       throw this.wrong(listed, { is: 'faults', max: FAULTS_MAX });
     const mistake = faults.map(mistakeInFault).find((one) => one !== null);
     if (mistake !== undefined) throw this.wrong(listed, mistake);
-    return faults;
+    return faults.map(faultMeant);
   }
 
   private fieldsOf(node: unknown, known: readonly string[]): ReadonlyMap<string, unknown> {
@@ -175,7 +175,8 @@ function mistakeInFault(fault: string): AcceptedMistake | null {
   const isAmong = (word: string, known: readonly string[]): boolean =>
     known.some((one) => (word.includes('*') ? one.startsWith(word.split('*')[0] ?? '') : one === word));
   const isStep = second !== 'at' && (/^\d/.test(kind) || isAmong(kind, namesOf(formsIn('do'))));
-  if (!isStep && !isAmong(kind, faultKinds)) return unknown('fault', kind, faultKinds);
+  if (!isStep && !isAmong(faultMeant(kind), faultKinds))
+    return unknown('fault', kind, faultKinds.map(shownFault));
   return second !== 'at' || isAmong(operation, operations)
     ? null
     : unknown('operation', operation, operations);
@@ -184,7 +185,7 @@ function mistakeInFault(fault: string): AcceptedMistake | null {
 function mistakeInCause(cause: string, result: ResultKind): AcceptedMistake | null {
   if (result === 'hang' && cause.includes(' ')) return mistakeInFault(cause);
   const known: readonly string[] = [...LOSSES, ...(result === 'hang' ? ['lostLeader', ...operations] : [])];
-  return known.includes(cause) ? null : unknown('cause', cause, known);
+  return known.includes(faultMeant(cause)) ? null : unknown('cause', cause, known.map(shownFault));
 }
 
 const unknown = (

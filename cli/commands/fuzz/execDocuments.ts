@@ -10,6 +10,7 @@ import { acceptedMessage } from './execAcceptedTexts.ts';
 import type { ExecSetting } from './execOptions.ts';
 import type { Cost, ExecReport, Finding, ListedEntry } from './execReport.ts';
 import { execMessage } from './execTexts.ts';
+import { shownFault } from '../../../search/exec/sweep.ts';
 
 const MESSAGE_COLUMNS_MAX = 300;
 
@@ -48,6 +49,8 @@ export const entryText = (entry: ListedEntry, context: Context): string =>
     context.text(
       acceptedMessage('accepted.entry', {
         ...entry,
+        ...(entry.after !== undefined && { after: shownFault(entry.after) }),
+        faults: entry.faults.map(shownFault),
         title: titleOf({ kind: entry.result, message: withHiddenNamed(entry.message) }, context),
       }),
     ),

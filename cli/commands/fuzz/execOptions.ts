@@ -10,7 +10,7 @@ import {
 } from '../../../api/index.ts';
 import type { AcceptedEntry } from '../../../search/exec/accepted.ts';
 import type { SiteLimits } from '../../../search/exec/sites.ts';
-import { type FaultKind, faultKinds } from '../../../search/exec/sweep.ts';
+import { type FaultKind, faultKinds, faultMeant, shownFault } from '../../../search/exec/sweep.ts';
 import { readUnder } from '../../../scenarios/story/syntax/triggerText.ts';
 import { numberOf, wordsOf } from '../../files/changes.ts';
 import { looksLikePath } from '../../../scenarios/story/syntax/fileKinds.ts';
@@ -142,11 +142,10 @@ function refuse(one: string, others: readonly (keyof FuzzOptions)[], typed: Fuzz
 
 function kindsOf(text: string): readonly FaultKind[] {
   const words = text.split(',').map((word) => word.trim());
-  const word = words.find((one) => !faultKinds.some((kind) => kind === one));
-  if (word === undefined) return faultKinds.filter((kind) => words.includes(kind));
-  throw new InputError(
-    execMessage('exec.kind', { word, suggestion: suggest(word, faultKinds), known: faultKinds }),
-  );
+  const word = words.find((one) => !faultKinds.some((kind) => kind === faultMeant(one)));
+  if (word === undefined) return faultKinds.filter((kind) => words.map(faultMeant).includes(kind));
+  const known = faultKinds.map(shownFault);
+  throw new InputError(execMessage('exec.kind', { word, suggestion: suggest(word, known), known }));
 }
 
 function underOf(word: string): string {

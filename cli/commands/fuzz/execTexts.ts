@@ -1,7 +1,7 @@
 /** Texts of `zablab fuzz --exec`. */
 import { count } from '../../../api/index.ts';
 import type { WriteOutcome } from '../../../scenarios/run/requestLog.ts';
-import type { FaultKind } from '../../../search/exec/sweep.ts';
+import { type FaultKind, shownFault } from '../../../search/exec/sweep.ts';
 import { ordinal } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/execTexts.ts';
@@ -91,7 +91,7 @@ export const english = {
     singles: number | null;
     limit: number;
   }) =>
-    `It passes without faults: ${count(p.requests, 'request')} of ${count(p.clients, 'client')} in ${seconds(p.seconds)} s. Trying ${p.singles === null ? 'the given faults' : count(p.singles, 'single fault')}, with a limit of ${p.limit} s for each run.`,
+    `The command passes without faults: ${count(p.requests, 'request')} of ${count(p.clients, 'client')} in ${seconds(p.seconds)} s. Trying ${p.singles === null ? 'the given faults' : count(p.singles, 'single fault')}, with a limit of ${p.limit} s for each run.`,
   'exec.combinations': () => 'Trying random combinations of faults.',
   'exec.progress': (p: { runs: number; of: number | null; broken: number; left: string | null }) =>
     `${p.runs}${p.of === null ? '' : ` of ${p.of}`} runs · ${count(p.broken, 'failure')}${p.left === null ? '' : ` · ${p.left} left`}`,
@@ -121,31 +121,31 @@ export const english = {
     faultKinds: readonly string[];
     reruns: { failed: number; of: number } | null;
   }) =>
-    `in ${count(p.runs, 'run')}${p.faultKinds.length === 0 ? '' : ` (${p.faultKinds.join(', ')})`}${p.reruns === null ? '' : `; ${p.reruns.failed} of ${p.reruns.of} reruns failed`}`,
+    `in ${count(p.runs, 'run')}${p.faultKinds.length === 0 ? '' : ` (${p.faultKinds.map(shownFault).join(', ')})`}${p.reruns === null ? '' : `; ${p.reruns.failed} of ${p.reruns.of} reruns failed`}`,
   'exec.row': (p: { row: 'test' | 'runs' }): string => ({ test: 'test', runs: 'seen' })[p.row],
   'exec.acceptedErrors': () =>
     'These connection errors reached the caller. They are accepted, because of --tolerate or because the client could reach no server:',
   'exec.errorRuns': (p: { message: string; runs: number; faultKinds: readonly string[] }) =>
-    `${p.message} (${count(p.runs, 'run')}: ${p.faultKinds.join(', ')})`,
+    `${p.message} (${count(p.runs, 'run')}: ${p.faultKinds.map(shownFault).join(', ')})`,
   'exec.acceptedError': (p: { message: string; runs: number }) =>
     `accepted connection error in ${count(p.runs, 'run')}: ${p.message}`,
   'exec.isFlaky': (p: { message: string }) =>
     `the command also fails without faults${p.message && `: ${p.message}`}`,
   'exec.idleKind': (p: { kind: FaultKind; isPossible: boolean }) =>
-    `the fault ${p.kind} happened in no run: ${p.isPossible ? 'its requests did not come again' : 'it is not possible at any request of the command'}`,
+    `the fault ${shownFault(p.kind)} happened in no run: ${p.isPossible ? 'the command did not repeat the requests at which it was planned' : 'it is not possible at any request of the command'}`,
   'exec.needsServers': (p: { kind: FaultKind }) => `the fault ${p.kind} needs more than one server`,
   'exec.idleOption': (p: { option: string; word: string }) =>
     `${p.option} ${p.word} matches no request of the command`,
-  'exec.apart': () => 'A connection error reached the caller. --tolerate accepts that.',
+  'exec.apart': () => 'A connection error reached the caller. To accept such errors, add --tolerate.',
   'exec.flaky': () => 'The command is flaky: it also fails like this without faults.',
   'exec.warnings': () =>
     'Warnings, from what the servers saw and the command printed. They do not change the exit code.',
   'exec.afterExpiry': () =>
-    'Failures after an expiry, or an outage longer than a session. A test may assume that its session lives, so they count only with --strict.',
+    'Failures after a session expired, or after all servers were down for longer than its timeout. A test may assume that its session stays alive, so these count only with --strict.',
   'exec.unfired': (p: { count: number }) =>
     `${count(p.count, 'trigger')} never fired, because the request did not come:`,
   'exec.missedWrites': (p: { count: number }) =>
-    `With ${count(p.count, 'fault')}, a write did not end as it did without faults. If clients race, another search may find more:`,
+    `With ${count(p.count, 'fault')}, the targeted write had another result than in the run without faults. If clients race, another search may find more:`,
   'exec.missedWrite': (p: { fault: string; outcome: WriteOutcome }) =>
     `${p.fault} (the write was never ${p.outcome})`,
   'exec.summary': (p: {

@@ -52,6 +52,7 @@ import { fileSetting } from '../../search/fileSetting.ts';
 import { subjectOf } from '../../search/subjects.ts';
 import { execOptions, fuzzCommand } from './declaration.ts';
 import { fuzzMessage } from './texts.ts';
+import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 
@@ -183,7 +184,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   const means = { pool, kept, onHarm: (line: string) => progress.say(line) };
   for await (const one of shortenFailures(setting, ran, means, isInterrupted, context)) {
     found.push(one);
-    results?.addFailure(one, writeSteps(one.story));
+    results?.addFailure(one, writeSteps(withShownNames(one.story)));
     print(failureLines(about, one.record, layout, context));
   }
   const done = { ...ran, cpuMs, isInterrupted: ran.isInterrupted || isInterrupted() };

@@ -7,7 +7,7 @@ export const english = {
   'capsule.heading': (p: { name: string; seed: string; version: string }) =>
     `${p.name} · seed ${p.seed} · written by zablab ${p.version}`,
   'capsule.breaks': (p: { property: string; at: string; event: number }) =>
-    `violated as recorded: the rule "${p.property}", at ${p.at}, event ${grouped(p.event)}`,
+    `violated as recorded: the property "${p.property}", at ${p.at}, event ${grouped(p.event)}`,
   'capsule.fidelity': () => 'fidelity',
   'capsule.exact': () => 'exact: the same events and the same digest',
   'capsule.matched': (p: { matched: number; recorded: number; percent: number }) =>

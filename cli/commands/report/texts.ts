@@ -39,17 +39,17 @@ export const english = {
     `${p.name}: ${p.isOfProgram ? 'failed' : 'violated'} ${p.times}`,
   'report.fact': (p: { what: string; text: string }) => `${p.what}: ${p.text}`,
   'report.runs': (p: { runs: number; first: number }) => `in ${runs(p.runs)}; first in run ${p.first}`,
-  'report.saturation': () => 'Different situations seen, by number of runs',
+  'report.saturation': () => 'Different findings so far, by number of runs',
   'report.unseen': (p: { seenOnce: number; runs: number }) =>
     p.seenOnce === 0
-      ? 'Each situation was seen in several runs. That does not rule out a rare violation.'
-      : `${count(p.seenOnce, 'situation')} seen in one run only: about 1 in ${grouped(Math.round(p.runs / p.seenOnce))} further runs will show something new.`,
-  'report.missing': (p: { names: readonly string[] }) => `Not reached: ${list(p.names, 'en')}`,
+      ? 'Each finding (a coverage goal, a violation, or a reason for no recovery) was seen in several runs. That does not rule out a rare violation.'
+      : `${count(p.seenOnce, 'finding')} (coverage goals, violations, or reasons for no recovery) seen in one run only: about 1 in ${grouped(Math.round(p.runs / p.seenOnce))} further runs will show something new.`,
+  'report.missing': (p: { names: readonly string[] }) => `Coverage goals not reached: ${list(p.names, 'en')}`,
   'report.properties': () => 'Properties',
   'report.speed': () => 'Runs per second',
   'report.outcomes': () => 'How the runs ended',
-  'report.guided': () => 'guided: their branches were checked one by one',
-  'report.recovered': () => 'a quorum agreed again',
+  'report.guided': () => 'coverage-guided: each continuation was checked by itself',
+  'report.recovered': () => 'recovered: a quorum agreed again',
 };
 
 export const reportMessage = messagesOf(english, chinese);

@@ -30,6 +30,7 @@ import { Interruption } from '../../search/fuzzTask.ts';
 import { programFailures } from '../../search/searchRecord.ts';
 import { commandOnFile, shellWords } from '../../terminal/oneLine.ts';
 import type { runCommand } from './declaration.ts';
+import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 
 type ProgramOptions = OptionsOf<typeof runCommand>;
 
@@ -271,7 +272,7 @@ function kept(
     recording === null || options.record !== undefined ? named : keepOutput(wanted, recording, io);
   const name = saved ?? wanted;
   const path = `${name.slice(0, name.length - extname(name).length)}.yaml`;
-  const storyFile = keepOutput(path, writeStory(savedStory(story)), io);
+  const storyFile = keepOutput(path, writeStory(withShownNames(savedStory(story))), io);
   const commands = {
     repeat: shellWords(['zablab', ...command]),
     shortest:

@@ -33,6 +33,7 @@ import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { informed } from '../../output/strict.ts';
 import { shrinkCommand } from './declaration.ts';
 import { shrinkMessage } from './texts.ts';
+import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 
 type ShrinkOptions = OptionsOf<typeof shrinkCommand>;
 
@@ -133,7 +134,7 @@ function targetOf(
 
 function textOf(story: Scenario, property: string, extension: string): string {
   if (extension === '.json') return `${JSON.stringify(story, null, 2)}\n`;
-  if (extension === '.yaml' || extension === '.yml') return writeStory(story);
+  if (extension === '.yaml' || extension === '.yml') return writeStory(withShownNames(story));
   const capsule = capsuleOf(story, { property });
   if (capsule === null) throw new Error('what was shrunk breaks no more');
   return writeCapsule(capsule);

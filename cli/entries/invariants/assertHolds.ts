@@ -34,6 +34,7 @@ import {
   type Stories,
 } from './options.ts';
 import { forUser, testContext, TestReport } from './report.ts';
+import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 
 const rules = { ...claimRules, name: isText, ...reportRules };
 
@@ -144,7 +145,7 @@ function errorOf({ story, account, failure }: JudgedAlone, report: TestReport): 
     const { kind, name } = bad ?? failureEntry(failure);
     const inquiry = inquire(resolved, failure, { isBrief: true });
     const shown = {
-      steps: writeSteps(story),
+      steps: writeSteps(withShownNames(story)),
       ...inquiryPart(inquiry, { story, failure, isWhole: true }, report.context),
     };
     return report.textOf(account, [{ kind, name, sentence, ...shown, ...report.save({ story, failure }) }]);

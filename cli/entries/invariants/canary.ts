@@ -116,7 +116,7 @@ async function needsFaults(subject: Subject, claim: TestTarget, { story }: Drawn
 export function violatedFor({ property, message }: Failure, { properties }: TestTarget): string {
   if (properties.length === 1 && properties.includes(property)) return 'true';
   const [line = ''] = (message ?? '').replace(OF_ZOOKEEPER, '').split('\n');
-  const text = line === '' || propertyNames.includes(property) ? property : line;
+  const text = propertyNames.includes(property) ? propertyTitle(property) : line || property;
   return `'${text.replaceAll(/['\\]/g, '\\$&')}'`;
 }
 

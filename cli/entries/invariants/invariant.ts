@@ -23,6 +23,7 @@ import { type Running, type Search, searchOf, watching } from './searches.ts';
 import { watchForLoops } from './watchdog.ts';
 import { performance } from 'node:perf_hooks';
 import type { Context } from '../../terminal/context.ts';
+import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 
 /** @param path - The file of the test. @throws Error that describes the failure. */
 export async function requireInvariant<Memory>(
@@ -200,7 +201,7 @@ class Test {
       ...placeIn(path, exhibit.place ?? null),
       sentence: report.sentenceOf(exhibit.failure, ...where),
       facts: story.steps.length === drawn.story.steps.length && !isLate(failure) ? [] : (record.facts ?? []),
-      steps: writeSteps(story),
+      steps: writeSteps(withShownNames(story)),
       ...report.save(exhibit),
     };
   }

@@ -23,10 +23,11 @@ export const english = {
   'record.builtIn': () => 'built-in stories',
   'record.builtInPassed': (p: { passed: number }) => `${p.passed} passed`,
   'record.toRepeat': (p: { command: string }) => `To repeat it: ${p.command}`,
-  'record.missed': () => 'no verdict: something that was asked for was not checked',
+  'record.missed': () => 'no verdict: something that you asked for was not checked',
   'record.noVerdict': (p: { text: string }) => `no verdict: ${p.text}`,
-  'record.noVerdictHeading': () => 'No verdict: nothing failed, but not all that was asked for was checked.',
-  'record.missedHeading': () => 'Also, not all that was asked for was checked.',
+  'record.noVerdictHeading': () =>
+    'No verdict: nothing failed, but something that you asked for was not checked.',
+  'record.missedHeading': () => 'Also, something that you asked for was not checked.',
   'record.noRuns': () => 'nothing was checked: no run was done',
   'record.noSearch': () => 'the search had no time for a run with random faults',
   'record.interrupted': () => 'it was interrupted before its end',
@@ -59,13 +60,13 @@ export const english = {
   'record.alone': (p: { harms: readonly HarmName[] }) =>
     `With all other bugs fixed, this harm remains: ${p.harms.map(harmWords).join(', ')}.`,
   'record.noBug': (p: { verbs: readonly string[] }) =>
-    `ZooKeeper relies on disks to keep what they have synced, and this story takes that away (${p.verbs.join(', ')}). This is not a bug.`,
+    `ZooKeeper relies on disks to keep what they have synced, but in this story a disk loses synced data (${p.verbs.join(', ')}). This is not a bug.`,
   'record.remedy': (p: { text: string; price: readonly string[] }) =>
     `Remedy: ${p.text}.${p.price.map((one, at) => ` ${at === 0 ? 'Price: ' : ''}${one}.`).join('')}`,
   'record.needs': () => 'needs',
   'record.shrink': () => 'shrink',
   'record.linkByView': (p: { characters: number }) =>
-    `the command above prints it (${grouped(p.characters)} characters), and serves the page`,
+    `the view command prints the link (${grouped(p.characters)} characters) and serves the page`,
   'record.servers': () => 'servers',
   'record.repeat': () => 'repeat',
   'record.shortest': () => 'shortest',

@@ -68,5 +68,5 @@ export const chinese: Translation<typeof english> = {
       ...(p.reached === 0 ? [] : [`达到 ${p.reached} 个覆盖目标`]),
     ].join('，'),
   'next.long': (p) => `另外 ${grouped(p.lines)} 个决定`,
-  'next.later': () => '同一个故事，直到真正结束',
+  'next.later': () => '同一个故事，直到故障的影响完全显现',
 };

@@ -29,6 +29,7 @@ import { fileWord } from '../failureFolder.ts';
 import { type Origin, originOf } from '../failureReport.ts';
 import type { FuzzSetting } from '../fuzzOptions.ts';
 import { overlapMessage, type Party } from './texts.ts';
+import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 
 export interface Chosen {
   readonly setting: FuzzSetting;
@@ -175,7 +176,9 @@ export function waysToOpen(
   if (!isSaving) return [...viewing, context.text(overlapMessage('overlap.toSave'))];
   const name = [...originOf(setting, kept).words, String(setting.first), kind].map(fileWord).join('-');
   // A drawn step may find nothing to act on, which would leave `run` without a verdict.
-  const text = writeStory({ ...story, steps: story.steps.map((step) => ({ ...step, optional: true })) });
+  const text = writeStory(
+    withShownNames({ ...story, steps: story.steps.map((step) => ({ ...step, optional: true })) }),
+  );
   const command = commandOnFile('run', kept.folder.keep(name, text, '.yaml'));
   if (command === null) return viewing;
   return [...viewing, context.text(overlapMessage('overlap.saved')), `  ${paint.cyan(oneLine(command))}`];

@@ -31,7 +31,7 @@ export interface Party {
 
 export const english = {
   'overlap.quorumsMeet': () =>
-    'With one list of members, any two quorums have a server in common. It promises each epoch only once, so the protocol allows no split brain. That ends if servers have different lists, if a disk loses what it has synced, or with a reconfig.',
+    'With one list of members, any two quorums have a server in common. That server promises each epoch only once, so the protocol allows no split brain. This guarantee can fail if servers have different lists, if a disk loses what it has synced, or with a reconfig.',
   'overlap.noSplit': (p: { runs: number }) =>
     `No split brain in ${runs(p.runs)}: no two leaders served in one epoch, and none committed different histories.`,
   'overlap.partly': (p: { runs: number; unknown: number }) =>
@@ -44,14 +44,14 @@ export const english = {
   'overlap.never': (p: { runs: number; guided: number }) =>
     p.guided === 0
       ? 'No run had two servers that were LEADING at once.'
-      : `In the ${runs(p.runs)} without guidance, no two servers were LEADING at once.`,
+      : `In the ${runs(p.runs)} that were not coverage-guided, no two servers were LEADING at once.`,
   'overlap.heading': (p: { runs: number; guided: number }) =>
-    `A leader that was replaced does not know it at once. ${p.guided === 0 ? 'At' : `In the ${runs(p.runs)} without guidance, at`} the same time, two servers were`,
+    `A leader that was replaced does not know it at once. ${p.guided === 0 ? 'At' : `In the ${runs(p.runs)} that were not coverage-guided, at`} the same time, two servers were`,
   'overlap.kind': (p: { kind: OverlapKind; runs: number; longestUs: number }) =>
     `${states[p.kind]}: ${p.runs === 0 ? 'in no run' : `in ${runs(p.runs)}, for at most ${at(p.longestUs)}`}`,
-  'overlap.notVaried': () => 'What clients see meanwhile was not looked for: no run allowed it.',
+  'overlap.notVaried': () => 'What clients see during an overlap was not checked: no run was suitable.',
   'overlap.varied': (p: { runs: number }) =>
-    `${runs(p.runs)} with two established leaders ${p.runs === 1 ? 'was' : 'were'} played again, with clients on both sides. At the old leader:`,
+    `${runs(p.runs)} with two established leaders ${p.runs === 1 ? 'was' : 'were'} repeated with clients at both leaders. Results at the old leader:`,
   'overlap.sighting': (p: { kind: SightingKind; runs: number; tried: number }) =>
     `${sightings[p.kind]}: ${
       p.tried === 0
@@ -64,7 +64,7 @@ export const english = {
     `${at(p.lastedUs)} from ${at(p.fromUs)}: ${list(p.servers, 'en')} were ${states[p.kind]}`,
   'overlap.narrated': () => 'The run, around its longest overlap:',
   'overlap.narratedVariation': () =>
-    'The run again, with clients on both sides of its first two established leaders:',
+    'The run again, with clients at each of its first two overlapping leaders:',
   'overlap.clients': () => 'clients',
   'overlap.nothingSeen': (p: { tried: readonly SightingKind[] }) =>
     p.tried.length === 0

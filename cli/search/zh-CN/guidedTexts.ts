@@ -11,8 +11,8 @@ const harms: Readonly<Record<HarmName, string>> = {
 
 export const chinese: Translation<typeof english> = {
   'guided.runs': (p) =>
-    `${grouped(p.runs)} 次为引导式运行，从罕见状态分出 ${grouped(p.branches)} 个分支${
-      p.loops === 0 ? '' : `；其中 ${grouped(p.loops)} 个陷入循环，未检查恢复`
+    `${grouped(p.runs)} 次为覆盖率引导的运行，从罕见状态出发尝试了 ${grouped(p.branches)} 种后续${
+      p.loops === 0 ? '' : `；其中 ${grouped(p.loops)} 种陷入循环，未检查恢复`
     }`,
   'guided.heading': (p) => `寻找 ${p.harm}`,
   'guided.notFound': (p) => `${grouped(p.runs)} 次运行中没有发现${harms[p.harm]}。`,

@@ -62,7 +62,7 @@ export const english = {
     `"${p.option}" needs a value: ${p.option} ${p.example}`,
   'start.look': (p: { command: string }) => `To watch an election in a browser: ${p.command}`,
   'wrong.historyForgotten': () =>
-    'missing history: give a file with the operations of clients, such as history.ndjson or history.edn',
+    'missing client history: give a file with the operations of clients, such as history.ndjson or history.edn',
   'serve.leader': (p: { server: number | null }) =>
     p.server === null ? 'no server leads: writes wait for a quorum' : `server ${p.server} leads`,
   'serve.oldPasswords': (p: { path: string }) =>
@@ -72,7 +72,7 @@ export const english = {
       p.why === 'size' ? 'because it reached the limit of 100 MB' : `because it cannot be written (${p.why})`
     }; the ensemble keeps running`,
   'wrong.recordingForgotten': () =>
-    'missing story or recording: give stories, as in "zablab conform one-write --real PATH", or a file with one JSON object per line, such as elections.ndjson.gz',
+    'missing story or capture: give stories, as in "zablab conform one-write --real PATH", or a file with one JSON object per line, such as elections.ndjson.gz',
   'wrong.gzip': (p: { path: string }) => `${p.path}:1:1: ${filesInEnglish['file.gzip']()}`,
   'wrong.usedFile': (p: { option: string; path: string; other: string | null }) =>
     `${p.option} ${p.path}: ${p.other === null ? 'this file is an input of the command, and would be overwritten' : `${p.other} writes the same file`}`,

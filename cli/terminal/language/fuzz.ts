@@ -30,7 +30,7 @@ export const fuzzInEnglish = {
     `--for: expected a real time such as 60s, 5m or 2h, found "${p.word}"`,
   'wrong.together': (p: { one: string; other: string }) => `${p.one} and ${p.other} cannot be combined`,
   'wrong.bug': (p: { word: string; suggestion: string | null }) =>
-    `--bug: unknown bug "${p.word}"${meant(p.suggestion, ' (expected a variant or a JIRA id; "zablab fuzz --help" lists them)')}`,
+    `--bug: unknown bug "${p.word}"${meant(p.suggestion, ' (expected the name of a bug or a JIRA id; "zablab fuzz --help" lists them)')}`,
   'wrong.bugMode': (p: { word: string; known: readonly string[] }) =>
     `--bugs: expected ${alternatives(p.known, 'en')}, found "${p.word}"`,
   'wrong.campaignSeed': (p: { found: number; max: number }) =>
@@ -72,11 +72,11 @@ export const fuzzInEnglish = {
       (p.savesThreads && p.workers > 1 ? 'up to ' : '') + count(p.workers, 'worker'),
     ].join(' · '),
   'fuzz.alsoInNewest': (p: { release: string }) =>
-    `That release has other bugs, too, so half of the runs have ${p.release} with only this one.`,
+    `That release has other bugs, too, so half of the runs use ${p.release} with only this bug.`,
   'fuzz.otherReasons': (p: { runs: number }) =>
-    `${grouped(p.runs)} could not recover for other reasons (--detail lists them)`,
+    `${runs(p.runs)} could not recover for other reasons (--detail lists them)`,
   'fuzz.added': () => 'Each run adds requests, and faults that ZooKeeper is meant to survive.',
-  'fuzz.notJudged': () => 'The expectations of the story are not judged: an option has changed it.',
+  'fuzz.notJudged': () => 'The expectations of the story are not checked: an option has changed the story.',
   'fuzz.progress': (p: {
     runs: number;
     of: number | null;
@@ -92,7 +92,7 @@ export const fuzzInEnglish = {
       `${rate(p.runsPerSecond)}/s`,
       `${rate(p.eventsPerSecond)} events/s`,
       `${p.probes} of ${p.allProbes} coverage goals`,
-      ...(p.broken === 0 ? [] : [`${p.broken} violated`]),
+      ...(p.broken === 0 ? [] : [`${count(p.broken, 'property', 'properties')} violated`]),
       ...(p.left === null ? [] : [`${p.left} left`]),
     ].join(' · '),
   'fuzz.shrinking': (p: { property: string; number: number; of: number }) =>
@@ -121,13 +121,13 @@ export const fuzzInEnglish = {
     isDone: boolean;
     isOutOfTime: boolean;
   }) =>
-    `from ${count(p.before, 'step')} to ${p.after}, ${grouped(p.events)} events${p.isOutOfTime ? ' (stopped at its time limit; a faster machine may find a shorter story)' : p.isDone ? '' : ' (stopped at its limit)'}`,
+    `from ${count(p.before, 'step')} to ${p.after}, ${grouped(p.events)} events${p.isOutOfTime ? ' (stopped at its time limit; a faster machine may find a shorter story)' : p.isDone ? '' : ' (stopped at the limit of attempts)'}`,
   'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'fault' | 'stuck' | 'long' }) => notShrunk[p.why],
   'fuzz.noKnownBug': (p: { release: string }) => `unknown: no fix made after ${p.release} prevents it`,
   'fuzz.brokenAt': (p: { sentence: string; how?: string }) =>
     `This violates "${p.sentence}"${p.how === undefined ? '' : `: ${p.how}`}`,
   'fuzz.program': () => 'clients',
-  'fuzz.requests': (p: { requests: number }) => `programs made ${grouped(p.requests)} requests`,
+  'fuzz.requests': (p: { requests: number }) => `client programs made ${grouped(p.requests)} requests`,
   'fuzz.replay': () => 'replay',
   'fuzz.runs': () => 'runs',
   'fuzz.size': (p: {
@@ -142,23 +142,23 @@ export const fuzzInEnglish = {
     `per CPU minute: ${rate(p.runsPerCpuMinute)} runs, ${rate(p.failuresPerCpuMinute)} of them failures`,
   'fuzz.verdicts': () => 'recovery',
   'fuzz.recoverable': (p: { runs: number; slowest: string }) =>
-    `${grouped(p.runs)} recovered${p.runs === 0 ? '' : `, the slowest in ${p.slowest}`}`,
+    `${runs(p.runs)} recovered${p.runs === 0 ? '' : `, the slowest in ${p.slowest}`}`,
   'fuzz.unrecoverable': (p: { runs: number; first: number | null; because: string }) =>
-    `${grouped(p.runs)} could not recover: ${p.because}${p.first === null ? '' : ` (${p.runs === 1 ? '' : 'first in '}run\u00a0${p.first})`}`,
+    `${runs(p.runs)} could not recover: ${p.because}${p.first === null ? '' : ` (${p.runs === 1 ? '' : 'first in '}run\u00a0${p.first})`}`,
   'fuzz.reused': (p: { runs: number }) =>
     `${grouped(p.runs)} read from the file of results, and not run again`,
-  'fuzz.undecided': (p: { runs: number }) => `${grouped(p.runs)} failed before recovery was checked`,
-  'fuzz.cutShort': (p: { runs: number }) => `${grouped(p.runs)} stopped early: too many events`,
+  'fuzz.undecided': (p: { runs: number }) => `${runs(p.runs)} failed before recovery was checked`,
+  'fuzz.cutShort': (p: { runs: number }) => `${runs(p.runs)} stopped early: too many events`,
   'fuzz.probes': () => 'coverage',
   'fuzz.reached': (p: { reached: number; all: number }) =>
-    p.reached === p.all ? `all ${p.all} reached` : `${p.reached} of ${p.all} reached`,
+    p.reached === p.all ? `all ${p.all} goals reached` : `${p.reached} of ${p.all} goals reached`,
   'fuzz.notReached': (p: { names: string }) => `not reached: ${p.names}`,
   'fuzz.properties': () => 'properties',
   'fuzz.brokenProperties': (p: { broken: number }) => `${p.broken} violated`,
   'fuzz.digest': () => 'digest',
   'fuzz.interrupted': (p: { runs: number }) => `Interrupted after ${runs(p.runs)}. Results so far:`,
   'capsule.holds': (p: { property: string; objection: string | null }) =>
-    `no longer violated: the rule "${p.property}"${p.objection === null ? '' : `. An assertion of the model failed first: ${p.objection}`}`,
+    `no longer violated: the property "${p.property}"${p.objection === null ? '' : `. An assertion of the model failed first: ${p.objection}`}`,
   'capsule.ownChanged': (p: { property: string }) =>
     `the run has changed, and only the test that states this property can check it: ${p.property}`,
 
@@ -166,10 +166,10 @@ export const fuzzInEnglish = {
   'shrink.progress': (p: { attempts: number; steps: number; events: number }) =>
     `${grouped(p.attempts)} attempts · ${count(p.steps, 'step')} · ${grouped(p.events)} events`,
   'progress.cause': () => 'looking for the cause of the failure',
-  'progress.again': () => 'playing the story again, to see which bugs matter',
+  'progress.again': () => 'running the story again, to see which bugs matter',
   'progress.file': (p: { name: string; number: number; of: number }) =>
     `checking ${p.name} (${p.number} of ${p.of})`,
   'progress.files': (p: { names: string }) => `working on ${p.names}`,
-  'progress.trying': () => 'playing faults, and trying remedies',
+  'progress.trying': () => 'injecting faults, and trying remedies',
   'shrink.explain': () => 'explain',
 };

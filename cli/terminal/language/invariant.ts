@@ -37,7 +37,7 @@ export const invariantInEnglish = {
     'no fault was added, because the first run has none: raise `runs`, or set `faults: false`',
   'invariant.arguments': () => 'assertHolds: expected two arguments, as in assertHolds(story, { claim })',
   'invariant.planIds': (p: { sentence: string; ids: readonly number[] }) =>
-    `${p.sentence}; if anyFaultPlan has drawn this step, give it the servers of the story, as in anyFaultPlan({ ids: [${p.ids.join(', ')}] })`,
+    `${p.sentence}; if anyFaultPlan has generated this step, give it the servers of the story, as in anyFaultPlan({ ids: [${p.ids.join(', ')}] })`,
   'invariant.arbitrary': () =>
     'story: expected one story, found an arbitrary: give it to assertHolds or invariant in a test',
   'invariant.leftOver': (p: { path: string; name: string }) =>
@@ -45,7 +45,7 @@ export const invariantInEnglish = {
   'invariant.judged': (p: { runs: number; judged: readonly string[] }) =>
     [count(p.runs, 'run'), ...p.judged].join('; '),
   'invariant.dropped': (p: { dropped: number; stories: number; reason: string }) =>
-    `${p.dropped} of ${p.stories} drawn stories had no verdict; the first: ${p.reason}`,
+    `${p.dropped} of ${p.stories} generated stories had no verdict; the first: ${p.reason}`,
   'invariant.found': (p: { runs: number; steps: number }) =>
     `violated as expected in run ${p.runs}; the shortest story has ${count(p.steps, 'step')}`,
   'invariant.absent': (p: { path: string }) =>

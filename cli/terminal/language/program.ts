@@ -54,7 +54,7 @@ export const programInEnglish = {
   'program.survived': (p: { runs: number } & Faults) =>
     `${count(p.runs, 'run')}, none failed; ${faultsOfRuns(p)}`,
   'program.partlyJudged': () =>
-    'the expectations of the story were judged in every other run: the rest have added faults',
+    'the expectations of the story were checked only in every second run, because the other runs have added faults',
   'program.notRecorded': (p: { path: string }) =>
     `${p.path} is not written: only a run that fails is recorded`,
   'program.found': (p: { run: number; runs: number; seed: string }) =>

@@ -58,7 +58,7 @@ const kinds: Readonly<Record<WordKind, string>> = {
   key: 'key',
   word: 'word',
   release: 'release',
-  variant: 'variant',
+  variant: 'bug',
   property: 'property',
   event: 'event kind',
   state: 'state',
@@ -206,7 +206,7 @@ export const errorsInEnglish = {
   'error.badSession': (p: { found: string }) =>
     `"${p.found}" is not a session: write all, or an id such as 0x100000000000001`,
   'error.badOccurrence': (p: { found: string }) =>
-    `"${p.found}" is not an event: write "leaderActive", "2nd appended by 3" or "stateChanged by 3 with to LEADING, leader 3"`,
+    `"${p.found}" is not an event: write "leaderEstablished", "2nd appended by 3" or "stateChanged by 3 with to LEADING, leader 3"`,
   'error.badDecision': (p: { found: string }) =>
     `"${p.found}" is not a decision: write "1→3 PROPOSAL #2: 40ms", "disk 2 sync #5: 30ms", "queue 2 commit #3: 1ms", "random 2 #1: 7", "unsynced 2 #1: 3" or "target kill a follower #1: 2"`,
   'error.warning': (p: { text: string }) => `warning: ${p.text}`,

@@ -10,9 +10,9 @@ export const fileKindsInEnglish = {
   trace: 'a trace',
   program: 'a client program',
   recording: 'a recording of --record',
-  realRecording: 'a recording of a real ZooKeeper',
-  history: 'a history',
-  results: 'results of a campaign',
+  realRecording: 'a capture of a real ZooKeeper',
+  history: 'a client history',
+  results: 'results of a search',
   search: 'a saved search',
   accepted: 'a list of accepted failures',
   homework: 'links of homework',
@@ -38,5 +38,5 @@ export const filesInEnglish = {
   'file.foreignLog': () =>
     'this log has no message of a ZooKeeper server: pass the log of a server, at level INFO',
   'file.otherTrace': (p: { by: string; known: string; digest: string; found: string }) =>
-    `zablab ${p.by} wrote this trace, and zablab ${p.known} plays its story differently: the digest is ${p.found} instead of ${p.digest}. Open it with the zablab that wrote it; "zablab diff" still reads its rows`,
+    `zablab ${p.by} wrote this trace, and zablab ${p.known} runs its story differently: the digest is ${p.found} instead of ${p.digest}. Open it with the zablab that wrote it; "zablab diff" still reads its entries`,
 };

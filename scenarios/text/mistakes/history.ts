@@ -11,7 +11,7 @@ const parts: Readonly<Record<EdnPart, string>> = {
 };
 
 export const historyInEnglish = {
-  'history.empty': () => 'expected a history with at least one operation of a client, found none',
+  'history.empty': () => 'expected a client history with at least one operation, found none',
   'history.notRegisters': () =>
     'an initial value and the meaning of a failed :cas apply to the registers of Jepsen, and this is a history of znodes',
   'history.notOfOperation': (p: { key: string; op: string }) => `a "${p.op}" has no "${p.key}"`,

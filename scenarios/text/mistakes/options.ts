@@ -23,7 +23,7 @@ export const optionsInEnglish = {
   'option.wrong': (p: OfOption & { expected: string; found: string }) =>
     `${begun(p.of)}${p.key}: expected ${p.expected}, found ${p.found}`,
   'option.tooFewServers': (p: { of: string; kinds: readonly string[]; servers: number }) =>
-    `${begun(p.of)}kinds: ${p.kinds.join(', ')} cannot be drawn among ${p.servers === 1 ? 'one server' : `${p.servers} servers`}`,
+    `${begun(p.of)}kinds: ${p.kinds.join(', ')} cannot be generated for ${p.servers === 1 ? 'one server' : `${p.servers} servers`}`,
   'option.takenName': (p: { name: string }) => `two properties have the name "${p.name}": choose another`,
   'option.async': (p: { key: string }) => `${p.key}: expected a function that is not async`,
   'option.instance': (p: { name: string }) =>
@@ -35,7 +35,7 @@ export const optionsInEnglish = {
   'option.noAssertion': () =>
     'asserting: this function has no assertion; leave out asserting, and return true or false',
   'option.assertedResult': (p: { found: string }) =>
-    `asserting: the function returned ${p.found}, which is not judged; assert it, or leave out asserting`,
+    `asserting: the function returned ${p.found}, which is not checked; assert it, or leave out asserting`,
   'option.formAsOption': (p: { key: string; form: string }) =>
     `${p.key}: import ${p.form} from 'zablab/test', and write claim: ${p.form}(…)`,
   'option.notANumber': (p: { key: string }) =>

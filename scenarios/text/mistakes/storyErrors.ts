@@ -77,7 +77,7 @@ export const storyErrorsInEnglish = {
         ? `no step holds a message as "${p.name}" (known: ${known(p.known)})`
         : `no step holds a message as "${p.name}": did you mean "${p.suggestion}"?`,
   'warning.judgedEarly': (p: { atUs: number; untilUs: number }) =>
-    `the final expectations were judged at ${duration(p.atUs)}, and would get another answer at the end of the run. To judge them there, add --set expectAt=${duration(p.untilUs)}`,
+    `the final expectations were checked at ${duration(p.atUs)}, and would get another answer at the end of the run. To check them there, add --set expectAt=${duration(p.untilUs)}`,
   'error.stepAfterEnd': (p: { atUs: number; untilUs: number }) =>
     `this step is at ${duration(p.atUs)}, after the end of the run (until: ${duration(p.untilUs)})`,
   'error.serverStartAfterEnd': (p: { server: number; atUs: number; untilUs: number }) =>

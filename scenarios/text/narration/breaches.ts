@@ -10,7 +10,7 @@ const said = (claim: PropertySentence): string =>
 
 export const breachesInEnglish = {
   'line.propertyBroken': (p: { name: string; sentence: PropertySentence; atUs: number }) =>
-    `"${propertyTitle(p.name)}" is violated at ${moment(p.atUs, 4)}. The rule: ${said(p.sentence)}`,
+    `"${propertyTitle(p.name)}" is violated at ${moment(p.atUs, 4)}. The property requires: ${said(p.sentence)}`,
   'line.brokenAsExpected': (p: { name: string; sentence: PropertySentence; atUs: number }) =>
-    `"${propertyTitle(p.name)}" is violated at ${moment(p.atUs, 4)}, as expected. The rule: ${said(p.sentence)}`,
+    `"${propertyTitle(p.name)}" is violated at ${moment(p.atUs, 4)}, as expected. The property requires: ${said(p.sentence)}`,
 };

@@ -53,7 +53,7 @@ const ignored: Readonly<Record<IgnoredReason, string>> = {
   untrusted: "the sender's empty database is not trusted",
   discarded: 'it arrived during the last wait and is no better',
   alreadyDecided: 'both servers have already decided',
-  variant: 'an enabled variant discards it',
+  variant: 'an injected bug discards it',
 };
 
 const unconfirmed: Readonly<Record<Seen<'leaderUnconfirmed'>['reason'], (leader: number) => string>> = {
@@ -84,7 +84,7 @@ export const electionInEnglish = {
     `${p.server} hears of round ${p.round} from ${p.from}: it leaves round ${p.previous} and restarts its vote count${p.round > p.previous + 1 ? '; a higher round does not make a better candidate' : ''}`,
   'line.voteCompared': (p: Seen<'voteCompared'>) =>
     isBetterButRefused(p)
-      ? `${compared(p)}: ${reason(p.mine, p.theirs, p.decidedBy, true)}, but a variant makes it keep its vote`
+      ? `${compared(p)}: ${reason(p.mine, p.theirs, p.decidedBy, true)}, but a bug makes it keep its vote`
       : `${compared(p)}: ${reason(p.mine, p.theirs, p.decidedBy, p.accepted)}`,
   'line.voteChanged': (p: Seen<'voteChanged'> & { isObserver: boolean; beaten?: Vote | null }) => {
     if (p.after === null) return `${p.server} has no vote now`;

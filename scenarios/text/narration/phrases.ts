@@ -23,7 +23,7 @@ export function asQuorum(counted: Counted): string {
   if (isByWeight(counted)) return '(a quorum by weight)';
   if (counted.unit === 'groups') return `(a quorum; ${measure(counted)})`;
   const share = `${counted.voters.length} of ${counted.total}`;
-  return isTooFew(counted) ? `(${share}, which a variant accepts as a quorum)` : `(${share}, a quorum)`;
+  return isTooFew(counted) ? `(${share}, which a bug accepts as a quorum)` : `(${share}, a quorum)`;
 }
 
 /** After the names of the servers counted so far: `(3 of 5, a quorum)`, `(2 of 5; 3 needed)`. */

@@ -15,7 +15,7 @@ export const bugsInChinese: Translation<typeof bugsInEnglish> = {
   sparedLine: (p) => `${p.text}，所以 ${p.line} 的各版本都没有这个缺陷`,
   rule: (name) => `docs/reference/releases.md 中的规则 ${name}`,
   aside: (p) => `${p.name}（${p.notes.join('，')}）`,
-  switchedOn: () => '已打开',
+  switchedOn: () => '已注入',
   named: (p) => `${p.name}，${p.fix}`,
   mistake: (p) => `${p.sentence}这是 ${p.bug}`,
 };

@@ -11,11 +11,11 @@ export const damageInChinese: typeof damageInEnglish = {
   server: (id) => `服务器 ${id}`,
   roles: {
     down: '已停机',
-    looking: '没有 Leader',
+    looking: '没有领导者',
     elected: '已当选',
-    leading: 'Leader',
-    following: 'Follower',
-    observing: 'Observer',
+    leading: '领导者',
+    following: '跟随者',
+    observing: '观察者',
     standalone: '单机',
   },
   standings: { applied: '', logged: '仅在日志中', removed: '被删除', missing: '没有', read: '' },
@@ -48,5 +48,5 @@ export const damageInChinese: typeof damageInEnglish = {
     `没有找到背后的缺陷，但 ${needs.map(({ name }) => name).join('、')} 取默认值时不会发生。`,
   empty: '所有日志都是空的。',
   bug: ({ names, release, isSwitchedOn, fix }) =>
-    `${list(names, 'zh-CN')}，${isSwitchedOn ? `在 ZooKeeper ${release} 的模型中手动开启` : `出现在 ZooKeeper ${release}`}${fix === null ? '' : `；${fix}`}`,
+    `${list(names, 'zh-CN')}，${isSwitchedOn ? `在 ZooKeeper ${release} 的模型中注入` : `出现在 ZooKeeper ${release}`}${fix === null ? '' : `；${fix}`}`,
 };

@@ -31,7 +31,7 @@ it('a script has what a leader sends to a follower, in order, and is of the ordi
   expect(run.world.eventCount).toBe(runScenario(resolved).events);
 });
 
-it('a script names what cannot be played', () => {
+it('a script names what cannot run on real servers', () => {
   expect(scriptFor('rolling-upgrade').obstacles).toContain('mixedReleases');
 });
 

@@ -90,7 +90,7 @@ it.each<Case>([
     ['failure heapOrder'],
   ],
   ['the default heap above the limit', each({ mem_limit: '256m' }), ['risk heapOverLimit']],
-  ['an option that is not judged', withJava('-XX:+UseConcMarkSweepGC'), ['note javaNotJudged']],
+  ['an option that is not checked', withJava('-XX:+UseConcMarkSweepGC'), ['note javaNotJudged']],
   ['a size that Java does not read', withJava('-Xmx2gb'), ['note javaNotJudged']],
   ['a heap without a unit', withJava('-Xmx1024'), ['failure heapTooSmall']],
   ['a first heap above the largest', withJava('-Xms2g -Xmx1g'), ['failure heapOrder']],
@@ -323,8 +323,8 @@ const CUT_OFF = 'so their sessions of up to about 10s can expire';
 
 it.each([
   ['java.yaml', 'is sound if Java accepts its options'],
-  ['java.yaml', 'Not judged: -XX:+Old, -javaagent. Java'],
-  ['user.yaml', 'not judged, since not all of the manifest is understood'],
+  ['java.yaml', 'Not checked: -XX:+Old, -javaagent. Java'],
+  ['user.yaml', 'not checked, since not all of the manifest is understood'],
   ['variable.yaml', 'on a disk that lasts, which these files do not show'],
   ['three.cfg', CUT_OFF],
   ['five.cfg', CUT_OFF],

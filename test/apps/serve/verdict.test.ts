@@ -197,7 +197,7 @@ it('a run that is too long for the properties says so, and forgets old transacti
   host.onNews = ({ kind }) => kinds.push(kind);
   for (let n = 0; n < 100; n++) doVerb(`create /${n}`, host);
   expect(kinds).toEqual(['unjudged']);
-  expect(doVerb('verdict', host)).toContain('no verdict: the properties were judged only for the first 5');
+  expect(doVerb('verdict', host)).toContain('no verdict: the properties were checked only for the first 5');
   expect(whyUnjudged([], accountSinceReset(host))).toMatchObject([{ text: { id: 'live.tooLong' } }]);
   expect(host.ensemble.serverAt(1)?.log.at(0)).toBeUndefined();
   for (const verb of ['reset', 'create /a']) doVerb(verb, host);

@@ -68,10 +68,7 @@ describe('zablab check-history', () => {
       'times.ndjson',
       'times.ndjson:1:75: to: the reply comes before the request: expected at least 5, found 4',
     ],
-    [
-      'empty.ndjson',
-      'empty.ndjson:1:1: expected a history with at least one operation of a client, found none',
-    ],
+    ['empty.ndjson', 'empty.ndjson:1:1: expected a client history with at least one operation, found none'],
     ['none.edn', 'zablab: none.edn: no such file'],
   ])('%s: one line, exit code 2', async (file, line) => {
     const { code, out, err } = await check(file);

@@ -164,7 +164,7 @@ describe('who was not served', () => {
     );
     expect((await documentOf('run', 'cut.yaml', '--until', '10s'))['remedy']).toBeNull();
     expect(await typed('diagnose', 'cut.yaml', '--until', '10s')).toMatch(
-      /remedy None was looked for.* --until 16s/,
+      /remedy No remedy was looked for.* --until 16s/,
     );
     expect(await typed('diagnose', 'cut.yaml', '--until', '16s')).toContain('3.5s instead of 9.5s');
   });

@@ -46,7 +46,7 @@ const printed = async (...argv: string[]): Promise<string> =>
 
 it('does not call an open bug switched on, if it does harm together with one that is', async () => {
   const out = await printed('explain', 'mixed.yaml');
-  expect(out).toContain('ZOOKEEPER-3911 (switched on)');
+  expect(out).toContain('ZOOKEEPER-3911 (injected)');
   expect(out).toContain('This is ZOOKEEPER-1549, not fixed');
 });
 
@@ -60,10 +60,10 @@ it.each([
     'release',
     'missing. This is rule gapsRefused of docs/reference/releases.md, changed in 3.9.4',
   ],
-  ['ZOOKEEPER-1699', 'switchedOn', 'ZOOKEEPER-1699 (switched on), fixed before 3.5.0 was released'],
-  ['no-rollover', 'switchedOn', 'no-rollover (ZOOKEEPER-1277, switched on), fixed in 3.3.5, 3.4.4 and 3.5.0'],
-  ['ZOOKEEPER-4882', 'switchedOn', 'ZOOKEEPER-4882 (switched on), not fixed in any release'],
-  ['no-trunc', 'switchedOn', 'no-trunc (switched on), invented, not a bug of ZooKeeper'],
+  ['ZOOKEEPER-1699', 'switchedOn', 'ZOOKEEPER-1699 (injected), fixed before 3.5.0 was released'],
+  ['no-rollover', 'switchedOn', 'no-rollover (ZOOKEEPER-1277, injected), fixed in 3.3.5, 3.4.4 and 3.5.0'],
+  ['ZOOKEEPER-4882', 'switchedOn', 'ZOOKEEPER-4882 (injected), not fixed in any release'],
+  ['no-trunc', 'switchedOn', 'no-trunc (injected), invented, not a bug of ZooKeeper'],
 ] as const)('the text of %s (%s) ends with: %s', (name, source, end) => {
   expect(mistakeText(name, 'en', source).slice(-end.length)).toBe(end);
   expect(mistakeText(name, 'zh-CN', source)).toMatch(new RegExp(`^[^A-Za-z].+。.*${name}`));

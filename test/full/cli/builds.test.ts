@@ -79,7 +79,7 @@ describe('a trace of another build', () => {
     const { code, err, digest } = await view((header) => ({ ...header, ...origin, digest: other }));
     expect(code).toBe(2);
     expect(err).toContain(
-      `zablab ${VERSION} (${BUILD}) plays its story differently: the digest is ${digest} instead of ${other}`,
+      `zablab ${VERSION} (${BUILD}) runs its story differently: the digest is ${digest} instead of ${other}`,
     );
     expect(err).toContain(origin.build ?? 'zablab 0.2.0 wrote');
   });

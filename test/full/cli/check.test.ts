@@ -115,7 +115,9 @@ describe('zablab check', () => {
     expect(code).toBe(2);
     expect(linesOf(out).map((line) => line.replaceAll(/ +/g, ' '))).toEqual([
       '✗ wrong/a.yaml invalid story: line 4, column 22',
-      expect.stringMatching(/^✓ wrong\/b\.yaml \d+ events, 5\.000 s; \d+ held, \d+ not exercised$/) as string,
+      expect.stringMatching(
+        /^✓ wrong\/b\.yaml \d+ events, 5\.000 s; \d+ held, \d+ had nothing to check$/,
+      ) as string,
       '✗ wrong/c.json invalid story: line 1, column 13',
       '✗ wrong/d.yaml invalid story',
     ]);

@@ -38,7 +38,9 @@ describe('zablab check of programs and capsules', () => {
     expect(lines).toEqual([
       expect.stringMatching(/^✗ \.\/a,b\.yaml +not met: /),
       expect.stringMatching(/^✓ \.\/finishes\.mjs +2 runs, /),
-      expect.stringMatching(/^✓ \.\/order\.zsim +violated again at .*: the rule "no protocol violation"$/),
+      expect.stringMatching(
+        /^✓ \.\/order\.zsim +violated again at .*: the property "no protocol violation"$/,
+      ),
       expect.stringMatching(/^✗ \.\/throws\.mjs +seed 1: failed at .*, line 3:9: Error: /),
       expect.stringMatching(
         /^✗ \.\/varies\.mjs +seed 1: two runs differ .* unseeded source of randomness, such as crypto$/,

@@ -62,7 +62,7 @@ it('says that it has found none, and fails for the violations that it has met', 
   const search = ['fuzz', '--find', 'outage', '--profile', 'writes', '--runs', '3', '--workers', '1'];
   const sound = await type(...search);
   expect(sound.code).toBe(0);
-  expect(sound.out).toContain('No outage after all faults have ended was found in 3 runs.');
+  expect(sound.out).toContain('No outage that outlasts its faults was found in 3 runs.');
   const violated = await type(...search, '--bug', 'ack-before-sync');
   expect(violated.code).toBe(1);
   expect(violated.out).toMatch(

@@ -58,8 +58,8 @@ describe('zablab fuzz, with a failure', () => {
     expect(found.out).toMatch(/^runs {8}6 with [\d,]+ events in/m);
     expect(found.out).toMatch(/^ +per CPU minute: [\d,.]+ runs, [\d,.]+ of them failures$/m);
     expect(found.out).toMatch(/recovered/);
-    expect(found.out).toMatch(/^coverage {4}· \d+ of \d+ reached$/m);
-    expect(found.out).toMatch(/^properties {2}✗ \d+ violated\n +✓ \d+ held, \d+ not exercised$/m);
+    expect(found.out).toMatch(/^coverage {4}· \d+ of \d+ goals reached$/m);
+    expect(found.out).toMatch(/^properties {2}✗ \d+ violated\n +✓ \d+ held, \d+ had nothing to check$/m);
     expect(found.out).toMatch(/^digest {6}[0-9a-f]{16}$/m);
   });
 
@@ -166,7 +166,7 @@ describe('a capsule file', () => {
   it('contains the same failure as the link', async () => {
     const path = behind('replay', found.out).split(' ').at(-1) ?? '';
     const kept = readCapsule(readFileSync(join(folder.path, path), 'utf8'));
-    expect(behind('link', found.out)).toMatch(/^the command above prints it/);
+    expect(behind('link', found.out)).toMatch(/^the view command prints the link/);
     const link = (await type(['view', path, '--page', 'http://127.0.0.1:4173/'])).out.trim();
     expect(link).toMatch(/^http:\/\/127\.0\.0\.1:4173\/#run=[\w-]+$/);
     const linked = capsuleFromLink(link.split('#run=')[1] ?? '');
@@ -194,7 +194,7 @@ describe('a capsule file', () => {
     );
     const { code, out } = await type(['replay', 'fixed.zsim']);
     expect(code).toBe(1);
-    expect(out).toMatch(/✗ no longer violated: the rule "quorum behind a decision"/);
+    expect(out).toMatch(/✗ no longer violated: the property "quorum behind a decision"/);
     expect(out).toMatch(/^fidelity {2}\d+(\.\d)? %: \d+ of \d+ recorded\s+decisions\s+and\s+faults/m);
     expect((await type(['explain', 'fixed.zsim'])).out).not.toMatch(/^property /m);
   });
@@ -204,7 +204,7 @@ describe('a capsule file', () => {
     const { code, out } = await type(['explain', path]);
     expect(code).toBe(0);
     expect(out).toMatch(/^property +"quorum behind a decision" is violated at /m);
-    expect(out).toMatch(/a variant\s+accepts\s+as\s+a\s+quorum/);
+    expect(out).toMatch(/a\s+bug\s+accepts\s+as\s+a\s+quorum/);
   });
 });
 
@@ -250,7 +250,7 @@ describe('a capsule as a story', () => {
   it('can be run: the recorded property breaks', async () => {
     const { code, out, err } = await type(['run', capsule()]);
     expect({ code, err }).toEqual({ code: 0, err: '' });
-    expect(out).toMatch(/a variant\s+accepts\s+as\s+a\s+quorum/);
+    expect(out).toMatch(/a\s+bug\s+accepts\s+as\s+a\s+quorum/);
     expect(out).toMatch(/^property +"quorum behind a decision" is violated at .*, as this story\s+expects/m);
   });
 
@@ -258,7 +258,7 @@ describe('a capsule as a story', () => {
     const last = stories.length + 1;
     const { code, out } = await type(['check', capsule(), '--shard', `${last}/${last}`]);
     expect(code).toBe(0);
-    expect(out).toMatch(/^✓ \S+\.zsim +violated again at .*: the rule "quorum behind a decision"$/m);
+    expect(out).toMatch(/^✓ \S+\.zsim +violated again at .*: the property "quorum behind a decision"$/m);
   });
 
   // The others take ten seconds each.
@@ -342,7 +342,7 @@ describe('zablab fuzz, without a failure', () => {
   it('exits with 0, and creates no folder', async () => {
     const { code, out, err } = await type(['fuzz', '--runs', '2', '--servers', '3', '--out', 'nothing']);
     expect({ code, err }).toEqual({ code: 0, err: '' });
-    expect(out).toMatch(/^properties {2}✓ \d+ held(, \d+ not exercised)?$/m);
+    expect(out).toMatch(/^properties {2}✓ \d+ held(, \d+ had nothing to check)?$/m);
     expect(existsSync(join(folder.path, 'nothing'))).toBe(false);
   });
 

@@ -65,7 +65,7 @@ describe('a story', () => {
   it('keeps its steps, and the answer names the added faults between them', async () => {
     const { code, err, document } = await fuzz('grow.yaml --runs 6');
     expect(code).toBe(1);
-    expect(err).not.toContain('are not judged');
+    expect(err).not.toContain('are not checked');
     expect(document).toMatchObject({ file: 'grow.yaml', profile: null, servers: 5, ok: false });
     const [failure] = document.failures;
     expect(failure.answer).toMatch(/^[A-Z"].* if .* (between your steps \d and \d|after your step \d)/);

@@ -55,7 +55,9 @@ it('begins with the reason that there is no split brain, and sees two holders of
     'fuzz zoo.cfg --find split-brain --runs 10',
   );
   expect(code).toBe(0);
-  expect(text).toMatch(/any two quorums have a server in common.* That ends if .* No split brain in 10 runs/);
+  expect(text).toMatch(
+    /any two quorums have a server in common.* This guarantee can fail if .* No split brain in 10 runs/,
+  );
   expect(text).toMatch(/two holders of a lock: tried in \d+ runs?, seen in \d/);
   expect(text).not.toContain('open bugs');
 });
@@ -81,7 +83,7 @@ it('leaves the open bugs off if --bugs or the story says so', async () => {
 it('names the endless votes of an observer, and judges the run', async () => {
   const { code, text } = await inFolder({ 'zoo.cfg': TWO_SITES }).type('fuzz zoo.cfg --seed 2 --only 44');
   expect(code).toBe(0);
-  expect(text).toMatch(/1 recovered.*without a pause \(ZOOKEEPER-3534\): 3, 4, 5 and 7/);
+  expect(text).toMatch(/1 run recovered.*without a pause \(ZOOKEEPER-3534\): 3, 4, 5 and 7/);
 });
 
 it('does not blame a voter that waits for the handshake of an observer', async () => {
@@ -163,7 +165,7 @@ it('lets a server with the id 0 join again after a cut', async () => {
     'zoo.cfg': cfgOf(...serverLines(0, 1, 2)),
   });
   expect((await type('run zero.yaml')).code).toBe(0);
-  expect((await type('fuzz zoo.cfg --runs 30')).text).toContain('30 recovered');
+  expect((await type('fuzz zoo.cfg --runs 30')).text).toContain('30 runs recovered');
 });
 
 it('plays on after endless votes until what a partition has held up arrives', async () => {
@@ -171,7 +173,7 @@ it('plays on after endless votes until what a partition has held up arrives', as
     'fuzz zoo.cfg --release 3.6.4 --bugs fixed --find outage --seed u --only 67',
   );
   expect(text).toContain('ZOOKEEPER-3534');
-  expect(text).toContain('1 recovered');
+  expect(text).toContain('1 run recovered');
 });
 
 it('does not say that no fault is left if the story has stopped most voters', async () => {

@@ -89,7 +89,7 @@ it('`shrink` writes nothing if it does not reach the harm', async () => {
 it('says that a failure is of another bug than the one that was asked for', async () => {
   const ofBug = async (bug: string) =>
     (await type('fuzz', 'gap.yaml', '--bug', bug, '--runs', '1', '--workers', '1')).said;
-  expect(await ofBug('ack-before-sync')).not.toContain('--bug has asked for');
+  expect(await ofBug('ack-before-sync')).not.toContain('you asked for with --bug');
   const moved = folderWith({
     'moved.yaml': storyOf(
       'servers: 3, release: 3.4.5',

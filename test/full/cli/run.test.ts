@@ -123,7 +123,9 @@ describe('zablab run', () => {
     const { out: whole } = await zablab(['run', 'fresh-five', '--detail']);
     expect(whole.split('\n').length).toBeGreaterThan(2 * short.split('\n').length);
     expect(short).toMatch(/--long +\d+ more decisions/);
-    expect(whole).toMatch(/^zxid +1\.0 on .*^expected +✓ .*^properties +✓ \d+ held, \d+ not exercised$/ms);
+    expect(whole).toMatch(
+      /^zxid +1\.0 on .*^expected +✓ .*^properties +✓ \d+ held, \d+ had nothing to check$/ms,
+    );
   });
 
   it('--seed, --set, --servers and --until change the run', async () => {

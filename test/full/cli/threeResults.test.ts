@@ -44,11 +44,11 @@ describe('run', () => {
     const summary = await printed(['run', 'alone.yaml'], directory);
     expect(summary).toContain(` ${held.length} properties held`);
     expect(await printed(['run', 'alone.yaml', '--detail'], directory)).toContain(
-      ` ${held.length} held, ${notExercised.length} not exercised`,
+      ` ${held.length} held, ${notExercised.length} had nothing to check`,
     );
     expect(summary).not.toContain('a leader is established');
     expect(await printed(['run', 'alone.yaml', '--detail'], directory)).toContain(
-      '· a leader is established: not exercised',
+      '· a leader is established: nothing to check',
     );
     expect(await printed(['run', 'one-write', '--detail'])).toContain('✓ agreement: held in 4 cases');
     expect(await printed(['run', 'one-write', '--lang', 'zh-CN'])).toMatch(/\d+ 项性质成立/);
@@ -66,10 +66,10 @@ describe('run', () => {
 it('check has the three results in its lines and reports', async () => {
   const directory = folderOf({ 'alone.yaml': noQuorum });
   const lines = await printed(['check', '.', '--junit', 'j.xml', '--summary', 's.md'], directory);
-  expect(lines).toMatch(/alone\.yaml \d+ events, 5\.000 s; \d+ held, \d+ not exercised/);
-  expect(readFileSync(join(directory, 'j.xml'), 'utf8')).toContain('\na write is answered: not exercised');
+  expect(lines).toMatch(/alone\.yaml \d+ events, 5\.000 s; \d+ held, \d+ had nothing to check/);
+  expect(readFileSync(join(directory, 'j.xml'), 'utf8')).toContain('\na write is answered: nothing to check');
   expect(readFileSync(join(directory, 's.md'), 'utf8')).toMatch(
-    /Not exercised by any of them: .*a write is answered/,
+    /Not checked in any of these stories: .*a write is answered/,
   );
 });
 
@@ -78,8 +78,8 @@ it('explore says what it left out', async () => {
   const argv = ['explore', 'later.yaml', '--until', '1.2s'];
   const text = await printed([...argv, '--detail'], directory);
   expect(text).toContain('left out 3 later steps of the story');
-  expect(text).toMatch(/progress is not checked: [^:]*a leader is established/);
-  expect(text).toContain('· leadership uniqueness: not exercised');
+  expect(text).toMatch(/liveness properties are not checked: [^:]*a leader is established/);
+  expect(text).toContain('· leadership uniqueness: nothing to check');
   expect(text).toMatch(/✓ agreement: held in [\d,]+ cases/);
   expect(await documentOf(argv, directory)).toMatchObject({
     complete: true,

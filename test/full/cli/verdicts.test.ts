@@ -57,17 +57,17 @@ describe('a command that judges', () => {
     ['run sound.yaml --until 3s', 0, '3 leads'],
     ['fuzz unmet.yaml --runs 1 --workers 1', 1, 'not met: 2 leads'],
     ['fuzz unmet.yaml --runs 1 --workers 1 --set tickTime=1000', 1, 'not met: 2 leads'],
-    ['fuzz one-write --runs 1 --workers 1 --servers 5', 0, 'not judged: an option'],
+    ['fuzz one-write --runs 1 --workers 1 --servers 5', 0, 'not checked: an option'],
     ['fuzz stopped.yaml --runs 2 --workers 1', 0, 'held'],
     ['explore unmet.yaml --bound writes=0', 1, 'not met: 2 leads'],
     ['explore idle.yaml --until 3s --bound writes=0', 3, 'found nothing to act on'],
-    ['explore one-write --bound writes=0', 3, 'no property had a case in any order'],
+    ['explore one-write --bound writes=0', 3, 'no property had anything to check in any order'],
     ['check one-port.cfg --no-built-in', 1, 'both use'],
     ['measure one-port.cfg --runs 1 --strict', 1, 'both use'],
     [
       'check alone.cfg --no-built-in',
       0,
-      /[1-9]\d* held, \d+ not exercised; 5 common faults, and an answered write survives/,
+      /[1-9]\d* held, \d+ had nothing to check; 5 common faults were tried, and an answered write survives/,
     ],
     ['measure alone.cfg --runs 1 --strict', 0, 'no other can take over'],
     ['measure alone-no-sync.cfg --runs 1 --strict', 1, 'LOST'],
@@ -136,7 +136,7 @@ describe('--do', () => {
     const { code, text } = await zablab('run fresh-five --do', '6s kill leader');
     expect([code, text]).toEqual([
       0,
-      expect.stringContaining('expectations of the built-in story are not judged'),
+      expect.stringContaining('expectations of the built-in story are not checked'),
     ]);
     expect(text).not.toMatch(/Five fresh servers|✗|expected/i);
     expect((await zablab('run all-at-once --servers 2 --until 30s --do', '5s kill 1')).code).toBe(0);

@@ -94,7 +94,7 @@ describe('an invariant over a story', () => {
     expect(capsuleFromLink(link)).toEqual(capsule);
   });
 
-  it('other commands open the capsule; a changed run is not judged', async () => {
+  it('other commands open the capsule; a changed run is not checked', async () => {
     const here = { directory: folder };
     expect((await zablab(['replay', 'one-epoch.zsim'], here)).out).toContain('✓ violated as recorded');
     expect((await zablab(['shrink', 'one-epoch.zsim'], here)).err).toContain('only the test that states');

@@ -74,7 +74,7 @@ describe('a write that loses a race only in the runs with faults', () => {
   it('is named if the fault cannot wait for a success', async () => {
     const { out } = await laboratory().fuzz(client('losesRace'), '--faults', 'commitLate', '--workers', '2');
     expect(out).toMatch(
-      /With 1 fault, a write[^]*\n {2}on 1st set under \/count: commitLate .*never successful/,
+      /With 1 fault, the targeted write[^]*\n {2}on 1st set under \/count: commitLate .*never successful/,
     );
   });
 });

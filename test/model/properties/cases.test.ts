@@ -145,7 +145,7 @@ it('`holds` is met by a property that has had no case so far, and leaves the run
   const { expectations } = resultDocument(result, 'en');
   expect(result.verdict).toBe('noVerdict');
   expect(expectations.map(({ met, unjudged }) => [met, unjudged])).toEqual([
-    [true, '"leader completeness" was not exercised'],
+    [true, '"leader completeness" had nothing to check'],
     [true, undefined],
   ]);
 });

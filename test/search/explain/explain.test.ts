@@ -62,10 +62,10 @@ describe('a split brain is explained', () => {
     expect(chain).toEqual([
       'The network is partitioned: 1 and 2 | 3 and 4',
       expect.stringMatching(
-        /^2 counts the votes for itself: 1 and 2 \(2 of 4, which a variant accepts as a quorum\)/,
+        /^2 counts the votes for itself: 1 and 2 \(2 of 4, which a bug accepts as a quorum\)/,
       ) as string,
       expect.stringMatching(
-        /^4 counts the votes for itself: 3 and 4 \(2 of 4, which a variant accepts as a quorum\)/,
+        /^4 counts the votes for itself: 3 and 4 \(2 of 4, which a bug accepts as a quorum\)/,
       ) as string,
       '2 is LEADING: no better vote in 200ms',
       '4 is LEADING: no better vote in 200ms',

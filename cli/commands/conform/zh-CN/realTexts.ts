@@ -159,5 +159,5 @@ export const chinese: Translation<typeof english> = {
   'real.cannotWrite': (p) => `${p.path}：无法写入此文件夹（${p.code}）`,
   'real.onlyWith': (p) => `${p.option} 需要与 --real 一起使用`,
   'real.oneRecording': (p) =>
-    `${p.argument === undefined ? '' : `“${p.argument}” 是多余的：`}conform 只接受一份录制数据，或与 --real PATH 一起接受多个故事`,
+    `${p.argument === undefined ? '' : `“${p.argument}” 是多余的：`}conform 只接受一个捕获文件，或与 --real PATH 一起接受多个故事`,
 };

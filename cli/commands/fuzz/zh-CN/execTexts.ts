@@ -1,5 +1,6 @@
 import type { Translation } from '../../../../api/index.ts';
 import type { english, FaultParams } from '../execTexts.ts';
+import { shownFault } from '../../../../search/exec/sweep.ts';
 
 const seconds = (value: number): string => (value < 10 ? value.toFixed(1) : value.toFixed(0));
 const listed = (parts: readonly (readonly [number, string])[], comma: string): string =>
@@ -63,22 +64,22 @@ export const chinese: Translation<typeof english> = {
   'exec.sentences': ({ sentences }) =>
     sentences.length === 0 ? '没有发生故障。' : `${sentences.join('。随后，')}。`,
   'exec.counts': (p) =>
-    `${p.runs} 次运行${p.faultKinds.length === 0 ? '' : `（${p.faultKinds.join(', ')}）`}${p.reruns === null ? '' : `；重跑 ${p.reruns.of} 次，失败 ${p.reruns.failed} 次`}`,
+    `${p.runs} 次运行${p.faultKinds.length === 0 ? '' : `（${p.faultKinds.map(shownFault).join(', ')}）`}${p.reruns === null ? '' : `；重跑 ${p.reruns.of} 次，失败 ${p.reruns.failed} 次`}`,
   'exec.row': (p) => ({ test: '测试', runs: '出现于' })[p.row],
   'exec.acceptedErrors': () =>
     '以下连接错误传到了调用方。由于 --tolerate，或客户端当时无法连接任何服务器，它们被接受：',
-  'exec.errorRuns': (p) => `${p.message}（${p.runs} 次运行：${p.faultKinds.join(', ')}）`,
+  'exec.errorRuns': (p) => `${p.message}（${p.runs} 次运行：${p.faultKinds.map(shownFault).join(', ')}）`,
   'exec.acceptedError': (p) => `${p.runs} 次运行中出现可接受的连接错误：${p.message}`,
   'exec.isFlaky': (p) => `命令在没有故障时也会失败${p.message && `：${p.message}`}`,
   'exec.idleKind': (p) =>
-    `故障 ${p.kind} 在所有运行中都没有发生：${p.isPossible ? '相应的请求没有再出现' : '它不适用于命令的任何请求'}`,
+    `故障 ${shownFault(p.kind)} 在所有运行中都没有发生：${p.isPossible ? '相应的请求没有再出现' : '它不适用于命令的任何请求'}`,
   'exec.needsServers': (p) => `故障 ${p.kind} 需要不止一台服务器`,
   'exec.idleOption': (p) => `${p.option} ${p.word} 不匹配命令的任何请求`,
   'exec.apart': () => '连接错误传到了调用方。--tolerate 可以接受这类失败。',
   'exec.flaky': () => '命令不稳定：没有故障时也会这样失败。',
   'exec.warnings': () => '根据服务器所见和命令的输出给出的警告，不影响退出码。',
   'exec.afterExpiry': () =>
-    '会话过期或停机时间超过会话之后的失败。测试可以假定会话不会过期，所以只有配合 --strict 时才计入。',
+    '会话过期之后，或所有服务器停机超过会话超时之后的失败。测试可以假定会话不会过期，所以只有配合 --strict 时才计入。',
   'exec.unfired': (p) => `有 ${p.count} 个触发器从未触发，因为相应的请求没有出现：`,
   'exec.missedWrites': (p) =>
     `在 ${p.count} 个故障下，写入的结果与没有故障时不同。如果客户端之间存在竞争，再搜索一次可能发现更多问题：`,

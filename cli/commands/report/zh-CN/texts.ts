@@ -28,15 +28,15 @@ export const chinese: Translation<typeof english> = {
   'report.failure': (p) => `${p.name}：${p.isOfProgram ? '失败' : '被违反'}，${p.times}`,
   'report.fact': (p) => `${p.what}：${p.text}`,
   'report.runs': (p) => `共 ${grouped(p.runs)} 次运行；首次为运行 ${p.first}`,
-  'report.saturation': () => '随运行次数增加而见到的不同情形',
+  'report.saturation': () => '随运行次数增加而见到的不同发现',
   'report.unseen': (p) =>
     p.seenOnce === 0
-      ? '每种情形都在多次运行中出现过。这不能排除罕见的违反。'
-      : `有 ${p.seenOnce} 种情形只在一次运行中出现：此后大约每 ${grouped(Math.round(p.runs / p.seenOnce))} 次运行会出现新的情形。`,
-  'report.missing': (p) => `未出现：${list(p.names, 'zh-CN')}`,
+      ? '每项发现（覆盖目标、违反或无法恢复的原因）都在多次运行中出现过。这不能排除罕见的违反。'
+      : `有 ${p.seenOnce} 项发现（覆盖目标、违反或无法恢复的原因）只在一次运行中出现：此后大约每 ${grouped(Math.round(p.runs / p.seenOnce))} 次运行会出现新的发现。`,
+  'report.missing': (p) => `未达到的覆盖目标：${list(p.names, 'zh-CN')}`,
   'report.properties': () => '性质',
   'report.speed': () => '每秒运行次数',
   'report.outcomes': () => '各次运行的结局',
-  'report.guided': () => '引导式运行：逐个检查了其分支',
-  'report.recovered': () => '多数派再次达成一致',
+  'report.guided': () => '覆盖率引导的运行：逐个检查了每种后续',
+  'report.recovered': () => '已恢复：法定人数再次达成一致',
 };

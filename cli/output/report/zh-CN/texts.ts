@@ -55,7 +55,7 @@ export const chinese: Translation<typeof english> = {
     `办法：${p.text}。${p.price.map((one, at) => `${at === 0 ? '代价：' : ''}${one}。`).join('')}`,
   'record.needs': () => '需要',
   'record.shrink': () => '缩短',
-  'record.linkByView': (p) => `上面的命令会给出链接（${grouped(p.characters)} 个字符），并提供页面`,
+  'record.linkByView': (p) => `view 命令会给出链接（${grouped(p.characters)} 个字符），并提供页面`,
   'record.servers': () => '服务器',
   'record.repeat': () => '再现',
   'record.shortest': () => '最短',

@@ -32,9 +32,9 @@ export const chinese: Translation<typeof english> = {
     `${grouped(p.of)} 次运行中有 ${grouped(p.runs)} 次脑裂：同一纪元有两个领导者，或两个领导者提交了不同的历史。`,
   'overlap.first': (p) => `首次为运行 ${p.run}`,
   'overlap.never': (p) =>
-    `${p.guided === 0 ? '' : `在 ${grouped(p.runs)} 次非引导式运行中，`}没有一次运行出现两台服务器同时处于 LEADING。`,
+    `${p.guided === 0 ? '' : `在 ${grouped(p.runs)} 次非覆盖率引导的运行中，`}没有一次运行出现两台服务器同时处于 LEADING。`,
   'overlap.heading': (p) =>
-    `被取代的领导者不会立刻知道。${p.guided === 0 ? '' : `在 ${grouped(p.runs)} 次非引导式运行中，`}两台服务器在同一时刻：`,
+    `被取代的领导者不会立刻知道。${p.guided === 0 ? '' : `在 ${grouped(p.runs)} 次非覆盖率引导的运行中，`}两台服务器在同一时刻：`,
   'overlap.kind': (p) =>
     `${states[p.kind]}：${p.runs === 0 ? '没有出现' : `${grouped(p.runs)} 次运行，最长 ${at(p.longestUs)}`}`,
   'overlap.notVaried': () => '未检查客户端在此期间看到什么：没有合适的运行。',

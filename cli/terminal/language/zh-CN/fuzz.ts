@@ -22,7 +22,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'wrong.wallTime': (p) => `--for：应为实际时间，例如 60s、5m 或 2h，实为 “${p.word}”`,
   'wrong.together': (p) => `${p.one} 与 ${p.other} 互斥：请只写其中一个`,
   'wrong.bug': (p) =>
-    `--bug：没有缺陷 “${p.word}”${meant(p.suggestion, '（应为变体名或 JIRA 编号，“zablab fuzz --help” 列出全部）')}`,
+    `--bug：没有缺陷 “${p.word}”${meant(p.suggestion, '（应为缺陷名或 JIRA 编号，“zablab fuzz --help” 列出全部）')}`,
   'wrong.bugMode': (p) => `--bugs：应为 ${alternatives(p.known, 'zh-CN')}，实为 “${p.word}”`,
   'wrong.campaignSeed': (p) =>
     `--seed：应为 1 到 ${p.max} 个字符，实为 ${p.found} 个：其后还要加上运行的序号`,
@@ -89,12 +89,12 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.unrecoverable': (p) =>
     `${grouped(p.runs)} 次不可恢复：${p.because}${p.first === null ? '' : `（${p.runs === 1 ? '' : '首次为'}运行 ${p.first}）`}`,
   'fuzz.reused': (p) => `${grouped(p.runs)} 次读自结果文件，未重新运行`,
-  'fuzz.undecided': (p) => `${grouped(p.runs)} 次没有结论：性质已被违反`,
+  'fuzz.undecided': (p) => `${grouped(p.runs)} 次在检查恢复之前已失败`,
   'fuzz.cutShort': (p) => `${grouped(p.runs)} 次提前结束：事件过多`,
   'fuzz.probes': () => '覆盖率',
   'fuzz.reached': (p) =>
-    p.reached === p.all ? `全部 ${p.all} 个都已到达` : `到达 ${p.reached} 个，共 ${p.all} 个`,
-  'fuzz.notReached': (p) => `未到达：${p.names}`,
+    p.reached === p.all ? `全部 ${p.all} 个目标都已达到` : `达到 ${p.reached} 个目标，共 ${p.all} 个`,
+  'fuzz.notReached': (p) => `未达到：${p.names}`,
   'fuzz.properties': () => '性质',
   'fuzz.brokenProperties': (p) => `${p.broken} 项被违反`,
   'fuzz.digest': () => '摘要',

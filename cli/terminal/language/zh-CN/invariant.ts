@@ -12,7 +12,7 @@ export const invariantInChinese: Translation<typeof invariantInEnglish> = {
     `在 ${p.at} 被违反（种子 ${p.seed}）${p.message === null ? '' : `：${p.message}`}`,
   'invariant.builtIn': (p) => `自带的性质“${p.property}”`,
   'invariant.notAgain': (p) =>
-    `${p.sentence}；但重复同一次运行时却通过了。测试不能在运行之间保留变量，也不能使用真实时钟；断言可以使用 \`memory\``,
+    `${p.sentence}；但重复同一次运行时却通过了。测试不能在运行之间保留变量，也不能使用真实时钟；声明可以使用 \`memory\``,
   'invariant.noFastCheck': () =>
     'anyStory 和 anyFaultPlan 需要 fast-check：npm install --save-dev fast-check',
   'invariant.stuck': (p) =>

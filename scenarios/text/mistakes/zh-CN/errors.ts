@@ -24,7 +24,7 @@ const kinds: Readonly<Record<WordKind, string>> = {
   key: '键',
   word: '词',
   release: '版本',
-  variant: '变体',
+  variant: '缺陷',
   property: '性质',
   event: '事件类型',
   state: '状态',
@@ -157,7 +157,7 @@ export const errorsInChinese: Translation<typeof errorsInEnglish> = {
   'error.badAcl': (p) => `“${p.found}” 不是 ACL：请写 SCHEME:ID:PERMISSIONS，例如 world:anyone:cdrwa`,
   'error.badSession': (p) => `“${p.found}” 不是会话：请写 all，或 0x100000000000001 这样的编号`,
   'error.badOccurrence': (p) =>
-    `“${p.found}” 不是事件：请写 "leaderActive"、"2nd appended by 3" 或 "stateChanged by 3 with to LEADING, leader 3"`,
+    `“${p.found}” 不是事件：请写 "leaderEstablished"、"2nd appended by 3" 或 "stateChanged by 3 with to LEADING, leader 3"`,
   'error.badDecision': (p) =>
     `“${p.found}” 不是决定：请写 "1→3 PROPOSAL #2: 40ms"、"disk 2 sync #5: 30ms"、"queue 2 commit #3: 1ms"、"random 2 #1: 7"、"unsynced 2 #1: 3" 或 "target kill a follower #1: 2"`,
   'error.warning': (p) => `警告：${p.text}`,

@@ -11,7 +11,7 @@ export const fileKindsInChinese: Readonly<Record<FileKind, string>> = {
   trace: '轨迹',
   program: '客户端程序',
   recording: '录制文件（--record）',
-  realRecording: '真实 ZooKeeper 的录制数据',
+  realRecording: '真实 ZooKeeper 的捕获文件',
   history: '客户端历史',
   results: '搜索结果',
   search: '保存的搜索',

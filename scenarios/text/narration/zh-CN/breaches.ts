@@ -11,7 +11,7 @@ const said = (claim: PropertySentence): string =>
 
 export const breachesInChinese: Translation<typeof breachesInEnglish> = {
   'line.propertyBroken': (p) =>
-    `“${propertyInChinese(p.name)}”在 ${moment(p.atUs, 4)} 被违反。规则是：${said(p.sentence)}`,
+    `“${propertyInChinese(p.name)}”在 ${moment(p.atUs, 4)} 被违反。该性质要求：${said(p.sentence)}`,
   'line.brokenAsExpected': (p) =>
-    `“${propertyInChinese(p.name)}”在 ${moment(p.atUs, 4)} 被违反，符合预期。规则是：${said(p.sentence)}`,
+    `“${propertyInChinese(p.name)}”在 ${moment(p.atUs, 4)} 被违反，符合预期。该性质要求：${said(p.sentence)}`,
 };

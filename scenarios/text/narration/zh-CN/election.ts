@@ -56,7 +56,7 @@ const ignored: Readonly<Record<IgnoredReason, string>> = {
   untrusted: '发送者的空数据库不可信',
   discarded: '它在最后的等待中到达，且并不更优',
   alreadyDecided: '双方都已作出决定',
-  variant: '一个已启用的变体将其丢弃',
+  variant: '注入的缺陷将其丢弃',
 };
 
 const unconfirmed: Readonly<Record<Seen<'leaderUnconfirmed'>['reason'], (leader: number) => string>> = {
@@ -84,7 +84,7 @@ export const electionInChinese: Translation<typeof electionInEnglish> = {
     `服务器 ${p.server} 从 ${p.from} 得知第 ${p.round} 轮：它离开第 ${p.previous} 轮，重新计票${p.round > p.previous + 1 ? '；轮次更高并不代表候选者更优' : ''}`,
   'line.voteCompared': (p) =>
     isBetterButRefused(p)
-      ? `${compared(p)}：${reason(p.mine, p.theirs, p.decidedBy, true)}，但变体使它不改投`
+      ? `${compared(p)}：${reason(p.mine, p.theirs, p.decidedBy, true)}，但缺陷使它不改投`
       : `${compared(p)}：${reason(p.mine, p.theirs, p.decidedBy, p.accepted)}`,
   'line.voteChanged': (p) => {
     if (p.after === null) return `服务器 ${p.server} 现在没有选票`;

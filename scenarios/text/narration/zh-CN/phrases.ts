@@ -28,7 +28,7 @@ const share = ({ voters, total }: Counted): string => `${total} 台中的 ${vote
 export function asQuorum(counted: Counted): string {
   if (isByWeight(counted)) return '（按权重达到法定人数）';
   if (counted.unit === 'groups') return `（达到法定人数：${measure(counted)}）`;
-  return `（${share(counted)}，${isTooFew(counted) ? '被变体当作法定人数' : '达到法定人数'}）`;
+  return `（${share(counted)}，${isTooFew(counted) ? '被缺陷当作法定人数' : '达到法定人数'}）`;
 }
 
 /** After the names of the servers counted so far. */

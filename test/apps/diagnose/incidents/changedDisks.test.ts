@@ -86,7 +86,7 @@ it('changed directories get an answer, or one line and exit 2', async () => {
       expect([0, 1, 2, 3], err).toContain(code);
       // An error in the story that is made from the disks would begin with its key.
       expect(code !== 2 || /^zablab: zk\d.*\n$/.test(err), err).toBe(true);
-      expect(out.startsWith('Any order is safe')).toBe(code === 0);
+      expect(out.startsWith('Any start order is safe')).toBe(code === 0);
       expect(code === 0 ? out : '').not.toMatch(/NOT start|not certain|^damage|^not read/m);
       expect(out + err).not.toMatch(/[^\P{Cc}\n]|NaN|undefined/u);
     }),

@@ -71,9 +71,9 @@ it('a dataLogDir or a copy is no server, and without logs no order is called saf
   expect((await zablab([...data, ...new Set(logs)], { directory })).out).toMatch(
     /^Start 3 first, or 5 .*\n3 /,
   );
-  expect((await zablab(data, { directory })).out).toMatch(/^No order can be named/);
+  expect((await zablab(data, { directory })).out).toMatch(/^No start order can be recommended/);
   expect((await zablab([...data, 'zk1/txn'], { directory })).out).toMatch(
-    /^No order can be named: there is no transaction log of (?:2 and )?3/,
+    /^No start order can be recommended: there is no transaction log of (?:2 and )?3/,
   );
   cpSync(join(directory, 'zk3/data/version-2'), join(directory, 'zk3/old/version-2'), { recursive: true });
   expect((await diagnosed('apart')).err).toContain('zk3: there are several databases here');

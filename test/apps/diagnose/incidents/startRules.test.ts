@@ -175,7 +175,7 @@ describe('the answer', () => {
   const empty: Files = { ...noFiles, currentEpoch: null, acceptedEpoch: null };
 
   it.each<readonly [RegExp, string, number, readonly Files[]]>([
-    [/^Any order is safe/, 'healthy', 0, [{ 'acceptedEpoch.tmp': '1', '.DS_Store': '' }]],
+    [/^Any start order is safe/, 'healthy', 0, [{ 'acceptedEpoch.tmp': '1', '.DS_Store': '' }]],
     [
       /^Do not start yet: .* 2 transactions are lost.* Server 1 would not start\. Not known: zk3/,
       'problem',
@@ -209,7 +209,7 @@ describe('the answer', () => {
       [{ 'snapshot.100000005': snapshot(), 'log.100000001.bak': flipped(ten, 60) }],
     ],
     [/^Do not start 1/, 'problem', 1, [{ 'snapshot.100000005': snapshot({}, 0) }]],
-    [/^Any order is safe:/, 'healthy', 0, [{ 'snapshot.100000005': upTo(5) }]],
+    [/^Any start order is safe:/, 'healthy', 0, [{ 'snapshot.100000005': upTo(5) }]],
     [/^Do not start 1 yet/, 'problem', 1, [{ 'snapshot.100000005': upTo(4) }]],
     [/^Do not start 1 yet:/, 'problem', 1, [{ 'snapshot.100000005.gz': gzipSync(upTo(4)) }]],
     [

@@ -53,7 +53,7 @@ describe('a recording that differs', () => {
     expect(code).toBe(1);
     expect(out.split('\n').slice(1)).toEqual([
       'equal logs 1+2',
-      '  snapshots[5].servers[1].acceptedEpoch: recorded 7, simulated 2',
+      '  snapshots[5].servers[1].acceptedEpoch: captured 7, simulated 2',
       '2 cases, 1 agrees',
       '',
     ]);
@@ -106,7 +106,7 @@ describe('the answers of a server', () => {
     expect(code).toBe(1);
     expect(out.split('\n').slice(1)).toEqual([
       '7 basic',
-      '  steps[2].zxid: recorded 4, simulated 3',
+      '  steps[2].zxid: captured 4, simulated 3',
       '1 sequence, 3 steps, 2 agree',
       '',
     ]);
@@ -136,10 +136,10 @@ describe('the answers of a server', () => {
 const refused: readonly (readonly [file: string, line: RegExp])[] = [
   ['second.ndjson', /^second\.ndjson:2:10: case: expected text, found an integer$/],
   ['tree-cut.ndjson', /^tree-cut\.ndjson:2:19: op: unknown word "creat": did you mean "create"\?$/],
-  ['empty.ndjson', /^empty\.ndjson:1:1: expected a recording with one JSON object per line, found no case/],
+  ['empty.ndjson', /^empty\.ndjson:1:1: expected a capture with one JSON object per line, found no case/],
   ['cut.ndjson.gz', /^zablab: cut\.ndjson\.gz:1:1: this gzip file is damaged or incomplete/],
   ['bomb.ndjson.gz', /^zablab: bomb\.ndjson\.gz:1:1: this file is too large: at most 268435456 bytes/],
-  ['bytes.ndjson', /^bytes\.ndjson:1:3: expected a recording in UTF-8 text/],
+  ['bytes.ndjson', /^bytes\.ndjson:1:3: expected a capture in UTF-8 text/],
   ['missing.ndjson', /^zablab: missing\.ndjson: no such file$/],
   ['.', /^zablab: \.: expected a file, found a directory/],
 ];
@@ -153,7 +153,7 @@ describe('bad input', () => {
   });
 
   it('no file, two files, an unknown option', async () => {
-    expect((await conform()).err).toMatch(/^zablab: missing story or recording/);
+    expect((await conform()).err).toMatch(/^zablab: missing story or capture/);
     expect((await conform(join(repository, 'scenarios/stories/openBugs/zookeeper-2099.yaml'))).err).toMatch(
       /stories with --real PATH/,
     );

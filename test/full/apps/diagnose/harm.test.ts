@@ -58,7 +58,9 @@ describe('a server that is cut off', () => {
     expect(text).toMatch(
       /^Change syncLimit from 5 \(10s\) to 2 \(4s\): writes are unavailable for 3\.\ds instead of 9\.\ds$/,
     );
-    expect(price).toContain('If the leader pauses for 5s, there is an election; before, there was none');
+    expect(price).toContain(
+      'If the leader pauses for 5s, there is an election; without the change there is none',
+    );
   });
 });
 
@@ -73,7 +75,7 @@ describe('a remedy is an action', () => {
       { ensemble: { servers }, until: '20s' },
     );
     expect(said(split).text).toBe(
-      'Give all servers the same list of servers: had that been so from the start, there would be one leader at a time',
+      'Give all servers the same list of servers: with this change from the start, there would be one leader at a time',
     );
   });
 
@@ -87,7 +89,7 @@ describe('a remedy is an action', () => {
       { ensemble: { servers }, until: '10s' },
     );
     expect(said(lagging).text).toBe(
-      'Start 3 first: had that been so from the start, no transaction would be lost',
+      'Start 3 first: with this change from the start, no transaction would be lost',
     );
     const { properties } = runScenario(resolveScenario(lagging));
     expect(properties.find(({ name }) => name === 'nothing answered is lost')).toMatchObject({

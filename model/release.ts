@@ -47,132 +47,135 @@ export type NewLeaderStep =
 
 export interface ReleaseRules {
   readonly name: Release;
-  /** What a learner does at NEWLEADER, in this order, on which the safety of recovery depends (ZOOKEEPER-1653, 2678, 3911, 4643, 4646, 4685, 4394). */
+  /** What a learner does when it receives NEWLEADER, in order. A wrong order can lose committed data (ZOOKEEPER-1653, 2678, 3911, 4643, 4646, 4685, 4394). */
   readonly newLeaderSteps: readonly NewLeaderStep[];
-  /** Between two tries of a learner to connect, in milliseconds (3.6.0). */
+  /** How many milliseconds a learner waits between two attempts to connect to its leader (3.6.0). */
   readonly connectRetryMs: number;
-  /** Whether one try may take no longer than syncLimit (until 3.6.0). */
+  /** Whether one attempt of a learner to connect to its leader is limited to syncLimit ticks (until 3.6.0). */
   readonly connectWithinSyncLimit: boolean;
-  /** In which set of votes a server that hears decided ones of its own round looks for the leader's word (ZOOKEEPER-3537). */
+  /**
+   * Where a server looks for the leader's own vote when others have already decided in its round: among the votes of that round (`recvset`), or among
+   * those of servers that have decided (`outofelection`) (ZOOKEEPER-3537).
+   */
   readonly leaderCheckedIn: 'recvset' | 'outofelection';
-  /** Whether votes of servers that have decided are equal only in all four fields (until ZOOKEEPER-1805, 1818). */
+  /** Whether the votes of servers that already follow or lead count as the same vote only if leader, zxid, round and epoch all match (until ZOOKEEPER-1805, 1818). */
   readonly wholeVotesCompared: boolean;
-  /** Whether a server that serves has the new epoch in its vote (ZOOKEEPER-1732). */
+  /** Whether a server that serves clients reports the new leader's epoch in its vote (ZOOKEEPER-1732). */
   readonly votesOfEpoch: boolean;
-  /** Whether a vote with zxid −1 is ignored (ZOOKEEPER-261). */
+  /** Whether a server ignores a vote with zxid −1, which comes from a server that has lost its data (ZOOKEEPER-261). */
   readonly untrustedVotesIgnored: boolean;
   /** Whether a learner takes the leader's zxid for its own as soon as a DIFF begins (until ZOOKEEPER-2355). */
   readonly zxidSetAtDiff: boolean;
   /**
-   * What becomes of the database when a role ends. `reloaded`: from the disk. `replayedFirst`: what is on disk is replayed, then the
-   * sync processor drained. `notDrained`: replayed, and on a learner the sync processor continues by itself (ZOOKEEPER-4712).
-   * `drainedFirst`: drained, then replayed.
+   * How a server updates its database when it stops leading or following. `reloaded`: it loads the database from disk again. `replayedFirst`: it replays
+   * its log, then lets the log writer finish. `notDrained`: it replays its log, and a learner does not wait for the log writer (ZOOKEEPER-4712).
+   * `drainedFirst`: it lets the log writer finish, then replays its log.
    */
   readonly databaseAtEnd: 'reloaded' | 'replayedFirst' | 'notDrained' | 'drainedFirst';
-  /** Whether the database is reloaded even where the server had not begun to serve; later releases keep it as it is. */
+  /** Whether a server that stops leading or following reloads its database even if it had not begun to serve. */
   readonly reloadsUnlessRunning: boolean;
-  /** Whether a server whose log cannot be written exits (until 3.4.8); later releases end its role (ZOOKEEPER-1907, 2247). */
+  /** Whether a server exits if it cannot write its log (until 3.4.8). Otherwise it only stops leading or following (ZOOKEEPER-1907, 2247). */
   readonly exitsWithoutLog: boolean;
-  /** Whether the log writer of a follower dies when it acknowledges to a leader that is gone (3.7.0 to 3.9.2; ZOOKEEPER-4409). */
+  /** Whether the thread that writes a follower's log dies when it sends an ACK to a leader that is gone (3.7.0 to 3.9.2; ZOOKEEPER-4409). */
   readonly ackNeedsSocket: boolean;
-  /** Whether a read waits only for earlier writes of its own session; before, for all that the server has queued (ZOOKEEPER-2024; 3.6.0). */
+  /** Whether a read waits only for earlier writes of its own session. Otherwise it waits for all writes that its server has queued (ZOOKEEPER-2024; 3.6.0). */
   readonly queuesBySession: boolean;
-  /** Records that the log writer syncs at once, at most. */
+  /** The largest number of transactions that a server syncs to its log at once. */
   readonly batchMax: number;
-  /** Whether a start with the marker `updatingEpoch` adopts the epoch of the last zxid (3.4.6 to 3.4.14). */
+  /** Whether a starting server that finds the marker file `updatingEpoch` adopts the epoch of its last zxid (3.4.6 to 3.4.14). */
   readonly honoursEpochMark: boolean;
-  /** Whether a database that was only half received by SNAP is kept (until ZOOKEEPER-3642). */
+  /** Whether a learner keeps the database that it received by SNAP in memory if the synchronisation is interrupted (until ZOOKEEPER-3642). */
   readonly halfSnapshotKept: boolean;
-  /** Whether the leader can send what only its log on disk still has (ZOOKEEPER-1413), and whether it looks for gaps (ZOOKEEPER-2418). */
+  /** Whether a leader can synchronise a learner from its log on disk. `none`: it cannot. `unchecked`: it can (ZOOKEEPER-1413). `checked`: it also checks for gaps (ZOOKEEPER-2418). */
   readonly diskSync: 'none' | 'unchecked' | 'checked';
-  /** Whether a leader that meets a damaged record there drops the learner; before, it sends a snapshot (ZOOKEEPER-4794; 3.9.2). */
+  /** Whether a leader drops a learner if it finds a damaged record in its own log while synchronising it. Otherwise it sends a snapshot (ZOOKEEPER-4794; 3.9.2). */
   readonly damageEndsSync: boolean;
   /** Whether a leader loads its database again as it begins to lead (until ZOOKEEPER-1642; 3.4.6). */
   readonly loadsAsItLeads: boolean;
-  /** Whether NEWLEADER is queued before the snapshot of a SNAP is read (until ZOOKEEPER-3104). */
+  /** Whether a leader queues NEWLEADER for a learner before it reads the snapshot that it sends by SNAP (until ZOOKEEPER-3104). */
   readonly newLeaderBeforeSnapshot: boolean;
-  /** Whether a TRUNC across epochs is sent. */
+  /** Whether a leader may tell a learner to truncate its log to a transaction of another epoch. */
   readonly truncatesAcrossEpochs: boolean;
-  /** Transactions beyond `commitLogCount` that the committed log holds. */
+  /** How many transactions the committed log holds beyond the setting `commitLogCount`. */
   readonly committedLogExtra: 0 | 1;
-  /** Whether what a learner applies while it synchronises gets into its committed log (ZOOKEEPER-4925). */
+  /** Whether a learner adds the transactions that it applies during synchronisation to its committed log (ZOOKEEPER-4925). */
   readonly committedLogFilledInSync: boolean;
-  /** Whether the committed log ignores what it has and refuses gaps; and a learner refuses gaps between proposals (ZOOKEEPER-4925). */
+  /** Whether servers refuse gaps: the committed log skips duplicates and refuses a transaction after a gap, and a learner refuses a proposal after a gap (ZOOKEEPER-4925). */
   readonly gapsRefused: boolean;
-  /** Whether a create looks for its znode among all, and not only among the children of its parent (3.8.5, 3.9.4; ZOOKEEPER-4846). */
+  /** Whether a server that applies a create notices an existing znode even if the parent does not list it as a child (3.8.5, 3.9.4; ZOOKEEPER-4846). */
   readonly findsOrphans: boolean;
   /**
-   * What waits while a server dials another on the election port (until ZOOKEEPER-3756). `callers`: the threads that need a connection.
-   * `election`: also all that read votes, because the dial holds the lock of the configuration (3.5.0 to 3.5.7, and 3.6.0).
+   * Which threads are blocked while a server opens an election connection (until ZOOKEEPER-3756). `callers`: the threads that need a connection.
+   * `election`: also the threads that read votes, because connecting holds the lock of the configuration (3.5.0 to 3.5.7, and 3.6.0).
    */
   readonly dialBlocks: 'nothing' | 'callers' | 'election';
-  /** Whether it reads `zookeeper.tcpKeepAlive` (ZOOKEEPER-1748, in 3.4.11 and 3.5.4). */
+  /** Whether the release supports the setting `zookeeper.tcpKeepAlive` (ZOOKEEPER-1748, in 3.4.11 and 3.5.4). */
   readonly knowsKeepAlive: boolean;
   /**
-   * When a server looks up the addresses of the others again (ZOOKEEPER-1506, 2982). `afterFailure`: after a dial that failed, and before it
-   * follows a leader. `beforeDial`: before each dial.
+   * When a server resolves the host names of the others (ZOOKEEPER-1506, 2982). `atStart`: only at its start. `afterFailure`: also after a failed attempt
+   * to connect, and before it follows a leader. `beforeDial`: before each attempt.
    */
   readonly looksUpNames: 'atStart' | 'afterFailure' | 'beforeDial';
   /** Whether a leader measures its waits for a quorum by the wall clock, so that a clock set back prolongs them (until ZOOKEEPER-1366). */
   readonly waitsByWallClock: boolean;
-  /**
-   * Whether a server that is dialled dials back to the address that the other has named; older releases use their own lists, so a
-   * server that is not listed stays out (3.5.0).
-   */
+  /** Whether a server that receives an election connection connects back to the address that the caller sent. Otherwise it uses its own list of members, so an unlisted server cannot join (3.5.0). */
   readonly usesNamedAddress: boolean;
   /** Whether observers wait up to 200 ms before they look for a leader again (3.6.0). */
   readonly observersWait: boolean;
-  /** Whether a leader can give up when a server that voted for it looks for a leader again (`maxTimeToWaitForEpoch`, ZOOKEEPER-3109). */
+  /** Whether a new leader can give up early when a server that voted for it starts another election (`maxTimeToWaitForEpoch`, ZOOKEEPER-3109). */
   readonly heedsLookingVoters: boolean;
-  /** Whether the snapshot that a learner was sent is synced before NEWLEADER is acknowledged (ZOOKEEPER-2872; 3.5.10, 3.6.0). */
+  /** Whether a learner syncs a received snapshot to disk before it acknowledges NEWLEADER (ZOOKEEPER-2872; 3.5.10, 3.6.0). */
   readonly snapshotSynced: boolean;
-  /** Whether a learner that has acknowledged NEWLEADER waits for UPTODATE syncLimit ticks at most; before, initLimit (3.5.10, 3.6.3). */
+  /** Whether a learner that has acknowledged NEWLEADER waits at most syncLimit ticks for UPTODATE. Otherwise it waits initLimit ticks (3.5.10, 3.6.3). */
   readonly syncLimitAtNewLeader: boolean;
   /** Whether a leader writes a snapshot as it begins to lead, and a standalone server as it starts (not from 3.4.6 to 3.4.14). */
   readonly snapshotAsItLeads: boolean;
-  /** Whether a start writes an empty snapshot if it finds no snapshot and no log, and refuses a log without one (ZOOKEEPER-2325, 3056; 3.5.3). */
+  /** Whether a starting server writes an empty snapshot if its disk is empty, and refuses to start with a log but no snapshot (ZOOKEEPER-2325, 3056; 3.5.3). */
   readonly startsWithSnapshot: boolean;
-  /** Whether `snapshot.trust.empty` makes a start accept a log without a snapshot (ZOOKEEPER-3056; 3.5.6). */
+  /** Whether the setting `snapshot.trust.empty` lets a server start with a log but no snapshot (ZOOKEEPER-3056; 3.5.6). */
   readonly knowsTrustEmpty: boolean;
-  /** Whether a start with `snapshot.trust.empty` replays that log; in 3.5.6 it begins with an empty tree (ZOOKEEPER-3644; 3.5.7). */
+  /** Whether a server that starts with a log but no snapshot replays the log. In 3.5.6, `snapshot.trust.empty` gives an empty tree instead (ZOOKEEPER-3644; 3.5.7). */
   readonly replaysTrustedLog: boolean;
-  /** Whether a learner that has started so writes a snapshot after its first DIFF (ZOOKEEPER-3781; 3.5.10, 3.6.4, 3.7.0). */
+  /** Whether a learner that has started with a log but no snapshot writes a snapshot after its first DIFF (ZOOKEEPER-3781; 3.5.10, 3.6.4, 3.7.0). */
   readonly snapshotAfterTrustEmpty: boolean;
-  /** Whether a learner gives up on connecting to its leader when initLimit is over; before, only after five tries (3.5.1). */
+  /** Whether a learner stops trying to connect to its leader after initLimit ticks. Otherwise it stops only after five attempts (3.5.1). */
   readonly connectLimited: boolean;
-  /** Whether a learner whose last zxid only begins an epoch is sent a TRUNC like any other; since 3.5.0 it is sent a DIFF. */
+  /** Whether a leader may send a TRUNC to a learner whose last zxid only marks the start of an epoch. Otherwise it sends a DIFF (3.5.0). */
   readonly truncatesEpochOnly: boolean;
-  /** Whether observers count towards the quorums that fix and accept a new epoch (until ZOOKEEPER-2959; 3.4.13, 3.5.4). */
+  /** Whether observers count towards the quorums that choose and accept a new epoch (until ZOOKEEPER-2959; 3.4.13, 3.5.4). */
   readonly observersJoinEpoch: boolean;
-  /** Whether observers count towards the quorum that has the leader's history (until 3.4.6). */
+  /** Whether observers count towards the quorum that acknowledges a new leader's history (until 3.4.6). */
   readonly observersAckHistory: boolean;
-  /** Whether an observer drops what is committed while it synchronises (until ZOOKEEPER-1551; 3.4.6). */
+  /** Whether an observer drops the transactions that are committed while it synchronises (until ZOOKEEPER-1551; 3.4.6). */
   readonly observersMissCommits: boolean;
-  /** Whether a new leader looks only once a tick whether a quorum has its history; until then it has no clients of its own (until 3.4.6). */
+  /** Whether a new leader checks only once per tick that a quorum has its history, and serves no clients until that check (until 3.4.6). */
   readonly quorumSeenAtTick: boolean;
   /** Whether a leader drops a follower that answers pings, but has not acknowledged a proposal for syncLimit (ZOOKEEPER-87; 3.4.6). */
   readonly dropsSlowFollowers: boolean;
-  /** Whether a learner exits if a TRUNC fails, or finds nothing to cut; before 3.5.7 it only loses its leader (ZOOKEEPER-3701). */
+  /** Whether a learner exits if a TRUNC fails or finds nothing to remove. Otherwise it only leaves its leader (ZOOKEEPER-3701; 3.5.7). */
   readonly exitsWithNothingToCut: boolean;
-  /** Of the first message on an election connection: it begins with the id, a version can be read, a version is sent (ZOOKEEPER-1633). */
+  /**
+   * The format of the first message on an election connection. `id`: it begins with the server's id. `readsVersion`: a server also understands a protocol
+   * version there. `sendsVersion`: a server also sends one (ZOOKEEPER-1633).
+   */
   readonly handshake: 'id' | 'readsVersion' | 'sendsVersion';
   /** Whether votes carry the version of their format (ZOOKEEPER-1805; 3.4.6). */
   readonly votesHaveVersion: boolean;
-  /** Whether a server that calls itself 0.0.0.0 is dialled by the address of the own list (ZOOKEEPER-2164; 3.5.8, 3.6.1). */
+  /** Whether a server connects back to the address in its own list of members if the caller gives 0.0.0.0 as its address (ZOOKEEPER-2164; 3.5.8, 3.6.1). */
   readonly skipsWildcards: boolean;
-  /** Whether it has `reconfig` and `/zookeeper/config` (ZOOKEEPER-107; 3.5.0). */
+  /** Whether the release has the request `reconfig` and the znode `/zookeeper/config` (ZOOKEEPER-107; 3.5.0). */
   readonly knowsReconfig: boolean;
-  /** Whether the configuration in NEWLEADER counts as pending even if reconfiguration is off (until ZOOKEEPER-3829; 3.5.9, 3.6.2). */
+  /** Whether a learner treats the configuration in NEWLEADER as pending even if reconfiguration is off (until ZOOKEEPER-3829; 3.5.9, 3.6.2). */
   readonly seesWhenDisabled: boolean;
-  /** Whether a start reads files with a suffix, such as `snapshot.5.gz` and `log.1.bak` (3.6.0). Only for data directories. */
+  /** Whether a starting server reads files with a suffix, such as `snapshot.5.gz` and `log.1.bak` (3.6.0). Only for data directories. */
   readonly readsSuffixes: boolean;
-  /** The checksums of a snapshot that a start verifies: after the znodes, the digest (3.6.0) and the last zxid (3.9.0). Only for data directories. */
+  /** How many checksums of a snapshot a starting server verifies: one after the znodes, a second after the tree digest (3.6.0), and a third after the last zxid (3.9.0). Only for data directories. */
   readonly snapshotSeals: 1 | 2 | 3;
-  /** Whether a start whose currentEpoch is too low reads `currentEpoch.tmp` (ZOOKEEPER-4269; 3.5.10, 3.6.3, 3.7.1). */
+  /** Whether a starting server whose currentEpoch is too low reads the epoch from `currentEpoch.tmp` (ZOOKEEPER-4269; 3.5.10, 3.6.3, 3.7.1). */
   readonly adoptsEpochTmp: boolean;
-  /** Whether a last log of no bytes is deleted; before, the log cannot be read then (ZOOKEEPER-2332; 3.9.3). */
+  /** Whether a server deletes its newest log file if that file is empty. Otherwise the server cannot read its log (ZOOKEEPER-2332; 3.9.3). */
   readonly deletesEmptyLog: boolean;
-  /** Whether a start refuses snapshots in `dataLogDir`, and logs outside it (ZOOKEEPER-2967; 3.4.12, 3.5.4). Only for data directories. */
+  /** Whether a server refuses to start if it finds snapshots in `dataLogDir`, or logs outside it (ZOOKEEPER-2967; 3.4.12, 3.5.4). Only for data directories. */
   readonly checksFolders: boolean;
 }
 

@@ -17,13 +17,13 @@ export const ofElection = {
   'ZOOKEEPER-975': {
     title: 'decides once all have voted, even if votes differ',
     sentence:
-      'A server that has a vote from each voter decides for its own proposal, even if the votes differ.',
+      'A server that has a vote from each voter decides for its own candidate, even if the votes differ.',
     history: { seenIn: '3.3.0', fixed: ['3.4.0'] },
   },
   'ZOOKEEPER-1514': {
     title: 'votes of an earlier round make a leader',
     sentence:
-      'A server that others name as leader does not compare the round, so votes of an earlier election make it lead.',
+      'A server that others name as their leader does not check the round of their votes, so votes of an earlier election make it lead.',
     history: { seenIn: '3.4.0', fixed: ['3.4.4', '3.5.0'] },
   },
   'ZOOKEEPER-480': {

@@ -12,7 +12,7 @@ export const ofReconfiguration = {
   'pending-blocks-joining': {
     title: 'a failed reconfiguration keeps a server out',
     sentence:
-      'A server that has seen a change which was never committed joins a running leader only if a quorum of that configuration follows the leader too.',
+      'A server that has seen a reconfiguration which was never committed joins a running leader only if a quorum of that uncommitted configuration follows the leader too.',
     isOpen: true,
     profile: 'reconfig',
   },
@@ -32,21 +32,22 @@ export const ofReconfiguration = {
   },
   'config-write-may-fail': {
     title: 'a configuration file that cannot be written is ignored',
-    sentence: 'A server that cannot write one of its configuration files continues as if it had.',
+    sentence:
+      'A server that fails to write one of its configuration files continues as if the write had succeeded.',
     isOpen: true,
     profile: 'reconfig',
   },
   'observer-keeps-leader': {
     title: 'a leader waits for an observer that is being promoted',
     sentence:
-      'A leader counts an observer as a live voter of the pending configuration, although it gets no proposals. So the leader neither commits nor steps down.',
+      'A leader counts an observer as a live voter of the pending configuration, although the observer gets no proposals. So the leader neither commits nor steps down.',
     isOpen: true,
     profile: 'reconfig',
   },
   'stale-vote-for-joiner': {
     title: 'a joiner brings back the vote for a dead server',
     sentence:
-      'A server in an election answers a non-member with its last decision. If others count that server as a pending voter, they elect the same dead candidate again and again.',
+      'A server in an election answers a non-member with the result of its previous election. If other servers count that non-member as a pending voter, they elect the same dead candidate again and again.',
     isOpen: true,
     profile: 'reconfig',
   },
@@ -61,35 +62,35 @@ export const ofReconfiguration = {
   'joiner-round-ignored': {
     title: 'a joiner in a later round blocks the election',
     sentence:
-      'A pending voter proposes no candidate, so its messages are ignored with their round. If its round is higher, it ignores the others too, and an election that needs it never ends.',
+      'A voter that is still being added proposes no candidate, so other servers ignore its messages and never learn its round. If its round is higher, it ignores their votes too, and an election that needs it never ends.',
     isOpen: true,
     profile: 'reconfig',
   },
   'joiner-ahead-blocks': {
     title: 'a joiner with a longer log blocks the election',
     sentence:
-      'A pending voter cannot be a candidate, and votes for no server whose log is shorter than its own. An election that needs it never ends.',
+      'A voter that is still being added cannot be a candidate, and votes for no server whose log is shorter than its own. An election that needs its vote never ends.',
     isOpen: true,
     profile: 'reconfig',
   },
   'vote-for-removed-server': {
     title: 'a vote for a removed server blocks the election',
     sentence:
-      'A server adopts a vote for a removed server that its pending configuration would add again. Voters that do not know that configuration ignore its messages, and an election that needs it never ends.',
+      'A server adopts a vote for a removed server that its pending configuration would add again. Voters that do not know that configuration then ignore the messages of the adopting server, and an election that needs this server never ends.',
     isOpen: true,
     profile: 'reconfig',
   },
   'late-voter-unanswered': {
     title: 'a voter that comes late never hears the best vote',
     sentence:
-      'A server in an election does not answer a worse vote of the same round, and each such vote puts off its own resend. An election that needs the late voter never ends.',
+      'A server in an election does not answer a worse vote of the same round, and each such vote postpones the resending of its own vote. An election that needs the sender of the worse vote never ends.',
     isOpen: true,
     profile: 'reconfig',
   },
   'observer-acks-without-log': {
     title: 'an observer that is being promoted acknowledges what it has not logged',
     sentence:
-      'A new leader counts an observer that is being promoted among those that have its history, but the observer has not logged it, and drops it when it changes its role.',
+      'A new leader counts an observer that is being promoted to a voter among the servers that have its history. But the observer has not logged that history, and drops it when it changes its role.',
     isOpen: true,
     profile: 'reconfig',
   },

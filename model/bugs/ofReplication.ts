@@ -52,7 +52,7 @@ export const ofReplication = {
   'ZOOKEEPER-4394': {
     title: 'a COMMIT before UPTODATE finds nothing to commit',
     sentence:
-      'A joining follower forgets the open proposals once it has logged them, so it fails if the leader commits one of them before the synchronisation ends.',
+      'A joining follower forgets the uncommitted proposals once it has logged them, so it fails if the leader commits one of them before the synchronisation ends.',
     history: { introduced: ['3.5.10', '3.6.3'], fixed: ['3.9.3'] },
     release: '3.8.5',
     fix: { order: 9, rules: ['newLeaderSteps'], from: ['3.8.0', '3.8.5'] },
@@ -121,7 +121,7 @@ export const ofReplication = {
   },
   'ZOOKEEPER-4541': {
     title: 'memory ahead of a log that cannot be written',
-    sentence: 'The same as ZOOKEEPER-4882, under its former name here.',
+    sentence: 'Another name for ZOOKEEPER-4882.',
     renamedTo: 'ZOOKEEPER-4882',
   },
   'ZOOKEEPER-5094': {

@@ -7,7 +7,7 @@ import type { DescribedBug, Rules } from './record.ts';
 export const ofRules = {
   leaderCheckedIn: {
     sentence:
-      "A server that joins servers which have decided in its own round waits for the leader's word among the votes of other rounds.",
+      "A server joins other servers that have already decided in its own round. It looks for the leader's confirmation among the votes of other rounds, instead of the votes of its own round.",
     history: { seenIn: '3.4.5', fixed: ['3.6.0'] },
   },
   untrustedVotesIgnored: {
@@ -30,7 +30,7 @@ export const ofRules = {
   },
   honoursEpochMark: {
     sentence:
-      'A server that has crashed while it stored a new epoch takes the epoch of its last transaction as it starts.',
+      'A server that crashed while it stored a new epoch adopts the epoch of its last transaction when it restarts.',
     history: { introduced: ['3.4.6'], fixed: ['3.5.0'] },
   },
   truncatesAcrossEpochs: {
@@ -59,7 +59,8 @@ export const ofRules = {
     history: { seenIn: '3.4.5', fixed: ['3.5.1', '3.6.0'] },
   },
   usesNamedAddress: {
-    sentence: 'A server connects back only to servers in its own list, so one that is not listed stays out.',
+    sentence:
+      'A server opens election connections only to servers in its own list of members, so an unlisted server cannot join.',
     history: { seenIn: '3.4.5', fixed: ['3.5.0'] },
   },
   observersWait: {
@@ -68,7 +69,7 @@ export const ofRules = {
   },
   heedsLookingVoters: {
     sentence:
-      'A new leader keeps waiting for a server that voted for it, although that server looks for another leader.',
+      'A new leader keeps waiting for a server that voted for it, although that server is looking for another leader.',
     history: { seenIn: '3.4.5', fixed: ['3.6.0'] },
   },
   syncLimitAtNewLeader: {
@@ -101,7 +102,7 @@ export const ofRules = {
   },
   truncatesEpochOnly: {
     sentence:
-      'A leader makes a follower truncate its log although its last zxid only marks the start of an epoch.',
+      "A leader makes a follower truncate its log although the follower's last zxid only marks the start of an epoch.",
     history: { seenIn: '3.4.5', fixed: ['3.5.0'] },
   },
   quorumSeenAtTick: {

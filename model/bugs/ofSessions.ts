@@ -26,7 +26,7 @@ export const ofSessions = {
   'ZOOKEEPER-1496': {
     title: 'an expired session comes back',
     sentence:
-      'A leader forgets a session as it expires. If the creation of that session is applied only then, it is open again and can create ephemerals.',
+      'A leader forgets a session when the session expires. If the creation of that session is applied only afterwards, the session is open again and can create ephemeral znodes.',
     history: { seenIn: '3.2.0', fixed: ['3.4.4', '3.5.0'] },
     profile: 'sessions',
   },
@@ -82,7 +82,7 @@ export const ofSessions = {
   'timeouts-not-restarted': {
     title: 'a new leader expires sessions early',
     sentence:
-      'A new leader counts the silence of each session from its own start, not from when it began to lead.',
+      'A new leader counts the silence of each session from the start of its own process, not from when it began to lead.',
     profile: 'sessions',
   },
   'ignore-zxid-seen': {
@@ -139,7 +139,7 @@ export const ofSessions = {
   'returned-session-writes': {
     title: 'an old write takes effect when its client returns',
     sentence:
-      'A leader checks the server of a session only when it prepares a write, so a delayed write takes effect after a later one if its client is back on the first server by then.',
+      'A leader checks which server a session belongs to only when it prepares a write. If the client has moved away and back by then, a delayed write takes effect after a later one.',
     isOpen: true,
     profile: 'sessions',
   },

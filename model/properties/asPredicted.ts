@@ -13,7 +13,7 @@ export const repliesAsPredicted = {
   name: 'replies match the reference',
   mood: 'always',
   sentence:
-    'Each reply is that of one server that executes the committed requests in their order, up to the zxid of the reply.',
+    'Each reply equals the reply of a single reference server that has executed the committed requests in order, up to the zxid of the reply.',
   harm: 'clients',
   damage: 'A client gets a reply that a single server would not give',
   violatedBy: ['version-of-applied-znode', 'multi-not-undone'],

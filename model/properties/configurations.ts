@@ -69,7 +69,7 @@ interface Versions {
 export const oneConfigurationAVersion = {
   name: 'one configuration per version',
   mood: 'always',
-  sentence: 'A version stands for the same members on all servers.',
+  sentence: 'A configuration version stands for the same members on all servers.',
   harm: 'disagree',
   damage: 'Two different configurations have the same version',
   violatedBy: ['version-counts-up'],
@@ -138,7 +138,7 @@ export const configurationsFormAChain = {
   name: 'configurations form a chain',
   mood: 'always',
   sentence:
-    'A configuration is first activated by a leader, after a quorum of it and a quorum of the newest one before it have acknowledged it. With reconfiguration off, no server changes its members.',
+    'A leader is the first to activate a configuration, and only after a quorum of the new configuration and a quorum of the previous one have acknowledged it. With reconfiguration off, no server changes its members.',
   harm: 'disagree',
   damage: (p) => `Server ${p.server} activates a configuration that was not committed`,
   violatedBy: [
@@ -252,7 +252,7 @@ const leaders = {
 export const oneChangeAtATime = {
   name: 'one change at a time',
   mood: 'always',
-  sentence: 'A leader proposes a configuration only while no other is pending.',
+  sentence: 'A leader proposes a new configuration only while no other configuration is pending.',
   harm: 'disagree',
   damage: 'Two reconfigurations are pending at once',
   violatedBy: ['two-changes-at-once'],
@@ -279,7 +279,7 @@ export const oneChangeAtATime = {
 export const noCommitAfterHandOver = {
   name: 'no commit after a hand-over',
   mood: 'always',
-  sentence: 'A leader that has designated its successor commits nothing more.',
+  sentence: 'A leader that has named its successor in a reconfiguration commits nothing more.',
   harm: 'election',
   damage: (p) => `Server ${p.server} commits after it has handed over`,
   violatedBy: ['commit-after-hand-over'],

@@ -37,7 +37,7 @@ export const currentAnswers = {
   name: 'answers are current',
   mood: 'always',
   sentence:
-    'The zxid of an answer covers the znode that it shows; that of a sync covers what the leader of its epoch had committed when the client asked.',
+    'The zxid in a reply is at least as new as the znode that the reply shows. The zxid in the reply to a sync includes everything that the leader of its epoch had committed when the client asked.',
   harm: 'clients',
   damage: 'A reply has an older zxid than its data',
   violatedBy: ['ZOOKEEPER-1412', 'local-sync'],

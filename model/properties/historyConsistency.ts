@@ -48,7 +48,7 @@ export const historyConsistency = {
   name: 'history consistency',
   mood: 'always',
   sentence:
-    'Of any two servers that have accepted the leader of an epoch, one has logged a prefix of the other.',
+    'If two servers have accepted the leader of the same epoch, the log of one is a prefix of the log of the other.',
   harm: 'disagree',
   damage: (p) => {
     const isLog = p.value('where') === 'log';

@@ -26,7 +26,7 @@ interface Ghost {
 export const leadershipUniqueness = {
   name: 'leadership uniqueness',
   mood: 'always',
-  sentence: 'Only one server ever gets the promise of a quorum to follow it in an epoch.',
+  sentence: 'In each epoch, at most one server gets the promise of a quorum to follow it.',
   harm: 'election',
   damage: (p) =>
     `Servers ${p.server} and ${p.other} each have the promise of a quorum for epoch ${p.value('epoch')}`,

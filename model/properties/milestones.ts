@@ -27,14 +27,15 @@ export const situationsOfElection = [
   {
     name: 'finalize wait renewed',
     title: 'last wait restarted',
-    sentence: 'A message that changes nothing makes a server wait again before it decides.',
+    sentence:
+      'In the last wait before it decides an election, a server receives a vote that changes nothing, and starts the wait again.',
     ...situation,
     check: reached('finalizeWaitRenewed'),
   },
   {
     name: 'finalize wait broken',
     title: 'last wait interrupted',
-    sentence: 'A better vote arrives just before a server decides.',
+    sentence: 'A better vote arrives just before a server decides an election.',
     ...situation,
     check: reached('finalizeWaitBroken'),
   },
@@ -48,7 +49,7 @@ export const situationsOfElection = [
     name: 'challenge lost',
     title: 'connection left to the higher id',
     sentence:
-      'A server drops a connection that it opened, because the server with the higher id connects instead.',
+      'A server drops an election connection that it opened, because the server with the higher id connects instead.',
     ...situation,
     check: reached('challengeLost'),
   },

@@ -50,7 +50,7 @@ export const situationsOfHistory = [
   },
   {
     name: 'joined under load',
-    sentence: 'A learner joins during writes, and gets the open proposals before NEWLEADER.',
+    sentence: 'A learner joins while clients write, and gets uncommitted proposals before NEWLEADER.',
     ...situation,
     check: reached('syncDecided', ({ outstanding }) => outstanding > 0),
   },
@@ -74,7 +74,7 @@ export const situationsOfHistory = [
   },
   {
     name: 'logged transactions applied',
-    sentence: 'At the end of a role, a server applies everything in its log, committed or not.',
+    sentence: 'A server that stops leading or following applies everything in its log, committed or not.',
     ...situation,
     check: reached('fastForwarded'),
   },

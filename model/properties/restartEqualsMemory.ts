@@ -44,7 +44,7 @@ export const restartEqualsMemory = {
   mood: 'always',
   title: 'restart preserves acknowledged state',
   sentence:
-    'After a restart, a server would find a prefix of the committed transactions, then its own log, and everything that it has acknowledged.',
+    'If a server restarted, it would load a prefix of the committed transactions followed by its own log, and these would include everything that it has acknowledged.',
   harm: 'lost',
   damage: (p) => `After a restart, server ${p.server} would not have what it has acknowledged`,
   consequence: 'A server loses a write that it has acknowledged',

@@ -37,7 +37,8 @@ interface Ghost {
 export const silentSessionsEnd = {
   name: 'a silent session expires',
   mood: 'eventually',
-  sentence: 'Once faults have ended, the end of a session whose client is silent is committed in time.',
+  sentence:
+    'Once faults have ended, the session of a silent client expires, and the expiry is committed in time.',
   harm: 'clients',
   damage: 'The session of a silent client never ends',
   violatedBy: ['sessions-not-taken-over'],

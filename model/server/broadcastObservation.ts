@@ -66,21 +66,22 @@ export const broadcastEvents = {
     fields: { zxid, record, at: integer('how many transactions the server had applied before') },
   },
   fastForwarded: {
-    description: 'At the end of a role, a server applies what is in its log, committed or not.',
+    description:
+      'A server that stops leading or following applies all remaining transactions of its log, committed or not.',
     fields: {
-      from: transaction('the last transaction applied before'),
-      to: transaction('the last transaction applied after'),
+      from: transaction('the last applied transaction before this event'),
+      to: transaction('the last applied transaction after this event'),
       count,
     },
   },
   logWriterDied: {
     description:
-      'The log writer of a follower has died because its leader is gone. What waits for it is never logged (ZOOKEEPER-4409).',
-    fields: { zxid: transaction('the last transaction that it has logged') },
+      "The thread that writes a follower's log has died because the leader is gone. The transactions in its queue are never logged (ZOOKEEPER-4409).",
+    fields: { zxid: transaction('the last transaction that the thread has logged') },
   },
   logUnreadable: {
     description:
-      'A running server cannot load its data again, and no longer votes: a record or all snapshots are damaged, or the newest file of its log is empty (ZOOKEEPER-2332).',
+      'A running server fails to reload its data from disk, and no longer votes. The cause is a damaged log record, damage to all snapshots, or an empty newest log file (ZOOKEEPER-2332).',
     /** Without a reason, that file is empty. */
     fields: { reason: optional<'logCorrupt' | 'noValidSnapshot'>() },
   },
@@ -146,7 +147,7 @@ export const endEvents = {
     description: 'A leader stops leading.',
     fields: {
       epoch,
-      reason: oneOf(stepDownReasons, 'why'),
+      reason: oneOf(stepDownReasons, 'the reason'),
       /** Servers it still counted as synced, or that had answered. */
       synced: voters,
       needed,
@@ -154,11 +155,11 @@ export const endEvents = {
   },
   leaderLost: {
     description: 'A learner has lost its leader.',
-    fields: { leader, reason: oneOf(leaderLostReasons, 'why') },
+    fields: { leader, reason: oneOf(leaderLostReasons, 'the reason') },
   },
   learnerDropped: {
     description: "The leader ends a learner's connection, or finds that it has ended.",
-    fields: { learner, reason: oneOf(learnerDroppedReasons, 'why') },
+    fields: { learner, reason: oneOf(learnerDroppedReasons, 'the reason') },
   },
 } as const satisfies Events;
 
@@ -180,7 +181,7 @@ export const clientEvents = {
   clientFails: {
     seenBy: 'client',
     description: 'A request of a client has failed.',
-    fields: { server, reason: oneOf(['refused', 'connectionLoss'], 'why') },
+    fields: { server, reason: oneOf(['refused', 'connectionLoss'], 'the reason') },
   },
 } as const satisfies Events;
 

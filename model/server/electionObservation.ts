@@ -42,9 +42,9 @@ const vote = data<Vote>();
 const ownVote = data<Vote | null>();
 const set = oneOf(
   voteSets,
-  'where the vote is counted: with those of the round, or with those of servers that have decided',
+  'the set in which the vote is counted: the votes of the current round (`recvset`), or the votes of servers that already follow or lead (`outofelection`)',
 );
-const decidedBy = oneOf(['round', ...decidingRungs], 'what made the difference between the votes');
+const decidedBy = oneOf(['round', ...decidingRungs], 'the criterion that decided between the two votes');
 
 export const electionEvents = {
   roundStart: {
@@ -55,7 +55,7 @@ export const electionEvents = {
   roundAdopted: {
     description:
       'A server learns of a higher round, clears the votes that it has counted, and joins that round.',
-    fields: { from, round, previous: integer('the round before') },
+    fields: { from, round, previous: integer('the round that the server was in before') },
   },
   voteCompared: {
     description: 'A server compares a vote that it has received with its own.',
@@ -63,12 +63,12 @@ export const electionEvents = {
       from,
       /** Round of the vote heard. */
       round,
-      logicalClock: integer('the round of the server itself'),
+      logicalClock: integer('the round of the server that compares'),
       mine: ownVote,
       theirs: vote,
       against: oneOf(
         ['proposal', 'initial'],
-        'its own vote as it is, or, in a round just joined, a vote for itself',
+        "what the received vote is compared with: the server's current vote (`proposal`), or, if the server has just joined the round, a vote for itself (`initial`)",
       ),
       /** First rung on which the two differ. `round`: of a lower round, so the votes were not looked at. */
       decidedBy,
@@ -85,42 +85,51 @@ export const electionEvents = {
   },
   notificationIgnored: {
     description: 'A server does not count a vote that it has received.',
-    fields: { from, reason: oneOf(ignoredReasons, 'why') },
+    fields: { from, reason: oneOf(ignoredReasons, 'the reason') },
   },
   quorumSeen: {
-    description: 'A quorum votes as this server does, or follows the leader that it has found.',
+    description:
+      'A server in an election sees that a quorum votes for its candidate, or that a quorum already follows one leader.',
     fields: { round, vote, voters, needed, set },
   },
   leaderUnconfirmed: {
-    description: 'A quorum follows a leader, but this server may not join it yet (`checkLeader`).',
+    description:
+      'A server in an election sees that a quorum follows a leader, but may not join yet, because that leader has not confirmed that it leads (`checkLeader`).',
     fields: {
       leader,
       set,
       /** The leader has not been heard; it does not say LEADING; it would be me, but in another round. */
-      reason: oneOf(['silent', 'notLeading', 'otherRound'], 'why'),
+      reason: oneOf(['silent', 'notLeading', 'otherRound'], 'the reason'),
     },
   },
   finalizeWaitStart: {
     plainName: 'finalizeWaitStarted',
-    description: 'A server has the votes of a quorum and waits for better ones before it decides.',
+    description:
+      'A server sees that a quorum agrees with its vote. It starts the finalize wait, in which a better vote can still arrive before it decides.',
     fields: { ms: integer('length of the wait in milliseconds') },
   },
   finalizeWaitRenewed: {
-    description: 'A message that is no better restarts the last wait, even if it has a `higherRound`.',
+    description:
+      'During the finalize wait, a server receives a vote that is no better than its own, and starts the wait again. This also happens if the vote is from a higher round (`higherRound`).',
     fields: { from, higherRound: optional<number>() },
   },
   finalizeWaitBroken: {
-    description: 'A better vote ends the last wait. The election continues.',
+    description:
+      'During the finalize wait, a server receives a better vote. It stops waiting, and the election continues.',
     fields: { from, vote },
   },
-  finalizeWaitExpired: { description: 'No better vote has arrived. The server decides.', fields: {} },
+  finalizeWaitExpired: {
+    description:
+      'The finalize wait of a server ends without a better vote, so the server decides the election.',
+    fields: {},
+  },
   backOff: {
     plainName: 'backedOff',
     description:
-      'A server has received nothing for a while. It sends its vote again, or connects again, and then waits longer.',
+      'A server in an election has received no vote for a while. It sends its vote again, or reconnects to the other servers, and then waits longer than before.',
     fields: {
       nextMs: integer('length of the next wait in milliseconds'),
-      resent: flag('true: it sent its vote again; false: it connected again'),
+      resent: flag('true if the server sent its vote again, false if it reconnected'),
     },
   },
   stateChanged: {
@@ -128,7 +137,7 @@ export const electionEvents = {
     fields: {
       from: orNull(oneOf(serverStates, 'the state before; null after a start')),
       to: oneOf(serverStates, 'the new state'),
-      reason: oneOf(changeReasons, 'why'),
+      reason: oneOf(changeReasons, 'the reason'),
       leader: orNull(leader),
       round,
       vote: ownVote,
@@ -160,29 +169,31 @@ export const connectionEvents = {
   },
   connectionLost: {
     description: 'A connection between two election ports has ended.',
-    fields: { peer, reason: oneOf(connectionLostReasons, 'why') },
+    fields: { peer, reason: oneOf(connectionLostReasons, 'the reason') },
   },
   challengeLost: {
     description:
-      'A server closes the connection that it opened: the server with the higher id connects instead.',
+      'A server closes an election connection that it opened to a server with a higher id. Only the connection that the higher id opens is kept.',
     fields: { peer },
   },
   challengeWon: {
-    description: 'A server closes a connection from a server with a lower id, and connects to it instead.',
+    description:
+      'A server closes an election connection that a server with a lower id has opened, and opens its own connection to that server.',
     fields: { peer },
   },
   handshakeTimedOut: {
-    description: 'A connection was opened, but its first message did not arrive in time.',
+    description: 'An election connection was opened, but its first message did not arrive in time.',
     fields: { peer },
   },
   /** It drops the last to this peer, or the oldest received. */
   messageOverwritten: {
-    description: 'A full queue drops a message to make room for a newer one.',
+    description: 'A full queue of election messages drops a message to make room for a newer one.',
     fields: { peer, queue: oneOf(['queueSendMap', 'recvQueue'], 'the queue that was full') },
   },
   /** Only if it has nothing else to send. The message may be of an older round. */
   lastMessageResent: {
-    description: 'A new connection repeats the last message that was sent to this server.',
+    description:
+      'On a new election connection, a server repeats the last message that it sent to the other server.',
     fields: { peer },
   },
 } as const satisfies Events;

@@ -15,12 +15,12 @@ const configurations = { version, active: data<Membership>(), pending: data<Memb
 export const membershipEvents = {
   configurationLoaded: {
     description:
-      'A server starts with reconfiguration enabled, or with a list of its own. This event and the next two have `active` and `pending` (or null) in a trace: the configurations of the server from then on, each with `version`, `servers` (id, role, addresses), `quorum` (with `voters`) and `observers`. Before the first of them a server has the members of the ensemble.',
+      'A server has loaded its configuration at its start. The event occurs only if reconfiguration is enabled, or if the server has its own list of members.',
     fields: configurations,
   },
   configurationSeen: {
     description:
-      'A server has seen a proposed configuration. If it is newer than the active one, it is pending: the server needs both quorums.',
+      'A server has seen a proposed configuration. If that is newer than its active configuration, it becomes pending, and the server needs a quorum of both configurations.',
     fields: { ...configurations, source: oneOf(seenIn, SOURCE) },
   },
   configurationActivated: {
@@ -34,12 +34,14 @@ export const membershipEvents = {
     },
   },
   handedOver: {
-    description: 'A leader designates another for a new configuration, and commits nothing more.',
+    description:
+      'A leader names another server as the leader of a new configuration, and commits nothing more itself.',
     fields: { designated: serverId('the next leader'), version },
   },
   /** The write begins. A process that is killed from here on finds it. */
   configurationWritten: {
-    description: 'A server writes `zoo.cfg.dynamic.next`, a dynamic file or `zoo.cfg`, or deletes the first.',
+    description:
+      'A server writes a configuration file (`zoo.cfg.dynamic.next`, a dynamic file or `zoo.cfg`), or deletes `zoo.cfg.dynamic.next`.',
     fields: {
       file: oneOf(['next', 'dynamic', 'zooCfg', 'nextDeleted'], 'which file is written or deleted'),
       version,

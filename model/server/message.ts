@@ -35,7 +35,7 @@ import type { ErrorCode } from '../znodes/requests/errorCode.ts';
 
 export type ZabMessage = MessageOf<typeof electionMessages> | QuorumPacket | ClientMessage;
 
-const sid = serverId('the server that sends it');
+const sid = serverId('the sending server');
 const membership = optional<Membership>();
 
 export const electionMessages = {
@@ -103,12 +103,13 @@ export const quorumPackets = {
   },
   /** With the last configuration that the leader has seen, if it takes note of them. */
   newLeader: {
-    description: 'NEWLEADER: the end of the history that a learner must store.',
+    description:
+      'NEWLEADER: the leader has sent its whole history, and asks the learner to store and acknowledge it.',
     fields: { zxid, membership },
   },
   /** With its active one, which ZooKeeper does not send: see docs/reference/open-bugs.md. */
   upToDate: { description: 'UPTODATE: the learner may serve clients.', fields: { membership } },
-  proposal: { description: 'PROPOSAL: a transaction to log.', fields: { record } },
+  proposal: { description: 'PROPOSAL: the leader asks a follower to log a transaction.', fields: { record } },
   ack: {
     description: 'ACK: the learner has logged a proposal, or has stored what NEWLEADER asks for.',
     fields: { zxid },
@@ -120,7 +121,7 @@ export const quorumPackets = {
   },
   /** A learner's answer names the sessions that it has heard of since the last one; absent: none. */
   ping: {
-    description: 'PING: the connection is alive.',
+    description: 'PING: a heartbeat between a leader and a learner.',
     fields: { zxid, touched: optional<readonly Touch[]>() },
   },
   request: {
@@ -132,11 +133,12 @@ export const quorumPackets = {
     fields: { session, timeoutMs },
   },
   revalidated: {
-    description: 'REVALIDATE: the answer of the leader.',
+    description: 'REVALIDATE: the leader tells a learner whether a session is still open.',
     fields: { session, isValid: flag('whether the session is still open') },
   },
   sync: {
-    description: 'SYNC: the learner has received everything that was committed before a `sync` request.',
+    description:
+      'SYNC: the leader tells a learner that it has now sent everything that was committed before a `sync` request.',
     fields: {},
   },
 } as const satisfies Messages;

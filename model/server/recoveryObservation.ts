@@ -65,7 +65,7 @@ export const lifeEvents = {
   bootRefused: {
     plainName: 'startRefused',
     description: 'A server cannot start with what is on its disk, and exits.',
-    fields: { reason: oneOf(bootRefusals, 'why') },
+    fields: { reason: oneOf(bootRefusals, 'the reason') },
   },
   /** Source: `QuorumPeer.ZabState`. */
   phaseChanged: {
@@ -76,7 +76,7 @@ export const lifeEvents = {
     description: 'A server has written a snapshot.',
     fields: {
       zxid: transaction('the last transaction in the snapshot'),
-      reason: oneOf(['started', 'leading', 'newLeader', 'snapCount'], 'why'),
+      reason: oneOf(['started', 'leading', 'newLeader', 'snapCount'], 'the reason'),
     },
   },
 } as const satisfies Events;
@@ -84,8 +84,8 @@ export const lifeEvents = {
 /** What a start finds on disk. */
 export type LifeObservation = ObservationOf<typeof lifeEvents>;
 
-const triesLeft = integer('how many more times it will try');
-const counted = flag('whether it counts towards the quorum');
+const triesLeft = integer('how many more times the learner will try to connect');
+const counted = flag('whether the leader counts this acknowledgement towards its quorum');
 const zxidOfLeader = transaction('the last transaction of the leader');
 const history = data<{ readonly currentEpoch: number; readonly zxid: Zxid }>();
 
@@ -105,12 +105,12 @@ export const discoveryEvents = {
   },
   /** Paper: CEPOCH. */
   learnerRegistered: {
-    description: 'The leader has received FOLLOWERINFO or OBSERVERINFO.',
+    description: 'A learner has introduced itself to the leader with FOLLOWERINFO or OBSERVERINFO.',
     fields: { learner, learnerType, acceptedEpoch },
   },
   /** Paper: NEWEPOCH. */
   epochProposed: {
-    description: 'A quorum has connected. The leader proposes a new epoch (LEADERINFO).',
+    description: 'A quorum has connected to the elected leader, which now proposes a new epoch (LEADERINFO).',
     fields: { epoch, voters, needed },
   },
   /** Paper: ACK-E. */
@@ -120,16 +120,18 @@ export const discoveryEvents = {
     fields: { leader, epoch, currentEpoch: ackedEpoch, zxid: zxidOfLearner },
   },
   epochRefused: {
-    description: 'A learner has accepted a higher epoch than the one that the leader proposes.',
+    description:
+      'A learner refuses the epoch that the leader proposes, because it has already accepted a higher one.',
     fields: { leader, epoch, acceptedEpoch },
   },
   epochAcked: {
     plainName: 'ackEpochReceived',
-    description: 'The leader has received ACKEPOCH.',
+    description: "The leader has received a learner's acknowledgement of the new epoch (ACKEPOCH).",
     fields: { learner, currentEpoch: ackedEpoch, zxid: zxidOfLearner, counted },
   },
   learnerAhead: {
-    description: "A learner has a newer history than the leader, which closes the learner's connection.",
+    description:
+      'The leader finds that a learner has a newer history than its own, and closes the connection of that learner.',
     fields: { learner, theirs: history, ours: history },
   },
   /** From now on no other server can lead in it. */
@@ -161,7 +163,7 @@ export const syncRules = [
 export type SyncRule = (typeof syncRules)[number];
 
 const mode = oneOf(syncModes, 'how the learner is synchronised');
-const zxidOfPacket = transaction('the transaction that the packet names');
+const zxidOfPacket = transaction('the zxid in the packet');
 
 export const synchronizationEvents = {
   syncDecided: {
@@ -169,14 +171,14 @@ export const synchronizationEvents = {
     fields: {
       learner,
       mode,
-      rule: oneOf(syncRules, 'the case that decided'),
+      rule: oneOf(syncRules, 'the case of `LearnerHandler.syncFollower` that chose the mode'),
       peerZxid: zxidOfLearner,
       minCommittedLog: transaction('the first transaction that the leader keeps in memory for learners'),
       maxCommittedLog: transaction('the last transaction that the leader keeps in memory for learners'),
       lastProcessedZxid: transaction('the last transaction that the leader has applied'),
       zxid: zxidOfPacket,
-      committed: integer('how many committed transactions follow'),
-      outstanding: integer('how many open proposals follow'),
+      committed: integer('how many committed transactions the leader sends after the packet'),
+      outstanding: integer('how many uncommitted proposals the leader sends after the packet'),
     },
   },
   syncReceived: {
@@ -192,15 +194,16 @@ export const synchronizationEvents = {
     fields: {
       mode: oneOf(['SNAP', 'TRUNC'], mode.meaning),
       zxid: transaction('the last transaction of the new database'),
-      before: integer('number of transactions before it'),
-      after: integer('number of transactions after it'),
-      common: integer('how many transactions both have, from the first on'),
+      before: integer('number of transactions in the old database'),
+      after: integer('number of transactions in the new database'),
+      common: integer('length of the common prefix of the two databases, in transactions'),
     },
   },
   /** Paper: ACK-LD. What it must store depends on its release. */
   newLeaderAccepted: {
     plainName: 'newLeaderAckSent',
-    description: 'A learner has stored what it must, and acknowledges NEWLEADER.',
+    description:
+      'A learner acknowledges NEWLEADER. What it has stored on disk by then depends on its release.',
     fields: { leader, epoch, zxid: transaction(`${zxidOfPacket.meaning}: counter 0 of the new epoch`) },
   },
   /** Not counted: an observer's, of another epoch (ZOOKEEPER-4685), or after the quorum. */

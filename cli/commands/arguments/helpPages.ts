@@ -18,12 +18,12 @@ export interface Page {
 }
 
 export const english = {
-  title: 'a laboratory for Apache ZooKeeper',
+  title: 'a simulator of Apache ZooKeeper and its protocol',
   headings: {
     usage: 'Usage',
     examples: 'Examples',
     servers: 'Servers',
-    files: 'Files',
+    files: 'Input files',
     options: 'Options',
     globalOptions: 'Options of every command',
     environment: 'Environment',
@@ -32,31 +32,32 @@ export const english = {
   /** The parts of the manual that have commands, in its order. */
   groups: { start: 'Start', learn: 'Learn', test: 'Test your code', operate: 'Operate', find: 'Find bugs' },
   usage: '[options]',
-  helpCommand: ['zablab help [command]', 'print the page of a command, or of a verb of --do'],
-  storiesAbout: 'Stories about it',
+  helpCommand: ['zablab help [command]', 'print the help for a command, or for a verb of --do such as kill'],
+  storiesAbout: 'Stories that use this verb',
   servers: serverWords,
   examples: {
-    'zablab run --servers 5 --do "10s partition leader"': 'ask what happens; no file is needed',
-    'zablab list lost write': 'find the stories about some words',
-    'zablab run fresh-five': 'five servers elect a leader',
-    'zablab run fresh-five --set start.4=0.5s': 'what if server 4 had started earlier?',
-    'zablab check stories --junit report.xml': 'your stories, with a report for CI',
-    'zablab fuzz --profile split-brain --for 60s': 'one minute of partitions',
+    'zablab run --servers 5 --do "10s partition leader"':
+      'simulate five servers, and cut off their leader after 10 s',
+    'zablab list lost write': 'find built-in stories (scenarios) by keywords',
+    'zablab run fresh-five': 'run a built-in story: five servers elect a leader',
+    'zablab run fresh-five --set start.4=0.5s': 'run that story with server 4 starting at 0.5 s',
+    'zablab check stories --junit report.xml': 'check the folder stories/, and write a JUnit report',
+    'zablab fuzz --profile split-brain --for 60s': 'fuzz with network partitions for one minute',
   },
   globalOptions,
   flags: { '--help, -h': 'print the help page of the command', '--version, -V': 'print the version' },
   environment: {
-    ZABLAB_LANG: 'en or zh-CN; by default the locale decides',
-    ZABLAB_PAGE: 'the address of a page that you host, for links',
-    ZABLAB_QUEUE: 'the address of Redis, as in --queue',
-    ZABLAB_DEBUG: 'if set, an internal error prints its stack',
+    ZABLAB_LANG: 'the language of the output, en or zh-CN (default: from the locale)',
+    ZABLAB_PAGE: "the URL at which you host zablab's web page; links in reports point there",
+    ZABLAB_QUEUE: 'the URL of Redis for "zablab worker" and "zablab fuzz --queue"',
+    ZABLAB_DEBUG: 'if set, zablab prints the stack trace of an internal error',
   },
   exitCodes: {
     0: 'success: everything is as expected',
-    1: 'an expectation or a property failed',
+    1: 'an expectation was not met, or a property was violated',
     2: 'invalid input; one line says what is wrong and where',
-    3: 'no verdict: nothing was checked, or a search was cut short',
-    70: 'internal error; prints a command that reproduces it',
+    3: 'no verdict: nothing failed, but something was never checked, or a search ended early',
+    70: 'internal error of zablab; the message has a command that reproduces it',
     130: 'interrupted',
   },
 } as const;
@@ -155,7 +156,7 @@ export function referencePage(commands: readonly Command[]): string {
   ]);
   return `${[
     '# Commands',
-    '`npm run docs` writes this page from the declarations in `cli/commands`. `zablab help COMMAND`\nprints the same, also in Chinese. [Files](files.md) describes what commands read and write.',
+    'This page has the help of every command. `zablab help COMMAND` prints the same text in a terminal, and\n`--lang zh-CN` prints it in Chinese. [Files](files.md) describes what the commands read and write, and the\n[glossary](glossary.md) explains words such as story and capsule.',
     ...pages,
   ].join('\n\n')}\n`;
 }
@@ -164,5 +165,5 @@ function markdownOf({ heading, rows }: Section): string {
   const cells = listed(rows).map(([term, meaning]) => [term === '' ? '' : `\`${term}\``, meaning]);
   if (cells.length === 1 && cells.flat().includes('')) return `${heading}: ${cells.flat().join('')}`;
   const lines = cells.map((row) => `| ${row.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`);
-  return [`| ${heading} | |`, '|---|---|', ...lines].join('\n');
+  return [`| ${heading} | meaning |`, '|---|---|', ...lines].join('\n');
 }

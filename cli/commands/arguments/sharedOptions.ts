@@ -2,7 +2,7 @@
 import { flag, repeated, valued } from './declaration.ts';
 
 export const globalOptions = {
-  lang: valued('en|zh-CN', 'zh-CN', 'language (default: ZABLAB_LANG, then the locale)'),
+  lang: valued('en|zh-CN', 'zh-CN', 'language of the output (default: ZABLAB_LANG, then the locale)'),
 };
 
 /** Of every command that simulates an ensemble. */
@@ -11,55 +11,64 @@ export const ensembleOptions = {
   release: valued(
     'R',
     '3.8.0',
-    'release of ZooKeeper (default: as in the story, or the newest); ~3.4.8 takes the nearest modelled one of its line',
+    'release of ZooKeeper to simulate (default: as in the story, or the newest). With ~, as in ~3.4.8, zablab takes the nearest 3.4 release that it models',
   ),
   bugs: valued(
     'MODE',
     'as-released',
-    'as-released: with the bugs that are open in every release; fixed: without them',
+    'as-released: simulate the bugs that no release of ZooKeeper has fixed; fixed: simulate fixes for them',
   ),
   seed: valued('S', '2', 'seed of all random decisions (1 to 64 characters)'),
   set: repeated(
     'KEY=VALUE',
     'tickTime=500',
-    'change a setting (repeatable): tickTime=500, syncLimit=2, latency=1ms..20ms, variants=NAME …',
+    'change a setting (repeatable), such as tickTime=500, syncLimit=2 or latency=1ms..20ms; variants=NAME injects a bug',
   ),
 };
 
 /** Of commands that run one story to its end. */
 export const storyOptions = {
   ...ensembleOptions,
-  until: valued('TIME', '90s', 'end of the run in virtual time: 90s, 2m'),
+  until: valued('TIME', '90s', 'end the run at this virtual time, such as 90s or 2m'),
   do: repeated(
     '"TIME VERB …"',
     '"1.24s kill 3"',
-    'inject a fault or a request at this time (repeatable); "zablab help VERB" has an example. TIME/N means after N events of that time',
+    'add a fault or a request at this time (repeatable), as in "10s kill leader"; see "zablab help VERB". The time 6s/2 means: at 6 s, after the first two events of that instant',
   ),
 };
 
 /** How a verb names servers. */
 export const serverWords = {
-  '3   1,2   all': 'by id',
-  'leader, follower, observer': 'by their role at that time; two followers are two different ones',
-  rest: 'those that the step does not name; alone, those that the last fault spared',
+  '3   1,2   all': 'one server id, several ids, or all servers',
+  'leader, follower, observer':
+    'a server that has this role at that time; "follower,follower" selects two different followers',
+  rest: 'the servers that the step does not name; if the step names no others, the servers that the last fault did not hit',
 } as const;
 
 /** Of commands whose ensemble runs until it is stopped. */
 export const liveOptions = {
   ...ensembleOptions,
-  story: valued('FILE', 'story.yaml', 'run this story meanwhile, or use this zoo.cfg'),
-  record: valued('FILE', 'night.ndjson', 'write a recording for zablab run, view and explain'),
+  story: valued(
+    'FILE',
+    'story.yaml',
+    'take the servers from this zoo.cfg or story; the steps of a story run in the background',
+  ),
+  record: valued(
+    'FILE',
+    'night.ndjson',
+    'record what clients send in this file, which zablab run, view and explain can replay',
+  ),
 };
 
 export const json = flag('print only one JSON document on standard output');
 
 /** Of every command that only informs. */
-export const strict = flag('for CI: exit 1 if something bad was seen, and 3 if there is no verdict');
+export const strict = flag('for CI: exit with 1 if a failure was found, and with 3 if there is no verdict');
 
 /** Of every command that checks something. `Reports` writes them. */
 export const reportOptions = {
-  junit: valued('FILE', 'report.xml', 'write a JUnit report; its times are virtual'),
-  sarif: valued('FILE', 'report.sarif', 'write a SARIF report, for code hosts'),
+  junit: valued('FILE', 'report.xml', 'write a JUnit report; its durations are virtual time'),
+  sarif: valued('FILE', 'report.sarif', 'write a SARIF report, for example for GitHub code scanning'),
   summary: valued('FILE', 'summary.md', 'write a summary in Markdown'),
   json,
 };
@@ -67,7 +76,7 @@ export const reportOptions = {
 export const page = valued(
   'URL',
   'https://example.org/zablab/',
-  'address of the page for links (default: ZABLAB_PAGE)',
+  "URL of zablab's web page, for the links in reports (default: ZABLAB_PAGE)",
 );
 
 /** `findOption.ts` reads its word. */
@@ -82,13 +91,13 @@ export const findOrProperty = { ...find, text: `${find.text}; or the name of a p
 export const programLimit = valued(
   'TIME',
   '10m',
-  'programs only: a program that still waits at this virtual time has failed (default: 2m)',
+  'client programs only: a program fails if it has not finished at this virtual time (default: 2m)',
 );
 
 export const workers = valued(
   'N',
   '2',
-  'worker threads (default: as many as shorten the wait, up to one per core); results do not depend on it',
+  'number of threads (default: as many as speed up the work, at most one per core); the results are the same for any number',
 );
 
 /** The story that `npm start` runs and `zablab view` shows by default. */

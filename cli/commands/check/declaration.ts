@@ -5,7 +5,7 @@ import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 export const checkCommand = {
   name: 'check',
   group: 'test',
-  title: 'run all stories, client programs and recorded failures, and report which fail',
+  title: 'run all stories, client programs and saved failures, and report which fail',
   argument: {
     usage: '[folders and files]',
     max: Infinity,
@@ -18,13 +18,15 @@ export const checkCommand = {
       "'*.draft.yaml'",
       'skip the files and folders that match (repeatable): fixtures, *.draft.yaml, old/**',
     ),
-    noBuiltIn: flag('check only your files: no built-in stories, and no random runs of the model'),
-    detail: flag('list each built-in story'),
+    noBuiltIn: flag(
+      'check only your files: skip the built-in stories and, with --fuzz, the random runs of ZooKeeper alone',
+    ),
+    detail: flag('print a line for each built-in story'),
     until: programLimit,
     fuzz: valued(
       'N|TIME',
       '60s',
-      'search with random faults: N runs of each story, each program and the model, or for this time',
+      'also search with random faults: N runs for each story, for each program and for ZooKeeper alone, or this much time for all',
     ),
     shard: valued('I/N', '2/4', 'check only part I of N, so that N machines share the work'),
     workers,
@@ -32,10 +34,10 @@ export const checkCommand = {
     ...reportOptions,
   },
   examples: {
-    'zablab check': 'the built-in stories',
-    'zablab check stories': 'also every file in stories/',
-    'zablab check stories --fuzz 60s': 'then search for failures with random faults',
-    'zablab check stories --junit report.xml': 'with a report for CI',
+    'zablab check': 'check the built-in stories',
+    'zablab check stories': 'check the built-in stories and every file in stories/',
+    'zablab check stories --fuzz 60s': 'check the files, then search with random faults for 60 s',
+    'zablab check stories --junit report.xml': 'check the files, and write a JUnit report',
   },
   notes: [
     {
@@ -43,39 +45,42 @@ export const checkCommand = {
       rows: [
         [
           'folder',
-          'the files in it and its subfolders, except hidden ones and node_modules. Each file that is skipped gets a line',
+          'all files in the folder and its subfolders, except hidden files and node_modules. The output names each file that is skipped',
         ],
         ['*.yaml, *.yml, *.json', 'stories: each expectation must be met'],
         [
           '*.mjs, *.ts',
-          'modules with a default export, or with story and always. A client program must finish, and an invariant must hold',
+          'client programs, which must finish, and invariants, which must hold. A module needs a default export, or the exports "story" and "always"',
         ],
-        ['zoo.cfg', 'its ensemble loses the machine of its leader, and no property may be violated'],
-        ['*.zsim', 'capsules: the recorded failure must happen again'],
+        [
+          'zoo.cfg',
+          "a configuration: zablab simulates its servers and the loss of the leader's machine, and no property may be violated",
+        ],
+        ['*.zsim', 'capsules: the saved failure must happen again'],
         [
           'links of homework',
-          'a text file with the links that students have handed in: each is marked, and nothing built in runs',
+          'a text file with the links that students have handed in: zablab marks each answer, and skips the built-in stories',
         ],
       ],
     },
     {
       heading: 'GitHub Actions',
-      rows: { '': 'failures are shown beside the lines of the files, and the job gets the summary' },
+      rows: { '': 'zablab annotates the lines of the files that fail, and writes the summary of the job' },
     },
     {
       heading: 'What the options change',
       rows: {
         '--servers, --release, --bugs, --set':
-          'your stories and programs, and the random runs; without any of these, the built-in stories. Capsules run as recorded',
-        '--seed': 'the same; with --fuzz, only the seed of the search',
+          'apply to your stories, your programs and the random runs. They apply to the built-in stories only if you give no path and no --fuzz, and they never change a capsule',
+        '--seed': 'applies to the same runs as --servers; with --fuzz, it sets only the seed of the search',
       },
     },
   ],
   exitCodes: {
-    0: 'all passed',
-    1: 'at least one failed',
-    2: 'a file is invalid; all others have run',
-    3: 'nothing failed, but at least one has no verdict, or nothing has run',
+    0: 'all checks passed',
+    1: 'at least one check failed',
+    2: 'a file is invalid; all other files were checked',
+    3: 'nothing failed, but at least one check has no verdict, or nothing was checked',
     130: 'interrupted; no report is written',
   },
 } as const satisfies Declaration;

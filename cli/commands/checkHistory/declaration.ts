@@ -25,16 +25,20 @@ export const checkHistoryCommand = {
     failedCas: valued(
       'nothing|mismatch',
       'mismatch',
-      'Jepsen only: what a failed :cas shows (default: nothing in EDN, as in Knossos; mismatch in a log, as in Porcupine)',
+      'Jepsen only: whether a failed :cas proves nothing, or proves that the value differed (default: nothing for EDN files, as in Knossos; mismatch for text logs, as in Porcupine)',
     ),
-    states: valued('N', '5000000', 'maximum number of states in the search of one key (default: 1000000)'),
+    states: valued(
+      'N',
+      '5000000',
+      'give up on a key after searching this many states for a valid order of its operations (default: 1000000)',
+    ),
     json: { ...json, text: 'print one JSON document: {ok, operations, sessions, keys, guarantees}' },
   },
   examples: {
-    'zablab run stale-read --history clients.ndjson': 'write the history of a simulated run',
-    'zablab check-history clients.ndjson': 'check it',
-    'zablab check-history history.edn': 'check the history of a Jepsen test',
-    'zablab check-history history.edn --reads stale': 'the same; reads may return old data',
+    'zablab run stale-read --history clients.ndjson': 'save the client history of a simulated run',
+    'zablab check-history clients.ndjson': 'check a saved client history',
+    'zablab check-history history.edn': 'check the client history of a Jepsen test',
+    'zablab check-history history.edn --reads stale': 'check a Jepsen history, but allow reads of old data',
   },
   notes: [
     {
@@ -48,7 +52,7 @@ export const checkHistoryCommand = {
   ],
   exitCodes: {
     0: 'nothing contradicts the guarantees',
-    1: 'a guarantee is violated: the fewest operations that show it are printed',
-    3: 'no verdict: too many orders to try, or no operation',
+    1: 'a guarantee is violated; the output has the fewest operations that show the violation',
+    3: 'no verdict: the operations have too many possible orders to try, or the file has no operations',
   },
 } as const satisfies Declaration;

@@ -4,9 +4,9 @@ import { json, reportOptions, storyOptions } from '../arguments/sharedOptions.ts
 export const conformCommand = {
   name: 'conform',
   group: 'find',
-  title: 'play stories on real ZooKeeper servers, and compare them with the model',
+  title: 'run stories on real ZooKeeper servers, and compare the servers with the simulation',
   argument: {
-    usage: '<story …|recording>',
+    usage: '<story …|capture>',
     max: Number.POSITIVE_INFINITY,
     takes: ['realRecording', 'story', 'capsule'],
     missing: { id: 'wrong.recordingForgotten', params: {} },
@@ -15,51 +15,63 @@ export const conformCommand = {
     real: valued(
       'PATH',
       '/usr/share/java/zookeeper.jar',
-      'an installation of ZooKeeper, or a class path; needs Linux, Java and a C compiler',
+      'the folder in which ZooKeeper is installed, or a class path; needs Linux, Java and a C compiler',
     ),
-    java: repeated('OPTION', '-ea', 'an option of Java for each real server (repeatable), as in --java=-ea'),
-    out: valued('FOLDER', 'played', 'keep a bug report for each story here, with packets, logs and disks'),
+    java: repeated(
+      'OPTION',
+      '-ea',
+      'pass this option to the JVM of each real server (repeatable), as in --java=-ea',
+    ),
+    out: valued(
+      'FOLDER',
+      'played',
+      'write a bug report for each story into this folder, with the packets, logs and data directories',
+    ),
     ...storyOptions,
-    release: { ...storyOptions.release, text: 'release of the model (default: that of the real servers)' },
+    release: {
+      ...storyOptions.release,
+      text: 'release of ZooKeeper to simulate (default: the release of the real servers)',
+    },
     bugs: {
       ...storyOptions.bugs,
-      text: 'as-released (default): with the bugs that are open in every release; fixed: without them',
+      text: 'as-released (default): simulate the bugs that no release of ZooKeeper has fixed; fixed: simulate fixes for them',
     },
     ...reportOptions,
     json: {
       ...json,
-      text: 'print one JSON document: {release, counts, stories}; for a recording {cases, agreeing, differences}, or for the answers of a server {sequences, steps, agreeing, differences}',
+      text: "print one JSON document. For stories: {release, counts, stories}. For a capture of an ensemble: {cases, agreeing, differences}. For a capture of one server's replies: {sequences, steps, agreeing, differences}",
     },
   },
   examples: {
-    'zablab conform one-write --real /usr/share/java/zookeeper.jar': "on Debian's servers",
+    'zablab conform one-write --real /usr/share/java/zookeeper.jar': "use the ZooKeeper of Debian's package",
     'zablab conform ack-outlives-log --real /opt/zookeeper --out played':
-      'confirm a bug, and keep what a maintainer needs',
-    'zablab conform elections.ndjson.gz': 'check every case of a recording (one JSON object per line)',
-    'zablab conform tree.ndjson.gz': 'compare every answer and event that the clients of one server received',
-    'zablab conform sessions.ndjson.gz': 'compare how long sessions outlived their clients',
-    'zablab conform elections.ndjson --json': 'the same as JSON',
+      'confirm a bug on real servers, and save a bug report',
+    'zablab conform failure.zsim --real /opt/zookeeper': 'check a capsule on real servers',
+    'zablab conform one-write --real /opt/zookeeper --json': 'print the result as JSON',
   },
   notes: [
     {
-      heading: 'When a case agrees',
+      heading: 'When the simulation agrees with the real servers',
       rows: [
         [
           'a story',
-          'each vote, packet, reply and sync is equal, and at the end each role, epoch, log, znode and harm; there is one seed',
+          'in one run, every vote, packet, reply and fsync is equal. At the end, the roles, epochs, logs, znodes and harms are equal',
         ],
         [
-          'most cases',
-          'at least one of the seeds 0 to 255 gives every recorded leader, state, zxid, epoch file, sync mode and node',
-        ],
-        ['start orders', 'in addition, every seed gives the recorded leader, zxids and sync modes'],
-        [
-          'answers of a server',
-          'every field is equal on a standalone server and, except zxids, through a follower; times are not compared',
+          'a capture',
+          'a capture is a file of what real servers did; the repository has some, and the package has none. A captured case agrees if one of the seeds 0 to 255 reproduces all its leaders, states, zxids, epoch files, synchronisation modes and znodes',
         ],
         [
-          'sessions',
-          'the simulated servers give each expiry, with delays of up to 100 ms; cases that were only described have no steps',
+          'captured starts',
+          'in a case about the order in which servers start, every seed must also reproduce the leader, the zxids and the synchronisation modes',
+        ],
+        [
+          'captured replies',
+          'a simulated standalone server gives the same value in every field except times. Through a simulated follower, zxids may differ too',
+        ],
+        [
+          'captured sessions',
+          'the simulated servers reproduce the time of each expiry, if messages may take up to 100 ms. Cases that have only a description, and no steps, are not compared',
         ],
       ],
     },
@@ -67,6 +79,6 @@ export const conformCommand = {
   exitCodes: {
     0: 'everything agrees',
     1: 'something differs: the first different field of each case or step is printed',
-    3: 'a story has a step, or needs an order of threads, that real servers cannot be given',
+    3: 'no verdict: a story needs a step or an order of threads that zablab cannot force on real servers',
   },
 } as const satisfies Declaration;

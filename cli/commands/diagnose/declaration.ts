@@ -17,32 +17,33 @@ export const diagnoseCommand = {
     out: valued(
       'FILE',
       'story.yaml',
-      'write the story with the remedy, or the story of logs or disks (.yaml, .json)',
+      'write a story (.yaml, .json): your story with the remedy applied, or a story reconstructed from the logs or data directories',
     ),
     strict,
     json,
   },
   examples: {
-    'zablab diagnose paused-leader': 'a built-in story',
-    'zablab diagnose incident.yaml': 'your own story',
-    'zablab diagnose zoo.cfg': 'is it sound? Also Compose files and ConfigMaps',
-    'zablab diagnose zk1.log zk2.log zk3.log': 'what happened? "-" reads standard input',
-    'zablab diagnose zk1/ zk2/ zk3/': 'in which order is it safe to start them?',
-    'zablab diagnose incident.yaml --out fixed.yaml': 'write the story with the remedy',
+    'zablab diagnose paused-leader': 'explain the outages of a built-in story',
+    'zablab diagnose incident.yaml': 'explain the outages of your own story',
+    'zablab diagnose zoo.cfg': 'check a configuration; Compose files and ConfigMaps work, too',
+    'zablab diagnose zk1.log zk2.log zk3.log':
+      'reconstruct what happened from server logs; "-" reads standard input',
+    'zablab diagnose zk1/ zk2/ zk3/': 'read data directories, and find a safe order to start their servers',
+    'zablab diagnose incident.yaml --out fixed.yaml': 'save the story with the remedy applied',
   },
   notes: [
     {
       heading: 'Output',
       rows: [
-        ['outages', 'when no write could succeed, and servers that served late'],
-        ['cause', 'the fault or the mistake behind them'],
-        ['remedy', 'a setting or an action that helps and loses nothing, with its price'],
+        ['outages', 'the times in which no write could succeed, and the servers that began to serve late'],
+        ['cause', 'the fault, bug or wrong setting behind an outage'],
+        ['remedy', 'a setting or an action that helps without losing data, and its drawback'],
       ],
     },
   ],
   exitCodes: {
-    0: 'diagnosed; with --strict: and no problem was found',
-    1: 'with --strict: a problem was seen; a risk is only advice',
-    3: 'with --strict: the input shows too little',
+    0: 'the diagnosis is printed; with --strict, 0 also means that no problem was found',
+    1: 'with --strict: a problem was found. A finding that is only a risk does not count',
+    3: 'with --strict: the input has too little information for a verdict',
   },
 } as const satisfies Declaration;

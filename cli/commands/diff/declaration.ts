@@ -14,23 +14,23 @@ export const diffCommand = {
   },
   options: { ...storyOptions, json },
   examples: {
-    'zablab diff fresh-five@1 fresh-five@2': 'one story with two seeds',
-    'zablab diff before.ndjson after.ndjson': 'two runs that were saved with --trace',
-    'zablab diff before.ndjson my-story.yaml@7': 'a saved run and a new one',
-    'zablab diff fresh-five --do "6s kill leader"': 'what an intervention changes',
-    'zablab diff one-write --release 3.4.14': 'what an older release does differently',
+    'zablab diff fresh-five@1 fresh-five@2': 'compare two seeds of one story',
+    'zablab diff before.ndjson after.ndjson': 'compare two runs that were saved with --trace',
+    'zablab diff before.ndjson my-story.yaml@7': 'compare a saved run with a new run',
+    'zablab diff fresh-five --do "6s kill leader"': 'show what an added fault changes',
+    'zablab diff one-write --release 3.4.14': 'show what an older release does differently',
   },
   notes: [
     {
       heading: 'Runs',
       rows: {
-        'A, B': 'each a trace file, STORY@SEED or STORY',
-        B: 'options change only this run; by default it is the story of A',
+        'A, B': 'the two runs; each is a trace file, STORY@SEED or STORY',
+        B: 'options such as --do change only run B; without B, both runs use the story of A',
       },
     },
   ],
   exitCodes: {
     0: 'the runs are equal',
-    1: 'they differ',
+    1: 'the runs differ',
   },
 } as const satisfies Declaration;

@@ -5,7 +5,7 @@ import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 export const explainCommand = {
   name: 'explain',
   group: 'find',
-  title: 'print the harm of a failure, its bug, and the shortest chain of causes',
+  title: 'print the harm that a failure did, the bug behind it, and the shortest chain of causes',
   argument: {
     usage: '<capsule or story>',
     max: 1,
@@ -14,25 +14,34 @@ export const explainCommand = {
   },
   options: { ...storyOptions, find: findOrProperty, strict, json },
   examples: {
-    'zablab explain ack-outlives-log': 'a built-in story with a failure',
-    'zablab explain failure.zsim': 'a capsule written by "fuzz"',
-    'zablab explain my-story.yaml': 'your own story',
-    'zablab explain my-story.yaml --find lost-write': 'the causes of that harm',
+    'zablab explain ack-outlives-log': 'explain a built-in story that fails',
+    'zablab explain failure.zsim': 'explain a capsule that "zablab fuzz" has saved',
+    'zablab explain my-story.yaml': 'explain the failure of your own story',
+    'zablab explain my-story.yaml --find lost-write': 'explain how your story loses a write',
   },
   notes: [
     {
-      heading: 'How to read it',
+      heading: 'How to read the output',
       rows: [
-        ['a chain', 'each line caused the next, or prevented something expected'],
-        ['a transaction', 'if the failure is about one, its lines are included'],
-        ['▶', 'the bug acts here: a fix would have prevented the harm until this event'],
-        ['Violated', 'the property, and the values that violate it'],
+        [
+          'a chain',
+          'the event on each line caused the event on the next line, or prevented an expected event',
+        ],
+        [
+          'a transaction',
+          'if the failure concerns one transaction, the events of that transaction are listed, too',
+        ],
+        [
+          '▶',
+          'marks the event at which the bug acts: the last moment at which a fix would have prevented the harm',
+        ],
+        ['property', 'the line with this label names the violated property, and the time of the violation'],
       ],
     },
   ],
   exitCodes: [
     ['0, 1, 3', 'with --strict: the run has passed, has failed, or has no verdict'],
     ['0', 'the failure is explained'],
-    ['2', 'invalid input, or the run has no failure, or not the one of --find'],
+    ['2', 'invalid input, or the run does not fail, or it does not have the failure that --find names'],
   ],
 } as const satisfies Declaration;

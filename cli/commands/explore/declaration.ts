@@ -5,7 +5,7 @@ import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 export const exploreCommand = {
   name: 'explore',
   group: 'find',
-  title: 'explore every order of events after the end of a story',
+  title: 'try every possible order of the events that can follow a story, up to a bound',
   argument: {
     usage: '<story>',
     max: 1,
@@ -14,37 +14,42 @@ export const exploreCommand = {
   },
   options: {
     ...storyOptions,
-    bound: valued('LIST', 'crashes=1,writes=1', 'maximum number of faults and writes (default: writes=1)'),
-    until: { ...storyOptions.until, text: 'where the story ends and the search begins' },
+    bound: valued(
+      'LIST',
+      'crashes=1,writes=1',
+      'how many faults and writes to add at most, as in crashes=1,writes=1 (default: writes=1)',
+    ),
+    until: { ...storyOptions.until, text: 'stop the story at this virtual time, and explore from there' },
     within: valued(
       'TIME',
       '10s',
-      'maximum virtual time (default: 10s for stories with znodes, otherwise none)',
+      'explore at most this much virtual time (default: 10s for stories with znodes, otherwise no limit)',
     ),
-    states: valued('N', '5000000', 'maximum number of states (default: 1000000)'),
-    save: valued('FILE', 'search.bin', 'resume from this file, and save progress to it'),
+    states: valued('N', '5000000', 'stop after this many states (default: 1000000)'),
+    save: valued('FILE', 'search.bin', 'save the progress in this file; if the file exists, resume from it'),
     out: valued('FOLDER', 'failures', 'folder for failures (default: zablab-failures)'),
-    detail: flag('list each property with its number of cases'),
+    detail: flag('list each property, and how many times it was checked'),
     json,
   },
   examples: {
-    'zablab explore one-write --bound writes=1': 'every order of the events of one more write',
-    'zablab explore resync-diff --until 3.1s --bound writes=1': 'a write while a follower comes back',
+    'zablab explore one-write --bound writes=1': 'try every order of the events of one additional write',
+    'zablab explore resync-diff --until 2.33s --bound writes=1':
+      'try a write at every moment while a follower catches up',
   },
   notes: [
     {
-      heading: 'What can happen',
+      heading: 'Limits for --bound',
       rows: {
-        'crashes=N': 'a server is killed',
-        'powerFailures=N': 'a machine loses power and its unsynced writes',
-        'partitions=N': 'one server is cut off from the others',
-        'writes=N': 'a client writes',
+        'crashes=N': 'up to N times, a server is killed',
+        'powerFailures=N': 'up to N times, a machine loses power and its unsynced writes',
+        'partitions=N': 'up to N times, one server is cut off from the others',
+        'writes=N': 'up to N times, a client writes',
       },
     },
   ],
   exitCodes: {
-    0: 'complete for this bound, and no property is violated',
+    0: 'every order within the bound was tried, and no property is violated',
     1: 'a property is violated, or the ensemble stays without a leader',
-    3: 'no verdict: not complete, no property had a case, or a step of the story never happened',
+    3: 'no verdict: some orders were not tried, no property had anything to check, or a step of the story never took effect',
   },
 } as const satisfies Declaration;

@@ -11,8 +11,11 @@ export const listCommand = {
     ['zablab list', 'print the groups, and the names of their stories'],
     ['zablab list lost write', 'search by words, a log message or a whole question'],
     ['zablab list elections', 'print the names and titles of one group'],
-    ['zablab list bugs', 'the same for the three groups of bugs'],
-    ['zablab list --all --lang zh-CN', 'all titles, in Chinese'],
-    ['zablab list --json', 'print an array of {name, title, group}; bugs only with a group or --all'],
+    ['zablab list bugs', 'print the names and titles of the stories about bugs'],
+    ['zablab list --all --lang zh-CN', 'print all titles, in Chinese'],
+    [
+      'zablab list --json',
+      'print an array of {name, title, group}; it includes stories about bugs only if you give a group or --all',
+    ],
   ],
 } as const satisfies Declaration;

@@ -13,26 +13,41 @@ export const measureCommand = {
   },
   options: {
     ...ensembleOptions,
-    set: { ...ensembleOptions.set, text: 'compare with this setting; repeatable' },
-    runs: valued('N', '1000', 'runs of each fault (default: 50)'),
-    seed: { ...ensembleOptions.seed, text: 'seed of the first run; the others follow from it (default: 1)' },
-    max: repeated('[KIND=]TIME', 'leader-killed=5s', 'the longest outage that is allowed; repeatable'),
-    maxRounds: valued('N', '3', 'the most rounds of election that are allowed'),
-    picture: valued('FILE', 'outages.svg', 'draw the times as an SVG picture, two settings side by side'),
+    set: {
+      ...ensembleOptions.set,
+      text: 'measure with and without this setting, and compare the results (repeatable)',
+    },
+    runs: valued('N', '1000', 'number of runs for each kind of outage (default: 50)'),
+    seed: {
+      ...ensembleOptions.seed,
+      text: 'seed of the first run, from which the other seeds are derived (default: 1)',
+    },
+    max: repeated(
+      '[KIND=]TIME',
+      'leader-killed=5s',
+      'exit with 1 if an outage, or an outage of this kind, lasts longer (repeatable)',
+    ),
+    maxRounds: valued('N', '3', 'exit with 1 if an election takes more rounds'),
+    picture: valued(
+      'FILE',
+      'outages.svg',
+      'plot the outages in an SVG file; with --set, both settings side by side',
+    ),
     out: valued('FILE', 'story.yaml', 'write the run with the longest outage as a story'),
     strict,
     json,
   },
   examples: {
-    'zablab measure': 'three servers with default settings',
+    'zablab measure': 'measure three servers with default settings',
     'zablab measure zoo.cfg --set tickTime=500': 'compare your settings with a different tickTime',
-    'zablab measure zoo.cfg --max leader-killed=1s': 'for CI: exit code 1 if an outage lasts longer',
+    'zablab measure zoo.cfg --max leader-killed=1s':
+      'for CI: exit with 1 if killing the leader stops writes for more than 1 s',
   },
   notes: [
     {
       heading: 'Kinds of outages',
       rows: {
-        start: 'from the start of a quorum to the first leader',
+        start: 'the time from the start of a quorum of servers to their first leader',
         'leader-killed': 'the process of the leader ends, and its connections close',
         'leader-lost': 'the leader falls silent: its machine or network fails, or it is paused',
         'rolling-restart': 'each server restarts, 30 s apart, the leader last',
@@ -40,7 +55,7 @@ export const measureCommand = {
     },
   ],
   exitCodes: {
-    0: 'measured',
-    1: 'a limit is exceeded; with --strict also: a quorum elects no leader, a property is violated, or the zoo.cfg fails',
+    0: 'the outages were measured, and no limit is exceeded',
+    1: '--max or --max-rounds is exceeded. With --strict also: a quorum elects no leader, a property is violated, or the zoo.cfg fails its checks',
   },
 } as const satisfies Declaration;

@@ -4,7 +4,7 @@ import { reportOptions } from '../arguments/sharedOptions.ts';
 export const reportCommand = {
   name: 'report',
   group: 'find',
-  title: 'show the results of campaigns as a page',
+  title: 'turn the saved results of "zablab fuzz" into an HTML report',
   argument: {
     usage: '<results …>',
     max: Infinity,
@@ -12,20 +12,24 @@ export const reportCommand = {
     missing: { id: 'wrong.resultsForgotten', params: {} },
   },
   options: {
-    out: valued('FILE', 'report.html', 'the page (default: zablab-report.html): one file, without scripts'),
+    out: valued(
+      'FILE',
+      'report.html',
+      'the HTML file to write (default: zablab-report.html); it is self-contained and has no scripts',
+    ),
     strict: flag(
-      'for CI: exit 0 only if nothing failed, nothing was missed, and one build has done all planned runs',
+      'for CI: exit with 0 only if the searches passed, all planned runs are present, and all come from the same build of zablab',
     ),
     ...reportOptions,
   },
   examples: {
-    'zablab fuzz --runs 5000 --results night.ndjson': 'write results',
-    'zablab report night.ndjson': 'show them',
-    'zablab report part-*.ndjson --out all.html': 'merge those of several machines',
+    'zablab fuzz --runs 5000 --results night.ndjson': 'save the results of a search',
+    'zablab report night.ndjson': 'write the report of that search',
+    'zablab report part-*.ndjson --out all.html': 'merge the results of several machines',
   },
   exitCodes: {
-    0: 'the page is written; without --strict, whatever it shows',
+    0: 'the report is written. Without --strict, failures in the report do not change the exit code',
     1: 'with --strict: something failed',
-    3: 'the page is written, but there are no runs, or runs or shards are missing; with --strict, also any other lack of a verdict',
+    3: 'the report is written, but it has no runs, or some runs or shards are missing. With --strict also: a search has no verdict for another reason',
   },
 } as const satisfies Declaration;

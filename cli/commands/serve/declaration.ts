@@ -12,27 +12,27 @@ export const serveCommand = {
     port: valued(
       'N[,N…]',
       '8080',
-      'a port for each server, or the first of consecutive ones; 0: any free one (default: 2181)',
+      'client ports: one for each server, or the first of consecutive ports; 0 picks free ports (default: 2181)',
     ),
-    stopped: valued('IDS|all', '2,3', 'servers that are down until the verb start'),
+    stopped: valued('IDS|all', '2,3', 'leave these servers down until you send the verb "start"'),
     host: valued('ADDRESS', '127.0.0.1', 'interface to listen on (default: 127.0.0.1, this machine only)'),
     control: valued('PORT', '8181', 'accept verbs as HTTP POST requests on this port of 127.0.0.1'),
     controlHost: valued(
       'ADDRESS',
       '0.0.0.0',
-      'interface of that port instead, for a container; each client that reaches it controls the ensemble',
+      'interface for the port of --control, for use in a container; anyone who reaches that port controls the ensemble',
     ),
     strict: flag(
-      'exit with 1 if a property was violated, and with 3 if nothing happened or a step never came',
+      'exit with 1 if a property was violated, and with 3 if nothing happened or a step never took effect',
     ),
     json: { ...json, text: 'print one JSON object per line' },
   },
   examples: {
     'zablab serve': 'three servers on ports 2181, 2182 and 2183; prints the connect string',
-    'zablab serve --port 0 --control 8181': 'any free ports; verbs over HTTP',
-    'curl -d "kill 3" http://127.0.0.1:8181': 'server 3 crashes',
+    'zablab serve --port 0 --control 8181': 'use free client ports, and accept verbs over HTTP',
+    'curl -d "kill 3" http://127.0.0.1:8181': 'send a verb over HTTP: server 3 crashes',
     'zablab serve zoo.cfg --set tickTime=500':
-      'your servers and settings; addresses come from --host and --port',
+      'use the servers and settings of your zoo.cfg; addresses still come from --host and --port',
   },
   notes: [
     {
@@ -42,16 +42,17 @@ export const serveCommand = {
         'partition 1,2|3, heal': 'split the network between servers, and repair it',
         'slow 1 200ms, slow 1 normal': 'delay everything between server 1 and the others; end the delay',
         'expire all, expire 0x100…': 'expire sessions at once',
-        'lag 1 2s, lag 1 0s': 'clients of server 1 read old data; end the lag',
-        'create /a=1, get /a, ls /': 'fill and inspect the tree',
+        'lag 1 2s, lag 1 0s': 'server 1 applies commits 2 s late, so its clients read old data; end the lag',
+        'create /a=1, get /a, ls /': 'create, read and list znodes',
         'sessions, disconnect 1, isolate 1': 'list clients; close a connection; cut a client off',
-        'on 2nd create: loseReply': 'or loseRequest, commitLate, or any verb',
+        'on 2nd create: loseReply':
+          'lose the reply to the second create request; any other verb can follow the colon',
         'tick 30s, tick 30s pinging':
-          'advance virtual time instantly; the same, and connected clients keep their sessions',
-        reset: 'empty tree, same ports',
-        verdict: 'passed, failed or no verdict, since the last reset',
+          'jump 30 s ahead in virtual time; with "pinging", connected clients keep their sessions',
+        reset: 'start again without data, on the same ports',
+        verdict: 'print passed, failed or no verdict for the time since the last reset',
         'help, help cut': 'list all verbs; print the arguments of one',
-        'status, quit': 'print the state of the servers; end',
+        'status, quit': 'print the state of the servers; exit',
       },
     },
   ],
@@ -59,6 +60,6 @@ export const serveCommand = {
     0: 'ended by quit, the end of the input, or a signal',
     1: 'with --strict: a property was violated, or an expectation not met',
     2: 'invalid input, or a port is in use',
-    3: 'with --strict: nothing happened, or a step or trigger never came',
+    3: 'with --strict: nothing happened, a step never took effect, or a trigger never fired',
   },
 } as const satisfies Declaration;

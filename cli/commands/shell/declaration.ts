@@ -4,25 +4,29 @@ import { liveOptions } from '../arguments/sharedOptions.ts';
 export const shellCommand = {
   name: 'shell',
   group: 'learn',
-  title: 'type the commands of zkCli, to simulated servers or to real ones',
+  title: 'run zkCli commands against simulated servers or real ones',
   argument: { usage: '[command …]', max: Infinity, isCommandLine: true },
   options: {
     ...liveOptions,
-    connect: valued('HOST:PORT[,…][/PATH]', 'localhost:2181', 'real servers; PATH becomes the root'),
+    connect: valued(
+      'HOST:PORT[,…][/PATH]',
+      'localhost:2181',
+      'connect to these real servers instead of simulated ones; PATH is a chroot',
+    ),
     strict: flag(
-      'exit with 1 if a property was violated, and with 3 if nothing happened or a step never came',
+      'exit with 1 if a property was violated, and with 3 if nothing happened or a step never took effect',
     ),
   },
   examples: {
-    'zablab shell': 'three simulated servers; "help" lists the commands',
-    'zablab shell --connect localhost:2181': 'a real server',
-    'zablab shell --connect localhost:2181 ls -s /': 'one command',
-    'zablab shell < script.txt': 'the same script always has the same output',
+    'zablab shell': 'start three simulated servers; "help" lists the commands',
+    'zablab shell --connect localhost:2181': 'connect to a real server',
+    'zablab shell --connect localhost:2181 ls -s /': 'run one command, and exit',
+    'zablab shell < script.txt': 'run a script; its output is the same each time',
   },
   exitCodes: {
-    0: 'every command succeeded, or they were typed at the prompt',
-    1: 'a command of the script failed, and the others were run; with --strict, a property was violated',
+    0: 'every command of the script succeeded; an interactive shell also exits with 0',
+    1: 'a command of the script failed (the other commands still ran), or, with --strict, a property was violated',
     2: 'invalid options, or could not connect to any server',
-    3: 'with --strict: nothing happened, or a step or trigger never came',
+    3: 'with --strict: nothing happened, a step never took effect, or a trigger never fired',
   },
 } as const satisfies Declaration;

@@ -20,25 +20,29 @@ export const shrinkCommand = {
     json,
   },
   examples: {
-    'zablab shrink failure.zsim': 'writes failure.short.zsim',
-    'zablab shrink failure.zsim --find lost-write': 'continue the run until it loses a write, then shrink it',
+    'zablab shrink failure.zsim': 'write the shrunk capsule to failure.short.zsim',
+    'zablab shrink failure.zsim --find lost-write':
+      'continue the run until it loses a write, then shrink the story',
     'zablab shrink my-story.yaml --out short.yaml': 'write a story that you can edit',
   },
   notes: [
     {
       heading: 'How it works',
       rows: [
-        ['first', 'continues the run after the violation until it does harm, unless --find names a property'],
         [
-          'each step',
-          'tries fewer servers, fewer steps, simpler faults and constant delays, and keeps each change with which the same property is still violated',
+          'first',
+          'zablab continues the run after the violation until a harm such as a lost write appears; it skips this if --find names a property',
+        ],
+        [
+          'then',
+          'zablab tries fewer servers, fewer steps, simpler faults and constant delays. It keeps a change if the same property is still violated',
         ],
       ],
     },
   ],
   exitCodes: [
     ['0, 1, 3', 'with --strict: the run has passed, has failed, or has no verdict'],
-    ['0', 'the short story is written'],
+    ['0', 'the shrunk story is written'],
     ['2', 'invalid input, or the run has no failure'],
     ['130', 'interrupted; the shortest story so far is written'],
   ],

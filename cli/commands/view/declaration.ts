@@ -5,7 +5,7 @@ import { PAGE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 export const viewCommand = {
   name: 'view',
   group: 'learn',
-  title: 'view a story or a recorded failure in a browser, forwards and backwards',
+  title: 'play a story or a saved failure in a browser, forwards and backwards',
   argument: {
     usage: '[story, capsule, link or log…]',
     max: Number.POSITIVE_INFINITY,
@@ -18,33 +18,36 @@ export const viewCommand = {
       '8080',
       'listen on this port; 0: any free port (default: 4173, or any free port if that is in use)',
     ),
-    page: { ...page, text: 'start no server; print a link to this page instead (default: ZABLAB_PAGE)' },
-    article: flag('show the article about the election, and no run'),
+    page: {
+      ...page,
+      text: 'start no web server; print a link to the copy of the page at this URL (default: ZABLAB_PAGE)',
+    },
+    article: flag('show the article about leader election instead of a run'),
     open: flag('open the link in the browser'),
     export: valued(
       'FILE.html',
       'run.html',
-      'start no server; write the page and the run into one file instead',
+      'start no web server; write the page and the run into this one file',
     ),
     strict,
     json,
   },
   examples: {
-    'zablab view': 'serve the page on this machine, at its first screen',
-    'zablab view one-write --open': 'another story, and open the browser',
-    'zablab view fresh-five --set start.4=0.5s': 'the same story, but server 4 starts earlier',
-    'zablab view my-story.yaml': 'your own story; the link contains all of it',
-    'zablab view failure.zsim': 'a recorded failure, at the time of the failure',
+    'zablab view': 'serve the web page on this machine, and print its link',
+    'zablab view one-write --open': 'open a built-in story in the browser',
+    'zablab view fresh-five --set start.4=0.5s': 'view a story with server 4 starting at 0.5 s',
+    'zablab view my-story.yaml': 'view your own story; the link contains the whole story',
+    'zablab view failure.zsim': 'view a capsule, at the moment of its failure',
     'zablab view zk1.log zk2.log zk3.log':
-      'a reconstruction from the logs of servers, or else their roles on a timeline',
-    'zablab view split-brain --export split.html': 'one file to send or to keep, with the whole page in it',
+      "view a run reconstructed from server logs; if that fails, a timeline of the servers' roles",
+    'zablab view split-brain --export split.html': 'write one HTML file that plays the story without zablab',
   },
   notes: [
     {
       heading: 'Privacy',
       rows: [
-        ['server', 'listens on 127.0.0.1 only, so other machines cannot reach it'],
-        ['link', 'holds the whole story after the #, which browsers do not send to a server'],
+        ['server', 'the web server listens on 127.0.0.1 only, so other machines cannot reach it'],
+        ['link', 'a link holds the story after its #, and browsers do not send that part to a web server'],
       ],
     },
   ],

@@ -4,7 +4,7 @@ import { workers } from '../arguments/sharedOptions.ts';
 export const workerCommand = {
   name: 'worker',
   group: 'find',
-  title: 'run what "zablab fuzz --queue" distributes to several machines',
+  title: 'do a share of the runs that "zablab fuzz --queue" distributes to several machines',
   options: {
     queue: valued(
       'URL',
@@ -14,12 +14,12 @@ export const workerCommand = {
     workers,
   },
   examples: {
-    'redis-server': 'start Redis, once',
-    'zablab worker --queue redis://10.0.0.5:6379': 'on each machine',
-    'zablab fuzz --queue redis://10.0.0.5:6379 --runs 1000000': 'on one machine',
+    'redis-server': 'start one Redis server',
+    'zablab worker --queue redis://10.0.0.5:6379': 'start a worker on each machine',
+    'zablab fuzz --queue redis://10.0.0.5:6379 --runs 1000000': 'start the search on one machine',
   },
   exitCodes: {
     0: 'stopped with Ctrl-C; other workers take over the remaining runs',
-    2: 'Redis does not answer at the start, or refuses',
+    2: 'Redis does not answer when the worker starts, or refuses its requests',
   },
 } as const satisfies Declaration;

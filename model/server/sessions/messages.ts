@@ -10,7 +10,7 @@ import type { ConnectRequest } from './connecting.ts';
 export const sessionMessages = {
   /** The first message of a connection. */
   openSession: {
-    description: 'Client port: a client opens a session, or continues the one that it has.',
+    description: 'Client port: a client opens a session, or resumes its session on a new connection.',
     fields: { asked: data<ConnectRequest>() },
   },
   sessionOpened: {

@@ -18,7 +18,7 @@ import type { SessionMessage } from './messages.ts';
 
 const request = data<Request>();
 const client = integer('the number of the client');
-const socket = integer('number of the connection to the program outside the simulation');
+const socket = integer('number of the connection to the client outside the simulation');
 
 export const sessionEvents = {
   sessionChanged: {
@@ -54,7 +54,7 @@ export const sessionEvents = {
   },
   sessionExpired: {
     description:
-      'The leader has not heard of a session for longer than its timeout, and decides to end it. It has ended when that is committed.',
+      'The leader has heard nothing from a session for longer than its timeout, and decides to expire it. The session ends only when that decision is committed.',
     fields: {
       session,
       timeoutMs,
@@ -67,7 +67,8 @@ export const sessionEvents = {
     },
   },
   relayed: {
-    description: 'A program outside the simulation hears from a server.',
+    description:
+      'A simulated server sends a message to a client outside the simulation, such as a real client of `zablab serve`.',
     fields: {
       socket,
       server,
@@ -78,22 +79,24 @@ export const sessionEvents = {
   },
   /** Or none was made. */
   relayClosed: {
-    description: 'A server has closed the connection of a program outside the simulation.',
+    description: 'A simulated server has closed the connection of a client outside the simulation.',
     fields: { socket, server },
   },
   clientDisturbed: {
     description: 'A fault hits one client, or a request of that client fires a trigger.',
     fields: {
       /** 0: all clients outside. */
-      client: integer('the process of the client; real clients are numbered on from the last one'),
+      client: integer(
+        'the process number of the client; real clients get the numbers after those of the simulated processes',
+      ),
       /** `trigger`: one has fired that causes other faults. */
       fault: oneOf(
         ['loseRequest', 'loseReply', 'commitLate', 'trigger', 'disconnect', 'isolate', 'rejoin', 'move'],
         'what happens',
       ),
       trigger: orNull(text('the request that the trigger has waited for')),
-      operation: orNull(text('the operation of that request')),
-      path: orNull(text('its path')),
+      operation: orNull(text('the operation of the request')),
+      path: orNull(text('the path of the request')),
     },
   },
   treeChanged: {
@@ -102,22 +105,22 @@ export const sessionEvents = {
   },
   limitExceeded: {
     description:
-      'A connection exceeds `maxClientCnxns`, or a request, reply or transaction `jute.maxbuffer`.',
+      'A limit is exceeded: `maxClientCnxns` by a connection, or `jute.maxbuffer` by a request, a reply or a transaction.',
     fields: {
       /** A client refuses a `reply`. */
       what: oneOf(['connection', 'request', 'reply', 'proposal', 'log'], 'what is refused'),
       peer: orNull(integer('the other end of the connection; null for a transaction')),
-      size: integer('bytes, or connections'),
+      size: integer('the size in bytes, or the number of connections'),
       max: integer('the limit'),
     },
   },
   readOnlyRefused: {
-    description: 'A read-only server gives a client no session.',
-    fields: { client, reason: oneOf(['globalSession', 'noLocalSessions', 'notAsked'], 'why') },
+    description: 'A read-only server refuses to give a client a session.',
+    fields: { client, reason: oneOf(['globalSession', 'noLocalSessions', 'notAsked'], 'the reason') },
   },
   clientTurnedAway: {
-    description: 'A server that does not serve clients closes the connection of one.',
-    fields: { client, reason: oneOf(['looking', 'starting', 'leaderServes'], 'why') },
+    description: 'A server closes the connection of a client, because the server is not serving clients.',
+    fields: { client, reason: oneOf(['looking', 'starting', 'leaderServes'], 'the reason') },
   },
   clientAhead: {
     description: 'A server refuses a client that has seen a later transaction than the server has.',

@@ -5,8 +5,8 @@ title:
   zh-CN: 如果一半就算法定人数
 asks:
   en: >-
-    Four servers, two on each side of a split, and a mistake on purpose: half of them count as a quorum. What breaks?
-  zh-CN: 四台服务器，分区两侧各两台，并故意犯一个错误：一半就算法定人数。什么会被破坏？
+    Four servers, two on each side of a split, and an injected bug: half of them count as a quorum. What goes wrong?
+  zh-CN: 四台服务器，分区两侧各两台，并注入一个缺陷：一半就算法定人数。会出什么问题？
 answer:
   en: >-
     Both sides elect a leader, 2 and 4, and each can confirm writes that the other never sees. That is why a quorum is

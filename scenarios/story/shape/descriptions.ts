@@ -11,41 +11,51 @@ export const descriptions: Readonly<Record<string, string>> = {
   zablab: 'Version of this format.',
   name: 'Lower-case letters, digits and hyphens. A file without one is called by its file name.',
   title: 'One text, or one in each language: { en: …, zh-CN: … }.',
-  group: 'What it is about, in a word or two; lists of stories may have headings.',
+  group: 'The topic of the story, in a word or two. Lists of stories use it as a heading.',
   asks: 'The question that the run answers.',
   answer: 'The answer, in a sentence or two. It is shown after the run.',
-  source: 'Where it comes from: paper and phase, class and method, issue.',
+  source:
+    'What the story is based on: a part of the paper, a class and method of ZooKeeper, or a JIRA issue.',
   show: 'What the page draws of this story. It does not change the run.',
-  'show.layers': 'What is drawn beside the servers; by default, each layer for which the run has something.',
-  'show.headline': 'What the headline is about.',
+  'show.layers':
+    'What the page shows beside the servers; by default, every layer that has something to show in this run.',
+  'show.headline': 'The topic of the headline that the page shows above the run.',
   ensemble: 'The servers, with their settings as zoo.cfg names them.',
-  'ensemble.servers': 'How many (ids 1, 2, 3 …), or one by one: ids, or { id, role, log, currentEpoch … }.',
+  'ensemble.servers':
+    'The number of servers (with the ids 1, 2, 3 …), or a list of ids or of objects { id, role, log, currentEpoch … }.',
   'ensemble.servers.log': 'All transactions in the log: "1.1-1.5", or a list of such ranges, rising.',
-  'ensemble.servers.disk': 'The same as zxid, log, currentEpoch and acceptedEpoch beside id.',
-  'ensemble.servers.release': 'Its own release of ZooKeeper.',
-  'ensemble.servers.members': 'The servers that its own zoo.cfg lists; by default all.',
+  'ensemble.servers.disk':
+    'Another place for the keys zxid, log, currentEpoch and acceptedEpoch of this server.',
+  'ensemble.servers.release': 'The release of ZooKeeper that this server runs.',
+  'ensemble.servers.members': 'The servers that the zoo.cfg of this server lists; by default all.',
   'ensemble.servers.zxid':
     'Last transaction in the log: "3.7" (epoch and counter), 0x300000007, or -1 for an empty database that is not to be trusted.',
-  'ensemble.servers.currentEpoch': 'Last epoch whose leader it accepted; by default the epoch of zxid.',
-  'ensemble.servers.acceptedEpoch': 'Last epoch it promised; by default currentEpoch.',
-  'ensemble.servers.logicalClock': 'Rounds of election it has been through before the story begins.',
+  'ensemble.servers.currentEpoch':
+    'The epoch of the last leader that this server accepted; by default the epoch of its zxid.',
+  'ensemble.servers.acceptedEpoch':
+    'The highest epoch that this server has promised to follow; by default its currentEpoch.',
+  'ensemble.servers.logicalClock':
+    'How many election rounds this server has been through before the story begins.',
   'ensemble.observers': 'Ids of the servers that do not vote.',
   'ensemble.groups': 'Hierarchical quorums: every participant is in one group.',
   'ensemble.weights': 'Weight of each server within its group; by default 1.',
-  'ensemble.tickTime': 'Milliseconds; by default 2000.',
-  'ensemble.initLimit': 'Ticks; by default 10.',
-  'ensemble.syncLimit': 'Ticks; by default 5.',
+  'ensemble.tickTime': 'The length of a tick in milliseconds; by default 2000.',
+  'ensemble.initLimit':
+    'How many ticks a follower may take to connect to its leader and synchronise; by default 10.',
+  'ensemble.syncLimit':
+    'After how many ticks of silence a leader and a follower give each other up; by default 5.',
   'ensemble.cnxTimeout': 'Connect time-out of the election channel in milliseconds; by default 5000.',
-  'ensemble.startup': 'From the start of a process to its first election; by default 0s.',
+  'ensemble.startup': 'The time from the start of a server to its first election; by default 0s.',
   'ensemble.listening': 'For how much of the startup time the ports are open; by default all of it.',
   'ensemble.bugs': 'The same as `bugs` of the story.',
-  'ensemble.release': 'The release of ZooKeeper whose behaviour is meant; by default 3.9.5.',
+  'ensemble.release': 'The release of ZooKeeper to simulate; by default 3.9.5.',
   'ensemble.standalone': 'The one server runs alone, without elections.',
   'ensemble.connectToLearnerMasterLimit':
     'Ticks in which a learner must have connected; by default initLimit.',
   'ensemble.leaderConnectDelayDuringRetryMs':
     'Milliseconds between two tries of a learner to connect; by default what the release says.',
-  'ensemble.minNotificationInterval': 'Milliseconds of the first poll of an election; by default 200.',
+  'ensemble.minNotificationInterval':
+    'How many milliseconds a server in an election first waits for votes before it sends its own again; by default 200.',
   'ensemble.tcpKeepAlive': 'Whether hosts probe idle connections of the election port; false by default.',
   'ensemble.forceSync': 'Whether the log is synced before a transaction is acknowledged; true by default.',
   'ensemble.snapshotTrustEmpty':
@@ -58,21 +68,23 @@ export const descriptions: Readonly<Record<string, string>> = {
   'ensemble.localSessionsEnabled': 'Whether sessions stay on the server that opened them; false by default.',
   'ensemble.reconfigEnabled':
     'Whether clients can change the members; by default, if the story has a reconfig step or spare servers.',
-  'ensemble.standaloneEnabled': 'Whether a reconfig must leave two voters; true by default.',
+  'ensemble.standaloneEnabled':
+    'ZooKeeper’s standaloneEnabled. If true (the default), a reconfig must leave at least two voters.',
   'ensemble.spare':
     'Ids of further servers that are not members at first. Each starts with a zoo.cfg that lists the members and itself.',
   'ensemble.clientAddresses': 'By id: host:port for clients, as /zookeeper/config lists it.',
   'ensemble.localSessionsUpgradingEnabled':
-    'Whether such a session becomes a global one with its first ephemeral znode; false by default.',
+    'Whether a local session becomes a global one when it creates its first ephemeral znode; false by default.',
   'ensemble.minSessionTimeout': 'Milliseconds: no session has a shorter timeout; by default 2 ticks.',
   'ensemble.maxSessionTimeout': 'Milliseconds: no session has a longer timeout; by default 20 ticks.',
-  'ensemble.maxNotificationInterval': 'Milliseconds of the longest poll of an election; by default 60000.',
+  'ensemble.maxNotificationInterval':
+    'The longest wait for votes, in milliseconds, before a server sends its own again; by default 60000.',
   'ensemble.maxTimeToWaitForEpoch':
     'Milliseconds after which a new leader gives up if a server that voted for it looks for a leader again; -1, the default: it waits for initLimit.',
   'ensemble.commitLogCount': 'Transactions that the committed log keeps; by default 500.',
   'ensemble.snapCount': 'Transactions between snapshots; by default 100000.',
   'ensemble.snapshotSizeFactor':
-    'How much of the log on disk may be sent to a learner, as a part of the last snapshot; below 0: none.',
+    'How much of its log on disk a leader may send to a learner, as a fraction of the size of its last snapshot; below 0: none.',
   'ensemble.clients': 'How many clients; by default as many as the steps name.',
   'ensemble.counterMax': 'Highest counter of an epoch before its leader steps down.',
   'ensemble.maxClientCnxns': 'Connections from one address to one server; by default 60. 0: any number.',
@@ -92,10 +104,10 @@ export const descriptions: Readonly<Record<string, string>> = {
     'Simulated clients expire their own session after 4/3 of the timeout. By default from 3.9.3 on, except in format 1.',
   'ensemble.uptimeMs': 'How long the machines have run before the story begins. Session ids contain it.',
   'ensemble.zooCfg': 'Instead of servers and settings: the text of zoo.cfg, or of each server’s own.',
-  'ensemble.myid': 'The text of each server’s myid; without it, each of the list has its number.',
-  'ensemble.variants': 'Historical bugs and deliberate mistakes, switched on.',
+  'ensemble.myid': 'The text of each server’s myid file; by default each server has its own id there.',
+  'ensemble.variants': 'The bugs to inject, by name: real bugs of ZooKeeper, or invented ones.',
   network: 'How long messages take.',
-  'network.latency': 'Of every link; by default 500us..1500us.',
+  'network.latency': 'The latency of every link; by default 500us..1500us.',
   'network.partitions':
     'Packets on a cut link are dropped and arrive with the next retransmission (drop; default), or wait in a proxy and arrive at once (stall; default of format 1).',
   'network.giveUp': 'How long unacknowledged data waits before its connection is given up.',
@@ -118,11 +130,11 @@ export const descriptions: Readonly<Record<string, string>> = {
   'recorded.tick': 'This many microseconds passed at once.',
   'recorded.clocks': 'What the clocks of all servers were set to: microseconds since 1970.',
   expect: 'What must be true at the end.',
-  bugs: 'With (`as-released`) or without (`fixed`) the bugs that are open in every release of ZooKeeper; as released where the story names a release.',
+  bugs: 'Whether to simulate the bugs that no release of ZooKeeper has fixed (`as-released`), or fixes for them (`fixed`). The default is `as-released` if the story names a release, and `fixed` otherwise.',
   breaks: 'Properties that this story is expected to violate.',
   expectAt:
-    'When `expect` is judged; by default at `until`, and without that five seconds after the last step with a time of its own.',
-  until: 'The end. By default the run continues until its servers no longer change.',
+    'The time at which `expect` is checked. The default is `until`; without `until`, five seconds after the last step that has a time.',
+  until: 'The time at which the run ends. By default the run continues until its servers no longer change.',
   'step.at': 'At this time.',
   'step.optional': 'A run can pass although this step never happens, or finds nothing to act on.',
   'step.error':
@@ -131,11 +143,11 @@ export const descriptions: Readonly<Record<string, string>> = {
   'step.then': 'This long after the step before.',
   'step.every': 'Repeats the step at this interval; see `times` and `from`.',
   'step.from': 'The first time of an interval; by default one interval after the start.',
-  'step.times': 'How often.',
+  'step.times': 'How many times the step is repeated.',
   'step.when': 'Once an event has been seen: { event, by, nth } and any field of the event.',
   'step.wait': 'This long after the event.',
   'step.after': 'Once an event has been seen, as one line: 2nd appended by 3.',
-  'step.for': 'How long it lasts, until it is undone.',
+  'step.for': 'How long the fault lasts; it is undone after this time.',
   'step.on': 'The step waits for this request: "2nd create under /locks by 1", "reply to get".',
   ...Object.fromEntries(ofVerbs),
   'step.expect': 'What must be true at this moment.',
@@ -158,9 +170,9 @@ export const descriptions: Readonly<Record<string, string>> = {
     'How long the longest outage so far lasted: { atMost, atLeast }. In an outage no write could succeed.',
   'expectation.node': 'A znode on a server, or on each that runs (default): exists, data, version, children.',
   'expectation.session': 'The state of a session, by number or name of the client.',
-  'expectation.reached': 'Situations that the run has reached by then.',
+  'expectation.reached': 'Coverage goals that the run must have reached by then.',
   'expectation.breaks': 'Properties that are violated by then.',
   'expectation.holds': 'Properties that are not violated by then.',
-  'expectation.unless': 'The expectation says nothing about runs in which this holds.',
+  'expectation.unless': 'The expectation is not checked in runs in which this condition holds.',
   'expectation.text': 'The sentence to show instead of the built-in one.',
 };

@@ -54,7 +54,7 @@ export const latency = required(
   field<AuthoredLatency>({
     shape: latencyOr('normal'),
     written: placed(parts.latency),
-    description: 'The new latency, or normal.',
+    description: 'The new latency. The value normal restores the original latency.',
   }),
 );
 
@@ -71,5 +71,6 @@ export function signedMicros(text: Time): number {
 export const refuse = field<boolean>({
   shape: { kind: 'boolean' },
   written: bare(parts.flag),
-  description: 'Whether the firewall refuses connections; by default it drops their packets.',
+  description:
+    'If true, the firewall refuses connections with a reset. By default it drops their packets silently.',
 });

@@ -64,7 +64,8 @@ const atRequest = {
 export const clientFaultVerbs = {
   expire: verb({
     group: 'client',
-    description: 'Ends a session at once: its id as a text, its client, or all.',
+    description:
+      'Expires a session at once. Name the session by its id in quotes or by its client, or write all.',
     example: 'all',
     takes: {
       ...client,
@@ -87,7 +88,8 @@ export const clientFaultVerbs = {
   }),
   disconnect: verb({
     group: 'client',
-    description: 'Closes the connection of a client: its number, name or session, or all. Its session stays.',
+    description:
+      'Closes the connection of a client; its session stays open. Name the client by number, name or session id, or write all.',
     example: '1',
     takes: anyClient,
     fields: {},
@@ -107,18 +109,20 @@ export const clientFaultVerbs = {
       with: field<number | readonly number[]>({
         shape: either(serverId, serverIds),
         written: named(idsPart),
-        description: 'The servers at the site of that client. They are cut off from the others.',
+        description:
+          'Servers that stay on the side of the client: it still reaches them, and they are cut off from the other servers.',
       }),
       refuse,
       expires: field<boolean>({
         shape: { kind: 'boolean' },
         written: bare(parts.flag),
-        description: 'The session of the isolated client has expired when it returns.',
+        description: 'If true, the client finds its session expired when the isolation ends.',
       }),
       expiresAfter: field<Time>({
         shape: time,
         written: named(parts.time),
-        description: 'The session of the isolated client expires after this time, or earlier if it returns.',
+        description:
+          'The session of the client expires after this time of isolation, or when the isolation ends if that is sooner.',
       }),
     },
     effect(
@@ -165,7 +169,7 @@ export const clientFaultVerbs = {
   }),
   moveClient: verb({
     group: 'client',
-    description: 'Moves a client to a server.',
+    description: 'Makes a client reconnect to the given server.',
     example: '1 2',
     takes: client,
     fields: {
@@ -174,7 +178,7 @@ export const clientFaultVerbs = {
           shape: either(serverId, word('word', symbolicTargets), serverIds),
           written: placed(parts.servers),
           description:
-            'The server that the client uses. A real client does so whichever port it dials, and takes several in turn.',
+            'The server that the client uses from now on. A real client reaches this server whichever port it connects to; given several servers, it uses them in turn.',
         }),
       ),
     },
@@ -194,7 +198,8 @@ export const clientFaultVerbs = {
   }),
   loseRequest: verb({
     ...atRequest,
-    description: "Loses a client's next write, or the request that `on` names, with its connection.",
+    description:
+      'Breaks the connection of a client before its next write reaches the server. With `on`, the fault hits the request that `on` names instead.',
     draw: drawnAt('request'),
     weight: 3,
     simpler: nothingSimpler,
@@ -202,7 +207,7 @@ export const clientFaultVerbs = {
   loseReply: verb({
     ...atRequest,
     description:
-      "Loses the reply to a client's next write, or to the request that `on` names, with its connection.",
+      'Lets the next write of a client take effect, but breaks the connection before the reply arrives. With `on`, the fault hits the request that `on` names instead.',
     draw: drawnAt('write'),
     weight: 4,
     simpler: nothingSimpler,
@@ -210,7 +215,7 @@ export const clientFaultVerbs = {
   commitLate: verb({
     ...atRequest,
     description:
-      "Closes a client's connection at its next write, and commits that after the client has looked for it.",
+      'Breaks the connection of a client at its next write, and delays the commit. The client reconnects and does not find its write, which is committed afterwards.',
     draw: drawnAt('write'),
     weight: 8,
     simpler: (loseReply, values) => [{ loseReply, on: values.on }],

@@ -21,30 +21,32 @@ export const commandLine = {
   startup: field<Time>({
     shape: time,
     written: named(parts.time),
-    description: 'From this start to the first election.',
+    description: 'The time that the server needs from this start until it begins its first election.',
   }),
   listening: {
     ...field<Time>({
       shape: time,
       written: named(parts.time),
-      description: 'For how much of the startup time the ports are open.',
+      description: 'For how much of its startup time the server already has its ports open.',
     }),
     beside: 'startup',
   },
   myid: field<number>({
     shape: serverId,
     written: named(parts.integer),
-    description: 'What its file myid says. With another number than its own, the server exits.',
+    description:
+      'The number in the myid file of the server. If the number is not its own id, the server exits.',
   }),
   members: field<readonly number[]>({
     shape: serverIds,
     written: named(parts.memberList),
-    description: 'The servers that its new zoo.cfg lists.',
+    description: 'The server starts with a new zoo.cfg that lists these servers.',
   }),
   zooCfg: field<string | number>({
     shape: either(text(ZOO_CFG_MAX, 0), serverId),
     written: () => [],
-    description: 'The text of its new zoo.cfg, or the id of the server whose first text it gets.',
+    description:
+      'The server starts with this text as its zoo.cfg. A server id instead of a text means the zoo.cfg with which that server began.',
   }),
 };
 

@@ -29,7 +29,8 @@ export const link: typeof pair = { ...pair, written: placed(parts.link) };
 export const ways = field<'both' | 'one'>({
   shape: word('word', ['both', 'one']),
   written: () => [],
-  description: 'Both ways, or one way only: from the first to the second.',
+  description:
+    'both (the default): the fault affects both directions. one: it affects only what the first server sends to the second.',
 });
 
 export const drawWays = ({ choices }: Drawing) => ({ ways: choices.pick(['both', 'one'] as const) });
@@ -41,7 +42,7 @@ const onePort = {
   port: field<(typeof PORTS)[number]>({
     shape: word('word', PORTS),
     written: named(portPart),
-    description: 'The port that is blocked; connections to the other one continue.',
+    description: 'The port that is blocked, election or quorum. Connections to the other port keep working.',
   }),
   refuse: { ...refuse, beside: 'port' },
 };
@@ -162,7 +163,7 @@ export const cutVerbs = {
   partition: verbWithEnd({
     group: 'link',
     description:
-      'Splits the network: servers reach each other only if some side names both. A single side is cut off from the rest.',
+      'Splits the network into sides. Two servers reach each other only if they are together on some side. If you name only one side, it is cut off from all other servers.',
     example: '1,2|3 for 15s',
     takes: {
       kind: 'sides',
@@ -181,7 +182,7 @@ export const cutVerbs = {
   }),
   flap: verbWithEnd({
     group: 'link',
-    description: 'The link between two servers goes down and up again, until it heals.',
+    description: 'Makes the link between two servers go down and up repeatedly, until the link is healed.',
     example: '1-3 down 100ms up 200ms for 2s',
     takes: pair,
     fields: {
@@ -219,7 +220,8 @@ export const cutVerbs = {
   }),
   bridge: verbWithEnd({
     group: 'link',
-    description: 'Splits the servers in two halves, and this one sees both.',
+    description:
+      'Splits the other servers into two halves that cannot reach each other. The named server still reaches both halves.',
     example: '3 for 5s',
     trial: ['2.5s kill 3'],
     takes: server,
@@ -227,7 +229,7 @@ export const cutVerbs = {
       among: field<AuthoredTargets>({
         shape: members.shape,
         written: named(parts.servers),
-        description: 'Which servers; by default all.',
+        description: 'The servers that are split into halves; by default all.',
       }),
     },
     effect: (through, { among = 'all' }, { cast, path }) => [
@@ -244,11 +246,20 @@ export const cutVerbs = {
     weight: 25,
     simpler: asAnyCut,
   }),
-  ring: ring('ring', 30, 'Each of these sees its two neighbours only.'),
-  majoritiesRing: ring('majoritiesRing', 35, 'Each of these sees a different majority.'),
+  ring: ring(
+    'ring',
+    30,
+    'Arranges these servers in a ring, in which each server reaches only its two neighbours.',
+  ),
+  majoritiesRing: ring(
+    'majoritiesRing',
+    35,
+    'Cuts links so that each of these servers reaches a majority, but no two reach the same majority.',
+  ),
   blockPort: verbWithEnd({
     group: 'link',
-    description: 'No other server can use one port of these servers, until heal.',
+    description:
+      'Blocks the election port or the quorum port of these servers for all other servers, until heal.',
     example: '3 quorum refuse for 5s',
     takes: ids,
     fields: { ...onePort, port: required({ ...onePort.port, written: placed(portPart) }) },

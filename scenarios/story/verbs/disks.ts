@@ -29,7 +29,7 @@ const asKill = (kill: unknown): readonly parts.Fields[] => [{ kill }];
 const operations = field<readonly DiskOperationKind[]>({
   shape: listOf(word('word', diskOperations), 1, diskOperations.length),
   written: named(() => parts.operations),
-  description: 'Which operations; by default all.',
+  description: 'The kinds of disk operations that the fault affects, such as append or sync; by default all.',
 });
 
 const places = {
@@ -45,7 +45,8 @@ const damagedPlace = field<AuthoredDiskPlace>({
       key: part.keys[0] ?? null,
       part: parts.within(key, part),
     })),
-  description: 'What: { record } counted from the end of the log, { cell } or { file }.',
+  description:
+    'What is corrupted. { record: 0 } is the last record of the log, and 1 the record before it. { cell: currentEpoch } is an epoch file. { file: NAME } is a snapshot.',
 });
 
 const EPOCHS = ['currentEpoch', 'acceptedEpoch', 'currentEpoch.tmp', 'acceptedEpoch.tmp', 'updatingEpoch'];
@@ -116,7 +117,7 @@ const lossBy = (by: Violations['by'], ...shownBy: readonly string[]): Violations
 export const diskVerbs = {
   slowDisk: verbWithEnd({
     group: 'disk',
-    description: 'Disks on which operations take longer.',
+    description: 'Makes the disk operations of these servers take longer.',
     example: '2 50ms operations sync for 5s',
     takes: servers,
     fields: { latency, operations },
@@ -145,7 +146,7 @@ export const diskVerbs = {
   }),
   failDisk: verbWithEnd({
     group: 'disk',
-    description: 'Disks on which operations fail.',
+    description: 'Makes the disk operations of these servers fail with an error.',
     example: '2 operations append failures 1',
     takes: servers,
     fields: {
@@ -153,7 +154,7 @@ export const diskVerbs = {
       failures: field<number>({
         shape: integer(1, 1_000_000),
         written: named(parts.integer),
-        description: 'How many of each kind fail; by default all until repairDisk.',
+        description: 'How many operations of each kind fail. By default all fail until repairDisk.',
       }),
     },
     effect: (targets, values) =>
@@ -179,7 +180,8 @@ export const diskVerbs = {
   }),
   repairDisk: verb({
     group: 'disk',
-    description: 'Disks on which nothing fails, and no sync is ignored, from now on.',
+    description:
+      'Repairs the disks of these servers: operations no longer fail, and syncs are no longer ignored.',
     example: '2',
     takes: servers,
     fields: {},
@@ -192,7 +194,7 @@ export const diskVerbs = {
   }),
   fillDisk: verbWithEnd({
     group: 'disk',
-    description: 'Disks without room.',
+    description: 'Fills the disks of these servers, so that no space is left.',
     example: '2 for 500ms',
     takes: servers,
     fields: {},
@@ -215,7 +217,7 @@ export const diskVerbs = {
   }),
   freeDisk: verb({
     group: 'disk',
-    description: 'Disks with room again.',
+    description: 'Frees space on the full disks of these servers.',
     example: '2',
     takes: servers,
     fields: {},
@@ -228,7 +230,8 @@ export const diskVerbs = {
   }),
   flipByte: verb({
     group: 'disk',
-    description: 'Disks on which something becomes unreadable. A server finds that out when it reads there.',
+    description:
+      'Corrupts a log record or a file on the disks of these servers. A server notices the damage only when it reads that place.',
     example: '2 cell currentEpoch',
     takes: servers,
     fields: { of: required(damagedPlace) },
@@ -253,7 +256,7 @@ export const diskVerbs = {
   loseDisk: verb({
     group: 'disk',
     description:
-      'Replaces the disk of a stopped server with an empty one. With a part, deletes only that, and restarts a server that runs.',
+      'Replaces the disk of a stopped server with an empty one. With the field part, it deletes only that part of the data, and restarts the server if it is running.',
     example: '2',
     takes: servers,
     fields: {
@@ -277,7 +280,7 @@ export const diskVerbs = {
   restoreDisk: verb({
     group: 'disk',
     description:
-      'Puts back what the disk had earlier, as from a backup or a machine image, and restarts a server that runs.',
+      'Restores the disk of a server to its contents at an earlier time, as from a backup or a machine image. A running server is restarted.',
     example: '2 500ms',
     takes: servers,
     fields: {
@@ -286,7 +289,7 @@ export const diskVerbs = {
           shape: anyTime,
           written: placed(parts.time),
           description:
-            'When the backup was taken, rounded down to 100ms; -5s is five seconds before the step.',
+            'The time at which the backup was taken, rounded down to 100ms. A negative time counts back from the step: -5s is five seconds before it.',
         }),
       ),
     },
@@ -302,7 +305,7 @@ export const diskVerbs = {
   ignoreSyncs: verbWithEnd({
     group: 'disk',
     description:
-      'Disks that lie about fsync: a power failure loses all that was written in the last 30 s, synced or not.',
+      'Makes the disks of these servers ignore fsync: a power failure then loses everything written in the last 30 s, synced or not.',
     example: '2 for 5s',
     takes: servers,
     fields: {},

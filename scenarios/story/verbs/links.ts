@@ -48,7 +48,7 @@ function conditionOf({ type, ...fields }: AuthoredMessage, { cast, path }: Place
 export const linkVerbs = {
   delay: verbWithEnd({
     group: 'link',
-    description: 'Changes the latency of a link; normal brings the old one back.',
+    description: 'Changes the latency of a link. The value normal restores the original latency.',
     example: '1-3 200ms for 5s',
     takes: link,
     fields: { latency, ways },
@@ -91,7 +91,7 @@ export const linkVerbs = {
   }),
   reset: verb({
     group: 'link',
-    description: 'Resets the connections between two servers.',
+    description: 'Resets the TCP connections between two servers.',
     example: '1-3',
     takes: pair,
     fields: {},
@@ -105,7 +105,7 @@ export const linkVerbs = {
   forget: verb({
     group: 'link',
     description:
-      'A firewall forgets the connections between two servers: their packets vanish, and neither server notices.',
+      'Makes a firewall forget the open connections between two servers: the packets of these connections vanish, and neither server is notified.',
     example: '1-3',
     takes: pair,
     fields: {},
@@ -118,7 +118,8 @@ export const linkVerbs = {
   }),
   dropPackets: verbWithEnd({
     group: 'link',
-    description: 'Some packets between two servers are lost and sent again, so they arrive late.',
+    description:
+      'Drops a percentage of the packets between two servers. TCP sends them again, so they arrive late.',
     example: '1-3 20 for 5s',
     takes: link,
     fields: {
@@ -126,7 +127,7 @@ export const linkVerbs = {
         field<number>({
           shape: { kind: 'number', min: 0, max: 90 },
           written: placed(parts.decimal),
-          description: 'Percentage of packets that are lost; 0 ends it.',
+          description: 'The percentage of packets that are lost; 0 ends the fault.',
         }),
       ),
       ways,
@@ -151,7 +152,7 @@ export const linkVerbs = {
   loseName: verbWithEnd({
     group: 'link',
     description:
-      'The names of these servers do not resolve for the others. Servers that have their addresses keep them.',
+      "Makes DNS lookups of these servers' host names fail. A server that has already resolved an address keeps using it.",
     example: '3 for 5s',
     takes: ids,
     trial: ['2.5s kill 2 for 100ms'],
@@ -167,7 +168,7 @@ export const linkVerbs = {
   }),
   restoreName: verb({
     group: 'link',
-    description: 'The names of these servers resolve again.',
+    description: "Makes DNS lookups of these servers' host names work again.",
     example: '3',
     takes: ids,
     fields: {},
@@ -180,24 +181,26 @@ export const linkVerbs = {
   }),
   hold: verbWithEnd({
     group: 'message',
-    description: 'Holds a message that the first sends to the second, and what comes after it.',
+    description:
+      'Holds back a message from the first server to the second, and all later messages on the same connection.',
     example: 'leader>1 commit as late for 1s',
     takes: { ...pair, written: placed(parts.direction) },
     fields: {
       message: field<AuthoredMessage>({
         shape: record({ type: word('message', messageTypes) }, ['type'], { others: scalar }),
         written: () => [parts.messageType, parts.messageFields].map((part) => ({ key: null, part })),
-        description: 'Which message: { type } and any field of it; by default any message.',
+        description:
+          'The message to hold back, by its type and any of its fields, as in { type: commit }; by default any message.',
       }),
       nth: field<number>({
         shape: integer(1, 1_000_000),
         written: bare(() => parts.nth),
-        description: 'Which of the matching messages; by default the next.',
+        description: 'Holds back the Nth matching message; by default the next one.',
       }),
       as: field<string>({
         shape: { kind: 'name' },
         written: named(parts.name),
-        description: 'The name under which it is held; by default held.',
+        description: 'A name for the held message, by which letGo releases it; by default "held".',
       }),
     },
     effect: (ends, { message, nth, as = 'held' }, place) => [

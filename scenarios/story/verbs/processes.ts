@@ -38,7 +38,7 @@ export const processVerbs = {
   kill: verbWithEnd({
     group: 'process',
     description:
-      'Kills processes; what they appended stays. An id, a list, all, leader, a follower, the rest, an observer, a server, the last to sync.',
+      'Kills the processes of these servers. Data that they have written survives, even if it was not synced. Name the servers by id, as a list, or as all, leader, a follower, the rest, an observer, a server or the last to sync.',
     example: 'leader for 1s',
     takes: servers,
     fields: {},
@@ -52,14 +52,15 @@ export const processVerbs = {
   }),
   powerOff: verbWithEnd({
     group: 'process',
-    description: 'Cuts the power of servers; what was not synced may be lost.',
+    description: 'Cuts the power of these servers. Data that they have written but not synced may be lost.',
     example: '1,2 torn for 1s',
     takes: servers,
     fields: {
       unsynced: field<(typeof UNSYNCED)[number]>({
         shape: word('word', UNSYNCED),
         written: bare((key) => parts.oneOf(key, UNSYNCED)),
-        description: 'What becomes of unsynced writes: all lost, a prefix kept, or the last record torn.',
+        description:
+          'What happens to unsynced writes. lost (the default): all are lost. prefix: the first few survive. torn: the last surviving record is incomplete.',
       }),
     },
     effect: (targets, { unsynced = 'lost' }) =>
@@ -97,7 +98,7 @@ export const processVerbs = {
   start: verb({
     group: 'process',
     description:
-      'Starts servers that do not run. A word such as leader means the server that it has stopped.',
+      'Starts servers that are not running. Here a role such as leader means the server that an earlier step stopped under that role.',
     example: '2 startup 100ms',
     trial: ['1.5s kill 2'],
     takes: idsInUse,
@@ -105,7 +106,7 @@ export const processVerbs = {
       apart: field<Time>({
         shape: time,
         written: named(parts.time),
-        description: 'Time between the starts of a step that starts several.',
+        description: 'If the step starts several servers, the time between one start and the next.',
       }),
       ...commandLine,
     },
@@ -119,7 +120,8 @@ export const processVerbs = {
   }),
   pause: verbWithEnd({
     group: 'process',
-    description: 'Stops processes; their sockets continue receiving.',
+    description:
+      'Freezes the processes of these servers, as a long garbage collection does. Their sockets keep receiving data.',
     example: 'leader for 12s',
     takes: servers,
     fields: {},
@@ -133,7 +135,8 @@ export const processVerbs = {
   }),
   hang: verbWithEnd({
     group: 'process',
-    description: 'Stops one thread of a server; the others continue. A restart ends that, too.',
+    description:
+      'Freezes one thread of a server while its other threads keep running. resume or a restart ends the hang.',
     example: 'leader prep for 5s',
     takes: servers,
     fields: {
@@ -141,7 +144,7 @@ export const processVerbs = {
         shape: word('word', threadNames),
         written: bare((key) => parts.oneOf(key, threadNames)),
         description:
-          'Which: prep proposes writes, sync logs them, commit applies them and answers clients; main elects, reads from the leader, or pings the followers. By default prep of a leader, else main.',
+          'The thread that hangs. prep proposes writes. sync logs them. commit applies them and answers clients. main runs the election, reads from the leader, or pings the followers. The default is prep on a leader, and main on other servers.',
       }),
     },
     effect: (targets, { thread }) =>
@@ -155,7 +158,7 @@ export const processVerbs = {
   }),
   resume: verb({
     group: 'process',
-    description: 'Resumes paused processes; of others, the threads that hang.',
+    description: 'Resumes paused servers. On a server that is not paused, it resumes the threads that hang.',
     example: 'all',
     takes: servers,
     fields: {},
@@ -175,12 +178,12 @@ export const processVerbs = {
       rate: field<number>({
         shape: { kind: 'number', min: 0.001, max: 1_000 },
         written: named(parts.decimal),
-        description: 'Rate of the clock; 1 is normal speed.',
+        description: 'The speed of the clock: 1 is normal, and 1.5 is 50 % too fast.',
       }),
       jump: field<Time>({
         shape: anyTime,
         written: named(parts.time),
-        description: 'Jump of the clock, which may be negative.',
+        description: 'How far the clock jumps; a negative time sets it back.',
       }),
     },
     someOf: ['rate', 'jump'],
@@ -207,7 +210,8 @@ export const processVerbs = {
   }),
   newAddress: verb({
     group: 'process',
-    description: 'The host gets a new address; its name leads there from now on.',
+    description:
+      'Gives the host of a server a new IP address. Its host name resolves to the new address from then on.',
     example: '2',
     takes: servers,
     fields: {},
@@ -221,7 +225,7 @@ export const processVerbs = {
   lag: verbWithEnd({
     group: 'process',
     description:
-      'These servers apply each commit late, unless they lead or one of their clients waits for a write or a sync.',
+      'Makes these servers apply each commit late, so their clients read old data. A server does not lag while it leads, or while one of its clients waits for a write or a sync.',
     example: '2 200ms for 1s',
     takes: servers,
     fields: {
@@ -229,7 +233,8 @@ export const processVerbs = {
         field<Time>({
           shape: time,
           written: placed(parts.time),
-          description: 'How late; 0s ends the lag, and so does a restart.',
+          description:
+            'How late the server applies each commit. A value of 0s ends the lag; a restart ends it, too.',
         }),
       ),
     },
@@ -249,7 +254,7 @@ export const processVerbs = {
   settle: verb({
     group: 'process',
     description:
-      'Ends all faults of these servers, cuts them off from the others, and cancels steps that wait for an event.',
+      'Leaves these servers to recover: ends all their faults, cuts them off from all other servers, and cancels the steps that still wait for an event.',
     example: '2,3',
     takes: members,
     fields: {},

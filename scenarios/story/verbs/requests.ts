@@ -107,10 +107,12 @@ export const requestVerbs: Readonly<Record<KeysOf<AuthoredRequest>, Verb>> = {
       ),
       descriptions: {
         through: 'The server that the client uses.',
-        client: 'Which client; by default 1.',
-        count: 'How many writes, to path0, path1 …; by default 1.',
-        window: 'How many may wait for their answers at once; by default 1.',
-        session: 'own: a session for this step alone. kept: the one that is open, or one that stays open.',
+        client: 'The number of the client that sends the request; by default 1.',
+        count:
+          'The number of writes; by default 1. Several writes go to numbered paths: /a0, /a1 and so on for the path /a.',
+        window: 'How many of the writes may be waiting for their replies at the same time; by default 1.',
+        session:
+          'own (the default): the client opens a session for this step alone. kept: the client uses its open session, or opens one and leaves it open.',
       },
       written: [
         ...at(parts.assignment),
@@ -140,7 +142,8 @@ export const requestVerbs: Readonly<Record<KeysOf<AuthoredRequest>, Verb>> = {
   ),
   sync: request<Under<AuthoredRequest, 'sync'>>(
     {
-      description: 'A client waits until its server has all that the leader has proposed.',
+      description:
+        'A client calls sync: it waits until its server has caught up with everything that the leader has proposed.',
       example: '2',
       shape: record(inSession),
       written: sessionWords,

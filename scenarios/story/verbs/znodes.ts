@@ -102,20 +102,22 @@ const members = listOf(either(serverId, text(1_000)), 1, 3 * SERVER_ID_MAX);
 export const serviceVerbs: Readonly<Record<Name, Verb>> = {
   create: service<Asked<'create'>>(
     {
-      description: 'A client creates a znode: persistent by default.',
+      description: 'A client creates a znode, which is persistent by default.',
       example: '/job-=1 ephemeral sequential by alice',
       shape: record({ ...creation, ...asked, nextSequence: counter, firstVersion: counter }, ['path']),
       descriptions: {
-        by: 'Which client, by number or name; 1 by default.',
-        through: 'The server to use. By default the client stays where it is.',
+        by: 'The client that sends the request, by number or name; by default 1.',
+        through: 'The server that the client connects to. By default the client keeps its current server.',
         timeout: 'Session timeout that the client asks for; 4s by default.',
         host: 'The machine of the client. By default each client has its own.',
-        readOnly: 'Whether a new session accepts a read-only server; by default as readOnlyMode.',
-        nextSequence: 'The number of its first sequential child, to test an overflow; 0 by default.',
-        firstVersion: 'The version of its data, to test an overflow; 0 by default.',
-        acl: 'Who may do what, as zkCli takes it; world:anyone:cdrwa by default.',
-        container: 'The leader deletes it after it has lost its last child.',
-        ttl: 'Time to live, counted from the last change of its data.',
+        readOnly:
+          'Whether a new session accepts a read-only server. The default is the setting readOnlyMode of the ensemble.',
+        nextSequence:
+          'The sequence number that the first sequential child of the new znode gets; by default 0. Set it to test an overflow.',
+        firstVersion: 'The initial data version of the new znode; by default 0. Set it to test an overflow.',
+        acl: 'The access control list, in the syntax of zkCli; by default world:anyone:cdrwa.',
+        container: 'Creates a container znode, which the leader deletes after its last child is gone.',
+        ttl: 'The time to live of the znode, counted from the last change of its data.',
       },
       written: [
         ...at(parts.znodeWithData),
@@ -150,16 +152,17 @@ export const serviceVerbs: Readonly<Record<Name, Verb>> = {
   ),
   get: reading(
     'getData',
-    'A client reads a znode. watch: one event at the next change. sync: first catch up with the leader.',
+    'A client reads a znode. With watch, it gets one event at the next change. With sync, its server first catches up with the leader.',
   ),
   children: reading('getChildren', 'A client lists the children of a znode.'),
   exists: reading(
     'exists',
-    'A client asks whether there is a znode. watch: one event when it is created, changed or deleted.',
+    'A client asks whether a znode exists. With watch, it gets one event when the znode is created, changed or deleted.',
   ),
   multi: service<Asked<'multi'>>(
     {
-      description: 'A client makes several changes at once: all happen, or none.',
+      description:
+        'A client makes several changes atomically: all of them take effect, or none. This verb is available only in stories.',
       example: '',
       shape: record({ parts: listOf(change, 1, PARTS_MAX), ...asked }, ['parts']),
       written: null,
@@ -176,7 +179,8 @@ export const serviceVerbs: Readonly<Record<Name, Verb>> = {
   ),
   watch: service<Asked<'watch'>>(
     {
-      description: 'A client gets an event for every change of a znode. below: of all znodes below it too.',
+      description:
+        'A client sets a persistent watch, which reports every change of a znode. With below, it also reports changes of all descendants.',
       example: '/a below',
       shape: record({ path: znode, ...asked, below: yes }, ['path']),
       written: [...at(pathPart), ...flags('below')],
@@ -198,11 +202,13 @@ export const serviceVerbs: Readonly<Record<Name, Verb>> = {
           ...asked,
         }),
         descriptions: {
-          add: 'Ids of servers that join as voters, or their lines: server.4=zoo4:2888:3888;2181.',
+          add: 'The servers that join as voters: ids, or lines such as server.4=zoo4:2888:3888;2181.',
           remove: 'Ids of servers that leave.',
-          members: 'All members, instead of add and remove: ids, or lines of a dynamic file.',
-          observers: 'Ids of servers that join, or stay, without a vote.',
-          version: 'The version that the configuration must have, in hexadecimal.',
+          members:
+            'The complete new list of members, instead of add and remove: ids, or lines of a dynamic configuration file.',
+          observers:
+            'Ids of servers that are observers after the change, whether they are new or already members.',
+          version: 'The change is refused unless the current configuration has this version, in hexadecimal.',
         },
         written: [
           ...['add', 'remove', 'members', 'observers'].flatMap(named(parts.memberList)),
@@ -219,11 +225,14 @@ export const serviceVerbs: Readonly<Record<Name, Verb>> = {
     effect: (one, _values, place) => [asking(one, () => [{ type: 'closeSession' }], place)],
   }),
   killClient: verb({
-    ...ofClient(2, "Ends a client's process. Its session stays until it expires."),
+    ...ofClient(2, 'Kills the process of a client. The session of the client stays open until it expires.'),
     effect: (one, _values, place) => [{ kind: 'kill', process: processOf(one, place) }],
   }),
   pauseClient: verbWithEnd({
-    ...ofClient(3, "Stops a client's process; with `for`, for this long."),
+    ...ofClient(
+      3,
+      'Freezes the process of a client, as a long garbage collection does. The field `for` says how long.',
+    ),
     effect: (one, _values, place) => [{ kind: 'pause', process: processOf(one, place) }],
     end: { by: [], of: ({ process }) => ({ kind: 'resume', process }) },
   }),

@@ -23,8 +23,8 @@ import { sessionMessages } from '../../../model/server/sessions/messages.ts';
 import { sessionEvents } from '../../../model/server/sessions/observation.ts';
 import { threadNames } from '../../../model/server/vocabulary.ts';
 
-const incarnation = integer('how often the process has started');
-const link = { from, to: serverId('the server that receives it') };
+const incarnation = integer('how many times the process has started');
+const link = { from, to: serverId('the receiving server') };
 const held = { name: text('the name of the held message'), ...link };
 
 const kernelEvents = {
@@ -44,12 +44,15 @@ const kernelEvents = {
   resume: { description: 'A paused process resumes.', fields: {} },
   hang: {
     description: 'A thread of a server hangs, or continues.',
-    fields: { thread: oneOf(threadNames, 'which thread'), isOver: flag('whether it continues') },
+    fields: {
+      thread: oneOf(threadNames, 'which thread'),
+      isOver: flag('true if the thread continues, false if it begins to hang'),
+    },
   },
   clockChange: {
     description: 'The clock of a server changes its rate, or jumps.',
     fields: {
-      ratePpm: integer('how fast the clock runs: 1,000,000 is right'),
+      ratePpm: integer('the speed of the clock, in parts per million: 1,000,000 is normal speed'),
       jumpUs: integer('microseconds by which the clock jumps'),
     },
   },
@@ -66,11 +69,11 @@ const kernelEvents = {
   linkHeal: { seenBy: 'none', description: 'Messages from one server reach another again.', fields: link },
   retransmitted: {
     seenBy: 'none',
-    description: 'TCP sends again what was dropped on a cut link.',
+    description: 'TCP retransmits data that was dropped on a cut link.',
     fields: { ...link, port: text('the port of the connection: election, quorum or client') },
   },
   messageHeld: { seenBy: 'none', description: 'A message is held back.', fields: held },
-  messageReleased: { seenBy: 'none', description: 'A message that was held back is sent on.', fields: held },
+  messageReleased: { seenBy: 'none', description: 'A message that was held back is released.', fields: held },
 } as const satisfies Events;
 
 /** By their headings in `docs/reference/events.md`. */

@@ -70,21 +70,22 @@ const groups: readonly (readonly [title: string, path: RegExp])[] = [
   ['Sentences and languages', /^scenarios\/(?:run\/narration|text)\/|^api\/message/],
   ['Fuzzing, shrinking, explaining', /^search\/(?:fuzz|shrink|explain)\//],
   ['Capsules and links', /^(?:search\/capsule|scenarios\/story\/link)\//],
-  ['Recordings of real ensembles', /^apps\/conform\//],
+  ['Captures of real ensembles', /^apps\/conform\//],
   ['Runs and results', /^/],
 ];
 
 /** What each entry of `package.json` is for, in the order of the page. */
 const purposes: Readonly<Record<string, string>> = {
-  zablab: 'stories, runs, sentences, fuzzing. `zablab/scenarios` is the same.',
-  'zablab/serve': 'an ensemble that serves real clients, [for your tests](serve.md)',
+  zablab: 'reads, runs, narrates and fuzzes stories. `zablab/scenarios` is an alias.',
+  'zablab/serve': 'starts a simulated ensemble that real clients connect to, [for your tests](serve.md)',
   'zablab/recipes': '[locks, queues and elections](recipes.md) for client programs',
-  'zablab/test': '[an assertion about a story](invariants.md), and arbitraries, for any test runner',
-  'zablab/vitest': 'the same, and searches as tests of vitest',
-  'zablab/node-test': 'the same for `node:test`',
-  'zablab/fast-check': 'arbitraries for property tests',
-  'zablab/model': "ZooKeeper's servers, and the properties that are checked",
-  'zablab/sim': 'the simulator, which knows nothing of ZooKeeper',
+  'zablab/test': '[claims and `assertHolds`](invariants.md), and generators of stories, for any test runner',
+  'zablab/vitest':
+    'everything in `zablab/test`, plus `invariant`, which declares a search as a test of vitest',
+  'zablab/node-test': 'everything in `zablab/test`, plus `invariant` for `node:test`',
+  'zablab/fast-check': 'generators (arbitraries) of stories and faults, for property tests with fast-check',
+  'zablab/model': 'the simulated ZooKeeper servers, and the properties that zablab checks',
+  'zablab/sim': 'the deterministic simulator itself, which is independent of ZooKeeper',
 };
 
 const manifest = JSON.parse(readFileSync('package.json', 'utf8')) as {
@@ -157,7 +158,7 @@ function taskSection({ title, example, names }: Task): string {
     return entryOf(exported);
   });
   const code = readFileSync(`tools/generate/docs/examples/${example}.ts`, 'utf8').trimEnd();
-  return `### ${title}\n\n${lines.join('\n\n')}\n\nFor example,\n\n\`\`\`ts\n${code}\n\`\`\`\n\nprints\n\n\`\`\`text\n${outputs[example]}\n\`\`\`\n`;
+  return `### ${title}\n\n${lines.join('\n\n')}\n\nFor example:\n\n\`\`\`ts\n${code}\n\`\`\`\n\nThe example prints:\n\n\`\`\`text\n${outputs[example]}\n\`\`\`\n`;
 }
 
 const groupOf = ({ file }: Exported): string => groups.find(([, path]) => path.test(file))?.[0] ?? '';
@@ -186,18 +187,17 @@ const sections = (names: readonly string[], level: string): string =>
 
 export const apiPage = `# Using zablab in a program
 
-The package has typed entries for \`import\` and \`require\`:
+The package has these entry points. Each has TypeScript types, and works with both \`import\` and \`require\`.
 
 ${entryList}
 
-\`zablab\`, \`zablab/fast-check\`, \`zablab/model\` and \`zablab/sim\` also work with bundlers.
+The entry points \`zablab\`, \`zablab/fast-check\`, \`zablab/model\` and \`zablab/sim\` also work with bundlers.
 
-A function that checks its options can be the callback of an array, as in \`scenarios.map(runScenario)\`: it ignores the
-index and the array. Other arguments that it would not use are errors.
+This page describes the core of the API, which is the supported way to use zablab from code. Your editor shows all other
+exports with their types, and zablab's web site lists them on the page "Other exports". The declarations below omit \`readonly\` on fields.
 
-This page has the core, which is the supported way to use zablab from code. Your editor shows all other
-exports with their types, and zablab's web site lists them on the page "Other exports".
-\`readonly\` is left out of the fields below.
+Functions that take options throw an error if you pass an argument that they would not use. The exception is the index and the array that
+\`map\` passes to its callback, so \`scenarios.map(runScenario)\` works.
 
 ## The core
 
@@ -206,8 +206,8 @@ ${sections(['zablab/serve', 'zablab/test', 'zablab/vitest', 'zablab/node-test', 
 
 export const exportsPage = `# Other exports
 
-The exports outside [the core](api.md) serve the page and the commands. They keep working in later versions, too, but their
-types follow the model and gain fields and cases. \`readonly\` is left out of the fields below.
+This page lists the exports that are not part of [the core API](api.md). zablab's web page and commands use them. They keep working in later
+versions, but their types may gain fields and cases as the simulation grows. The declarations below omit \`readonly\` on fields.
 
 ${byGroup}
 ${sections(['zablab/model', 'zablab/sim'], '##')}`;

@@ -46,12 +46,12 @@ repairDisk: ends the failures of disks.
 fillDisk: leaves no space on disks.
 freeDisk: makes space on full disks.
 loseDisk: replaces disks with empty ones.
-flipByte: damages a record, a cell or a file on disks.
+flipByte: corrupts a log record, an epoch file or a snapshot on the disks of servers.
 answeredAre: expects that the writes to these paths were answered.
 unansweredAre: expects that a write to each of these paths was not answered.
 breaksAre: expects that these properties are violated.
 holdsAre: expects that these properties hold.
-reachedAre: expects that these situations have occurred.
+reachedAre: expects that the run has reached these coverage goals.
 epochIs: expects the epochs of servers.
 establishedIs: expects which leader a quorum has accepted.
 leaderIs: expects which server is elected.
@@ -72,14 +72,14 @@ StoryText: is a story that was read, with the positions of its parts in the text
 StoryTexts: holds the title, question and answer of a story.
 stories: lists the built-in stories.
 storyTitles: lists the names and titles of the built-in stories that teach, without loading them.
-storyNamed: returns a built-in story, also one of a bug.
+storyNamed: returns the built-in story with this name, or undefined. It also finds the stories about bugs.
 loadStory: loads one built-in story, or returns null if none has this name.
-readStory: reads YAML or JSON. It throws a `ScenarioError` with the line and column of a mistake.
+readStory: reads a story from YAML or JSON text. If the text is invalid, it throws a `ScenarioError` with the line and column.
 writeStory: writes a story as YAML.
 writeSteps: returns the steps of a story as YAML, without indentation.
 checkScenario: returns the value as a story, or throws a `ScenarioError`.
 jsonSchema: returns the JSON Schema of stories, in draft 2020-12.
-resolveScenario: checks a story and fills in the defaults.
+resolveScenario: validates a story and fills in its defaults. The result is what `runScenario` takes.
 resolveListed: does what `resolveScenario` does, for a story without a `zoo.cfg` or decisions.
 ResolvedScenario: is a checked story with its defaults filled in.
 UndecidedScenario: is a story without `decisions`.
@@ -100,7 +100,7 @@ AuthoredLatency: is a constant such as `2ms`, a range such as `1ms..3ms`, or a s
 Text: is one text for both languages, or one for each.
 Time: is a number with a unit, such as `1.5s`.
 Path: lists the keys and indices that lead to a part of a story.
-ScenarioError: reports a mistake in a story, with its place.
+ScenarioError: reports an error in a story, with its place.
 ScenarioWarning: reports something doubtful in a story.
 isAboutOption: returns whether an error is about an option such as `--set`, and not about the file.
 applySettings: changes a story as `--set` does.
@@ -122,8 +122,8 @@ FirstQuorum: describes the first quorum to start, and the leader that it elects.
 withInterventions: adds faults and requests at exact moments, as `--do` does.
 InterventionOptions: holds the options of `withInterventions`.
 positionAfterEvent: returns the number after the slash of an intervention that directly follows an event.
-eventsOfInstant: counts the events of an instant, up to and including that of a row.
-holdOfMessage: returns the `hold` for the message that a row sends, or null if it sends none.
+eventsOfInstant: counts the events of an instant, up to and including the event of a given trace entry.
+holdOfMessage: returns the `hold` for the message that a trace entry sends, or null if it sends none.
 HoldOfMessage: holds the fields by which a `hold` finds exactly one message.
 momentAt: returns the fields of a step that happens at this time.
 PossibleFault: is a verb, with the reason if it is not possible now.
@@ -136,10 +136,10 @@ targetWords: lists the roles by which an intervention can name a server.
 
 # Runs
 runScenario: runs a story to its end.
-beginRun: returns a run at time 0, which you can advance, inspect and fork.
+beginRun: returns a run at virtual time 0. You can advance the run, inspect it, and fork it into independent copies.
 resultOf: returns the result of a run so far.
 RunOptions: holds the options of `runScenario` and `beginRun`.
-RunResult: holds the servers, elections, expectations and properties at the end of a run, with its `account` and `verdict`. `isOk` says whether it has passed.
+RunResult: holds the state of the servers, the elections, and the results of all expectations and properties at the end of a run. `verdict` says whether the run passed, failed or has no verdict, and `account` lists the reasons. `isOk` is true if the run passed.
 Account: lists what was asked of a run, and what happened to each of it.
 Entry: is one thing in an account, which was seen, was missed or is bad.
 Remark: is an entry that was missed or is bad.
@@ -157,14 +157,14 @@ KnownBug: names the bug behind a violation, and the release that fixes it.
 OpenBugs: says on which open bugs of ZooKeeper a result depends.
 Chronicle: holds the elections, synchronisations and other facts that a run has recorded.
 claimOf: returns what an expectation claims about a run.
-PropertyResult: says whether a property was violated, held, or had nothing to judge.
+PropertyResult: says whether a property was violated, held, or had nothing to check.
 propertyResult: returns the result of a property from its verdict.
 byResult: groups properties by their result.
 Outages: holds the outages of a run, and the times with several leaders.
 OutageCause: is the reason for an outage.
 outageText: returns the message about the cause of an outage.
-ownProperty: makes a property of your own, for `runScenario`, `beginRun` and `breachOf`.
-OwnPropertyDefinition: names the events that a property watches, what it remembers, and how it judges.
+ownProperty: defines a property of your own, which you can pass to `runScenario`, `beginRun` and `breachOf`.
+OwnPropertyDefinition: names the events that a property watches, the state that it keeps, and how it checks them.
 EventKind: is the name of an event.
 ZabStates: gives the state of each server and client at one instant.
 establishedLeader: returns the leader that a quorum has accepted, or null. Of several it returns that of the highest epoch.
@@ -207,20 +207,20 @@ tellError: writes an error as one line.
 tellWarning: writes a warning as one line.
 tellErrorFrom: writes an error as one line, from a catalogue that you have loaded.
 tellWarningFrom: writes a warning as one line, from a catalogue that you have loaded.
-Line: is a message about one row of a trace.
+Line: is a message about one entry of a trace.
 Weight: says whether a line belongs to the summary or to the details.
-Narration: is what a narration remembers of the rows that it has read.
+Narration: is what a narration remembers of the trace entries that it has read.
 copyNarration: copies a narration, so that it can continue in two ways.
-narrate: reads the next row, and returns its line if it has one.
-narrateAll: turns the rows of a trace into lines, which are plain data in no language.
+narrate: reads the next trace entry, and returns its line if it has one.
+narrateAll: turns the events of a trace into the lines of a narration. A line is plain data, which `tell` puts into words.
 narrateEnding: returns the lines about the end of a run.
-tell: returns the sentence of a line in English or Chinese.
+tell: returns the sentence for one line of a narration, in English or Chinese.
 
 # Searches
-fuzzCase: draws a story from a seed, and runs it until a property is violated.
-FuzzCase: is a drawn story with its outcome.
+fuzzCase: generates a random story from a seed, and runs it until it ends or violates a property.
+FuzzCase: is a generated story with its outcome.
 Convergence: says whether the servers recovered after the faults of a run.
-describeSwarm: returns messages about what a run has drawn.
+describeSwarm: returns messages about the ensemble and the faults that were generated for a run.
 ASSERTION: replaces the name of a property when an assertion of the model has failed.
 Failure: is the first violation of a run.
 knownBugBehind: returns the known bug whose fix lets the property hold, or null.
@@ -228,7 +228,7 @@ Played: is a run with its failure, if it has one.
 PlayOptions: holds the options of `playStory`.
 profileNames: lists the values of `--profile`.
 searchNames: lists the values of `--search`.
-shrinkStory: returns a shorter story that violates the same property.
+shrinkStory: returns a shorter story that violates the same property. It returns null if the given story does not violate that property.
 Shrunk: is the shortest story that was found, with the work that it took.
 ShrinkOptions: holds the options of `shrinkStory`.
 explainFailure: returns the chain of events from a fault to a violation.
@@ -251,14 +251,14 @@ Replay: says whether a failure happened again, and how closely.
 ReplayOptions: holds the parts and limits of a replay.
 ReplayDifference: is a recorded value beside that of the replay.
 beginReplay: returns a replay at time 0, which you can advance and fork.
-anyStory: draws stories for a property test. They shrink by the rules of fast-check.
-anyFaultPlan: draws faults, as steps for your own story.
-breachOf: runs a story, and returns the first property that is violated, or null.
-StoryConstraints: limits what `anyStory` draws.
-FaultPlanConstraints: limits what `anyFaultPlan` draws.
-faultWords: lists the kinds of faults that are drawn. A fault shrinks towards the first ones.
-FuzzOptions: holds the options of a campaign.
-FaultWord: is a kind of fault that can be drawn.
+anyStory: returns a fast-check arbitrary that generates whole stories. fast-check shrinks a generated story that fails.
+anyFaultPlan: returns a fast-check arbitrary that generates lists of faults, which you add to the steps of your own story.
+breachOf: runs a story, and returns its first violation, or null if the story passes.
+StoryConstraints: limits the stories that `anyStory` generates.
+FaultPlanConstraints: limits the faults that `anyFaultPlan` generates.
+faultWords: lists the kinds of faults that the arbitraries generate. Shrinking replaces a fault by a kind that is earlier in this list.
+FuzzOptions: holds the options of a search.
+FaultWord: is a kind of fault that the arbitraries can generate.
 
 # Analyses
 diagnose: finds the outages of a story, their causes and a remedy. It returns null if the run has too many events.
@@ -271,63 +271,92 @@ droppedPacketsNote: returns a note if dropped packets would change the outages o
 Distribution: holds the median, the 95th percentile and the longest of some times.
 distributionOf: returns the distribution of some times.
 OutageSample: is the outage of one run, with its story.
-sampleOutages: runs an ensemble once in each situation, as `zablab measure` does.
+sampleOutages: runs an ensemble once for each kind of outage, as `zablab measure` does.
 Situation: is a fault that `zablab measure` tries.
 situations: lists the faults that `zablab measure` tries.
-checkHistory: checks a history against ZooKeeper's guarantees.
-readHistory: reads a history of zablab, Jepsen or Porcupine.
+checkHistory: checks a client history against ZooKeeper's guarantees.
+readHistory: reads a client history of zablab, Jepsen or Porcupine.
 History: holds what clients sent and received.
-HistoryOperation: is one request of a history, with its reply.
+HistoryOperation: is one request of a client history, with its reply.
 HistoryOptions: holds the options of `checkHistory`.
-HistoryRecorder: makes a history from the rows of a trace.
+HistoryRecorder: makes a client history from the entries of a trace.
 HistoryReport: holds a finding for each guarantee.
 HistoryVerdict: is the verdict on a guarantee. It is `none` if nothing in the history could violate it.
 Finding in guarantees.ts: is the verdict on one guarantee, with the operations that show it.
 Guarantee: is a promise of ZooKeeper to its clients.
-Conformity: says under which seed the model agrees with a recorded case, or where it differs.
-readRecording: reads one recorded case of a real ensemble.
-Recording in recording.ts: is one recorded case of a real ensemble.
-readService: reads what a real server answered its clients. It returns null for a recording of another kind.
-RecordedService: holds recorded requests, paths or sessions.
-ServiceConformity: lists the recorded steps at which the model differs.
+Conformity: says under which seed the model agrees with a captured case, or where it differs.
+readRecording: reads one captured case of a real ensemble.
+Recording in recording.ts: is one captured case of a real ensemble.
+readService: reads a capture of what a real server answered its clients. It returns null for a capture of another kind.
+RecordedService: holds captured requests, paths or sessions.
+ServiceConformity: lists the captured steps at which the model differs.
 
 # Clients
 serve: starts an ensemble for real clients, and resolves once it is ready.
 ServeOptions: holds the options of `serve`.
-Ensemble: serves real clients. Each verb of `zablab serve` is a method.
+Ensemble: is a running simulated ensemble that real clients connect to. Common verbs of `zablab serve` are methods, and `do` takes any verb as a line of text.
 invariant: adds a test that searches for a run in which an invariant does not hold.
-InvariantOptions: describes an invariant about servers or about a program.
-EnsembleView: is what an invariant sees at one instant.
-ServerView: is what an invariant sees of one server.
-Client in programClient.ts: is the argument of a program. It opens sessions and waits in virtual time.
-ZooKeeper: is a session of a program.
-RecipeClient: lists the methods that recipes use. Each ZooKeeper client has them.
-Agreed: throws unless all clients say the same.
-AtMostOne: throws if two clients hold something at the same time.
-OnlyOnce: throws if something happens twice.
-Together: throws if a client passes before all have entered.
-Fenced: stands for what a lock protects. It refuses a holder once it has seen a later one.
+InvariantOptions: is either a `StoryInvariant` or a `ProgramInvariant`.
+EnsembleView: is the state of the ensemble at one instant, as an invariant receives it.
+ServerView: is the state of one server at one instant, as an invariant receives it.
+Client in programClient.ts: is the argument that a client program receives. It opens sessions, and sleeps in virtual time.
+ZooKeeper: is one session of a client program, with the usual methods of a ZooKeeper client.
+RecipeClient: lists the methods that the recipes need from a client. Every ZooKeeper client library has such methods.
+Agreed: "is a check for client programs: `says` throws if two clients report different values."
+AtMostOne: "is a check for client programs: `begins` throws if another client has begun and not yet ended, as when two clients hold one lock."
+OnlyOnce: "is a check for client programs: `happens` throws if it is called twice with the same value."
+Together: "is a check for barriers: `passes` throws if a client passes before all clients have entered."
+Fenced: stands for a resource that a lock protects with fencing tokens. `accepts` returns false for a token once it has seen a larger one.
 changeConfiguration: changes a shared configuration without losing a concurrent change.
 configurationOf in configuration.ts: yields a shared configuration, and again after each change.
-Leadership: holds the term of a leader, and lets it resign.
-joinGroup: adds a member, which leaves when its session ends.
-membersOf: yields the members of a group, and again after each change. Quick changes are seen as one.
-newId: returns a unique number. A lost reply leaves a gap.
-doAsMaster: does the steps of a job while this client is the master. One that is cut off stops before the next step.
-Lock: holds the fencing token of a lock, and releases it.
-Name: holds the fencing token of a name, and gives it up.
-acquireReadLock: waits for the writers that asked before.
-acquireWriteLock: waits for all readers and writers that asked before.
+Leadership: is the result of `becomeLeader`. It holds the leader's term, and a function to resign.
+joinGroup: adds this client to a group. The client leaves the group when its session ends.
+membersOf: yields the members of a group, and yields them again after each change. Several quick changes may be reported as one.
+newId: returns a number that no other call gets. The numbers may have gaps, because a lost reply uses one up.
+doAsMaster: runs the steps of a job while this client is the elected master. A master that loses its connection stops before the next step.
+Lock: is a lock that this client holds. It has the fencing token, and a function to release the lock.
+Name: is the result of `ownName`. It has the fencing token, and a function to give the name up.
+acquireReadLock: waits until this client holds a shared read lock, which it gets once all writers that asked earlier are done.
+acquireWriteLock: waits until this client holds the exclusive write lock, which it gets once all readers and writers that asked earlier are done.
 SynchronousQueue: is a queue that has opened because all its members have joined.
-askSites: begins a two-phase commit.
-decide: waits for the votes of a two-phase commit, and returns the decision.
-vote: casts the vote of a site, which must then be able to commit and to abort.
+askSites: "begins a two-phase commit: the coordinator asks each participant (site) for its vote."
+decide: is called by the coordinator of a two-phase commit. It waits for the votes of the participants, and returns the decision.
+vote: casts the vote of one participant in a two-phase commit, and returns the decision. After voting, the participant must be ready both to commit and to abort.
+
+# Claims and recipes
+assertHolds: runs a story once, and throws unless the run passes. A run passes if the built-in properties, the story's expectations and your claims hold, and every step takes effect. Given a fast-check arbitrary instead of a story, it runs many generated stories.
+always: returns a claim that a condition holds in every state of every run. Given the name of an event, the condition must hold at every such event instead.
+never: returns a claim that a condition holds in no state of any run. Given the name of an event, it claims that no such event happens.
+sometimes: returns a claim that at least one run of a search reaches a given state or event.
+atEnd: returns a claim that a condition holds at the end of every run.
+within: "returns a claim with a deadline: a condition that has turned false must be true again within the given time, or one event must follow another within that time. The time counts only while no fault keeps ZooKeeper from making progress."
+asserting: turns a function with assertions into a condition for `always` or `atEnd`. The condition is true unless the function throws.
+ClaimEvent: is an event as a claim receives it, with its virtual time (`atMs`) and the server or client at which it happened (`by`).
+ClaimView: is the state of the ensemble as a claim receives it.
+WriteView: is an answered write as a claim receives it, with its client and that client's previous answered write.
+DrawnOptions: holds the options of `assertHolds` for stories that fast-check generates.
+DrawnInvariant: holds the options of `invariant` for claims that must hold in every story that a fast-check arbitrary generates.
+ClaimInvariant: holds the options of `invariant` for claims that must hold in one story under random faults.
+ProgramInvariant: holds the options of `invariant` for a client program. The program reports a violation by throwing an error.
+StoryInvariant: holds the options of `invariant` in their older form, with one function under `always` instead of a claim.
+TestOptions: is any of the forms of options that `invariant` accepts.
+HoldsOptions: "holds the options of `assertHolds`: the claims to check, and how to report a failure."
+FaultView: describes a fault that is currently in force, as a claim receives it.
+acquireLock: waits until this client holds a lock. Clients get the lock in the order in which they asked for it.
+becomeLeader: enters this client in an election among clients, and resolves once this client is their leader.
+closeBarrier: closes a barrier, so that clients which call `passBarrier` wait.
+openBarrier: opens a barrier, so that all clients waiting in `passBarrier` continue.
+enterTogether: enters a double barrier, and resolves once `size` clients have entered it.
+leaveTogether: leaves a double barrier, and resolves once all clients have left it.
+joinQueue: joins a queue that opens only when all its members are present, and resolves once they have all joined.
+ownName: waits until no other client owns the znode at `path`, and then makes this client its only owner.
+take: removes the first item from a queue and returns it. If the queue is empty, it waits for an item.
 
 # The model
 zab: returns ZooKeeper's protocol as an actor for the simulator.
 hasBug: returns whether a release of ZooKeeper, modelled or not, has a bug; null if that is not known.
 bugNamed: returns a bug by its name or JIRA id, or null.
-bugNames: lists the names that `bugNamed` knows, variants first.
+bugNames: lists the names that `bugNamed` knows, beginning with the bugs that can be injected.
 BugMode: says whether the open bugs are fixed.
 bugModes: lists the values of `--bugs`.
 configurationOf in configuration/configuration.ts: returns the settings of an ensemble, with their defaults.
@@ -402,14 +431,14 @@ releases: lists the modelled releases, oldest first.
 properties: lists the properties that each run checks.
 propertyCatalogue: describes each property, in the order in which they are shown.
 PropertyName: is the name of a built-in property.
-PropertyText: holds the mood, title and sentence of a property.
+PropertyText: holds the kind (`mood`), title and sentence of a property.
 propertyTitle: returns the title of a property, or else its name.
 recoveryBoundMs: returns how long servers may take to recover once their faults have ended.
 resolveTarget: returns the servers that a role stands for now, or undefined for an unknown word.
 targetNames: lists the roles by which a story can name a server.
-Variant: describes a bug that a story can switch on.
-variants: lists the bugs that a story can switch on.
-VariantName: is the name of a variant.
+Variant: describes a bug that a story can inject.
+variants: lists the bugs that a story can inject.
+VariantName: is the name of a bug that a story can inject.
 openBugs: lists the bugs that the newest release has.
 compareVotes: compares two votes by epoch, then zxid, then server id.
 isSameVote: returns whether two votes are equal.
@@ -447,14 +476,14 @@ JuteReader: reads the values of a frame.
 MalformedFrame: is thrown for a frame that cannot be read.
 typeOfOpcode: returns the kind of request that a number stands for, or undefined.
 bugRecords: holds the ids, release and fix of each bug.
-variantNames: lists the names of the variants.
-Variants: says which variants are on.
+variantNames: lists the names of the bugs that a story can inject.
+Variants: says which bugs are injected.
 DecidingRung: names the field in which two votes first differ.
 SyncRule: names the rule by which a leader chose DIFF, TRUNC or SNAP.
 xids: holds the fixed ids of pings and other requests that a client does not count.
 
 # The simulator
-World: holds processes, network, disks and clocks, all driven by one seed.
+World: is a simulation of processes with their network, disks and clocks. One seed determines all of its random choices.
 WorldOptions: holds the options of a `World`.
 Vocabulary: names the types that a protocol adds to those of the kernel.
 Input: is an event that a handler receives.
@@ -481,14 +510,14 @@ Action: is a fault or an expectation.
 Moment: says when a step happens.
 Plan: lists what happens to a world from outside.
 PlanStep: is an action with its moment.
-Mood: says whether a property must hold always, sometimes or eventually.
-PropertyDefinition: names the events that a property watches, what it remembers, and how it judges.
+Mood: "is the kind of a property: safety (`always`), liveness (`eventually`) or coverage goal (`sometimes`)."
+PropertyDefinition: names the events that a property watches, the state that it keeps, and how it checks them.
 property: makes a property from its definition.
 Run: advances a world by a plan, and checks its properties.
 SharedLog: is an immutable list whose copies share their records.
 SharedMap: is an immutable map whose copies share their entries.
-Trace: holds the rows of a run.
-TraceRow: is one row of a trace.
+Trace: holds the events of a run.
+TraceRow: is one entry of a trace.
 always in claims/forms.ts: returns a claim that is true of each state of each run, or of each event of one kind.
 never in claims/forms.ts: returns a claim that is true of no state, or that no such event comes.
 sometimes in claims/forms.ts: returns a claim that some run reaches a state or an event.

@@ -1,4 +1,4 @@
-/** `docs/reference/bugs.md`: one row for each bug of the catalogue. */
+/** `docs/reference/bugs.md`: one row for each bug of the catalogue, by its kind. */
 import { variantRecords } from '../../../model/bugs/all.ts';
 import { ofReleases } from '../../../model/bugs/ofReleases.ts';
 import { ofRules } from '../../../model/bugs/ofRules.ts';
@@ -11,54 +11,105 @@ function releasesOf(name: string, { isOpen, history, renamedTo }: DescribedBug):
   return (isReal ? historyText(name, 'en') : null) ?? '';
 }
 
-const idsOf = ({ ids = [] }: DescribedBug): string => (ids.length === 0 ? '' : ` (${ids.join(', ')})`);
-const rowsOf = (records: Readonly<Record<string, DescribedBug>>): string =>
+type Entry = readonly [name: string, record: DescribedBug];
+
+const nameOf = ([name, { ids = [] }]: Entry): string =>
+  ids.length === 0 ? name : `${name} (also ZOOKEEPER-${ids.join(', ')})`;
+
+/** @param usual - The cell of a bug that names no release for `--bug`. */
+const realBugs = (entries: readonly Entry[], usual = 'the newest'): string =>
   table(
-    ['name (further JIRA ids)', 'searched in', 'releases', 'the mistake'],
-    Object.entries(records).map(([name, record]) => [
-      name + idsOf(record),
-      record.release ?? '',
-      releasesOf(name, record),
-      record.sentence,
+    ['bug', 'what goes wrong', 'releases', 'release for `--bug`'],
+    entries.map((entry) => [
+      nameOf(entry),
+      entry[1].sentence,
+      releasesOf(...entry),
+      entry[1].release ?? usual,
     ]),
   );
 
+const injectable: readonly Entry[] = Object.entries(variantRecords);
+const current = injectable.filter(([, { renamedTo }]) => renamedTo === undefined);
+const open = current.filter(([, { isOpen }]) => isOpen === true);
+const fixed = current.filter((entry) => !open.includes(entry) && releasesOf(...entry) !== '');
+const invented = current.filter((entry) => releasesOf(...entry) === '');
+
+const aliases = injectable.flatMap(([name, { renamedTo }]) =>
+  renamedTo === undefined ? [] : `In a story's \`variants\`, ${name} is an alias of ${renamedTo}.`,
+);
+
 const ruleRows = Object.entries(ofRules).map(([name, record]) => [
   `\`${name}\``,
-  releasesOf(name, record),
   record.sentence,
+  releasesOf(name, record),
 ]);
 
 export const bugsPage = `# Bugs
 
-\`zablab fuzz --bug NAME\` searches for one bug. \`zablab fuzz --release 3.8.0\` searches for those that later releases have
-fixed; add \`--bugs as-released\` for the [open bugs](open-bugs.md), too. A run ends at its first violation,
-so a frequent bug hides rarer ones. [The README](../../README.md#figures) says how many
-the search finds.
+This page lists the bugs that zablab can simulate: real bugs of ZooKeeper, and invented bugs that test zablab's checks.
 
-*Releases* names the first release of each line (3.5, 3.6, …) that has the change; lines after the last one have it, too. So a bug
-that is fixed in 3.5.10 and 3.6.3 is still in 3.6.2. They come from the commits and tags of Apache's repository, up to 3.8.6 and 3.9.5.
-Where those do not show when a bug was introduced, nothing is said. \`hasBug('ZOOKEEPER-2872', '3.6.3')\` of \`zablab/model\` answers for any release.
+| to do this | write |
+|---|---|
+| search for one bug | \`zablab fuzz --bug ZOOKEEPER-4643\` |
+| search an old release for the bugs that later releases have fixed | \`zablab fuzz --release 3.8.0\` |
+| search for the bugs that no release has fixed, too | \`zablab fuzz --release 3.8.0 --bugs as-released\` |
+| inject a bug into a story | \`ensemble: { variants: [half-is-a-quorum] }\` |
 
-ZOOKEEPER-3125 and ZOOKEEPER-3145 exist only as variants: the model of an old release does not have them, although that release does.
+A run ends at its first violation. So in a search with several bugs, a bug that shows often can hide rarer ones.
+[Evidence](evidence.md) says how many of the bugs a search finds.
 
-## Variants
+## How to read the tables
 
-A variant is the model with one rule broken: \`ensemble: { variants: [half-is-a-quorum] }\` switches one on in
-a story. Those with releases are bugs of ZooKeeper. The others are invented, to show what a
-rule is for.
+The column *releases* names the first release of each release line (3.5, 3.6, …) that has the fix. All later lines have the fix, too.
+For example, a bug that is "fixed in 3.5.10 and 3.6.3" is still in 3.6.2, and is not in 3.7.0.
 
-${rowsOf(variantRecords)}
+The release numbers come from the commits and tags of Apache's repository, up to 3.8.6 and 3.9.5. The tables say when a bug was introduced only
+if that repository shows it. In code, \`hasBug('ZOOKEEPER-2872', '3.6.3')\` from \`zablab/model\` says whether any given release has a bug.
+
+The column *release for \`--bug\`* names the release that \`zablab fuzz --bug\` simulates when it searches for that bug.
+
+A *pending* configuration has been proposed by a reconfiguration, but is not yet committed. The [glossary](glossary.md) has the other terms.
+
+## Open bugs
+
+No release of ZooKeeper has fixed these bugs; [Open bugs](open-bugs.md) describes them in detail. zablab has a fix for each of them.
+\`--bugs as-released\` runs without any of these fixes, and injecting one bug by its name removes only that fix.
+
+${realBugs(open)}
+
+${aliases.join('\n')}
+
+## Fixed bugs that you can inject
+
+ZooKeeper has fixed these bugs. You can inject each of them by its name, with \`--bug\` or under \`variants\` in a story.
+
+${realBugs(fixed)}
+
+ZOOKEEPER-3125 and ZOOKEEPER-3145 appear only if you inject them. zablab's simulation of an old release does not have these two bugs, although
+the real release does.
 
 ## Bugs that only old releases have
 
-These have no switch: choose a [release](releases.md) that has them. \`zablab list fixedBugs\` lists the stories that some of them have.
+A story cannot inject these bugs under \`variants\`. To simulate one of them, choose a [release](releases.md) that has it.
+\`zablab list fixedBugs\` lists the built-in stories that show fixed bugs.
 
-${rowsOf(ofReleases)}
+${realBugs(Object.entries(ofReleases), 'not accepted by `--bug`')}
+
+## Invented bugs
+
+Each invented bug removes one safeguard of the protocol, to show what that safeguard is for and that zablab's checks notice its absence.
+You inject an invented bug by its name, like a real one.
+
+${table(
+  ['bug', 'what goes wrong'],
+  invented.map((entry) => [nameOf(entry), entry[1].sentence]),
+)}
 
 ## Other rules of old releases
 
-If no bug of its release explains a failure, a report names the [rule](releases.md) whose later change prevents it.
+Old releases also differ from new ones in behaviour that is not listed as a bug above. zablab calls each such difference a
+[rule of the release](releases.md). If no known bug explains a failure in an old release, the report names the rule whose later change
+prevents that failure.
 
-${table(['name', 'releases', 'what a server does'], ruleRows)}
+${table(['rule', 'what a server did before the change', 'releases'], ruleRows)}
 `;

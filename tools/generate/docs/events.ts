@@ -6,18 +6,21 @@ import { table, wrap } from './markdown.ts';
 const values: Readonly<Record<string, string>> = {
   server: 'server id',
   integer: 'whole number',
-  zxid: "zxid: `'1.2'`, a number in code",
-  boolean: '`true`, `false`',
+  zxid: 'zxid',
+  boolean: '`true` or `false`',
   text: 'text',
 };
 
 function valuesOf(type: FieldType): string {
   if (typeof type === 'string') return values[type] ?? type;
-  if ('orNull' in type) return `${valuesOf(type.orNull)}, \`null\``;
+  if ('orNull' in type) return `${valuesOf(type.orNull)}, or \`null\``;
   return type.words.map((word) => `\`${word}\``).join(', ');
 }
 
-const ABOUT_BY = { client: ' `by` is the number of the client.', none: ' It has no `by`.' };
+const ABOUT_BY = {
+  client: ' For this event, `by` is the number of the client.',
+  none: ' This event belongs to no server, so it has no `by`.',
+};
 
 function section([name, { description, fields, plainName, seenBy }]: readonly [string, EventRecord]): string {
   const entries = Object.entries(fields);
@@ -28,9 +31,12 @@ function section([name, { description, fields, plainName, seenBy }]: readonly [s
     'type' in field ? [] : `\`${key}${field.isOptional ? '?' : ''}\``,
   );
   const paragraphs = [
-    `### ${plainName === undefined ? name : `${plainName} (${name})`}`,
+    `### ${plainName ?? name}`,
     wrap(description + (seenBy === undefined ? '' : ABOUT_BY[seenBy])),
-    [...asked, ...(others.length === 0 ? [] : [`- only in code: ${others.join(', ')}`])].join('\n'),
+    [
+      ...asked,
+      ...(others.length === 0 ? [] : [`- fields that only code can read: ${others.join(', ')}`]),
+    ].join('\n'),
   ];
   return `${paragraphs.filter((text) => text !== '').join('\n\n')}\n`;
 }
@@ -41,26 +47,45 @@ const events = Object.entries(eventGroups)
 
 const messages = Object.entries(messageRecords).map(section).join('\n');
 
+const aliases = Object.values(eventGroups).flatMap((records) =>
+  Object.entries<EventRecord>(records).flatMap(([name, { plainName }]) =>
+    plainName === undefined ? [] : [[`\`${plainName}\``, `\`${name}\``]],
+  ),
+);
+
 export const eventsPage = `# Events and messages
+
+An event is one thing that happens in a run, such as a server changing its vote. A step of a [story](stories.md) can wait for an event,
+and a [claim](invariants.md) can check events. This page lists all events and all [messages](#messages) with their fields.
 
 ## How a story uses them
 
-A step can wait for an event:
+These three steps each wait for an event:
 
 \`\`\`yml
 - { after: stateChanged with to LEADING, kill: leader }
 - { after: 2nd appended by 3, wait: 1ms, powerOff: 3 }
-- { when: { event: appended, by: 3, nth: 2 }, pause: 3 } # the same, field by field
+- { when: { event: appended, by: 3, nth: 2 }, pause: 3 } # the same event, written as fields
 \`\`\`
 
-\`by\` is the server that sees the event, \`2nd\` the second such event, and \`with\` compares fields.
-An event with two names may be written either way; files that zablab writes use the one in brackets.
-The fields \`by\`, \`nth\` and \`event\` belong to \`when\` itself. Fields that are only in code
-are in traces and in the data that a property watches; those with \`?\` may be absent. In code, a zxid is a number:
-\`'1.2'\` is \`1 * 2 ** 32 + 2\`. A claim gets the \`by\` of a client as its story names it.
+| in \`after\` | in \`when\` | meaning |
+|---|---|---|
+| \`appended\` | \`event: appended\` | the name of the event |
+| \`by 3\` | \`by: 3\` | the server at which the event happens; for an event of a client, the client |
+| \`2nd\` | \`nth: 2\` | the step waits for the second matching event |
+| \`with to LEADING\` | \`to: LEADING\` | the field \`to\` of the event must have this value |
+
+A story writes a zxid as \`'1.2'\`, for epoch 1 and counter 2. In code, the same zxid is the number \`1 * 2 ** 32 + 2\`.
+
+Some fields are marked as fields that only code can read. A story cannot wait for their values, but they are in traces and in the events that
+claims and your own properties receive. A field whose name ends in \`?\` may be absent.
+
+When a claim receives an event of a client, \`by\` is the name or number that the story gives that client, such as \`alice\`.
+
+The protocol goes through four phases:
 
 ${table(
-  ['phase', 'what happens, in order'],
+  ['phase', 'its main events, in order'],
   [
     ['election', '`roundStarted`, `voteCompared`, `voteChanged`, `quorumSeen`, `stateChanged`'],
     ['discovery', '`leaderStarts`, `learnerRegistered`, `epochProposed`, `ackEpochSent`, `epochEstablished`'],
@@ -75,7 +100,21 @@ ${table(
 ${events}
 ## Messages
 
-A step can hold back a message: \`{ at: 5s, hold: [1, 2], message: { type: commit } }\`. These are
-the types of messages, and their fields.
+A step can hold back a message. For example, \`{ at: 5s, hold: [1, 2], message: { type: commit } }\` holds back the next COMMIT from
+server 1 to server 2. The following sections list the types of messages and their fields.
 
-${messages}`;
+${messages}
+## Configurations in a trace
+
+In a trace, the events \`configurationLoaded\`, \`configurationSeen\` and \`configurationActivated\` have the fields \`active\` and \`pending\`.
+These fields hold the server's active and pending configuration after the event; \`pending\` is null if no change is pending. Before the first of
+these events, a server has the members that the story's ensemble lists.
+
+A configuration in a trace has the fields \`version\`, \`servers\` (each with its id, role and addresses), \`quorum\` (with \`voters\`) and \`observers\`.
+
+## Aliases
+
+Some events have a second name. A story may use either name. Traces, capsules and other files that zablab writes use the alias.
+
+${table(['event', 'alias in files and JSON'], aliases)}
+`;

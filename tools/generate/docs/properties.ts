@@ -7,9 +7,13 @@ import { table } from './markdown.ts';
 const rows = (mood: Mood): readonly (readonly string[])[] =>
   Object.entries(propertyCatalogue)
     .filter(([, property]) => property.mood === mood)
-    .map(([name, { sentence }]) => [propertyTitle(name), name, sentence]);
+    .map(([name, { sentence }]) => [propertyTitle(name), sentence]);
 
-const head = ['title', 'name', 'meaning'];
+const head = ['property', 'what must hold'];
+
+const aliases = Object.keys(propertyCatalogue)
+  .map((name) => [propertyTitle(name), name])
+  .filter(([title, name]) => title !== name);
 
 type Promised = readonly [
   promise: string,
@@ -23,7 +27,7 @@ const EVENTS = 'events match the reference';
 /** In the order of the guide: sessions, watches, consistency. */
 const promises: readonly Promised[] = [
   [
-    'A session lasts while its client is heard, and no longer',
+    'A session lasts as long as the ensemble hears from its client, and no longer',
     ['a live session does not expire'],
     ['a silent session expires'],
   ],
@@ -43,7 +47,7 @@ const promises: readonly Promised[] = [
     ['a session resumes if it is open'],
   ],
   [
-    'After a move, the former server cannot write for the session',
+    'After a client has moved to another server, its former server cannot write for the session',
     ['writes keep their client order'],
     [REPLIES],
   ],
@@ -53,7 +57,7 @@ const promises: readonly Promised[] = [
     [EVENTS, 'a watch fires'],
   ],
   [
-    'Events come in the order of the changes, and before the new data',
+    'Watch events arrive in the order of the changes, and before the new data',
     [EVENTS, 'an event comes before the data'],
     [EVENTS],
   ],
@@ -92,102 +96,212 @@ const promiseRows = promises.map(([promise, forbids, demands]) => [
 
 export const propertiesPage = `# Properties
 
-zablab checks these properties in every run. \`zablab run STORY --detail\` lists them all.
+zablab checks the properties on this page in every run. \`zablab run STORY --detail\` prints the result for each of them.
 
-A story may name a property by its title or by its name: \`breaks: [counted votes were cast]\`. Files
-that zablab writes (capsules, links, \`--json\`) use the name, which never changes.
+| kind | meaning |
+|---|---|
+| [safety property](#safety-properties) | It must hold at every moment of a run. |
+| [liveness property](#liveness-properties) | It requires something to happen by a deadline. |
+| [coverage goal](#coverage-goals) | It is a state that some runs should reach. Missing it is not a violation. |
 
-The tests break each property of the first two kinds with a bug made for it: a property that nothing
-can break would check nothing. Properties count quorums with code of their own, which the servers do not use.
+A run fails if it violates a safety or liveness property. If a story is meant to show a violation, list the property under
+\`breaks\`, as in \`breaks: [counted votes were cast]\`. That violation then does not fail the run.
 
-## Always true
+zablab's own tests violate each safety and liveness property with an [injected bug](bugs.md), which shows that the check can
+fail. The checks count quorums with separate code, so a bug in how the simulated servers count cannot hide itself.
 
-A run in which one of these is violated fails, unless the story lists it under \`breaks\`.
+## Safety properties
+
+A server *serves* when it accepts clients, and *applies* a transaction when it changes its znodes by it. A *learner* is a follower
+or an observer. The [glossary](glossary.md) has the other terms.
 
 ${table(head, rows('always'))}
 
-## True in the end
+## Liveness properties
 
-These are judged when a run continues long enough after its last fault.
+zablab checks a liveness property only if the run continues long enough after its last fault for the deadline to pass.
+"Timeouts are kept" is the exception: it is [checked whenever a wait ends](#timeouts).
 
 ${table(head, rows('eventually'))}
 
-"Timeouts are kept" judges each wait when it ends, also between faults:
+### Timeouts
 
-| wait | it is a violation if |
-|---|---|
-| a learner connects to a leader that has its quorum | it serves only after 12 times the slowest message and disk operation (30 with reconfiguration enabled) |
-| a leader and a learner reach each other | a timeout ends their connection, or the leader steps down although such learners are a quorum |
-| one of them falls silent, or a follower logs nothing | the other does not give it up after syncLimit ticks |
-| a leader waits for its quorum, or a learner dials | it gives up earlier or later than its settings say |
-| all voters run and reach each other; a majority decides, and the members are fixed | each resends its vote four times, or one does beside an established leader |
-| a session of a story is silent | it does not expire in the tick after its timeout, or has another timeout than it asked for and the limits allow |
+The property "timeouts are kept" checks the length of each wait of a server when that wait ends, even while later faults are still to
+come. It is violated in these cases:
 
-It says nothing of a server with a slow disk, a wrong clock or held messages. An election can cost a timeout in ZooKeeper
-itself, when a server follows one that does not lead; "a leader is established" bounds that.
+${table(
+  ['in this state', 'the property is violated if'],
+  [
+    [
+      'A learner connects to a leader that has a quorum.',
+      'The learner needs longer to begin serving than 12 times the slowest message plus the slowest disk operation. With reconfiguration enabled, the factor is 30.',
+    ],
+    [
+      'A leader and a learner can reach each other.',
+      'A timeout ends their connection, or the leader steps down although it can reach a quorum.',
+    ],
+    [
+      'A leader or a learner falls silent, or a follower stops logging proposals.',
+      'The server at the other end does not close the connection after `syncLimit` ticks.',
+    ],
+    [
+      'A new leader waits for a quorum, or a learner tries to connect to its leader.',
+      'The server gives up earlier or later than its settings say.',
+    ],
+    [
+      'An election is under way, and all voters run and reach each other. Quorums are plain majorities, and reconfiguration is off.',
+      'The election stalls: every voter resends its vote four times, or one voter does although a leader is already established.',
+    ],
+    ['The client of a story falls silent.', 'The session does not expire within one tick after its timeout.'],
+    [
+      'The client of a story opens a session.',
+      "The session gets a timeout other than the requested one, adjusted to the server's minimum and maximum.",
+    ],
+  ],
+)}
+
+"Timeouts are kept" does not check a server that has a slow disk, a wrong clock, or messages that a story holds back.
+
+Even real ZooKeeper can lose a whole timeout in an election, when a server follows a candidate that does not become leader.
+The property "a leader is established" limits how long such elections may take in total.
 
 ## Promises to clients
 
-These are the promises of "Sessions", "Watches" and "Consistency Guarantees" in
-[ZooKeeper's Programmer's Guide](https://zookeeper.apache.org/doc/r3.10.0/developer/programmers-guide/).
+The sections "Sessions", "Watches" and "Consistency Guarantees" of
+[ZooKeeper's Programmer's Guide](https://zookeeper.apache.org/doc/r3.10.0/developer/programmers-guide/) make promises to clients.
+This table names the properties that check each promise.
 
-${table(['promise', 'nothing forbidden happens', 'what must happen does'], promiseRows)}
+${table(
+  [
+    'promise of ZooKeeper',
+    'properties that check that nothing forbidden happens',
+    'properties that check that the promised thing happens',
+  ],
+  promiseRows,
+)}
 
-Sessions are judged by their clients, not by the leader's record of them. An expiry is a violation
-only if the client was connected and active for a whole timeout, with no fault in that time, true
-clocks, and a timeout of at least two ticks. A silent session must end within two timeouts and
-\`initLimit + syncLimit + 1\` ticks under one leader. What a returning client learns is judged for
-clients of stories, under the newest leader, without local sessions. The order of writes across
-connections is judged for clients of stories too.
+zablab checks sessions against what their clients really did, not against the leader's record of them. These conditions apply:
+
+- The expiry of a session is a violation only if its client was connected and active for a whole session timeout. No fault may
+  have happened in that time, all clocks must be right, and the timeout must be at least two ticks.
+- While one leader stays in charge, the session of a silent client must end within two session timeouts plus
+  \`initLimit + syncLimit + 1\` ticks.
+- Whether a reconnecting client is told the right state of its session is checked only for the clients of stories, under the
+  newest leader, and with local sessions off.
+- Whether a client's writes keep their order across several connections is checked only for the clients of stories.
 
 ## The reference server
 
-\`model/properties/reference/\` is a sequential ZooKeeper that imports only types from the rest of
-the model. It executes the requests that clients sent, in the order of their zxids, and predicts
-each reply (error, path, data, stat, ACL, children, results of a multi) and each event. It decides permissions itself, for the
-schemes \`world\`, \`auth\`, \`digest\` and \`ip\`. From the leader it takes the order of the writes, and from the leader's clock their times. This covers \`write\` and \`read\` steps, znode steps,
-programs and real clients.
+The properties "replies match the reference" and "events match the reference" compare the simulated ensemble with a *reference server*.
+The reference server is a second, sequential implementation of ZooKeeper, in \`model/properties/reference/\`. It shares only types with
+the simulated servers.
 
-Where it cannot predict, it abstains, and the reply or event does not count as a case:
+The reference server executes the requests of all clients in the order of their zxids. It predicts each watch event and each reply:
+the error, path, data, stat, ACL and children, and the results of a \`multi\`. It checks permissions itself, for the schemes \`world\`,
+\`auth\`, \`digest\` and \`ip\`. From the simulated leader it takes only the order of the writes and their timestamps.
 
-| situation | what it does |
-|---|---|
-| a write is refused because of an enforced quota, TTLs that are not enabled, or a session that is local, has had another connection or is expiring | accepts the refusal |
-| a permission depends on an \`auth\` that overtakes the request or whose connection has ended, on a \`setACL\` that may still be pending, or on settings in which servers differ | repeats what the transaction does; predicts no such read |
-| NOTEMPTY for a znode that has lost an ephemeral child with its session | accepts it: a leader counts such a child while changes of the parent are pending |
-| invalid paths (which must be refused) or flags, \`/zookeeper\` and the paths below it, the start and end of sessions, the deletion of containers and TTL znodes | repeats what the transaction does, and predicts later requests |
-| \`reconfig\` | checks the refusal or the new members for steps of stories with the usual addresses, and accepts NEWCONFIGNOQUORUM |
-| the request of a transaction is unknown: its client was killed, or used the number twice | the same |
-| disks have transactions before the run | starts from the history of the first leader |
-| servers disagree about the order, or a committed write is lost | predicts nothing more; other properties report this |
-| a server is read-only, or more than 2,000 transactions behind | predicts of its replies only that a read-only server refuses writes, and no more events for that client |
-| a client has not received an event 2,000 transactions later, for example because it is paused | predicts no more events for that client |
-| a watch meets a znode that its client may not read, or is set again after an ACL has hidden any znode | predicts no more events for that client, and checks that none shows what it may not read |
-| a client sets its watches again on a new connection | until the next reply, each event needs a watch and, unless its last reply is 2,000 transactions old, a change; persistent watches, and watches for a znode that came and went, may miss changes |
-| before 3.9.0, a client mixes kinds of watches on one path, or removes a persistent watch | predicts no more events for that client |
+The comparison covers all clients: the \`write\`, \`read\` and znode steps of stories, client programs, and real clients.
+
+In the following cases the reference server cannot predict a reply or a watch event. That reply or event then does not count as checked.
+
+${table(
+  ['case', 'what the reference server does'],
+  [
+    [
+      'A write is refused because of an enforced quota, or because TTL znodes are not enabled. Or it is refused because its session is local, has had another connection, or is expiring.',
+      'It accepts the refusal.',
+    ],
+    [
+      'A permission depends on timing: an `auth` request overtook the request or came on a connection that has ended, or a `setACL` may still be pending. Or the permission depends on a setting in which the servers differ.',
+      "For a write, it copies the effect of the leader's transaction. For a read, it predicts no reply.",
+    ],
+    [
+      'A delete fails with NOTEMPTY after an ephemeral child of the znode has vanished with its session.',
+      'It accepts the error, because a leader still counts such a child while changes of the parent are pending.',
+    ],
+    [
+      'A request has an invalid path or invalid flags, or concerns `/zookeeper` or a path below it. Or a transaction opens or closes a session, or deletes a container or a TTL znode.',
+      "It copies the effect of the leader's transaction, and goes on predicting later requests. It still checks that an invalid path is refused.",
+    ],
+    [
+      'The request is a `reconfig`.',
+      'For a step of a story whose servers have the usual addresses, it checks the refusal or the new members. It always accepts the error NEWCONFIGNOQUORUM.',
+    ],
+    [
+      'The request behind a transaction is unknown, because its client was killed or used the same request number twice.',
+      "It copies the effect of the leader's transaction, and goes on predicting later requests.",
+    ],
+    [
+      'The disks already hold transactions when the run begins.',
+      'It starts from the history of the first leader.',
+    ],
+    [
+      'Servers disagree about the order of transactions, or a committed write is lost.',
+      'It predicts nothing for the rest of the run. Other properties report the violation.',
+    ],
+    [
+      "A client's server is read-only, or more than 2,000 transactions behind.",
+      'It checks only that a read-only server refuses writes, and predicts no more watch events for that client.',
+    ],
+    [
+      'A client has still not received a watch event 2,000 transactions after the change, for example because the client is paused.',
+      'It predicts no more watch events for that client.',
+    ],
+    [
+      'A watch covers a znode that its client may not read. Or a client sets its watches again after an ACL has hidden any znode.',
+      'It predicts no more watch events for that client, but checks that no event reveals a znode that the client may not read.',
+    ],
+    [
+      'A client sets its watches again on a new connection.',
+      "Until the client's next reply, it checks only that each event has a matching watch and a matching change. It does not look for the change if the client's last reply is 2,000 transactions old. Persistent watches may miss changes, and so may a watch on a znode that was created and deleted meanwhile.",
+    ],
+    [
+      'In a release before 3.9.0, a client sets different kinds of watches on one path, or removes a persistent watch.',
+      'It predicts no more watch events for that client.',
+    ],
+  ],
+)}
 
 ## What a long run keeps
 
-\`run\`, \`check\` and \`runScenario\` forget old transactions, in the checks and in the servers. A transaction is settled once every server has applied it
-and would have it again after a power failure. With \`forceSync: false\` that takes 30 s.
-Nothing goes back beyond that, so verdicts and digests do not change.
+To save memory in long runs, \`zablab run\`, \`zablab check\` and \`runScenario\` discard old transactions, both in the checks and in the
+simulated servers. They discard only *settled* transactions. A transaction is settled once every server has applied it and would still
+have it after a power failure; with \`forceSync: false\`, that takes 30 s. No server ever needs to go back before a settled transaction, so
+discarding changes neither verdicts nor digests.
 
-| what is kept | how much |
+| data | how much a long run keeps |
 |---|---|
-| by the checks: transactions with their rows and acknowledgements | those that are not settled, and about 500 more |
-| by the servers: logs, histories and the trees of snapshots | from the oldest snapshot that one of them would start from: up to about \`snapCount\` transactions |
-| states of the reference server | the last 2,000 |
-| znodes, sessions, and a count of the writes to each path | all; [the size of a znode](evidence.md#speed) |
-| elections, synchronisations, outages and names of snapshots | all |
+| transactions in the checks, with their events and acknowledgements | all unsettled transactions, and about 500 settled ones |
+| logs, histories and snapshot contents in the servers | everything since the oldest snapshot from which some server would restart: up to about \`snapCount\` transactions |
+| states of the reference server | the last 2,000 states |
+| znodes, sessions, and the number of writes to each path | everything; [Evidence](evidence.md) gives the memory that a znode needs |
+| elections, synchronisations, outages and the names of snapshots | everything |
 
-Nothing more is forgotten while a server is down or has never started, even if it is no member, or after a violation. A story keeps everything if it damages or loses a disk, has
-a fault of a client or a trigger, names a bug in \`variants\`, expects a \`log\`, or runs with properties of your own. So do searches, programs and the page.
-\`beginRun(scenario, { forgets: true })\` forgets, too: do not add faults to such a run, and do not continue an earlier fork of it.
+A run stops discarding after a violation. It also discards nothing while any server is down or has never started, even a server that is
+not a member.
 
-## Situations
+Searches, client programs and the web page never discard transactions. A story also keeps all its transactions if it does any of these:
 
-These happen in some runs only. \`expect: { reached: [stepped down] }\` asks for one. A search for
-bugs that reaches few of them proves little.
+- It damages or loses a disk.
+- It has a fault of a client, or a trigger.
+- It injects a bug with \`variants\`.
+- It has an expectation about a \`log\`.
+- It runs with properties of your own.
 
-${table(head, rows('sometimes'))}
+In code, \`beginRun(scenario, { forgets: true })\` starts a run that discards old transactions. Do not add faults to such a run, and do not
+continue a fork that you took from it earlier.
+
+## Coverage goals
+
+A coverage goal is a state that only some runs reach. A search that reaches few coverage goals has tested little, even if it finds no
+violation. A story can require that its run reaches a goal, as in \`expect: [{ reached: [stepped down] }]\`.
+
+${table(['coverage goal', 'reached when'], rows('sometimes'))}
+
+## Aliases
+
+Some properties and coverage goals have a second name. A story may use either name. Capsules, links and the output of \`--json\` use the alias,
+which never changes.
+
+${table(['property or coverage goal', 'alias in files and JSON'], aliases)}
 `;

@@ -1,56 +1,86 @@
 /** `docs/reference/releases.md`: what each release does, from the rules of `model/release.ts` and the comments on them. */
 import { readFileSync } from 'node:fs';
-import { type ReleaseRules, releases } from '../../../model/index.ts';
+import { type Release, type ReleaseRules, releases } from '../../../model/index.ts';
 import { rulesOf } from '../../../model/release.ts';
 import { table, wrap } from './markdown.ts';
 
 type Rule = Exclude<keyof ReleaseRules, 'name'>;
 
-/** The comment on each rule, as a statement. */
+/** The comment on each rule, in one line. */
 const meanings = new Map(
   [
     ...readFileSync('model/release.ts', 'utf8').matchAll(
       /\/\*\*((?:(?!\*\/)[^])*)\*\/\n {2}readonly (\w+):/g,
     ),
-  ].map(([, text = '', rule = '']) => [rule, statementOf(text)]),
+  ].map(([, text = '', rule = '']) => [rule, text.replaceAll(/\s*\n\s*\*?\s*/g, ' ').trim()]),
 );
 
-function statementOf(comment: string): string {
-  const text = comment
-    .replaceAll(/\s*\n\s*\*?\s*/g, ' ')
-    .trim()
-    .replace(/^Whether /, '');
-  return text.charAt(0).toUpperCase() + text.slice(1);
-}
-
 const rules = Object.keys(rulesOf('3.9.5')).filter((key): key is Rule => key !== 'name');
-const valueOf = (rule: Rule, release: (typeof releases)[number]): string => {
+const valueOf = (rule: Rule, release: Release): string => {
   const value: unknown = rulesOf(release)[rule];
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   return Array.isArray(value) ? value.join(', ') : String(value);
 };
 
-/** Releases whose rules are all the same share a column. */
-const columns: (typeof releases)[number][][] = [];
-for (const release of releases) {
-  const same = columns.find(([first = release]) =>
-    rules.every((rule) => valueOf(rule, first) === valueOf(rule, release)),
-  );
-  if (same === undefined) columns.push([release]);
-  else same.push(release);
+/** @returns The releases in groups of neighbours that have the same key. */
+function stretchesBy(keyOf: (release: Release) => string): readonly (readonly [Release, ...Release[]])[] {
+  const stretches: [Release, ...Release[]][] = [];
+  for (const release of releases) {
+    const last = stretches.at(-1);
+    if (last !== undefined && keyOf(last[0]) === keyOf(release)) last.push(release);
+    else stretches.push([release]);
+  }
+  return stretches;
 }
 
-const rows = rules.map((rule) => [
-  meanings.get(rule) ?? '',
-  `\`${rule}\``,
-  ...columns.map(([release = '3.9.5']) => valueOf(rule, release)),
-]);
+const valuesOf = (rule: Rule): string =>
+  stretchesBy((release) => valueOf(rule, release))
+    .map(([first, ...later]) => `${[first, ...later.slice(-1)].join(' to ')}: **${valueOf(rule, first)}**`)
+    .join('; ');
+
+const rows = rules.map((rule) => [`\`${rule}\``, meanings.get(rule) ?? '', valuesOf(rule)]);
+
+const alike = stretchesBy((release) => rules.map((rule) => valueOf(rule, release)).join())
+  .filter((same) => same.length > 1)
+  .map((same) => same.join(' = '));
 
 export const releasesPage = `# Releases
 
-${wrap(`zablab models ${releases.length} releases of ZooKeeper. Choose one with \`--release 3.8.0\`, or in a story with \`release: 3.8.0\`, for the ensemble, for a server, or at a restart. \`~3.6.3\` stands for the nearest release in this list. Releases in one column behave the same in the model.`)}
+${wrap(`zablab models ${releases.length} releases of ZooKeeper: ${releases.join(', ')}. Some of them behave the same in the simulation: ${alike.join('; ')}.`)}
 
-${wrap('[bugs.md](bugs.md) lists their bugs, and the releases that fixed them, also those that are not modelled. The nearest release can have other bugs than yours, as 3.5.9 has for 3.5.10. `diagnose` says so if yours lacks the bug behind a violation. [protocol.md](../internals/protocol.md) compares the model with ZooKeeper 3.9.5.')}
+Choose a release with \`--release 3.8.0\`, or with \`release: 3.8.0\` in a story. A story can set the release for the whole ensemble, for one
+server, or for a server at its restart.
 
-${table(['rule', 'name', ...columns.map((same) => same.join(', '))], rows)}
+If your release is not modelled, put \`~\` before it: \`~3.6.3\` selects the nearest modelled release of the 3.6 line. The nearest release can have
+other bugs than yours. For example, \`~3.5.10\` selects 3.5.9, which has bugs that 3.5.10 has fixed. \`zablab diagnose\` tells you if a violation
+comes from a bug that your release does not have.
+
+[Bugs](bugs.md) says which releases fixed each bug, including releases that zablab does not model.
+[The protocol](../internals/protocol.md) compares the simulation with ZooKeeper 3.9.5.
+
+## Rules that differ between releases
+
+A *rule* is one behaviour in which releases differ. A range in the last column covers only the modelled releases. The parentheses in the middle column
+name the JIRA issue or the real releases that changed the behaviour.
+
+The *committed log* is the list of recent commits that a server keeps in memory, from which a leader synchronises its learners. A rule that is
+marked "only for data directories" affects only how \`zablab diagnose\` reads real data directories.
+
+${table(['rule', 'meaning', 'value in the modelled releases'], rows)}
+
+## What a learner does at NEWLEADER
+
+The rule \`newLeaderSteps\` lists what a follower or an observer does when it receives NEWLEADER, in order. These are the possible steps:
+
+| step | what the learner does |
+|---|---|
+| \`snapshot\` | It writes its database to disk as a snapshot. |
+| \`snapshotIfNeeded\` | It writes a snapshot only if it was synchronised by SNAP or TRUNC. |
+| \`mark\`, \`unmark\` | It creates, and later removes, the marker file \`updatingEpoch\`. |
+| \`epoch\` | It stores the leader's epoch as its \`currentEpoch\`. |
+| \`startPipeline\` | It starts its request processors, but does not serve clients yet. |
+| \`logLater\` | It hands the received proposals to the thread that writes the log, and does not wait for that thread. |
+| \`logAll\` | It appends all received proposals to its log, and syncs the log. |
+| \`logCommitted\` | It appends and applies the proposals whose COMMIT has arrived, and syncs the log. |
+| \`ack\` | It acknowledges NEWLEADER. |
 `;

@@ -60,8 +60,8 @@ function section([group, heading]: readonly [string, string]): string {
   ]);
   return [
     `## ${heading}`,
-    table(['verb', 'what it does', 'in `--do`', 'in a story'], verbs),
-    table(['field', 'of', 'meaning'], rows),
+    table(['verb', 'what it does', 'example for `--do`', 'the same step in a story'], verbs),
+    table(['field', 'verbs that take it', 'meaning'], rows),
   ].join('\n\n');
 }
 
@@ -74,23 +74,25 @@ const violations = [
   ),
 ].map((properties) => {
   const names = verbNames.filter((name) => verbRecords[name].violates?.properties === properties);
-  return `${names.map(code).join(', ')} can violate: ${properties.map(propertyTitle).join('; ')}.`;
+  return `The verbs ${names.map(code).join(', ')} can cause violations of these properties: ${properties.map(propertyTitle).join('; ')}.`;
 });
 
 export const verbsPage = `# Verbs
 
-Each step of a [story](stories.md) has one verb. \`--do\`, \`serve\`, the shell and the page's console take the same
-verbs as lines of text; [commands.md](commands.md) has their syntax. \`npm run docs\` writes this page.
+Each step of a [story](stories.md) has one verb, which says what the step does: a fault such as \`kill\`, or a request such as \`write\`.
+You can also type a step as a line of text: after \`--do\`, in \`zablab serve\`, in \`zablab shell\`, and in the console of the web page.
+[Commands](commands.md#zablab-run) gives the syntax of these lines.
 
-With \`for\`, these are undone after that time: ${passing.map(code).join(', ')}.
+Many faults take the field \`for\`, which undoes the fault after that time. For example, \`kill leader for 1s\` starts the killed server again one second
+later. These verbs take \`for\`: ${passing.map(code).join(', ')}.
 
 ${Object.entries(HEADINGS).map(section).join('\n\n')}
 
 ## What faults can violate
 
-ZooKeeper relies on disks to keep what they have synced. After a fault that takes synced data, some
-[properties](properties.md) can be violated without any bug. The run fails as for each violation, unless the story lists
-it under \`breaks\`, and its report names the verb as the cause. No other fault excuses a violation.
+ZooKeeper assumes that a disk keeps the data that it has synced. If a fault destroys synced data, some
+[properties](properties.md) can be violated although ZooKeeper has no bug. Such a run still fails, unless the story lists the property
+under \`breaks\`, but the report names the fault as the cause. No other kind of fault is accepted as the cause of a violation.
 
 ${violations.join('\n\n')}
 `;

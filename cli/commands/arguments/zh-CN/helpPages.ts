@@ -5,12 +5,12 @@ import { globalOptions, serverWords } from './sharedOptions.ts';
 type Key = Exclude<keyof typeof english, 'globalOptions'> | 'text';
 
 export const chinese: TextsOf<typeof english, Key> = {
-  title: 'Apache ZooKeeper 的实验室',
+  title: 'Apache ZooKeeper 及其协议的模拟器',
   headings: {
     usage: '用法',
     examples: '示例',
     servers: '服务器',
-    files: '文件',
+    files: '输入文件',
     options: '选项',
     globalOptions: '通用选项',
     environment: '环境变量',
@@ -22,12 +22,12 @@ export const chinese: TextsOf<typeof english, Key> = {
   storiesAbout: '相关的故事',
   servers: serverWords,
   examples: {
-    'zablab run --servers 5 --do "10s partition leader"': '直接提问，无需文件',
+    'zablab run --servers 5 --do "10s partition leader"': '模拟五台服务器，并在 10 秒时隔离领导者',
     'zablab list lost write': '按词查找故事，中英文均可',
     'zablab run fresh-five': '五台服务器选出领导者',
     'zablab run fresh-five --set start.4=0.5s': '如果 4 早一点启动呢？',
-    'zablab check stories --junit report.xml': '检查自己的全部故事，供构建使用',
-    'zablab fuzz --profile split-brain --for 60s': '一分钟的网络分区',
+    'zablab check stories --junit report.xml': '检查 stories/ 目录，并写出 JUnit 报告',
+    'zablab fuzz --profile split-brain --for 60s': '用网络分区做一分钟的模糊测试',
   },
   globalOptions,
   flags: { '--help, -h': '该命令的说明', '--version, -V': '版本号' },
@@ -39,7 +39,7 @@ export const chinese: TextsOf<typeof english, Key> = {
   },
   exitCodes: {
     0: '一切符合预期',
-    1: '有预期未满足，或有性质被破坏',
+    1: '有预期未满足，或有性质被违反',
     2: '输入有误：用一行说明错在哪里',
     3: '没有结论：未检查任何内容，或搜索未完成',
     70: 'zablab 自身的错误：用一行说明如何重现',

@@ -10,7 +10,7 @@ export const ensembleOptions: Help<typeof english.ensembleOptions> = {
   release: 'ZooKeeper 的版本（默认与故事相同，或最新版本）；~3.4.8 表示同一系列中最接近的已建模版本',
   bugs: 'as-released：包含所有版本都未修复的缺陷；fixed：不包含',
   seed: '所有随机决定的种子（1 到 64 个字符）',
-  set: '改动设置项，可重复给出：tickTime=500、syncLimit=2、latency=1ms..20ms、variants=NAME 等',
+  set: '改动设置项，可重复给出，如 tickTime=500、syncLimit=2、latency=1ms..20ms；variants=NAME 注入一个缺陷',
 };
 
 export const storyOptions: Help<typeof english.storyOptions> = {
@@ -32,7 +32,7 @@ export const strict: Help<typeof english.strict> = '用于 CI：发现问题时�
 export const reportOptions: Help<typeof english.reportOptions> = {
   junit: '按 JUnit 的格式写出报告，其中的时间都是虚拟时间',
   sarif: '写出 SARIF 报告，供代码托管平台使用',
-  summary: '写出 Markdown 格式的摘要',
+  summary: '写出 Markdown 格式的总结',
   json,
 };
 

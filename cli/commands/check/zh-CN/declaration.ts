@@ -9,7 +9,7 @@ import {
 import type { checkCommand } from '../declaration.ts';
 
 export const checkHelp: Help<typeof checkCommand> = {
-  title: '运行全部故事、客户端程序和记录的失败，逐一说明是否符合预期',
+  title: '运行全部故事、客户端程序和保存的失败，逐一说明是否符合预期',
   argument: { usage: '[目录和文件]' },
   options: {
     ...ensembleOptions,
@@ -36,7 +36,7 @@ export const checkHelp: Help<typeof checkCommand> = {
         ['目录', '其中及其下各级目录的文件，隐藏目录和 node_modules 除外。每个跳过的文件各占一行'],
         ['*.yaml、*.yml、*.json', '故事：每条预期都必须满足'],
         ['*.mjs、*.ts', '有默认导出、或导出 story 和 always 的模块：客户端程序必须运行结束，不变式必须成立'],
-        ['zoo.cfg', '其集群失去领导者所在的机器：不得有性质被破坏'],
+        ['zoo.cfg', '其集群失去领导者所在的机器：不得有性质被违反'],
         ['*.zsim', '胶囊：记录的失败必须再次发生'],
         ['作业链接', '存有学生所交链接的文本文件：逐条批改，不运行自带的故事'],
       ],

@@ -13,9 +13,9 @@ export const checkHistoryHelp: Help<typeof checkHistoryCommand> = {
     json: '输出一个 JSON 文档：{ok, operations, sessions, keys, guarantees}',
   },
   examples: {
-    'zablab run stale-read --history clients.ndjson': '写出一次模拟运行的历史',
-    'zablab check-history clients.ndjson': '检查该历史',
-    'zablab check-history history.edn': '检查一次 Jepsen 测试的历史',
+    'zablab run stale-read --history clients.ndjson': '写出一次模拟运行的客户端历史',
+    'zablab check-history clients.ndjson': '检查保存的客户端历史',
+    'zablab check-history history.edn': '检查一次 Jepsen 测试的客户端历史',
     'zablab check-history history.edn --reads stale': '同上，但读取可以返回旧数据',
   },
   notes: [

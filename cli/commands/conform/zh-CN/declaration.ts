@@ -4,7 +4,7 @@ import type { conformCommand } from '../declaration.ts';
 
 export const conformHelp: Help<typeof conformCommand> = {
   title: '在真实的 ZooKeeper 服务器上运行故事，并与模型比较',
-  argument: { usage: '<故事 …|录制数据>' },
+  argument: { usage: '<故事 …|采集数据>' },
   options: {
     real: 'ZooKeeper 的安装目录或类路径；需要 Linux、Java 和 C 编译器',
     java: '传给每台真实服务器的 Java 选项（可重复），如 --java=-ea',
@@ -13,16 +13,14 @@ export const conformHelp: Help<typeof conformCommand> = {
     release: '模型的版本（默认：真实服务器的版本）',
     bugs: 'as-released（默认）：带有所有版本中都未修复的缺陷；fixed：不带这些缺陷',
     ...reportOptions,
-    json: '在标准输出写一个 JSON 文档：{release, counts, stories}；对录制数据为 {cases, agreeing, differences}；对一台服务器为 {sequences, steps, agreeing, differences}',
+    json: '输出一个 JSON 文档。对故事：{release, counts, stories}；对集群的采集数据：{cases, agreeing, differences}；对一台服务器应答的采集数据：{sequences, steps, agreeing, differences}',
   },
   examples: {
     'zablab conform one-write --real /usr/share/java/zookeeper.jar': '在 Debian 的服务器上',
     'zablab conform ack-outlives-log --real /opt/zookeeper --out played':
       '确认一个缺陷，并保存维护者需要的材料',
-    'zablab conform elections.ndjson.gz': '录制数据中的每个案例，每行一个 JSON 对象',
-    'zablab conform tree.ndjson.gz': '一台服务器的客户端收到的每个应答和事件',
-    'zablab conform sessions.ndjson.gz': '客户端终止后会话还存活多久',
-    'zablab conform elections.ndjson --json': '供脚本使用',
+    'zablab conform failure.zsim --real /opt/zookeeper': '在真实服务器上检查一个胶囊',
+    'zablab conform one-write --real /opt/zookeeper --json': '以 JSON 输出结果',
   },
   notes: [
     {
@@ -30,12 +28,15 @@ export const conformHelp: Help<typeof conformCommand> = {
       rows: [
         [
           '故事',
-          '每张选票、每个数据包、应答和同步都相等，结束时角色、纪元、日志、znode 和损害也相等；只用一个种子',
+          '在一次运行中，每张选票、每个数据包、应答和 fsync 都相同；结束时角色、纪元、日志、znode 和危害也相同',
         ],
-        ['多数案例', '种子 0 到 255 中有一个得出录制的全部领导者、状态、zxid、epoch 文件、同步方式和节点'],
-        ['逐台启动的案例', '此外，每个种子都得出相同的领导者、zxid 和同步方式'],
-        ['服务器的应答', '在单机服务器上每个字段都相等，经由跟随者时除 zxid 外也相等；不比较时间'],
-        ['会话', '模拟的服务器得出每个过期时间，允许最多 100 ms 的延迟；仅有文字描述的案例没有步骤'],
+        [
+          '采集数据',
+          '采集数据是记下真实服务器行为的文件，代码仓库中有，软件包中没有。种子 0 到 255 中有一个重现某案例的全部领导者、状态、zxid、纪元文件、同步方式和 znode，该案例即为一致',
+        ],
+        ['采集的启动顺序', '此外，每个种子都得出相同的领导者、zxid 和同步方式'],
+        ['采集的应答', '在单机服务器上每个字段都相等，经由跟随者时除 zxid 外也相等；不比较时间'],
+        ['采集的会话', '模拟的服务器得出每个过期时间，允许最多 100 ms 的延迟；仅有文字描述的案例没有步骤'],
       ],
     },
   ],

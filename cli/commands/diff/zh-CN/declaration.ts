@@ -9,8 +9,8 @@ export const diffHelp: Help<typeof diffCommand> = {
   examples: {
     'zablab diff fresh-five@1 fresh-five@2': '一个故事，两个种子',
     'zablab diff before.ndjson after.ndjson': '用 --trace 保存的两次运行',
-    'zablab diff before.ndjson my-story.yaml@7': '保存的一次运行，与今天的一次',
-    'zablab diff fresh-five --do "6s kill leader"': '一项干预改变了什么',
+    'zablab diff before.ndjson my-story.yaml@7': '比较保存的运行与新的运行',
+    'zablab diff fresh-five --do "6s kill leader"': '增加一个故障会改变什么',
     'zablab diff one-write --release 3.4.14': '旧版本有何不同',
   },
   notes: [

@@ -7,7 +7,7 @@ export const explainHelp: Help<typeof explainCommand> = {
   argument: { usage: '<胶囊或故事>' },
   options: { ...storyOptions, find: findOrProperty, strict, json },
   examples: {
-    'zablab explain ack-outlives-log': '自带的、会破坏性质的故事',
+    'zablab explain ack-outlives-log': '自带的、会违反性质的故事',
     'zablab explain failure.zsim': '由 “fuzz” 写出的胶囊',
     'zablab explain my-story.yaml': '您自己的故事',
     'zablab explain my-story.yaml --find lost-write': '该危害的原因',
@@ -17,15 +17,15 @@ export const explainHelp: Help<typeof explainCommand> = {
       heading: '如何阅读',
       rows: [
         ['因果链', '每一行导致下一行，或使本应发生的没有发生'],
-        ['旁边', '若与某个事务有关，则是该事务的经过'],
+        ['事务', '若与某个事务有关，则是该事务的经过'],
         ['▶', '缺陷在这里起作用：直到这个事件，修复都还能避免危害'],
-        ['被破坏', '性质的内容，以及表明它被破坏的数值'],
+        ['性质', '被违反的性质，以及违反的时刻'],
       ],
     },
   ],
   exitCodes: [
     ['0, 1, 3', '使用 --strict 时：该运行通过、失败或没有结论'],
     ['0', '已经解释'],
-    ['2', '文件有误，其中没有性质被破坏，或没有 --find 要找的失败'],
+    ['2', '文件有误，其中没有性质被违反，或没有 --find 要找的失败'],
   ],
 };

@@ -13,12 +13,12 @@ export const exploreHelp: Help<typeof exploreCommand> = {
     states: '到这么多个状态为止（默认：1000000）',
     save: '继续此文件中的搜索，结束时保存到其中',
     out: '保存所发现内容的文件夹（默认：zablab-failures）',
-    detail: '逐一列出每项性质及其检验次数',
+    detail: '列出每条性质及其被检查的次数',
     json,
   },
   examples: {
     'zablab explore one-write --bound writes=1': '再写入一次时可能的所有顺序',
-    'zablab explore resync-diff --until 3.1s --bound writes=1': '跟随者回来期间的一次写入',
+    'zablab explore resync-diff --until 2.33s --bound writes=1': '跟随者回来期间的一次写入',
   },
   notes: [
     {
@@ -34,6 +34,6 @@ export const exploreHelp: Help<typeof exploreCommand> = {
   exitCodes: {
     0: '在此界限内完整，没有性质被违反',
     1: '有性质被违反，或集群始终没有领导者',
-    3: '没有结论：不完整，没有性质得到检验，或故事的某个步骤从未发生',
+    3: '没有结论：有顺序尚未尝试，没有性质得到检查，或故事的某个步骤从未生效',
   },
 };

@@ -10,16 +10,16 @@ import {
 import { bugsOfZooKeeper, inventedBugs, type fuzzCommand } from '../declaration.ts';
 
 export const fuzzHelp: Help<typeof fuzzCommand> = {
-  title: '带随机故障的大量运行：是否有一次破坏某条性质？',
+  title: '搜索缺陷：带随机故障运行多次，每次都检查全部性质',
   argument: { usage: '[故事、zoo.cfg 或程序]' },
   options: {
     ...ensembleOptions,
     profile:
       '只做一类运行：split-brain、elections、recovery、disk、network、sessions、clients、reconfig 或 writes（默认：all）',
     find: `${find}。找到第一个即停止`,
-    search: '故障的抽取方式：swarm（默认）、phases（针对恢复各阶段）、priorities 或 random',
-    servers: '有投票权的服务器台数，1 到 9；不写则每次运行各自抽取',
-    bug: '打开一个缺陷：模型的变体名，或 JIRA 编号，例如 4643',
+    search: '故障的生成方式：swarm（默认）、phases（针对恢复各阶段）、priorities 或 random',
+    servers: '投票者的数量，1 到 9（默认：每次运行随机生成）',
+    bug: '注入并搜索这个缺陷：名称（如 no-trunc）或 JIRA 编号（如 4643）',
     release: '版本，如 3.5.9；不写则为缺陷所属的版本，或最新版本',
     bugs: '包含 ZooKeeper 所有版本都未修复的缺陷；默认已修复',
     runs: '运行的次数；不写则为 1000，有 --find 时为 5000。不写时，--bug 在找到该缺陷后即结束',
@@ -32,10 +32,10 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
     queue: '由其他机器上的 “zablab worker” 执行运行；URL 为 Redis 的地址（默认取 ZABLAB_QUEUE）',
     out: '存放胶囊的目录：不写则为 zablab-failures。不覆盖已有文件',
     results: '把全部结果追加到该文件；若其中已有结果，则继续（--exec 从头开始）',
-    detail: '列出每条性质及其判定过的次数',
+    detail: '列出每条性质及其被检查的次数',
     exec: '测试任何语言的命令，它从环境变量 ZOOKEEPER 得到服务器：先在每个请求处尝试每种单一故障，再按 --runs 或 --for 尝试组合；不给 --workers 时逐个运行',
     faults:
-      '配合 --exec：只用这些故障，可选 loseReply、commitLate、staleRead、loseRequest、disconnect、isolate、lostLeader、expire 和 outage',
+      '配合 --exec：只注入这些故障，可选 loseReply、commitLate、staleRead、loseRequest、disconnect、isolate、lostLeader、expire 和 allDown',
     under: '配合 --exec：只在针对该 znode 或其下节点的请求处注入故障，可重复给出',
     client: '配合 --exec：只对第 N 个连接的客户端注入故障，可重复给出',
     tolerate: '配合 --exec：传到调用方的连接错误不算失败',
@@ -54,7 +54,7 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
     'zablab fuzz lock.ts': '你的客户端程序或不变式',
     'zablab fuzz --exec "pytest test_lock.py"': '你的客户端代码，任何语言均可',
     'zablab fuzz --find split-brain --bugs as-released': 'ZooKeeper 至今仍有的脑裂',
-    'zablab fuzz --profile split-brain --for 60s': '一分钟的网络分区',
+    'zablab fuzz --profile split-brain --for 60s': '用网络分区做一分钟的模糊测试',
     'zablab fuzz --bug ZOOKEEPER-4643': 'ZooKeeper 的一个缺陷，在它自己的版本中',
     'zablab fuzz --release 3.5.9': '旧版本中尚未修复的问题',
     'zablab fuzz --seed nightly --only 17': '再现其中的一次运行',
@@ -63,26 +63,26 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
     {
       heading: '一次运行的过程',
       rows: [
-        ['第一幕', '为本次运行抽取的几种故障，加上写入：不得有任何自相矛盾'],
-        ['第二幕', '让一个法定人数不再受扰：应按时恢复，否则要有原因'],
-        ['引导式运行', '一部分运行从此前运行的罕见状态继续'],
+        ['运行的前半段', '在客户端写入的同时注入随机故障；不得违反任何安全性质'],
+        ['运行的后半段', '结束构成法定人数的一组服务器的全部故障；这些服务器必须按时恢复'],
+        ['覆盖率引导的运行', '一部分运行从此前运行的罕见状态继续'],
         ['失败', '每条性质的第一次失败会继续运行到造成危害，再被缩短、解释并存为胶囊'],
-        ['路标', '搜索应当到过的地方：没有到过，说明不了什么'],
+        ['覆盖', '覆盖目标是好的搜索应当到达的状态，如日志被截断；错过很多覆盖目标的搜索说明不了什么'],
       ],
     },
     {
       heading: '--bug 认得的缺陷',
       rows: [
         ['ZOOKEEPER-', bugsOfZooKeeper],
-        ['变体', inventedBugs],
+        ['按名称', inventedBugs],
       ],
     },
   ],
   exitCodes: {
     0: '做了检查，且没有失败',
-    1: '有性质被破坏，或 --exec 的命令在故障下失败',
+    1: '有性质被违反，或 --exec 的命令在故障下失败',
     2: '输入有误，或 --exec 的命令在没有故障时失败',
-    3: '没有结论：要求的某件事在所有运行中都没有发生，或没有可判定的内容',
+    3: '没有结论：要求的某个步骤或故障在所有运行中都没有生效，或没有可检查的内容',
     130: '被中断：讲述已完成的部分，保留其胶囊；再次中断则立即结束',
   },
 };

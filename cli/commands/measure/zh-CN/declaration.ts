@@ -35,6 +35,6 @@ export const measureHelp: Help<typeof measureCommand> = {
   ],
   exitCodes: {
     0: '测量完成',
-    1: '超过了允许的限度；使用 --strict 时还包括：多数派选不出领导者、性质被破坏，或 zoo.cfg 未通过',
+    1: '超过了允许的限度；使用 --strict 时还包括：多数派选不出领导者、性质被违反，或 zoo.cfg 未通过',
   },
 };

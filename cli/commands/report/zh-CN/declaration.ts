@@ -3,7 +3,7 @@ import { reportOptions } from '../../arguments/zh-CN/sharedOptions.ts';
 import type { reportCommand } from '../declaration.ts';
 
 export const reportHelp: Help<typeof reportCommand> = {
-  title: '把随机运行的结果显示为网页',
+  title: '把 “zablab fuzz” 保存的结果写成 HTML 报告',
   argument: { usage: '<结果 …>' },
   options: {
     out: '网页（默认：zablab-report.html）：单个文件，没有脚本',

@@ -3,7 +3,7 @@ import { findOrProperty, json, storyOptions, strict } from '../../arguments/zh-C
 import type { shrinkCommand } from '../declaration.ts';
 
 export const shrinkHelp: Help<typeof shrinkCommand> = {
-  title: '把会破坏性质的故事缩到最短，而仍被破坏',
+  title: '找出仍有同一失败的最短故事',
   argument: { usage: '<胶囊或故事>' },
   options: {
     ...storyOptions,
@@ -21,10 +21,10 @@ export const shrinkHelp: Help<typeof shrinkCommand> = {
     {
       heading: '如何缩短',
       rows: [
-        ['首先', '在性质被破坏之后让运行继续，直到出现危害；--find 给出性质时除外'],
+        ['首先', '在性质被违反之后让运行继续，直到出现危害；--find 给出性质时除外'],
         [
-          '每一步',
-          '更少的服务器、更少的步骤、更简单的故障、固定的延迟：只要仍破坏同一条性质，每次都实际执行',
+          '然后',
+          '尝试更少的服务器、更少的步骤、更简单的故障和固定的延迟；只要仍违反同一条性质，就保留该改动',
         ],
       ],
     },
@@ -32,7 +32,7 @@ export const shrinkHelp: Help<typeof shrinkCommand> = {
   exitCodes: [
     ['0, 1, 3', '使用 --strict 时：该运行通过、失败或没有结论'],
     ['0', '已经缩短'],
-    ['2', '文件有误，或其中没有性质被破坏'],
+    ['2', '文件有误，或其中没有性质被违反'],
     ['130', '被中断：写出目前最短的结果'],
   ],
 };

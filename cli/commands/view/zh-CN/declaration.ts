@@ -3,7 +3,7 @@ import { json, storyOptions, strict } from '../../arguments/zh-CN/sharedOptions.
 import type { viewCommand } from '../declaration.ts';
 
 export const viewHelp: Help<typeof viewCommand> = {
-  title: '在网页中前后查看故事、文件或录下的失败',
+  title: '在浏览器中前后播放故事或保存的失败',
   argument: { usage: '[故事、胶囊、链接或日志…]' },
   options: {
     ...storyOptions,
@@ -20,7 +20,7 @@ export const viewHelp: Help<typeof viewCommand> = {
     'zablab view one-write --open': '另一个故事，立即在浏览器中打开',
     'zablab view fresh-five --set start.4=0.5s': '同一个故事，服务器 4 提早启动',
     'zablab view my-story.yaml': '自己的故事：全文都在链接中',
-    'zablab view failure.zsim': '胶囊，停在被破坏的时刻',
+    'zablab view failure.zsim': '查看胶囊，停在失败的时刻',
     'zablab view zk1.log zk2.log zk3.log':
       '根据服务器日志重建的运行；无法重建时，在时间线上显示各服务器的角色',
     'zablab view split-brain --export split.html': '一个包含整个网页的文件，可以发送或保存',

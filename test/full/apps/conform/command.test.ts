@@ -166,8 +166,7 @@ describe('the help', () => {
   it.each(['en', 'zh-CN'])('%s explains the options and has examples', async (lang) => {
     const { code, out } = await zablab(['help', 'conform', '--lang', lang]);
     expect(code).toBe(0);
-    for (const typed of ['--json', '--lang', 'zablab conform elections.ndjson.gz'])
-      expect(out).toContain(typed);
+    for (const typed of ['--json', '--lang', 'zablab conform one-write --real']) expect(out).toContain(typed);
   });
 
   it('the recordings of the project have this form', () => {

@@ -11,9 +11,9 @@ import {
 const story = storyNamed('half-is-a-quorum');
 if (story === undefined) throw new Error('no such story');
 const { failure } = playStory(resolveScenario(story));
-if (failure === null) throw new Error('nothing breaks');
+if (failure === null) throw new Error('no property is violated');
 
 const capsule = capsuleOf(story, failure);
-if (capsule === null) throw new Error('the property does not break');
+if (capsule === null) throw new Error('the violation does not repeat');
 const replay = replayCapsule(readCapsule(writeCapsule(capsule)));
 console.log(failure.property, replay.breaks, replay.fidelity.percent);

@@ -1,4 +1,4 @@
-# Publishes the page on GitHub Pages. Enable it once: Settings → Pages → Source: GitHub Actions.
+# Publishes the player, the article and the manual on GitHub Pages. Enable it once: Settings → Pages → Source: GitHub Actions.
 name: pages
 
 on:
@@ -27,14 +27,17 @@ jobs:
         with:
           node-version: 22
           cache: npm
+          cache-dependency-path: |
+            package-lock.json
+            site/package-lock.json
       - id: pages
         uses: actions/configure-pages@v5
       - run: npm ci --ignore-scripts
-      - run: npm run build
+      - run: npm run site
         env:
           ZABLAB_PAGE: ${{ steps.pages.outputs.base_url }}/
       - uses: actions/upload-pages-artifact@v3
         with:
-          path: dist/page
+          path: site/dist
       - id: publish
         uses: actions/deploy-pages@v4

@@ -13,7 +13,7 @@ const LINK = /\[([^\]]*)\]\(([^\s)]+)\)/g;
 export const pageOf = (path: string): string =>
   (isFolder(path)
     ? posix.join(path, 'README.md')
-    : /\.md$/.test(path) || isPicture(path)
+    : path.endsWith('.md') || isPicture(path)
       ? path
       : `${path}.md`
   )

@@ -7,7 +7,9 @@ import { type Words, words as english } from '../words.ts';
 import { words as chinese, search, theme } from '../zh-CN/words.ts';
 import { asOnGitHub } from './markdown.ts';
 
-type Theme = DefaultTheme.Config & { translated?: readonly string[] };
+interface Theme extends DefaultTheme.Config {
+  translated?: readonly string[];
+}
 
 const localeOf = (own: Words, more: Theme) => ({
   label: own.label,
@@ -68,7 +70,13 @@ export default {
     theme: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' },
     config: asOnGitHub,
     // Syntax that GitHub does not have.
-    ...{ attrs: false, component: false, container: false, include: false, snippet: false, toc: false },
+    attrs: false,
+    component: false,
+    container: false,
+    include: false,
+    snippet: false,
+    toc: false,
+    // `build.ts` copies the pictures.
     image: false,
   },
   vue: { template: { transformAssetUrls: false } },

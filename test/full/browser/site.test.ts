@@ -52,7 +52,7 @@ async function onSite(
   });
   page.on('pageerror', (error) => complaints.push(error.message));
   page.on('request', (request) => {
-    if (/^http/.test(request.url()) && !request.url().startsWith(root)) complaints.push(request.url());
+    if (request.url().startsWith('http') && !request.url().startsWith(root)) complaints.push(request.url());
   });
   page.on('response', (response) => {
     if (response.status() >= 400) complaints.push(response.url());
@@ -167,11 +167,9 @@ it('embeds the player in the guide to ZAB', () =>
 
 it('opens the links of the page at its root', async () => {
   const capsule = capsuleNamed('half-is-a-quorum');
-  const file = join(scratch, 'failure.zsim');
-  writeFileSync(file, JSON.stringify(capsule));
   await onSite(`#run=${capsuleToLink(capsule)}`, async (page) => {
     await shown(page);
-    expect(await digestOn(page)).toBe(await digestOf(file));
+    expect(await digestOn(page)).toBe(await digestOf('test/search/capsules/half-is-a-quorum.zsim'));
   });
 });
 

@@ -47,7 +47,7 @@ it('runs every program and invariant, and lists every other file with the reason
     ],
     skipped: [
       { file: './README.md', reason: 'not a file that zablab reads' },
-      { file: './clients.ndjson', reason: 'a history: use "zablab check-history ./clients.ndjson"' },
+      { file: './clients.ndjson', reason: 'a client history: use "zablab check-history ./clients.ndjson"' },
       { file: './deploy.mjs', reason: 'a script without a default export' },
       { file: './drafts', reason: '--exclude drafts' },
       { file: './helper.ts', reason: './lock.test.ts imports it' },

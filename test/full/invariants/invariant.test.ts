@@ -207,7 +207,10 @@ describe('a canary', () => {
     ['only other failures', { violated: true, program: () => expect.fail('before any request') }],
     ['held', { violated: 'NONODE', program: setUp }],
     ['expected the failure "/NODEEXISTS/"', { violated: /NODEEXISTS/, program: setUp }],
-    ["write `violated: 'acknowledged is synced'`", { violated: true, story: buggy, always: never }],
+    [
+      "write `violated: 'proposals are synced before their ACK'`",
+      { violated: true, story: buggy, always: never },
+    ],
     ['held', { violated: 'acknowledged is synced', story: buggy, always: never }],
     ['refused with NONODE', { violated: true, story: refused, always: ({ atMs }) => atMs < 2_000 }],
   ])('%s: %#', async (text, options) => {

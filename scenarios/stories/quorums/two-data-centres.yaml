@@ -7,7 +7,7 @@ asks:
   zh-CN: 一个数据中心（机房）有服务器 1 和 2，另一个有 3、4、5。任意一个机房故障时，集群都能继续工作吗？
 answer:
   en: >-
-    Only that of the smaller one. However the voters are divided between two sites, at most one has a majority;
+    Only the loss of the smaller site. However the voters are divided between two sites, at most one has a majority;
     automatic failover needs a voter at a third site (see third-site).
   zh-CN: 只能容忍较小的机房故障。无论投票者在两个机房之间怎样分配，最多只有一个机房拥有多数；自动故障转移需要在第三个机房放一个投票者（见 third-site）。
 source: QuorumMaj.containsQuorum

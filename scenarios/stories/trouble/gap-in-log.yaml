@@ -7,7 +7,7 @@ asks:
   zh-CN: 日志中间缺少事务，就像某个文件被删除那样。这会被察觉吗？
 answer:
   en: >-
-    Before 3.9.4, no: it starts and serves without them, and the leader goes only by its last zxid. Later releases
+    Before 3.9.4, no: the server starts and serves without them, and the leader goes only by its last zxid. Later releases
     refuse to start. Empty its data directory, so that it gets a snapshot.
   zh-CN: 在 3.9.4 之前都不会：它照常启动，缺着这些事务提供服务，而领导者只看它最后的 zxid。之后的版本会拒绝启动。请清空它的数据目录，让它得到一份快照。
 source: FileTxnSnapLog.fastForwardFromEdits; LearnerHandler.syncFollower; ZOOKEEPER-4925

@@ -10,7 +10,7 @@ asks:
   zh-CN: 跟随者 1 的主线程卡在向领导者的一次写操作里（ZOOKEEPER-4074）。它会发现自己被领导者断开吗？它的客户端会读到什么？
 answer:
   en: >-
-    No: the leader drops it after syncLimit, but it stays FOLLOWING and keeps its old data, so reads there are stale. It
+    No: the leader drops it after syncLimit, but 1 stays FOLLOWING and keeps its old data, so reads there are stale. It
     joins again once the thread continues.
   zh-CN: 不会：领导者在 syncLimit 之后断开它，但它仍是 FOLLOWING，数据停留在过去，所以在它上面读到的是旧数据。线程继续运行之后，它才重新加入。
 source: Follower.followLeader; Learner.writePacket; ZOOKEEPER-4074

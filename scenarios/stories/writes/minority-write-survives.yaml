@@ -9,7 +9,7 @@ asks:
   zh-CN: 领导者崩溃时，五台中只有它和一个跟随者记录了某次写入。这次写入是保留还是丢弃？新领导者怎么知道？
 answer:
   en: >-
-    It need not know: the best log of the electing majority wins, and all of it is committed. So a write on a majority
+    The new leader need not know: the best log of the electing majority wins, and all of it is committed. So a write on a majority
     always survives, and one on a minority only if a server that has it takes part (else see resync-trunc). Both are
     right, as the client got no answer.
   zh-CN: 它不需要知道：参与选举的多数中最新的日志胜出，其全部内容都被提交。所以多数服务器上的写入总能保留；少数服务器上的写入只有在持有者参与选举时才保留（否则见 resync-trunc）。两种结果都正确，因为客户端没有得到应答。

@@ -50,8 +50,8 @@ function ofYaml(story: string): Shown {
 export function storiesIn(code: string, language: string): readonly Shown[] {
   if (language === 'sh') return ofCommands(code);
   const [story, indentation] = STORY.exec(code) ?? [];
-  // An ellipsis marks an excerpt.
-  if (story === undefined || story.includes('…')) return [];
+  if (story === undefined) return [];
   if (/^ya?ml$/.test(language)) return indentation === '' ? [ofYaml(code)] : [];
-  return language === 'text' && indentation !== '' ? [ofYaml(story)] : [];
+  // In a report, an ellipsis marks an excerpt.
+  return language === 'text' && indentation !== '' && !story.includes('…') ? [ofYaml(story)] : [];
 }

@@ -24,7 +24,7 @@ export function asOnGitHub(md: MarkdownRenderer): void {
     // With a target, VitePress leaves the link to the browser.
     const links = stories.map(
       (story) =>
-        `<a href="${address(story)}" target="_self">${open}</a>${stories.length > 1 ? ` <code>${escapeHtml(story.typed)}</code>` : ''}`,
+        `<a href="${address(story)}" target="_self">${open}</a>${story.typed && ` <code>${escapeHtml(story.typed)}</code>`}`,
     );
     const frames = (EMBEDDING.includes(page) ? stories.slice(0, 1) : []).map(
       (story) =>

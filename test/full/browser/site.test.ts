@@ -58,7 +58,10 @@ async function onSite(
     if (response.status() >= 400) complaints.push(response.url());
   });
   try {
-    await page.goto(root + path, { waitUntil: 'networkidle' });
+    await page.goto(root + path);
+    // Until Vue has taken over the page.
+    if (path.startsWith('manual/'))
+      await page.waitForFunction(() => '__vue_app__' in (document.querySelector('#app') ?? {}));
     await look(page);
     expect(complaints).toEqual([]);
   } finally {
@@ -165,12 +168,17 @@ it('embeds the player in the guide to ZAB', () =>
     expect(await frame.contentFrame().locator('#manual').isVisible()).toBe(false);
   }));
 
-it('opens the links of the page at its root', async () => {
-  const capsule = capsuleNamed('half-is-a-quorum');
-  await onSite(`#run=${capsuleToLink(capsule)}`, async (page) => {
+it('opens a link to a failure at its root, as the page alone does', async () => {
+  const hash = `#run=${capsuleToLink(capsuleNamed('half-is-a-quorum'))}`;
+  const alone = await browser.newPage();
+  await alone.goto(`${served.url}dist/page/${hash}`);
+  await shown(alone);
+  await onSite(hash, async (page) => {
     await shown(page);
-    expect(await digestOn(page)).toBe(await digestOf('test/search/capsules/half-is-a-quorum.zsim'));
+    expect(await page.locator('.notice[role="alert"]:not(.drift):not([hidden])').count()).toBe(0);
+    expect(await digestOn(page)).toBe(await digestOn(alone));
   });
+  await alone.close();
 });
 
 it("passes a command's changes to the player, and has no link for the reader's own file", () => {

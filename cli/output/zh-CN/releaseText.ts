@@ -2,8 +2,8 @@ import type { Translation } from '../../../api/index.ts';
 import type { english } from '../releaseText.ts';
 
 export const chinese: Translation<typeof english> = {
-  'release.fixed': () => '遗留缺陷已在模型中修复',
-  'release.othersFixed': () => '其余遗留缺陷已在模型中修复',
+  'release.fixed': () => '模型已排除未修复的缺陷',
+  'release.othersFixed': () => '模型已排除其余未修复的缺陷',
   'release.spared': (p) => `${p.own} 没有：模型用 ${p.modelled} 代替它运行，在那个版本中原因是 ${p.bug}`,
   'release.ofStory': (p) => `${p.name}：${p.history}`,
   'release.stillOn': (p) =>

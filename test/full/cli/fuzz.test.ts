@@ -387,12 +387,8 @@ it('a failure folder does not overwrite files', () => {
   const io = { directory: folder.path } as ConstructorParameters<typeof FailureFolder>[1];
   const kept = new FailureFolder('kept', io);
   const [one, other] = [Buffer.from('one'), Buffer.from('other')];
-  expect([kept.keep('x', one), kept.keep('x', one), kept.keep('x', other), kept.keep('x', other)]).toEqual([
-    'kept/x.zsim',
-    'kept/x.zsim',
-    'kept/x-2.zsim',
-    'kept/x-2.zsim',
-  ]);
+  const paths = [one, one, other, other].map((bytes) => kept.keep('x', bytes));
+  expect(paths).toEqual(['kept/x.zsim', 'kept/x.zsim', 'kept/x-2.zsim', 'kept/x-2.zsim']);
 });
 
 it('shrinks to the bug that was asked for, although a shorter story has another bug of its release', async () => {

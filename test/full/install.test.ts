@@ -5,6 +5,7 @@ import {
   cpSync,
   existsSync,
   mkdirSync,
+  mkdtempSync,
   readdirSync,
   readFileSync,
   writeFileSync,
@@ -14,6 +15,8 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../api/index.ts';
 import { folderWith, repository } from '../cli/host.ts';
+import { pagesIn } from '../docs/manual.ts';
+import { followTutorial } from '../docs/tutorial.ts';
 
 const page = readFileSync('docs/guides/install.md', 'utf8').replaceAll(
   'https://git.example.org/zablab.git',
@@ -61,18 +64,30 @@ function expectItWorks(project: string): void {
   expect(readFileSync(join(project, 'split.html'), 'utf8').length).toBeGreaterThan(500_000);
 }
 
+it('from a checkout', () => {
+  expect(follow('From a checkout', folder.path)).toContain(`zablab ${VERSION}`);
+}, 900_000);
+
 describe('from a tarball', () => {
   const project = newProject('my-project');
   const tarball = `zablab-${VERSION}.tgz`;
 
   it('into a project', () => {
-    follow('From a tarball', folder.path);
+    follow('From a tarball', join(folder.path, 'zablab'));
     expectItWorks(project);
   }, 900_000);
 
   it('for all projects', () => {
     expect(follow('For all projects', project)).toContain(`zablab ${VERSION}`);
   });
+
+  it.each(pagesIn('tutorials'))(
+    '%s, with the global command',
+    (tutorial) => {
+      expect(followTutorial(tutorial, mkdtempSync(join(folder.path, 'empty-')), env)).toBeGreaterThan(2);
+    },
+    180_000,
+  );
 
   it.each(
     readdirSync('docs/examples').filter((name) => existsSync(join('docs/examples', name, 'package.json'))),
@@ -88,4 +103,7 @@ it('from a Git URL', () => {
   const project = newProject('other-project');
   follow('From a Git URL', project);
   expectItWorks(project);
+  const PATH = `${join(project, 'node_modules/.bin')}${delimiter}${env.PATH}`;
+  for (const tutorial of pagesIn('tutorials'))
+    followTutorial(tutorial, mkdtempSync(join(project, 'empty-')), { ...env, PATH });
 }, 900_000);

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { main } from '../../cli/entries/zablab.ts';
 import { codeOf } from '../docs/codeOf.ts';
-import { manual } from '../docs/manual.ts';
+import { manual, pagesIn } from '../docs/manual.ts';
 import { readIntervention, readStory, resolveScenario, runScenario } from '../../api/index.ts';
 import { moments } from '../../scenarios/story/words/vocabulary.ts';
 import { parse } from 'yaml';
@@ -18,6 +18,7 @@ const documents = [
   'CONTRIBUTING.md',
   'CHANGELOG.md',
   ...manual,
+  ...pagesIn('zh-CN', 'zh-CN/tutorials'),
   ...readdirSync('docs/decisions').map((name) => `docs/decisions/${name}`),
 ];
 const folders = 'sim|model|scenarios|clients|search|apps|api|viz|test|cli|docs|bench|tools|\\.ci';
@@ -133,4 +134,26 @@ it('docs/reference/verbs.md shows the same step as a line and in a story', () =>
   expect(rows.length).toBeGreaterThan(50);
   for (const [, line = '', step = ''] of rows)
     expect(parse(step)).toEqual(readIntervention(line.replaceAll('\\|', '|')));
+});
+
+describe('the pages that a newcomer reads stay short', () => {
+  const wordsOf = (page: string): number => readFileSync(page, 'utf8').trim().split(/\s+/).length;
+
+  it.each([
+    ['tutorials', 1_200],
+    ['guides', 1_500],
+  ])('each of the %s', (folder, most) => {
+    expect(pagesIn(folder).filter((page) => wordsOf(page) > most)).toEqual([]);
+  });
+
+  it('together', () => {
+    const pages = ['README.md', ...pagesIn('tutorials', 'guides')];
+    expect(pages.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(20_000);
+  });
+});
+
+it.each(['README.md', ...pagesIn('tutorials')])('the translation of %s has the same commands', (page) => {
+  const commandsOf = (path: string): readonly string[] =>
+    [...readFileSync(path, 'utf8').matchAll(/^(?:npx |npm |zablab ).*?(?= +#|$)/gm)].map(([line]) => line);
+  expect(commandsOf(`docs/zh-CN/${page.replace('docs/', '')}`)).toEqual(commandsOf(page));
 });

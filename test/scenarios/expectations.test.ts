@@ -115,7 +115,7 @@ const cases: readonly {
     met: [{ answered: ['/x', '/y'] }, { answered: 'all' }],
     unmet: [{ answered: ['/x', '/z'] }],
     en: 'the writes to /x and /y were answered',
-    zh: '对 /x 和 /y 的写入已得到答复',
+    zh: '对 /x 和 /y 的写入已得到应答',
   },
   {
     met: [{ reached: ['synchronised by SNAP'] }],

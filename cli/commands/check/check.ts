@@ -334,6 +334,7 @@ function summaryText(done: readonly Checked[], context: Context): string {
       unchecked: countOf(done, 'noVerdict'),
       skipped: countOf(done, 'skipped'),
       ended: unbroken(moment(endedUs, 1)),
+      isTimed: endedUs > 0 && of('search') + of('invariant') === 0,
     }),
   );
 }

@@ -83,6 +83,8 @@ export const english = {
     unchecked: number;
     skipped: number;
     ended: string;
+    /** Whether `ended` is the sum of all runs. */
+    isTimed: boolean;
   }) => {
     const what = [
       ...(p.stories === 0 && p.answers > 0 ? [] : [count(p.stories, 'story', 'stories')]),
@@ -98,7 +100,7 @@ export const english = {
       ...(p.wrong === 0 ? [] : [`${count(p.wrong, 'file')} invalid`]),
       ...(p.unchecked === 0 ? [] : [`${p.unchecked} without a verdict`]),
       ...(p.skipped === 0 ? [] : [`${p.skipped} skipped`]),
-      ...(p.stories === 0 && p.answers > 0 ? [] : [`${p.ended} of virtual time`]),
+      ...(p.isTimed ? [`${p.ended} of virtual time`] : []),
     ].join(', ');
   },
   'check.interrupted': (p: { done: number; all: number }) =>

@@ -41,7 +41,7 @@ function change({ type, path, data }: NewerWrite): string {
 export const chinese: Translation<typeof english> = {
   'stale.label': () => '读到旧数据',
   'stale.read': (p) =>
-    `客户端 ${p.reader} 在 ${at(p.askedUs)} ${p.isAfterSync ? '先 sync 再' : ''}向服务器 ${p.server} 读取，结果是：${found(p)}。而在 ${at(p.missed.answeredUs)}，服务器 ${p.missed.server} 就已答复客户端 ${p.writer}：${change(p.missed)}。`,
+    `客户端 ${p.reader} 在 ${at(p.askedUs)} ${p.isAfterSync ? '先 sync 再' : ''}向服务器 ${p.server} 读取，结果是：${found(p)}。而在 ${at(p.missed.answeredUs)}，服务器 ${p.missed.server} 就已应答客户端 ${p.writer}：${change(p.missed)}。`,
   'stale.rivals': () => '两个领导者',
   'stale.holdersLabel': () => '两个持有者',
   'stale.holders': (p) =>

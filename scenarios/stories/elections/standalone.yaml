@@ -7,7 +7,7 @@ asks:
   en: >-
     No other server votes or acknowledges. When does the one server answer a write, and what does a power cut leave of
     the next one?
-  zh-CN: 没有投票，也没有确认。唯一的服务器何时答复一次写入？下一次写入途中断电，会剩下什么？
+  zh-CN: 没有投票，也没有确认。唯一的服务器何时应答一次写入？下一次写入途中断电，会剩下什么？
 answer:
   en: >-
     It answers a write as soon as the write is synced to its own disk. /first was synced and survives the power cut;
@@ -29,7 +29,7 @@ expect:
   - log: { 1: '0.2' }
     text:
       en: 'the log ends at 0.2: /first was answered once it was synced, and 0.3 never was'
-      zh-CN: 日志以 0.2 结尾：/first 落盘之后才得到答复，而 0.3 从未落盘
+      zh-CN: 日志以 0.2 结尾：/first 落盘之后才得到应答，而 0.3 从未落盘
   - { answered: [/first] }
   - { unanswered: [/second] }
   - { value: { at: 1, path: /first, is: '1' } }

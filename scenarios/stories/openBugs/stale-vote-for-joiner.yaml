@@ -11,7 +11,7 @@ answer:
   en: >-
     No. A server answers 1, which is not yet a member, with its last decision, for 5. So they elect 5 again and again,
     and cannot connect to it.
-  zh-CN: 不能。1 还不是成员，服务器便用自己上一次的决定（选 5）答复它。于是它们一再选出 5，却连接不上它。
+  zh-CN: 不能。1 还不是成员，服务器便用自己上一次的决定（选 5）应答它。于是它们一再选出 5，却连接不上它。
 source: FastLeaderElection.WorkerReceiver
 ensemble:
   servers: 3

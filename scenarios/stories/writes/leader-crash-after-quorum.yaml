@@ -43,5 +43,5 @@ expect:
   - unanswered: [/second]
     text:
       en: 'the client never got an answer: that alone does not tell it what became of its write'
-      zh-CN: 客户端没有得到答复：仅凭这一点，无从知道写入的结果
+      zh-CN: 客户端没有得到应答：仅凭这一点，无从知道写入的结果
 until: 20s

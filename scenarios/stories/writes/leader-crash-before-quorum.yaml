@@ -42,5 +42,5 @@ expect:
     text:
       en: >-
         /second has vanished, and rightly: one disk of three is not a quorum, so no client ever got an answer to it
-      zh-CN: /second 消失了，而且理应如此：三块磁盘中的一块不是法定人数，没有谁得到过它已完成的答复
+      zh-CN: /second 消失了，而且理应如此：三块磁盘中的一块不是法定人数，没有谁得到过它已完成的应答
 until: 20s

@@ -5,7 +5,7 @@ title:
   zh-CN: 一次写入
 asks:
   en: A client writes through a follower. What must have happened, and on how many disks, before it gets its answer?
-  zh-CN: 客户端通过一台跟随者写入。在它得到完成的答复之前，必须发生什么？多少块磁盘上必须有这次写入？
+  zh-CN: 客户端通过一台跟随者写入。在它得到完成的应答之前，必须发生什么？多少块磁盘上必须有这次写入？
 answer:
   en: >-
     Two of the three servers must have the write on disk: then 3 commits it. The client gets its answer when its own
@@ -41,7 +41,7 @@ steps:
   - after: delivered by 1 with zxid 1.2
     expect:
       value: { at: 1, path: /x, is: '1' }
-      text: { en: only now does 1 answer its client, zh-CN: 直到此刻，1 才答复客户端 }
+      text: { en: only now does 1 answer its client, zh-CN: 直到此刻，1 才应答客户端 }
 expect:
   - { established: 3 }
   - { answered: [/x] }

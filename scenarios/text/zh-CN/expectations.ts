@@ -116,10 +116,10 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
   'expect.epochs': (p) => p.epochs.map(epochs).join('，'),
   'expect.logs': (p) => p.logs.map(log).join('；'),
   'expect.sync': (p) => `服务器 ${p.learner} 最近一次以 ${p.mode} 同步`,
-  'expect.answered': (p) => `对 ${list(p.paths, 'zh-CN')} 的写入已得到答复`,
-  'expect.unanswered': (p) => `对 ${list(p.paths, 'zh-CN')} 的写入没有得到答复`,
-  'expect.allAnswered': () => '每次写入都得到了答复',
-  'expect.noneAnswered': () => '没有一次写入得到答复',
+  'expect.answered': (p) => `对 ${list(p.paths, 'zh-CN')} 的写入已得到应答`,
+  'expect.unanswered': (p) => `对 ${list(p.paths, 'zh-CN')} 的写入没有得到应答`,
+  'expect.allAnswered': () => '每次写入都得到了应答',
+  'expect.noneAnswered': () => '没有一次写入得到应答',
   'expect.outage': (p) => {
     const limits = [
       ...(p.atLeastUs === null ? [] : [`至少 ${duration(p.atLeastUs)}`]),
@@ -135,7 +135,7 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
 
   'found.outage': (p) => (p.longestUs === 0 ? '没有中断' : `中断 ${moment(p.longestUs)}`),
   'found.noSync': (p) => `服务器 ${p.learner} 没有同步过`,
-  'found.answeredOf': (p) => `${p.asked} 次写入中有 ${p.answered} 次得到答复`,
+  'found.answeredOf': (p) => `${p.asked} 次写入中有 ${p.answered} 次得到应答`,
   'found.notAsked': (p) => `没有客户端写入 ${list(p.paths, 'zh-CN')}`,
 
   'unjudged.quorumStarted': (p) => `此时已有法定人数启动：${list(p.quorum, 'zh-CN')}`,

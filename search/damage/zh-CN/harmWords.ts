@@ -35,7 +35,7 @@ export const harmsInChinese: typeof harmsInEnglish = {
   },
   lostWrite({ write: { type, path: whole, data, atMs }, leader, found, keptBy }) {
     const path = pathText(whole);
-    const answered = `已在 ${moment(Math.round(atMs * 1_000))} 得到成功的答复`;
+    const answered = `已在 ${moment(Math.round(atMs * 1_000))} 得到成功的应答`;
     const leads =
       leader.epoch === 0 ? `单机服务器 ${leader.server}` : `纪元 ${leader.epoch} 的领导者 ${leader.server}`;
     const but = (fate: string): string =>

@@ -23,11 +23,11 @@ describe('the README', () => {
     return { code, out: out.replaceAll(/\s+/g, ' ') };
   }
 
-  it('has a story with the harms and the mistake that it shows', async () => {
+  it('has a story with the harms and the bug that it shows', async () => {
     const [report = '', story = ''] = blockWith('Split brain').split('\n\n');
     const { code, out } = await typed({ 'pasted.yaml': story }, 'run', 'pasted.yaml');
     expect(code).toBe(1);
-    for (const part of report.split('\nmistake')) expect(out).toContain(part.replaceAll(/\s+/g, ' ').trim());
+    for (const part of report.split('\nbug ')) expect(out).toContain(part.replaceAll(/\s+/g, ' ').trim());
   });
 
   it('shows what its search for a split brain prints', async () => {

@@ -91,7 +91,7 @@ export const captionsInChinese: CaptionWords = {
   notOnDisk: '不在磁盘上',
   missing: '缺失',
   received: '刚收到',
-  answered: '已答复',
+  answered: '已应答',
   differs: '此处不同',
   leftOut: (count) => `略去 ${count} 个条目`,
 };

@@ -17,7 +17,7 @@ export const legendInChinese: typeof legendInEnglish = {
   sync: '同步（synchronisation）：DIFF、TRUNC 或 SNAP',
   newLeader: 'NEWLEADER、UPTODATE',
   broadcast: 'PROPOSAL、ACK、COMMIT',
-  client: '客户端的请求或答复；转发的请求',
+  client: '客户端的请求或应答；转发的请求',
   quiet: 'ping、握手',
   filled: '实心：来自领导者；空心：发给领导者',
   held: '被扣留在网络中',
@@ -43,5 +43,5 @@ export const legendInChinese: typeof legendInEnglish = {
   wall: '网络分区',
   here: '当前事件发生在这里；箭头是它收到的消息',
   selected: '选中',
-  clientMark: '客户端：等待、已答复、没有答复',
+  clientMark: '客户端：等待、已应答、没有应答',
 };

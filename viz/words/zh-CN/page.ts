@@ -84,7 +84,7 @@ export const pageInChinese: typeof pageInEnglish = {
     `${p.followers.length === 0 ? '没有服务器跟随它' : `${names(p.followers)} 跟随它`}。它可以提交写入：${measure(p)}。`,
   leadsCutOff: ({ leader, epoch }) => `服务器 ${leader} 是领导者（纪元 ${epoch}），但无法提交写入`,
   cutOffBecause: (p) =>
-    `它${p.followers.length === 0 ? '联系不到任何跟随者' : `只能与 ${names(p.followers)} 通信`}，而${measure(p)}。如果法定人数没有及时答复，它就卸任。`,
+    `它${p.followers.length === 0 ? '联系不到任何跟随者' : `只能与 ${names(p.followers)} 通信`}，而${measure(p)}。如果法定人数没有及时应答，它就卸任。`,
   changingBecause: (p) =>
     `成员正在变更：${names(p.active)} 中要有法定人数，${names(p.pending)} 中也要有。${p.followers.length === 0 ? '它联系不到任何跟随者' : `它能联系到 ${names(p.followers)}`}。`,
   notLoggedBecause: '过半的服务器没有记录它的写入：磁盘或线程卡住，或消息未送达。',

@@ -23,9 +23,9 @@ const clientStandings: Readonly<Record<ClientStanding, (server: number | null) =
 
 const outcomes: Readonly<Record<ClientOutcome, string | null>> = {
   idle: null,
-  waits: '等待答复',
-  answered: '已答复',
-  failed: '没有答复',
+  waits: '等待应答',
+  answered: '已应答',
+  failed: '没有应答',
   expired: null,
   paused: null,
   dead: null,

@@ -120,7 +120,7 @@ export const chinese: Translation<typeof english> = {
       p.transactions === null
         ? `至少到 ${p.upTo} 为止的事务`
         : `到 ${p.upTo} 为止的${p.isAtLeast ? '至少' : ''} ${p.transactions} 个事务`
-    }已经消失，它们可能已答复过客户端`,
+    }已经消失，它们可能已应答过客户端`,
   'lost.advice': () =>
     '立即复制各数据目录：旧的快照和日志里可能还有这些事务。只在其他服务器的法定人数正常服务时，才启动被清空的服务器',
   emptied: (p) => `${nameOf(p.server)}于 ${p.at} 带着空的数据目录重新启动`,

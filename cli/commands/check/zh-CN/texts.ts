@@ -67,7 +67,7 @@ export const chinese: Translation<typeof english> = {
       ...(p.wrong === 0 ? [] : [`${p.wrong} 个文件有误`]),
       ...(p.unchecked === 0 ? [] : [`${p.unchecked} 个没有结论`]),
       ...(p.skipped === 0 ? [] : [`${p.skipped} 个已跳过`]),
-      ...(p.stories === 0 && p.answers > 0 ? [] : [`虚拟时间共 ${p.ended}`]),
+      ...(p.isTimed ? [`虚拟时间共 ${p.ended}`] : []),
     ].join('，');
   },
   'check.interrupted': (p) => `完成 ${p.done} 个故事后被中断，共 ${p.all} 个。到此为止：`,

@@ -23,7 +23,7 @@ function request(operation: Operation, server: number): string {
 }
 
 function answer(client: number, operation: Operation, server: number, value: string | null): string {
-  const answers = `服务器 ${server} 答复客户端 ${client}`;
+  const answers = `服务器 ${server} 应答客户端 ${client}`;
   switch (operation.type) {
     case 'set':
       return `${answers}：已写入 ${operation.path} = ${valueText(operation.value)}`;
@@ -46,7 +46,7 @@ export const clientsInChinese: Translation<typeof clientsInEnglish> = {
   'line.clientWritesMany': (p) =>
     `客户端 ${p.client} 开始通过服务器 ${p.server} 写入 ${p.count} 个值（${p.path}0 至 ${p.path}${p.count - 1}），${p.window === 1 ? '逐个进行' : `每次最多 ${p.window} 个`}`,
   'line.clientWroteMany': (p) =>
-    `服务器 ${p.server} 已答复客户端 ${p.client} 的全部 ${p.count} 次写入（服务器在 ${zxid(p.zxid)}）`,
+    `服务器 ${p.server} 已应答客户端 ${p.client} 的全部 ${p.count} 次写入（服务器在 ${zxid(p.zxid)}）`,
   'line.clientAsks': (p) => `客户端 ${p.client} ${request(p.operation, p.server)}`,
   'line.clientAnswered': (p) =>
     `${answer(p.client, p.operation, p.server, p.value)}${isAboutData(p.operation) ? `（服务器在 ${zxid(p.zxid)}）` : ''}`,
@@ -59,9 +59,9 @@ export const clientsInChinese: Translation<typeof clientsInEnglish> = {
       return `服务器 ${p.server} 拒绝客户端 ${p.client}：${notServing[p.turnedAway]}`;
     const loses = `客户端 ${p.client} 与服务器 ${p.server} 的连接断开`;
     if (p.isOpening) return `${loses}，会话尚未打开`;
-    if (p.writes === 0) return `${loses}，没有得到答复`;
+    if (p.writes === 0) return `${loses}，没有得到应答`;
     return p.writes === 1
       ? `${loses}：它的写入可能会提交，也可能不会`
-      : `${loses}：它有 ${p.writes} 次写入未得到答复，每一次都可能会提交，也可能不会`;
+      : `${loses}：它有 ${p.writes} 次写入未得到应答，每一次都可能会提交，也可能不会`;
   },
 };

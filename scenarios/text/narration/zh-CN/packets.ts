@@ -54,7 +54,7 @@ function messageText(message: Message): string {
     case 'clientReply':
     case 'sessionOpened':
     case 'answer':
-      return '给客户端的答复';
+      return '给客户端的应答';
     case 'watchEvent':
       return '监视事件';
     default:

@@ -14,7 +14,7 @@ export const refusalsInChinese: Translation<typeof refusalsInEnglish> = {
     ({
       connection: `服务器 ${server} 拒绝一个连接：来自该地址的连接已有 ${size - 1} 个，而 maxClientCnxns 为 ${max}`,
       request: `服务器 ${server} 关闭一个连接：请求有 ${size} 字节，而 jute.maxbuffer 为 ${max}`,
-      reply: `服务器 ${server} 发出 ${size} 字节的答复：Java 客户端会关闭连接，因为它的 jute.maxbuffer 为 ${max}`,
+      reply: `服务器 ${server} 发出 ${size} 字节的应答：Java 客户端会关闭连接，因为它的 jute.maxbuffer 为 ${max}`,
       proposal: `服务器 ${server} 无法读取一个提案：它有 ${size} 字节，而 jute.maxbuffer 只允许事务有 ${max} 字节`,
       log: `服务器 ${server} 无法读取自己的日志，不再参加选举：一个事务有 ${size} 字节，而 jute.maxbuffer 只允许 ${max} 字节`,
     })[what],

@@ -120,11 +120,11 @@ export const requestsInChinese: Translation<typeof requestsInEnglish> = {
   'client.reply': (p) => replyText(p.reply),
   'told.requestAnswered': (p) =>
     p.reply.error === 'OK'
-      ? `服务器 ${p.server} 答复${amid(clientText(p.client))}：${requestText(p.request)}${p.request.type === 'reconfig' ? '' : found(p.reply)}（服务器在 ${zxid(p.reply.zxid)}）`
+      ? `服务器 ${p.server} 应答${amid(clientText(p.client))}：${requestText(p.request)}${p.request.type === 'reconfig' ? '' : found(p.reply)}（服务器在 ${zxid(p.reply.zxid)}）`
       : `服务器 ${p.server} 拒绝${amid(clientText(p.client))}：${requestText(p.request)}：${p.reply.error}${p.reply.zxid < 0 ? '' : `（服务器在 ${zxid(p.reply.zxid)}）`}`,
   'told.requestMade': (p) => `${after(clientText(p.client))}请求：${requestText(p.request)}`,
   'told.requestLost': (p) =>
-    `${after(clientText(p.client))}没有得到服务器 ${p.server} 的答复：${requestText(p.request)}${p.isWrite ? '；它可能已执行，也可能没有' : ''}`,
+    `${after(clientText(p.client))}没有得到服务器 ${p.server} 的应答：${requestText(p.request)}${p.isWrite ? '；它可能已执行，也可能没有' : ''}`,
   'told.watchFired': (p) =>
     `${after(clientText(p.client))}的监视触发：${p.event.path} ${happened[p.event.type]}${p.isLate ? '（客户端断开期间的变化）' : ''}`,
   'told.sessionConnected': (p) =>
@@ -132,7 +132,7 @@ export const requestsInChinese: Translation<typeof requestsInEnglish> = {
       ? `${after(clientText(p.client))}已连接服务器 ${p.server}：会话继续`
       : `${after(clientText(p.client))}通过服务器 ${p.server} 打开会话：若领导者在 ${duration(p.timeoutMs * 1_000)} 内没有收到它的消息，会话即结束`,
   'told.sessionDisconnected': (p) =>
-    `${after(clientText(p.client))}与服务器 ${p.server} 的连接断开${p.writes === undefined ? '' : `，有 ${p.writes} 次写入未得到答复`}；${p.hasEnded ? '它还不知道会话已结束' : '会话继续'}`,
+    `${after(clientText(p.client))}与服务器 ${p.server} 的连接断开${p.writes === undefined ? '' : `，有 ${p.writes} 次写入未得到应答`}；${p.hasEnded ? '它还不知道会话已结束' : '会话继续'}`,
   'told.sessionEnded': (p) =>
     p.state === 'closed'
       ? `${after(clientText(p.client))}已关闭会话`

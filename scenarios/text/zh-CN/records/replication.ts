@@ -51,8 +51,8 @@ export const properties = {
     damage: lacksCommitted,
   },
   'nothing answered is lost': {
-    title: '已答复的写入不丢失',
-    sentence: '凡已答复客户端的写入，都在其后确立的每一个领导者的历史之中。',
+    title: '已应答的写入不丢失',
+    sentence: '凡已应答客户端的写入，都在其后确立的每一个领导者的历史之中。',
     damage: (p) => `已应答的写入 ${p.entry} 丢失了`,
     consequence: '丢失已应答的写入',
   },
@@ -128,9 +128,9 @@ export const properties = {
     damage: (p) => `服务器 ${p.server} 收到来自 ${p.other} 的消息，却无法处理`,
   },
   'a write is answered': {
-    title: '写入得到答复',
+    title: '写入得到应答',
     sentence:
-      '在不再受干扰的集群中向服务器发出的写入，会及时提交并得到答复，除非该服务器拒绝它或断开客户端。不断重试的客户端终会得到答复。',
+      '在不再受干扰的集群中向服务器发出的写入，会及时提交并得到应答，除非该服务器拒绝它或断开客户端。不断重试的客户端终会得到应答。',
     damage: '故障已经结束，写入却仍然得不到应答',
   },
   'a write reaches everybody': {

@@ -34,12 +34,12 @@ export const properties = {
   },
   'no client sees an older state': {
     title: '客户端不会看到更旧的状态',
-    sentence: '在同一会话中，无论由哪台服务器答复，后一个答复所依据的状态都不旧于前一个。',
+    sentence: '在同一会话中，无论由哪台服务器应答，后一个应答所依据的状态都不旧于前一个。',
     damage: '客户端看到了比之前更旧的数据',
   },
   'an event comes before the data': {
     title: '事件先于数据',
-    sentence: '客户端先收到监视事件，然后才会收到能反映该变化的答复。',
+    sentence: '客户端先收到监视事件，然后才会收到能反映该变化的应答。',
     damage: '客户端在收到监视事件之前就看到了变化',
   },
   'answers are current': {

@@ -31,6 +31,8 @@ for (const [page, text] of pages) {
   mkdirSync(dirname(`site/pages/${page}`), { recursive: true });
   writeFileSync(`site/pages/${page}`, text);
 }
+// The check behind this warning spends ten seconds on zablab's sources.
+process.env['VITE_CONFIG_NATIVE_IGNORE_WARNING'] = 'true';
 run('node site/node_modules/vitepress/bin/vitepress.js build site');
 // It finds its styles only at one depth, and no page links to it.
 rmSync('site/dist/manual/404.html');

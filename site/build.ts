@@ -31,12 +31,14 @@ for (const [page, text] of pages) {
   mkdirSync(dirname(`site/pages/${page}`), { recursive: true });
   writeFileSync(`site/pages/${page}`, text);
 }
+// VitePress bundles the pictures that a page shows. Those in `public` serve links to pictures.
+for (const path of docs.filter(isPicture))
+  for (const folder of ['site/pages', 'site/pages/public']) cpSync(path, `${folder}/${path}`);
 // The check behind this warning spends ten seconds on zablab's sources.
 process.env['VITE_CONFIG_NATIVE_IGNORE_WARNING'] = 'true';
 run('node site/node_modules/vitepress/bin/vitepress.js build site');
 // It finds its styles only at one depth, and no page links to it.
 rmSync('site/dist/manual/404.html');
-for (const path of docs.filter(isPicture)) cpSync(path, `site/dist/manual/${path}`);
 
 cpSync('dist/page', 'site/dist', { recursive: true });
 /** Only the site's copy of the page has a manual to link to. */

@@ -76,9 +76,6 @@ export default {
     include: false,
     snippet: false,
     toc: false,
-    // `build.ts` copies the pictures.
-    image: false,
   },
-  vue: { template: { transformAssetUrls: false } },
   vite: { logLevel: 'warn', build: { chunkSizeWarningLimit: 3_000 } },
 } satisfies UserConfig<Theme>;

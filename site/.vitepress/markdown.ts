@@ -38,6 +38,9 @@ export function asOnGitHub(md: MarkdownRenderer): void {
     const source = page.replaceAll(/(^|\/)_/g, '$1.');
     for (const token of state.tokens.flatMap((block) => [block, ...(block.children ?? [])])) {
       if (token.type.startsWith('html_') && !HTML.test(token.content)) token.type = 'text';
+      // Without a dot, Vite would look for a package of that name.
+      if (token.type.startsWith('html_'))
+        token.content = token.content.replaceAll(/ (src|srcset)="(?![a-z]+:|\.)/g, ' $1="./');
       const href = token.type === 'link_open' ? token.attrGet('href') : null;
       if (href === null || !isLocal(href)) continue;
       const target = posix.relative(posix.dirname(page), pageOf(targetOf(source, href)));

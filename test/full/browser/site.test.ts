@@ -93,6 +93,7 @@ it.each([
     async (page) => {
       expect(await page.locator('html.dark').count()).toBe(scheme === 'dark' ? 1 : 0);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
+      await page.waitForFunction(() => [...document.images].every(({ naturalWidth }) => naturalWidth > 0));
       await prepare(page);
       expect(await violationsHere(page)).toEqual([]);
     },
@@ -145,7 +146,7 @@ it('switches the language, and leads to the article and the player and back', ()
   }));
 
 it.each([
-  ['manual/', 'sh', 'zablab run last-server'],
+  ['manual/docs/tutorials/election.html', 'sh', 'zablab run fresh-five'],
   ['manual/', 'text', 'zablab: 2'],
   ['manual/docs/reference/stories.html', 'yaml', 'zablab: 2'],
 ])('a story of %s in a block of %s plays the run of the terminal', (path, language, text) =>
@@ -156,7 +157,7 @@ it.each([
     writeFileSync(file, language === 'text' ? code.slice(code.indexOf('  zablab: 2')) : code);
     await block.locator('+ .player a').first().click();
     await shown(page);
-    expect(await digestOn(page)).toBe(await digestOf(language === 'sh' ? 'last-server' : file));
+    expect(await digestOn(page)).toBe(await digestOf(language === 'sh' ? 'fresh-five' : file));
   }),
 );
 

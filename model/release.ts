@@ -60,11 +60,11 @@ export interface ReleaseRules {
   readonly leaderCheckedIn: 'recvset' | 'outofelection';
   /** Whether the votes of servers that already follow or lead count as the same vote only if leader, zxid, round and epoch all match (until ZOOKEEPER-1805, 1818). */
   readonly wholeVotesCompared: boolean;
-  /** Whether a server that serves clients reports the new leader's epoch in its vote (ZOOKEEPER-1732). */
+  /** Whether a server updates the epoch in its vote to the new leader's epoch once it serves clients (ZOOKEEPER-1732). */
   readonly votesOfEpoch: boolean;
   /** Whether a server ignores a vote with zxid −1, which comes from a server that has lost its data (ZOOKEEPER-261). */
   readonly untrustedVotesIgnored: boolean;
-  /** Whether a learner takes the leader's zxid for its own as soon as a DIFF begins (until ZOOKEEPER-2355). */
+  /** Whether a learner sets its last zxid to the leader's as soon as a DIFF begins, before the transactions arrive (until ZOOKEEPER-2355). */
   readonly zxidSetAtDiff: boolean;
   /**
    * How a server updates its database when it stops leading or following. `reloaded`: it loads the database from disk again. `replayedFirst`: it replays
@@ -84,7 +84,7 @@ export interface ReleaseRules {
   readonly batchMax: number;
   /** Whether a starting server that finds the marker file `updatingEpoch` adopts the epoch of its last zxid (3.4.6 to 3.4.14). */
   readonly honoursEpochMark: boolean;
-  /** Whether a learner keeps the database that it received by SNAP in memory if the synchronisation is interrupted (until ZOOKEEPER-3642). */
+  /** Whether a learner whose synchronisation by SNAP is interrupted keeps the received database in memory (until ZOOKEEPER-3642). */
   readonly halfSnapshotKept: boolean;
   /** Whether a leader can synchronise a learner from its log on disk. `none`: it cannot. `unchecked`: it can (ZOOKEEPER-1413). `checked`: it also checks for gaps (ZOOKEEPER-2418). */
   readonly diskSync: 'none' | 'unchecked' | 'checked';
@@ -128,7 +128,7 @@ export interface ReleaseRules {
   readonly snapshotSynced: boolean;
   /** Whether a learner that has acknowledged NEWLEADER waits at most syncLimit ticks for UPTODATE. Otherwise it waits initLimit ticks (3.5.10, 3.6.3). */
   readonly syncLimitAtNewLeader: boolean;
-  /** Whether a leader writes a snapshot as it begins to lead, and a standalone server as it starts (not from 3.4.6 to 3.4.14). */
+  /** Whether a server writes a snapshot when it begins to lead, or starts as a standalone server. Releases 3.4.6 to 3.4.14 do not. */
   readonly snapshotAsItLeads: boolean;
   /** Whether a starting server writes an empty snapshot if its disk is empty, and refuses to start with a log but no snapshot (ZOOKEEPER-2325, 3056; 3.5.3). */
   readonly startsWithSnapshot: boolean;

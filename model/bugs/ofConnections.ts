@@ -5,7 +5,7 @@ export const ofConnections = {
   'acked-proposal-times-out': {
     title: 'a follower is dropped for a proposal that it has acknowledged',
     sentence:
-      'A leader does not note that a follower has acknowledged a proposal, and closes its connection syncLimit ticks later.',
+      'A leader keeps timing a proposal that a follower has already acknowledged, and disconnects that follower syncLimit ticks later.',
   },
   'ended-session-connected': {
     title: 'the client of an expired session stays connected',

@@ -23,13 +23,13 @@ export const ofElection = {
   'ZOOKEEPER-1514': {
     title: 'votes of an earlier round make a leader',
     sentence:
-      'A server that others name as their leader does not check the round of their votes, so votes of an earlier election make it lead.',
+      'When other servers report that they follow a server, that server does not check the round of their votes. So votes of an earlier election can make it leader.',
     history: { seenIn: '3.4.0', fixed: ['3.4.4', '3.5.0'] },
   },
   'ZOOKEEPER-480': {
     title: 'an elected server waits for its own word',
     sentence:
-      'A server that a quorum already follows waits for the leader to confirm that it leads, although it is that leader itself.',
+      'A quorum already follows a server that is still in the election. That server waits for a confirmation from the leader, although it is itself the leader.',
     history: { seenIn: '3.2.0', fixed: ['3.2.1', '3.3.0'] },
   },
   'half-is-a-quorum': {
@@ -38,7 +38,8 @@ export const ofElection = {
   },
   'decide-without-quorum': {
     title: 'one vote is enough to decide',
-    sentence: 'A server decides as soon as one server votes for its candidate, even if that is only itself.',
+    sentence:
+      'A server decides an election as soon as its candidate has one vote, even if that vote is its own.',
   },
   'count-any-round': {
     title: 'votes of earlier rounds are counted',
@@ -104,7 +105,7 @@ export const ofElection = {
   'ZOOKEEPER-1270': {
     title: 'the epoch is chosen without the leader',
     sentence:
-      'Followers that connect early choose the new epoch without the leader, so it can be one that the leader has already accepted.',
+      'Followers that connect early choose the new epoch without the leader, so they can choose an epoch that the leader has already accepted earlier.',
     history: { introduced: ['3.4.0'], fixed: ['3.4.0'] },
   },
   'ZOOKEEPER-596': {

@@ -5,7 +5,7 @@ export const ofReconfiguration = {
   'restart-forgets-pending': {
     title: 'a second restart forgets a pending reconfiguration',
     sentence:
-      'A server deletes the file of a pending reconfiguration (zoo.cfg.dynamic.next) as it starts, so after a second restart it can lead the old members beside the leader of the new ones.',
+      'A server deletes the file of a pending reconfiguration (zoo.cfg.dynamic.next) as it starts, so after a second restart it can lead the old members while another server leads the new members.',
     isOpen: true,
     profile: 'reconfig',
   },
@@ -26,7 +26,7 @@ export const ofReconfiguration = {
   'old-quorum-still-needed': {
     title: 'a write waits for servers that were removed',
     sentence:
-      'A write that was proposed during a reconfiguration still needs a quorum of the old members after the change is committed. If they are gone, the leader stays and commits nothing.',
+      'A write that was proposed during a reconfiguration still needs a quorum of the old members after the change is committed. If the old members are gone, the leader keeps leading but commits nothing.',
     isOpen: true,
     profile: 'reconfig',
   },
@@ -47,7 +47,7 @@ export const ofReconfiguration = {
   'stale-vote-for-joiner': {
     title: 'a joiner brings back the vote for a dead server',
     sentence:
-      'A server in an election answers a non-member with the result of its previous election. If other servers count that non-member as a pending voter, they elect the same dead candidate again and again.',
+      'During an election, a server sends a non-member the outdated vote that ended its previous election, and the non-member adopts that vote. Servers that count the non-member as a pending voter then elect the same dead candidate again and again.',
     isOpen: true,
     profile: 'reconfig',
   },
@@ -62,7 +62,7 @@ export const ofReconfiguration = {
   'joiner-round-ignored': {
     title: 'a joiner in a later round blocks the election',
     sentence:
-      'A voter that is still being added proposes no candidate, so other servers ignore its messages and never learn its round. If its round is higher, it ignores their votes too, and an election that needs it never ends.',
+      'A voter that is still being added proposes no candidate, so other servers ignore its messages and never learn its round. If the new voter is in a higher round, it ignores their votes too, and an election that needs its vote never ends.',
     isOpen: true,
     profile: 'reconfig',
   },
@@ -83,21 +83,21 @@ export const ofReconfiguration = {
   'late-voter-unanswered': {
     title: 'a voter that comes late never hears the best vote',
     sentence:
-      'A server in an election does not answer a worse vote of the same round, and each such vote postpones the resending of its own vote. An election that needs the sender of the worse vote never ends.',
+      'During an election, a server that receives a worse vote of the same round does not reply, and postpones resending its own vote. So the sender never learns the better vote, and an election that needs the sender never ends.',
     isOpen: true,
     profile: 'reconfig',
   },
   'observer-acks-without-log': {
     title: 'an observer that is being promoted acknowledges what it has not logged',
     sentence:
-      'A new leader counts an observer that is being promoted to a voter among the servers that have its history. But the observer has not logged that history, and drops it when it changes its role.',
+      'While an observer is being promoted to a voter, a new leader counts it towards the quorum that has stored the history. But the observer has not logged that history, and loses the history when it becomes a voter.',
     isOpen: true,
     profile: 'reconfig',
   },
   'ZOOKEEPER-1699': {
     title: 'a leader stays without the new quorum',
     sentence:
-      'During a reconfiguration a leader checks only the old quorum, so it stays although it can commit nothing.',
+      'During a reconfiguration a leader checks only the old quorum, so it keeps leading although it can commit nothing.',
     history: { introduced: ['3.5.0'], fixed: ['3.5.0'] },
     profile: 'reconfig',
   },
@@ -124,7 +124,7 @@ export const ofReconfiguration = {
   'ZOOKEEPER-2212': {
     title: 'a vote changes the configuration of a learner',
     sentence:
-      'A server that already follows or observes activates the configuration of a vote, and keeps a role that it no longer has.',
+      'A follower or observer activates a newer configuration that arrives with a vote, but keeps its old role even if that configuration gives it another.',
     history: { introduced: ['3.5.0'], fixed: ['3.5.1', '3.6.0'] },
     profile: 'reconfig',
   },
@@ -148,7 +148,7 @@ export const ofReconfiguration = {
   'establish-with-old-quorum': {
     title: 'a new leader completes a change without the new quorum',
     sentence:
-      'A leader with a pending configuration activates it when a quorum of the old members has its history.',
+      'A new leader activates a pending configuration once a quorum of the old members is synchronised, without waiting for a quorum of the new members.',
     profile: 'reconfig',
   },
   'commit-after-hand-over': {
@@ -170,7 +170,7 @@ export const ofReconfiguration = {
   'activate-older': {
     title: 'a server activates an older configuration',
     sentence:
-      'A server activates each configuration that a vote or its leader brings, even if it has a newer one.',
+      'A server activates any configuration that it receives in a vote or from its leader, even if its own configuration is newer.',
     profile: 'reconfig',
   },
   'pending-not-stored': {

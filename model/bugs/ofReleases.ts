@@ -18,7 +18,7 @@ export const ofReleases = {
   },
   'ZOOKEEPER-3104': {
     sentence:
-      'A leader does not make a follower wait for the transactions that run while its snapshot is being sent, so the follower stores an incomplete snapshot or applies them twice.',
+      'A leader sends NEWLEADER to a follower ahead of the transactions that are committed while it sends the snapshot. So the follower stores an incomplete snapshot, or applies these transactions twice.',
     history: { seenIn: '3.4.0', fixed: ['3.5.5', '3.6.0'] },
     release: '3.4.9',
     fix: { order: 2, rules: ['newLeaderBeforeSnapshot'] },
@@ -48,7 +48,7 @@ export const ofReleases = {
   },
   'ZOOKEEPER-4925': {
     sentence:
-      'A follower leaves the transactions that it catches up on out of its list of recent commits, so as leader it makes other servers skip or truncate them.',
+      'A follower does not add the transactions that it gets during synchronisation to its list of recent commits. If it later leads, it makes other servers skip or truncate these transactions.',
     history: { introduced: ['3.9.3'], fixed: ['3.9.4'] },
     release: '3.9.3',
     fix: { order: 12, rules: ['committedLogFilledInSync', 'gapsRefused', 'committedLogExtra'] },
@@ -86,7 +86,7 @@ export const ofReleases = {
   },
   'ZOOKEEPER-4846': {
     sentence:
-      'A restarting server that replays a create on a snapshot does not notice that the znode exists already, if its parent does not list it.',
+      'A restarting server replays a create of a znode that its snapshot already has. If the parent does not list that znode as a child, the server does not notice that the znode exists.',
     history: { seenIn: '3.3.0', fixed: ['3.8.5', '3.9.4'] },
     fix: { order: 13, rules: ['findsOrphans'] },
   },

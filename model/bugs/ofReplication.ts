@@ -20,7 +20,7 @@ export const ofReplication = {
   'ZOOKEEPER-4643': {
     title: 'the epoch is stored before its history',
     sentence:
-      "A follower stores a new leader's epoch before that leader's history, so after a crash between the two it can win an election without committed transactions.",
+      "A follower stores a new leader's epoch before that leader's history, so after a crash between the two it can win an election although it lacks committed transactions.",
     history: { introduced: ['3.4.10', '3.5.3'], fixed: ['3.8.5', '3.9.2'] },
     ids: [4785],
     release: '3.8.0',
@@ -68,7 +68,7 @@ export const ofReplication = {
   'ZOOKEEPER-4712': {
     title: 'the log writer outlives its role',
     sentence:
-      'A follower that loses its leader does not wait for the thread that writes its log, so the log gets transactions that its vote and the next leader do not know of.',
+      'A follower that loses its leader does not wait for the thread that writes its log, so transactions reach the log after the follower has reported its last zxid in its vote and to the next leader.',
     history: { introduced: ['3.4.12', '3.5.4'], fixed: ['3.9.3'] },
     ids: [4541],
     release: '3.8.5',
@@ -77,7 +77,7 @@ export const ofReplication = {
   'ZOOKEEPER-3642': {
     title: 'an interrupted SNAP leaves memory ahead of the disk',
     sentence:
-      'A follower that loses its leader after it has received a snapshot, and before it has stored it, continues with data that its disk lacks.',
+      'A follower receives a snapshot, and loses its leader before storing that snapshot. The follower then continues with data that its disk lacks.',
     history: { introduced: ['3.4.7', '3.5.1'], fixed: ['3.5.10', '3.6.3', '3.7.0'] },
     release: '3.5.9',
     fix: { order: 5, rules: ['halfSnapshotKept'] },
@@ -99,7 +99,7 @@ export const ofReplication = {
   'ZOOKEEPER-1154': {
     title: "DIFF although the learner's history differs",
     sentence:
-      "A leader does not check that it has a joining follower's last transaction, so the follower keeps one that was never committed.",
+      "A leader does not check that a joining follower's last transaction is in its own history, so the follower keeps a transaction that was never committed.",
     history: { seenIn: '3.3.3', fixed: ['3.3.4', '3.4.0'] },
   },
   'ZOOKEEPER-1156': {
@@ -134,13 +134,13 @@ export const ofReplication = {
   'trunc-of-committed': {
     title: 'a committed transaction is truncated and sent again',
     sentence:
-      'A leader makes a joining follower truncate a transaction that is committed but not yet applied, and only then sends it again.',
+      'A leader makes a joining follower truncate a transaction that the leader has committed but not yet applied. The follower lacks that transaction until the leader sends it again.',
     isOpen: true,
   },
   'ZOOKEEPER-1549': {
     title: 'a snapshot brings back truncated transactions',
     sentence:
-      'A server that has truncated its log still loads a snapshot from after the cut, which brings back transactions that were never committed.',
+      'A server that has truncated its log still loads a snapshot that is newer than the truncation point. That snapshot brings back transactions that were never committed.',
     ids: [4837, 1558],
     isOpen: true,
   },
@@ -153,13 +153,13 @@ export const ofReplication = {
   'ZOOKEEPER-1319': {
     title: 'an empty learner counts as up to date',
     sentence:
-      'A leader that has not yet proposed anything takes an empty follower for up to date, and sends it no data.',
+      'A leader that has not yet proposed anything treats a follower with an empty database as up to date, and sends that follower no data.',
     history: { introduced: ['3.4.0'], fixed: ['3.4.1', '3.5.0'] },
   },
   'ZOOKEEPER-2099': {
     title: 'history with a gap is sent from the log',
     sentence:
-      'A leader synchronises a follower from its log on disk, without noticing that the log lacks what it once received as a snapshot.',
+      'A leader synchronises a follower from its log on disk, without noticing a gap in that log: the transactions that the leader itself once received as a snapshot.',
     history: { introduced: ['3.5.0'] },
     isOpen: true,
   },
@@ -208,7 +208,7 @@ export const ofReplication = {
   'commit-out-of-order': {
     title: 'proposals are committed out of order',
     sentence:
-      'An acknowledgement counts for the newest proposal, and a proposal does not wait for earlier ones.',
+      'A leader counts every acknowledgement for its newest proposal, and commits that proposal without waiting for earlier ones.',
   },
   'observers-count': {
     title: 'acknowledgements of observers count',

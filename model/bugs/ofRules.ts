@@ -7,7 +7,7 @@ import type { DescribedBug, Rules } from './record.ts';
 export const ofRules = {
   leaderCheckedIn: {
     sentence:
-      "A server joins other servers that have already decided in its own round. It looks for the leader's confirmation among the votes of other rounds, instead of the votes of its own round.",
+      "Before a server joins a leader that others have already elected in the same round, it needs that leader's own vote. It looks for that vote among the votes of other rounds, instead of its own round.",
     history: { seenIn: '3.4.5', fixed: ['3.6.0'] },
   },
   untrustedVotesIgnored: {
@@ -43,7 +43,8 @@ export const ofRules = {
     history: { seenIn: '3.4.5', fixed: ['3.9.4'] },
   },
   committedLogFilledInSync: {
-    sentence: 'A follower leaves what it applies while it synchronises out of its list of recent commits.',
+    sentence:
+      'A follower does not add the transactions that it applies during synchronisation to its list of recent commits.',
     history: { seenIn: '3.4.5', fixed: ['3.9.4'] },
   },
   gapsRefused: {
@@ -144,7 +145,8 @@ export const ofRules = {
     history: { seenIn: '3.4.5', fixed: ['3.9.0'] },
   },
   adoptsEpochTmp: {
-    sentence: 'A server ignores the file currentEpoch.tmp, which a crash has left with its new epoch.',
+    sentence:
+      'A starting server ignores the file currentEpoch.tmp, which holds its new epoch if it crashed while storing that epoch.',
     history: { seenIn: '3.4.5', fixed: ['3.5.10', '3.6.3', '3.7.1', '3.8.0'] },
   },
   checksFolders: {

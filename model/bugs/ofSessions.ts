@@ -33,14 +33,14 @@ export const ofSessions = {
   'ZOOKEEPER-3125': {
     title: 'a replayed delete skips the parent',
     sentence:
-      "A restarting server that replays a delete on a snapshot that already lacks the znode does not update the parent's pzxid, the zxid of the last change of its children.",
+      "A restarting server replays a delete, but its snapshot already lacks the znode. The server then does not update the parent's pzxid (the zxid of the last change to the parent's children).",
     history: { seenIn: '3.4.7', fixed: ['3.5.5', '3.6.0'] },
     profile: 'sessions',
   },
   'ZOOKEEPER-3145': {
     title: 'the end of a session does not list its ephemerals',
     sentence:
-      'The transaction that ends a session does not list its ephemeral znodes, so a server that replays it on a snapshot without them does not update their parents.',
+      'The transaction that ends a session does not list its ephemeral znodes, so a server whose snapshot already lacks these znodes does not update their parents when it replays the transaction.',
     history: { seenIn: '3.1.0', fixed: ['3.6.0'] },
     profile: 'sessions',
   },
@@ -56,7 +56,7 @@ export const ofSessions = {
   'learners-expire': {
     title: 'learners expire sessions',
     sentence:
-      'A learner ends each session that it has not heard from itself, even if the client uses another server.',
+      'A learner expires every session whose client has not contacted that learner, even if the client is active on another server.',
     profile: 'sessions',
   },
   'local-sync': {
@@ -98,7 +98,7 @@ export const ofSessions = {
   'watch-gap': {
     title: 'a watch misses what changed before it was set again',
     sentence:
-      'A server that sets the watches of a returning client does not report what has changed since that client read.',
+      'When a client reconnects and sets its watches again, the server does not report the changes that the client has missed.',
     profile: 'sessions',
   },
   'version-of-applied-znode': {
@@ -151,7 +151,7 @@ export const ofSessions = {
   'child-lost-in-replay': {
     title: 'a restart can lose a child of its parent',
     sentence:
-      'A server that starts from a snapshot written during transactions can have a znode that is missing among the children of its parent.',
+      'A server starts from a snapshot that was written while transactions were being applied. Afterwards a znode can exist although its parent does not list it as a child.',
     history: { introduced: ['3.8.5', '3.9.4'] },
     isOpen: true,
     profile: 'sessions',

@@ -138,7 +138,7 @@ export const configurationsFormAChain = {
   name: 'configurations form a chain',
   mood: 'always',
   sentence:
-    'A leader is the first to activate a configuration, and only after a quorum of the new configuration and a quorum of the previous one have acknowledged it. With reconfiguration off, no server changes its members.',
+    'No server activates a configuration before a leader has. The leader activates it only after quorums of both the new and the previous configuration have acknowledged it. With reconfiguration off, no server changes its members.',
   harm: 'disagree',
   damage: (p) => `Server ${p.server} activates a configuration that was not committed`,
   violatedBy: [
@@ -177,7 +177,7 @@ export const noLeaderOfOldMembers = {
   name: 'no leader under an older configuration',
   mood: 'always',
   sentence:
-    'Once a configuration is active on any server, no leader of that epoch or a later one is established under an older configuration.',
+    'Once a server has activated a configuration in some epoch, no leader of that epoch or a later one is established under an older configuration.',
   harm: 'election',
   damage: (p) => `Server ${p.server} leads members that have been replaced`,
   violatedBy: ['restart-forgets-pending', 'pending-not-stored'],

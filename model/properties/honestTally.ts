@@ -31,7 +31,7 @@ export const honestTally = {
   mood: 'always',
   title: 'counted votes were cast',
   sentence:
-    'Each vote that decides an election was really cast by its voter, and in the same round if that voter was also LOOKING. A server counts only the latest vote of each voter, and overlooks no quorum and no better vote.',
+    'Each vote that decides an election was really cast by its voter, and a vote of a LOOKING voter is from the round being decided. A server counts only the latest vote of each voter, and never overlooks a quorum or a better vote.',
   harm: 'election',
   damage: (p) =>
     p.value('why') === 'miscounted'

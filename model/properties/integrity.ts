@@ -12,7 +12,7 @@ export const integrity = {
   name: 'integrity',
   mood: 'always',
   sentence:
-    'A server applies a transaction once, and only if the leader of its epoch proposed it or it was on a disk before the run.',
+    'A server applies a transaction at most once. The transaction must have been proposed by the leader of its epoch, or have been on a disk before the run.',
   harm: 'disagree',
   damage: (p) =>
     p.value('why') === 'again'

@@ -52,7 +52,7 @@ export const liveSessionsStay = {
   name: 'a live session does not expire',
   mood: 'always',
   sentence:
-    'A session does not expire while its client is connected and pings, and its server reaches the leader.',
+    'A session does not expire as long as its client keeps pinging a server that can reach the leader.',
   harm: 'clients',
   damage: 'The session of a connected client expires',
   violatedBy: ['first-touch-only'],

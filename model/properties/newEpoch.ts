@@ -27,7 +27,7 @@ export const newEpochIsLater = {
   mood: 'always',
   title: 'a new epoch is higher',
   sentence:
-    'A leader proposes an epoch above every epoch that it, or a server that had connected to it, has accepted.',
+    'The epoch that a leader proposes is higher than the accepted epochs of the leader and of all servers that have connected to it so far.',
   harm: 'election',
   damage: (p) => `Server ${p.leader} proposes epoch ${p.value('epoch')}, which was already promised`,
   violatedBy: ['ZOOKEEPER-1343'],

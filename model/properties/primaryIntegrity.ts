@@ -30,7 +30,7 @@ export const primaryIntegrity = {
   name: 'primary integrity',
   mood: 'always',
   sentence:
-    'Before its first proposal, a leader has applied every transaction of older epochs that any server ever applies.',
+    'If any server ever applies a transaction, every leader of a later epoch has applied it before making its first proposal.',
   harm: 'lost',
   damage: lacksCommitted,
   violatedBy: ['ZOOKEEPER-2845', 'epoch-not-in-zxid'],

@@ -44,7 +44,7 @@ export const restartEqualsMemory = {
   mood: 'always',
   title: 'restart preserves acknowledged state',
   sentence:
-    'If a server restarted, it would load a prefix of the committed transactions followed by its own log, and these would include everything that it has acknowledged.',
+    'If a server restarted now, its disk would give it every transaction that it has acknowledged: first a prefix of the committed transactions, then those in its own log.',
   harm: 'lost',
   damage: (p) => `After a restart, server ${p.server} would not have what it has acknowledged`,
   consequence: 'A server loses a write that it has acknowledged',

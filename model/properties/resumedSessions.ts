@@ -38,7 +38,7 @@ export const onlyOpenSessionsResume = {
   name: 'a session resumes if it is open',
   mood: 'always',
   sentence:
-    'A client that connects again keeps its session if that is open, and learns that it has expired if it has ended.',
+    'A client that reconnects keeps its session if the session is still open. Otherwise the client is told that the session has expired.',
   harm: 'clients',
   damage: 'A client that connects again gets a wrong answer about its session',
   violatedBy: ['ended-session-resumes'],

@@ -69,7 +69,7 @@ export const leaderExpires = {
 export const timeoutsRestart = {
   name: 'a new leader restarts each session timeout',
   mood: 'always',
-  sentence: 'When a leader begins to serve, the whole timeout of each session in its tree begins to run.',
+  sentence: 'When a leader begins to serve, it restarts the timeout of every open session from zero.',
   harm: 'clients',
   damage: (p) => `Leader ${p.server} does not give each session its whole timeout`,
   violatedBy: ['sessions-not-taken-over', 'timeouts-not-restarted'],

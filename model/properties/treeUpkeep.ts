@@ -43,7 +43,7 @@ export const treeUpkeep = {
   name: 'the tree is kept in order',
   mood: 'always',
   sentence:
-    'The indexes and the hash of a tree and the counts of its quotas match its znodes. The leader deletes the containers and TTL znodes that are due, and no others.',
+    'On each server, the indexes, the tree hash and the quota counts match the znodes. The leader deletes a container or TTL znode if and only if it is due for deletion.',
   harm: 'clients',
   damage: (p) =>
     ({

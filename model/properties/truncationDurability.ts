@@ -32,7 +32,7 @@ export const truncationDurability = {
   name: 'truncation durability',
   mood: 'always',
   sentence:
-    'TRUNC and SNAP never remove a transaction that the learner has applied, or that was committed with its acknowledgement.',
+    'TRUNC and SNAP never remove a transaction that the learner has applied, or whose commit counted an acknowledgement from that learner.',
   harm: 'lost',
   damage: (p) => `Server ${p.server} has to delete ${p.entry}, which was committed or applied`,
   consequence: 'A committed write is lost',

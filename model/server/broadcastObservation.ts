@@ -22,6 +22,7 @@ import {
   oneOf,
   optional,
   orNull,
+  serverId,
   transaction,
 } from './field.ts';
 import type { Operation } from './message.ts';
@@ -54,7 +55,12 @@ export const broadcastEvents = {
   acked: { plainName: 'ackSent', description: 'A server acknowledges a proposal.', fields: { leader, zxid } },
   ackCounted: {
     description: 'The leader counts an acknowledgement.',
-    fields: { learner, zxid, voters, needed },
+    fields: {
+      learner: serverId('the server that has acknowledged, which may be the leader itself'),
+      zxid,
+      voters,
+      needed,
+    },
   },
   committed: {
     description: 'A quorum has acknowledged a proposal. The leader commits it.',

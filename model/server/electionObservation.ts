@@ -94,7 +94,7 @@ export const electionEvents = {
   },
   leaderUnconfirmed: {
     description:
-      'A server in an election sees that a quorum follows a leader, but may not join yet, because that leader has not confirmed that it leads (`checkLeader`).',
+      'A server in an election sees that a quorum follows a leader, but cannot join yet, because that leader has not confirmed that it leads (`checkLeader`).',
     fields: {
       leader,
       set,

@@ -19,7 +19,17 @@ import {
   zxidOfLearner,
   zxidOfReply,
 } from './commonFields.ts';
-import { data, flag, integer, type MessageOf, type Messages, oneOf, optional, serverId } from './field.ts';
+import {
+  data,
+  flag,
+  integer,
+  type MessageOf,
+  type Messages,
+  oneOf,
+  optional,
+  serverId,
+  transaction,
+} from './field.ts';
 import type { Snapshot, StoredRecord } from './database/database.ts';
 import type { LogRecord } from './database/record.ts';
 import type { Tree } from './database/tree.ts';
@@ -92,20 +102,23 @@ export const quorumPackets = {
       needsSnapshot: optional<true>(),
     },
   },
-  diff: { description: 'DIFF: the learner will get the transactions that it lacks.', fields: { zxid } },
+  diff: {
+    description: 'DIFF: the learner will get the transactions that it lacks.',
+    fields: { zxid: transaction('the zxid up to which the leader brings the learner') },
+  },
   trunc: {
-    description: 'TRUNC: the learner must remove the transactions after this one from its log.',
-    fields: { zxid },
+    description: 'TRUNC: the learner must remove the transactions after `zxid` from its log.',
+    fields: { zxid: transaction('the last transaction that the learner keeps') },
   },
   snap: {
     description: 'SNAP: the learner gets a copy of the database.',
-    fields: { zxid, tree: data<Tree>() },
+    fields: { zxid: transaction('the last transaction in the copy'), tree: data<Tree>() },
   },
   /** With the last configuration that the leader has seen, if it takes note of them. */
   newLeader: {
     description:
       'NEWLEADER: the leader has sent its whole history, and asks the learner to store and acknowledge it.',
-    fields: { zxid, membership },
+    fields: { zxid: transaction('counter 0 of the new epoch'), membership },
   },
   /** With its active one, which ZooKeeper does not send: see docs/reference/open-bugs.md. */
   upToDate: { description: 'UPTODATE: the learner may serve clients.', fields: { membership } },
@@ -122,7 +135,10 @@ export const quorumPackets = {
   /** A learner's answer names the sessions that it has heard of since the last one; absent: none. */
   ping: {
     description: 'PING: a heartbeat between a leader and a learner.',
-    fields: { zxid, touched: optional<readonly Touch[]>() },
+    fields: {
+      zxid: transaction('the last zxid that the leader has proposed'),
+      touched: optional<readonly Touch[]>(),
+    },
   },
   request: {
     description: 'REQUEST: a learner forwards the request of a client.',

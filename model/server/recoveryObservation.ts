@@ -203,7 +203,7 @@ export const synchronizationEvents = {
   newLeaderAccepted: {
     plainName: 'newLeaderAckSent',
     description:
-      'A learner acknowledges NEWLEADER. What it has stored on disk by then depends on its release.',
+      'A learner acknowledges NEWLEADER. The ZooKeeper release determines what the learner has stored on disk by then.',
     fields: { leader, epoch, zxid: transaction(`${zxidOfPacket.meaning}: counter 0 of the new epoch`) },
   },
   /** Not counted: an observer's, of another epoch (ZOOKEEPER-4685), or after the quorum. */

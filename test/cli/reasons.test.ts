@@ -81,7 +81,7 @@ it('the end of a dead election connection is a line of the summary', async () =>
 
 it('the help explains the parts of a disk', async () => {
   expect((await typed('help', 'loseDisk')).out).toContain(
-    'everything: all three, as when the data directory',
+    'everything: the log, the snapshots and the epoch files',
   );
 });
 

@@ -42,7 +42,7 @@ export const serverWords = {
   '3   1,2   all': 'one server id, several ids, or all servers',
   'leader, follower, observer':
     'a server that has this role at that time; "follower,follower" selects two different followers',
-  rest: 'the servers that the step does not name; if the step names no others, the servers that the last fault did not hit',
+  rest: 'beside other servers, as in "cut leader rest": all servers that the step does not name. Alone: the servers that the last fault did not hit',
 } as const;
 
 /** Of commands whose ensemble runs until it is stopped. */

@@ -63,15 +63,15 @@ export const conformCommand = {
         ],
         [
           'captured starts',
-          'in a case about the order in which servers start, every seed must also reproduce the leader, the zxids and the synchronisation modes',
+          'if a captured case is about the order in which servers start, all seeds, not just one, must reproduce the leader, the zxids and the synchronisation modes',
         ],
         [
           'captured replies',
-          'a simulated standalone server gives the same value in every field except times. Through a simulated follower, zxids may differ too',
+          'a simulated standalone server must give the captured reply, except for its times. If the request goes through a simulated follower, the zxids may differ too',
         ],
         [
           'captured sessions',
-          'the simulated servers reproduce the time of each expiry, if messages may take up to 100 ms. Cases that have only a description, and no steps, are not compared',
+          'the simulated servers must expire each session at the captured time, allowing for message delays of up to 100 ms. Cases that have only a description, and no steps, are not compared',
         ],
       ],
     },

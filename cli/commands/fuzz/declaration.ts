@@ -98,7 +98,7 @@ export const fuzzCommand = {
     runs: valued(
       'N',
       '1000',
-      'number of runs (default: 1000; with --find 5000, or 200 if your story allows no split brain because any two quorums overlap). Without --runs, a search for --bug ends when it finds the bug',
+      'number of runs (default: 1000; 5000 with --find; only 200 with --find split-brain if any two quorums of your story overlap). Without --runs, a search for --bug ends when it finds the bug',
     ),
     for: valued('TIME', '60s', 'search for this long instead of a number of runs: 60s, 5m, 2h'),
     only: valued('K', '17', 'repeat only run number K of the search'),
@@ -131,7 +131,7 @@ export const fuzzCommand = {
     exec: valued(
       'COMMAND',
       '"pytest test_lock.py"',
-      'test this command, which reads its connect string from the environment variable ZOOKEEPER. zablab runs it once for each fault at each request; --runs or --for adds random combinations of faults. The runs are sequential unless you give --workers',
+      'test this command, which reads its connect string from the environment variable ZOOKEEPER. zablab runs the command once for every pair of a fault and a request that the command sends; --runs or --for adds random combinations of faults. The runs are sequential unless you give --workers',
     ),
     ...execOptions,
     workers,

@@ -67,7 +67,7 @@ export const timeoutsKept = {
   name: 'timeouts are kept',
   mood: 'eventually',
   sentence:
-    'Servers that reach each other elect and synchronise without waiting for a timeout, and stay connected. A silent server or session is given up when its timeout ends. A timer runs only while its server waits.',
+    'Servers that reach each other elect and synchronise without waiting for a timeout, and stay connected. A silent server is disconnected, and a silent session expires, when its timeout ends. A server cancels a timer once it stops waiting.',
   harm: 'stuck',
   damage: (p) =>
     ({

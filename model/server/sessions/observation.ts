@@ -105,7 +105,7 @@ export const sessionEvents = {
   },
   limitExceeded: {
     description:
-      'A limit is exceeded: `maxClientCnxns` by a connection, or `jute.maxbuffer` by a request, a reply or a transaction.',
+      'A new connection exceeds the limit `maxClientCnxns`, or a request, a reply or a transaction is larger than `jute.maxbuffer`.',
     fields: {
       /** A client refuses a `reply`. */
       what: oneOf(['connection', 'request', 'reply', 'proposal', 'log'], 'what is refused'),

@@ -110,7 +110,7 @@ export const clientFaultVerbs = {
         shape: either(serverId, serverIds),
         written: named(idsPart),
         description:
-          'Servers that stay on the side of the client: it still reaches them, and they are cut off from the other servers.',
+          'Servers that are isolated together with the client. The client still reaches these servers, but they cannot reach the other servers.',
       }),
       refuse,
       expires: field<boolean>({
@@ -178,7 +178,7 @@ export const clientFaultVerbs = {
           shape: either(serverId, word('word', symbolicTargets), serverIds),
           written: placed(parts.servers),
           description:
-            'The server that the client uses from now on. A real client reaches this server whichever port it connects to; given several servers, it uses them in turn.',
+            'The server that the client uses from now on. A real client is routed to this server, whichever port it connects to. If you name several servers, the client uses them in turn.',
         }),
       ),
     },
@@ -199,7 +199,7 @@ export const clientFaultVerbs = {
   loseRequest: verb({
     ...atRequest,
     description:
-      'Breaks the connection of a client before its next write reaches the server. With `on`, the fault hits the request that `on` names instead.',
+      'Breaks the connection of a client before its next write reaches the server. In a trigger such as `on 2nd create: …`, the fault hits that request instead of the next write.',
     draw: drawnAt('request'),
     weight: 3,
     simpler: nothingSimpler,
@@ -207,7 +207,7 @@ export const clientFaultVerbs = {
   loseReply: verb({
     ...atRequest,
     description:
-      'Lets the next write of a client take effect, but breaks the connection before the reply arrives. With `on`, the fault hits the request that `on` names instead.',
+      'Lets the next write of a client take effect, but breaks the connection before the reply arrives. In a trigger such as `on 2nd create: …`, the fault hits that request instead of the next write.',
     draw: drawnAt('write'),
     weight: 4,
     simpler: nothingSimpler,

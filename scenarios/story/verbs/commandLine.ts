@@ -27,7 +27,7 @@ export const commandLine = {
     ...field<Time>({
       shape: time,
       written: named(parts.time),
-      description: 'For how much of its startup time the server already has its ports open.',
+      description: 'How long before the end of its startup time the server opens its ports.',
     }),
     beside: 'startup',
   },
@@ -46,7 +46,7 @@ export const commandLine = {
     shape: either(text(ZOO_CFG_MAX, 0), serverId),
     written: () => [],
     description:
-      'The server starts with this text as its zoo.cfg. A server id instead of a text means the zoo.cfg with which that server began.',
+      'The text of the zoo.cfg with which the server starts. Give a server id instead to use the original zoo.cfg of that server.',
   }),
 };
 

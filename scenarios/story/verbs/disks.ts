@@ -264,7 +264,7 @@ export const diskVerbs = {
         shape: word('word', partNames),
         written: bare((key) => parts.oneOf(key, partNames)),
         description:
-          'What is deleted. log: all files of the transaction log. snapshots: all snapshots. epochs: the files currentEpoch and acceptedEpoch. everything: all three, as when the data directory is emptied, which by default also holds the log.',
+          'What is deleted. log: all files of the transaction log. snapshots: all snapshots. epochs: the files currentEpoch and acceptedEpoch. everything: the log, the snapshots and the epoch files, as when a data directory with the default layout is emptied.',
       }),
     },
     effect: (targets, { part }) =>

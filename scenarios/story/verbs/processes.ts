@@ -98,7 +98,7 @@ export const processVerbs = {
   start: verb({
     group: 'process',
     description:
-      'Starts servers that are not running. Here a role such as leader means the server that an earlier step stopped under that role.',
+      'Starts servers that are not running. In this verb, leader means the server that was the leader when an earlier step stopped it; other roles work the same way.',
     example: '2 startup 100ms',
     trial: ['1.5s kill 2'],
     takes: idsInUse,
@@ -254,7 +254,7 @@ export const processVerbs = {
   settle: verb({
     group: 'process',
     description:
-      'Leaves these servers to recover: ends all their faults, cuts them off from all other servers, and cancels the steps that still wait for an event.',
+      'Lets these servers recover together: ends all their faults, cuts the group off from all other servers, and cancels the steps that still wait for an event.',
     example: '2,3',
     takes: members,
     fields: {},

@@ -152,7 +152,7 @@ export const serviceVerbs: Readonly<Record<Name, Verb>> = {
   ),
   get: reading(
     'getData',
-    'A client reads a znode. With watch, it gets one event at the next change. With sync, its server first catches up with the leader.',
+    'A client reads a znode. With watch, the client gets one event when the znode next changes. With sync, the server of the client catches up with the leader before the read.',
   ),
   children: reading('getChildren', 'A client lists the children of a znode.'),
   exists: reading(

@@ -518,8 +518,8 @@ SharedLog: is an immutable list whose copies share their records.
 SharedMap: is an immutable map whose copies share their entries.
 Trace: holds the events of a run.
 TraceRow: is one entry of a trace.
-always in claims/forms.ts: returns a claim that is true of each state of each run, or of each event of one kind.
-never in claims/forms.ts: returns a claim that is true of no state, or that no such event comes.
-sometimes in claims/forms.ts: returns a claim that some run reaches a state or an event.
-within in claims/forms.ts: returns a claim that something is true again within a time, counted while no fault excuses it.
-asserting in claims/forms.ts: returns a function for `always` or `atEnd`, which is true unless one of its assertions throws.
+always in claims/forms.ts: returns a claim that a condition holds in every state of every run. Given the name of an event, the condition must hold at every such event instead.
+never in claims/forms.ts: returns a claim that a condition holds in no state of any run. Given the name of an event, it claims that no such event happens.
+sometimes in claims/forms.ts: returns a claim that at least one run of a search reaches a given state or event.
+within in claims/forms.ts: returns a claim with a deadline. A condition that has turned false must be true again within the given time, or one event must follow another within that time. The time counts only while no fault keeps ZooKeeper from making progress.
+asserting in claims/forms.ts: turns a function with assertions into a condition for `always` or `atEnd`. The condition is true unless the function throws.

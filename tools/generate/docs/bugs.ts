@@ -108,8 +108,8 @@ ${table(
 ## Other rules of old releases
 
 Old releases also differ from new ones in behaviour that is not listed as a bug above. zablab calls each such difference a
-[rule of the release](releases.md). If no known bug explains a failure in an old release, the report names the rule whose later change
-prevents that failure.
+[rule of the release](releases.md). If no known bug explains a failure in an old release, the report names the rule that is to blame:
+with the behaviour of a newer release for that rule, the failure does not happen.
 
 ${table(['rule', 'what a server did before the change', 'releases'], ruleRows)}
 `;

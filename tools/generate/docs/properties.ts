@@ -112,7 +112,7 @@ fail. The checks count quorums with separate code, so a bug in how the simulated
 
 ## Safety properties
 
-A server *serves* when it accepts clients, and *applies* a transaction when it changes its znodes by it. A *learner* is a follower
+A server *serves* while it accepts clients. A server *applies* a transaction when it makes that change to its znodes. A *learner* is a follower
 or an observer. The [glossary](glossary.md) has the other terms.
 
 ${table(head, rows('always'))}
@@ -134,7 +134,7 @@ ${table(
   [
     [
       'A learner connects to a leader that has a quorum.',
-      'The learner needs longer to begin serving than 12 times the slowest message plus the slowest disk operation. With reconfiguration enabled, the factor is 30.',
+      'The learner does not begin to serve within 12 × (the longest message delay + the longest disk operation). With reconfiguration enabled, the factor is 30.',
     ],
     [
       'A leader and a learner can reach each other.',
@@ -150,19 +150,19 @@ ${table(
     ],
     [
       'An election is under way, and all voters run and reach each other. Quorums are plain majorities, and reconfiguration is off.',
-      'The election stalls: every voter resends its vote four times, or one voter does although a leader is already established.',
+      'The election stalls: every voter has resent its vote four times. If a leader is already established, four resends by a single voter are a violation.',
     ],
     ['The client of a story falls silent.', 'The session does not expire within one tick after its timeout.'],
     [
       'The client of a story opens a session.',
-      "The session gets a timeout other than the requested one, adjusted to the server's minimum and maximum.",
+      "The session gets the wrong timeout. The right timeout is the requested one, clamped to the server's minimum and maximum.",
     ],
   ],
 )}
 
 "Timeouts are kept" does not check a server that has a slow disk, a wrong clock, or messages that a story holds back.
 
-Even real ZooKeeper can lose a whole timeout in an election, when a server follows a candidate that does not become leader.
+If a server follows a candidate that does not become leader, the server may wait for a whole timeout before it votes again. Real ZooKeeper does the same.
 The property "a leader is established" limits how long such elections may take in total.
 
 ## Promises to clients
@@ -182,7 +182,7 @@ ${table(
 
 zablab checks sessions against what their clients really did, not against the leader's record of them. These conditions apply:
 
-- The expiry of a session is a violation only if its client was connected and active for a whole session timeout. No fault may
+- The expiry of a session is a violation only if its client was connected and active for a whole session timeout before the expiry. No fault may
   have happened in that time, all clocks must be right, and the timeout must be at least two ticks.
 - While one leader stays in charge, the session of a silent client must end within two session timeouts plus
   \`initLimit + syncLimit + 1\` ticks.
@@ -212,7 +212,7 @@ ${table(
       'It accepts the refusal.',
     ],
     [
-      'A permission depends on timing: an `auth` request overtook the request or came on a connection that has ended, or a `setACL` may still be pending. Or the permission depends on a setting in which the servers differ.',
+      'Whether a request is permitted depends on timing or on the server. This happens if a later `auth` overtook the request, an `auth` came on a connection that has ended, a `setACL` may still be pending, or the servers differ in a setting that affects permissions.',
       "For a write, it copies the effect of the leader's transaction. For a read, it predicts no reply.",
     ],
     [
@@ -253,7 +253,7 @@ ${table(
     ],
     [
       'A client sets its watches again on a new connection.',
-      "Until the client's next reply, it checks only that each event has a matching watch and a matching change. It does not look for the change if the client's last reply is 2,000 transactions old. Persistent watches may miss changes, and so may a watch on a znode that was created and deleted meanwhile.",
+      "Until the client gets its next reply, the reference server checks only that each watch event matches a watch and a change of a znode. If the client's last reply is 2,000 or more transactions old, the event need only match a watch. It is not a violation if a persistent watch misses changes made while the client was away, or if a watch misses a znode that was created and deleted again in that time.",
     ],
     [
       'In a release before 3.9.0, a client sets different kinds of watches on one path, or removes a persistent watch.',
@@ -283,7 +283,7 @@ not a member.
 Searches, client programs and the web page never discard transactions. A story also keeps all its transactions if it does any of these:
 
 - It damages or loses a disk.
-- It has a fault of a client, or a trigger.
+- It has a [fault of one client](verbs.md#faults-of-one-client), such as \`loseReply\`, or a trigger (a step that waits for a request of a client).
 - It injects a bug with \`variants\`.
 - It has an expectation about a \`log\`.
 - It runs with properties of your own.

@@ -61,7 +61,7 @@ comes from a bug that your release does not have.
 ## Rules that differ between releases
 
 A *rule* is one behaviour in which releases differ. A range in the last column covers only the modelled releases. The parentheses in the middle column
-name the JIRA issue or the real releases that changed the behaviour.
+name the JIRA issue or the real releases that changed the behaviour. "Until 3.6.0" or "until ZOOKEEPER-2355" means that this change ended the behaviour.
 
 The *committed log* is the list of recent commits that a server keeps in memory, from which a leader synchronises its learners. A rule that is
 marked "only for data directories" affects only how \`zablab diagnose\` reads real data directories.

@@ -41,11 +41,15 @@ function section([group, heading]: readonly [string, string]): string {
     return [code(name), description, ...examples];
   });
   const fields = new Map<string, { readonly of: readonly string[]; readonly description: string }>();
+  // Requests share fields, such as `through`, which only the first verb that has them describes.
+  let shared: Readonly<Record<string, string>> = {};
   for (const name of names) {
     const { fields: beside, takes } = verbRecords[name];
+    shared = { ...shared, ...takes.descriptions };
+    const keys = takes.shape.kind === 'record' ? takes.shape.keys : {};
     const described = [
       ...Object.entries(beside).map(([key, { description }]) => [key, description] as const),
-      ...Object.entries(takes.descriptions ?? {}),
+      ...Object.entries(shared).filter(([key]) => key in keys || key in (takes.descriptions ?? {})),
     ];
     for (const [key, description] of described)
       fields.set(`${key} ${description}`, {

@@ -20,7 +20,7 @@ export const contiguity = {
   sentence:
     'A server applies transactions without gaps: each is the next of its epoch, or the first of a newer one.',
   harm: 'disagree',
-  damage: (p) => `Server ${p.server} has skipped a transaction`,
+  damage: (p) => `Server ${p.server} lacks a transaction that its last zxid includes`,
   violatedBy: ['ZOOKEEPER-596', 'bump-zxid-before-quorum', 'ZOOKEEPER-2355', 'ZOOKEEPER-1551'],
   check: statelessCheck<Course>({
     watches: [...SERVING, 'recovered'],

@@ -196,7 +196,7 @@ export const expectationsInEnglish = {
   'unjudged.race': (p: { server: number }) =>
     `${p.server} has a better vote and starts while the others decide: the outcome depends on the seed`,
   'unjudged.slowNetwork': () =>
-    'messages take longer than the last wait of an election: the outcome depends on the seed',
+    'messages take longer than the finalize wait of an election: the outcome depends on the seed',
   'unjudged.tooEarly': () => 'the election may still be running then',
   'unjudged.notExercised': (p: { properties: readonly string[] }) =>
     `${quoted(p.properties)} had nothing to check`,

@@ -11,7 +11,7 @@ const labels: Readonly<Record<string, string>> = {
   after: 'after',
   before: 'before',
   by: 'promised by',
-  claimed: 'reports',
+  claimed: 'transactions up to that zxid',
   deadlineUs: 'due at',
   epoch: 'epoch',
   expected: 'expected',

@@ -116,10 +116,19 @@ function isSameAlone(run: RunDescription, failure: Failure): boolean {
 
 /** What comes after the failure of a user's claim does not explain it. */
 function harmsFor(scenario: ResolvedScenario, failure: Failure, wanted?: HarmName): readonly HarmSeen[] {
-  const eventsMax = isBuiltIn(failure) ? EVENTS_MAX : failure.event;
-  return harmsOf(scenario, { eventsMax })
-    .filter(({ atUs }) => isBuiltIn(failure) || atUs <= failure.atUs)
-    .toSorted((a, b) => Number(b.name === wanted) - Number(a.name === wanted));
+  const harms = isBuiltIn(failure)
+    ? allHarmsOf(scenario)
+    : harmsOf(scenario, { eventsMax: failure.event }).filter(({ atUs }) => atUs <= failure.atUs);
+  return harms.toSorted((a, b) => Number(b.name === wanted) - Number(a.name === wanted));
+}
+
+const knownHarms = new WeakMap<RunDescription, readonly HarmSeen[]>();
+
+/** A command prints them before its report, which needs them again. */
+export function allHarmsOf(scenario: ResolvedScenario): readonly HarmSeen[] {
+  const harms = knownHarms.get(scenario.run) ?? harmsOf(scenario, { eventsMax: EVENTS_MAX });
+  knownHarms.set(scenario.run, harms);
+  return harms;
 }
 
 /** An outage that lasts beyond the end of its story is noticed only there. */

@@ -82,7 +82,7 @@ describe('zablab run STORY --do INTERVENTION', () => {
       'zablab: --do "6s kil 3":1:4: unknown verb "kil": did you mean "kill"? Try: zablab run fresh-five --do "6s kill 3"\n',
     ],
     ['6s kill 9', 'zablab: --do "6s kill 9":1:9: there is no server 9 (servers are 1, 2, 3, 4, 5). Try: '],
-    ['', 'zablab: --do "":1:1: expected an intervention, such as "1.24s kill 3". Try: zablab run --help\n'],
+    ['', 'zablab: --do "":1:1: expected a step, such as "1.24s kill 3". Try: zablab run --help\n'],
     ['6s letGo \u001b[31m', 'zablab: --do "6s letGo \\x1b[31m":1:10: '],
   ])('reports %j in one line', async (text, expected) => {
     const { code, out, err } = await zablab(['run', 'fresh-five', '--do', text]);

@@ -55,7 +55,9 @@ it('a failing run, which says what it is doing', async () => {
   const { out, err, played } = await counted(() => zablab(['run', 'failing.yaml'], terminal));
   expect(played).toEqual([16, 141_213]);
   expect(out).toContain('the outcome depends on ZOOKEEPER-4882');
-  expect(err).toMatch(/running the story again[^]*looking for the cause of the failure\r +\r$/);
+  expect(err).toMatch(
+    /the run (?:leads to|violates): .*\n[^]*running the story again[^]*looking for the cause of the failure\r +\r$/,
+  );
 });
 
 it('the search for a split brain, which has its harm before it shrinks', async () => {

@@ -154,6 +154,8 @@ describe('the pages that a newcomer reads stay short', () => {
 
 it.each(['README.md', ...pagesIn('tutorials')])('the translation of %s has the same commands', (page) => {
   const commandsOf = (path: string): readonly string[] =>
-    [...readFileSync(path, 'utf8').matchAll(/^(?:npx |npm |zablab ).*?(?= +#|$)/gm)].map(([line]) => line);
+    [...readFileSync(path, 'utf8').matchAll(/```sh\n[^]*?```/g)].map(([block]) =>
+      block.replaceAll(/ +#.*/g, ''),
+    );
   expect(commandsOf(`docs/zh-CN/${page.replace('docs/', '')}`)).toEqual(commandsOf(page));
 });

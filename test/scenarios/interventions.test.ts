@@ -311,7 +311,7 @@ describe('an intervention as a text', () => {
 
 describe('an error in an intervention names its place and what was expected', () => {
   const mistakes: readonly (readonly [string, string])[] = [
-    ['', '--do "":1:1: expected an intervention, such as "1.24s kill 3"'],
+    ['', '--do "":1:1: expected a step, such as "1.24s kill 3"'],
     [
       'soon kill 3',
       '--do "soon kill 3":1:1: expected a time (1.24s, or 1.24s/2 for after two events of that time), found "soon"',

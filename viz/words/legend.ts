@@ -39,7 +39,7 @@ export const legendInEnglish = {
     'dashed: the voters of a change that is not committed yet. A write needs a quorum of both the old and the new voters',
   ownVote: 'the vote of server 1, beside its candidate; votes up to the line are a quorum',
   waits: 'time left to wait for votes, for a quorum, or for its leader or followers',
-  finalizes: 'last wait for a better vote; when the arc is gone, the server decides',
+  finalizes: 'finalize wait for a better vote; when the arc is gone, the server decides',
   follows: 'follows its leader; dashed until up to date',
   slow: 'slow link',
   cut: 'cut link',

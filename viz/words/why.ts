@@ -45,7 +45,7 @@ export const whyInEnglish = {
     gap: 'There is a gap between the log on disk and the committed log in memory. The leader sends a snapshot.',
     damaged: 'The log on disk is damaged. The leader sends a snapshot.',
     tooOld:
-      'The learner needs older transactions than any log of the leader has. The leader sends a snapshot.',
+      'The learner is behind the committed log, and the log on disk is too short or may not be used. The leader sends a snapshot.',
     promoted:
       'The learner is an observer that is about to become a voter. It would not log a DIFF in time, so the leader sends a snapshot.',
     requested:

@@ -50,7 +50,7 @@ export const checkCommand = {
         ['*.yaml, *.yml, *.json', 'stories: each expectation must be met'],
         [
           '*.mjs, *.ts',
-          'client programs, which must finish, and invariants, which must hold. A module needs a default export, or the exports "story" and "always"',
+          'client programs, which must finish, and invariants, which must hold. A module needs a default export, or the exports "story" and "claim"',
         ],
         [
           'zoo.cfg',
@@ -81,6 +81,6 @@ export const checkCommand = {
     1: 'at least one check failed',
     2: 'a file is invalid; all other files were checked',
     3: 'nothing failed, but at least one check has no verdict, or nothing was checked',
-    130: 'interrupted; no report is written',
+    130: 'interrupted',
   },
 } as const satisfies Declaration;

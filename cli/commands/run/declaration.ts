@@ -33,7 +33,7 @@ export const runCommand = {
       'night.ndjson',
       'client programs only: save a recording, which zablab view, run and explain can replay',
     ),
-    long: flag('print every decision of the servers, even if the output is longer than a screen'),
+    long: flag('print all main decisions of the servers, even if the output is longer than a screen'),
     detail: flag('print every message, decision and check, and a remedy if one is found'),
     trace: valued(
       'FILE',

@@ -33,6 +33,7 @@ import { reportEntry } from '../../output/report/inquiry.ts';
 import { failureLines, layoutOf, missedLines } from '../../output/report/text.ts';
 import { type MainFailure, mainFailureOf, storyRecord } from '../../output/storyRecord.ts';
 import { writesDocument } from '../../output/answers.ts';
+import { printHarmEarly } from './earlyHarm.ts';
 import { lateDocument, serviceOf } from './service.ts';
 import { RunOutput } from '../../output/runOutput.ts';
 import { TraceFile, type TraceOrigin } from '../../files/traceFile.ts';
@@ -243,8 +244,10 @@ async function execute(
   const isOver = hasReachedPlannedEnd && (await playTo(prepared));
   const { scenario, resolved } = prepared;
   const whole = resultOf(resolved, running);
-  if (isOver && whole.events > EVENTS_WORTH_A_LINE)
+  if (isOver && whole.events > EVENTS_WORTH_A_LINE) {
+    printHarmEarly(resolved, whole, context);
     progress.show(context.text({ id: 'progress.again', params: {} }));
+  }
   if (isOver) {
     trace?.finish(originOf(prepared), {
       digest: whole.digest,

@@ -106,7 +106,7 @@ export const serviceVerbs: Readonly<Record<Name, Verb>> = {
       example: '/job-=1 ephemeral sequential by alice',
       shape: record({ ...creation, ...asked, nextSequence: counter, firstVersion: counter }, ['path']),
       descriptions: {
-        by: 'The client that sends the request, by number or name; by default 1.',
+        by: 'The client that sends the request, by number (1 to 255) or name; by default 1.',
         through: 'The server that the client connects to. By default the client keeps its current server.',
         timeout: 'Session timeout that the client asks for; 4s by default.',
         host: 'The machine of the client. By default each client has its own.',

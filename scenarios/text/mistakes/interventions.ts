@@ -66,9 +66,9 @@ const meant = (suggestion: string | null): string =>
   suggestion === null ? '' : `: did you mean "${suggestion}"?`;
 
 export const interventionsInEnglish = {
-  'intervention.empty': () => 'expected an intervention, such as "1.24s kill 3"',
+  'intervention.empty': () => 'expected a step, such as "1.24s kill 3"',
   'intervention.tooLong': (p: { lengthMax: number }) =>
-    `this intervention is too long: at most ${p.lengthMax} characters are read`,
+    `this step is too long: at most ${p.lengthMax} characters are read`,
   'intervention.openQuote': () => 'this quotation mark is not closed',
   'intervention.moment': (p: { found: string }) =>
     `expected a time (1.24s, or 1.24s/2 for after two events of that time), found "${p.found}"`,

@@ -51,7 +51,7 @@ const ignored: Readonly<Record<IgnoredReason, string>> = {
   observing: 'the sender is an observer',
   lowerRound: 'its round is older',
   untrusted: "the sender's empty database is not trusted",
-  discarded: 'it arrived during the last wait and is no better',
+  discarded: 'it arrived during the finalize wait and is no better',
   alreadyDecided: 'both servers have already decided',
   variant: 'an injected bug discards it',
 };
@@ -103,7 +103,7 @@ export const electionInEnglish = {
   'line.waitRenewed': (p: { server: number; from: number; waitMs: number }) =>
     `${p.server} restarts its wait of ${ms(p.waitMs)}: a vote from ${p.from} arrived and is no better`,
   'line.roundPassedOver': (p: { server: number; from: number; round: number }) =>
-    `${p.server} discards the vote of ${p.from} despite its higher round ${p.round}: in the last wait only epoch, zxid and id count`,
+    `${p.server} discards the vote of ${p.from} despite its higher round ${p.round}: in the finalize wait only epoch, zxid and id count`,
   'line.waitBroken': (p: Seen<'finalizeWaitBroken'>) =>
     `${p.server} stops waiting: ${p.from} has a better vote, for ${votesFor(p.from, p.vote)}`,
   'line.waitOver': (p: { server: number; waitMs: number }) =>

@@ -19,7 +19,7 @@ function why(p: Seen<'syncDecided'>): string {
   const { learner, server, mode, rule, zxid: to, maxCommittedLog: max, minCommittedLog: min } = p;
   const isAt = `${learner} is at ${zxid(p.peerZxid)}`;
   const isBefore = `${isAt}, before ${server}'s committed log (${zxid(min)} to ${zxid(max)})`;
-  const nothing = `${isAt}, ${server} is at ${zxid(p.lastProcessedZxid)} and has no log of the transactions in between`;
+  const nothing = `${isAt}, ${server} is at ${zxid(p.lastProcessedZxid)} and its committed log is empty`;
   switch (rule) {
     case 'equal':
       return `both are at ${zxid(p.peerZxid)}`;
@@ -42,7 +42,9 @@ function why(p: Seen<'syncDecided'>): string {
     case 'damaged':
       return `${isBefore}, and ${server}'s log on disk is damaged`;
     case 'tooOld':
-      return max === 0 ? nothing : `${isBefore}, and ${server}'s log on disk does not go back that far`;
+      return max === 0
+        ? nothing
+        : `${isBefore}, and ${server} cannot or may not send the rest from its log on disk`;
     case 'requested':
       return `${isAt}, which ${server} does not have, and cannot cut what a snapshot has brought`;
     case 'promoted':

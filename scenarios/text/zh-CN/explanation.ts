@@ -11,7 +11,7 @@ const labels: Readonly<Record<string, string>> = {
   after: '后为',
   before: '原为',
   by: '承诺者',
-  claimed: '报告',
+  claimed: '到该 zxid 的事务数',
   deadlineUs: '期限',
   epoch: '纪元',
   expected: '应为',

@@ -36,8 +36,8 @@ const frontEnds: Readonly<Record<FrontEnd, string>> = {
 };
 
 export const interventionsInChinese: Translation<typeof interventionsInEnglish> = {
-  'intervention.empty': () => '此处应为一项干预，例如 “1.24s kill 3”',
-  'intervention.tooLong': (p) => `这段文字太长，不是一项干预：最多读取 ${p.lengthMax} 个字符`,
+  'intervention.empty': () => '此处应为一个步骤，例如 “1.24s kill 3”',
+  'intervention.tooLong': (p) => `这段文字太长，不是一个步骤：最多读取 ${p.lengthMax} 个字符`,
   'intervention.openQuote': () => '该引号没有闭合',
   'intervention.moment': (p) =>
     `此处应为时刻（1.24s；1.24s/2 表示该时刻的两个事件之后），实际为 “${p.found}”`,

@@ -19,7 +19,7 @@ function why(p: Seen<'syncDecided'>): string {
   const { learner, server, mode, rule, zxid: to, maxCommittedLog: max, minCommittedLog: min } = p;
   const isAt = `${learner} 在 ${zxid(p.peerZxid)}`;
   const isBefore = `${isAt}，早于 ${server} 的已提交日志（${zxid(min)} 至 ${zxid(max)}）`;
-  const nothing = `${isAt}，${server} 在 ${zxid(p.lastProcessedZxid)}，而 ${server} 没有其间事务的日志`;
+  const nothing = `${isAt}，${server} 在 ${zxid(p.lastProcessedZxid)}，其已提交日志为空`;
   switch (rule) {
     case 'equal':
       return `双方都在 ${zxid(p.peerZxid)}`;
@@ -42,7 +42,7 @@ function why(p: Seen<'syncDecided'>): string {
     case 'damaged':
       return `${isBefore}，而 ${server} 的磁盘日志已损坏`;
     case 'tooOld':
-      return max === 0 ? nothing : `${isBefore}，而 ${server} 的磁盘日志追溯不到那里`;
+      return max === 0 ? nothing : `${isBefore}，而 ${server} 不能或不许从磁盘日志发送其余部分`;
     case 'requested':
       return `${isAt}，${server} 没有这个事务，而快照带来的事务无法截断`;
     case 'promoted':

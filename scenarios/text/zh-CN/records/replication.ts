@@ -92,7 +92,7 @@ export const properties = {
     title: '连续性',
     sentence:
       '服务器应用的事务没有空缺：每个计数都比上一个大 1，或是更新纪元的第一个；它声称拥有的，它都拥有。',
-    damage: (p) => `服务器 ${p.server} 漏掉了一个事务`,
+    damage: (p) => `服务器 ${p.server} 缺少其最新 zxid 所涵盖的某个事务`,
   },
   'restart equals memory': {
     title: '重启保留已确认的状态',

@@ -54,8 +54,8 @@ export interface ReleaseRules {
   /** Whether one attempt of a learner to connect to its leader is limited to syncLimit ticks (until 3.6.0). */
   readonly connectWithinSyncLimit: boolean;
   /**
-   * Where a server looks for the leader's own vote when others have already decided in its round: among the votes of that round (`recvset`), or among
-   * those of servers that have decided (`outofelection`) (ZOOKEEPER-3537).
+   * A server joins a leader that others have elected in its round only if it has a vote from that leader. This rule says where it looks for that vote
+   * (ZOOKEEPER-3537). `recvset`: among the votes of the round. `outofelection`: among the votes of servers that already follow or lead.
    */
   readonly leaderCheckedIn: 'recvset' | 'outofelection';
   /** Whether the votes of servers that already follow or lead count as the same vote only if leader, zxid, round and epoch all match (until ZOOKEEPER-1805, 1818). */
@@ -74,7 +74,7 @@ export interface ReleaseRules {
   readonly databaseAtEnd: 'reloaded' | 'replayedFirst' | 'notDrained' | 'drainedFirst';
   /** Whether a server that stops leading or following reloads its database even if it had not begun to serve. */
   readonly reloadsUnlessRunning: boolean;
-  /** Whether a server exits if it cannot write its log (until 3.4.8). Otherwise it only stops leading or following (ZOOKEEPER-1907, 2247). */
+  /** Whether a server exits if it cannot write its log (until 3.4.9). Otherwise it only stops leading or following (ZOOKEEPER-1907, 2247). */
   readonly exitsWithoutLog: boolean;
   /** Whether the thread that writes a follower's log dies when it sends an ACK to a leader that is gone (3.7.0 to 3.9.2; ZOOKEEPER-4409). */
   readonly ackNeedsSocket: boolean;
@@ -105,8 +105,9 @@ export interface ReleaseRules {
   /** Whether a server that applies a create notices an existing znode even if the parent does not list it as a child (3.8.5, 3.9.4; ZOOKEEPER-4846). */
   readonly findsOrphans: boolean;
   /**
-   * Which threads are blocked while a server opens an election connection (until ZOOKEEPER-3756). `callers`: the threads that need a connection.
-   * `election`: also the threads that read votes, because connecting holds the lock of the configuration (3.5.0 to 3.5.7, and 3.6.0).
+   * Which threads are blocked while a server opens an election connection to another server. `callers`: the threads that need a connection.
+   * `election`: also the threads that read votes, because they need a lock that the connecting thread holds (3.5.0 to 3.5.7, and 3.6.0).
+   * `nothing`: no thread is blocked, because each connection is opened in a thread of its own (ZOOKEEPER-3756).
    */
   readonly dialBlocks: 'nothing' | 'callers' | 'election';
   /** Whether the release supports the setting `zookeeper.tcpKeepAlive` (ZOOKEEPER-1748, in 3.4.11 and 3.5.4). */

@@ -164,7 +164,7 @@ export const ofReconfiguration = {
   'version-counts-up': {
     title: 'the version of a configuration is a counter',
     sentence:
-      'A new configuration gets the version after that of the old one, and not its zxid, so two leaders can give one version to different members.',
+      'A leader numbers a new configuration by adding 1 to the old version, instead of using the zxid of the change. So two leaders can give the same version to different configurations.',
     profile: 'reconfig',
   },
   'activate-older': {

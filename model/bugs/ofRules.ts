@@ -7,7 +7,7 @@ import type { DescribedBug, Rules } from './record.ts';
 export const ofRules = {
   leaderCheckedIn: {
     sentence:
-      "Before a server joins a leader that others have already elected in the same round, it needs that leader's own vote. It looks for that vote among the votes of other rounds, instead of its own round.",
+      "Before a server joins a leader that others have already elected in the same round, it needs that leader's own vote. It looks for that vote only among earlier messages from servers that already follow or lead, instead of among all votes of the round.",
     history: { seenIn: '3.4.5', fixed: ['3.6.0'] },
   },
   untrustedVotesIgnored: {

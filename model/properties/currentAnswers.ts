@@ -37,7 +37,7 @@ export const currentAnswers = {
   name: 'answers are current',
   mood: 'always',
   sentence:
-    'The zxid in a reply is at least as new as the znode that the reply shows. The zxid in the reply to a sync includes everything that the leader of its epoch had committed when the client asked.',
+    'The zxid in a reply is at least as new as the znode that the reply shows. The zxid in the reply to a sync is at least the last zxid that was committed when the client asked, if both zxids are of the same epoch.',
   harm: 'clients',
   damage: 'A reply has an older zxid than its data',
   violatedBy: ['ZOOKEEPER-1412', 'local-sync'],

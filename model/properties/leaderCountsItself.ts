@@ -14,7 +14,7 @@ export const leaderCountsItself = {
   name: 'a leader counts itself',
   mood: 'always',
   sentence:
-    'A server becomes leader once it sees that a quorum follows it in its round. The leader is in the quorum that chooses its epoch. It serves once a quorum, itself included, has acknowledged NEWLEADER.',
+    'A server becomes leader as soon as it sees that a quorum follows it in the current election round. The quorum that chooses the new epoch includes the leader. The leader serves as soon as a quorum, counting the leader, has acknowledged NEWLEADER.',
   harm: 'stuck',
   damage: (p) => `Server ${p.server} has a quorum and still waits`,
   violatedBy: ['ZOOKEEPER-480', 'ZOOKEEPER-1144', 'ZOOKEEPER-1270'],

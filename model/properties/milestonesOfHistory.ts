@@ -67,7 +67,7 @@ export const situationsOfHistory = [
     name: 'ACK of NEWLEADER mistaken',
     title: 'late NEWLEADER ACK not counted',
     sentence:
-      'A leader takes the ACK of a proposal for the ACK of NEWLEADER, and does not count it (ZOOKEEPER-4685).',
+      'A leader expects the ACK of NEWLEADER from a follower, but first gets the ACK of a proposal. So the leader does not count that follower towards its quorum (ZOOKEEPER-4685).',
     ...situation,
     onlyWith: 'ZOOKEEPER-4685',
     check: reached('newLeaderAcked', ({ counted, zxid }) => !counted && counterOf(zxid) > 0),

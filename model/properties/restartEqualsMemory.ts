@@ -44,7 +44,7 @@ export const restartEqualsMemory = {
   mood: 'always',
   title: 'restart preserves acknowledged state',
   sentence:
-    'If a server restarted now, its disk would give it every transaction that it has acknowledged: first a prefix of the committed transactions, then those in its own log.',
+    'At any moment, a server could restore from its disk every transaction that it has acknowledged. The restored history has no gaps: it is a prefix of the committed transactions, possibly followed by uncommitted ones.',
   harm: 'lost',
   damage: (p) => `After a restart, server ${p.server} would not have what it has acknowledged`,
   consequence: 'A server loses a write that it has acknowledged',

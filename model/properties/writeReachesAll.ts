@@ -29,7 +29,7 @@ export const writeReachesAll = {
   mood: 'eventually',
   title: 'a write reaches every server',
   sentence:
-    'Once faults have ended, each server applies every committed transaction in time, unless it has accepted a later epoch than its leader has.',
+    'Once faults have ended, each server applies every committed transaction in time. The exception is a server that cannot join the leader because it has already accepted a higher epoch.',
   harm: 'stuck',
   about: ['lag'],
   damage: (p) =>

@@ -68,7 +68,7 @@ export const electionEvents = {
       theirs: vote,
       against: oneOf(
         ['proposal', 'initial'],
-        "what the received vote is compared with: the server's current vote (`proposal`), or, if the server has just joined the round, a vote for itself (`initial`)",
+        'what the server compares the received vote with. `proposal`: its current vote. `initial`: a vote for itself, because it has just joined the round',
       ),
       /** First rung on which the two differ. `round`: of a lower round, so the votes were not looked at. */
       decidedBy,

@@ -15,7 +15,7 @@ const configurations = { version, active: data<Membership>(), pending: data<Memb
 export const membershipEvents = {
   configurationLoaded: {
     description:
-      'A server has loaded its configuration at its start. The event occurs only if reconfiguration is enabled, or if the server has its own list of members.',
+      'A server has loaded its configuration at its start. The event occurs only if reconfiguration is enabled, or if the story gives this server a configuration of its own, instead of the one that the other servers share.',
     fields: configurations,
   },
   configurationSeen: {

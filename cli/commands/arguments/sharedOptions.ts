@@ -33,7 +33,7 @@ export const storyOptions = {
   do: repeated(
     '"TIME VERB …"',
     '"1.24s kill 3"',
-    'add a fault or a request at this time (repeatable), as in "10s kill leader"; see "zablab help VERB". The time 6s/2 means: at 6 s, after the first two events of that instant',
+    'add a fault or a request at this time (repeatable), as in "10s kill leader"; see "zablab help VERB". If several events happen at 6 s, the time 6s/2 puts your step after the first two of them',
   ),
 };
 
@@ -42,7 +42,7 @@ export const serverWords = {
   '3   1,2   all': 'one server id, several ids, or all servers',
   'leader, follower, observer':
     'a server that has this role at that time; "follower,follower" selects two different followers',
-  rest: 'beside other servers, as in "cut leader rest": all servers that the step does not name. Alone: the servers that the last fault did not hit',
+  rest: 'all servers that the step does not name, as in "cut leader rest". If the step names no other server, as in "kill rest": the servers that the last fault did not hit',
 } as const;
 
 /** Of commands whose ensemble runs until it is stopped. */

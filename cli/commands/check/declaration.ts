@@ -26,7 +26,7 @@ export const checkCommand = {
     fuzz: valued(
       'N|TIME',
       '60s',
-      'also search with random faults: N runs for each story, for each program and for ZooKeeper alone; a TIME is shared among all these searches',
+      'also search with random faults: one search for each story, one for each program, and one with generated stories. Each search does N runs, or all searches together take TIME',
     ),
     shard: valued('I/N', '2/4', 'check only part I of N, so that N machines share the work'),
     workers,
@@ -71,7 +71,7 @@ export const checkCommand = {
       heading: 'What the options change',
       rows: {
         '--servers, --release, --bugs, --set':
-          'these options apply to your stories, your programs and the random runs. They apply to the built-in stories only if you give no path and no --fuzz, and they never change a capsule',
+          'these options apply to your stories, your programs and the random runs. They never change a capsule. They change the built-in stories only if you check nothing else, that is, if you give neither a path nor --fuzz',
         '--seed': 'applies to the same runs as --servers; with --fuzz, it sets only the seed of the search',
       },
     },

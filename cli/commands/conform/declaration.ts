@@ -63,11 +63,11 @@ export const conformCommand = {
         ],
         [
           'captured starts',
-          'if a captured case is about the order in which servers start, all seeds, not just one, must reproduce the leader, the zxids and the synchronisation modes',
+          'for a captured case about the order in which servers start, the simulation must give the captured leader, zxids and synchronisation modes with every seed that zablab tries',
         ],
         [
           'captured replies',
-          'a simulated standalone server must give the captured reply, except for its times. If the request goes through a simulated follower, the zxids may differ too',
+          'a simulated standalone server must give the same reply as the real server, except for the ctime and mtime of znodes. If the request goes through a simulated follower instead, the zxids may differ too',
         ],
         [
           'captured sessions',

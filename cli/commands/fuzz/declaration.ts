@@ -98,7 +98,7 @@ export const fuzzCommand = {
     runs: valued(
       'N',
       '1000',
-      'number of runs (default: 1000; 5000 with --find; only 200 with --find split-brain if any two quorums of your story overlap). Without --runs, a search for --bug ends when it finds the bug',
+      'number of runs (default: 1000, or 5000 with --find). With --find split-brain, the default is 200 if the protocol rules out a split brain in your story. Without --runs, a search for --bug ends when it finds the bug',
     ),
     for: valued('TIME', '60s', 'search for this long instead of a number of runs: 60s, 5m, 2h'),
     only: valued('K', '17', 'repeat only run number K of the search'),
@@ -131,7 +131,7 @@ export const fuzzCommand = {
     exec: valued(
       'COMMAND',
       '"pytest test_lock.py"',
-      'test this command, which reads its connect string from the environment variable ZOOKEEPER. zablab runs the command once for every pair of a fault and a request that the command sends; --runs or --for adds random combinations of faults. The runs are sequential unless you give --workers',
+      'test this command, which reads its connect string from the environment variable ZOOKEEPER. zablab runs the command many times, to try each kind of fault at each request that the command sends; --runs or --for adds random combinations of faults. The runs are sequential unless you give --workers',
     ),
     ...execOptions,
     workers,
@@ -161,7 +161,7 @@ export const fuzzCommand = {
         ],
         [
           'second part of a run',
-          'zablab ends all faults of a quorum of servers; these servers must recover before a deadline',
+          'after the random faults, zablab picks a quorum of servers and ends all their faults; these servers must then have a leader and apply a write before a deadline',
         ],
         [
           'coverage-guided runs',

@@ -21,7 +21,7 @@ export const runCommand = {
     ...storyOptions,
     until: {
       ...storyOptions.until,
-      text: 'end the run at this virtual time, such as 90s (default: when the servers stop changing). A client program fails if it has not finished by then (default: 2m)',
+      text: 'end the run at this virtual time, such as 90s (default: when the servers stop changing). For a client program, TIME is a limit (default: 2m): the program fails if it has not finished by then',
     },
     story: valued(
       'FILE',

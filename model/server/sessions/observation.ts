@@ -87,7 +87,7 @@ export const sessionEvents = {
     fields: {
       /** 0: all clients outside. */
       client: integer(
-        'the process number of the client; real clients get the numbers after those of the simulated processes',
+        'the number that identifies the client in the simulation, which numbers its servers and simulated clients first, and real clients after them',
       ),
       /** `trigger`: one has fired that causes other faults. */
       fault: oneOf(

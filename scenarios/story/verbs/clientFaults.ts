@@ -199,7 +199,7 @@ export const clientFaultVerbs = {
   loseRequest: verb({
     ...atRequest,
     description:
-      'Breaks the connection of a client before its next write reaches the server. In a trigger such as `on 2nd create: …`, the fault hits that request instead of the next write.',
+      'Breaks the connection of a client before its next write reaches the server. To hit another request than the next write, put a trigger before the verb: with `on 2nd create: …`, the fault hits the second create.',
     draw: drawnAt('request'),
     weight: 3,
     simpler: nothingSimpler,
@@ -207,7 +207,7 @@ export const clientFaultVerbs = {
   loseReply: verb({
     ...atRequest,
     description:
-      'Lets the next write of a client take effect, but breaks the connection before the reply arrives. In a trigger such as `on 2nd create: …`, the fault hits that request instead of the next write.',
+      'Lets the next write of a client take effect, but breaks the connection before the reply arrives. To hit another request than the next write, put a trigger before the verb: with `on 2nd create: …`, the fault hits the second create.',
     draw: drawnAt('write'),
     weight: 4,
     simpler: nothingSimpler,

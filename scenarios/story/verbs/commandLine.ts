@@ -35,7 +35,7 @@ export const commandLine = {
     shape: serverId,
     written: named(parts.integer),
     description:
-      'The number in the myid file of the server. If the number is not its own id, the server exits.',
+      'The number in the myid file of the server. Use it to simulate a wrong file: if the number differs from the id that the server has in the story, the server exits.',
   }),
   members: field<readonly number[]>({
     shape: serverIds,

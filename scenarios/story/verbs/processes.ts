@@ -98,7 +98,7 @@ export const processVerbs = {
   start: verb({
     group: 'process',
     description:
-      'Starts servers that are not running. In this verb, leader means the server that was the leader when an earlier step stopped it; other roles work the same way.',
+      'Starts servers that are not running. A role, such as leader, means the server that had this role when an earlier step stopped it. For example, `start leader` after `kill leader` starts the killed server.',
     example: '2 startup 100ms',
     trial: ['1.5s kill 2'],
     takes: idsInUse,
@@ -144,7 +144,7 @@ export const processVerbs = {
         shape: word('word', threadNames),
         written: bare((key) => parts.oneOf(key, threadNames)),
         description:
-          'The thread that hangs. prep proposes writes. sync logs them. commit applies them and answers clients. main runs the election, reads from the leader, or pings the followers. The default is prep on a leader, and main on other servers.',
+          'The thread that hangs: `prep` (proposes writes), `sync` (logs writes), `commit` (applies writes and answers clients) or `main` (runs the election, reads from the leader, or pings the followers). The default is `prep` on a leader, and `main` on other servers.',
       }),
     },
     effect: (targets, { thread }) =>
@@ -254,7 +254,7 @@ export const processVerbs = {
   settle: verb({
     group: 'process',
     description:
-      'Lets these servers recover together: ends all their faults, cuts the group off from all other servers, and cancels the steps that still wait for an event.',
+      'Lets these servers recover together: ends all their faults, and cuts them off from all other servers. It also cancels the steps of the story that still wait for an event, so that those steps cause no new faults.',
     example: '2,3',
     takes: members,
     fields: {},

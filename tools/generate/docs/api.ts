@@ -196,8 +196,8 @@ The entry points \`zablab\`, \`zablab/fast-check\`, \`zablab/model\` and \`zabla
 This page describes the core of the API, which is the supported way to use zablab from code. Your editor shows all other
 exports with their types, and zablab's web site lists them on the page "Other exports". The declarations below omit \`readonly\` on fields.
 
-Functions that take options throw an error if you pass an argument that they would not use. The exception is the index and the array that
-\`map\` passes to its callback, so \`scenarios.map(runScenario)\` works.
+Functions that take options throw an error if you pass an unknown option or an extra argument. They do accept the two extra arguments that
+\`map\` passes to its callback (the index and the array), so \`scenarios.map(runScenario)\` works.
 
 ## The core
 

@@ -329,7 +329,7 @@ always: returns a claim that a condition holds in every state of every run. Give
 never: returns a claim that a condition holds in no state of any run. Given the name of an event, it claims that no such event happens.
 sometimes: returns a claim that at least one run of a search reaches a given state or event.
 atEnd: returns a claim that a condition holds at the end of every run.
-within: "returns a claim with a deadline: a condition that has turned false must be true again within the given time, or one event must follow another within that time. The time counts only while no fault keeps ZooKeeper from making progress."
+within: "returns a claim with a deadline: a condition that has turned false must be true again within the given time, or one event must follow another within that time. The time counts only while a quorum of servers is running and connected, and no fault slows a link, a disk or a clock. Each new fault restarts the count."
 asserting: turns a function with assertions into a condition for `always` or `atEnd`. The condition is true unless the function throws.
 ClaimEvent: is an event as a claim receives it, with its virtual time (`atMs`) and the server or client at which it happened (`by`).
 ClaimView: is the state of the ensemble as a claim receives it.
@@ -338,7 +338,7 @@ DrawnOptions: holds the options of `assertHolds` for stories that fast-check gen
 DrawnInvariant: holds the options of `invariant` for claims that must hold in every story that a fast-check arbitrary generates.
 ClaimInvariant: holds the options of `invariant` for claims that must hold in one story under random faults.
 ProgramInvariant: holds the options of `invariant` for a client program. The program reports a violation by throwing an error.
-StoryInvariant: holds the options of `invariant` in their older form, with one function under `always` instead of a claim.
+StoryInvariant: holds the options of `invariant` for a test that gives its condition as a function in the option `always`. New tests should write the option `claim` instead (see `ClaimInvariant`).
 TestOptions: is any of the forms of options that `invariant` accepts.
 HoldsOptions: "holds the options of `assertHolds`: the claims to check, and how to report a failure."
 FaultView: describes a fault that is currently in force, as a claim receives it.
@@ -521,5 +521,5 @@ TraceRow: is one entry of a trace.
 always in claims/forms.ts: returns a claim that a condition holds in every state of every run. Given the name of an event, the condition must hold at every such event instead.
 never in claims/forms.ts: returns a claim that a condition holds in no state of any run. Given the name of an event, it claims that no such event happens.
 sometimes in claims/forms.ts: returns a claim that at least one run of a search reaches a given state or event.
-within in claims/forms.ts: returns a claim with a deadline. A condition that has turned false must be true again within the given time, or one event must follow another within that time. The time counts only while no fault keeps ZooKeeper from making progress.
+within in claims/forms.ts: returns a claim with a deadline. A condition that has turned false must be true again within the given time, or one event must follow another within that time. The time counts only while a quorum of servers is running and connected, and no fault slows a link, a disk or a clock. Each new fault restarts the count.
 asserting in claims/forms.ts: turns a function with assertions into a condition for `always` or `atEnd`. The condition is true unless the function throws.

@@ -3,12 +3,28 @@ import { variantRecords } from '../../../model/bugs/all.ts';
 import { ofReleases } from '../../../model/bugs/ofReleases.ts';
 import { ofRules } from '../../../model/bugs/ofRules.ts';
 import type { DescribedBug } from '../../../model/bugs/record.ts';
-import { historyText } from '../../../scenarios/text/bugs.ts';
+import { fixText, historyText } from '../../../scenarios/text/bugs.ts';
+import { list } from '../../../scenarios/text/format.ts';
 import { table } from './markdown.ts';
 
 function releasesOf(name: string, { isOpen, history, renamedTo }: DescribedBug): string {
   const isReal = renamedTo === undefined && (isOpen === true || history !== undefined);
-  return (isReal ? historyText(name, 'en') : null) ?? '';
+  if (!isReal) return '';
+  if (history?.partlyFixed !== undefined)
+    return `not fully fixed in any release; ${list(history.partlyFixed, 'en')} fixed one way in which it can happen`;
+  const fix = fixText([name], 'en') ?? '';
+  // In a table, the introduction comes before the fix.
+  const [, introduced, spared] =
+    /; (introduced in .*?)(?:, so (.*) has it)?$/.exec(historyText(name, 'en') ?? '') ?? [];
+  const note = spared === undefined ? '' : ` (${spared} has the bug, although that line also got the fix)`;
+  return introduced === undefined ? fix : `${introduced}; ${fix}${note}`;
+}
+
+/** The releases that have the old behaviour of a rule. */
+function periodOf({ history }: DescribedBug): string {
+  const { introduced, fixed = [] } = history ?? {};
+  const start = introduced === undefined ? '' : `began in ${list(introduced, 'en')}; `;
+  return `${start}ended in ${list(fixed, 'en')}`;
 }
 
 type Entry = readonly [name: string, record: DescribedBug];
@@ -19,7 +35,7 @@ const nameOf = ([name, { ids = [] }]: Entry): string =>
 /** @param usual - The cell of a bug that names no release for `--bug`. */
 const realBugs = (entries: readonly Entry[], usual = 'the newest'): string =>
   table(
-    ['bug', 'what goes wrong', 'releases', 'release for `--bug`'],
+    ['bug', 'what goes wrong', 'history in ZooKeeper', 'release that `fuzz --bug` simulates'],
     entries.map((entry) => [
       nameOf(entry),
       entry[1].sentence,
@@ -41,7 +57,7 @@ const aliases = injectable.flatMap(([name, { renamedTo }]) =>
 const ruleRows = Object.entries(ofRules).map(([name, record]) => [
   `\`${name}\``,
   record.sentence,
-  releasesOf(name, record),
+  periodOf(record),
 ]);
 
 export const bugsPage = `# Bugs
@@ -60,13 +76,15 @@ A run ends at its first violation. So in a search with several bugs, a bug that 
 
 ## How to read the tables
 
-The column *releases* names the first release of each release line (3.5, 3.6, …) that has the fix. All later lines have the fix, too.
+ZooKeeper often fixes a bug in several release lines (3.5, 3.6, …). For each such line, the column *history in ZooKeeper* names the first release
+with the fix. The lines after the last one named have the fix, too, unless the table says otherwise.
 For example, a bug that is "fixed in 3.5.10 and 3.6.3" is still in 3.6.2, and is not in 3.7.0.
 
 The release numbers come from the commits and tags of Apache's repository, up to 3.8.6 and 3.9.5. The tables say when a bug was introduced only
 if that repository shows it. In code, \`hasBug('ZOOKEEPER-2872', '3.6.3')\` from \`zablab/model\` says whether any given release has a bug.
 
-The column *release for \`--bug\`* names the release that \`zablab fuzz --bug\` simulates when it searches for that bug.
+When you search for a bug with \`zablab fuzz --bug\`, zablab simulates the release in the last column of that bug's row. If that release
+has already fixed the bug, zablab injects the bug into it.
 
 A *pending* configuration has been proposed by a reconfiguration, but is not yet committed. The [glossary](glossary.md) has the other terms.
 
@@ -93,7 +111,7 @@ the real release does.
 A story cannot inject these bugs under \`variants\`. To simulate one of them, choose a [release](releases.md) that has it.
 \`zablab list fixedBugs\` lists the built-in stories that show fixed bugs.
 
-${realBugs(Object.entries(ofReleases), 'not accepted by `--bug`')}
+${realBugs(Object.entries(ofReleases), 'none: `--bug` does not accept this bug')}
 
 ## Invented bugs
 
@@ -111,5 +129,5 @@ Old releases also differ from new ones in behaviour that is not listed as a bug 
 [rule of the release](releases.md). If no known bug explains a failure in an old release, the report names the rule that is to blame:
 with the behaviour of a newer release for that rule, the failure does not happen.
 
-${table(['rule', 'what a server did before the change', 'releases'], ruleRows)}
+${table(['name of the rule', 'behaviour of old releases', 'when ZooKeeper ended this behaviour'], ruleRows)}
 `;

@@ -17,6 +17,15 @@ function valuesOf(type: FieldType): string {
   return type.words.map((word) => `\`${word}\``).join(', ');
 }
 
+/** The meaning of a field, and its values unless the meaning names them all. */
+function described(meaning: string, type: FieldType): string {
+  const namesAll =
+    typeof type !== 'string' &&
+    'words' in type &&
+    type.words.every((word) => meaning.includes(`\`${word}\``));
+  return namesAll ? meaning : `${meaning} (${valuesOf(type)})`;
+}
+
 const ABOUT_BY = {
   client: ' For this event, `by` is the number of the client.',
   none: ' This event belongs to no server, so it has no `by`.',
@@ -25,7 +34,7 @@ const ABOUT_BY = {
 function section([name, { description, fields, plainName, seenBy }]: readonly [string, EventRecord]): string {
   const entries = Object.entries(fields);
   const asked = entries.flatMap(([key, field]) =>
-    'type' in field ? wrap(`- \`${key}\`: ${field.meaning} (${valuesOf(field.type)})`, '  ') : [],
+    'type' in field ? wrap(`- \`${key}\`: ${described(field.meaning, field.type)}`, '  ') : [],
   );
   const others = entries.flatMap(([key, field]) =>
     'type' in field ? [] : `\`${key}${field.isOptional ? '?' : ''}\``,

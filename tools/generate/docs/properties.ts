@@ -186,8 +186,8 @@ zablab checks sessions against what their clients really did, not against the le
   have happened in that time, all clocks must be right, and the timeout must be at least two ticks.
 - While one leader stays in charge, the session of a silent client must end within two session timeouts plus
   \`initLimit + syncLimit + 1\` ticks.
-- Whether a reconnecting client is told the right state of its session is checked only for the clients of stories, under the
-  newest leader, and with local sessions off.
+- A reconnecting client must be told correctly whether its session is open or has expired. zablab checks this only for the clients of
+  stories, and only if the answering server is the newest leader or one of its learners, and has local sessions off.
 - Whether a client's writes keep their order across several connections is checked only for the clients of stories.
 
 ## The reference server
@@ -225,7 +225,7 @@ ${table(
     ],
     [
       'The request is a `reconfig`.',
-      'For a step of a story whose servers have the usual addresses, it checks the refusal or the new members. It always accepts the error NEWCONFIGNOQUORUM.',
+      'It checks that the leader was right to refuse the request, or that the new members are the requested ones. It does so only for a `reconfig` step of a story, and only if the servers in the request have the addresses that zablab assigns by default. It always accepts the error NEWCONFIGNOQUORUM.',
     ],
     [
       'The request behind a transaction is unknown, because its client was killed or used the same request number twice.',
@@ -288,8 +288,8 @@ Searches, client programs and the web page never discard transactions. A story a
 - It has an expectation about a \`log\`.
 - It runs with properties of your own.
 
-In code, \`beginRun(scenario, { forgets: true })\` starts a run that discards old transactions. Do not add faults to such a run, and do not
-continue a fork that you took from it earlier.
+In code, \`beginRun(scenario, { forgets: true })\` starts a run that discards old transactions. Do not add faults to such a run. If you fork such a run and then
+advance the original, do not continue the fork: it may need transactions that the original has discarded.
 
 ## Coverage goals
 

@@ -60,8 +60,10 @@ comes from a bug that your release does not have.
 
 ## Rules that differ between releases
 
-A *rule* is one behaviour in which releases differ. A range in the last column covers only the modelled releases. The parentheses in the middle column
-name the JIRA issue or the real releases that changed the behaviour. "Until 3.6.0" or "until ZOOKEEPER-2355" means that this change ended the behaviour.
+A *rule* is one behaviour in which releases differ. The last column gives the value of the rule in the releases that zablab models:
+"3.4.5 to 3.5.9" means each modelled release in that range, and says nothing about other releases.
+
+In the middle column, parentheses name the JIRA issue or the real releases that changed the behaviour. "Until 3.6.0" or "until ZOOKEEPER-2355" means that this change ended the behaviour.
 
 The *committed log* is the list of recent commits that a server keeps in memory, from which a leader synchronises its learners. A rule that is
 marked "only for data directories" affects only how \`zablab diagnose\` reads real data directories.

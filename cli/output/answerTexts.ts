@@ -37,7 +37,7 @@ const lateKinds = {
 export const english = {
   'told.leads': (p: Election & { server: number; epoch: number }) =>
     `${p.server} leads epoch ${p.epoch}, ${elected(p)}`,
-  'told.likewise': (p: Servers & { text: string }) => `${p.text}; likewise ${names(p.servers)}`,
+  'told.likewise': (p: Servers & { text: string }) => `${p.text}; the same for ${names(p.servers)}`,
   'leader.elected': (p: Election) => `, ${elected(p)}`,
   'leader.stalled': () => 'it still acts as leader, but no write can succeed',
   'leader.none': (p: { why: string }) => `none: ${p.why}`,
@@ -87,7 +87,7 @@ export const english = {
       `${count(p.held, 'property', 'properties')} held`,
       ...(p.reached === 0 ? [] : [`${count(p.reached, 'coverage goal')} reached`]),
     ].join(', '),
-  'next.long': (p: { lines: number }) => `${count(p.lines, 'more decision')}`,
+  'next.long': (p: { lines: number }) => `shows ${count(p.lines, 'more decision')}`,
   'next.later': () => 'the same story, until its faults have had their effect',
 };
 

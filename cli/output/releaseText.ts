@@ -13,8 +13,8 @@ import { unbroken } from '../terminal/width.ts';
 import { chinese } from './zh-CN/releaseText.ts';
 
 export const english = {
-  'release.fixed': () => 'open bugs fixed',
-  'release.othersFixed': () => 'other open bugs fixed',
+  'release.fixed': () => 'open bugs switched off',
+  'release.othersFixed': () => 'other open bugs switched off',
   'release.spared': (p: { own: string; modelled: string; bug: string }) =>
     `none in ${p.own}: the model ran ${p.modelled} in its place, where the cause is ${p.bug}`,
   'release.ofStory': (p: { name: string; history: string }) => `${p.name}: ${p.history}`,
@@ -40,7 +40,7 @@ export const english = {
 
 const releaseMessage = messagesOf(english, chinese);
 
-/** @returns A part of a heading, "open bugs fixed"; none if the run has the release as it is. */
+/** @returns A part of a heading, "open bugs switched off"; none if the run has the release as it is. */
 export function openBugsFixedTexts(
   { bugs, variants }: { readonly bugs?: EnsembleConfig['bugs']; readonly variants: readonly string[] },
   context: Context,
@@ -51,7 +51,7 @@ export function openBugsFixedTexts(
   return [unbroken(context.text(releaseMessage(id)))];
 }
 
-/** @returns "3 servers · ZooKeeper 3.9.5 · tickTime 2000 ms · open bugs fixed". */
+/** @returns "3 servers · ZooKeeper 3.9.5 · tickTime 2000 ms · open bugs switched off". */
 export function ensembleText(ensemble: EnsembleConfig, context: Context): string {
   const { servers, release, tickTime } = ensemble;
   const observers = servers.filter(({ role }) => role === 'observer').length;

@@ -1,6 +1,6 @@
 /** Prints a campaign: its options and its summary. */
 import { DEFAULT_RELEASE } from '../../model/index.ts';
-import { list, moment, propertyName, say } from '../../api/index.ts';
+import { moment, propertyName, say } from '../../api/index.ts';
 import { LOOP } from '../../scenarios/run/account/accountOf.ts';
 import { hasExpectations } from '../../search/subjects/expectations.ts';
 import type { CampaignResult } from './campaign.ts';
@@ -175,10 +175,7 @@ function probeTexts(
   const missing = possible.filter((name) => reached[name] === undefined);
   const count = Object.keys(reached).length;
   const params = { reached: count, all: count + missing.length };
-  const names = list(
-    missing.map((name) => nameOf(name, context)),
-    context.language,
-  );
+  const names = missing.map((name) => nameOf(name, context)).join('; ');
   return [
     `${NEUTRAL} ${context.text({ id: 'fuzz.reached', params })}`,
     // Meaningless for a single run.

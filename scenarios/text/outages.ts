@@ -26,7 +26,7 @@ export const outagesInEnglish = {
   'outage.writesWait': (p: OfLeader) =>
     `leader ${p.leader} waited for its followers to log a write${withoutQuorum(p)}`,
   'outage.quorumLost': (p: OfLeader & { readonly missing: readonly number[] }) =>
-    `leader ${p.leader} lost ${list(p.missing, 'en')}, and with them its quorum${withoutQuorum(p)}`,
+    `leader ${p.leader} lost contact with ${list(p.missing, 'en')}, and so its quorum${withoutQuorum(p)}`,
   'outage.onlyServer': (p: { readonly how: 'leaderStopped' | 'leaderPaused' | 'writesWait' }) =>
     `the only server ${{ leaderStopped: 'stopped', leaderPaused: 'was paused', writesWait: 'waited for its disk' }[p.how]}`,
   'outage.rivalLeaders': (p: { readonly leaders: readonly number[] }) =>

@@ -163,7 +163,7 @@ const claims: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
     'Every write that was answered survives': /As expected: every running server has "1" at \/1/,
   },
   'lost-disk': { 'as a snapshot (SNAP)': /3 sends 1 a snapshot \(SNAP\)/ },
-  'last-server': { 'it needs a majority': /3 steps down .*1 of 3 with itself; 2 needed/ },
+  'last-server': { 'it needs a majority': /3 steps down .*1 of 3 including itself; 2 needed/ },
   groups: { '2 + 2 of nine': /commits 1.2: 1, 2, 4 and 5 \(a quorum/ },
   'slow-snapshot': { 'the leader gives up': /2 gives up leading: within 2s \(initLimit\)/ },
   'zxid-rollover': { 'steps down on purpose': /3 steps down .*used up the zxids/ },

@@ -40,9 +40,9 @@ describe('a write', () => {
   it('is four lines: asked, proposed, committed, answered; its session is mentioned', () => {
     expect(narrated(session(1), write('/x', 2))).toEqual([
       'Client 1 asks server 2 to set /x = 1',
-      '3 proposes 1.2: /x = 1 (1.1 was a session change)',
+      '3 proposes 1.2: /x = 1 (1.1 opened or closed a session)',
       '3 commits 1.2: 1 and 3 (2 of 3, a quorum) have it on disk',
-      'Server 2 answers client 1: /x = 1 written (server at 1.2)',
+      "Server 2 answers client 1: /x = 1 written (server's zxid 1.2)",
     ]);
   });
 
@@ -69,7 +69,7 @@ describe('a write', () => {
       'Client 1 starts writing 100 values through server 2 (/x0 to /x99), 2 at a time',
       '3 has committed 10 transactions of epoch 1 so far, up to 1.10',
       '3 has committed 100 transactions of epoch 1 so far, up to 1.100',
-      'Server 2 has answered all 100 writes of client 1 (server at 1.100)',
+      "Server 2 has answered all 100 writes of client 1 (server's zxid 1.100)",
     ]);
   });
 
@@ -77,8 +77,8 @@ describe('a write', () => {
     const writes = (from: number) => [0, 1, 2, 3].map((index) => write(`/x${index}`, from + index));
     const lines = narrated([many('/x', 4), many('/x', 4)], ...writes(1), ...writes(5));
     expect(lines.filter((line) => line.includes('has answered all'))).toEqual([
-      'Server 2 has answered all 4 writes of client 1 (server at 1.4)',
-      'Server 2 has answered all 4 writes of client 1 (server at 1.8)',
+      "Server 2 has answered all 4 writes of client 1 (server's zxid 1.4)",
+      "Server 2 has answered all 4 writes of client 1 (server's zxid 1.8)",
     ]);
   });
 
@@ -101,7 +101,7 @@ describe('a read', () => {
         value: 'old',
       }),
     ];
-    expect(narrated(rows)).toEqual(['Server 2 answers client 1: /x = old (server at 1.2)']);
+    expect(narrated(rows)).toEqual(["Server 2 answers client 1: /x = old (server's zxid 1.2)"]);
   });
 });
 

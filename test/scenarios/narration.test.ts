@@ -181,7 +181,7 @@ describe('a quorum', () => {
     const english = texts(weights, 'en');
     expect(english).toContain('3 commits 1.2: 1 and 3 (a quorum by weight) have it on disk');
     expect(english).toContain(
-      '3 counts the votes for itself: 2 and 3 (a quorum by weight); it waits 200ms for a better vote',
+      '3 counts the votes cast for itself: 2 and 3 (a quorum by weight); it waits 200ms for a better vote',
     );
     expect(texts(weights, 'zh-CN')).toContain('服务器 3 提交 1.2：1 和 3（按权重达到法定人数）已落盘');
     expect(english.filter((text) => text.includes('groups'))).toEqual([]);

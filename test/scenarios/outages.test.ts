@@ -71,14 +71,14 @@ describe('outages', () => {
         [
           5,
           null,
-          'leader 3 lost 1 and 2, and with them its quorum; too few servers were running and connected',
+          'leader 3 lost contact with 1 and 2, and so its quorum; too few servers were running and connected',
         ],
       ],
     ],
     [
       'the leader is cut off',
       { at: '5s', partition: [[1, 2], [3]] },
-      [[5, 7.8, 'leader 3 lost 1 and 2, and with them its quorum']],
+      [[5, 7.8, 'leader 3 lost contact with 1 and 2, and so its quorum']],
     ],
     ['the leader is paused', { at: '5s', pause: 3 }, [[5, 7.8, 'leader 3 was paused']]],
   ])('%s', (_what, step, expected) => {
@@ -133,7 +133,7 @@ describe('outages', () => {
       { at: '10s', forget: [3, 2] },
     ];
     const [outage] = outages(run(steps, '60s')) as [number, number, string][];
-    expect(outage).toEqual([10, 19.5, 'leader 3 lost 1 and 2, and with them its quorum']);
+    expect(outage).toEqual([10, 19.5, 'leader 3 lost contact with 1 and 2, and so its quorum']);
   });
 
   it('are long waits for slow disks and held messages, too', () => {

@@ -37,7 +37,11 @@ it.each([
   ['epoch', '&zxid.2=1.6', /larger epoch.*2 removes 4 entries.*1 now leads/s],
   ['epoch', '&epoch.2=2', /2 now leads/],
   ['rounds', '&round.2=9', /moves? to that round.*1 now leads/s],
-  ['cut', '', /^(?!.*commits "red").*only 2 of 5.*4 commits "blue".*heals.*1 replaces its data.*likewise 5/s],
+  [
+    'cut',
+    '',
+    /^(?!.*commits "red").*only 2 of 5.*4 commits "blue".*heals.*1 replaces its data.*the same for 5/s,
+  ],
   ['half', '', /4 commits "red".*2 commits "blue"/s],
   ['real-bug', '', /2 is killed.*3 activates.*is pending.*2 deletes.*2 starts again.*2 now leads/s],
 ])('the figure %s%s does what its section says', (name, change, said) => {

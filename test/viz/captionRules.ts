@@ -176,7 +176,7 @@ export const rules: readonly (readonly [
     },
   ],
   [
-    String.raw`#(\d+) removes (".*"|\d+ entries) from its log(, including committed data)?(?:; likewise .*)?`,
+    String.raw`#(\d+) removes (".*"|\d+ entries) from its log(, including committed data)?(?:; the same for .*)?`,
     [],
     ([id, what = ''], seen) =>
       seen
@@ -189,7 +189,7 @@ export const rules: readonly (readonly [
         ),
   ],
   [
-    String.raw`#(\d+) replaces its data with that of #\d+, and loses (\d+) entr\w+ of its own(?:; likewise ${LIST})?`,
+    String.raw`#(\d+) replaces its data with that of #\d+, and loses (\d+) entr\w+ of its own(?:; the same for ${LIST})?`,
     [],
     ([id, count, others], seen) =>
       [Number(id), ...idsIn(others)].every((one) =>
@@ -305,7 +305,7 @@ export const rules: readonly (readonly [
   ],
   // Any other sentence is one of the terminal about a row of this step, or a part of it.
   [
-    String.raw`(.*?)(?:; likewise ${LIST})?(?:\. Still running: ${SHARE}, (a|no) quorum)?(?:\. ${LIST} still lead: .*)?${OWN}?`,
+    String.raw`(.*?)(?:; the same for ${LIST})?(?:\. Still running: ${SHARE}, (a|no) quorum)?(?:\. ${LIST} still lead: .*)?${OWN}?`,
     ['clientReply', 'answer', 'watchEvent'],
     ([text = '', others, count, total, verdict, , own], seen) => {
       const words = text.replaceAll('#', '').match(/[^\s,;:()]+/g) ?? [];

@@ -41,7 +41,7 @@ it('five fresh servers start, vote, wait and follow, one step at a time', () => 
     'A vote for #2 reaches #1. It adopts it: same zxid, larger id. That makes 2 of 5: no quorum',
     '#3 starts. It votes for itself',
     'A vote for #3 reaches #1 and #2. They adopt it: same zxid, larger id. That makes 3 of 5',
-    '#3 counts the votes for itself: #1, #2 and #3 (3 of 5, a quorum); it waits 200ms for a better vote',
+    '#3 counts the votes cast for itself: #1, #2 and #3 (3 of 5, a quorum); it waits 200ms for a better vote',
     '#3 is LEADING: no better vote in 200ms',
     '#3 now leads epoch 1: #1, #2 and #3 have accepted it and its data',
     '#4 starts. It votes for itself',
@@ -61,7 +61,7 @@ it('servers that restart together are not counted as still running', () => {
   const replay = replayOfStory('fresh-five', {}, ['6s restart all']);
   const texts = motionsIn(replay, layersOf(replay), null, []).map((motion) => textOf(replay, motion));
   expect(texts.filter((text) => text.includes('killed'))).toEqual([
-    '#1 is killed; likewise #2, #3, #4 and #5',
+    '#1 is killed; the same for #2, #3, #4 and #5',
   ]);
 });
 

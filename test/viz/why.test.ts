@@ -87,7 +87,7 @@ describe('why did 3 win?', () => {
   it('when it had first counted a quorum, and waited for a better vote', () => {
     const { quorumRow, row } = election;
     expect(text(fresh, quorumRow ?? -1)).toMatch(
-      /^3 counts the votes for itself: 1, 2 and 3 \(3 of 5, a quorum\)/,
+      /^3 counts the votes cast for itself: 1, 2 and 3 \(3 of 5, a quorum\)/,
     );
     const waitedUs = timeAt(fresh.columns, row) - timeAt(fresh.columns, quorumRow ?? -1);
     expect(waitedUs).toBeGreaterThanOrEqual(200_000);

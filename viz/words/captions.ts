@@ -58,7 +58,7 @@ export const captionsInEnglish = {
   replace: (p: { server: number; leader: number; what: string }) =>
     `${p.server} replaces its data with that of ${p.leader}, and loses ${p.what} of its own`,
   serve: (p: Servers) => `${does(p, 'begin')} to serve clients`,
-  likewise: (p: Servers) => `; likewise ${names(p)}`,
+  likewise: (p: Servers) => `; the same for ${names(p)}`,
   aClient: 'A client',
   quoted: (text: string) => `"${text}"`,
   asks: (p: { client: string; server: number; what: string }) => `${p.client} asks ${p.server} to ${p.what}`,

@@ -16,7 +16,7 @@ export const ensembleOptions = {
   bugs: valued(
     'MODE',
     'as-released',
-    'as-released: simulate the bugs that no release of ZooKeeper has fixed; fixed: simulate fixes for them',
+    '"as-released" simulates the bugs that no release of ZooKeeper has fixed. "fixed" simulates fixes for them',
   ),
   seed: valued('S', '2', 'seed of all random decisions (1 to 64 characters)'),
   set: repeated(

@@ -139,7 +139,7 @@ export const fuzzInEnglish = {
   }) =>
     `${grouped(p.runs)} with ${grouped(p.events)} events in ${p.elapsed} (${rate(p.runsPerSecond)} runs/s, ${rate(p.eventsPerSecond)} events/s)`,
   'fuzz.perCpuMinute': (p: { runsPerCpuMinute: number; failuresPerCpuMinute: number }) =>
-    `per CPU minute: ${rate(p.runsPerCpuMinute)} runs, ${rate(p.failuresPerCpuMinute)} of them failures`,
+    `rate per CPU minute: ${rate(p.runsPerCpuMinute)} runs, ${rate(p.failuresPerCpuMinute)} of them failures`,
   'fuzz.verdicts': () => 'recovery',
   'fuzz.recoverable': (p: { runs: number; slowest: string }) =>
     `${runs(p.runs)} recovered${p.runs === 0 ? '' : `, the slowest in ${p.slowest}`}`,

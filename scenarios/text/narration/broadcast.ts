@@ -41,7 +41,7 @@ export interface Proposed {
 }
 
 function proposal({ zxid: it, txn, sessions }: Proposed): string {
-  const were = sessions.length === 1 ? 'was a session change' : 'were session changes';
+  const were = sessions.length === 1 ? 'opened or closed a session' : 'opened or closed sessions';
   const before = sessions.length === 0 ? '' : ` (${zxidsText(sessions, 'en')} ${were})`;
   return `${zxid(it)}: ${txnText(txn)}${before}`;
 }

@@ -52,7 +52,7 @@ export const clientsInEnglish = {
   }) =>
     `Client ${p.client} starts writing ${count(p.count, 'value')} through server ${p.server} (${p.path}0 to ${p.path}${p.count - 1}), ${p.window === 1 ? 'one' : p.window} at a time`,
   'line.clientWroteMany': (p: { client: number; server: number; count: number; zxid: number }) =>
-    `Server ${p.server} has answered all ${count(p.count, 'write')} of client ${p.client} (server at ${zxid(p.zxid)})`,
+    `Server ${p.server} has answered all ${count(p.count, 'write')} of client ${p.client} (server's zxid ${zxid(p.zxid)})`,
   'line.clientAsks': (p: { client: number; server: number; operation: Operation }) =>
     `Client ${p.client} ${request(p.operation, p.server)}`,
   'line.clientAnswered': (p: {
@@ -62,7 +62,7 @@ export const clientsInEnglish = {
     zxid: number;
     value: string | null;
   }) =>
-    `${answer(p.client, p.operation, p.server, p.value)}${isAboutData(p.operation) ? ` (server at ${zxid(p.zxid)})` : ''}`,
+    `${answer(p.client, p.operation, p.server, p.value)}${isAboutData(p.operation) ? ` (server's zxid ${zxid(p.zxid)})` : ''}`,
   'line.clientRefused': (p: {
     client: number;
     server: number;
@@ -71,7 +71,7 @@ export const clientsInEnglish = {
     error: string;
     zxid: number;
   }) =>
-    `Server ${p.server} refuses client ${p.client}: ${p.isWrite ? 'write' : 'read'} ${p.path}: ${p.error} (server at ${zxid(p.zxid)})`,
+    `Server ${p.server} refuses client ${p.client}: ${p.isWrite ? 'write' : 'read'} ${p.path}: ${p.error} (server's zxid ${zxid(p.zxid)})`,
   'line.clientFails': (p: {
     client: number;
     /** Null: no server fits the word in the story. */

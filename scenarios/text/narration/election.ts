@@ -97,9 +97,9 @@ export const electionInEnglish = {
   'line.ignored': (p: Seen<'notificationIgnored'>) =>
     `${p.server} ignores a vote from ${p.from}: ${ignored[p.reason]}`,
   'line.quorumSeen': (p: { server: number; tally: Tally }) =>
-    `${p.server} counts the votes for ${votesFor(p.server, p.tally)}: ${quorum(p.tally)}`,
+    `${p.server} counts the votes cast for ${votesFor(p.server, p.tally)}: ${quorum(p.tally)}`,
   'line.waiting': (p: { server: number; tally: Tally; waitMs: number }) =>
-    `${p.server} counts the votes for ${votesFor(p.server, p.tally)}: ${quorum(p.tally)}; it waits ${ms(p.waitMs)} for a better vote`,
+    `${p.server} counts the votes cast for ${votesFor(p.server, p.tally)}: ${quorum(p.tally)}; it waits ${ms(p.waitMs)} for a better vote`,
   'line.waitRenewed': (p: { server: number; from: number; waitMs: number }) =>
     `${p.server} restarts its wait of ${ms(p.waitMs)}: a vote from ${p.from} arrived and is no better`,
   'line.roundPassedOver': (p: { server: number; from: number; round: number }) =>

@@ -53,10 +53,10 @@ const missing: Readonly<Partial<Record<StepDown, string>>> = {
   noNewLeaderQuorum: 'confirmed that they have its history',
 };
 
-/** `(2 of 5 with itself; 3 needed)`. */
+/** `(2 of 5 including itself; 3 needed)`. */
 const tooFew = (counted: Counted, besides: number): string =>
   counted.unit === 'voters'
-    ? `(${besides + 1} of ${counted.total} with itself; ${counted.needed} needed)`
+    ? `(${besides + 1} of ${counted.total} including itself; ${counted.needed} needed)`
     : `(${measure(counted)}, itself included)`;
 
 /** A time limit with the setting that it comes from: `20s (initLimit)`. */

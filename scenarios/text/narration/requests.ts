@@ -78,7 +78,7 @@ function replyText({ body }: Reply): string {
   switch (body?.type) {
     case 'path':
     case 'created':
-      return `${body.path}`;
+      return `created ${body.path}`;
     case 'data':
       return `${body.data === null ? 'no data' : JSON.stringify(textOf(body.data))}, version ${body.stat.version}`;
     case 'children':
@@ -122,8 +122,8 @@ export const requestsInEnglish = {
   'client.reply': (p: { reply: Reply }) => replyText(p.reply),
   'told.requestAnswered': (p: { client: Client; server: number; request: ServiceRequest; reply: Reply }) =>
     p.reply.error === 'OK'
-      ? `Server ${p.server} answers ${clientText(p.client)}: ${requestText(p.request)}${p.request.type === 'reconfig' ? '' : found(p.reply)} (server at ${zxid(p.reply.zxid)})`
-      : `Server ${p.server} refuses ${clientText(p.client)}: ${requestText(p.request)}: ${p.reply.error}${p.reply.zxid < 0 ? '' : ` (server at ${zxid(p.reply.zxid)})`}`,
+      ? `Server ${p.server} answers ${clientText(p.client)}: ${requestText(p.request)}${p.request.type === 'reconfig' ? '' : found(p.reply)} (server's zxid ${zxid(p.reply.zxid)})`
+      : `Server ${p.server} refuses ${clientText(p.client)}: ${requestText(p.request)}: ${p.reply.error}${p.reply.zxid < 0 ? '' : ` (server's zxid ${zxid(p.reply.zxid)})`}`,
   'told.requestMade': (p: { client: Client; request: ServiceRequest }) =>
     `${subject(p.client)} asks: ${requestText(p.request)}`,
   'told.requestLost': (p: { client: Client; server: number; request: ServiceRequest; isWrite: boolean }) =>

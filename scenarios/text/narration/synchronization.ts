@@ -44,7 +44,7 @@ function why(p: Seen<'syncDecided'>): string {
     case 'tooOld':
       return max === 0
         ? nothing
-        : `${isBefore}, and ${server} cannot or may not send the rest from its log on disk`;
+        : `${isBefore}, and ${server} cannot send the rest from its log on disk, or is not allowed to`;
     case 'requested':
       return `${isAt}, which ${server} does not have, and cannot cut what a snapshot has brought`;
     case 'promoted':

@@ -200,7 +200,7 @@ describe('the narration', () => {
   });
 
   it('joins the lines of several servers, but not across another line about one of them', async () => {
-    expect(await asked(5, '5s kill 1,2')).toContain('1 is killed; likewise 2');
+    expect(await asked(5, '5s kill 1,2')).toContain('1 is killed; the same for 2');
     expect(await typed('run')).toMatch(/2 now votes for 3[^;]* 1 now votes for 2[^;]* 1 now votes for 3/);
   });
 

@@ -34,7 +34,7 @@ describe('zablab fuzz, with a failure', () => {
   it('exits with 1 and prints the failure as a short story', () => {
     expect(found.code).toBe(1);
     expect(found.out).toMatch(
-      /^profile all · bug half-is-a-quorum · ZooKeeper 3\.9\.5 · 4 servers · seed a b ·\n(?:up to )?\d+ workers? · open bugs fixed\n/,
+      /^profile all · bug half-is-a-quorum · ZooKeeper 3\.9\.5 · 4 servers · seed a b ·\n(?:up to )?\d+ workers? · open bugs switched off\n/,
     );
     expect(found.out).toMatch(
       /^✗ (?:Split brain|Server \d leads).*^property +quorum behind a decision: violated in run \d+/ms,

@@ -70,14 +70,17 @@ it.each([
   ['fuzz zoo.cfg --find outage --runs 2', false],
 ])('%s: open bugs are off, and the result says so: %s', async (line, areOff) => {
   const { text } = await inFolder({ 'zoo.cfg': TWO_SITES }).type(line);
-  expect([text.includes('open bugs fixed'), text.includes('still has were off')]).toEqual([areOff, areOff]);
+  expect([text.includes('open bugs switched off'), text.includes('still has were off')]).toEqual([
+    areOff,
+    areOff,
+  ]);
 });
 
 it('leaves the open bugs off if --bugs or the story says so', async () => {
   const story = 'zablab: 2\nbugs: fixed\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }]';
   const { type } = inFolder({ 'zoo.cfg': TWO_SITES, 'own.yaml': story });
   for (const line of ['zoo.cfg --bugs fixed', 'own.yaml'])
-    expect((await type(`fuzz ${line} --find outage --runs 2`)).text).toContain('open bugs fixed');
+    expect((await type(`fuzz ${line} --find outage --runs 2`)).text).toContain('open bugs switched off');
 });
 
 it('names the endless votes of an observer, and judges the run', async () => {

@@ -122,7 +122,7 @@ describe('zablab run', () => {
     const { out: short } = await zablab(['run', 'fresh-five']);
     const { out: whole } = await zablab(['run', 'fresh-five', '--detail']);
     expect(whole.split('\n').length).toBeGreaterThan(2 * short.split('\n').length);
-    expect(short).toMatch(/--long +\d+ more decisions/);
+    expect(short).toMatch(/--long +shows \d+ more decisions/);
     expect(whole).toMatch(
       /^zxid +1\.0 on .*^expected +✓ .*^properties +✓ \d+ held, \d+ had nothing to check$/ms,
     );

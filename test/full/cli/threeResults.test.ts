@@ -55,10 +55,10 @@ describe('run', () => {
   });
 
   it.each(['run', 'diagnose'])('the heading of %s says when open bugs are fixed', async (command) => {
-    expect(await printed([command, 'one-write'])).toContain('· open bugs fixed');
+    expect(await printed([command, 'one-write'])).toContain('· open bugs switched off');
     expect(await printed([command, 'one-write', '--bugs', 'as-released'])).not.toContain('bugs fixed');
     expect(await printed([command, 'one-write', '--set', 'variants=snap-keeps-log'])).toContain(
-      '· other open bugs fixed',
+      '· other open bugs switched off',
     );
   });
 });

@@ -39,7 +39,7 @@ describe('a lost write is explained', () => {
       '3 sends 1 a TRUNC to 1.2 and 1 uncommitted proposal: 1 is at 1.3, but 3 has nothing after 1.2',
       '1 truncates 1.3 from its log: it was never committed, so no client relies on it',
       '3 commits 1.3: 1 and 3 (2 of 3, a quorum) have it on disk',
-      'Server 3 answers client 1: /x = 1 written (server at 1.3)',
+      "Server 3 answers client 1: /x = 1 written (server's zxid 1.3)",
       '3 loses power',
       '2 gives up on its leader: nothing arrived from 3 for 2.5s (syncLimit)',
       expect.stringMatching(/^2 leads epoch 2, .* have its history up to 1\.2/) as string,
@@ -62,10 +62,10 @@ describe('a split brain is explained', () => {
     expect(chain).toEqual([
       'The network is partitioned: 1 and 2 | 3 and 4',
       expect.stringMatching(
-        /^2 counts the votes for itself: 1 and 2 \(2 of 4, which a bug accepts as a quorum\)/,
+        /^2 counts the votes cast for itself: 1 and 2 \(2 of 4, which a bug accepts as a quorum\)/,
       ) as string,
       expect.stringMatching(
-        /^4 counts the votes for itself: 3 and 4 \(2 of 4, which a bug accepts as a quorum\)/,
+        /^4 counts the votes cast for itself: 3 and 4 \(2 of 4, which a bug accepts as a quorum\)/,
       ) as string,
       '2 is LEADING: no better vote in 200ms',
       '4 is LEADING: no better vote in 200ms',

@@ -56,7 +56,7 @@ it('a failing run, which says what it is doing', async () => {
   expect(played).toEqual([16, 141_213]);
   expect(out).toContain('the outcome depends on ZOOKEEPER-4882');
   expect(err).toMatch(
-    /the run (?:leads to|violates): .*\n[^]*running the story again[^]*looking for the cause of the failure\r +\r$/,
+    /the run (?:leads to:|violates) .*\n[^]*running the story again[^]*looking for the cause of the failure\r +\r$/,
   );
 });
 

@@ -41,6 +41,7 @@ const configuration = [
   'viz/vite.config.ts',
   'test/tsconfig.json',
   'tools/tsconfig.json',
+  'site/tsconfig.json',
   'tools/check/importRules.ts',
   'tools/check/lintRules.mjs',
   'tools/build/asData.ts',
@@ -65,6 +66,7 @@ const innocent: Readonly<Record<string, string>> = {
     "export { eight } from '../apps/serve/eight.ts';\nexport { four } from '../search/four.ts';\n",
   'cli/main.ts': "import { four } from '../api/index.ts';\n\nconsole.log(four, Date.now());\n",
   'bench/main.ts': "import { four } from '../model/index.ts';\n\nconsole.log(four, performance.now());\n",
+  'site/build.ts': "import { four } from '../api/index.ts';\n\nconsole.log(four);\n",
   'viz/index.html': '<!doctype html><script type="module" src="./app/main.tsx"></script>\n',
   'viz/app/main.tsx':
     "const worker = new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module' });\n" +

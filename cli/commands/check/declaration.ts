@@ -58,7 +58,7 @@ export const checkCommand = {
         ],
         ['*.zsim', 'capsules: the saved failure must happen again'],
         [
-          'links of homework',
+          'homework links',
           'a text file with the links that students have handed in: zablab marks each answer, and skips the built-in stories',
         ],
       ],

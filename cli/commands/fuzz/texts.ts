@@ -13,7 +13,8 @@ export const english = {
   'fuzz.otherBuild': (p: { runs: number; path: string }) =>
     `${p.path} has the results of ${count(p.runs, 'run')} of another build of the model. They are kept, and not used.`,
   'fuzz.needsExec': (p: { option: string }) => `${p.option} needs --exec COMMAND`,
-  'fuzz.brokenNow': (p: { property: string; run: number }) => `run ${p.run} violates: ${p.property}`,
+  'fuzz.brokenNow': (p: { property: string; run: number }) =>
+    `run ${p.run} violates the property "${p.property}"`,
 };
 
 export const fuzzMessage = messagesOf(english, chinese);

@@ -46,7 +46,7 @@ export const english = {
       ? 'No run had two servers that were LEADING at once.'
       : `In the ${runs(p.runs)} that were not coverage-guided, no two servers were LEADING at once.`,
   'overlap.heading': (p: { runs: number; guided: number }) =>
-    `A leader that was replaced does not know it at once. ${p.guided === 0 ? 'At' : `In the ${runs(p.runs)} that were not coverage-guided, at`} the same time, two servers were`,
+    `A leader that was replaced does not know it at once. ${p.guided === 0 ? 'Runs' : `Of the ${runs(p.runs)} that were not coverage-guided, those`} in which two servers were both:`,
   'overlap.kind': (p: { kind: OverlapKind; runs: number; longestUs: number }) =>
     `${states[p.kind]}: ${p.runs === 0 ? 'in no run' : `in ${runs(p.runs)}, for at most ${at(p.longestUs)}`}`,
   'overlap.notVaried': () => 'What clients see during an overlap was not checked: no run was suitable.',

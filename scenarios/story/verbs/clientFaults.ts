@@ -102,7 +102,8 @@ export const clientFaultVerbs = {
   }),
   isolate: verbWithEnd({
     group: 'client',
-    description: 'Cuts a client off from the servers.',
+    description:
+      'Cuts a client off from the servers. In the example, client 1 still reaches server 2, which is cut off with it.',
     example: '1 with 2 for 1s',
     takes: client,
     fields: {

@@ -15,7 +15,7 @@ export const fileKindsInEnglish = {
   results: 'results of a search',
   search: 'a saved search',
   accepted: 'a list of accepted failures',
-  homework: 'links of homework',
+  homework: 'a text file with homework links',
   link: 'a link',
 };
 

@@ -69,7 +69,7 @@ describe('zablab fuzz, with a failure', () => {
   });
 
   it('prints a violated property to standard error at once, and no progress without a terminal', () => {
-    expect(found.err).toMatch(/^run \d+ violates: quorum behind a decision$/m);
+    expect(found.err).toMatch(/^run \d+ violates the property "quorum behind a decision"$/m);
     // A long campaign prints its progress every ten seconds, which may happen here on a slow
     // machine.
     const others = found.err

@@ -58,7 +58,7 @@ export interface ReleaseRules {
    * (ZOOKEEPER-3537). `recvset`: among the votes of the round. `outofelection`: among the votes of servers that already follow or lead.
    */
   readonly leaderCheckedIn: 'recvset' | 'outofelection';
-  /** Whether the votes of servers that already follow or lead count as the same vote only if leader, zxid, round and epoch all match (until ZOOKEEPER-1805, 1818). */
+  /** Whether two votes must match in leader, zxid, round and epoch to count as equal, even if their senders already follow or lead (until ZOOKEEPER-1805, 1818). */
   readonly wholeVotesCompared: boolean;
   /** Whether a server updates the epoch in its vote to the new leader's epoch once it serves clients (ZOOKEEPER-1732). */
   readonly votesOfEpoch: boolean;
@@ -74,7 +74,7 @@ export interface ReleaseRules {
   readonly databaseAtEnd: 'reloaded' | 'replayedFirst' | 'notDrained' | 'drainedFirst';
   /** Whether a server that stops leading or following reloads its database even if it had not begun to serve. */
   readonly reloadsUnlessRunning: boolean;
-  /** Whether a server exits if it cannot write its log (until 3.4.9). Otherwise it only stops leading or following (ZOOKEEPER-1907, 2247). */
+  /** Whether a server exits if it cannot write its log (until 3.4.9). Otherwise it keeps running, but stops leading or following (ZOOKEEPER-1907, 2247). */
   readonly exitsWithoutLog: boolean;
   /** Whether the thread that writes a follower's log dies when it sends an ACK to a leader that is gone (3.7.0 to 3.9.2; ZOOKEEPER-4409). */
   readonly ackNeedsSocket: boolean;
@@ -119,7 +119,7 @@ export interface ReleaseRules {
   readonly looksUpNames: 'atStart' | 'afterFailure' | 'beforeDial';
   /** Whether a leader measures its waits for a quorum by the wall clock, so that a clock set back prolongs them (until ZOOKEEPER-1366). */
   readonly waitsByWallClock: boolean;
-  /** Whether a server that receives an election connection connects back to the address that the caller sent. Otherwise it uses its own list of members, so an unlisted server cannot join (3.5.0). */
+  /** Whether a server that receives an election connection connects back to the address that the caller sent (since 3.5.0). Otherwise it uses its own list of members, so an unlisted server cannot join. */
   readonly usesNamedAddress: boolean;
   /** Whether observers wait up to 200 ms before they look for a leader again (3.6.0). */
   readonly observersWait: boolean;
@@ -127,7 +127,7 @@ export interface ReleaseRules {
   readonly heedsLookingVoters: boolean;
   /** Whether a learner syncs a received snapshot to disk before it acknowledges NEWLEADER (ZOOKEEPER-2872; 3.5.10, 3.6.0). */
   readonly snapshotSynced: boolean;
-  /** Whether a learner that has acknowledged NEWLEADER waits at most syncLimit ticks for UPTODATE. Otherwise it waits initLimit ticks (3.5.10, 3.6.3). */
+  /** Whether a learner that has acknowledged NEWLEADER waits at most syncLimit ticks for UPTODATE (since 3.5.10, 3.6.3). Otherwise it waits initLimit ticks. */
   readonly syncLimitAtNewLeader: boolean;
   /** Whether a server writes a snapshot when it begins to lead, or starts as a standalone server. Releases 3.4.6 to 3.4.14 do not. */
   readonly snapshotAsItLeads: boolean;
@@ -139,9 +139,9 @@ export interface ReleaseRules {
   readonly replaysTrustedLog: boolean;
   /** Whether a learner that has started with a log but no snapshot writes a snapshot after its first DIFF (ZOOKEEPER-3781; 3.5.10, 3.6.4, 3.7.0). */
   readonly snapshotAfterTrustEmpty: boolean;
-  /** Whether a learner stops trying to connect to its leader after initLimit ticks. Otherwise it stops only after five attempts (3.5.1). */
+  /** Whether a learner stops trying to connect to its leader after initLimit ticks (since 3.5.1). Otherwise it stops only after five attempts. */
   readonly connectLimited: boolean;
-  /** Whether a leader may send a TRUNC to a learner whose last zxid only marks the start of an epoch. Otherwise it sends a DIFF (3.5.0). */
+  /** Whether a leader may send a TRUNC to a learner whose last zxid is the start of an epoch, not a transaction (until 3.5.0). Otherwise it sends a DIFF. */
   readonly truncatesEpochOnly: boolean;
   /** Whether observers count towards the quorums that choose and accept a new epoch (until ZOOKEEPER-2959; 3.4.13, 3.5.4). */
   readonly observersJoinEpoch: boolean;
@@ -149,11 +149,11 @@ export interface ReleaseRules {
   readonly observersAckHistory: boolean;
   /** Whether an observer drops the transactions that are committed while it synchronises (until ZOOKEEPER-1551; 3.4.6). */
   readonly observersMissCommits: boolean;
-  /** Whether a new leader checks only once per tick that a quorum has its history, and serves no clients until that check (until 3.4.6). */
+  /** Whether a new leader waits for its next tick before it serves clients, even if a quorum already has its history (until 3.4.6). */
   readonly quorumSeenAtTick: boolean;
   /** Whether a leader drops a follower that answers pings, but has not acknowledged a proposal for syncLimit (ZOOKEEPER-87; 3.4.6). */
   readonly dropsSlowFollowers: boolean;
-  /** Whether a learner exits if a TRUNC fails or finds nothing to remove. Otherwise it only leaves its leader (ZOOKEEPER-3701; 3.5.7). */
+  /** Whether a learner exits if a TRUNC fails or finds nothing to remove. Otherwise it keeps running, but leaves its leader (ZOOKEEPER-3701; 3.5.7). */
   readonly exitsWithNothingToCut: boolean;
   /**
    * The format of the first message on an election connection. `id`: it begins with the server's id. `readsVersion`: a server also understands a protocol

@@ -23,7 +23,7 @@ export const ofElection = {
   'ZOOKEEPER-1514': {
     title: 'votes of an earlier round make a leader',
     sentence:
-      'When other servers report that they follow a server, that server does not check the round of their votes. So votes of an earlier election can make it leader.',
+      'A server that hears that others follow it does not check the round of their votes. So votes of an earlier election can make it leader.',
     history: { seenIn: '3.4.0', fixed: ['3.4.4', '3.5.0'] },
   },
   'ZOOKEEPER-480': {

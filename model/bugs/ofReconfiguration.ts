@@ -47,7 +47,7 @@ export const ofReconfiguration = {
   'stale-vote-for-joiner': {
     title: 'a joiner brings back the vote for a dead server',
     sentence:
-      'During an election, a server sends a non-member the outdated vote that ended its previous election, and the non-member adopts that vote. Servers that count the non-member as a pending voter then elect the same dead candidate again and again.',
+      'During an election, a server answers a non-member with the winner of the previous election, and the non-member adopts that outdated vote. Servers that count the non-member as a pending voter then elect the same dead candidate again and again.',
     isOpen: true,
     profile: 'reconfig',
   },

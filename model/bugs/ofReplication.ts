@@ -176,7 +176,7 @@ export const ofReplication = {
   'ZOOKEEPER-1136': {
     title: 'NEWLEADER overtakes the history',
     sentence:
-      'A leader asks a follower to confirm its history (NEWLEADER) before it has sent all of that history.',
+      'A leader sends NEWLEADER, which asks a follower to confirm the history, before it has sent the whole history.',
     history: { fixed: ['3.4.0'] },
   },
   'ZOOKEEPER-1551': {

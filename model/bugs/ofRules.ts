@@ -7,7 +7,7 @@ import type { DescribedBug, Rules } from './record.ts';
 export const ofRules = {
   leaderCheckedIn: {
     sentence:
-      "Before a server joins a leader that others have already elected in the same round, it needs that leader's own vote. It looks for that vote only among earlier messages from servers that already follow or lead, instead of among all votes of the round.",
+      "To join a leader that others have elected in the same round, a server needs that leader's own vote. It searches only the earlier messages of servers that already follow or lead, not all votes of the round.",
     history: { seenIn: '3.4.5', fixed: ['3.6.0'] },
   },
   untrustedVotesIgnored: {
@@ -30,7 +30,7 @@ export const ofRules = {
   },
   honoursEpochMark: {
     sentence:
-      'A server that crashed while it stored a new epoch adopts the epoch of its last transaction when it restarts.',
+      'If a server crashes while storing a new epoch, it restarts with the epoch of its last transaction.',
     history: { introduced: ['3.4.6'], fixed: ['3.5.0'] },
   },
   truncatesAcrossEpochs: {
@@ -84,7 +84,7 @@ export const ofRules = {
   },
   startsWithSnapshot: {
     sentence:
-      'A server writes no snapshot at its first start, and accepts a log without one. That log may lack older transactions, and later releases refuse it unless snapshot.trust.empty is true.',
+      'A server writes no snapshot at its first start. It can start from a log alone, which may lack older transactions. Later releases refuse to do so unless snapshot.trust.empty is true.',
     history: { seenIn: '3.4.5', fixed: ['3.5.3', '3.6.0'] },
   },
   knowsTrustEmpty: {
@@ -103,12 +103,11 @@ export const ofRules = {
   },
   truncatesEpochOnly: {
     sentence:
-      "A leader makes a follower truncate its log although the follower's last zxid only marks the start of an epoch.",
+      "A leader makes a follower truncate its log even if the follower's last zxid is the start of an epoch, not a transaction.",
     history: { seenIn: '3.4.5', fixed: ['3.5.0'] },
   },
   quorumSeenAtTick: {
-    sentence:
-      'A new leader checks only once a tick whether a quorum has its history, and serves no client until then.',
+    sentence: 'A new leader does not serve as soon as a quorum has its history, but waits for its next tick.',
     history: { seenIn: '3.4.5', fixed: ['3.4.6', '3.5.0'] },
   },
   dropsSlowFollowers: {

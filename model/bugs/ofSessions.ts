@@ -26,7 +26,7 @@ export const ofSessions = {
   'ZOOKEEPER-1496': {
     title: 'an expired session comes back',
     sentence:
-      'A leader forgets a session when the session expires. If the creation of that session is applied only afterwards, the session is open again and can create ephemeral znodes.',
+      'If a session expires before the leader has applied its creation, applying the creation opens the session again. The expired session can then create ephemeral znodes.',
     history: { seenIn: '3.2.0', fixed: ['3.4.4', '3.5.0'] },
     profile: 'sessions',
   },
@@ -122,7 +122,7 @@ export const ofSessions = {
   'ephemerals-not-indexed': {
     title: 'a loaded snapshot has no index of ephemerals',
     sentence:
-      'A server that loads a fuzzy snapshot does not index its ephemeral znodes, so as leader it does not delete them with their session.',
+      'A server does not index the ephemeral znodes of a fuzzy snapshot. If it later leads, it does not delete them when their session ends.',
     profile: 'sessions',
   },
   'watch-fires-again': {
@@ -133,7 +133,7 @@ export const ofSessions = {
   'moved-session-writes': {
     title: 'a leader accepts writes from the former server of a session',
     sentence:
-      'A leader accepts a write that a server forwards after its client has moved, so it can take effect after a later write.',
+      'After a client has moved, the leader still accepts its write from the old server. That write can take effect after a later one.',
     profile: 'sessions',
   },
   'returned-session-writes': {

@@ -42,7 +42,7 @@ export const connectionsEndForAReason = {
   name: 'client connections end for a reason',
   mood: 'always',
   sentence:
-    "A server closes a client's connection when the session ends. While the server serves and the session is open, the server closes the connection only to refuse a request. A server accepts no connection or write beyond its limits.",
+    "A server closes a client's connection when the session ends. A serving server keeps the connection of an open session, except to refuse a request. A server accepts no connection or write beyond its limits.",
   harm: 'clients',
   damage: (p) =>
     ({

@@ -104,7 +104,7 @@ export const configurationNeverGoesBack = {
   name: 'configuration never goes back',
   mood: 'always',
   sentence:
-    "The version of a server's active configuration only rises, also across restarts, unless its zoo.cfg is written again.",
+    "Unless a server's zoo.cfg is rewritten, the version of its active configuration never decreases, even across restarts.",
   harm: 'disagree',
   damage: (p) => `Server ${p.server} goes back to an older configuration`,
   violatedBy: ['config-write-may-fail', 'activate-older'],
@@ -138,7 +138,7 @@ export const configurationsFormAChain = {
   name: 'configurations form a chain',
   mood: 'always',
   sentence:
-    'No server activates a configuration before a leader has. The leader activates it only after quorums of both the new and the previous configuration have acknowledged it. With reconfiguration off, no server changes its members.',
+    'A leader is the first server to activate a configuration. It does so only after quorums of both the new and the previous configuration have acknowledged it. With reconfiguration off, no server changes its members.',
   harm: 'disagree',
   damage: (p) => `Server ${p.server} activates a configuration that was not committed`,
   violatedBy: [

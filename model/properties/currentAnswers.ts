@@ -37,7 +37,7 @@ export const currentAnswers = {
   name: 'answers are current',
   mood: 'always',
   sentence:
-    'The zxid in a reply is at least as new as the znode that the reply shows. The zxid in the reply to a sync is at least the last zxid that was committed when the client asked, if both zxids are of the same epoch.',
+    'The zxid in a reply is at least as new as the znode that the reply shows. Within one epoch, the reply to a sync has at least the last zxid that was committed when the client asked.',
   harm: 'clients',
   damage: 'A reply has an older zxid than its data',
   violatedBy: ['ZOOKEEPER-1412', 'local-sync'],

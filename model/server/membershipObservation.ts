@@ -20,7 +20,7 @@ export const membershipEvents = {
   },
   configurationSeen: {
     description:
-      'A server has seen a proposed configuration. If that is newer than its active configuration, it becomes pending, and the server needs a quorum of both configurations.',
+      'A server has seen a proposed configuration. If the proposal is newer than the active configuration, it becomes pending, and the server needs a quorum of each of the two.',
     fields: { ...configurations, source: oneOf(seenIn, SOURCE) },
   },
   configurationActivated: {

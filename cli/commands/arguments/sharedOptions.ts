@@ -11,7 +11,7 @@ export const ensembleOptions = {
   release: valued(
     'R',
     '3.8.0',
-    'release of ZooKeeper to simulate (default: as in the story, or the newest). With ~, as in ~3.4.8, zablab takes the nearest 3.4 release that it models',
+    'release of ZooKeeper to simulate (default: as in the story, or the newest). If zablab does not model your release, put ~ before it: ~3.4.8 selects the nearest 3.4 release that zablab models',
   ),
   bugs: valued(
     'MODE',

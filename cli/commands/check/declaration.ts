@@ -19,7 +19,7 @@ export const checkCommand = {
       'skip the files and folders that match (repeatable): fixtures, *.draft.yaml, old/**',
     ),
     noBuiltIn: flag(
-      'check only your files: skip the built-in stories and, with --fuzz, the random runs of ZooKeeper alone',
+      'check only your files, not the built-in stories. With --fuzz, also skip the search with generated stories',
     ),
     detail: flag('print a line for each built-in story'),
     until: programLimit,
@@ -72,7 +72,8 @@ export const checkCommand = {
       rows: {
         '--servers, --release, --bugs, --set':
           'these options apply to your stories, your programs and the random runs. They never change a capsule. They change the built-in stories only if you check nothing else, that is, if you give neither a path nor --fuzz',
-        '--seed': 'applies to the same runs as --servers; with --fuzz, it sets only the seed of the search',
+        '--seed':
+          'without --fuzz, the seed applies to the same runs as --servers does. With --fuzz, it is the seed of the search and of nothing else',
       },
     },
   ],

@@ -98,7 +98,7 @@ export const fuzzCommand = {
     runs: valued(
       'N',
       '1000',
-      'number of runs (default: 1000, or 5000 with --find). With --find split-brain, the default is 200 if the protocol rules out a split brain in your story. Without --runs, a search for --bug ends when it finds the bug',
+      'number of runs (default: 1000, or 5000 with --find). If the protocol rules out a split brain in your story, --find split-brain does 200 runs by default. If you give --bug without --runs, the search ends as soon as it finds the bug',
     ),
     for: valued('TIME', '60s', 'search for this long instead of a number of runs: 60s, 5m, 2h'),
     only: valued('K', '17', 'repeat only run number K of the search'),
@@ -125,7 +125,7 @@ export const fuzzCommand = {
     results: valued(
       'FILE',
       'results.ndjson',
-      'append the results to this file, for "zablab report". If the file already has results, the search resumes after them; with --exec it starts again',
+      'append the results to this file, for "zablab report". If the file already has results, the search resumes after them. A search with --exec does not resume, but starts from the beginning',
     ),
     detail: flag('list each property, and how many times it was checked'),
     exec: valued(

@@ -87,7 +87,7 @@ export const sessionEvents = {
     fields: {
       /** 0: all clients outside. */
       client: integer(
-        'the number that identifies the client in the simulation, which numbers its servers and simulated clients first, and real clients after them',
+        'the number of the client in the simulation; real clients are numbered after the servers and the simulated clients',
       ),
       /** `trigger`: one has fired that causes other faults. */
       fault: oneOf(

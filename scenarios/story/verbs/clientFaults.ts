@@ -170,7 +170,7 @@ export const clientFaultVerbs = {
   }),
   moveClient: verb({
     group: 'client',
-    description: 'Makes a client reconnect to the given server.',
+    description: 'Makes a client (first argument) reconnect to the given server.',
     example: '1 2',
     takes: client,
     fields: {
@@ -200,7 +200,7 @@ export const clientFaultVerbs = {
   loseRequest: verb({
     ...atRequest,
     description:
-      'Breaks the connection of a client before its next write reaches the server. To hit another request than the next write, put a trigger before the verb: with `on 2nd create: …`, the fault hits the second create.',
+      'Breaks the connection of a client before its next write reaches the server. To hit a different request, put a trigger before the verb: `on 2nd create: …` hits the second create.',
     draw: drawnAt('request'),
     weight: 3,
     simpler: nothingSimpler,
@@ -208,7 +208,7 @@ export const clientFaultVerbs = {
   loseReply: verb({
     ...atRequest,
     description:
-      'Lets the next write of a client take effect, but breaks the connection before the reply arrives. To hit another request than the next write, put a trigger before the verb: with `on 2nd create: …`, the fault hits the second create.',
+      'Lets the next write of a client take effect, but breaks the connection before the reply arrives. To hit a different request, put a trigger before the verb: `on 2nd create: …` hits the second create.',
     draw: drawnAt('write'),
     weight: 4,
     simpler: nothingSimpler,

@@ -46,7 +46,7 @@ const damagedPlace = field<AuthoredDiskPlace>({
       part: parts.within(key, part),
     })),
   description:
-    'What is corrupted. { record: 0 } is the last record of the log, and 1 the record before it. { cell: currentEpoch } is an epoch file. { file: NAME } is a snapshot.',
+    'What is corrupted. { record: 0 } is the last record of the log, and { record: 1 } is the one before it. { cell: currentEpoch } is an epoch file. { file: NAME } is a snapshot.',
 });
 
 const EPOCHS = ['currentEpoch', 'acceptedEpoch', 'currentEpoch.tmp', 'acceptedEpoch.tmp', 'updatingEpoch'];
@@ -256,7 +256,7 @@ export const diskVerbs = {
   loseDisk: verb({
     group: 'disk',
     description:
-      'Replaces the disk of a stopped server with an empty one. With the field part, it deletes only that part of the data, and restarts the server if it is running.',
+      'Replaces the disk of a stopped server with an empty one. If you give `part`, the step deletes just that part of the data, and restarts the server if it is running.',
     example: '2',
     takes: servers,
     fields: {

@@ -182,7 +182,7 @@ export const linkVerbs = {
   hold: verbWithEnd({
     group: 'message',
     description:
-      'Holds back a message from the first server to the second, and all later messages on the same connection.',
+      'Holds back a message from the first server to the second, and all later messages on that connection. `as` gives the message a name for letGo.',
     example: 'leader>1 commit as late for 1s',
     takes: { ...pair, written: placed(parts.direction) },
     fields: {

@@ -38,7 +38,7 @@ export const processVerbs = {
   kill: verbWithEnd({
     group: 'process',
     description:
-      'Kills the processes of these servers. Data that they have written survives, even if it was not synced. Name the servers by id, as a list, or as all, leader, a follower, the rest, an observer, a server, or the last to sync (the follower or observer that joined the leader last).',
+      'Kills the processes of these servers. Data that they have written survives, even if it was not synced. Name them by id, as a list, or as `all`, `leader`, `a follower`, `the rest`, `an observer`, `a server` or `the last to sync` (the follower or observer that joined the leader last).',
     example: 'leader for 1s',
     takes: servers,
     fields: {},
@@ -171,7 +171,7 @@ export const processVerbs = {
   }),
   clock: verb({
     group: 'process',
-    description: 'Changes the clocks of servers.',
+    description: 'Changes the speed of the clocks of these servers, or makes the clocks jump.',
     example: 'leader rate 1.5 jump -2s',
     takes: servers,
     fields: {

@@ -93,7 +93,7 @@ const LEVELS_MAX = 1_000;
 export const requestVerbs: Readonly<Record<KeysOf<AuthoredRequest>, Verb>> = {
   write: request<Under<AuthoredRequest, 'write'>>(
     {
-      description: 'A client writes a value at a path.',
+      description: 'A client writes a value at a path, through the given server.',
       example: '1 /a=1 count 3',
       shape: record(
         {
@@ -132,7 +132,7 @@ export const requestVerbs: Readonly<Record<KeysOf<AuthoredRequest>, Verb>> = {
   ),
   read: request<Under<AuthoredRequest, 'read'>>(
     {
-      description: 'A client reads the value at a path.',
+      description: 'A client reads the value at a path, through the given server.',
       example: '2 /a',
       shape: record({ path: znode, ...inSession }, ['path']),
       written: [...at(pathPart), ...sessionWords],

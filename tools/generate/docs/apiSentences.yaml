@@ -325,11 +325,11 @@ vote: casts the vote of one participant in a two-phase commit, and returns the d
 
 # Claims and recipes
 assertHolds: runs a story once, and throws unless the run passes. A run passes if the built-in properties, the story's expectations and your claims hold, and every step takes effect. Given a fast-check arbitrary instead of a story, it runs many generated stories.
-always: returns a claim that a condition holds in every state of every run. Given the name of an event, the condition must hold at every such event instead.
-never: returns a claim that a condition holds in no state of any run. Given the name of an event, it claims that no such event happens.
+always: returns a claim that a condition holds in every state of every run. If you pass the name of an event before the condition, the condition must hold at every such event instead.
+never: returns a claim that a condition is never true, in any run. If you pass the name of an event, the claim is that no such event happens.
 sometimes: returns a claim that at least one run of a search reaches a given state or event.
 atEnd: returns a claim that a condition holds at the end of every run.
-within: "returns a claim with a deadline: a condition that has turned false must be true again within the given time, or one event must follow another within that time. The time counts only while a quorum of servers is running and connected, and no fault slows a link, a disk or a clock. Each new fault restarts the count."
+within: "returns a claim with a deadline. If you pass a condition, then whenever it turns false, it must be true again within the given time. If you pass two events, the second must follow the first within that time. The time counts only while a quorum of servers is running and connected, and no fault slows a link, a disk or a clock. Each new fault restarts the count."
 asserting: turns a function with assertions into a condition for `always` or `atEnd`. The condition is true unless the function throws.
 ClaimEvent: is an event as a claim receives it, with its virtual time (`atMs`) and the server or client at which it happened (`by`).
 ClaimView: is the state of the ensemble as a claim receives it.
@@ -518,8 +518,8 @@ SharedLog: is an immutable list whose copies share their records.
 SharedMap: is an immutable map whose copies share their entries.
 Trace: holds the events of a run.
 TraceRow: is one entry of a trace.
-always in claims/forms.ts: returns a claim that a condition holds in every state of every run. Given the name of an event, the condition must hold at every such event instead.
-never in claims/forms.ts: returns a claim that a condition holds in no state of any run. Given the name of an event, it claims that no such event happens.
+always in claims/forms.ts: returns a claim that a condition holds in every state of every run. If you pass the name of an event before the condition, the condition must hold at every such event instead.
+never in claims/forms.ts: returns a claim that a condition is never true, in any run. If you pass the name of an event, the claim is that no such event happens.
 sometimes in claims/forms.ts: returns a claim that at least one run of a search reaches a given state or event.
-within in claims/forms.ts: returns a claim with a deadline. A condition that has turned false must be true again within the given time, or one event must follow another within that time. The time counts only while a quorum of servers is running and connected, and no fault slows a link, a disk or a clock. Each new fault restarts the count.
+within in claims/forms.ts: returns a claim with a deadline. If you pass a condition, then whenever it turns false, it must be true again within the given time. If you pass two events, the second must follow the first within that time. The time counts only while a quorum of servers is running and connected, and no fault slows a link, a disk or a clock. Each new fault restarts the count.
 asserting in claims/forms.ts: turns a function with assertions into a condition for `always` or `atEnd`. The condition is true unless the function throws.

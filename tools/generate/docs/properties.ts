@@ -187,8 +187,8 @@ zablab checks sessions against what their clients really did, not against the le
 - While one leader stays in charge, the session of a silent client must end within two session timeouts plus
   \`initLimit + syncLimit + 1\` ticks.
 - A reconnecting client must be told correctly whether its session is open or has expired. zablab checks this only for the clients of
-  stories, and only if the answering server is the newest leader or one of its learners, and has local sessions off.
-- Whether a client's writes keep their order across several connections is checked only for the clients of stories.
+  stories. The server that answers must be the newest leader or one of its learners, and must have local sessions off; other answers are not checked.
+- A client's writes must keep their order across several connections. zablab checks this only for the clients of stories.
 
 ## The reference server
 
@@ -225,7 +225,7 @@ ${table(
     ],
     [
       'The request is a `reconfig`.',
-      'It checks that the leader was right to refuse the request, or that the new members are the requested ones. It does so only for a `reconfig` step of a story, and only if the servers in the request have the addresses that zablab assigns by default. It always accepts the error NEWCONFIGNOQUORUM.',
+      'If the leader refuses the request, it checks that the refusal is right. Otherwise it checks that the new members are the requested ones. Both checks are limited to the `reconfig` steps of stories, and are skipped unless the servers in the request have the addresses that zablab assigns by default. It always accepts the error NEWCONFIGNOQUORUM.',
     ],
     [
       'The request behind a transaction is unknown, because its client was killed or used the same request number twice.',

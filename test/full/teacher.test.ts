@@ -22,7 +22,7 @@ describe('two runs side by side', () => {
       await shown(page);
       await page.getByText('Both runs pass; they end with different states').waitFor();
       expect(await headlinesOn(page)).toEqual(['Server 3 leads epoch 1', 'Server 5 leads epoch 2']);
-      await page.getByText('Only in the second, at 6.000 s: 3 is killed.').waitFor();
+      await page.getByText('Only in the second run, at 6.000 s: 3 is killed.').waitFor();
       await press(page, compare.goThere);
       expect(columns.times[await rowOn(page)]).toBe(6_000_000);
       await goTo(page, 100);

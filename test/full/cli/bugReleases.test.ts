@@ -87,7 +87,7 @@ describe('diagnose', () => {
   it('does not blame a release for a bug of the nearest modelled one', async () => {
     const argv = ['diagnose', 'old.yaml', '--release', '~3.5.10'];
     const text = await printed(...argv);
-    expect(text).toContain('known bug none in 3.5.10: the model ran 3.5.9 for it');
+    expect(text).toContain('known bug none in 3.5.10: the model ran 3.5.9 in its place');
     expect(text).not.toContain('Upgrade');
     expect(JSON.parse(await printed(...argv, '--json'))).toMatchObject({ knownBug: null });
   });

@@ -81,7 +81,7 @@ describe('a recording that differs', () => {
 
   it('is also printed in Chinese', async () => {
     const { out } = await conform('both.ndjson', '--lang', 'zh-CN');
-    expect(out).toContain('录制为 7，模拟为 2');
+    expect(out).toContain('捕获为 7，模拟为 2');
     expect(out).toContain('2 个案例，1 个一致');
   });
 });

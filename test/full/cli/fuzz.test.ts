@@ -56,7 +56,7 @@ describe('zablab fuzz, with a failure', () => {
 
   it('prints a summary: runs, verdicts, probes, properties, digest', () => {
     expect(found.out).toMatch(/^runs {8}6 with [\d,]+ events in/m);
-    expect(found.out).toMatch(/^ +per CPU minute: [\d,.]+ runs, [\d,.]+ of them failures$/m);
+    expect(found.out).toMatch(/^ +rate per CPU minute: [\d,.]+ runs, [\d,.]+ of them failures$/m);
     expect(found.out).toMatch(/recovered/);
     expect(found.out).toMatch(/^coverage {4}· \d+ of \d+ goals reached$/m);
     expect(found.out).toMatch(/^properties {2}✗ \d+ violated\n +✓ \d+ held, \d+ had nothing to check$/m);

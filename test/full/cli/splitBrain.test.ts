@@ -23,7 +23,9 @@ const answerIn = <Found = Answer>({ out }: { readonly out: string }): Found =>
 it('begins with the answer, leaves no file, and its command shows the stale read', async () => {
   const { type, files } = inFolder();
   const searched = await type(...SEARCH, '--runs', '2', '--json');
-  expect(searched.err).toMatch(/^profile .*\n(?:\d of 2 runs .*\n)*\nNo split brain in 2 runs/);
+  expect(searched.err).toMatch(
+    /^profile .*\nopen bugs switched off\n(?:\d of 2 runs .*\n)*\nNo split brain in 2 runs/,
+  );
   const { command } = answerIn(searched).clients.staleAfterSync;
   expect(searched.err).toContain(command);
   expect(files()).toEqual([]);

@@ -120,8 +120,8 @@ export const requestsInChinese: Translation<typeof requestsInEnglish> = {
   'client.reply': (p) => replyText(p.reply),
   'told.requestAnswered': (p) =>
     p.reply.error === 'OK'
-      ? `服务器 ${p.server} 应答${amid(clientText(p.client))}：${requestText(p.request)}${p.request.type === 'reconfig' ? '' : found(p.reply)}（服务器在 ${zxid(p.reply.zxid)}）`
-      : `服务器 ${p.server} 拒绝${amid(clientText(p.client))}：${requestText(p.request)}：${p.reply.error}${p.reply.zxid < 0 ? '' : `（服务器在 ${zxid(p.reply.zxid)}）`}`,
+      ? `服务器 ${p.server} 应答${amid(clientText(p.client))}：${requestText(p.request)}${p.request.type === 'reconfig' ? '' : found(p.reply)}（服务器的 zxid 为 ${zxid(p.reply.zxid)}）`
+      : `服务器 ${p.server} 拒绝${amid(clientText(p.client))}：${requestText(p.request)}：${p.reply.error}${p.reply.zxid < 0 ? '' : `（服务器的 zxid 为 ${zxid(p.reply.zxid)}）`}`,
   'told.requestMade': (p) => `${after(clientText(p.client))}请求：${requestText(p.request)}`,
   'told.requestLost': (p) =>
     `${after(clientText(p.client))}没有得到服务器 ${p.server} 的应答：${requestText(p.request)}${p.isWrite ? '；它可能已执行，也可能没有' : ''}`,

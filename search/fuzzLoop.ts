@@ -1,27 +1,53 @@
 /** The loop of each search: it draws a run from its seed, plays it and counts it. */
-import { count, type Counts, isLast } from './counts.ts';
+import { asOneRun, together } from '../scenarios/run/account/account.ts';
 import { seedOfCase } from './fuzz/fuzzCase.ts';
-import type { Subject } from './subject.ts';
+import { isUneventful } from './overlap/facts.ts';
+import { type Outcome, STUCK, type Subject } from './subject.ts';
+import { type Chunk, type Counts, countsOf, type FoundFailure, mergeCounts, NO_COUNTS } from './tally.ts';
 
+/** Consecutive runs of a search. */
 export interface Runs {
-  /** Seed of the campaign. */
+  /** Seed of the search. */
   readonly campaign: string;
   /** Number of the first run. */
   readonly from: number;
   readonly count: number;
-  /** Asked before each run. */
-  isStopped(): boolean;
-  /** Called after each run. */
-  onCounted(): void;
+  /** No run is wanted after one that has failed. */
+  readonly endsAtFailure?: boolean | undefined;
 }
 
-/** @param counts - Gets each run. If a run throws, it has those before that one. */
-export async function fuzzLoop(given: Subject | Promise<Subject>, runs: Runs, counts: Counts): Promise<void> {
-  for (let index = runs.from; index < runs.from + runs.count; index++) {
-    if (runs.isStopped() || counts.failures.slice(-1).some(isLast)) return;
-    const subject = await given;
-    const drawn = subject.draw(seedOfCase(runs.campaign, index));
-    count(counts, index, await subject.play(drawn));
-    runs.onCounted();
+/** No run after it is wanted. */
+export const isLast = (found: FoundFailure): boolean =>
+  found.isLast ?? (found.harm !== undefined || found.failure.property === STUCK);
+
+/** @returns After each run, all runs so far. */
+export async function* fuzzLoop(subject: Subject, runs: Runs): AsyncGenerator<Chunk & Counts> {
+  let chunk: Chunk & Counts = { ...NO_COUNTS, from: runs.from, digests: [], failures: [] };
+  while (chunk.runs < runs.count && !chunk.failures.slice(-1).some(isLast)) {
+    const outcome = await subject.play(subject.draw(seedOfCase(runs.campaign, runs.from + chunk.runs)));
+    chunk = withRun(chunk, runs.endsAtFailure === true ? { ...outcome, isLast: true } : outcome);
+    yield chunk;
   }
+}
+
+function withRun(chunk: Chunk & Counts, outcome: Outcome): Chunk & Counts {
+  const { failure, failed, harm, overlap, isLast: ends = false } = outcome;
+  const { failures, account = [], overlaps = [] } = chunk;
+  const index = chunk.from + chunk.runs;
+  // Only the first of each property is shrunk.
+  const isNew =
+    harm !== undefined || ends || !failures.some((one) => one.failure.property === failure?.property);
+  const more = {
+    ...(failed && isNew && { drawn: failed }),
+    ...(harm && { harm }),
+    ...(ends && { isLast: ends }),
+  };
+  return {
+    ...chunk,
+    ...mergeCounts(chunk, countsOf(index, outcome)),
+    account: together(account, asOneRun(outcome.account)),
+    digests: [...chunk.digests, outcome.digest],
+    failures: failure === null ? failures : [...failures, { index, failure, ...more }],
+    ...(overlap && { overlaps: isUneventful(overlap) ? overlaps : [...overlaps, { index, ...overlap }] }),
+  };
 }

@@ -1,21 +1,19 @@
 /** Runs a campaign: seeds S/0, S/1, S/2 …, distributed to threads in chunks and counted in order. */
+import { createHash } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import type { Subject } from '../../search/subject.ts';
-import { probeNames, isLast } from '../../search/counts.ts';
+import { type FailureGroup, merge, NO_RUNS, probeNames, type Tally, tallyOf } from '../../search/tally.ts';
 import { type ChunkResult, type ChunkTask, newStop, requestStop, type WorkerError } from './fuzzTask.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
 import type { WorkerPool } from './pool.ts';
-import { type FailureGroup, type Summary, SummaryBuilder } from './summary.ts';
+import type { SearchPlan } from '../../search/driver.ts';
+import type { CampaignResult } from './summary.ts';
+import { isLast } from '../../search/fuzzLoop.ts';
 
-export interface Campaign {
+export interface Campaign extends SearchPlan {
   /** Null: the pool has the subject. */
   readonly options: SubjectOptions | null;
-  readonly seed: string;
-  /** Number of the first run. */
-  readonly first: number;
-  /** Number of runs; Infinity: no limit, only `forMs` counts. */
-  readonly runs: number;
   /** Wall time in milliseconds; Infinity: no limit. */
   readonly forMs: number;
   /** Runs in each chunk; by default as many as fit into a moment. */
@@ -25,10 +23,6 @@ export interface Campaign {
   readonly spanFrom?: Subject['spanFrom'];
   /** Milliseconds between two reports of progress. Runs that mostly wait would cost less than frequent ones. */
   readonly pollMs?: number;
-  /** Distributes no more runs once one has failed. The first failure is the same with any number of threads. */
-  readonly endsAtFailure?: boolean;
-  /** The user has named its run, with whatever faults it has. */
-  readonly isChosen?: boolean;
   /** The user has not said how many threads to use, so it uses only those that shorten the wait. */
   readonly savesThreads?: boolean;
 }
@@ -53,21 +47,10 @@ export interface ChunkStore {
 
 export interface CampaignListeners {
   /** Called several times a second. */
-  onProgress(done: Pick<Summary, 'runs' | 'events' | 'reached' | 'groups'>, elapsedMs: number): void;
+  onProgress?(done: Pick<Tally, 'runs' | 'events' | 'reached' | 'groups'>, elapsedMs: number): void;
   /** Called when a property breaks for the first time. */
-  onBroken(group: FailureGroup): void;
+  onBroken?(group: FailureGroup): void;
   readonly isInterrupted: () => boolean;
-}
-
-export interface CampaignResult {
-  readonly summary: Summary;
-  readonly elapsedMs: number;
-  /** CPU time of all threads, in milliseconds; null: runs were done elsewhere, or before. */
-  readonly cpuMs: number | null;
-  readonly isInterrupted: boolean;
-  /** Runs between those that were done are missing, so no other campaign has its digest. */
-  readonly hasGaps: boolean;
-  readonly fault: WorkerError | null;
 }
 
 /** Short enough for progress and Ctrl-C, long enough that sending chunks to threads costs little. */
@@ -102,7 +85,9 @@ class CampaignRun {
   private readonly setting: Campaign;
   private readonly pool: WorkerPool;
   private readonly listeners: CampaignListeners;
-  private readonly builder = new SummaryBuilder();
+  private tally = NO_RUNS;
+  private readonly reused = { runs: 0, events: 0 };
+  private readonly hash = createHash('sha256');
   private readonly stop = newStop();
   private readonly beganMs = performance.now();
   private readonly cpuBefore = process.cpuUsage();
@@ -137,9 +122,11 @@ class CampaignRun {
     const { fault, isInterrupted, hasGaps } = this;
     const { user, system } = process.cpuUsage(this.cpuBefore);
     return {
-      summary: this.builder.summary(this.setting),
+      ...this.tally,
+      reused: this.reused,
+      digest: this.hash.digest('hex').slice(0, 16),
       elapsedMs: this.elapsedMs(),
-      cpuMs: (user + system) / 1_000,
+      cpuMs: this.setting.store === undefined ? (user + system) / 1_000 : null,
       isInterrupted,
       hasGaps,
       fault,
@@ -177,21 +164,21 @@ class CampaignRun {
   poll(): void {
     this.checkInterruption();
     if (this.isInterrupted) return;
-    const counted = this.builder.summary();
+    const counted = this.tally;
     const reached = Object.fromEntries(
       probeNames
         .map((name, at) => [name, (counted.reached[name] ?? 0) + this.uncountedAt(2 + at)] as const)
         .filter(([, runs]) => runs > 0),
     );
-    this.listeners.onProgress({ ...counted, ...this.played(), reached }, this.elapsedMs());
+    this.listeners.onProgress?.({ ...counted, ...this.played(), reached }, this.elapsedMs());
   }
 
   private uncountedAt(at: number): number {
     return [...this.uncounted.values()].reduce((all, one) => all + (one[at] ?? 0), 0);
   }
 
-  private played(): Pick<Summary, 'runs' | 'events'> {
-    const { runs, events } = this.builder;
+  private played(): Pick<Tally, 'runs' | 'events'> {
+    const { runs, events } = this.tally;
     return { runs: runs + this.uncountedAt(0), events: events + this.uncountedAt(1) };
   }
 
@@ -226,7 +213,7 @@ class CampaignRun {
   }
 
   private sendChunk(): void {
-    const { options, seed: from, first, runs, chunkRuns } = this.setting;
+    const { options, seed: from, first, runs, chunkRuns, endsAtFailure } = this.setting;
     const left = first + runs - this.next;
     const fitting = Math.max(1, Math.min(CHUNK_RUNS_MAX, Math.round(CHUNK_MS / this.msPerRun)));
     const span = this.setting.spanFrom?.(this.next) ?? { from: Infinity, to: Infinity };
@@ -241,7 +228,7 @@ class CampaignRun {
       );
     const played = new Int32Array(new SharedArrayBuffer(4 * (2 + probeNames.length)));
     this.uncounted.set(this.next, played);
-    const task = { options, campaign: from, from: this.next, count, stop: this.stop, played };
+    const task = { options, campaign: from, from: this.next, count, endsAtFailure, stop: this.stop, played };
     this.next += count;
     const done = this.chunkOf(task, known).then((chunk) => {
       this.underWay.delete(done);
@@ -280,10 +267,16 @@ class CampaignRun {
     this.hasGaps ||= chunk.runs > 0 && chunk.from !== this.counted;
     if (chunk.runs > 0) this.counted = chunk.from + chunk.runs;
     this.fault ??= chunk.fault;
-    this.hasEnded = chunk.failures.some((found) => this.setting.endsAtFailure === true || isLast(found));
+    this.hasEnded = chunk.failures.some(isLast);
     if (this.hasEnded) requestStop(this.stop);
-    for (const group of this.builder.add(chunk)) this.listeners.onBroken(group);
-    if (chunk.runs > 0 && chunk.isReused !== true) this.setting.store?.add(chunk);
+    const broken = this.tally.groups.length;
+    this.tally = merge(this.tally, tallyOf(chunk));
+    for (const digest of chunk.digests) this.hash.update(digest);
+    for (const group of this.tally.groups.slice(broken)) this.listeners.onBroken?.(group);
+    if (chunk.isReused === true) {
+      this.reused.runs += chunk.runs;
+      this.reused.events += chunk.events ?? 0;
+    } else if (chunk.runs > 0) this.setting.store?.add(chunk);
   }
 }
 

@@ -22,27 +22,21 @@ import { wordsOf } from '../files/changes.ts';
 import { pageLink } from '../files/link.ts';
 import { savedStory } from '../live/programs/programStory.ts';
 import { causesOf } from '../output/report/causes.ts';
-import { linkOf } from '../output/report/problems.ts';
 import type { FailureRecord } from '../output/report/record.ts';
 import { type Context, contextOf } from '../terminal/context.ts';
 import { commandOnFile, shellWords } from '../terminal/oneLine.ts';
 import type { Block } from '../terminal/table.ts';
 import { type FailureFolder, fileWord } from './failureFolder.ts';
-import { type Examined, failureOf, programPart, type Unshrunk } from './failureRecord.ts';
+import { programPart } from './failureRecord.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { guidedMessage } from './guidedTexts.ts';
 import type { StoredDamage } from './resultLines.ts';
 import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
+import type { Examined, Found } from '../../search/driver.ts';
+import type { FoundFailure } from '../../search/tally.ts';
 
-export interface FailureReport extends Examined {
+export interface FailureReport extends Found {
   readonly record: FailureRecord;
-  /** What a file of results keeps of the record. */
-  readonly findDamage: () => StoredDamage;
-  /** These repeat parts of the record, as a file of results has them. */
-  readonly capsule: string | null;
-  readonly again: string;
-  readonly replay: string | null;
-  readonly link: string | null;
 }
 
 /** The search that has found a failure. */
@@ -52,11 +46,11 @@ export interface Origin {
   /** As typed; null: the model is searched. */
   readonly file: string | null;
   /** The story of the user to which faults were added. */
-  readonly story: Scenario | null;
+  readonly story?: Scenario | null;
   /** The bug that `--bug` has named. */
   readonly bug?: string | undefined;
-  /** The limit of a program, as typed. */
-  readonly until: string | undefined;
+  /** Of a program: the options with which `run` takes its saved story. Without them, no story is saved. */
+  readonly rerun?: readonly string[];
   /** @returns The words after `zablab` that repeat a run. */
   readonly again: (run: number, seed: string) => readonly string[];
   readonly folder: FailureFolder;
@@ -75,7 +69,7 @@ export function originOf(setting: FuzzSetting, kept: Pick<Origin, 'folder' | 'pa
     file,
     story,
     bug: bug?.name,
-    until: 'changes' in options ? options.changes.until : undefined,
+    rerun: 'changes' in options ? wordsOf({ until: options.changes.until }) : [],
     again: (run) => ['fuzz', ...drawOptions, '--only', String(run)],
   };
 }
@@ -83,49 +77,51 @@ export function originOf(setting: FuzzSetting, kept: Pick<Origin, 'folder' | 'pa
 /** File systems allow 255 bytes. */
 const NAME_MAX = 200;
 
-export function failureReport(
+/** @param told - Its record so far. */
+export function withFiles(
+  found: Found,
+  told: FailureRecord,
   origin: Origin,
-  examined: Examined,
   context: Context,
-  why?: Unshrunk,
-): FailureReport {
-  const { group, drawn, shrunk, story, exhibit } = examined;
+): FailureRecord {
+  const { group, drawn, shrunk, story, examined } = found;
   const { property, first } = group;
-  const { folder, page, until } = origin;
+  const { folder, page, rerun } = origin;
+  const repeat = shellWords(['zablab', ...origin.again(first.index, drawn.story.seed ?? '1')]);
+  if (examined === null) return { ...told, commands: { repeat } };
+  const { exhibit } = examined;
   const capsule = capsuleOfExhibit(exhibit);
   const name = [...origin.words, String(first.index), property].map(fileWord).join('-').slice(0, NAME_MAX);
   const saved = folder.keep(name, writeCapsule(capsule));
   const program = exhibit.story.recorded === undefined ? null : origin.file;
-  const faults = program && folder.keep(name, writeStory(withShownNames(savedStory(story))), '.yaml');
+  const faults =
+    program && rerun && folder.keep(name, writeStory(withShownNames(savedStory(story))), '.yaml');
   const isOpen = shrunk === null || (shrunk.continuations === undefined && examined.harms?.length === 0);
   const mayGoOn = isOpen && exhibit.story.recorded === undefined && isBuiltIn(exhibit.failure);
   const commands = {
-    repeat: shellWords(['zablab', ...origin.again(first.index, drawn.story.seed ?? '1')]),
-    shortest:
-      program && faults && shellWords(['zablab', 'run', program, '--story', faults, ...wordsOf({ until })]),
+    repeat,
+    shortest: faults ? shellWords(['zablab', 'run', program, '--story', faults, ...rerun]) : null,
     replay: commandOnFile('replay', saved),
     shrink: mayGoOn ? commandOnFile('shrink', saved) : null,
     view: commandOnFile('view', saved),
   };
-  const answer = origin.story === null || shrunk === null ? null : answerFor(origin.story, story, property);
-  const told = failureOf(examined, context, why);
-  const record = {
+  const answer = origin.story && shrunk ? answerFor(origin.story, story, property) : null;
+  return {
     ...told,
-    facts: [...otherBugBlocks(origin, examined, context), ...(told.facts ?? [])],
+    facts: [...otherBugBlocks(origin, examined, first, context), ...(told.facts ?? [])],
     condition: answer === null ? null : say(answer, context.language),
-    ...(program === null ? {} : programPart(program, examined, context)),
+    ...(program === null ? {} : programPart(program, found, context)),
     saved,
     commands,
     link: pageLink(page, [['run', capsuleToLink(capsule)]]),
   };
-  const stored = { capsule: saved, again: commands.repeat, replay: commands.replay, link: linkOf(record) };
-  return { ...examined, ...stored, record, findDamage: () => damageIn(examined, record, context) };
 }
 
 /** The release of a bug has other bugs, too. */
 function otherBugBlocks(
   { bug: asked }: Origin,
-  { mistake, knownBug, sought }: Examined,
+  { mistake, knownBug }: Examined,
+  { harm: sought }: FoundFailure,
   context: Context,
 ): readonly Block[] {
   const names = mistake === null ? (knownBug?.names ?? []) : (mistake.known?.names ?? mistake.switchedOn);
@@ -142,7 +138,8 @@ function otherBugBlocks(
   return [[context.text(guidedMessage('guided.asked')), messages.map((message) => context.text(message))]];
 }
 
-function damageIn(
+/** @returns What a file of results keeps of a failure. */
+export function damageIn(
   { exhibit, explanation, damage: { headline, evidence }, mistake }: Examined,
   { inquiry }: FailureRecord,
   { io }: Context,

@@ -125,7 +125,7 @@ export function notFoundLines(
 export function besidesLines(
   setting: FuzzSetting,
   { groups, harmed }: Summary,
-  { columns, paint, isDetailed }: Layout & { readonly isDetailed: boolean },
+  { columns, paint, isDetailed }: Layout,
   context: Context,
 ): readonly string[] {
   if (setting.find === null || setting.isChosen === true) return [];

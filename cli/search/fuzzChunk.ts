@@ -1,12 +1,13 @@
 /** The tasks of one thread: a chunk of a campaign's runs, or a failure to shrink. */
 import type { Shrunk } from '../../api/index.ts';
-import { newCounts, probeNames } from '../../search/counts.ts';
+import { probeNames } from '../../search/tally.ts';
 import { fuzzLoop } from '../../search/fuzzLoop.ts';
 import type { Subject } from '../../search/subject.ts';
 import { inputErrorLine } from '../terminal/errors.ts';
 import {
   type ChunkResult,
   type ChunkTask,
+  emptyChunk,
   Interruption,
   isStopped,
   type ShrinkTask,
@@ -19,28 +20,19 @@ export async function runChunk(
   task: Omit<ChunkTask, 'options'>,
   given: Subject | Promise<Subject>,
 ): Promise<ChunkResult> {
-  const counts = newCounts();
-  let fault: WorkerError | null = null;
-  // Its error is reported with the first run, if there is one.
-  Promise.resolve(given).catch(() => {});
-  const onCounted = (): void =>
-    task.played?.set([
-      counts.digests.length,
-      counts.events,
-      ...probeNames.map((name) => counts.reached[name] ?? 0),
-    ]);
+  let chunk = emptyChunk(task.from);
   try {
-    await fuzzLoop(given, { ...task, isStopped: () => isStopped(task.stop), onCounted }, counts);
+    const subject = await given;
+    if (isStopped(task.stop)) return chunk;
+    for await (const soFar of fuzzLoop(subject, task)) {
+      chunk = { ...soFar, fault: null };
+      task.played?.set([soFar.runs, soFar.events, ...probeNames.map((name) => soFar.reached[name] ?? 0)]);
+      if (isStopped(task.stop)) break;
+    }
   } catch (error) {
-    if (!(error instanceof Interruption)) fault = faultOf(task.from + counts.digests.length, error);
+    if (!(error instanceof Interruption)) return { ...chunk, fault: faultOf(task.from + chunk.runs, error) };
   }
-  return {
-    ...counts,
-    from: task.from,
-    runs: counts.digests.length,
-    unrecoverable: [...counts.unrecoverable.values()],
-    fault,
-  };
+  return chunk;
 }
 
 /** @returns Null if the run does not fail in this way. */

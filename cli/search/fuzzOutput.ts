@@ -3,7 +3,6 @@ import { DEFAULT_RELEASE } from '../../model/index.ts';
 import { moment, propertyName, say } from '../../api/index.ts';
 import { LOOP } from '../../scenarios/run/account/accountOf.ts';
 import { hasExpectations } from '../../search/subjects/expectations.ts';
-import type { CampaignResult } from './campaign.ts';
 import type { Context } from '../terminal/context.ts';
 import { areBugsOff, possibleProbes } from './searchedBugs.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
@@ -14,7 +13,7 @@ import { openBugsFixedTexts } from '../output/releaseText.ts';
 import { judgedTexts } from '../output/report/judgedRuns.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import { heldTexts } from '../output/verdicts.ts';
-import { verdictsOf } from './summary.ts';
+import { type Summary, verdictsOf } from './summary.ts';
 import { table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
 import { guidedMessage } from './guidedTexts.ts';
@@ -30,12 +29,18 @@ export function headingLines(
   context: Context,
   paint: Paint,
 ): readonly string[] {
-  const { profile, file, story, bug, release, seed, servers, workers, savesThreads, settings } = setting;
-  const params = { profile, file, bug: bug?.name ?? null, release, seed, servers, workers, savesThreads };
-  const parts = oneLine(context.text({ id: 'fuzz.heading', params })).split(SEPARATOR);
-  const aim =
-    setting.find === null ? [] : [context.text(guidedMessage('guided.heading', { harm: setting.find }))];
-  const all = [...aim, ...parts, ...settings, ...openBugsFixedTexts(setting, context)];
+  const { profile, file, story, find, bug, release, servers, settings } = setting;
+  const all = [
+    find && context.text(guidedMessage('guided.heading', { harm: find })),
+    profile === null ? file : context.text({ id: 'fuzz.profile', params: { profile } }),
+    bug && context.text({ id: 'fuzz.bug', params: bug }),
+    `ZooKeeper ${release}`,
+    servers === null ? null : context.text({ id: 'fuzz.servers', params: { servers } }),
+    context.text({ id: 'fuzz.seed', params: setting }),
+    context.text({ id: 'fuzz.workers', params: setting }),
+    ...settings,
+    ...openBugsFixedTexts(setting, context),
+  ].flatMap((part) => (part === null ? [] : [oneLine(part)]));
   const expects = story !== null && 'isAdapted' in setting.options && hasExpectations(story);
   return [
     all.map(unbroken).join(SEPARATOR),
@@ -48,13 +53,13 @@ export function headingLines(
 }
 
 export function summaryLines(
-  { summary, elapsedMs, cpuMs, isInterrupted, hasGaps }: CampaignResult,
+  summary: Summary,
   { setting, isDetailed }: { readonly setting: FuzzSetting; readonly isDetailed: boolean },
   columns: number,
   context: Context,
   paint: Paint,
 ): readonly string[] {
-  const { groups, digest, reused } = summary;
+  const { groups, digest, reused, elapsedMs, cpuMs, isInterrupted, hasGaps } = summary;
   const isOfModel = setting.file === null;
   const [runs, events] = [summary.runs - reused.runs, summary.events - reused.events];
   const interrupted = isInterrupted
@@ -79,7 +84,7 @@ export function summaryLines(
     summary.recoverable + summary.unrecoverable.length + summary.cutShort > 0 ||
     summary.guided !== undefined ||
     (isOfModel && summary.requests === 0 && summary.runs > 0);
-  const isAtBug = summary.ofBug !== undefined;
+  const isAtBug = summary.last !== undefined;
   const ending = isAtBug ? [context.text(guidedMessage('guided.endedAtBug'))] : [];
   // A search that has found what it was for has not missed the other situations.
   const listsProbes = isDetailed || (isOfModel && !isAtBug && summary.harmed === undefined);
@@ -118,11 +123,7 @@ export function summaryLines(
   ];
 }
 
-function verdictTexts(
-  summary: CampaignResult['summary'],
-  isDetailed: boolean,
-  context: Context,
-): readonly string[] {
+function verdictTexts(summary: Summary, isDetailed: boolean, context: Context): readonly string[] {
   const { recoverable, slowestMs, unrecoverable, cutShort, groups } = summary;
   const failed = groups.reduce((sum, group) => sum + group.runs, 0);
   // A guided run that has failed is counted with the guided ones.
@@ -167,7 +168,7 @@ function verdictTexts(
 }
 
 function probeTexts(
-  { reached, runs }: CampaignResult['summary'],
+  { reached, runs }: Summary,
   isListed: boolean,
   possible: readonly string[],
   context: Context,

@@ -4,7 +4,7 @@
 import { moment } from '../../api/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
-import { probeNames } from '../../search/counts.ts';
+import { probeNames } from '../../search/tally.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import { possibleProbes } from './searchedBugs.ts';
 import type { Summary } from './summary.ts';

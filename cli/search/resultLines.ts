@@ -233,11 +233,11 @@ function isWhole(line: ResultLine): boolean {
         (line.warnings ?? []).every(isNote) &&
         line.failures.every(({ drawn }) => drawn === undefined || Array.isArray(drawn.story.steps)) &&
         (line.overlaps ?? []).every(areOverlaps) &&
-        areCounts(line.reached) &&
+        areCounts(line.reached ?? []) &&
         isAbsentOr(line.guided, ({ runs, branches, loops }) => [runs, branches, loops].every(isCount)) &&
         areCounts(line.exercised ?? {}) &&
         line.failures.every(({ index, failure }) => isCount(index) && isText(failure.property)) &&
-        line.unrecoverable.every(
+        (line.unrecoverable ?? []).every(
           ({ because, runs, first }) =>
             isCount(runs) && isAbsentOr(first, isCount) && canBeSaid(because, say),
         )

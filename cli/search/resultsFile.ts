@@ -2,15 +2,17 @@
 import { createHash } from 'node:crypto';
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import type { Path, Position } from '../../api/index.ts';
+import { type Path, type Position, writeSteps } from '../../api/index.ts';
 import { openOutput, type OutputFile, type Place } from '../files/files.ts';
-import { ownVersion } from '../terminal/context.ts';
+import { type Context, ownVersion } from '../terminal/context.ts';
 import { InputError } from '../terminal/errors.ts';
 import { BUILD } from '../../scenarios/run/version.ts';
 import type { ChunkStore, StoredChunk, TimedChunk } from './campaign.ts';
-import type { FailureReport } from './failureReport.ts';
+import { damageIn, type FailureReport } from './failureReport.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { placeField, placesOf, readResults, type ResultLine, RESULTS_VERSION } from './resultLines.ts';
+import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
+import { linkOf } from '../output/report/problems.ts';
 
 /** Runs in each chunk, and so in each line. */
 export const CHUNK_RUNS = 100;
@@ -118,22 +120,19 @@ export class ResultsFile implements ChunkStore {
     });
   }
 
-  addFailure(report: FailureReport, steps: readonly string[]): void {
-    const { group, capsule, again, replay, link } = report;
-    const { campaign } = this;
-    const { property, first } = group;
+  addFailure({ group, story, examined, record }: FailureReport, context: Context): void {
     this.write({
       type: 'failure',
-      campaign,
-      property,
-      run: first.index,
-      steps,
-      capsule: capsule ?? '',
-      again,
-      replay: replay ?? '',
-      link,
-      damage: report.findDamage(),
-      ...placeField(report.record, this.searched.file),
+      campaign: this.campaign,
+      property: group.property,
+      run: group.first.index,
+      steps: writeSteps(withShownNames(story)),
+      capsule: record.saved ?? '',
+      again: record.commands?.repeat ?? '',
+      replay: record.commands?.replay ?? '',
+      link: linkOf(record),
+      ...(examined && { damage: damageIn(examined, record, context) }),
+      ...placeField(record, this.searched.file),
     });
   }
 

@@ -7,36 +7,29 @@ import {
   type FailureRecord,
   type Judged,
   judged,
-  runRemark,
 } from '../output/report/record.ts';
 import { judgedTexts } from '../output/report/judgedRuns.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import { heldSummary } from '../output/verdicts.ts';
 import type { Context } from '../terminal/context.ts';
 import { kindOf, placeIn } from './failureRecord.ts';
-import type { FailureReport } from './failureReport.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { guidedMessage } from './guidedTexts.ts';
 import { areBugsOff } from './searchedBugs.ts';
-import { type Summary, verdictsOf } from './summary.ts';
-
-interface Searched extends Pick<Evidence, 'positionOf' | 'warnings'> {
-  readonly setting: FuzzSetting;
-  readonly summary: Summary;
-  readonly reports: readonly FailureReport[];
-}
+import { verdictsOf } from './summary.ts';
+import type { Searched } from './runSearch.ts';
 
 export function searchRecord(
   about: About,
-  { setting, summary, reports, ...rest }: Searched,
+  { setting, ...rest }: Pick<Evidence, 'positionOf' | 'warnings'> & { readonly setting: FuzzSetting },
+  { summary, reports, evidence }: Searched,
   context: Context,
 ): Judged {
-  const { runs, events, digest, slowestMs } = summary;
-  const account = together(summary.account, setting.objections ?? []);
+  const { runs, slowestMs } = summary;
+  const account = together(evidence.account, setting.objections ?? []);
   const unfinished = summary.unrecoverable.reduce((sum, one) => sum + one.runs, summary.cutShort);
   const parts = [
-    context.text(recordMessage('record.searched', { runs, events })),
-    context.text({ id: 'program.faultsOfRuns', params: summary }),
+    evidence.summary,
     heldSummary(verdictsOf(summary), context),
     ...judgedTexts(account, context, about.shown),
     ...(areBugsOff(setting) ? [context.text(guidedMessage('guided.bugsOff'))] : []),
@@ -44,25 +37,16 @@ export function searchRecord(
   ];
   const [first] = reports;
   const which = first === undefined ? rangeOf(setting, runs) : ['--only', String(first.group.first.index)];
-  return judged(
-    about,
-    {
-      ...rest,
-      account: runs > 0 ? account : [...account, runRemark('missed', 'runs', recordMessage('record.noRuns'))],
-      failures: reports.map(({ record }) => record),
-      summary: parts.join(' · '),
-      details: context.text(recordMessage('record.identity', { seed: setting.seed, digest, events })),
-      endedAtUs: slowestMs * 1_000,
-      command: ['fuzz', ...setting.drawOptions, ...which],
-    },
-    context,
-  );
+  const command = ['fuzz', ...setting.drawOptions, ...which];
+  const own = { account, summary: parts.join(' · '), endedAtUs: slowestMs * 1_000, command };
+  return judged(about, { ...rest, ...evidence, ...own }, context);
 }
 
 /** What a search has missed depends on its runs. */
-function rangeOf({ first, plan }: FuzzSetting, runs: number): readonly string[] {
+function rangeOf({ first, plan, isChosen }: FuzzSetting, runs: number): readonly string[] {
   const { index, count } = plan.shard;
-  if (count === 1) return first > 1 ? ['--only', String(first)] : ['--runs', String(Math.max(1, runs))];
+  if (count === 1)
+    return isChosen === true ? ['--only', String(first)] : ['--runs', String(Math.max(1, runs))];
   return plan.runs === null ? [] : ['--runs', String(plan.runs), '--shard', `${index}/${count}`];
 }
 

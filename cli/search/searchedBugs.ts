@@ -1,7 +1,7 @@
 /** Which bugs a search has, as far as its result depends on that. */
 import { hasBug } from '../../model/bugs/affected.ts';
 import { propertyRecords } from '../../model/properties/all.ts';
-import { probeNames } from '../../search/counts.ts';
+import { probeNames } from '../../search/tally.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 
 /** Whether the open bugs are off although the user has not said so. */

@@ -28,56 +28,56 @@ export interface OverlapTally {
   readonly clients: Readonly<Record<SightingKind, Count & { readonly tried: number }>>;
 }
 
-const NONE: Count = { runs: 0, run: null };
-
 const tableOf = <Key extends string, Value>(
   keys: readonly Key[],
   valueOf: (key: Key) => Value,
 ): Record<Key, Value> => Object.fromEntries(keys.map((key) => [key, valueOf(key)])) as Record<Key, Value>;
 
-const NO_RUNS: OverlapTally = {
-  withoutSplitBrain: 0,
-  splitBrain: NONE,
-  overlaps: tableOf(overlapKinds, () => ({ ...NONE, longestUs: 0 })),
-  variations: { runs: 0, events: 0 },
-  clients: tableOf(sightingKinds, () => ({ ...NONE, tried: 0 })),
-};
+const NO_RUNS = ofRun({ index: 0, splitBrain: 'unknown', longestUs: {} });
 
 /**
- * @param runs - How many more runs were watched.
+ * @param runs - How many runs were watched.
  * @param eventful - Those of them that have anything to tell.
  */
-export function withRuns(
-  before: OverlapTally | null,
-  runs: number,
-  eventful: readonly RunOverlaps[],
-): OverlapTally {
-  const tally = eventful.reduce(withRun, before ?? NO_RUNS);
-  return { ...tally, withoutSplitBrain: tally.withoutSplitBrain + runs - eventful.length };
-}
+export const overlapsOf = (runs: number, eventful: readonly RunOverlaps[]): OverlapTally =>
+  eventful.map(ofRun).reduce(mergeOverlaps, { ...NO_RUNS, withoutSplitBrain: runs - eventful.length });
 
-function withRun(
-  tally: OverlapTally,
-  { index, splitBrain, longestUs, variation }: RunOverlaps,
-): OverlapTally {
-  const counted = ({ runs, run }: Count, isSeen: boolean): Count =>
-    isSeen ? { runs: runs + 1, run: Math.min(run ?? index, index) } : { runs, run };
+function ofRun({ index, splitBrain, longestUs, variation }: RunOverlaps): OverlapTally {
+  const counted = (isSeen = false): Count => (isSeen ? { runs: 1, run: index } : { runs: 0, run: null });
   return {
-    withoutSplitBrain: tally.withoutSplitBrain + Number(splitBrain === 'none'),
-    splitBrain: counted(tally.splitBrain, splitBrain === 'seen'),
-    overlaps: tableOf(overlapKinds, (kind) => {
-      const [known, us] = [tally.overlaps[kind], longestUs[kind]];
-      if (us === undefined) return known;
-      const isLongest = known.run === null || (us - known.longestUs || known.run - index) > 0;
-      return { ...known, runs: known.runs + 1, ...(isLongest && { run: index, longestUs: us }) };
-    }),
-    variations: {
-      runs: tally.variations.runs + Number(variation !== undefined),
-      events: tally.variations.events + (variation?.events ?? 0),
-    },
+    withoutSplitBrain: Number(splitBrain === 'none'),
+    splitBrain: counted(splitBrain === 'seen'),
+    overlaps: tableOf(overlapKinds, (kind) => ({
+      ...counted(longestUs[kind] !== undefined),
+      longestUs: longestUs[kind] ?? 0,
+    })),
+    variations: { runs: Number(variation !== undefined), events: variation?.events ?? 0 },
     clients: tableOf(sightingKinds, (kind) => ({
-      ...counted(tally.clients[kind], variation?.seen.includes(kind) === true),
-      tried: tally.clients[kind].tried + Number(variation?.tried.includes(kind) === true),
+      ...counted(variation?.seen.includes(kind)),
+      tried: Number(variation?.tried.includes(kind) === true),
     })),
   };
 }
+
+const added = (a: Count, b: Count): Count => ({
+  runs: a.runs + b.runs,
+  run: (a.run ?? Infinity) < (b.run ?? Infinity) ? a.run : b.run,
+});
+
+export const mergeOverlaps = (a: OverlapTally, b: OverlapTally): OverlapTally => ({
+  withoutSplitBrain: a.withoutSplitBrain + b.withoutSplitBrain,
+  splitBrain: added(a.splitBrain, b.splitBrain),
+  overlaps: tableOf(overlapKinds, (kind) => {
+    const [x, y] = [a.overlaps[kind], b.overlaps[kind]];
+    const longer = x.longestUs > y.longestUs ? x : y;
+    return { ...longer, ...added(x, y), ...(x.longestUs !== y.longestUs && { run: longer.run }) };
+  }),
+  variations: {
+    runs: a.variations.runs + b.variations.runs,
+    events: a.variations.events + b.variations.events,
+  },
+  clients: tableOf(sightingKinds, (kind) => ({
+    ...added(a.clients[kind], b.clients[kind]),
+    tried: a.clients[kind].tried + b.clients[kind].tried,
+  })),
+});

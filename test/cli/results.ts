@@ -8,5 +8,7 @@ export const linesIn = (text: string): readonly ResultLine[] =>
 export function mergedFrom(text: string): ReturnType<ResultsMerger['results']> {
   const merger = new ResultsMerger();
   for (const line of linesIn(text)) merger.add(line);
-  return merger.results();
+  const second = merger.secondPass();
+  for (const line of linesIn(text)) second?.add(line);
+  return (second ?? merger).results();
 }

@@ -92,7 +92,7 @@ export async function check(
       () => interrupted,
       context,
     );
-    const isWhole = done.length === candidates.length;
+    const isWhole = !interrupted && done.length === candidates.length;
     const rest = isWhole
       ? unusedPaths(paths, done, isIdleShard, context)
       : [ofAll(paths, INTERRUPTED, context)];

@@ -15,17 +15,16 @@ import { judgedTexts } from '../../output/report/judgedRuns.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { OwnCode } from '../../search/code/ownCode.ts';
 import { FailureFolder } from '../../search/failureFolder.ts';
-import { briefFailure, examine, failureOf } from '../../search/failureRecord.ts';
-import { failureReport, type Origin, stemOf } from '../../search/failureReport.ts';
-import { examineFirst, type FirstFailure, firstFailure } from '../../search/firstFailure.ts';
+import { type Origin, stemOf } from '../../search/failureReport.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { programFailures } from '../../search/searchRecord.ts';
-import type { Summary } from '../../search/summary.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { CheckedFile } from './checkedFiles.ts';
 import type { Candidate } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
+import { type RunPlan, runSearch, type Searched } from '../../search/runSearch.ts';
+import { mergeCounts, NO_COUNTS } from '../../../search/tally.ts';
 
 interface CodeOptions {
   /** For random faults; null: none. */
@@ -137,14 +136,13 @@ async function checkProgram(seeds: readonly string[], checking: Checking): Promi
   const subject = await code.subject(changes, { kind: 'program', seeds, hasParameter: true });
   // `check PROGRAM --fuzz 1` keeps the exit code of earlier releases.
   const runs = { ...limits, first: limits.first + 1, isChosen: limits.runs === 1 };
-  const done = await firstFailure(subject, runs, { isInterrupted });
-  if (done.isInterrupted) return null;
-  totals.runs += done.runs;
+  const done = await search(subject, runs, (_run, seed) => again(seed), checking);
+  if (done === null) return null;
+  const { account, failures } = done.evidence;
+  totals.runs += done.summary.runs;
   totals.faults += done.summary.faults;
-  accounts.push(accountOf(done));
-  if (done.found === null) return ended([]);
-  const failure = await reported(subject, done.found, (_run, seed) => again(seed), checking);
-  return ended([failure], failure.seed);
+  accounts.push(account);
+  return ended(failures, failures[0]?.seed);
 }
 
 /** @param ownSeed - Of `--seed` without a search: run 2 has its faults. */
@@ -153,21 +151,8 @@ async function checkInvariant(
   checking: Checking,
   ownSeed?: string,
 ): Promise<Judged | null> {
-  const { about, limits, changes, isInterrupted, context } = checking;
+  const { about, limits, changes, context } = checking;
   const seed = limits?.seed ?? ownSeed ?? '1';
-  const asWritten = { seed, runs: ownSeed === undefined ? 1 : 2, forMs: Number.POSITIVE_INFINITY };
-  const searches = [await firstFailure(subject, asWritten, { isInterrupted })];
-  if (limits !== null && searches[0]?.found === null)
-    searches.push(await firstFailure(subject, { ...limits, first: limits.first + 2 }, { isInterrupted }));
-  if (isInterrupted()) return null;
-  const found = searches.at(-1)?.found ?? null;
-  const sum = (of: (one: (typeof searches)[number]) => number): number =>
-    searches.reduce((total, one) => total + of(one), 0);
-  const [runs, faults, events] = [
-    sum((one) => one.runs),
-    sum((one) => one.summary.faults),
-    sum((one) => one.summary.events),
-  ];
   const again = (run: number): readonly string[] => [
     'fuzz',
     about.shown,
@@ -175,56 +160,59 @@ async function checkInvariant(
     '--only',
     String(run),
   ];
-  const account = together(...searches.map(accountOf));
-  const digest = searches.at(-1)?.summary.digest ?? '';
+  const asWritten = await search(
+    subject,
+    { seed, first: 1, runs: ownSeed === undefined ? 1 : 2 },
+    again,
+    checking,
+  );
+  const done =
+    limits !== null && asWritten?.reports.length === 0
+      ? await search(subject, { ...limits, first: limits.first + 2 }, again, checking)
+      : asWritten;
+  if (asWritten === null || done === null) return null;
+  const before = done === asWritten ? null : asWritten;
+  const counts = mergeCounts(before?.summary ?? NO_COUNTS, done.summary);
+  const account = together(before?.evidence.account ?? [], done.evidence.account);
+  const { digest, last } = done.summary;
+  const endedAtUs = last?.failure.atUs ?? 0;
+  const when = context.text({ id: 'text.aside', params: { text: moment(endedAtUs) } });
   const evidence = {
     account,
-    failures: found === null ? [] : [withoutName(await reported(subject, found, again, checking), about)],
+    // Without a search, no shorter story was looked for.
+    failures: done.evidence.failures.map((one) =>
+      limits ? one : { ...one, facts: [], sentence: one.sentence + when },
+    ),
     summary: [
-      context.text(
-        checkMessage('check.invariant', { runs, faults, hasHeld: verdictOf(account) === 'passed' }),
-      ),
+      context.text(checkMessage('check.invariant', { ...counts, hasHeld: verdictOf(account) === 'passed' })),
       ...judgedTexts(account, context, about.shown),
     ].join(' · '),
-    details: context.text(recordMessage('record.identity', { seed, digest, events })),
-    endedAtUs: found?.failure.atUs ?? 0,
-    command: again(found?.run ?? 1),
+    details: context.text(recordMessage('record.identity', { ...counts, seed, digest })),
+    endedAtUs,
+    command: again(last?.index ?? 1),
   };
   return judged({ ...about, subject: 'invariant' }, evidence, context);
 }
 
-/** The claim of a module has the name of its file, with which the line of `check` begins. */
-const withoutName = (failure: FailureRecord, { shown }: About): FailureRecord =>
-  failure.name === shown ? { ...failure, sentence: failure.sentence.replace(shown, 'claim') } : failure;
-
-/** The runs without faults do not make up for a search that had no time. */
-const accountOf = ({ summary }: { readonly summary: Summary }): Account =>
-  summary.runs > 0 ? summary.account : [runRemark('missed', 'runs', recordMessage('record.noSearch'))];
-
-/** With `--fuzz` a failure is shrunk and saved, as `zablab fuzz` does it. Otherwise `check` writes no file. */
-async function reported(
+/** Without `--fuzz`, `check` shrinks nothing and writes no file. @returns Null if it was interrupted before a failure. */
+async function search(
   subject: Subject,
-  found: FirstFailure,
+  plan: RunPlan,
   again: Origin['again'],
-  { about, limits, changes, page, isInterrupted, context }: Checking,
-): Promise<FailureRecord> {
-  if (limits === null) {
-    const asWritten = await examine(subject, { ...found, shrunk: null });
-    const failure = asWritten === null ? briefFailure(found, context) : failureOf(asWritten, context);
-    const when = context.text({ id: 'text.aside', params: { text: moment(found.failure.atUs) } });
-    // No shorter story was looked for.
-    return { ...failure, facts: [], sentence: failure.sentence + when };
-  }
-  const examined = await examineFirst(subject, found, { isOver: isInterrupted });
-  if (examined === null) return briefFailure(found, context);
-  const origin = {
-    words: [stemOf(about.shown), limits.seed],
-    file: about.shown,
-    story: null,
-    until: changes.until,
+  { about: { shown: file }, limits, changes: { until }, page, isInterrupted, context }: Checking,
+): Promise<Searched | null> {
+  const folder = new FailureFolder(undefined, context.io);
+  const origin = limits && {
+    words: [stemOf(file), limits.seed],
+    file,
+    rerun: wordsOf({ until }),
     again,
-    folder: new FailureFolder(undefined, context.io),
+    folder,
     page,
   };
-  return failureReport(origin, examined, context).record;
+  // The claim of a module has the name of its file, with which the line of `check` begins.
+  const around = { origin, isInterrupted, titles: new Map([[file, 'claim']]) };
+  const failures = limits === null ? 'explained' : 'shrunk';
+  const done = await runSearch(subject, { ...plan, endsAtFailure: true, failures }, around, context);
+  return done.summary.isInterrupted && done.reports.length === 0 ? null : done;
 }

@@ -1,17 +1,14 @@
 /** Random runs, as `zablab fuzz` does them. */
 import type { Evidence } from '../../output/report/record.ts';
 import { recordMessage } from '../../output/report/texts.ts';
-import { campaign } from '../../search/campaign.ts';
 import { FailureFolder } from '../../search/failureFolder.ts';
-import type { FailureReport } from '../../search/failureReport.ts';
+import { originOf } from '../../search/failureReport.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
-import { errorOf } from '../../search/fuzzTask.ts';
-import { startPool } from '../../search/pool.ts';
 import { searchRecord } from '../../search/searchRecord.ts';
-import { shortenFailures } from '../../search/shortenFailures.ts';
 import { subjectOf } from '../../search/subjects.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { Candidate } from './checkResult.ts';
+import { runSearch } from '../../search/runSearch.ts';
 
 interface Searched extends Pick<Evidence, 'positionOf'> {
   /** Of the story that is searched; null: the model is. */
@@ -31,21 +28,10 @@ export function searchCandidate(
     about,
     run: async (isInterrupted) => {
       const kept = { folder: new FailureFolder(undefined, context.io), page };
-      const pool = startPool(setting.workers);
-      try {
-        const listeners = { onProgress: () => {}, onBroken: () => {}, isInterrupted };
-        const { spanFrom } = await subjectOf(setting.options);
-        const done = await campaign({ ...setting, spanFrom }, pool, listeners);
-        if (done.fault !== null) throw errorOf(done.fault);
-        if (done.isInterrupted) return null;
-        const means = { pool, kept };
-        const reports: FailureReport[] = [];
-        for await (const report of shortenFailures(setting, done, means, isInterrupted, context))
-          reports.push(report);
-        return searchRecord(about, { ...places, setting, summary: done.summary, reports }, context);
-      } finally {
-        await pool.stop();
-      }
+      const around = { origin: originOf(setting, kept), isInterrupted };
+      const done = await runSearch(await subjectOf(setting.options), setting, around, context);
+      if (done.summary.isInterrupted && done.reports.length === 0) return null;
+      return searchRecord(about, { ...places, setting }, done, context);
     },
   };
 }

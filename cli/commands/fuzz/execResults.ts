@@ -23,17 +23,7 @@ import { shellWords } from '../../terminal/oneLine.ts';
 import { entryText } from './execDocuments.ts';
 import type { ExecSetting } from './execOptions.ts';
 import type { Cost, ExecReport, ListedEntry } from './execReport.ts';
-
-/** What only the runs of stories have. */
-const OF_STORIES = {
-  digests: [],
-  recoverable: 0,
-  slowestMs: 0,
-  unrecoverable: [],
-  cutShort: 0,
-  reached: {},
-  fault: null,
-};
+import { emptyChunk } from '../../search/fuzzTask.ts';
 
 export class ExecResults {
   private readonly file: OutputFile;
@@ -73,7 +63,7 @@ export class ExecResults {
       campaign,
       at: new Date().toISOString(),
       ms: Math.round(report.elapsedMs),
-      from: 0,
+      ...emptyChunk(0),
       runs,
       events,
       faults,
@@ -84,7 +74,6 @@ export class ExecResults {
       places: placesOf(account, setting.file, setting.positionOf),
       known: report.known.map((entry) => this.knownOf(entry)),
       warnings,
-      ...OF_STORIES,
       failures: named.map(({ failure: { kind, atUs = 0 }, property, index }) => ({
         index,
         failure: {

@@ -3,19 +3,17 @@ import { accountOfNotices } from '../../../apps/diagnose/configuration/notices.t
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
-  describeSwarm,
-  say,
   badIn,
+  describeSwarm,
   type Language,
   type Path,
   resolveScenario,
+  say,
   seedOfCase,
   tellWarning,
-  writeSteps,
 } from '../../../api/index.ts';
 import { optionName, type OptionsOf } from '../arguments/declaration.ts';
 import { openFile } from '../../files/inputFile.ts';
-import { type Campaign, campaign, type CampaignResult } from '../../search/campaign.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
 import { errorOf, Interruption } from '../../search/fuzzTask.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
@@ -33,9 +31,9 @@ import { type FuzzSetting, fuzzSetting } from '../../search/fuzzOptions.ts';
 import { FuzzProgress } from '../../search/fuzzProgress.ts';
 import { headingLines, summaryLines } from '../../search/fuzzOutput.ts';
 import { splitBrainLines } from '../../search/overlap/splitBrainLines.ts';
-import { type About, INTERRUPTED, type Note } from '../../output/report/record.ts';
+import type { About, Note } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
-import { failureLines, layoutOf, missedLines } from '../../output/report/text.ts';
+import { failureLines, type Layout, layoutOf, missedLines } from '../../output/report/text.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { searchRecord } from '../../search/searchRecord.ts';
 import { table } from '../../terminal/table.ts';
@@ -46,13 +44,16 @@ import { fullName } from '../../output/propertyText.ts';
 import { BUILD } from '../../../scenarios/run/version.ts';
 import { type RedisAddress, redisAddress } from '../../search/queue/address.ts';
 import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../../search/resultsFile.ts';
-import { type ShortenedFailure, shortenFailures } from '../../search/shortenFailures.ts';
 import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
 import { subjectOf } from '../../search/subjects.ts';
 import { execOptions, fuzzCommand } from './declaration.ts';
 import { fuzzMessage } from './texts.ts';
-import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
+import { type FailureReport, originOf } from '../../search/failureReport.ts';
+import { runSearch, type Surroundings } from '../../search/runSearch.ts';
+import type { Summary } from '../../search/summary.ts';
+import { harmWordsIn } from '../../../search/damage/inquiry.ts';
+import { guidedMessage } from '../../search/guidedTexts.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 
@@ -70,7 +71,8 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
   const { io, language } = context;
   const input = word === undefined ? null : openInput(word, fuzzCommand.argument.takes, io);
   const setting = input === null ? fuzzSetting(typed) : await fileSetting(input, typed, io);
-  const queue = redisAddress(typed.queue, io.env);
+  // The command that repeats a failure must work without workers.
+  const queue = setting.isChosen === true ? null : redisAddress(typed.queue, io.env);
   const subject = await subjectOf(setting.options);
   const story =
     input === null || input.kind === 'program' ? null : storyIn(input, { release: setting.release });
@@ -117,15 +119,16 @@ async function fuzzStories(word: string | undefined, typed: FuzzCommand, context
   });
   try {
     const lines = forLines(context, typed);
-    const { done, found, checked } = await search({ ...prepared, ...opened }, () => interrupted, lines);
+    const { done, checked } = await search({ ...prepared, ...opened }, () => interrupted, lines);
     const report = { command: 'fuzz', checked: [checked] };
     reports.write(report);
-    reports.printJson(report, fuzzDocument(setting, done, found, context.language));
+    reports.printJson(report, fuzzDocument(setting, done, context.language));
     const only = (index: number) => ['fuzz', ...setting.drawOptions, '--only', String(index)];
-    if (done.fault !== null) throw new InternalError(errorOf(done.fault), only(done.fault.index));
-    const failed = found.find(({ fault }) => fault !== null);
+    const { fault, isInterrupted } = done.summary;
+    if (fault !== null) throw new InternalError(errorOf(fault), only(fault.index));
+    const failed = done.reports.find((one) => one.stopped === 'fault' && !(one.fault instanceof InputError));
     if (failed !== undefined) throw new InternalError(failed.fault, only(failed.group.first.index));
-    return done.isInterrupted ? EXIT.interrupted : exitCodeOf(checked.account);
+    return isInterrupted ? EXIT.interrupted : exitCodeOf(checked.account);
   } catch (error) {
     if (error instanceof Interruption) return EXIT.interrupted;
     if (error instanceof InternalError || inputErrorLine(error, context.language) !== null) throw error;
@@ -149,76 +152,49 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   };
   for (const { sentence } of warnings) stderr.write(`${oneLine(sentence)}\n`);
   print([...headingLines(setting, columns, context, paint), ...sourceLines(queue, results, context)]);
-  const progress = new FuzzProgress(setting, context);
-  const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS, store: results };
-  const ran = await run(
-    {
-      ...setting,
-      ...chunks,
-      spanFrom: subject.spanFrom,
-      savesThreads: setting.savesThreads && queue === null,
-    },
+  const plan = {
+    ...setting,
+    ...(results && { chunkRuns: CHUNK_RUNS, store: results }),
+    savesThreads: setting.savesThreads && queue === null,
+  };
+  const around = {
+    ...progressOf(setting, context),
+    origin: originOf(setting, kept),
     pool,
-    progress,
     isInterrupted,
-    context,
-  );
-  if (ran.fault?.problem !== undefined) throw errorOf(ran.fault);
-  for (const line of harmNowLines(ran.summary, context)) progress.say(line);
-  // The story of a failure says what is left of the setup.
-  const isSetupShown = setting.runs === 1 && (isDetailed || ran.summary.groups.length === 0);
-  const swarm = isSetupShown ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
-  const setup =
-    swarm === undefined ? [] : describeSwarm(swarm).map((part) => `· ${say(part, context.language)}`);
-  print(table([[context.text({ id: 'fuzz.swarm', params: {} }), setup]], columns, paint));
-  // The reports come last, so that a harm stays on the screen.
-  const cpuMs = results === null ? ran.cpuMs : null;
-  const besides = besidesLines(setting, ran.summary, { ...layout, isDetailed }, context);
-  const isHarmed = ran.summary.harmed !== undefined;
-  if (!isHarmed) print(await splitBrainLines(what, ran.summary, layout, context));
-  print(unrecoveredLines(what, ran.summary, layout, context));
-  print(notFoundLines(setting, ran.summary, layout, context));
-  if (!isHarmed) print(besides);
-  print(summaryLines({ ...ran, cpuMs }, { setting, isDetailed }, columns, context, paint));
-  const found: ShortenedFailure[] = [];
-  const means = { pool, kept, onHarm: (line: string) => progress.say(line) };
-  for await (const one of shortenFailures(setting, ran, means, isInterrupted, context)) {
-    found.push(one);
-    results?.addFailure(one, writeSteps(withShownNames(one.story)));
-    print(failureLines(about, one.record, layout, context));
-  }
-  const done = { ...ran, cpuMs, isInterrupted: ran.isInterrupted || isInterrupted() };
-  const account = [
-    ...ran.summary.account,
-    ...(done.isInterrupted || ran.fault !== null ? [INTERRUPTED] : []),
-  ];
-  const summary = { ...ran.summary, account };
-  const checked = searchRecord(about, { setting, summary, reports: found, warnings, positionOf }, context);
-  if (isHarmed) print(besides);
+    keepsFault: true,
+    // The reports come last, so that a harm stays on the screen.
+    async onCounted(summary: Summary) {
+      for (const line of harmNowLines(summary, context)) stderr.write(`${line}\n`);
+      print(await countedLines(what, summary, layout, context));
+    },
+    onReport(report: FailureReport) {
+      results?.addFailure(report, context);
+      print(failureLines(about, report.record, layout, context));
+    },
+  };
+  const done = await runSearch(subject, plan, around, context);
+  const { summary } = done;
+  const checked = searchRecord(about, { setting, warnings, positionOf }, done, context);
+  if (summary.harmed !== undefined) print(besidesLines(setting, summary, layout, context));
   // The run of a failure may have violated more properties in the same event.
   const isListed = ({ name }: { readonly name: string }): boolean =>
     summary.groups.some(({ property }) => property === name) ||
-    badIn(account).some(
+    badIn(summary.account).some(
       (entry) => entry.name === name && 'id' in entry.text && entry.text.id === 'account.violated',
     );
-  const rest = checked.failures.slice(found.length).filter((one) => !isListed(one));
-  if (!done.isInterrupted)
+  const rest = checked.failures.slice(done.reports.length).filter((one) => !isListed(one));
+  if (!summary.isInterrupted)
     print([
       ...rest.flatMap((one) => failureLines(checked, one, layout, context)),
       ...missedLines(checked, layout, context),
     ]);
-  print(
-    harmsAgainLines(
-      found.map(({ record }) => record),
-      layout,
-      context,
-    ),
-  );
+  print(harmsAgainLines(done.evidence.failures, layout, context));
   if (results?.hasFailed === false) {
     const command = shellWords(['zablab', 'report', results.shown]);
     print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
   }
-  return { done, found, checked };
+  return { done, checked };
 }
 
 /** @returns Where else the runs come from: other machines, or a file of results. */
@@ -267,24 +243,42 @@ async function openPool(
 
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
-async function run(
-  setting: Campaign & Pick<FuzzSetting, 'find'>,
-  pool: WorkerPool,
-  progress: FuzzProgress,
-  isInterrupted: () => boolean,
-  context: Context,
-): Promise<CampaignResult> {
-  const done = await campaign(setting, pool, {
+/** Says at once when a property is violated, and when a failure has led to a harm. */
+function progressOf(setting: FuzzSetting, context: Context): Omit<Surroundings, 'origin'> {
+  const progress = new FuzzProgress(setting, context);
+  const harmful = new Set<number>();
+  return {
     onProgress: (soFar, elapsedMs) => progress.show(soFar, elapsedMs),
-    onBroken: ({ property, first }) => {
-      if (setting.find !== null) return;
+    onBroken({ property, first }) {
       const params = { property: fullName(property, context), run: first.index };
-      progress.say(context.text(fuzzMessage('fuzz.brokenNow', params)));
+      if (setting.find === null) progress.say(context.text(fuzzMessage('fuzz.brokenNow', params)));
     },
-    isInterrupted,
-  });
-  progress.clear();
-  return done;
+    onShrinking({ harm }, { first }) {
+      if (harm === undefined || first.harm !== undefined || harmful.has(first.index)) return;
+      harmful.add(first.index);
+      const text = harmWordsIn(context.language).names[harm];
+      progress.say(context.text(guidedMessage('guided.harmNow', { text, run: first.index })));
+    },
+  };
+}
+
+async function countedLines(what: Search, summary: Summary, layout: Layout, context: Context) {
+  const { setting, subject, isDetailed } = what;
+  const { columns, paint } = layout;
+  // The story of a failure says what is left of the setup.
+  const isSetupShown = setting.runs === 1 && (isDetailed || summary.groups.length === 0);
+  const swarm = isSetupShown ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
+  const setup =
+    swarm === undefined ? [] : describeSwarm(swarm).map((part) => `· ${say(part, context.language)}`);
+  const isHarmed = summary.harmed !== undefined;
+  return [
+    ...table([[context.text({ id: 'fuzz.swarm', params: {} }), setup]], columns, paint),
+    ...(isHarmed ? [] : await splitBrainLines(what, summary, layout, context)),
+    ...unrecoveredLines(what, summary, layout, context),
+    ...notFoundLines(setting, summary, layout, context),
+    ...(isHarmed ? [] : besidesLines(setting, summary, layout, context)),
+    ...summaryLines(summary, what, columns, context, paint),
+  ];
 }
 
 /** What is doubtful about the story or the `zoo.cfg`. */

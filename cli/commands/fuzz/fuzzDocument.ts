@@ -1,13 +1,14 @@
 /** The fields that only the document of `fuzz --json` has. */
 import { type Language, say, seedOfCase } from '../../../api/index.ts';
 import { explanationEntry } from '../../output/report/json.ts';
-import type { CampaignResult } from '../../search/campaign.ts';
 import type { FailureReport } from '../../search/failureReport.ts';
-import { probeNames } from '../../../search/counts.ts';
+import { byCounter, probeNames } from '../../../search/tally.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { ratesOfCpu } from '../../search/fuzzProgress.ts';
 import { overlapDocument } from '../../search/overlap/overlapSummary.ts';
 import { type Summary, verdictsOf } from '../../search/summary.ts';
+import type { Searched } from '../../search/runSearch.ts';
+import { linkOf } from '../../output/report/problems.ts';
 
 /**
  * Only `elapsedMs`, `cpuMs` and the rates depend on the machine; everything else is the same in each run of a
@@ -15,12 +16,11 @@ import { type Summary, verdictsOf } from '../../search/summary.ts';
  */
 export function fuzzDocument(
   setting: FuzzSetting,
-  { summary, elapsedMs, cpuMs, isInterrupted, hasGaps }: CampaignResult,
-  reports: readonly FailureReport[],
+  { summary, reports }: Searched,
   language: Language,
 ): Readonly<Record<string, unknown>> {
   const { profile, file, bug, release, bugs, variants, settings, servers, seed, first } = setting;
-  const { runs, events, requests, digest, cutShort } = summary;
+  const { runs, digest, cutShort, elapsedMs, cpuMs, isInterrupted, hasGaps } = summary;
   return {
     profile,
     file,
@@ -34,11 +34,7 @@ export function fuzzDocument(
     servers,
     seed,
     firstRun: first,
-    runs,
-    events,
-    requests,
-    faults: summary.faults,
-    runsWithFaults: summary.runsWithFaults,
+    ...byCounter((name) => summary[name]),
     guided: summary.guided ?? { runs: 0, branches: 0, loops: 0 },
     reusedRuns: summary.reused.runs,
     elapsedMs: Math.round(elapsedMs),
@@ -66,7 +62,7 @@ function verdicts({ recoverable, slowestMs, unrecoverable }: Summary, language: 
 }
 
 function failureEntry(report: FailureReport, { seed, story: own }: FuzzSetting, language: Language) {
-  const { group, drawn, shrunk, story, exhibit, explanation, record } = report;
+  const { group, drawn, shrunk, story, stopped, examined, record } = report;
   const { index, failure } = group.first;
   return {
     property: group.property,
@@ -86,17 +82,17 @@ function failureEntry(report: FailureReport, { seed, story: own }: FuzzSetting, 
     shrunk: shrunk && {
       steps: shrunk.steps,
       attempts: shrunk.attempts,
-      events: exhibit.failure.event,
+      events: examined?.exhibit.failure.event,
       isDone: shrunk.isDone,
-      isOutOfTime: report.isOutOfTime === true,
+      isOutOfTime: stopped === 'late',
     },
     story,
-    explanation: explanationEntry(explanation, language),
-    knownBug: report.knownBug,
-    capsule: report.capsule,
-    again: report.again,
-    replay: report.replay,
+    explanation: examined && explanationEntry(examined.explanation, language),
+    knownBug: examined?.knownBug ?? null,
+    capsule: record.saved ?? null,
+    again: record.commands?.repeat,
+    replay: record.commands?.replay ?? null,
     rerun: record.commands?.shortest ?? null,
-    link: report.link,
+    link: linkOf(record),
   };
 }

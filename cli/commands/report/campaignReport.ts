@@ -7,7 +7,7 @@ import { rate } from '../../terminal/language/fuzz.ts';
 import { LOCAL_PAGE } from '../../files/link.ts';
 import { element, escapeMarkup, page, label, ticks } from '../../output/svg.ts';
 import { fruitlessItems } from '../../search/findOutput.ts';
-import { probeNames } from '../../../search/counts.ts';
+import { probeNames } from '../../../search/tally.ts';
 import { overlapItems, type Paragraph } from '../../search/overlap/overlapSummary.ts';
 import { knownLines } from './knownFailures.ts';
 import type { MergedResults } from './mergedResults.ts';
@@ -98,7 +98,7 @@ const outcomesTable = ({ recoverable, guided, unrecoverable }: MergedResults, co
     {},
     [
       [context.text(reportMessage('report.recovered')), recoverable] as const,
-      ...(guided === 0 ? [] : [[context.text(reportMessage('report.guided')), guided] as const]),
+      ...(guided === undefined ? [] : [[context.text(reportMessage('report.guided')), guided.runs] as const]),
       ...unrecoverable.map(({ because, runs: times }) => [say(because, context.language), times] as const),
     ]
       .map(([what, times]) =>

@@ -1,11 +1,10 @@
 /** What the results of one or several machines say together. */
-import { type Account, badIn, type Message, missedIn, together } from '../../../api/index.ts';
+import { type Account, badIn, missedIn, together } from '../../../api/index.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { harmNames } from '../../../scenarios/run/harm/harm.ts';
-import { type OverlapTally, withRuns } from '../../../search/overlap/tally.ts';
+import type { OverlapTally } from '../../../search/overlap/tally.ts';
 import type { Note } from '../../output/report/record.ts';
 import type { Fruitless } from '../../search/findOutput.ts';
-import type { Unrecoverable } from '../../search/fuzzTask.ts';
 import {
   type CampaignLine,
   type ChunkLine,
@@ -15,10 +14,20 @@ import {
   placeKey,
   type ResultLine,
 } from '../../search/resultLines.ts';
-import { accountOfChunk } from '../../search/summary.ts';
 import { ChunkTimes, type Point } from './chunkTimes.ts';
 import { type Coverage, coverageOf } from './coverage.ts';
-import { RunRanges, sizeOf } from './runRanges.ts';
+import { fewestRepeats, RunRanges, sizeOf, type Span } from './runRanges.ts';
+import {
+  accountOfTally,
+  type Counts,
+  joinedGroups,
+  merge,
+  mergeCounts,
+  NO_COUNTS,
+  NO_RUNS,
+  type Tally,
+  tallyOf,
+} from '../../../search/tally.ts';
 
 interface FoundProperty {
   readonly property: string;
@@ -37,7 +46,7 @@ interface Search {
   readonly places: ReadonlyMap<string, Place>;
 }
 
-export interface MergedResults {
+export interface MergedResults extends Counts {
   /** Each campaign is judged by itself: what one has missed, another does not make up for. */
   readonly account: Account;
   readonly campaigns: readonly CampaignLine[];
@@ -58,16 +67,8 @@ export interface MergedResults {
   readonly coverage: readonly Coverage[];
   /** Lines that could not be read. */
   readonly damaged: number;
-  readonly runs: number;
-  readonly events: number;
-  readonly recoverable: number;
-  /** Number of guided runs. */
-  readonly guided: number;
-  readonly unrecoverable: readonly { readonly because: Message; readonly runs: number }[];
-  /** In how many runs each situation was reached, by name. */
-  readonly reached: Readonly<Record<string, number>>;
-  /** How many cases each property has judged. Results of earlier releases have no counts. */
-  readonly exercised: Readonly<Record<string, number>>;
+  /** Runs in chunks that overlap in part. Runs, failures and overlaps of leaders count them once, the other sums twice. */
+  readonly countedTwice: number;
   readonly found: readonly FoundProperty[];
   /** Distinct situations, reasons and violated properties after this many runs. */
   readonly saturation: readonly Point[];
@@ -77,28 +78,21 @@ export interface MergedResults {
   readonly speed: readonly Point[];
 }
 
-/** Takes one line after another, and keeps only sums. */
+interface Campaign {
+  readonly lines: CampaignLine[];
+  readonly chunks: Span[];
+  readonly done: RunRanges;
+  readonly places: Map<string, Place>;
+  tally: Tally;
+}
+
+/** Takes one line after another, and keeps only sums. If runs were done twice, `secondPass` needs the lines again. */
 export class ResultsMerger {
-  private readonly campaigns = new Map<
-    string,
-    {
-      readonly lines: CampaignLine[];
-      readonly done: RunRanges;
-      readonly places: Map<string, Place>;
-      account: Account;
-      runs: number;
-      guided: number;
-      tally: OverlapTally | null;
-      isFound: boolean;
-      cutShort: number;
-      readonly reasons: Map<string, Unrecoverable>;
-    }
-  >();
-  private readonly totals = { runs: 0, events: 0, recoverable: 0, guided: 0, damaged: 0 };
-  private readonly reached = new Map<string, number>();
-  private readonly exercised = new Map<string, number>();
-  private readonly reasons = new Map<string, { readonly because: Message; runs: number }>();
-  private readonly violated = new Map<string, { runs: number; first: number; campaign: string }>();
+  private readonly campaigns = new Map<string, Campaign>();
+  private readonly totals = { damaged: 0, countedTwice: 0 };
+  /** By campaign; null in the first pass. */
+  private chosen: ReadonlyMap<string, Map<string, number>> | null = null;
+  private hasRepeats = false;
   private readonly shortest = new Map<string, FailureLine>();
   private readonly seen = new Map<string, { runs: number; firstMs: number }>();
   private readonly accepted = new Map<string, KnownFailure>();
@@ -112,126 +106,123 @@ export class ResultsMerger {
     else if (line.type === 'chunk') this.addChunk(line);
     else {
       const known = this.shortest.get(line.property) ?? line;
-      const isShorter = (line.steps.length - known.steps.length || line.run - known.run) <= 0;
-      if (isShorter) this.shortest.set(line.property, line);
+      const order = line.steps.length - known.steps.length || line.run - known.run;
+      if (order === 0 ? line.capsule >= known.capsule : order < 0) this.shortest.set(line.property, line);
     }
   }
 
+  /** A sum cannot give back a chunk that a later one contains. @returns Null if each run was counted once. */
+  secondPass(): ResultsMerger | null {
+    if (!this.hasRepeats) return null;
+    const merger = new ResultsMerger();
+    merger.chosen = new Map([...this.campaigns].map(([name, { chunks }]) => [name, fewestRepeats(chunks)]));
+    return merger;
+  }
+
   results(): MergedResults {
-    const campaigns = [...this.campaigns.values()];
-    const found = [...this.violated].map(([property, { runs, first, campaign }]) => ({
+    const campaigns = [...this.campaigns].map(([name, one]) => ({
+      ...one,
+      name,
+      options: one.lines[0]?.options ?? [],
+      account: together(accountOfTally(one.tally), one.lines[0]?.objections ?? []),
+    }));
+    const counts = campaigns.reduce((sum, { tally }) => mergeCounts(sum, tally), NO_COUNTS);
+    const groups = campaigns
+      .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+      .flatMap(({ tally, options }) => tally.groups.map((group) => ({ ...group, options })));
+    const found = joinedGroups(groups).map(({ property, runs, first, options }) => ({
       property,
       runs,
-      first,
-      options: this.campaigns.get(campaign)?.lines[0]?.options ?? [],
+      first: first.index,
+      options,
       failure: this.shortest.get(property) ?? null,
-    }));
-    const searches = campaigns.map(({ lines: [line], account, places }) => ({
-      options: line?.options ?? [],
-      account: together(account, line?.objections ?? []),
-      places,
     }));
     const known = [...this.accepted.values()];
     return {
       ...this.totals,
-      account: ofAll(searches),
+      ...counts,
+      account: ofAll(campaigns),
       known,
       // An entry that one search has not seen may have occurred in another.
       warnings: [...this.warnings.values()].filter(
         ({ file, position }) => !known.some((one) => one.file === file && one.line === position?.line),
       ),
       campaigns: campaigns.flatMap(({ lines }) => lines.slice(0, 1)),
-      searches,
-      overlaps: campaigns.flatMap(({ lines: [line], runs, guided, tally }) =>
-        tally === null ? [] : [{ options: line?.options ?? [], runs, guided, tally }],
+      searches: campaigns,
+      overlaps: campaigns.flatMap(({ options, tally: { runs, guided, overlaps: tally } }) =>
+        tally === undefined ? [] : [{ options, runs, guided: Math.min(runs, guided?.runs ?? 0), tally }],
       ),
-      fruitless: campaigns.flatMap(({ lines: [line], runs, tally, isFound, reasons, cutShort, account }) => {
-        const options = line?.options ?? [];
+      fruitless: campaigns.flatMap(({ options, tally, account }) => {
         const harm = harmNames.find((name) =>
           options.some((word, at) => word === name && options[at - 1] === '--find'),
         );
         const isAsWritten = harm === 'outage' && badIn(account).some(({ name }) => name === LEADERLESS);
-        const isOpen = harm !== undefined && !isFound && !isAsWritten && tally === null && runs > 0;
-        return isOpen ? [{ harm, runs, options, cutShort, unrecoverable: [...reasons.values()] }] : [];
+        const isOpen = !isAsWritten && (tally.harmed ?? tally.overlaps) === undefined && tally.runs > 0;
+        return harm !== undefined && isOpen ? [{ ...tally, harm, options }] : [];
       }),
-      coverage: campaigns.map(({ lines, done, isFound }) => coverageOf(lines, done, isFound)),
-      unrecoverable: [...this.reasons.values()].sort((a, b) => b.runs - a.runs),
-      reached: Object.fromEntries(this.reached),
-      exercised: Object.fromEntries(this.exercised),
+      coverage: campaigns.map(({ lines, done, tally }) =>
+        coverageOf(lines, done, tally.harmed !== undefined),
+      ),
       found: found.sort((a, b) => gravityOf(a) - gravityOf(b) || (a.property < b.property ? -1 : 1)),
-      saturation: this.saturation(),
+      saturation: this.saturation(counts.runs),
       seenOnce: [...this.seen.values()].filter(({ runs }) => runs === 1).length,
       speed: this.times.speed(),
     };
   }
 
-  private campaignOf({ campaign }: ResultLine) {
+  private campaignOf({ campaign }: ResultLine): Campaign {
     const known = this.campaigns.get(campaign) ?? {
       lines: [],
+      chunks: [],
       done: new RunRanges(),
-      places: new Map<string, Place>(),
-      account: [],
-      runs: 0,
-      guided: 0,
-      tally: null,
-      isFound: false,
-      cutShort: 0,
-      reasons: new Map<string, Unrecoverable>(),
+      places: new Map(),
+      tally: NO_RUNS,
     };
     this.campaigns.set(campaign, known);
     return known;
   }
 
-  /** Two machines, or a campaign that continued with another number of runs, may have done runs twice. Runs and failures count once; events may count twice. */
+  /** @returns The first run of the chunk that no other chunk counts; undefined if there is none. */
+  private firstCounted(chunk: ChunkLine, span: Span): number | undefined {
+    const { done, chunks } = this.campaignOf(chunk);
+    if (this.chosen === null) {
+      chunks.push(span);
+      this.hasRepeats ||= sizeOf(done.missingIn([span[0], span[1]])) < chunk.runs;
+      return this.hasRepeats || chunk.runs === 0 ? undefined : chunk.from;
+    }
+    const chosen = this.chosen.get(chunk.campaign);
+    const first = chosen?.get(span.join());
+    chosen?.delete(span.join());
+    return first;
+  }
+
   private addChunk(chunk: ChunkLine): void {
     const campaign = this.campaignOf(chunk);
-    const { done } = campaign;
-    const range = [chunk.from, chunk.from + chunk.runs] as const;
-    const fresh = done.missingIn(range);
-    if (fresh.length === 0) return;
-    done.add(range);
-    campaign.account = together(campaign.account, accountOfChunk(chunk));
+    const [to, atMs] = [chunk.from + chunk.runs, Date.parse(chunk.at)];
+    const from = this.firstCounted(chunk, [chunk.from, to, atMs]);
+    if (from === undefined) return;
+    const isCounted = ({ index }: { readonly index: number }): boolean => index >= from;
+    const overlaps = chunk.overlaps && { overlaps: chunk.overlaps.filter(isCounted) };
+    const tally = tallyOf({
+      ...chunk,
+      from,
+      runs: to - from,
+      failures: chunk.failures.filter(isCounted),
+      ...overlaps,
+    });
+    campaign.tally = merge(campaign.tally, tally);
+    campaign.done.add([from, to]);
+    this.totals.countedTwice += from - chunk.from;
     for (const [key, place] of Object.entries(chunk.places ?? {})) campaign.places.set(key, place);
     this.addUncounted(chunk);
-    const isFresh = ({ index }: { readonly index: number }): boolean =>
-      fresh.some(([from, to]) => index >= from && index < to);
-    campaign.runs += sizeOf(fresh);
-    campaign.cutShort += chunk.cutShort;
-    campaign.isFound ||= chunk.failures.some(({ harm }) => harm !== undefined);
-    const guided = Math.min(sizeOf(fresh), chunk.guided?.runs ?? 0);
-    campaign.guided += guided;
-    this.totals.guided += guided;
-    if (chunk.overlaps !== undefined)
-      campaign.tally = withRuns(campaign.tally, sizeOf(fresh), chunk.overlaps.filter(isFresh));
-    const atMs = Date.parse(chunk.at);
+    this.times.add(atMs - Math.max(0, chunk.ms), atMs, tally.runs);
     const see = (what: string, runs: number): void => {
       const known = this.seen.get(what) ?? { runs: 0, firstMs: atMs };
       this.seen.set(what, { runs: known.runs + runs, firstMs: Math.min(known.firstMs, atMs) });
     };
-    this.times.add(atMs - Math.max(0, chunk.ms), atMs, sizeOf(fresh));
-    this.totals.runs += sizeOf(fresh);
-    this.totals.events += chunk.events;
-    this.totals.recoverable += chunk.recoverable;
-    for (const [name, runs] of Object.entries(chunk.reached)) {
-      this.reached.set(name, (this.reached.get(name) ?? 0) + runs);
-      see(name, runs);
-    }
-    for (const [name, cases] of Object.entries(chunk.exercised ?? {}))
-      this.exercised.set(name, (this.exercised.get(name) ?? 0) + cases);
-    for (const reason of chunk.unrecoverable) {
-      const { because, runs } = reason;
-      const key = JSON.stringify(because);
-      const before = campaign.reasons.get(key);
-      campaign.reasons.set(key, before === undefined ? reason : { ...before, runs: before.runs + runs });
-      this.reasons.set(key, { because, runs: (this.reasons.get(key)?.runs ?? 0) + runs });
-      see(key, runs);
-    }
-    for (const { index, failure } of chunk.failures.filter(isFresh)) {
-      const own = { runs: 0, first: index, campaign: chunk.campaign };
-      const known = this.violated.get(failure.property) ?? own;
-      this.violated.set(failure.property, { ...(index < known.first ? own : known), runs: known.runs + 1 });
-      see(failure.property, 1);
-    }
+    for (const [name, runs] of Object.entries(tally.reached)) see(name, runs);
+    for (const { because, runs } of tally.unrecoverable) see(JSON.stringify(because), runs);
+    for (const { property, runs } of tally.groups) see(property, runs);
   }
 
   private addUncounted({ known = [], warnings = [] }: ChunkLine): void {
@@ -242,7 +233,7 @@ export class ResultsMerger {
     for (const note of warnings) this.warnings.set(JSON.stringify(note), note);
   }
 
-  private saturation(): readonly Point[] {
+  private saturation(runs: number): readonly Point[] {
     const firsts = [...this.seen.values()].map(({ firstMs }) => firstMs).sort((a, b) => a - b);
     const every = Math.ceil(firsts.length / POINTS_MAX);
     const points = firsts.flatMap((ms, index) =>
@@ -250,7 +241,7 @@ export class ResultsMerger {
         ? []
         : [{ x: this.times.runsUntil(ms), y: index + 1 }],
     );
-    const last = points.at(-1)?.x === this.totals.runs ? [] : [{ x: this.totals.runs, y: firsts.length }];
+    const last = points.at(-1)?.x === runs ? [] : [{ x: runs, y: firsts.length }];
     return [{ x: 0, y: 0 }, ...points, ...last];
   }
 }

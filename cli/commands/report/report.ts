@@ -6,7 +6,7 @@ import type { OptionsOf } from '../arguments/declaration.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { keepOutput, openOutput, type OutputFile } from '../../files/files.ts';
-import { openFile } from '../../files/inputFile.ts';
+import { type InputFile, openFile } from '../../files/inputFile.ts';
 import { listNotes } from '../../output/report/markdown.ts';
 import { placedText, problemsOf } from '../../output/report/problems.ts';
 import { Reports } from '../../output/report/reports.ts';
@@ -21,6 +21,7 @@ import { knownLines } from './knownFailures.ts';
 import { type MergedResults, ResultsMerger } from './mergedResults.ts';
 import { buildsOf, resultsRecord } from './resultsRecord.ts';
 import { reportMessage } from './texts.ts';
+import { byCounter } from '../../../search/tally.ts';
 
 const DEFAULT_OUT = 'zablab-report.html';
 /** Ends each page. A file of the default name is replaced only if it is an earlier page. */
@@ -47,7 +48,8 @@ export async function report(
   try {
     file = isReplaced ? openOutput(out ?? DEFAULT_OUT, '--out', io) : null;
     reports = new Reports(options, [], context);
-    const results = await merged(files, () => interrupted, context);
+    const inputs = files.map((path) => openFile(path, reportCommand.argument.takes, io));
+    const results = await merged(inputs, () => interrupted);
     if (results === null) return EXIT.interrupted;
     const checked = resultsRecord(files, results, context);
     const page = campaignReport(results, context, checked) + MARK;
@@ -78,7 +80,8 @@ export async function report(
     const builds = buildsOf(results);
     reports.printJson(whole, {
       file: path,
-      runs,
+      ...byCounter((name) => results[name]),
+      countedTwice: results.countedTwice,
       failures: found,
       campaigns: coverage,
       builds,
@@ -106,14 +109,13 @@ function isEarlierPage(path: string): boolean {
 
 /** @returns Null if it was interrupted. @throws InputError about a file that contains no results. */
 async function merged(
-  files: readonly string[],
+  inputs: readonly InputFile[],
   isInterrupted: () => boolean,
-  { io }: Context,
+  merger = new ResultsMerger(),
 ): Promise<MergedResults | null> {
-  const merger = new ResultsMerger();
-  for (const path of files) {
+  for (const { chunks, shown: path } of inputs) {
     let [lines, whole] = [0, 0];
-    for (const { line } of readResults(openFile(path, reportCommand.argument.takes, io).chunks(), path)) {
+    for (const { line } of readResults(chunks(), path)) {
       merger.add(line);
       if (line !== null) whole++;
       if (++lines % LINES_IN_SLICE !== 0) continue;
@@ -122,5 +124,6 @@ async function merged(
     }
     if (whole === 0) throw new InputError({ id: 'wrong.noResults', params: { path } });
   }
-  return merger.results();
+  const second = merger.secondPass();
+  return second === null ? merger.results() : await merged(inputs, isInterrupted, second);
 }

@@ -19,6 +19,7 @@ export function resultsRecord(files: readonly string[], results: MergedResults, 
     ...(runs > 0 && others.length === 0 && build !== BUILD
       ? [reportMessage('report.otherBuild', { build, own: BUILD })]
       : []),
+    ...(results.countedTwice > 0 ? [reportMessage('report.countedTwice', results)] : []),
     ...(damaged > 0 ? [reportMessage('report.damaged', { lines: damaged })] : []),
   ];
   const [file = null, ...otherFiles] = new Set(campaigns.map(({ options }) => fileIn(options)));

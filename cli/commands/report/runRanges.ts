@@ -47,3 +47,29 @@ export class RunRanges {
 
 export const sizeOf = (ranges: readonly Range[]): number =>
   ranges.reduce((sum, [from, to]) => sum + to - from, 0);
+
+/** The runs of a chunk, and when it was done. */
+export type Span = readonly [...Range, atMs: number];
+
+/**
+ * Chooses chunks that have all runs. One that begins where the last one ends is preferred to one that repeats some of its runs.
+ * @returns For each chosen chunk, by `span.join()`, its first run that no earlier one has.
+ */
+export function fewestRepeats(chunks: readonly Span[]): Map<string, number> {
+  const sorted = chunks.toSorted((a, b) => a[0] - b[0] || b[1] - a[1] || a[2] - b[2]);
+  const chosen = new Map<string, number>();
+  let end = 0;
+  /** Of the chunks that begin before `end`, the one that reaches furthest. */
+  let spare: Span = [0, 0, 0];
+  const take = (span: Span): void => {
+    if (span[1] > Math.max(end, span[0])) chosen.set(span.join(), Math.max(end, span[0]));
+    end = Math.max(end, span[1]);
+  };
+  for (const span of sorted) {
+    if (span[0] > end) take(spare);
+    if (span[0] >= end) take(span);
+    else if (span[1] > spare[1]) spare = span;
+  }
+  take(spare);
+  return chosen;
+}

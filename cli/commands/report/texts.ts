@@ -25,6 +25,8 @@ export const english = {
   'report.otherBuild': (p: { build: string | null; own: string }) =>
     `These results come from another build of the model (${p.build ?? 'not recorded'}; this is ${p.own}), so their commands may give other runs.`,
   'report.damaged': (p: { lines: number }) => `${count(p.lines, 'damaged line')} could not be read.`,
+  'report.countedTwice': (p: { countedTwice: number }) =>
+    `The results overlap in ${runs(p.countedTwice)}. The numbers of runs and failures are exact; the other sums, such as events and recoveries, count the overlap twice.`,
   'report.known': () => 'Known failures, which --accept has accepted:',
   'report.knownEntry': (p: { file: string; line: number; text: string; runs: number }) =>
     `${p.file}:${p.line}: ${p.text} · ${runs(p.runs)}`,

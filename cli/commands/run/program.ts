@@ -5,12 +5,11 @@ import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import { hasExpectations } from '../../../search/subjects/expectations.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
-import { EXIT, exitCodeOf, InputError, inputErrorLine } from '../../terminal/errors.ts';
+import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { forGeneratedStory, numberOf, wordsOf } from '../../files/changes.ts';
 import { keepOutput, openOutput, type OutputFile } from '../../files/files.ts';
-import { LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
+import { LOCAL_PAGE, pageIfValid } from '../../files/link.ts';
 import { findStory, type FoundStory } from '../../files/storySource.ts';
-import { viewTarget } from '../../files/viewTarget.ts';
 import type { Program } from '../../live/programs/bundle.ts';
 import { newsLine } from '../../live/programs/programNews.ts';
 import { endText, type ProgramResult } from '../../live/programs/programResult.ts';
@@ -23,14 +22,16 @@ import { recordMessage } from '../../output/report/texts.ts';
 import { runMessage } from '../../output/runTexts.ts';
 import { OwnCode, ownProgramSubject } from '../../search/code/ownCode.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
-import { briefFailure, failureOf, programPart } from '../../search/failureRecord.ts';
-import { stemOf } from '../../search/failureReport.ts';
-import { examineFirst, firstFailure } from '../../search/firstFailure.ts';
+import { type FailureReport, type Origin, stemOf } from '../../search/failureReport.ts';
 import { Interruption } from '../../search/fuzzTask.ts';
 import { programFailures } from '../../search/searchRecord.ts';
 import { commandOnFile, shellWords } from '../../terminal/oneLine.ts';
 import type { runCommand } from './declaration.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
+import { FailureFolder } from '../../search/failureFolder.ts';
+import type { FailureGroup } from '../../../search/tally.ts';
+import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
+import { runSearch } from '../../search/runSearch.ts';
 
 type ProgramOptions = OptionsOf<typeof runCommand>;
 
@@ -88,10 +89,9 @@ export async function runProgram(program: Program, typed: ProgramOptions, contex
     const report = { command: 'run', checked: [checked] };
     const isOver = outcome.fields.interrupted !== true;
     const { stdout } = lines.io;
-    if (isOver) {
+    if (isOver || checked.failures.length > 0)
       for (const line of recordLines(checked, layoutOf(stdout, context), context)) stdout.write(`${line}\n`);
-      reports.write(report);
-    }
+    if (isOver) reports.write(report);
     reports.printJson(report, { program: shown, ...outcome.fields });
     return isOver ? exitCodeOf(checked.account) : EXIT.interrupted;
   } finally {
@@ -200,98 +200,74 @@ async function search(
   const { shown } = code.bundle;
   const print = (message: Parameters<Context['text']>[0]): void =>
     io.stdout.write(`${context.text(message)}\n`);
-  const { progress } = context;
   const subject = ownProgramSubject(code.play, { ...options, seed: undefined }, within);
-  const limits = { seed: options.seed ?? '1', runs, forMs: Number.POSITIVE_INFINITY };
-  const { found, summary, ...done } = await firstFailure(subject, limits, {
-    onProgress: (soFar) =>
-      progress.show(context.text({ id: 'program.progress', params: { done: soFar, runs } })),
-    isInterrupted,
-  }).finally(() => progress.clear());
-  if (done.isInterrupted) return stopped(setting, { runs: done.runs }, context);
-  const { account, faults, runsWithFaults, events, digest } = summary;
-  const searched = {
-    account,
-    summary: [
-      recordMessage('record.searched', { runs: done.runs, events }),
-      recordMessage('program.faultsOfRuns', summary),
-    ]
-      .map((message) => context.text(message))
-      .join(' · '),
-    details: context.text(recordMessage('record.identity', { seed: limits.seed, digest, events })),
+  const plan = { seed: options.seed ?? '1', first: 1, runs, endsAtFailure: true };
+  const origin: Origin = {
+    words: [stemOf(shown), plan.seed],
+    file: shown,
+    again: (_run, seed) => commandOf(setting, seed),
+    folder: new FailureFolder(undefined, io),
+    page: pageIfValid(io.env) ?? LOCAL_PAGE,
   };
-  if (found === null) {
-    if (verdictOf(account) === 'failed') io.stdout.write(`${searched.summary}\n`);
-    else print({ id: 'program.survived', params: { runs, faults, runsWithFaults } });
+  const onProgress = ({ runs: done }: { readonly runs: number }): void =>
+    context.progress.show(context.text({ id: 'program.progress', params: { done, runs } }));
+  const onBroken = ({ first: { index: run } }: FailureGroup): void => {
+    const { seed = '1' } = subject.draw(seedOfCase(plan.seed, run)).story;
+    print({ id: 'program.found', params: { run, runs, seed } });
+  };
+  const around = { origin, isInterrupted, onProgress, onBroken };
+  const { summary, reports, evidence } = await runSearch(subject, plan, around, context);
+  const { account, faults, runsWithFaults } = summary;
+  const [found] = reports;
+  if (found === undefined) {
+    if (summary.isInterrupted) return stopped(setting, { runs: summary.runs }, context);
+    if (verdictOf(account) === 'failed') io.stdout.write(`${evidence.summary}\n`);
+    else print({ id: 'program.survived', params: summary });
     if (within !== undefined && hasExpectations(within) && runs > 1)
       print({ id: 'program.partlyJudged', params: {} });
     if (options.record !== undefined) print({ id: 'program.notRecorded', params: { path: options.record } });
     const command = [...commandOf(setting, options.seed), '--fuzz', String(runs)];
-    return { ...searched, command, fields: { runs, faults, runsWithFaults } };
+    return { ...evidence, command, fields: { runs, faults, runsWithFaults } };
   }
-  const { run, drawn } = found;
-  const { seed = '1' } = drawn.story;
-  print({ id: 'program.found', params: { run, runs, seed } });
-  const examined = await examineFirst(subject, found, { isOver: isInterrupted });
-  const whole = await code.play({ story: drawn.story, purpose: 'judge', untilUs: untilOf(options.until) });
-  const { story } = examined ?? drawn;
-  const recorded = await runOnce(story, setting, context);
-  const command = commandOf(setting, seed);
-  const failure = {
-    ...(examined === null
-      ? briefFailure(found, context)
-      : { ...failureOf(examined, context), ...programPart(shown, examined, context) }),
-    ...kept({ ...recorded, story, run, command }, setting, context),
-  };
+  const { story } = found.drawn;
+  const whole = await code.play({ story, purpose: 'judge', untilUs: untilOf(options.until) });
+  const failure = await withRecording(found, setting, context);
   const fields = {
-    ...fieldsOf(drawn.story, whole),
-    runs: run,
+    ...fieldsOf(story, whole),
+    runs: summary.runs,
     recording: failure.saved,
+    capsule: found.record.saved ?? null,
     command: failure.commands?.repeat,
+    ...(summary.isInterrupted && ({ interrupted: true } as const)),
   };
-  return { ...searched, failures: [failure], endedAtUs: whole.atUs, command, fields };
+  return {
+    ...evidence,
+    failures: [failure],
+    endedAtUs: whole.atUs,
+    command: commandOf(setting, story.seed),
+    fields,
+  };
 }
 
-interface FailedRun extends Recorded {
-  /** The shortest story, which is the one that was recorded. */
-  readonly story: Scenario;
-  readonly run: number;
-  /** Repeats the run with all its faults. */
-  readonly command: readonly string[];
-}
-
-/** Saves the recording, and the story beside it. */
-function kept(
-  { story, recording, saved: named, run, command }: FailedRun,
-  { code, options }: Setting,
-  { io }: Context,
-): Pick<FailureRecord, 'saved' | 'commands' | 'link'> {
+/** Prints the shortest run, and saves its recording with the story beside it. */
+async function withRecording(
+  { story, group, record }: FailureReport,
+  setting: Setting,
+  context: Context,
+): Promise<FailureRecord> {
+  const [{ io }, { code, options }] = [context, setting];
   const { shown } = code.bundle;
-  const wanted = options.record ?? `${stemOf(shown)}-${run}.ndjson`;
+  const { recording, saved: named } = await runOnce(story, setting, context);
+  const wanted = options.record ?? `${stemOf(shown)}-${group.first.index}.ndjson`;
   const saved =
     recording === null || options.record !== undefined ? named : keepOutput(wanted, recording, io);
   const name = saved ?? wanted;
   const path = `${name.slice(0, name.length - extname(name).length)}.yaml`;
   const storyFile = keepOutput(path, writeStory(withShownNames(savedStory(story))), io);
-  const commands = {
-    repeat: shellWords(['zablab', ...command]),
-    shortest:
-      storyFile &&
-      shellWords(['zablab', 'run', shown, ...wordsOf({ until: options.until }), '--story', storyFile]),
-    view: commandOnFile('view', saved),
-  };
-  return { saved, commands, link: saved && linkTo(saved, io) };
-}
-
-/** @returns Null if the run is too large for a link. */
-function linkTo(file: string, io: Context['io']): string | null {
-  const page = pageAddress(undefined, io.env) ?? LOCAL_PAGE;
-  try {
-    return pageLink(page, viewTarget(file, [], [], { ...io, usedFiles: [] }));
-  } catch (error) {
-    if (inputErrorLine(error, 'en') === null) throw error;
-    return null;
-  }
+  const shortest =
+    storyFile &&
+    shellWords(['zablab', 'run', shown, ...wordsOf({ until: options.until }), '--story', storyFile]);
+  return { ...record, saved, commands: { ...record.commands, shortest, view: commandOnFile('view', saved) } };
 }
 
 /** The words after `zablab` that repeat a run. */

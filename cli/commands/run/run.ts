@@ -25,7 +25,6 @@ import { openOutput, type OutputFile } from '../../files/files.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { prepareOpenRun, type PreparedRun, withEndOfRun } from '../../files/prepareRun.ts';
 import { findAdvice, findLosses, mayLose, networkNoteOf, remedyDocument } from '../../output/remedy.ts';
-import { pageAddress } from '../../files/link.ts';
 import { INTERRUPTED, type Judged } from '../../output/report/record.ts';
 import { warnOfPasswords } from '../../files/oldPasswords.ts';
 import { Reports } from '../../output/report/reports.ts';
@@ -41,6 +40,7 @@ import { runCommand } from './declaration.ts';
 import { runMessage } from '../../output/runTexts.ts';
 import type { Io } from '../../terminal/io.ts';
 import { BUILD, buildName } from '../../../scenarios/run/version.ts';
+import { pageIfValid } from '../../files/link.ts';
 
 type RunOptions = OptionsOf<typeof runCommand>;
 
@@ -86,7 +86,7 @@ export async function run(
     const { prepared, result, isOver, fields, main } = await execute(word, open, options, watching, lines);
     // What an interrupted run has not reached is not missing from the story.
     const account = isOver ? result.account : [...badIn(result.account), INTERRUPTED];
-    const page = result.verdict === 'failed' ? pageOf(io) : null;
+    const page = result.verdict === 'failed' ? pageIfValid(io.env) : null;
     if (trace !== null || result.verdict === 'failed') warnOfPasswords(found.scenario, word, context);
     const checked = storyRecord(
       { subject: 'story', shown: word, folder: input.kind === 'builtIn' ? null : word },
@@ -116,16 +116,6 @@ export async function run(
     trace?.abandon();
     history?.abandon();
     reports?.abandon();
-  }
-}
-
-/** A wrong ZABLAB_PAGE costs only the link of a report. */
-function pageOf({ env }: Io): string | null {
-  try {
-    return pageAddress(undefined, env);
-  } catch (error) {
-    if (error instanceof InputError) return null;
-    throw error;
   }
 }
 

@@ -26,7 +26,6 @@ import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import { playStory } from '../../../scenarios/run/play.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { startPool } from '../../search/pool.ts';
-import { startShrinking, waitForShrinking } from '../../search/shrinking.ts';
 import { unbroken, wrap } from '../../terminal/width.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
@@ -34,6 +33,7 @@ import { informed } from '../../output/strict.ts';
 import { shrinkCommand } from './declaration.ts';
 import { shrinkMessage } from './texts.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
+import { shrinkInThread } from '../../search/shrinking.ts';
 
 type ShrinkOptions = OptionsOf<typeof shrinkCommand>;
 
@@ -66,15 +66,15 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
   const { progress } = context;
   try {
     // A property that was asked for gets its shortest story, whatever might follow.
-    const find = sought.property === undefined ? (sought.harm ?? 'any') : undefined;
-    const shrinking = startShrinking(pool, story, property, ATTEMPTS_MAX, find);
-    const inTime = await waitForShrinking(shrinking, {
-      msMax: Number.POSITIVE_INFINITY,
-      isInterrupted: () => interrupted,
+    const aim = sought.property === undefined && ({ find: sought.harm ?? 'any' } as const);
+    const failing = { options: null, drawn: { story, kept: 0 }, property };
+    // Only the thread has the story, so it is waited for. A second interruption ends the process.
+    const shrunk = await shrinkInThread((task) => pool.shrink({ ...failing, ...task }), {
+      ...aim,
+      attemptsMax: ATTEMPTS_MAX,
+      isOver: () => interrupted,
       onProgress: (params) => progress.show(context.text({ id: 'shrink.progress', params })),
     });
-    // Only the thread has the story. A second interruption ends the process.
-    const shrunk = inTime ?? (await shrinking.result);
     progress.clear();
     if (shrunk === null) return EXIT.interrupted;
     const lacks =

@@ -12,6 +12,7 @@ import type { ProgramResult } from '../../live/programs/programResult.ts';
 import { never } from '../../../scenarios/run/claims/forms.ts';
 import { stated } from '../../../scenarios/run/claims/stated.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import type { FoundFailure } from '../../../search/tally.ts';
 
 /** True: the claim of the test. Otherwise the name of a built-in property, or a part of the message. */
 export type Violated = true | string | RegExp;
@@ -125,13 +126,10 @@ export class Canary {
   /** Whether the failure that has ended the search is the expected one, and not a mistake. */
   isFound = false;
   /** The first failure that was not expected. */
-  other: {
-    readonly run: number;
-    readonly drawn: Drawn;
-    readonly failure: Failure;
-    readonly isEarly: boolean;
-  } | null = null;
+  other: (FoundFailure & { readonly isEarly: boolean }) | null = null;
   readonly subject: Subject;
+  /** The same runs, with the failures that are not expected. */
+  readonly ofAllFailures: Subject;
 
   constructor(subject: Subject, claim: TestTarget, violated: Violated) {
     const { properties } = claim;
@@ -147,6 +145,7 @@ export class Canary {
       return kind === 'keeperError' ? await needsFaults(subject, claim, drawn) : kind === 'own';
     };
     const runs = new WeakMap<Drawn, number>();
+    this.ofAllFailures = searched;
     this.subject = {
       ...searched,
       draw(seed) {
@@ -161,8 +160,7 @@ export class Canary {
         this.isFound = await isExpected(failure, drawn);
         if (this.isFound || failure.property.startsWith(STUCK)) return outcome;
         this.other ??= {
-          run: runs.get(drawn) ?? 1,
-          drawn: outcome.failed ?? drawn,
+          index: runs.get(drawn) ?? 1,
           failure,
           isEarly: properties.includes(failure.property) && isBeforeService(drawn.story, failure),
         };

@@ -11,10 +11,9 @@ import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import { placedIn, placesInFile } from '../../live/programs/places.ts';
 import { scopes } from '../../live/programs/programScope.ts';
 import type { FailureRecord } from '../../output/report/record.ts';
-import { failureOf, placeIn } from '../../search/failureRecord.ts';
-import { examineFirst, firstFailure, type FirstFailure } from '../../search/firstFailure.ts';
+import { placeIn } from '../../search/failureRecord.ts';
 import { InputError } from '../../terminal/errors.ts';
-import { tell } from '../../terminal/language/message.ts';
+import { type CliMessage, tell } from '../../terminal/language/message.ts';
 import { Canary, preferring, type Violated, violatedFor } from './canary.ts';
 import { requireDrawn } from './assertHolds.ts';
 import { areStories, type DrawnInvariant, type TestOptions, requireValid, RUNS } from './options.ts';
@@ -22,8 +21,10 @@ import { forUser, testContext, TestReport } from './report.ts';
 import { type Running, type Search, searchOf, watching } from './searches.ts';
 import { watchForLoops } from './watchdog.ts';
 import { performance } from 'node:perf_hooks';
-import type { Context } from '../../terminal/context.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
+import { runSearch, type Surroundings } from '../../search/runSearch.ts';
+import type { SearchPlan } from '../../../search/driver.ts';
+import type { FailureReport } from '../../search/failureReport.ts';
 
 /** @param path - The file of the test. @throws Error that describes the failure. */
 export async function requireInvariant<Memory>(
@@ -83,12 +84,11 @@ interface Result {
 class Test {
   private readonly setting: Setting;
   private readonly search: Search;
-  private readonly progress: InvariantProgress;
+  private dueMs = performance.now() + EVERY_MS;
 
   constructor(setting: Setting, search: Search) {
     this.setting = setting;
     this.search = search;
-    this.progress = new InvariantProgress(setting.name, setting.report.context);
   }
 
   /** @param asked - What is missed unless a run has seen it. */
@@ -96,11 +96,14 @@ class Test {
     const { name, report } = this.setting;
     const { context } = report;
     const { subject, claim, unseen, absent } = this.search;
-    const { found, summary } = await this.run(preferring(subject, claim.properties));
+    const {
+      reports: [found],
+      summary,
+    } = await this.run(preferring(subject, claim.properties));
     const { cutShort } = summary;
     const account = together(summary.account, asked);
-    if (found !== null) {
-      const failure = await this.recordOf(found, account);
+    if (found !== undefined) {
+      const failure = this.recordOf(found, account);
       return {
         account,
         text: () =>
@@ -127,7 +130,8 @@ class Test {
   async isViolated(violated: Violated): Promise<Result> {
     const { name, runs, report } = this.setting;
     const canary = new Canary(this.search.subject, this.search.claim, violated);
-    const { found, summary } = await this.run(canary.subject);
+    const { summary } = await this.run(canary.subject, { failures: 'counted' });
+    const { last: found = null } = summary;
     const about = { kind: 'invariant', name } as const;
     if (canary.isFound) {
       const account = [...this.missedSteps(summary.account), { ...about, outcome: 'seen' } as const];
@@ -147,7 +151,8 @@ class Test {
                 params: { runs, expected, value: violatedFor(other.failure, this.search.claim) },
               },
     );
-    const failures = other === null ? [] : [await this.recordOf(other, summary.account)];
+    const again = other && (await this.run(canary.ofAllFailures, { first: other.index, runs: 1 }));
+    const failures = again?.reports.map((one) => this.recordOf(one, summary.account)) ?? [];
     const rest = report.textOf(other === null ? summary.account : [SEARCHED], failures);
     return {
       account: [{ ...about, outcome: 'bad', text: { en: sentence } }],
@@ -164,33 +169,40 @@ class Test {
     return together(account.filter(isStep), searched.filter(isStep));
   }
 
-  private async run(subject: Subject) {
-    const { runs, seed, running } = this.setting;
+  private async run(subject: Subject, own: Partial<SearchPlan> = {}) {
+    const { runs, seed, running, report } = this.setting;
     const play: Subject['play'] = (drawn) => {
       running.seed = drawn.story.seed ?? '1';
       return subject.play(drawn);
     };
-    const limits = { seed, runs, forMs: Number.POSITIVE_INFINITY };
-    return await firstFailure({ ...subject, play }, limits, {
-      onProgress: (done) => this.progress.show(done, runs),
-    });
+    const around: Surroundings = {
+      origin: null,
+      onProgress: ({ runs: done }) => this.say({ id: 'program.progress', params: { done, runs } }),
+      onShrinking: (params) => this.say({ id: 'invariant.shrinking', params }),
+    };
+    const plan = { seed, first: 1, runs, endsAtFailure: true, ...own };
+    return await runSearch({ ...subject, play }, plan, around, report.context);
   }
 
-  /** Shrinks a failure and saves it. @throws InputError if its run does not fail again. */
-  private async recordOf(found: Omit<FirstFailure, 'group'>, account: Account): Promise<FailureRecord> {
+  /** Progress is a line from time to time, because the test runner owns the terminal. */
+  private say(message: CliMessage): void {
+    if (performance.now() < this.dueMs) return;
+    this.dueMs = performance.now() + EVERY_MS;
+    this.setting.report.note(this.setting.report.context.text(message));
+  }
+
+  /** Saves a failure under the name of the test. @throws InputError if its run does not fail again. */
+  private recordOf(found: FailureReport, account: Account): FailureRecord {
     const { path, runs, report } = this.setting;
-    const { run, drawn, failure } = found;
-    const group = { property: failure.property, first: { index: run, failure }, runs: 1, others: [] };
-    const onSteps = (steps: number): void => this.progress.shrunkTo(steps);
-    const examined = await examineFirst(this.search.subject, { ...found, group }, { onSteps });
+    const { group, drawn, story, stopped, examined, record } = found;
+    const { index: run, failure } = group.first;
     const where = [drawn.story.seed ?? '1', { run, runs }] as const;
     if (examined === null)
       throw new InputError({
         id: 'invariant.notAgain',
         params: { sentence: report.sentenceOf(failure, ...where) },
       });
-    const { exhibit, story } = examined;
-    const record = failureOf(examined, report.context);
+    const { exhibit } = examined;
     // The failure of an unmet expectation stands for its entry.
     const entry = account.find(
       ({ kind, outcome }) => outcome === 'bad' && kind !== 'property' && failure.own === true,
@@ -200,7 +212,10 @@ class Test {
       ...(entry && { kind: entry.kind, name: entry.name }),
       ...placeIn(path, exhibit.place ?? null),
       sentence: report.sentenceOf(exhibit.failure, ...where),
-      facts: story.steps.length === drawn.story.steps.length && !isLate(failure) ? [] : (record.facts ?? []),
+      facts:
+        story.steps.length === drawn.story.steps.length && !isLate(failure) && stopped === null
+          ? []
+          : (record.facts ?? []),
       steps: writeSteps(withShownNames(story)),
       ...report.save(exhibit),
     };
@@ -215,29 +230,3 @@ const ONLY_FIRST_RUN = {
 const SEARCHED = { kind: 'finding', name: 'search', outcome: 'seen' } as const;
 
 const EVERY_MS = 5_000;
-
-/** Progress of a search inside a test runner: a line from time to time, because the runner owns the terminal. */
-class InvariantProgress {
-  private readonly name: string;
-  private readonly context: Context;
-  private dueMs = performance.now() + EVERY_MS;
-
-  constructor(name: string, context: Context) {
-    this.name = name;
-    this.context = context;
-  }
-
-  show(done: number, runs: number): void {
-    this.say(() => this.context.text({ id: 'program.progress', params: { done, runs } }));
-  }
-
-  shrunkTo(steps: number): void {
-    this.say(() => this.context.text({ id: 'invariant.shrinking', params: { steps } }));
-  }
-
-  private say(text: () => string): void {
-    if (performance.now() < this.dueMs) return;
-    this.dueMs = performance.now() + EVERY_MS;
-    this.context.io.stderr.write(`${this.name}: ${text()}\n`);
-  }
-}

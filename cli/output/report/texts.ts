@@ -29,7 +29,6 @@ export const english = {
     'No verdict: nothing failed, but something that you asked for was not checked.',
   'record.missedHeading': () => 'Also, something that you asked for was not checked.',
   'record.noRuns': () => 'nothing was checked: no run was done',
-  'record.noSearch': () => 'the search had no time for a run with random faults',
   'record.interrupted': () => 'it was interrupted before its end',
   'record.story': (p: { events: number; ended: string; results: string }) =>
     `${grouped(p.events)} ${p.events === 1 ? 'event' : 'events'}, ${p.ended}; ${p.results}`,

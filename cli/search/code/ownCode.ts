@@ -21,9 +21,10 @@ import { type PlayRequest, withPlace } from '../../live/programs/playOwn.ts';
 import { endEntry, type ProgramResult } from '../../live/programs/programResult.ts';
 import { programStory, untilOf } from '../../live/programs/programStory.ts';
 import { InputError } from '../../terminal/errors.ts';
-import { newSharedProgress, newStop, readProgress, requestStop } from '../fuzzTask.ts';
 import type { Description, Printed } from './codeTask.ts';
 import { Stuck, Supervisor } from './supervisor.ts';
+import type { ShrinkOptions } from '../../../search/shrink/shrink.ts';
+import { shrinkInThread } from '../shrinking.ts';
 
 export type PlayOwn = (request: PlayRequest) => Promise<ProgramResult>;
 
@@ -43,8 +44,6 @@ export function ownProgramSubject(play: PlayOwn, changes: Changes, within?: Scen
     play: ({ story, kept }, purpose) => play({ story, kept, purpose, untilUs }),
   });
 }
-
-const POLL_MS = 50;
 
 export class OwnCode {
   readonly bundle: Bundle;
@@ -170,28 +169,16 @@ export class OwnCode {
 
   private async shrinkInvariant(
     failing: { readonly drawn: Drawn; readonly changes: Changes; readonly property: string },
-    { attemptsMax = Number.POSITIVE_INFINITY, isOver, onProgress }: Parameters<Subject['shrink']>[2],
+    options: ShrinkOptions,
   ): Promise<Shrunk | null> {
-    const [stop, sharedProgress] = [newStop(), newSharedProgress()];
-    const polling = setInterval(() => {
-      if (isOver?.() === true) requestStop(stop);
-      const progress = readProgress(sharedProgress);
-      if (progress !== null) onProgress?.(progress);
-    }, POLL_MS);
     try {
-      return await this.supervisor.ask({
-        type: 'invariant',
-        does: 'shrink',
-        ...failing,
-        attemptsMax,
-        stop,
-        sharedProgress,
-      });
+      return await shrinkInThread(
+        (task) => this.supervisor.ask({ type: 'invariant', does: 'shrink', ...failing, ...task }),
+        options,
+      );
     } catch (error) {
       if (error instanceof Stuck) return null;
       throw error;
-    } finally {
-      clearInterval(polling);
     }
   }
 

@@ -240,7 +240,7 @@ export class CommandSearch {
     const pool = poolOfThisThread(() => subject, workers);
     // The campaign counts runs in their order, and one that hangs would hold up the count.
     const onProgress: CampaignListeners['onProgress'] = (soFar, ms) =>
-      listeners.onProgress({ ...soFar, runs: ended }, ms);
+      listeners.onProgress?.({ ...soFar, runs: ended }, ms);
     const done = await campaign(
       { ...limits, options: null, seed, first: 0, chunkRuns: 1, pollMs: POLL_MS },
       pool,

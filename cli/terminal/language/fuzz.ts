@@ -6,12 +6,13 @@ const meant = (suggestion: string | null, otherwise: string): string =>
 
 const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
 
-const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault' | 'stuck' | 'long', string>> = {
+const notShrunk: Readonly<Record<'interrupted' | 'late' | 'notAgain' | 'stuck' | 'long', string>> = {
   interrupted: 'no: interrupted',
   late: 'no: nothing shorter was found in time',
   stuck: 'no: each such run takes seconds, so the search has ended with this one',
   long: 'no: the run is too long to be repeated many times',
-  fault: 'no: internal error of zablab',
+  notAgain:
+    'no: the run did not fail when it was repeated, so its code depends on something besides the seed',
 };
 
 /** With one decimal where the number is small: `0.4`, not `0`. */
@@ -53,24 +54,12 @@ export const fuzzInEnglish = {
     `${p.word}: no property is violated in this run, so there is nothing to explain or shrink`,
 
   // A campaign
-  'fuzz.heading': (p: {
-    profile: string | null;
-    file: string | null;
-    bug: string | null;
-    release: string;
-    seed: string;
-    servers: number | null;
-    workers: number;
-    savesThreads: boolean;
-  }) =>
-    [
-      p.file ?? `profile ${p.profile}`,
-      ...(p.bug === null ? [] : [`bug ${p.bug}`]),
-      `ZooKeeper\u00a0${p.release}`,
-      ...(p.servers === null ? [] : [count(p.servers, 'server')]),
-      `seed ${p.seed}`,
-      (p.savesThreads && p.workers > 1 ? 'up to ' : '') + count(p.workers, 'worker'),
-    ].join(' · '),
+  'fuzz.profile': (p: { profile: string }) => `profile ${p.profile}`,
+  'fuzz.bug': (p: { name: string }) => `bug ${p.name}`,
+  'fuzz.servers': (p: { servers: number }) => count(p.servers, 'server'),
+  'fuzz.seed': (p: { seed: string }) => `seed ${p.seed}`,
+  'fuzz.workers': (p: { workers: number; savesThreads: boolean }) =>
+    (p.savesThreads && p.workers > 1 ? 'up to ' : '') + count(p.workers, 'worker'),
   'fuzz.alsoInNewest': (p: { release: string }) =>
     `That release has other bugs, too, so half of the runs use ${p.release} with only this bug.`,
   'fuzz.otherReasons': (p: { runs: number }) =>
@@ -122,7 +111,8 @@ export const fuzzInEnglish = {
     isOutOfTime: boolean;
   }) =>
     `from ${count(p.before, 'step')} to ${p.after}, ${grouped(p.events)} events${p.isOutOfTime ? ' (stopped at its time limit; a faster machine may find a shorter story)' : p.isDone ? '' : ' (stopped at the limit of attempts)'}`,
-  'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'fault' | 'stuck' | 'long' }) => notShrunk[p.why],
+  'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'notAgain' | 'stuck' | 'long' }) => notShrunk[p.why],
+  'fuzz.shrinkError': (p: { error: string }) => `no: an error has ended the shrinking: ${p.error}`,
   'fuzz.noKnownBug': (p: { release: string }) => `unknown: no fix made after ${p.release} prevents it`,
   'fuzz.brokenAt': (p: { sentence: string; how?: string }) =>
     `This violates "${p.sentence}"${p.how === undefined ? '' : `: ${p.how}`}`,

@@ -17,6 +17,8 @@ export const chinese: Translation<typeof english> = {
   'report.otherBuild': (p) =>
     `这些结果来自模型的另一个构建（${p.build ?? '未记录'}；当前为 ${p.own}），其中的命令可能给出不同的运行。`,
   'report.damaged': (p) => `有 ${p.lines} 行已损坏，无法读取。`,
+  'report.countedTwice': (p) =>
+    `这些结果有 ${grouped(p.countedTwice)} 次运行相互重叠。运行数和失败数是准确的；事件数、恢复数等其他总数把重叠部分计了两次。`,
   'report.known': () => '--accept 已接受的已知失败：',
   'report.knownEntry': (p) => `${p.file}:${p.line}：${p.text} · ${grouped(p.runs)} 次运行`,
   'report.noRuns': () => '没有任何运行，因此未做检查。',

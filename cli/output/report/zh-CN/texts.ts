@@ -24,7 +24,6 @@ export const chinese: Translation<typeof english> = {
   'record.noVerdictHeading': () => '没有结论：没有发现失败，但要求的内容没有全部得到检查。',
   'record.missedHeading': () => '此外，要求的内容没有全部得到检查。',
   'record.noRuns': () => '未做任何检查：没有完成任何运行',
-  'record.noSearch': () => '搜索没有时间完成任何带随机故障的运行',
   'record.interrupted': () => '在结束之前被中断',
   'record.story': (p) => `${grouped(p.events)} 个事件，${p.ended}；${p.results}`,
   'record.violated': (p) => `${p.held}，${p.violated} 项被违反`,

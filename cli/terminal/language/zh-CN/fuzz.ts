@@ -5,12 +5,12 @@ import { type fuzzInEnglish, rate } from '../fuzz.ts';
 const meant = (suggestion: string | null, otherwise: string): string =>
   suggestion === null ? otherwise : `：是否想写 “${suggestion}”？`;
 
-const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault' | 'stuck' | 'long', string>> = {
+const notShrunk: Readonly<Record<'interrupted' | 'late' | 'notAgain' | 'stuck' | 'long', string>> = {
   interrupted: '未缩短：被中断',
   late: '未缩短：时间内没有更短的',
   stuck: '未缩短：这样的运行每次耗时数秒，搜索到此结束',
   long: '未缩短：这次运行太长，无法多次重复',
-  fault: '未缩短：zablab 自身出错',
+  notAgain: '未缩短：重复这次运行时没有失败，说明其代码还依赖种子以外的东西',
 };
 
 export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
@@ -38,15 +38,11 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
       : `哪次失败？请给出胶囊、故事或文件：zablab ${p.command} ack-outlives-log`,
   'wrong.nothingBreaks': (p) => `${p.word}：这次运行没有违反任何性质，无可解释，也无可缩短`,
 
-  'fuzz.heading': (p) =>
-    [
-      p.file ?? `方案 ${p.profile}`,
-      ...(p.bug === null ? [] : [`缺陷 ${p.bug}`]),
-      `ZooKeeper\u00a0${p.release}`,
-      ...(p.servers === null ? [] : [`${p.servers} 台服务器`]),
-      `种子 ${p.seed}`,
-      `${p.savesThreads && p.workers > 1 ? '最多 ' : ''}${p.workers} 个线程`,
-    ].join(' · '),
+  'fuzz.profile': (p) => `方案 ${p.profile}`,
+  'fuzz.bug': (p) => `缺陷 ${p.name}`,
+  'fuzz.servers': (p) => `${p.servers} 台服务器`,
+  'fuzz.seed': (p) => `种子 ${p.seed}`,
+  'fuzz.workers': (p) => `${p.savesThreads && p.workers > 1 ? '最多 ' : ''}${p.workers} 个线程`,
   'fuzz.alsoInNewest': (p) => `该版本还有其他缺陷，因此一半的运行使用只带这一个缺陷的 ${p.release}。`,
   'fuzz.otherReasons': (p) => `${grouped(p.runs)} 次因其他原因不可恢复（--detail 可列出）`,
   'fuzz.added': () => '每次运行都会加入请求，以及 ZooKeeper 理应承受的故障。',
@@ -74,6 +70,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.shrunkTo': (p) =>
     `从 ${p.before} 步到 ${p.after} 步，${grouped(p.events)} 个事件${p.isOutOfTime ? '；已到时间上限，更快的机器可能找到更短的故事' : p.isDone ? '' : '；已到上限，到此为止'}`,
   'fuzz.notShrunk': (p) => notShrunk[p.why],
+  'fuzz.shrinkError': (p) => `未缩短：缩短因出错而中止：${p.error}`,
   'fuzz.noKnownBug': (p) => `未知：${p.release} 之后的修复都不能避免它`,
   'fuzz.brokenAt': (p) => `这违反了“${p.sentence}”${p.how === undefined ? '' : `：${p.how}`}`,
   'fuzz.program': () => '客户端',

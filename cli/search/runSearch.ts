@@ -1,0 +1,116 @@
+/** Gives the driver of searches threads, a clock and files. `fuzz`, `check`, `run --fuzz` and invariants in tests all search through it. */
+import { performance } from 'node:perf_hooks';
+import { drive, type Host, type SearchPlan } from '../../search/driver.ts';
+import type { Subject } from '../../search/subject.ts';
+import { fullName } from '../output/propertyText.ts';
+import { type Evidence, INTERRUPTED, runRemark } from '../output/report/record.ts';
+import { recordMessage } from '../output/report/texts.ts';
+import type { Context } from '../terminal/context.ts';
+import { type Campaign, campaign, type CampaignListeners } from './campaign.ts';
+import { type FailureReport, type Origin, withFiles } from './failureReport.ts';
+import { errorOf } from './fuzzTask.ts';
+import { poolOfThisThread, startPool, type WorkerPool } from './pool.ts';
+import { shrinkInThread } from './shrinking.ts';
+import type { CampaignResult, Summary } from './summary.ts';
+import { failureOf, type Titles } from './failureRecord.ts';
+
+/** Without `options`, the subject stays in this thread. */
+export type RunPlan = SearchPlan & Partial<Campaign> & { readonly workers?: number };
+
+export interface Surroundings extends Partial<CampaignListeners>, Pick<Host<CampaignResult>, 'onShrinking'> {
+  /** Null: failures are not saved. */
+  readonly origin: Origin | null;
+  readonly titles?: Titles;
+  /** By default, threads that end with the search. */
+  readonly pool?: WorkerPool;
+  /** An internal error in a run is not thrown, but returned with the runs before it. */
+  readonly keepsFault?: boolean;
+  readonly onCounted?: (summary: Summary) => void | Promise<void>;
+  readonly onReport?: (report: FailureReport) => void;
+}
+
+export interface Searched {
+  readonly summary: Summary;
+  readonly reports: readonly FailureReport[];
+  /** The record of the search, but for its name and its command. */
+  readonly evidence: Required<Pick<Evidence, 'account' | 'failures' | 'summary' | 'details'>>;
+}
+
+const STOP_TIMEOUT_MS = 3_000;
+
+/** @throws What a run throws. */
+export async function runSearch(
+  subject: Subject,
+  plan: RunPlan,
+  around: Surroundings,
+  context: Context,
+): Promise<Searched> {
+  const { options = null, workers = 1, forMs = Infinity } = plan;
+  const { isInterrupted = () => false } = around;
+  const pool =
+    around.pool ?? (options === null ? poolOfThisThread(() => subject, workers) : startPool(workers));
+  const inPool: Subject['shrink'] = (drawn, property, shrinking) =>
+    shrinkInThread((task) => pool.shrink({ ...task, options, drawn, property }), shrinking, STOP_TIMEOUT_MS);
+  const reports: FailureReport[] = [];
+  try {
+    const done = await drive(subject, plan, {
+      isInterrupted,
+      nowMs: () => performance.now(),
+      play: () =>
+        campaign({ ...plan, options, forMs, spanFrom: subject.spanFrom }, pool, { ...around, isInterrupted }),
+      shrink: options === null ? undefined : inPool,
+      async onCounted(summary) {
+        const { fault } = summary;
+        if (fault !== null && (fault.problem !== undefined || around.keepsFault !== true))
+          throw errorOf(fault);
+        await around.onCounted?.(summary);
+      },
+      onShrinking(progress, group, groups) {
+        if (group !== groups[reports.length]) return;
+        around.onShrinking?.(progress, group, groups);
+        const params = {
+          property: fullName(group.property, context),
+          number: reports.length + 1,
+          of: groups.length,
+        };
+        const soFar = context.text({ id: 'shrink.progress', params: progress });
+        context.progress.show(`${context.text({ id: 'fuzz.shrinking', params })} · ${soFar}`);
+      },
+      onShrunk: () => context.progress.show(context.text({ id: 'progress.cause', params: {} })),
+      async onFailure(found) {
+        const told = await failureOf(found, around.titles, context);
+        const report = {
+          ...found,
+          record: around.origin ? withFiles(found, told, around.origin, context) : told,
+        };
+        reports.push(report);
+        around.onReport?.(report);
+      },
+    });
+    const summary = { ...done, isInterrupted: done.isInterrupted || isInterrupted() };
+    return { summary, reports, evidence: evidenceOf(plan, summary, reports, context) };
+  } finally {
+    if (around.pool === undefined) await pool.stop();
+  }
+}
+
+function evidenceOf(
+  { seed }: SearchPlan,
+  summary: Summary,
+  reports: readonly FailureReport[],
+  context: Context,
+): Searched['evidence'] {
+  const { account, runs, isInterrupted, fault } = summary;
+  return {
+    account: [
+      ...account,
+      ...(isInterrupted || fault !== null ? [INTERRUPTED] : []),
+      ...(runs === 0 ? [runRemark('missed', 'runs', recordMessage('record.noRuns'))] : []),
+    ],
+    failures: reports.map(({ record }) => record),
+    summary: [recordMessage('record.searched', summary), recordMessage('program.faultsOfRuns', summary)]
+      .map((message) => context.text(message))
+      .join(' · '),
+    details: context.text(recordMessage('record.identity', { ...summary, seed })),
+  };
+}

@@ -1,0 +1,232 @@
+/** What the runs of a search have given, added up. The result of `merge` does not depend on the order of the runs. */
+import { properties } from '../model/index.ts';
+import { type Account, type Entry, together } from '../scenarios/run/account/account.ts';
+import { failureEntry, PROPERTIES_JUDGED } from '../scenarios/run/account/accountOf.ts';
+import type { Failure } from '../scenarios/run/failure.ts';
+import type { HarmName } from '../scenarios/run/harm/harm.ts';
+import { mergeOverlaps, type OverlapTally, overlapsOf, type RunOverlaps } from './overlap/tally.ts';
+import type { Drawn, GuidedCounts, Outcome } from './subject.ts';
+import type { FuzzMessage } from './text/fuzz.ts';
+
+const sum = (of: (run: Outcome) => number) => ({ of, merge: (a: number, b: number) => a + b });
+const largest = (of: (run: Outcome) => number) => ({ of, merge: Math.max });
+
+/** A new row is counted, merged, saved in results, and printed by `fuzz --json` and `report --json`. */
+const counters = {
+  runs: sum(() => 1),
+  events: sum((run) => run.events),
+  /** Of programs. */
+  requests: sum((run) => run.requests),
+  faults: sum((run) => run.faults),
+  runsWithFaults: sum((run) => Number(run.faults > 0)),
+  recoverable: sum((run) => Number(run.convergence?.kind === 'recoverable')),
+  /** Virtual milliseconds that the slowest recovery took. */
+  slowestMs: largest((run) => (run.convergence?.kind === 'recoverable' ? run.convergence.tookMs : 0)),
+  /** Runs ended without a verdict, for example because of a storm of messages. */
+  cutShort: sum((run) => Number(run.isCutShort)),
+};
+
+type Counter = keyof typeof counters;
+
+export function byCounter<Value>(valueOf: (name: Counter) => Value): Record<Counter, Value> {
+  const values = {} as Record<Counter, Value>;
+  for (const name of Object.keys(counters) as Counter[]) values[name] = valueOf(name);
+  return values;
+}
+
+/** Runs that cannot recover, for the same reason. */
+interface Unrecoverable {
+  readonly because: FuzzMessage;
+  readonly runs: number;
+  /** Number of the first of them. Results of format 1 lack it. */
+  readonly first?: number;
+}
+
+export interface Counts extends Readonly<Record<Counter, number>> {
+  /** In how many runs each probe was reached, by name. */
+  readonly reached: Readonly<Record<string, number>>;
+  /** How many cases each property has judged, by name. */
+  readonly exercised: Readonly<Record<string, number>>;
+  /** The most frequent reason first. */
+  readonly unrecoverable: readonly Unrecoverable[];
+  /** Absent if no run was guided. */
+  readonly guided?: GuidedCounts;
+}
+
+export interface FoundFailure {
+  /** Number of the run in its search. */
+  readonly index: number;
+  readonly failure: Failure;
+  /** The run that has failed, if the seed does not draw it. */
+  readonly drawn?: Drawn;
+  /** In a search for a harm: it has led to that harm. */
+  readonly harm?: HarmName;
+  /** The search was for such a failure. */
+  readonly isLast?: true;
+}
+
+/** Consecutive runs, as threads send them and files of results keep them. Results of earlier releases lack some fields. */
+export interface Chunk extends Partial<Counts> {
+  readonly from: number;
+  readonly runs: number;
+  readonly account?: Account;
+  /** The digest of each run, in order. */
+  readonly digests: readonly string[];
+  readonly failures: readonly FoundFailure[];
+  /** Only of a search for split brain. The runs that it does not list had one leader at a time. */
+  readonly overlaps?: readonly RunOverlaps[];
+}
+
+/** Failures of one property. */
+export interface FailureGroup {
+  readonly property: string;
+  /** The failure with the lowest run number. */
+  readonly first: FoundFailure;
+  readonly runs: number;
+  /** Numbers of the next few runs that break it. */
+  readonly others: readonly number[];
+}
+
+/** Any runs of one search. Its size does not grow with their number. */
+export interface Tally extends Counts {
+  /** For `accountOfTally`: each outcome of each entry, as the earliest chunk has it. */
+  readonly entries: readonly { readonly from: number; readonly entry: Entry }[];
+  /** In the order of their first runs. */
+  readonly groups: readonly FailureGroup[];
+  /** The first failure that has led to the harm of the search. */
+  readonly harmed?: FoundFailure | undefined;
+  /** The failure at which a search for a bug, or for any failure, has ended. */
+  readonly last?: FoundFailure | undefined;
+  readonly overlaps?: OverlapTally | undefined;
+}
+
+export const NO_COUNTS: Counts = { ...byCounter(() => 0), reached: {}, exercised: {}, unrecoverable: [] };
+export const NO_RUNS: Tally = { ...NO_COUNTS, entries: [], groups: [] };
+
+/** Situations that a search should reach; if it does not, it proves little. */
+export const probeNames: readonly string[] = properties
+  .filter(({ mood }) => mood === 'sometimes')
+  .map(({ name }) => name);
+
+export function countsOf(index: number, run: Outcome): Counts {
+  const { convergence: end, guided } = run;
+  const [reached, exercised]: [Record<string, number>, Record<string, number>] = [{}, {}];
+  for (const { name, mood, held, exercised: cases } of run.verdicts) {
+    if (mood !== 'sometimes') exercised[name] = cases;
+    else if (held && probeNames.includes(name)) reached[name] = 1;
+  }
+  const unrecoverable =
+    end?.kind === 'unrecoverable' ? [{ because: end.because, first: index, runs: 1 }] : [];
+  return {
+    ...byCounter((name) => counters[name].of(run)),
+    reached,
+    exercised,
+    unrecoverable,
+    ...(guided && { guided }),
+  };
+}
+
+export function mergeCounts(a: Counts, b: Counts): Counts {
+  const guided = ofBoth(a.guided, b.guided, sumsOf);
+  const firstOf = ({ first = Infinity }: Unrecoverable): number => first;
+  const reasonOf = ({ because }: Unrecoverable): string => JSON.stringify(because);
+  return {
+    ...byCounter((name) => counters[name].merge(a[name], b[name])),
+    reached: sumsOf(a.reached, b.reached),
+    exercised: sumsOf(a.exercised, b.exercised),
+    unrecoverable: joined([...a.unrecoverable, ...b.unrecoverable], firstOf, reasonOf, (one, later) => ({
+      ...one,
+      runs: one.runs + later.runs,
+    })).sort((x, y) => y.runs - x.runs || firstOf(x) - firstOf(y) || (reasonOf(x) < reasonOf(y) ? -1 : 1)),
+    ...(guided && { guided }),
+  };
+}
+
+export const groupOf = (first: FoundFailure): FailureGroup => ({
+  property: first.failure.property,
+  first,
+  runs: 1,
+  others: [],
+});
+
+export function tallyOf(chunk: Chunk): Tally {
+  const { from, runs, failures, overlaps, guided, reached = {}, exercised = {}, unrecoverable = [] } = chunk;
+  const counts = byCounter((name) => chunk[name] ?? 0);
+  // Results of 0.2.0 and earlier show only their failures, and whether any property had a case.
+  const isJudged = (): boolean =>
+    runs > counts.cutShort && (counts.requests > 0 || Object.values(exercised).some((cases) => cases > 0));
+  const account = chunk.account ?? (isJudged() ? [PROPERTIES_JUDGED] : []);
+  return {
+    ...counts,
+    reached,
+    exercised,
+    unrecoverable,
+    ...(guided && { guided }),
+    entries: [...account, ...failures.map(({ failure }) => failureEntry(failure))].map((entry) => ({
+      from,
+      entry,
+    })),
+    groups: joinedGroups(failures.map(groupOf)),
+    harmed: failures.find(({ harm }) => harm !== undefined),
+    last: failures.find(({ isLast }) => isLast),
+    overlaps: overlaps && overlapsOf(runs, overlaps),
+  };
+}
+
+/** The two tallies have no run in common. */
+export const merge = (a: Tally, b: Tally): Tally => ({
+  ...mergeCounts(a, b),
+  entries: joined(
+    [...a.entries, ...b.entries],
+    ({ from }) => from,
+    ({ entry }) => `${entry.outcome} ${entry.kind} ${entry.name}`,
+    (one, { entry: { runs = 0 } }) =>
+      runs === 0 ? one : { ...one, entry: { ...one.entry, runs: runs + (one.entry.runs ?? 0) } },
+  ),
+  groups: joinedGroups([...a.groups, ...b.groups]),
+  harmed: ofBoth(a.harmed, b.harmed, earlier),
+  last: ofBoth(a.last, b.last, earlier),
+  overlaps: ofBoth(a.overlaps, b.overlaps, mergeOverlaps),
+});
+
+export const accountOfTally = ({ entries }: Tally): Account => together(entries.map(({ entry }) => entry));
+
+const OTHERS_MAX = 5;
+
+export const joinedGroups = <Group extends FailureGroup>(groups: Group[]): Group[] =>
+  joined(
+    groups,
+    ({ first }) => first.index,
+    ({ property }) => property,
+    (one, later) => ({
+      ...one,
+      runs: one.runs + later.runs,
+      others: [...one.others, later.first.index, ...later.others].sort((a, b) => a - b).slice(0, OTHERS_MAX),
+    }),
+  );
+
+/** @returns One item for each key, in the order of their runs. */
+function joined<Item>(
+  items: Item[],
+  runOf: (item: Item) => number,
+  keyOf: (item: Item) => string,
+  join: (earliest: Item, later: Item) => Item,
+): Item[] {
+  const byKey = new Map<string, Item>();
+  for (const item of items.sort((a, b) => runOf(a) - runOf(b) || 0)) {
+    const key = keyOf(item);
+    byKey.set(key, ofBoth(byKey.get(key), item, join) ?? item);
+  }
+  return [...byKey.values()];
+}
+
+function sumsOf<Key extends string>(a: Readonly<Record<Key, number>>, b: Readonly<Record<Key, number>>) {
+  const sums: Record<Key, number> = { ...a };
+  for (const key in b) sums[key] = (Object.hasOwn(a, key) ? a[key] : 0) + b[key];
+  return sums;
+}
+
+const earlier = (a: FoundFailure, b: FoundFailure): FoundFailure => (a.index < b.index ? a : b);
+
+const ofBoth = <Value>(a: Value | undefined, b: Value | undefined, join: (a: Value, b: Value) => Value) =>
+  a === undefined || b === undefined ? (a ?? b) : join(a, b);

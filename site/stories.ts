@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { storyNamed } from '../api/index.ts';
-import { parse } from '../cli/commands/arguments/parse.ts';
+import { parse } from '../cli/arguments/parse.ts';
 import { commands } from '../cli/commands/commandTable.ts';
 import { type Changes, settingsOf } from '../cli/files/changes.ts';
 import type { PageParameters } from '../cli/files/link.ts';

@@ -1,5 +1,5 @@
 /** All commands, in the order of the help page. An action is loaded when its command is run. */
-import { type Command, commandOf } from './arguments/declaration.ts';
+import { type Command, commandOf } from '../arguments/declaration.ts';
 import { checkCommand } from './check/declaration.ts';
 import { checkHelp } from './check/zh-CN/declaration.ts';
 import { checkHistoryCommand } from './checkHistory/declaration.ts';

@@ -12,8 +12,9 @@ import type { Io } from '../terminal/io.ts';
 import { commands } from '../commands/commandTable.ts';
 import { commandForBug, jiraNumberIn, onlyStoryAbout, search } from '../commands/list/search.ts';
 import { bugMessage } from '../commands/list/texts.ts';
-import { isOption, parse } from '../commands/arguments/parse.ts';
+import { isOption, parse } from '../arguments/parse.ts';
 import { PLAIN_STORY } from '../../scenarios/story/intervention/firstStarts.ts';
+import { valuesOf } from '../arguments/values.ts';
 
 /** The words after `zablab`. */
 type Line = readonly string[];
@@ -54,6 +55,7 @@ function refusalOf([name = '', ...rest]: Line, io: Place): unknown {
     if (command === undefined)
       throw new InputError({ id: 'wrong.command', params: { word: name, suggestion: null } });
     const { words, options } = parse(rest, command, commands);
+    valuesOf(command.options, options);
     const takes = command.argument?.takes;
     const inputs =
       takes === undefined ? [] : words.map((word) => openInput(word.replace(/@[^/]*$/, ''), takes, io));

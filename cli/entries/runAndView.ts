@@ -3,7 +3,7 @@ import { languageFor } from '../terminal/context.ts';
 import { EXIT } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import { tell } from '../terminal/language/message.ts';
-import { DEFAULT_STORY } from '../commands/arguments/sharedOptions.ts';
+import { DEFAULT_STORY } from '../arguments/sharedOptions.ts';
 import { main } from './zablab.ts';
 
 /**

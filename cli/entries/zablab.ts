@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type Language, suggest } from '../../api/index.ts';
-import type { Command } from '../commands/arguments/declaration.ts';
-import { isOption, misplacedOption, parse } from '../commands/arguments/parse.ts';
+import type { Command } from '../arguments/declaration.ts';
+import { isOption, misplacedOption, parse } from '../arguments/parse.ts';
 import { commands } from '../commands/commandTable.ts';
 import { type Context, contextOf, languageFor, ownVersion, unwrittenLine } from '../terminal/context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError, withAdvice } from '../terminal/errors.ts';
@@ -14,6 +14,7 @@ import type { Io } from '../terminal/io.ts';
 import { tell } from '../terminal/language/message.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { withoutPassword, withoutPasswords } from '../terminal/passwords.ts';
+import { valuesOf } from '../arguments/values.ts';
 
 /**
  * @param argv - The arguments after `zablab`.
@@ -55,13 +56,13 @@ async function answer(argv: readonly string[], context: Context): Promise<number
     // A misspelt command is not taken for a verb.
     if (verb === undefined || (verb.verb !== name && suggest(name, commandNames) !== null))
       throw await unknownCommand(name, context);
-    const { pageText } = await import('../commands/arguments/helpPages.ts');
-    const { verbPage } = await import('../commands/arguments/verbPage.ts');
+    const { pageText } = await import('../arguments/helpPages.ts');
+    const { verbPage } = await import('../arguments/verbPage.ts');
     stdout.write(pageText(verbPage(verb, context.language), context));
     return EXIT.ok;
   }
   if (command === undefined || first === 'help' || typed.some(asksForPage)) {
-    const { commandPage, mainPage, pageText } = await import('../commands/arguments/helpPages.ts');
+    const { commandPage, mainPage, pageText } = await import('../arguments/helpPages.ts');
     const { language } = context;
     const page = command === undefined ? mainPage(commands, language) : commandPage(command, language);
     stdout.write(pageText(page, context));
@@ -88,6 +89,8 @@ async function perform(command: Command, argv: readonly string[], context: Conte
       context.progress.show(
         context.text({ id: 'progress.files', params: { names: oneLine(words.join(' ')) } }),
       );
+    // Refuses a wrong option, whether or not the action reads it.
+    valuesOf(command.options, options);
     const action = await command.load();
     const code = await action(words, options, context);
     if (code === EXIT.interrupted) await leaveReports({ how: 'interrupted' });

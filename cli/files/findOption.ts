@@ -9,9 +9,9 @@ import { chinese } from './zh-CN/findOption.ts';
 import { propertyTitle } from '../../model/index.ts';
 
 export const english = {
-  'wrong.find': (p: { word: string; suggestion: string | null; takesProperty: boolean }) =>
+  'wrong.find': (p: { word: string; suggestion: string | null }) =>
     p.suggestion === null
-      ? `--find: expected ${alternatives([...harmNames, ...(p.takesProperty ? ['the name of a property'] : [])], 'en')}, found "${p.word}"`
+      ? `--find: expected ${alternatives([...harmNames, 'the name of a property'], 'en')}, found "${p.word}"`
       : `--find: unknown word "${p.word}": did you mean "${p.suggestion}"?`,
   'find.notViolated': (p: { word: string; property: string }) =>
     `${p.word}: "${p.property}" is not violated in this run`,
@@ -22,11 +22,11 @@ export const english = {
 const findMessage = messagesOf(english, chinese);
 
 /** @throws InputError unless the word names a harm. */
-export function harmToFind(word: string, properties: readonly string[] = []): HarmName {
+function harmToFind(word: string): HarmName {
   const harm = harmNames.find((name) => name === word);
   if (harm !== undefined) return harm;
-  const suggestion = suggest(word, [...harmNames, ...properties]);
-  throw new InputError(findMessage('wrong.find', { word, suggestion, takesProperty: properties.length > 0 }));
+  const suggestion = suggest(word, [...harmNames, ...propertyWords]);
+  throw new InputError(findMessage('wrong.find', { word, suggestion }));
 }
 
 /** At most one of them. */
@@ -38,9 +38,7 @@ export interface Sought {
 /** For `shrink` and `explain`. @throws InputError unless the word names a harm or a property. */
 export function soughtBy(word: string | undefined): Sought {
   if (word === undefined) return {};
-  return propertyWords.includes(word)
-    ? { property: propertyNamed(word) }
-    : { harm: harmToFind(word, propertyWords) };
+  return propertyWords.includes(word) ? { property: propertyNamed(word) } : { harm: harmToFind(word) };
 }
 
 /** @param words - The story and its options. @param command - `shrink` needs a violation to begin with; `fuzz` does not. */

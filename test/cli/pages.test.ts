@@ -1,6 +1,6 @@
 /** The help pages and their language. */
 import { describe, expect, it } from 'vitest';
-import { optionName } from '../../cli/commands/arguments/declaration.ts';
+import { optionName } from '../../cli/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { widthOf } from '../../cli/terminal/width.ts';
 import { zablab } from './terminal.ts';

@@ -17,7 +17,11 @@ afterAll(() => folder.remove());
 const path = join(folder.path, 'results.ndjson');
 
 /** Every tenth run breaks a property, and run 150 reaches something rare. */
-const chunkOf = ({ from, count }: Pick<ChunkTask, 'from' | 'count'>): ChunkResult => {
+const chunkOf = ({
+  from,
+  count,
+  endsAtFailure,
+}: Pick<ChunkTask, 'from' | 'count' | 'endsAtFailure'>): ChunkResult => {
   const indices = Array.from({ length: count }, (_, index) => from + index);
   return {
     from,
@@ -31,7 +35,11 @@ const chunkOf = ({ from, count }: Pick<ChunkTask, 'from' | 'count'>): ChunkResul
     reached: { common: count, ...(indices.includes(150) ? { rare: 1 } : {}) },
     failures: indices
       .filter((index) => index % 10 === 7)
-      .map((index) => ({ index, failure: { property: 'agreement', event: 1, atUs: 1, message: null } })),
+      .map((index) => ({
+        index,
+        failure: { property: 'agreement', event: 1, atUs: 1, message: null },
+        ...(endsAtFailure === true && { isLast: true }),
+      })),
     exercised: { agreement: count },
     fault: null,
   };
@@ -75,7 +83,7 @@ async function search(name: string, setting: Partial<Campaign>, threads: Threads
   };
   const store = open('1', name);
   store.begin();
-  const { summary } = await campaign(
+  const summary = await campaign(
     { options: null, seed: '1', first: 0, runs: 400, forMs: Infinity, chunkRuns: 100, store, ...setting },
     pool,
     { onProgress: () => {}, onBroken: () => {}, isInterrupted: () => asked.length >= chunksMax },
@@ -106,7 +114,8 @@ it('the runs of stopped chunks are kept, and only the others are played later', 
   expect(second.asked).toEqual(['40+60', '205+100', '305+95']);
   expect(second.reported()).toMatchObject({ runs: 400, events: 4_000, found: [{ runs: 40 }] });
   const whole = await search('whole.ndjson', {});
-  expect({ ...second.summary, reused: null }).toEqual({ ...whole.summary, reused: null });
+  const others = { reused: null, elapsedMs: 0 };
+  expect({ ...second.summary, ...others }).toEqual({ ...whole.summary, ...others });
 });
 
 it('a campaign whose time ends counts the results that it has not come to', async () => {

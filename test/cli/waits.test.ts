@@ -1,17 +1,17 @@
 /** The runs and events that a command plays up to its finished report. If one rises, a wait has become longer. */
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { files } from '../../bench/workloads/waits.ts';
-import { campaign } from '../../cli/search/campaign.ts';
 import { FailureFolder } from '../../cli/search/failureFolder.ts';
 import { harmNowLines } from '../../cli/search/findOutput.ts';
 import { type CampaignOptions, fuzzSetting } from '../../cli/search/fuzzOptions.ts';
 import { poolOfThisThread } from '../../cli/search/pool.ts';
-import { shortenFailures } from '../../cli/search/shortenFailures.ts';
 import { subjectOf } from '../../cli/search/subjects.ts';
 import { contextOf } from '../../cli/terminal/context.ts';
 import { processIo } from '../../cli/terminal/io.ts';
 import { World } from '../../sim/index.ts';
 import { folderWith, zablab } from './terminal.ts';
+import { runSearch } from '../../cli/search/runSearch.ts';
+import { originOf } from '../../cli/search/failureReport.ts';
 
 const folder = folderWith({ 'failing.yaml': (files['failing.yaml'] ?? '').replace('6000', '300') });
 afterAll(() => folder.remove());
@@ -39,15 +39,14 @@ async function searched(typed: CampaignOptions) {
   const context = contextOf({ ...processIo(), directory: folder.path }, 'en');
   const setting = fuzzSetting(typed);
   const subject = await subjectOf(setting.options);
-  const [pool, isInterrupted] = [poolOfThisThread(() => subject), (): boolean => false];
-  const quiet = { onProgress: () => {}, onBroken: () => {}, isInterrupted };
-  const done = await campaign({ ...setting, spanFrom: subject.spanFrom }, pool, quiet);
-  const early = harmNowLines(done.summary, context);
   const kept = { folder: new FailureFolder(undefined, context.io), page: 'http://localhost/' };
-  const steps = [];
-  for await (const { story } of shortenFailures(setting, done, { pool, kept }, isInterrupted, context))
-    steps.push(story.steps.length);
-  return { runs: done.summary.runs, early, steps };
+  const around = { pool: poolOfThisThread(() => subject), origin: originOf(setting, kept) };
+  const { summary, reports } = await runSearch(subject, setting, around, context);
+  return {
+    runs: summary.runs,
+    early: harmNowLines(summary, context),
+    steps: reports.map(({ story }) => story.steps.length),
+  };
 }
 
 it('a failing run, which says what it is doing', async () => {

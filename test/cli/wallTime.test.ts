@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { wallTime } from '../../cli/search/fuzzOptions.ts';
+import { wallTime } from '../../cli/arguments/values.ts';
 
 it.each([
   ['500ms', 500],

@@ -2,7 +2,7 @@
 import { cpSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { optionName, type Options } from '../../cli/commands/arguments/declaration.ts';
+import { optionName, type Options } from '../../cli/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { isFull } from '../support/amount.ts';
 import { freePort } from '../support/freePort.ts';

@@ -1,7 +1,7 @@
 /** A search for split brain says when two leaders overlapped, and what the clients of a variation saw. */
 import { expect, it } from 'vitest';
 import { readStory, resolveScenario, runScenario } from '../../api/index.ts';
-import { type RunOverlaps, withRuns } from '../../search/overlap/tally.ts';
+import { mergeOverlaps, overlapsOf, type RunOverlaps } from '../../search/overlap/tally.ts';
 import { withOverlaps } from '../../search/overlap/withOverlaps.ts';
 import { storySubject } from '../../search/subjects/stories.ts';
 
@@ -75,8 +75,10 @@ it('sums up runs in any order: the longest overlap, and the first run of each si
     variation: { events: 1, tried: ['staleRead'], seen: index > 2 ? ['staleRead'] : [] },
   });
   const runs = [runOf(2, 5), runOf(4, 7), runOf(9, 7)];
-  const tally = withRuns(null, 10, runs);
-  expect(withRuns(withRuns(null, 6, runs.slice(1).toReversed()), 4, runs.slice(0, 1))).toEqual(tally);
+  const tally = overlapsOf(10, runs);
+  expect(mergeOverlaps(overlapsOf(6, runs.slice(1).toReversed()), overlapsOf(4, runs.slice(0, 1)))).toEqual(
+    tally,
+  );
   expect(tally).toMatchObject({
     withoutSplitBrain: 9,
     overlaps: { leading: { runs: 3, run: 4, longestUs: 7 }, established: { runs: 0, run: null } },

@@ -36,7 +36,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   scenarios: ['text', 'story', 'run'],
   clients: ['host', 'history', 'session', 'program', 'recipes'],
   apps: ['serve', 'diagnose', 'conform'],
-  cli: ['terminal', 'files', 'output', 'live', 'real', 'search', 'commands', 'entries'],
+  cli: ['terminal', 'files', 'arguments', 'output', 'live', 'real', 'search', 'commands', 'entries'],
   viz: [
     'look',
     'trace',
@@ -109,7 +109,7 @@ const forbidden: IForbiddenRuleType[] = [
     name: 'a command imports no other command',
     severity: 'error',
     from: { path: '^cli/commands/([^/]+)/' },
-    to: { path: '^cli/commands/[^/]+/', pathNot: '^cli/commands/($1|arguments)/' },
+    to: { path: '^cli/commands/[^/]+/', pathNot: '^cli/commands/$1/' },
   },
   // A mistake in shared code would be in the prediction too.
   {

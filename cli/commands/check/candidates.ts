@@ -1,7 +1,7 @@
 /** Lists what `zablab check` checks: built-in stories, the files of its paths, and random runs. */
 import { applySettings, stories } from '../../../api/index.ts';
-import type { OptionsOf } from '../arguments/declaration.ts';
-import type { checkCommand } from './declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
+import { checkCommand } from './declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError, inputErrorLine } from '../../terminal/errors.ts';
 import {
@@ -15,8 +15,8 @@ import { type CheckedFile, filesOf } from './checkedFiles.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { untilOf } from '../../live/programs/programStory.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
-import { type CampaignOptions, fuzzSetting, limitsOf, RUNS_MAX, wallTime } from '../../search/fuzzOptions.ts';
-import { type Shard, shardOf, WHOLE } from '../../search/shard.ts';
+import { type CampaignOptions, fuzzSetting, limitsOf } from '../../search/fuzzOptions.ts';
+import { type Shard, WHOLE } from '../../search/shard.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
 import { isReported } from '../../output/report/reports.ts';
@@ -27,6 +27,7 @@ import { codeCandidate, hasProgram } from './checkProgram.ts';
 import { searchCandidate } from './checkSearch.ts';
 import { storyCandidate } from './checkStory.ts';
 import { checkMessage } from './texts.ts';
+import { valuesOf } from '../../arguments/values.ts';
 
 type SelectionOptions = OptionsOf<typeof checkCommand>;
 
@@ -53,20 +54,20 @@ export async function selection(
   typed: SelectionOptions,
   context: Context,
 ): Promise<Selection> {
-  const shard = typed.shard === undefined ? WHOLE : shardOf(typed.shard);
+  const { shard = WHOLE, fuzz } = valuesOf(checkCommand.options, typed);
   const page = pageAddress(typed.page, context.io.env);
   const all = await filesOf(paths, typed.exclude ?? [], context.io);
   const files = all.filter((file) => 'subject' in file);
   requireUsed(paths, files, typed);
   if (untilOf(typed.until) !== null && !(await hasProgram(files, context)))
-    throw new InputError({ id: 'wrong.untilOfPrograms', params: {} });
+    throw new InputError({ id: 'wrong.onlyOfPrograms', params: { option: '--until' } });
   const isHomework = files.length > 0 && files.every(({ subject }) => subject === 'homework');
-  const { until, fuzz, noBuiltIn = isHomework, ...options } = typed;
+  const { until, noBuiltIn = isHomework, ...options } = typed;
   const searched =
     files.filter(({ subject }) => subject !== 'capsule' && subject !== 'homework').length +
     (noBuiltIn ? 0 : 1);
   // With `--fuzz`, the seed is that of the search.
-  const search = fuzz === undefined ? null : { ...options, ...budgetOf(fuzz, searched, shard) };
+  const search = fuzz === undefined ? null : { ...options, ...limitOfEach(fuzz, searched, shard) };
   const changes = search === null ? options : { ...options, seed: undefined };
   requireValid(changes);
   if (search !== null) limitsOf(search);
@@ -110,12 +111,11 @@ export async function selection(
 function requireUsed(
   paths: readonly string[],
   files: readonly CheckedFile[],
-  { fuzz, workers, noBuiltIn }: SelectionOptions,
+  { fuzz, noBuiltIn }: SelectionOptions,
 ): void {
   if (paths.length === 0 && noBuiltIn === true) throw new InputError(checkMessage('wrong.noPaths'));
   if (paths.length > 0 && files.length === 0)
     throw new InputError(checkMessage('wrong.nothingToCheck', { folder: paths.join(', ') }));
-  if (workers !== undefined && fuzz === undefined) throw new InputError(checkMessage('wrong.workers'));
   if (
     fuzz !== undefined &&
     files.length > 0 &&
@@ -212,18 +212,14 @@ async function storySearch(
   }
 }
 
-/**
- * How much `zablab check` searches beyond the files: `--fuzz 500` or `--fuzz 60s`.
- * @param parts - What shares the time.
- * @returns The limit of each search, as options of `zablab fuzz`.
- * @throws InputError if it is neither a number of runs nor a time.
- */
-function budgetOf(typed: string, parts: number, shard: Shard): CampaignOptions {
-  const runs = /^\d{1,10}$/.test(typed) ? Number(typed) : null;
-  if (runs !== null && runs >= 1 && runs < shard.count)
-    throw new InputError(checkMessage('wrong.budgetOfShards', { runs, shards: shard.count }));
-  if (runs !== null && runs >= 1 && runs <= RUNS_MAX) return { runs: typed };
-  const ms = runs === null ? wallTime(typed) : null;
-  if (ms === null) throw new InputError(checkMessage('wrong.budget', { word: typed }));
-  return { for: `${Math.max(0.001, ms / Math.max(1, parts) / 1_000).toFixed(3)}s` };
+/** @param parts - What shares the time. @returns The limit of each search, as options of `zablab fuzz`. */
+function limitOfEach(
+  budget: { runs: number } | { ms: number },
+  parts: number,
+  shard: Shard,
+): CampaignOptions {
+  if ('ms' in budget)
+    return { for: `${Math.max(0.001, budget.ms / Math.max(1, parts) / 1_000).toFixed(3)}s` };
+  if (budget.runs >= shard.count) return { runs: String(budget.runs) };
+  throw new InputError(checkMessage('wrong.budgetOfShards', { ...budget, shards: shard.count }));
 }

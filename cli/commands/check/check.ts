@@ -13,7 +13,7 @@ import {
   remarkText,
   say,
 } from '../../../api/index.ts';
-import type { OptionsOf } from '../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import { selection } from './candidates.ts';
 import type { Candidate, CheckResult } from './checkResult.ts';
 import { errorsOf, placedText, placeOf, repeatOf } from '../../output/report/problems.ts';

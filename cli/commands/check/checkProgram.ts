@@ -16,7 +16,7 @@ import { recordMessage } from '../../output/report/texts.ts';
 import { OwnCode } from '../../search/code/ownCode.ts';
 import { FailureFolder } from '../../search/failureFolder.ts';
 import { type Origin, stemOf } from '../../search/failureReport.ts';
-import type { FuzzSetting } from '../../search/fuzzOptions.ts';
+import type { Limits } from '../../search/fuzzOptions.ts';
 import { programFailures } from '../../search/searchRecord.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
@@ -28,7 +28,7 @@ import { mergeCounts, NO_COUNTS } from '../../../search/tally.ts';
 
 interface CodeOptions {
   /** For random faults; null: none. */
-  readonly limits: Pick<FuzzSetting, 'seed' | 'first' | 'runs' | 'forMs' | 'workers' | 'savesThreads'> | null;
+  readonly limits: Limits | null;
   readonly changes: Changes;
   /** Address of the page for links. */
   readonly page: string;

@@ -1,6 +1,17 @@
-import { type Declaration, flag, repeated, valued } from '../arguments/declaration.ts';
-import { ensembleOptions, page, programLimit, reportOptions, workers } from '../arguments/sharedOptions.ts';
+import { type Declaration, flag, repeated, valued } from '../../arguments/declaration.ts';
+import {
+  ensembleOptions,
+  page,
+  programLimit,
+  reportOptions,
+  workers,
+} from '../../arguments/sharedOptions.ts';
 import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
+import { RUNS_MAX } from '../../search/searchOptions.ts';
+import { shardOf } from '../../search/shard.ts';
+import { wallTime } from '../../arguments/values.ts';
+import { InputError } from '../../terminal/errors.ts';
+import { checkMessage } from './texts.ts';
 
 export const checkCommand = {
   name: 'check',
@@ -27,9 +38,12 @@ export const checkCommand = {
       'N|TIME',
       '60s',
       'also search with random faults: one search for each story, one for each program, and one with generated stories. Each search does N runs, or all searches together take TIME',
+      { read: budgetOf },
     ),
-    shard: valued('I/N', '2/4', 'check only part I of N, so that N machines share the work'),
-    workers,
+    shard: valued('I/N', '2/4', 'check only part I of N, so that N machines share the work', {
+      read: shardOf,
+    }),
+    workers: { ...workers, needs: 'fuzz' },
     page,
     ...reportOptions,
   },
@@ -85,3 +99,11 @@ export const checkCommand = {
     130: 'interrupted',
   },
 } as const satisfies Declaration;
+
+/** `--fuzz 500` or `--fuzz 60s`. */
+function budgetOf(word: string): { readonly runs: number } | { readonly ms: number } {
+  const [runs, ms] = [/^\d{1,10}$/.test(word) ? Number(word) : 0, wallTime(word)];
+  if (runs >= 1 && runs <= RUNS_MAX) return { runs };
+  if (ms === null) throw new InputError(checkMessage('wrong.budget', { word }));
+  return { ms };
+}

@@ -18,7 +18,6 @@ export const english = {
   'wrong.exclude': (p: { pattern: string }) =>
     `--exclude ${p.pattern}: no file or folder in the paths matches this pattern`,
   'wrong.noPaths': () => '--no-built-in leaves nothing to check: give a folder or a file',
-  'wrong.workers': () => '--workers needs --fuzz: only searches use threads',
   'wrong.budgetOfShards': (p: { runs: number; shards: number }) =>
     `--fuzz: expected at least one run for each of the ${p.shards} shards, found ${p.runs}`,
   'wrong.export.story': (p: { path: string }) =>

@@ -8,30 +8,25 @@ import {
   readHistory,
 } from '../../../api/index.ts';
 import { INITIAL } from '../../../clients/history/operation.ts';
-import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { finding } from '../../output/strict.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
-import { exitCodeOf, InputError } from '../../terminal/errors.ts';
-import { numberOf } from '../../files/changes.ts';
+import { exitCodeOf } from '../../terminal/errors.ts';
 import { asText, openFile, readWith } from '../../files/inputFile.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { table } from '../../terminal/table.ts';
 import { checkHistoryCommand } from './declaration.ts';
 import { checkHistoryMessage } from './texts.ts';
+import { valuesOf } from '../../arguments/values.ts';
 
 type CheckHistoryOptions = OptionsOf<typeof checkHistoryCommand>;
 
 const OPERATIONS_SHOWN = 12;
-const STATES_MAX = 25_000_000;
 
 /** @returns The exit code: 1 if a guarantee is violated, 3 if the check could not decide. */
 export function checkHistoryFile([file]: Words, options: CheckHistoryOptions, context: Context): number {
-  const { reads, initial, failedCas, json = false } = options;
-  if (failedCas !== undefined && failedCas !== 'nothing' && failedCas !== 'mismatch')
-    throw new InputError(checkHistoryMessage('wrong.failedCas', { found: failedCas }));
-  if (reads !== undefined && reads !== 'linearizable' && reads !== 'stale')
-    throw new InputError(checkHistoryMessage('wrong.reads', { found: reads }));
-  const statesMax = numberOf('--states', options.states, 1, STATES_MAX);
+  const values = valuesOf(checkHistoryCommand.options, options);
+  const { reads, initial, failedCas, json = false, states: statesMax = null } = values;
   const input = openFile(file, checkHistoryCommand.argument.takes, context.io);
   const history = readWith(input, (bytes) =>
     readHistory(asText(bytes), {

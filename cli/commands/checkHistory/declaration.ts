@@ -1,5 +1,8 @@
-import { type Declaration, valued } from '../arguments/declaration.ts';
-import { json } from '../arguments/sharedOptions.ts';
+import { type Declaration, valued } from '../../arguments/declaration.ts';
+import { json } from '../../arguments/sharedOptions.ts';
+import { integer, oneOf } from '../../arguments/values.ts';
+
+const STATES_MAX = 25_000_000;
 
 export const checkHistoryCommand = {
   name: 'check-history',
@@ -16,6 +19,7 @@ export const checkHistoryCommand = {
       'linearizable|stale',
       'stale',
       'whether reads must return the newest data (default: linearizable for the formats of Jepsen and Porcupine)',
+      { read: oneOf(['linearizable', 'stale']) },
     ),
     initial: valued(
       'VALUE',
@@ -26,11 +30,13 @@ export const checkHistoryCommand = {
       'nothing|mismatch',
       'mismatch',
       'Jepsen only: whether a failed :cas proves nothing, or proves that the value differed (default: nothing for EDN files, as in Knossos; mismatch for text logs, as in Porcupine)',
+      { read: oneOf(['nothing', 'mismatch']) },
     ),
     states: valued(
       'N',
       '5000000',
       'give up on a key after searching this many states for a valid order of its operations (default: 1000000)',
+      { read: integer(1, STATES_MAX) },
     ),
     json: { ...json, text: 'print one JSON document: {ok, operations, sessions, keys, guarantees}' },
   },

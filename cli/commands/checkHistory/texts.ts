@@ -29,10 +29,6 @@ const verdicts: Readonly<Record<HistoryVerdict, string>> = {
 };
 
 export const english = {
-  'wrong.reads': (p: { found: string }) =>
-    `--reads: unknown value "${p.found}": expected linearizable or stale`,
-  'wrong.failedCas': (p: { found: string }) =>
-    `--failed-cas: unknown value "${p.found}": expected nothing or mismatch`,
   'history.heading': (p: { operations: number; sessions: number; keys: number }) =>
     `${count(p.operations, 'operation')}, ${count(p.sessions, 'session')}, ${count(p.keys, 'key')}`,
   'history.guarantee': (p: { guarantee: Guarantee }): string => p.guarantee,

@@ -9,7 +9,7 @@ import {
   serviceConformityOf,
   storyNamed,
 } from '../../../api/index.ts';
-import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { finding } from '../../output/strict.ts';
 import { exitCodeOf, InputError } from '../../terminal/errors.ts';

@@ -1,5 +1,5 @@
-import { type Declaration, repeated, valued } from '../arguments/declaration.ts';
-import { json, reportOptions, storyOptions } from '../arguments/sharedOptions.ts';
+import { type Declaration, repeated, valued } from '../../arguments/declaration.ts';
+import { json, reportOptions, storyOptions } from '../../arguments/sharedOptions.ts';
 
 export const conformCommand = {
   name: 'conform',

@@ -20,7 +20,7 @@ import { Stuck } from '../../real/stage.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError, systemCode } from '../../terminal/errors.ts';
 import { joinShown } from '../../terminal/oneLine.ts';
-import type { OptionsOf } from '../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import { bugReport } from './bugReport.ts';
 import type { conformCommand } from './declaration.ts';
 import { documentOf, type Played, printPlayed, recordOf, totalOf } from './realReport.ts';

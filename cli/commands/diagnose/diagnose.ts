@@ -1,6 +1,6 @@
 /** `zablab diagnose`: what went wrong, why, and what to do; from a story, configuration files, logs or data directories. */
 import { type Account, resolveScenario } from '../../../api/index.ts';
-import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { wordsOf } from '../../files/changes.ts';

@@ -1,5 +1,5 @@
-import type { Declaration } from '../arguments/declaration.ts';
-import { json, storyOptions } from '../arguments/sharedOptions.ts';
+import type { Declaration } from '../../arguments/declaration.ts';
+import { json, storyOptions } from '../../arguments/sharedOptions.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 
 export const diffCommand = {

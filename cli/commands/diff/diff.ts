@@ -6,7 +6,7 @@ import {
   firstDifference,
   type TraceRow,
 } from '../../../sim/index.ts';
-import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { wordsOf } from '../../files/changes.ts';
 import {

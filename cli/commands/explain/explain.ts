@@ -8,7 +8,7 @@ import { clientFaultLines } from '../../../search/explain/clientFaults.ts';
 import { holdingsAtEnd } from '../../../search/explain/holdings.ts';
 import { holdingsBlocks } from '../../output/holdings.ts';
 import { outputLines } from '../../output/outputLine.ts';
-import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
 import { wordsOf } from '../../files/changes.ts';
 import { accountOfStory, withEnd } from '../../files/prepareRun.ts';

@@ -1,6 +1,7 @@
-import { type Declaration, flag, valued } from '../arguments/declaration.ts';
-import { json, storyOptions } from '../arguments/sharedOptions.ts';
+import { type Declaration, flag, valued } from '../../arguments/declaration.ts';
+import { json, storyOptions } from '../../arguments/sharedOptions.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
+import { integer } from '../../arguments/values.ts';
 
 export const exploreCommand = {
   name: 'explore',
@@ -25,7 +26,9 @@ export const exploreCommand = {
       '10s',
       'explore at most this much virtual time (default: 10s for stories with znodes, otherwise no limit)',
     ),
-    states: valued('N', '5000000', 'stop after this many states (default: 1000000)'),
+    states: valued('N', '5000000', 'stop after this many states (default: 1000000)', {
+      read: integer(1, 100_000_000),
+    }),
     save: valued('FILE', 'search.bin', 'save the progress in this file; if the file exists, resume from it'),
     out: valued('FOLDER', 'failures', 'folder for failures (default: zablab-failures)'),
     detail: flag('list each property, and how many times it was checked'),

@@ -20,7 +20,7 @@ import {
 import { storyToPaste } from '../../../search/shrink/storyToPaste.ts';
 import { tuneEngine } from '../../terminal/engineSettings.ts';
 import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
-import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { withChanges } from '../../files/prepareRun.ts';
@@ -33,12 +33,12 @@ import { FailureFolder } from '../../search/failureFolder.ts';
 import { SearchFile } from './savedSearch.ts';
 import { exploreCommand } from './declaration.ts';
 import { exploreMessage } from './texts.ts';
+import { valuesOf } from '../../arguments/values.ts';
 
 type ExploreOptions = OptionsOf<typeof exploreCommand>;
 
 const DEFAULT_BOUND = 'writes=1';
 const STATES = 1_000_000;
-const STATES_MAX = 100_000_000;
 /** Each state that waits in a search by levels keeps its world, of about 20 kB. */
 const WAITING_MAX = 50_000;
 /** This long the search runs before an interruption is noticed. */
@@ -48,7 +48,7 @@ const SLICE_MS = 100;
 export async function explore([word]: Words, options: ExploreOptions, context: Context): Promise<number> {
   const { io } = context;
   const bound = boundOf(options.bound ?? DEFAULT_BOUND);
-  const statesMax = statesOf(options.states);
+  const { states: statesMax = STATES } = valuesOf(exploreCommand.options, options);
   const found = storyIn(openInput(word, exploreCommand.argument.takes, io));
   const { scenario: story, fallbackName } = withChanges(found, options);
   const folder = new FailureFolder(options.out, io);
@@ -181,12 +181,6 @@ function withinOf(text: string | undefined): number | null {
   const us = text === undefined ? null : readTimeFrom(text, 0);
   if (us === null || typeof us === 'number') return us;
   throw new ScenarioError(['--within'], us);
-}
-
-function statesOf(text: string | undefined): number {
-  const states = text === undefined ? STATES : /^\d{1,9}$/.test(text) ? Number(text) : 0;
-  if (states >= 1 && states <= STATES_MAX) return states;
-  throw new InputError(exploreMessage('explore.states', { found: text ?? '', most: STATES_MAX }));
 }
 
 const documentOf = ({

@@ -46,8 +46,6 @@ export const english = {
     `--save ${p.path}: the saved search is damaged; delete the file to search from the beginning`,
   'explore.otherBuild': (p: { path: string; builds: readonly (string | null)[] }) =>
     `warning: another build of the model (${p.builds.map((build) => build ?? 'not recorded').join(', ')}) has searched the states in ${p.path}, and they are not checked again; name a new file to search with this build alone`,
-  'explore.states': (p: { found: string; most: number }) =>
-    `--states ${p.found}: expected a number from 1 to ${grouped(p.most)}`,
 };
 
 export const exploreMessage = messagesOf(english, chinese);

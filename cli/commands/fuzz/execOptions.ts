@@ -12,17 +12,18 @@ import type { AcceptedEntry } from '../../../search/exec/accepted.ts';
 import type { SiteLimits } from '../../../search/exec/sites.ts';
 import { type FaultKind, faultKinds, faultMeant, shownFault } from '../../../search/exec/sweep.ts';
 import { readUnder } from '../../../scenarios/story/syntax/triggerText.ts';
-import { numberOf, wordsOf } from '../../files/changes.ts';
 import { looksLikePath } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { placedLiveStory } from '../../live/liveStory.ts';
 import type { Origin } from '../../search/exec/commandRunner.ts';
-import { limitsOf, wallTime } from '../../search/fuzzOptions.ts';
+import { limitsOf } from '../../search/fuzzOptions.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
-import { optionName, type OptionsOf } from '../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import type { fuzzCommand } from './declaration.ts';
 import { readAccepted } from './execAccepted.ts';
 import { execMessage } from './execTexts.ts';
+import { conflict, requireTaken, valuesOf, wordsFor } from '../../arguments/values.ts';
+import { searchOptions } from '../../search/searchOptions.ts';
 
 export type FuzzOptions = OptionsOf<typeof fuzzCommand>;
 
@@ -57,21 +58,6 @@ export interface ExecSetting {
   readonly words: readonly string[];
 }
 
-const OF_STORIES = [
-  'profile',
-  'search',
-  'find',
-  'bug',
-  'only',
-  'full',
-  'until',
-  'shard',
-  'queue',
-  'detail',
-  'page',
-] as const;
-const OF_SEARCH = ['runs', 'for', 'faults', 'under', 'client'] as const;
-
 /** @param word - A story or a zoo.cfg. @throws An input error about the first wrong option. */
 export async function execSetting(
   command: string,
@@ -80,24 +66,20 @@ export async function execSetting(
   context: Context,
 ): Promise<ExecSetting> {
   if (command.trim() === '') throw new InputError(execMessage('exec.empty'));
-  refuse('--exec', OF_STORIES, typed);
-  if (typed.do !== undefined) refuse('--do', OF_SEARCH, typed);
-  const { servers, release, bugs, set = [], timeout } = typed;
+  requireTaken(searchOptions, typed, 'command', (option) => conflict('--exec', option));
+  // Most commands cannot run twice at once.
+  const { workers = 1, timeout: timeoutMs = null, client: clients = [] } = valuesOf(searchOptions, typed);
   const { seed, runs, forMs } = limitsOf(typed);
-  const changes = { servers, release, bugs, set, seed: typed.seed };
+  const { do: _lines, ...changes } = typed;
   const { scenario: story, positionOf } = await placedLiveStory(word, { ...changes, strict: true }, context);
   if (story.recorded !== undefined)
     throw new InputError({ id: 'wrong.fuzzRecording', params: { path: word ?? '' } });
-  const timeoutMs = timeout === undefined ? null : wallTime(timeout);
-  if (timeout !== undefined && timeoutMs === null)
-    throw new InputError(execMessage('exec.timeout', { word: timeout }));
   const namedKinds = typed.faults === undefined ? null : kindsOf(typed.faults);
   const ofEnsemble = [
     ...(word === undefined ? [] : [word]),
     '--exec',
     command,
-    ...wordsOf(changes),
-    ...(timeout === undefined ? [] : ['--timeout', timeout]),
+    ...wordsFor('run', searchOptions, typed),
   ];
   return {
     command,
@@ -105,13 +87,9 @@ export async function execSetting(
     file: word ?? null,
     positionOf,
     seed,
-    // Most commands cannot run twice at once.
-    workers: numberOf('--workers', typed.workers, 1, Number.MAX_SAFE_INTEGER) ?? 1,
+    workers,
     timeoutMs,
-    limits: {
-      under: (typed.under ?? []).map(underOf),
-      clients: (typed.client ?? []).flatMap((one) => numberOf('--client', one, 1, 999_999) ?? []),
-    },
+    limits: { under: (typed.under ?? []).map(underOf), clients },
     kinds: namedKinds ?? faultKinds,
     namedKinds,
     isExpiryWanted:
@@ -123,21 +101,8 @@ export async function execSetting(
     combinations: typed.runs === undefined && typed.for === undefined ? null : { runs, forMs },
     given: typed.do === undefined ? null : stepsOf(typed.do, story),
     again: ['zablab', 'fuzz', ...ofEnsemble],
-    words: [...ofEnsemble, ...searchWords(typed)],
+    words: [...ofEnsemble, ...wordsFor('search', searchOptions, typed)],
   };
-}
-
-const searchWords = (typed: FuzzOptions): readonly string[] =>
-  ([...OF_SEARCH, 'do', 'accept', 'tolerate', 'strict'] as const).flatMap((key) =>
-    [typed[key] ?? []]
-      .flat()
-      .flatMap((value) => [optionName(key), ...(typeof value === 'string' ? [value] : [])]),
-  );
-
-function refuse(one: string, others: readonly (keyof FuzzOptions)[], typed: FuzzOptions): void {
-  const other = others.find((key) => typed[key] !== undefined);
-  if (other !== undefined)
-    throw new InputError({ id: 'wrong.together', params: { one, other: optionName(other) } });
 }
 
 function kindsOf(text: string): readonly FaultKind[] {

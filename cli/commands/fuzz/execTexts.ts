@@ -61,7 +61,6 @@ const listed = (parts: readonly (readonly [number, string])[], comma: string): s
 
 export const english = {
   'exec.empty': () => `--exec needs a command, such as "pytest test_lock.py"`,
-  'exec.timeout': (p: { word: string }) => `--timeout ${p.word}: expected a time such as 30s or 5m`,
   'exec.kind': (p: { word: string; suggestion: string | null; known: readonly string[] }) =>
     `--faults: unknown fault "${p.word}"${p.suggestion === null ? ` (known: ${p.known.join(', ')})` : `: did you mean "${p.suggestion}"?`}`,
   'exec.under': (p: { word: string }) => `--under ${p.word}: expected the path of a znode, such as /locks`,

@@ -12,7 +12,7 @@ import {
   seedOfCase,
   tellWarning,
 } from '../../../api/index.ts';
-import { optionName, type OptionsOf } from '../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import { openFile } from '../../files/inputFile.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
 import { errorOf, Interruption } from '../../search/fuzzTask.ts';
@@ -47,7 +47,7 @@ import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../../search/resultsFi
 import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
 import { subjectOf } from '../../search/subjects.ts';
-import { execOptions, fuzzCommand } from './declaration.ts';
+import { fuzzCommand } from './declaration.ts';
 import { fuzzMessage } from './texts.ts';
 import { type FailureReport, originOf } from '../../search/failureReport.ts';
 import { runSearch, type Surroundings } from '../../search/runSearch.ts';
@@ -61,8 +61,6 @@ type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 export async function fuzz([word]: readonly string[], typed: FuzzCommand, context: Context): Promise<number> {
   if (typed.exec !== undefined)
     return await (await import('./exec.ts')).fuzzExec(typed.exec, word, typed, context);
-  const stray = Object.keys(execOptions).find((key) => key in typed);
-  if (stray !== undefined) throw new InputError(fuzzMessage('fuzz.needsExec', { option: optionName(stray) }));
   return await fuzzStories(word, typed, context);
 }
 

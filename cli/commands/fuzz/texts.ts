@@ -12,7 +12,6 @@ export const english = {
     `Run "${p.command}" on each machine that takes part. Each needs this build of zablab: ${p.build}.`,
   'fuzz.otherBuild': (p: { runs: number; path: string }) =>
     `${p.path} has the results of ${count(p.runs, 'run')} of another build of the model. They are kept, and not used.`,
-  'fuzz.needsExec': (p: { option: string }) => `${p.option} needs --exec COMMAND`,
   'fuzz.brokenNow': (p: { property: string; run: number }) =>
     `run ${p.run} violates the property "${p.property}"`,
 };

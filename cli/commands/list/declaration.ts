@@ -1,5 +1,5 @@
-import { type Declaration, flag } from '../arguments/declaration.ts';
-import { json } from '../arguments/sharedOptions.ts';
+import { type Declaration, flag } from '../../arguments/declaration.ts';
+import { json } from '../../arguments/sharedOptions.ts';
 
 export const listCommand = {
   name: 'list',

@@ -3,7 +3,7 @@ import { type Story, textIn } from '../../../api/index.ts';
 import type { Context } from '../../terminal/context.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { padEnd, widthOf, wrap } from '../../terminal/width.ts';
-import { meaningOf } from '../arguments/verbPage.ts';
+import { meaningOf } from '../../arguments/verbPage.ts';
 import { bugsOf, commandForBug, type Found } from './search.ts';
 import { mistakeOf, mistakeText } from '../../../scenarios/text/bugs.ts';
 import { listMessage } from './texts.ts';

@@ -1,7 +1,7 @@
 /** `zablab list`: prints the built-in stories, or those that match some words. */
 import { bugStories, stories, type Story, type StoryGroup, suggest, textIn } from '../../../api/index.ts';
 import { fixText } from '../../../scenarios/text/bugs.ts';
-import type { OptionsOf } from '../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import { storyFolder } from '../../files/storyFolder.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';

@@ -1,6 +1,7 @@
-import { type Declaration, repeated, valued } from '../arguments/declaration.ts';
-import { ensembleOptions, json, strict } from '../arguments/sharedOptions.ts';
+import { type Declaration, repeated, valued } from '../../arguments/declaration.ts';
+import { ensembleOptions, json, strict } from '../../arguments/sharedOptions.ts';
 import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
+import { integer } from '../../arguments/values.ts';
 
 export const measureCommand = {
   name: 'measure',
@@ -17,7 +18,10 @@ export const measureCommand = {
       ...ensembleOptions.set,
       text: 'measure with and without this setting, and compare the results (repeatable)',
     },
-    runs: valued('N', '1000', 'number of runs for each kind of outage (default: 50)'),
+    // This option also takes 1e3.
+    runs: valued('N', '1000', 'number of runs for each kind of outage (default: 50)', {
+      read: (word: string, option: string) => integer(1, 10_000)(String(Number(word) || word), option),
+    }),
     seed: {
       ...ensembleOptions.seed,
       text: 'seed of the first run, from which the other seeds are derived (default: 1)',
@@ -27,7 +31,7 @@ export const measureCommand = {
       'leader-killed=5s',
       'exit with 1 if an outage, or an outage of this kind, lasts longer (repeatable)',
     ),
-    maxRounds: valued('N', '3', 'exit with 1 if an election takes more rounds'),
+    maxRounds: valued('N', '3', 'exit with 1 if an election takes more rounds', { read: integer(0, 10_000) }),
     picture: valued(
       'FILE',
       'outages.svg',

@@ -28,10 +28,10 @@ import { oneLine } from '../../terminal/oneLine.ts';
 import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { finding } from '../../output/strict.ts';
-import type { OptionsOf } from '../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
-import { numberOf, settingsOf } from '../../files/changes.ts';
+import { settingsOf } from '../../files/changes.ts';
 import { configurationStory } from '../../files/configurationStory.ts';
 import { openOutput } from '../../files/files.ts';
 import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
@@ -46,11 +46,11 @@ import {
 import { storyWriter } from '../../search/failureFolder.ts';
 import { measureCommand } from './declaration.ts';
 import { measureMessage } from './texts.ts';
+import { valuesOf } from '../../arguments/values.ts';
 
 type MeasureOptions = OptionsOf<typeof measureCommand>;
 
 const RUNS = 50;
-const RUNS_MAX = 10_000;
 
 /** @param words - Configuration files or a story; by default three servers with default settings. @returns 1 if an outage was too long. */
 export async function measure(
@@ -58,7 +58,7 @@ export async function measure(
   options: MeasureOptions,
   context: Context,
 ): Promise<number> {
-  const runs = runsOf(options.runs);
+  const { runs = RUNS, maxRounds: roundsMax = NO_LIMIT } = valuesOf(measureCommand.options, options);
   const limits = (options.max ?? []).map(limitOf);
   const found = storyOfWords(words, options, context);
   if (options.strict !== true) warnOfNotices(found?.configuration?.notices ?? [], context);
@@ -68,7 +68,6 @@ export async function measure(
     { change: null, base },
     ...(changed === null ? [] : [{ change: (options.set ?? []).join(', '), base: changed }]),
   ];
-  const roundsMax = numberOf('--max-rounds', options.maxRounds, 0, RUNS_MAX) ?? NO_LIMIT;
   const picture = options.picture === undefined ? null : openOutput(options.picture, '--picture', context.io);
   const measurements = await runAll(ensembles, runs, context);
   if (measurements === null) {
@@ -217,12 +216,6 @@ function ensemblesOf(
   });
   const base = applySettings(plain, settingsOf(changes));
   return { base, changed: set.length === 0 ? null : applySettings(base, set) };
-}
-
-function runsOf(text: string | undefined): number {
-  const runs = text === undefined ? RUNS : Number(text);
-  if (Number.isInteger(runs) && runs >= 1 && runs <= RUNS_MAX) return runs;
-  throw new InputError(measureMessage('measure.runs', { found: text ?? '', most: RUNS_MAX }));
 }
 
 /** `situation` null: all. */

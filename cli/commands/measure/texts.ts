@@ -31,8 +31,6 @@ export const english = {
   'measure.asItIs': () => 'without changes',
   'measure.max': (p: { found: string; known: readonly string[] }) =>
     `--max ${p.found}: expected a time such as 5s, or one for a kind of outage: leader-killed=5s (known: ${p.known.join(', ')})`,
-  'measure.runs': (p: { found: string; most: number }) =>
-    `--runs ${p.found}: expected a number from 1 to ${p.most}`,
 };
 
 export const measureMessage = messagesOf(english, chinese);

@@ -1,5 +1,5 @@
-import type { Declaration } from '../arguments/declaration.ts';
-import { json, strict } from '../arguments/sharedOptions.ts';
+import type { Declaration } from '../../arguments/declaration.ts';
+import { json, strict } from '../../arguments/sharedOptions.ts';
 
 export const replayCommand = {
   name: 'replay',

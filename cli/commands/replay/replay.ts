@@ -11,7 +11,7 @@ import {
   type Replay,
   replayCapsule,
 } from '../../../api/index.ts';
-import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { EXIT, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { openFile, wrongKind } from '../../files/inputFile.ts';

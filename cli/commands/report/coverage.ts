@@ -1,8 +1,8 @@
 /** Whether the results of a campaign contain all runs that it was to do. */
-import { RUNS_MAX } from '../../search/fuzzOptions.ts';
 import type { CampaignLine } from '../../search/resultLines.ts';
 import { partOf } from '../../search/shard.ts';
 import { RunRanges, sizeOf } from './runRanges.ts';
+import { RUNS_MAX } from '../../search/searchOptions.ts';
 
 export interface Coverage {
   /** Null: the files have chunks of this campaign, but not its first line. */

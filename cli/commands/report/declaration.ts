@@ -1,5 +1,5 @@
-import { type Declaration, flag, valued } from '../arguments/declaration.ts';
-import { reportOptions } from '../arguments/sharedOptions.ts';
+import { type Declaration, flag, valued } from '../../arguments/declaration.ts';
+import { reportOptions } from '../../arguments/sharedOptions.ts';
 
 export const reportCommand = {
   name: 'report',

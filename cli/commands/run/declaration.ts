@@ -1,7 +1,8 @@
-import { type Declaration, flag, valued } from '../arguments/declaration.ts';
-import { reportOptions, serverWords, storyOptions } from '../arguments/sharedOptions.ts';
+import { type Declaration, flag, valued } from '../../arguments/declaration.ts';
+import { reportOptions, serverWords, storyOptions } from '../../arguments/sharedOptions.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { formsIn } from '../../../scenarios/story/intervention/frontEnds.ts';
+import { integer } from '../../arguments/values.ts';
 
 export const interventionRows: readonly (readonly [string, string])[] = formsIn('do').map(
   ({ name, usage, syntax }) =>
@@ -23,29 +24,41 @@ export const runCommand = {
       ...storyOptions.until,
       text: 'end the run at this virtual time, such as 90s (default: when the servers stop changing). For a client program, TIME is a limit (default: 2m): the program fails if it has not finished by then',
     },
+    do: { ...storyOptions.do, inputs: ['story'] },
     story: valued(
       'FILE',
       'story.yaml',
       'client programs only: run the program under the faults of this story',
+      { inputs: ['program'], determines: 'run' },
     ),
     record: valued(
       'FILE',
       'night.ndjson',
       'client programs only: save a recording, which zablab view, run and explain can replay',
+      { inputs: ['program'] },
     ),
-    long: flag('print all main decisions of the servers, even if the output is longer than a screen'),
-    detail: flag('print every message, decision and check, and a remedy if one is found'),
+    long: flag('print all main decisions of the servers, even if the output is longer than a screen', {
+      inputs: ['story'],
+    }),
+    detail: flag('print every message, decision and check, and a remedy if one is found', {
+      inputs: ['story'],
+    }),
     trace: valued(
       'FILE',
       'run.ndjson',
       'write every event to this file, one JSON object per line; the first line describes the run',
+      { inputs: ['story'] },
     ),
     history: valued(
       'FILE',
       'clients.ndjson',
       'save the requests of clients and their replies, for zablab check-history',
     ),
-    fuzz: valued('N', '1000', 'client programs only: run the program up to N times with random faults'),
+    fuzz: valued('N', '1000', 'client programs only: run the program up to N times with random faults', {
+      inputs: ['program'],
+      read: integer(1, 1_000_000),
+      excludes: ['history'],
+    }),
     ...reportOptions,
   },
   examples: {

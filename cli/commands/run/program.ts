@@ -3,10 +3,10 @@ import { extname } from 'node:path';
 import { moment, type Scenario, writeStory } from '../../../api/index.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import { hasExpectations } from '../../../search/subjects/expectations.ts';
-import type { OptionsOf } from '../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
-import { forGeneratedStory, numberOf, wordsOf } from '../../files/changes.ts';
+import { forGeneratedStory, wordsOf } from '../../files/changes.ts';
 import { keepOutput, openOutput, type OutputFile } from '../../files/files.ts';
 import { LOCAL_PAGE, pageIfValid } from '../../files/link.ts';
 import { findStory, type FoundStory } from '../../files/storySource.ts';
@@ -26,16 +26,15 @@ import { type FailureReport, type Origin, stemOf } from '../../search/failureRep
 import { Interruption } from '../../search/fuzzTask.ts';
 import { programFailures } from '../../search/searchRecord.ts';
 import { commandOnFile, shellWords } from '../../terminal/oneLine.ts';
-import type { runCommand } from './declaration.ts';
+import { runCommand } from './declaration.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 import { FailureFolder } from '../../search/failureFolder.ts';
 import type { FailureGroup } from '../../../search/tally.ts';
 import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
 import { runSearch } from '../../search/runSearch.ts';
+import { requireTaken, valuesOf, wordsFor } from '../../arguments/values.ts';
 
 type ProgramOptions = OptionsOf<typeof runCommand>;
-
-const RUNS_MAX = 1_000_000;
 
 interface ProgramEvidence extends Evidence {
   /** Those that only the document of `run` has. */
@@ -53,12 +52,10 @@ interface Setting {
 /** @returns The exit code. */
 export async function runProgram(program: Program, typed: ProgramOptions, context: Context): Promise<number> {
   const { io } = context;
-  const other = (['do', 'trace', 'long', 'detail'] as const).find((name) => typed[name] !== undefined);
-  if (other !== undefined) throw new InputError(runMessage('wrong.programOption', { option: `--${other}` }));
+  const refusal = (option: string) => new InputError(runMessage('wrong.programOption', { option }));
+  requireTaken(runCommand.options, typed, 'program', refusal);
   const options = forGeneratedStory(typed);
-  const runs = numberOf('--fuzz', options.fuzz, 1, RUNS_MAX);
-  if (runs !== null && options.history !== undefined)
-    throw new InputError({ id: 'wrong.together', params: { one: '--fuzz', other: '--history' } });
+  const { fuzz: runs = null } = valuesOf(runCommand.options, options);
   const found =
     options.story === undefined ? undefined : { ...findStory(options.story, io), shown: options.story };
   const story = found?.scenario;
@@ -271,11 +268,10 @@ async function withRecording(
 }
 
 /** The words after `zablab` that repeat a run. */
-const commandOf = ({ code, options: { story, ...changes } }: Setting, seed = '1'): readonly string[] => [
+const commandOf = ({ code, options }: Setting, seed = '1'): readonly string[] => [
   'run',
   code.bundle.shown,
-  ...wordsOf({ ...changes, seed: undefined }),
-  ...(story === undefined ? [] : ['--story', story]),
+  ...wordsFor('run', runCommand.options, { ...options, seed: undefined }),
   '--seed',
   seed,
 ];

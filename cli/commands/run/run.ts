@@ -14,7 +14,7 @@ import {
 import { badIn } from '../../../scenarios/run/account/account.ts';
 import { impossibleIn, posedOf } from '../../../scenarios/story/impossibleDisks.ts';
 import type { TraceRow } from '../../../sim/index.ts';
-import type { OptionsOf } from '../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import { PLAIN_STORY } from '../../../scenarios/story/intervention/firstStarts.ts';
 import { type Context, forLines, ownVersion } from '../../terminal/context.ts';
 import { wordsOf } from '../../files/changes.ts';
@@ -41,6 +41,7 @@ import { runMessage } from '../../output/runTexts.ts';
 import type { Io } from '../../terminal/io.ts';
 import { BUILD, buildName } from '../../../scenarios/run/version.ts';
 import { pageIfValid } from '../../files/link.ts';
+import { requireTaken } from '../../arguments/values.ts';
 
 type RunOptions = OptionsOf<typeof runCommand>;
 
@@ -57,9 +58,12 @@ export async function run(
   const input = openInput(word, runCommand.argument.takes, io);
   if (input.kind === 'program')
     return await (await import('./program.ts')).runProgram(input, options, context);
-  const other = (['fuzz', 'record', 'story'] as const).find((name) => options[name] !== undefined);
-  if (other !== undefined)
-    throw new InputError({ id: 'wrong.fuzzStory', params: { option: `--${other}`, word } });
+  requireTaken(
+    runCommand.options,
+    options,
+    'story',
+    (option) => new InputError({ id: 'wrong.fuzzStory', params: { option, word } }),
+  );
   const found = storyIn(input);
   const open = prepareOpenRun(found, options);
   let interrupted = false;

@@ -1,6 +1,7 @@
-import { type Declaration, flag, valued } from '../arguments/declaration.ts';
-import { json, liveOptions } from '../arguments/sharedOptions.ts';
+import { type Declaration, flag, valued } from '../../arguments/declaration.ts';
+import { json, liveOptions } from '../../arguments/sharedOptions.ts';
 import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
+import { integer, listOf, port } from '../../arguments/values.ts';
 
 export const serveCommand = {
   name: 'serve',
@@ -13,14 +14,20 @@ export const serveCommand = {
       'N[,N…]',
       '8080',
       'client ports: one for each server, or the first of consecutive ports; 0 picks free ports (default: 2181)',
+      { read: listOf(port) },
     ),
-    stopped: valued('IDS|all', '2,3', 'leave these servers down until you send the verb "start"'),
+    stopped: valued('IDS|all', '2,3', 'leave these servers down until you send the verb "start"', {
+      read: (word: string, option: string) => (word === 'all' ? word : listOf(integer(0, 255))(word, option)),
+    }),
     host: valued('ADDRESS', '127.0.0.1', 'interface to listen on (default: 127.0.0.1, this machine only)'),
-    control: valued('PORT', '8181', 'accept verbs as HTTP POST requests on this port of 127.0.0.1'),
+    control: valued('PORT', '8181', 'accept verbs as HTTP POST requests on this port of 127.0.0.1', {
+      read: port,
+    }),
     controlHost: valued(
       'ADDRESS',
       '0.0.0.0',
       'interface for the port of --control, for use in a container; anyone who reaches that port controls the ensemble',
+      { needs: 'control' },
     ),
     strict: flag(
       'exit with 1 if a property was violated, and with 3 if nothing happened or a step never took effect',

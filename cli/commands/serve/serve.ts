@@ -4,23 +4,22 @@ import type { AddressInfo } from 'node:net';
 import type { Readable } from 'node:stream';
 import { ScenarioError } from '../../../api/index.ts';
 import { Judge } from '../../../clients/host/judge.ts';
-import type { OptionsOf } from '../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError, systemCode } from '../../terminal/errors.ts';
-import { numberOf } from '../../files/changes.ts';
 import { liveStory, printWarning, recorderOf } from '../../live/liveStory.ts';
 import type { PortChoice } from '../../live/serve/clientPorts.ts';
 import { withStopped } from '../../live/serve/stopped.ts';
 import { abandonUnread, newsPrinter, printEnd } from './news.ts';
 import { answerFor, attend, verbInput } from '../../live/serve/attend.ts';
 import { EnsembleServer } from '../../live/serve/ensembleServer.ts';
-import type { serveCommand } from './declaration.ts';
+import { serveCommand } from './declaration.ts';
 import { serveMessage } from './texts.ts';
+import { conflict, valuesOf } from '../../arguments/values.ts';
 
 export type ServeCommandOptions = OptionsOf<typeof serveCommand>;
 
 const DEFAULT_PORT = 2181;
-const PORT_MAX = 65_535;
 /** The port is not what is wrong. */
 const HOST_ERRORS: readonly string[] = ['ENOTFOUND', 'EADDRNOTAVAIL', 'EAI_AGAIN'];
 const LOOPBACK = /^(?:127\.|::1$|localhost$)/;
@@ -34,15 +33,11 @@ export async function serve(
 ): Promise<number> {
   const { language, io } = context;
   const { stderr } = io;
-  const port = portsOf(options.port);
-  const stopped = options.stopped === undefined ? [] : stoppedOf(options.stopped);
-  const controlAt = numberOf('--control', options.control, 0, PORT_MAX);
+  const { port: ports, stopped = [], control: controlAt = null } = valuesOf(serveCommand.options, options);
+  const port = portsOf(ports);
   const host = hostOf('--host', options.host);
   const controlHost = hostOf('--control-host', options.controlHost);
-  if (options.controlHost !== undefined && controlAt === null)
-    throw new InputError(serveMessage('serve.controlHost'));
-  if (file !== undefined && options.story !== undefined)
-    throw new InputError({ id: 'wrong.together', params: { one: file, other: '--story' } });
+  if (file !== undefined && options.story !== undefined) throw conflict(file, '--story');
   const warnings: string[] = [];
   const asked = await liveStory(file ?? options.story, options, context, (line) => warnings.push(line));
   const story = withStopped(asked, stopped, '--stopped');
@@ -93,16 +88,12 @@ export async function serve(
 }
 
 /** `2181`, or `2181,2191,2201`. */
-function portsOf(text: string | undefined): PortChoice {
-  if (text?.includes(',') !== true) return numberOf('--port', text, 0, PORT_MAX) ?? DEFAULT_PORT;
-  const ports = text.split(',').map((word) => numberOf('--port', word.trim(), 0, PORT_MAX) ?? 0);
+function portsOf(ports: readonly number[] = []): PortChoice {
+  if (ports.length < 2) return ports[0] ?? DEFAULT_PORT;
   const twice = ports.find((port, index) => port !== 0 && ports.indexOf(port) !== index);
   if (twice !== undefined) throw new InputError(serveMessage('serve.portTwice', { port: twice }));
   return ports;
 }
-
-const stoppedOf = (text: string): readonly number[] | 'all' =>
-  text === 'all' ? text : text.split(',').map((word) => numberOf('--stopped', word.trim(), 0, 255) ?? 0);
 
 const hostError =
   (option: string, host: string) =>

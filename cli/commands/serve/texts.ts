@@ -11,7 +11,6 @@ export const english = {
         : `${p.option} ${p.port}: cannot listen there (${p.code})`,
   'serve.portTwice': (p: { port: number }) =>
     `--port: expected another port for each server, found ${p.port} twice`,
-  'serve.controlHost': () => '--control-host needs --control PORT',
   'serve.host': (p: { option: string; host: string }) =>
     `${p.option} ${p.host}: this machine has no such address`,
   'serve.expired': (p: { session: string; silentMs: number }) =>

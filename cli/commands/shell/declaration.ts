@@ -1,5 +1,5 @@
-import { type Declaration, flag, valued } from '../arguments/declaration.ts';
-import { liveOptions } from '../arguments/sharedOptions.ts';
+import { type Declaration, flag, valued } from '../../arguments/declaration.ts';
+import { liveOptions } from '../../arguments/sharedOptions.ts';
 
 export const shellCommand = {
   name: 'shell',
@@ -12,6 +12,7 @@ export const shellCommand = {
       'HOST:PORT[,…][/PATH]',
       'localhost:2181',
       'connect to these real servers instead of simulated ones; PATH is a chroot',
+      { excludes: [...Object.keys(liveOptions), 'strict'] },
     ),
     strict: flag(
       'exit with 1 if a property was violated, and with 3 if nothing happened or a step never took effect',

@@ -4,8 +4,7 @@ import type { EnsembleConfig } from '../../../model/index.ts';
 import { Host } from '../../../clients/host/host.ts';
 import { Judge } from '../../../clients/host/judge.ts';
 import { withSpare } from '../../../apps/serve/members.ts';
-import type { OptionsOf } from '../arguments/declaration.ts';
-import { liveOptions } from '../arguments/sharedOptions.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { openBugsFixedTexts } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -79,8 +78,6 @@ async function placeOf(
 ): Promise<{ readonly place: Place; readonly target: Target; readonly ensemble: EnsembleConfig | null }> {
   const { connect } = options;
   if (connect !== undefined) {
-    const option = [...Object.keys(liveOptions), 'strict'].find((key) => key in options);
-    if (option !== undefined) throw new InputError({ id: 'shell.either', params: { option: `--${option}` } });
     const target = realTarget(connect);
     if (target === null) throw new InputError({ id: 'shell.address', params: { found: connect } });
     return {

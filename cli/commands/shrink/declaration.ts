@@ -1,5 +1,5 @@
-import { type Declaration, valued } from '../arguments/declaration.ts';
-import { findOrProperty, json, storyOptions, strict } from '../arguments/sharedOptions.ts';
+import { type Declaration, valued } from '../../arguments/declaration.ts';
+import { findOrProperty, json, storyOptions, strict } from '../../arguments/sharedOptions.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 
 export const shrinkCommand = {

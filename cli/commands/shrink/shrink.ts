@@ -9,7 +9,7 @@ import {
   writeCapsule,
   writeStory,
 } from '../../../api/index.ts';
-import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { type BrokenRun, brokenRunOf } from '../../files/brokenRun.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';

@@ -1,6 +1,7 @@
-import { type Declaration, flag, valued } from '../arguments/declaration.ts';
-import { json, page, storyOptions, strict } from '../arguments/sharedOptions.ts';
+import { type Declaration, flag, valued } from '../../arguments/declaration.ts';
+import { json, page, storyOptions, strict } from '../../arguments/sharedOptions.ts';
 import { PAGE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
+import { port } from '../../arguments/values.ts';
 
 export const viewCommand = {
   name: 'view',
@@ -17,6 +18,7 @@ export const viewCommand = {
       'N',
       '8080',
       'listen on this port; 0: any free port (default: 4173, or any free port if that is in use)',
+      { read: port, excludes: ['page'] },
     ),
     page: {
       ...page,
@@ -28,6 +30,7 @@ export const viewCommand = {
       'FILE.html',
       'run.html',
       'start no web server; write the page and the run into this one file',
+      { excludes: ['port', 'page'] },
     ),
     strict,
     json,

@@ -11,7 +11,7 @@ import { openInput, storyIn } from '../../files/storySource.ts';
 import { pageParameters } from '../../files/viewTarget.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
-import type { OptionsOf } from '../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import { viewCommand } from './declaration.ts';
 import { viewMessage } from './texts.ts';
 

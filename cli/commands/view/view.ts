@@ -1,10 +1,9 @@
 /** `zablab view`: opens a story, a file, a recorded run or logs in the page. */
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { OptionsOf } from '../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
-import { numberOf } from '../../files/changes.ts';
 import { accountOfStory } from '../../files/prepareRun.ts';
 import { findStory } from '../../files/storySource.ts';
 import { informed } from '../../output/strict.ts';
@@ -12,16 +11,15 @@ import { pageAddress, pageLink, type PageParameters } from '../../files/link.ts'
 import { builtPage, servePage } from './servePage.ts';
 import { shownFor } from './shown.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
-import { DEFAULT_STORY } from '../arguments/sharedOptions.ts';
-import type { viewCommand } from './declaration.ts';
+import { DEFAULT_STORY } from '../../arguments/sharedOptions.ts';
+import { viewCommand } from './declaration.ts';
 import { viewMessage } from './texts.ts';
 import { existsSync, readFileSync } from 'node:fs';
 import { articleFile, withAddress } from '../../../scenarios/story/link/pageFile.ts';
 import { type Place, writeOutput } from '../../files/files.ts';
+import { valuesOf } from '../../arguments/values.ts';
 
 export type ViewOptions = OptionsOf<typeof viewCommand>;
-
-const PORT_MAX = 65_535;
 
 /** What the command needs from outside, so that tests can replace it. */
 interface ViewHost {
@@ -69,7 +67,7 @@ async function show(
   host: ViewHost,
 ): Promise<void> {
   const { io } = context;
-  const port = portOf(options);
+  const { port = null } = valuesOf(viewCommand.options, options);
   // `--port` on the command line takes precedence over ZABLAB_PAGE in the environment.
   const page = port === null ? pageAddress(options.page, io.env) : null;
   const shown = await viewParameters(words, options, context);
@@ -94,9 +92,6 @@ async function exported(
   host: ViewHost,
 ): Promise<void> {
   const { io } = context;
-  for (const other of ['port', 'page'] as const)
-    if (options[other] !== undefined)
-      throw new InputError({ id: 'wrong.together', params: { one: '--export', other: `--${other}` } });
   const bytes = exportPage(host.folder, file, io, await viewParameters(words, options, context));
   if (bytes === null) return;
   const kilobytes = Math.ceil(bytes / 1_000);
@@ -135,13 +130,6 @@ async function serve(
   } finally {
     stopListening();
   }
-}
-
-function portOf({ port, page }: ViewOptions): number | null {
-  if (port === undefined) return null;
-  if (page !== undefined)
-    throw new InputError({ id: 'wrong.together', params: { one: '--port', other: '--page' } });
-  return numberOf('--port', port, 0, PORT_MAX);
 }
 
 /** Without a story and without changes, the page opens its first screen. */

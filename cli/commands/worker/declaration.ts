@@ -1,5 +1,5 @@
-import { type Declaration, valued } from '../arguments/declaration.ts';
-import { workers } from '../arguments/sharedOptions.ts';
+import { type Declaration, valued } from '../../arguments/declaration.ts';
+import { workers } from '../../arguments/sharedOptions.ts';
 
 export const workerCommand = {
   name: 'worker',

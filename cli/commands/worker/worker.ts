@@ -1,9 +1,7 @@
 /** `zablab worker`: runs what `zablab fuzz --queue` distributes, until it is stopped. */
-import type { OptionsOf } from '../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
-import { numberOf } from '../../files/changes.ts';
-import { WORKERS_MAX } from '../../search/fuzzOptions.ts';
 import { BUILD } from '../../../scenarios/run/version.ts';
 import { redisAddress } from '../../search/queue/address.ts';
 import { connect } from '../../search/queue/connection.ts';
@@ -11,8 +9,9 @@ import { loadPackages } from '../../search/queue/packages.ts';
 import { type JobData, queueName, WORKER_KEY } from '../../search/queue/queuePool.ts';
 import { newStop } from '../../search/fuzzTask.ts';
 import { defaultWorkers, startPool } from '../../search/pool.ts';
-import type { workerCommand } from './declaration.ts';
+import { workerCommand } from './declaration.ts';
 import { workerMessage } from './texts.ts';
+import { valuesOf } from '../../arguments/values.ts';
 
 type WorkerCommandOptions = OptionsOf<typeof workerCommand>;
 
@@ -30,7 +29,7 @@ export async function worker(
   const address = redisAddress(queue, io.env);
   if (address === null) throw new InputError(workerMessage('wrong.queueForgotten'));
   const build = BUILD;
-  const concurrency = numberOf('--workers', workers, 1, WORKERS_MAX) ?? defaultWorkers();
+  const concurrency = valuesOf(workerCommand.options, { workers }).workers ?? defaultWorkers();
   const packages = await loadPackages();
   const connection = await connect(address, packages, Number.POSITIVE_INFINITY, context);
   const pool = startPool(concurrency);

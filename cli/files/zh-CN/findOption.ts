@@ -6,7 +6,7 @@ import type { english } from '../findOption.ts';
 export const chinese: Translation<typeof english> = {
   'wrong.find': (p) =>
     p.suggestion === null
-      ? `--find：应为 ${alternatives([...harmNames, ...(p.takesProperty ? ['某条性质的名称'] : [])], 'zh-CN')}，实为 “${p.word}”`
+      ? `--find：应为 ${alternatives([...harmNames, '某条性质的名称'], 'zh-CN')}，实为 “${p.word}”`
       : `--find：没有 “${p.word}”：是否想写 “${p.suggestion}”？`,
   'find.notViolated': (p) => `${p.word}：这次运行没有违反 “${p.property}”`,
   'find.noHarm': (p) =>

@@ -21,19 +21,20 @@ export const rate = (perSecond: number): string =>
 
 export const fuzzInEnglish = {
   // Wrong arguments
-  'wrong.profile': (p: { word: string; suggestion: string | null; known: readonly string[] }) =>
-    `--profile: unknown profile "${p.word}"${meant(p.suggestion, ` (known: ${list(p.known, 'en')})`)}`,
-  'wrong.search': (p: { word: string; suggestion: string | null; known: readonly string[] }) =>
-    `--search: unknown search "${p.word}"${meant(p.suggestion, ` (known: ${list(p.known, 'en')})`)}`,
+  'wrong.word': (p: { option: string; word: string; suggestion: string | null; known: readonly string[] }) =>
+    p.suggestion === null
+      ? `${p.option}: expected ${alternatives(p.known, 'en')}, found "${p.word}"`
+      : `${p.option}: unknown word "${p.word}": did you mean "${p.suggestion}"?`,
+  'wrong.needs': (p: { option: string; needed: string }) => `${p.option} needs ${p.needed}`,
+  'wrong.onlyOfPrograms': (p: { option: string }) =>
+    `${p.option} applies to a client program, and there is none`,
   'wrong.number': (p: { option: string; word: string; min: number; max: number }) =>
     `${p.option}: expected an integer from ${p.min} to ${grouped(p.max)}, found "${p.word}"`,
-  'wrong.wallTime': (p: { word: string }) =>
-    `--for: expected a real time such as 60s, 5m or 2h, found "${p.word}"`,
+  'wrong.wallTime': (p: { option: string; word: string }) =>
+    `${p.option}: expected a real time such as 60s, 5m or 2h, found "${p.word}"`,
   'wrong.together': (p: { one: string; other: string }) => `${p.one} and ${p.other} cannot be combined`,
   'wrong.bug': (p: { word: string; suggestion: string | null }) =>
     `--bug: unknown bug "${p.word}"${meant(p.suggestion, ' (expected the name of a bug or a JIRA id; "zablab fuzz --help" lists them)')}`,
-  'wrong.bugMode': (p: { word: string; known: readonly string[] }) =>
-    `--bugs: expected ${alternatives(p.known, 'en')}, found "${p.word}"`,
   'wrong.campaignSeed': (p: { found: number; max: number }) =>
     `--seed: expected 1 to ${p.max} characters, found ${p.found}`,
   'wrong.fuzzRecording': (p: { path: string }) =>

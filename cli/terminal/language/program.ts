@@ -35,7 +35,6 @@ export const programInEnglish = {
     `${p.path}: expected a program with "export default async function (client) { … }"`,
   'wrong.invariant': (p: { place: string; why: { en: string; 'zh-CN': string } }) =>
     `${p.place}: error in the invariant: ${p.why.en}`,
-  'wrong.untilOfPrograms': () => '--until is the limit of a client program, and there is none',
   'wrong.fuzzStory': (p: { option: string; word: string }) =>
     `${p.option}: expected a program such as lock.ts, found the story ${p.word} ("zablab fuzz ${p.word}" searches a story)`,
   'program.outside': (p: { place: string }) =>

@@ -74,6 +74,4 @@ export const shellInEnglish = {
     `--connect ${p.found}: expected HOST:PORT[,HOST:PORT…][/PATH], such as localhost:2181`,
   'shell.noServer': (p: { servers: string; reason: string }) =>
     `${p.servers}: could not connect to any server${p.reason === '' ? '' : ` (${p.reason})`}`,
-  'shell.either': (p: { option: string }) =>
-    `${p.option} describes simulated servers, and --connect names real ones: use one of them`,
 };

@@ -7,8 +7,8 @@ import { type ChunkTask, newStop, requestStop } from '../../../cli/search/fuzzTa
 import type { WorkerPool } from '../../../cli/search/pool.ts';
 import type { SubjectOptions } from '../../../cli/search/subjectOptions.ts';
 import { subjectOf } from '../../../cli/search/subjects.ts';
-import { SummaryBuilder } from '../../../cli/search/summary.ts';
 import { repository } from '../../cli/host.ts';
+import { accountOfTally, type Tally } from '../../../search/tally.ts';
 
 /** As built: threads that load the sources need seconds to start. */
 const { startPool } = (await import(join(repository, 'dist/cli/search/pool.js'))) as {
@@ -36,6 +36,8 @@ const poolWithoutThreads = (delayMs: (from: number) => number = () => 0): Worker
   stop: () => Promise.resolve(),
 });
 
+const resultOf = (done: Tally) => ({ ...done, entries: accountOfTally(done), elapsedMs: 0, cpuMs: 0 });
+
 let one: WorkerPool;
 let two: WorkerPool;
 beforeAll(() => {
@@ -56,10 +58,10 @@ describe('campaign', () => {
       poolWithoutThreads((from) => (from % 2 === 0 ? 30 : 0)),
       quiet,
     );
-    expect(ofOne.summary).toEqual(ofTwo.summary);
-    expect(late.summary).toEqual(ofTwo.summary);
-    expect(ofOne.summary.runs).toBe(24);
-    expect(ofOne.summary.groups[0]).toMatchObject({
+    expect(resultOf(ofOne)).toEqual(resultOf(ofTwo));
+    expect(resultOf(late)).toEqual(resultOf(ofTwo));
+    expect(ofOne.runs).toBe(24);
+    expect(ofOne.groups[0]).toMatchObject({
       property: 'quorum behind a decision',
       first: { index: 0 },
     });
@@ -69,28 +71,28 @@ describe('campaign', () => {
     const pool = poolWithoutThreads();
     const all = await campaign({ ...setting, runs: 3 }, pool, quiet);
     const other = await campaign({ ...setting, seed: 'other', runs: 3 }, pool, quiet);
-    expect(other.summary.digest).not.toBe(all.summary.digest);
+    expect(other.digest).not.toBe(all.digest);
     const alone = await campaign({ ...setting, first: 2, runs: 1 }, pool, quiet);
     const third = await runChunk({ ...chunkOf(setting), from: 2, count: 1 });
-    expect(alone.summary.events).toBe(third.events);
-    expect(alone.summary.groups[0]?.first.index).toBe(2);
+    expect(alone.events).toBe(third.events);
+    expect(alone.groups[0]?.first.index).toBe(2);
   });
 
   it('reports each property once, when it breaks for the first time', async () => {
     const reported: string[] = [];
     const onBroken: CampaignListeners['onBroken'] = ({ property }) => reported.push(property);
-    const { summary } = await campaign(setting, poolWithoutThreads(), { ...quiet, onBroken });
+    const summary = await campaign(setting, poolWithoutThreads(), { ...quiet, onBroken });
     expect(reported).toEqual(summary.groups.map(({ property }) => property));
   });
 
   it('stops after its time limit, with complete chunks', async () => {
     const timed = { ...setting, runs: Number.POSITIVE_INFINITY, forMs: 300 };
-    const { summary, elapsedMs, isInterrupted } = await campaign(timed, poolWithoutThreads(), quiet);
-    expect(isInterrupted).toBe(false);
+    const summary = await campaign(timed, poolWithoutThreads(), quiet);
+    expect(summary.isInterrupted).toBe(false);
     expect(summary.runs).toBeGreaterThan(0);
-    expect(elapsedMs).toBeGreaterThanOrEqual(300);
+    expect(summary.elapsedMs).toBeGreaterThanOrEqual(300);
     const again = await campaign({ ...setting, runs: summary.runs }, poolWithoutThreads(), quiet);
-    expect(again.summary).toEqual(summary);
+    expect(resultOf(again)).toEqual(resultOf(summary));
   });
 
   it('returns the results so far when interrupted', async () => {
@@ -99,7 +101,7 @@ describe('campaign', () => {
     const endless = { ...setting, runs: Number.POSITIVE_INFINITY };
     const done = await campaign(endless, two, { ...quiet, isInterrupted });
     expect(done.isInterrupted).toBe(true);
-    expect(done.summary.digest).toMatch(/^[0-9a-f]{16}$/);
+    expect(done.digest).toMatch(/^[0-9a-f]{16}$/);
   });
 
   it('can end at its first failure, which is the same with any order of chunks', async () => {
@@ -113,13 +115,13 @@ describe('campaign', () => {
         quiet,
       ),
     ];
-    expect(ofTwo.summary.runs).toBeLessThan(5_000);
-    expect(ofTwo.summary.groups[0]?.first).toEqual(late.summary.groups[0]?.first ?? 'none');
+    expect(ofTwo.runs).toBeLessThan(5_000);
+    expect(resultOf(ofTwo)).toEqual(resultOf(late));
   });
 
   it('stops at an internal error, and reports the run', async () => {
     const wrong = { ...setting, options: { profile: 'writes', variants: ['no such variant'] } } as const;
-    const { fault, summary } = await campaign(wrong, poolWithoutThreads(), quiet);
+    const { fault, ...summary } = await campaign(wrong, poolWithoutThreads(), quiet);
     expect(fault).toMatchObject({ index: 0, message: expect.stringMatching(/variant/) as string });
     expect(summary.runs).toBe(0);
   });
@@ -144,22 +146,5 @@ describe('runChunk', () => {
     const task = chunkOf(setting);
     requestStop(task.stop);
     expect(await runChunk(task)).toMatchObject({ runs: 0, events: 0, digests: [] });
-  });
-});
-
-describe('SummaryBuilder', () => {
-  it('keeps the first failure of each property and the numbers of a few more', async () => {
-    const builder = new SummaryBuilder();
-    const chunk = { ...(await runChunk({ ...chunkOf(setting), count: 0 })), runs: 100, digests: [] };
-    const failureIn = (index: number) => ({
-      index,
-      failure: { property: 'total order', event: 7, atUs: 1, message: null },
-    });
-    const fresh = builder.add({ ...chunk, failures: [3, 5, 8, 13, 21, 34, 55, 89].map(failureIn) });
-    expect(fresh.map(({ first }) => first.index)).toEqual([3]);
-    expect(builder.add({ ...chunk, failures: [failureIn(120)] })).toEqual([]);
-    expect(builder.summary().groups).toEqual([
-      { property: 'total order', first: failureIn(3), runs: 9, others: [5, 8, 13, 21, 34] },
-    ]);
   });
 });

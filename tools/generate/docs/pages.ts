@@ -1,6 +1,6 @@
 /** The documents that are made from the code, by their paths. `npm run docs` writes them. */
 import { commands } from '../../../cli/commands/commandTable.ts';
-import { referencePage } from '../../../cli/commands/arguments/helpPages.ts';
+import { referencePage } from '../../../cli/arguments/helpPages.ts';
 import { apiPage } from './api.ts';
 import { bugsPage } from './bugs.ts';
 import { eventsPage } from './events.ts';

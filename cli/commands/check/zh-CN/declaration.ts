@@ -1,11 +1,11 @@
-import type { Help } from '../../arguments/declaration.ts';
+import type { Help } from '../../../arguments/declaration.ts';
 import {
   ensembleOptions,
   page,
   programLimit,
   reportOptions,
   workers,
-} from '../../arguments/zh-CN/sharedOptions.ts';
+} from '../../../arguments/zh-CN/sharedOptions.ts';
 import type { checkCommand } from '../declaration.ts';
 
 export const checkHelp: Help<typeof checkCommand> = {

@@ -10,7 +10,6 @@ export const chinese: Translation<typeof english> = {
     `${p.folder}：该目录中没有故事（*.yaml、*.yml、*.json）、胶囊（*.zsim）或客户端程序（*.mjs、*.ts）`,
   'wrong.exclude': (p) => `--exclude ${p.pattern}：给出的路径中没有与此模式匹配的文件或目录`,
   'wrong.noPaths': () => '使用 --no-built-in 后没有可检查的内容：请给出目录或文件',
-  'wrong.workers': () => '--workers 需要 --fuzz：只有搜索使用线程',
   'wrong.budgetOfShards': (p) => `--fuzz：${p.shards} 个分片每个至少应有一次运行，实为 ${p.runs} 次`,
   'wrong.export.story': (p) =>
     `${p.path} 导出的是故事，而故事只能以 YAML、JSON 或不变式的形式检查：请写 export default { story, claim }，或使用 --exclude`,

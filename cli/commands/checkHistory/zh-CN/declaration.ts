@@ -1,4 +1,4 @@
-import type { Help } from '../../arguments/declaration.ts';
+import type { Help } from '../../../arguments/declaration.ts';
 import type { checkHistoryCommand } from '../declaration.ts';
 
 export const checkHistoryHelp: Help<typeof checkHistoryCommand> = {

@@ -38,8 +38,6 @@ const verdicts: Readonly<Record<HistoryVerdict, string>> = {
 };
 
 export const chinese: Translation<typeof english> = {
-  'wrong.reads': (p) => `--reads：未知值 “${p.found}”：应为 linearizable 或 stale`,
-  'wrong.failedCas': (p) => `--failed-cas：未知值 “${p.found}”：应为 nothing 或 mismatch`,
   'history.heading': (p) => `${p.operations} 个操作，${p.sessions} 个会话，${p.keys} 个键`,
   'history.guarantee': (p) => guarantees[p.guarantee],
   'history.verdict': (p) =>

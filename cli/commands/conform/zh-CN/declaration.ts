@@ -1,5 +1,5 @@
-import type { Help } from '../../arguments/declaration.ts';
-import { reportOptions, storyOptions } from '../../arguments/zh-CN/sharedOptions.ts';
+import type { Help } from '../../../arguments/declaration.ts';
+import { reportOptions, storyOptions } from '../../../arguments/zh-CN/sharedOptions.ts';
 import type { conformCommand } from '../declaration.ts';
 
 export const conformHelp: Help<typeof conformCommand> = {

@@ -1,5 +1,5 @@
-import type { Help } from '../../arguments/declaration.ts';
-import { json, storyOptions, strict } from '../../arguments/zh-CN/sharedOptions.ts';
+import type { Help } from '../../../arguments/declaration.ts';
+import { json, storyOptions, strict } from '../../../arguments/zh-CN/sharedOptions.ts';
 import type { diagnoseCommand } from '../declaration.ts';
 
 export const diagnoseHelp: Help<typeof diagnoseCommand> = {

@@ -1,5 +1,5 @@
-import type { Help } from '../../arguments/declaration.ts';
-import { json, storyOptions } from '../../arguments/zh-CN/sharedOptions.ts';
+import type { Help } from '../../../arguments/declaration.ts';
+import { json, storyOptions } from '../../../arguments/zh-CN/sharedOptions.ts';
 import type { exploreCommand } from '../declaration.ts';
 
 export const exploreHelp: Help<typeof exploreCommand> = {

@@ -36,5 +36,4 @@ export const chinese: Translation<typeof english> = {
   'explore.damagedSearch': (p) => `--save ${p.path}：保存的搜索已损坏；请删除该文件，从头开始搜索`,
   'explore.otherBuild': (p) =>
     `警告：${p.path} 中的状态由模型的另一个构建（${p.builds.map((build) => build ?? '未记录').join('、')}）搜索，不会再次检查；若只用当前构建搜索，请指定新文件`,
-  'explore.states': (p) => `--states ${p.found}：应为 1 到 ${grouped(p.most)} 的数字`,
 };

@@ -1,4 +1,4 @@
-import type { Help } from '../../arguments/declaration.ts';
+import type { Help } from '../../../arguments/declaration.ts';
 import {
   ensembleOptions,
   find,
@@ -6,7 +6,7 @@ import {
   programLimit,
   reportOptions,
   workers,
-} from '../../arguments/zh-CN/sharedOptions.ts';
+} from '../../../arguments/zh-CN/sharedOptions.ts';
 import { bugsOfZooKeeper, inventedBugs, type fuzzCommand } from '../declaration.ts';
 
 export const fuzzHelp: Help<typeof fuzzCommand> = {

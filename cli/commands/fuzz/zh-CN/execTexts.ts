@@ -29,7 +29,6 @@ function faultInChinese(fault: FaultParams): string {
 
 export const chinese: Translation<typeof english> = {
   'exec.empty': () => '--exec 需要一条命令，例如 “pytest test_lock.py”',
-  'exec.timeout': (p) => `--timeout ${p.word}：应为时间，例如 30s 或 5m`,
   'exec.kind': (p) =>
     `--faults：未知的故障 “${p.word}”${p.suggestion === null ? `（可用：${p.known.join(', ')}）` : `：是不是想写 “${p.suggestion}”？`}`,
   'exec.under': (p) => `--under ${p.word}：应为 znode 的路径，例如 /locks`,

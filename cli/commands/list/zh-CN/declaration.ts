@@ -1,5 +1,5 @@
-import type { Help } from '../../arguments/declaration.ts';
-import { json } from '../../arguments/zh-CN/sharedOptions.ts';
+import type { Help } from '../../../arguments/declaration.ts';
+import { json } from '../../../arguments/zh-CN/sharedOptions.ts';
 import type { listCommand } from '../declaration.ts';
 
 export const listHelp: Help<typeof listCommand> = {

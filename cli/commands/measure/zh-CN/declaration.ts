@@ -1,5 +1,5 @@
-import type { Help } from '../../arguments/declaration.ts';
-import { ensembleOptions, json, strict } from '../../arguments/zh-CN/sharedOptions.ts';
+import type { Help } from '../../../arguments/declaration.ts';
+import { ensembleOptions, json, strict } from '../../../arguments/zh-CN/sharedOptions.ts';
 import type { measureCommand } from '../declaration.ts';
 
 export const measureHelp: Help<typeof measureCommand> = {

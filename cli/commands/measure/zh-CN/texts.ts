@@ -23,5 +23,4 @@ export const chinese: Translation<typeof english> = {
   'measure.asItIs': () => '未改动',
   'measure.max': (p) =>
     `--max ${p.found}：应为 5s 这样的时间，或某种情形的时间：leader-killed=5s（可用：${p.known.join('、')}）`,
-  'measure.runs': (p) => `--runs ${p.found}：应为 1 到 ${p.most} 的数字`,
 };

@@ -1,5 +1,5 @@
-import type { Help } from '../../arguments/declaration.ts';
-import { json, strict } from '../../arguments/zh-CN/sharedOptions.ts';
+import type { Help } from '../../../arguments/declaration.ts';
+import { json, strict } from '../../../arguments/zh-CN/sharedOptions.ts';
 import type { replayCommand } from '../declaration.ts';
 
 export const replayHelp: Help<typeof replayCommand> = {

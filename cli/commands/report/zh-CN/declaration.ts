@@ -1,5 +1,5 @@
-import type { Help } from '../../arguments/declaration.ts';
-import { reportOptions } from '../../arguments/zh-CN/sharedOptions.ts';
+import type { Help } from '../../../arguments/declaration.ts';
+import { reportOptions } from '../../../arguments/zh-CN/sharedOptions.ts';
 import type { reportCommand } from '../declaration.ts';
 
 export const reportHelp: Help<typeof reportCommand> = {

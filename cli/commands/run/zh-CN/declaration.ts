@@ -1,5 +1,5 @@
-import type { Help } from '../../arguments/declaration.ts';
-import { reportOptions, serverWords, storyOptions } from '../../arguments/zh-CN/sharedOptions.ts';
+import type { Help } from '../../../arguments/declaration.ts';
+import { reportOptions, serverWords, storyOptions } from '../../../arguments/zh-CN/sharedOptions.ts';
 import { interventionRows, type runCommand } from '../declaration.ts';
 
 export const runHelp: Help<typeof runCommand> = {

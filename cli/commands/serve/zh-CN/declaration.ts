@@ -1,5 +1,5 @@
-import type { Help } from '../../arguments/declaration.ts';
-import { liveOptions } from '../../arguments/zh-CN/sharedOptions.ts';
+import type { Help } from '../../../arguments/declaration.ts';
+import { liveOptions } from '../../../arguments/zh-CN/sharedOptions.ts';
 import type { serveCommand } from '../declaration.ts';
 
 export const serveHelp: Help<typeof serveCommand> = {

@@ -9,7 +9,6 @@ export const chinese: Translation<typeof english> = {
         ? `${p.option} ${p.port}：每个服务器都需要一个端口，而最大的端口是 65535`
         : `${p.option} ${p.port}：无法监听（${p.code}）`,
   'serve.portTwice': (p) => `--port：每台服务器应有不同的端口，而 ${p.port} 出现了两次`,
-  'serve.controlHost': () => '--control-host 需要 --control 端口',
   'serve.host': (p) => `${p.option} ${p.host}：本机没有这个地址`,
   'serve.expired': (p) => `会话 ${p.session} 已过期：其客户端已静默 ${(p.silentMs / 1_000).toFixed(1)} 秒`,
   'serve.badPacket': (p) =>

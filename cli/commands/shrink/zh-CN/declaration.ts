@@ -1,5 +1,5 @@
-import type { Help } from '../../arguments/declaration.ts';
-import { findOrProperty, json, storyOptions, strict } from '../../arguments/zh-CN/sharedOptions.ts';
+import type { Help } from '../../../arguments/declaration.ts';
+import { findOrProperty, json, storyOptions, strict } from '../../../arguments/zh-CN/sharedOptions.ts';
 import type { shrinkCommand } from '../declaration.ts';
 
 export const shrinkHelp: Help<typeof shrinkCommand> = {

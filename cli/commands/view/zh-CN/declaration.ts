@@ -1,5 +1,5 @@
-import type { Help } from '../../arguments/declaration.ts';
-import { json, storyOptions, strict } from '../../arguments/zh-CN/sharedOptions.ts';
+import type { Help } from '../../../arguments/declaration.ts';
+import { json, storyOptions, strict } from '../../../arguments/zh-CN/sharedOptions.ts';
 import type { viewCommand } from '../declaration.ts';
 
 export const viewHelp: Help<typeof viewCommand> = {

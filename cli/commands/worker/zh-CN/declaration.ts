@@ -1,5 +1,5 @@
-import type { Help } from '../../arguments/declaration.ts';
-import { workers } from '../../arguments/zh-CN/sharedOptions.ts';
+import type { Help } from '../../../arguments/declaration.ts';
+import { workers } from '../../../arguments/zh-CN/sharedOptions.ts';
 import type { workerCommand } from '../declaration.ts';
 
 export const workerHelp: Help<typeof workerCommand> = {

@@ -1,5 +1,5 @@
 /** What `fuzz`, `replay`, `explain` and `shrink` say, in Simplified Chinese. */
-import { alternatives, grouped, list, type Translation } from '../../../../api/index.ts';
+import { alternatives, grouped, type Translation } from '../../../../api/index.ts';
 import { type fuzzInEnglish, rate } from '../fuzz.ts';
 
 const meant = (suggestion: string | null, otherwise: string): string =>
@@ -14,16 +14,15 @@ const notShrunk: Readonly<Record<'interrupted' | 'late' | 'notAgain' | 'stuck' |
 };
 
 export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
-  'wrong.profile': (p) =>
-    `--profile：没有方案 “${p.word}”${meant(p.suggestion, `（可用：${list(p.known, 'zh-CN')}）`)}`,
-  'wrong.search': (p) =>
-    `--search：没有搜索方式 “${p.word}”${meant(p.suggestion, `（可用：${list(p.known, 'zh-CN')}）`)}`,
+  'wrong.word': (p) =>
+    `${p.option}：没有 “${p.word}”${meant(p.suggestion, `（应为 ${alternatives(p.known, 'zh-CN')}）`)}`,
+  'wrong.needs': (p) => `${p.option} 需要与 ${p.needed} 一起使用`,
+  'wrong.onlyOfPrograms': (p) => `${p.option} 只用于客户端程序，而这里没有程序`,
   'wrong.number': (p) => `${p.option}：应为 ${p.min} 到 ${grouped(p.max)} 的整数，实为 “${p.word}”`,
-  'wrong.wallTime': (p) => `--for：应为实际时间，例如 60s、5m 或 2h，实为 “${p.word}”`,
+  'wrong.wallTime': (p) => `${p.option}：应为实际时间，例如 60s、5m 或 2h，实为 “${p.word}”`,
   'wrong.together': (p) => `${p.one} 与 ${p.other} 互斥：请只写其中一个`,
   'wrong.bug': (p) =>
     `--bug：没有缺陷 “${p.word}”${meant(p.suggestion, '（应为缺陷名或 JIRA 编号，“zablab fuzz --help” 列出全部）')}`,
-  'wrong.bugMode': (p) => `--bugs：应为 ${alternatives(p.known, 'zh-CN')}，实为 “${p.word}”`,
   'wrong.campaignSeed': (p) =>
     `--seed：应为 1 到 ${p.max} 个字符，实为 ${p.found} 个：其后还要加上运行的序号`,
   'wrong.fuzzRecording': (p) =>

@@ -21,7 +21,6 @@ export const programInChinese: Translation<typeof programInEnglish> = {
   'wrong.programLoad': (p) => `${p.path}：无法加载这个程序：${p.why}`,
   'wrong.programExport': (p) => `${p.path}：程序中应有 “export default async function (client) { … }”`,
   'wrong.invariant': (p) => `${p.place}：不变式中有错误：${p.why['zh-CN']}`,
-  'wrong.untilOfPrograms': () => '--until 是客户端程序的时限，而这里没有程序',
   'wrong.fuzzStory': (p) =>
     `${p.option}：应为程序，例如 lock.ts，实际为故事 ${p.word}（“zablab fuzz ${p.word}” 可搜索故事）`,
   'program.outside': (p) =>

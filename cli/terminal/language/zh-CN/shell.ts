@@ -66,5 +66,4 @@ export const shellInChinese: Translation<typeof shellInEnglish> = {
   'shell.server': (p) => `“${p.found}” 不是服务器：应为 2 这样的编号，或真实服务器的 HOST:PORT`,
   'shell.address': (p) => `--connect ${p.found}：应为 HOST:PORT[,HOST:PORT…][/PATH]，例如 localhost:2181`,
   'shell.noServer': (p) => `${p.servers}：没有服务器接受连接${p.reason === '' ? '' : `（${p.reason}）`}`,
-  'shell.either': (p) => `${p.option} 描述模拟服务器，--connect 指定真实服务器：只能用其一`,
 };

@@ -1,12 +1,12 @@
 /** Help pages and `docs/reference/commands.md`, both made from the declarations of the commands. */
-import { alternatives, type Language } from '../../../api/index.ts';
-import { translated } from '../../../scenarios/text/translated.ts';
-import { fileKindsInEnglish } from '../../../scenarios/text/mistakes/files.ts';
-import { fileKindsInChinese } from '../../../scenarios/text/mistakes/zh-CN/files.ts';
+import { alternatives, type Language } from '../../api/index.ts';
+import { translated } from '../../scenarios/text/translated.ts';
+import { fileKindsInEnglish } from '../../scenarios/text/mistakes/files.ts';
+import { fileKindsInChinese } from '../../scenarios/text/mistakes/zh-CN/files.ts';
 import { type Command, optionName, type Options, type Rows, type Section } from './declaration.ts';
 import { globalOptions, serverWords } from './sharedOptions.ts';
-import type { Context } from '../../terminal/context.ts';
-import { padEnd, widthOf, wrap } from '../../terminal/width.ts';
+import type { Context } from '../terminal/context.ts';
+import { padEnd, widthOf, wrap } from '../terminal/width.ts';
 import { chinese } from './zh-CN/helpPages.ts';
 
 type Row = readonly [term: string, meaning: string];

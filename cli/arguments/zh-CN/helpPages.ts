@@ -1,4 +1,4 @@
-import type { TextsOf } from '../../../../scenarios/text/catalogue.ts';
+import type { TextsOf } from '../../../scenarios/text/catalogue.ts';
 import type { english } from '../helpPages.ts';
 import { globalOptions, serverWords } from './sharedOptions.ts';
 

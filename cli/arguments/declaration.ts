@@ -1,9 +1,9 @@
 /** The declaration of a command. Its parser, its help, its reference page and the types of its action follow from it. */
-import type { TextsOf } from '../../../scenarios/text/catalogue.ts';
-import { translated } from '../../../scenarios/text/translated.ts';
-import type { Context } from '../../terminal/context.ts';
-import type { FileKinds } from '../../../scenarios/story/syntax/fileKinds.ts';
-import type { CliMessage } from '../../terminal/language/message.ts';
+import type { TextsOf } from '../../scenarios/text/catalogue.ts';
+import { translated } from '../../scenarios/text/translated.ts';
+import type { Context } from '../terminal/context.ts';
+import type { FileKinds } from '../../scenarios/story/syntax/fileKinds.ts';
+import type { CliMessage } from '../terminal/language/message.ts';
 
 /** What is typed, and what it means. A list of pairs, if the first column is translated too. */
 export type Rows = Readonly<Record<string, string>> | readonly (readonly [term: string, meaning: string])[];
@@ -19,22 +19,41 @@ export type Help<Declared> = TextsOf<
   'title' | 'usage' | 'text' | 'examples' | 'notes' | 'exitCodes'
 >;
 
-export const flag = (text: string) => ({ kind: 'flag', text }) as const;
+/** @param option - As typed, for messages. @throws An input error if the word is not such a value. */
+export type Reader<Value> = (word: string, option: string) => Value;
 
-/** @param value - Its placeholder in the help. @param example - Printed when the value is missing. */
-export const valued = (value: string, example: string, text: string) =>
-  ({ kind: 'valued', value, example, text }) as const;
+/** `values.ts` applies them. Other options are named by their keys. */
+export interface Rules {
+  /** Its type and its range; by default any text. */
+  readonly read?: Reader<unknown>;
+  readonly needs?: string;
+  readonly excludes?: readonly string[];
+  /** The kinds of input that take it; by default all. `model`: no file. `clients`: that profile. `command`: of `--exec`. */
+  readonly inputs?: readonly ('model' | 'clients' | 'story' | 'program' | 'command')[];
+  /** `run`: each command that repeats a run has it. `search`: it selects or judges the runs. */
+  readonly determines?: 'run' | 'search';
+  /** It works for saved commands, and is not in the help. */
+  readonly isUnlisted?: true;
+}
+
+export const flag = <const Own extends Rules = object>(text: string, rules = {} as Own) =>
+  ({ kind: 'flag', text, ...(rules as NoInfer<Own>) }) as const;
+
+const withValue =
+  <Kind>(kind: Kind) =>
+  /** @param value - Its placeholder in the help. @param example - Printed when the value is missing. */
+  <const Own extends Rules = object>(value: string, example: string, text: string, rules = {} as Own) =>
+    ({ kind, value, example, text, ...(rules as NoInfer<Own>) }) as const;
+
+export const valued = withValue('valued' as const);
 
 /** An option whose values are collected. Any other option is refused if it has two values. */
-export const repeated = (value: string, example: string, text: string) =>
-  ({ kind: 'repeated', value, example, text }) as const;
+export const repeated = withValue('repeated' as const);
 
-/** An option that works for saved commands, and is not in the help. */
-export const unlisted = <Listed>(option: Listed) => ({ ...option, isUnlisted: true }) as const;
-
-type Option = (ReturnType<typeof flag> | ReturnType<typeof valued> | ReturnType<typeof repeated>) & {
-  readonly isUnlisted?: true;
-};
+type Option = Rules & { readonly text: string } & (
+    | { readonly kind: 'flag'; readonly value?: never }
+    | { readonly kind: 'valued' | 'repeated'; readonly value: string; readonly example: string }
+  );
 
 export type Options = Readonly<Record<string, Option>>;
 

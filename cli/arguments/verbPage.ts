@@ -1,19 +1,19 @@
 /** `zablab help VERB`: a verb of `--do`, with an example that has just been played. */
-import type { Language } from '../../../api/index.ts';
-import { verdictOf } from '../../../scenarios/run/account/account.ts';
-import { USUAL_TIME } from '../../../scenarios/story/intervention/corrections.ts';
-import type { InterventionVerb } from '../../../scenarios/story/intervention/verbs.ts';
-import { verbNames, verbRecords } from '../../../scenarios/story/verbs/all.ts';
-import { endsOf, isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';
-import { causes } from '../../../scenarios/text/narration/zh-CN/faults.ts';
-import { synonymsInChinese } from '../../../scenarios/text/zh-CN/synonyms.ts';
-import { type Changes, wordsOf } from '../../files/changes.ts';
-import { accountOfStory } from '../../files/prepareRun.ts';
-import { findStory } from '../../files/storySource.ts';
-import { inputErrorLine } from '../../terminal/errors.ts';
-import { shellWords } from '../../terminal/oneLine.ts';
+import type { Language } from '../../api/index.ts';
+import { verdictOf } from '../../scenarios/run/account/account.ts';
+import { USUAL_TIME } from '../../scenarios/story/intervention/corrections.ts';
+import type { InterventionVerb } from '../../scenarios/story/intervention/verbs.ts';
+import { verbNames, verbRecords } from '../../scenarios/story/verbs/all.ts';
+import { endsOf, isFaultVerb } from '../../scenarios/story/verbs/faults.ts';
+import { causes } from '../../scenarios/text/narration/zh-CN/faults.ts';
+import { synonymsInChinese } from '../../scenarios/text/zh-CN/synonyms.ts';
+import { type Changes, wordsOf } from '../files/changes.ts';
+import { accountOfStory } from '../files/prepareRun.ts';
+import { findStory } from '../files/storySource.ts';
+import { inputErrorLine } from '../terminal/errors.ts';
+import { shellWords } from '../terminal/oneLine.ts';
 import { type Page, wordsIn } from './helpPages.ts';
-import { PLAIN_STORY } from '../../../scenarios/story/intervention/firstStarts.ts';
+import { PLAIN_STORY } from '../../scenarios/story/intervention/firstStarts.ts';
 
 export const meaningOf = ({ verb }: InterventionVerb, language: Language): string =>
   language === 'en'

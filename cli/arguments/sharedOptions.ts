@@ -1,5 +1,6 @@
 /** Options of several commands. `changes.ts` applies those that change a story. */
 import { flag, repeated, valued } from './declaration.ts';
+import { integer } from './values.ts';
 
 export const globalOptions = {
   lang: valued('en|zh-CN', 'zh-CN', 'language of the output (default: ZABLAB_LANG, then the locale)'),
@@ -7,33 +8,37 @@ export const globalOptions = {
 
 /** Of every command that simulates an ensemble. */
 export const ensembleOptions = {
-  servers: valued('N', '7', 'number of servers (default: as in the story, or 3)'),
+  servers: valued('N', '7', 'number of servers (default: as in the story, or 3)', { determines: 'run' }),
   release: valued(
     'R',
     '3.8.0',
     'release of ZooKeeper to simulate (default: as in the story, or the newest). If zablab does not model your release, put ~ before it: ~3.4.8 selects the nearest 3.4 release that zablab models',
+    { determines: 'run' },
   ),
   bugs: valued(
     'MODE',
     'as-released',
     '"as-released" simulates the bugs that no release of ZooKeeper has fixed. "fixed" simulates fixes for them',
+    { determines: 'run' },
   ),
-  seed: valued('S', '2', 'seed of all random decisions (1 to 64 characters)'),
+  seed: valued('S', '2', 'seed of all random decisions (1 to 64 characters)', { determines: 'run' }),
   set: repeated(
     'KEY=VALUE',
     'tickTime=500',
     'change a setting (repeatable), such as tickTime=500, syncLimit=2 or latency=1ms..20ms; variants=NAME injects a bug',
+    { determines: 'run' },
   ),
 };
 
 /** Of commands that run one story to its end. */
 export const storyOptions = {
   ...ensembleOptions,
-  until: valued('TIME', '90s', 'end the run at this virtual time, such as 90s or 2m'),
+  until: valued('TIME', '90s', 'end the run at this virtual time, such as 90s or 2m', { determines: 'run' }),
   do: repeated(
     '"TIME VERB …"',
     '"1.24s kill 3"',
     'add a fault or a request at this time (repeatable), as in "10s kill leader"; see "zablab help VERB". If several events happen at 6 s, the time 6s/2 puts your step after the first two of them',
+    { determines: 'run' },
   ),
 };
 
@@ -92,12 +97,14 @@ export const programLimit = valued(
   'TIME',
   '10m',
   'client programs only: a program fails if it has not finished at this virtual time (default: 2m)',
+  { inputs: ['program'], determines: 'run' },
 );
 
 export const workers = valued(
   'N',
   '2',
   'number of threads (default: as many as speed up the work, at most one per core); the results are the same for any number',
+  { read: integer(1, 256) },
 );
 
 /** The story that `npm start` runs and `zablab view` shows by default. */

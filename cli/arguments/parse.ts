@@ -1,8 +1,9 @@
 /** Reads a command line as the declaration of its command describes it. */
-import { suggest } from '../../../api/index.ts';
-import { InputError } from '../../terminal/errors.ts';
+import { suggest } from '../../api/index.ts';
+import { InputError } from '../terminal/errors.ts';
 import { type Declaration, optionName, type Options, type Values } from './declaration.ts';
 import { ensembleOptions, globalOptions } from './sharedOptions.ts';
+import { conflict } from './values.ts';
 
 export const isOption = (word: string): boolean => word.startsWith('-') && word !== '-';
 
@@ -64,7 +65,7 @@ function requireOneValue(options: Values<Options>): void {
     const [key = '', value] = setting.split(/=(.*)/s).map((part) => part.trim());
     // A remedy is the typed command with `--set release=…` after it.
     if (key !== 'release' && typeof options[key] === 'string' && options[key] !== value)
-      throw new InputError({ id: 'wrong.together', params: { one: optionName(key), other: `--set ${key}` } });
+      throw conflict(optionName(key), `--set ${key}`);
   }
 }
 

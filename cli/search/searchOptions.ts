@@ -1,0 +1,176 @@
+/** The options of `zablab fuzz`. The subject of a search gets each one that determines the run, under its key. */
+import { type Bug, bugNamed, bugNames } from '../../model/index.ts';
+import { profileNames, searchNames, suggest } from '../../api/index.ts';
+import { flag, repeated, valued } from '../arguments/declaration.ts';
+import {
+  ensembleOptions,
+  find,
+  page,
+  programLimit,
+  reportOptions,
+  workers,
+} from '../arguments/sharedOptions.ts';
+import { harmNames } from '../../scenarios/run/harm/harm.ts';
+import { integer, milliseconds, oneOf } from '../arguments/values.ts';
+import { shardOf } from './shard.ts';
+import { InputError } from '../terminal/errors.ts';
+
+export const RUNS_MAX = 1_000_000_000;
+/** A run's seed is the campaign's seed, a slash and up to ten digits, and must fit into 64 characters. */
+const SEED_CHARACTERS_MAX = 53;
+
+const OF_EXEC = { needs: 'exec', determines: 'search' } as const;
+const NOT_OF_EXEC = { inputs: ['model', 'clients', 'story', 'program'] } as const;
+
+/** Printed commands have them in this order. */
+export const searchOptions = {
+  profile: valued(
+    'NAME',
+    'split-brain',
+    'generate only one kind of run: split-brain, elections, recovery, disk, network, sessions, clients, reconfig or writes (default: all)',
+    { read: oneOf([...profileNames, 'clients']), inputs: ['model', 'clients'], determines: 'run' },
+  ),
+  find: {
+    ...find,
+    text: `${find.text}. The search ends when it first finds that harm`,
+    read: oneOf(harmNames),
+    inputs: ['model', 'story'],
+    determines: 'run',
+  },
+  servers: {
+    ...ensembleOptions.servers,
+    text: 'number of voting servers, 1 to 9 (default: random in each run)',
+  },
+  bug: valued(
+    'ID',
+    'ZOOKEEPER-4643',
+    'inject this bug and search for it: a name such as no-trunc, or a JIRA id such as 4643',
+    { ...NOT_OF_EXEC, read: bugOf, determines: 'run' },
+  ),
+  release: {
+    ...ensembleOptions.release,
+    text: 'release of ZooKeeper to simulate, such as 3.5.9 (default: the newest; with --bug, a release that has the bug)',
+  },
+  bugs: {
+    ...ensembleOptions.bugs,
+    text: 'as-released: simulate the bugs that no release of ZooKeeper has fixed; fixed (default): simulate fixes for them',
+  },
+  full: flag(
+    'continue each run to the end of its story; by default a run stops once all faults are over and all servers agree. Not for client programs',
+    { inputs: ['model', 'story'], determines: 'run' },
+  ),
+  until: programLimit,
+  search: valued(
+    'NAME',
+    'phases',
+    'how faults are generated: swarm (the default), phases (of a recovery), priorities or random',
+    { read: oneOf(searchNames), inputs: ['model'], isUnlisted: true, determines: 'run' },
+  ),
+  set: ensembleOptions.set,
+  seed: {
+    ...ensembleOptions.seed,
+    text: 'seed of the search (default: 1); run K uses the seed S/K',
+    read: seedOf,
+  },
+  runs: valued(
+    'N',
+    '1000',
+    'number of runs (default: 1000, or 5000 with --find). If the protocol rules out a split brain in your story, --find split-brain does 200 runs by default. If you give --bug without --runs, the search ends as soon as it finds the bug',
+    { read: integer(1, RUNS_MAX), excludes: ['for', 'only'], determines: 'search' },
+  ),
+  for: valued('TIME', '60s', 'search for this long instead of a number of runs: 60s, 5m, 2h', {
+    read: milliseconds,
+    excludes: ['only'],
+    determines: 'search',
+  }),
+  only: valued('K', '17', 'repeat only run number K of the search', {
+    ...NOT_OF_EXEC,
+    read: integer(0, RUNS_MAX),
+    excludes: ['shard'],
+    determines: 'search',
+  }),
+  shard: valued(
+    'I/N',
+    '2/4',
+    'run only part I of N; the N parts together have the same runs as the whole search',
+    { ...NOT_OF_EXEC, read: shardOf, determines: 'search' },
+  ),
+  queue: valued(
+    'URL',
+    'redis://localhost:6379',
+    'distribute the runs to "zablab worker" on other machines, through the Redis server at this URL (default: ZABLAB_QUEUE)',
+    NOT_OF_EXEC,
+  ),
+  out: valued(
+    'FOLDER',
+    'failures',
+    'folder for the capsules that reproduce failures (default: zablab-failures); existing files are kept',
+  ),
+  results: valued(
+    'FILE',
+    'results.ndjson',
+    'append the results to this file, for "zablab report". If the file already has results, the search resumes after them. A search with --exec does not resume, but starts from the beginning',
+  ),
+  detail: flag('list each property, and how many times it was checked', NOT_OF_EXEC),
+  exec: valued(
+    'COMMAND',
+    '"pytest test_lock.py"',
+    'test this command, which reads its connect string from the environment variable ZOOKEEPER. zablab runs the command many times, to try each kind of fault at each request that the command sends; --runs or --for adds random combinations of faults. The runs are sequential unless you give --workers',
+  ),
+  faults: valued(
+    'KIND,…',
+    'loseReply,commitLate',
+    'with --exec: inject only these kinds of faults. The kinds are loseReply, commitLate, staleRead, loseRequest, disconnect, isolate, lostLeader, expire and allDown',
+    OF_EXEC,
+  ),
+  under: repeated(
+    'PATH',
+    '/locks',
+    'with --exec: inject faults only at requests for this znode or its descendants (repeatable)',
+    OF_EXEC,
+  ),
+  client: repeated(
+    'N',
+    '2',
+    'with --exec: inject faults only for the Nth client that connects (repeatable)',
+    { ...OF_EXEC, read: integer(1, 999_999) },
+  ),
+  tolerate: flag(
+    'with --exec: do not count it as a failure if the command ends with a connection error',
+    OF_EXEC,
+  ),
+  accept: valued(
+    'FILE',
+    'accepted.yaml',
+    'with --exec: do not count the known failures that this file lists',
+    OF_EXEC,
+  ),
+  strict: flag('with --exec: also count failures that follow the expiry of a session', OF_EXEC),
+  timeout: valued(
+    'TIME',
+    '30s',
+    'with --exec: time limit of one run (default: three times the duration of a run without faults, plus 10 s)',
+    { needs: 'exec', read: milliseconds, determines: 'run' },
+  ),
+  do: repeated(
+    '"VERB …"',
+    '"on 2nd create: loseReply"',
+    'with --exec: run with these faults instead of searching (repeatable)',
+    { ...OF_EXEC, excludes: ['runs', 'for', 'faults', 'under', 'client'] },
+  ),
+  workers,
+  page: { ...page, ...NOT_OF_EXEC },
+  ...reportOptions,
+} as const;
+
+function bugOf(word: string): Bug {
+  const bug = bugNamed(word);
+  if (bug !== null) return bug;
+  throw new InputError({ id: 'wrong.bug', params: { word, suggestion: suggest(word, bugNames) } });
+}
+
+function seedOf(word: string): string {
+  const found = Array.from(word).length;
+  if (found >= 1 && found <= SEED_CHARACTERS_MAX) return word;
+  throw new InputError({ id: 'wrong.campaignSeed', params: { found, max: SEED_CHARACTERS_MAX } });
+}

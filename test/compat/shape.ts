@@ -3,9 +3,9 @@
 /** `servers[].id` → `number`; several types in the order of the alphabet: `null|number`. */
 export type Shape = Readonly<Record<string, string>>;
 
-export function shapeOf(document: unknown): Shape {
+export function shapeOf(...documents: readonly unknown[]): Shape {
   const types = new Map<string, Set<string>>();
-  note(document, '', types);
+  for (const document of documents) note(document, '', types);
   return Object.fromEntries(
     [...types].map(([path, seen]) => [path, [...seen].toSorted((a, b) => (a < b ? -1 : 1)).join('|')]),
   );

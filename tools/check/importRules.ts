@@ -170,7 +170,7 @@ const result = await cruise(folders.filter(existsSync), {
   ruleSet: { forbidden },
   validate: true,
   tsPreCompilationDeps: true,
-  exclude: { path: '^test/compat/golden/' },
+  exclude: { path: '^test/compat/(golden|inputs)/' },
   // `dist` is what tests of the package import under its own name.
   doNotFollow: { path: 'node_modules|^dist/' },
   enhancedResolveOptions: {

@@ -1,5 +1,6 @@
 /** The help pages and their language. */
 import { describe, expect, it } from 'vitest';
+import { VERSION } from '../../scenarios/run/version.ts';
 import { optionName } from '../../cli/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { widthOf } from '../../cli/terminal/width.ts';
@@ -69,7 +70,7 @@ describe('help pages', () => {
 
   it('--version prints the version of the package', async () => {
     for (const option of ['--version', '-V'])
-      expect(await zablab([option])).toEqual({ code: 0, out: 'zablab 0.3.0\n', err: '' });
+      expect(await zablab([option])).toEqual({ code: 0, out: `zablab ${VERSION}\n`, err: '' });
   });
 });
 

@@ -3,6 +3,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { closeSync, openSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { VERSION } from '../../scenarios/run/version.ts';
 import { binary, folderWith, repository, smallStory, zablabProcess } from './terminal.ts';
 import { isPosix } from '../support/system.ts';
 
@@ -112,7 +113,7 @@ describe.concurrent('the command', () => {
   it('runs in any directory', ({ expect }) => {
     writeFileSync(join(folder.path, 'package.json'), '{"name":"elsewhere"}');
     const run = spawnSync(process.execPath, [binary, '--version'], { cwd: folder.path, encoding: 'utf8' });
-    expect(run).toMatchObject({ status: 0, stdout: 'zablab 0.3.0\n' });
+    expect(run).toMatchObject({ status: 0, stdout: `zablab ${VERSION}\n` });
   });
 });
 

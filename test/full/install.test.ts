@@ -1,5 +1,5 @@
 /** Follows docs/guides/install.md as it is written, outside the checkout. It installs the last commit, and needs the npm registry. */
-import { spawnSync } from 'node:child_process';
+import { execSync, spawnSync } from 'node:child_process';
 import {
   copyFileSync,
   cpSync,
@@ -18,10 +18,9 @@ import { folderWith, repository } from '../cli/host.ts';
 import { pagesIn } from '../docs/manual.ts';
 import { followTutorial } from '../docs/tutorial.ts';
 
-const page = readFileSync('docs/guides/install.md', 'utf8').replaceAll(
-  'https://git.example.org/zablab.git',
-  pathToFileURL(repository).href,
-);
+const page = readFileSync('docs/guides/install.md', 'utf8')
+  .replaceAll('https://git.example.org/zablab.git', pathToFileURL(repository).href)
+  .replace('#COMMIT', `#${execSync('git rev-parse HEAD', { encoding: 'utf8' }).trim()}`);
 const folder = folderWith({});
 afterAll(() => folder.remove(), 300_000);
 
@@ -70,7 +69,7 @@ it('from a checkout', () => {
 
 describe('from a tarball', () => {
   const project = newProject('my-project');
-  const tarball = `zablab-${VERSION}.tgz`;
+  const tarball = 'zablab.tgz';
 
   it('into a project', () => {
     follow('From a tarball', join(folder.path, 'zablab'));

@@ -1,7 +1,6 @@
 /** The repository can be checked out on macOS and Windows, and nothing in it installs zablab by name. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { VERSION } from '../../api/index.ts';
 
 const filesIn = (folder: string): readonly string[] =>
   readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
@@ -62,12 +61,9 @@ describe('installation', () => {
     expect(shipped.filter((path) => byName.test(readFileSync(path, 'utf8')))).toEqual([]);
   });
 
-  it('names the tarball of this version', () => {
-    const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly version: string };
-    const named = filesIn('docs').flatMap(
-      (path) => readFileSync(path, 'utf8').match(/zablab-\d[\w.-]+tgz/g) ?? [],
+  it('names no tarball by its version, which each release would outdate', () => {
+    expect(filesIn('docs').filter((path) => /zablab-\d[\w.-]+tgz/.test(readFileSync(path, 'utf8')))).toEqual(
+      [],
     );
-    expect(VERSION).toBe(version);
-    expect([...new Set(named)]).toEqual([`zablab-${version}.tgz`]);
   });
 });

@@ -1,4 +1,4 @@
-// Writes the modules that git ignores: those of the stories, and then the name of the build, which depends on them.
+// Writes the modules that git ignores: those of the stories, and then the version and the name of the build.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -17,7 +17,8 @@ const hash = createHash('sha256');
 for (const file of files.sort((a, b) => (a < b ? -1 : 1)))
   hash.update(file).update(readFileSync(file, 'utf8').replaceAll('\r\n', '\n'));
 
-const text = `// Written by tools/build/generate.mjs.\nexport const BUILD: string = '${hash.digest('hex').slice(0, 12)}';\n`;
+const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
+const text = `// Written by tools/build/generate.mjs.\nexport const VERSION: string = '${version}';\nexport const BUILD: string = '${hash.digest('hex').slice(0, 12)}';\n`;
 mkdirSync(dirname(TARGET), { recursive: true });
 // A file that has not changed is left alone, for compilers that watch.
 if (!existsSync(TARGET) || readFileSync(TARGET, 'utf8') !== text) writeFileSync(TARGET, text);

@@ -3,7 +3,7 @@
 # arguments `--control 8080 --control-host 0.0.0.0`. Each client that reaches this port controls the ensemble.
 # With --strict, the container exits with 1 if a property was violated, and with 3 if nothing happened.
 FROM node:22-alpine
-COPY zablab-0.3.0.tgz .
-RUN npm install --global ./zablab-0.3.0.tgz
+COPY zablab.tgz .
+RUN npm install --global ./zablab.tgz
 EXPOSE 2181 2182 2183 8080
 ENTRYPOINT ["zablab", "serve", "--host", "0.0.0.0", "--strict"]

@@ -1,5 +1,5 @@
 # Kubernetes: 20 pods search your story at once, each with a twentieth of a million runs.
-# Put story.yaml and zablab-0.3.0.tgz on the volume first. The Job fails if a property is violated.
+# Put story.yaml and zablab.tgz on the volume first. The Job fails if a property is violated.
 # A pod that is lost is started again, and continues after its own results.
 # Afterwards: zablab report --strict /results/part-*.ndjson
 apiVersion: batch/v1
@@ -27,7 +27,7 @@ spec:
             - sh
             - -c
             - >
-              npm install --global ./zablab-0.3.0.tgz || exit 75;
+              npm install --global ./zablab.tgz || exit 75;
               zablab fuzz story.yaml --runs 1000000 --workers 2
               --shard $((JOB_COMPLETION_INDEX + 1))/20
               --results part-$JOB_COMPLETION_INDEX.ndjson

@@ -5,6 +5,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { VERSION } from '../../../scenarios/run/version.ts';
 import { stories } from '../../../api/index.ts';
 import { folderWith, smallStory, zablab } from '../../cli/terminal.ts';
 
@@ -180,7 +181,7 @@ describe('zablab check --json', () => {
     const document = JSON.parse(out) as CheckDocument;
     expect(code).toBe(2);
     expect(err).toContain('✓ wrong/b.yaml');
-    expect(document).toMatchObject({ version: '0.3.0', wrong: 3, ok: false });
+    expect(document).toMatchObject({ version: VERSION, wrong: 3, ok: false });
     expect(document.passed + document.failed + document.wrong).toBe(document.stories.length);
     const [a, b] = document.stories.filter(({ story }) => story.startsWith('wrong/'));
     expect(a).toEqual({

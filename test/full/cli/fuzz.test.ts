@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { VERSION } from '../../../scenarios/run/version.ts';
 import { FailureFolder } from '../../../cli/search/failureFolder.ts';
 import { widthOf } from '../../../cli/terminal/width.ts';
 import { bugNames, properties } from '../../../model/index.ts';
@@ -112,7 +113,7 @@ describe('zablab fuzz, with a failure', () => {
     const { elapsedMs, failures, ...rest } = document;
     expect(elapsedMs).toBeGreaterThan(0);
     expect(rest).toMatchObject({
-      version: '0.3.0',
+      version: VERSION,
       profile: 'all',
       bug: 'half-is-a-quorum',
       release: '3.9.5',

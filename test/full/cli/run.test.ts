@@ -2,6 +2,7 @@
 import { readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { VERSION } from '../../../scenarios/run/version.ts';
 import { widthOf } from '../../../cli/terminal/width.ts';
 import { stories } from '../../../api/index.ts';
 import { oneIn } from '../../support/amount.ts';
@@ -304,7 +305,7 @@ describe('zablab run --trace', () => {
     const header = JSON.parse(first) as Readonly<Record<string, unknown>>;
     expect(Object.keys(header).slice(0, 4)).toEqual(['version', 'story', 'seed', 'digest']);
     expect(header).toMatchObject({
-      version: '0.3.0',
+      version: VERSION,
       story: 'small',
       seed: 'a/1',
       digest: documentOf(out).digest,
@@ -341,7 +342,7 @@ describe('an internal error', () => {
     expect(code).toBe(70);
     expect(err.trimEnd().split('\n')).toEqual([
       'zablab: internal error of zablab: TypeError: the pen broke',
-      'zablab: to reproduce it with zablab 0.3.0: zablab run fresh-five --seed 1 --set start.4=0.5s',
+      `zablab: to reproduce it with zablab ${VERSION}: zablab run fresh-five --seed 1 --set start.4=0.5s`,
     ]);
     expect(readdirSync(folder.path).filter((name) => name.startsWith('.x') || name === 'x.ndjson')).toEqual(
       [],

@@ -49,7 +49,7 @@ jobs:
       ZABLAB_PROPERTY_SEED: ${{ needs.seed.outputs.seed }}
     steps:
       - run: echo "BEGAN=$(date +%s)" >> "$GITHUB_ENV"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       # The test of the installation clones this checkout, which another user owns.
       - run: git config --global --add safe.directory '*'
       - run: .ci/tools

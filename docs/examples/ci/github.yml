@@ -14,8 +14,8 @@ jobs:
       matrix:
         part: [1, 2, 3, 4]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 22, cache: npm }
       - run: npm ci
       - run: >
@@ -25,15 +25,15 @@ jobs:
       - uses: github/codeql-action/upload-sarif@v4
         if: ${{ !cancelled() && !github.event.repository.private && hashFiles('zablab.sarif') != '' }}
         with: { sarif_file: zablab.sarif, category: 'zablab-${{ matrix.part }}' }
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with: { name: 'failures-${{ matrix.part }}', path: zablab-failures, if-no-files-found: ignore }
   # These commands only inform by default. With --strict, they fail the job for a problem, or if nothing was checked.
   configuration:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 22, cache: npm }
       - run: npm ci
       - if: hashFiles('zoo.cfg') != ''

@@ -39,7 +39,7 @@ const optimiseLater = process.versions.node.startsWith('20.')
 export default defineConfig(({ mode }) => ({
   plugins: [compiledCode],
   test: {
-    globalSetup: ['test/support/build.ts'],
+    globalSetup: ['test/support/environment.ts', 'test/support/build.ts'],
     execArgv: [
       // Most tests are over before the work of optimising early and inlining much pays off.
       optimiseLater,

@@ -84,7 +84,7 @@ export async function answerOf(
 /** Runs the built command in a process of its own. */
 export function zablabProcess(argv: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<Answer> {
   const child = spawn(process.execPath, [binary, ...argv], {
-    env: { PATH: process.env['PATH'], ...env },
+    env: { ...process.env, ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let out = '';

@@ -52,7 +52,6 @@ function hostOf(host: { readonly isTTY?: boolean; readonly env?: Io['env'] } = {
 async function serving(...typed: readonly string[]): Promise<{ link: URL; child: ChildProcess }> {
   const child = spawn(process.execPath, [binary, 'view', ...typed], {
     cwd: folder.path,
-    env: { PATH: process.env['PATH'] },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   try {

@@ -16,7 +16,7 @@ const unbroken = (text: string): string => text.replaceAll(/\s+/g, '');
 /** @param env - Its `PATH` has `zablab`. @returns How many commands were typed. */
 export function followTutorial(page: string, cwd: string, env: NodeJS.ProcessEnv): number {
   const language = page.includes('/zh-CN/') ? 'zh-CN' : 'en';
-  const options = { cwd, env: { ...env, NO_COLOR: '1', GITHUB_ACTIONS: undefined, ZABLAB_LANG: language } };
+  const options = { cwd, env: { ...env, ZABLAB_LANG: language } };
   const blocks = readFileSync(page, 'utf8').matchAll(/(?:<!-- file: (\S+) -->\n)?```(\w+)\n([^]*?)```/g);
   let output = '';
   let typed = 0;

@@ -16,8 +16,7 @@ beforeAll(() => {
 
 async function printed(program: string, ...words: readonly string[]): Promise<string> {
   const argv = [`dist/bench/${program}.js`, '--scale', '0.001', ...words];
-  const env = { ...process.env, NO_COLOR: '1' };
-  return (await promisify(execFile)(process.execPath, argv, { env })).stdout;
+  return (await promisify(execFile)(process.execPath, argv)).stdout;
 }
 
 it.concurrent.each(sections)('the section $name prints its rows', async ({ name, title }) => {

@@ -301,7 +301,7 @@ async function run(check: Check, cwd: string): Promise<Outcome> {
   };
   const script = `${scripts[`check:${check}`] ?? 'exit 99'}${more[check]}`;
   const path = [join(repository, 'node_modules/.bin'), process.env['PATH'] ?? ''].join(delimiter);
-  const child = spawn(script, { cwd, shell: true, env: { ...process.env, PATH: path, NO_COLOR: '1' } });
+  const child = spawn(script, { cwd, shell: true, env: { ...process.env, PATH: path } });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += String(text)));
   const code = await new Promise<number | null>((done) => child.on('close', done));

@@ -39,7 +39,7 @@ afterAll(() => folder.remove());
 const zablab = async (...argv: string[]): Promise<Answer> =>
   answerOf(await builtProgram(), argv, {
     directory: folder.path,
-    env: { ...process.env, ZABLAB_LANG: 'en', GITHUB_ACTIONS: '' },
+    env: process.env,
   });
 
 const searches = new Map<string, Promise<Answer>>();
@@ -103,8 +103,7 @@ describe('a test runner', () => {
     ['vitest', [join(repository, 'node_modules/vitest/vitest.mjs'), 'run', '--reporter=tap-flat']],
     ['node:test', ['--test', '--test-reporter=tap', 'node.mjs']],
   ])('%s fails each spoilt story, and passes each twin', (_runner, argv) => {
-    const env = { PATH: process.env['PATH'], ZABLAB_LANG: 'en' };
-    const { stdout } = spawnSync(process.execPath, argv, { cwd: folder.path, env, encoding: 'utf8' });
+    const { stdout } = spawnSync(process.execPath, argv, { cwd: folder.path, encoding: 'utf8' });
     const results = [...stdout.matchAll(/^(not ok|ok) \d+ - .*?((?:spoilt|sound)-\d)/gm)].map(
       ([, result, name]) => [name, result],
     );

@@ -27,15 +27,12 @@ afterAll(() => folder.remove(), 300_000);
 const prefix = join(folder.path, 'global');
 /** That of a user: without what `npm run` adds, and with an empty folder for global packages. */
 const env = {
-  ...Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(?:npm_(?!config)|path$)/i.test(name)),
-  ),
+  // Windows spells it `Path`.
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => name !== 'Path')),
   PATH: [prefix, join(prefix, 'bin'), ...(process.env['PATH'] ?? '').split(delimiter)]
     .filter((path) => !path.includes('node_modules'))
     .join(delimiter),
   npm_config_prefix: prefix,
-  npm_config_local_prefix: undefined,
-  NO_COLOR: '1',
 };
 
 function typed(lines: string, cwd: string): string {

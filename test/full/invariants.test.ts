@@ -26,7 +26,6 @@ function runTests(runner: 'vitest' | 'node', name: string, text: string) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [...words, name], {
     cwd: project.path,
     encoding: 'utf8',
-    env: { ...process.env, NO_COLOR: '1', LANG: 'C' },
   });
   return { status, output: stdout + stderr };
 }

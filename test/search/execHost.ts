@@ -26,8 +26,7 @@ export const curatorJars =
 export function laboratory(files: Readonly<Record<string, string>> = {}) {
   const folder = folderWith(files);
   onTestFinished(() => folder.remove());
-  const zablab = (...argv: string[]) =>
-    answerOf(main, argv, { directory: folder.path, env: { ...process.env, ZABLAB_LANG: 'en' } });
+  const zablab = (...argv: string[]) => answerOf(main, argv, { directory: folder.path, env: process.env });
   const fuzz = (command: string, ...options: string[]) => zablab('fuzz', '--exec', command, ...options);
   const found = async (command: string, ...options: string[]) => {
     const { code, out, err } = await fuzz(command, '--json', ...options);

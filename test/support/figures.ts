@@ -4,6 +4,8 @@ import { relative, resolve, sep } from 'node:path';
 import type { Reporter, TestModule } from 'vitest/node';
 
 const FILES_SHOWN = 10;
+/** Read before `environment.ts` removes it. */
+const summary = process.env['GITHUB_STEP_SUMMARY'];
 const root = resolve(import.meta.dirname, '../..');
 const pathOf = (file: string): string => relative(root, file).replaceAll(sep, '/');
 
@@ -50,6 +52,5 @@ function print(heads: readonly string[], rows: readonly (readonly (string | numb
   const lines = [heads, heads.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
   const text = `\n${lines.join('\n')}\n`;
   console.log(text);
-  const summary = process.env['GITHUB_STEP_SUMMARY'];
   if (summary !== undefined) appendFileSync(summary, text);
 }

@@ -171,7 +171,7 @@ it('embeds the player in the guide to ZAB', () =>
 
 it('opens a link to a failure at its root, as the page alone does', async () => {
   const hash = `#run=${capsuleToLink(capsuleNamed('half-is-a-quorum'))}`;
-  const alone = await browser.newPage();
+  const alone = await browser.newPage({ locale: 'en-US' });
   await alone.goto(`${served.url}dist/page/${hash}`);
   await shown(alone);
   await onSite(hash, async (page) => {

@@ -16,7 +16,7 @@ interface PlayedStory {
 export async function played(words: readonly string[], directory = process.cwd(), real = DEBIAN) {
   const { code, out, err } = await zablab(['conform', ...words, '--real', real, '--json'], {
     directory,
-    env: { ...process.env, ZABLAB_LANG: 'en' },
+    env: process.env,
   });
   if (out === '') throw new Error(err);
   return {

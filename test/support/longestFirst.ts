@@ -1,5 +1,6 @@
 /** By default vitest begins with the largest files. A small one that takes minutes would then run alone at the end. */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { runnable } from './withoutBrowser.ts';
 
 const LONGEST =
   /\/full\/(?:install|bench|exec|execVerdicts|queue|everyOption|explored|browser\/(?:access|longLinks))\.test/;
@@ -8,7 +9,7 @@ const rank = ({ moduleId }: TestSpecification): number => (LONGEST.test(moduleId
 
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
+    return (await super.sort(await runnable(files))).toSorted((a, b) => rank(a) - rank(b));
   }
 
   /** Deals the files out in turn, so that each part of `--shard` has as many of the longest ones, and of each folder. */

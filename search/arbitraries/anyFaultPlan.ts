@@ -2,7 +2,7 @@
  * Arbitraries of faults for fast-check: steps of a story, each a fault and in most cases how long it lasts.
  * They shrink towards fewer steps, earlier and rounder times, lower server ids and milder faults.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkOptions, isInteger, isListOf, isOneOf, type OptionRules } from '../../scenarios/run/options.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import type {

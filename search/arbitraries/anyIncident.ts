@@ -1,5 +1,5 @@
 /** A fault between the writes of one client. Logs seldom diverge by independent steps: a write must be under way where the fault strikes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { FaultWord } from './anyFaultPlan.ts';
 

@@ -1,5 +1,5 @@
 /** Moments: at a time, or right after an event where bugs are likely. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ordinal } from '../../scenarios/text/format.ts';
 
 /** The moment of a step, in two of the forms that a story has for it. */

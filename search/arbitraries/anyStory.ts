@@ -1,5 +1,5 @@
 /** Arbitrary of whole stories for fast-check: an ensemble that starts, clients that write, and faults. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Release } from '../../model/index.ts';
 import type { AuthoredStep, AuthoredTarget } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
@@ -66,7 +66,7 @@ const storyRules: OptionRules<StoryConstraints> = {
  * steps at round times.
  *
  * ```ts
- * fc.assert(fc.property(anyStory({ servers: [3, 3] }), (story) => assertHolds(story)));
+ * await fc.assert(fc.property(anyStory({ servers: [3, 3] }), (story) => assertHolds(story)));
  * ```
  */
 export function anyStory(constraints: StoryConstraints = {}): fc.Arbitrary<Scenario> {

@@ -105,7 +105,7 @@ export function requireVerdict(
     const own = { stack, drawn: new DrawnStories(), hasFailed: false };
     running = own;
     // The stories of a property that is not async are all drawn before this.
-    if (!stack.includes('AsyncProperty'))
+    if (!/asyncProperty/i.test(stack))
       void Promise.resolve().then(() => {
         if (running === own) running = null;
         if (!own.hasFailed) onEnd?.(own.drawn);

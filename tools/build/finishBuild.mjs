@@ -39,7 +39,8 @@ function makeFastCheckOptional() {
   for (const name of ['anyStory', 'anyFaultPlan']) {
     const path = `dist/search/arbitraries/${name}.d.ts`;
     const text = readFileSync(path, 'utf8');
-    if (!text.includes('@ts-ignore')) writeFileSync(path, text.replace(/^import fc /m, '// @ts-ignore\n$&'));
+    if (!text.includes('@ts-ignore'))
+      writeFileSync(path, text.replace(/^import \* as fc /m, '// @ts-ignore\n$&'));
   }
 }
 

@@ -1,6 +1,6 @@
 /** The arbitraries of `zablab/fast-check`, loaded at their first use: a test without them needs no fast-check. */
 import { createRequire } from 'node:module';
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import type * as arbitraries from '../../../api/fastCheck.ts';
 import { InputError } from '../../terminal/errors.ts';
 

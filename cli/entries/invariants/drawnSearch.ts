@@ -1,6 +1,6 @@
 /** A search whose stories fast-check draws and shrinks. */
 import { createHash } from 'node:crypto';
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { playStory, resolveScenario, type Scenario } from '../../../api/index.ts';
 import { type Account, verdictOf } from '../../../scenarios/run/account/account.ts';
 import { stated } from '../../../scenarios/run/claims/stated.ts';
@@ -18,6 +18,8 @@ import type { TestReport } from './report.ts';
 const numberOf = (seed: string): number =>
   /^\d{1,9}$/.test(seed) ? Number(seed) : createHash('sha256').update(seed).digest().readInt32BE();
 
+const NO_PLUGINS = { plugins: [], noDefaultPlugins: true, noGlobalPlugins: true };
+
 export interface DrawnResult {
   readonly drawn: DrawnStories;
   readonly account: Account;
@@ -33,7 +35,8 @@ export function searchDrawn(
   calling?: Calling,
 ): DrawnResult {
   const { runs: numRuns = RUNS, seed = 1, violated = false } = options;
-  const { check, property } = fastCheck();
+  // fast-check 5 has no `check`. Without plugins its `assert` is the same: it ends before it returns, and reports nothing.
+  const { assert, property, check = assert }: Partial<typeof fc> & Omit<typeof fc, 'check'> = fastCheck();
   const drawn = new DrawnStories();
   let failed: JudgedAlone | null = null;
   const failureOf = (story: Scenario): JudgedAlone | null => {
@@ -74,8 +77,13 @@ export function searchDrawn(
       return true;
     }
   };
-  check(property(stories as fc.Arbitrary<unknown>, holds), { numRuns, seed: numberOf(String(seed)) });
+  check(property(stories as fc.Arbitrary<unknown>, holds), {
+    numRuns,
+    seed: numberOf(String(seed)),
+    ...NO_PLUGINS,
+  });
   if (mistake !== null) throw (mistake as { readonly error: unknown }).error;
+  if (drawn.stories === 0 && (failed as unknown) === null) throw new TypeError('fast-check has run no story');
   const { account = drawn.accountOf(true) } = (failed ?? {}) as Partial<JudgedAlone>;
   return { drawn, account, failed: verdictOf(account) === 'failed' ? failed : null };
 }

@@ -1,6 +1,6 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { anyStory, assertHolds } from 'zablab/test';
 
 const holds = fc.property(anyStory({ servers: [3, 3] }), (story) => assertHolds(story));
-fc.assert(holds, { numRuns: 5, seed: 1 });
+await fc.assert(holds, { numRuns: 5, seed: 1 });
 console.log('each story has passed');

@@ -6,6 +6,7 @@ import type { QueuePackages, RedisClient } from './packages.ts';
 
 const CONNECT_MS = 5_000;
 const RETRY_MS = 500;
+const PING_MS = 5_000;
 /** An error that comes this often, over at least `forMs` and with no longer pause than `pauseMs`, will not go away by itself. */
 const REPEATED = { times: 3, forMs: 2_000, pauseMs: 40_000 };
 
@@ -69,8 +70,19 @@ export async function connect(
     clearTimeout(giveUp);
     say('queue.back');
   });
+  // A frozen server closes no connection. The timer of ioredis's `socketTimeout` would outlive its socket, and end the next one.
+  let isSilent = false;
+  const onAnswer = (): void => {
+    isSilent = false;
+  };
+  const pinging = setInterval(() => {
+    if (isSilent) return client.disconnect(true);
+    isSilent = true;
+    client.ping().then(onAnswer, onAnswer);
+  }, PING_MS);
   const close = (): void => {
     state = 'closed';
+    clearInterval(pinging);
     clearTimeout(giveUp);
     client.disconnect();
   };

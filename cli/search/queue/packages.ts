@@ -6,7 +6,8 @@ import { InputError } from '../../terminal/errors.ts';
 
 export interface RedisClient {
   connect(): Promise<void>;
-  disconnect(): void;
+  disconnect(reconnect?: boolean): void;
+  ping(): Promise<unknown>;
   select(database: number): Promise<unknown>;
   info(section: string): Promise<string>;
   get(key: string): Promise<string | null>;

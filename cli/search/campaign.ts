@@ -142,7 +142,8 @@ class CampaignRun {
       // A span of guided runs takes seconds.
       if (this.elapsedMs() >= this.setting.forMs + STOP_TIMEOUT_MS && this.setting.spanFrom !== undefined)
         requestStop(this.stop);
-      if (this.isInterrupted) {
+      // A pool that withdraws its chunks has a time limit of its own, and many finished runs in each chunk.
+      if (this.isInterrupted && this.pool.withdraw === undefined) {
         await Promise.race([Promise.all(this.underWay), later(STOP_TIMEOUT_MS)]);
         break;
       }

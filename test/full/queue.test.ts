@@ -1,12 +1,15 @@
 /** Campaigns on several machines: workers and the campaign itself are killed, Redis is absent, full, closed or goes away. */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { newStop, requestStop } from '../../cli/search/fuzzTask.ts';
 import { redisAddress } from '../../cli/search/queue/address.ts';
 import { connect } from '../../cli/search/queue/connection.ts';
 import { loadPackages } from '../../cli/search/queue/packages.ts';
+import { queueName, startQueuePool, WORKER_KEY } from '../../cli/search/queue/queuePool.ts';
+import { tell } from '../../cli/terminal/language/message.ts';
 import { binary, folderWith } from '../cli/host.ts';
 import { freePort } from '../support/freePort.ts';
 
@@ -91,6 +94,19 @@ const resultOf = (out: string): object => {
   };
   return { digest, runs, failures: failures.map((one) => [one.property, one.run, one.runs]) };
 };
+
+function place() {
+  const folder = folderWith({});
+  onTestFinished(() => folder.remove());
+  const results = join(folder.path, 'zablab-results.ndjson');
+  const untilResults = async (): Promise<void> => {
+    while (!existsSync(results) || !readFileSync(results, 'utf8').includes('"chunk"')) await sleep(20);
+  };
+  return { path: folder.path, untilResults };
+}
+
+const ask = ({ port }: Redis, ...command: readonly string[]): string =>
+  execFileSync('redis-cli', ['-p', String(port), ...command], { encoding: 'utf8' }).trim();
 
 describe('zablab fuzz --queue', () => {
   it('has the same results as one machine, although workers and the campaign are killed', async () => {
@@ -216,16 +232,6 @@ describe('a campaign ends with the digest of a local run', () => {
     local = resultOf((await start('.', ...long).ended).out);
   });
 
-  function place() {
-    const folder = folderWith({});
-    onTestFinished(() => folder.remove());
-    const results = join(folder.path, 'zablab-results.ndjson');
-    const untilResults = async (): Promise<void> => {
-      while (!existsSync(results) || !readFileSync(results, 'utf8').includes('"chunk"')) await sleep(20);
-    };
-    return { path: folder.path, untilResults };
-  }
-
   it('after kill -9 of Redis, which returns empty after 12 s', async () => {
     const { path, untilResults } = place();
     const redis = await startRedis();
@@ -241,6 +247,47 @@ describe('a campaign ends with the digest of a local run', () => {
     expect(err).toMatch(/waiting for it to return[^]*Redis is back/);
     expect(resultOf(out)).toEqual(local);
     expect(worker.process.exitCode).toBeNull();
+    // Each of the twelve jobs has at least four events.
+    expect(Number(ask(redis, 'XLEN', `bull:${queueName()}:events`))).toBeLessThan(10);
+  });
+
+  it('after Redis was frozen, which both sides notice', async () => {
+    const { path, untilResults } = place();
+    const { address: queue, process: redis } = await startRedis();
+    const worker = start(path, 'worker', '--queue', queue, '--workers', '1');
+    const running = start(path, ...long, '--queue', queue);
+    await untilResults();
+    for (const [signal, id] of [
+      ['SIGSTOP', 'queue.away'],
+      ['SIGCONT', 'queue.back'],
+    ] as const) {
+      redis.kill(signal);
+      for (const { err } of [worker, running])
+        await expect.poll(err).toContain(tell({ id, params: { queue } }, 'en'));
+    }
+    expect(resultOf((await running.ended).out)).toEqual(local);
+  });
+
+  it('after workers with another file and with none have declined it', async () => {
+    const [own, other, none, same] = [place().path, place().path, place().path, place().path];
+    for (const path of [own, other, same])
+      writeFileSync(
+        join(path, 'p.mjs'),
+        `export default async (c) => { await (await c.connect()).sleep(${path === other ? 1 : 2}); };`,
+      );
+    const { address } = await startRedis();
+    const workerIn = (path: string): Started => start(path, 'worker', '--queue', address, '--workers', '1');
+    const line = ['fuzz', 'p.mjs', '--runs', '12', '--workers', '1', '--json'];
+    const running = start(own, ...line, '--queue', address);
+    await expect.poll(running.err).toContain(address);
+    // On one machine, each worker would find the file of the search.
+    rmSync(join(own, 'p.mjs'));
+    for (const worker of [other, none].map(workerIn))
+      for (const { err } of [worker, running])
+        await expect.poll(err).toMatch(new RegExp(`${worker.process.pid}@.*p\\.mjs`));
+    await expect.poll(running.err).toContain(tell({ id: 'queue.allDecline', params: {} }, 'en'));
+    workerIn(same);
+    expect(resultOf((await running.ended).out)).toEqual(resultOf((await start(same, ...line).ended).out));
   });
 
   it('while Redis evicts random keys', async () => {
@@ -294,12 +341,67 @@ describe('a campaign ends with the digest of a local run', () => {
   });
 });
 
-it('--for ends without workers, and does not pass', async () => {
-  const folder = folderWith({});
+describe('the end of a search stops its jobs', () => {
+  /** Each run takes 300 ms or more, so a job takes longer than a search waits for it. */
+  const slow = `export default async (c) => {
+    await c.connect();
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
+  };`;
+
+  async function withWorker() {
+    const { path } = place();
+    const redis = await startRedis();
+    start(path, 'worker', '--queue', redis.address, '--workers', '1');
+    await expect.poll(() => ask(redis, 'EXISTS', WORKER_KEY)).toBe('1');
+    return { path, queue: redis.address, active: () => ask(redis, 'LLEN', `bull:${queueName()}:active`) };
+  }
+
+  it.each([
+    ['its time is over', '8s'],
+    ['Ctrl-C', '1h'],
+  ])('and their runs count: %s', async (end, time) => {
+    const { path, queue, active } = await withWorker();
+    writeFileSync(join(path, 'slow.mjs'), slow);
+    const running = start(path, 'fuzz', 'slow.mjs', '--for', time, '--json', '--queue', queue);
+    await expect.poll(active).toBe('1');
+    if (end === 'Ctrl-C') {
+      await sleep(10_000);
+      running.process.kill('SIGINT');
+    }
+    const { runs } = JSON.parse((await running.ended).out) as { readonly runs: number };
+    expect(runs).toBeGreaterThan(0);
+    expect(runs).toBeLessThan(100);
+    expect(active()).toBe('0');
+  });
+
+  it.each(['its flag, as after a harm', 'closing the pool'])('by %s', async (end) => {
+    const { queue, active } = await withWorker();
+    const address = redisAddress(queue, {});
+    if (address === null) throw new Error('no address');
+    const pool = await startQueuePool(address, 1, {} as never);
+    onTestFinished(() => pool.stop());
+    const stop = newStop();
+    void pool.runChunk({ options: { profile: 'elections' }, campaign: '1', from: 0, count: 1e9, stop });
+    await expect.poll(active).toBe('1');
+    await sleep(3_000);
+    expect(active()).toBe('1');
+    if (end === 'closing the pool') await pool.stop();
+    else requestStop(stop);
+    await expect.poll(active).toBe('0');
+  });
+});
+
+it('a module that is no program ends the search, and is not declined', async () => {
+  const { path } = place();
+  writeFileSync(join(path, 'p.mjs'), 'export default 1;');
   const { address } = await startRedis();
-  const { code, out } = await start(folder.path, 'fuzz', '--for', '1s', '--queue', address).ended;
-  folder.remove();
-  expect(out).toContain('nothing was checked: no run was done');
-  expect(out).not.toContain('held');
+  start(path, 'worker', '--queue', address, '--workers', '1');
+  expect((await start(path, 'fuzz', 'p.mjs', '--for', '1m', '--queue', address).ended).code).toBe(2);
+});
+
+it('--for ends without workers, and does not pass', async () => {
+  const { address } = await startRedis();
+  const { code, out } = await start(place().path, 'fuzz', '--for', '1s', '--json', '--queue', address).ended;
+  expect(JSON.parse(out)).toMatchObject({ runs: 0, verdict: 'noVerdict' });
   expect(code).toBe(3);
 });

@@ -1,14 +1,25 @@
 /** `zablab worker`: runs what `zablab fuzz --queue` distributes, until it is stopped. */
+import { hostname } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
 import { BUILD } from '../../../scenarios/run/version.ts';
 import { redisAddress } from '../../search/queue/address.ts';
-import { connect } from '../../search/queue/connection.ts';
-import { loadPackages } from '../../search/queue/packages.ts';
-import { type JobData, queueName, WORKER_KEY } from '../../search/queue/queuePool.ts';
-import { newStop } from '../../search/fuzzTask.ts';
-import { defaultWorkers, startPool } from '../../search/pool.ts';
+import { type Connection, connect } from '../../search/queue/connection.ts';
+import { loadPackages, type QueuedJob } from '../../search/queue/packages.ts';
+import {
+  type Declined,
+  type JobData,
+  POLL_MS,
+  queueName,
+  stopKey,
+  WORKER_KEY,
+} from '../../search/queue/queuePool.ts';
+import { faultOf } from '../../search/fuzzChunk.ts';
+import { subjectOf } from '../../search/subjects.ts';
+import { type ChunkResult, newStop, requestStop } from '../../search/fuzzTask.ts';
+import { defaultWorkers, startPool, type WorkerPool } from '../../search/pool.ts';
 import { workerCommand } from './declaration.ts';
 import { workerMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
@@ -18,6 +29,8 @@ type WorkerCommandOptions = OptionsOf<typeof workerCommand>;
 /** A worker that has not renewed the lock of its chunk for this long is dead, and another one takes the chunk. */
 const LOCK_MS = 10_000;
 const LOOK_FOR_DEAD_MS = 5_000;
+/** A worker that has declined a job takes none for this long, or it would take the same job before any other worker. */
+const DECLINED_MS = 1_000;
 
 /** @returns The exit code, after an interruption. @throws InputError about Redis. */
 export async function worker(
@@ -35,12 +48,24 @@ export async function worker(
   const pool = startPool(concurrency);
   let chunks = 0;
   let isEnding = false;
+  const reasons = new Set<string>();
+  const decline = async (declined: Declined): Promise<Declined> => {
+    const params = { ...declined, why: context.text(declined.why) };
+    if (!reasons.has(params.why)) io.stderr.write(`${context.text({ id: 'queue.declined', params })}\n`);
+    reasons.add(params.why);
+    await jobs.pause(true);
+    setTimeout(() => isEnding || jobs.resume(), DECLINED_MS).unref();
+    return declined;
+  };
   const jobs = new packages.Worker(
     queueName(),
     async (job) => {
-      const chunk = await pool.runChunk({ ...(job.data as JobData), stop: newStop() });
+      const result = await runJob(job, pool, connection);
       // A chunk that was cut short by the end of this worker is left to another.
-      return isEnding ? await new Promise(() => {}) : chunk;
+      if (isEnding) return await new Promise(() => {});
+      if ('why' in result) return await decline(result);
+      chunks++;
+      return result;
     },
     {
       connection: connection.client,
@@ -52,9 +77,6 @@ export async function worker(
     },
   );
   jobs.on('error', connection.onError);
-  jobs.on('completed', () => {
-    chunks++;
-  });
   io.stdout.write(
     `${context.text(workerMessage('worker.waits', { queue: address.shown, build, workers: concurrency }))}\n`,
   );
@@ -80,8 +102,34 @@ export async function worker(
     clearInterval(announcing);
     stopListening();
     // Other workers take what is not done.
-    await Promise.race([jobs.close(true).catch(() => {}), new Promise((done) => setTimeout(done, 1_000))]);
+    await Promise.race([jobs.close(true).catch(() => {}), sleep(1_000)]);
     connection.close();
     await pool.stop();
+  }
+}
+
+/** @returns The runs that were done before the search stopped the job. */
+async function runJob(
+  job: QueuedJob,
+  pool: WorkerPool,
+  { client, onError }: Connection,
+): Promise<ChunkResult | Declined> {
+  const task = { ...(job.data as JobData), stop: newStop() };
+  try {
+    // A job whose data Redis has evicted has no options.
+    if (task.options && 'code' in task.options) await subjectOf(task.options);
+  } catch (error) {
+    const { problem, message } = faultOf(task.from, error);
+    // This mistake is found after the files were compared, so the search has it too, and the chunk reports it.
+    const isOfSearch =
+      error instanceof InputError && 'id' in error.problem && error.problem.id === 'wrong.programExport';
+    if (!isOfSearch)
+      return { worker: `${process.pid}@${hostname()}`, why: problem ?? { en: message, 'zh-CN': message } };
+  }
+  const chunk = pool.runChunk(task);
+  for (;;) {
+    const done = await Promise.race([chunk, sleep(POLL_MS)]);
+    if (done) return done;
+    if ((await client.get(stopKey(job.id)).catch(onError)) === '') requestStop(task.stop);
   }
 }

@@ -24,11 +24,10 @@ interface RedisOptions {
   readonly retryStrategy: (attempts: number) => number | null;
 }
 
-interface QueuedJob {
+export interface QueuedJob {
+  readonly id: string;
   readonly data: unknown;
   readonly returnvalue: unknown;
-  /** Undefined as long as it is not done. */
-  readonly finishedOn?: number;
   readonly failedReason?: string;
 }
 
@@ -45,15 +44,17 @@ export interface JobQueue {
   /** `unknown`: Redis has lost the job, or its place in the queue. */
   getJobState(id: string): Promise<string>;
   remove(id: string): Promise<unknown>;
+  trimEvents(length: number): Promise<unknown>;
   getActiveCount(): Promise<number>;
-  close(): Promise<void>;
   on(event: 'error', listener: (error: unknown) => void): void;
 }
 
 interface JobWorker {
   /** @param force - Leaves jobs that are not done to other workers. */
   close(force?: boolean): Promise<void>;
-  on(event: 'error' | 'completed', listener: (what: unknown) => void): void;
+  pause(doNotWaitActive: true): Promise<void>;
+  resume(): unknown;
+  on(event: 'error', listener: (error: unknown) => void): void;
 }
 
 interface WorkerOptions {

@@ -5,9 +5,10 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Context } from '../../terminal/context.ts';
+import type { CliMessage } from '../../terminal/language/message.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { BUILD } from '../../../scenarios/run/version.ts';
-import { type ChunkResult, type ChunkTask, emptyChunk } from '../fuzzTask.ts';
+import { type ChunkResult, type ChunkTask, emptyChunk, isStopped } from '../fuzzTask.ts';
 import { startPool, type WorkerPool } from '../pool.ts';
 import type { RedisAddress } from './address.ts';
 import { type Connection, connect } from './connection.ts';
@@ -19,17 +20,30 @@ export const queueName = (): string => `zablab-${BUILD}`;
 /** Each worker writes its build there from time to time. */
 export const WORKER_KEY = 'zablab:build-of-a-worker';
 
+/** While this key exists, the worker of the job begins no further run. */
+export const stopKey = (id: string): string => `zablab:stop:${id}`;
+
 /** Without what threads of one process share. */
 export type JobData = Omit<ChunkTask, 'stop' | 'played'>;
 
-const POLL_MS = 200;
+/** The result of a job whose worker lacks the files of the search. */
+export interface Declined {
+  readonly worker: string;
+  readonly why: CliMessage;
+}
+
+export const POLL_MS = 200;
 /** Chunks that wait at least, so that a new worker finds some. */
 const WAITING_MIN = 2;
 /** Results of a campaign that has ended without reading them. */
 const KEPT = { age: 3_600 };
+/** Longer than another worker needs to take over the job of a dead one. */
+const STOP_KEPT_S = 60;
 /** A campaign waits this long for Redis to return. */
 const PATIENCE_MS = 600_000;
-/** When no more runs are wanted, chunks that workers have begun get this long. */
+/** When no more runs are wanted, chunks that workers have begun get this long, so that short ones leave no gap. */
+const FINISH_MS = 2_000;
+/** A chunk that has not come this long after that same moment is given up. */
 const GRACE_MS = 10_000;
 /** Without a worker, a line says so this often. */
 const IDLE_MS = 10_000;
@@ -40,7 +54,7 @@ interface Job {
   readonly data: JobData;
   /** Null: it must be added. Each attempt has its own, so that no two campaigns share a job. */
   id: string | null;
-  isActive: boolean;
+  readonly stop: ChunkTask['stop'];
   failures: number;
   readonly resolve: (chunk: ChunkResult) => void;
   readonly reject: (error: unknown) => void;
@@ -66,11 +80,12 @@ class QueuePool implements WorkerPool {
   private readonly context: Context;
   private readonly jobs = new Set<Job>();
   private readonly removals = new Set<Promise<unknown>>();
+  private readonly decliners = new Set<string>();
   private isOpen = true;
   private error: unknown = null;
   private active = 0;
   private idleMs = 0;
-  private withdrawnMs: number | null = null;
+  private withdrawnMs = Number.POSITIVE_INFINITY;
 
   constructor(queue: JobQueue, connection: Connection, local: WorkerPool, context: Context) {
     this.queue = queue;
@@ -85,9 +100,9 @@ class QueuePool implements WorkerPool {
     return Math.max(WAITING_MIN, this.active);
   }
 
-  runChunk({ stop: _stop, played: _played, ...data }: ChunkTask): Promise<ChunkResult> {
+  runChunk({ stop, played: _played, ...data }: ChunkTask): Promise<ChunkResult> {
     return new Promise((resolve, reject) => {
-      this.jobs.add({ data, id: null, isActive: false, failures: 0, resolve, reject });
+      this.jobs.add({ data, stop, id: null, failures: 0, resolve, reject });
       if (this.error !== null) this.fail(this.error);
     });
   }
@@ -95,12 +110,8 @@ class QueuePool implements WorkerPool {
   shrink: WorkerPool['shrink'] = (task) => this.local.shrink(task);
 
   withdraw(): void {
-    this.withdrawnMs ??= performance.now();
-    const isLate = performance.now() - this.withdrawnMs > GRACE_MS;
-    // A chunk before an active one is waited for, so that the runs have no gap.
-    const jobs = [...this.jobs];
-    for (const job of jobs.slice(isLate ? 0 : jobs.findLastIndex(({ isActive }) => isActive) + 1))
-      this.end(job, emptyChunk(job.data.from));
+    this.withdrawnMs = Math.min(this.withdrawnMs, performance.now());
+    if (performance.now() > this.withdrawnMs + GRACE_MS) for (const job of this.jobs) this.end(job);
   }
 
   async stop(): Promise<void> {
@@ -114,6 +125,7 @@ class QueuePool implements WorkerPool {
   private fail(error: unknown): void {
     this.error = error;
     for (const { reject } of this.jobs) reject(error);
+    for (const job of this.jobs) this.remove(job);
     this.jobs.clear();
   }
 
@@ -132,23 +144,32 @@ class QueuePool implements WorkerPool {
   }
 
   private async look(job: Job): Promise<void> {
-    if (job.id === null) {
+    const { id } = job;
+    const isWanted = this.isOpen && !isStopped(job.stop) && performance.now() < this.withdrawnMs;
+    if (id === null) {
+      if (!isWanted) return this.end(job);
       job.id = randomUUID();
       await this.queue.add('chunk', job.data, { jobId: job.id, removeOnComplete: KEPT, removeOnFail: KEPT });
       return;
     }
-    const state = await this.queue.getJobState(job.id);
-    job.isActive = state === 'active';
+    const state = await this.queue.getJobState(id);
+    if (state === 'waiting' && !isWanted) return this.end(job);
+    if (isStopped(job.stop) || performance.now() > this.withdrawnMs + FINISH_MS) await this.stopWorker(id);
     // A job whose data is gone fails when a worker takes it.
     if (state === 'active' || state === 'waiting' || !this.jobs.has(job)) return;
-    const found = await this.queue.getJob(job.id);
-    const chunk = found?.returnvalue as ChunkResult | null | undefined;
-    if (chunk?.from === job.data.from) return this.end(job, chunk);
+    const found = await this.queue.getJob(id);
+    const result = found?.returnvalue as ChunkResult | Declined | null | undefined;
+    if (result && 'why' in result) this.noteDeclined(result);
+    else if (result?.from === job.data.from) return this.end(job, result);
     if (state === 'failed' && ++job.failures > FAILURES_MAX) this.fail(new Error(found?.failedReason));
     this.remove(job);
   }
 
-  private end(job: Job, chunk: ChunkResult): void {
+  private stopWorker(id: string): Promise<unknown> {
+    return this.connection.client.set(stopKey(id), '', 'EX', STOP_KEPT_S);
+  }
+
+  private end(job: Job, chunk = emptyChunk(job.data.from)): void {
     this.idleMs = 0;
     this.jobs.delete(job);
     this.remove(job);
@@ -157,19 +178,33 @@ class QueuePool implements WorkerPool {
 
   private remove(job: Job): void {
     if (job.id === null) return;
-    const removal = this.queue
-      .remove(job.id)
-      .catch(() => {})
-      .finally(() => this.removals.delete(removal));
+    const removal = Promise.allSettled([
+      this.queue.remove(job.id),
+      // A job that a worker has taken cannot be removed.
+      this.stopWorker(job.id),
+      // BullMQ copies each result into a stream that nothing reads. Its own limit is a key, which Redis may lose.
+      this.queue.trimEvents(0),
+    ]).finally(() => this.removals.delete(removal));
     this.removals.add(removal);
     job.id = null;
   }
 
+  private noteDeclined({ worker, why }: Declined): void {
+    if (this.decliners.has(worker)) return;
+    this.decliners.add(worker);
+    this.say({ id: 'queue.declined', params: { worker, why: this.context.text(why) } });
+  }
+
   private async noteIdleness(): Promise<void> {
-    this.idleMs = this.active > 0 || this.jobs.size === 0 ? 0 : this.idleMs + POLL_MS;
+    if (this.active > 0 || this.jobs.size === 0) return;
+    this.idleMs += POLL_MS;
     if (this.idleMs % IDLE_MS !== IDLE_MS / 2) return;
+    if (this.decliners.size > 0) return this.say({ id: 'queue.allDecline', params: {} });
     const [build, seen] = [BUILD, await this.connection.client.get(WORKER_KEY)];
-    const params = { build, other: seen === build ? null : seen };
-    this.context.io.stderr.write(`${oneLine(this.context.text({ id: 'queue.noWorker', params }))}\n`);
+    this.say({ id: 'queue.noWorker', params: { build, other: seen === build ? null : seen } });
+  }
+
+  private say(message: CliMessage): void {
+    this.context.io.stderr.write(`${oneLine(this.context.text(message))}\n`);
   }
 }

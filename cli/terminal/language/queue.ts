@@ -14,6 +14,9 @@ export const queueInEnglish = {
   'queue.back': (p: { queue: string }) => `${p.queue}: Redis is back`,
   'queue.noWorker': (p: { build: string; other: string | null }) =>
     `waiting for a worker of build ${p.build}${p.other === null ? '' : `; one of build ${p.other} is connected, and gets no runs`}`,
+  'queue.declined': (p: { worker: string; why: string }) => `worker ${p.worker} declines the runs: ${p.why}`,
+  'queue.allDecline': () =>
+    'all workers have declined the runs; waiting for a worker with the same files as this search',
   'wrong.queueAbsent': (p: { queue: string; why: string }) =>
     `--queue ${p.queue}: no Redis server answers (${p.why}); start one with "redis-server"`,
   'wrong.queuePassword': (p: { queue: string }) =>

@@ -15,6 +15,8 @@ export const queueInChinese: Translation<typeof queueInEnglish> = {
   'queue.back': (p) => `${p.queue}：Redis 已恢复`,
   'queue.noWorker': (p) =>
     `正在等待构建为 ${p.build} 的工作进程${p.other === null ? '' : `；已连接的一个工作进程构建为 ${p.other}，不会得到运行`}`,
+  'queue.declined': (p) => `工作进程 ${p.worker} 拒绝了这些运行：${p.why}`,
+  'queue.allDecline': () => '所有工作进程都拒绝了这些运行；正在等待文件与本次搜索相同的工作进程',
   'wrong.queueAbsent': (p) =>
     `--queue ${p.queue}：没有 Redis 服务器应答（${p.why}）；请用 “redis-server” 启动`,
   'wrong.queuePassword': (p) => `--queue ${p.queue}：Redis 拒绝了密码：请写 redis://:密码@主机:端口`,

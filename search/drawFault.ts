@@ -1,5 +1,5 @@
 /**
- * The one way to draw a fault. A search chooses the verb and the moment, and says how servers and durations are drawn; the record of the
+ * Draws a fault of any verb. A search chooses the verb and the moment, and says how servers and durations are drawn; the record of the
  * verb draws the rest.
  */
 import type { AuthoredFault } from '../scenarios/story/authored/authoredStep.ts';

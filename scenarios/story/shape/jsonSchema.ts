@@ -28,7 +28,7 @@ export function jsonSchema(): Schema {
   const $defs = Object.fromEntries([...named].map(([shape, name]) => [name, schemaOf(shape, name)]));
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
-    title: 'A story of zablab, format version 1',
+    title: 'A story of zablab',
     ...schemaOf(scenarioShape, ''),
     $defs,
   };

@@ -1,4 +1,4 @@
-/** Recorded results that were wrong. docs/reference/changes-0.3.md lists each kind. */
+/** Recorded results that were wrong. docs/releases/0.3.0.md lists each kind. */
 
 export interface Correction {
   readonly code?: number;

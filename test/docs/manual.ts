@@ -6,4 +6,4 @@ export const pagesIn = (...folders: readonly string[]): readonly string[] =>
     readdirSync(`docs/${folder}`).flatMap((name) => (name.endsWith('.md') ? [`docs/${folder}/${name}`] : [])),
   );
 
-export const manual = pagesIn('tutorials', 'guides', 'reference', 'internals');
+export const manual = pagesIn('tutorials', 'guides', 'reference', 'internals', 'releases');

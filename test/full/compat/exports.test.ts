@@ -46,7 +46,7 @@ console.log(JSON.stringify(kinds));
 
 /**
  * Each commit has a program that uses its types in both directions. A line that ends with `// upgrading` contradicts a later
- * commit, such as one that reads an option to which that commit gives more values. docs/reference/changes-0.3.md lists those,
+ * commit, such as one that reads an option to which that commit gives more values. docs/releases/0.3.0.md lists those,
  * and the compiler must refuse exactly them.
  */
 const programs = Object.fromEntries(

@@ -1,4 +1,4 @@
-/** Help pages and `docs/reference/commands.md`, both made from the declarations of the commands. */
+/** Help pages, made from the declarations of the commands. */
 import { alternatives, type Language } from '../../api/index.ts';
 import { translated } from '../../scenarios/text/translated.ts';
 import { fileKindsInEnglish } from '../../scenarios/text/mistakes/files.ts';
@@ -65,7 +65,7 @@ export const english = {
 export const wordsIn = (language: Language) => (language === 'en' ? english : translated(english, chinese));
 const declaredIn = (language: Language, command: Command) =>
   language === 'en' ? command : command.inChinese();
-const listed = (rows: Rows): readonly Row[] => (Symbol.iterator in rows ? rows : Object.entries(rows));
+export const listed = (rows: Rows): readonly Row[] => (Symbol.iterator in rows ? rows : Object.entries(rows));
 
 export function mainPage(commands: readonly Command[], language: Language): Page {
   const { headings, ...words } = wordsIn(language);
@@ -144,26 +144,4 @@ export function pageText({ command, title, sections }: Page, context: Context): 
     }
   }
   return `${lines.join('\n')}\n`;
-}
-
-/** @returns The text of `docs/reference/commands.md`. */
-export function referencePage(commands: readonly Command[]): string {
-  const inEnglish = [mainPage(commands, 'en'), ...commands.map((one) => commandPage(one, 'en'))];
-  const pages = inEnglish.flatMap(({ command, title, sections }) => [
-    `## ${command}`,
-    `${title.replace(/^./, (letter) => letter.toUpperCase())}.`,
-    ...sections.map(markdownOf),
-  ]);
-  return `${[
-    '# Commands',
-    'This page has the help of every command. `zablab help COMMAND` prints the same text in a terminal, and\n`--lang zh-CN` prints it in Chinese. [Files](files.md) describes what the commands read and write, and the\n[glossary](glossary.md) explains words such as story and capsule.',
-    ...pages,
-  ].join('\n\n')}\n`;
-}
-
-function markdownOf({ heading, rows }: Section): string {
-  const cells = listed(rows).map(([term, meaning]) => [term === '' ? '' : `\`${term}\``, meaning]);
-  if (cells.length === 1 && cells.flat().includes('')) return `${heading}: ${cells.flat().join('')}`;
-  const lines = cells.map((row) => `| ${row.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`);
-  return [`| ${heading} | meaning |`, '|---|---|', ...lines].join('\n');
 }

@@ -110,7 +110,7 @@ const ask = ({ port }: Redis, ...command: readonly string[]): string =>
 
 describe('zablab fuzz --queue', () => {
   it('has the same results as one machine, although workers and the campaign are killed', async () => {
-    const folder = folderWith({});
+    const folder = place();
     const { address } = await startRedis();
     const results = join(folder.path, 'zablab-results.ndjson');
     const chunks = (): number =>
@@ -131,13 +131,10 @@ describe('zablab fuzz --queue', () => {
     expect(chunks()).toBe(6);
     const alone = await start(folder.path, ...campaign).ended;
     expect(resultOf(whole.out)).toEqual(resultOf(alone.out));
-    folder.remove();
   });
 
   const refusal = async (address: string, command = campaign): Promise<string> => {
-    const folder = folderWith({});
-    const { code, err } = await start(folder.path, ...command, '--queue', address).ended;
-    folder.remove();
+    const { code, err } = await start(place().path, ...command, '--queue', address).ended;
     expect(code).toBe(2);
     return err.trimEnd().split('\n').at(-1) ?? '';
   };
@@ -156,8 +153,7 @@ describe('zablab fuzz --queue', () => {
   });
 
   it('names a Redis Cluster', async () => {
-    const folder = folderWith({});
-    onTestFinished(() => folder.remove());
+    const folder = place();
     const bus = String(await freePort());
     const { address } = await startRedis(
       '--cluster-enabled',
@@ -178,7 +174,7 @@ describe('zablab fuzz --queue', () => {
     const folder = folderWith({});
     const failing = await startRedis('--dir', folder.path, '--save', '3600 1');
     folder.remove();
-    execFileSync('redis-cli', ['-p', String(failing.port), 'BGSAVE']);
+    ask(failing, 'BGSAVE');
     const alone = await startRedis('--min-replicas-to-write', '1');
     const answers = await Promise.all(
       [failing, alone].flatMap(({ address }) => [refusal(address), refusal(address, ['worker'])]),
@@ -215,18 +211,7 @@ describe('zablab fuzz --queue', () => {
 });
 
 describe('a campaign ends with the digest of a local run', () => {
-  const long = [
-    'fuzz',
-    '--profile',
-    'elections',
-    '--servers',
-    '3',
-    '--runs',
-    '1200',
-    '--workers',
-    '1',
-    '--json',
-  ];
+  const long = 'fuzz --profile elections --servers 3 --runs 1200 --workers 1 --json'.split(' ');
   let local: object;
   beforeAll(async () => {
     local = resultOf((await start('.', ...long).ended).out);
@@ -292,7 +277,8 @@ describe('a campaign ends with the digest of a local run', () => {
 
   it('while Redis evicts random keys', async () => {
     const { path, untilResults } = place();
-    const { address, port } = await startRedis();
+    const redis = await startRedis();
+    const { address } = redis;
     start(path, 'worker', '--queue', address, '--workers', '1');
     const running = start(path, ...long, '--queue', address);
     await untilResults();
@@ -300,9 +286,7 @@ describe('a campaign ends with the digest of a local run', () => {
       "local key = redis.call('RANDOMKEY') if key then return redis.call('DEL', key) end return 0";
     let evicted = 0;
     while (evicted < 40 && running.process.exitCode === null) {
-      evicted += Number(
-        execFileSync('redis-cli', ['-p', String(port), 'EVAL', evict, '0'], { encoding: 'utf8' }),
-      );
+      evicted += Number(ask(redis, 'EVAL', evict, '0'));
       await sleep(100);
     }
     expect(evicted).toBeGreaterThan(0);

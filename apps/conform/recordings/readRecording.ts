@@ -24,12 +24,11 @@ import {
   listOf,
   object,
   orNull,
-  seconds,
-  secondsToUs,
   text,
   type ValueOf,
   word,
-} from './shapes.ts';
+} from '../../../scenarios/story/shape/typed.ts';
+import { seconds, secondsToUs } from './seconds.ts';
 import { parsed } from '../../../scenarios/story/syntax/json.ts';
 
 /** ZooKeeper's own limit for a sid. */

@@ -7,7 +7,7 @@ import type { FourLetterWord } from '../../../serve/fourLetterWords/words.ts';
 import { Host } from '../../../../clients/host/host.ts';
 import type { Scenario } from '../../../../scenarios/story/authored/scenario.ts';
 import { RawConnection } from '../service/rawConnection.ts';
-import type { Keyed } from '../shapes.ts';
+import type { Keyed } from '../../../../scenarios/story/shape/typed.ts';
 import type { Input } from './readOperations.ts';
 import { shownReply } from './requests.ts';
 import { logHas, shownDisk, shownProcess } from './snapshot.ts';

@@ -17,7 +17,7 @@ import {
   text,
   type ValueOf,
   word,
-} from '../shapes.ts';
+} from '../../../../scenarios/story/shape/typed.ts';
 import { ownListOf } from './ownList.ts';
 import { requestOf, sentZxidAt } from './requests.ts';
 

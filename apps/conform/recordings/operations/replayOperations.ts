@@ -2,7 +2,7 @@
 import { equalValues } from '../../../../sim/index.ts';
 import type { Scenario } from '../../../../scenarios/story/authored/scenario.ts';
 import type { Settings, StepDifference } from '../service/recordedServers.ts';
-import type { Keyed } from '../shapes.ts';
+import type { Keyed } from '../../../../scenarios/story/shape/typed.ts';
 import { Operator } from './operator.ts';
 import type { RecordedOperations } from './readOperations.ts';
 

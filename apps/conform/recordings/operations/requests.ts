@@ -16,7 +16,7 @@ import {
   orNull,
   text,
   word,
-} from '../shapes.ts';
+} from '../../../../scenarios/story/shape/typed.ts';
 
 const op = word(
   'reconfig',

@@ -9,7 +9,7 @@ import {
 import type { OwnZooCfg } from '../../../../model/configuration/configuration.ts';
 import { configFilesOn, dynamicFileName } from '../../../../model/protocol/membership/files.ts';
 import { type DiskContents, equalValues } from '../../../../sim/index.ts';
-import type { Keyed } from '../shapes.ts';
+import type { Keyed } from '../../../../scenarios/story/shape/typed.ts';
 
 /** @param zooCfg - The one that was written last. */
 export function shownDisk(disk: DiskContents<ZabStored>, zooCfg: OwnZooCfg | undefined): Keyed {

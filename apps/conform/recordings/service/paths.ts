@@ -1,6 +1,6 @@
 /** Which paths a real client accepts, and its message for the others. A server must create exactly those that are accepted. */
 import { pathMistake, sequentialPathMistake } from '../../../../model/znodes/requests/path.ts';
-import { checked, object, text, type ValueOf } from '../shapes.ts';
+import { checked, object, text, type ValueOf } from '../../../../scenarios/story/shape/typed.ts';
 import { parsed, type RecordedLine } from '../../../../scenarios/story/syntax/json.ts';
 import { RawConnection } from './rawConnection.ts';
 import { OPEN_ACL } from './readSequence.ts';

@@ -7,12 +7,11 @@ import {
   type Keyed,
   listOf,
   object,
-  seconds,
-  secondsToUs,
   text,
   type ValueOf,
   word,
-} from '../shapes.ts';
+} from '../../../../scenarios/story/shape/typed.ts';
+import { seconds, secondsToUs } from '../seconds.ts';
 import { parsed, type RecordedLine } from '../../../../scenarios/story/syntax/json.ts';
 import { INT_MAX } from './readSequence.ts';
 import { type ServerMode, serverModes } from './recordedServers.ts';

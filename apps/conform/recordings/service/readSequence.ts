@@ -15,7 +15,7 @@ import {
   text,
   type ValueOf,
   word,
-} from '../shapes.ts';
+} from '../../../../scenarios/story/shape/typed.ts';
 import { parsed, type RecordedLine } from '../../../../scenarios/story/syntax/json.ts';
 
 export interface Sequence {

@@ -1,7 +1,7 @@
 /** Recordings of what a server showed its clients, whatever their form, and where the model differs from them. */
 import { isOfOperations, readOperations, type RecordedOperations } from '../operations/readOperations.ts';
 import { operationDifferences } from '../operations/replayOperations.ts';
-import { anything, byKey, checked } from '../shapes.ts';
+import { anything, byKey, checked } from '../../../../scenarios/story/shape/typed.ts';
 import { parsed, type RecordedLine } from '../../../../scenarios/story/syntax/json.ts';
 import { expiryDifferences } from './expiries.ts';
 import { pathDifferences, readPath, type RecordedPath } from './paths.ts';

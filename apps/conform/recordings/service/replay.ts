@@ -4,7 +4,7 @@ import { counterOf, epochOf, makeZxid, type Zxid } from '../../../../model/zxid.
 import { fieldDifferences } from '../../../../sim/index.ts';
 import { watchesOf } from '../../../serve/fourLetterWords/watches.ts';
 import type { Host } from '../../../../clients/host/host.ts';
-import type { Keyed } from '../shapes.ts';
+import type { Keyed } from '../../../../scenarios/story/shape/typed.ts';
 import { RawConnection } from './rawConnection.ts';
 import type { Sequence, Step } from './readSequence.ts';
 import {

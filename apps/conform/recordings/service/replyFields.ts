@@ -3,7 +3,7 @@ import { CONFIG_PATH } from '../../../../model/configuration/membership.ts';
 import type { PartResult, ReplyBody } from '../../../../model/znodes/requests/reply.ts';
 import type { Request } from '../../../../model/znodes/requests/request.ts';
 import type { Acl, Stat } from '../../../../model/znodes/tree/znode.ts';
-import type { Keyed } from '../shapes.ts';
+import type { Keyed } from '../../../../scenarios/story/shape/typed.ts';
 import type { ServerMode } from './recordedServers.ts';
 
 export function replyFieldsOf(body: ReplyBody | null): Keyed {

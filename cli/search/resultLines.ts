@@ -1,6 +1,6 @@
 /** The format of a file of results: lines of JSON that are only appended, so that files can be concatenated. */
 import type { Damage } from '../../search/damage/damage.ts';
-import { type BugBehind, bugText, evidenceView } from '../../search/damage/damageView.ts';
+import { type BugBehind, damageInEnglish } from '../../search/damage/damageWords.ts';
 import {
   type Account,
   type Entry,
@@ -11,14 +11,11 @@ import {
   remarkText,
   say,
 } from '../../api/index.ts';
-import type { RunOverlaps } from '../../search/overlap/tally.ts';
 import { harmNames } from '../../scenarios/run/harm/harm.ts';
+import * as is from '../../scenarios/story/shape/typed.ts';
 import { isAddress } from '../files/link.ts';
-import { mistakeTexts } from '../output/report/inquiry.ts';
 import { type Cause, CAUSE_ROLES, type InquiryRecord, type Note } from '../output/report/record.ts';
-import { contextOf } from '../terminal/context.ts';
 import { InputError } from '../terminal/errors.ts';
-import type { Io } from '../terminal/io.ts';
 import type { TimedChunk } from './campaign.ts';
 import type { Plan } from './fuzzOptions.ts';
 
@@ -153,7 +150,7 @@ function resultLineOf(text: string, path: string): ResultLine | null {
   try {
     line = JSON.parse(text) as ResultLine;
     if (typeof line.campaign !== 'string') return null;
-    if (line.type === 'campaign' && !isAbsentOr(line.results, isCount)) return null;
+    if (line.type === 'campaign' && !is.fits(VERSIONED, line)) return null;
     if (line.type !== 'campaign' || (line.results ?? 1) <= RESULTS_VERSION)
       return isWhole(line) ? line : null;
   } catch {
@@ -165,13 +162,113 @@ function resultLineOf(text: string, path: string): ResultLine | null {
   });
 }
 
-const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0;
-const isText = (value: unknown): boolean => typeof value === 'string';
-const isRecord = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-const areCounts = (counts: object): boolean => isRecord(counts) && Object.values(counts).every(isCount);
-const isAbsentOr = <Value>(value: Value | undefined, isRight: (value: Value) => boolean): boolean =>
-  value === undefined || isRight(value);
+// The shapes name only the fields that are read.
+const { count, text, inBothLanguages, object, listOf, orNull } = is;
+const texts = listOf(text);
+const counts = is.byKey(count);
+const harm = is.word(...harmNames);
+const position = object({ line: count, column: count });
+const place = object({ file: text, position });
+const account = orNull(listOf(object({ kind: text, name: text, outcome: is.word('seen', 'missed', 'bad') })));
+const shard = object({ index: count, count: is.integer(0, 1_000) });
+
+const VERSIONED = object({}, { results: count });
+const CAMPAIGN = object(
+  { zablab: text, options: texts },
+  { build: text, plan: object({ from: count, shard }, { runs: orNull(count) }), objections: account },
+);
+
+const COUNTERS = object(
+  {
+    runs: count,
+    events: count,
+    recoverable: count,
+    cutShort: count,
+    slowestMs: is.number(),
+    reached: counts,
+  },
+  {
+    faults: count,
+    runsWithFaults: count,
+    requests: count,
+    exercised: orNull(counts),
+    guided: object({ runs: count, branches: count, loops: count }),
+  },
+);
+const overlaps = object(
+  { index: count, splitBrain: is.word('none', 'seen', 'unknown'), longestUs: counts },
+  { variation: object({ tried: texts, seen: texts }, { events: count }) },
+);
+const drawn = object({ story: object({ steps: listOf(is.anything) }) });
+const CHUNK = object(
+  {
+    from: count,
+    at: text,
+    ms: is.number(),
+    fault: orNull(object({ index: count, message: text })),
+    failures: listOf(object({ index: count, failure: object({ property: text }) }, { drawn })),
+    unrecoverable: listOf(object({ runs: count }, { first: count })),
+  },
+  {
+    account,
+    places: orNull(is.byKey(place)),
+    known: listOf(object({ file: text, line: count, text: inBothLanguages, runs: count })),
+    warnings: listOf(object({ sentence: text }, { file: text, position: orNull(position) })),
+    overlaps: listOf(overlaps),
+  },
+);
+
+const { roles, standings, sessions } = damageInEnglish;
+const cell = object({ text, standing: is.keyOf(standings) }, { session: is.keyOf(sessions) });
+const evidence = object({
+  kind: is.word('logs', 'trees', 'values'),
+  servers: listOf(object({ id: is.number(), role: is.keyOf(roles), epoch: orNull(is.number()) })),
+  rows: listOf(object({ name: text, cells: listOf(cell) })),
+});
+const mistake = object(
+  { known: orNull(object({ names: texts }, { fixedIn: orNull(text) })), switchedOn: texts },
+  { ofRelease: texts, alone: listOf(harm) },
+);
+const inquiry = object(
+  {
+    harms: orNull(listOf(object({ text: inBothLanguages }))),
+    damage: orNull(inBothLanguages),
+    mistake: orNull(mistake),
+    needs: listOf(object({ name: text, value: text, usual: text })),
+    story: orNull(texts),
+  },
+  { faults: texts, procedure: inBothLanguages, remedy: inBothLanguages, release: text, sought: harm },
+);
+const causes = listOf(
+  object({ atUs: is.number(), text: inBothLanguages }, { role: is.word(...CAUSE_ROLES) }),
+);
+const bug = orNull(object({ names: texts, release: text }));
+const FAILURE = object(
+  { property: text, run: count, steps: texts, capsule: text, again: text, replay: text, link: orNull(text) },
+  { damage: object({ headline: inBothLanguages, evidence, causes, bug }, { inquiry }), place },
+);
+
+/** @throws TypeError for some lines that are not. */
+function isWhole(line: ResultLine): boolean {
+  switch (line.type) {
+    case 'campaign':
+      return is.fits(CAMPAIGN, line) && (line.objections ?? []).every(hasSentence);
+    case 'chunk':
+      return (
+        is.fits(CHUNK, line) &&
+        is.fits(COUNTERS, line) &&
+        Number.isFinite(Date.parse(line.at) - line.ms) &&
+        // Digests are most of a file, and a loop is faster than a shape.
+        line.digests.every((digest) => typeof digest === 'string') &&
+        (line.account ?? []).every(hasSentence) &&
+        line.unrecoverable.every(({ because }) => canBeSaid(because, say))
+      );
+    default:
+      return (
+        line.type === 'failure' && is.fits(FAILURE, line) && (line.link === null || isAddress(line.link))
+      );
+  }
+}
 
 /** A sentence whose value is missing or of another type has one of these words in its place. */
 const hasNoGap = (text: unknown, source: unknown): boolean =>
@@ -183,130 +280,4 @@ const hasNoGap = (text: unknown, source: unknown): boolean =>
 const canBeSaid = <Source>(source: Source, tell: (source: Source, language: Language) => unknown): boolean =>
   languages.every((language) => hasNoGap(tell(source, language), source));
 
-const isEntry = (entry: Entry): boolean =>
-  isText(entry.kind) &&
-  isText(entry.name) &&
-  (entry.outcome === 'seen' || (['missed', 'bad'].includes(entry.outcome) && canBeSaid(entry, remarkText)));
-
-const isPlace = ({ file, position }: Place): boolean =>
-  isText(file) && [position.line, position.column].every(isCount);
-
-const isKnown = ({ file, line, text, runs }: KnownFailure): boolean =>
-  [file, text.en, text['zh-CN']].every(isText) && [line, runs].every(isCount);
-
-const isNote = ({ sentence, file = '', position = null }: Note): boolean =>
-  isText(sentence) && isPlace({ file, position: position ?? { line: 1, column: 1 } });
-
-const areOverlaps = ({ index, splitBrain, longestUs, variation }: RunOverlaps): boolean =>
-  [index, variation?.events ?? 0].every(isCount) &&
-  ['none', 'seen', 'unknown'].includes(splitBrain) &&
-  areCounts(longestUs) &&
-  (variation === undefined || [variation.tried, variation.seen].every((kinds) => kinds.every(isText)));
-
-/** @throws TypeError for some lines that are not. */
-function isWhole(line: ResultLine): boolean {
-  switch (line.type) {
-    case 'campaign': {
-      const { options, zablab, build = '', plan } = line;
-      const counts =
-        plan === undefined ? [] : [plan.from, plan.runs ?? 0, plan.shard.index, plan.shard.count];
-      return (
-        options.every(isText) &&
-        [zablab, build].every(isText) &&
-        counts.every(isCount) &&
-        (line.objections ?? []).every(isEntry) &&
-        (plan?.shard.count ?? 1) <= 1_000
-      );
-    }
-    case 'chunk':
-      return (
-        [line.from, line.runs, line.events, line.recoverable, line.cutShort].every(isCount) &&
-        [line.faults, line.runsWithFaults, line.requests].every((count) => isAbsentOr(count, isCount)) &&
-        [line.ms, line.slowestMs].every(Number.isFinite) &&
-        (line.fault === null || (isCount(line.fault.index) && isText(line.fault.message))) &&
-        isText(line.at) &&
-        Number.isFinite(Date.parse(line.at) - line.ms) &&
-        line.digests.every(isText) &&
-        (line.account ?? []).every(isEntry) &&
-        Object.values(line.places ?? {}).every(isPlace) &&
-        (line.known ?? []).every(isKnown) &&
-        (line.warnings ?? []).every(isNote) &&
-        line.failures.every(({ drawn }) => drawn === undefined || Array.isArray(drawn.story.steps)) &&
-        (line.overlaps ?? []).every(areOverlaps) &&
-        areCounts(line.reached ?? []) &&
-        isAbsentOr(line.guided, ({ runs, branches, loops }) => [runs, branches, loops].every(isCount)) &&
-        areCounts(line.exercised ?? {}) &&
-        line.failures.every(({ index, failure }) => isCount(index) && isText(failure.property)) &&
-        (line.unrecoverable ?? []).every(
-          ({ because, runs, first }) =>
-            isCount(runs) && isAbsentOr(first, isCount) && canBeSaid(because, say),
-        )
-      );
-    case 'failure':
-      return (
-        line.steps.every(isText) &&
-        [line.property, line.capsule, line.again, line.replay].every(isText) &&
-        (line.link === null || (isText(line.link) && isAddress(line.link))) &&
-        textsOf(line.damage).every((text) => hasNoGap(text, line)) &&
-        isCount(line.run) &&
-        (line.place === undefined || isPlace(line.place))
-      );
-    default:
-      return false;
-  }
-}
-
-/** @returns All that a report prints of it. */
-function textsOf(damage: StoredDamage | undefined): readonly unknown[] {
-  if (damage === undefined) return [];
-  const { headline, evidence, causes, bug, inquiry } = damage;
-  return [
-    ...causes.map(({ role = 'step' }) => CAUSE_ROLES.find((known) => known === role)),
-    ...causes.map(({ atUs }) => Number.isFinite(atUs) && ''),
-    ...(inquiry === undefined ? [] : [...textsOfInquiry(inquiry), ...mistakesIn(inquiry)]),
-    ...[headline, ...causes.map(({ text }) => text)].flatMap((text) => [text.en, text['zh-CN']]),
-    ...evidenceView<unknown[]>(evidence, 'en', (_, attributes, ...inside) => [
-      ...Object.values(attributes),
-      ...inside.flat(),
-    ]),
-    bug === null ? '' : bugText(bug, 'en'),
-  ];
-}
-
-const NOWHERE = { isTTY: false, columns: 80, write: () => {} };
-const SILENT: Io = { stdout: NOWHERE, stderr: NOWHERE, env: {}, directory: '.', onInterrupt: () => () => {} };
-
-/** Only their sentences show whether this build knows its bugs and its release. */
-const mistakesIn = (inquiry: InquiryRecord): readonly string[] =>
-  languages.flatMap((language) => mistakeTexts({ inquiry, sentence: '' }, contextOf(SILENT, language)));
-
-function textsOfInquiry({
-  harms,
-  damage,
-  mistake,
-  procedure,
-  remedy,
-  needs,
-  story,
-  release,
-  sought = 'outage',
-}: InquiryRecord): readonly unknown[] {
-  return [
-    ...[
-      ...(harms === null ? [] : harms).map(({ text }) => text),
-      ...(damage === null ? [] : [damage]),
-      ...[procedure, remedy].filter((text) => text !== undefined),
-    ].flatMap((text) => [text.en, text['zh-CN']]),
-    ...(mistake === null
-      ? []
-      : [
-          ...mistake.switchedOn,
-          ...(mistake.alone ?? []).map((name) => harmNames.find((known) => known === name)),
-          ...(mistake.known === null ? [] : [...mistake.known.names, mistake.known.fixedIn ?? '']),
-        ]),
-    ...needs.flatMap(({ name, value, usual }) => [name, value, usual]),
-    ...(story === null ? [] : story.map((line) => line)),
-    release ?? '',
-    harmNames.find((known) => known === sought),
-  ];
-}
+const hasSentence = (entry: Entry): boolean => entry.outcome === 'seen' || canBeSaid(entry, remarkText);

@@ -1,23 +1,18 @@
 /** The format of a file of results: lines of JSON that are only appended, so that files can be concatenated. */
 import type { Damage } from '../../search/damage/damage.ts';
 import { type BugBehind, damageInEnglish } from '../../search/damage/damageWords.ts';
-import {
-  type Account,
-  type Entry,
-  type Language,
-  languages,
-  type Path,
-  type Position,
-  remarkText,
-  say,
-} from '../../api/index.ts';
+import type { Account, Entry, Language, Path, Position, Remark } from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import { english } from '../../api/sentences.ts';
 import { harmNames } from '../../scenarios/run/harm/harm.ts';
 import * as is from '../../scenarios/story/shape/typed.ts';
+import { languages } from '../../scenarios/text/language.ts';
 import { isAddress } from '../files/link.ts';
 import { type Cause, CAUSE_ROLES, type InquiryRecord, type Note } from '../output/report/record.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { TimedChunk } from './campaign.ts';
 import type { Plan } from './fuzzOptions.ts';
+import { messageShapes } from './generated/messageShapes.ts';
 
 /** Format 1 has no `results`, `build` or `plan`. */
 export const RESULTS_VERSION = 2;
@@ -261,7 +256,7 @@ function isWhole(line: ResultLine): boolean {
         // Digests are most of a file, and a loop is faster than a shape.
         line.digests.every((digest) => typeof digest === 'string') &&
         (line.account ?? []).every(hasSentence) &&
-        line.unrecoverable.every(({ because }) => canBeSaid(because, say))
+        line.unrecoverable.every(({ because }) => isMessage(because))
       );
     default:
       return (
@@ -270,14 +265,18 @@ function isWhole(line: ResultLine): boolean {
   }
 }
 
-/** A sentence whose value is missing or of another type has one of these words in its place. */
-const hasNoGap = (text: unknown, source: unknown): boolean =>
-  typeof text === 'string' &&
-  (text.match(/NaN|undefined|Infinity|\[object /g) ?? []).every((word) =>
-    JSON.stringify(source).includes(word),
-  );
+const LOCAL_TEXT = object({ en: text }, { 'zh-CN': text });
 
-const canBeSaid = <Source>(source: Source, tell: (source: Source, language: Language) => unknown): boolean =>
-  languages.every((language) => hasNoGap(tell(source, language), source));
+function isMessage(message: Remark['text']): boolean {
+  if (!('id' in message)) return is.fits(LOCAL_TEXT, message);
+  if (!Object.hasOwn(english, message.id)) return false;
+  const shape = messageShapes[message.id];
+  if (shape !== undefined) return is.fits(shape, message.params);
+  // Any other sentence takes no parameters, or is not expected here. It must at least not throw.
+  for (const language of languages) say(message, language);
+  return true;
+}
 
-const hasSentence = (entry: Entry): boolean => entry.outcome === 'seen' || canBeSaid(entry, remarkText);
+const hasSentence = (entry: Entry): boolean =>
+  entry.outcome === 'seen' ||
+  (isMessage(entry.text) && (entry.because === undefined || isMessage(entry.because)));

@@ -54,3 +54,17 @@ it.each([
   writeFileSync(file, golden('failed.ndjson').toString().replace(pattern, replacement));
   expect(JSON.parse((await type('report file --out page.html --json')).out)).toMatchObject({ damaged: 1 });
 });
+
+it.each([
+  [0, 'fuzz.refused', { refusing: [{ server: 1, refusal: 'logGap' }] }],
+  [1, 'fuzz.refused', { refusing: [{ server: 1, refusal: 'other' }] }],
+  [1, 'fuzz.lateLeader', {}],
+  [1, 'fuzz.lateLeader', { leader: {} }],
+  [1, 'found.noFailover', { untilUs: 'x' }],
+  [1, 'swarm.acts', {}],
+  [1, 'toString', {}],
+])('%i lines of results are damaged by the message %s with %j', async (damaged, id, params) => {
+  const reasons = `"unrecoverable":${JSON.stringify([{ because: { id, params }, runs: 1 }])},"other":`;
+  writeFileSync(file, golden('failed.ndjson').toString().replace('"unrecoverable":', reasons));
+  expect(JSON.parse((await type('report file --out page.html --json')).out)).toMatchObject({ damaged });
+});

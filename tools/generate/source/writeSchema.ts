@@ -1,8 +1,13 @@
-/** Writes `scenarios/scenario.schema.json` from the table of shapes; a test says when that is due. */
+/** Writes `scenarios/scenario.schema.json` from the table of shapes, and the shapes of messages; tests say when that is due. */
 import { writeFileSync } from 'node:fs';
 import { jsonSchema } from '../../../api/index.ts';
+import { messageShapesSource } from './messageShapes.ts';
 
 writeFileSync(
   new URL('../../../scenarios/scenario.schema.json', import.meta.url),
   `${JSON.stringify(jsonSchema(), null, 2)}\n`,
+);
+writeFileSync(
+  new URL('../../../cli/search/generated/messageShapes.ts', import.meta.url),
+  messageShapesSource,
 );

@@ -19,6 +19,7 @@ import {
 import { whyUnjudged } from '../../clients/host/judge.ts';
 import { accountSinceReset, verdictLine } from '../../apps/serve/verdictLine.ts';
 import { type EnsembleOptions, servingStory } from '../../clients/host/servingStory.ts';
+import { checkOptions } from '../../scenarios/run/options.ts';
 import { settingsIn } from '../../scenarios/story/settings.ts';
 import { wrongArgument } from '../../scenarios/text/mistakes/wrongArgument.ts';
 import { openOutput } from '../files/files.ts';
@@ -27,7 +28,7 @@ import { EnsembleServer, type ServerNews } from '../live/serve/ensembleServer.ts
 import { Recorder } from '../live/serve/recorder.ts';
 import { withStopped } from '../live/serve/stopped.ts';
 import { ignoredSettings, isNotSimulated } from '../live/ignoredSettings.ts';
-import { requireOptions } from '../live/serve/libraryOptions.ts';
+import { serveRules } from '../live/serve/libraryOptions.ts';
 import { judgeMessage } from '../live/verdictTexts.ts';
 import { tell } from '../terminal/language/message.ts';
 
@@ -204,7 +205,7 @@ function storyOf({ set = {}, stopped = [], ...options }: ServeOptions): Scenario
 
 /** @returns An ensemble that is ready for its first client. @throws Error where an option is wrong, or a port cannot be used. */
 export async function serve(options: ServeOptions = {}): Promise<Ensemble> {
-  requireOptions(options);
+  checkOptions('serve', options, serveRules);
   const checks: Checks = { isStrict: options.strict === true, unasserted: [] };
   const onNews = (news: ServerNews): void => report(news, checks);
   const { port = 0, host = '127.0.0.1', record } = options;

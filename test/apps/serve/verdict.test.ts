@@ -178,15 +178,15 @@ describe('the library', () => {
   });
 
   it.each([
-    [3, 'an object of options'],
-    [{ strikt: true }, 'did you mean "strict"'],
-    [{ strict: 'no' }, 'strict: expected true or false'],
-    [{ set: 'tickTime=500' }, 'set: expected settings'],
-    [{ stopped: 3 }, 'stopped: expected a list'],
-    [{ port: -1 }, 'port: expected a port'],
-    [{ host: '' }, 'host: expected an address'],
-  ])('refuses %j', async (options, text) => {
-    await expect(serveHere(options as never)).rejects.toThrow(text);
+    [3, { key: 'options' }],
+    [{ strikt: true }, { key: 'strikt', suggestion: 'strict' }],
+    [{ strict: 'no' }, { key: 'strict' }],
+    [{ set: 'tickTime=500' }, { key: 'set' }],
+    [{ stopped: 3 }, { key: 'stopped' }],
+    [{ port: -1 }, { key: 'port' }],
+    [{ host: '' }, { key: 'host' }],
+  ])('refuses %j', async (options, params) => {
+    await expect(serveHere(options as never)).rejects.toMatchObject({ problem: { params } });
   });
 });
 

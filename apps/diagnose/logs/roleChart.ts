@@ -1,5 +1,6 @@
 /** The roles that logs show, as plain data for the page and for a link to it. */
 import { packed, unpacked } from '../../../scenarios/story/link/packed.ts';
+import * as is from '../../../scenarios/story/shape/typed.ts';
 import type { Texts } from './statement.ts';
 
 export const chartRoles = ['looking', 'leading', 'following', 'observing'] as const;
@@ -36,35 +37,20 @@ export const chartToLink = (chart: RoleChart): string => packed(chart);
 /** @returns Null if `chartToLink` did not write it. */
 export function chartFromLink(link: string): RoleChart | null {
   const value = unpacked(link);
-  // Each field has just been checked.
-  return isChart(value) ? (value as RoleChart) : null;
+  return is.fits(CHART, value) ? value : null;
 }
 
-type Check = (value: unknown) => boolean;
-
-const isText: Check = (value) => typeof value === 'string';
-const isTime: Check = (value) => typeof value === 'number' && Math.abs(value) <= TIME_MAX / 2;
-const listOf =
-  (check: Check): Check =>
-  (value) =>
-    Array.isArray(value) && value.length <= CHART_ITEMS_MAX && value.every(check);
-const objectOf =
-  (fields: Readonly<Record<string, Check>>): Check =>
-  (value) =>
-    typeof value === 'object' &&
-    value !== null &&
-    Object.entries(fields).every(([key, check]) => check(Reflect.get(value, key)));
-
-const isTexts = objectOf({ en: isText, 'zh-CN': isText });
-const span = { from: isTime, to: isTime };
-const isBar = objectOf({ ...span, role: (value) => chartRoles.some((role) => role === value) });
-const isChart = objectOf({
-  fromAt: isTime,
-  lastedMs: isTime,
-  verdict: isTexts,
-  tracks: listOf(objectOf({ name: isText, bars: listOf(isBar) })),
-  outages: listOf(objectOf(span)),
-  sentences: listOf(isTexts),
-  advice: (value) => value === undefined || listOf(isTexts)(value),
-  zeroAt: (value) => value === undefined || isTime(value),
-});
+const few = <Item>(of: is.Typed<Item>) => is.listOf(of, 0, CHART_ITEMS_MAX);
+const time = is.number(-TIME_MAX / 2, TIME_MAX / 2);
+const bar = is.object({ role: is.word(...chartRoles), from: time, to: time });
+const CHART = is.object(
+  {
+    fromAt: time,
+    lastedMs: time,
+    verdict: is.inBothLanguages,
+    tracks: few(is.object({ name: is.text, bars: few(bar) })),
+    outages: few(is.object({ from: time, to: time })),
+    sentences: few(is.inBothLanguages),
+  },
+  { advice: few(is.inBothLanguages), zeroAt: time },
+);

@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { TRACE_VERSION, type TraceRow } from '../../../sim/index.ts';
 import { TRACE_LINE_BYTES_MAX } from '../../../scenarios/run/readTraceStory.ts';
+import { count, fits, type Keyed, number, object, text } from '../../../scenarios/story/shape/typed.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { TraceHeader } from '../../files/traceFile.ts';
 import { asText, type InputFile } from '../../files/inputFile.ts';
@@ -9,8 +10,6 @@ import { diffMessage } from './texts.ts';
 
 /** The header as found. Its story has not been checked yet. */
 export type FoundHeader = Omit<TraceHeader, 'scenario' | 'run'> & { readonly scenario: unknown };
-
-type Keyed = Readonly<Record<string, unknown>>;
 
 /** `none`: the last line, without a newline. `not text`: invalid UTF-8, or too long. */
 interface Line {
@@ -63,7 +62,7 @@ export function readTrace(file: InputFile, onRow: (row: TraceRow) => void): Foun
 
 function readHeader(line: Line, path: string): FoundHeader {
   const header = parseObject(line.text);
-  if (header === null || !isHeader(header)) throw new InputError(diffMessage('wrong.traceForeign', { path }));
+  if (!isHeader(header)) throw new InputError(diffMessage('wrong.traceForeign', { path }));
   if (header.trace !== TRACE_VERSION) {
     const params = { path, found: JSON.stringify(header.trace), known: TRACE_VERSION };
     throw new InputError(diffMessage('wrong.traceFormat', params));
@@ -71,17 +70,15 @@ function readHeader(line: Line, path: string): FoundHeader {
   return header;
 }
 
-function isHeader(header: Keyed): header is Keyed & FoundHeader {
-  const { version, build = '', story, seed, digest, rows, events, trace } = header;
-  return (
-    [version, build, story, seed].every((text) => typeof text === 'string') &&
-    typeof digest === 'string' &&
-    /^[0-9a-f]{16}$/.test(digest) &&
-    [rows, events].every((amount) => Number.isSafeInteger(amount) && Number(amount) >= 0) &&
-    typeof trace === 'number'
-  );
-}
+const HEADER = object(
+  { trace: number(), version: text, story: text, seed: text, digest: text, rows: count, events: count },
+  { build: text },
+);
 
+const isHeader = (header: unknown): header is FoundHeader =>
+  fits(HEADER, header) && /^[0-9a-f]{16}$/.test(header.digest);
+
+/** A trace has millions of rows, and a loop is faster than a shape. */
 const rowIntegers = ['i', 't', 'node', 'peer', 'cause', 'prevLocal', 'event', 'msg'] as const;
 
 function readRow(text: string, index: number): TraceRow | null {

@@ -130,32 +130,37 @@ it.each([
 });
 
 const ENTRY = 'accepted: 1\nfailures:\n  - result: hang\n';
-it.each([
-  ['', 'known.yaml:1: a list of accepted failures begins with "accepted: 1"'],
-  ['accepted: 2\n', 'known.yaml'],
-  ['accepted: 1\nfailures: [', 'not valid YAML'],
-  [ENTRY, 'known.yaml:3: the entry needs "after"'],
-  [`${ENTRY}    after: craete\n`, ':4: unknown cause "craete": did you mean "create"?'],
-  [`${ENTRY.replace('hang', 'wrongResult')}    message: x\n    after: create\n`, '(known: expire, allDown)'],
-  [`${ENTRY}    fault: x\n`, 'known.yaml:4: unknown key "fault": did you mean "faults"?'],
-  [
-    `${ENTRY}    faults: [loseRepy at create /a]\n`,
-    ':4: unknown fault "loseRepy": did you mean "loseReply"?',
-  ],
-  [`${ENTRY}    faults: ["* at craete *"]\n`, 'unknown operation "craete"'],
-  [
-    `${ENTRY}    faults: ["lose*", "1s kill 2", "on create: kill 2", "kill 2", "kil 2"]\n`,
-    'unknown fault "kil"',
-  ],
-  [`${ENTRY}    faults: []\n`, 'expected 1 to 8 texts'],
-  [`${ENTRY.replace('hang', 'wrongResult')}    faults: x\n`, 'the entry needs "message"'],
-  ['zablab: 2\nensemble: { servers: 3 }\n', 'found a story'],
-])('refuses the list %j', async (text, error) => {
-  expect(await laboratory({ 'known.yaml': text }).fuzz('exit 0', '--accept', 'known.yaml')).toMatchObject({
-    code: 2,
-    out: '',
-    err: expect.stringContaining(error) as string,
-  });
+const WRONG_RESULT = ENTRY.replace('hang', 'wrongResult');
+const REFUSED = [
+  '',
+  'accepted: 2\n',
+  'accepted: 1\nfailures: [',
+  'accepted: 1\nfailures: x\n',
+  'accepted: 1\nfailures: [x]\n',
+  ENTRY,
+  ENTRY.replace('hang', 'hung'),
+  `${ENTRY}    message: x\n`,
+  `${ENTRY}    after: craete\n`,
+  `${ENTRY}    fault: x\n`,
+  `${ENTRY}    faults: [loseRepy at create /a]\n`,
+  `${ENTRY}    faults: ["* at craete *"]\n`,
+  `${ENTRY}    faults: ["lose*", "1s kill 2", "on create: kill 2", "kill 2", "kil 2"]\n`,
+  `${ENTRY}    faults: []\n`,
+  `${ENTRY}    faults: ""\n`,
+  `${WRONG_RESULT}    message: x\n    after: create\n`,
+  `${WRONG_RESULT}    message: [a]\n`,
+  `${WRONG_RESULT}    faults: x\n`,
+  'zablab: 2\nensemble: { servers: 3 }\n',
+];
+
+it('refuses a wrong list', async () => {
+  const transcript: string[] = [];
+  for (const text of REFUSED) {
+    const answer = await laboratory({ 'known.yaml': text }).fuzz('exit 0', '--accept', 'known.yaml');
+    expect(answer, text).toMatchObject({ code: 2, out: '' });
+    transcript.push(`${text.trimEnd()}\n----\n${answer.err}`);
+  }
+  await expect(transcript.join('\n')).toMatchFileSnapshot('../transcripts/refusedAcceptedFailures.txt');
 });
 
 it('check skips the list in a folder', async () => {

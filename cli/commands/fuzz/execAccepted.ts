@@ -1,6 +1,6 @@
 /** Reads the file of `--accept`. */
 import { operations } from '../../../model/client/faults/clientFault.ts';
-import { ScenarioError, suggest } from '../../../api/index.ts';
+import { type Path, ScenarioError, suggest } from '../../../api/index.ts';
 import {
   ACCEPTED_VERSION,
   type AcceptedEntry,
@@ -10,13 +10,11 @@ import {
 } from '../../../search/exec/accepted.ts';
 import { faultKinds, faultMeant, shownFault } from '../../../search/exec/sweep.ts';
 import { formsIn, namesOf } from '../../../scenarios/story/intervention/frontEnds.ts';
+import * as is from '../../../scenarios/story/shape/typed.ts';
 import { plainValue } from '../../../scenarios/story/syntax/yaml/plainValue.ts';
-import { placed } from '../../../scenarios/story/syntax/yaml/position.ts';
+import { placed, positionOf } from '../../../scenarios/story/syntax/yaml/position.ts';
 import {
   asWrittenOrPasted,
-  isMap,
-  isScalar,
-  isSeq,
   readYaml,
   type YamlDocument,
   type YamlFormat,
@@ -39,134 +37,74 @@ const ACCEPTED: YamlFormat = {
   hasData: true,
 };
 
-/** @throws InputError about its first mistake, with the line. */
+const FILE = is.exactly({ accepted: is.text }, { failures: is.anything });
+const FAULTS = is.either(is.text, is.listOf(is.text, 1, FAULTS_MAX));
+const ENTRY = is.exactly(
+  { result: is.word(...resultKinds) },
+  { test: is.text, message: is.text, after: is.text, faults: FAULTS, reason: is.text },
+);
+
+/** @throws InputError or StoryFileError about its first mistake, with the line. */
 export function readAccepted(path: string, io: Io): readonly AcceptedEntry[] {
   const bytes = readWith(openFile(path, ['accepted'], io), (all) => all, BYTES_MAX);
   if (bytes.length > BYTES_MAX)
     throw new InputError({ id: 'wrong.tooLarge', params: { path, bytesMax: BYTES_MAX } });
   const text = asText(bytes);
-  return asWrittenOrPasted(text, ACCEPTED, (format) =>
-    new Reader(path, documentIn(text, format, path)).entries(),
-  );
-}
-
-function documentIn(text: string, format: YamlFormat, path: string): YamlDocument {
-  let document: YamlDocument | null = null;
-  try {
-    document = readYaml(text, format);
-    plainValue(document); // Aliases have the limits of a story.
-    return document;
-  } catch (error) {
-    if (!(error instanceof ScenarioError)) throw error;
-    const wrong = document === null ? error : placed(document, error);
-    const { problem, position } = wrong;
-    if (problem.id !== 'error.notYaml' && problem.id !== 'error.tooManyValues')
-      throw new StoryFileError(path, wrong);
-    const mistake: AcceptedMistake =
-      problem.id === 'error.notYaml'
-        ? { is: 'notYaml', reason: problem.params.reason }
-        : { is: 'tooManyValues', max: problem.params.valuesMax };
-    throw new InputError(acceptedMessage('accepted.mistake', { path, line: position?.line ?? 1, mistake }));
-  }
-}
-
-class Reader {
-  private readonly path: string;
-  private readonly document: YamlDocument;
-
-  constructor(path: string, document: YamlDocument) {
-    this.path = path;
-    this.document = document;
-  }
-
-  entries(): readonly AcceptedEntry[] {
-    const { contents } = this.document.parsed;
-    const version = isMap(contents) ? contents.get('accepted') : undefined;
-    if (typeof version !== 'string' || !/^[1-9]\d*$/.test(version))
-      throw this.wrong(contents, { is: 'noVersion' });
-    if (Number(version) > ACCEPTED_VERSION) {
-      const params = { path: this.path, found: Number(version), known: ACCEPTED_VERSION };
-      throw new InputError({ id: 'wrong.laterFormat', params });
+  return asWrittenOrPasted(text, ACCEPTED, (format) => {
+    let document: YamlDocument | null = null;
+    try {
+      document = readYaml(text, format);
+      return entriesIn(document, path);
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      throw refusalOf(document === null ? error : placed(document, error), path);
     }
-    const failures = this.fieldsOf(contents, ['accepted', 'failures']).get('failures');
-    if (isSeq(failures)) return failures.items.map((node) => this.entryOf(node));
-    if (failures === undefined || (isScalar(failures) && failures.value === '')) return [];
-    throw this.wrong(failures, { is: 'notList' });
-  }
+  });
+}
 
-  private entryOf(node: unknown): AcceptedEntry {
-    const fields = this.fieldsOf(this.document.resolved(node), [
-      'result',
-      'test',
-      'message',
-      'after',
-      'faults',
-      'reason',
-    ]);
-    const optional = (key: string): string | null =>
-      fields.has(key) ? this.textOf(fields.get(key), key) : null;
-    const required = (key: string): unknown => {
-      if (!fields.has(key)) throw this.wrong(node, { is: 'missing', key });
-      return fields.get(key);
+const refusal = (path: string, line: number | undefined, mistake: AcceptedMistake): InputError =>
+  new InputError(acceptedMessage('accepted.mistake', { path, line: line ?? 1, mistake }));
+
+/** Two of the usual sentences would call the file a story. */
+function refusalOf(error: ScenarioError, path: string): Error {
+  const { id, params } = error.problem;
+  const line = error.position?.line;
+  if (id === 'error.notYaml') return refusal(path, line, { is: 'notYaml', reason: params.reason });
+  if (id !== 'error.tooManyValues') return new StoryFileError(path, error);
+  return refusal(path, line, { is: 'tooManyValues', max: params.valuesMax });
+}
+
+function entriesIn(document: YamlDocument, path: string): readonly AcceptedEntry[] {
+  const lineOf = (...at: Path): number => positionOf(document, { path: at, within: null })?.line ?? 1;
+  const file = plainValue(document);
+  if (!is.fits(is.object({ accepted: is.text }), file) || !/^[1-9]\d*$/.test(file.accepted))
+    throw refusal(path, lineOf(), { is: 'noVersion' });
+  const params = { path, found: Number(file.accepted), known: ACCEPTED_VERSION };
+  if (params.found > params.known) throw new InputError({ id: 'wrong.laterFormat', params });
+  const { failures = '' } = is.checked(FILE, file);
+  return (failures === '' ? [] : is.checked(is.listOf(ENTRY), failures, ['failures'])).map((entry, index) => {
+    const at = ['failures', index];
+    const refuse = (key: string, mistake: AcceptedMistake | null): void => {
+      if (mistake !== null) throw refusal(path, lineOf(...at, key), mistake);
     };
-    const word = this.textOf(required('result'), 'result');
-    const result = resultKinds.find((kind) => kind === word);
-    if (result === undefined) throw this.wrong(fields.get('result'), unknown('result', word, resultKinds));
-    if (result === 'hang' && fields.has('message'))
-      throw this.wrong(fields.get('message'), { is: 'hangMessage' });
-    const message = result === 'hang' ? '' : this.textOf(required('message'), 'message');
+    const { result, test = null, message, after, reason } = entry;
+    const faults = [entry.faults ?? []].flat();
+    if (result !== 'hang') is.checked(is.object({ message: is.text }), entry, at);
+    else if (message !== undefined) refuse('message', { is: 'hangMessage' });
     // Nothing else tells one hang from another.
-    if (result === 'hang' && !fields.has('faults')) required('after');
-    const after = optional('after');
-    const mistake = after === null ? null : mistakeInCause(after, result);
-    if (mistake !== null) throw this.wrong(fields.get('after'), mistake);
+    else if (faults.length === 0) is.checked(is.object({ after: is.text }), entry, at);
+    if (after !== undefined) refuse('after', mistakeInCause(after, result));
+    for (const fault of faults) refuse('faults', mistakeInFault(fault));
     return {
       result,
-      test: optional('test'),
-      message,
-      ...(after !== null && { after: faultMeant(after) }),
-      faults: fields.has('faults') ? this.faultsOf(fields.get('faults')) : [],
-      reason: optional('reason') || null,
-      line: this.lineOf(node),
+      test,
+      message: message ?? '',
+      ...(after !== undefined && { after: faultMeant(after) }),
+      faults: faults.map(faultMeant),
+      reason: reason || null,
+      line: lineOf(...at),
     };
-  }
-
-  private faultsOf(listed: unknown): readonly string[] {
-    const faults = (isSeq(listed) ? listed.items : [listed]).map((one) =>
-      this.textOf(this.document.resolved(one), 'faults'),
-    );
-    if (faults.length === 0 || faults.length > FAULTS_MAX || faults.includes(''))
-      throw this.wrong(listed, { is: 'faults', max: FAULTS_MAX });
-    const mistake = faults.map(mistakeInFault).find((one) => one !== null);
-    if (mistake !== undefined) throw this.wrong(listed, mistake);
-    return faults.map(faultMeant);
-  }
-
-  private fieldsOf(node: unknown, known: readonly string[]): ReadonlyMap<string, unknown> {
-    if (!isMap(node)) throw this.wrong(node, { is: 'notEntry' });
-    return new Map(
-      node.items.map(({ key, value }) => {
-        const word = isScalar(key) ? String(key.value) : '';
-        if (!known.includes(word)) throw this.wrong(key, unknown('key', word, known));
-        return [word, this.document.resolved(value)];
-      }),
-    );
-  }
-
-  private textOf(node: unknown, key: string): string {
-    if (isScalar(node) && typeof node.value === 'string') return node.value;
-    throw this.wrong(node, { is: 'notText', key });
-  }
-
-  private lineOf(node: unknown): number {
-    return this.document.startOf(node)?.line ?? 1;
-  }
-
-  private wrong(node: unknown, mistake: AcceptedMistake): InputError {
-    return new InputError(
-      acceptedMessage('accepted.mistake', { path: this.path, line: this.lineOf(node), mistake }),
-    );
-  }
+  });
 }
 
 /** A fault is `KIND at OPERATION PATH`, or a step as `--do` has it, which may begin with its time. */

@@ -4,13 +4,12 @@ import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/execAcceptedTexts.ts';
 
 export type AcceptedMistake =
-  | { readonly is: 'noVersion' | 'notList' | 'notEntry' | 'hangMessage' }
+  | { readonly is: 'noVersion' | 'hangMessage' }
   | { readonly is: 'notYaml'; readonly reason: string }
-  | { readonly is: 'missing' | 'notText'; readonly key: string }
-  | { readonly is: 'faults' | 'tooManyValues'; readonly max: number }
+  | { readonly is: 'tooManyValues'; readonly max: number }
   | {
       readonly is: 'unknown';
-      readonly what: 'key' | 'result' | 'fault' | 'operation' | 'cause';
+      readonly what: 'fault' | 'operation' | 'cause';
       readonly word: string;
       readonly suggestion: string | null;
       readonly known: readonly string[];
@@ -20,22 +19,12 @@ function mistakeInEnglish(p: AcceptedMistake): string {
   switch (p.is) {
     case 'noVersion':
       return 'a list of accepted failures begins with "accepted: 1"';
-    case 'notList':
-      return 'failures: expected a list';
-    case 'notEntry':
-      return 'expected an entry with result and message';
     case 'hangMessage':
       return 'a hang has no message';
     case 'notYaml':
       return `not valid YAML: ${p.reason}`;
     case 'tooManyValues':
       return `too many values: at most ${p.max} are read, and an alias counts as all its values`;
-    case 'missing':
-      return `the entry needs "${p.key}"`;
-    case 'notText':
-      return `${p.key}: expected a text in quotes`;
-    case 'faults':
-      return `faults: expected 1 to ${p.max} texts, such as "loseReply at create /a"`;
     case 'unknown':
       return `unknown ${p.what} "${p.word}"${p.suggestion === null ? ` (known: ${p.known.join(', ')})` : `: did you mean "${p.suggestion}"?`}`;
   }

@@ -17,6 +17,7 @@ export const count = integer(0);
 export const number = (min = -Infinity, max = Infinity): Typed<number> => ({ kind: 'number', min, max });
 export const word = <Word extends string>(...words: readonly Word[]): Typed<Word> =>
   shape.word('word', words);
+export const either: <One, Other>(one: Typed<One>, other: Typed<Other>) => Typed<One | Other> = shape.either;
 export const orNull = <Value>(of: Typed<Value>): Typed<Value | null> => shape.either(of, shape.nothing);
 export const keyOf = (table: object): Typed<string> => word(...Object.keys(table));
 export const listOf = <Value>(of: Typed<Value>, min = 0, max = 1_000_000): Typed<readonly Value[]> =>
@@ -30,6 +31,10 @@ export const object = <Required, Optional = object>(
   optional?: Fields<Optional>,
 ): Typed<Required & Partial<Optional>> =>
   shape.record({ ...required, ...optional }, Object.keys(required), { others: anything });
+
+/** For what people write, where another key is a typing error. */
+export const exactly: typeof object = (required, optional) =>
+  shape.record({ ...required, ...optional }, Object.keys(required));
 
 export const inBothLanguages = object({ en: text, 'zh-CN': text });
 

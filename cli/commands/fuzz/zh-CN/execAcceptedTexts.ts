@@ -5,24 +5,14 @@ function mistakeInChinese(p: AcceptedMistake): string {
   switch (p.is) {
     case 'noVersion':
       return '已接受失败的列表应以 “accepted: 1” 开头';
-    case 'notList':
-      return 'failures：应为列表';
-    case 'notEntry':
-      return '应为含 result 和 message 的条目';
     case 'hangMessage':
       return '挂起没有 message';
     case 'notYaml':
       return `不是有效的 YAML：${p.reason}`;
     case 'tooManyValues':
       return `值太多：最多读取 ${p.max} 个，别名按其展开后的内容计数`;
-    case 'missing':
-      return `条目缺少 “${p.key}”`;
-    case 'notText':
-      return `${p.key}：应为带引号的文本`;
-    case 'faults':
-      return `faults：应为 1 到 ${p.max} 段文本，例如 “loseReply at create /a”`;
     case 'unknown':
-      return `未知的${{ key: '键', result: '结果', fault: '故障', operation: '操作', cause: '起因' }[p.what]} “${p.word}”${p.suggestion === null ? `（可用：${p.known.join(', ')}）` : `：是不是想写 “${p.suggestion}”？`}`;
+      return `未知的${{ fault: '故障', operation: '操作', cause: '起因' }[p.what]} “${p.word}”${p.suggestion === null ? `（可用：${p.known.join(', ')}）` : `：是不是想写 “${p.suggestion}”？`}`;
   }
 }
 

@@ -20,13 +20,16 @@ import { accountSinceReset, verdictLine } from './verdictLine.ts';
  * @returns The reply to a line, after it has taken effect: `ok kill 3`.
  * @throws ScenarioError where the line is wrong.
  */
-export function doVerb(line: string, host: Host): string {
+export const doVerb = (line: string, host: Host): string => `ok ${resultOfVerb(line, host)}`;
+
+/** As `doVerb`. @returns What the verb reports, or else the line. */
+export function resultOfVerb(line: string, host: Host): string {
   const text = line.trim();
   const [verb = '', ...words] = text.split(/\s+/);
   try {
     if (verb === '') throw expected('VERB', 'kill 3');
     requireVerb(verb, 'serve');
-    return `ok ${execute(text, verb, words, host) ?? text}`;
+    return execute(text, verb, words, host) ?? text;
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     if (verb !== '' && verb !== 'help') host.judge?.verbs?.addFailed(text);

@@ -9,6 +9,7 @@ import {
   applySettings,
   badIn,
   type Remark,
+  remarkText,
   type Scenario,
   ScenarioError,
   tellError,
@@ -17,13 +18,14 @@ import {
   verdictOf,
 } from '../../api/index.ts';
 import { whyUnjudged } from '../../clients/host/judge.ts';
+import { resultOfVerb } from '../../apps/serve/doVerb.ts';
 import { accountSinceReset, verdictLine } from '../../apps/serve/verdictLine.ts';
 import { type EnsembleOptions, servingStory } from '../../clients/host/servingStory.ts';
 import { checkOptions } from '../../scenarios/run/options.ts';
 import { settingsIn } from '../../scenarios/story/settings.ts';
 import { wrongArgument } from '../../scenarios/text/mistakes/wrongArgument.ts';
 import { openOutput } from '../files/files.ts';
-import { answerVerb, unfiredLine } from '../live/serve/answerVerb.ts';
+import { answerVerb, unfired } from '../live/serve/answerVerb.ts';
 import { EnsembleServer, type ServerNews } from '../live/serve/ensembleServer.ts';
 import { Recorder } from '../live/serve/recorder.ts';
 import { withStopped } from '../live/serve/stopped.ts';
@@ -31,6 +33,7 @@ import { ignoredSettings, isNotSimulated } from '../live/ignoredSettings.ts';
 import { serveRules } from '../live/serve/libraryOptions.ts';
 import { judgeMessage } from '../live/verdictTexts.ts';
 import { tell } from '../terminal/language/message.ts';
+import { oneLine } from '../terminal/oneLine.ts';
 
 export interface ServeOptions extends EnsembleOptions {
   /** One for each server, or that of the first: the others then get the next ones. By default any that are free. */
@@ -124,7 +127,8 @@ export class Ensemble {
 
   /** @returns `1 follower, 2 down, 3 leader; 2 clients`. */
   status(): string {
-    return this.do('status').slice('ok '.length);
+    if (this.server.isClosed) throw new Error('the ensemble is closed');
+    return resultOfVerb('status', this.server.host);
   }
 
   /** @returns `leader`, `follower`, `observer`, `standalone`, `looking` or `down`. */
@@ -183,8 +187,10 @@ export class Ensemble {
 function report(news: ServerNews, { unasserted }: Checks): void {
   if (news.kind === 'violated' && !unasserted.some(({ name }) => name === news.remark.name))
     unasserted.push(news.remark);
-  if ('remark' in news) process.emitWarning(tell(judgeMessage(news), 'en').replace('warning: ', ''));
-  if (news.kind === 'unfired') process.emitWarning(unfiredLine(news.trigger, 'en').replace('warning: ', ''));
+  // Node itself labels each line as a warning.
+  if (news.kind === 'violated') process.emitWarning(tell(judgeMessage(news), 'en'));
+  if (news.kind === 'unjudged') process.emitWarning(oneLine(remarkText(news.remark, 'en')));
+  if (news.kind === 'unfired') process.emitWarning(tellError(unfired(news.trigger), 'en'));
 }
 
 /** The ensemble keeps running: a full disk must not end the tests. */
@@ -198,8 +204,7 @@ function storyOf({ set = {}, stopped = [], ...options }: ServeOptions): Scenario
   const simulated = settings.filter((setting) => !isNotSimulated(setting));
   const story =
     simulated.length === 0 ? servingStory(options) : applySettings(servingStory(options), simulated);
-  for (const warning of ignoredSettings(settings, story))
-    process.emitWarning(tell(warning, 'en').replace(/^warning: /, ''));
+  for (const warning of ignoredSettings(settings, story)) process.emitWarning(tell(warning, 'en'));
   return withStopped(story, stopped, 'stopped');
 }
 

@@ -3,9 +3,10 @@ import { releaseMeant } from '../../model/index.ts';
 import { serviceRulesOf } from '../../model/znodes/requests/serviceRules.ts';
 import { readerOf } from '../../model/configuration/zooCfg/propertyNames.ts';
 import { isSettingKey } from '../../model/configuration/zooCfg/settings.ts';
-import type { Scenario } from '../../api/index.ts';
+import { say, type Scenario } from '../../api/index.ts';
 import { settingNamed } from '../../scenarios/story/settings.ts';
 import { keyAndValue } from '../files/changes.ts';
+import type { Context } from '../terminal/context.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import { type Ignored, liveMessage } from './texts.ts';
 
@@ -55,3 +56,6 @@ export function ignoredInStory(story: Scenario, { strict = false }): readonly Cl
 
 const ignored = (keys: readonly string[], why: Ignored): readonly CliMessage[] =>
   keys.length === 0 ? [] : [liveMessage('live.ignored', { keys, why })];
+
+export const warningText = (message: CliMessage, context: Context): string =>
+  say({ id: 'error.warning', params: { text: context.text(message) } }, context.language);

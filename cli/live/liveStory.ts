@@ -9,7 +9,7 @@ import {
 } from '../../api/index.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine } from '../terminal/oneLine.ts';
-import { ignoredInStory, ignoredSettings, isNotSimulated } from './ignoredSettings.ts';
+import { ignoredInStory, ignoredSettings, isNotSimulated, warningText } from './ignoredSettings.ts';
 import { Recorder } from './serve/recorder.ts';
 import { fastSurroundings, servingStory } from '../../clients/host/servingStory.ts';
 import { type Changes, forGeneratedStory, numberOf, settingsOf } from '../files/changes.ts';
@@ -52,7 +52,7 @@ export async function placedLiveStory(
   const { set = [] } = changes;
   const settings = settingsOf({ ...changes, set: set.filter((setting) => !isNotSimulated(setting)) });
   const changed = settings.length === 0 ? story : applySettings(story, settings);
-  for (const warning of ignoredSettings(set, changed)) warn(context.text(warning));
+  for (const warning of ignoredSettings(set, changed)) warn(warningText(warning, context));
   return { scenario: changed, positionOf };
 }
 
@@ -74,7 +74,7 @@ async function storyNamed(
     const { scenario, positionOf } = storyIn(input);
     for (const warning of resolveScenario(scenario).warnings)
       warn(tellWarning(warning, language, word, null));
-    for (const warning of ignoredInStory(scenario, typed)) warn(context.text(warning));
+    for (const warning of ignoredInStory(scenario, typed)) warn(warningText(warning, context));
     return {
       scenario: { ...scenario, ...fastSurroundings, until: '1000h' },
       // Steps of `--do` come after those of the file.

@@ -14,7 +14,7 @@ export type Ignored = keyof typeof reasons | { readonly release: string };
 
 export const english = {
   'live.ignored': ({ keys, why }: { keys: readonly string[]; why: Ignored }) =>
-    `warning: ignored: ${keys.join(', ')} (${typeof why === 'string' ? reasons[why] : `unknown to ZooKeeper ${why.release}`})`,
+    `ignored: ${keys.join(', ')} (${typeof why === 'string' ? reasons[why] : `unknown to ZooKeeper ${why.release}`})`,
   'live.manyConnections': (p: { server: number; max: number }) =>
     `warning: server ${p.server} has more than ${p.max} connections from one address, which ZooKeeper refuses by default (--set maxClientCnxns=${p.max} does so here)`,
   'live.notAMember': (p: { server: number }) =>

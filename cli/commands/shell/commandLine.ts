@@ -10,7 +10,7 @@ import {
 import { correctionAtPrompt } from '../../../scenarios/story/intervention/corrections.ts';
 import { CommandError, readTyped, wordsOf } from '../../../scenarios/story/intervention/zkCli/parse.ts';
 import { commandNamed, oldNames } from '../../../scenarios/story/intervention/zkCli/syntax.ts';
-import { doVerb } from '../../../apps/serve/doVerb.ts';
+import { resultOfVerb } from '../../../apps/serve/doVerb.ts';
 import type { Host } from '../../../clients/host/host.ts';
 import { ownVersion } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
@@ -138,11 +138,9 @@ export class CommandLine implements Shell {
       this.complain(`The command '${first}' has been deprecated. Please use '${today.join(' ')}' instead.`);
     const command = commandNamed(first);
     if (command !== null) return await commands[command](readTyped(command, words), this);
-    const reply = doVerb(line, this.hostFor(first, line));
-    if (reply === 'ok reset') this.clients.reopen();
-    this.print(
-      ['status', 'sessions', 'triggers', 'verdict'].includes(first) ? reply.replace(/^ok /, '') : reply,
-    );
+    const result = resultOfVerb(line, this.hostFor(first, line));
+    if (result === 'reset') this.clients.reopen();
+    this.print(['status', 'sessions', 'triggers', 'verdict'].includes(first) ? result : `ok ${result}`);
   };
 
   help(word: string | null): void {

@@ -33,8 +33,8 @@ export const verbErrorText = (
     language,
   );
 
+export const unfired = (trigger: string): ScenarioError =>
+  new ScenarioError([], { id: 'clientFault.unfired', params: { trigger } });
+
 export const unfiredLine = (trigger: string, language: Language): string =>
-  tellWarning(
-    { path: [], problem: { id: 'clientFault.unfired', params: { trigger } }, within: null },
-    language,
-  );
+  tellWarning(unfired(trigger), language);

@@ -10,7 +10,7 @@ const reasons = {
 
 export const chinese: Translation<typeof english> = {
   'live.ignored': ({ keys, why }) =>
-    `警告：已忽略：${keys.join('、')}（${typeof why === 'string' ? reasons[why] : `ZooKeeper ${why.release} 没有该设置`}）`,
+    `已忽略：${keys.join('、')}（${typeof why === 'string' ? reasons[why] : `ZooKeeper ${why.release} 没有该设置`}）`,
   'live.manyConnections': (p) =>
     `警告：服务器 ${p.server} 有超过 ${p.max} 个来自同一地址的连接，ZooKeeper 默认会拒绝（--set maxClientCnxns=${p.max} 在此启用该限制）`,
   'live.notAMember': (p) =>

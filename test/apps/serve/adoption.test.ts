@@ -53,13 +53,12 @@ it('takes settings, also by their Java names, and a port for each server', async
   await expect(serve({ set: { tickTme: 1 } })).rejects.toThrow('tickTime');
 });
 
-it('warns of each setting that it ignores', () => {
+it('warns of each setting that it ignores', async () => {
   const settings = ['tickTime=5', 'admin.enableServer=false', 'enforceQuota=true', 'followerLag=1s'];
-  expect(ignoredSettings(settings, servingStory({ servers: 1, release: '3.6.4' }))).toMatchObject([
-    { en: 'warning: ignored: admin.enableServer (not simulated)' },
-    { en: 'warning: ignored: enforceQuota (unknown to ZooKeeper 3.6.4)' },
-    { en: 'warning: ignored: followerLag (a standalone server has no leader)' },
-  ]);
+  const warnings = ignoredSettings(settings, servingStory({ servers: 1, release: '3.6.4' }));
+  await expect(`${JSON.stringify(warnings, null, 2)}\n`).toMatchFileSnapshot(
+    '../../transcripts/ignoredSettings.txt',
+  );
 });
 
 it('leaves servers stopped until they are started', async () => {

@@ -183,8 +183,7 @@ export class RunOutput {
   }
 
   private printOnce(entry: Shown): void {
-    // Elections that fail again and again differ only in their rounds.
-    const text = tell(entry.line, 'en').replaceAll(/round \d+/g, 'round');
+    const text = tell(withoutRound(entry.line), 'en');
     const { isShown, ended } = this.repeats.next(text, entry.line.atUs);
     this.repeated(ended);
     if (isShown) this.printAll(this.linesOf(entry, this.context));
@@ -224,4 +223,13 @@ export class RunOutput {
   private printAll(lines: readonly string[]): void {
     for (const line of lines) this.print(line);
   }
+}
+
+/** Elections that fail again and again differ only in their rounds. */
+function withoutRound(line: Line): Line {
+  if (line.id !== 'line.roundAdopted')
+    return 'round' in line.params ? ({ ...line, params: { ...line.params, round: 0 } } as Line) : line;
+  // Whether the server skips a round is still a difference.
+  const round = line.params.round > line.params.previous + 1 ? 2 : 1;
+  return { ...line, params: { ...line.params, round, previous: 0 } };
 }

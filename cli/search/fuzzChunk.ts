@@ -3,7 +3,7 @@ import type { Shrunk } from '../../api/index.ts';
 import { probeNames } from '../../search/tally.ts';
 import { fuzzLoop } from '../../search/fuzzLoop.ts';
 import type { Subject } from '../../search/subject.ts';
-import { inputErrorLine } from '../terminal/errors.ts';
+import { inputErrorText } from '../terminal/errors.ts';
 import {
   type ChunkResult,
   type ChunkTask,
@@ -49,9 +49,7 @@ export const shrinkFailure = async (
 
 export function faultOf(index: number, error: unknown): WorkerError {
   if (!(error instanceof Error)) return { index, name: 'Error', message: String(error), stack: '' };
-  const [en, zh] = (['en', 'zh-CN'] as const).map((language) =>
-    inputErrorLine(error, language)?.replace(/^zablab: /, ''),
-  );
-  const problem = en === undefined || zh === undefined ? {} : { problem: { en, 'zh-CN': zh } };
+  const [en, zh] = [inputErrorText(error, 'en'), inputErrorText(error, 'zh-CN')];
+  const problem = en === null || zh === null ? {} : { problem: { en, 'zh-CN': zh } };
   return { index, name: error.name, message: error.message, stack: error.stack ?? '', ...problem };
 }

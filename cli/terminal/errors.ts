@@ -60,13 +60,18 @@ export class InternalError extends Error {
   }
 }
 
+/** @returns What is wrong with the input; null for any other error. */
+export function inputErrorText(error: unknown, language: Language): string | null {
+  if (error instanceof InputError) return tell(error.problem, language);
+  if (error instanceof StoryFileError) return tellError(error.error, language, error.file);
+  return error instanceof ScenarioError ? tellError(error, language) : null;
+}
+
 /** @returns The line that describes an input error; null for any other error. */
 export function inputErrorLine(error: unknown, language: Language): string | null {
-  if (error instanceof InputError) return `zablab: ${tell(error.problem, language)}`;
+  const text = inputErrorText(error, language);
   // The file comes first, as compilers print it, so that editors can jump to it.
-  if (error instanceof StoryFileError) return tellError(error.error, language, error.file);
-  if (error instanceof ScenarioError) return `zablab: ${tellError(error, language)}`;
-  return null;
+  return text === null || error instanceof StoryFileError ? text : `zablab: ${text}`;
 }
 
 /** @returns A refusal that ends in something to type, if there is a line for that. */

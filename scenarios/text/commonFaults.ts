@@ -10,6 +10,14 @@ export const faults = {
   powerFailure: 'all servers lose power for 10s',
 };
 
+const ofOneServer: typeof faults = {
+  ...faults,
+  leaderKilled: 'the server is killed',
+  machineLost: 'the machine of the server is lost',
+  leaderPaused: 'the server pauses for 5s',
+  powerFailure: 'it loses power for 10s',
+};
+
 export type FaultName = keyof typeof faults;
 
 /** Tenths of a second are enough here. */
@@ -31,7 +39,7 @@ export const commonFaultsInEnglish = {
     readonly expiredMs: number;
     readonly losesWrites: boolean;
   }) =>
-    `${p.isAlone ? faults[p.fault].replace('leader', 'server').replace('all servers lose', 'it loses') : faults[p.fault]}: ${[
+    `${(p.isAlone ? ofOneServer : faults)[p.fault]}: ${[
       p.outageUs === 0 ? 'no outage' : `${roughly(p.outageUs)} without writes`,
       ...(p.elects || p.isAlone || p.outageUs === 0 ? [] : ['no election']),
       ...(p.losesWrites

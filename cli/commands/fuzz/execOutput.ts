@@ -128,7 +128,9 @@ export class ExecOutput {
 
   private section(heading: CliMessage | null, findings: readonly Finding[], colour: 'red' | 'yellow'): void {
     const { context, layout } = this;
-    const coloured = { ...layout, paint: { ...layout.paint, red: layout.paint[colour] } };
+    // What does not count has no cross.
+    const mark = colour === 'red' ? '✗' : '!';
+    const coloured = { ...layout, mark, paint: { ...layout.paint, red: layout.paint[colour] } };
     // The command that repeats it has the steps.
     const lines = findings.flatMap((finding) =>
       failureLines(
@@ -138,8 +140,7 @@ export class ExecOutput {
         context,
       ),
     );
-    // What does not count has no cross.
-    this.list(heading, colour === 'red' ? lines : lines.map((line) => line.replace(/^(\S*)✗/, '$1!')));
+    this.list(heading, lines);
   }
 
   private list(heading: CliMessage | null, lines: readonly string[]): void {

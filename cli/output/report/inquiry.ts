@@ -92,12 +92,20 @@ export function headlinesOf(
   return harms.length > 0 ? harms : [damage[language]];
 }
 
+function isHarmless(inquiry: InquiryRecord | undefined): inquiry is InquiryRecord {
+  if (inquiry === undefined || inquiry.damage === null || inquiry.harms === null) return false;
+  return !inquiry.harms.some(({ name }) => name === (inquiry.sought ?? name));
+}
+
+/** @returns The command that `harmlessTexts` recommends, if any. */
+export const harmSearchOf = ({ inquiry, commands }: Failed): string | null =>
+  isHarmless(inquiry) && (inquiry.continuations ?? 0) === 0 ? (commands?.shrink ?? null) : null;
+
 /** @returns Whether the harm that was asked for, or any, is missing, and how hard it was looked for. */
-export function harmlessTexts({ inquiry, commands }: Failed, context: Context): readonly string[] {
-  if (inquiry === undefined || inquiry.damage === null || inquiry.harms === null) return [];
-  const { harms, continuations = 0, sought = null } = inquiry;
-  if (harms.some(({ name }) => sought === null || name === sought)) return [];
-  const command = commands?.shrink ?? null;
+export function harmlessTexts(failure: Failed, context: Context): readonly string[] {
+  if (!isHarmless(failure.inquiry)) return [];
+  const { continuations = 0, sought = null } = failure.inquiry;
+  const command = harmSearchOf(failure);
   return [
     context.text(
       continuations > 0

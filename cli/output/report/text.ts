@@ -4,10 +4,17 @@ import { oneLine } from '../../terminal/oneLine.ts';
 import { sealed } from '../../terminal/guard.ts';
 import { type Paint, paintFor } from '../../terminal/paint.ts';
 import { type Block, table } from '../../terminal/table.ts';
-import { unbroken, wrap } from '../../terminal/width.ts';
+import { wrap } from '../../terminal/width.ts';
 import { fullName } from '../propertyText.ts';
 import { causeLines, causesOf } from './causes.ts';
-import { harmlessTexts, headlinesOf, mistakeLabel, mistakeTexts, needTexts } from './inquiry.ts';
+import {
+  harmlessTexts,
+  harmSearchOf,
+  headlinesOf,
+  mistakeLabel,
+  mistakeTexts,
+  needTexts,
+} from './inquiry.ts';
 import { linkOf, placeOf } from './problems.ts';
 import { type About, type FailureRecord, type Judged, WAYS } from './record.ts';
 import { recordMessage } from './texts.ts';
@@ -20,6 +27,8 @@ export interface Layout {
   readonly paint: Paint;
   /** Adds the sentence of the property, the values of the servers, and the whole link. */
   readonly isDetailed?: boolean;
+  /** Before each headline; by default a cross. */
+  readonly mark?: string;
 }
 
 /** Wider lines are hard to read. */
@@ -92,8 +101,11 @@ export const failureLines = (
   ...belowHeadlines(about, failure, layout, context),
 ];
 
-export const headlineLines = (headlines: readonly string[], { columns, paint }: Layout): readonly string[] =>
-  headlines.flatMap((text) => wrap(`✗ ${oneLine(text)}`, columns, '  ')).map(paint.red);
+export const headlineLines = (
+  headlines: readonly string[],
+  { columns, paint, mark = '✗' }: Layout,
+): readonly string[] =>
+  headlines.flatMap((text) => wrap(`${mark} ${oneLine(text)}`, columns, '  ')).map(paint.red);
 
 export function belowHeadlines(
   about: Pick<About, 'shown'>,
@@ -170,14 +182,13 @@ export function plainDetails(failure: FailureRecord, context: Context): readonly
 /** @returns The commands, files and links that show more. */
 function wayLines(failure: FailureRecord, layout: Layout, context: Context): readonly string[] {
   const { commands = {}, output = null } = failure;
-  const isSaid = (typed: string): boolean =>
-    harmlessTexts(failure, context).some((text) => text.includes(unbroken(typed)));
+  const said = harmSearchOf(failure);
   const all = [...WAYS.map((way) => [way, commands[way] ?? null] as const), ['output', output] as const];
   const link = linkText(failure, layout, context);
   return commandLines(
     [
       ...all.flatMap(([way, typed]) =>
-        typed === null || isSaid(typed)
+        typed === null || typed === said
           ? []
           : [[context.text(recordMessage(`record.${way}`)), oneLine(typed)] as const],
       ),

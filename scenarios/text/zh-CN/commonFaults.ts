@@ -12,13 +12,21 @@ export const faults: Readonly<Record<FaultName, string>> = {
   powerFailure: '所有服务器断电 10 秒',
 };
 
+const ofOneServer: typeof faults = {
+  ...faults,
+  leaderKilled: '服务器被杀死',
+  machineLost: '服务器所在的机器停机',
+  leaderPaused: '服务器暂停 5 秒',
+  powerFailure: '服务器断电 10 秒',
+};
+
 export const commonFaultsInChinese: Translation<typeof commonFaultsInEnglish> = {
   'found.noQuorum': () => '全部服务器加在一起也不构成多数派，无法选出领导者',
   'found.noFailover': (p) => `仍有多数派，失去的领导者却无人接替（观察到 ${roughly(p.untilUs)}）`,
   'found.neverServes': (p) => `没有任何故障，服务器 ${p.server} 却不提供服务（观察到 ${roughly(p.untilUs)}）`,
   'found.noWrite': () => '没有写入得到应答，因此无法判断写入能否经受断电',
   'found.fault': (p) =>
-    `${p.isAlone ? faults[p.fault].replace('领导者', '服务器').replace('所有服务器', '服务器') : faults[p.fault]}：${[
+    `${(p.isAlone ? ofOneServer : faults)[p.fault]}：${[
       p.outageUs === 0 ? '没有中断' : `${roughly(p.outageUs)} 无法写入`,
       ...(p.elects || p.isAlone || p.outageUs === 0 ? [] : ['没有选举']),
       ...(p.losesWrites

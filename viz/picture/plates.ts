@@ -39,7 +39,8 @@ interface Context extends At {
   readonly harmed: ReadonlyMap<ProcessId, string>;
 }
 
-type Content = Pick<Cell, 'key' | 'look' | 'colour' | 'text' | 'action'>;
+/** `value`: the text of a fact without its name. */
+type Content = Pick<Cell, 'key' | 'look' | 'colour' | 'text' | 'action'> & { readonly value?: string };
 
 const GAP = 6;
 /** Facts may be this much wider than their plate. */
@@ -111,10 +112,7 @@ const totalWidth = (row: readonly Content[]): number =>
 /** Where there is little room, facts lose their names, and then the last ones are left out. */
 function fitted(row: readonly Content[], width: number): readonly Content[] {
   if (row.length <= 1 || totalWidth(row) <= width) return row;
-  const short = row.map((one) => ({
-    ...one,
-    text: one.key === 'zxid' ? one.text.replace('zxid ', '') : one.text,
-  }));
+  const short = row.map((one) => ({ ...one, text: one.value ?? one.text }));
   if (totalWidth(short) < totalWidth(row)) return fitted(short, width);
   return fitted(
     row.some(({ key }) => key === 'epoch') ? row.filter(({ key }) => key !== 'epoch') : row.slice(0, -1),
@@ -166,7 +164,7 @@ function factsOf(server: ServerView, { summary, layers, words }: Context): reado
     ...(layers.has('epochs')
       ? [
           content('epoch', 'fact peerEpoch', words.epoch({ epoch })),
-          content('zxid', 'fact zxid', `zxid ${zxidAsPair(zxid)}`),
+          { ...content('zxid', 'fact zxid', `zxid ${zxidAsPair(zxid)}`), value: zxidAsPair(zxid) },
         ]
       : []),
   ];

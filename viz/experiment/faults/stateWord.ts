@@ -4,5 +4,6 @@ import { lookOf, type ServerView } from '../../trace/serverView.ts';
 
 export function stateWord({ words }: Pick<Lab, 'words'>, server: ServerView): string {
   const look = lookOf(server);
-  return words.value.looks[look].split(/[:：]/u)[0] ?? look;
+  // ZooKeeper's names of states are the same in each language.
+  return look === 'LOOKING' || look === 'OBSERVING' ? look : words.value.looks[look];
 }

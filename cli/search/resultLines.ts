@@ -13,6 +13,7 @@ import { InputError } from '../terminal/errors.ts';
 import type { TimedChunk } from './campaign.ts';
 import type { Plan } from './fuzzOptions.ts';
 import { messageShapes } from './generated/messageShapes.ts';
+import { byCounter } from '../../search/tally.ts';
 
 /** Format 1 has no `results`, `build` or `plan`. */
 export const RESULTS_VERSION = 2;
@@ -173,23 +174,6 @@ const CAMPAIGN = object(
   { build: text, plan: object({ from: count, shard }, { runs: orNull(count) }), objections: account },
 );
 
-const COUNTERS = object(
-  {
-    runs: count,
-    events: count,
-    recoverable: count,
-    cutShort: count,
-    slowestMs: is.number(),
-    reached: counts,
-  },
-  {
-    faults: count,
-    runsWithFaults: count,
-    requests: count,
-    exercised: orNull(counts),
-    guided: object({ runs: count, branches: count, loops: count }),
-  },
-);
 const overlaps = object(
   { index: count, splitBrain: is.word('none', 'seen', 'unknown'), longestUs: counts },
   { variation: object({ tried: texts, seen: texts }, { events: count }) },
@@ -198,6 +182,8 @@ const drawn = object({ story: object({ steps: listOf(is.anything) }) });
 const CHUNK = object(
   {
     from: count,
+    runs: count,
+    reached: counts,
     at: text,
     ms: is.number(),
     fault: orNull(object({ index: count, message: text })),
@@ -205,6 +191,10 @@ const CHUNK = object(
     unrecoverable: listOf(object({ runs: count }, { first: count })),
   },
   {
+    ...byCounter(() => count),
+    slowestMs: is.number(),
+    exercised: counts,
+    guided: object({ runs: count, branches: count, loops: count }),
     account,
     places: orNull(is.byKey(place)),
     known: listOf(object({ file: text, line: count, text: inBothLanguages, runs: count })),
@@ -251,12 +241,11 @@ function isWhole(line: ResultLine): boolean {
     case 'chunk':
       return (
         is.fits(CHUNK, line) &&
-        is.fits(COUNTERS, line) &&
         Number.isFinite(Date.parse(line.at) - line.ms) &&
         // Digests are most of a file, and a loop is faster than a shape.
         line.digests.every((digest) => typeof digest === 'string') &&
         (line.account ?? []).every(hasSentence) &&
-        line.unrecoverable.every(({ because }) => isMessage(because))
+        (line.unrecoverable ?? []).every(({ because }) => isMessage(because))
       );
     default:
       return (

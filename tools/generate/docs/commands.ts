@@ -1,12 +1,6 @@
 /** `docs/reference/commands.md`, from the help pages. */
 import type { Section } from '../../../cli/arguments/declaration.ts';
-import {
-  commandPage,
-  english,
-  listed,
-  mainPage,
-  type Page,
-} from '../../../cli/arguments/helpPages.ts';
+import { commandPage, english, listed, mainPage, type Page } from '../../../cli/arguments/helpPages.ts';
 import { commands } from '../../../cli/commands/commandTable.ts';
 
 const pages = commands.map((one) => commandPage(one, 'en'));

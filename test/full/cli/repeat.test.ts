@@ -1,0 +1,150 @@
+/** With each option of each search, and each kind of subject, the printed `repeat` command gives the same run. */
+import { execFileSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { optionName } from '../../../cli/arguments/declaration.ts';
+import { commands } from '../../../cli/commands/commandTable.ts';
+import { answerOf, builtProgram, folderWith } from '../../cli/host.ts';
+import { client } from '../../search/execHost.ts';
+import { isFull } from '../../support/amount.ts';
+
+const story = (ensemble: string): string =>
+  `zablab: 2\nensemble: { ${ensemble} }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, write: { path: /a, value: b } }\nuntil: 6s\n`;
+const files = {
+  'my story.yaml': story('servers: 3, variants: [ack-before-sync]'),
+  'sound.yaml': story('servers: 3'),
+  'zoo.cfg': `tickTime=500\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n${[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`,
+  // Both fail only under faults. The message of the program tells its runs apart.
+  'program.mjs': `export default async (client) => {
+    const zk = await client.connect();
+    for (let n = 0; n < 20; n++)
+      await zk.create('/n' + n).then(() => zk.sleep(500), () => { throw new Error('at ' + client.now()); });
+  };`,
+  'claim.mjs': `export default { story: 'sound.yaml', always: ({ atMs, servers }) => atMs < 1000 || servers.every(({ mode }) => mode !== 'down') };`,
+};
+
+const BUG = { bug: 'ack-before-sync', runs: '1' };
+const CHECK = { fuzz: '20', noBuiltIn: true };
+type Typed = Readonly<Record<string, string | boolean | undefined>>;
+
+const subjects: readonly (readonly [words: readonly string[], usual: Typed])[] = [
+  [['fuzz'], BUG],
+  [['fuzz'], { ...BUG, profile: 'clients' }],
+  [['fuzz', 'my story.yaml'], { runs: '1' }],
+  [['fuzz', 'one-write'], BUG],
+  [['fuzz', 'zoo.cfg'], BUG],
+  [['fuzz', 'program.mjs'], { runs: '6' }],
+  [['fuzz', 'claim.mjs'], { runs: '8' }],
+  [['fuzz'], { exec: client('plain'), faults: 'loseReply', under: '/a' }],
+  [['check', 'my story.yaml'], { ...CHECK, fuzz: '2' }],
+  [['check', 'program.mjs'], CHECK],
+  [['check', 'claim.mjs'], CHECK],
+  [['run', 'program.mjs'], { fuzz: '40' }],
+];
+
+/** What is typed to try an option; by default its example. */
+const trials: Readonly<Record<string, Typed>> = {
+  servers: { servers: '5' },
+  seed: { seed: "it's 2" },
+  bug: { bug: BUG.bug },
+  profile: { profile: 'writes' },
+  find: { find: 'lost-write', runs: '200' },
+  until: { until: '50s' },
+  story: { story: 'sound.yaml' },
+  runs: { runs: '9' },
+  for: { for: '3s', runs: undefined },
+  only: { only: '3', runs: undefined },
+  shard: { shard: '2/2' },
+  fuzz: { fuzz: '21' },
+  client: { client: '1' },
+  under: { under: '/' },
+  do: { do: 'on create: loseReply', faults: undefined, under: undefined },
+  // `exec` is a subject above. `queue` needs Redis, and the others are there to hide failures.
+  ...Object.fromEntries(['exec', 'queue', 'tolerate', 'accept'].map((key) => [key, {}])),
+};
+
+const program = await builtProgram();
+
+interface Document {
+  readonly digest?: string;
+  readonly failures?: readonly Record<string, unknown>[];
+  readonly checked: readonly {
+    readonly failures: readonly { [field: string]: unknown; commands: { repeat: string } }[];
+  }[];
+}
+
+function laboratory() {
+  const folder = folderWith(files);
+  onTestFinished(() => folder.remove());
+  const zablab = async (argv: readonly string[], env = {}) => {
+    const { code, out, err } = await answerOf(program, [...argv, '--json'], { directory: folder.path, env });
+    const document = JSON.parse(out || '{"checked":[]}') as Document;
+    return { code, err, document, failure: document.checked.at(-1)?.failures[0] };
+  };
+  return { zablab, path: folder.path };
+}
+
+const wordsOf = (typed: Typed): string[] =>
+  Object.entries(typed).flatMap(([key, value]) =>
+    value === undefined ? [] : [optionName(key), ...(value === true ? [] : [String(value)])],
+  );
+const pick = (from: Record<string, unknown> = {}, keys: string) => keys.split(' ').map((key) => from[key]);
+/** The link has the whole capsule, with the ensemble and its settings. */
+const capsuleIn = (link: unknown): unknown => String(link).split('#')[1];
+
+describe.each(subjects)('%j %j', (words, usual) => {
+  const { options = {} } = commands.find(({ name }) => name === words[0]) ?? {};
+  // An option that wrongly claims to determine nothing shows with the model and a story.
+  const triesAll =
+    isFull ||
+    (words[0] === 'fuzz' &&
+      ['my story.yaml', undefined].includes(words[1]) &&
+      !usual['exec'] &&
+      !usual['profile']);
+  const tried = Object.entries(options).filter(([, { determines }]) => triesAll || determines === 'run');
+
+  it.each(tried)('%s', async (key, option) => {
+    const { zablab } = laboratory();
+    const typed: Record<string, Typed[string]> = {
+      ...usual,
+      ...(trials[key] ?? { [key]: option.kind === 'flag' || option.example }),
+    };
+    if (key === 'shard' && 'runs' in usual) typed['runs'] = String(2 * Number(usual['runs']));
+    const found = await zablab([...words, ...wordsOf(typed)]);
+    const isLimited =
+      (option.inputs ?? option.needs) !== undefined ||
+      `${words[1]} ${key}` === 'zoo.cfg servers' ||
+      key === 'history';
+    expect(isLimited ? [1, 2] : [1], found.err).toContain(found.code);
+    if (found.code === 2) return;
+    const line = found.failure?.commands.repeat ?? '';
+    const repeat = execFileSync('sh', ['-c', `printf '%s\\0' ${line}`], { encoding: 'utf8' })
+      .split('\0')
+      .slice(1, -1);
+    // No worker is needed, whatever the variable says.
+    const again = await zablab(repeat, { ZABLAB_QUEUE: 'no queue' });
+    const runOf = ({ code, document, failure }: typeof found) => [
+      code,
+      pick(failure, 'kind name seed'),
+      repeat[0] === 'fuzz' && [capsuleIn(failure?.['link']), pick(failure, 'run steps')],
+      words[0] === 'fuzz' && pick(document.failures?.[0], 'event atMs swarm steps story'),
+      words[0] === 'run' && document.digest,
+    ];
+    expect(runOf(again), line).toEqual(runOf(found));
+    if (option.determines === 'run') expect(repeat).toContain(optionName(key));
+  });
+});
+
+it.each([
+  ['fuzz program.mjs --only 1', []],
+  ['check program.mjs --no-built-in --fuzz 9', []],
+  ['run program.mjs --fuzz 9', ['program-1.ndjson', 'program-1.yaml']],
+])('%s saves a capsule that fails again', async (line, besides) => {
+  const { zablab, path } = laboratory();
+  await zablab(line.split(' '));
+  expect(readdirSync(path).filter((name) => name.startsWith('program-'))).toEqual(besides);
+  const capsules = readdirSync(join(path, 'zablab-failures')).filter((name) => name.endsWith('.zsim'));
+  expect(capsules).toEqual([expect.stringMatching(/^program-1-1-/)]);
+  expect((await zablab(['check', `zablab-failures/${capsules[0]}`, '--no-built-in'])).code).toBe(0);
+});

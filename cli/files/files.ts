@@ -29,7 +29,7 @@ import { InputError, systemCode } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import type { WriteProblem } from '../terminal/language/all.ts';
 
-export type Place = Pick<Io, 'directory' | 'usedFiles' | 'unwritten'>;
+export type Place = Pick<Io, 'directory' | 'usedFiles' | 'unwritten' | 'atEnd'>;
 
 /**
  * `whole`: the file gets its name when it is complete, and leaves nothing behind otherwise.
@@ -47,7 +47,9 @@ type Mode = 'whole' | 'append';
 export function openOutput(path: string, option: string, place: Place, mode: Mode = 'whole'): OutputFile {
   if (path === '') throw new InputError({ id: 'wrong.emptyPath', params: { option } });
   useFile(path, option, place);
-  return new OutputFile(resolve(place.directory, path), { option, path }, mode, place);
+  const file = new OutputFile(resolve(place.directory, path), { option, path }, mode, place);
+  place.atEnd?.push(() => file.abandon());
+  return file;
 }
 
 /** Opens an output after the work, and writes all of it. @returns Whether it is written. */

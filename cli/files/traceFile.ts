@@ -74,11 +74,6 @@ export class TraceFile {
     this.file.finish();
   }
 
-  /** Removes the partial file. After `finish` it does nothing. */
-  abandon(): void {
-    this.file.abandon();
-  }
-
   private flush(): void {
     this.file.write(this.pending);
     this.pending = '';

@@ -75,12 +75,7 @@ export class ResultsFile implements ChunkStore {
       ...(objections.length > 0 && { objections }),
     };
     this.heading = `${JSON.stringify(line)}\n`;
-    try {
       if (existsSync(this.path) && statSync(this.path).isFile()) this.index();
-    } catch (error) {
-      this.file.abandon();
-      throw error;
-    }
   }
 
   /** Runs of this campaign that were in the file. */
@@ -134,10 +129,6 @@ export class ResultsFile implements ChunkStore {
       ...(examined && { damage: damageIn(examined, record, context) }),
       ...placeField(record, this.searched.file),
     });
-  }
-
-  close(): void {
-    this.file.abandon();
   }
 
   private index(): void {

@@ -27,7 +27,7 @@ export function contextOf(io: Io, language: Language): Context {
   const own = guarded(io, () => progress.clear());
   const progress = new Progress(own.stderr);
   return {
-    io: { ...own, usedFiles: [], unwritten: [] },
+    io: { ...own, usedFiles: [], unwritten: [], atEnd: [] },
     progress,
     language,
     reported: new Set(),

@@ -31,11 +31,24 @@ export interface Io {
   readonly usedFiles?: UsedFile[];
   /** Why outputs could not be written. `contextOf` begins the list, and `unwrittenLine` reports it. */
   readonly unwritten?: InputError[] | undefined;
+  /** What is undone when the command ends, however it ends, the last first: unfinished outputs, listeners, threads. */
+  readonly atEnd?: (() => unknown)[];
   /**
    * Calls `listener` at the first interruption. A second one ends the process, unless it listens to `each`.
    * @returns A function that removes it.
    */
   onInterrupt(listener: () => void, to?: 'first' | 'each'): () => void;
+}
+
+/** Listens until `stopListening`, or until the command ends. */
+export function listenForInterrupt(io: Io, onInterrupt = (): void => {}) {
+  let interrupted = false;
+  const stopListening = io.onInterrupt(() => {
+    interrupted = true;
+    onInterrupt();
+  });
+  io.atEnd?.push(stopListening);
+  return { isInterrupted: (): boolean => interrupted, stopListening };
 }
 
 const DEFAULT_COLUMNS = 80;

@@ -46,6 +46,7 @@ const chunkOf = ({
 };
 
 function open(seed = '1', name = 'results.ndjson'): ResultsFile {
+  const atEnd: (() => void)[] = [];
   const file = new ResultsFile(
     name,
     {
@@ -55,9 +56,9 @@ function open(seed = '1', name = 'results.ndjson'): ResultsFile {
       file: null,
       positionOf: () => null,
     },
-    { directory: folder.path },
+    { directory: folder.path, atEnd },
   );
-  onTestFinished(() => file.close());
+  for (const undo of atEnd) onTestFinished(undo);
   return file;
 }
 

@@ -77,22 +77,17 @@ export async function check(
 ): Promise<number> {
   const { io } = context;
   const { candidates, files, isIdleShard } = await selection(paths, options, context);
-  let interrupted = false;
-  const stopListening = io.onInterrupt(() => {
-    interrupted = true;
-    stopThreads();
-  });
+  const { isInterrupted } = listenForInterrupt(io, stopThreads);
   const lines = forLines(context, options);
   const reports = new Reports(options, files, context);
-  try {
     await tuneEngine('shortRuns');
     const done = await checkAll(
       candidates,
       { ...options, output: lines.io.stdout },
-      () => interrupted,
+      isInterrupted,
       context,
     );
-    const isWhole = !interrupted && done.length === candidates.length;
+    const isWhole = !isInterrupted() && done.length === candidates.length;
     const rest = isWhole
       ? unusedPaths(paths, done, isIdleShard, context)
       : [ofAll(paths, INTERRUPTED, context)];
@@ -114,10 +109,6 @@ export async function check(
     if (options.json === true)
       reports.printJson(report, { ...checkDocument(done, context), ...(!isWhole && { interrupted: true }) });
     return isWhole ? exitCodeOfAll(report.checked) : EXIT.interrupted;
-  } finally {
-    stopListening();
-    reports.abandon();
-  }
 }
 
 /** The paths were asked for, too: it is not enough that the built-in stories pass, if all files turn out to be other scripts. */

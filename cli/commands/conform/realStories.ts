@@ -86,7 +86,6 @@ export async function conformStories(
     return isInterrupted ? EXIT.interrupted : exitCodeOf(accountOfAll(checked));
   } finally {
     if (folder !== null) rmSync(folder, { recursive: true, force: true });
-    reports.abandon();
     stopListening();
   }
 }

@@ -125,12 +125,9 @@ async function searchAll(
   isEnough: () => boolean = () => false,
 ): Promise<boolean> {
   const { io } = context;
-  let isInterrupted = false;
-  const stopListening = io.onInterrupt(() => {
-    isInterrupted = true;
-  });
+  const { isInterrupted, stopListening } = listenForInterrupt(io);
   const { progress } = context;
-  for (let isOver = false; !isOver && !isInterrupted && !isEnough(); ) {
+  for (let isOver = false; !isOver && !isInterrupted() && !isEnough(); ) {
     const endMs = performance.now() + SLICE_MS;
     while (!isOver && performance.now() < endMs) isOver = search.states.size >= statesMax || !search.step();
     const { depth, waiting, expected } = search;
@@ -140,7 +137,7 @@ async function searchAll(
   }
   progress.clear();
   stopListening();
-  return isInterrupted;
+  return isInterrupted();
 }
 
 /** @returns Path of the capsule, and the bug behind it; null if nothing was found, or if its order cannot be forced by latencies alone. */

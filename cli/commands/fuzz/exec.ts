@@ -41,10 +41,8 @@ export async function fuzzExec(
   const searching = new Searching(setting, runner, output);
   const reports = new Reports(typed, [], context);
   const [beganMs, cpuBefore] = [performance.now(), process.cpuUsage()];
-  const stopListening = io.onInterrupt(() => searching.stop());
-  let results: ExecResults | null = null;
-  try {
-    if (typed.results !== undefined) results = new ExecResults(typed.results, setting, io);
+  listenForInterrupt(io, () => searching.stop());
+    const results = typed.results === undefined ? null : new ExecResults(typed.results, setting, io);
     await searching.run().catch((error: unknown) => {
       if (!(error instanceof Interruption)) throw error;
     });
@@ -68,12 +66,6 @@ export async function fuzzExec(
     return found.flaky.length > 0 && checked.failures.length === 0
       ? EXIT.wrongInput
       : exitCodeOf(checked.account);
-  } finally {
-    stopListening();
-    output.progress.clear();
-    reports.abandon();
-    results?.close();
-  }
 }
 
 /** The phases of a search, and what they have found so far. */

@@ -101,10 +101,6 @@ export class ExecResults {
     }
   }
 
-  close(): void {
-    this.file.abandon();
-  }
-
   private knownOf(entry: ListedEntry): KnownFailure {
     const textIn = (language: Language): string =>
       entryText({ ...entry, runs: 0 }, contextOf(this.io, language));

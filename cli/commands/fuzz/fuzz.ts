@@ -57,13 +57,6 @@ import { guidedMessage } from '../../search/guidedTexts.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 
-/** @returns The exit code: that of the verdict. */
-export async function fuzz([word]: readonly string[], typed: FuzzCommand, context: Context): Promise<number> {
-  if (typed.exec !== undefined)
-    return await (await import('./exec.ts')).fuzzExec(typed.exec, word, typed, context);
-  return await fuzzStories(word, typed, context);
-}
-
 /** @throws An input error about the first wrong option or file, before anything is printed. */
 async function prepare(word: string | undefined, typed: FuzzCommand, context: Context) {
   const { io, language } = context;
@@ -102,40 +95,31 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
 
 type Search = Awaited<ReturnType<typeof prepare>> & Awaited<ReturnType<typeof openPool>>;
 
-async function fuzzStories(word: string | undefined, typed: FuzzCommand, context: Context): Promise<number> {
+/** @returns The exit code: that of the verdict. */
+export async function fuzz([word]: readonly string[], typed: FuzzCommand, context: Context): Promise<number> {
+  if (typed.exec !== undefined)
+    return await (await import('./exec.ts')).fuzzExec(typed.exec, word, typed, context);
   const prepared = await prepare(word, typed, context);
   const { setting } = prepared;
   const reports = new Reports(typed, [], context);
-  const opened = await openPool(typed.results, prepared, context).catch((error: unknown) => {
-    reports.abandon();
-    throw error;
-  });
-  let interrupted = false;
-  const stopListening = context.io.onInterrupt(() => {
-    interrupted = true;
-    stopThreads();
-  });
+  const opened = await openPool(typed.results, prepared, context);
+  const { isInterrupted } = listenForInterrupt(context.io, stopThreads);
   try {
     const lines = forLines(context, typed);
-    const { done, checked } = await search({ ...prepared, ...opened }, () => interrupted, lines);
+    const { done, checked } = await search({ ...prepared, ...opened }, isInterrupted, lines);
     const report = { command: 'fuzz', checked: [checked] };
     reports.write(report);
     reports.printJson(report, fuzzDocument(setting, done, context.language));
     const only = (index: number) => ['fuzz', ...setting.drawOptions, '--only', String(index)];
-    const { fault, isInterrupted } = done.summary;
+    const { fault } = done.summary;
     if (fault !== null) throw new InternalError(errorOf(fault), only(fault.index));
     const failed = done.reports.find((one) => one.stopped === 'fault' && !(one.fault instanceof InputError));
     if (failed !== undefined) throw new InternalError(failed.fault, only(failed.group.first.index));
-    return isInterrupted ? EXIT.interrupted : exitCodeOf(checked.account);
+    return done.summary.isInterrupted ? EXIT.interrupted : exitCodeOf(checked.account);
   } catch (error) {
     if (error instanceof Interruption) return EXIT.interrupted;
     if (error instanceof InternalError || inputErrorLine(error, context.language) !== null) throw error;
     throw new InternalError(error, ['fuzz', ...setting.drawOptions]);
-  } finally {
-    stopListening();
-    await opened.pool.stop();
-    opened.results?.close();
-    reports.abandon();
   }
 }
 
@@ -220,9 +204,7 @@ async function openPool(
   const shown = typed ?? (queue === null ? null : DEFAULT_RESULTS);
   if (shown !== null && isFile(resolve(directory, shown))) openFile(shown, ['results'], { directory });
   const results = shown === null ? null : new ResultsFile(shown, { ...setting, positionOf }, context.io);
-  let pool: WorkerPool | undefined;
-  try {
-    pool =
+  const pool =
       queue === null
         ? startPool(setting.workers)
         : await (await import('../../search/queue/queuePool.ts')).startQueuePool(
@@ -230,13 +212,9 @@ async function openPool(
             setting.workers,
             context,
           );
+    context.io.atEnd?.push(() => pool.stop());
     results?.begin();
     return { pool, results };
-  } catch (error) {
-    await pool?.stop();
-    results?.close();
-    throw error;
-  }
 }
 
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();

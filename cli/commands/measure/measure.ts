@@ -70,10 +70,7 @@ export async function measure(
   ];
   const picture = options.picture === undefined ? null : openOutput(options.picture, '--picture', context.io);
   const measurements = await runAll(ensembles, runs, context);
-  if (measurements === null) {
-    picture?.abandon();
-    return EXIT.interrupted;
-  }
+  if (measurements === null) return EXIT.interrupted;
   picture?.write(measuredPicture(measurements, context));
   picture?.finish();
   write?.(longestOf(measurements).story);
@@ -171,16 +168,13 @@ async function runAll(
   context: Context,
 ): Promise<readonly Measurement[] | null> {
   const { io } = context;
-  let isInterrupted = false;
-  const stopListening = io.onInterrupt(() => {
-    isInterrupted = true;
-  });
+  const { isInterrupted, stopListening } = listenForInterrupt(io);
   const { progress } = context;
   const measurements: { change: string | null; samples: Sampled[] }[] = [];
   for (const { change, base } of ensembles) {
     const samples: Sampled[] = [];
     measurements.push({ change, samples });
-    while (samples.length < runs && !isInterrupted) {
+    while (samples.length < runs && !isInterrupted()) {
       samples.push(sampleOutages(base, samples.length, runs));
       const done = samples.length + (measurements.length - 1) * runs;
       progress.show(
@@ -191,7 +185,7 @@ async function runAll(
   }
   progress.clear();
   stopListening();
-  return isInterrupted ? null : measurements;
+  return isInterrupted() ? null : measurements;
 }
 
 const storyOf = (base: MeasuredEnsemble): Scenario => ({

@@ -39,17 +39,11 @@ export async function report(
   const { io } = context;
   const { out, strict = false } = options;
   const isReplaced = out !== undefined || isEarlierPage(resolve(io.directory, DEFAULT_OUT));
-  let interrupted = false;
-  const stopListening = io.onInterrupt(() => {
-    interrupted = true;
-  });
-  let file: OutputFile | null = null;
-  let reports: Reports | null = null;
-  try {
-    file = isReplaced ? openOutput(out ?? DEFAULT_OUT, '--out', io) : null;
-    reports = new Reports(options, [], context);
+  const { isInterrupted } = listenForInterrupt(io);
+    const file = isReplaced ? openOutput(out ?? DEFAULT_OUT, '--out', io) : null;
+    const reports = new Reports(options, [], context);
     const inputs = files.map((path) => openFile(path, reportCommand.argument.takes, io));
-    const results = await merged(inputs, () => interrupted);
+    const results = await merged(inputs, isInterrupted);
     if (results === null) return EXIT.interrupted;
     const checked = resultsRecord(files, results, context);
     const page = campaignReport(results, context, checked) + MARK;
@@ -95,11 +89,6 @@ export async function report(
       complete: isComplete,
     });
     return strict ? exitCodeOf(checked.account) : isComplete ? EXIT.ok : EXIT.incomplete;
-  } finally {
-    stopListening();
-    file?.abandon();
-    reports?.abandon();
-  }
 }
 
 function isEarlierPage(path: string): boolean {

@@ -60,19 +60,12 @@ export async function runProgram(program: Program, typed: ProgramOptions, contex
     options.story === undefined ? undefined : { ...findStory(options.story, io), shown: options.story };
   const story = found?.scenario;
   const code = await OwnCode.open(program, io);
-  let interrupted = false;
-  const stopListening = io.onInterrupt(() => {
-    interrupted = true;
-    stopThreads();
-  });
-  let record: OutputFile | null = null;
-  let history: OutputFile | null = null;
-  let reports: Reports | null = null;
-  try {
-    reports = new Reports(options, [], context);
-    record = options.record === undefined ? null : openOutput(options.record, '--record', io, 'append');
-    history = options.history === undefined ? null : openOutput(options.history, '--history', io);
-    const setting = { code, options, record, history, isInterrupted: () => interrupted };
+  io.atEnd?.push(() => code.close());
+  const { isInterrupted } = listenForInterrupt(io, stopThreads);
+    const reports = new Reports(options, [], context);
+    const record = options.record === undefined ? null : openOutput(options.record, '--record', io, 'append');
+    const history = options.history === undefined ? null : openOutput(options.history, '--history', io);
+    const setting = { code, options, record, history, isInterrupted };
     const lines = forLines(context, options);
     const outcome = await (runs === null
       ? runAlone(programStory(options, story), setting, lines)
@@ -91,13 +84,6 @@ export async function runProgram(program: Program, typed: ProgramOptions, contex
     if (isOver) reports.write(report);
     reports.printJson(report, { program: shown, ...outcome.fields });
     return isOver ? exitCodeOf(checked.account) : EXIT.interrupted;
-  } finally {
-    stopListening();
-    history?.abandon();
-    record?.abandon();
-    reports?.abandon();
-    code.close();
-  }
 }
 
 /** Steps and expectations stand in the file of `--story`. */

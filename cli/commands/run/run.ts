@@ -66,24 +66,18 @@ export async function run(
   );
   const found = storyIn(input);
   const open = prepareOpenRun(found, options);
-  let interrupted = false;
   // Listening starts before the trace file is made: otherwise an interruption would leave a partial file.
-  const stopListening = io.onInterrupt(() => {
-    interrupted = true;
-  });
-  let trace: TraceFile | null = null;
-  let history: HistoryFile | null = null;
-  let reports: Reports | null = null;
+  const { isInterrupted, stopListening } = listenForInterrupt(io);
   try {
-    reports = new Reports(options, [], context);
-    history = options.history === undefined ? null : new HistoryFile(options.history, open.resolved, io);
-    trace = options.trace === undefined ? null : new TraceFile(options.trace, originOf(open), io);
+    const reports = new Reports(options, [], context);
+    const history = options.history === undefined ? null : new HistoryFile(options.history, open.resolved, io);
+    const trace = options.trace === undefined ? null : new TraceFile(options.trace, originOf(open), io);
     const lines = forLines(context, options);
     const watching = {
       trace,
       history,
       found,
-      isInterrupted: () => interrupted,
+      isInterrupted,
       // The runs that explain a failure take no pause for a listener. Without one a signal ends them, but would leave partial reports.
       onPlayed: reports.hasFiles ? null : stopListening,
     };
@@ -115,11 +109,6 @@ export async function run(
       open.resolved.run.seed,
       ...wordsOf({ ...options, seed: undefined }),
     ]);
-  } finally {
-    stopListening();
-    trace?.abandon();
-    history?.abandon();
-    reports?.abandon();
   }
 }
 
@@ -309,10 +298,5 @@ class HistoryFile {
 
   finish(): void {
     this.file.finish(this.recorder.finish());
-  }
-
-  /** Removes the partial file. After `finish` it does nothing. */
-  abandon(): void {
-    this.file.abandon();
   }
 }

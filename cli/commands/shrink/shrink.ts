@@ -58,11 +58,9 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
   const story = broken.shrinkable();
   if (story === null) throw new InputError(shrinkMessage('wrong.onlyByPlaces', { path: word }));
   const keep = targetOf(word, options.out, broken, context);
-  let interrupted = false;
-  const stopListening = io.onInterrupt(() => {
-    interrupted = true;
-  });
+  const { isInterrupted } = listenForInterrupt(io);
   const pool = startPool(1);
+  io.atEnd?.push(() => pool.stop());
   const { progress } = context;
   try {
     // A property that was asked for gets its shortest story, whatever might follow.
@@ -72,11 +70,12 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
     const shrunk = await shrinkInThread((task) => pool.shrink({ ...failing, ...task }), {
       ...aim,
       attemptsMax: ATTEMPTS_MAX,
-      isOver: () => interrupted,
+      isOver: isInterrupted,
       onProgress: (params) => progress.show(context.text({ id: 'shrink.progress', params })),
     });
     progress.clear();
     if (shrunk === null) return EXIT.interrupted;
+    const interrupted = isInterrupted();
     const lacks =
       sought.harm === undefined || shrunk.harms?.includes(sought.harm) === true ? null : sought.harm;
     // The story that is left has lost all other harms.
@@ -105,9 +104,6 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
   } catch (error) {
     if (inputErrorLine(error, language) !== null) throw error;
     throw new InternalError(error, ['shrink', word, ...wordsOf(options)]);
-  } finally {
-    stopListening();
-    await pool.stop();
   }
 }
 

@@ -5,20 +5,16 @@
  *
  * ```ts
  * const reports = new Reports(options, inputs, context); // reports.ts; declare the options with `reportOptions`
- * try {
- *   const checked = judged({ subject, shown, folder }, { account, failures, summary, command }, context);
- *   print(recordLines(checked, { columns, paint }, context)); // text.ts
- *   const report = { command: 'fuzz', checked: [checked] };
- *   reports.write(report); // JUnit, SARIF, Markdown, GitHub
- *   reports.printJson(report, ownFields); // with --json; adds `ok`, `verdict` and `checked`
- *   return exitCodeOf(accountOfAll(report.checked));
- * } finally {
- *   reports.abandon();
- * }
+ * const checked = judged({ subject, shown, folder }, { account, failures, summary, command }, context);
+ * print(recordLines(checked, { columns, paint }, context)); // text.ts
+ * const report = { command: 'fuzz', checked: [checked] };
+ * reports.write(report); // JUnit, SARIF, Markdown, GitHub
+ * reports.printJson(report, ownFields); // with --json; adds `ok`, `verdict` and `checked`
+ * return exitCodeOf(accountOfAll(report.checked));
  * ```
  *
  * A test: `if (verdictOf(checked.account) !== 'passed') throw new Error(recordText(checked, context))`.
- * For a failure that a search has found, see cli/search: `firstFailure`, `examineFirst`, then `failureOf`.
+ * A search gets its evidence from `cli/search/runSearch.ts`.
  * All texts in a record are in the language of the command, and not yet escaped.
  */
 import type { Inquiry } from '../../../search/damage/inquiry.ts';

@@ -37,17 +37,12 @@ export class Reports {
   constructor(options: ReportOptions, inputs: readonly string[], context: Context) {
     this.context = context;
     this.options = options;
-    try {
       for (const input of inputs) useFile(input, null, context.io);
       for (const format of formatNames) {
         const shown = options[format];
         if (shown !== undefined)
           this.open.push({ format, file: openOutput(shown, `--${format}`, context.io) });
       }
-    } catch (error) {
-      this.abandon();
-      throw error;
-    }
   }
 
   get hasFiles(): boolean {
@@ -68,11 +63,6 @@ export class Reports {
     if (this.options.json !== true) return;
     printJson({ ...own, ...jsonFields(checked, this.context) }, this.context);
     this.context.reported.add('json');
-  }
-
-  /** Removes reports that have not been written. */
-  abandon(): void {
-    for (const { file } of this.open) file.abandon();
   }
 }
 

@@ -36,7 +36,9 @@ export function searchDrawn(
 ): DrawnResult {
   const { runs: numRuns = RUNS, seed = 1, violated = false } = options;
   // fast-check 5 has no `check`. Without plugins its `assert` is the same: it ends before it returns, and reports nothing.
-  const { assert, property, check = assert }: Partial<typeof fc> & Omit<typeof fc, 'check'> = fastCheck();
+  const { assert, property } = fastCheck();
+  const check: (...given: Parameters<typeof assert<[unknown]>>) => unknown =
+    (fastCheck() as Partial<typeof fc>).check ?? assert;
   const drawn = new DrawnStories();
   let failed: JudgedAlone | null = null;
   const failureOf = (story: Scenario): JudgedAlone | null => {

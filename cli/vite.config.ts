@@ -32,24 +32,33 @@ const modules: UserConfig = {
   },
 };
 
-/** `zablab/serve` for test runners with a loader of their own, such as jest, which cannot `require` a module. */
+/** The entries for test runners with a loader of their own, such as jest, which cannot `require` a module. */
 const commonJs: UserConfig = {
-  ssr: { noExternal: true },
+  ssr: { noExternal: true, external: ['fast-check', 'esbuild'] },
   build: {
     ssr: true,
     outDir: here('../dist/bin'),
     emptyOutDir: false,
     target: 'node20',
     minify: false,
-    license: { fileName: 'serve.licenses.md' },
+    license: { fileName: 'commonjs.licenses.md' },
     rolldownOptions: {
-      input: here('entries/serve.ts'),
+      checks: { ineffectiveDynamicImport: false },
+      input: {
+        scenarios: here('../api/index.ts'),
+        sim: here('../sim/index.ts'),
+        model: here('../model/index.ts'),
+        'fast-check': here('../api/fastCheck.ts'),
+        recipes: here('entries/recipes.ts'),
+        serve: here('entries/serve.ts'),
+        test: here('entries/test.ts'),
+      },
       output: {
         format: 'cjs',
         strict: true,
         topLevelVar: false,
-        codeSplitting: false,
-        entryFileNames: 'serve.cjs',
+        entryFileNames: '[name].bundle.cjs',
+        chunkFileNames: '[name].[hash].cjs',
       },
     },
   },

@@ -1,4 +1,5 @@
 /** Errors, their exit codes, and the line that is printed for each. */
+import { isError } from '../../scenarios/text/isError.ts';
 import { type Account, verdictOf } from '../../scenarios/run/account/account.ts';
 import { type Language, ScenarioError, tellError } from '../../api/index.ts';
 import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
@@ -82,6 +83,6 @@ export const withAdvice = (refusal: string, line: string | null, language: Langu
 
 /** @returns The code of a failed system call, such as ENOENT; null for any other error. */
 export function systemCode(error: unknown): string | null {
-  const code = error instanceof Error ? (error as NodeJS.ErrnoException).code : undefined;
+  const code = isError(error) ? (error as NodeJS.ErrnoException).code : undefined;
   return typeof code === 'string' && /^E[A-Z0-9]+$/.test(code) ? code : null;
 }

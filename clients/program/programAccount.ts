@@ -1,4 +1,5 @@
 /** What a program and the pauses of its clients add to the account of its ensemble. */
+import { isError } from '../../scenarios/text/isError.ts';
 import type { ClientRequest } from '../../model/client/outcomes/replies.ts';
 import type { Account, Entry } from '../../scenarios/run/account/account.ts';
 import { refusalIn } from '../../scenarios/run/account/effects.ts';
@@ -79,12 +80,11 @@ export function withUndone(account: Account, undone: Undone): Account {
 }
 
 function firstLineOf(error: unknown): string {
-  const text =
-    error instanceof Error
-      ? `${error.name}: ${error.message}`
-      : typeof error === 'string'
-        ? error
-        : typeof error;
+  const text = isError(error)
+    ? `${error.name}: ${error.message}`
+    : typeof error === 'string'
+      ? error
+      : typeof error;
   return text.replace(/\n[^]*/, '').slice(0, ERROR_CHARACTERS_MAX);
 }
 

@@ -202,13 +202,22 @@ export function findingOf(result: unknown, mood: Mood, row: number): Finding | n
   throw new ScenarioError([], { id: 'option.wrong', params });
 }
 
-export const isCopied = (value: object): boolean =>
-  [Object, Array, Map, Set].some(({ prototype }) => Object.getPrototypeOf(value) === prototype);
+declare const structuredClone: <Value>(value: Value) => Value;
+const EMPTY = [{}, [], new Map(), new Set()];
+let prototypes: readonly unknown[] | undefined;
+
+/** In jest, `structuredClone` gives its results other prototypes than those of the test. */
+export function isCopied(value: object): boolean {
+  prototypes ??= [...EMPTY, ...structuredClone(EMPTY)].map((one): unknown => Object.getPrototypeOf(one));
+  return prototypes.includes(Object.getPrototypeOf(value));
+}
 
 export function copyOf(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || !isCopied(value)) return value;
   if (Array.isArray(value)) return value.map(copyOf);
-  if (value instanceof Set) return new Set(value);
-  if (value instanceof Map) return new Map([...value].map(([key, one]) => [key, copyOf(one)]));
+  const kind: unknown = Reflect.get(value, Symbol.toStringTag);
+  if (kind === 'Set') return new Set(value as Set<unknown>);
+  if (kind === 'Map')
+    return new Map([...(value as Map<unknown, unknown>)].map(([key, one]) => [key, copyOf(one)]));
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, copyOf(one)]));
 }

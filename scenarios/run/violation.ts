@@ -1,4 +1,5 @@
 /** Makes a violation of what the code of a user returns or throws. */
+import { isError } from '../text/isError.ts';
 import { zxidAsPair } from '../../model/index.ts';
 import type { Finding } from '../../sim/index.ts';
 import type { AnsweredWrite } from './answeredWrites.ts';
@@ -9,14 +10,14 @@ import type { ZabStates } from './serverFacts.ts';
 
 /** Whether it has a class that JavaScript itself throws for wrong code. */
 export const isOfJavaScript = (error: unknown): boolean =>
-  error instanceof Error && /^(?:Type|Reference|Syntax|Range|URI|Eval|DataClone)Error$/.test(error.name);
+  isError(error) && /^(?:Type|Reference|Syntax|Range|URI|Eval|DataClone)Error$/.test(error.name);
 
 /** Whether an error is one of the test, and says nothing about the run. The name decides: the package has several bundles. */
 export const isMistakeOfTest = (error: unknown): error is Error =>
-  error instanceof Error && (isOfJavaScript(error) || error.name === 'ScenarioError' || 'syscall' in error);
+  isError(error) && (isOfJavaScript(error) || error.name === 'ScenarioError' || 'syscall' in error);
 
 export const messageOf = (error: unknown): string =>
-  error instanceof Error ? error.message : typeof error === 'string' ? error : jsonOf(error);
+  isError(error) ? error.message : typeof error === 'string' ? error : jsonOf(error);
 
 export function violationOf(
   { rows, values }: Finding,

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 
 const int = (value) => [0, 0, value >> 8, value & 255];
@@ -21,16 +21,22 @@ const requests = [
   frame([...int(2), 255, 255, 255, 245]),
 ].flat();
 
-/** Gives each entry a file for `require`, with types. Node can require a module; `serve.cjs` is a bundle, for loaders that cannot. */
+/** Gives each entry a file for `require`, with types. Node requires the module itself; a loader that cannot gets a bundle. */
 function writeCommonJsEntries() {
   const { exports } = JSON.parse(readFileSync('package.json', 'utf8'));
   const fromBin = (path) => path.replace('./dist/', '../').replace('.d.ts', '.js');
-  for (const [name, entry] of Object.entries(exports)) {
+  for (const entry of Object.values(exports)) {
     if (entry.require === undefined) continue;
     // Before TypeScript 5.8 CommonJS cannot import a module, although only its types are needed.
     writeFileSync(entry.require.types, `// @ts-ignore\nexport * from '${fromBin(entry.types)}';\n`);
-    if (name !== './serve')
-      writeFileSync(entry.require.default, `module.exports = require('${fromBin(entry.default)}');\n`);
+    const bundle = entry.require.default.replace('.cjs', '.bundle.cjs');
+    const [first, second] = [entry.default, bundle].map(
+      (path) => `module.exports = require('${fromBin(path)}');`,
+    );
+    writeFileSync(
+      entry.require.default,
+      existsSync(bundle) ? `try { ${first} } catch { ${second} }\n` : first,
+    );
   }
 }
 

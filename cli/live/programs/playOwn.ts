@@ -1,5 +1,6 @@
 /** Runs a program of the user in this thread: with seeded globals and virtual timers, and with a check that it uses nothing else. */
 import { inspect, types } from 'node:util';
+import { isError } from '../../../scenarios/text/isError.ts';
 import type { NewsListener } from '../../../clients/program/programClient.ts';
 import { messageOf, ResultError } from '../../../clients/program/programErrors.ts';
 import { type Main, type Played, type ProgramEnd, ProgramRun } from '../../../clients/program/programRun.ts';
@@ -185,7 +186,7 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
       run.untilUs = request.untilUs ?? loaded.untilUs ?? run.untilUs;
       const result: unknown = await scopes.run(scope, loaded.main, client);
       if (result === false) throw new ResultError();
-      if (result instanceof Error || types.isNativeError(result)) throw result;
+      if (isError(result)) throw result;
       // None of its code has run.
       if (types.isGeneratorObject(result))
         wrong = new InputError({ id: 'wrong.programExport', params: { path: shown } });
@@ -202,12 +203,12 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
 }
 
 export const placeOf = (error: unknown, placeIn: PlaceIn): string | null =>
-  error instanceof Error && typeof error.stack === 'string' ? placeIn(error.stack) : null;
+  isError(error) && typeof error.stack === 'string' ? placeIn(error.stack) : null;
 
 const errorText = (error: unknown, language: Language): string =>
   error instanceof ScenarioError
     ? tellError(error, language)
-    : error instanceof Error
+    : isError(error)
       ? `${error.name}: ${messageOf(error, language)}`
       : typeof error === 'string'
         ? error

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { type Answer, binary } from '../cli/host.ts';
 import { correctionOf } from './corrections.ts';
 import { type copyOfFiles, goldenJson } from './golden.ts';
-import { lossesIn, type Shape, shapeOf } from './shape.ts';
+import { lossesIn, type Shape, shapeOf } from '../../tools/generate/pins/shape.ts';
 
 /** One command line. Together they have every command, argument and option of the help pages. */
 interface Typed {

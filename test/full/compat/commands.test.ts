@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { zablabProcess } from '../../cli/host.ts';
 import { testLines } from '../../compat/commandLines.ts';
 import { commits, copyOfFiles, goldenJson } from '../../compat/golden.ts';
-import { lossesIn, type Shape, shapeOf } from '../../compat/shape.ts';
+import { lossesIn, type Shape, shapeOf } from '../../../tools/generate/pins/shape.ts';
 
 interface TraceShape {
   readonly head: Shape;

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import ts from 'typescript';
-import { parse } from 'yaml';
-import { shapeOf } from '../../../test/compat/shape.ts';
+import { readYaml } from '../../../scenarios/story/syntax/yaml/readYaml.ts';
+import { shapeOf } from './shape.ts';
 
 const [GOLDEN, INPUTS] = ['test/compat/golden', 'test/compat/inputs'];
 const checkout = resolve(process.argv[2] ?? '.');
@@ -20,7 +20,7 @@ const grouped = (all, keyOf, use) =>
   table([...new Set(all.map(keyOf))], (key) => use(all.filter((one) => keyOf(one) === key)));
 
 const commit = git('rev-parse', 'HEAD').slice(0, 8);
-const plan = parse(read(INPUTS, 'plan.yaml'));
+const plan = readYaml(read(INPUTS, 'plan.yaml'), { options: {}, isAsWritten: true }).parsed.toJS();
 const others = readdirSync(GOLDEN).filter((name) => name !== commit);
 const earlier = (file) => others.flatMap((name) => JSON.parse(read(GOLDEN, name, file)));
 const lab = await load('dist/api/index.js');
@@ -208,7 +208,7 @@ function traced() {
     ({ kind }) => kind,
     (all) => shapeOf(...all.map((row) => row.data)),
   );
-  return { head: shapeOf(head), row: shapeOf(...rows.map(({ data: _, ...row }) => row)), data };
+  return { head: shapeOf(head), row: shapeOf(...rows.map(({ data: _data, ...row }) => row)), data };
 }
 
 await writeFiles();

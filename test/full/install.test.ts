@@ -10,13 +10,14 @@ import {
   readFileSync,
   writeFileSync,
 } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../api/index.ts';
 import { folderWith, repository } from '../cli/host.ts';
 import { pagesIn } from '../docs/manual.ts';
 import { followTutorial } from '../docs/tutorial.ts';
+import { otherNode } from '../support/otherNode.ts';
 
 const page = readFileSync('docs/guides/install.md', 'utf8')
   .replaceAll('https://git.example.org/zablab.git', pathToFileURL(repository).href)
@@ -35,9 +36,15 @@ const env = {
   npm_config_prefix: prefix,
 };
 
-function typed(lines: string, cwd: string): string {
+function typed(lines: string, cwd: string, node?: string): string {
+  const PATH = node === undefined ? env.PATH : `${dirname(node)}${delimiter}${env.PATH}`;
   const script = lines.trim().replaceAll('\n', ' && ');
-  const { status, stdout, stderr } = spawnSync(script, { cwd, env, shell: true, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(script, {
+    cwd,
+    env: { ...env, PATH },
+    shell: true,
+    encoding: 'utf8',
+  });
   expect(status, stdout + stderr).toBe(0);
   return stdout;
 }
@@ -92,6 +99,46 @@ describe('from a tarball', () => {
     cpSync(join(project, 'node_modules/zablab/docs/examples', name), copy, { recursive: true });
     copyFileSync(join(project, tarball), join(copy, tarball));
     expect(typed('npm install\nnpm test', copy)).toMatch(/pass|✓/);
+  });
+
+  const tests = `const fc = load('fast-check');\n${readFileSync('test/full/anyRunner.js.txt', 'utf8')}`;
+  const ofVitest = `import { expect, test } from 'vitest';
+    import { invariant } from 'zablab/vitest';
+    ${tests.replaceAll('load(', 'await import(')}
+    invariant('an invariant', { story, claim, runs: 10 });
+    invariant('a canary', { story: anyStory({ kinds: ['pause'] }), claim: never('pause'), violated: true });`;
+
+  function projectWith(name: string, file: string, text: string): string {
+    const path = newProject(name);
+    copyFileSync(join(project, tarball), join(path, tarball));
+    writeFileSync(join(path, file), text);
+    return path;
+  }
+
+  it('with jest and fast-check 4', () => {
+    const path = projectWith('with-jest', 'one.test.js', tests.replaceAll('load(', 'require('));
+    const [, example = ''] =
+      /```cjs\n([^]*?)```/.exec(readFileSync('docs/reference/invariants.md', 'utf8')) ?? [];
+    writeFileSync(join(path, 'manual.test.js'), example);
+    typed(`npm install --save-dev jest@30 fast-check@4 ./${tarball}`, path);
+    for (const node of [undefined, otherNode(24)])
+      expect(typed('npx --no-install jest 2>&1', path, node)).toContain('7 passed');
+  });
+
+  it('with vitest 5 and fast-check 5', () => {
+    const path = projectWith('with-vitest', 'one.test.mjs', ofVitest);
+    const lines = `npm install --save-dev vitest@5 fast-check@5 ./${tarball}\nnpx --no-install vitest run`;
+    expect(typed(lines, path, otherNode(24))).toContain('8 passed');
+  });
+
+  it('with pnpm, vitest 5 and fast-check 4', () => {
+    const path = projectWith('with-pnpm', 'one.test.mjs', ofVitest);
+    typed('npm install --global pnpm@12', path);
+    follow('With pnpm', path);
+    expectItWorks(path);
+    const lines = `pnpm exec zablab check --no-built-in program.mts\npnpm add --save-dev vitest@5 fast-check@4\npnpm exec vitest run`;
+    copyFileSync('test/compat/inputs/files/lock.mts', join(path, 'program.mts'));
+    expect(typed(lines, path, otherNode(24))).toContain('8 passed');
   });
 });
 

@@ -1,11 +1,12 @@
-/** Other versions of Node compute the digests that are pinned: those that `.ci/tools` has installed, or else those on npm. */
+/** Other versions of Node compute the digests that are pinned. */
 import { execFile } from 'node:child_process';
-import { existsSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type Bundle, bundleDigests } from '../determinism/bundle.ts';
 import pinned from '../determinism/pinned.json' with { type: 'json' };
+import { otherNode } from '../support/otherNode.ts';
 
 const run = promisify(execFile);
 
@@ -20,11 +21,7 @@ beforeAll(async () => {
 afterAll(() => bundle.remove());
 
 it.each([22, 24])('Node %i computes the pinned digests', async (major) => {
-  const installed = resolve(`node_modules/.cache/node-${major}/bin/node`);
-  const [node = '', ...words] = existsSync(installed)
-    ? [installed]
-    : ['npm', 'exec', '--yes', `--package=node@${major}`, '--', 'node'];
-  const { stdout } = await run(node, [...words, 'print.mjs'], { cwd: bundle.folder, maxBuffer: 1 << 24 });
+  const { stdout } = await run(otherNode(major), ['print.mjs'], { cwd: bundle.folder, maxBuffer: 1 << 24 });
   const { version, digests } = JSON.parse(stdout) as { readonly version: string; readonly digests: unknown };
   expect(version).toMatch(new RegExp(`^v${major}\\.`, 'u'));
   expect(digests).toEqual(pinned);

@@ -9,5 +9,5 @@ it('a worker has neither the variables, the time zone nor the locale of the user
   const { locale, timeZone } = new Intl.DateTimeFormat().resolvedOptions();
   expect(timeZone).toBe('UTC');
   // Windows takes its locale from no variable.
-  if (isPosix) expect(locale).toMatch(/^(?:en|und)\b/);
+  expect(isPosix ? locale : 'en').toMatch(/^(?:en|und)\b/);
 });

@@ -5,7 +5,7 @@ import type { TestSpecification } from 'vitest/node';
 const { CI = '', ZABLAB_LANG, LC_ALL, LANG } = process.env;
 
 const notice = (files: number): string =>
-  /^zh/.test(ZABLAB_LANG ?? LC_ALL ?? LANG ?? '')
+  (ZABLAB_LANG ?? LC_ALL ?? LANG ?? '').startsWith('zh')
     ? `未运行：test/browser 中的 ${files} 个文件，因为无法启动浏览器。请安装 Chrome 或 Chromium，或把 ZABLAB_BROWSER 设为浏览器的路径。`
     : `Not run: ${files} of the files in test/browser, because no browser starts. Install Chrome or Chromium, or set ZABLAB_BROWSER to its path.`;
 

@@ -362,7 +362,8 @@ describe('the end of a search stops its jobs', () => {
     const { queue, active } = await withWorker();
     const address = redisAddress(queue, {});
     if (address === null) throw new Error('no address');
-    const pool = await startQueuePool(address, 1, {} as never);
+    const quiet = { text: () => '', io: { stderr: { write: () => {} } } };
+    const pool = await startQueuePool(address, 1, quiet as never);
     onTestFinished(() => pool.stop());
     const stop = newStop();
     void pool.runChunk({ options: { profile: 'elections' }, campaign: '1', from: 0, count: 1e9, stop });

@@ -25,7 +25,7 @@ function shapeOf(type: ts.Type): string {
 
 function memberOf(type: ts.Type): string {
   if (type.flags & ts.TypeFlags.StringLike) return 'text';
-  if (type.flags & ts.TypeFlags.NumberLike) return 'amount';
+  if (type.flags & ts.TypeFlags.NumberLike) return 'number()';
   if (type.flags & ts.TypeFlags.BooleanLike) return 'boolean';
   if (type.flags & ts.TypeFlags.Null) return 'nothing';
   const item = type.getNumberIndexType();
@@ -57,9 +57,6 @@ const rows = checker
 export const messageShapesSource = `// Written by \`npm run docs\` from the types of the sentences (tools/generate/source/messageShapes.ts).
 import { either, nothing, type Shape } from '../../../scenarios/story/shape/shape.ts';
 import { boolean, listOf, number, object, text, word } from '../../../scenarios/story/shape/typed.ts';
-
-/** JSON has null in the place of an infinite number. */
-const amount = either(number(), nothing);
 
 // biome-ignore format: one line for each message
 export const messageShapes: Readonly<Record<string, Shape>> = {

@@ -184,6 +184,7 @@ const CHUNK = object(
     from: count,
     runs: count,
     reached: counts,
+    digests: texts,
     at: text,
     ms: is.number(),
     fault: orNull(object({ index: count, message: text })),
@@ -242,8 +243,6 @@ function isWhole(line: ResultLine): boolean {
       return (
         is.fits(CHUNK, line) &&
         Number.isFinite(Date.parse(line.at) - line.ms) &&
-        // Digests are most of a file, and a loop is faster than a shape.
-        line.digests.every((digest) => typeof digest === 'string') &&
         (line.account ?? []).every(hasSentence) &&
         (line.unrecoverable ?? []).every(({ because }) => isMessage(because))
       );

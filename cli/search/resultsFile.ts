@@ -75,7 +75,7 @@ export class ResultsFile implements ChunkStore {
       ...(objections.length > 0 && { objections }),
     };
     this.heading = `${JSON.stringify(line)}\n`;
-      if (existsSync(this.path) && statSync(this.path).isFile()) this.index();
+    if (existsSync(this.path) && statSync(this.path).isFile()) this.index();
   }
 
   /** Runs of this campaign that were in the file. */

@@ -80,35 +80,30 @@ export async function check(
   const { isInterrupted } = listenForInterrupt(io, stopThreads);
   const lines = forLines(context, options);
   const reports = new Reports(options, files, context);
-    await tuneEngine('shortRuns');
-    const done = await checkAll(
-      candidates,
-      { ...options, output: lines.io.stdout },
-      isInterrupted,
-      context,
-    );
-    const isWhole = !isInterrupted() && done.length === candidates.length;
-    const rest = isWhole
-      ? unusedPaths(paths, done, isIdleShard, context)
-      : [ofAll(paths, INTERRUPTED, context)];
-    const summary = summaryText(done, context);
-    const report = {
-      command: 'check',
-      checked: [...done, ...rest],
-      summary,
-      notes: totalTexts(done, context),
-    };
-    const closing = isWhole
-      ? [summary, ...rest.flatMap((one) => (one.kind === 'judged' ? one.summary : []))]
-      : [
-          context.text(checkMessage('check.interrupted', { done: done.length, all: candidates.length })),
-          summary,
-        ];
-    printEnd(closing, done, lines);
-    if (isWhole) reports.write(report);
-    if (options.json === true)
-      reports.printJson(report, { ...checkDocument(done, context), ...(!isWhole && { interrupted: true }) });
-    return isWhole ? exitCodeOfAll(report.checked) : EXIT.interrupted;
+  await tuneEngine('shortRuns');
+  const done = await checkAll(candidates, { ...options, output: lines.io.stdout }, isInterrupted, context);
+  const isWhole = !isInterrupted() && done.length === candidates.length;
+  const rest = isWhole
+    ? unusedPaths(paths, done, isIdleShard, context)
+    : [ofAll(paths, INTERRUPTED, context)];
+  const summary = summaryText(done, context);
+  const report = {
+    command: 'check',
+    checked: [...done, ...rest],
+    summary,
+    notes: totalTexts(done, context),
+  };
+  const closing = isWhole
+    ? [summary, ...rest.flatMap((one) => (one.kind === 'judged' ? one.summary : []))]
+    : [
+        context.text(checkMessage('check.interrupted', { done: done.length, all: candidates.length })),
+        summary,
+      ];
+  printEnd(closing, done, lines);
+  if (isWhole) reports.write(report);
+  if (options.json === true)
+    reports.printJson(report, { ...checkDocument(done, context), ...(!isWhole && { interrupted: true }) });
+  return isWhole ? exitCodeOfAll(report.checked) : EXIT.interrupted;
 }
 
 /** The paths were asked for, too: it is not enough that the built-in stories pass, if all files turn out to be other scripts. */

@@ -42,30 +42,30 @@ export async function fuzzExec(
   const reports = new Reports(typed, [], context);
   const [beganMs, cpuBefore] = [performance.now(), process.cpuUsage()];
   listenForInterrupt(io, () => searching.stop());
-    const results = typed.results === undefined ? null : new ExecResults(typed.results, setting, io);
-    await searching.run().catch((error: unknown) => {
-      if (!(error instanceof Interruption)) throw error;
-    });
-    const { user, system } = process.cpuUsage(cpuBefore);
-    const cost = {
-      elapsedMs: performance.now() - beganMs,
-      cpuMs: (user + system) / 1_000,
-      allRuns: runner.runs,
-      events: runner.events,
-    };
-    const found = { ...execReport({ setting, runner, folder }, searching, context), ...cost };
-    const checked = execRecord(setting, found, execAccount(setting, searching), context);
-    output.end(found, checked);
-    const notes = listNotes(knownLines(setting, found, context));
-    const report = { command: 'fuzz', checked: [checked], notes };
-    results?.finish(checked, found);
-    reports.write(report);
-    reports.printJson(report, execDocument(setting, found, checked));
-    if (found.isInterrupted) return EXIT.interrupted;
-    // A command that fails without faults is a wrong input, whether it does so always or sometimes.
-    return found.flaky.length > 0 && checked.failures.length === 0
-      ? EXIT.wrongInput
-      : exitCodeOf(checked.account);
+  const results = typed.results === undefined ? null : new ExecResults(typed.results, setting, io);
+  await searching.run().catch((error: unknown) => {
+    if (!(error instanceof Interruption)) throw error;
+  });
+  const { user, system } = process.cpuUsage(cpuBefore);
+  const cost = {
+    elapsedMs: performance.now() - beganMs,
+    cpuMs: (user + system) / 1_000,
+    allRuns: runner.runs,
+    events: runner.events,
+  };
+  const found = { ...execReport({ setting, runner, folder }, searching, context), ...cost };
+  const checked = execRecord(setting, found, execAccount(setting, searching), context);
+  output.end(found, checked);
+  const notes = listNotes(knownLines(setting, found, context));
+  const report = { command: 'fuzz', checked: [checked], notes };
+  results?.finish(checked, found);
+  reports.write(report);
+  reports.printJson(report, execDocument(setting, found, checked));
+  if (found.isInterrupted) return EXIT.interrupted;
+  // A command that fails without faults is a wrong input, whether it does so always or sometimes.
+  return found.flaky.length > 0 && checked.failures.length === 0
+    ? EXIT.wrongInput
+    : exitCodeOf(checked.account);
 }
 
 /** The phases of a search, and what they have found so far. */

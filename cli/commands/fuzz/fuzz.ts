@@ -205,16 +205,16 @@ async function openPool(
   if (shown !== null && isFile(resolve(directory, shown))) openFile(shown, ['results'], { directory });
   const results = shown === null ? null : new ResultsFile(shown, { ...setting, positionOf }, context.io);
   const pool =
-      queue === null
-        ? startPool(setting.workers)
-        : await (await import('../../search/queue/queuePool.ts')).startQueuePool(
-            queue,
-            setting.workers,
-            context,
-          );
-    context.io.atEnd?.push(() => pool.stop());
-    results?.begin();
-    return { pool, results };
+    queue === null
+      ? startPool(setting.workers)
+      : await (await import('../../search/queue/queuePool.ts')).startQueuePool(
+          queue,
+          setting.workers,
+          context,
+        );
+  context.io.atEnd?.push(() => pool.stop());
+  results?.begin();
+  return { pool, results };
 }
 
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();

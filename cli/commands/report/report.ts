@@ -40,55 +40,55 @@ export async function report(
   const { out, strict = false } = options;
   const isReplaced = out !== undefined || isEarlierPage(resolve(io.directory, DEFAULT_OUT));
   const { isInterrupted } = listenForInterrupt(io);
-    const file = isReplaced ? openOutput(out ?? DEFAULT_OUT, '--out', io) : null;
-    const reports = new Reports(options, [], context);
-    const inputs = files.map((path) => openFile(path, reportCommand.argument.takes, io));
-    const results = await merged(inputs, isInterrupted);
-    if (results === null) return EXIT.interrupted;
-    const checked = resultsRecord(files, results, context);
-    const page = campaignReport(results, context, checked) + MARK;
-    const named = file?.finish(page) === true ? (out ?? DEFAULT_OUT) : null;
-    const path = file === null ? keepOutput(DEFAULT_OUT, page, io) : named;
-    const { runs, found, coverage, damaged } = results;
-    const isComplete = runs > 0 && coverage.every((one) => one.isComplete !== false);
-    const { stdout } = forLines(context, options).io;
-    const known = knownLines(results, context);
-    const lines = [
-      oneLine(context.text(reportMessage('report.written', { runs, found: found.length, path, isComplete }))),
-      ...problemsOf(checked, context).flatMap((one) =>
-        one.level === 'warning' ? [oneLine(placedText(checked, one))] : [],
-      ),
-      ...known.map((line, at) => (at === 0 ? line : `  ${line}`)),
-      ...results.overlaps.flatMap((one) =>
-        paragraphLines(overlapItems(one.tally, one, one.options, context), layoutOf(stdout, context)),
-      ),
-      ...paragraphLines(
-        results.fruitless.map((one) => fruitlessItems(one, context)),
-        layoutOf(stdout, context),
-      ),
-      ...recordLines(checked, layoutOf(stdout, context), context),
-    ];
-    stdout.write(`${lines.join('\n')}\n`);
-    const whole = { command: 'report', checked: [checked], notes: listNotes(known) };
-    reports.write(whole);
-    const builds = buildsOf(results);
-    reports.printJson(whole, {
-      file: path,
-      ...byCounter((name) => results[name]),
-      countedTwice: results.countedTwice,
-      failures: found,
-      campaigns: coverage,
-      builds,
-      known: results.known.map((one) => ({ ...one, text: one.text[context.language] })),
-      splitBrain: results.overlaps.map((one) => ({
-        options: one.options,
-        ...overlapDocument(one.tally, one.runs, one.options),
-      })),
-      notFound: results.fruitless.map(({ harm, options, runs: of }) => ({ find: harm, options, runs: of })),
-      damaged,
-      complete: isComplete,
-    });
-    return strict ? exitCodeOf(checked.account) : isComplete ? EXIT.ok : EXIT.incomplete;
+  const file = isReplaced ? openOutput(out ?? DEFAULT_OUT, '--out', io) : null;
+  const reports = new Reports(options, [], context);
+  const inputs = files.map((path) => openFile(path, reportCommand.argument.takes, io));
+  const results = await merged(inputs, isInterrupted);
+  if (results === null) return EXIT.interrupted;
+  const checked = resultsRecord(files, results, context);
+  const page = campaignReport(results, context, checked) + MARK;
+  const named = file?.finish(page) === true ? (out ?? DEFAULT_OUT) : null;
+  const path = file === null ? keepOutput(DEFAULT_OUT, page, io) : named;
+  const { runs, found, coverage, damaged } = results;
+  const isComplete = runs > 0 && coverage.every((one) => one.isComplete !== false);
+  const { stdout } = forLines(context, options).io;
+  const known = knownLines(results, context);
+  const lines = [
+    oneLine(context.text(reportMessage('report.written', { runs, found: found.length, path, isComplete }))),
+    ...problemsOf(checked, context).flatMap((one) =>
+      one.level === 'warning' ? [oneLine(placedText(checked, one))] : [],
+    ),
+    ...known.map((line, at) => (at === 0 ? line : `  ${line}`)),
+    ...results.overlaps.flatMap((one) =>
+      paragraphLines(overlapItems(one.tally, one, one.options, context), layoutOf(stdout, context)),
+    ),
+    ...paragraphLines(
+      results.fruitless.map((one) => fruitlessItems(one, context)),
+      layoutOf(stdout, context),
+    ),
+    ...recordLines(checked, layoutOf(stdout, context), context),
+  ];
+  stdout.write(`${lines.join('\n')}\n`);
+  const whole = { command: 'report', checked: [checked], notes: listNotes(known) };
+  reports.write(whole);
+  const builds = buildsOf(results);
+  reports.printJson(whole, {
+    file: path,
+    ...byCounter((name) => results[name]),
+    countedTwice: results.countedTwice,
+    failures: found,
+    campaigns: coverage,
+    builds,
+    known: results.known.map((one) => ({ ...one, text: one.text[context.language] })),
+    splitBrain: results.overlaps.map((one) => ({
+      options: one.options,
+      ...overlapDocument(one.tally, one.runs, one.options),
+    })),
+    notFound: results.fruitless.map(({ harm, options, runs: of }) => ({ find: harm, options, runs: of })),
+    damaged,
+    complete: isComplete,
+  });
+  return strict ? exitCodeOf(checked.account) : isComplete ? EXIT.ok : EXIT.incomplete;
 }
 
 function isEarlierPage(path: string): boolean {

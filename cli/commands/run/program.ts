@@ -62,28 +62,28 @@ export async function runProgram(program: Program, typed: ProgramOptions, contex
   const code = await OwnCode.open(program, io);
   io.atEnd?.push(() => code.close());
   const { isInterrupted } = listenForInterrupt(io, stopThreads);
-    const reports = new Reports(options, [], context);
-    const record = options.record === undefined ? null : openOutput(options.record, '--record', io, 'append');
-    const history = options.history === undefined ? null : openOutput(options.history, '--history', io);
-    const setting = { code, options, record, history, isInterrupted };
-    const lines = forLines(context, options);
-    const outcome = await (runs === null
-      ? runAlone(programStory(options, story), setting, lines)
-      : search({ runs, within: story }, setting, lines)
-    ).catch((error: unknown): ProgramEvidence => {
-      if (error instanceof Interruption) return stopped(setting, {}, context);
-      throw error;
-    });
-    const { shown } = program;
-    const checked = judged({ subject: 'program', shown, folder: shown }, placedIn(found, outcome), context);
-    const report = { command: 'run', checked: [checked] };
-    const isOver = outcome.fields.interrupted !== true;
-    const { stdout } = lines.io;
-    if (isOver || checked.failures.length > 0)
-      for (const line of recordLines(checked, layoutOf(stdout, context), context)) stdout.write(`${line}\n`);
-    if (isOver) reports.write(report);
-    reports.printJson(report, { program: shown, ...outcome.fields });
-    return isOver ? exitCodeOf(checked.account) : EXIT.interrupted;
+  const reports = new Reports(options, [], context);
+  const record = options.record === undefined ? null : openOutput(options.record, '--record', io, 'append');
+  const history = options.history === undefined ? null : openOutput(options.history, '--history', io);
+  const setting = { code, options, record, history, isInterrupted };
+  const lines = forLines(context, options);
+  const outcome = await (runs === null
+    ? runAlone(programStory(options, story), setting, lines)
+    : search({ runs, within: story }, setting, lines)
+  ).catch((error: unknown): ProgramEvidence => {
+    if (error instanceof Interruption) return stopped(setting, {}, context);
+    throw error;
+  });
+  const { shown } = program;
+  const checked = judged({ subject: 'program', shown, folder: shown }, placedIn(found, outcome), context);
+  const report = { command: 'run', checked: [checked] };
+  const isOver = outcome.fields.interrupted !== true;
+  const { stdout } = lines.io;
+  if (isOver || checked.failures.length > 0)
+    for (const line of recordLines(checked, layoutOf(stdout, context), context)) stdout.write(`${line}\n`);
+  if (isOver) reports.write(report);
+  reports.printJson(report, { program: shown, ...outcome.fields });
+  return isOver ? exitCodeOf(checked.account) : EXIT.interrupted;
 }
 
 /** Steps and expectations stand in the file of `--story`. */

@@ -70,7 +70,8 @@ export async function run(
   const { isInterrupted, stopListening } = listenForInterrupt(io);
   try {
     const reports = new Reports(options, [], context);
-    const history = options.history === undefined ? null : new HistoryFile(options.history, open.resolved, io);
+    const history =
+      options.history === undefined ? null : new HistoryFile(options.history, open.resolved, io);
     const trace = options.trace === undefined ? null : new TraceFile(options.trace, originOf(open), io);
     const lines = forLines(context, options);
     const watching = {

@@ -37,12 +37,11 @@ export class Reports {
   constructor(options: ReportOptions, inputs: readonly string[], context: Context) {
     this.context = context;
     this.options = options;
-      for (const input of inputs) useFile(input, null, context.io);
-      for (const format of formatNames) {
-        const shown = options[format];
-        if (shown !== undefined)
-          this.open.push({ format, file: openOutput(shown, `--${format}`, context.io) });
-      }
+    for (const input of inputs) useFile(input, null, context.io);
+    for (const format of formatNames) {
+      const shown = options[format];
+      if (shown !== undefined) this.open.push({ format, file: openOutput(shown, `--${format}`, context.io) });
+    }
   }
 
   get hasFiles(): boolean {

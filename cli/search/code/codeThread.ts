@@ -128,7 +128,10 @@ function described(exports: Exports): Description {
   const claim = invariantIn(exports, path);
   if (claim !== null) {
     checkOptions(path, claim, invariantRules, ['story', ...requiredClaims(claim, true)]);
-    const place: Required<Pick<Place, 'directory' | 'usedFiles'>> = { directory: dirname(bundle.path), usedFiles: [] };
+    const place: Required<Pick<Place, 'directory' | 'usedFiles'>> = {
+      directory: dirname(bundle.path),
+      usedFiles: [],
+    };
     const story = storyOf(claim.story, place);
     const files = place.usedFiles.map((file) => file.path);
     return { kind: 'invariant', story, files, added: addedTo(claim) };

@@ -2,6 +2,7 @@
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { checkShape } from './checkShape.ts';
 import * as shape from './shape.ts';
+import { accepts, thingOf } from './valueKind.ts';
 
 /** `value` exists only for the compiler. */
 export type Typed<Value> = shape.Shape & { readonly value?: Value };
@@ -44,12 +45,46 @@ export function checked<Value>(expected: Typed<Value>, value: unknown, path: Pat
   return value as Value;
 }
 
+type Test = (value: unknown) => boolean;
+const tests = new WeakMap<shape.Shape, Test>();
+
+/** As `checked`, without the mistake. Fast enough for each line of a large file. */
 export function fits<Value>(expected: Typed<Value>, value: unknown): value is Value {
-  try {
-    checkShape(expected, value, []);
-    return true;
-  } catch (error) {
-    if (error instanceof ScenarioError) return false;
-    throw error;
+  const test = tests.get(expected) ?? testOf(expected);
+  tests.set(expected, test);
+  return test(value);
+}
+
+/** Without paths and the order of keys, the shapes of this file need a fraction of the time. */
+function testOf(expected: shape.Shape): Test {
+  if (expected === text) return (value) => typeof value === 'string';
+  if (expected === count) return (value) => Number.isSafeInteger(value) && Number(value) >= 0;
+  if (expected.kind === 'either') {
+    const all = expected.shapes.map((one) => [accepts(one), testOf(one)] as const);
+    return (value) => all.find(([things]) => things.includes(thingOf(value)))?.[1](value) ?? false;
   }
+  if (expected.kind === 'list') {
+    const [{ min, max }, test] = [expected, testOf(expected.of)];
+    return (value) => Array.isArray(value) && value.length >= min && value.length <= max && value.every(test);
+  }
+  if (expected.kind === 'record' && expected.others === count) {
+    const test = testOf(count);
+    return (value) => thingOf(value) === 'object' && Object.values(value as Keyed).every(test);
+  }
+  if (expected.kind === 'record' && expected.others === anything) {
+    const fields = Object.entries(expected.keys).map(([key, of]) => {
+      const [test, isOptional] = [testOf(of), !expected.required.includes(key)];
+      return ({ [key]: inner }: Keyed) => (inner === undefined ? isOptional : test(inner));
+    });
+    return (value) => thingOf(value) === 'object' && fields.every((test) => test(value as Keyed));
+  }
+  return (value) => {
+    try {
+      checkShape(expected, value, []);
+      return true;
+    } catch (error) {
+      if (error instanceof ScenarioError) return false;
+      throw error;
+    }
+  };
 }

@@ -54,7 +54,7 @@ import {
   InternalError,
   StoryFileError,
 } from '../../terminal/errors.ts';
-import type { Output } from '../../terminal/io.ts';
+import { listenForInterrupt, type Output } from '../../terminal/io.ts';
 import { checkDocument } from './checkDocument.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { tuneEngine } from '../../terminal/engineSettings.ts';

@@ -34,6 +34,7 @@ import { SearchFile } from './savedSearch.ts';
 import { exploreCommand } from './declaration.ts';
 import { exploreMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
+import { listenForInterrupt } from '../../terminal/io.ts';
 
 type ExploreOptions = OptionsOf<typeof exploreCommand>;
 

@@ -21,6 +21,7 @@ import { cleanFailure, ExecOutput } from './execOutput.ts';
 import { execReport } from './execReport.ts';
 import { ExecResults } from './execResults.ts';
 import { execMessage } from './execTexts.ts';
+import { listenForInterrupt } from '../../terminal/io.ts';
 
 const CLEAN_MS_MAX = 120_000;
 /** The time limit of a run with faults: this many times a clean run, and this much for the client's back-off. */

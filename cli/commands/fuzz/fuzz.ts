@@ -54,6 +54,7 @@ import { runSearch, type Surroundings } from '../../search/runSearch.ts';
 import type { Summary } from '../../search/summary.ts';
 import { harmWordsIn } from '../../../search/damage/inquiry.ts';
 import { guidedMessage } from '../../search/guidedTexts.ts';
+import { listenForInterrupt } from '../../terminal/io.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 

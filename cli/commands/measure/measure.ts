@@ -47,6 +47,7 @@ import { storyWriter } from '../../search/failureFolder.ts';
 import { measureCommand } from './declaration.ts';
 import { measureMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
+import { listenForInterrupt } from '../../terminal/io.ts';
 
 type MeasureOptions = OptionsOf<typeof measureCommand>;
 

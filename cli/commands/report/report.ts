@@ -5,7 +5,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
-import { keepOutput, openOutput, type OutputFile } from '../../files/files.ts';
+import { keepOutput, openOutput } from '../../files/files.ts';
 import { type InputFile, openFile } from '../../files/inputFile.ts';
 import { listNotes } from '../../output/report/markdown.ts';
 import { placedText, problemsOf } from '../../output/report/problems.ts';
@@ -22,6 +22,7 @@ import { type MergedResults, ResultsMerger } from './mergedResults.ts';
 import { buildsOf, resultsRecord } from './resultsRecord.ts';
 import { reportMessage } from './texts.ts';
 import { byCounter } from '../../../search/tally.ts';
+import { listenForInterrupt } from '../../terminal/io.ts';
 
 const DEFAULT_OUT = 'zablab-report.html';
 /** Ends each page. A file of the default name is replaced only if it is an earlier page. */

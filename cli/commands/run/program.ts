@@ -33,6 +33,7 @@ import type { FailureGroup } from '../../../search/tally.ts';
 import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
 import { runSearch } from '../../search/runSearch.ts';
 import { requireTaken, valuesOf, wordsFor } from '../../arguments/values.ts';
+import { listenForInterrupt } from '../../terminal/io.ts';
 
 type ProgramOptions = OptionsOf<typeof runCommand>;
 

@@ -38,7 +38,7 @@ import { RunOutput } from '../../output/runOutput.ts';
 import { TraceFile, type TraceOrigin } from '../../files/traceFile.ts';
 import { runCommand } from './declaration.ts';
 import { runMessage } from '../../output/runTexts.ts';
-import type { Io } from '../../terminal/io.ts';
+import { type Io, listenForInterrupt } from '../../terminal/io.ts';
 import { BUILD, buildName } from '../../../scenarios/run/version.ts';
 import { pageIfValid } from '../../files/link.ts';
 import { requireTaken } from '../../arguments/values.ts';

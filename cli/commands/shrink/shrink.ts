@@ -34,6 +34,7 @@ import { shrinkCommand } from './declaration.ts';
 import { shrinkMessage } from './texts.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 import { shrinkInThread } from '../../search/shrinking.ts';
+import { listenForInterrupt } from '../../terminal/io.ts';
 
 type ShrinkOptions = OptionsOf<typeof shrinkCommand>;
 

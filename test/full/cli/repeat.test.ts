@@ -53,7 +53,7 @@ const trials: Readonly<Record<string, Typed>> = {
   until: { until: '50s' },
   story: { story: 'sound.yaml' },
   runs: { runs: '9' },
-  for: { for: '3s', runs: undefined },
+  for: { for: '8s', runs: undefined },
   only: { only: '3', runs: undefined },
   shard: { shard: '2/2' },
   fuzz: { fuzz: '21' },
@@ -95,14 +95,9 @@ const capsuleIn = (link: unknown): unknown => String(link).split('#')[1];
 
 describe.each(subjects)('%j %j', (words, usual) => {
   const { options = {} } = commands.find(({ name }) => name === words[0]) ?? {};
-  // An option that wrongly claims to determine nothing shows with the model and a story.
-  const triesAll =
-    isFull ||
-    (words[0] === 'fuzz' &&
-      ['my story.yaml', undefined].includes(words[1]) &&
-      !usual['exec'] &&
-      !usual['profile']);
-  const tried = Object.entries(options).filter(([, { determines }]) => triesAll || determines === 'run');
+  // All pairs take a quarter of an hour.
+  const triesAll = isFull || (words.length === 1 && usual === BUG);
+  const tried = Object.entries(options).filter(([key]) => triesAll || key === 'set');
 
   it.each(tried)('%s', async (key, option) => {
     const { zablab } = laboratory();

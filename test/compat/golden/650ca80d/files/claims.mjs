@@ -8,6 +8,6 @@ export default {
     rounds: never('roundStarted', ({ data }) => data.round > 99),
     leader: sometimes(({ servers }) => servers.some(({ mode }) => mode === 'leader')),
     end: atEnd(({ writable }) => writable),
-    start: within('60s', ({ writable }) => writable),
+    start: within('60s', 'leaderStarts', 'leaderEstablished'),
   },
 };

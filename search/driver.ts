@@ -84,7 +84,8 @@ export async function drive<Played extends Tally>(
     return shorten({ group, drawn }, shrink, host, (progress) => host.onShrinking?.(progress, group, all));
   });
   const failures: Found[] = [];
-  for await (const shortened of shrinkings) {
+  for (const shrinking of shrinkings) {
+    const shortened = await shrinking;
     host.onShrunk?.();
     const found = await examine(subject, shortened);
     failures.push(found);

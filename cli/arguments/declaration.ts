@@ -37,13 +37,13 @@ export interface Rules {
 }
 
 export const flag = <const Own extends Rules = object>(text: string, rules = {} as Own) =>
-  ({ kind: 'flag', text, ...(rules as NoInfer<Own>) }) as const;
+  ({ kind: 'flag', text, ...rules }) as const;
 
 const withValue =
   <Kind>(kind: Kind) =>
   /** @param value - Its placeholder in the help. @param example - Printed when the value is missing. */
   <const Own extends Rules = object>(value: string, example: string, text: string, rules = {} as Own) =>
-    ({ kind, value, example, text, ...(rules as NoInfer<Own>) }) as const;
+    ({ kind, value, example, text, ...rules }) as const;
 
 export const valued = withValue('valued' as const);
 

@@ -92,9 +92,12 @@ async function perform(command: Command, argv: readonly string[], context: Conte
     // Refuses a wrong option, whether or not the action reads it.
     valuesOf(command.options, options);
     const action = await command.load();
-    const code = await (async () => await action(words, options, context))().finally(async () => {
+    let code: number;
+    try {
+      code = await action(words, options, context);
+    } finally {
       for (const undo of context.io.atEnd?.toReversed() ?? []) await undo();
-    });
+    }
     if (code === EXIT.interrupted) await leaveReports({ how: 'interrupted' });
     const unwritten = unwrittenLine(context);
     if (unwritten === null) return code;

@@ -127,7 +127,7 @@ describe.each(subjects)('%j %j', (words, usual) => {
       words[0] === 'run' && document.digest,
     ];
     expect(runOf(again), line).toEqual(runOf(found));
-    if (option.determines === 'run') expect(repeat).toContain(optionName(key));
+    expect(repeat).toEqual(expect.arrayContaining(option.determines === 'run' ? [optionName(key)] : []));
   });
 });
 

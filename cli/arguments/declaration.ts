@@ -36,14 +36,22 @@ export interface Rules {
   readonly isUnlisted?: true;
 }
 
-export const flag = <const Own extends Rules = object>(text: string, rules = {} as Own) =>
-  ({ kind: 'flag', text, ...rules }) as const;
+type With<Own, Kind, Texts extends string> = NoInfer<Own> & Readonly<{ kind: Kind } & Record<Texts, string>>;
+
+export const flag = <const Own extends Rules = object>(
+  text: string,
+  rules = {} as Own,
+): With<Own, 'flag', 'text'> => ({ kind: 'flag', text, ...rules });
 
 const withValue =
   <Kind>(kind: Kind) =>
   /** @param value - Its placeholder in the help. @param example - Printed when the value is missing. */
-  <const Own extends Rules = object>(value: string, example: string, text: string, rules = {} as Own) =>
-    ({ kind, value, example, text, ...rules }) as const;
+  <const Own extends Rules = object>(
+    value: string,
+    example: string,
+    text: string,
+    rules = {} as Own,
+  ): With<Own, Kind, 'value' | 'example' | 'text'> => ({ kind, value, example, text, ...rules });
 
 export const valued = withValue('valued' as const);
 

@@ -34,6 +34,8 @@ const modules: UserConfig = {
 
 /** The entries for test runners with a loader of their own, such as jest, which cannot `require` a module. */
 const commonJs: UserConfig = {
+  // Called only when zablab runs from its sources.
+  define: { 'import.meta.resolve': 'undefined' },
   ssr: { noExternal: true, external: ['fast-check', 'esbuild'] },
   build: {
     ssr: true,

@@ -2,8 +2,8 @@
 import type { NotServing } from '../../../model/server/sessions/observation.ts';
 import { count } from '../format.ts';
 import { notServing } from './refusals.ts';
-import { requestText } from './requests.ts';
-import { isAboutData, type Operation, valueText, zxid } from './words.ts';
+import { requestText, serverZxid } from './requests.ts';
+import { type Brief, isAboutData, type Operation, valueText } from './words.ts';
 
 function request(operation: Operation, server: number): string {
   switch (operation.type) {
@@ -51,8 +51,8 @@ export const clientsInEnglish = {
     path: string;
   }) =>
     `Client ${p.client} starts writing ${count(p.count, 'value')} through server ${p.server} (${p.path}0 to ${p.path}${p.count - 1}), ${p.window === 1 ? 'one' : p.window} at a time`,
-  'line.clientWroteMany': (p: { client: number; server: number; count: number; zxid: number }) =>
-    `Server ${p.server} has answered all ${count(p.count, 'write')} of client ${p.client} (server's zxid ${zxid(p.zxid)})`,
+  'line.clientWroteMany': (p: Brief & { client: number; server: number; count: number; zxid: number }) =>
+    `Server ${p.server} has answered all ${count(p.count, 'write')} of client ${p.client}${serverZxid(p, p.zxid)}`,
   'line.clientAsks': (p: { client: number; server: number; operation: Operation }) =>
     `Client ${p.client} ${request(p.operation, p.server)}`,
   'line.clientAnswered': (p: {
@@ -61,8 +61,9 @@ export const clientsInEnglish = {
     operation: Operation;
     zxid: number;
     value: string | null;
+    isBrief?: boolean;
   }) =>
-    `${answer(p.client, p.operation, p.server, p.value)}${isAboutData(p.operation) ? ` (server's zxid ${zxid(p.zxid)})` : ''}`,
+    `${answer(p.client, p.operation, p.server, p.value)}${isAboutData(p.operation) ? serverZxid(p, p.zxid) : ''}`,
   'line.clientRefused': (p: {
     client: number;
     server: number;
@@ -70,8 +71,9 @@ export const clientsInEnglish = {
     isWrite: boolean;
     error: string;
     zxid: number;
+    isBrief?: boolean;
   }) =>
-    `Server ${p.server} refuses client ${p.client}: ${p.isWrite ? 'write' : 'read'} ${p.path}: ${p.error} (server's zxid ${zxid(p.zxid)})`,
+    `Server ${p.server} refuses client ${p.client}: ${p.isWrite ? 'write' : 'read'} ${p.path}: ${p.error}${serverZxid(p, p.zxid)}`,
   'line.clientFails': (p: {
     client: number;
     /** Null: no server fits the word in the story. */

@@ -1,6 +1,6 @@
 /** Discovery: a leader and a quorum agree on an epoch. English. */
 import { asQuorum, names } from './phrases.ts';
-import { type Counted, type Seen, zxid } from './words.ts';
+import { aside, type Brief, type Counted, type Seen, zxid } from './words.ts';
 
 const history = ({ currentEpoch, zxid: last }: { currentEpoch: number; zxid: number }): string =>
   `epoch ${currentEpoch}, up to ${zxid(last)}`;
@@ -37,8 +37,8 @@ export const discoveryInEnglish = {
     p.counted
       ? `${p.server} counts ${p.learner}'s promise: ${p.learner}'s history is not newer`
       : `${p.server} does not count ${p.learner}'s promise`,
-  'line.learnerAhead': (p: Seen<'learnerAhead'>) =>
-    `${p.server} rejects ${p.learner}: its history (${history(p.theirs)}) is newer than ${p.server}'s own (${history(p.ours)})`,
+  'line.learnerAhead': (p: Brief & Seen<'learnerAhead'>) =>
+    `${p.server} rejects ${p.learner}: its history (${history(p.theirs)}) is newer than ${p.server}'s own${aside(p, ` (${history(p.ours)})`)}`,
   'line.epochEstablished': (p: { server: number; epoch: number } & Counted) =>
     `Epoch ${p.epoch} belongs to ${p.server}: ${names(p.voters)} ${asQuorum(p)} will no longer follow an older leader`,
 };

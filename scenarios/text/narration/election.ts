@@ -43,8 +43,8 @@ function compared(seen: Seen<'voteCompared'>): string {
 
 const quorum = (tally: Tally): string => `${names(tally.voters)} ${asQuorum(tally)}`;
 
-const wait = ({ waitMs, renewals }: { waitMs: number; renewals: number }): string =>
-  `no better vote in ${ms(waitMs)}${renewals === 0 ? '' : ` (wait restarted ${times(renewals)})`}`;
+const wait = ({ waitMs, renewals, isBrief }: { waitMs: number; renewals: number; isBrief?: boolean }) =>
+  `no better vote in ${ms(waitMs)}${renewals === 0 || isBrief === true ? '' : ` (wait restarted ${times(renewals)})`}`;
 
 const ignored: Readonly<Record<IgnoredReason, string>> = {
   notAVoter: 'the sender or its candidate is not a voter',
@@ -115,9 +115,10 @@ export const electionInEnglish = {
     tally: Tally;
     waitMs: number;
     renewals: number;
+    isBrief?: boolean;
   }) => {
     const state = `${p.server} is ${p.state}${p.state === 'LEADING' ? '' : ` ${p.leader}`}`;
-    return `${state}: ${p.waitMs === 0 ? `votes of ${quorum(p.tally)}` : wait(p)}`;
+    return `${state}: ${p.waitMs === 0 ? `votes of ${p.isBrief === true ? names(p.tally.voters) : quorum(p.tally)}` : wait(p)}`;
   },
   'line.joined': (p: {
     server: number;

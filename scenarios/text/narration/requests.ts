@@ -3,7 +3,7 @@ import type { Reply, ServiceRequest, WatchEvent } from '../../../model/index.ts'
 import { clientText } from './party.ts';
 import { count, duration } from '../format.ts';
 import { reconfigText } from './reconfigWords.ts';
-import { zxid } from './words.ts';
+import { aside, type Brief, zxid } from './words.ts';
 import { textOf } from '../../../model/znodes/wire/utf8.ts';
 
 /** What a client asks for, as its user would say it. */
@@ -115,15 +115,19 @@ const subject = (client: Client): string => (typeof client === 'number' ? `Clien
 const ofClient = (client: Holder, session: string): string =>
   client === null ? `session ${session}` : `${clientText(client)}'s session`;
 
+export const serverZxid = (p: Brief, last: number): string => aside(p, ` (server's zxid ${zxid(last)})`);
+
 export const requestsInEnglish = {
   /** In a table. */
   'client.request': (p: { request: ServiceRequest }) => requestText(p.request),
   /** In a table; empty where there is nothing to say but that it is done. */
   'client.reply': (p: { reply: Reply }) => replyText(p.reply),
-  'told.requestAnswered': (p: { client: Client; server: number; request: ServiceRequest; reply: Reply }) =>
+  'told.requestAnswered': (
+    p: Brief & { client: Client; server: number; request: ServiceRequest; reply: Reply },
+  ) =>
     p.reply.error === 'OK'
-      ? `Server ${p.server} answers ${clientText(p.client)}: ${requestText(p.request)}${p.request.type === 'reconfig' ? '' : found(p.reply)} (server's zxid ${zxid(p.reply.zxid)})`
-      : `Server ${p.server} refuses ${clientText(p.client)}: ${requestText(p.request)}: ${p.reply.error}${p.reply.zxid < 0 ? '' : ` (server's zxid ${zxid(p.reply.zxid)})`}`,
+      ? `Server ${p.server} answers ${clientText(p.client)}: ${requestText(p.request)}${p.request.type === 'reconfig' ? '' : found(p.reply)}${serverZxid(p, p.reply.zxid)}`
+      : `Server ${p.server} refuses ${clientText(p.client)}: ${requestText(p.request)}: ${p.reply.error}${p.reply.zxid < 0 ? '' : serverZxid(p, p.reply.zxid)}`,
   'told.requestMade': (p: { client: Client; request: ServiceRequest }) =>
     `${subject(p.client)} asks: ${requestText(p.request)}`,
   'told.requestLost': (p: { client: Client; server: number; request: ServiceRequest; isWrite: boolean }) =>

@@ -80,6 +80,10 @@ export const ms = (milliseconds: number): string => duration(milliseconds * 1_00
 
 export const zxid = zxidAsPair;
 
+/** A caption asks for a sentence without its last aside. */
+export type Brief = { isBrief?: boolean };
+export const aside = ({ isBrief }: Brief, text: string): string => (isBrief === true ? '' : text);
+
 const TEXT_MAX = 32;
 const PLAIN = /^[\p{L}\p{N}_./:+-]+$/u;
 

@@ -16,9 +16,6 @@ import { electionCaption, ownVoteTexts } from './election.ts';
 import { fitted, WORDS_MAX, wordsIn } from './fitted.ts';
 import { LABEL_MAX, resultOf, writeCaption } from './write.ts';
 
-/** Replies end with the zxid of their server. */
-const LAST_ZXID = / ?[(\uff08][^(\uff08]*\d\.\d+[)\uff09]$/;
-
 export function captionOf(
   motion: Motion,
   { proposals, last }: Pick<RunSummary, 'proposals' | 'last'>,
@@ -65,8 +62,8 @@ function lineCaption(parts: Motion['parts'], line: Line, context: Context): Capt
   const servers = ascending(others.flatMap((one) => (one.line === null ? [] : [subjectOf(one.line)])));
   const likewise = servers.length === 0 ? '' : words.likewise({ servers });
   const messages = messagesOf(first, line);
-  let text = messages.length > 0 || isPlain ? tell(line).replace(LAST_ZXID, '') : tell(line);
-  if (line.id === 'line.elected' && isPlain) text = text.replace(/ ?[(\uff08].*[)\uff09]$/, '');
+  const isBrief = isPlain || (messages.length > 0 && line.id !== 'line.elected');
+  let text = tell({ ...line, params: { ...line.params, isBrief } } as Line);
   if (line.id === 'line.truncated' && line.params.removed.length > 0) {
     const { server, removed } = line.params;
     const what =

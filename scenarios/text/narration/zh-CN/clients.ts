@@ -2,8 +2,8 @@
 import type { Translation } from '../../catalogue.ts';
 import type { clientsInEnglish } from '../clients.ts';
 import { notServing } from './refusals.ts';
-import { requestText } from './requests.ts';
-import { isAboutData, type Operation, valueText, zxid } from '../words.ts';
+import { requestText, serverZxid } from './requests.ts';
+import { isAboutData, type Operation, valueText } from '../words.ts';
 
 function request(operation: Operation, server: number): string {
   switch (operation.type) {
@@ -46,12 +46,12 @@ export const clientsInChinese: Translation<typeof clientsInEnglish> = {
   'line.clientWritesMany': (p) =>
     `客户端 ${p.client} 开始通过服务器 ${p.server} 写入 ${p.count} 个值（${p.path}0 至 ${p.path}${p.count - 1}），${p.window === 1 ? '逐个进行' : `每次最多 ${p.window} 个`}`,
   'line.clientWroteMany': (p) =>
-    `服务器 ${p.server} 已应答客户端 ${p.client} 的全部 ${p.count} 次写入（服务器的 zxid 为 ${zxid(p.zxid)}）`,
+    `服务器 ${p.server} 已应答客户端 ${p.client} 的全部 ${p.count} 次写入${serverZxid(p, p.zxid)}`,
   'line.clientAsks': (p) => `客户端 ${p.client} ${request(p.operation, p.server)}`,
   'line.clientAnswered': (p) =>
-    `${answer(p.client, p.operation, p.server, p.value)}${isAboutData(p.operation) ? `（服务器的 zxid 为 ${zxid(p.zxid)}）` : ''}`,
+    `${answer(p.client, p.operation, p.server, p.value)}${isAboutData(p.operation) ? serverZxid(p, p.zxid) : ''}`,
   'line.clientRefused': (p) =>
-    `服务器 ${p.server} 拒绝客户端 ${p.client}：${p.isWrite ? '写入' : '读取'} ${p.path}：${p.error}（服务器的 zxid 为 ${zxid(p.zxid)}）`,
+    `服务器 ${p.server} 拒绝客户端 ${p.client}：${p.isWrite ? '写入' : '读取'} ${p.path}：${p.error}${serverZxid(p, p.zxid)}`,
   'line.clientFails': (p) => {
     if (p.server === null) return `客户端 ${p.client} 找不到可以连接的服务器`;
     if (p.reason === 'refused') return `客户端 ${p.client} 无法连接服务器 ${p.server}`;

@@ -46,8 +46,8 @@ const quorum = (tally: Tally): string => `${names(tally.voters)}${asQuorum(tally
 const counts = (server: number, tally: Tally): string =>
   `服务器 ${server} 统计投给${votesFor(server, tally)}${isSameLeader(server, tally) ? '' : ' '}的选票：${quorum(tally)}`;
 
-const wait = ({ waitMs, renewals }: { waitMs: number; renewals: number }): string =>
-  `${ms(waitMs)} 内没有更优的选票${renewals === 0 ? '' : `（重新计时 ${renewals} 次）`}`;
+const wait = ({ waitMs, renewals, isBrief }: { waitMs: number; renewals: number; isBrief?: boolean }) =>
+  `${ms(waitMs)} 内没有更优的选票${renewals === 0 || isBrief === true ? '' : `（重新计时 ${renewals} 次）`}`;
 
 const ignored: Readonly<Record<IgnoredReason, string>> = {
   notAVoter: '发送者或它的候选者没有投票权',
@@ -105,8 +105,7 @@ export const electionInChinese: Translation<typeof electionInEnglish> = {
   'line.waitOver': (p) => `服务器 ${p.server} 在 ${ms(p.waitMs)} 内没有收到更优的选票`,
   'line.elected': (p) => {
     const state = `服务器 ${p.server} 进入 ${p.state}${p.state === 'LEADING' ? '' : `，跟随 ${p.leader}`}`;
-    if (p.waitMs === 0) return `${state}：得到选票 ${quorum(p.tally)}`;
-    return `${state}：${wait(p)}`;
+    return `${state}：${p.waitMs === 0 ? `得到选票 ${p.isBrief === true ? names(p.tally.voters) : quorum(p.tally)}` : wait(p)}`;
   },
   'line.joined': (p) =>
     p.state === 'LEADING'

@@ -5,7 +5,7 @@ import { clientText } from './party.ts';
 import { duration } from '../../format.ts';
 import { reconfigText } from '../reconfigWords.ts';
 import type { requestsInEnglish } from '../requests.ts';
-import { zxid } from '../words.ts';
+import { aside, type Brief, zxid } from '../words.ts';
 import { textOf } from '../../../../model/znodes/wire/utf8.ts';
 
 export function requestText(request: ServiceRequest): string {
@@ -115,13 +115,15 @@ const happened: Readonly<Record<WatchEvent['type'], string>> = {
 const ofClient = (client: number | string | null, session: string): string =>
   client === null ? `会话 ${session}` : `${after(clientText(client))}的会话`;
 
+export const serverZxid = (p: Brief, last: number): string => aside(p, `（服务器的 zxid 为 ${zxid(last)}）`);
+
 export const requestsInChinese: Translation<typeof requestsInEnglish> = {
   'client.request': (p) => requestText(p.request),
   'client.reply': (p) => replyText(p.reply),
   'told.requestAnswered': (p) =>
     p.reply.error === 'OK'
-      ? `服务器 ${p.server} 应答${amid(clientText(p.client))}：${requestText(p.request)}${p.request.type === 'reconfig' ? '' : found(p.reply)}（服务器的 zxid 为 ${zxid(p.reply.zxid)}）`
-      : `服务器 ${p.server} 拒绝${amid(clientText(p.client))}：${requestText(p.request)}：${p.reply.error}${p.reply.zxid < 0 ? '' : `（服务器的 zxid 为 ${zxid(p.reply.zxid)}）`}`,
+      ? `服务器 ${p.server} 应答${amid(clientText(p.client))}：${requestText(p.request)}${p.request.type === 'reconfig' ? '' : found(p.reply)}${serverZxid(p, p.reply.zxid)}`
+      : `服务器 ${p.server} 拒绝${amid(clientText(p.client))}：${requestText(p.request)}：${p.reply.error}${p.reply.zxid < 0 ? '' : serverZxid(p, p.reply.zxid)}`,
   'told.requestMade': (p) => `${after(clientText(p.client))}请求：${requestText(p.request)}`,
   'told.requestLost': (p) =>
     `${after(clientText(p.client))}没有得到服务器 ${p.server} 的应答：${requestText(p.request)}${p.isWrite ? '；它可能已执行，也可能没有' : ''}`,

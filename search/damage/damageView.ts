@@ -46,7 +46,7 @@ export function bugNote(
 }
 
 /**
- * If the fix only leaves out the end of a line, that end is named: "2 loses power; 1 unsynced write is lost".
+ * If a power failure loses nothing with the fix, the loss is named: "1 unsynced write is lost".
  *
  * @returns Nothing if the lines differ only in values that their words do not show.
  */
@@ -57,8 +57,9 @@ export function withFixText(
 ): string {
   const [fixed, own] = [tell(line), tell(beside)];
   if (fixed === own) return '';
-  const [, spared] = (own.startsWith(fixed) && /^[;；] ?(.+)/.exec(own.slice(fixed.length))) || [];
-  return spared === undefined ? wordsIn(language).withFix(fixed) : wordsIn(language).notWithFix(spared);
+  const isSpared = line.id === 'line.poweredOff' && line.params.lost === 0 && !line.params.torn;
+  if (!isSpared || beside.id !== line.id) return wordsIn(language).withFix(fixed);
+  return wordsIn(language).notWithFix(tell({ ...beside, params: { ...beside.params, isLossOnly: true } }));
 }
 
 export function evidenceView<Node>(

@@ -104,12 +104,14 @@ const exits: Readonly<Record<ExitReason, string>> = {
 };
 
 /** `3 loses power; 2 unsynced writes are lost, and its last log record is torn`. */
-function lostWrites(lost: number, torn: boolean): string {
-  const parts = [
-    ...(lost === 0 ? [] : [lost === 1 ? '1 unsynced write is lost' : `${lost} unsynced writes are lost`]),
-    ...(torn ? ['its last log record is torn'] : []),
-  ];
-  return parts.length === 0 ? '' : `; ${parts.join(', and ')}`;
+function poweredOff(p: { process: Party; lost: number; torn: boolean; isLossOnly?: boolean }): string {
+  const loss = [
+    ...(p.lost === 0
+      ? []
+      : [p.lost === 1 ? '1 unsynced write is lost' : `${p.lost} unsynced writes are lost`]),
+    ...(p.torn ? ['its last log record is torn'] : []),
+  ].join(', and ');
+  return p.isLossOnly === true ? loss : `${Who(p.process)} loses power${loss === '' ? '' : `; ${loss}`}`;
 }
 
 type Cause = (whom: string, is: 'is' | 'are', s: 's' | '') => string;
@@ -180,8 +182,7 @@ export type ButtonName = keyof typeof buttons;
 export const faultsInEnglish = {
   'fault.button': (p: { name: ButtonName }) => buttons[p.name],
   'line.killed': (p: { process: Party }) => `${Who(p.process)} is killed`,
-  'line.poweredOff': (p: { process: Party; lost: number; torn: boolean }) =>
-    `${Who(p.process)} loses power${lostWrites(p.lost, p.torn)}`,
+  'line.poweredOff': poweredOff,
   'line.exited': (p: { process: Party; code: number; reason?: ExitReason }) =>
     `${Who(p.process)} exits with code ${p.code}${p.reason === undefined ? '' : `: ${exits[p.reason]}`}`,
   'line.paused': (p: { process: Party }) => `${Who(p.process)} is paused`,

@@ -150,8 +150,8 @@ export const faultsInChinese: Translation<typeof faultsInEnglish> = {
   'fault.button': (p) => buttons[p.name],
   'line.killed': (p) => `${server(p.process)} 的进程被终止`,
   'line.poweredOff': (p) => {
-    const lost = p.lost === 0 ? '' : `；${p.lost} 次未同步的写入丢失`;
-    return `${server(p.process)} 断电${lost}${p.torn ? '；日志的最后一条记录残缺' : ''}`;
+    const parts = [p.lost > 0 ? `${p.lost} 次未同步的写入丢失` : [], p.torn ? '日志的最后一条记录残缺' : []];
+    return [p.isLossOnly === true ? [] : `${server(p.process)} 断电`, ...parts].flat().join('；');
   },
   'line.exited': (p) =>
     `${server(p.process)} 退出，退出码 ${p.code}${p.reason === undefined ? '' : `：${exits[p.reason]}`}`,

@@ -18,6 +18,8 @@ import { wordsIn } from './damageView.ts';
 export interface Damage {
   readonly harm: DamageKind;
   readonly headline: Required<LocalText>;
+  /** Whether the headline has more than one server or number. */
+  readonly hasValues: boolean;
   readonly focus: Focus;
   /** Whether the logs can show it. */
   readonly isInLogs: boolean;
@@ -73,6 +75,7 @@ export function damageOf(scenario: ResolvedScenario, failure: Failure, retraced:
     harm,
     isInLogs: harm === 'lost' || harm === 'disagree' || isAbout(property, 'lag'),
     headline: isOfInvariant(failure) ? headlineOfInvariant(failure) : sentenceOf(failure, factsIn),
+    hasValues: hasValues(claimNamed(property)?.damage, factsIn('en')),
     focus,
     evidence: isOfInvariant(failure)
       ? evidenceOfValues(run, serverValuesOf(scenario, failure, run))
@@ -102,6 +105,14 @@ function sentenceOf(
     en: said('en', claimNamed(property)?.damage),
     'zh-CN': said('zh-CN', translatedProperty(property)?.damage),
   };
+}
+
+function hasValues(damage: DamageSentence | undefined, facts: Facts): boolean {
+  if (typeof damage !== 'function') return false;
+  const dependsOn = (other: Partial<Facts>): boolean => damage({ ...facts, ...other }) !== damage(facts);
+  const value = (key: string): string => facts.value(key).replace(/\d/, '');
+  const numbers = [{ server: -1 }, { other: -1 }, { leader: -1 }, { value }].filter(dependsOn);
+  return numbers.length > 1 || dependsOn({ entry: '', lagging: facts.lagging.slice(0, 1) });
 }
 
 const listed = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);

@@ -53,7 +53,7 @@ export function inquiryPart(
   const { values } = explanation;
   // Some sentences have no value but the server.
   const withValues = (each: keyof LocalText): string =>
-    values === null || /\d\D+\d/.test(damage.headline.en)
+    values === null || damage.hasValues
       ? damage.headline[each]
       : withAside(each, damage.headline[each], say(values, each));
   return {

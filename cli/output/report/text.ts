@@ -18,7 +18,7 @@ import {
 import { linkOf, placeOf } from './problems.ts';
 import { type About, type FailureRecord, type Judged, WAYS } from './record.ts';
 import { recordMessage } from './texts.ts';
-import { list, say } from '../../../api/index.ts';
+import { badIn, list } from '../../../api/index.ts';
 import { LOCAL_PAGE } from '../../files/link.ts';
 import { moment } from '../../../scenarios/text/format.ts';
 
@@ -58,11 +58,11 @@ export function recordLines(
   const { failures } = checked;
   const isReported = failures.some(({ inquiry }) => inquiry !== undefined);
   // One event often violates several properties. The report is about the first.
-  const isOnlyNamed = ({ kind, name, sentence, inquiry, run }: FailureRecord): boolean =>
-    isReported &&
-    kind === 'property' &&
-    (inquiry ?? run) === undefined &&
-    sentence === say({ id: 'account.violated', params: { name, message: null } }, context.language);
+  const bare = badIn(checked.account).flatMap(({ name, text }) =>
+    'id' in text && text.id === 'account.violated' && text.params.message === null ? name : [],
+  );
+  const isOnlyNamed = ({ kind, name, inquiry, run }: FailureRecord): boolean =>
+    isReported && kind === 'property' && (inquiry ?? run) === undefined && bare.includes(name);
   const rest = failures.slice(printed);
   const named = failures.flatMap(({ alsoViolated = [] }) => alsoViolated);
   const others = rest.filter(isOnlyNamed).flatMap(({ name }) => (named.includes(name) ? [] : [name]));

@@ -41,7 +41,7 @@ export class Connections {
 
   onDial(server: RealServer, dial: Dial): void {
     const waiting = { server, dial, atUs: this.stage.nowUs };
-    this.stage.write(`real  ${server.id} dials ${dial.peer}`);
+    this.stage.note('real', server.id, `${server.id} dials ${dial.peer}`);
     this.dials.add(waiting);
     dial.socket.on('close', () => this.dials.delete(waiting));
   }

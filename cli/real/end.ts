@@ -54,14 +54,14 @@ export class End {
     this.socket = socket;
     socket.on('close', () => {
       this.closedAtUs = stage.nowUs;
-      if (!this.isOver) stage.write(`real  ${this.name()} closed`);
+      if (!this.isOver) stage.note('real', server.id, `${this.name()} closed`);
     });
     onFrames(socket, client === null ? readPacket : readLengthFrame, ({ bytes, key }) => {
       const frame = { bytes, key: client?.keyOf(bytes) ?? key, atUs: stage.nowUs, disks: stage.disks };
       if (client === null) this.waiting.push(frame);
       if (key === PING) return;
       this.real.push(frame);
-      stage.write(`real  ${this.name()} ${frame.key}`);
+      stage.note('real', server.id, `${this.name()} ${frame.key}`);
       stage.witness.notePacket(server.id, key);
     });
     server.wake();
@@ -111,7 +111,8 @@ export class End {
   pass(frames: readonly (Sent & Frame)[]): readonly Uint8Array[] {
     return frames.map((frame) => {
       this.waiting.splice(this.waiting.indexOf(frame), 1);
-      if (frame.key !== PING) this.stage.write(`pass  ${this.name()} ${frame.key}`);
+      if (frame.key !== PING)
+        this.stage.note('pass', this.client === null ? this.peer : null, `${this.name()} ${frame.key}`);
       return frame.bytes;
     });
   }

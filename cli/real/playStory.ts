@@ -27,11 +27,8 @@ export async function playStory(
   const player = new Player(script, folder, stage);
   const { compared, helps } = stage;
   const evidenceOf = (difference: PlayedDifference | null) => {
-    const isOwn = new RegExp(`^\\S+ (?:real  ${difference?.server}\\b|pass  \\d+→${difference?.server} )`);
-    const before = stage.lines
-      .filter((line) => isOwn.test(line))
-      .slice(-PACKETS_SHOWN)
-      .map((line) => line.replace(/^(\S+) \w+ +(.*?)(?: \(0x\w+\))?$/, '$1 s $2'));
+    const own = stage.exchanges.filter(({ server }) => server === difference?.server);
+    const before = own.slice(-PACKETS_SHOWN).map(({ text }) => text);
     return { difference, before, error: player.servers.get(difference?.server ?? -1)?.lastError() ?? null };
   };
   let first: ReturnType<typeof evidenceOf> | undefined;

@@ -142,7 +142,7 @@ export class Player {
 
   private async passVote({ node, peer, key, life }: CueOf<'receiveVote'>): Promise<void> {
     const bytes = await this.votes.get(peer)?.take(key, life, node);
-    this.stage.write(`pass  ${peer}→${node} ${key}`);
+    this.stage.note('pass', node, `${peer}→${node} ${key}`);
     const isTaken = bytes !== undefined && (await this.votes.get(node)?.receive(peer, bytes)) === true;
     // It may have been found in a loop only now.
     if (!isTaken && this.servers.get(node)?.hasSpun !== true)

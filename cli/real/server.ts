@@ -127,7 +127,7 @@ export class RealServer {
     }
     if (this.isRunning) return false;
     this.exitCode = this.jvm?.exitCode ?? null;
-    this.stage.write(`real  ${this.id} exits with ${this.exitCode}`);
+    this.stage.note('real', this.id, `${this.id} exits with ${this.exitCode}`);
     return true;
   }
 

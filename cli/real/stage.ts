@@ -49,6 +49,8 @@ export class Stage {
   readonly witness = new Witness();
   /** All that was sent and done, a line each. */
   readonly lines: string[] = [];
+  /** What each server has done or was passed, with its time. */
+  readonly exchanges: { readonly server: number | null; readonly text: string }[] = [];
   readonly files = new Map<number, DataFiles>();
   /** The times at which a packet was sent or passed on, by a line such as `real  1→3 ACK 1.2`. */
   readonly seen = new Map<string, number[]>();
@@ -76,6 +78,11 @@ export class Stage {
     const [hex, plain] = [/0x\w\w+/.exec(inHex(line))?.[0], line.replace('→client ', '→')];
     this.lines.push(`${(this.nowUs / 1e6).toFixed(6)} ${line}${hex === undefined ? '' : ` (${hex})`}`);
     this.seen.set(plain, [...(this.seen.get(plain) ?? []), this.nowUs]);
+  }
+
+  note(kind: 'real' | 'pass', server: number | null, what: string): void {
+    this.exchanges.push({ server, text: `${(this.nowUs / 1e6).toFixed(6)} s ${what}` });
+    this.write(`${kind}  ${what}`);
   }
 
   help(server: number, kind: Help['kind']): void {

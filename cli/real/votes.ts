@@ -108,7 +108,7 @@ export class Votes {
       if (key === HANDSHAKE) return;
       if (stage.isFree) this.outbox.push({ peer, bytes });
       if (sent.has(key)) return;
-      stage.write(`real  ${server.id} votes ${key}`);
+      stage.note('real', server.id, `${server.id} votes ${key}`);
       sent.set(key, { bytes, atUs: stage.nowUs });
     });
   }

@@ -8,6 +8,7 @@ import { Sheet } from '../parts/Sheet.tsx';
 import { StoryChoice } from './StoryChoice.tsx';
 import { layout } from '../state/layout.ts';
 import { Legend } from '../picture/Legend.tsx';
+import { Select } from '../parts/Select.tsx';
 import './topBar.css';
 
 const Files = lazy(() => import('../experiment/files/FilesMenu.tsx').then(({ FilesMenu }) => FilesMenu));
@@ -82,36 +83,23 @@ function Look({ lab }: { readonly lab: Lab }): JSX.Element {
     <div class="look">
       <label class="field">
         <span>{own.preset}</span>{' '}
-        <select
+        <Select
           id="preset"
           value={preset.value}
-          onChange={({ currentTarget }) => {
-            const chosen = presets.find((name) => name === currentTarget.value);
-            if (chosen !== undefined) act.setPreset(chosen);
-          }}
-        >
-          {presets
-            .filter((name) => name !== 'embed')
-            .map((name) => (
-              <option value={name} key={name}>
-                {own.presets[name]}
-              </option>
-            ))}
-        </select>
+          among={presets.filter((name) => name !== 'embed')}
+          set={(name) => act.setPreset(name)}
+          textOf={(name) => own.presets[name]}
+        />
       </label>
       <label class="field">
         <span>{own.theme}</span>{' '}
-        <select
+        <Select
           id="theme"
           value={theme.value ?? 'system'}
-          onChange={({ currentTarget }) => act.setTheme(themeNamed(currentTarget.value))}
-        >
-          {(['system', ...themes] as const).map((name) => (
-            <option value={name} key={name}>
-              {own.themes[name]}
-            </option>
-          ))}
-        </select>
+          among={['system', ...themes] as const}
+          set={(name) => act.setTheme(themeNamed(name))}
+          textOf={(name) => own.themes[name]}
+        />
       </label>
       <div class="languages" role="group" aria-label={own.languageName}>
         {languages.map((tag) => (

@@ -28,6 +28,7 @@ import {
   withTimeToElect,
 } from './rows.ts';
 import { Handout } from './files/Handout.tsx';
+import { Select } from '../parts/Select.tsx';
 
 export function Workbench({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const summary = lab.replay.value?.summary;
@@ -274,16 +275,7 @@ function Tools({ lab, summary, settings, edit }: Editing): JSX.Element {
         </button>
         <label class="field">
           {own.decidedBy}{' '}
-          <select
-            value={rung}
-            onChange={({ currentTarget }) => setRung(rungNames[currentTarget.selectedIndex] ?? rung)}
-          >
-            {rungNames.map((name) => (
-              <option value={name} key={name}>
-                {own.rungs[name]}
-              </option>
-            ))}
-          </select>
+          <Select value={rung} among={rungNames} set={setRung} textOf={(name) => own.rungs[name]} />
         </label>
       </p>
     </>

@@ -6,6 +6,7 @@ import { Copying } from '../experiment/files/Copying.tsx';
 import type { Lab } from '../state/lab.ts';
 import { recall, remember } from '../state/preferences.ts';
 import { ELECTION_STORY } from '../state/requests.ts';
+import { Head } from '../parts/Head.tsx';
 import './lessons.css';
 
 const keyOf = ({ homework, student }: HandIn): string =>
@@ -68,15 +69,7 @@ function Question({ lab, asked }: { readonly lab: Lab; readonly asked: HandIn })
     <>
       <p>{own.task}</p>
       <table>
-        <thead>
-          <tr>
-            {[words.rungs.sid, words.columns.epoch, words.columns.zxid, words.columns.start].map((name) => (
-              <th scope="col" key={name}>
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <Head headings={[words.rungs.sid, words.columns.epoch, words.columns.zxid, words.columns.start]} />
         <tbody>
           {servers.map(({ id, epoch, zxid, isRunning }) => (
             <tr key={id}>

@@ -7,6 +7,7 @@ import { lazy } from '../parts/lazy.tsx';
 import { speeds } from '../state/address.ts';
 import { countDrawing } from '../state/counters.ts';
 import type { Lab, Move } from '../state/lab.ts';
+import { Select } from '../parts/Select.tsx';
 
 const Timeline = lazy(() => import('./Timeline.tsx').then((file) => file.Timeline));
 
@@ -79,16 +80,12 @@ function Speed({ lab }: { readonly lab: Lab }): JSX.Element {
   return (
     <label class="field speed">
       <span>{own.speed}</span>{' '}
-      <select
+      <Select
         value={lab.speed.value}
-        onChange={({ currentTarget: { selectedIndex } }) => act.setSpeed(speeds[selectedIndex] ?? 1)}
-      >
-        {speeds.map((speed) => (
-          <option value={speed} key={speed}>
-            ×{speed}
-          </option>
-        ))}
-      </select>
+        among={speeds}
+        set={(speed) => act.setSpeed(speed)}
+        textOf={(speed) => `×${speed}`}
+      />
     </label>
   );
 }

@@ -22,6 +22,7 @@ import {
 import { askingClients } from './clientRequests.ts';
 import { RequestForm } from './RequestForm.tsx';
 import { Sheet } from '../../parts/Sheet.tsx';
+import { Select } from '../../parts/Select.tsx';
 
 interface ServerProps {
   readonly lab: Lab;
@@ -114,18 +115,12 @@ function Power(props: SectionProps): JSX.Element {
       <legend>{own.power}</legend>
       <label class="field">
         <span>{own.unsynced}</span>{' '}
-        <select
+        <Select
           value={unsynced}
-          onChange={({ currentTarget: { value } }) =>
-            setUnsynced(losses.find((known) => known === value) ?? 'lost')
-          }
-        >
-          {losses.map((name) => (
-            <option value={name} key={name}>
-              {own.unsyncedNames[name]}
-            </option>
-          ))}
-        </select>
+          among={losses}
+          set={setUnsynced}
+          textOf={(name) => own.unsyncedNames[name]}
+        />
       </label>
       <div class="actions">
         {action === undefined ? null : (
@@ -153,29 +148,16 @@ function Links(props: SectionProps): JSX.Element {
       <legend>{own.links}</legend>
       <div class="choices">
         <label class="field">
-          <span>{own.to}</span>{' '}
-          <select value={to} onChange={({ currentTarget }) => setChosen(Number(currentTarget.value))}>
-            {others.map((id) => (
-              <option value={id} key={id}>
-                {id}
-              </option>
-            ))}
-          </select>
+          <span>{own.to}</span> <Select value={to} among={others} set={setChosen} />
         </label>
         <label class="field">
           <span>{own.ways}</span>{' '}
-          <select
+          <Select
             value={ways}
-            onChange={({ currentTarget: { value } }) =>
-              setWays(allWays.find((known) => known === value) ?? 'both')
-            }
-          >
-            {allWays.map((name) => (
-              <option value={name} key={name}>
-                {own.waysNames[name]({ from: server, to: to ?? 0 })}
-              </option>
-            ))}
-          </select>
+            among={allWays}
+            set={setWays}
+            textOf={(name) => own.waysNames[name]({ from: server, to: to ?? 0 })}
+          />
         </label>
         <LatencyField lab={lab} latency={latency} set={setLatency} />
       </div>

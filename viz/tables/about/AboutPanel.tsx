@@ -10,6 +10,8 @@ import { singleKeys, verbosities, verbosity } from '../../state/preferences.ts';
 import type { RunSummary } from '../../trace/protocol.ts';
 import { provenanceOf } from '../../words/breachTexts.ts';
 import type { Replay } from '../../trace/replay.ts';
+import { Select } from '../../parts/Select.tsx';
+import { Head } from '../../parts/Head.tsx';
 import './about.css';
 
 interface Props {
@@ -156,20 +158,13 @@ function Settings({ lab }: Props): JSX.Element {
       <p>
         <label>
           {own.verbosity}{' '}
-          <select
+          <Select
             id="verbosity"
             value={verbosity.value.value}
-            onChange={({ currentTarget }) => {
-              const chosen = verbosities.find((one) => one === currentTarget.value);
-              if (chosen !== undefined) verbosity.set(chosen);
-            }}
-          >
-            {verbosities.map((one) => (
-              <option value={one} key={one}>
-                {own.verbosities[one]}
-              </option>
-            ))}
-          </select>
+            among={verbosities}
+            set={(one) => verbosity.set(one)}
+            textOf={(one) => own.verbosities[one]}
+          />
         </label>{' '}
         <button
           type="button"
@@ -205,12 +200,7 @@ function Keyboard({ lab }: Props): JSX.Element {
     <section>
       <h3>{own.keyboard}</h3>
       <table class="keyboard">
-        <thead>
-          <tr>
-            <th scope="col">{own.key}</th>
-            <th scope="col">{own.does}</th>
-          </tr>
-        </thead>
+        <Head headings={[own.key, own.does]} />
         <tbody>
           {rows.map(({ keys, does }) => (
             <tr key={keys}>

@@ -6,6 +6,7 @@ import type { Lab, Shown } from '../../state/lab.ts';
 import { holderOf } from './holderOf.ts';
 import type { Inspection, Listed, SessionFacts } from '../../trace/inspection.ts';
 import type { DataWords } from '../../words/data.ts';
+import { Head } from '../../parts/Head.tsx';
 
 interface TableProps {
   readonly lab: Lab;
@@ -130,15 +131,7 @@ function Part({
       {empty === null ? (
         <div class="scroll" tabIndex={0} role="region" aria-label={title}>
           <table>
-            <thead>
-              <tr>
-                {headings.map((heading) => (
-                  <th scope="col" key={heading}>
-                    {heading}
-                  </th>
-                ))}
-              </tr>
-            </thead>
+            <Head headings={headings} />
             <tbody>{children}</tbody>
           </table>
         </div>

@@ -12,6 +12,7 @@ import { type EventFamily, families } from './families.ts';
 import { type Filter, filterRows } from './filterRows.ts';
 import { emptyQuery, isMistake, readQuery } from './query.ts';
 import { textsOf } from './rowText.ts';
+import { Select } from '../../parts/Select.tsx';
 import './events.css';
 
 /** What has been chosen: it stays while one looks at another tab. */
@@ -124,18 +125,12 @@ function Form({ lab, shown }: SearchProps): JSX.Element {
       </label>
       <label class="field">
         <span>{own.family}</span>
-        <select
+        <Select
           value={family}
-          onChange={({ currentTarget }) =>
-            choose({ family: families.find((one) => one === currentTarget.value) ?? 'narrated' })
-          }
-        >
-          {families.map((one) => (
-            <option value={one} key={one}>
-              {own.families[one]}
-            </option>
-          ))}
-        </select>
+          among={families}
+          set={(one) => choose({ family: one })}
+          textOf={(one) => own.families[one]}
+        />
       </label>
       <Chips lab={lab} shown={shown} />
       <div class="narrowing">

@@ -14,6 +14,7 @@ import {
   type PropertyItem,
   type Standing,
 } from './propertyList.ts';
+import { Head } from '../../parts/Head.tsx';
 import './properties.css';
 
 export function PropertiesPanel({ lab }: { readonly lab: Lab }): JSX.Element | null {
@@ -66,13 +67,7 @@ function Group({ lab, group }: { readonly lab: Lab; readonly group: PropertyGrou
         <h3>{own.groups[name]}</h3>
         {name === 'broken' ? null : <span>{own.moods[name === 'reached' ? 'sometimes' : name]}</span>}
       </caption>
-      <thead>
-        <tr>
-          <th scope="col">{own.now}</th>
-          <th scope="col">{own.wholeRun}</th>
-          <th scope="col">{own.property}</th>
-        </tr>
-      </thead>
+      <Head headings={[own.now, own.wholeRun, own.property]} />
       <tbody>
         {items.map((item) => (
           <Item lab={lab} item={item} key={item.name} />

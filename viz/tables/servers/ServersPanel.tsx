@@ -5,6 +5,7 @@ import { Panel } from '../../parts/Panel.tsx';
 import { Badge } from '../../picture/Badge.tsx';
 import { leadershipAt } from '../../trace/leadership.ts';
 import { clientRow, messageRows, serverRow } from './serverRows.ts';
+import { Head } from '../../parts/Head.tsx';
 import './servers.css';
 
 export function ServersPanel({ lab }: { readonly lab: Lab }): JSX.Element | null {
@@ -107,18 +108,6 @@ function ClientTable({ lab, shown }: PartProps): JSX.Element {
     </div>
   );
 }
-
-const Head = ({ headings }: { readonly headings: readonly string[] }): JSX.Element => (
-  <thead>
-    <tr>
-      {headings.map((heading) => (
-        <th scope="col" key={heading}>
-          {heading}
-        </th>
-      ))}
-    </tr>
-  </thead>
-);
 
 const isProcess = ({ selection: { value: picked } }: Lab, id: number): boolean =>
   picked?.kind === 'process' && picked.id === id;

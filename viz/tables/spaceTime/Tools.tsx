@@ -1,8 +1,9 @@
 /** Controls of the diagram: page, zoom, time scale, causality. */
 import type { JSX } from 'preact';
 import { mainRowOf } from '../../trace/processEvents.ts';
-import { type Scale, scales, zooms } from './page.ts';
+import { scales, zooms } from './page.ts';
 import { type Place, zoomOf } from './diagramOptions.ts';
+import { Select } from '../../parts/Select.tsx';
 
 const icons = {
   earlier: 'M15 5l-8 7 8 7',
@@ -29,19 +30,15 @@ export function Tools(props: Place): JSX.Element {
         isUseless={zoom === zooms.length - 1}
         onClick={() => zoomBy(1)}
       />
-      <select
+      <Select
         aria-label={own.scale}
         value={diagramOptions.scale.value}
-        onChange={({ currentTarget }) => {
-          diagramOptions.scale.value = currentTarget.value as Scale;
+        among={scales}
+        set={(scale) => {
+          diagramOptions.scale.value = scale;
         }}
-      >
-        {scales.map((scale) => (
-          <option value={scale} key={scale}>
-            {own.scales[scale]}
-          </option>
-        ))}
-      </select>
+        textOf={(scale) => own.scales[scale]}
+      />
       <button
         type="button"
         aria-pressed={diagramOptions.hasCones.value}

@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { zxidAsPair } from '../../../model/zxid.ts';
 import type { Lab } from '../../state/lab.ts';
 import type { VoteRow } from './votesView.ts';
+import { Head } from '../../parts/Head.tsx';
 
 export interface OutsideProps {
   readonly lab: Lab;
@@ -20,15 +21,7 @@ export function OutsideTable({ lab, label, votes }: OutsideProps): JSX.Element {
       ) : (
         <div class="scroll" tabIndex={0} role="region" aria-label={label}>
           <table>
-            <thead>
-              <tr>
-                {Object.entries(words.columns).map(([key, name]) => (
-                  <th scope="col" key={key}>
-                    {name}
-                  </th>
-                ))}
-              </tr>
-            </thead>
+            <Head headings={Object.values(words.columns)} />
             <tbody>
               {votes.map(({ id, from, state, vote, round }) => (
                 <tr key={`${id} ${from}`}>

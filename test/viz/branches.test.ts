@@ -3,16 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BRANCHES_MAX, readAddress, writeAddress } from '../../viz/state/address.ts';
 import { continuationAt } from '../../viz/state/continuation.ts';
-import {
-  fieldsOf,
-  noPlan,
-  nothingDone,
-  type Plan,
-  planIn,
-  shownIn,
-  undone,
-  without,
-} from '../../viz/state/plan.ts';
+import { fieldsOf, nothingDone, type Plan, planIn, shownIn, undone, without } from '../../viz/state/plan.ts';
 import {
   afterChange,
   extended,
@@ -31,6 +22,8 @@ import { kindAt } from '../../viz/trace/columns.ts';
 import { momentAt } from '../../scenarios/story/intervention/moments.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
+
+const noPlan: Plan = { branches: [{ name: null, interventions: [] }], shown: 0 };
 
 const plain = readAddress('', 'fresh-five');
 

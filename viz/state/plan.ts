@@ -11,8 +11,6 @@ export interface Plan {
 /** The parts of an address that are a plan. */
 type PlanFields = Pick<Address, 'interventions' | 'branchName' | 'branches' | 'place'>;
 
-export const noPlan: Plan = { branches: [{ name: null, interventions: [] }], shown: 0 };
-
 export function planIn({ interventions, branchName, branches, place }: PlanFields): Plan {
   return { branches: branches.toSpliced(place, 0, { name: branchName, interventions }), shown: place };
 }

@@ -113,10 +113,6 @@ export class ColumnsBuilder {
     return this.arrays.ends[send] ?? -1;
   }
 
-  weigh(i: number, weight: Weight): void {
-    this.arrays.weights[i] = weightNames.indexOf(weight);
-  }
-
   /** @returns The columns, cut to their length. */
   build(): Columns {
     const { length, arrays, kindNames } = this;

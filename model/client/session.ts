@@ -35,6 +35,7 @@ import {
   watchersAfter,
   watchersAfterEvent,
 } from './watchers.ts';
+import { isHousekeeping } from './outcomes/replies.ts';
 
 export interface Handle extends Failover<Request> {
   readonly rules: ClientRules;
@@ -195,13 +196,9 @@ function onReply(self: Handle, { xid, reply }: MessageOf<'answer'>, driver: Sess
   if (xid > 0 && request.type !== 'ping') self.lastZxid = Math.max(self.lastZxid, reply.zxid);
   if (request.type === 'removeWatches' && reply.error === 'OK')
     forgetWatches(self, request.path, request.kind, driver);
-  if (!isInternal(request)) driver.answered(pending, reply);
+  if (!isHousekeeping(request)) driver.answered(pending, reply);
   if (request.type === 'auth' && reply.error !== 'OK') endSession(self, 'authFailed', driver);
 }
-
-/** Requests that the client sends by itself. */
-const isInternal = ({ type }: Request): boolean =>
-  type === 'ping' || type === 'setWatches' || type === 'setWatches2';
 
 /** @param kind - As in `removeWatches`. */
 export function forgetWatches(self: Handle, path: string, kind: number, driver: SessionDriver): void {
@@ -243,7 +240,7 @@ export function endSession(self: Handle, end: SessionEnd, driver: SessionDriver)
 function leave(self: Handle, driver: SessionDriver): void {
   const { isConnected } = self;
   for (const pending of disconnect(self, driver.transport).toJSON())
-    if (!isInternal(pending.request)) driver.lost(pending);
+    if (!isHousekeeping(pending.request)) driver.lost(pending);
   if (isConnected && self.end === null) driver.changed('disconnected');
 }
 

@@ -23,7 +23,8 @@ export const OF_ROUNDS = {
   bursts: 0,
 } as const;
 
-const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
+export const upTo = (count: number): readonly number[] =>
+  Array.from({ length: count }, (_, index) => index + 1);
 
 /** Large ensembles cost much and seldom show what three servers do not. */
 const SIZES = [...Array<number>(38).fill(3), 1, 2, 4, 4, 4, 5, 5, 5, 5, 5, 5, 7];

@@ -10,7 +10,7 @@ import { applySettings } from '../../scenarios/story/settings.ts';
 import { drawHierarchy } from './drawHierarchy.ts';
 import { drawRareSettings } from './drawRareSettings.ts';
 import { changesMembers, drawMembers } from './drawMembers.ts';
-import { drawParts, OF_ROUNDS } from './drawParts.ts';
+import { drawParts, OF_ROUNDS, upTo } from './drawParts.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { type DisturbanceName, disturbancesOf, disturbancesOfPhases } from './disturbances/disturbances.ts';
 import type { ProfileName, SwarmSettings, SearchName } from './swarmSettings.ts';
@@ -178,8 +178,6 @@ function drawPhases(options: FuzzOptions, drawn: Swarm, seed: string): Partial<S
       : {}),
   };
 }
-
-const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
 
 /**
  * Short times, so that a run of a few seconds reaches every time-out, and the time allowed for recovery is

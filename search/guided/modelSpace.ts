@@ -9,8 +9,7 @@ import { anyFaults } from './anyFaults.ts';
 import { QUIET_US, startOf } from './branch.ts';
 import type { SpaceOfRuns } from './guidedSearch.ts';
 import { establishedLeader } from '../../scenarios/run/serverFacts.ts';
-
-const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
+import { upTo } from '../fuzz/drawParts.ts';
 
 const GROUPS = [
   [

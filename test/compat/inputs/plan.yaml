@@ -1,4 +1,4 @@
-# What `npm run record-release` asks of a release. See docs/internals/releasing.md.
+# What `npm run pin:release` asks of a release. See docs/internals/releasing.md.
 
 # Runs in a copy of `files`. What it leaves there is recorded, except zablab-failures. `fails` requires exit code 1.
 write: |

@@ -1,4 +1,4 @@
-// `npm run record-release -- CHECKOUT` records what the build in that checkout offers. See docs/internals/releasing.md.
+// `npm run pin:release -- CHECKOUT` records what the build in that checkout offers. See docs/internals/releasing.md.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

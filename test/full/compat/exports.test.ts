@@ -76,7 +76,10 @@ describe('the package', () => {
     const kinds = JSON.parse(project.run('values.js').stdout) as readonly Readonly<Record<string, string>>[];
     const expected = entries.map(([, entry]) =>
       Object.fromEntries(
-        Object.entries(entry.values).flatMap(([kind, names]) => names.map((name) => [name, kind])),
+        // Names of one letter are links between bundles. They have no types, and each build gives them to other values.
+        Object.entries(entry.values).flatMap(([kind, names]) =>
+          names.filter((name) => name.length > 1).map((name) => [name, kind]),
+        ),
       ),
     );
     expect(kinds).toMatchObject(expected);

@@ -56,6 +56,8 @@ commands:
   - diagnose zoo.cfg --json
   - diagnose split.yaml --json
   - measure crash.yaml --runs 1 --json
+  # Before the next line, with which a later build adds its own runs to the file.
+  - report results.ndjson --strict --json
   - fuzz --profile elections --runs 4 --workers 1 --results results.ndjson --json
   - fuzz --profile elections --only 3 --json
   - fuzz --bug half-is-a-quorum --profile split-brain --servers 4 --runs 2 --workers 1 --json
@@ -70,7 +72,6 @@ commands:
   - replay split.zsim --json
   - replay invariant.zsim --json
   - explore one-write --bound writes=1 --save search.bin --json
-  - report results.ndjson --strict --json
   - report half.ndjson --json
   - report failed.ndjson lock-results.ndjson invariant-results.ndjson --json
   - report exec-results.ndjson --strict --json

@@ -143,3 +143,17 @@ it.each([
     chunks.push(...(await chunksOf(runs.slice(0, to), [from])).slice(-1));
   expect(reportOf(chunks)).toMatchObject({ runs: 10, countedTwice });
 });
+
+it('a failure counts even if another copy of its run has passed', () => {
+  const passed = { ...NO_RUNS, from: 0, runs: 9, digests: [], failures: [] };
+  const failed = {
+    ...passed,
+    runs: 4,
+    failures: [{ index: 3, failure: { property: 'a', event: 1, atUs: 1, message: null } }],
+  };
+  for (const chunks of [
+    [passed, failed],
+    [failed, passed],
+  ])
+    expect(reportOf(chunks)).toMatchObject({ runs: 9, found: [{ property: 'a', runs: 1, first: 3 }] });
+});

@@ -52,7 +52,7 @@ export function coverageOf(lines: readonly CampaignLine[], done: RunRanges, isFo
     runs,
     planned: planned.all.length === 0 ? null : sizeOf(planned.all),
     missing,
-    missingShards: [...missingShards],
+    missingShards: [...missingShards].sort((a, b) => a.length - b.length || (a < b ? -1 : 1)),
     isComplete: isIncomplete ? false : plans.size === 0 && !isFound ? null : true,
   };
 }

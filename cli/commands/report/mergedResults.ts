@@ -20,6 +20,8 @@ import { fewestRepeats, RunRanges, sizeOf, type Span } from './runRanges.ts';
 import {
   accountOfTally,
   type Counts,
+  type FailureGroup,
+  groupOf,
   joinedGroups,
   merge,
   mergeCounts,
@@ -84,6 +86,8 @@ interface Campaign {
   readonly done: RunRanges;
   readonly places: Map<string, Place>;
   tally: Tally;
+  /** The failures of repeated runs. A program that is not deterministic may have failed in only one of the copies. */
+  repeated: FailureGroup[];
 }
 
 /** Takes one line after another, and keeps only sums. If runs were done twice, `secondPass` needs the lines again. */
@@ -129,7 +133,10 @@ export class ResultsMerger {
     const counts = campaigns.reduce((sum, { tally }) => mergeCounts(sum, tally), NO_COUNTS);
     const groups = campaigns
       .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-      .flatMap(({ tally, options }) => tally.groups.map((group) => ({ ...group, options })));
+      .flatMap(({ tally: { groups: counted }, repeated, options }) => {
+        const others = repeated.filter(({ property }) => counted.every((one) => one.property !== property));
+        return [...counted, ...others.map(({ first }) => groupOf(first))].map((one) => ({ ...one, options }));
+      });
     const found = joinedGroups(groups).map(({ property, runs, first, options }) => ({
       property,
       runs,
@@ -177,6 +184,7 @@ export class ResultsMerger {
       done: new RunRanges(),
       places: new Map(),
       tally: NO_RUNS,
+      repeated: [],
     };
     this.campaigns.set(campaign, known);
     return known;
@@ -200,6 +208,8 @@ export class ResultsMerger {
     const campaign = this.campaignOf(chunk);
     const [to, atMs] = [chunk.from + chunk.runs, Date.parse(chunk.at)];
     const from = this.firstCounted(chunk, [chunk.from, to, atMs]);
+    const repeated = chunk.failures.filter(({ index }) => index < (from ?? to));
+    campaign.repeated = joinedGroups([...campaign.repeated, ...repeated.map(groupOf)]);
     if (from === undefined) return;
     const isCounted = ({ index }: { readonly index: number }): boolean => index >= from;
     const overlaps = chunk.overlaps && { overlaps: chunk.overlaps.filter(isCounted) };

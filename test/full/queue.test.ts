@@ -358,6 +358,19 @@ describe('the end of a search stops its jobs', () => {
     expect(active()).toBe('0');
   });
 
+  it('also if it says nothing; if it returns, no run is missing', async () => {
+    const { path, queue, active } = await withWorker();
+    writeFileSync(join(path, 'slow.mjs'), slow);
+    const running = start(path, 'fuzz', 'slow.mjs', '--runs', '50', '--json', '--queue', queue);
+    await expect.poll(active).toBe('1');
+    running.process.kill('SIGSTOP');
+    await expect.poll(active).toBe('0');
+    running.process.kill('SIGCONT');
+    // The job was cut short, so it is done again.
+    await expect.poll(active).toBe('1');
+    expect(JSON.parse((await running.ended).out)).toMatchObject({ runs: 50 });
+  });
+
   it.each(['its flag, as after a harm', 'closing the pool'])('by %s', async (end) => {
     const { queue, active } = await withWorker();
     const address = redisAddress(queue, {});

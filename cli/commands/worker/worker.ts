@@ -13,7 +13,7 @@ import {
   type JobData,
   POLL_MS,
   queueName,
-  stopKey,
+  wantedKey,
   WORKER_KEY,
 } from '../../search/queue/queuePool.ts';
 import { faultOf } from '../../search/fuzzChunk.ts';
@@ -31,6 +31,8 @@ const LOCK_MS = 10_000;
 const LOOK_FOR_DEAD_MS = 5_000;
 /** A worker that has declined a job takes none for this long, or it would take the same job before any other worker. */
 const DECLINED_MS = 1_000;
+/** A search that runs renews the key of a job within this time, also after Redis has evicted it. */
+const UNWANTED_MS = 1_000;
 
 /** @returns The exit code, after an interruption. @throws InputError about Redis. */
 export async function worker(
@@ -127,9 +129,11 @@ async function runJob(
       return { worker: `${process.pid}@${hostname()}`, why: problem ?? { en: message, 'zh-CN': message } };
   }
   const chunk = pool.runChunk(task);
-  for (;;) {
+  for (let missing = 0; ; ) {
     const done = await Promise.race([chunk, sleep(POLL_MS)]);
     if (done) return done;
-    if ((await client.get(stopKey(job.id)).catch(onError)) === '') requestStop(task.stop);
+    const wanted = await client.get(wantedKey(job.id)).catch(onError);
+    missing = wanted === null ? missing + 1 : 0;
+    if (wanted === 'no' || missing * POLL_MS >= UNWANTED_MS) requestStop(task.stop);
   }
 }

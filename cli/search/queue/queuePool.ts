@@ -13,6 +13,7 @@ import { startPool, type WorkerPool } from '../pool.ts';
 import type { RedisAddress } from './address.ts';
 import { type Connection, connect } from './connection.ts';
 import { type JobQueue, loadPackages } from './packages.ts';
+import { isLast } from '../../../search/fuzzLoop.ts';
 
 /** Workers of another build would give other results. */
 export const queueName = (): string => `zablab-${BUILD}`;
@@ -20,8 +21,8 @@ export const queueName = (): string => `zablab-${BUILD}`;
 /** Each worker writes its build there from time to time. */
 export const WORKER_KEY = 'zablab:build-of-a-worker';
 
-/** While this key exists, the worker of the job begins no further run. */
-export const stopKey = (id: string): string => `zablab:stop:${id}`;
+/** `yes` or `no`: whether the job is wanted. The key expires, so the jobs of a search that cannot say `no` stop, too. */
+export const wantedKey = (id: string): string => `zablab:wanted:${id}`;
 
 /** Without what threads of one process share. */
 export type JobData = Omit<ChunkTask, 'stop' | 'played'>;
@@ -37,8 +38,7 @@ export const POLL_MS = 200;
 const WAITING_MIN = 2;
 /** Results of a campaign that has ended without reading them. */
 const KEPT = { age: 3_600 };
-/** Longer than another worker needs to take over the job of a dead one. */
-const STOP_KEPT_S = 60;
+const WANTED_S = 5;
 /** A campaign waits this long for Redis to return. */
 const PATIENCE_MS = 600_000;
 /** When no more runs are wanted, chunks that workers have begun get this long, so that short ones leave no gap. */
@@ -73,6 +73,9 @@ export async function startQueuePool(
   return new QueuePool(queue, connection, startPool(workers), context);
 }
 
+const isWhole = ({ runs, fault, failures }: ChunkResult, { count }: JobData): boolean =>
+  runs === count || fault !== null || failures.some(isLast);
+
 class QueuePool implements WorkerPool {
   private readonly queue: JobQueue;
   private readonly connection: Connection;
@@ -85,6 +88,7 @@ class QueuePool implements WorkerPool {
   private error: unknown = null;
   private active = 0;
   private idleMs = 0;
+  private answeredMs = 0;
   private withdrawnMs = Number.POSITIVE_INFINITY;
 
   constructor(queue: JobQueue, connection: Connection, local: WorkerPool, context: Context) {
@@ -111,7 +115,10 @@ class QueuePool implements WorkerPool {
 
   withdraw(): void {
     this.withdrawnMs = Math.min(this.withdrawnMs, performance.now());
-    if (performance.now() > this.withdrawnMs + GRACE_MS) for (const job of this.jobs) this.end(job);
+    // No result comes through a silent Redis.
+    const silentMs = Math.max(this.withdrawnMs, this.answeredMs) + FINISH_MS;
+    if (performance.now() > Math.min(this.withdrawnMs + GRACE_MS, silentMs))
+      for (const job of this.jobs) this.end(job);
   }
 
   async stop(): Promise<void> {
@@ -134,6 +141,7 @@ class QueuePool implements WorkerPool {
     while (this.isOpen) {
       try {
         this.active = await this.queue.getActiveCount();
+        this.answeredMs = performance.now();
         await Promise.all([...this.jobs].map((job) => this.look(job)));
         await this.noteIdleness();
       } catch (error) {
@@ -154,19 +162,22 @@ class QueuePool implements WorkerPool {
     }
     const state = await this.queue.getJobState(id);
     if (state === 'waiting' && !isWanted) return this.end(job);
-    if (isStopped(job.stop) || performance.now() > this.withdrawnMs + FINISH_MS) await this.stopWorker(id);
+    const isOver = job.id === null || isStopped(job.stop) || performance.now() > this.withdrawnMs + FINISH_MS;
+    if (state === 'active') await this.tellWorker(id, isOver ? 'no' : 'yes');
     // A job whose data is gone fails when a worker takes it.
     if (state === 'active' || state === 'waiting' || !this.jobs.has(job)) return;
     const found = await this.queue.getJob(id);
     const result = found?.returnvalue as ChunkResult | Declined | null | undefined;
     if (result && 'why' in result) this.noteDeclined(result);
-    else if (result?.from === job.data.from) return this.end(job, result);
+    // A job that has stopped because its key had expired is done again.
+    else if (result?.from === job.data.from && (!isWanted || isWhole(result, job.data)))
+      return this.end(job, result);
     if (state === 'failed' && ++job.failures > FAILURES_MAX) this.fail(new Error(found?.failedReason));
     this.remove(job);
   }
 
-  private stopWorker(id: string): Promise<unknown> {
-    return this.connection.client.set(stopKey(id), '', 'EX', STOP_KEPT_S);
+  private tellWorker(id: string, wanted: 'yes' | 'no'): Promise<unknown> {
+    return this.connection.client.set(wantedKey(id), wanted, 'EX', WANTED_S);
   }
 
   private end(job: Job, chunk = emptyChunk(job.data.from)): void {
@@ -181,7 +192,7 @@ class QueuePool implements WorkerPool {
     const removal = Promise.allSettled([
       this.queue.remove(job.id),
       // A job that a worker has taken cannot be removed.
-      this.stopWorker(job.id),
+      this.tellWorker(job.id, 'no'),
       // BullMQ copies each result into a stream that nothing reads. Its own limit is a key, which Redis may lose.
       this.queue.trimEvents(0),
     ]).finally(() => this.removals.delete(removal));

@@ -40,7 +40,7 @@ export const fuzzInEnglish = {
   'wrong.fuzzRecording': (p: { path: string }) =>
     `${p.path}: expected a story, a zoo.cfg or a program, found a recorded run, whose requests depend on its replies`,
   'wrong.otherCode': (p: { path: string }) =>
-    `${p.path}: this file is missing, or differs from the one with which the search began`,
+    `${p.path}: this file is missing, or it or a file that it uses has another content than the search began with`,
   'wrong.page': (p: { option: string; word: string }) =>
     `${p.option}: expected an address such as https://…, found "${p.word}"`,
   'wrong.outFile': (p: { option: string; path: string }) =>

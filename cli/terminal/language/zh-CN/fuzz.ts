@@ -27,7 +27,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
     `--seed：应为 1 到 ${p.max} 个字符，实为 ${p.found} 个：其后还要加上运行的序号`,
   'wrong.fuzzRecording': (p) =>
     `${p.path}：应为故事、zoo.cfg 或程序，实为录制的运行，其中的请求取决于当时的应答`,
-  'wrong.otherCode': (p) => `${p.path}：该文件不存在，或与搜索开始时的文件不同`,
+  'wrong.otherCode': (p) => `${p.path}：该文件不存在，或者它或它用到的文件与搜索开始时不同`,
   'wrong.page': (p) => `${p.option}：应为 https://… 形式的地址，实为 “${p.word}”`,
   'wrong.outFile': (p) => `${p.option} ${p.path}：这是一个文件，此处应为目录`,
   'wrong.outDirectory': (p) => `${p.option} ${p.path}：无法写入该目录（${p.code}）`,

@@ -71,6 +71,8 @@ const innocent: Readonly<Record<string, string>> = {
   'viz/app/main.tsx':
     "const worker = new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module' });\n" +
     "worker.postMessage('start');\n",
+  'test/support/withoutBrowser.ts':
+    'export const runnable = <Files>(files: Files): Promise<Files> => Promise.resolve(files);\n',
   // The build of the page writes the article with these.
   'scenarios/text/language.ts': "export const languages = ['en'];\n",
   'scenarios/story/link/pageFile.ts': 'export const articleFile = (language: string): string => language;\n',

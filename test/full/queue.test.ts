@@ -1,5 +1,5 @@
 /** Campaigns on several machines: workers and the campaign itself are killed, Redis is absent, full, closed or goes away. */
-import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -10,10 +10,11 @@ import { connect } from '../../cli/search/queue/connection.ts';
 import { loadPackages } from '../../cli/search/queue/packages.ts';
 import { queueName, startQueuePool, WORKER_KEY } from '../../cli/search/queue/queuePool.ts';
 import { tell } from '../../cli/terminal/language/message.ts';
-import { binary, folderWith } from '../cli/host.ts';
+import { folderWith } from '../cli/host.ts';
 import { freePort } from '../support/freePort.ts';
+import { killAll, type Redis, start, type Started, startRedis, startRedisAt } from './queueProcesses.ts';
 
-const children: ChildProcess[] = [];
+afterEach(killAll);
 
 beforeAll(() => {
   if (spawnSync('redis-server', ['--version']).error !== undefined)
@@ -21,55 +22,6 @@ beforeAll(() => {
       'this test needs redis-server: install it, for example with "apt-get install redis-server"',
     );
 });
-afterEach(() => {
-  for (const child of children.splice(0)) child.kill('SIGKILL');
-});
-
-interface Redis {
-  readonly address: string;
-  readonly port: number;
-  readonly process: ChildProcess;
-}
-
-const startRedis = async (...options: readonly string[]): Promise<Redis> =>
-  await startRedisAt(await freePort(), options);
-
-async function startRedisAt(port: number, options: readonly string[] = []): Promise<Redis> {
-  const argv = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', ...options];
-  const child = spawn('redis-server', argv, { stdio: ['ignore', 'pipe', 'ignore'] });
-  children.push(child);
-  await new Promise<void>((resolve, reject) => {
-    let log = '';
-    child.stdout.on('data', (text: Buffer) => {
-      log += text.toString();
-      if (log.includes('Ready to accept connections')) resolve();
-    });
-    child.once('close', () => reject(new Error(`redis-server has ended:\n${log}`)));
-  });
-  return { address: `redis://127.0.0.1:${port}`, port, process: child };
-}
-
-interface Started {
-  readonly process: ChildProcess;
-  /** Standard error so far. */
-  readonly err: () => string;
-  readonly ended: Promise<{ readonly code: number | null; readonly out: string; readonly err: string }>;
-}
-
-function start(directory: string, ...argv: readonly string[]): Started {
-  const child = spawn(process.execPath, [binary, ...argv], {
-    cwd: directory,
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
-  children.push(child);
-  let [out, err] = ['', ''];
-  child.stdout.on('data', (text: Buffer) => (out += text.toString()));
-  child.stderr.on('data', (text: Buffer) => (err += text.toString()));
-  const ended = new Promise<Awaited<Started['ended']>>((resolve) => {
-    child.once('close', (code) => resolve({ code, out, err }));
-  });
-  return { process: child, err: () => err, ended };
-}
 
 /** A bug that each run finds at once. */
 const campaign = [

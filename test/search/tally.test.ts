@@ -145,7 +145,7 @@ it.each([
 });
 
 it('a failure counts even if another copy of its run has passed', () => {
-  const passed = { ...NO_RUNS, from: 0, runs: 9, digests: [], failures: [] };
+  const passed = { reached: {}, unrecoverable: [], from: 0, runs: 9, digests: [], failures: [] };
   const failed = {
     ...passed,
     runs: 4,

@@ -186,6 +186,8 @@ const cases: readonly (readonly string[])[] = [
   ['fuzz', '--profile'],
   ['replay'],
   ['explain'],
+  ['fuzz', '--exec', 'true', '--timeout', '5'],
+  ['check', 'good.yaml', '--until', '1m'],
   ['replay', 'missing.zsim'],
   ['replay', 'good.yaml'],
   ['replay', 'directory'],

@@ -48,7 +48,7 @@ describe('the build', () => {
     const cwd = join(folder.path, 'tree');
     const folders = ['sim', 'model', 'clients', 'search', 'apps', 'cli/search', 'cli/live/programs'];
     for (const name of folders) mkdirSync(join(cwd, name), { recursive: true });
-    for (const name of ['scenarios/stories', 'scenarios/story/builtIn/generated'])
+    for (const name of ['package.json', 'scenarios/stories', 'scenarios/story/builtIn/generated'])
       cpSync(join(repository, name), join(cwd, name), { recursive: true });
     const buildWith = (file: string): string => {
       writeFileSync(join(cwd, file), 'export {};\n');

@@ -120,7 +120,6 @@ it.each([
   ['run good.yaml --seed 5 --set seed=3', '--seed and --set seed cannot be combined'],
   ['check good.yaml --junit a.xml --junit b.xml', 'given twice'],
   ['check good.yaml --workers 2', '--workers needs --fuzz'],
-  ['check good.yaml --until 1m', '--until is the limit of a client program'],
   ['check good.yaml --exclude nothing', 'no file or folder in the paths matches'],
   ['check --fuzz 2 --shard 1/4', '--fuzz: expected at least one run for each of the 4 shards'],
   ['fuzz fails.mjs --full', 'cannot be combined'],

@@ -112,7 +112,6 @@ it.each([
 it.each([
   [['--faults', 'loseRepli'], 'did you mean "loseReply"'],
   [['--under', 'locks'], 'expected the path'],
-  [['--timeout', '5'], 'expected a time'],
   [['--client', '0'], '--client'],
   [['--do', 'on get: commitLate'], 'only a write'],
   [['--do', 'loseReply', '--runs', '2'], '--runs'],

@@ -50,7 +50,7 @@ export interface Counts extends Readonly<Record<Counter, number>> {
   /** The most frequent reason first. */
   readonly unrecoverable: readonly Unrecoverable[];
   /** Absent if no run was guided. */
-  readonly guided?: GuidedCounts;
+  readonly guided?: GuidedCounts | undefined;
 }
 
 export interface FoundFailure {
@@ -122,7 +122,7 @@ export function countsOf(index: number, run: Outcome): Counts {
     reached,
     exercised,
     unrecoverable,
-    ...(guided && { guided }),
+    guided,
   };
 }
 
@@ -130,16 +130,17 @@ export function mergeCounts(a: Counts, b: Counts): Counts {
   const guided = ofBoth(a.guided, b.guided, sumsOf);
   const firstOf = ({ first = Infinity }: Unrecoverable): number => first;
   const reasonOf = ({ because }: Unrecoverable): string => JSON.stringify(because);
-  return {
-    ...byCounter((name) => counters[name].merge(a[name], b[name])),
+  const counts = byCounter((name) => counters[name].merge(a[name], b[name]));
+  // Here and below, a spread with more fields after it would slow down a large report.
+  return Object.assign(counts, {
     reached: sumsOf(a.reached, b.reached),
     exercised: sumsOf(a.exercised, b.exercised),
     unrecoverable: joined([...a.unrecoverable, ...b.unrecoverable], firstOf, reasonOf, (one, later) => ({
       ...one,
       runs: one.runs + later.runs,
     })).sort((x, y) => y.runs - x.runs || firstOf(x) - firstOf(y) || (reasonOf(x) < reasonOf(y) ? -1 : 1)),
-    ...(guided && { guided }),
-  };
+    guided,
+  });
 }
 
 export const groupOf = (first: FoundFailure): FailureGroup => ({
@@ -156,12 +157,11 @@ export function tallyOf(chunk: Chunk): Tally {
   const isJudged = (): boolean =>
     runs > counts.cutShort && (counts.requests > 0 || Object.values(exercised).some((cases) => cases > 0));
   const account = chunk.account ?? (isJudged() ? [PROPERTIES_JUDGED] : []);
-  return {
-    ...counts,
+  return Object.assign(counts, {
     reached,
     exercised,
     unrecoverable,
-    ...(guided && { guided }),
+    guided,
     entries: [...account, ...failures.map(({ failure }) => failureEntry(failure))].map((entry) => ({
       from,
       entry,
@@ -170,24 +170,24 @@ export function tallyOf(chunk: Chunk): Tally {
     harmed: failures.find(({ harm }) => harm !== undefined),
     last: failures.find(({ isLast }) => isLast),
     overlaps: overlaps && overlapsOf(runs, overlaps),
-  };
+  });
 }
 
 /** The two tallies have no run in common. */
-export const merge = (a: Tally, b: Tally): Tally => ({
-  ...mergeCounts(a, b),
-  entries: joined(
-    [...a.entries, ...b.entries],
-    ({ from }) => from,
-    ({ entry }) => `${entry.outcome} ${entry.kind} ${entry.name}`,
-    (one, { entry: { runs = 0 } }) =>
-      runs === 0 ? one : { ...one, entry: { ...one.entry, runs: runs + (one.entry.runs ?? 0) } },
-  ),
-  groups: joinedGroups([...a.groups, ...b.groups]),
-  harmed: ofBoth(a.harmed, b.harmed, earlier),
-  last: ofBoth(a.last, b.last, earlier),
-  overlaps: ofBoth(a.overlaps, b.overlaps, mergeOverlaps),
-});
+export const merge = (a: Tally, b: Tally): Tally =>
+  Object.assign(mergeCounts(a, b), {
+    entries: joined(
+      [...a.entries, ...b.entries],
+      ({ from }) => from,
+      ({ entry }) => `${entry.outcome} ${entry.kind} ${entry.name}`,
+      (one, { entry: { runs = 0 } }) =>
+        runs === 0 ? one : { ...one, entry: { ...one.entry, runs: runs + (one.entry.runs ?? 0) } },
+    ),
+    groups: joinedGroups([...a.groups, ...b.groups]),
+    harmed: ofBoth(a.harmed, b.harmed, earlier),
+    last: ofBoth(a.last, b.last, earlier),
+    overlaps: ofBoth(a.overlaps, b.overlaps, mergeOverlaps),
+  });
 
 export const accountOfTally = ({ entries }: Tally): Account => together(entries.map(({ entry }) => entry));
 
@@ -222,7 +222,10 @@ function joined<Item>(
 
 function sumsOf<Key extends string>(a: Readonly<Record<Key, number>>, b: Readonly<Record<Key, number>>) {
   const sums: Record<Key, number> = { ...a };
-  for (const key in b) sums[key] = (Object.hasOwn(a, key) ? a[key] : 0) + b[key];
+  for (const key in b) {
+    const known = sums[key];
+    sums[key] = typeof known === 'number' ? known + b[key] : b[key];
+  }
   return sums;
 }
 

@@ -228,9 +228,11 @@ export class ResultsMerger {
     this.times.add(atMs - Math.max(0, chunk.ms), atMs, tally.runs);
     const see = (what: string, runs: number): void => {
       const known = this.seen.get(what) ?? { runs: 0, firstMs: atMs };
-      this.seen.set(what, { runs: known.runs + runs, firstMs: Math.min(known.firstMs, atMs) });
+      if (known.runs === 0) this.seen.set(what, known);
+      known.runs += runs;
+      known.firstMs = Math.min(known.firstMs, atMs);
     };
-    for (const [name, runs] of Object.entries(tally.reached)) see(name, runs);
+    for (const name in tally.reached) see(name, tally.reached[name] ?? 0);
     for (const { because, runs } of tally.unrecoverable) see(JSON.stringify(because), runs);
     for (const { property, runs } of tally.groups) see(property, runs);
   }

@@ -39,7 +39,7 @@ export function testLines(commit: string, { directory, type }: ReturnType<typeof
     async ({ argv, interrupts = false, input, code, place = '', files = [], has = {}, shape = {} }) => {
       const answer =
         input === undefined ? await type(argv, { interrupts }) : withInput(argv, input, directory);
-      const { code: corrected = code, empty = [], hasOtherDigest } = correctionOf(argv.join(' '));
+      const { code: corrected = code, empty = [], filled, hasOtherDigest } = correctionOf(argv.join(' '));
       expect(answer.code, answer.err).toBe(corrected);
       expect(answer.err).toContain(place);
       for (const file of files) expect(existsSync(join(directory, file)), file).toBe(true);
@@ -47,7 +47,7 @@ export function testLines(commit: string, { directory, type }: ReturnType<typeof
       const document = JSON.parse(
         input === undefined ? answer.out : `[${answer.out.trim().replaceAll('\n', ',')}]`,
       ) as unknown;
-      const kept = Object.entries(shape).filter(
+      const kept = Object.entries({ ...shape, ...filled }).filter(
         ([path]) => !empty.some((list) => path.startsWith(`${list}[]`)),
       );
       expect(lossesIn(shapeOf(document), Object.fromEntries(kept))).toEqual([]);

@@ -1,4 +1,4 @@
-/** Recorded results that were wrong. docs/releases/0.3.0.md lists each kind. */
+/** Recorded results that were wrong. The changelog lists each kind. */
 
 export interface Correction {
   readonly code?: number;
@@ -6,6 +6,8 @@ export interface Correction {
   readonly of?: string;
   /** Lists of the JSON document that are empty now. */
   readonly empty?: readonly string[];
+  /** Fields of the JSON document that were null, with the type that they have now. */
+  readonly filled?: Readonly<Record<string, string>>;
   /** It draws other runs now. */
   readonly hasOtherDigest?: true;
 }
@@ -33,6 +35,8 @@ const corrections: readonly (readonly [RegExp, Correction])[] = [
   [/^run members\.mjs --release 3\.4\.14/, { hasOtherDigest: true }],
   // It has always lost a write, but the property missed that, so its `breaks` lack "nothing answered is lost".
   [/^run written\.yaml/, { code: 1, of: '0fdc2829' }],
+  // It saved no capsule, so it had no command that replays one.
+  [/^run (?:throws\.mjs|lock\.mts) --fuzz/, { filled: { 'checked[].failures[].commands.replay': 'string' } }],
 ];
 
 export const correctionOf = (line: string): Correction =>

@@ -22,8 +22,10 @@ export async function runChunk(
 ): Promise<ChunkResult> {
   let chunk = emptyChunk(task.from);
   try {
+    // A chunk that has begun does a run, even if its time ends while the subject is prepared.
+    const isUnwanted = isStopped(task.stop);
     const subject = await given;
-    if (isStopped(task.stop)) return chunk;
+    if (isUnwanted) return chunk;
     for await (const soFar of fuzzLoop(subject, task)) {
       chunk = { ...soFar, fault: null };
       task.played?.set([soFar.runs, soFar.events, ...probeNames.map((name) => soFar.reached[name] ?? 0)]);

@@ -142,6 +142,13 @@ describe('runChunk', () => {
     expect(chunk).toMatchObject({ from: 0, runs: 4, fault: null });
   });
 
+  it('does one run if its time ends while the subject is prepared', async () => {
+    const task = chunkOf(setting);
+    const chunk = runChunk(task);
+    requestStop(task.stop);
+    expect(await chunk).toMatchObject({ runs: 1 });
+  });
+
   it('stops after the current run when asked to', async () => {
     const task = chunkOf(setting);
     requestStop(task.stop);

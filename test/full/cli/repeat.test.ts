@@ -61,7 +61,7 @@ const trials: Readonly<Record<string, Typed>> = {
   under: { under: '/' },
   do: { do: 'on create: loseReply', faults: undefined, under: undefined },
   // `exec` is a subject above. `queue` needs Redis, and the others are there to hide failures.
-  ...Object.fromEntries(['exec', 'queue', 'tolerate', 'accept'].map((key) => [key, {}])),
+  ...Object.fromEntries(['exec', 'queue', 'tolerate', 'accept', 'exclude'].map((key) => [key, {}])),
 };
 
 const program = await builtProgram();
@@ -106,6 +106,7 @@ describe.each(subjects)('%j %j', (words, usual) => {
       ...(trials[key] ?? { [key]: option.kind === 'flag' || option.example }),
     };
     if (key === 'shard' && 'runs' in usual) typed['runs'] = String(2 * Number(usual['runs']));
+    if (key === 'only' && words[1] === 'program.mjs') typed['only'] = '1';
     const found = await zablab([...words, ...wordsOf(typed)]);
     const isLimited =
       (option.inputs ?? option.needs) !== undefined ||

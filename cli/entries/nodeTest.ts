@@ -6,14 +6,6 @@ import { requireInvariant } from './invariants/invariant.ts';
 import type { TestOptions } from './invariants/options.ts';
 
 export * from './test.ts';
-export type {
-  ClaimInvariant,
-  DrawnInvariant,
-  InvariantOptions,
-  ProgramInvariant,
-  StoryInvariant,
-  TestOptions,
-} from './invariants/options.ts';
 
 /** Adds a test that searches for a run in which the invariant does not hold. */
 export function invariant<Memory = Record<string, unknown>>(

@@ -3,7 +3,17 @@ export type { AnsweredWrite, WriteView } from '../../scenarios/run/answeredWrite
 export type { ClaimView, EnsembleView, FaultView, ServerView } from '../../scenarios/run/ensembleView.ts';
 export type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 export { anyFaultPlan, anyStory } from './invariants/arbitraries.ts';
-export { assertHolds } from './invariants/anyRunner.ts';
-export type { DrawnOptions, HoldsOptions } from './invariants/options.ts';
+export { assertHolds } from './invariants/assertHolds.ts';
+export { assertInvariant } from './invariants/invariant.ts';
+export type {
+  ClaimInvariant,
+  DrawnInvariant,
+  DrawnOptions,
+  HoldsOptions,
+  InvariantOptions,
+  ProgramInvariant,
+  StoryInvariant,
+  TestOptions,
+} from './invariants/options.ts';
 export type { Claim, ClaimEvent } from '../../scenarios/run/claims/forms.ts';
 export { always, asserting, atEnd, never, ownProperty, sometimes, within } from './invariants/forms.ts';

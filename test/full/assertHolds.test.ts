@@ -341,6 +341,7 @@ it.each<[string, (wrong: never) => unknown, unknown]>([
   ['anyFaultPlan: kinds: "crash" is not known', anyFaultPlan, { kinds: ['crash'] }],
   ['ring cannot be generated for 2 servers', anyFaultPlan, { ids: [1, 2], kinds: ['ring'] }],
   ['did you mean "properties"', (wrong) => breachOf(story, wrong), { propertes: [] }],
+  ['await assertInvariant(', (wrong) => assertHolds(story, wrong), { runs: 5 }],
   ['assertHolds: unknown option "rounds"', (wrong) => assertHolds(story, wrong), { rounds: 5 }],
   ['ownProperty: observe: expected', ownProperty, { name: 'a', watches: ['applied'] }],
   [

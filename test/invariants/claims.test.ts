@@ -4,13 +4,13 @@ import { inspect } from 'node:util';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { breachOf } from '../../api/fastCheck.ts';
-import { requireInvariant } from '../../cli/entries/invariants/invariant.ts';
 import type { InvariantOptions } from '../../cli/entries/invariants/options.ts';
 import {
   always,
   anyFaultPlan,
   asserting,
   assertHolds,
+  assertInvariant,
   atEnd,
   type Claim,
   type ClaimView,
@@ -50,7 +50,7 @@ function textOf(options: HoldsOptions | (() => HoldsOptions), one: object = stor
 }
 
 const searched = (options: object): Promise<string> =>
-  requireInvariant('test', { folder, ...options } as InvariantOptions, import.meta.filename).then(
+  assertInvariant('test', { folder, ...options } as InvariantOptions).then(
     () => 'passed',
     (error: Error) => error.message,
   );

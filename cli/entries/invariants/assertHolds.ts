@@ -7,7 +7,13 @@ import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { remarkText } from '../../../api/message.ts';
 import { withSteadyEnd } from '../../../scenarios/run/steadyEnd.ts';
 import { isOwn } from '../../../scenarios/run/failure.ts';
-import { argumentsAfter, checkArgument, checkOptions, isText } from '../../../scenarios/run/options.ts';
+import {
+  argumentsAfter,
+  checkArgument,
+  checkOptions,
+  isText,
+  type OrIndex,
+} from '../../../scenarios/run/options.ts';
 import { messageOf } from '../../../scenarios/run/violation.ts';
 import type { Calling } from '../../../scenarios/run/claims/calls.ts';
 import { claimRules, requiredClaims, stated } from '../../../scenarios/run/claims/stated.ts';
@@ -32,13 +38,25 @@ import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 
 const rules = { ...claimRules, name: isText, ...reportRules };
 
-/** @param rest - The arguments of `assertHolds` after the story. @throws Error with the report. */
-export function requireHolds(story: Invariant['story'] | Stories, rest: readonly unknown[]): void {
+/**
+ * Runs a story once, and throws unless it passes: the built-in properties, its expectations and the claims hold, and each of its
+ * steps happens. It works in any test runner, alone or inside `fc.property`. Given an arbitrary of fast-check, such as `anyStory()`, it
+ * runs the stories that fast-check draws and shrinks.
+ *
+ * @throws Error with the report of the failure, whose capsule is saved; or one that names what was not checked.
+ */
+export function assertHolds<Memory = Record<string, unknown>>(
+  story: Invariant['story'] | Stories,
+  options?: OrIndex<DrawnOptions<Memory>>,
+): void;
+export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknown[]): void {
   const [options = {}, ...more] = argumentsAfter(story, rest) as [HoldsOptions?, ...unknown[]];
   const context = testContext();
   try {
     checkArgument('assertHolds', 'story', story, invariantRules.story);
     if (more.length > 0) throw new InputError({ id: 'invariant.arguments', params: {} });
+    if (!areStories(story) && (options as DrawnOptions | null)?.runs !== undefined)
+      throw new InputError({ id: 'invariant.runsOfOne', params: {} });
     checkOptions(
       'assertHolds',
       options,

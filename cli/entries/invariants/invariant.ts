@@ -25,6 +25,17 @@ import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 import { runSearch, type Surroundings } from '../../search/runSearch.ts';
 import type { SearchPlan } from '../../../search/driver.ts';
 import type { FailureReport } from '../../search/failureReport.ts';
+import { checkArgument, isText } from '../../../scenarios/run/options.ts';
+import { fileOfCaller } from './caller.ts';
+
+/** Searches as `invariant` does, inside a test of any test runner. The test must return or await the promise. */
+export async function assertInvariant<Memory = Record<string, unknown>>(
+  name: string,
+  options: TestOptions<Memory>,
+): Promise<void> {
+  checkArgument('assertInvariant', 'name', name, isText);
+  await requireInvariant(name, options, fileOfCaller());
+}
 
 /** @param path - The file of the test. @throws Error that describes the failure. */
 export async function requireInvariant<Memory>(

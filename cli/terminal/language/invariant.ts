@@ -35,6 +35,8 @@ export const invariantInEnglish = {
     'expected a violation, but the invariant is false before any server has served, which shows nothing about the search:',
   'invariant.oneRun': () =>
     'no fault was added, because the first run has none: raise `runs`, or set `faults: false`',
+  'invariant.runsOfOne': () =>
+    'assertHolds: unknown option "runs" for one story; to search it, await assertInvariant(name, { story, claim, runs })',
   'invariant.arguments': () => 'assertHolds: expected two arguments, as in assertHolds(story, { claim })',
   'invariant.planIds': (p: { sentence: string; ids: readonly number[] }) =>
     `${p.sentence}; if anyFaultPlan has generated this step, give it the servers of the story, as in anyFaultPlan({ ids: [${p.ids.join(', ')}] })`,

@@ -324,6 +324,7 @@ decide: is called by the coordinator of a two-phase commit. It waits for the vot
 vote: casts the vote of one participant in a two-phase commit, and returns the decision. After voting, the participant must be ready both to commit and to abort.
 
 # Claims and recipes
+assertInvariant: does the search of `invariant` inside a test of any test runner, such as jest. It returns a promise, which the test must return or await.
 assertHolds: runs a story once, and throws unless the run passes. A run passes if the built-in properties, the story's expectations and your claims hold, and every step takes effect. Given a fast-check arbitrary instead of a story, it runs many generated stories.
 always: returns a claim that a condition holds in every state of every run. If you pass the name of an event before the condition, the condition must hold at every such event instead.
 never: returns a claim that a condition is never true, in any run. If you pass the name of an event, the claim is that no such event happens.

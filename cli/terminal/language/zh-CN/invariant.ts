@@ -24,6 +24,8 @@ export const invariantInChinese: Translation<typeof invariantInEnglish> = {
     `${expectation(p.expected)}，但在 ${p.runs} 次运行中只发现了别的失败。如果第一个就是预期的失败，请写 \`violated: ${p.value}\`。它是：`,
   'invariant.tooEarly': () => '应当被违反，但不变式在任何服务器提供服务之前就不成立，这不能说明搜索有效：',
   'invariant.oneRun': () => '没有添加任何故障，因为第一次运行不含故障：请增大 `runs`，或设置 `faults: false`',
+  'invariant.runsOfOne': () =>
+    'assertHolds：单个故事不接受选项 "runs"；要搜索它，请用 await assertInvariant(name, { story, claim, runs })',
   'invariant.arguments': () => 'assertHolds：应有两个参数，例如 assertHolds(story, { claim })',
   'invariant.planIds': (p) =>
     `${p.sentence}；如果这一步由 anyFaultPlan 生成，请把故事中的服务器告诉它，例如 anyFaultPlan({ ids: [${p.ids.join(', ')}] })`,

@@ -1,5 +1,5 @@
 /** The record of a campaign, and of a run of a program. */
-import { badIn, remarkText, together } from '../../api/index.ts';
+import { together } from '../../api/index.ts';
 import { endText, type ProgramResult } from '../live/programs/programResult.ts';
 import {
   type About,
@@ -12,7 +12,7 @@ import { judgedTexts } from '../output/report/judgedRuns.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import { heldSummary } from '../output/verdicts.ts';
 import type { Context } from '../terminal/context.ts';
-import { kindOf, placeIn } from './failureRecord.ts';
+import { placeIn } from './failureRecord.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { guidedMessage } from './guidedTexts.ts';
 import { areBugsOff } from './searchedBugs.ts';
@@ -56,12 +56,9 @@ export function programFailures(
   result: ProgramResult,
   { language }: Context,
 ): readonly FailureRecord[] {
-  const { end, atUs, events, account } = result;
+  const { end, atUs } = result;
   if (end.type === 'finished') return [];
-  const message = result.message ?? end.type;
-  // A program that has returned fails with the sentence of a violated property.
-  const { kind, name } =
-    badIn(account).find((entry) => entry.kind === 'property' && remarkText(entry, 'en') === message) ??
-    kindOf({ property: end.type, own: true, event: events, atUs, message });
+  const own = { kind: 'program', name: result.message ?? end.type } as const;
+  const { kind, name } = end.type === 'failed' && end.entry?.kind === 'property' ? end.entry : own;
   return [{ kind, name, sentence: endText(result, language), ...placeIn(shown, end.place), seed, atUs }];
 }

@@ -28,7 +28,7 @@ const WORKLOAD = 'random requests';
 /** Random requests are more different from each other than the runs of a recipe. */
 const names = [...Object.keys(trials), WORKLOAD, WORKLOAD, WORKLOAD, WORKLOAD];
 
-/** Begins the text of a failure that the check of the history has found. */
+/** Begins the name of a failure that the check of the history has found. Capsules and results store it: do not reword it. */
 export const GUARANTEE = 'guarantee: ';
 
 function drawProgram(options: ClientsOptions, seed: string): Drawn {

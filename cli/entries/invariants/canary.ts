@@ -4,6 +4,7 @@ import { badIn } from '../../../scenarios/run/account/account.ts';
 import type { EnsembleView } from '../../../scenarios/run/ensembleView.ts';
 import { EXPECTED, type Failure } from '../../../scenarios/run/failure.ts';
 import { type Drawn, numberIn, STUCK, type Subject } from '../../../search/subject.ts';
+import { LOOP } from '../../../search/programs/programSubject.ts';
 import { propertyTitle } from '../../../model/properties/titles.ts';
 import { verbIn } from '../../../scenarios/story/verbs/all.ts';
 import { isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';
@@ -32,8 +33,7 @@ export const claimOfInvariant = (properties: readonly string[]): TestTarget => (
 });
 
 /** Errors that zablab throws into a program. One that the program has not caught is no assertion. */
-const OF_CLIENT = /^(?:PathError|PropertyError): /;
-const OF_ZOOKEEPER = /^KeeperError: /;
+const OF_CLIENT = new Set(['PathError', 'PropertyError']);
 
 export const claimOfProgram = (last: () => ProgramResult | null): TestTarget => ({
   properties: [],
@@ -42,8 +42,8 @@ export const claimOfProgram = (last: () => ProgramResult | null): TestTarget => 
     if (failure.own !== true || end?.type !== 'failed') return 'other';
     if (end.isMistake) return 'mistake';
     const isThrown = badIn(account).every(({ kind }) => kind === 'program');
-    if (isThrown && OF_ZOOKEEPER.test(end.why.en)) return 'keeperError';
-    return isThrown && requests > 0 && !OF_CLIENT.test(end.why.en) ? 'own' : 'other';
+    if (isThrown && end.errorName === 'KeeperError') return 'keeperError';
+    return isThrown && requests > 0 && !OF_CLIENT.has(end.errorName ?? '') ? 'own' : 'other';
   },
 });
 
@@ -116,7 +116,7 @@ async function needsFaults(subject: Subject, claim: TestTarget, { story }: Drawn
 /** @returns The value of `violated` that expects this failure, as code. */
 export function violatedFor({ property, message }: Failure, { properties }: TestTarget): string {
   if (properties.length === 1 && properties.includes(property)) return 'true';
-  const [line = ''] = (message ?? '').replace(OF_ZOOKEEPER, '').split('\n');
+  const [line = ''] = (message ?? '').replace(/^KeeperError: /, '').split('\n');
   const text = propertyNames.includes(property) ? propertyTitle(property) : line || property;
   return `'${text.replaceAll(/['\\]/g, '\\$&')}'`;
 }
@@ -158,7 +158,7 @@ export class Canary {
         const { failure } = outcome;
         if (failure === null || claim.kindOf(failure) === 'mistake') return outcome;
         this.isFound = await isExpected(failure, drawn);
-        if (this.isFound || failure.property.startsWith(STUCK)) return outcome;
+        if (this.isFound || [STUCK, LOOP].includes(failure.property)) return outcome;
         this.other ??= {
           index: runs.get(drawn) ?? 1,
           failure,

@@ -22,7 +22,7 @@ import { oneLine } from '../../terminal/oneLine.ts';
 import { OutsideWaits } from './outsideWaits.ts';
 import { placedIn, type PlaceIn } from './places.ts';
 import { idle } from './playProgram.ts';
-import { endEntry, type OwnEnd, type ProgramResult } from './programResult.ts';
+import { endEntry, isBusy, type OwnEnd, type ProgramResult } from './programResult.ts';
 import { type ProgramScope, scopes } from './programScope.ts';
 import { randomOf, replaceGlobals } from './seededGlobals.ts';
 
@@ -77,6 +77,7 @@ export async function playOwn(
           type: 'failed',
           why: inEachLanguage((language) => remarkText(bad, language)),
           isMistake: false,
+          entry: bad,
           place: null,
         };
   const message = messageIn(own, played.atUs, history.length);
@@ -219,18 +220,15 @@ function endOf(end: ProgramEnd, { placeIn }: OwnProgram): OwnEnd {
   if (end.type !== 'failed') return { type: end.type, place: placeOf(end.origin, placeIn) };
   const { error } = end;
   const why = inEachLanguage((language) => errorText(error, language));
-  return { type: 'failed', why, isMistake: isOfJavaScript(error), place: placeOf(error, placeIn) };
+  const named = isError(error) && { errorName: String(error.name) };
+  return { type: 'failed', why, ...named, isMistake: isOfJavaScript(error), place: placeOf(error, placeIn) };
 }
-
-/** A program that has made this many requests when its time is over does not wait for anything. */
-const BUSY_REQUESTS = 20_000;
 
 /** What a search calls the failure. */
 function messageIn(end: OwnEnd, atUs: number, requests: number): string | null {
   if (end.type === 'finished') return null;
   if (end.type === 'failed') return end.why.en;
-  if (end.type === 'endless' && requests > BUSY_REQUESTS)
-    return withPlace(`${STUCK} of requests until ${moment(atUs)}`, end.place);
+  if (isBusy(end, requests)) return withPlace(`${STUCK} of requests until ${moment(atUs)}`, end.place);
   return end.type === 'endless' ? `is still waiting at ${moment(atUs)}` : withPlace(LOOP, end.place);
 }
 

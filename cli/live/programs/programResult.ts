@@ -9,8 +9,15 @@ type Texts = Readonly<Record<Language, string>>;
 
 export type OwnEnd = { readonly place: string | null } & (
   | { readonly type: 'finished' }
-  /** `isMistake`: the code is wrong in itself, as with a misspelt name. */
-  | { readonly type: 'failed'; readonly why: Texts; readonly isMistake: boolean }
+  | {
+      readonly type: 'failed';
+      readonly why: Texts;
+      /** The code is wrong in itself, as with a misspelt name. */
+      readonly isMistake: boolean;
+      readonly errorName?: string;
+      /** What has failed the run of a program that has returned. */
+      readonly entry?: Remark;
+    }
   /** `endless`: it still waits at the end of its time. `loop`: no virtual time passes. `stuck`: it never waits. */
   | { readonly type: 'endless' | 'loop' | 'stuck' }
 );
@@ -20,6 +27,9 @@ export interface ProgramResult extends JudgedRun {
   /** As `zablab check-history` reads it; null unless it was asked for. */
   readonly history: string | null;
 }
+
+/** A program that has made this many requests when its time is over does not wait for anything. */
+export const isBusy = (end: OwnEnd, requests: number): boolean => end.type === 'endless' && requests > 20_000;
 
 /** @returns The entry of a program that did not finish. */
 export const endEntry = (result: Pick<ProgramResult, 'end' | 'atUs'>, name: string): Remark => ({

@@ -18,7 +18,7 @@ import { type Changes, settingsOf } from '../../files/changes.ts';
 import { type Place, useFile } from '../../files/files.ts';
 import { type Bundle, bundleOf, type Program } from '../../live/programs/bundle.ts';
 import { type PlayRequest, withPlace } from '../../live/programs/playOwn.ts';
-import { endEntry, type ProgramResult } from '../../live/programs/programResult.ts';
+import { endEntry, isBusy, type ProgramResult } from '../../live/programs/programResult.ts';
 import { programStory, untilOf } from '../../live/programs/programStory.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { Description, Printed } from './codeTask.ts';
@@ -96,7 +96,7 @@ export class OwnCode {
       this.supervisor.ask<ProgramResult>(task, onPrint),
     );
     if (!(result instanceof Stuck)) {
-      if (result.end.type === 'endless' && result.message?.startsWith(STUCK) === true)
+      if (isBusy(result.end, result.requests))
         this.busy = {
           story: JSON.stringify(request.story),
           result: { ...result, events: 0, recorded: withoutInputs(request.story, result.atUs) },

@@ -43,10 +43,10 @@ const TRANSACTIONS = new Map(
 );
 
 export const pair = (zxid: number): string => (zxid < 0 ? String(zxid) : zxidAsPair(zxid));
-/** @returns A line of text with its zxids as in the logs: `ACK 0x100000006` for `ACK 1.6`. Text in quotes stays. */
+/** @returns A compared value or a line of packets, never a sentence, with its zxids as in the logs: `ACK 0x100000006` for `ACK 1.6`. Text in quotes stays. */
 export const inHex = (text: string): string =>
   text.replaceAll(
-    /"(?:[^"\\]|\\.)*"|(?<![\w./])(\d+)\.(0|[1-9]\d*)(?!\.?\d| ?(?:m?s\b|\u79d2))/g,
+    /"(?:[^"\\]|\\.)*"|(?<![\w./])(\d+)\.(0|[1-9]\d*)(?!\.?\d| ?s\b)/g,
     (all, epoch?: string, counter?: string) =>
       epoch === undefined ? all : zxidAsHex(makeZxid(Number(epoch), Number(counter))),
   );

@@ -1,7 +1,7 @@
 /** What `zablab conform --real` prints. */
 import type { RealHarm } from '../../../apps/conform/lockstep/harms.ts';
 import type { Compared, Help, PlayedDifference } from '../../../apps/conform/lockstep/outcome.ts';
-import { pair } from '../../../apps/conform/lockstep/packets.ts';
+import { zxid } from '../../../scenarios/text/narration/words.ts';
 import type { Wait } from '../../../apps/conform/lockstep/races.ts';
 import { EVENTS_MAX, type Obstacle, SERVERS_MAX } from '../../../apps/conform/lockstep/script.ts';
 import { count, duration, list, moment, propertyName, say } from '../../../api/index.ts';
@@ -105,7 +105,7 @@ function harmOf(harm: RealHarm): string {
       const [first, second] = harm.leaders;
       return harm.zxid === null
         ? `servers ${first.server} and ${second.server} both led epoch ${first.epoch}`
-        : `server ${first.server} committed ${pair(harm.zxid)} after server ${second.server} had become the leader of epoch ${second.epoch} without it`;
+        : `server ${first.server} committed ${zxid(harm.zxid)} after server ${second.server} had become the leader of epoch ${second.epoch} without it`;
     }
     case 'lost-write':
       return `${harm.value === null ? `the deletion of ${harm.path} was answered and is undone` : `${harm.path} = ${harm.value} was answered and is gone`}${harm.isEverywhere ? '' : ` on ${harm.servers.length === 1 ? 'server' : 'servers'} ${list(harm.servers, 'en')}`}${harm.found === null ? '' : `: clients read ${JSON.stringify(harm.found)}${harm.found === harm.value ? ' of an earlier write' : ''}`}`;

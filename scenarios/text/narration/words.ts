@@ -78,7 +78,19 @@ export function rangeOf(servers: readonly number[]): readonly [number, number] |
 
 export const ms = (milliseconds: number): string => duration(milliseconds * 1_000);
 
-export const zxid = zxidAsPair;
+let notation = zxidAsPair;
+export const zxid = (value: number): string => notation(value);
+
+/** The sentences that `write` makes have their zxids in another notation. */
+export function withZxidsAs<Text>(other: typeof notation, write: () => Text): Text {
+  const before = notation;
+  notation = other;
+  try {
+    return write();
+  } finally {
+    notation = before;
+  }
+}
 
 /** A caption asks for a sentence without its last aside. */
 export type Brief = { isBrief?: boolean };

@@ -1,6 +1,6 @@
 import type { RealHarm } from '../../../../apps/conform/lockstep/harms.ts';
 import type { Compared, Help, PlayedDifference } from '../../../../apps/conform/lockstep/outcome.ts';
-import { pair } from '../../../../apps/conform/lockstep/packets.ts';
+import { zxid } from '../../../../scenarios/text/narration/words.ts';
 import { EVENTS_MAX, type Obstacle, SERVERS_MAX } from '../../../../apps/conform/lockstep/script.ts';
 import { duration, list, moment, propertyName, say, type Translation } from '../../../../api/index.ts';
 import type { english } from '../realTexts.ts';
@@ -102,7 +102,7 @@ function harmOf(harm: RealHarm): string {
       const [first, second] = harm.leaders;
       return harm.zxid === null
         ? `服务器 ${first.server} 和 ${second.server} 都领导过纪元 ${first.epoch}`
-        : `服务器 ${second.server} 在没有 ${pair(harm.zxid)} 的情况下成为纪元 ${second.epoch} 的领导者之后，服务器 ${first.server} 仍提交了它`;
+        : `服务器 ${second.server} 在没有 ${zxid(harm.zxid)} 的情况下成为纪元 ${second.epoch} 的领导者之后，服务器 ${first.server} 仍提交了它`;
     }
     case 'lost-write':
       return `${harm.path} ${harm.value === null ? '的删除' : `= ${harm.value} `}已得到应答，却${harm.isEverywhere ? '' : `在服务器 ${list(harm.servers, 'zh-CN')} 上`}丢失了${harm.found === null ? '' : `：客户端读到${harm.found === harm.value ? '更早一次写入的' : ''} ${JSON.stringify(harm.found)}`}`;

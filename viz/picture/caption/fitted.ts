@@ -1,5 +1,4 @@
-/** A caption has at most 25 words. A longer one says less: it loses clauses at its end. */
-import { LAST_CLAUSES } from '../../words/clauses.ts';
+/** A caption has at most 25 words. A longer one says less: it is clipped at punctuation, whatever its words are. */
 
 export const WORDS_MAX = 25;
 
@@ -9,12 +8,7 @@ export const wordsIn = (text: string): number =>
   (text.replaceAll(/\p{sc=Han}/gu, ' ').match(/\S*[\p{L}\d]\S*/gu)?.length ?? 0);
 
 /** What can be left out without a change of meaning: the last sentence or clause, or else an aside. */
-const ENDINGS = [
-  /(?:[.;] |[。；])[^。；;]*?$/,
-  / ?[(（][^()（）]*[)）]/,
-  ...LAST_CLAUSES,
-  /(?:: |：)[^:：]*$/,
-];
+const ENDINGS = [/(?:[.;] |[。；])[^。；;]*?$/, / ?[(（][^()（）]*[)）]/, /(?:: |：)[^:：]*$/];
 
 export function fitted(text: string, room = WORDS_MAX): string {
   const ending = wordsIn(text) > room ? ENDINGS.find((one) => one.test(text)) : undefined;

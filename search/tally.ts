@@ -126,16 +126,17 @@ export function countsOf(index: number, run: Outcome): Counts {
   };
 }
 
-export function mergeCounts(a: Counts, b: Counts): Counts {
-  const guided = ofBoth(a.guided, b.guided, sumsOf);
+export function mergeCounts(...all: readonly Counts[]): Counts {
+  const guided = ofAll<'guided', GuidedCounts>(all, 'guided', (a, b) => sumsOf([a, b]));
   const firstOf = ({ first = Infinity }: Unrecoverable): number => first;
   const reasonOf = ({ because }: Unrecoverable): string => JSON.stringify(because);
-  const counts = byCounter((name) => counters[name].merge(a[name], b[name]));
+  const counts = byCounter((name) => ofAll(all, name, counters[name].merge) ?? 0);
+  const reasons = all.flatMap(({ unrecoverable }) => unrecoverable);
   // Here and below, a spread with more fields after it would slow down a large report.
   return Object.assign(counts, {
-    reached: sumsOf(a.reached, b.reached),
-    exercised: sumsOf(a.exercised, b.exercised),
-    unrecoverable: joined([...a.unrecoverable, ...b.unrecoverable], firstOf, reasonOf, (one, later) => ({
+    reached: sumsOf(all.map(({ reached }) => reached)),
+    exercised: sumsOf(all.map(({ exercised }) => exercised)),
+    unrecoverable: joined(reasons, firstOf, reasonOf, (one, later) => ({
       ...one,
       runs: one.runs + later.runs,
     })).sort((x, y) => y.runs - x.runs || firstOf(x) - firstOf(y) || (reasonOf(x) < reasonOf(y) ? -1 : 1)),
@@ -173,20 +174,20 @@ export function tallyOf(chunk: Chunk): Tally {
   });
 }
 
-/** The two tallies have no run in common. */
-export const merge = (a: Tally, b: Tally): Tally =>
-  Object.assign(mergeCounts(a, b), {
+/** The tallies have no run in common. Many at once need fewer copies than one after another. */
+export const merge = (...all: readonly Tally[]): Tally =>
+  Object.assign(mergeCounts(...all), {
     entries: joined(
-      [...a.entries, ...b.entries],
+      all.flatMap(({ entries }) => entries),
       ({ from }) => from,
       ({ entry }) => `${entry.outcome} ${entry.kind} ${entry.name}`,
       (one, { entry: { runs = 0 } }) =>
         runs === 0 ? one : { ...one, entry: { ...one.entry, runs: runs + (one.entry.runs ?? 0) } },
     ),
-    groups: joinedGroups([...a.groups, ...b.groups]),
-    harmed: ofBoth(a.harmed, b.harmed, earlier),
-    last: ofBoth(a.last, b.last, earlier),
-    overlaps: ofBoth(a.overlaps, b.overlaps, mergeOverlaps),
+    groups: joinedGroups(all.flatMap(({ groups }) => groups)),
+    harmed: ofAll(all, 'harmed', earlier),
+    last: ofAll(all, 'last', earlier),
+    overlaps: ofAll(all, 'overlaps', mergeOverlaps),
   });
 
 export const accountOfTally = ({ entries }: Tally): Account => together(entries.map(({ entry }) => entry));
@@ -212,6 +213,7 @@ function joined<Item>(
   keyOf: (item: Item) => string,
   join: (earliest: Item, later: Item) => Item,
 ): Item[] {
+  if (items.length < 2) return items;
   const byKey = new Map<string, Item>();
   for (const item of items.sort((a, b) => runOf(a) - runOf(b) || 0)) {
     const key = keyOf(item);
@@ -220,16 +222,29 @@ function joined<Item>(
   return [...byKey.values()];
 }
 
-function sumsOf<Key extends string>(a: Readonly<Record<Key, number>>, b: Readonly<Record<Key, number>>) {
-  const sums: Record<Key, number> = { ...a };
-  for (const key in b) {
-    const known = sums[key];
-    sums[key] = typeof known === 'number' ? known + b[key] : b[key];
+function sumsOf<Key extends string>(all: readonly Readonly<Record<Key, number>>[]) {
+  const sums = new Map<Key, [Key, number]>();
+  // Most records have the same keys in the same order, which spares looking them up.
+  const byPlace: [Key, number][] = [];
+  for (const one of all) {
+    let at = 0;
+    for (const key in one) {
+      let known = byPlace[at];
+      if (known?.[0] !== key) sums.set(key, (known = sums.get(key) ?? [key, 0]));
+      known[1] += one[key];
+      byPlace[at++] = known;
+    }
   }
-  return sums;
+  return Object.fromEntries(sums.values()) as Record<Key, number>;
 }
 
 const earlier = (a: FoundFailure, b: FoundFailure): FoundFailure => (a.index < b.index ? a : b);
 
 const ofBoth = <Value>(a: Value | undefined, b: Value | undefined, join: (a: Value, b: Value) => Value) =>
   a === undefined || b === undefined ? (a ?? b) : join(a, b);
+
+const ofAll = <Key extends string, Value>(
+  all: readonly { readonly [Name in Key]?: Value | undefined }[],
+  key: Key,
+  join: (a: Value, b: Value) => Value,
+) => all.reduce<Value | undefined>((soFar, one) => ofBoth(soFar, one[key], join), undefined);

@@ -88,9 +88,11 @@ it('any chunks, merged in any order and grouping, give the tally of all runs', (
   fc.assert(
     fc.asyncProperty(anyRuns, anyCuts, anyOrder, async (runs, cuts, order) => {
       const parts = [NO_RUNS, ...(await chunksOf(runs, cuts)).map(tallyOf)];
+      const atOnce = merge(...parts.toReversed());
       while (parts.length > 1) parts.push(merge(takeAny(parts, order), takeAny(parts, order)));
       expect(parts.map(visible)).toEqual((await chunksOf(runs, [])).map(tallyOf).map(visible));
       const [tally = NO_RUNS] = parts;
+      expect(visible(atOnce)).toEqual(visible(tally));
       expect(tally).toMatchObject({ runs: runs.length, events: eventsOf(runs) });
       expect(accountOfTally(tally)).toEqual(together(...runs.map((run) => asOneRun(run.account))));
       for (const { property, first, others, runs: count } of tally.groups) {

@@ -86,8 +86,16 @@ interface Campaign {
   readonly done: RunRanges;
   readonly places: Map<string, Place>;
   tally: Tally;
+  /** Not yet in `tally`: merging several at once is faster. */
+  readonly waiting: Tally[];
   /** The failures of repeated runs. A program that is not deterministic may have failed in only one of the copies. */
   repeated: FailureGroup[];
+}
+
+const WAITING_MAX = 50;
+
+function mergeWaiting(campaign: Campaign): void {
+  campaign.tally = merge(campaign.tally, ...campaign.waiting.splice(0));
 }
 
 /** Takes one line after another, and keeps only sums. If runs were done twice, `secondPass` needs the lines again. */
@@ -124,6 +132,7 @@ export class ResultsMerger {
   }
 
   results(): MergedResults {
+    this.campaigns.forEach(mergeWaiting);
     const campaigns = [...this.campaigns].map(([name, one]) => ({
       ...one,
       name,
@@ -184,6 +193,7 @@ export class ResultsMerger {
       done: new RunRanges(),
       places: new Map(),
       tally: NO_RUNS,
+      waiting: [],
       repeated: [],
     };
     this.campaigns.set(campaign, known);
@@ -209,18 +219,15 @@ export class ResultsMerger {
     const [to, atMs] = [chunk.from + chunk.runs, Date.parse(chunk.at)];
     const from = this.firstCounted(chunk, [chunk.from, to, atMs]);
     const repeated = chunk.failures.filter(({ index }) => index < (from ?? to));
-    campaign.repeated = joinedGroups([...campaign.repeated, ...repeated.map(groupOf)]);
+    if (repeated.length > 0)
+      campaign.repeated = joinedGroups([...campaign.repeated, ...repeated.map(groupOf)]);
     if (from === undefined) return;
     const isCounted = ({ index }: { readonly index: number }): boolean => index >= from;
     const overlaps = chunk.overlaps && { overlaps: chunk.overlaps.filter(isCounted) };
-    const tally = tallyOf({
-      ...chunk,
-      from,
-      runs: to - from,
-      failures: chunk.failures.filter(isCounted),
-      ...overlaps,
-    });
-    campaign.tally = merge(campaign.tally, tally);
+    const failures = chunk.failures.filter(isCounted);
+    const isWhole = from === chunk.from && repeated.length === 0 && overlaps === undefined;
+    const tally = tallyOf(isWhole ? chunk : { ...chunk, from, runs: to - from, failures, ...overlaps });
+    if (campaign.waiting.push(tally) === WAITING_MAX) mergeWaiting(campaign);
     campaign.done.add([from, to]);
     this.totals.countedTwice += from - chunk.from;
     for (const [key, place] of Object.entries(chunk.places ?? {})) campaign.places.set(key, place);

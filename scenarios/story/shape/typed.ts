@@ -55,10 +55,17 @@ export function fits<Value>(expected: Typed<Value>, value: unknown): value is Va
   return test(value);
 }
 
+const isCount: Test = (value) => Number.isSafeInteger(value) && Number(value) >= 0;
+
+function hasOnlyCounts(value: Keyed): boolean {
+  for (const key in value) if (!isCount(value[key])) return false;
+  return true;
+}
+
 /** Without paths and the order of keys, the shapes of this file need a fraction of the time. */
 function testOf(expected: shape.Shape): Test {
   if (expected === text) return (value) => typeof value === 'string';
-  if (expected === count) return (value) => Number.isSafeInteger(value) && Number(value) >= 0;
+  if (expected === count) return isCount;
   if (expected.kind === 'either') {
     const all = expected.shapes.map((one) => [accepts(one), testOf(one)] as const);
     return (value) => all.find(([things]) => things.includes(thingOf(value)))?.[1](value) ?? false;
@@ -67,10 +74,8 @@ function testOf(expected: shape.Shape): Test {
     const [{ min, max }, test] = [expected, testOf(expected.of)];
     return (value) => Array.isArray(value) && value.length >= min && value.length <= max && value.every(test);
   }
-  if (expected.kind === 'record' && expected.others === count) {
-    const test = testOf(count);
-    return (value) => thingOf(value) === 'object' && Object.values(value as Keyed).every(test);
-  }
+  if (expected.kind === 'record' && expected.others === count)
+    return (value) => thingOf(value) === 'object' && hasOnlyCounts(value as Keyed);
   if (expected.kind === 'record' && expected.others === anything) {
     const fields = Object.entries(expected.keys).map(([key, of]) => {
       const [test, isOptional] = [testOf(of), !expected.required.includes(key)];

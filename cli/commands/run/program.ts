@@ -20,7 +20,8 @@ import { Reports } from '../../output/report/reports.ts';
 import { layoutOf, recordLines } from '../../output/report/text.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { runMessage } from '../../output/runTexts.ts';
-import { OwnCode, ownProgramSubject } from '../../search/code/ownCode.ts';
+import type { Printed } from '../../search/code/codeTask.ts';
+import { OwnCode, ownProgramSubject, type PlayOwn } from '../../search/code/ownCode.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
 import { type FailureReport, type Origin, stemOf } from '../../search/failureReport.ts';
 import { Interruption } from '../../search/fuzzTask.ts';
@@ -44,6 +45,8 @@ interface ProgramEvidence extends Evidence {
 
 interface Setting {
   readonly code: OwnCode;
+  /** The run to show, if it has been played already. */
+  readonly played?: { readonly result: ProgramResult; readonly printed: readonly Printed[] } | undefined;
   readonly options: ProgramOptions;
   readonly record: OutputFile | null;
   readonly history: OutputFile | null;
@@ -150,21 +153,19 @@ interface Recorded {
 /** Prints what happens, and writes the files that were asked for. A run that was stuck has none. */
 async function runOnce(
   story: Scenario,
-  { code, options, record, history }: Setting,
+  { code, options, record, history, played }: Setting,
   context: Context,
 ): Promise<Recorded & { readonly result: ProgramResult }> {
   const { io } = context;
   const purpose = record === null && options.fuzz === undefined ? 'judge' : 'exhibit';
-  const request = {
-    story,
-    purpose,
-    untilUs: untilOf(options.until),
-    keepsHistory: history !== null,
-  } as const;
-  const result = await code.play(request, (printed) => {
+  const keepsHistory = history !== null;
+  const request = { story, purpose, untilUs: untilOf(options.until), keepsHistory } as const;
+  const print = (printed: Printed): void => {
     if (printed.type === 'news') io.stdout.write(`${newsLine(printed.atUs, printed.news, context)}\n`);
     else io[printed.type].write(printed.text);
-  });
+  };
+  played?.printed.forEach(print);
+  const result = played?.result ?? (await code.play(request, print));
   const recording =
     result.recorded === null || result.recorded.end.digest === '' ? null : recordingText(result.recorded);
   if (result.history !== null) history?.finish(result.history);
@@ -184,7 +185,19 @@ async function search(
   const { shown } = code.bundle;
   const print = (message: Parameters<Context['text']>[0]): void =>
     io.stdout.write(`${context.text(message)}\n`);
-  const subject = ownProgramSubject(code.play, { ...options, seed: undefined }, within);
+  // The report needs the failed run and the shortest one, which the search has played already.
+  const failed = new Map<Scenario['seed'], ProgramResult>();
+  let shortest: Setting['played'];
+  const play: PlayOwn = async (request) => {
+    const printed: Printed[] = [];
+    const result = await (request.purpose === 'exhibit'
+      ? code.play({ ...request, keepsHistory: setting.history !== null }, (one) => printed.push(one))
+      : code.play(request));
+    if (request.purpose === 'judge' && result.message !== null) failed.set(request.story.seed, result);
+    if (request.purpose === 'exhibit') shortest = { result, printed };
+    return result;
+  };
+  const subject = ownProgramSubject(play, { ...options, seed: undefined }, within);
   const plan = { seed: options.seed ?? '1', first: 1, runs, endsAtFailure: true };
   const origin: Origin = {
     words: [stemOf(shown), plan.seed],
@@ -214,8 +227,9 @@ async function search(
     return { ...evidence, command, fields: { runs, faults, runsWithFaults } };
   }
   const { story } = found.drawn;
-  const whole = await code.play({ story, purpose: 'judge', untilUs: untilOf(options.until) });
-  const failure = await withRecording(found, setting, context);
+  const whole =
+    failed.get(story.seed) ?? (await play({ story, purpose: 'judge', untilUs: untilOf(options.until) }));
+  const failure = await withRecording(found, { ...setting, played: shortest }, context);
   const fields = {
     ...fieldsOf(story, whole),
     runs: summary.runs,

@@ -42,7 +42,7 @@ export interface AuthoredDisk {
 /** A story, whole. */
 export interface Scenario {
   /** The version of this format. Version 1 differs only in the defaults of `network.partitions` and `ensemble.clientExpiry`. */
-  readonly zablab: 1 | 2;
+  readonly zablab: 1 | 2 | 3;
   /** Lower-case letters, digits and hyphens. A file without one is called by its file name. */
   readonly name?: string;
   /** What it is about, in a word or two: lists of stories may have headings. */

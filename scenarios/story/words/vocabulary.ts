@@ -5,7 +5,7 @@ import type { DiskOperationKind } from '../../../sim/index.ts';
 import { targetSpellings } from './roles.ts';
 import type { AuthoredMode } from '../authored/authoredExpectation.ts';
 
-export const FORMAT_VERSION = 2;
+export const FORMAT_VERSION = 3;
 
 /** What a server can be when the moment comes, instead of its id. */
 export const symbolicTargets: readonly string[] = [

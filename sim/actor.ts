@@ -235,6 +235,15 @@ export interface Actor<State, V extends Vocabulary> {
     /** The one that handles an input, if any of them does. `key` is the ticket or the connection, or that of a channel or a timer. */
     of(state: State, input: ThreadInput, name: string, key: number): string | null;
   };
+  readonly commands?: LastingCommands<V['command']>;
+}
+
+/** The commands that begin or end a fault which the process carries out itself. */
+export interface LastingCommands<Command> {
+  /** `part` names what it hinders, and null is everything. A strength of 0 ends the fault. */
+  effectOf(command: Command): { readonly part: string | null; readonly strength: number } | null;
+  /** @param lasting - The weakest first. @returns What the process reads instead, because these faults stay in force. */
+  beside(command: Command, lasting: readonly Command[]): Command;
 }
 
 /** Where an input of a thread comes from. */

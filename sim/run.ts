@@ -246,7 +246,10 @@ export class Run<State, V extends Vocabulary, Expectation> {
       if (this.eventsAt(us) < after && this.stepWorld(us)) return true;
       world.waitUntil(us);
       anchored.happens(anchor, world.nowUs, isFaithful);
-      if (this.takeStep(anchor.step)) return true;
+      world.lateUs = world.nowUs - anchor.atUs;
+      const isEvent = this.takeStep(anchor.step);
+      world.lateUs = 0;
+      if (isEvent) return true;
     }
     return this.stepPlanned(untilUs);
   }

@@ -17,7 +17,7 @@ import { type Hits, NO_HITS } from './faults/hits.ts';
 import { EVENT, type PendingEvent } from './kernel/event.ts';
 import type { FaultWatcher } from './kernel/anyWorld.ts';
 import { injectFault } from './faults/injectFault.ts';
-import type { Fault, FaultList, LastingFault } from './faults/fault.ts';
+import type { CutShort, Fault, FaultList, InForce, Injected } from './faults/fault.ts';
 import { longestUs } from './network/latency.ts';
 import { defaultNetwork, Network } from './network/network.ts';
 import { type Pending, pendingOf } from './kernel/pending.ts';
@@ -29,7 +29,6 @@ import { isHindered } from './network/retransmission.ts';
 import { underWayUntilUs } from './faults/settle.ts';
 import { renewScratch, settingOf, type WorldOptions, type WorldSetting } from './kernel/worldSetting.ts';
 import type { SharedLog } from './data/sharedLog.ts';
-import { SharedMap } from './data/sharedMap.ts';
 import { Streams } from './randomness/streams.ts';
 import { permuteOrder } from './kernel/tieOrder.ts';
 import { workBoundUs } from './kernel/workBound.ts';
@@ -62,8 +61,11 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   /** The processes of which a fault has delayed an operation of the disk. */
   slowedDisks: readonly ProcessId[] = [];
   /** @internal */ watcher: FaultWatcher | null = null;
-  /** @internal */ lasting = SharedMap.empty<readonly LastingFault[]>();
-  /** @internal */ untouched = 0;
+  /** @internal */ inForce: readonly (readonly InForce[])[] = [];
+  /** @internal */ untouched: readonly Injected[] = [];
+  /** @internal */ lateUs = 0;
+  /** The first faults that others have ended early, where faults do not combine. Read only. */
+  cutShort: readonly CutShort[] = [];
   /** Row of the event under way: the cause of what it does. @internal */
   currentRow = -1;
   /** Set it to keep the rows from now on. */
@@ -150,7 +152,8 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
     fork.failedDisks = this.failedDisks;
     fork.slowedDisks = this.slowedDisks;
     fork.watcher = this.watcher;
-    fork.lasting = this.lasting;
+    fork.inForce = this.inForce;
+    fork.cutShort = this.cutShort;
     fork.untouched = this.untouched;
     fork.nextOrder = this.nextOrder;
     fork.outsideRow = this.outsideRow;

@@ -2,7 +2,7 @@
  * An ensemble that serves programs outside while it runs. Its time advances when the caller says so; between two calls nothing happens.
  * The same calls at the same times give the same run.
  */
-import { watchFaults } from '../../sim/faults/lastingFaults.ts';
+import { watchFaults } from '../../sim/faults/touches.ts';
 import { faultsIn } from '../../scenarios/run/faultCount.ts';
 import {
   forgetOld,

@@ -13,7 +13,7 @@ export function isNear(
 ): boolean {
   if (calm?.includes(server) !== true || states.stateOf(process) === null || states.isPaused(process))
     return false;
-  if (slow.includes(process) || held.some(({ ends }) => ends.includes(process))) return false;
+  if (slow.includes(process) || held.includes(process)) return false;
   const client = states.stateOf(process);
   if (client?.kind === 'client' && (client.faults?.isolations.length ?? 0) > 0) return false;
   const limitUs = bearableUs(asServer(states.stateOf(server)));

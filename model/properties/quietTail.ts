@@ -5,7 +5,6 @@
  * where some see each other and others do not, for one of them may call the rest to elections without end.
  */
 import type { Fault, Knowledge, ProcessId, ProcessStates, SeenObservation, Target } from '../../sim/index.ts';
-import { hindranceOf, isEnd, placeOf } from '../../sim/faults/fault.ts';
 import { targetsIn } from '../../sim/faults/targets.ts';
 import { disturbanceIn, type StallCommand } from '../client/faults/clientFault.ts';
 import type { Configuration } from '../configuration/configuration.ts';
@@ -16,6 +15,7 @@ import { bearableUs, slowedBy } from './slowServers.ts';
 import { isLag } from '../server/vocabulary.ts';
 import { equalValues } from '../../sim/data/equalValues.ts';
 import { mapped } from '../../sim/data/mapped.ts';
+import { allInForce } from '../../sim/faults/inForce.ts';
 
 /** What disturbs: faults, links that flap, processes that end themselves or stop voting; and starts, for whom to count on is known once they have read their disks; and other quorums. */
 export const DISTURBING = [
@@ -35,8 +35,10 @@ export interface QuietTail {
   sinceUs: number;
   /** Servers that have ever been slow, and were not settled since: what they do, or did then, may take longer than the bound knows. */
   slow: readonly ProcessId[];
-  /** Processes between which messages are held, lost or late, by the name of the trouble. */
-  held: readonly { readonly name: string; readonly ends: readonly ProcessId[] }[];
+  /** Servers whose names have ever failed to resolve, and were not settled since: others remember a failed lookup. */
+  unresolved: readonly ProcessId[];
+  /** Those, and the processes whose messages a fault in force holds or loses. */
+  held: readonly ProcessId[];
   /** The servers that are left to themselves and have a quorum; null: nothing is owed to anybody. */
   calm: readonly ProcessId[] | null;
   /** How long they may take until a leader is established, in microseconds. */
@@ -50,10 +52,20 @@ export interface QuietTail {
 /** With each disturbance the quiet begins again. */
 export const quietTail: Knowledge<QuietTail, ZabProcess> = {
   watches: DISTURBING,
-  init: () => ({ sinceUs: 0, slow: [], held: [], calm: null, boundUs: 0, disturbedIn: -1, onlyClient: null }),
-  copy: ({ sinceUs, slow, held, calm, boundUs, disturbedIn, onlyClient }) => ({
+  init: () => ({
+    sinceUs: 0,
+    slow: [],
+    unresolved: [],
+    held: [],
+    calm: null,
+    boundUs: 0,
+    disturbedIn: -1,
+    onlyClient: null,
+  }),
+  copy: ({ sinceUs, slow, unresolved, held, calm, boundUs, disturbedIn, onlyClient }) => ({
     sinceUs,
     slow,
+    unresolved,
     held,
     calm,
     boundUs,
@@ -70,6 +82,9 @@ export const quietTail: Knowledge<QuietTail, ZabProcess> = {
       const fault = seen.data as Fault;
       noteSlowness(tail, fault, states);
       if (fault.kind === 'settle') noteSettled(tail, fault.processes, states);
+      tail.held = tail.unresolved;
+      for (const { on } of allInForce(states, OF_MESSAGES))
+        tail.held = tail.held.concat(on.kind === 'move' ? on.process : [on.process, on.peer]);
     }
     tail.sinceUs = Math.max(tail.sinceUs, seen.atUs);
     const calm = calmServers(tail, states);
@@ -110,34 +125,16 @@ function isAgainstClient(fault: Fault): boolean {
 function noteSlowness(ghost: QuietTail, fault: Fault, states: ProcessStates<ZabProcess>): void {
   const slowed = slowedBy(fault, states);
   if (slowed.length > 0) ghost.slow = [...new Set([...ghost.slow, ...slowed])];
-  if (fault.kind === 'hold') {
-    const ends = [fault.from, fault.to].filter((end): end is ProcessId => typeof end === 'number');
-    ghost.held = [...ghost.held, { name: fault.name, ends: ends.length < 2 ? states.ids : ends }];
-  }
-  const trouble = lastingTrouble(fault);
-  if (trouble !== null) {
-    const others = ghost.held.filter(({ name }) => name !== trouble.name);
-    ghost.held = trouble.isOver ? others : [...others, { name: trouble.name, ends: trouble.ends }];
-  }
-  if (fault.kind === 'release') ghost.held = ghost.held.filter(({ name }) => name !== fault.name);
+  if (fault.kind === 'name' && typeof fault.process === 'number' && !ghost.unresolved.includes(fault.process))
+    ghost.unresolved = [...ghost.unresolved, fault.process];
 }
 
-/** Trouble on a link that `heal` does not end. What was forgotten, moved or not resolved can take minutes until a server notices. */
-function lastingTrouble(
-  fault: Fault,
-): { readonly name: string; readonly ends: readonly ProcessId[]; readonly isOver: boolean } | null {
-  if (placeOf(fault) !== 'network' || hindranceOf(fault) !== 'messages') return null;
-  const targets = targetsIn(fault);
-  return {
-    name: `${fault.kind} ${targets.join()}`,
-    ends: targets.filter((target) => typeof target === 'number'),
-    isOver: fault.kind !== 'name' && isEnd(fault),
-  };
-}
+/** What `heal` does not end. What was forgotten or moved can take minutes until a server notices. */
+const OF_MESSAGES = ['hold', 'loss', 'forget', 'move'] as const;
 
 function noteSettled(ghost: QuietTail, settled: readonly Target[], states: ProcessStates<ZabProcess>): void {
   ghost.slow = ghost.slow.filter((id) => !settled.includes(id));
-  ghost.held = ghost.held.filter(({ ends }) => !ends.some((id) => settled.includes(id)));
+  ghost.unresolved = ghost.unresolved.filter((id) => !settled.includes(id));
   ghost.sinceUs = states.underWayUntilUs();
 }
 
@@ -149,8 +146,7 @@ function calmServers({ slow, held }: QuietTail, states: ProcessStates<ZabProcess
     const server = asServer(states.stateOf(id));
     if (server !== null && !states.isPaused(id) && !isStoppedByDamage(server)) left.push(server);
   }
-  const isSlow = ({ id }: Readonly<Server>): boolean =>
-    slow.includes(id) || held.some(({ ends }) => ends.includes(id));
+  const isSlow = ({ id }: Readonly<Server>): boolean => slow.includes(id) || held.includes(id);
   while (left.length > 0) {
     const group = takeReachable(left, states);
     if (!group.some(isSlow) && hasQuorum(group) && areAllNear(group, states)) return group;

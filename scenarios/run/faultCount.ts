@@ -2,7 +2,7 @@
 import type { ClientDisturbed } from '../../model/server/sessions/observation.ts';
 import type { ZabProcess } from '../../model/index.ts';
 import { hindranceOf, isEnd } from '../../sim/faults/fault.ts';
-import { idleFaultsOf } from '../../sim/faults/lastingFaults.ts';
+import { idleFaultsOf } from '../../sim/faults/touches.ts';
 import { type Fault, type Property, property } from '../../sim/index.ts';
 import type { ZabRun } from './runWith.ts';
 

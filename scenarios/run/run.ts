@@ -3,7 +3,7 @@ import { properties, zab, type ZabProcess } from '../../model/index.ts';
 import { disturbanceIn } from '../../model/client/faults/clientFault.ts';
 import { forgetting } from '../../model/properties/forgetting.ts';
 import { hindranceOf } from '../../sim/faults/fault.ts';
-import { watchFaults } from '../../sim/faults/lastingFaults.ts';
+import { watchFaults } from '../../sim/faults/touches.ts';
 import type { Fault, Property, Trace } from '../../sim/index.ts';
 import type { Expectation, ResolvedScenario, RunDescription } from '../story/resolve/resolved.ts';
 import type { ScenarioWarning } from '../text/mistakes/scenarioError.ts';
@@ -19,6 +19,7 @@ import { instantOf, recorders, type RunParts, runWith, type ZabRun } from './run
 import { lateServersProperty } from './outages/lateServers.ts';
 import { withEndOf } from './steadyEnd.ts';
 import { chronicleProperty } from './chronicle.ts';
+import { cutShortWarnings } from './cutShort.ts';
 
 export interface RunOptions {
   /** Keeps the rows of the run. */
@@ -70,7 +71,7 @@ export function resultOf(scenario: ResolvedScenario, run: ZabRun): RunResult {
   const account = accountOf(scenario, run, { kept: scenario.run.inputs === undefined ? undefined : 0 });
   const verdict = verdictOf(account);
   const facts = factsOf(scenario, run);
-  const warnings = [...facts.warnings, ...judgedEarly(scenario.run, run)];
+  const warnings = [...facts.warnings, ...cutShortWarnings(scenario, run), ...judgedEarly(scenario.run, run)];
   return { ...facts, warnings, account, verdict, isOk: verdict === 'passed' };
 }
 

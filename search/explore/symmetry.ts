@@ -11,12 +11,12 @@ import { HEALTHY } from '../../sim/disk/diskCondition.ts';
 import type { ConnectionId, ProcessId } from '../../sim/index.ts';
 import { trueClock } from '../../sim/kernel/clock.ts';
 import type { Process } from '../../sim/kernel/process.ts';
-import { NO_FLAP } from '../../sim/network/linkState.ts';
 import { boundNames, leftOf } from './bound.ts';
 import { namesAmong } from './connectionNames.ts';
 import { addConnection, partOfEvent, partOfProcess, type ProcessPart, type ZabBranch } from './hashes.ts';
 import type { Cast } from './moves.ts';
 import { hash, type NameOf, NOTHING, Words } from './stateHash.ts';
+import { allInForce } from '../../sim/faults/inForce.ts';
 
 /** The name of each connection between the leader and an interchangeable learner. */
 const TO_LEADER = -3;
@@ -140,7 +140,7 @@ function steadyServer({ world }: ZabBranch, id: ProcessId): Server | null {
 }
 
 /** @returns Whether a fault of the story lasts, or has left a time-out that may end before the next ping. */
-function hasFaults({ kernel: { network, processes, nowUs } }: ZabBranch): boolean {
+function hasFaults({ kernel, kernel: { network, processes, nowUs } }: ZabBranch): boolean {
   const isFaulty = ({ isPaused, hangs, lie, clock, disk, timers }: Process): boolean =>
     isPaused ||
     hangs !== null ||
@@ -153,12 +153,8 @@ function hasFaults({ kernel: { network, processes, nowUs } }: ZabBranch): boolea
     );
   return (
     processes.some((process) => process !== undefined && isFaulty(process)) ||
-    network
-      .knownLinks()
-      .some(
-        ({ isCut, flap, holds, blockedPorts }) =>
-          isCut || flap !== NO_FLAP || holds.length + blockedPorts.length > 0,
-      ) ||
+    allInForce(kernel.states(), ['cut']).length > 0 ||
+    network.knownLinks().some(({ holds, blockedPorts }) => holds.length + blockedPorts.length > 0) ||
     network.openConnections().some(({ isForgotten, stops }) => isForgotten || stops.length > 0)
   );
 }

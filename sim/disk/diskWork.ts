@@ -8,6 +8,7 @@ import { drawLatency, isConstant, type Latency } from '../network/latency.ts';
 import type { Process } from '../kernel/process.ts';
 import type { DiskProfile } from '../kernel/worldSetting.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
+import { countDown, thing } from '../faults/inForce.ts';
 
 /** So many unsynced operations stay, however old: `explore` tells states apart by them, and not by the time. */
 const SHORT_LIST = 64;
@@ -93,7 +94,8 @@ export function completeLater(
   ticket: Ticket,
   failed: boolean,
 ): void {
-  if (world.untouched > 0) world.watcher?.onDisk(world, process.id, operation, failed);
+  if (world.untouched.length > 0) world.watcher?.onDisk(world, process.id, operation, failed);
+  if (failed) countDown(world, thing('fail', process.id, 0, operation));
   if (failed && !world.failedDisks.includes(process.id))
     world.failedDisks = [...world.failedDisks, process.id];
   const { condition } = process.disk;

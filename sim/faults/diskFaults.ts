@@ -1,5 +1,4 @@
 /** What goes wrong with a disk. Its process sees nothing of it before it uses the disk, or boots. */
-import type { DiskOperationKind } from '../disk/operation.ts';
 import { assert } from '../assert.ts';
 import {
   type Disk,
@@ -14,17 +13,35 @@ import { damageDisk } from '../disk/diskDamage.ts';
 import { diskAsOf, reallyOnDisk } from '../disk/earlierDisks.ts';
 import { withoutEntry } from '../disk/entries.ts';
 import { beginLife, kill } from '../kernel/life.ts';
-import { type DiskFault, diskHindranceOf, isSetBack } from './fault.ts';
+import {
+  type DiskFault,
+  diskHindranceOf,
+  type FaultOf,
+  isSetBack,
+  type Overlap,
+  type Thing,
+} from './fault.ts';
 import { equalValues } from '../data/equalValues.ts';
-import { assertPossible, type Latency } from '../network/latency.ts';
+import { assertPossible } from '../network/latency.ts';
 import type { Process } from '../kernel/process.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
+import type { ProcessId } from '../actor.ts';
+import { faultsOn, thing, valueOn } from './inForce.ts';
 
-export function disturbDisk(world: AnyWorld, process: Process, asked: DiskFault): void {
+export function disturbDisk(
+  world: AnyWorld,
+  process: Process,
+  asked: DiskFault,
+  overlap: Overlap | null,
+): void {
   const fault = dated(process, asked, world.nowUs);
-  const disk = diskAfter(process, fault);
-  const lies =
-    fault.kind === 'lie' || (process.lie !== null && fault.kind !== 'repair' && fault.kind !== 'wipe');
+  const disk =
+    diskHindranceOf(fault) === 'data'
+      ? diskAfter(process, fault)
+      : inCondition(process.disk, conditionBy(world, process.id, fault));
+  const lies = ['lie', 'repair', 'wipe'].includes(fault.kind)
+    ? valueOn(world, thing('lie', process.id), false)
+    : process.lie !== null;
   if (disk === process.disk && lies === (process.lie !== null)) return;
   const restarts = isSetBack(fault) && process.state !== null;
   if (restarts) kill(world, process);
@@ -35,7 +52,10 @@ export function disturbDisk(world: AnyWorld, process: Process, asked: DiskFault)
   if (!lies) process.lie = null;
   else if (diskHindranceOf(fault) === 'data')
     process.lie = { sinceUs: world.nowUs, durable: process.disk.durable };
-  world.addSeenRow(process.id, 'diskFault', world.currentRow, fault);
+  // Readers apply these rows in order, so the faults that last are stated again.
+  const lasting = new Set(overlap?.lasting.map((one) => (one.fault as FaultOf<'disk'>).disk));
+  for (const one of [fault, ...lasting])
+    world.addSeenRow(process.id, 'diskFault', world.currentRow, overlap === null ? one : { ...one, overlap });
   if (restarts) beginLife(world, process, undefined);
 }
 
@@ -88,7 +108,6 @@ function without(
 
 function diskAfter(process: Process, fault: DiskFault): Disk<unknown> {
   const { disk, state } = process;
-  const { condition } = disk;
   switch (fault.kind) {
     case 'flip':
       return damageDisk(disk, fault.what);
@@ -98,28 +117,25 @@ function diskAfter(process: Process, fault: DiskFault): Disk<unknown> {
       return withContents(disk, without(disk.contents, fault));
     case 'restore':
       return withContents(disk, diskAsOf(process, fault.asOfUs).contents);
-    case 'lie':
-    case 'revert':
-      return disk;
-    case 'slow':
-      return inCondition(disk, { slow: slowed(condition, fault.operations, fault.latency) });
-    case 'fail':
-      return inCondition(disk, { failing: withFailures(condition, fault.operations, fault.times) });
-    case 'repair':
-      // It ends all but what has an end of its own.
-      return inCondition(disk, {
-        ...HEALTHY,
-        slow: condition.slow,
-        isFull: condition.isFull,
-        isLogBroken: condition.isLogBroken,
-      });
-    case 'fill':
-      return inCondition(disk, { isFull: true });
-    case 'free':
-      return inCondition(disk, { isFull: false });
     default:
-      return fault satisfies never;
+      return disk;
   }
+}
+
+/** @returns The part of the disk's condition that a fault concerns, as the faults in force decide it. */
+function conditionBy(world: AnyWorld, id: ProcessId, fault: DiskFault): Partial<DiskCondition> {
+  const byOperation = <Value>(kind: 'slow' | 'fail', read: (on: Thing) => Value) =>
+    Object.fromEntries(faultsOn(world, thing(kind, id)).map(({ on }) => [on.part, read(on)]));
+  if (fault.kind === 'slow') {
+    if (fault.latency !== null) assertPossible(fault.latency);
+    return { slow: byOperation('slow', (on) => valueOn(world, on, null)) };
+  }
+  if (fault.kind === 'fill' || fault.kind === 'free')
+    return { isFull: valueOn(world, thing('fill', id), false) };
+  const times = (fault.kind === 'fail' ? fault.times : undefined) ?? 1;
+  assert(Number.isSafeInteger(times) && times > 0, 'a disk fails a whole number of times, at least once');
+  const counted = (left: number) => (Number.isFinite(left) ? left : 'all');
+  return { failing: byOperation('fail', (on) => counted(valueOn(world, on, 0))) };
 }
 
 /** @returns The same disk if that is its condition already. */
@@ -128,28 +144,4 @@ function inCondition<Stored>(disk: Disk<Stored>, changes: Partial<DiskCondition>
   const condition = Object.assign({ slow, failing, isFull, isLogBroken }, changes);
   if (equalValues(condition, disk.condition)) return disk;
   return withCondition(disk, equalValues(condition, HEALTHY) ? HEALTHY : condition);
-}
-
-function slowed(
-  { slow }: DiskCondition,
-  operations: readonly DiskOperationKind[],
-  latency: Latency | null,
-): DiskCondition['slow'] {
-  if (latency !== null) assertPossible(latency);
-  const others = Object.entries(slow).filter(([operation]) => !operations.some((one) => one === operation));
-  const changed = latency === null ? [] : operations.map((operation) => [operation, latency] as const);
-  return Object.fromEntries([...others, ...changed]);
-}
-
-function withFailures(
-  condition: DiskCondition,
-  operations: readonly DiskOperationKind[],
-  times: number | undefined,
-): DiskCondition['failing'] {
-  assert(
-    times === undefined || (Number.isSafeInteger(times) && times > 0),
-    'a disk fails a whole number of times, at least once',
-  );
-  const added = operations.map((operation) => [operation, times ?? 'all'] as const);
-  return { ...condition.failing, ...Object.fromEntries(added) };
 }

@@ -197,14 +197,72 @@ export interface FaultList {
   readonly isUntouched?: true;
 }
 
-/** The faults of one step, while any of them is in force. */
-export interface LastingFault {
+/**
+ * A fault that lasts for this many microseconds, or the fault that ends it when that time is `over`. Neither digests nor rows have this
+ * field: the times of the two faults show it.
+ */
+export type TimedFault = Fault & { readonly $for?: number | 'over' };
+
+/** A fault that has happened. */
+export interface Injected {
   readonly asked: Fault;
   /** With processes in the place of words. */
   readonly faults: readonly Fault[];
   readonly sinceUs: number;
   readonly row: number;
-  readonly isTouched: boolean;
+  /** When its time is over; infinite if it has no duration. */
+  readonly untilUs: number;
+  /** It ends only the faults whose time is over at `untilUs`. */
+  readonly isTimeUp: boolean;
+  readonly isIdle: boolean;
+}
+
+type OfLink = 'cut' | 'port' | 'delay' | 'loss' | 'hold' | 'forget';
+type OfHost = 'down' | 'pause' | 'hang' | 'command' | 'clock' | 'name' | 'move';
+
+/** What a fault can hinder for some time, such as the latency from one process to another. */
+export interface Thing {
+  readonly kind: OfLink | OfHost | 'slow' | 'fail' | 'fill' | 'lie';
+  readonly process: ProcessId;
+  /** The receiver of a link; otherwise 0. */
+  readonly peer: ProcessId;
+  /** A port, a thread, an operation of a disk or the name of a hold; null: any. */
+  readonly part: string | null;
+}
+
+export interface Effect {
+  readonly on: Thing;
+  /** Null frees the thing. */
+  readonly value: unknown;
+  /** The strongest fault on a thing decides. 0: it does not hinder at the moment, as a flap while its link is up. */
+  readonly strength: number;
+}
+
+/** An entry of the list of the faults in force. */
+export interface InForce extends Effect {
+  readonly fault: Fault;
+  readonly by: Injected;
+}
+
+type Shown = Pick<InForce, 'on' | 'fault'> & Pick<Injected, 'sinceUs'>;
+
+/** The field `overlap` in the row of a fault that does not have its whole effect, because others last. */
+export interface Overlap {
+  /** Whether the time of a fault is over, and that fault if it was still in force. */
+  readonly isEnd: boolean;
+  readonly ended: Shown | null;
+  /** The weakest first. */
+  readonly lasting: readonly Shown[];
+}
+
+export const overlapIn = (row: unknown): Overlap | undefined =>
+  (row as { readonly overlap?: Overlap }).overlap;
+
+/** A fault that another one has ended before its time; both as they were asked for. */
+export interface CutShort {
+  readonly fault: Fault;
+  readonly by: Fault;
+  readonly atUs: number;
 }
 
 export type FaultKind = Fault['kind'];

@@ -1,11 +1,11 @@
-/** A flapping link: it goes down, up, down, up … until it is done, or until another fault decides what becomes of the link. */
+/** A flapping link: it goes down, up, down, up … until it is done, or no longer in force. */
 import type { ProcessId } from '../actor.ts';
 import { assert } from '../assert.ts';
 import { EVENT, type PendingEvent } from '../kernel/event.ts';
-import type { FaultOf } from './fault.ts';
-import { onPair, setCut } from '../network/cutLinks.ts';
-import { NO_FLAP } from '../network/linkState.ts';
+import type { FaultOf, InForce } from './fault.ts';
+import { onPair, updateCut } from '../network/cutLinks.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
+import { faultsOf, setFaultsOf } from './inForce.ts';
 
 /** What each change of the link hands to the next. */
 interface Flapping {
@@ -22,7 +22,7 @@ export function flap(world: AnyWorld, { between, downUs, upUs, times }: FaultOf<
   );
   const fault = world.currentRow;
   onPair(world, between, (a, b) => {
-    for (const [from, to] of waysBetween(a, b)) setCut(world, from, to, true, fault);
+    for (const [from, to] of waysBetween(a, b)) updateCut(world, from, to);
     changeLater(world, a, b, fault, 'up', { downUs, upUs, left: times === undefined ? null : times - 1 });
   });
 }
@@ -32,7 +32,8 @@ export function flapAgain(
   world: AnyWorld,
   { process: a, peer: b, key: fault, name, payload }: PendingEvent,
 ): boolean {
-  const ways = waysBetween(a, b).filter(([from, to]) => world.network.flapOf(from, to) === fault);
+  const isOwn = ({ on, value }: InForce): boolean => on.kind === 'cut' && value === fault;
+  const ways = waysBetween(a, b).filter(([from]) => faultsOf(world, from).some(isOwn));
   if (ways.length === 0) return false;
   const { downUs, upUs, left } = payload as Flapping;
   const isDown = name === 'down';
@@ -50,7 +51,15 @@ export function flapAgain(
     cause: -1,
   });
   world.currentRow = fault;
-  for (const [from, to] of ways) setCut(world, from, to, isDown, isOver ? NO_FLAP : fault);
+  for (const [from, to] of ways) {
+    const changed = (one: InForce) => (isOver ? [] : { ...one, strength: Number(isDown) });
+    setFaultsOf(
+      world,
+      from,
+      faultsOf(world, from).flatMap((one) => (isOwn(one) ? changed(one) : one)),
+    );
+    updateCut(world, from, to);
+  }
   if (isDown) changeLater(world, a, b, fault, 'up', { downUs, upUs, left: left === null ? null : left - 1 });
   else if (!isOver) changeLater(world, a, b, fault, 'down', { downUs, upUs, left });
   return true;

@@ -1,10 +1,10 @@
 /** Faults that found nothing to act on. A test that relies on one has not happened. */
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 import { connectionsBetween } from '../network/forget.ts';
-import { NO_FLAP } from '../network/linkState.ts';
 import { changesContents } from './diskFaults.ts';
 import { diskHindranceOf, type Fault, placeOf, type Target } from './fault.ts';
 import { knownProcess, hasUnresolved } from './targets.ts';
+import { faultsOn, thing } from './inForce.ts';
 
 /**
  * The end of a fault is idle where it names a process or a link that has no such fault, since another one may still have it.
@@ -32,9 +32,7 @@ export function isIdle(world: AnyWorld, fault: Fault): boolean {
 function isWhole(world: AnyWorld, pair: readonly [Target, Target]): boolean {
   const [a = null, b = null] = pair.map((target) => knownProcess(world, target));
   if (a === null || b === null) return true;
-  const { network } = world;
-  const isOpen = (from: number, to: number): boolean =>
-    !network.isCut(from, to) && network.flapOf(from, to) === NO_FLAP;
+  const isOpen = (from: number, to: number): boolean => faultsOn(world, thing('cut', from, to)).length === 0;
   return isOpen(a, b) && isOpen(b, a) && !world.states().isHindered(a, b);
 }
 

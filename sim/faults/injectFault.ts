@@ -5,22 +5,34 @@ import { EVENT, type PendingEvent } from '../kernel/event.ts';
 import { losePower, withoutRenames, writtenBack } from '../disk/disk.ts';
 import { rememberDisk } from '../disk/earlierDisks.ts';
 import { disturbDisk, revealLie } from './diskFaults.ts';
-import type { Fault, FaultOf, Target, Unsynced } from './fault.ts';
+import {
+  type Fault,
+  type FaultOf,
+  type Injected,
+  type Overlap,
+  type Target,
+  type TimedFault,
+  TRUE_RATE_PPM,
+  type Unsynced,
+} from './fault.ts';
 import { flap } from './flap.ts';
 import { hold, release } from './holdFaults.ts';
-import { isIdle } from './idleFaults.ts';
-import { endHangs, hang } from '../kernel/hangs.ts';
-import { beginLife, endLife, kill } from '../kernel/life.ts';
+import { isIdle as findsNothing } from './idleFaults.ts';
+import { updateHangs } from '../kernel/hangs.ts';
+import { beginLife, endLife, kill, powerOn } from '../kernel/life.ts';
 import { disturbLinks } from './linkFaults.ts';
 import { hideName, move } from '../network/names.ts';
 import { pause, resume } from '../kernel/pauses.ts';
-import type { Process } from '../kernel/process.ts';
+import { NO_PROCESSES, type Process } from '../kernel/process.ts';
 import { drawBelow } from '../randomness/random.ts';
 import { settle } from './settle.ts';
 import { resolveTargets } from './resolveTargets.ts';
 import { knownProcess } from './targets.ts';
 import { changeClock } from '../kernel/timers.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
+import { enter, faultsOn, thing, valueOn } from './inForce.ts';
+import { effectsOf } from './faultEffects.ts';
+import { merged } from '../data/merged.ts';
 
 /**
  * A fault that finds nothing to act on (kill a server that is down, or the leader when there is no leader) changes nothing. The digest has it as it was
@@ -49,30 +61,49 @@ export function injectCaused(world: AnyWorld, event: PendingEvent): boolean {
   return true;
 }
 
-function applyFault(world: AnyWorld, asked: Fault, cause: number): void {
-  const faults = resolveTargets(world, asked);
-  if (faults.every((fault) => isIdle(world, fault)))
-    world.idleFaults = { fault: asked, before: world.idleFaults, count: faults.length };
-  else world.watcher?.begin(world, asked, faults);
-  for (const fault of faults) applyResolved(world, fault, cause);
-  world.watcher?.end(world, faults);
+function applyFault(world: AnyWorld, asked: TimedFault, cause: number): void {
+  const { $for: forUs = Number.POSITIVE_INFINITY } = asked;
+  const faults = resolveTargets(world, asked.$for === undefined ? asked : withoutDuration(asked));
+  const isTimeUp = forUs === 'over';
+  const untilUs = world.nowUs - world.lateUs + (isTimeUp ? 0 : forUs);
+  const isIdle = faults.every((fault) => findsNothing(world, fault) && !keepsDown(world, fault, untilUs));
+  const step = { asked, faults, sinceUs: world.nowUs, row: world.rowCount, untilUs, isTimeUp, isIdle };
+  if (isIdle) world.idleFaults = { fault: asked, before: world.idleFaults, count: faults.length };
+  else world.watcher?.begin(world, step);
+  for (const fault of faults) applyResolved(world, step, fault, cause);
+  if (world.untouched.length > 0 && asked.kind !== 'command') world.watcher?.end(world, step);
 }
 
-function applyResolved(world: AnyWorld, fault: Fault, cause: number): void {
-  world.currentRow = world.addSeenRow(0, 'fault', cause, fault);
+const withoutDuration = ({ $for: _for, ...fault }: TimedFault): Fault => fault;
+
+/** A process that another fault has stopped stays down until both are over. */
+const keepsDown = (world: AnyWorld, fault: Fault, untilUs: number): boolean =>
+  world.setting.combinesFaults &&
+  (fault.kind === 'kill' || fault.kind === 'powerOff') &&
+  faultsOn(world, thing('down', Number(fault.process))).some(({ by }) => by.untilUs !== untilUs);
+
+function applyResolved(world: AnyWorld, step: Injected, fault: Fault, cause: number): void {
+  const effects = effectsOf(world, fault);
+  const overlap = enter(world, step, fault, effects);
+  world.currentRow = world.addSeenRow(
+    0,
+    'fault',
+    cause,
+    overlap === null ? fault : merged(fault, { overlap }),
+  );
   switch (fault.kind) {
     case 'flap':
       return flap(world, fault);
     case 'hold':
-      return hold(world, fault);
+      return hold(world, fault, step.untilUs);
     case 'release':
-      return release(world, fault);
+      return release(world);
     case 'settle':
       return settle(world, fault);
     default: {
-      if (!('process' in fault)) return disturbLinks(world, fault);
+      if (!('process' in fault)) return disturbLinks(world, fault, effects);
       const id = knownProcess(world, fault.process);
-      if (id !== null) disturbProcess(world, world.ownProcess(id), fault);
+      if (id !== null) disturbProcess(world, world.ownProcess(id), fault, overlap);
     }
   }
 }
@@ -82,10 +113,12 @@ function disturbProcess(
   world: AnyWorld,
   process: Process,
   fault: Extract<Fault, { readonly process: Target }>,
+  overlap: Overlap | null,
 ): void {
   switch (fault.kind) {
     case 'start':
-      if (process.state === null) beginLife(world, process, fault.argument);
+      if (overlap === null && process.state === null) beginLife(world, process, fault.argument);
+      else if (overlap?.lasting.every((one) => one.fault.kind !== 'powerOff')) powerOn(world, process);
       return;
     case 'kill':
       return kill(world, process);
@@ -95,22 +128,25 @@ function disturbProcess(
       kill(world, process);
       return beginLife(world, process, fault.argument);
     case 'command':
-      return command(world, process, fault);
+      return command(world, process, fault, overlap);
     case 'disk':
       rememberDisk(process, world.nowUs);
-      return disturbDisk(world, process, fault.disk);
+      return disturbDisk(world, process, fault.disk, overlap);
     case 'pause':
       return pause(world, process);
     case 'resume':
-      return process.isPaused ? resume(world, process) : endHangs(world, process);
+      if (!process.isPaused) updateHangs(world, process);
+      else if (overlap === null) resume(world, process);
+      return;
     case 'hang':
-      return hang(world, process, fault);
+      return updateHangs(world, process);
     case 'move':
       return move(world, process);
     case 'name':
-      return hideName(world, process, fault.hiddenFrom);
+      return hideName(world, process, valueOn(world, thing('name', process.id), NO_PROCESSES));
     case 'clock': {
-      const { ratePpm = process.clock.ratePpm, jumpUs = 0 } = fault;
+      const { jumpUs = 0 } = fault;
+      const ratePpm = valueOn(world, thing('clock', process.id), TRUE_RATE_PPM);
       changeClock(world, process, ratePpm, jumpUs);
       world.addSeenRow(process.id, 'clockChange', world.currentRow, { ratePpm, jumpUs });
       return;
@@ -120,8 +156,15 @@ function disturbProcess(
   }
 }
 
-function command(world: AnyWorld, process: Process, { command: payload, about }: FaultOf<'command'>): void {
+function command(
+  world: AnyWorld,
+  process: Process,
+  { command: asked, about }: FaultOf<'command'>,
+  overlap: Overlap | null,
+): void {
   if (process.state === null) return;
+  const lasting = overlap?.lasting.map(({ fault }) => (fault as FaultOf<'command'>).command);
+  const payload = lasting === undefined ? asked : world.setting.actor.commands?.beside(asked, lasting);
   const peer = about === undefined ? null : knownProcess(world, about);
   const { id, incarnation } = process;
   world.queue.push({

@@ -5,12 +5,12 @@ import { disturbDisk } from './diskFaults.ts';
 import { equalValues } from '../data/equalValues.ts';
 import { EVENT } from '../kernel/event.ts';
 import type { DiskFault, FaultOf } from './fault.ts';
-import { releaseWhere } from './holdFaults.ts';
+import { release } from './holdFaults.ts';
 import { beginLife } from '../kernel/life.ts';
-import { forEachPair, processesOf, setCut } from '../network/cutLinks.ts';
-import { endHangs } from '../kernel/hangs.ts';
+import { forEachPair, processesOf, updateCut } from '../network/cutLinks.ts';
+import { updateHangs } from '../kernel/hangs.ts';
 import { resume } from '../kernel/pauses.ts';
-import { unblockPorts } from '../network/blockedPorts.ts';
+import { updatePorts } from '../network/blockedPorts.ts';
 import { NO_LOOKUPS, NO_PROCESSES, type Process } from '../kernel/process.ts';
 import { resetForgotten } from '../network/forget.ts';
 import { changeClock } from '../kernel/timers.ts';
@@ -26,16 +26,16 @@ export function settle(world: AnyWorld, fault: FaultOf<'settle'>): void {
   endDelays(world, settled);
   endLoss(world, settled);
   forEachPair(settled, (from, to) => {
-    setCut(world, from, to, false);
-    unblockPorts(world, from, to);
+    updateCut(world, from, to);
+    updatePorts(world, from, to);
   });
   for (const id of settled) {
     for (const other of apart) {
-      setCut(world, id, other, true);
-      setCut(world, other, id, true);
+      updateCut(world, id, other);
+      updateCut(world, other, id);
     }
   }
-  releaseWhere(world, (_name, from, to) => settled.includes(from) || settled.includes(to));
+  release(world);
   for (const id of settled) world.ownProcess(id).nameHiddenFrom = NO_PROCESSES;
   for (const id of settled) {
     const process = world.ownProcess(id);
@@ -45,7 +45,7 @@ export function settle(world: AnyWorld, fault: FaultOf<'settle'>): void {
       world.addSeenRow(id, 'clockChange', world.currentRow, { ratePpm: TRUE_RATE_PPM, jumpUs: 0 });
     }
     resume(world, process);
-    endHangs(world, process);
+    updateHangs(world, process);
     if (process.state === null) beginLife(world, process, undefined);
   }
 }
@@ -86,7 +86,7 @@ function repairDisk(world: AnyWorld, process: Process): void {
     { kind: 'repair' },
     { kind: 'free' },
   ];
-  for (const one of repairs) disturbDisk(world, process, one);
+  for (const one of repairs) disturbDisk(world, process, one, null);
 }
 
 /** What a trouble that is over may still delay: messages on slow links, operations of slow disks. Timers run as they should. */

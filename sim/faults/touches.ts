@@ -1,95 +1,93 @@
-/** Notes that a fault has touched something. These are called only while one is untouched, which is seldom. */
-import type { ProcessId } from '../actor.ts';
-import type { DiskOperationKind } from '../disk/operation.ts';
-import type { AnyWorld } from '../kernel/anyWorld.ts';
-import type { Fault, LastingFault } from './fault.ts';
+/** Whether each fault has touched anything: a packet, an event that had to wait, an operation of a disk. */
+import type { ProcessId, Vocabulary } from '../actor.ts';
+import type { AnyWorld, FaultWatcher } from '../kernel/anyWorld.ts';
+import type { World } from '../world.ts';
+import { type Fault, type FaultList, type InForce, type Injected, isEnd, TRUE_RATE_PPM } from './fault.ts';
+import { faultsOf } from './inForce.ts';
 import { targetsIn } from './targets.ts';
 
+/** @returns The same world. From now on, it and its forks keep track of that. */
+export function watchFaults<State, V extends Vocabulary>(world: World<State, V>): World<State, V> {
+  world.watcher = watcher;
+  return world;
+}
+
+const watcher: FaultWatcher = {
+  begin(world, step) {
+    if (step.faults.every((fault) => changesNothing(world, fault)))
+      world.idleFaults = { fault: step.asked, before: world.idleFaults };
+    if (step.faults.every((fault) => !isEnd(fault) && isWaitingToTouch(fault)))
+      world.untouched = [...world.untouched, step];
+  },
+  end(world, { faults }) {
+    // Thousands of clients can be paused, so a fault of one process looks only at the others of that process.
+    const only = faults.length === 1 ? processIn(faults) : null;
+    const isOver = (step: Injected): boolean =>
+      (only === null || step.faults.length > 1 || processIn(step.faults) === only) &&
+      !step.faults.flatMap(targetsIn).some((id) => faultsOf(world, Number(id)).some(({ by }) => by === step));
+    for (const step of world.untouched.filter(isOver)) {
+      world.idleFaults = withUntouched(world, world.idleFaults, step);
+      world.untouched = world.untouched.filter((one) => one !== step);
+    }
+  },
+  onPacket(world, from, to, port) {
+    // Over a link that is cut one way, the other way lacks its acknowledgements.
+    const stops = ({ on, strength }: InForce): boolean =>
+      on.kind === 'cut' ? strength > 0 : on.kind === 'port' && on.part === port;
+    touch(
+      world,
+      from,
+      (one) => one.on.peer === to && (stops(one) || one.on.kind === 'delay' || one.on.kind === 'loss'),
+    );
+    touch(world, to, (one) => one.on.peer === from && stops(one));
+  },
+  onWait: (world, id, thread) =>
+    touch(world, id, ({ on }) =>
+      thread === undefined ? on.kind === 'pause' : on.kind === 'hang' && on.part === thread,
+    ),
+  onDisk: (world, id, operation, fails) =>
+    touch(world, id, ({ on: { kind, part } }) => {
+      if (kind === 'lie') return operation === 'sync';
+      return kind === 'fill' ? fails : (kind === 'slow' || (kind === 'fail' && fails)) && part === operation;
+    }),
+};
+
+const processIn = ([fault]: readonly Fault[]) =>
+  fault !== undefined && 'process' in fault ? fault.process : null;
+
+function touch(world: AnyWorld, id: ProcessId, isMet: (fault: InForce) => boolean): void {
+  for (const one of faultsOf(world, id))
+    if (isMet(one) && world.untouched.includes(one.by))
+      world.untouched = world.untouched.filter((step) => step !== one.by);
+}
+
 /** Whether it does nothing until a packet, an event or an operation meets it. */
-export function isWaitingToTouch(fault: Fault): boolean {
+function isWaitingToTouch(fault: Fault): boolean {
   if (fault.kind === 'disk') return ['slow', 'fail', 'fill', 'lie'].includes(fault.disk.kind);
   if (fault.kind === 'clock') return (fault.jumpUs ?? 0) === 0;
   if ('process' in fault) return ['pause', 'hang', 'name'].includes(fault.kind);
   return 'ways' in fault || 'sides' in fault || 'among' in fault || fault.kind === 'flap';
 }
 
-/** @param port - Of the connection; without it, any. @returns Whether the fault disturbs what `from` sends to `to` now. */
-export function actsOnLink(
-  { network }: AnyWorld,
-  fault: Fault,
-  from: ProcessId,
-  to: ProcessId,
-  port?: string,
-): boolean {
-  if ('process' in fault || fault.kind === 'settle') return false;
-  const named = targetsIn(fault);
-  if (!named.includes(from) || !named.includes(to)) return false;
-  if (fault.kind === 'delay') return network.latencyOf(from, to) === fault.latency;
-  if (fault.kind === 'loss') return network.lossPpmOf(from, to) === fault.lossPpm;
-  if (fault.kind === 'cut' && fault.port !== undefined)
-    return [...network.blockedPorts(from, to), ...network.blockedPorts(to, from)].some(
-      (one) => one.port === fault.port && one.port === (port ?? one.port),
-    );
-  if (fault.kind === 'partition' && fault.sides.some((side) => side.includes(from) && side.includes(to)))
-    return false;
-  // Over a link that is cut one way, the other way lacks its acknowledgements.
-  return isWaitingToTouch(fault) && network.isCutEitherWay(from, to);
-}
+/** @returns The faults that found nothing to act on, and those that have touched nothing so far. */
+export const idleFaultsOf = <State, V extends Vocabulary>(world: World<State, V>): FaultList | null =>
+  world.untouched.reduce((list, one) => withUntouched(world, list, one), world.idleFaults);
 
-export const OF_SERVERS = '';
-
-/** Thousands of clients can be down or paused. So each has a group of its own, at which only its own faults and events look. */
-export function groupOf({ setting }: AnyWorld, faults: readonly Fault[]): string {
-  const [fault] = faults;
-  const id =
-    faults.length === 1 && (fault?.kind === 'kill' || fault?.kind === 'pause') ? fault.process : null;
-  return typeof id === 'number' && !setting.servers.includes(id) ? String(id) : OF_SERVERS;
-}
-
-const untouchedIn = (faults: readonly LastingFault[] = []): number =>
-  faults.filter(({ isTouched }) => !isTouched).length;
-
-export function setGroup(world: AnyWorld, group: string, faults: readonly LastingFault[]): void {
-  world.untouched += untouchedIn(faults) - untouchedIn(world.lasting.get(group));
-  world.lasting = faults.length === 0 ? world.lasting.delete(group) : world.lasting.replace(group, faults);
-}
-
-function touch(world: AnyWorld, isMet: (fault: Fault) => boolean, group = OF_SERVERS): void {
-  const isNew = ({ isTouched, faults }: LastingFault): boolean => !isTouched && faults.some(isMet);
-  const lasting = world.lasting.get(group);
-  if (lasting?.some(isNew) === true)
-    setGroup(
-      world,
-      group,
-      lasting.map((one) => (isNew(one) ? { ...one, isTouched: true } : one)),
-    );
-}
-
-/** A packet is sent, or is stopped on its way. */
-export const touchLink = (world: AnyWorld, from: ProcessId, to: ProcessId, port: string): void =>
-  touch(world, (fault) => actsOnLink(world, fault, from, to, port));
-
-/** An event waits for a process that is paused, or for one of its threads. */
-export function touchProcess(world: AnyWorld, id: ProcessId, thread?: string): void {
-  const isMet = (fault: Fault): boolean =>
-    thread === undefined
-      ? fault.kind === 'pause' && fault.process === id
-      : fault.kind === 'hang' && fault.process === id && (fault.thread ?? thread) === thread;
-  touch(world, isMet);
-  touch(world, isMet, String(id));
-}
-
-/** An operation is asked of a disk. */
-export const touchDisk = (
+function withUntouched(
   world: AnyWorld,
-  id: ProcessId,
-  operation: DiskOperationKind,
-  fails: boolean,
-): void =>
-  touch(world, (fault) => {
-    if (fault.kind !== 'disk' || fault.process !== id) return false;
-    const { disk } = fault;
-    if (disk.kind === 'lie') return operation === 'sync';
-    if (disk.kind === 'fill') return fails;
-    return 'operations' in disk && disk.operations.includes(operation) && (disk.kind === 'slow' || fails);
-  });
+  before: FaultList | null,
+  { asked, faults, sinceUs }: Injected,
+): FaultList | null {
+  // A clock or a name needs only time to pass.
+  const isTouched = faults.some(({ kind }) => kind === 'clock' || kind === 'name') && world.nowUs > sinceUs;
+  return isTouched ? before : { fault: asked, before, count: faults.length, isUntouched: true };
+}
+
+/** Whether it gives a link or a clock the true value that it has already: a loss of 0 %, a rate of 1. */
+function changesNothing({ network, processes }: AnyWorld, fault: Fault): boolean {
+  if (fault.kind === 'clock')
+    return isEnd(fault) && processes[Number(fault.process)]?.clock.ratePpm === TRUE_RATE_PPM;
+  if (fault.kind !== 'loss' || !isEnd(fault)) return false;
+  const [from, to] = [Number(fault.from), Number(fault.to)];
+  return network.lossPpmOf(from, to) === 0 && (fault.ways === 'one' || network.lossPpmOf(to, from) === 0);
+}

@@ -4,8 +4,7 @@
  * leave out what only these files use, and would no longer fit the interface.
  */
 import type { ProcessId, ProcessStates } from '../actor.ts';
-import type { SharedMap } from '../data/sharedMap.ts';
-import type { Fault, FaultList, LastingFault } from '../faults/fault.ts';
+import type { CutShort, FaultList, InForce, Injected } from '../faults/fault.ts';
 import type { Network } from '../network/network.ts';
 import type { Decisions } from '../randomness/decisions.ts';
 import type { Streams } from '../randomness/streams.ts';
@@ -17,11 +16,11 @@ import type { DiskOperationKind } from '../disk/operation.ts';
 import type { Hits } from '../faults/hits.ts';
 import type { WorldSetting } from './worldSetting.ts';
 
-/** Keeps `lasting` up to date. A world has one only if its run checks what its faults have done. */
+/** Keeps `untouched` up to date. A world has one only if its run checks what its faults have done. */
 export interface FaultWatcher {
   /** Before the faults of one step are applied, and after. */
-  begin(world: AnyWorld, asked: Fault, resolved: readonly Fault[]): void;
-  end(world: AnyWorld, applied: readonly Fault[]): void;
+  begin(world: AnyWorld, step: Injected): void;
+  end(world: AnyWorld, step: Injected): void;
   onPacket(world: AnyWorld, from: ProcessId, to: ProcessId, port: string): void;
   onWait(world: AnyWorld, id: ProcessId, thread?: string): void;
   onDisk(world: AnyWorld, id: ProcessId, operation: DiskOperationKind, fails: boolean): void;
@@ -37,9 +36,13 @@ export interface AnyWorld {
   failedDisks: readonly ProcessId[];
   slowedDisks: readonly ProcessId[];
   readonly watcher: FaultWatcher | null;
-  /** The faults that are in force, by `groupOf`, and how many of them have touched nothing so far. */
-  lasting: SharedMap<readonly LastingFault[]>;
-  untouched: number;
+  /** The faults in force, by process. Replaced, never edited. */
+  inForce: readonly (readonly InForce[])[];
+  /** Those that have touched nothing so far. */
+  untouched: readonly Injected[];
+  cutShort: readonly CutShort[];
+  /** How much later than planned the current step happens: a replay by meaning moves its steps. */
+  readonly lateUs: number;
   /** Rows of the trace so far, whether or not they are kept. */
   readonly rowCount: number;
   /** Row of the event that is being executed: the cause of everything it does. */

@@ -25,7 +25,7 @@ export function giveToProcess(world: AnyWorld, event: PendingEvent): boolean {
   if (event.kind === EVENT.disk && event.name === 'sync' && event.payload !== DISK_FAILED)
     process.disk = syncDisk(process.disk, event.key);
   if (process.isPaused || process.backlog.length > 0) {
-    if (world.untouched > 0) world.watcher?.onWait(world, process.id);
+    if (world.untouched.length > 0) world.watcher?.onWait(world, process.id);
     process.backlog = process.backlog.push(event);
     return false;
   }

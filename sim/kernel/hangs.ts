@@ -1,31 +1,24 @@
 /** One thread of a process stops, the others do not. The protocol says which events are that thread's; they wait. */
 import type { ThreadInput } from '../actor.ts';
 import { Backlog } from '../data/backlog.ts';
-import type { FaultOf } from '../faults/fault.ts';
 import type { AnyWorld } from './anyWorld.ts';
 import { EVENT, type PendingEvent } from './event.ts';
 import { drainProcessAt } from './pauses.ts';
-import type { Hang, Process } from './process.ts';
+import type { Process } from './process.ts';
+import { faultsOn, thing } from '../faults/inForce.ts';
 
-export function hang(world: AnyWorld, process: Process, { thread: named, isOver }: FaultOf<'hang'>): void {
-  const { threads } = world.setting.actor;
-  if (process.state === null || threads === undefined) return;
-  const isByDefault = named === undefined;
-  if (isOver)
-    return endHangs(world, process, (one) => (isByDefault ? one.isByDefault : one.thread === named));
-  const thread = named ?? threads.byDefault(process.state);
-  const hangs = process.hangs ?? [];
-  if (hangs.some((one) => one.thread === thread)) return;
-  process.hangs = [...hangs, { thread, isByDefault, waiting: Backlog.empty() }];
-  world.addSeenRow(process.id, 'hang', world.currentRow, { thread, isOver: false });
-}
-
-/** What has waited for these threads is handed over in order, as after a pause. */
-export function endHangs(world: AnyWorld, process: Process, isEnding = (_hang: Hang) => true): void {
-  const ending = process.hangs?.filter(isEnding) ?? [];
-  if (ending.length === 0) return;
-  const left = process.hangs?.filter((one) => !isEnding(one)) ?? [];
+/** Threads hang and continue as the faults in force say. What has waited for a thread is handed over in order, as after a pause. */
+export function updateHangs(world: AnyWorld, process: Process): void {
+  const threads = new Set(faultsOn(world, thing('hang', process.id)).flatMap(({ on }) => on.part ?? []));
+  const ending = process.hangs?.filter(({ thread }) => !threads.has(thread)) ?? [];
+  const left = process.hangs?.filter(({ thread }) => threads.has(thread)) ?? [];
+  for (const thread of threads) {
+    if (left.some((one) => one.thread === thread)) continue;
+    left.push({ thread, waiting: Backlog.empty() });
+    world.addSeenRow(process.id, 'hang', world.currentRow, { thread, isOver: false });
+  }
   process.hangs = left.length === 0 ? null : left;
+  if (ending.length === 0) return;
   for (const { thread } of ending)
     world.addSeenRow(process.id, 'hang', world.currentRow, { thread, isOver: true });
   const { backlog } = process;
@@ -43,7 +36,7 @@ export function waitsForThread(world: AnyWorld, process: Process, event: Pending
   process.hangs = process.hangs.map((one) =>
     one.thread === thread ? { ...one, waiting: one.waiting.push(event) } : one,
   );
-  if (world.untouched > 0) world.watcher?.onWait(world, process.id, String(thread));
+  if (world.untouched.length > 0) world.watcher?.onWait(world, process.id, String(thread));
   return true;
 }
 

@@ -16,6 +16,7 @@ import { abandonSave } from '../disk/diskWork.ts';
 import { rememberDisk } from '../disk/earlierDisks.ts';
 import { NOTHING_DRAWN, type Process } from './process.ts';
 import type { AnyWorld } from './anyWorld.ts';
+import { endFaultsOfLife } from '../faults/inForce.ts';
 
 /**
  * Starts a process that is down; its first input is `boot`.
@@ -45,7 +46,12 @@ export function beginLife(world: AnyWorld, process: Process, argument: unknown):
     payload: null,
     cause: row,
   });
-  if (process.isHostUp) return;
+  powerOn(world, process);
+}
+
+export function powerOn(world: AnyWorld, process: Process): void {
+  const { id, isHostUp } = process;
+  if (isHostUp) return;
   process.isHostUp = true;
   for (const peer of world.setting.ids) if (peer !== id) releaseHeldSegments(world, peer, id);
 }
@@ -68,6 +74,7 @@ export function endLife(world: AnyWorld, process: Process, peers: 'reset' | 'sil
   if (peers === 'reset') abandonSave(world, process);
   process.disk = withoutRenames(process.disk);
   process.state = null;
+  endFaultsOfLife(world, id);
   process.isPaused = false;
   process.hangs = null;
   process.timers = [];

@@ -88,10 +88,8 @@ export interface Lookup {
 }
 
 /** A thread that hangs, and the events that wait for it. */
-export interface Hang {
+interface Hang {
   readonly thread: string;
-  /** The fault has named no thread. */
-  readonly isByDefault: boolean;
   readonly waiting: Backlog<PendingEvent>;
 }
 

@@ -7,6 +7,7 @@ import { connectionsBetween } from './forget.ts';
 import { probeLater } from './keepAlive.ts';
 import type { BlockedPort } from './linkState.ts';
 import { releaseHeldSegments, sendSegment } from './sendSegments.ts';
+import { thing, valueOn } from '../faults/inForce.ts';
 
 const connectionsTo = (
   world: AnyWorld,
@@ -18,7 +19,7 @@ const connectionsTo = (
 
 /** A firewall that refuses answers the next packet of an open connection with a reset; here both ends read it at once. */
 export function blockPort(world: AnyWorld, from: ProcessId, to: ProcessId, blocked: BlockedPort): void {
-  unblockPorts(world, from, to, blocked.port);
+  unblockPorts(world, from, to, (port) => port === blocked.port);
   const link = world.network.ownLink(from, to, world.token);
   link.blockedPorts = [...link.blockedPorts, blocked];
   for (const connection of connectionsTo(world, from, to, blocked.port)) {
@@ -32,10 +33,22 @@ export function blockPort(world: AnyWorld, from: ProcessId, to: ProcessId, block
   }
 }
 
-/** @param only - One port; by default all. */
-export function unblockPorts(world: AnyWorld, from: ProcessId, to: ProcessId, only?: string): void {
+/** A fault has ended. Each blocked port opens, or stays blocked as the remaining faults say. */
+export function updatePorts(world: AnyWorld, from: ProcessId, to: ProcessId): void {
+  const refusesAt = (port: string) => valueOn<boolean | null>(world, thing('port', from, to, port), null);
+  unblockPorts(world, from, to, (port) => refusesAt(port) === null);
+  for (const { port, refuses } of world.network.blockedPorts(from, to))
+    if (refusesAt(port) !== refuses) blockPort(world, from, to, { port, refuses: !refuses });
+}
+
+function unblockPorts(
+  world: AnyWorld,
+  from: ProcessId,
+  to: ProcessId,
+  opens: (port: string) => boolean,
+): void {
   const all = world.network.blockedPorts(from, to);
-  const opened = all.filter(({ port }) => only === undefined || port === only);
+  const opened = all.filter(({ port }) => opens(port));
   if (opened.length === 0) return;
   world.network.ownLink(from, to, world.token).blockedPorts = all.filter((one) => !opened.includes(one));
   for (const { port } of opened)

@@ -7,6 +7,7 @@ import type { PendingEvent } from '../kernel/event.ts';
 export interface Stop {
   /** Of the fault that holds it. */
   readonly name: string;
+  readonly untilUs: number;
   readonly to: ProcessId;
   /** Of the message as a pending event. */
   readonly order: number;

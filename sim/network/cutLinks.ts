@@ -4,24 +4,14 @@ import { connectionsBetween } from './forget.ts';
 import { probeLater } from './keepAlive.ts';
 import { releaseHeldSegments } from './sendSegments.ts';
 import type { Target } from '../faults/fault.ts';
-import { NO_FLAP } from './linkState.ts';
 import { knownProcess } from '../faults/targets.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
+import { thing, valueOn } from '../faults/inForce.ts';
 
-/**
- * Cuts or heals what `from` sends to `to`. The newest fault decides: a link that flapped stops flapping.
- *
- * @param flap - The fault by which the link flaps from now on.
- */
-export function setCut(
-  world: AnyWorld,
-  from: ProcessId,
-  to: ProcessId,
-  isCut: boolean,
-  flap = NO_FLAP,
-): void {
+/** Cuts or heals what `from` sends to `to`, as the faults in force say. */
+export function updateCut(world: AnyWorld, from: ProcessId, to: ProcessId): void {
   const { network } = world;
-  network.setFlap(from, to, flap, world.token);
+  const isCut = valueOn<unknown>(world, thing('cut', from, to), null) !== null;
   if (network.isCut(from, to) === isCut) return;
   network.setCut(from, to, isCut, world.token);
   world.addSeenRow(0, isCut ? 'linkCut' : 'linkHeal', world.currentRow, { from, to });

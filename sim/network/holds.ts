@@ -18,9 +18,9 @@ export function stopAtHeld(
   for (const hold of holds) {
     const fits = hold.where === undefined || hasFields(message, hold.where);
     if (!fits) left.push(hold);
-    else if (hold.left > 1) left.push({ name: hold.name, where: hold.where, left: hold.left - 1 });
+    else if (hold.left > 1) left.push({ ...hold, left: hold.left - 1 });
     else {
-      connection.stops = [...connection.stops, { name: hold.name, to, order }];
+      connection.stops = [...connection.stops, { name: hold.name, untilUs: hold.untilUs, to, order }];
       const { name } = hold;
       world.addSeenRow(0, 'messageHeld', cause, { name, from, to, connection: connection.id, message });
     }

@@ -88,6 +88,16 @@ export function longestUs(latency: Latency): number {
   }
 }
 
+/** @returns Its mean, in microseconds. */
+export function meanUs(latency: Latency): number {
+  if (latency.kind === 'constant') return latency.us;
+  if (latency.kind === 'uniform') return (latency.minUs + latency.maxUs) / 2;
+  if (latency.kind === 'exponential') return (latency.minUs ?? 0) + latency.meanUs;
+  if (latency.kind === 'heavyTailed') return 2 * latency.minUs;
+  const { fast, slow, slowPpm } = latency;
+  return ((fast[0] + fast[1]) * (1_000_000 - slowPpm) + (slow[0] + slow[1]) * slowPpm) / 2_000_000;
+}
+
 /** @returns Whether drawing from it needs a stream at all. */
 export const isConstant = (latency: Latency): latency is Extract<Latency, { kind: 'constant' }> =>
   latency.kind === 'constant';

@@ -6,6 +6,8 @@ import type { Stream } from '../randomness/random.ts';
 /** A message that is to be held when it is sent. */
 export interface Hold {
   readonly name: string;
+  /** Of its fault. Two faults can hold messages under one name. */
+  readonly untilUs: number;
   /** Fields it has; undefined: whatever it is. */
   readonly where: Readonly<Record<string, unknown>> | undefined;
   /** How many that fit are still to be sent, itself counted. */
@@ -20,7 +22,6 @@ export interface BlockedPort {
 
 export const NO_PORTS: readonly BlockedPort[] = [];
 export const NO_HOLDS: readonly Hold[] = [];
-export const NO_FLAP = -1;
 
 /** One direction between two processes, with its own stream of randomness (seeded at the first draw). */
 export interface Link extends Stream {
@@ -31,15 +32,13 @@ export interface Link extends Stream {
   /** Parts per million of the packets that are lost. */
   lossPpm: number;
   isSeeded: boolean;
-  /** The fault by which it flaps: the row of that; `NO_FLAP` if it does not. */
-  flap: number;
   /** Which of the messages that are still to be sent will be held. Replaced, never edited. */
   holds: readonly Hold[];
   /** Replaced, never edited. */
   blockedPorts: readonly BlockedPort[];
 }
 
-type EndedSeparately = 'latency' | 'isCut' | 'flap' | 'holds' | 'blockedPorts';
+type EndedSeparately = 'latency' | 'isCut' | 'holds' | 'blockedPorts';
 
 /** What `settle` gives the other fields that faults set. */
 export const UNDISTURBED: Omit<Link, keyof Stream | 'from' | 'to' | 'isSeeded' | EndedSeparately> = {
@@ -58,7 +57,6 @@ export const copyLink = (link: Link, owner: object): Link => ({
   isCut: link.isCut,
   lossPpm: link.lossPpm,
   isSeeded: link.isSeeded,
-  flap: link.flap,
   holds: link.holds,
   blockedPorts: link.blockedPorts,
 });
@@ -75,7 +73,6 @@ export const newLink = (from: ProcessId, to: ProcessId, latency: Latency, owner:
   isCut: false,
   lossPpm: 0,
   isSeeded: false,
-  flap: NO_FLAP,
   holds: NO_HOLDS,
   blockedPorts: NO_PORTS,
 });

@@ -9,7 +9,6 @@ import {
   type Hold,
   type Link,
   newLink,
-  NO_FLAP,
   NO_HOLDS,
   NO_PORTS,
 } from './linkState.ts';
@@ -139,15 +138,6 @@ export class Network {
     if (this.isCut(from, to) === isCut) return;
     this.ownLink(from, to, owner).isCut = isCut;
     this.cutCount += isCut ? 1 : -1;
-  }
-
-  /** @returns The fault by which a link flaps, `NO_FLAP` if it does not. */
-  flapOf(from: ProcessId, to: ProcessId): number {
-    return this.links[this.placeOf(from, to)]?.flap ?? NO_FLAP;
-  }
-
-  setFlap(from: ProcessId, to: ProcessId, flap: number, owner: object): void {
-    if (this.flapOf(from, to) !== flap) this.ownLink(from, to, owner).flap = flap;
   }
 
   setHolds(from: ProcessId, to: ProcessId, holds: readonly Hold[], owner: object): void {

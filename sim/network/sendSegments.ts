@@ -34,7 +34,7 @@ export function sendSegment(
 ): void {
   const isInitiator = from === connection.initiator;
   const to = isInitiator ? connection.acceptor : connection.initiator;
-  if (world.untouched > 0) world.watcher?.onPacket(world, from, to, connection.port);
+  if (world.untouched.length > 0) world.watcher?.onPacket(world, from, to, connection.port);
   const link = world.network.ownLinkForLatency(from, to, world.token);
   let arrivalUs = world.nowUs + drawLatency(link.latency, link);
   if (link.lossPpm > 0) arrivalUs += retransmissionUs(world, link, kind);
@@ -127,7 +127,7 @@ export function giveUpLater(world: AnyWorld, segment: PendingEvent, order: numbe
 export function holdSegment(world: AnyWorld, event: PendingEvent): void {
   const connection = world.network.ownConnection(event.key, world.token);
   if (connection === undefined) return;
-  if (world.untouched > 0) world.watcher?.onPacket(world, event.peer, event.process, connection.port);
+  if (world.untouched.length > 0) world.watcher?.onPacket(world, event.peer, event.process, connection.port);
   const isForAcceptor = event.process === connection.acceptor;
   const held = isForAcceptor ? connection.heldForAcceptor : connection.heldForInitiator;
   if (held.length === 0) giveUpLater(world, event, world.takeOrder());

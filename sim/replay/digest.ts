@@ -135,7 +135,7 @@ function sortFields(keys: string[], values: unknown[]): number {
   for (let index = 0; index < keys.length; index++) {
     const key = keys[index] as string;
     const value = values[index];
-    if (value === undefined) continue;
+    if (value === undefined || key === '$for') continue; // See `TimedFault`.
     let hole = count++;
     for (; hole > 0 && (keys[hole - 1] as string) > key; hole--) {
       keys[hole] = keys[hole - 1] as string;

@@ -82,6 +82,8 @@ export interface DisturbCommand {
   readonly do: 'disturb';
   readonly client: ClientName;
   readonly fault: ClientFault;
+  /** Of `rejoin`: the isolations whose time is not over. */
+  readonly keeps?: readonly DisturbCommand[];
 }
 
 /** For a server: its log writer waits, as in a slow fsync, until each stall has ended. */

@@ -20,6 +20,7 @@ import { type ClientLink, isNamed, linkOf, linksOf, requestAt, sessionsOf } from
 import { type FaultState, type Isolation, noFaults } from './faultState.ts';
 import { fitsPattern, isSuccess, isUnder, operationOf, parentOf, pathsOf } from './requestPattern.ts';
 import { route } from './routes.ts';
+import { equalValues } from '../../../sim/data/equalValues.ts';
 
 type ClientInput = Input<ZabVocabulary>;
 type Handler = (self: Client, input: ClientInput, out: ClientOutbox) => void;
@@ -249,7 +250,7 @@ export class Tap {
     this.change({ late: [...others, { ...write, leftServer: null, wasSought: write.wasSought || seeks }] });
   }
 
-  private disturb({ client, fault }: DisturbCommand, peer: ProcessId): void {
+  private disturb({ client, fault, keeps = [] }: DisturbCommand, peer: ProcessId): void {
     const { faults } = this;
     const links = linksOf(this.self).filter((link) => isNamed(link, client));
     switch (fault.kind) {
@@ -282,7 +283,7 @@ export class Tap {
           this.expire(client);
         return;
       case 'rejoin':
-        return this.rejoin(client);
+        return this.rejoin(client, keeps);
       case 'expire':
         return this.expire(client);
       case 'move':
@@ -300,12 +301,17 @@ export class Tap {
     this.out.cause({ kind: 'command', process: this.self.id, command }, expiresAfterUs);
   }
 
-  private rejoin(name: ClientName): void {
+  private rejoin(name: ClientName, keeps: readonly DisturbCommand[]): void {
     const { isolations, held } = this.faults;
     const ended = isolations.filter(({ client }) => name === 'all' || client === name);
+    for (const { client, fault } of keeps) {
+      const index = ended.findIndex((one) => equalValues(one, { ...fault, client, sinceUs: one.sinceUs }));
+      if (index >= 0) ended.splice(index, 1);
+    }
     this.change({ isolations: isolations.filter((one) => !ended.includes(one)), held: [] });
     for (const { client, expires } of ended) {
-      this.report(client, 'rejoin');
+      if (!this.faults.isolations.some((one) => one.client === client || one.client === 'all'))
+        this.report(client, 'rejoin');
       if (expires) this.expire(client);
     }
     for (const { connection, message, isToClient } of held) {

@@ -49,9 +49,7 @@ export function areClear(one: ProcessId, other: ProcessId, scene: Scene): boolea
   if (a === null || b === null || !states.isLinked(one, other) || !states.isLinked(other, one)) return false;
   if (a.syncProcessor.stalls.length + b.syncProcessor.stalls.length > 0) return false;
   if (scene.hasBlockedPorts && states.isHindered(one, other)) return false;
-  return (
-    quiet.held.length === 0 || !quiet.held.some(({ ends }) => ends.includes(one) || ends.includes(other))
-  );
+  return quiet.held.length === 0 || !(quiet.held.includes(one) || quiet.held.includes(other));
 }
 
 /** @returns How long two servers that are clear may need for a synchronisation, or for any shorter exchange. */

@@ -10,12 +10,11 @@ import {
   type Property,
   property,
 } from '../../../sim/index.ts';
-import { diskHindranceOf, hindranceOf, isEnd, TRUE_RATE_PPM } from '../../../sim/faults/fault.ts';
-import { targetsIn } from '../../../sim/faults/targets.ts';
+import { diskHindranceOf, TRUE_RATE_PPM } from '../../../sim/faults/fault.ts';
 import { CONDITIONS } from '../chronicle.ts';
+import { allInForce } from '../../../sim/faults/inForce.ts';
 
 interface Slowing {
-  readonly name: string;
   /** The longest usual delay; null if it has no bound. */
   readonly us: number | null;
   /** It has happened once, and nothing ends it: it has left dead connections or addresses, which servers may notice. */
@@ -39,6 +38,8 @@ export interface Conditions {
   moved: readonly ProcessId[];
   /** Each fault that slows a server or a link, and has not ended. */
   slowing: readonly Slowing[];
+  /** The row of the last `settle`. */
+  settledRow: number;
   hasServed: boolean;
   /** When a leader was last established, or a process last ended. */
   changedUs: number;
@@ -73,16 +74,18 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
     refused: [],
     moved: [],
     slowing: [],
+    settledRow: -1,
     hasServed: false,
     changedUs: 0,
   }),
   copy: (conditions) => ({ ...conditions }),
-  observe(known, { kind, process, atUs, data }, states) {
+  observe(known, { kind, process, atUs, data, row }, states) {
     if (known.damaged.includes(process) && readsDamage(kind, data))
       known.reread = including(known.reread, process);
     if (kind === 'fault') {
       const fault = data as Fault;
-      known.slowing = slowingAfter(known.slowing, fault);
+      if (fault.kind === 'settle') known.settledRow = row;
+      if (fault.kind !== 'command') known.slowing = slowingIn(states, known.settledRow);
       if (fault.kind === 'settle') known.moved = [];
       else if (fault.kind === 'move' && typeof fault.process === 'number')
         known.moved = including(known.moved, fault.process);
@@ -119,29 +122,16 @@ export function refusesData(id: ProcessId, states: ProcessStates<ZabProcess>): b
   return isFull || Object.keys(failing).length > 0;
 }
 
-function slowingAfter(slowing: readonly Slowing[], fault: Fault): readonly Slowing[] {
-  // Servers that it leaves out are cut off, which is a fault of its own.
-  if (fault.kind === 'settle') return [];
-  const change = slowingBy(fault);
-  if (change === null) return slowing;
-  const [name, us] = change;
-  const isPast = fault.kind === 'forget' || fault.kind === 'move';
-  return [...slowing.filter((one) => one.name !== name), ...(us === 0 ? [] : [{ name, us, isPast }])];
-}
+/** @param settledRow - Servers that `settle` leaves out are cut off, which is a fault of its own. */
+const slowingIn = (states: ProcessStates<ZabProcess>, settledRow: number): readonly Slowing[] =>
+  allInForce(states, SLOWING)
+    .filter(({ by }) => by.row > settledRow)
+    .map(({ on: { kind }, value }) => ({
+      us: kind === 'delay' || kind === 'slow' ? usualUsMax(value as Latency) : null,
+      isPast: kind === 'forget' || kind === 'move',
+    }));
 
-/** @returns A delay of 0 ends the fault of that name. */
-function slowingBy(fault: Fault): readonly [name: string, us: number | null] | null {
-  if (fault.kind === 'hold' || fault.kind === 'release')
-    return [`hold ${fault.name}`, isEnd(fault) ? 0 : null];
-  if (fault.kind === 'clock' || !['messages', 'speed'].includes(hindranceOf(fault))) return null;
-  const name = `${fault.kind} ${targetsIn(fault).join()} ${'ways' in fault ? fault.ways : ''}`;
-  if (fault.kind === 'delay') return [name, delayOf(fault.latency)];
-  if (fault.kind === 'disk' && fault.disk.kind === 'slow')
-    return [name + fault.disk.operations.join(), delayOf(fault.disk.latency)];
-  return [name, isEnd(fault) ? 0 : null];
-}
-
-const delayOf = (latency: Latency | null): number => (latency === null ? 0 : usualUsMax(latency));
+const SLOWING = ['delay', 'slow', 'loss', 'hold', 'hang', 'name', 'forget', 'move'] as const;
 
 /** @returns Undefined for a run that is not checked. */
 export const conditionsOf = (run: { ghostOf(name: string): unknown }): Readonly<Conditions> | undefined =>

@@ -3,7 +3,7 @@ import { disturbanceIn, type LaterFault } from '../../../model/client/faults/cli
 import { pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import { takesZxid } from '../../../model/client/outcomes/replies.ts';
 import { type Fault, type FaultOf, hindranceOf, isEnd, type Target } from '../../../sim/faults/fault.ts';
-import { idleFaultsOf } from '../../../sim/faults/lastingFaults.ts';
+import { idleFaultsOf } from '../../../sim/faults/touches.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { isRequest, isService } from '../../story/resolve/clients.ts';
 import type { Expectation, ResolvedScenario, RunDescription } from '../../story/resolve/resolved.ts';

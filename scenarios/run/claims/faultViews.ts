@@ -1,27 +1,12 @@
 /** The faults in force, by the verbs of stories. */
-import type { ZabProcess, ZabVocabulary } from '../../../model/index.ts';
 import type { Target } from '../../../sim/faults/fault.ts';
 import { faultsInForce } from '../../../sim/faults/lastingFaults.ts';
 import { targetsIn } from '../../../sim/faults/targets.ts';
-import type { Fault, World } from '../../../sim/index.ts';
+import type { Fault } from '../../../sim/index.ts';
 import { verbsOfFaults } from '../../story/resolve/verbsOfFaults.ts';
 import { FAULT, type FaultView } from '../ensembleView.ts';
 import { serverAt, type ZabStates } from '../serverFacts.ts';
-
-const verbs: Readonly<Record<string, FaultView['kind']>> = {
-  loss: 'dropPackets',
-  move: 'newAddress',
-  name: 'loseName',
-  slow: 'slowDisk',
-  fail: 'failDisk',
-  fill: 'fillDisk',
-  lie: 'ignoreSyncs',
-};
-
-function verbOf(fault: Fault): FaultView['kind'] {
-  const kind = fault.kind === 'disk' ? fault.disk.kind : fault.kind;
-  return verbs[kind] ?? (kind as FaultView['kind']);
-}
+import { verbOf } from '../narration/faultText.ts';
 
 /** The servers that a step has named. Of the links of `slow` that is the sender, and of those of `blockPort` the receiver. */
 function namedBy(fault: Fault, verb: string | undefined): readonly Target[] {
@@ -40,21 +25,20 @@ export function faultViewsOf(
   const add = (view: FaultView): void => {
     if (view.servers.length > 0 && !faults.some((other) => isSame(view, other))) faults.push(view);
   };
-  // The states of a run are its world.
-  for (const { asked, fault, sinceUs } of faultsInForce(states as World<ZabProcess, ZabVocabulary>)) {
-    const verb = verbsOfFaults.get(asked);
+  for (const { fault, by } of faultsInForce(states)) {
+    const verb = verbsOfFaults.get(by.asked);
     const named = namedBy(fault, verb);
     add({
-      kind: verb ?? verbOf(fault),
+      kind: verb ?? (verbOf(fault) as FaultView['kind']),
       servers: ids.filter((id) => named.includes(id)),
-      sinceMs: sinceUs / 1_000,
+      sinceMs: by.sinceUs / 1_000,
     });
   }
+  // A setting of the ensemble can make a server lag without any step.
   for (const id of ids) {
-    if ((serverAt(states, id)?.lagUs ?? 0) === 0) continue;
-    const { sinceMs = atUs / 1_000 } =
-      before.find(({ kind, servers }) => kind === 'lag' && servers[0] === id) ?? {};
-    add({ kind: 'lag', servers: [id], sinceMs });
+    const isLag = ({ kind, servers }: FaultView): boolean => kind === 'lag' && servers[0] === id;
+    if ((serverAt(states, id)?.lagUs ?? 0) > 0 && !faults.some(isLag))
+      add({ kind: 'lag', servers: [id], sinceMs: before.find(isLag)?.sinceMs ?? atUs / 1_000 });
   }
   return faults.length === before.length && before.every((one, at) => isSame(one, faults[at]))
     ? before

@@ -3,7 +3,14 @@
  * so the fault did nothing. A fault of one process has its line where it takes effect.
  */
 import { assertNever } from '../../../sim/assert.ts';
-import { type Fault, isDiskRepair, type Target } from '../../../sim/faults/fault.ts';
+import {
+  type Fault,
+  hindranceOf,
+  isDiskRepair,
+  type Overlap,
+  overlapIn,
+  type Target,
+} from '../../../sim/faults/fault.ts';
 import type { TraceRow } from '../../../sim/index.ts';
 import type { ParamsOf } from '../../text/catalogue.ts';
 import type { faultsInEnglish } from '../../text/narration/faults.ts';
@@ -11,7 +18,8 @@ import type { Line } from './line.ts';
 import type { Party } from '../../text/narration/words.ts';
 import type { Narration, Narrated } from './narration.ts';
 import { partyOf } from './processes.ts';
-import { hasUnresolved } from '../../../sim/faults/targets.ts';
+import { hasUnresolved, targetsIn } from '../../../sim/faults/targets.ts';
+import { faultText } from './faultText.ts';
 
 export function narrateFault({ scenario }: Narration, { data }: TraceRow): Narrated {
   const fault = data as Fault;
@@ -22,6 +30,10 @@ export function narrateFault({ scenario }: Narration, { data }: TraceRow): Narra
     party(other),
   ];
   if (hasNoTarget(fault)) return null;
+  const overlap = overlapIn(fault);
+  // A partition is what it says, whichever other links are cut.
+  if (overlap !== undefined && (overlap.isEnd || hindranceOf(fault) !== 'links'))
+    return narrateOverlap(fault, overlap, party);
   if ('process' in fault) return narrateOfProcess(fault, party(fault.process));
   switch (fault.kind) {
     case 'partition':
@@ -76,6 +88,23 @@ export function narrateFault({ scenario }: Narration, { data }: TraceRow): Narra
     default:
       return assertNever(fault);
   }
+}
+
+function narrateOverlap(
+  own: Fault,
+  { isEnd, ended, lasting: all }: Overlap,
+  party: (id: Target) => Party,
+): Narrated {
+  const fault = isEnd ? ended?.fault : own;
+  if (fault === undefined) return null;
+  const lasting = [...new Set(all.map((one) => faultText(one.fault)))];
+  const params = {
+    fault: faultText(fault),
+    parties: targetsIn(fault).map(party),
+    lasting,
+    sinceUs: ended?.sinceUs ?? null,
+  };
+  return ['key', { id: 'line.overlap', params }];
 }
 
 function narrateOfProcess(fault: Extract<Fault, { readonly process: Target }>, process: Party): Narrated {
@@ -156,6 +185,7 @@ const meanings: {
   'line.packetsDropped': (p) => (p.percent === 0 ? 'end' : ofLink(p)),
   'line.moved': ofProcess,
   'line.settled': end,
+  'line.overlap': ({ sinceUs, parties }) => (sinceUs === null ? { parties } : 'end'),
   'line.linkChanged': () => null,
 };
 

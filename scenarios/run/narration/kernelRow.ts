@@ -11,6 +11,7 @@ import { narrateFault } from './faultRow.ts';
 import { type Narration, type Narrated, notesOf } from './narration.ts';
 import { clientNumber, partyOf } from './processes.ts';
 import { startsSoon } from './opening.ts';
+import { overlapIn } from '../../../sim/faults/fault.ts';
 
 /** Thirty years. */
 const DATE_US = 946_080_000_000_000;
@@ -49,6 +50,7 @@ export function narrateKernelRow(narration: Narration, row: TraceRow): Narrated 
       return ['key', { id: 'line.clockChanged', params: { process, ratePpm, jumpUs } }];
     }
     case 'diskFault':
+      if (overlapIn(row.data) !== undefined) return null; // The row of the fault has the line.
       return ['key', { id: 'line.disk', params: { process, fault: row.data as DiskFault } }];
     case 'command':
       return commanded(narration, row);

@@ -41,7 +41,7 @@ export interface AuthoredDisk {
 
 /** A story, whole. */
 export interface Scenario {
-  /** The version of this format. Version 1 differs only in the defaults of `network.partitions` and `ensemble.clientExpiry`. */
+  /** The version of this format. `docs/reference/stories.md` says how 1 and 2 differ from 3. */
   readonly zablab: 1 | 2 | 3;
   /** Lower-case letters, digits and hyphens. A file without one is called by its file name. */
   readonly name?: string;

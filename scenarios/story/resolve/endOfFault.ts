@@ -2,6 +2,8 @@
 import type { Fault, Target } from '../../../sim/index.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';
 import { verbIn, verbRecords } from '../verbs/all.ts';
+import { merged } from '../../../sim/data/merged.ts';
+import type { TimedFault } from '../../../sim/faults/fault.ts';
 
 /**
  * @param name - Of this step: the fault and its end are about the same server, even if another one leads by then.
@@ -11,12 +13,13 @@ export function passingFault(
   step: AuthoredStep,
   asked: Fault,
   name: string,
-): { readonly fault: Fault; readonly end: Fault } {
+  forUs: number,
+): { readonly fault: TimedFault; readonly end: TimedFault } {
   const verb = verbIn(step);
   const end = verb && verbRecords[verb].end;
   if (end === null) throw new TypeError('the shape of a step allows `for` only beside a verb with an end');
   const fault = withNamedWords(asked, name);
-  return { fault, end: end.of(fault) };
+  return { fault: merged(fault, { $for: forUs }), end: merged(end.of(fault), { $for: 'over' as const }) };
 }
 
 /** Names the words on which the end depends. */

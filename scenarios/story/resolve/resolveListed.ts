@@ -95,10 +95,18 @@ export function resolveAmong(
   // An ensemble that serves clients does not know when it will end: its recording has the same steps.
   const isServing = recorded !== undefined;
   if (!isServing) requireBeforeEnd(steps, untilUs, scenario);
+  const combinesFaults = scenario.zablab >= 3;
   const all = [
     ...clientStarts(cast),
-    // What would end after the run does not end.
-    ...steps.filter(({ isEnd, atUs }) => isServing || !isEnd || atUs === null || atUs <= untilUs),
+    // What would end after the run does not end. In older formats, neither do the earlier faults of the same `every`.
+    ...steps.filter(
+      ({ isEnd, atUs, step }) =>
+        isServing ||
+        !isEnd ||
+        atUs === null ||
+        atUs <= untilUs ||
+        (combinesFaults && step.moment.kind === 'every'),
+    ),
     ...(isServing ? [] : stepsAtEnd(scenario.expect ?? [], cast, expectAtUs)),
   ];
   const decisions = decide(scenario.decisions ?? [], cast);
@@ -117,6 +125,7 @@ export function resolveAmong(
     handOver: toLatency(scenario.handOver ?? '1us'),
     seed: scenario.seed ?? '1',
     steps: mapped(all, ({ step }) => step),
+    ...(combinesFaults && { combinesFaults }),
     ...(decisions.length === 0 ? {} : { decisions }),
     ...(recorded === undefined ? {} : { inputs: readRecorded(recorded, cast, scenario) }),
     breaks: [...new Set(scenario.breaks?.map(propertyNamed))],
@@ -139,6 +148,7 @@ export function resolveAmong(
     asked: {
       steps: scenario.steps,
       origins: all.map(({ path, isEnd, isImplied }) => (isEnd || isImplied === true ? null : path)),
+      sources: mapped(all, ({ path }) => (path[0] === 'steps' ? Number(path[1]) : -1)),
     },
   };
 }

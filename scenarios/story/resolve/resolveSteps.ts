@@ -70,7 +70,7 @@ export function resolveSteps(
         begin(action);
         return;
       }
-      const { fault, end } = passingFault(step, action.fault, nameIn(cast, String(ends.length + 1)));
+      const { fault, end } = passingFault(step, action.fault, nameIn(cast, String(ends.length + 1)), forUs);
       begin({ do: 'fault', fault });
       const endPath = [...path, 'for'];
       const endMoment = later(known, forUs);
@@ -258,7 +258,12 @@ function effectsOf(
   return faults.flatMap((asked, position) => {
     const afterUs = position * apartUs;
     if (forUs === null) return [{ fault: asked, afterUs }];
-    const { fault, end } = passingFault(step, asked, nameIn(cast, `${index} on ${step.on} ${position}`));
+    const { fault, end } = passingFault(
+      step,
+      asked,
+      nameIn(cast, `${index} on ${step.on} ${position}`),
+      forUs,
+    );
     return [
       { fault, afterUs },
       { fault: end, afterUs: afterUs + forUs },

@@ -39,6 +39,8 @@ interface AskedSteps {
   readonly steps: readonly AuthoredStep[];
   /** For each step of the run: where it stands in the story. Null: it starts a client, or ends a fault that lasts `for` a while. */
   readonly origins: readonly (Path | null)[];
+  /** For each step of the run, the ends of faults too: the index of its step in the story, or −1. */
+  readonly sources?: readonly number[];
   /** Steps that were left out, because an option ends the run before them. */
   readonly leftOut?: readonly AuthoredStep[];
   /** Its expectations were written for other settings, so they need not apply. */
@@ -70,6 +72,8 @@ export interface RunDescription {
   readonly handOver: Latency;
   readonly seed: string;
   readonly steps: readonly PlanStep<Expectation>[];
+  /** From format 3 on, faults that overlap stay in force beside each other. */
+  readonly combinesFaults?: true;
   /** Draws that have these values; absent where there are none. */
   readonly decisions?: readonly GivenDecision[];
   /** Of a run that served clients; absent in others. While it serves, none of them is known. */

@@ -30,7 +30,7 @@ function checkVersion(value: unknown): void {
   const version: unknown = (value as { readonly zablab?: unknown }).zablab;
   if (typeof version !== 'number' && (typeof version !== 'string' || /^\d$/.test(version)))
     return checkShape(integer(1, known), version, ['zablab']);
-  if (version !== 1 && version !== known)
+  if (version !== 1 && version !== 2 && version !== known)
     throw new ScenarioError(['zablab'], {
       id: 'error.version',
       params: { found: clip(String(version)), known },

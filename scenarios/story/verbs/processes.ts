@@ -169,7 +169,7 @@ export const processVerbs = {
     weight: 3,
     simpler: nothingSimpler,
   }),
-  clock: verb({
+  clock: verbWithEnd({
     group: 'process',
     description: 'Changes the speed of the clocks of these servers, or makes the clocks jump.',
     example: 'leader rate 1.5 jump -2s',
@@ -194,6 +194,15 @@ export const processVerbs = {
         ...(rate === undefined ? {} : { ratePpm: Math.round(rate * 1_000_000) }),
         ...(jump === undefined ? {} : { jumpUs: signedMicros(jump) }),
       })),
+    end: {
+      by: [],
+      of: ({ process, ratePpm, jumpUs }) => ({
+        kind: 'clock',
+        process,
+        ...(ratePpm !== undefined && { ratePpm: 1_000_000 }),
+        ...(jumpUs !== undefined && { jumpUs: -jumpUs }),
+      }),
+    },
     possible: { server: always },
     button: null,
     draw: {

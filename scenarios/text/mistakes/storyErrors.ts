@@ -76,6 +76,8 @@ export const storyErrorsInEnglish = {
       : p.suggestion === null
         ? `no step holds a message as "${p.name}" (known: ${known(p.known)})`
         : `no step holds a message as "${p.name}": did you mean "${p.suggestion}"?`,
+  'warning.cutShort': (p: { by: string; steps: readonly string[]; atUs: number }) =>
+    `at ${duration(p.atUs)}, the step ${p.by} ends ${p.steps.join(' and ')} early, because the story has an older format. Begin the story with "zablab: 3", in which each fault lasts for its own time`,
   'warning.judgedEarly': (p: { atUs: number; untilUs: number }) =>
     `the final expectations were checked at ${duration(p.atUs)}, and would get another answer at the end of the run. To check them there, add --set expectAt=${duration(p.untilUs)}`,
   'error.stepAfterEnd': (p: { atUs: number; untilUs: number }) =>

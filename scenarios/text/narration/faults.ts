@@ -272,6 +272,16 @@ export const faultsInEnglish = {
       p.apart.length === 0 ? '' : `; ${isOne ? 'it stays' : 'they stay'} cut off from ${all(p.apart)}`;
     return `The faults of ${all(p.processes)} end here, and no new ones follow${apart}`;
   },
+  /** `sinceUs`: when the fault began that ends now; null if it begins. */
+  'line.overlap': (p: {
+    fault: string;
+    parties: readonly Party[];
+    sinceUs: number | null;
+    lasting: readonly string[];
+  }) =>
+    p.sinceUs === null
+      ? `The fault "${p.fault}" begins; stronger and still in force: ${list(p.lasting, 'en')}`
+      : `The fault "${p.fault}" from ${duration(p.sinceUs)} ends; still in force: ${list(p.lasting, 'en')}`,
   'line.linkChanged': (p: { from: Party; to: Party; isCut: boolean }) =>
     `The link from ${who(p.from)} to ${who(p.to)} ${p.isCut ? 'is cut' : 'heals'}`,
 };

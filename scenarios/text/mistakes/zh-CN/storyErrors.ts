@@ -60,6 +60,8 @@ export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
       : p.suggestion === null
         ? `没有步骤以 “${p.name}” 之名扣住消息（现有 ${known(p.known)}）`
         : `没有步骤以 “${p.name}” 之名扣住消息：是否想写 “${p.suggestion}”？`,
+  'warning.cutShort': (p) =>
+    `在 ${duration(p.atUs)}，步骤 ${p.by} 提前结束了 ${p.steps.join('、')}，因为故事使用旧格式。请以 “zablab: 3” 开头，这样每个故障都持续到自己的时间结束`,
   'warning.judgedEarly': (p) =>
     `最终预期是在 ${duration(p.atUs)} 检查的，到运行结束时会得到另一个答案。要在那时检查，请加上 --set expectAt=${duration(p.untilUs)}`,
   'error.stepAfterEnd': (p) => `该步骤发生在 ${duration(p.atUs)}，晚于终点（until ${duration(p.untilUs)}）`,

@@ -208,5 +208,9 @@ export const faultsInChinese: Translation<typeof faultsInEnglish> = {
     const apart = p.apart.length === 0 ? '' : `；仍与 ${all(p.apart)} 断开`;
     return `${all(p.processes)} 的故障到此为止，此后没有新的故障${apart}`;
   },
+  'line.overlap': (p) =>
+    p.sinceUs === null
+      ? `故障“${p.fault}”开始；更强的故障仍在持续：${p.lasting.join('、')}`
+      : `始于 ${duration(p.sinceUs)} 的故障“${p.fault}”结束；仍在持续：${p.lasting.join('、')}`,
   'line.linkChanged': (p) => `${server(p.from)} 到${amid(p.to)}的链路${p.isCut ? '中断' : '恢复'}`,
 };

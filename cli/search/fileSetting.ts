@@ -14,6 +14,7 @@ import { bugModeOf } from '../../scenarios/story/resolve/bugMode.ts';
 import { allQuorumsMeet } from '../../search/overlap/quorumsMeet.ts';
 import { conflict, requireTaken } from '../arguments/values.ts';
 import { searchOptions } from './searchOptions.ts';
+import { formatWarnings } from '../../scenarios/run/formatWarnings.ts';
 
 /** @throws An input error about the file, or about the first wrong option. */
 export async function fileSetting(
@@ -48,7 +49,7 @@ export async function fileSetting(
     ...limitsOf(typed, isForOverlaps),
     ...(story === null
       ? await codeSetting(input, { ...passed, changes }, place)
-      : { options: { ...passed, story, ...(isAdapted && { isAdapted }) } }),
+      : { options: { ...passed, story, ...(isAdapted && { isAdapted }) }, warnings: formatWarnings(story) }),
     isForOverlaps,
     profile: null,
     find,
@@ -69,12 +70,14 @@ async function codeSetting(
   input: Input,
   passed: { readonly changes: Changes },
   place: Place,
-): Promise<Pick<FuzzSetting, 'options' | 'isInvariant'>> {
+): Promise<Pick<FuzzSetting, 'options' | 'isInvariant' | 'warnings'>> {
   const code = { shown: input.shown, path: 'path' in input ? input.path : input.shown };
   const own = await OwnCode.open(code, place);
   try {
     const options = { ...passed, code, hash: await own.hash() };
-    return { options, isInvariant: (await own.describe()).kind === 'invariant' };
+    const found = await own.describe();
+    const isInvariant = found.kind === 'invariant';
+    return { options, isInvariant, warnings: isInvariant ? formatWarnings(found.story) : [] };
   } finally {
     own.close();
   }
@@ -86,5 +89,5 @@ function ownStory(input: Input, changes: Changes): Scenario {
   if (scenario.recorded !== undefined)
     throw new InputError({ id: 'wrong.fuzzRecording', params: { path: input.shown } });
   if (kind !== 'configuration') return scenario;
-  return { zablab: 2, ensemble: scenario.ensemble, steps: [{ at: '0s', start: 'all' }], until: '30s' };
+  return { zablab: 3, ensemble: scenario.ensemble, steps: [{ at: '0s', start: 'all' }], until: '30s' };
 }

@@ -29,6 +29,7 @@ import { conflict, oneOf, type ReadValues, requireTaken, valuesOf, wordsFor } fr
 import { storyOptions } from '../arguments/sharedOptions.ts';
 import { RUNS_MAX, searchOptions } from './searchOptions.ts';
 import type { SearchPlan } from '../../search/driver.ts';
+import type { ScenarioWarning } from '../../scenarios/text/mistakes/scenarioError.ts';
 
 /** The options that determine a campaign, as typed. */
 export type CampaignOptions = Changes & Omit<Values<typeof searchOptions>, keyof Changes>;
@@ -67,6 +68,8 @@ export interface FuzzSetting extends Limits {
   readonly isForOverlaps?: boolean;
   /** The file is a module that exports an invariant. */
   readonly isInvariant?: boolean;
+  /** Of the run of the story as it is written. */
+  readonly warnings?: readonly ScenarioWarning[];
   /** The harm that is aimed at. */
   readonly find: HarmName | null;
   readonly bug: Bug | null;

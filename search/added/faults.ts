@@ -21,6 +21,8 @@ export interface Timeline {
   /** When servers start and stop, in order. */
   readonly ups: readonly { readonly server: ProcessId; readonly atMs: number; readonly isUp: boolean }[];
   readonly ownFaults?: readonly OwnFault[];
+  /** The story has another run in format 3, so it stays in a format in which faults end each other. */
+  readonly keepsOldFormat?: boolean;
   /** When steps happen, in order. */
   readonly stepsMs: readonly number[];
   /** The only verbs that are drawn; all by default. */
@@ -98,12 +100,26 @@ export function endingIn(
   const untilMs = atMs + (isLasting ? lastingMs : 0) + 1;
   const hit = draw.isOfLinks ? [] : [actionIn(step)[verb]].flat();
   const isAllowed =
-    hit.every((id) => isUpThroughout(timeline, Number(id), atMs, untilMs)) &&
-    !(timeline.ownFaults ?? []).some(
-      ({ family, fromMs, toMs }) => family === familyOf(step) && fromMs <= untilMs && toMs >= atMs,
-    );
+    hit.every((id) =>
+      isUpThroughout(timeline, Number(id), atMs, mustRunUntilMs(timeline, verb, atMs, untilMs)),
+    ) && !endedBy([action], timeline).some(({ fromMs, toMs }) => fromMs <= untilMs && toMs >= atMs);
   return isAllowed ? [isLasting ? { ...action, for: ms(lastingMs) } : action] : [];
 }
+
+/** @returns The faults of the story that these actions would end, if they came at the same time. */
+function endedBy(
+  actions: readonly AuthoredAction[],
+  { ownFaults = [], keepsOldFormat }: Timeline,
+): readonly OwnFault[] {
+  const ending = actions.filter((action) => keepsOldFormat === true || 'restart' in action);
+  return ownFaults.filter(({ family }) =>
+    ending.some((action) => familyOf({ at: '0s', ...action }) === family),
+  );
+}
+
+/** The story may stop a server during an added fault, unless a restart follows that fault, as it does where a disk refuses writes. */
+const mustRunUntilMs = ({ keepsOldFormat }: Timeline, verb: string, atMs: number, untilMs: number): number =>
+  keepsOldFormat === true || verb === 'failDisk' || verb === 'fillDisk' ? untilMs : atMs + 1;
 
 /** @returns How long a fault lasts, in milliseconds: a moment, or about as long as a timeout. */
 export const drawLastingMs = (
@@ -134,13 +150,17 @@ function drawAdded(
   const lastingMs = Math.min(drawLastingMs(timeline, choices), draw.msMax ?? Infinity);
   const { number, aim, atMs = drawTimeMs(timeline, lastingMs, choices) } = given;
   const untilMs = atMs + lastingMs + 1;
-  const running = timeline.ids.filter((id) => isUpThroughout(timeline, id, atMs, untilMs));
+  const running = timeline.ids.filter((id) =>
+    isUpThroughout(timeline, id, atMs, mustRunUntilMs(timeline, draw.verb, atMs, untilMs)),
+  );
   if (running.length === 0 && !draw.isOfLinks) return [];
   const up = running.some((id) => id === aim) ? running.filter((id) => id === aim) : running;
   const lasting = () => ({ for: ms(lastingMs) });
-  const [fault, last] = drawFault(draw, { ...timeline, choices, up, lasting, number });
-  const families = [fault, last ?? fault].map((action) => familyOf({ at: '0s', ...action }));
-  const related = (timeline.ownFaults ?? []).filter(({ family }) => families.includes(family));
+  const drawn = drawFault(draw, { ...timeline, choices, up, lasting, number });
+  // A step that sets a clock right would also end the story's own fault of that clock.
+  const hasOwnClock = timeline.ownFaults?.some(({ family }) => family === 'clock') === true;
+  const [fault, last] = hasOwnClock && 'rate' in drawn[0] ? [{ ...drawn[0], ...lasting() }] : drawn;
+  const related = endedBy([fault, last ?? fault], timeline);
   if (related.some(({ fromMs, toMs }) => fromMs <= untilMs && toMs >= atMs)) return [];
   // The time of an event is not known, so neither is which servers run then.
   const isAlwaysUp = timeline.ups.every(({ atMs: changeMs }) => changeMs === 0) && up.length > 0;

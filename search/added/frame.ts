@@ -23,6 +23,7 @@ import { drawAddedFaults, type Timeline } from './faults.ts';
 import { drawLongOverlap } from './longOverlap.ts';
 import { lastingMsOf, ownFaultsIn } from './ownFaults.ts';
 import { drawWorkload } from './workload.ts';
+import { upgraded } from '../../scenarios/run/upgraded.ts';
 
 export interface Frame extends Timeline {
   /** Without texts and expectations. */
@@ -58,7 +59,8 @@ const NO_TEXTS = {
 };
 
 /** Runs the story once, to learn when its steps happen and which servers run then. @throws ScenarioError about it. */
-export function frameOf(own: Scenario): Frame {
+export function frameOf(given: Scenario): Frame {
+  const own = upgraded(given);
   const { run } = resolveScenario(own);
   const { clients } = castOf(own);
   const steps = withoutThens(own).steps.filter((step) => !('expect' in step));
@@ -110,6 +112,7 @@ export function frameOf(own: Scenario): Frame {
     untilMs,
     waitMs,
     ownFaults: ownFaultsIn(steps),
+    keepsOldFormat: own.zablab < 3,
     stepsMs: [...new Set([0, ...times.map((us) => Math.floor(us / 1_000))])].toSorted((a, b) => a - b),
   };
   const settled = { busyMs: endMs, core: ids };

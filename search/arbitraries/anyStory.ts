@@ -24,6 +24,7 @@ import {
 } from './anyFaultPlan.ts';
 import { anyIncident, INCIDENT } from './anyIncident.ts';
 import { anyMoment } from './anyMoment.ts';
+import { migrated } from '../../scenarios/story/migrate.ts';
 
 export interface StoryConstraints extends Omit<FaultPlanConstraints, 'ids'> {
   /** Fewest and most voters; `[3, 5]` by default. */
@@ -103,8 +104,8 @@ export function anyStory(constraints: StoryConstraints = {}): fc.Arbitrary<Scena
         incident: incidents === null || voters < 3 ? fc.constant(null) : fc.option(incidents, { freq: 3 }),
         hasSlowDisks: fc.boolean(),
       });
-      return drawn.map(
-        ({ writes, plan, incident, hasSlowDisks }): Scenario => ({
+      return drawn.map(({ writes, plan, incident, hasSlowDisks }) =>
+        migrated<Scenario>({
           zablab: 1,
           name: 'any-story',
           ensemble: {

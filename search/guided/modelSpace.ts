@@ -37,7 +37,7 @@ function drawRoot(options: Omit<FuzzOptions, 'profile'>, seed: string, find: Har
   const ids = upTo(servers + (changes ? spare : 0));
   const absent = voters > 2 && choices.chance(30) ? choices.between(1, voters) : 0;
   const story: Scenario = {
-    zablab: 2,
+    zablab: 3,
     name: 'fuzz',
     ensemble: {
       servers,

@@ -5,6 +5,7 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { drawAddedFaults, type Timeline } from '../added/faults.ts';
 import { drawClientFaults } from './drawClientFaults.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
+import { migrated } from '../../scenarios/story/migrate.ts';
 
 /** Pauses name clients by number, in the order in which they connect. Programs rarely have more than these. */
 const CLIENTS = 4;
@@ -44,7 +45,7 @@ export function drawFaults(seed: string, servers = 3): Scenario {
     const ids = Array.from({ length: servers }, (_, index) => index + 1);
     const ups = ids.map((server) => ({ server, atMs: 0, isUp: true }));
     const timeline = { ids, memberships: [ids], ups, stepsMs: [0], endMs: 0, timeoutsMs: [] };
-    return withAllKinds({ ...drawFaults('1', servers), zablab: drawFormat(seed) }, timeline, seed);
+    return withAllKinds(migrated({ ...drawFaults('1', servers), zablab: drawFormat(seed) }), timeline, seed);
   }
   const choices = new RandomChoices(seed, 'program');
   const count = hasFaults(seed) ? choices.between(1, 6) : 0;

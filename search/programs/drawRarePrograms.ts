@@ -13,6 +13,7 @@ import type { AuthoredServerList } from '../../scenarios/story/authored/authored
 import type { FuzzOptions } from '../fuzz/swarm.ts';
 import type { Drawn } from '../subject.ts';
 import { drawFaults } from './drawFaults.ts';
+import { migrated } from '../../scenarios/story/migrate.ts';
 
 const RARE = 'rare requests';
 const KNOWN = 'known answers';
@@ -36,7 +37,11 @@ export function drawRareProgram(drawn: Drawn, { servers, settings }: FuzzOptions
   if (hasAnswers && (servers ?? 3) === 3 && choices.chance(8)) {
     const ensemble = withSettings({ ...READ_ONLY_SETTINGS, servers: 3 });
     // Its partition ends at a known time only where cut links stall.
-    return { ...drawn, program: READ_ONLY, story: { ...story, zablab: 1, ensemble, steps: READ_ONLY_STEPS } };
+    return {
+      ...drawn,
+      program: READ_ONLY,
+      story: migrated({ ...story, zablab: 1, ensemble, steps: READ_ONLY_STEPS }),
+    };
   }
   if (hasAnswers && choices.chance(30)) {
     const size = servers ?? choices.pick([1, 3, 3]);

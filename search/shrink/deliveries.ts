@@ -101,7 +101,7 @@ export const isConstant = ({ network, disk, handOver = '1us' }: Scenario): boole
 
 function constant(story: Scenario, { latency, sync, handOver }: Deliveries): Scenario {
   return changed(story, {
-    network: { latency },
+    network: changed({ latency }, { partitions: story.network?.partitions }),
     disk: { sync },
     handOver,
     seed: undefined,

@@ -22,7 +22,6 @@ import {
   type Thing,
 } from './fault.ts';
 import { equalValues } from '../data/equalValues.ts';
-import { assertPossible } from '../network/latency.ts';
 import type { Process } from '../kernel/process.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 import type { ProcessId } from '../actor.ts';
@@ -126,10 +125,7 @@ function diskAfter(process: Process, fault: DiskFault): Disk<unknown> {
 function conditionBy(world: AnyWorld, id: ProcessId, fault: DiskFault): Partial<DiskCondition> {
   const byOperation = <Value>(kind: 'slow' | 'fail', read: (on: Thing) => Value) =>
     Object.fromEntries(faultsOn(world, thing(kind, id)).map(({ on }) => [on.part, read(on)]));
-  if (fault.kind === 'slow') {
-    if (fault.latency !== null) assertPossible(fault.latency);
-    return { slow: byOperation('slow', (on) => valueOn(world, on, null)) };
-  }
+  if (fault.kind === 'slow') return { slow: byOperation('slow', (on) => valueOn(world, on, null)) };
   if (fault.kind === 'fill' || fault.kind === 'free')
     return { isFull: valueOn(world, thing('fill', id), false) };
   const times = (fault.kind === 'fail' ? fault.times : undefined) ?? 1;

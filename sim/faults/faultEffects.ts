@@ -2,7 +2,7 @@
 import type { ProcessId } from '../actor.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 import { forEachPair, onPair, processesOf } from '../network/cutLinks.ts';
-import { type Latency, meanUs } from '../network/latency.ts';
+import { assertPossible, type Latency, meanUs } from '../network/latency.ts';
 import {
   type DiskFault,
   type Effect,
@@ -17,8 +17,11 @@ import { knownProcess } from './targets.ts';
 
 const set = (on: Thing, value: unknown = true, strength = 1): Effect => ({ on, value, strength });
 const free = (on: Thing): Effect => set(on, null);
-const slow = (on: Thing, latency: Latency | null): Effect =>
-  set(on, latency, latency ? 1 + meanUs(latency) : 1);
+function slow(on: Thing, latency: Latency | null): Effect {
+  if (latency === null) return free(on);
+  assertPossible(latency);
+  return set(on, latency, 1 + meanUs(latency));
+}
 const NONE: readonly Effect[] = [];
 
 /** @param fault - With its targets resolved, before it is applied. @returns In the order in which they are applied. */

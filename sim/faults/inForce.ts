@@ -86,6 +86,9 @@ function outlasts({ by, fault }: InForce, step: Injected, later: Fault, { value 
   return Math.min(by.untilUs, step.untilUs) < Number.POSITIVE_INFINITY || familyOf(fault) !== familyOf(later);
 }
 
+/** Where faults do not combine, a newer fault on these things changes how the older ones hinder, and does not end them. */
+const SHARED: readonly Thing['kind'][] = ['cut', 'port', 'fail'];
+
 /** Enters the effects of a fault. @returns Null, unless other faults keep one of its things from the value that it gives. */
 export function enter(
   world: AnyWorld,
@@ -103,8 +106,10 @@ export function enter(
     for (const one of before) {
       if (!isOn(one, on) || equalValues(one.value, value)) after.push(one);
       else if (!outlasts(one, by, fault, effect)) ended ??= one;
-      else if (!world.setting.combinesFaults) noteCutShort(world, one.by, by);
-      else {
+      else if (!world.setting.combinesFaults) {
+        noteCutShort(world, one.by, by);
+        if (value !== null && SHARED.includes(on.kind)) after.push({ ...one, value, strength });
+      } else {
         after.push(one);
         if (value === null || one.strength > strength) lasting.push(one);
       }

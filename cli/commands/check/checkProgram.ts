@@ -1,5 +1,5 @@
 /** Checks a module. A client program runs twice with each of its seeds, an invariant once with its story; then both with random faults. */
-import { moment } from '../../../api/index.ts';
+import { moment, tellWarning } from '../../../api/index.ts';
 import { type Account, together, verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Subject } from '../../../search/subject.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
@@ -25,6 +25,7 @@ import type { Candidate } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
 import { type RunPlan, runSearch, type Searched } from '../../search/runSearch.ts';
 import { mergeCounts, NO_COUNTS } from '../../../search/tally.ts';
+import { formatWarnings } from '../../../scenarios/run/formatWarnings.ts';
 
 interface CodeOptions {
   /** For random faults; null: none. */
@@ -55,11 +56,15 @@ export function codeCandidate(file: CheckedFile, options: CodeOptions, context: 
         const isNamed = shown === folder;
         if (found.kind === 'invariant') {
           const { seed: _seed, until: _until, ...own } = changes;
-          return await checkInvariant(
+          const done = await checkInvariant(
             await code.subject(own, found),
             { ...checking, changes: own },
             changes.seed,
           );
+          const warnings = formatWarnings(found.story).map((one) => ({
+            sentence: tellWarning(one, context.language, shown),
+          }));
+          return done && { ...done, warnings: [...done.warnings, ...warnings] };
         }
         if (found.kind === 'program' && (found.hasParameter || isNamed))
           return await checkProgram(changes.seed === undefined ? found.seeds : [changes.seed], checking);

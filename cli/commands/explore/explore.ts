@@ -3,18 +3,19 @@ import { setImmediate } from 'node:timers/promises';
 import {
   type Account,
   badIn,
-  missedIn,
-  remarkText,
-  verdictOf,
   type Bound,
   boundNames,
   capsuleOf,
-  EXPLORED_MAX,
   Exploration,
+  EXPLORED_MAX,
   knownBugBehind,
+  missedIn,
+  remarkText,
   resolveScenario,
   type Scenario,
   ScenarioError,
+  tellWarning,
+  verdictOf,
   writeCapsule,
 } from '../../../api/index.ts';
 import { storyToPaste } from '../../../search/shrink/storyToPaste.ts';
@@ -35,6 +36,7 @@ import { exploreCommand } from './declaration.ts';
 import { exploreMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
+import { formatWarnings } from '../../../scenarios/run/formatWarnings.ts';
 
 type ExploreOptions = OptionsOf<typeof exploreCommand>;
 
@@ -71,6 +73,7 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
     deep.search.found === null ? deep : await shortest(deep, story, bound, statesMax, context);
   const { search } = exploration;
   const name = story.name ?? fallbackName;
+  for (const one of formatWarnings(story)) io.stderr.write(`${tellWarning(one, context.language, word)}\n`);
   const searched: Omit<Explored, 'account'> = {
     story: name,
     bound,

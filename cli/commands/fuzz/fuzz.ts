@@ -77,7 +77,13 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
     folder: new FailureFolder(typed.out, io),
     page: pageAddress(typed.page, io.env) ?? LOCAL_PAGE,
   };
-  const warnings = story === null ? [] : warningsOf(story, language);
+  const warnings = [
+    ...(story === null ? [] : warningsOf(story, language)),
+    ...(setting.warnings ?? []).map((one) => ({
+      sentence: tellWarning(one, language),
+      position: story?.positionOf(one) ?? null,
+    })),
+  ];
   const positionOf = (path: Path) => story?.positionOf({ path, within: null }) ?? null;
   const unread = accountOfNotices(story?.configuration?.notices ?? []);
   return {

@@ -1,6 +1,13 @@
 /** One story as an assertion. */
 import { basename } from 'node:path';
-import { playStory, resolveScenario, type Scenario, ScenarioError, writeSteps } from '../../../api/index.ts';
+import {
+  playStory,
+  resolveScenario,
+  type Scenario,
+  ScenarioError,
+  tellWarning,
+  writeSteps,
+} from '../../../api/index.ts';
 import { inquire } from '../../../search/damage/inquiry.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
@@ -35,6 +42,9 @@ import {
 } from './options.ts';
 import { forUser, testContext, TestReport } from './report.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
+import { formatWarnings } from '../../../scenarios/run/formatWarnings.ts';
+
+const warned = new Set<string>();
 
 const rules = { ...claimRules, name: isText, ...reportRules };
 
@@ -74,6 +84,12 @@ export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknow
     const scenario = withSteadyEnd(storyOf(story, { directory: context.io.directory }));
     const { properties, absent } = stated(name, options, scenario);
     const judged = judgeAlone(scenario, properties);
+    // A property draws hundreds of stories. The first that has a warning speaks for them.
+    const caller = isInProperty() ? lineOfCaller() : null;
+    for (const warning of caller !== null && warned.has(caller) ? [] : formatWarnings(scenario)) {
+      report.note(tellWarning(warning, context.language));
+      if (caller !== null) warned.add(caller);
+    }
     requireVerdict(
       judged,
       (account) => report.textOf(account),

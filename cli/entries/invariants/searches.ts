@@ -5,7 +5,7 @@ import { invariantSubject } from '../../../search/subjects/invariants.ts';
 import { placesInFile } from '../../live/programs/places.ts';
 import { playOwn } from '../../live/programs/playOwn.ts';
 import type { ProgramResult } from '../../live/programs/programResult.ts';
-import { programStory, untilOf } from '../../live/programs/programStory.ts';
+import { programStory, savedStory, untilOf } from '../../live/programs/programStory.ts';
 import type { Calling } from '../../../scenarios/run/claims/calls.ts';
 import { stated } from '../../../scenarios/run/claims/stated.ts';
 import { addedTo, storyOf } from '../../search/code/invariant.ts';
@@ -14,6 +14,8 @@ import type { Context } from '../../terminal/context.ts';
 import { type TestTarget, claimOfInvariant, claimOfProgram } from './canary.ts';
 import type { ProgramInvariant, ClaimInvariant } from './options.ts';
 import { noteTurn } from './watchdog.ts';
+import { formatWarnings } from '../../../scenarios/run/formatWarnings.ts';
+import type { ScenarioWarning } from '../../../scenarios/text/mistakes/scenarioError.ts';
 
 /** What the search is doing, for the report of an endless loop. */
 export interface Running {
@@ -35,6 +37,7 @@ export interface Search {
   readonly claim: TestTarget;
   /** Of an invariant; null for a program. */
   readonly story: Scenario | null;
+  readonly warnings: readonly ScenarioWarning[];
   /** The events that an own property watches and has not seen in any run so far. */
   readonly unseen: ReadonlySet<string>;
   /** The znodes that it has asked for in vain. */
@@ -69,7 +72,14 @@ function ofStory(invariant: ClaimInvariant, { name, running }: Setting, { io }: 
   const story = storyOf(invariant.story, { directory: io.directory });
   const { properties, unseen, absent } = stated(name, invariant, story, watching(running));
   const subject = invariantSubject(story, properties, addedTo(invariant));
-  return { subject, claim: claimOfInvariant(properties.map((one) => one.name)), story, unseen, absent };
+  return {
+    subject,
+    claim: claimOfInvariant(properties.map((one) => one.name)),
+    story,
+    warnings: formatWarnings(story),
+    unseen,
+    absent,
+  };
 }
 
 function ofProgram(
@@ -98,6 +108,7 @@ function ofProgram(
     subject: { ...subject, draw },
     claim: claimOfProgram(() => last),
     story: null,
+    warnings: within === undefined ? [] : formatWarnings(savedStory(within)),
     unseen: new Set(),
     absent: new Set(),
   };

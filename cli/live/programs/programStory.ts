@@ -5,6 +5,7 @@ import { drawFaults, hasAllKinds, withAllKinds } from '../../../search/programs/
 import { withoutExpectations } from '../../../search/subjects/expectations.ts';
 import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
 import { type Changes, numberOf, SERVERS_MAX, settingsOf } from '../../files/changes.ts';
+import { upgraded } from '../../../scenarios/run/upgraded.ts';
 
 /**
  * @param changes - `until` is the limit of the program, and does not change the story.
@@ -16,7 +17,7 @@ export function programStory({ until: _until, ...changes }: Changes, story?: Sce
   if (story !== undefined) {
     const given = applySettings(story, settingsOf(changes));
     if (!hasAllKinds(seed)) return given;
-    const plain = { ...withoutExpectations(given), until: '1000h' };
+    const plain = { ...withoutExpectations(upgraded(savedStory(given))), until: '1000h' };
     return withAllKinds(plain, frameOf(plain), seed);
   }
   const drawn = drawFaults(seed, numberOf('--servers', servers, 1, SERVERS_MAX) ?? undefined);

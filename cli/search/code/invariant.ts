@@ -25,7 +25,7 @@ const [, areVerbs] = isListOf(isOneOf(addedVerbs), 1);
 
 export const invariantRules: OptionRules<Invariant> = {
   story: [
-    "'story.yaml' | { zablab: 2, … }",
+    "'story.yaml' | { zablab: 3, … }",
     (value) => isText[1](value) || (isObject[1](value) && !(value instanceof Promise)),
   ],
   ...claimRules,

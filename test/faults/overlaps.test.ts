@@ -1,0 +1,189 @@
+/** Each fault hinders for exactly its own time, whichever faults begin or end meanwhile. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { beginRun, resolveScenario, runScenario, withInterventions } from '../../api/index.ts';
+import { createWorld } from '../../scenarios/run/runWith.ts';
+import { faultRecords, faultVerbs } from '../../scenarios/story/verbs/faults.ts';
+import { Run } from '../../sim/index.ts';
+import { prober, working } from './probe.ts';
+import { isFull } from '../support/amount.ts';
+
+const storyOf = (lines, zablab = 3) =>
+  resolveScenario(
+    withInterventions(
+      { zablab, ensemble: { servers: 5, clients: 1 }, steps: [{ at: '0s', start: 'all' }], until: '12s' },
+      lines,
+      { isEndFixed: true },
+    ),
+  );
+
+/** @returns What works at each of these seconds, a little after the steps of that second. */
+function probed(lines, seconds, zablab = 3) {
+  const { run: description } = storyOf(lines, zablab);
+  const world = createWorld(description, { protocol: () => prober });
+  const run = Run.begin(world, { plan: description.steps, properties: [], judge: () => true });
+  return seconds.map((second) => {
+    run.advance(second * 1_000_000 + 10_000);
+    return working(world);
+  });
+}
+
+const [healthy] = probed([], [1]);
+const hindered = (works) => [...healthy].filter((name) => !works.has(name));
+
+/** The example of each lasting verb, with the servers 1 to 3 in each of three rotations. */
+const faults = faultVerbs
+  .filter((verb) => faultRecords[verb].end !== null)
+  .flatMap((verb) =>
+    [0, 1, 2].map((turn) => {
+      const [whom, ...rest] = faultRecords[verb].example
+        .replace(/ for \S+$/, '')
+        .replace('leader', '3')
+        .split(' ');
+      const turned = whom
+        .replaceAll(/[123]/g, (id) => String(((Number(id) + turn) % 3) + 1))
+        .replace(/\|.*/, '');
+      const words = [verb, faultRecords[verb].group === 'client' ? whom : turned, ...rest];
+      return words.join(' ').replace(/ 20$/, ' 90');
+    }),
+  );
+const alone = new Map(faults.map((fault) => [fault, hindered(probed([`1s ${fault}`], [1])[0])]));
+
+/** A pause, a hang and a lag end with their process. */
+const endsWithProcess = (all) =>
+  all.some((one) => {
+    const id = /^(?:pause|hang|lag) (\d)/.exec(one)?.[1];
+    return id !== undefined && all.some((other) => new RegExp(`^(kill|powerOff) \\S*${id}`).test(other));
+  });
+
+function check(spans, zablab = 3) {
+  const lines = spans.map(([fault, from, to]) => `${from}s ${fault} for ${to - from}s`);
+  const seconds = [...new Set(spans.flatMap(([, from, to]) => [from, to]))].toSorted();
+  probed(lines, seconds, zablab).forEach((works, index) => {
+    const second = seconds[index];
+    const expected = spans.flatMap(([fault, from, to]) =>
+      from <= second && second < to ? alone.get(fault) : [],
+    );
+    expect(hindered(works).toSorted(), `${lines.join('; ')} at ${second}s`).toEqual(
+      [...new Set(expected)].toSorted(),
+    );
+  });
+}
+
+const span = (from) =>
+  fc
+    .tuple(fc.constantFrom(...from), fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 5 }))
+    .map(([fault, begin, seconds]) => [fault, begin, begin + seconds]);
+const related = (fault) =>
+  faults.filter((other) => alone.get(other).some((name) => alone.get(fault).includes(name)));
+const anySpans = fc
+  .constantFrom(...faults)
+  .chain((first) => fc.tuple(span([first]), fc.array(span(related(first)), { minLength: 1, maxLength: 2 })))
+  .map(([first, others]) => [first, ...others])
+  .filter((spans) => !endsWithProcess(spans.map(([fault]) => fault)));
+
+describe('by experiment', () => {
+  it('the probe notices each lasting verb', () => {
+    expect(faults.filter((fault) => alone.get(fault).length === 0)).toEqual([]);
+  });
+
+  it('a fault outlasts a shorter one of the same verb', () => {
+    for (const fault of faults.filter((_one, index) => index % 3 === 0))
+      check([
+        [fault, 1, 4],
+        [fault, 2, 3],
+      ]);
+  });
+
+  it('pairs and triples hinder exactly while one of them lasts', () => {
+    fc.assert(
+      fc.property(anySpans, (spans) => check(spans)),
+      { numRuns: isFull ? 2_000 : 40 },
+    );
+  }, 600_000);
+
+  it('in format 2 they do not', () => {
+    const property = fc.property(anySpans, (spans) => check(spans, 2));
+    expect(fc.check(property, { numRuns: 200, seed: 1, endOnFailure: true }).failed).toBe(true);
+  });
+});
+
+function at(second, lines) {
+  const run = beginRun(storyOf(lines));
+  run.advance(second * 1_000_000);
+  return run.world;
+}
+
+describe('two faults on one thing', () => {
+  it('the slower delay counts, and the other one again after it', () => {
+    const lines = ['1s delay 1-2 50ms for 8s', '2s delay 1-2 300ms for 3s', '3s delay 1-2 10ms for 4s'];
+    expect([1, 4, 6, 10].map((second) => at(second, lines).latencyBoundUs(1, 2))).toEqual([
+      50_000, 300_000, 50_000, 1_500,
+    ]);
+  });
+
+  it('a partition without `for` replaces only another such partition', () => {
+    const world = at(5, ['1s partition 1', '2s cut 3-4', '2s partition 5 for 9s', '3s partition 2']);
+    expect([1, 2, 4, 5].map((id) => world.isLinked(id, 3))).toEqual([true, false, false, false]);
+  });
+
+  it('the end of a fault that a step has ended does not end a later one', () => {
+    expect(at(6, ['1s kill 1 for 4s', '2s start 1', '3s kill 1 for 4s']).isUp(1)).toBe(false);
+  });
+
+  it('a host has power again while its process stays down', () => {
+    const world = at(5, ['2s kill 1 for 9s', '3s powerOff all for 1s']);
+    expect([world.isLinked(2, 1), world.isUp(1), world.isUp(2)]).toEqual([true, false, true]);
+  });
+
+  it('each isolation of a client has its own end', () => {
+    const lines = ['1s isolate 1 for 6s', '2s isolate 1 refuse for 1s', '2s isolate all for 2s'];
+    const refusing = (second) =>
+      at(second, lines)
+        .stateOf(6)
+        .faults.isolations.map(({ refuses }) => refuses);
+    expect([2, 3, 5, 8].map(refusing)).toEqual([[false, true, false], [false, false], [false], []]);
+  });
+});
+
+describe('formats 1 and 2', () => {
+  const warningsOf = (lines) =>
+    runScenario(storyOf(lines, 2)).warnings.map(({ path, problem }) => [path, problem.params]);
+
+  it('warn where a fault ends another, and name both steps', () => {
+    const steps = ['{ at: 2s, kill: 1, for: 30s }'];
+    expect(warningsOf(['2s kill 1 for 30s', '3s powerOff all for 1s'])).toEqual([
+      [['steps', 2], { by: '{ at: 3s, powerOff: all, for: 1s }', steps, atUs: 4_000_000 }],
+    ]);
+  });
+
+  it('do not warn of faults that end together, or at a step that ends them', () => {
+    expect(
+      warningsOf(['1s partition 1 for 3s', '2s cut 2-3 for 2s', '5s cut 2-3 for 5s', '6s heal all']),
+    ).toEqual([]);
+  });
+
+  it('have the run of format 3 where no faults overlap', () => {
+    for (const fault of faults.filter((_one, index) => index % 3 === 0)) {
+      const [old, current] = [2, 3].map((format) =>
+        runScenario(storyOf([`1s ${fault} for 1s`, '3s partition 1 for 1s'], format)),
+      );
+      expect(current.digest, fault).toBe(old.digest);
+    }
+  });
+});
+
+it('a short loss in one direction leaves no false alarm about a longer one', () => {
+  const steps = [
+    { at: '0s', start: 'all' },
+    { at: '1s', create: { path: '/a', data: 'x', by: 'alice' } },
+    { at: '1s', dropPackets: [3, 2], percent: 5, for: '5s' },
+    { at: '1s', dropPackets: [3, 2], percent: 1, ways: 'one', for: '1ms', optional: true },
+    { at: '2s', kill: 'leader', for: '1s' },
+  ];
+  for (const zablab of [2, 3])
+    expect(
+      runScenario(resolveScenario({ zablab, ensemble: { servers: 3 }, seed: '6', steps, until: '10s' }))
+        .verdict,
+    ).toBe('passed');
+});

@@ -11,6 +11,8 @@ export interface Pending<Request> {
   /** 0 until it has a number. */
   readonly xid: number;
   readonly request: Request;
+  /** Of an unsent request that waits for any server. `again`: a server has already failed it. */
+  readonly waits?: 'first' | 'again';
 }
 
 /** Rules assign to these fields; what a field holds is replaced, never edited. */

@@ -52,6 +52,7 @@ export interface Handle extends Failover<Request> {
   end: SessionEnd | null;
 }
 
+type Waits = Pending<Request>['waits'];
 type SessionEnd = 'expired' | 'closed' | 'authFailed';
 export type SessionChange = 'connected' | 'disconnected' | SessionEnd;
 type MessageOf<Type> = Extract<SessionMessage, { readonly type: Type }>;
@@ -93,11 +94,11 @@ export function begin(self: Handle, { transport }: SessionDriver): void {
 }
 
 /** Sends a request now, or when a server has accepted the session. */
-export function submit(self: Handle, request: Request, driver: SessionDriver): void {
+export function submit(self: Handle, request: Request, driver: SessionDriver, waits?: Waits): void {
   if (request.type === 'auth') self.credentials = [...self.credentials, request];
   if (self.isConnected) return send(self, request, driver);
   const xid = driver.transport.policy.xids === 'wire' ? takeXid(self, request, driver) : 0;
-  self.queue = self.queue.push({ xid, request });
+  self.queue = self.queue.push({ xid, request, ...(waits && { waits }) });
 }
 
 const reservedXids: Partial<Record<RequestType, number>> = { ...xids, setWatches2: xids.setWatches };
@@ -129,7 +130,7 @@ export function onConnected(self: Handle, driver: SessionDriver): void {
 export function onTimer(self: Handle, timer: ClientTimer, driver: SessionDriver): void {
   if (timer === 'retry') connect(self, driver.transport);
   else if (timer === 'ping') send(self, { type: 'ping' }, driver);
-  else if (timer === 'expiry') endSession(self, 'expired', driver);
+  else if (timer === 'expiry') endSession(self, 'expired', driver, 'first');
   else onLost(self, driver);
 }
 
@@ -139,7 +140,9 @@ export function onMessage(self: Handle, message: SessionMessage, driver: Session
   hear(self, driver);
   switch (message.type) {
     case 'sessionOpened':
-      return message.session === null ? endSession(self, 'expired', driver) : onOpened(self, message, driver);
+      return message.session === null
+        ? endSession(self, 'expired', driver, 'again')
+        : onOpened(self, message, driver);
     case 'watchEvent':
       // Its zxid does not count as seen: the other events of the transaction may still be on their way.
       self.watchers = watchersAfterEvent(self.watchers, message.event);
@@ -207,13 +210,13 @@ export function forgetWatches(self: Handle, path: string, kind: number, driver: 
   for (const type of removed) driver.watchRemoved?.(type, path);
 }
 
-/** The server has refused or closed the connection, or is silent. Queued requests do not wait through a pause. */
+/** The server has refused or closed the connection, or is silent. Only queued requests with `waits` outlast a pause. */
 export function onLost(self: Handle, driver: SessionDriver): void {
   const { transport } = driver;
   // `retry` counts it as try 0, the last of the round before.
   if (self.isConnected && transport.policy.lossEndsRound) self.tries = -1;
   leave(self, driver);
-  if (pausesBeforeRetry(self, transport)) dropQueue(self, driver);
+  if (pausesBeforeRetry(self, transport)) dropQueue(self, driver, 'first');
   retry(self, transport);
 }
 
@@ -221,19 +224,19 @@ export function onLost(self: Handle, driver: SessionDriver): void {
 export function moveTo(self: Handle, server: number, driver: SessionDriver): void {
   if (self.connection !== null) {
     leave(self, driver);
-    dropQueue(self, driver);
+    dropQueue(self, driver, 'again');
   }
   self.server = server;
   self.tries = 0;
   connect(self, driver.transport);
 }
 
-export function endSession(self: Handle, end: SessionEnd, driver: SessionDriver): void {
+export function endSession(self: Handle, end: SessionEnd, driver: SessionDriver, keeps?: Waits): void {
   self.end = end;
   driver.transport.cancelTimer('retry');
   if (self.rules.expires !== 'never') driver.transport.cancelTimer('expiry');
   leave(self, driver);
-  dropQueue(self, driver);
+  dropQueue(self, driver, keeps);
   driver.changed(end);
 }
 
@@ -244,8 +247,11 @@ function leave(self: Handle, driver: SessionDriver): void {
   if (isConnected && self.end === null) driver.changed('disconnected');
 }
 
-export function dropQueue(self: Handle, driver: SessionDriver): void {
+/** @param keeps - `first`: each request that waits for any server stays. `again`: only those that a server has already failed. */
+export function dropQueue(self: Handle, driver: SessionDriver, keeps?: Waits): void {
   const { queue } = self;
   self.queue = Backlog.empty();
-  for (const pending of queue.toJSON()) driver.lost(pending);
+  for (const pending of queue.toJSON())
+    if (keeps === undefined || (pending.waits !== keeps && pending.waits !== 'again')) driver.lost(pending);
+    else self.queue = self.queue.push({ ...pending, waits: 'again' });
 }

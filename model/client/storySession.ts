@@ -45,7 +45,8 @@ export function onAskCommand(
   const { handle } = driver;
   if (isNew) begin(handle, driver);
   else if (server !== null && server !== handle.server) moveTo(handle, server, driver);
-  for (const request of command.requests) submit(handle, request, driver);
+  const waits = server === null && self.rules.awaitsServer ? 'first' : undefined;
+  for (const request of command.requests) submit(handle, request, driver, waits);
 }
 
 /** @param input - From the connection or a timer of the handle. */
@@ -104,7 +105,7 @@ class StoryDriver implements SessionDriver {
   }
 
   changed(change: SessionChange): void {
-    const { server, session, timeoutMs, end, isReadOnly } = this.handle;
+    const { server, session, timeoutMs, end, isReadOnly, queue, rules } = this.handle;
     if (end !== null) this.client.handle = null; // The next request opens a new session.
     const state = change === 'authFailed' ? 'closed' : change;
     this.out.observe({
@@ -116,6 +117,11 @@ class StoryDriver implements SessionDriver {
       ...(state === 'connected' && isReadOnly && { isReadOnly }),
       ...(this.isOwnExpiry && { isOwnExpiry: true }),
     });
+    if (end === null || queue.length === 0) return;
+    // Requests that still wait were never sent, so a new session can take them.
+    const next = new StoryDriver(this.client, newHandle(server, timeoutMs, rules), this.out);
+    begin(next.handle, next);
+    for (const { request, waits } of queue.toJSON()) submit(next.handle, request, next, waits);
   }
 
   watchFired(event: WatchEvent): void {

@@ -7,6 +7,8 @@ export interface ClientRules {
   /** Its `jute.maxbuffer`: 4 MB by default until 3.6.0. */
   readonly replyBytesMax: number;
   readonly acceptsReadOnly: boolean;
+  /** A znode step that names no server waits until a server accepts its client. */
+  readonly awaitsServer?: true;
 }
 
 export function clientRulesOf(release: Release): ClientRules {

@@ -18,6 +18,8 @@ export interface ProcessSettings {
   readonly followerLagMs?: number;
   /** Whether simulated clients expire their own sessions, as the Java client does since 3.9.3. False if absent. */
   readonly clientExpiry?: boolean;
+  /** From story format 3 on: see `ClientRules`. */
+  readonly awaitsServer?: true;
   /** How long the machines have run when the story begins. Session ids contain it. 0 if absent. */
   readonly uptimeMs?: number;
   /** Processes of clients that share an address; each other client has its own. */
@@ -61,6 +63,7 @@ export function processConfigurationOf(
       expires: settings.clientExpiry === true ? asRecent : 'never',
       replyBytesMax: settings.juteMaxBuffer ?? replyBytesMax,
       acceptsReadOnly: settings.readOnlyMode === true,
+      ...(settings.awaitsServer && { awaitsServer: true }),
     },
   };
 }

@@ -86,7 +86,7 @@ export function runWith(
 
 /**
  * What the digest begins with. With and without open bugs a story is the same run until one of them acts, and with
- * dropped or stalled packets until the first is sent again; the same holds for limits, for addresses and for the expiry at clients.
+ * dropped or stalled packets until the first is sent again; the same holds for limits, for addresses and for how clients wait and expire.
  * An ensemble that serves clients knows neither what they will do nor when it
  * will end, and its recording has the same digest. A story without `until` does not know its end either, only when its expectations are judged.
  */
@@ -100,6 +100,7 @@ function identityOf({
   const {
     bugs: _bugs,
     clientExpiry: _expiry,
+    awaitsServer: _awaits,
     maxClientCnxns: _max,
     isOldRecording: _old,
     addresses: _addresses,

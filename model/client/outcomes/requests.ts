@@ -145,7 +145,10 @@ function eventsIn(view: Requests, row: SeenObservation): readonly RequestEvent[]
     case 'requestLost': {
       const { server, request } = data as Of<typeof kind>;
       const queue = changed(queueOf(view, ofZnodes(process), process), { server });
-      return [{ kind: 'lost', caller: queue.caller, pending: take(view, queue, request, atUs) }];
+      // An older request of the same type may still wait for a server.
+      const isSame = (one?: Pending): boolean => JSON.stringify(one?.request) === JSON.stringify(request);
+      const lost = isSame(queue.waiting.first()) ? undefined : queue.waiting.toJSON().find(isSame);
+      return [{ kind: 'lost', caller: queue.caller, pending: take(view, queue, request, atUs, lost) }];
     }
     case 'sessionChanged':
       return [onSession(view, queueOf(view, ofZnodes(process), process), data as Of<typeof kind>, atUs)];
@@ -262,12 +265,19 @@ function answer(view: Requests, queue: Queue, row: SeenObservation): readonly Re
 }
 
 /** Replies come in the order of the requests, except for those that the connection gives at once, such as that to `auth`. */
-function take(view: Requests, { caller, waiting }: Queue, request: ClientRequest, atUs: number): Pending {
+function take(
+  view: Requests,
+  { caller, waiting }: Queue,
+  request: ClientRequest,
+  atUs: number,
+  known?: Pending,
+): Pending {
   const first = waiting.first();
   const pending =
-    first?.request.type === request.type
+    known ??
+    (first?.request.type === request.type
       ? first
-      : waiting.toJSON().find((one) => one.request.type === request.type);
+      : waiting.toJSON().find((one) => one.request.type === request.type));
   keep(view, {
     caller,
     waiting: pending === first ? waiting.rest() : waiting.filter((one) => one !== pending),

@@ -1,7 +1,7 @@
 /** What a search is about: the model, a story, a program or an invariant. Campaigns, shrinking and reports know nothing else of it. */
 import type { EnsembleConfig, ZabProcess } from '../model/index.ts';
 import type { Property, PropertyVerdict } from '../sim/index.ts';
-import type { Account } from '../scenarios/run/account/account.ts';
+import type { Account, Remark } from '../scenarios/run/account/account.ts';
 import type { Failure } from '../scenarios/run/failure.ts';
 import type { RunParts, ZabRun } from '../scenarios/run/runWith.ts';
 import type { Scenario } from '../scenarios/story/authored/scenario.ts';
@@ -80,6 +80,8 @@ export interface Exhibit {
 export interface Subject {
   /** The same seed gives the same run everywhere. */
   draw(seed: string): Drawn;
+  /** @returns The steps of the user's story that have no effect even without added faults. */
+  readonly idleSteps?: (() => readonly Remark[] | Promise<readonly Remark[]>) | undefined;
   /** @returns The guided runs that have this one, or else the next ones. A thread that has not played the earlier of them does so first. */
   readonly spanFrom?: (run: number) => Span;
   /** @param watching - Only runs that are plain stories follow it. */

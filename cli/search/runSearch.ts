@@ -1,11 +1,15 @@
 /** Gives the driver of searches threads, a clock and files. `fuzz`, `check`, `run --fuzz` and invariants in tests all search through it. */
 import { performance } from 'node:perf_hooks';
+import { remarkText } from '../../api/message.ts';
+import { IDLE_STEP, missedIn, type Remark, together } from '../../scenarios/run/account/account.ts';
 import { drive, type Host, type SearchPlan } from '../../search/driver.ts';
 import type { Subject } from '../../search/subject.ts';
+import { waitsForEvent } from '../../search/subjects/idleSteps.ts';
 import { fullName } from '../output/propertyText.ts';
 import { type Evidence, INTERRUPTED, runRemark } from '../output/report/record.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import type { Context } from '../terminal/context.ts';
+import { oneLine } from '../terminal/oneLine.ts';
 import { type Campaign, campaign, type CampaignListeners } from './campaign.ts';
 import { type FailureReport, type Origin, withFiles } from './failureReport.ts';
 import { errorOf } from './fuzzTask.ts';
@@ -25,6 +29,8 @@ export interface Surroundings extends Partial<CampaignListeners>, Pick<Host<Camp
   readonly pool?: WorkerPool;
   /** An internal error in a run is not thrown, but returned with the runs before it. */
   readonly keepsFault?: boolean;
+  /** Names a step that has no effect even without added faults: before the runs, or after them if it has waited in vain for an event. */
+  readonly onIdle?: (sentence: string) => void;
   readonly onCounted?: (summary: Summary) => void | Promise<void>;
   readonly onReport?: (report: FailureReport) => void;
 }
@@ -52,7 +58,18 @@ export async function runSearch(
   const inPool: Subject['shrink'] = (drawn, property, shrinking) =>
     shrinkInThread((task) => pool.shrink({ ...task, options, drawn, property }), shrinking, STOP_TIMEOUT_MS);
   const reports: FailureReport[] = [];
+  const said: Remark[] = [];
+  const sayIdle = (step: Remark): void => {
+    said.push({ ...step, kind: 'run', name: `${IDLE_STEP}${step.name}`, isOptional: true });
+    around.onIdle?.(oneLine(remarkText(step, context.language)));
+  };
   try {
+    const idle = (around.onIdle && (await subject.idleSteps?.())) ?? [];
+    for (const step of idle) if (!waitsForEvent(step)) sayIdle(step);
+    const stillIdle = ({ account }: Summary): readonly Remark[] =>
+      idle.filter((step) =>
+        missedIn(account).some(({ kind, name }) => kind === 'step' && name === step.name),
+      );
     const done = await drive(subject, plan, {
       isInterrupted,
       nowMs: () => performance.now(),
@@ -63,6 +80,7 @@ export async function runSearch(
         const { fault } = summary;
         if (fault !== null && (fault.problem !== undefined || around.keepsFault !== true))
           throw errorOf(fault);
+        stillIdle(summary).filter(waitsForEvent).forEach(sayIdle);
         await around.onCounted?.(summary);
       },
       onShrinking(progress, group, groups) {
@@ -87,7 +105,8 @@ export async function runSearch(
         around.onReport?.(report);
       },
     });
-    const summary = { ...done, isInterrupted: done.isInterrupted || isInterrupted() };
+    const account = together(stillIdle(done), done.account, said);
+    const summary = { ...done, account, isInterrupted: done.isInterrupted || isInterrupted() };
     return { summary, reports, evidence: evidenceOf(plan, summary, reports, context) };
   } finally {
     if (around.pool === undefined) await pool.stop();

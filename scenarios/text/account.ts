@@ -80,6 +80,12 @@ export interface Miss {
   readonly error?: string;
   /** When the program returned that ended the run while the step was waiting. */
   readonly returnedUs?: number;
+  /** A search has seen this without added faults. The servers are those that did not serve when a request was due. */
+  readonly inSearch?: {
+    readonly needsFormat: boolean;
+    readonly down?: readonly number[];
+    readonly leaderless?: readonly number[];
+  };
 }
 
 /** A longer run might have changed these. */
@@ -121,6 +127,7 @@ const OPTIONAL = 'add "optional: true" (with --do: the word optional)';
 
 const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
   late: 'raise "until"',
+  unanswered: 'its client must reach a server that has a quorum before the run ends',
   noFailure: 'add a write in that time',
   noWork: 'add a write in that time',
   noPacket:
@@ -146,6 +153,25 @@ function missText({ why, error, returnedUs }: Miss, of: 'step' | 'verb'): string
   if (why === 'unanswered')
     return `${what}, as when its server is down or has no quorum; if that is meant, ${OPTIONAL}, or expect a write to be "unanswered"`;
   return `${what}; ${remedies[why] === undefined ? '' : `${remedies[why]}; `}if it need not happen, ${OPTIONAL}`;
+}
+
+function searchedText({ why, error, returnedUs, inSearch }: Miss): string {
+  const { needsFormat, down = [], leaderless = [] } = inSearch ?? {};
+  return [
+    missText(
+      { why, ...(error !== undefined && { error }) },
+      error === undefined || needsFormat ? 'verb' : 'step',
+    ),
+    down.length > 0 && `down or paused at that time: ${list(down, 'en')}`,
+    leaderless.length > 0 && `running but not serving at that time: ${list(leaderless, 'en')}`,
+    needsFormat
+      ? `it takes effect with "zablab: 3"${why === 'unanswered' ? ', where a request that names no server finds one that serves' : ''}`
+      : returnedUs === undefined
+        ? remedies[why]
+        : `the program returned at ${moment(returnedUs)}; wait for it with client.sleep`,
+  ]
+    .filter(Boolean)
+    .join('; ');
 }
 
 /** Why a claim of the user has no verdict in a run. */
@@ -211,7 +237,10 @@ const claimText = ({ name, message }: { name: string; message: string | null }):
 export const accountInEnglish = {
   'account.nothingJudged': () =>
     'nothing was checked: no property, expectation or invariant applied to this run',
-  'account.step': (p: Miss & { step: string }) => `the step ${p.step} ${missText(p, 'step')}`,
+  'account.step': (p: Miss & { step: string }) =>
+    p.inSearch
+      ? `even without added faults, the step ${p.step} ${searchedText(p)}`
+      : `the step ${p.step} ${missText(p, 'step')}`,
   'account.noAddedFault': () => 'none of the random faults happened; raise the number of runs',
   'account.dropped': (p: { dropped: number; stories: number }) =>
     `${p.dropped} of ${p.stories} generated stories had no verdict, which is more than four of five; generate stories that avoid the reason below`,

@@ -13,6 +13,7 @@ import { changed } from '../shrink/parts.ts';
 import { withoutClaims } from '../shrink/shrink.ts';
 import { type Drawn, numberIn, type Subject } from '../subject.ts';
 import { hasExpectations, withOtherDelays } from './expectations.ts';
+import { idleSteps } from './idleSteps.ts';
 import { ofStories, outcomeOf } from './stories.ts';
 
 /** What the runs after the first have. Plain data. */
@@ -63,6 +64,7 @@ export function invariantSubject(
     return awaitsRecovery ? withSteadyEnd(story) : story;
   }
   return {
+    idleSteps: () => idleSteps(own),
     shrink(one, property, options) {
       const seen = knownFailure(one, property);
       if (property === EXPECTED || (seen !== null && isLate(seen))) return null;

@@ -30,6 +30,7 @@ import { withGuidedRuns } from '../guided/guidedRuns.ts';
 import { shrinkToHarm } from '../guided/shrinkToHarm.ts';
 import { storySpace } from '../guided/storySpace.ts';
 import { withOtherDelays } from './expectations.ts';
+import { idleSteps } from './idleSteps.ts';
 import type { Pursuit } from '../guided/toHarm.ts';
 
 export const outcomeOf = (
@@ -126,7 +127,9 @@ export function storySubject(
   const isForOverlaps = find === 'split-brain' && allQuorumsMeet(own);
   const frame = { ...frameOf(own), ...(isForOverlaps && { verbs: overlapVerbs }) };
   const { expectedInRecovery: expected, eventsMax } = frame;
-  const asWritten = accountAsWritten(own, eventsMax).flatMap((entry): Account => {
+  const plain = accountAsWritten(own, eventsMax);
+  const idle = idleSteps(own, plain);
+  const asWritten = together(idle, plain).flatMap((entry): Account => {
     if (entry.kind === 'expectation') return isAdapted ? [] : [{ ...entry, runs: 0, isAsWritten: true }];
     // What is added may hide a failure of the story.
     if (entry.outcome === 'bad') return [{ ...entry, text: inStoryAsWritten(entry) }];
@@ -135,6 +138,7 @@ export function storySubject(
   const space = storySpace(frame, find !== undefined);
   const independent: SubjectOfStories = {
     ...ofStories({}, space),
+    idleSteps: () => idle,
     draw: (seed) => ({
       story: addTo(frame, seed, isForOverlaps ? 'overlap' : 'workload'),
       kept: frame.story.steps.length,

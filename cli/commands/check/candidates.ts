@@ -159,7 +159,12 @@ function candidateOf(
   const { shown, folder } = file;
   switch (file.subject) {
     case 'story':
-      return storyCandidate({ shown, folder }, file.open, { isRepeated: true, page, changes }, context);
+      return storyCandidate(
+        { shown, folder },
+        file.open,
+        { isRepeated: true, isSearched: search !== null, page, changes },
+        context,
+      );
     case 'program':
       return codeCandidate(
         file,

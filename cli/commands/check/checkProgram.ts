@@ -178,7 +178,8 @@ async function checkInvariant(
   if (asWritten === null || done === null) return null;
   const before = done === asWritten ? null : asWritten;
   const counts = mergeCounts(before?.summary ?? NO_COUNTS, done.summary);
-  const account = together(before?.evidence.account ?? [], done.evidence.account);
+  const steps = done.evidence.account.filter(({ kind }) => kind === 'step');
+  const account = together(steps, before?.evidence.account ?? [], done.evidence.account);
   const { digest, last } = done.summary;
   const endedAtUs = last?.failure.atUs ?? 0;
   const when = context.text({ id: 'text.aside', params: { text: moment(endedAtUs) } });
@@ -216,7 +217,13 @@ async function search(
     page,
   };
   // The claim of a module has the name of its file, with which the line of `check` begins.
-  const around = { origin, isInterrupted, titles: new Map([[file, 'claim']]) };
+  const onIdle = (sentence: string): void => context.io.stderr.write(`${file}: ${sentence}\n`);
+  const around = {
+    origin,
+    ...(plan.first > 1 && { onIdle }),
+    isInterrupted,
+    titles: new Map([[file, 'claim']]),
+  };
   const failures = limits === null ? 'explained' : 'shrunk';
   const done = await runSearch(subject, { ...plan, endsAtFailure: true, failures }, around, context);
   return done.summary.isInterrupted && done.reports.length === 0 ? null : done;

@@ -28,7 +28,8 @@ export function searchCandidate(
     about,
     run: async (isInterrupted) => {
       const kept = { folder: new FailureFolder(undefined, context.io), page };
-      const around = { origin: originOf(setting, kept), isInterrupted };
+      const onIdle = (sentence: string): void => context.io.stderr.write(`${shown}: ${sentence}\n`);
+      const around = { origin: originOf(setting, kept), onIdle, isInterrupted };
       const done = await runSearch(await subjectOf(setting.options), setting, around, context);
       if (done.summary.isInterrupted && done.reports.length === 0) return null;
       return searchRecord(about, { ...places, setting }, done, context);

@@ -12,6 +12,7 @@ import {
   type JudgedConfiguration,
   judgeConfiguration,
 } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
+import { idleSteps, waitsForEvent } from '../../../search/subjects/idleSteps.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type PreparedRun, prepareOpenRun, withEndOfRun } from '../../files/prepareRun.ts';
 import { type Input, storyIn } from '../../files/storySource.ts';
@@ -27,6 +28,8 @@ interface StoryOptions {
   readonly isRepeated: boolean;
   /** If it passes, it is only counted. So the bug behind an expected violation is not looked for, which takes dozens of runs. */
   readonly isOnlyCounted?: boolean;
+  /** A search of it follows. */
+  readonly isSearched?: boolean;
   /** Address of the page for links; null: none. */
   readonly page: string | null;
   readonly changes: Changes;
@@ -36,7 +39,7 @@ interface StoryOptions {
 export function storyCandidate(
   file: Pick<About, 'shown' | 'folder'>,
   find: () => Input,
-  { isRepeated, isOnlyCounted = false, page, changes }: StoryOptions,
+  { isRepeated, isOnlyCounted = false, isSearched = false, page, changes }: StoryOptions,
   context: Context,
 ): Candidate {
   const about = { ...file, subject: 'story', changes: wordsOf(changes) } as const;
@@ -60,7 +63,13 @@ export function storyCandidate(
           ? judgeConfiguration(prepared.scenario, found.configuration?.notices)
           : null;
       const own = judged === null ? result : withConfiguration(result, judged);
-      const whole = { ...own, account: [...own.account, ...differs] };
+      const idle = isSearched
+        ? idleSteps(prepared.scenario, own.account).filter((one) => !waitsForEvent(one))
+        : [];
+      const whole = {
+        ...own,
+        account: [...(idle.length > 0 ? together(idle, own.account) : own.account), ...differs],
+      };
       const main =
         result.verdict === 'failed'
           ? mainFailureOf(file.shown, { found, prepared, changes, result }, context)

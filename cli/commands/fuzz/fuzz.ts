@@ -37,6 +37,7 @@ import { failureLines, type Layout, layoutOf, missedLines } from '../../output/r
 import { recordMessage } from '../../output/report/texts.ts';
 import { searchRecord } from '../../search/searchRecord.ts';
 import { table } from '../../terminal/table.ts';
+import { wrap } from '../../terminal/width.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
 import { type WorkerPool, startPool } from '../../search/pool.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
@@ -152,6 +153,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     pool,
     isInterrupted,
     keepsFault: true,
+    onIdle: (sentence: string) => print(wrap(`! ${sentence}`, columns, '  ').map(paint.yellow)),
     // The reports come last, so that a harm stays on the screen.
     async onCounted(summary: Summary) {
       for (const line of harmNowLines(summary, context)) stderr.write(`${line}\n`);

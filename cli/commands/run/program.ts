@@ -212,7 +212,8 @@ async function search(
     const { seed = '1' } = subject.draw(seedOfCase(plan.seed, run)).story;
     print({ id: 'program.found', params: { run, runs, seed } });
   };
-  const around = { origin, isInterrupted, onProgress, onBroken };
+  const onIdle = (sentence: string): void => io.stdout.write(`! ${sentence}\n`);
+  const around = { origin, isInterrupted, onIdle, onProgress, onBroken };
   const { summary, reports, evidence } = await runSearch(subject, plan, around, context);
   const { account, faults, runsWithFaults } = summary;
   const [found] = reports;

@@ -6,6 +6,7 @@ import { isLate } from '../../../scenarios/run/failure.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { unseenWarning } from '../../../scenarios/run/watchedEvents.ts';
 import type { Subject } from '../../../search/subject.ts';
+import { idleSteps } from '../../../search/subjects/idleSteps.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import { placedIn, placesInFile } from '../../live/programs/places.ts';
@@ -178,7 +179,7 @@ class Test {
     if (story === null) return [];
     const { account } = judgeStory(resolveScenario(story), { expected: propertyNames });
     const isStep = ({ kind }: Entry): boolean => kind === 'step';
-    return together(account.filter(isStep), searched.filter(isStep));
+    return together(idleSteps(story, account), account.filter(isStep), searched.filter(isStep));
   }
 
   private async run(subject: Subject, own: Partial<SearchPlan> = {}) {
@@ -189,6 +190,7 @@ class Test {
     };
     const around: Surroundings = {
       origin: null,
+      ...(own.first === undefined && { onIdle: (sentence: string) => report.note(sentence) }),
       onProgress: ({ runs: done }) => this.say({ id: 'program.progress', params: { done, runs } }),
       onShrinking: (params) => this.say({ id: 'invariant.shrinking', params }),
     };

@@ -1,7 +1,7 @@
 /** The record as JSON: the fields that the documents of all commands that check have in common. */
 import { judgedRunsOf } from './judgedRuns.ts';
-import { type Language, moment, say, tell } from '../../../api/index.ts';
-import { verdictOf } from '../../../scenarios/run/account/account.ts';
+import { type Language, moment, remarkText, say, tell } from '../../../api/index.ts';
+import { IDLE_STEP, verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
 import { reportEntry } from './inquiry.ts';
 import { linkOf } from './problems.ts';
@@ -26,7 +26,12 @@ const STATUSES = { wrong: 'invalid', fault: 'internalError' } as const;
 
 function checkedEntry(checked: Checked, context: Context) {
   const status = statusOf(checked);
-  const { failures = [], missed = [], warnings = [] } = checked.kind === 'judged' ? checked : {};
+  const {
+    account = [],
+    failures = [],
+    missed = [],
+    warnings = [],
+  } = checked.kind === 'judged' ? checked : {};
   return {
     subject: checked.subject,
     name: checked.shown,
@@ -36,6 +41,11 @@ function checkedEntry(checked: Checked, context: Context) {
     command: checked.kind === 'skipped' ? null : ['zablab', ...commandOf(checked)],
     failures: failures.map((one) => failureEntry(checked, one, context)),
     missed: missed.map((one) => namedEntry(checked, one)),
+    idleSteps: account.flatMap((one) =>
+      one.outcome === 'missed' && one.name.startsWith(IDLE_STEP)
+        ? [{ name: one.name.slice(IDLE_STEP.length), sentence: remarkText(one, context.language) }]
+        : [],
+    ),
     judged: checked.kind === 'judged' ? judgedRunsOf(checked.account) : [],
     warnings: warnings.map((one) => noteEntry(checked, one)),
   };

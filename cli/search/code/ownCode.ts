@@ -13,6 +13,7 @@ import {
   STUCK,
   type Subject,
 } from '../../../search/subject.ts';
+import { idleSteps } from '../../../search/subjects/idleSteps.ts';
 import { invariantSubject } from '../../../search/subjects/invariants.ts';
 import { type Changes, settingsOf } from '../../files/changes.ts';
 import { type Place, useFile } from '../../files/files.ts';
@@ -35,7 +36,7 @@ export type PlayOwn = (request: PlayRequest) => Promise<ProgramResult>;
  */
 export function ownProgramSubject(play: PlayOwn, changes: Changes, within?: Scenario): Subject {
   const untilUs = untilOf(changes.until);
-  return programSubject({
+  const subject = programSubject({
     draw(seed) {
       const own = numberIn(seed) % 2 === 0 ? seedOfAllKinds(seed) : seed;
       const story = programStory({ ...changes, seed: own }, within);
@@ -43,6 +44,13 @@ export function ownProgramSubject(play: PlayOwn, changes: Changes, within?: Scen
     },
     play: ({ story, kept }, purpose) => play({ story, kept, purpose, untilUs }),
   });
+  if (within === undefined) return subject;
+  const withProgram = async () => {
+    const story = programStory(changes, within);
+    const { end, account } = await play({ story, purpose: 'judge', untilUs });
+    return end.type === 'finished' ? idleSteps(story, account) : [];
+  };
+  return { ...subject, idleSteps: withProgram };
 }
 
 export class OwnCode {
@@ -134,6 +142,7 @@ export class OwnCode {
       throw new InputError({ id: 'wrong.programExport', params: { path: this.bundle.shown } });
     const drawing = invariantSubject(applySettings(found.story, settingsOf(changes)), [], found.added);
     return {
+      idleSteps: drawing.idleSteps,
       draw: (seed) => drawing.draw(seed),
       play: (drawn) => this.playInvariant(drawn, changes),
       shrink: (drawn, property, options) =>

@@ -79,6 +79,9 @@ const NOTHING_JUDGED: Remark = {
   text: { id: 'account.nothingJudged', params: {} },
 };
 
+/** With the number of a step, the name of a search's note that the step has no effect even without added faults. */
+export const IDLE_STEP = 'idle step ';
+
 const WEIGHTS = { missed: 0, seen: 1, bad: 2 } as const;
 
 /** @returns The account of a search. What is bad in one run is bad; what has happened in one run has happened. */

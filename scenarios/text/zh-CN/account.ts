@@ -36,6 +36,7 @@ const OPTIONAL = '加上 “optional: true”（用 --do 时加上 optional 一�
 
 const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
   late: '请推迟 “until”',
+  unanswered: '它的客户端必须在运行结束前连上一台拥有法定人数的服务器',
   noFailure: '请在这段时间里加一次写入',
   noWork: '请在这段时间里加一次写入',
   noPacket: '请延长它，或在这段时间里加一次写入（两个跟随者之间不互发消息，请指明领导者）',
@@ -59,6 +60,25 @@ function missText({ why, error = '', returnedUs }: Miss, of: 'step' | 'verb'): s
   return `${what}；${remedies[why] === undefined ? '' : `${remedies[why]}；`}如果它不必发生，请${OPTIONAL}`;
 }
 
+function searchedText({ why, error, returnedUs, inSearch }: Miss): string {
+  const { needsFormat, down = [], leaderless = [] } = inSearch ?? {};
+  return [
+    missText(
+      { why, ...(error !== undefined && { error }) },
+      error === undefined || needsFormat ? 'verb' : 'step',
+    ),
+    down.length > 0 && `当时已停机或暂停的服务器：${list(down, 'zh-CN')}`,
+    leaderless.length > 0 && `当时在运行但不提供服务的服务器：${list(leaderless, 'zh-CN')}`,
+    needsFormat
+      ? `改用 “zablab: 3” 后它会生效${why === 'unanswered' ? '：在该格式中，未指定服务器的请求会找到一台正在提供服务的服务器' : ''}`
+      : returnedUs === undefined
+        ? remedies[why]
+        : `程序已在 ${moment(returnedUs)} 返回；请用 client.sleep 等待它`,
+  ]
+    .filter(Boolean)
+    .join('；');
+}
+
 const idles: Readonly<Record<Idle, (events: string) => string>> = {
   nothing: () => '它从未读取服务器、写入或故障的值；只读 atMs 是不够的，而关于它的条件可能需要更晚的 “until”',
   down: () => '它查看的服务器都已停机；请启动一台',
@@ -80,7 +100,10 @@ const idles: Readonly<Record<Idle, (events: string) => string>> = {
 
 export const accountInChinese: Translation<typeof accountInEnglish> = {
   'account.nothingJudged': () => '没有检查任何内容：没有任何性质、预期或不变式遇到可检查的情形',
-  'account.step': (p) => `步骤 ${p.step} ${missText(p, 'step')}`,
+  'account.step': (p) =>
+    p.inSearch
+      ? `即使不添加故障，步骤 ${p.step} 仍然${searchedText(p)}`
+      : `步骤 ${p.step} ${missText(p, 'step')}`,
   'account.noAddedFault': () => '随机故障一个也没有发生；请增加运行次数',
   'account.dropped': (p) =>
     `生成的 ${p.stories} 个故事中有 ${p.dropped} 个没有结论，超过五分之四；请生成能避开下面原因的故事`,

@@ -17,11 +17,12 @@ steps:
   - { at: 0s, start: all }
   - { at: 1s, write: { through: 3, path: /x, value: '1' } }
   - { at: 2s, restart: 3 }
-  - { at: 3s, partition: [[1, 2], [3]], for: 5s }
+  - { at: 3s, partition: [[1, 2], [3]] }
   - { at: 4.5s, write: { through: 2, path: /x, value: '1' } }
   - { at: 5s, partition: [[2, 3], [1]] }
   - { at: 5s, restart: 2 }
   - { after: 6th syncReceived, cut: [2, 3] }
   - { at: 9s, write: { through: 2, path: /x, value: '1' } }
+  - { at: 8s, heal: all }
 breaks: [restart equals memory, history before NEWLEADER]
 until: 9.5s

@@ -14,8 +14,9 @@ network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }
-  - { at: 100ms, partition: [[3], [1, 2, 4]], for: 5s }
+  - { at: 100ms, partition: [[3], [1, 2, 4]] }
   - { at: 3s, cut: [1, 2] }
   - { at: 6s, write: { through: 1, path: /x, value: '1' } }
+  - { at: 5.1s, heal: all }
 breaks: [a write reaches everybody]
 until: 69s

@@ -163,6 +163,8 @@ export class FreeRun {
   private disturbLinks(step: CueOf<'step'>, isNew: boolean): void {
     const { fault, atUs } = step;
     const ends = this.player.connections.ends();
+    // A part of a hold cannot be released here, and a machine has no power without its server.
+    if ('overlap' in fault && ['release', 'start'].includes(fault.kind)) this.missedAtUs ??= atUs;
     if (fault.kind === 'hold') this.holds.push({ ...step, atUs: atUs + this.lateUs });
     else if (fault.kind === 'release' || fault.kind === 'settle') {
       const over = this.holds.filter(

@@ -9,6 +9,7 @@
  */
 import { isOutside, type TraceRow } from '../../sim/index.ts';
 import { blamedFor, isDisturbance, isFromOutside } from './disturbances.ts';
+import { overlapIn } from '../../sim/faults/fault.ts';
 
 const COST = { sameEvent: 0, message: 1, blame: 1, wait: 2, memory: 5 } as const;
 
@@ -81,9 +82,9 @@ function costOfCause(rows: readonly TraceRow[], row: TraceRow): number {
 const costOfMemory = (rows: readonly TraceRow[], row: TraceRow): number =>
   rows[row.prevLocal]?.event === row.event ? COST.sameEvent : COST.memory;
 
-/** Rows of faults, ascending. */
+/** Rows of faults, and of ends that leave other faults in force; ascending. */
 function troublesUpTo(rows: readonly TraceRow[], last: number): readonly TraceRow[] {
-  return rows.slice(0, last + 1).filter(isDisturbance);
+  return rows.slice(0, last + 1).filter((row) => isDisturbance(row) || overlapIn(row.data ?? {})?.isEnd);
 }
 
 function lastTrouble(
@@ -91,12 +92,20 @@ function lastTrouble(
   before: number,
   { process, links }: { readonly process: number; readonly links: boolean },
 ): number {
-  const last = troubles.findLast(
-    (row) =>
-      row.i < before &&
-      (links ? isOutside(row) || row.node === process : row.node === process && row.kind === 'diskFault'),
-  );
-  return last?.i ?? -1;
+  const fits = (row: TraceRow): boolean =>
+    row.i < before &&
+    isDisturbance(row) &&
+    (links ? isOutside(row) || row.node === process : row.node === process && row.kind === 'diskFault');
+  const last = troubles.findLast(fits);
+  if (last === undefined) return -1;
+  // If it has ended within a longer fault of the same process, that one is to blame.
+  const end = troubles.find(({ i, data }) => i < before && overlapIn(data)?.ended?.sinceUs === last.t);
+  const longer =
+    end &&
+    overlapIn(end.data)?.lasting.findLast(
+      ({ on }) => process < 0 || on.process === process || on.peer === process,
+    );
+  return (longer && troubles.findLast((row) => row.t === longer.sinceUs && fits(row)))?.i ?? last.i;
 }
 
 function cheapest(

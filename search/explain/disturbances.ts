@@ -2,7 +2,7 @@
  * Which rows are faults, and which fault explains a row that no message caused: silence, slowness, errors.
  */
 import type { ZabObservation } from '../../model/index.ts';
-import { hindranceOf, isDiskRepair, isEnd, placeOf } from '../../sim/faults/fault.ts';
+import { hindranceOf, isDiskRepair, isEnd, overlapIn, placeOf } from '../../sim/faults/fault.ts';
 import type { DiskFault, Fault, TraceRow } from '../../sim/index.ts';
 
 /** @returns Whether a row is a fault. Repairs, starts and requests are not. */
@@ -20,7 +20,8 @@ export function isDisturbance({ kind, data }: TraceRow): boolean {
     case 'clientDisturbed':
       return !['rejoin', 'trigger'].includes((data as Of<typeof kind>).fault);
     case 'diskFault':
-      return !isDiskRepair(data as DiskFault);
+      // With an overlap, the row states an earlier fault again, or one that is weaker.
+      return !isDiskRepair(data as DiskFault) && overlapIn(data) === undefined;
     case 'fault':
       return isLinkTrouble(data as Fault);
     default:

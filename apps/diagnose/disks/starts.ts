@@ -105,7 +105,7 @@ function storyOf(
     { at: `${FIRST_US}us`, start: starting.filter((id) => !first.includes(id) && !stopped.includes(id)) },
   ];
   return {
-    zablab: 2,
+    zablab: 3,
     name: 'disks',
     ensemble: {
       servers: members.map(({ id, role }) => ({

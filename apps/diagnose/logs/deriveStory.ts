@@ -116,7 +116,7 @@ function storyOf(
   };
   const write = { path: '/load', value: 'x', through: 'leader' as const };
   const story: Scenario = {
-    zablab: 2,
+    zablab: 3,
     name: 'reconstruction',
     title: logText('title'),
     source: `Logs; 0s is ${isoTime(zeroAt).slice(0, -1)} by their clock`,

@@ -41,7 +41,7 @@ export function sampleOutages(
   runs: number,
 ): Sampled {
   const start: Scenario = {
-    zablab: 2,
+    zablab: 3,
     name: 'start',
     ...base,
     seed: `${seed}-${index + 1}`,

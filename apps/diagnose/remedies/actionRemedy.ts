@@ -14,6 +14,7 @@ import { longestWait } from './findCause.ts';
 import { expiredIn } from './problems.ts';
 import { type Change, changed, LOOP_EVENTS, type Tried, type Trials } from './trials.ts';
 import { numberOf } from '../../../scenarios/story/resolve/servers.ts';
+import { allInForce } from '../../../sim/faults/inForce.ts';
 
 type ActionChange = Change & { readonly kind: 'action'; readonly action: Action };
 
@@ -59,7 +60,7 @@ function* restarts({ story, before, problem }: Trials): Generator<ActionChange |
     run.advance(atUs);
     const { world } = run;
     // Behind a blocked port a restart helps only by luck.
-    if (isBlocked(resolved.run, atUs)) continue;
+    if (allInForce(world.states(), ['port']).length > 0) continue;
     const leader = establishedLeader(world.states());
     const ids = resolved.run.ensemble.servers.map(({ id }) => id);
     const suspects = wait.server === null ? ids : [wait.server, ...ids.filter((id) => id === leader)];
@@ -73,11 +74,6 @@ function* restarts({ story, before, problem }: Trials): Generator<ActionChange |
     }
   }
 }
-
-const isBlocked = (run: RunDescription, atUs: number): boolean =>
-  run.steps.some(
-    ({ action }) => action.do === 'fault' && action.fault.kind === 'cut' && action.fault.port !== undefined,
-  ) && !repairTimes(run).some((us) => us <= atUs);
 
 const repairTimes = ({ steps }: RunDescription): readonly number[] =>
   steps.flatMap(({ moment, action }) => {

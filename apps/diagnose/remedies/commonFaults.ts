@@ -99,7 +99,7 @@ export function tryCommonFaults({
 }: Scenario): FaultTrial {
   const start = { at: '0s', start: 'all' } as const;
   const base: Scenario = {
-    zablab: 2,
+    zablab: 3,
     ensemble,
     ...(network && { network }),
     ...(disk && { disk }),

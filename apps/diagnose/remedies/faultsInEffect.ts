@@ -20,39 +20,22 @@ export const concerns = ({ parties }: Pick<FaultSpan, 'parties'>, party: Party):
 
 const DOWN: readonly Line['id'][] = ['line.killed', 'line.poweredOff', 'line.exited', 'line.paused'];
 
-function ends(later: Line, fault: Omit<FaultSpan, 'untilUs'>): boolean {
-  const { line } = fault;
-  const isBetween = (pair: readonly Party[]): boolean =>
-    fault.parties !== null && pair.every((party) => concerns(fault, party));
-  switch (later.id) {
-    case 'line.settled':
-      return true;
-    case 'line.healed':
-      return fault.isCut === true && (later.params.between === 'all' || isBetween(later.params.between));
-    case 'line.portOpened':
-      return line.id === 'line.portBlocked' && isBetween(later.params.between);
-    case 'line.partitioned':
-      return line.id === later.id;
-    case 'line.recovered':
-    case 'line.resumed':
-      return DOWN.includes(line.id) && later.node === line.node;
-    case 'line.disk':
-      return line.id === later.id && later.node === line.node && troubleIn(later) === 'end';
-    case 'line.nameChanged':
-      return line.id === later.id && isSame(line.params.process, later.params.process);
-    case 'line.released':
-      return line.id === 'line.held' && isBetween([later.params.from, later.params.to]);
-    case 'line.delayed':
-    case 'line.packetsDropped':
-      return line.id === later.id && isBetween([later.params.from, later.params.to]);
-    default:
-      return line.id === later.id && troubleIn(later) === 'end';
-  }
+/** A process is down until it has read its disk, and a message is held later than its step. Other ends are in the list of faults in force. */
+function ends(later: Line, span: FaultSpan): boolean {
+  const { line } = span;
+  if (later.id === 'line.recovered' || later.id === 'line.resumed')
+    return DOWN.includes(line.id) && later.node === line.node;
+  if (later.id === 'line.released')
+    return line.id === 'line.held' && concerns(span, later.params.from) && concerns(span, later.params.to);
+  return later.id === 'line.settled';
 }
 
-/** A cut lasts until TCP has sent again what it dropped. */
-export function faultSpans(lines: readonly Line[]): readonly FaultSpan[] {
-  const spans: (Trouble & { line: Line; untilUs: number; endedUs?: number })[] = [];
+/** A cut lasts until TCP has sent again what it dropped. @param endsUs - When the fault of a line has left the faults in force. */
+export function faultSpans(
+  lines: readonly Line[],
+  endsUs?: ReadonlyMap<Line, number | undefined>,
+): readonly FaultSpan[] {
+  const spans: (Trouble & { line: Line; untilUs: number; endedUs: number | undefined })[] = [];
   for (const line of lines) {
     for (const span of spans) {
       if (span.untilUs === Number.POSITIVE_INFINITY && ends(line, span))
@@ -61,11 +44,13 @@ export function faultSpans(lines: readonly Line[]): readonly FaultSpan[] {
         span.untilUs = Math.max(span.untilUs, line.atUs + line.params.waitUs);
     }
     const trouble = troubleIn(line);
+    const endedUs = isOfProcess(line) ? undefined : endsUs?.get(line);
     if (trouble !== null && trouble !== 'end')
       spans.push({
         line,
         ...trouble,
-        untilUs: line.id === 'line.reset' ? line.atUs + INSTANT_US : Number.POSITIVE_INFINITY,
+        endedUs,
+        untilUs: line.id === 'line.reset' ? line.atUs + INSTANT_US : (endedUs ?? Number.POSITIVE_INFINITY),
       });
   }
   return spans;

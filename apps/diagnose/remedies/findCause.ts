@@ -1,5 +1,5 @@
 /** The cause of a problem: the faults and mistakes behind it, as lines of the narration. A retry is never a cause. */
-import { Trace } from '../../../sim/index.ts';
+import { Trace, type TraceRow } from '../../../sim/index.ts';
 import { asScenario, type PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import type { Line } from '../../../scenarios/run/narration/line.ts';
@@ -11,6 +11,7 @@ import type { Party } from '../../../scenarios/text/narration/words.ts';
 import { concerns, type FaultSpan, faultSpans, isOfProcess } from './faultsInEffect.ts';
 import type { Measured } from './measure.ts';
 import { expiredIn, type Problem, problemsOf } from './problems.ts';
+import { allInForce } from '../../../sim/faults/inForce.ts';
 
 /** The time of a problem. */
 export interface Window {
@@ -69,12 +70,13 @@ export function findCauses(
   const window = windowOf(measured, problem);
   if (window === null) return [];
   const resolved = resolveScenario(story);
-  const lines = narrationOf(resolved, window);
+  const endsUs = narrationOf(resolved, window);
+  const lines = [...endsUs.keys()];
   const clients =
     problem === 'sessions' ? expiredIn(measured).map(({ client }) => partyOf(resolved, client)) : [];
   const isWait = problem === 'outage' || problem === 'late';
   const mistake = isWait ? mistakeIn(lines, window) : undefined;
-  const faults = faultsOf(faultSpans(lines), window, clients, measured).filter(
+  const faults = faultsOf(faultSpans(lines, endsUs), window, clients, measured).filter(
     ({ id, node }) => id !== 'line.exited' || node !== mistake?.node,
   );
   const shown = [
@@ -100,23 +102,43 @@ export function mainCause(causes: readonly Line[]): Line | null {
   );
 }
 
-function narrationOf(resolved: ResolvedScenario, { fromUs, untilUs }: Window): readonly Line[] {
+/** @returns The lines, each with the time at which the fault that it begins has ended. */
+function narrationOf(
+  resolved: ResolvedScenario,
+  { fromUs, untilUs }: Window,
+): ReadonlyMap<Line, number | undefined> {
   const run = beginRun(resolved, { isUnchecked: true });
   const trace = new Trace();
   run.world.trace = trace;
-  run.advance(Math.max(0, fromUs));
+  // A fault is named by the first row of its step, and by its place among the faults of that step.
+  const endsUs = new Map<string, number>();
+  let inForce = new Set<string>();
+  const step = (us: number): boolean => {
+    if (!run.step(us)) return false;
+    if (!run.world.seen.some(({ kind }) => kind === 'fault')) return true;
+    const now = new Set(
+      allInForce(run.world.states()).map(({ by, fault }) => `${by.row} ${by.faults.indexOf(fault)}`),
+    );
+    for (const name of inForce) if (!now.has(name)) endsUs.set(name, run.world.nowUs);
+    inForce = now;
+    return true;
+  };
+  while (step(Math.max(0, fromUs)));
   const eventsMax = fromUs === 0 ? Number.POSITIVE_INFINITY : run.world.eventCount + EVENTS_OF_WAIT_MAX;
-  while (run.world.eventCount < eventsMax && run.step(untilUs));
+  while (run.world.eventCount < eventsMax && step(untilUs));
   const narration = beginNarration(resolved);
-  const lines: Line[] = [];
+  const lines = new Map<Line, number | undefined>();
+  let faults: TraceRow[] = [];
   for (const row of trace.rows()) {
+    if (faults[0]?.event !== row.event) faults = [];
+    if (row.kind === 'fault') faults.push(row);
     const line = narrate(narration, row);
     if (
       line !== null &&
       line.atUs < untilUs &&
       (line.weight === 'key' || line.id === 'line.recovered' || isMistake(line))
     )
-      lines.push(line);
+      lines.set(line, endsUs.get(`${faults[0]?.i} ${faults.length - 1}`));
   }
   return lines;
 }

@@ -76,7 +76,7 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
   const shown = files[0]?.shown ?? '';
   if (ensemble === null || named === null) throw new NoEnsembleError(notices, shown);
   const scenario: Scenario = {
-    zablab: 2,
+    zablab: 3,
     name: 'zoo-cfg',
     title: inEachLanguage((language) => tell({ id: 'zooCfg.title', params: {} }, language)),
     ensemble,

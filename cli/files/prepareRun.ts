@@ -1,7 +1,6 @@
 /** Applies the changes of a command line to a story. */
 import {
   type Account,
-  applyChanges,
   applySettings,
   beginReplay,
   beginRun,
@@ -24,6 +23,7 @@ import { stepsAfter } from '../../scenarios/story/resolve/endEarly.ts';
 import { InputError } from '../terminal/errors.ts';
 import { type Changes, keyAndValue, settingsOf, wordsOf } from './changes.ts';
 import type { FoundStory } from './storySource.ts';
+import { upgradedWith } from '../../scenarios/run/upgraded.ts';
 
 export interface PreparedRun {
   /** The story with the changes applied. It can be saved and run again. */
@@ -133,7 +133,7 @@ export function withChanges(found: FoundStory, changes: Changes): FoundStory {
   if (wordsOf(changes).length === 0) return found;
   refuseServers(found.kind, changes);
   const { capsule: _capsule, recorded: _recorded, ...rest } = found;
-  return { ...rest, scenario: applyChanges(found.scenario, settingsOf(changes), changes.do ?? []) };
+  return { ...rest, scenario: upgradedWith(found.scenario, settingsOf(changes), changes.do ?? []) };
 }
 
 /** @throws InputError for a `zoo.cfg`, which lists its servers itself. */

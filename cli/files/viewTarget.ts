@@ -21,6 +21,7 @@ import { keyAndValue } from './changes.ts';
 import { STORY_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
 import { asText, readWith } from './inputFile.ts';
 import { type FoundStory, type Input, openInput, storyIn } from './storySource.ts';
+import { upgradedWith } from '../../scenarios/run/upgraded.ts';
 
 /**
  * @param settings - In the order of the command line.
@@ -47,23 +48,29 @@ export function pageParameters(
     ...new Map(settings.map(keyAndValue)),
     ...interventions.map((intervention): [string, string] => ['do', intervention]),
   ];
+  const format: PageParameters = interventions.length === 0 ? [] : [['format', '3']];
   if (input.kind === 'link') {
     const { story, parameters } = readWith(input, (bytes) => readLink(asText(bytes)));
     applyChanges(story, settings, interventions);
     const kept = [...parameters].filter(([key]) => key === 'do' || !changes.some(([other]) => other === key));
-    return [...kept, ...changes];
+    // The steps that a link has already keep their format.
+    return [
+      ...kept,
+      ...changes,
+      ...(['do', 'branch', 'format'].some((key) => parameters.has(key)) ? [] : format),
+    ];
   }
   const found = storyIn(input);
-  const changed = applyChanges(found.scenario, settings, interventions);
+  const changed = upgradedWith(found.scenario, settings, interventions);
   const ended = withSteadyEnd(changed, isOpenFor(found, settings));
   // A link ends where it says, or 5 s after its last step.
   const end = (['expectAt', 'until'] as const).flatMap(
     (key): PageParameters => (ended === changed ? [] : [[key, String(ended[key])]]),
   );
-  if (found.path === null) return [['story', input.shown], ...changes, ...end];
+  if (found.path === null) return [['story', input.shown], ...changes, ...format, ...end];
   // A changed story is no longer the recorded run.
   if (found.capsule !== undefined && changes.length === 0) return [['run', capsuleToLink(found.capsule)]];
-  return [['file', storyLink(input.shown, found)], ...changes, ...end];
+  return [['file', storyLink(input.shown, found)], ...changes, ...format, ...end];
 }
 
 function readLink(link: string): { readonly story: Scenario; readonly parameters: URLSearchParams } {

@@ -15,6 +15,7 @@ import { fastSurroundings, servingStory } from '../../clients/host/servingStory.
 import { type Changes, forGeneratedStory, numberOf, settingsOf } from '../files/changes.ts';
 import { ENSEMBLE_KINDS, looksLikePath } from '../../scenarios/story/syntax/fileKinds.ts';
 import { openOutput } from '../files/files.ts';
+import { migrated } from '../../scenarios/story/migrate.ts';
 
 const SERVERS_MAX = 51;
 
@@ -53,6 +54,13 @@ export async function placedLiveStory(
   const settings = settingsOf({ ...changes, set: set.filter((setting) => !isNotSimulated(setting)) });
   const changed = settings.length === 0 ? story : applySettings(story, settings);
   for (const warning of ignoredSettings(set, changed)) warn(warningText(warning, context));
+  if (changed.zablab === 3) return { scenario: changed, positionOf };
+  const { formatWarnings, upgraded, withAllEnds } = await import('../../scenarios/run/upgraded.ts');
+  const alone = withAllEnds(changed);
+  // A run without the clients does not show what their requests would trigger.
+  if (!alone.steps.some((step) => 'on' in step && 'for' in step) && upgraded(alone).zablab === 3)
+    return { scenario: migrated(changed), positionOf };
+  for (const warning of formatWarnings(alone)) warn(tellWarning(warning, context.language, word));
   return { scenario: changed, positionOf };
 }
 

@@ -42,6 +42,7 @@ import { type Advice, adviceOf, lossBlocks, networkNoteOf, remedyBlocks } from '
 import { finding } from './strict.ts';
 import { type Block, table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
+import { warnOfFormat } from '../files/oldFormat.ts';
 
 /** All that is said of a story, in the language of the user. */
 export interface Diagnosed {
@@ -79,7 +80,7 @@ const EVENTS_MAX = 5_000_000;
 export function printDiagnosis(
   words: readonly string[],
   original: FoundStory,
-  options: Changes & { readonly json?: boolean; readonly strict?: boolean },
+  options: Changes & { readonly json?: boolean; readonly strict?: boolean; readonly hasWarned?: true },
   context: Context,
 ): Remedied {
   const found = withEnd(original, options);
@@ -88,6 +89,7 @@ export function printDiagnosis(
     context.io.stderr.write(
       `${oneLine(tellWarning(warning, context.language, words[0], found.positionOf(warning)))}\n`,
     );
+  if (options.hasWarned !== true) warnOfFormat(found.scenario, words[0], context);
   let account: Account | undefined;
   const accountOf = (): Account =>
     (account ??= accountOfDiagnosis(

@@ -14,7 +14,7 @@ export interface EnsembleOptions {
 }
 
 export const servingStory = ({ servers = 3, release, seed = '1' }: EnsembleOptions): Scenario => ({
-  zablab: 2,
+  zablab: 3,
   name: 'serve',
   ensemble: {
     servers,

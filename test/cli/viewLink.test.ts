@@ -64,6 +64,7 @@ describe('the link', () => {
       ['tickTime', '500'],
       ['do', '6s kill leader'],
       ['do', '6s/2 restart 3'],
+      ['format', '3'],
     ]);
   });
 
@@ -90,7 +91,7 @@ describe('the link', () => {
     const { file = '', ...changes } = await shown('good.zsim', '--set', 'seed=other');
     expect(changes).toEqual({ seed: 'other' });
     expect(resolveScenario(storyFromLink(file)).run).toEqual(resolveScenario(capsule.story).run);
-    expect(Object.keys(await shown('good.zsim', '--do', '1s kill 1'))).toEqual(['file', 'do']);
+    expect(Object.keys(await shown('good.zsim', '--do', '1s kill 1'))).toEqual(['file', 'do', 'format']);
   });
 
   it('leads to --page or ZABLAB_PAGE, without the parameters of that address', async () => {

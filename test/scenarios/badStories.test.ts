@@ -9,7 +9,7 @@ const step = (text: string): string => withLine(`  - { ${text} }`);
 /** What is wrong: stories, each with the line that answers it. */
 const mistakes: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
   'a file that is not a story': [
-    ['▲', 'expected a story, which begins with "zablab: 2", found an empty file'],
+    ['▲', 'expected a story, which begins with "zablab: 3", found an empty file'],
     ['▲hello', 'expected an object (key: value), found text'],
     ['▲- 1', 'expected an object (key: value), found a list'],
     ['▲ensemble: {}', 'the format version is missing: begin the file with "zablab: 2"'],

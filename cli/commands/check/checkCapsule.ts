@@ -1,5 +1,5 @@
 /** Repeats a recorded failure. As with `zablab replay`, it is as expected if the same property is violated. */
-import { moment, replayCapsule } from '../../../api/index.ts';
+import { moment, replayCapsule, tellWarning } from '../../../api/index.ts';
 import { knownBugOfReplay } from '../../files/brokenRun.ts';
 import { capsuleIn } from '../../files/storySource.ts';
 import { fullName } from '../../output/propertyText.ts';
@@ -10,6 +10,7 @@ import type { Context } from '../../terminal/context.ts';
 import type { CheckedFile } from './checkedFiles.ts';
 import type { Candidate } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
+import { formatWarnings } from '../../../scenarios/run/upgraded.ts';
 
 export function capsuleCandidate({ shown, folder, open }: CheckedFile, context: Context): Candidate {
   const about = { subject: 'capsule', shown, folder } as const;
@@ -37,6 +38,9 @@ export function capsuleCandidate({ shown, folder, open }: CheckedFile, context: 
         ],
         summary: breaks ? withKnownBugText(context.text(again), knownBug, context) : context.text(gone),
         details: context.text(recordMessage('record.identity', { seed, digest, events })),
+        warnings: formatWarnings(capsule.story).map((one) => ({
+          sentence: tellWarning(one, context.language, shown),
+        })),
         endedAtUs,
         command: ['replay', shown],
       };

@@ -25,6 +25,7 @@ import { bugReport } from './bugReport.ts';
 import type { conformCommand } from './declaration.ts';
 import { documentOf, type Played, printPlayed, recordOf, totalOf } from './realReport.ts';
 import { playMessage } from './realTexts.ts';
+import { warnOfFormat } from '../../files/oldFormat.ts';
 
 type Options = OptionsOf<typeof conformCommand> & { readonly real: string };
 
@@ -45,6 +46,7 @@ export async function conformStories(
   const wanted = stories.map(({ word, found }): Wanted => {
     const subject = found.kind === 'capsule' ? 'capsule' : 'story';
     const prepared = prepareRun(found, changesFor(found, zooKeeper.release, options));
+    warnOfFormat(prepared.scenario, word, context);
     const about = { subject, shown: word, folder: found.path && word } as const;
     return { name: found.fallbackName, about, command: commandOf(word, options), prepared };
   });

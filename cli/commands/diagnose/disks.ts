@@ -54,7 +54,7 @@ export async function diagnoseDisks(
   context: Context,
 ): Promise<Account> {
   const { release = listed?.release } = applySettings(
-    { zablab: 2, ensemble: { servers: 1 }, steps: [] },
+    { zablab: 3, ensemble: { servers: 1 }, steps: [] },
     options.release === undefined ? [] : [{ option: '--release', key: 'release', value: options.release }],
   ).ensemble;
   const rules = startRulesOf(release, listed ?? {});

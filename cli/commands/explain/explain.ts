@@ -29,6 +29,7 @@ import { type Block, table } from '../../terminal/table.ts';
 import { wrap } from '../../terminal/width.ts';
 import { explainCommand } from './declaration.ts';
 import { explainMessage } from './texts.ts';
+import { warnOfFormat } from '../../files/oldFormat.ts';
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
@@ -38,6 +39,7 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   const original = storyIn(openInput(word, explainCommand.argument.takes, context.io));
   const found = withEnd(original, options);
   const sought = soughtBy(options.find);
+  warnOfFormat(found.scenario, word, context);
   const broken = brokenRunOf(found, sought.property);
   const words = [word, ...wordsOf(options)];
   if (broken === null && options.find !== undefined) throw notFound(sought, words, 'fuzz');
@@ -59,7 +61,7 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
       throw new InputError({ id: 'capsule.ownChanged', params: { property: oneLine(property) } });
     if (options.strict !== true && !hasProblem(found.scenario))
       throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
-    const { accountOf } = printDiagnosis([word], original, options, context);
+    const { accountOf } = printDiagnosis([word], original, { ...options, hasWarned: true }, context);
     if (found.kind === 'recording') printHoldings(found.scenario, forLines(context, options));
     return informed(options, accountOf, context);
   }

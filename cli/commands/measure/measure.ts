@@ -191,7 +191,7 @@ async function runAll(
 
 const storyOf = (base: MeasuredEnsemble): Scenario => ({
   ...base,
-  zablab: 2,
+  zablab: 3,
   name: 'measured',
   steps: [{ at: '0s', start: 'all' }],
 });

@@ -35,6 +35,7 @@ import { shrinkMessage } from './texts.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 import { shrinkInThread } from '../../search/shrinking.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
+import { warnOfFormat } from '../../files/oldFormat.ts';
 
 type ShrinkOptions = OptionsOf<typeof shrinkCommand>;
 
@@ -47,7 +48,9 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
   const { io, language } = context;
   const found = storyIn(openInput(word, shrinkCommand.argument.takes, io));
   const sought = soughtBy(options.find);
-  const broken = brokenRunOf(withEnd(found, options), sought.property);
+  const changed = withEnd(found, options);
+  warnOfFormat(changed.scenario, word, context);
+  const broken = brokenRunOf(changed, sought.property);
   if (broken === null && options.find !== undefined)
     throw notFound(sought, [word, ...wordsOf(options)], 'fuzz');
   if (broken === null && options.strict === true)

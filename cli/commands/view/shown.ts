@@ -14,6 +14,8 @@ import { InputError } from '../../terminal/errors.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { viewCommand } from './declaration.ts';
 import { viewMessage } from './texts.ts';
+import { warnOfFormat } from '../../files/oldFormat.ts';
+import { withChanges } from '../../files/prepareRun.ts';
 
 /** @throws InputError if a file is wrong, or the files do not belong together. */
 export async function shownFor(
@@ -46,8 +48,11 @@ export async function shownFor(
     });
   if (input !== undefined) {
     const parameters = pageParameters(input, settingsOf(options), options.do ?? []);
-    if (STORY_KINDS.some((kind) => kind === input.kind))
-      warnOfPasswords(storyIn(input).scenario, input.shown, context);
+    if (STORY_KINDS.some((kind) => kind === input.kind)) {
+      const found = storyIn(input);
+      warnOfPasswords(found.scenario, input.shown, context);
+      warnOfFormat(withChanges(found, options).scenario, input.shown, context);
+    }
     return parameters;
   }
   const [option] = wordsOf(options);

@@ -37,7 +37,7 @@ const STORY: YamlFormat = {
  * @throws ScenarioError with its position at the first mistake.
  */
 export function readStory(text: string): StoryText {
-  if (typeof (text as unknown) !== 'string') throw wrongArgument('readStory', 'text', "'zablab: 2 …'", text);
+  if (typeof (text as unknown) !== 'string') throw wrongArgument('readStory', 'text', "'zablab: 3 …'", text);
   if (text.length > STORY_BYTES_MAX) throw tooLarge(text.length);
   if (text.includes('\0') || text.includes('\uFFFD')) throw notText();
   return asWrittenOrPasted(text, STORY, (format) => storyIn(text, format));

@@ -97,7 +97,7 @@ export const errorsInEnglish = {
     p.code === 'MULTIPLE_DOCS'
       ? 'a second document begins here (---): a file contains one story'
       : `this is neither YAML nor JSON: ${p.reason}`,
-  'error.emptyFile': () => 'expected a story, which begins with "zablab: 2", found an empty file',
+  'error.emptyFile': () => 'expected a story, which begins with "zablab: 3", found an empty file',
   'error.duplicateKey': (p: { key: string }) => `duplicate key "${p.key}"`,
   'error.tooManyValues': (p: { valuesMax: number }) =>
     `this story has too many values: at most ${p.valuesMax} are read, and an alias counts as all its values`,

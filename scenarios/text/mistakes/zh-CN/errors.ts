@@ -69,7 +69,7 @@ export const errorsInChinese: Translation<typeof errorsInEnglish> = {
     p.code === 'MULTIPLE_DOCS'
       ? '第二个文档从这里开始（---）：一个文件只含一个故事'
       : `既不是合法的 YAML 也不是合法的 JSON：${yamlProblems[p.code] ?? p.reason}`,
-  'error.emptyFile': () => '文件为空：应为以 “zablab: 2” 开头的故事',
+  'error.emptyFile': () => '文件为空：应为以 “zablab: 3” 开头的故事',
   'error.duplicateKey': (p) => `键 “${p.key}” 出现了两次`,
   'error.tooManyValues': (p) => `故事中的值太多：最多读取 ${p.valuesMax} 个，别名按其展开后的内容计数`,
   'error.tooDeep': (p) => `嵌套过深：最多读取 ${p.depthMax} 层`,

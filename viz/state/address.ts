@@ -103,6 +103,7 @@ export function readAddress(hash: string, defaultStory: string): Address {
   const speed = params.get('speed') ?? '1';
   const [logs, layers, from] = [params.get('logs'), params.get('layers'), Number(params.get('from'))];
   const homework = homeworkIn(params);
+  const interventions = interventionsIn(params.getAll('do'));
   const branches = params
     .getAll('branch')
     .slice(0, BRANCHES_MAX - 1)
@@ -112,7 +113,8 @@ export function readAddress(hash: string, defaultStory: string): Address {
     seed: params.get('seed'),
     // `fromEntries`, not assignment: `__proto__=1` must become an unknown setting like any other.
     settings: Object.fromEntries([...params].filter(([key]) => !ownKeys.includes(key))),
-    interventions: interventionsIn(params.getAll('do')),
+    interventions,
+    ...(interventions.length + branches.length > 0 && params.get('format') !== '3' && { keepsFormat: true }),
     at: rowIn(params.get('at')),
     selection: selectionIn(params.get('sel') ?? ''),
     view:
@@ -139,7 +141,7 @@ export function readAddress(hash: string, defaultStory: string): Address {
 }
 
 const ownKeys: readonly string[] =
-  'run story file seed do at sel view tables traffic preset embed tab speed lang theme lesson beside logs branch place name v digest trail layers from homework student leader rung'.split(
+  'run story file seed do format at sel view tables traffic preset embed tab speed lang theme lesson beside logs branch place name v digest trail layers from homework student leader rung'.split(
     ' ',
   );
 
@@ -262,6 +264,7 @@ function runParameters(address: Address): URLSearchParams {
   if (seed !== null) params.set('seed', seed);
   for (const [key, value] of Object.entries(settings)) params.set(key, value);
   for (const one of interventions) params.append('do', one);
+  if (interventions.length + address.branches.length > 0 && !address.keepsFormat) params.set('format', '3');
   if (address.branchName !== null) params.set('name', address.branchName);
   for (const branch of address.branches) params.append('branch', branchText(branch));
   if (address.place > 0) params.set('place', String(address.place));

@@ -23,18 +23,25 @@ export const driftOf = (said: Fingerprint | null, { digest, trail }: RunSummary)
     ? null
     : { zablab: said.zablab, divergence: divergenceOf(said.trail, trail) };
 
-export const requestIn = ({ source, seed, settings, interventions }: RunRequest): RunRequest => ({
+export const requestIn = ({
   source,
   seed,
   settings,
   interventions,
+  keepsFormat,
+}: RunRequest): RunRequest => ({
+  source,
+  seed,
+  settings,
+  interventions,
+  ...(keepsFormat && { keepsFormat }),
 });
 
 export const languageIn = ({ language }: Address): Language => language ?? languageOf(navigator.language);
 
 export const isSameRun = (one: RunRequest, other: RunRequest): boolean =>
-  JSON.stringify([one.source, one.seed, one.settings, one.interventions]) ===
-  JSON.stringify([other.source, other.seed, other.settings, other.interventions]);
+  JSON.stringify([one.source, one.seed, one.settings, one.interventions, one.keepsFormat]) ===
+  JSON.stringify([other.source, other.seed, other.settings, other.interventions, other.keepsFormat]);
 
 /** What something from a link or a file is called. */
 export const titleOf = ({ title, capsule, name }: RunSummary): Linked['title'] =>

@@ -8,7 +8,7 @@ import { clientAfter } from './clientView.ts';
 import type { ClusterState } from './clusterState.ts';
 import { historyAfter, withLogChange } from './logState.ts';
 import { networkAfter } from './networkState.ts';
-import { type KnownRow, known } from './rows.ts';
+import { type KnownRow, known, poweredIn } from './rows.ts';
 import {
   type Facts,
   type HeardVote,
@@ -71,6 +71,10 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
         isPaused: false,
         hasPower: hasPower && row.kind !== 'powerOff',
       }));
+    case 'fault': {
+      const id = poweredIn(row);
+      return id === null ? before : withServer(before, id, () => ({ hasPower: true }));
+    }
     case 'recovered':
       return change({ release: row.data.release });
     case 'pause':

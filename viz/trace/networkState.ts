@@ -1,6 +1,6 @@
 /** The visible state of the network after a row: messages in flight, cuts, slow links, connections. */
 import type { ZabMessage } from '../../model/index.ts';
-import type { ProcessId, Target, TraceRow } from '../../sim/index.ts';
+import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import { type KnownRow, known } from './rows.ts';
 
 export interface NetworkState {
@@ -57,7 +57,7 @@ export function networkAfter(before: NetworkState, traceRow: TraceRow): NetworkS
     case 'linkHeal':
       return { ...before, cuts: removed(before.cuts, directionKey(row.data.from, row.data.to)) };
     case 'fault':
-      return row.data.kind === 'delay' ? delayed(before, row.data) : before;
+      return delayed(before, row);
     case 'messageHeld': {
       const { name, from, to } = row.data;
       return {
@@ -69,7 +69,9 @@ export function networkAfter(before: NetworkState, traceRow: TraceRow): NetworkS
       const { name, from, to } = row.data;
       const direction = directionKey(from, to);
       const isFreed = (one: HeldMessage) => one.name === name && one.direction === direction;
-      return { ...before, held: before.held.filter((one) => !isFreed(one)) };
+      // Each message has a row of its own, and two faults can hold messages under one name.
+      const freed = before.held.find(isFreed);
+      return { ...before, held: before.held.filter((one) => one !== freed) };
     }
     default:
       return before;
@@ -85,15 +87,19 @@ const sentIn = ({ i, t, node, peer, data }: Extract<KnownRow, { kind: 'send' }>)
 });
 
 /** A symbolic target that is left here matched no process. */
-function delayed(
-  before: NetworkState,
-  { from, to, ways, latency }: { from: Target; to: Target; ways: 'both' | 'one'; latency: unknown },
-): NetworkState {
+function delayed(before: NetworkState, { data }: Extract<KnownRow, { kind: 'fault' }>): NetworkState {
+  if (data.kind === 'settle' && before.slow.length > 0) {
+    const isSettled = (id: string): boolean => data.processes.includes(Number(id));
+    return { ...before, slow: before.slow.filter((direction) => !direction.split('>').some(isSettled)) };
+  }
+  if (data.kind !== 'delay') return before;
+  const { from, to, ways, latency, overlap } = data;
   if (typeof from === 'string' || typeof to === 'string') return before;
   const there = directionKey(from, to);
   const directions = ways === 'both' ? [there, directionKey(to, from)] : [there];
   const change = latency === null ? removed : added;
-  return { ...before, slow: directions.reduce((slow, direction) => change(slow, direction), before.slow) };
+  const lasting = overlap?.lasting.map(({ on }) => directionKey(on.process, on.peer)) ?? [];
+  return { ...before, slow: lasting.reduce(added, directions.reduce(change, before.slow)) };
 }
 
 /**

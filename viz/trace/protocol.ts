@@ -43,6 +43,8 @@ export interface RunRequest {
   readonly settings: Readonly<Record<string, string>>;
   /** What is done to it beside its story, each as `readIntervention` reads it. */
   readonly interventions: readonly string[];
+  /** They are from a link without `format=3`, so the story is not upgraded for them. */
+  readonly keepsFormat?: true | undefined;
 }
 
 export type ToWorker =
@@ -245,6 +247,8 @@ export interface RunSummary {
   readonly authored: { readonly seed: string; readonly servers: readonly ProcessId[] };
   /** Of each intervention of the request its first row, −1 where the run did not come so far. */
   readonly interventions: readonly number[];
+  /** Where one fault has ended another early, in an older format. */
+  readonly warnings?: readonly Mistake[];
 }
 
 /** What broke in a run: which property, and where. */

@@ -4,9 +4,10 @@
  */
 import type { ZabMessage, ZabObservation } from '../../model/index.ts';
 import type { Fault, ProcessId, TraceRow } from '../../sim/index.ts';
+import type { Overlap } from '../../sim/faults/fault.ts';
 
 interface KernelData {
-  readonly fault: Fault;
+  readonly fault: Fault & { readonly overlap?: Overlap };
   readonly start: { readonly incarnation: number };
   readonly kill: unknown;
   readonly powerOff: unknown;
@@ -59,6 +60,12 @@ export type KnownRow = {
 
 /** Kinds that are not listed end in the `default` of a switch, which must be there. */
 export const known = (row: TraceRow): KnownRow => row as KnownRow;
+
+/** @returns The machine whose power comes back in this row, while another fault keeps its process down. */
+export function poweredIn({ kind, data }: KnownRow): ProcessId | null {
+  if (kind !== 'fault' || data.kind !== 'start') return null;
+  return data.overlap?.lasting.every(({ fault }) => fault.kind !== 'powerOff') ? Number(data.process) : null;
+}
 
 /** What the page needs of a trace. */
 export interface Rows {

@@ -79,6 +79,7 @@ export const pageInEnglish = {
   brokenAsExpected: (p: { property: string }) => `"${p.property}" is violated, as this story expects`,
   brokenHere: (p: { property: string }) => `"${p.property}" is violated here`,
   brokenAt: (p: { time: string; event: number }) => `At ${p.time}, event ${p.event}`,
+  olderLink: 'For the steps that this link adds, append &format=3 to the address.',
   tooLong: (p: { time: string }) =>
     `This run has more events than the page can hold. It is shown up to ${p.time}.`,
   oneAfterTheOther: (sentences: readonly string[]) =>

@@ -2,7 +2,7 @@
 import type { ProcessId } from '../../sim/index.ts';
 import { directionKey } from '../trace/networkState.ts';
 import type { Stop } from '../trace/flights.ts';
-import type { KnownRow } from '../trace/rows.ts';
+import { type KnownRow, poweredIn } from '../trace/rows.ts';
 
 /** Out in the network, on this side of whatever wall a picture draws between two servers; in the socket of a process that does not read. */
 const ON_THE_WAY = 0.16;
@@ -22,6 +22,9 @@ export class Obstacles {
   /** Takes note of the next row. */
   note(row: KnownRow): void {
     const { node } = row;
+    const powered = poweredIn(row);
+    if (powered !== null && this.off.delete(powered))
+      this.removed.set(beforeDoor(powered), { untilUs: row.t, at: ON_THE_WAY });
     switch (row.kind) {
       case 'linkCut':
         this.cut.add(directionKey(row.data.from, row.data.to));

@@ -21,6 +21,9 @@ import { interventionRows } from './interventionRows.ts';
 import { authoredIn } from './setting.ts';
 import { executing } from './execute.ts';
 import { finish, type ExecutedRun, type Progress } from './executeWith.ts';
+import { upgradedWith } from '../../scenarios/run/upgraded.ts';
+import { migrated } from '../../scenarios/story/migrate.ts';
+import { cutShortWarnings } from '../../scenarios/run/cutShort.ts';
 
 /** @throws ScenarioError for an unknown story, an invalid change or an invalid link. */
 export function* executingRequest(request: RunRequest): Generator<Progress, ExecutedRun> {
@@ -37,6 +40,10 @@ export function* executingRequest(request: RunRequest): Generator<Progress, Exec
       ...executed.summary,
       ...(bugStories.some((one) => one === story) && ofBug(request)),
       authored: authoredIn(resolveScenario(story)),
+      warnings: cutShortWarnings(executed.scenario, executed.recording.reader.run).map((one) => ({
+        ...one,
+        position: null,
+      })),
       lostSession: run.recorded === undefined ? null : lastLostSession(run, executed),
       interventions: interventions.length === 0 ? [] : interventionRows(run, interventions, executed.columns),
     },
@@ -77,9 +84,13 @@ export function digestOf({ story, seed }: { readonly story: string; readonly see
 type Changes = Omit<RunRequest, 'source'>;
 
 /** A story with its changes, as `--set`, `--seed` and `--do` make them. */
-export function changed(story: Scenario, { seed, settings, interventions }: Changes): Scenario {
+export function changed(story: Scenario, { seed, settings, interventions, keepsFormat }: Changes): Scenario {
   const words = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
-  return applyChanges(story, seed === null ? words : [...words, `seed=${seed}`], interventions);
+  return (keepsFormat ? applyChanges : upgradedWith)(
+    story,
+    seed === null ? words : [...words, `seed=${seed}`],
+    interventions,
+  );
 }
 
 /**
@@ -88,6 +99,12 @@ export function changed(story: Scenario, { seed, settings, interventions }: Chan
  */
 export const storyOfSource = (source: Source): Scenario =>
   source.kind === 'capsule' ? capsuleInLink(source.link).story : authored(source);
+
+/** @returns The story without changes, in the format that it has with them. */
+export function storyInFormatOf(request: RunRequest): Scenario {
+  const story = storyOfSource(request.source);
+  return changed(story, request).zablab === 3 ? migrated(story) : story;
+}
 
 const isChanged = ({ seed, settings, interventions }: Changes): boolean =>
   seed !== null || Object.keys(settings).length > 0 || interventions.length > 0;
@@ -114,6 +131,6 @@ function authored(source: Exclude<Source, { readonly kind: 'capsule' }>): Scenar
 /** @returns The number after the slash of an intervention that comes directly after this many events of an instant. */
 export function interventionPlace(request: RunRequest, us: number, events: number): number {
   const { interventions, ...others } = request;
-  const story = changed(storyOfSource(request.source), { ...others, interventions: [] });
+  const story = changed(storyInFormatOf(request), { ...others, interventions: [] });
   return positionAfterEvent(story, interventions, { us, events });
 }

@@ -11,7 +11,7 @@ import { beginRun } from '../../scenarios/run/run.ts';
 import { startTimes } from '../../scenarios/run/expectations/startTimes.ts';
 import { AssertionError, type ProcessId } from '../../sim/index.ts';
 import type { ElectionOutcome, RunRequest, WhatIf } from '../trace/protocol.ts';
-import { changed, storyOfSource } from './runStory.ts';
+import { changed, storyInFormatOf } from './runStory.ts';
 
 /** This many starts are moved. */
 const STARTS_MAX = 6;
@@ -28,11 +28,17 @@ const LATER_US = 1_000_000;
  * @throws ScenarioError when there is no such run.
  */
 export function* findAlternatives(
-  { source, seed: ownSeed, settings: ownSettings, interventions }: RunRequest,
+  { source, seed: ownSeed, settings: ownSettings, interventions, keepsFormat }: RunRequest,
   { digest, winner }: { readonly digest: string; readonly winner: ProcessId },
 ): Generator<void, WhatIf> {
-  const request = { source, seed: ownSeed, settings: ownSettings, interventions };
-  const story = storyOfSource(request.source);
+  const request = {
+    source,
+    seed: ownSeed,
+    settings: ownSettings,
+    interventions,
+    ...(keepsFormat && { keepsFormat }),
+  };
+  const story = storyInFormatOf(request);
   const own = resolveScenario(changed(story, request));
   const starts: WhatIf['starts'][number][] = [];
   for (const start of otherStarts(own.run, winner)) {

@@ -391,3 +391,9 @@ function laughs(): string {
   );
   return ['zablab: 1', ...lines].join('\n');
 }
+
+it('an older link whose fault cuts another short says so', async () => {
+  await opener.onPage('#story=election&do=2s kill 1 for 9s&do=3s powerOff all for 1s', async (page) => {
+    expect(await page.getByText('append &format=3').first().textContent()).toContain('kill: 1, for: 9s');
+  });
+});

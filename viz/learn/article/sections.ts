@@ -18,7 +18,7 @@ export interface Section {
 
 export type SectionTexts = TextsOf<typeof sections, 'title' | 'before' | 'task' | 'after'>;
 
-const CUT = 'story=all-at-once&seed=2&tickTime=500&from=1.9&layers=votes,logs,plain,actions';
+const CUT = 'story=all-at-once&seed=2&tickTime=500&format=3&from=1.9&layers=votes,logs,plain,actions';
 const NUMBERS = 'story=all-at-once&seed=3&servers=3&view=election';
 
 export const sections = [
@@ -37,7 +37,8 @@ Servers 4 and 5 have larger ids, but they come too late. A quorum tells them who
     name: 'kill',
     title: 'Kill the leader',
     before: `When the process of a leader dies, its connections close. So its followers notice at once, and vote again. This time all five servers have started together, which is why 5 leads.`,
-    figure: 'story=all-at-once&seed=6&do=1s read 5 /&do=2s kill 5&from=1.9&layers=votes,plain,actions',
+    figure:
+      'story=all-at-once&seed=6&do=1s read 5 /&do=2s kill 5&format=3&from=1.9&layers=votes,plain,actions',
     task: 'Press Kill beside the leader. Then kill the next leader, and the one after that.',
     after: `The four remaining servers elect server 4. When server 4 is killed, the three remaining servers elect server 3. The last two elect nobody: they agree, but a quorum is still three of five. So five servers survive the loss of two.`,
   },
@@ -47,7 +48,7 @@ Servers 4 and 5 have larger ids, but they come too late. A quorum tells them who
     before: `A program that uses ZooKeeper is a **client**. To change the data, it sends a **write** to any server, which passes it to the leader. A server answers a read from its own copy. Each server keeps the writes in a list on its disk, its **log**.
 The leader **proposes** the write to its followers. Each follower adds the write to its log, and replies with an acknowledgement, or **ACK**. When a quorum has the write, the leader **commits** it: from now on the write counts. The leader tells the followers so, and the client gets its answer. In the figure, the client sets a value named /colour to "green", and each arrow is a message.`,
     figure:
-      'story=all-at-once&do=1s open 1&do=2s write 1 /colour=green session kept&from=1.9&layers=logs,clients,plain',
+      'story=all-at-once&do=1s open 1&do=2s write 1 /colour=green session kept&format=3&from=1.9&layers=logs,clients,plain',
     task: 'Press Next to follow the write. In the log of a server it is hollow at first, and solid once that server knows of the commit.',
     after: `The leader does not wait for all five. Three are enough, because any two groups of three among five share a server. So whichever quorum elects the next leader, one of its voters has "green". The election only has to make sure that such a server wins.`,
   },
@@ -130,4 +131,5 @@ export const frame = {
   further: 'Open zablab for more lessons, elections of your own, and other real bugs.',
 };
 
-export const PLAYGROUND = 'story=all-at-once&seed=6&do=1s read 5 /&from=1.9&layers=votes,logs,plain,actions';
+export const PLAYGROUND =
+  'story=all-at-once&seed=6&do=1s read 5 /&format=3&from=1.9&layers=votes,logs,plain,actions';

@@ -1,7 +1,7 @@
 import { always, invariant, never } from 'zablab/node-test';
 
 const story = {
-  zablab: 2,
+  zablab: 3,
   ensemble: { servers: 3 },
   steps: [
     { at: '0s', start: 'all' },

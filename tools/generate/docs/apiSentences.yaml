@@ -104,7 +104,7 @@ ScenarioError: reports an error in a story, with its place.
 ScenarioWarning: reports something doubtful in a story.
 isAboutOption: returns whether an error is about an option such as `--set`, and not about the file.
 applySettings: changes a story as `--set` does.
-applyChanges: changes a story as `--set` and `--do` do.
+applyChanges: changes a story as `--set` and `--do` do, but keeps its format.
 Setting: is one change of `--set`.
 SettingKey: is a key of `--set`.
 settingKeys: lists the keys of `--set`.
@@ -119,7 +119,7 @@ startTimes: returns when the servers of a story start.
 FirstQuorum: describes the first quorum to start, and the leader that it elects.
 
 # Interventions
-withInterventions: adds faults and requests at exact moments, as `--do` does.
+withInterventions: adds faults and requests at exact moments, as `--do` does, but keeps the story's format.
 InterventionOptions: holds the options of `withInterventions`.
 positionAfterEvent: returns the number after the slash of an intervention that directly follows an event.
 eventsOfInstant: counts the events of an instant, up to and including the event of a given trace entry.

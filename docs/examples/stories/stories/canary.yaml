@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title: "Canary: with this bug half of the servers elect a leader, and zablab must notice"
 ensemble: { servers: 4, variants: [half-is-a-quorum] }
 steps:

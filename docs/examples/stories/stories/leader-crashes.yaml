@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title: The leader crashes, and clients wait for less than a second
 ensemble: { servers: 3 }
 steps:

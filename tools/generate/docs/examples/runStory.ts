@@ -1,7 +1,7 @@
 import { at, kill, leaderIs, resolveScenario, runScenario, type Scenario, start } from 'zablab';
 
 const story: Scenario = {
-  zablab: 1,
+  zablab: 3,
   name: 'leader-dies',
   ensemble: { servers: 3 },
   steps: [at('0s', start('all')), at('3s', kill('leader'))],

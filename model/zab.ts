@@ -77,7 +77,7 @@ import { CONTAINERS, EXPIRY, LAG, LOCAL_EXPIRY, NEXT_CONTAINER } from './server/
 import { resolveTarget } from './server/targets.ts';
 import { isForServer, type ZabOutbox, type ZabVocabulary } from './server/vocabulary.ts';
 import { exitFor } from './server/exit.ts';
-import { lastingCommands } from './lastingCommands.ts';
+import { lastingCommands } from './protocol/lastingCommands.ts';
 
 const noClients: typeof handleAsClient = () => assert(false, 'a run with clients has their rules');
 

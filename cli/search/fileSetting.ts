@@ -14,7 +14,7 @@ import { bugModeOf } from '../../scenarios/story/resolve/bugMode.ts';
 import { allQuorumsMeet } from '../../search/overlap/quorumsMeet.ts';
 import { conflict, requireTaken } from '../arguments/values.ts';
 import { searchOptions } from './searchOptions.ts';
-import { formatWarnings } from '../../scenarios/run/formatWarnings.ts';
+import { formatWarnings } from '../../scenarios/run/upgraded.ts';
 
 /** @throws An input error about the file, or about the first wrong option. */
 export async function fileSetting(

@@ -7,12 +7,9 @@ import { inOneLine } from './account/steps.ts';
 import { faultText } from './narration/faultText.ts';
 import type { ZabRun } from './runWith.ts';
 
-/** The last partition of this built-in story is meant to end its cut. A `heal` would change the story's digest. */
-const MEANT = { name: 'bump-zxid-before-quorum', atUs: 7_000_000 };
-
 /** @returns One warning for each step that has ended others. */
 export function cutShortWarnings(
-  { name, run, asked }: Pick<ResolvedScenario, 'run' | 'asked'> & { readonly name?: string },
+  { run, asked }: Pick<ResolvedScenario, 'run' | 'asked'>,
   { world }: Pick<ZabRun, 'world'>,
 ): readonly ScenarioWarning[] {
   const stepOf = (fault: Fault) => {
@@ -30,7 +27,7 @@ export function cutShortWarnings(
   }));
   return all.flatMap(({ by, atUs }, index) => {
     const same = all.filter((one) => one.by.text === by.text);
-    if (same[0] !== all[index] || (name === MEANT.name && atUs === MEANT.atUs)) return [];
+    if (same[0] !== all[index]) return [];
     const params = { by: by.text, steps: [...new Set(same.map(({ step }) => step))], atUs };
     return [{ path: by.path, problem: { id: 'warning.cutShort', params }, within: null }];
   });

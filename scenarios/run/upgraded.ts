@@ -4,7 +4,7 @@ import type { AuthoredStep } from '../story/authored/authoredStep.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 import { applyChanges } from '../story/intervention/applyChanges.ts';
 import { migrated } from '../story/migrate.ts';
-import { clientIn } from '../story/resolve/clients.ts';
+import { clientIn, isService } from '../story/resolve/clients.ts';
 import { resolveScenario } from '../story/resolve/resolve.ts';
 import { applySettings, type Setting } from '../story/settings.ts';
 import type { ScenarioWarning } from '../text/mistakes/scenarioError.ts';
@@ -63,9 +63,9 @@ function mayOverlap({ steps }: Scenario): boolean {
 }
 
 const namesNoServer = (step: AuthoredStep): boolean =>
-  clientIn(step) !== null &&
+  isService(step) &&
   Object.values(step).every(
-    (asked) => ((asked as { through?: unknown } | undefined)?.through ?? 'any') === 'any',
+    (asked) => typeof (asked as { through?: unknown } | undefined)?.through !== 'number',
   );
 
 function played(story: Scenario) {

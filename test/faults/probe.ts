@@ -1,5 +1,5 @@
 /** Processes that try the network, their disk, their clock and their thread, and report what has worked in time. */
-import { lastingCommands } from '../../model/lastingCommands.ts';
+import { lastingCommands } from '../../model/protocol/lastingCommands.ts';
 
 export const IDS = [1, 2, 3, 4, 5];
 const PORTS = ['election', 'quorum'];

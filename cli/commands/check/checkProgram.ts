@@ -25,7 +25,7 @@ import type { Candidate } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
 import { type RunPlan, runSearch, type Searched } from '../../search/runSearch.ts';
 import { mergeCounts, NO_COUNTS } from '../../../search/tally.ts';
-import { formatWarnings } from '../../../scenarios/run/formatWarnings.ts';
+import { formatWarnings } from '../../../scenarios/run/upgraded.ts';
 
 interface CodeOptions {
   /** For random faults; null: none. */

@@ -14,7 +14,6 @@ import {
   resolveScenario,
   type Scenario,
   ScenarioError,
-  tellWarning,
   verdictOf,
   writeCapsule,
 } from '../../../api/index.ts';
@@ -36,7 +35,7 @@ import { exploreCommand } from './declaration.ts';
 import { exploreMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
-import { formatWarnings } from '../../../scenarios/run/formatWarnings.ts';
+import { warnOfFormat } from '../../files/oldFormat.ts';
 
 type ExploreOptions = OptionsOf<typeof exploreCommand>;
 
@@ -73,7 +72,7 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
     deep.search.found === null ? deep : await shortest(deep, story, bound, statesMax, context);
   const { search } = exploration;
   const name = story.name ?? fallbackName;
-  for (const one of formatWarnings(story)) io.stderr.write(`${tellWarning(one, context.language, word)}\n`);
+  warnOfFormat(story, word, context);
   const searched: Omit<Explored, 'account'> = {
     story: name,
     bound,

@@ -42,7 +42,7 @@ import {
 } from './options.ts';
 import { forUser, testContext, TestReport } from './report.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
-import { formatWarnings } from '../../../scenarios/run/formatWarnings.ts';
+import { formatWarnings } from '../../../scenarios/run/upgraded.ts';
 
 const warned = new Set<string>();
 

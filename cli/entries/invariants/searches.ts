@@ -14,7 +14,7 @@ import type { Context } from '../../terminal/context.ts';
 import { type TestTarget, claimOfInvariant, claimOfProgram } from './canary.ts';
 import type { ProgramInvariant, ClaimInvariant } from './options.ts';
 import { noteTurn } from './watchdog.ts';
-import { formatWarnings } from '../../../scenarios/run/formatWarnings.ts';
+import { formatWarnings } from '../../../scenarios/run/upgraded.ts';
 import type { ScenarioWarning } from '../../../scenarios/text/mistakes/scenarioError.ts';
 
 /** What the search is doing, for the report of an endless loop. */

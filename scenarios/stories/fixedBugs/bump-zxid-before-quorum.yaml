@@ -19,7 +19,7 @@ steps:
   - { at: 0s, start: all }
   - { at: 500ms, partition: [[1], [2, 3]] }
   - { at: 2s, partition: [[3, 1], [2]] }
-  - { at: 3.5s, cut: [1, 3] }
+  - { at: 3.5s, partition: [[1], [2], [3]] }
   - { at: 4s, write: { through: 3, path: /x, value: '1' } }
   - { after: epochProposed by 1, cut: [1, 2] }
   - { at: 4s, partition: [[2, 1], [3]] }

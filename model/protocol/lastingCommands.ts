@@ -1,6 +1,6 @@
 /** The two faults that a process carries out itself: a server lags, and a client is isolated. */
-import type { LastingCommands } from '../sim/actor.ts';
-import type { ZabVocabulary } from './server/vocabulary.ts';
+import type { LastingCommands } from '../../sim/actor.ts';
+import type { ZabVocabulary } from '../server/vocabulary.ts';
 
 export const lastingCommands: LastingCommands<ZabVocabulary['command']> = {
   effectOf(command) {

@@ -27,7 +27,7 @@ export interface ClaimView<Memory = Record<string, unknown>> extends EnsembleVie
   readonly changed: readonly WriteView[];
   /** The faults of servers, links and disks that are in force. */
   readonly faults: readonly FaultView[];
-  /** Whether a write can succeed now: a leader serves, and reaches a quorum. */
+  /** Whether a write can succeed now: no outage is under way. */
   readonly writable: boolean;
 }
 

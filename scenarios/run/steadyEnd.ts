@@ -11,7 +11,7 @@ import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { TIME_US_MAX } from '../story/syntax/time.ts';
 import { duration } from '../text/format.ts';
 import { DEAD_CONNECTION_US } from './account/leaderless.ts';
-import { servingServers } from './outages/outages.ts';
+import { servingServers } from './outages/service.ts';
 import { runWith, type ZabRun } from './runWith.ts';
 import { modeOf, serverAt, type ZabStates } from './serverFacts.ts';
 

@@ -17,6 +17,14 @@ export interface OfLeader extends Lasting {
   readonly leader: number;
 }
 
+/** Running servers that cannot log: their disks are full, their logs cannot be written, or the threads that write them hang. */
+export interface Unable {
+  readonly why: 'full' | 'failing' | 'hung';
+  readonly servers: readonly number[];
+}
+
+const OBSTACLES = { full: 'a full disk', failing: 'a disk error', hung: 'a hung thread' };
+
 export const outagesInEnglish = {
   'outage.firstElection': (p: Lasting) => `no leader yet${withoutQuorum(p)}`,
   'outage.leaderStopped': (p: OfLeader) => `leader ${p.leader} stopped${withoutQuorum(p)}`,
@@ -27,6 +35,15 @@ export const outagesInEnglish = {
     `leader ${p.leader} waited for its followers to log a write${withoutQuorum(p)}`,
   'outage.quorumLost': (p: OfLeader & { readonly missing: readonly number[] }) =>
     `leader ${p.leader} lost contact with ${list(p.missing, 'en')}, and so its quorum${withoutQuorum(p)}`,
+  'outage.changing': (p: OfLeader & { readonly missing: readonly number[] }) =>
+    `a change of members needed both quorums, but ${list(p.missing, 'en')} did not follow leader ${p.leader}${withoutQuorum(p)}`,
+  'outage.notLogged': (
+    p: OfLeader & { readonly unable: readonly Unable[]; readonly lost: readonly number[] },
+  ) =>
+    p.unable
+      .map(({ why, servers }) => `${OBSTACLES[why]} kept ${list(servers, 'en')} from logging writes`)
+      .join('; ') +
+    `${p.lost.length === 0 ? '' : `; leader ${p.leader} had no contact with ${list(p.lost, 'en')}`}${withoutQuorum(p)}`,
   'outage.onlyServer': (p: { readonly how: 'leaderStopped' | 'leaderPaused' | 'writesWait' }) =>
     `the only server ${{ leaderStopped: 'stopped', leaderPaused: 'was paused', writesWait: 'waited for its disk' }[p.how]}`,
   'outage.rivalLeaders': (p: { readonly leaders: readonly number[] }) =>

@@ -93,7 +93,7 @@ it('a fix whose line reads as that of the bug is left out', async () => {
 
 it('an ensemble of one waits for no followers, and a line of releases without the bug is named', async () => {
   const { out } = await typed('run', 'zookeeper-2247');
-  expect(out).toContain('the only server waited for its disk');
+  expect(out).toContain('a disk error kept 1 from logging writes');
   expect(out).toContain('introduced in 3.5.1, so no release of 3.4 has it');
 });
 

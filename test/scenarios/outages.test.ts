@@ -7,8 +7,8 @@ import {
   runScenario,
   say,
   type Scenario,
-  stories,
 } from '../../api/index.ts';
+import { always, assertHolds } from '../../cli/entries/test.ts';
 import { Trace } from '../../sim/index.ts';
 
 type Steps = Scenario['steps'];
@@ -106,24 +106,50 @@ describe('outages', () => {
     expect(others).toEqual([]);
   });
 
-  it('contain no write that was proposed and committed, in any story', () => {
-    for (const story of stories) {
-      const trace = new Trace(0);
-      const { outages: found } = runScenario(resolveScenario(story), { trace });
-      const proposedUs = new Map<number, number>();
-      const during: number[] = [];
-      for (const { kind, t, data } of trace.rows()) {
-        const record = (data as { readonly record?: { readonly zxid: number } } | null)?.record;
-        if (record === undefined) continue;
-        if (kind === 'proposed') proposedUs.set(record.zxid, t);
-        const isWithin = found.some(
-          ({ fromUs, untilUs }) =>
-            (proposedUs.get(record.zxid) ?? 0) > fromUs && t < (untilUs ?? Number.POSITIVE_INFINITY),
-        );
-        if (kind === 'committed' && isWithin) during.push(t);
-      }
-      expect({ story: story.name, during }).toEqual({ story: story.name, during: [] });
-    }
+  it.each<[Steps, string | null]>([
+    [[{ at: '5s', fillDisk: [1, 2], for: '2s' }], 'a full disk kept 1 and 2 from logging writes'],
+    [[{ at: '5s', fillDisk: 'all', for: '2s' }], 'a full disk kept 1, 2 and 3 from logging writes'],
+    [
+      [{ at: '5s', hang: [1, 2], thread: 'sync', for: '2s' }],
+      'a hung thread kept 1 and 2 from logging writes',
+    ],
+    [
+      [
+        { at: '4s', kill: 1 },
+        { at: '5s', failDisk: 3, operations: ['sync'], for: '2s' },
+      ],
+      'a disk error kept 3 from logging writes; leader 3 had no contact with 1',
+    ],
+    [[{ at: '5s', fillDisk: 3, for: '2s' }], null],
+  ])('need a quorum that can log: %j', (faults, reason) => {
+    const found = outages(run([{ at: '0s', start: 'all' }, ...faults], '9s'));
+    expect(found).toEqual(reason === null ? [] : [[5, 7, reason]]);
+  });
+
+  it.each<Steps[number]>([
+    { at: '1s', fillDisk: [1, 2] },
+    { at: '1s', slowDisk: [1, 2], latency: '4s', operations: ['sync'] },
+  ])('make `writable` false: %j', (fault) => {
+    const write = { at: '2s', write: { path: '/x', value: '1', through: 3 }, optional: true } as const;
+    const steps: Steps = [{ at: '0s', start: 'all' }, fault, write];
+    const claim = always(({ writable, atMs }) => writable || atMs < 1_000);
+    const story: Scenario = { zablab: 2, ensemble: { servers: 3 }, steps, until: '7s' };
+    expect(() => assertHolds(story, { claim })).toThrow(/writable.*false/);
+  });
+
+  it('are divided by a write whose followers are never in reach together', () => {
+    const steps: Steps = [
+      { at: '0s', start: 'all' },
+      { at: '1s', pause: [1, 2, 3] },
+      { at: '2s', write: { path: '/x', value: '1', through: 5 } },
+      { at: '3s', pause: 4 },
+      { at: '4s', resume: 1 },
+    ];
+    const anyReason: unknown = expect.any(String);
+    expect(outages(run(steps, '6s', { servers: 5 }))).toEqual([
+      [1, 4, anyReason],
+      [4, null, anyReason],
+    ]);
   });
 
   it('begin when a firewall forgets the connections of a leader', () => {

@@ -16,7 +16,7 @@ import { counterOf, type Zxid } from '../../zxid.ts';
 import { counts, isQuorumOf } from './acknowledgements.ts';
 import type { LeaderRole, Outstanding, Proposals } from '../../server/roles/leaderRole.ts';
 import { editProposals, leaderRole } from '../../server/roles/leaderState.ts';
-import { setReconfig } from '../../server/roles/reconfigState.ts';
+import { pendingOf, setReconfig } from '../../server/roles/reconfigState.ts';
 import { queueItem } from './packetsToLearner.ts';
 
 /** A server has logged a proposal. Proposals are committed strictly in their order. */
@@ -46,6 +46,15 @@ export function processAck(self: Server, sid: number, zxid: Zxid, out: ZabOutbox
   // ZooKeeper looks at the next one only when another acknowledgement of it comes: see docs/reference/open-bugs.md.
   if (isCommitted && joint !== null && !isOn(self.config, 'old-quorum-still-needed'))
     commitFollowing(self, out);
+}
+
+/** @returns Whether a leader would commit its next proposal if these servers acknowledged it. */
+export function wouldCommit(self: Readonly<Server>, sids: readonly number[]): boolean {
+  if (!mayCommit(self, leaderRole(self))) return false;
+  const pending = pendingOf(self);
+  if (pending !== null) return hasJointQuorum(self, [self.config.quorum, pending.quorum], sids);
+  const counted = sids.filter((sid) => counts(self, sid));
+  return isQuorumOf(self, counted);
 }
 
 const mayCommit = ({ config }: Server, { hasHandedOver }: LeaderRole): boolean =>

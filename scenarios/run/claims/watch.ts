@@ -6,7 +6,8 @@ import type { Cast } from '../../story/resolve/servers.ts';
 import { eventKinds } from '../../story/words/events.ts';
 import { type WriteView, type Client, partsAnsweredIn } from '../answeredWrites.ts';
 import { type ClaimView, type Looks, ServerView } from '../ensembleView.ts';
-import { SERVICE_WATCHES, servingServers } from '../outages/outages.ts';
+import { isWritable, outagesProperty } from '../outages/outages.ts';
+import { SERVICE_WATCHES } from '../outages/service.ts';
 import type { ZabStates } from '../serverFacts.ts';
 import { faultViewsOf } from './faultViews.ts';
 import { type State, View } from './view.ts';
@@ -21,7 +22,9 @@ export const WATCHING = {
 const LOADS = new Set(['start', 'recovered', 'databaseReplaced', 'truncated', 'fastForwarded']);
 
 /** Only these can change the faults in force, or whether a write can succeed. */
-export const RARE = new Set([...SERVICE_WATCHES, 'phaseChanged', 'learnerActive', 'diskFault', TICK]);
+export const RARE = new Set([...SERVICE_WATCHES, TICK]);
+
+const OF_OUTAGES = new Set(outagesProperty.watches);
 
 export type Who = Pick<Cast, 'servers' | 'clients' | 'names'>;
 
@@ -40,6 +43,8 @@ export class Watch {
   private lastOf = new Map<Client, WriteView>();
   /** The state in which the claim has last looked at `changed`. */
   private known: State | null = null;
+  /** A search keeps no record of outages, so each claim does. */
+  private outages = outagesProperty.init();
   private readonly who: Who;
   private readonly looks: Looks;
 
@@ -51,7 +56,9 @@ export class Watch {
   copy(): Watch {
     const { state, known, writes, byZxid, lastOf } = this;
     const fields = { state, known, writes: [...writes], byZxid: [...byZxid], lastOf: new Map(lastOf) };
-    return Object.assign(new Watch(this.who, this.looks), fields);
+    return Object.assign(new Watch(this.who, this.looks), fields, {
+      outages: outagesProperty.copy(this.outages),
+    });
   }
 
   get lastWrite(): WriteView | undefined {
@@ -61,7 +68,10 @@ export class Watch {
   note(seen: SeenObservation, states: ZabStates, known: Readonly<Requests>): void {
     const { state, who } = this;
     if (seen.kind === 'clientAnswered' || seen.kind === 'requestAnswered') this.noteAnswer(seen);
+    if (OF_OUTAGES.has(seen.kind)) outagesProperty.observe(this.outages, seen, states, null);
+    const writable = isWritable(this.outages, seen.atUs);
     const isRare =
+      writable !== state.writable ||
       RARE.has(seen.kind) ||
       (seen.kind === 'command' && who.servers.includes(seen.process)) ||
       state.servers.length === 0;
@@ -70,7 +80,6 @@ export class Watch {
       state.servers.length > 0 && state.servers.every((one) => ServerView.shows(one, states, isRare));
     if (isSame && !isRare && state.answered === this.writes.length && loads === state.loads) return;
     const faults = isRare ? faultViewsOf(states, who.servers, seen.atUs, state.faults) : state.faults;
-    const writable = isRare ? servingServers(states).length > 0 : state.writable;
     const { length: answered } = this.writes;
     const isRest = faults === state.faults && writable === state.writable && loads === state.loads;
     if (isSame && isRest && answered === state.answered) return;

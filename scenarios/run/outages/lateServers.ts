@@ -6,7 +6,7 @@ import { asServer, type ZabProcess } from '../../../model/index.ts';
 import { type ProcessId, type Property, property, type SeenObservation } from '../../../sim/index.ts';
 import { LATE_SERVERS } from '../chronicle.ts';
 import type { ZabStates } from '../serverFacts.ts';
-import { mayChangeService, SERVICE_WATCHES, servingServers } from './outages.ts';
+import { SERVICE_WATCHES, servingServers } from './service.ts';
 import type { ZabRun } from '../runWith.ts';
 
 /** A server that ran, or had ended itself, and did not serve while others did. */
@@ -40,11 +40,10 @@ const begin = (): Watch => ({ due: [], waits: [], late: [], leader: null });
 export const lateServersProperty: Property<ZabProcess> = property<Watch, ZabProcess>({
   name: LATE_SERVERS,
   mood: 'sometimes',
-  watches: [...SERVICE_WATCHES, 'bootRefused', 'learnerActive'],
+  watches: SERVICE_WATCHES,
   init: begin,
   copy: (watch) => ({ ...watch }),
   observe(watch, seen, states) {
-    if (!mayChangeService(seen)) return null;
     noteLife(watch, seen);
     const serving = servingServers(states);
     noteLeader(watch, seen, serving, states);

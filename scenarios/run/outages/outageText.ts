@@ -5,6 +5,11 @@ import type { Outage } from './outages.ts';
 export function outageText({ cause, withoutQuorumUs, endsWithoutQuorum }: Outage): TellingMessage {
   const lasting = { withoutQuorumUs, ...(endsWithoutQuorum === true && { isOpen: true }) };
   if ('isHung' in cause) return { id: 'outage.hung', params: { leader: cause.leader, ...lasting } };
+  if (cause.kind === 'quorumLost' && cause.unable !== undefined) {
+    const { leader, missing, unable } = cause;
+    const lost = missing.filter((id) => !unable.some(({ servers }) => servers.includes(id)));
+    return { id: 'outage.notLogged', params: { leader, unable, lost, ...lasting } };
+  }
   if ('isAlone' in cause) return { id: 'outage.onlyServer', params: { how: cause.kind } };
   switch (cause.kind) {
     case 'firstElection':
@@ -16,7 +21,10 @@ export function outageText({ cause, withoutQuorumUs, endsWithoutQuorum }: Outage
       return { id: `outage.${cause.kind}`, params: { leader: cause.leader, ...lasting } };
     case 'quorumLost': {
       const { leader, missing } = cause;
-      return { id: 'outage.quorumLost', params: { leader, missing, ...lasting } };
+      return {
+        id: cause.isChanging ? 'outage.changing' : 'outage.quorumLost',
+        params: { leader, missing, ...lasting },
+      };
     }
   }
 }

@@ -8,24 +8,26 @@
  */
 import {
   asServer,
-  hasHistory,
   isQuorumOf,
   isServing,
-  isVoter,
   type Server,
   type StepDownReason,
   type ZabObservation,
   type ZabProcess,
 } from '../../../model/index.ts';
-import { isStandalone } from '../../../model/server/server.ts';
-import {
-  type Fault,
-  type ProcessId,
-  type Property,
-  property,
-  type SeenObservation,
-} from '../../../sim/index.ts';
+import { hasPendingQuorum, pendingOf } from '../../../model/server/roles/reconfigState.ts';
+import { type ProcessId, type Property, property, type SeenObservation } from '../../../sim/index.ts';
+import type { Unable } from '../../text/outages.ts';
 import type { ZabStates } from '../serverFacts.ts';
+import {
+  areLinked,
+  inContact,
+  isHung,
+  obstacleOf,
+  runningAt,
+  SERVICE_WATCHES,
+  writableLeader,
+} from './service.ts';
 
 /** A time in which no write could succeed. */
 export interface Outage {
@@ -35,7 +37,7 @@ export interface Outage {
   readonly cause: OutageCause;
   /**
    * How much of that time no quorum of servers was running and connected, so that no leader could be elected:
-   * microseconds. The rest was spent on elections and synchronisation.
+   * microseconds. The rest was spent on elections and synchronisation, or on disks and threads that did not work.
    */
   readonly withoutQuorumUs: number;
   /** It lasts to the end of the run, and no quorum is running and connected then. */
@@ -50,8 +52,15 @@ export type OutageCause =
   /** The process of the leader, or of the only server, ended or was paused. */
   | { readonly kind: 'leaderStopped' | 'leaderPaused'; readonly leader: ProcessId; readonly isAlone?: true }
   | { readonly kind: 'steppedDown'; readonly leader: ProcessId; readonly reason: StepDownReason | null }
-  /** The leader had no quorum any longer: these servers were down or paused, or not connected to it. */
-  | { readonly kind: 'quorumLost'; readonly leader: ProcessId; readonly missing: readonly ProcessId[] }
+  /** The leader had no quorum any longer: these servers were down or paused, or not connected to it, or `unable` to log. */
+  | {
+      readonly kind: 'quorumLost';
+      readonly leader: ProcessId;
+      readonly missing: readonly ProcessId[];
+      readonly unable?: readonly Unable[];
+      /** A change of members was pending, so the leader needed two quorums. */
+      readonly isChanging?: true;
+    }
   /** All looked well, but a write waited: for slow disks, or for messages that did not arrive. `isHung`: a thread of the leader hung. */
   | {
       readonly kind: 'writesWait';
@@ -90,6 +99,10 @@ interface Watch {
   rivals: readonly RivalLeaders[];
   /** Since when the leader has waited for the next transaction to be committed; null: for none. */
   waiting: Waiting | null;
+  /** By leader, the first zxid that it has proposed during the outage under way. */
+  proposed: Readonly<Record<ProcessId, number>>;
+  /** The last row that was looked at, if it was that of a fault. */
+  faultRow: number | null;
 }
 
 interface Waiting {
@@ -102,30 +115,6 @@ const WAITS_LONG_US = 3_000_000;
 
 const NAME = 'outages';
 
-/** Everything that can change who leads, who follows, and who reaches whom. */
-export const SERVICE_WATCHES = [
-  'fault',
-  'start',
-  'boot',
-  'kill',
-  'exit',
-  'powerOff',
-  'pause',
-  'resume',
-  'hang',
-  'linkCut',
-  'linkHeal',
-  'retransmitted',
-  'recovered',
-  'roundStart',
-  'stateChanged',
-  'leaderActive',
-  'newLeaderAcked',
-  'steppedDown',
-  'leaderLost',
-  'learnerDropped',
-];
-
 const begin = (): Watch => ({
   past: [],
   open: null,
@@ -134,33 +123,25 @@ const begin = (): Watch => ({
   isOnlyVoter: false,
   rivals: [],
   waiting: null,
+  proposed: {},
+  faultRow: null,
 });
 
 export const outagesProperty: Property<ZabProcess> = property<Watch, ZabProcess>({
   name: NAME,
   mood: 'sometimes',
-  watches: [...SERVICE_WATCHES, 'phaseChanged', 'proposed', 'committed', 'delivered'],
+  watches: [...SERVICE_WATCHES, 'proposed', 'committed', 'delivered'],
   init: begin,
-  copy: ({ past, open, leader, isAlone, isOnlyVoter, rivals, waiting }) => ({
-    past,
-    open,
-    leader,
-    isAlone,
-    isOnlyVoter,
-    rivals,
-    waiting,
-  }),
+  copy: (watch) => ({ ...watch }),
   observe(watch, seen, states) {
     if (seen.kind === 'proposed' || seen.kind === 'committed' || seen.kind === 'delivered') {
       noteWrite(watch, seen, states);
       return null;
     }
-    // A standalone server that takes time to start has no other row when it begins to serve.
-    const mayChange =
-      seen.kind === 'phaseChanged' ? isStandalone(states.stateOf(seen.process)) : mayChangeService(seen);
-    if (!mayChange) return null;
+    if (watch.leader === null && watch.open === null && seen.kind !== 'start') return null;
     const running = states.servers.map((id) => runningAt(states, id)).filter((server) => server !== null);
     noteOutage(watch, seen, running, states);
+    noteBeginning(watch, seen, states);
     noteRivals(watch, seen.atUs, running);
     return null;
   },
@@ -189,27 +170,43 @@ export function outagesOf(run: Recorded): Outages {
   return { outages: [...past, last], rivalLeaders: rivals };
 }
 
-/** The leader proposes a transaction, or commits one. A standalone server commits by delivering. */
-function noteWrite(
-  watch: Watch,
-  { kind, process, atUs, row, data }: SeenObservation,
-  states: ZabStates,
-): void {
-  if (process !== watch.leader || (kind === 'proposed' && watch.waiting !== null)) return;
+/** @param record - The ghost of `outagesProperty`. @returns Whether a server has started, and no outage is under way. */
+export const isWritable = (record: unknown, nowUs: number): boolean =>
+  (record as Watch).leader !== null && longWait(record as Watch, nowUs) === null;
+
+/** A leader proposes a transaction, or commits one. A standalone server commits by delivering. */
+function noteWrite(watch: Watch, seen: SeenObservation, states: ZabStates): void {
+  const { kind, process, atUs, row, data } = seen;
+  const { open, proposed } = watch;
+  if (kind === 'delivered' && asServer(states.stateOf(process))?.role.kind !== 'standalone') return;
+  const { zxid } = (data as { readonly record: { readonly zxid: number } }).record;
   if (kind === 'proposed') {
-    watch.waiting = { sinceUs: atUs, row };
-    return;
+    if (process === watch.leader) watch.waiting ??= { sinceUs: atUs, row };
+    else if (open !== null) watch.proposed = { [process]: zxid, ...proposed };
+  } else if (open === null) {
+    const wait = longWait(watch, atUs);
+    if (wait !== null) watch.past = [...watch.past, ended(wait, atUs)];
+    watch.waiting = waitingOf(watch.leader, seen, states);
+  } else if (zxid >= (proposed[process] ?? Number.POSITIVE_INFINITY) && writableLeader(states) === null) {
+    // A write can collect its acknowledgements one by one, from followers that are never in reach together.
+    watch.past = [...watch.past, ended(open, atUs)];
+    watch.open = { ...open, fromUs: atUs, row, withoutQuorumUs: 0, sinceUs: open.sinceUs && atUs };
+    watch.proposed = {};
   }
-  const role = asServer(states.stateOf(process))?.role;
-  if (kind === 'delivered' && role?.kind !== 'standalone') return;
-  const wait = longWait(watch, atUs);
-  if (wait !== null) watch.past = [...watch.past, ended(wait, atUs)];
-  const { zxid } = data as { readonly zxid: number };
-  const waitsOn =
-    role?.kind === 'standalone'
-      ? role.hzxid > zxid
-      : role?.kind === 'leading' && role.proposals.outstanding.length > 0;
-  watch.waiting = waitsOn ? { sinceUs: atUs, row } : null;
+}
+
+/** @returns A wait that begins now, if the leader has a transaction that is not committed. */
+function waitingOf(
+  leader: ProcessId | null,
+  { atUs, row }: SeenObservation,
+  states: ZabStates,
+): Waiting | null {
+  const server = leader === null ? null : asServer(states.stateOf(leader));
+  const waits =
+    server?.role.kind === 'standalone'
+      ? server.role.hzxid > server.database.lastProcessedZxid
+      : server?.role.kind === 'leading' && server.role.proposals.outstanding.length > 0;
+  return waits ? { sinceUs: atUs, row } : null;
 }
 
 /** @returns The outage in which the leader waits for a transaction, if it has waited long. */
@@ -228,33 +225,15 @@ function longWait(
   };
 }
 
-/** What other faults do is seen in rows of their own. */
-export function mayChangeService({ kind, data }: SeenObservation): boolean {
-  if (kind !== 'fault') return true;
-  const fault = data as Fault;
-  return ['forget', 'move', 'heal', 'settle'].includes(fault.kind) || 'port' in fault;
-}
-
-/** @returns The servers through which a write can succeed now: each leader that has a quorum, with the learners that it reaches. */
-export function servingServers(states: ZabStates): readonly ProcessId[] {
-  const serving: ProcessId[] = [];
-  for (const id of states.servers) {
-    const server = runningAt(states, id);
-    if (server === null || writableLeader([server], states) === null) continue;
-    const isUpToDate = (one: ProcessId): boolean => isServing(runningAt(states, one) ?? server);
-    serving.push(id, ...reachedLearners(server, states).filter(isUpToDate));
-  }
-  return serving.filter((one) => !states.hangs(one, 'commit'));
-}
-
 /** The servers that have started up and are not paused. */
 type Running = readonly Readonly<Server>[];
 
 function noteOutage(watch: Watch, seen: SeenObservation, running: Running, states: ZabStates): void {
   const before = watch.leader;
-  watch.leader = writableLeader(running, states);
+  watch.leader = writableLeader(states);
   if (watch.leader !== null) {
     const server = asServer(states.stateOf(watch.leader));
+    if (watch.leader !== before) watch.waiting = waitingOf(watch.leader, seen, states);
     watch.isAlone = server?.role.kind === 'standalone';
     watch.isOnlyVoter = server?.config.quorum.kind === 'majority' && server.config.quorum.voters.length === 1;
   }
@@ -264,6 +243,7 @@ function noteOutage(watch: Watch, seen: SeenObservation, running: Running, state
     const sinceUs = hasQuorum ? null : seen.atUs;
     const wait = longWait({ ...watch, leader: before }, seen.atUs);
     watch.waiting = null;
+    watch.proposed = wait === null ? {} : { [before ?? 0]: 0 };
     if (wait !== null) watch.open = { ...wait, sinceUs };
     else {
       const cause: OutageCause =
@@ -274,8 +254,7 @@ function noteOutage(watch: Watch, seen: SeenObservation, running: Running, state
     }
     return;
   }
-  const open = withSameInstant(watch.open, seen);
-  watch.open = open;
+  const { open } = watch;
   if (watch.leader !== null) {
     watch.past = [...watch.past, ended(open, seen.atUs)];
     watch.open = null;
@@ -288,12 +267,30 @@ function noteOutage(watch: Watch, seen: SeenObservation, running: Running, state
   } else if (!hasQuorum && open.sinceUs === null) watch.open = { ...open, sinceUs: seen.atUs };
 }
 
-/** Where all servers stop at once, the leader may be the last of them: then it has not only lost its quorum. */
-function withSameInstant(open: OpenOutage, { kind, process, atUs }: SeenObservation): OpenOutage {
-  const { cause, fromUs } = open;
-  const isLeader = cause.kind === 'quorumLost' && cause.leader === process;
-  if (!isLeader || atUs !== fromUs || !ENDS.includes(kind)) return open;
-  return { ...open, cause: { kind: 'leaderStopped', leader: process } };
+/** Later rows can tell more about the outage under way than its first one. */
+function noteBeginning(watch: Watch, seen: SeenObservation, states: ZabStates): void {
+  const { open, faultRow } = watch;
+  const { kind, process, atUs, row } = seen;
+  watch.faultRow = kind === 'fault' ? row : null;
+  if (open === null) return;
+  let { cause } = open;
+  const isAtOnce = atUs === open.fromUs;
+  if (cause.kind === 'firstElection' && kind === 'phaseChanged') {
+    // "No leader yet" is untrue once a leader only lacks disks or threads.
+    const found = causeOf(process, seen, states);
+    if ('unable' in found || 'isHung' in found) cause = found;
+  } else if (isAtOnce && (cause.kind === 'quorumLost' || ('reason' in cause && cause.reason === null))) {
+    // The leader stops with the others, or gives its reason, or more disks fill.
+    const isOfLeader = process === cause.leader && (kind === 'steppedDown' || ENDS.includes(kind));
+    if (isOfLeader || 'unable' in cause)
+      cause = { ...causeOf(cause.leader, seen, states), ...(watch.isAlone && { isAlone: true }) };
+  }
+  // The row of a fault comes before those that show its effect.
+  watch.open = {
+    ...open,
+    cause,
+    row: isAtOnce && open.row === faultRow && kind !== 'fault' ? row : open.row,
+  };
 }
 
 function ended({ sinceUs, ...open }: OpenOutage, atUs: number): Outage {
@@ -301,60 +298,13 @@ function ended({ sinceUs, ...open }: OpenOutage, atUs: number): Outage {
   return { ...open, untilUs: atUs, withoutQuorumUs };
 }
 
-/** @returns The leader, or single server, that can commit a write now; null if none can. */
-function writableLeader(running: Running, states: ZabStates): ProcessId | null {
-  for (const server of running) {
-    const { id } = server;
-    if (hangsForWrites(server, states)) continue;
-    if (server.role.kind === 'standalone') return id;
-    if (server.role.kind !== 'leading' || server.role.step !== 'broadcast') continue;
-    if (isQuorumOf(server, supportersOf(server, states))) return id;
-  }
-  return null;
-}
-
-const hangsForWrites = ({ id, role }: Readonly<Server>, states: ZabStates): boolean =>
-  states.hangs(id, 'prep') ||
-  (role.kind === 'standalone' && (states.hangs(id, 'sync') || states.hangs(id, 'commit')));
-
-/** The leader, and the servers that log and acknowledge what it proposes. */
-const supportersOf = (server: Readonly<Server>, states: ZabStates): readonly ProcessId[] =>
-  [
-    server.id,
-    ...reachedLearners(server, states).filter((id) => runningAt(states, id)?.role.kind === 'following'),
-  ].filter((id) => !states.hangs(id, 'sync'));
-
-function reachedLearners({ id, role }: Readonly<Server>, states: ZabStates): readonly ProcessId[] {
-  if (role.kind !== 'leading') return [];
-  const reached = role.handlers.filter((handler) => {
-    const { sid, connection } = handler;
-    const learner =
-      hasHistory(handler) && !states.isHindered(id, sid, connection) ? runningAt(states, sid)?.role : null;
-    const follows = (learner?.kind === 'following' || learner?.kind === 'observing') && learner.leader === id;
-    return follows && areLinked(id, sid, states) && !states.hangs(sid, 'main');
-  });
-  return reached.map(({ sid }) => sid);
-}
-
 /** Whether some server runs and reaches a quorum. */
 function canElect(running: Running, states: ZabStates): boolean {
   return running.some((server) => {
     const reached: ProcessId[] = [];
     for (const { id } of running) if (id === server.id || areLinked(server.id, id, states)) reached.push(id);
-    return isQuorumOf(server, reached);
+    return isQuorumOf(server, reached) && hasPendingQuorum(server, reached);
   });
-}
-
-const areLinked = (a: ProcessId, b: ProcessId, states: ZabStates): boolean =>
-  states.isLinked(a, b) && states.isLinked(b, a);
-
-/** @returns The server, if it has started up and is not paused. */
-function runningAt(states: ZabStates, id: ProcessId): Readonly<Server> | null {
-  const server = states.isPaused(id) ? null : asServer(states.stateOf(id));
-  if (server === null) return null;
-  // While a process starts up it looks for no leader yet, so it has no vote.
-  const isStartingUp = server.role.kind === 'looking' && server.proposal === null;
-  return isStartingUp && isVoter(server.config.quorum, id) ? null : server;
 }
 
 const ENDS: readonly string[] = ['kill', 'powerOff', 'exit'];
@@ -369,16 +319,31 @@ function causeOf(
   if (server === null || (process === leader && ENDS.includes(kind)))
     return { kind: 'leaderStopped', leader };
   if (states.isPaused(leader)) return { kind: 'leaderPaused', leader };
-  if (kind === 'hang' && process === leader) return { kind: 'writesWait', leader, isHung: true };
-  if (server.role.kind !== 'leading' || server.role.step !== 'broadcast') {
+  const { role, config } = server;
+  if (role.kind !== 'standalone' && (role.kind !== 'leading' || !isServing(server) || role.hasHandedOver)) {
     const isSaid = kind === 'steppedDown' && process === leader;
     // The kind of an observation decides its data.
     const reason = isSaid ? (data as Extract<ZabObservation, { readonly kind: 'steppedDown' }>).reason : null;
     return { kind: 'steppedDown', leader, reason };
   }
-  const supporters = supportersOf(server, states);
-  const missing = server.config.quorum.voters.filter((id) => !supporters.includes(id));
-  return { kind: 'quorumLost', leader, missing };
+  if (isHung(server, states) || states.hangs(leader, 'sync'))
+    return { kind: 'writesWait', leader, isHung: true };
+  const reached = inContact(server, states);
+  const pending = pendingOf(server);
+  const missing = [...new Set([...config.quorum.voters, ...(pending?.quorum.voters ?? [])])]
+    .filter((id) => !reached.includes(id) || obstacleOf(id, states) !== null)
+    .sort((a, b) => a - b);
+  const unable = (['full', 'failing', 'hung'] as const).flatMap((why) => {
+    const servers = missing.filter((id) => reached.includes(id) && obstacleOf(id, states) === why);
+    return servers.length === 0 ? [] : [{ why, servers }];
+  });
+  return {
+    kind: 'quorumLost',
+    leader,
+    missing,
+    ...(unable.length > 0 && { unable }),
+    ...(pending && { isChanging: true }),
+  };
 }
 
 function noteRivals(watch: Watch, atUs: number, running: Running): void {

@@ -1,11 +1,37 @@
-import { HELD } from '../../sim/index.ts';
-import { isStandalone } from '../server/server.ts';
+import { HELD, type ProcessStates } from '../../sim/index.ts';
+import { isStandalone, type ZabProcess } from '../server/server.ts';
 import { DISTURBING, establishedLeader, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 import { check, type PropertyRecord } from './record.ts';
 
 interface Ghost {
   deadlineUs: number;
 }
+
+/** @returns A check that an ensemble reaches a state in time, once faults have ended. */
+export const dueWhenCalm = (
+  isReached: (quiet: Readonly<QuietTail>, states: ProcessStates<ZabProcess>) => boolean,
+) =>
+  check<Ghost, QuietTail>({
+    watches: [...DISTURBING, 'stateChanged', 'leaderActive', 'learnerActive', 'steppedDown', 'leaderLost'],
+    init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
+    copy: ({ deadlineUs }) => ({ deadlineUs }),
+    knows: quietTail,
+    observe(ghost, seen, states, quiet) {
+      const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
+      if (quiet.calm === null || isStandalone(states.stateOf(quiet.calm[0] ?? 0))) {
+        ghost.deadlineUs = Number.POSITIVE_INFINITY;
+        return null;
+      }
+      if (isReached(quiet, states)) {
+        ghost.deadlineUs = Number.POSITIVE_INFINITY;
+        return wasOwed ? HELD : null;
+      }
+      if (!wasOwed || isDisturbance(seen))
+        ghost.deadlineUs = Math.max(seen.atUs, quiet.sinceUs) + quiet.boundUs;
+      return null;
+    },
+    deadlineUs: ({ deadlineUs }) => deadlineUs,
+  });
 
 /**
  * A leader that is lost though nothing disturbs it (its counter has come to its end, a connection of before the last fault has died) may be
@@ -32,25 +58,5 @@ export const leaderEstablished = {
     'late-voter-unanswered',
     'vote-for-removed-server',
   ],
-  check: check<Ghost, QuietTail>({
-    watches: [...DISTURBING, 'stateChanged', 'leaderActive', 'learnerActive', 'steppedDown', 'leaderLost'],
-    init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
-    copy: ({ deadlineUs }) => ({ deadlineUs }),
-    knows: quietTail,
-    observe(ghost, seen, states, quiet) {
-      const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
-      if (quiet.calm === null || isStandalone(states.stateOf(quiet.calm[0] ?? 0))) {
-        ghost.deadlineUs = Number.POSITIVE_INFINITY;
-        return null;
-      }
-      if (establishedLeader(quiet, states) !== null) {
-        ghost.deadlineUs = Number.POSITIVE_INFINITY;
-        return wasOwed ? HELD : null;
-      }
-      if (!wasOwed || isDisturbance(seen))
-        ghost.deadlineUs = Math.max(seen.atUs, quiet.sinceUs) + quiet.boundUs;
-      return null;
-    },
-    deadlineUs: ({ deadlineUs }) => deadlineUs,
-  }),
+  check: dueWhenCalm((quiet, states) => establishedLeader(quiet, states) !== null),
 } as const satisfies PropertyRecord;

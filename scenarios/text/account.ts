@@ -110,7 +110,7 @@ const misses: Readonly<Record<Miss['why'], string>> = {
     'never happened: the event that it waits for did not come, or came too late for the end of the run (until)',
   idle: 'found nothing to act on',
   noMessage: 'held nothing: no such message was sent',
-  noFailure: 'had no effect: no such operation of the disk was asked for',
+  noFailure: 'went unnoticed: no such operation of the disk was asked for',
   noWork: 'had no effect: that thread got no work while it hung',
   noPacket: 'had no effect: it affected no packet',
   tooShort: 'had no effect: nothing was due while it lasted',
@@ -128,7 +128,7 @@ const OPTIONAL = 'add "optional: true" (with --do: the word optional)';
 const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
   late: 'raise "until"',
   unanswered: 'its client must reach a server that has a quorum before the run ends',
-  noFailure: 'add a write in that time',
+  noFailure: 'add a write in that time to see what the servers do (with --do: "TIME write leader /x=1")',
   noWork: 'add a write in that time',
   noPacket:
     'let it last longer, or add a write in that time (two followers send each other nothing, so name the leader)',
@@ -300,7 +300,7 @@ export const accountInEnglish = {
         : [`the zoo.cfg of ${list(p.misaddressing, 'en')} has a wrong address or port for another server`]),
     ].join('; '),
   'account.notRecovered': (p: { seed: string }) =>
-    `the run with the seed ${p.seed} ended without a leader, so an outage is not ruled out`,
+    `the run with the seed ${p.seed} ended while no write could succeed, so a lasting outage is not ruled out`,
   'live.unused': () => 'nothing happened: no client made a request, and no verb changed anything',
   'live.unfinished': (p: { step: string; atUs: number }) =>
     `the run ended at ${moment(p.atUs)}, before the step ${p.step} was over`,

@@ -86,5 +86,5 @@ export const harmsInEnglish = {
   differentData: (harm: DifferentData): string =>
     `since ${moment(harm.sinceUs)}, ${differenceText(harm)}, although both serve clients and are at zxid ${zxidAsPair(harm.zxid)}`,
   outage: ({ servers, sinceUs }: LastingOutage, atUs: number): string =>
-    `no leader at ${moment(atUs)}, although no fault has hindered ${servers.length === 0 ? 'a quorum' : `${servers.length === 1 ? 'server' : 'servers'} ${list(servers, 'en')}`} since ${moment(sinceUs)}`,
+    `no write can succeed at ${moment(atUs)}, although no fault has hindered ${servers.length === 0 ? 'a quorum' : `${servers.length === 1 ? 'server' : 'servers'} ${list(servers, 'en')}`} since ${moment(sinceUs)}`,
 };

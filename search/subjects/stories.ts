@@ -3,7 +3,8 @@ import { faultCount, faultsIn } from '../../scenarios/run/faultCount.ts';
 import { type Account, type Remark, together } from '../../scenarios/run/account/account.ts';
 import { ENSEMBLE } from '../../scenarios/run/account/accountOf.ts';
 import { effectsProperty } from '../../scenarios/run/account/effects.ts';
-import { hasLeader, isHinderedByFault } from '../../scenarios/run/account/leaderless.ts';
+import { isHinderedByFault } from '../../scenarios/run/account/leaderless.ts';
+import { writableLeader } from '../../scenarios/run/outages/service.ts';
 import { remarkText } from '../../scenarios/run/account/remarkText.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type Judged, judgeStory } from '../../scenarios/run/judge.ts';
@@ -168,7 +169,7 @@ export function storySubject(
       const verdict = audit.verdictOf(run);
       if (verdict.kind === 'recoverable') return outcomeOf(played, verdict);
       const isOwn = !frame.recovers && isHinderedByFault(resolved.run, run);
-      const isOpen = find === 'outage' && !hasLeader(frame.ids, run.world.states());
+      const isOpen = find === 'outage' && writableLeader(run.world.states()) === null;
       return outcomeOf(
         isOpen ? { ...played, account: [...played.account, notRecovered(story)] } : played,
         isOwn ? { ...verdict, because: { id: 'fuzz.ownFaults', params: {} } } : verdict,

@@ -238,7 +238,7 @@ export function lostMembersOf(run: ZabRun): readonly ProcessId[] {
 const serversOf = (ids: readonly ProcessId[], states: ZabStates): readonly Readonly<Server>[] =>
   ids.flatMap((id) => serverAt(states, id) ?? []);
 
-export const hasLeader = (ids: readonly ProcessId[], states: ZabStates): boolean =>
+const hasLeader = (ids: readonly ProcessId[], states: ZabStates): boolean =>
   establishedLeader(states) !== null || ids.some((id) => serverAt(states, id)?.role.kind === 'standalone');
 
 /**

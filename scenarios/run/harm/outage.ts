@@ -1,21 +1,25 @@
-/** No leader, although all faults have ended. It is the property "a leader is established", with the facts for a report. */
+/** An outage that outlasts its faults. It has the deadline of the property "a leader is established". */
 import type { ZabProcess } from '../../../model/index.ts';
-import { leaderEstablished } from '../../../model/properties/leaderEstablished.ts';
+import { dueWhenCalm, leaderEstablished } from '../../../model/properties/leaderEstablished.ts';
 import { type QuietTail, quietTail } from '../../../model/properties/quietTail.ts';
 import { propertyOf } from '../../../model/properties/record.ts';
 import { property } from '../../../sim/index.ts';
+import { SERVICE_WATCHES, writableLeader } from '../outages/service.ts';
 import { type HarmGhost, type HarmMonitor, propertyOfHarm } from './harm.ts';
 
 interface Ghost extends HarmGhost {
   readonly owed: unknown;
 }
 
-const established = propertyOf(leaderEstablished);
+const established = propertyOf({
+  ...leaderEstablished,
+  check: dueWhenCalm((_, states) => writableLeader(states) !== null),
+});
 
 export const outage: HarmMonitor = property<Ghost, ZabProcess, QuietTail>({
   name: propertyOfHarm('outage'),
   mood: 'eventually',
-  watches: established.watches,
+  watches: [...established.watches, ...SERVICE_WATCHES],
   knows: quietTail,
   init: () => ({ facts: null, owed: established.init() }),
   copy: ({ facts, owed }) => ({ facts, owed: established.copy(owed) }),

@@ -19,7 +19,7 @@ const misses: Readonly<Record<Miss['why'], string>> = {
   noEvent: '从未发生：它等待的事件没有出现，或出现得太晚，运行已经结束（until）',
   idle: '没有找到作用对象',
   noMessage: '没有扣留任何消息：没有发送过这样的消息',
-  noFailure: '没有生效：磁盘没有收到这类操作',
+  noFailure: '未被服务器察觉：磁盘没有收到这类操作',
   noWork: '没有生效：该线程卡住期间没有收到任务',
   noPacket: '没有生效：没有数据包遇到它',
   tooShort: '没有生效：它持续期间没有任何事情到期',
@@ -37,7 +37,7 @@ const OPTIONAL = '加上 “optional: true”（用 --do 时加上 optional 一�
 const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
   late: '请推迟 “until”',
   unanswered: '它的客户端必须在运行结束前连上一台拥有法定人数的服务器',
-  noFailure: '请在这段时间里加一次写入',
+  noFailure: '请在这段时间里加一次写入，看服务器如何应对（用 --do 时："时间 write leader /x=1"）',
   noWork: '请在这段时间里加一次写入',
   noPacket: '请延长它，或在这段时间里加一次写入（两个跟随者之间不互发消息，请指明领导者）',
   tooShort: '请延长它',
@@ -154,7 +154,7 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
         ? []
         : [`服务器 ${list(p.misaddressing, 'zh-CN')} 的 zoo.cfg 中，其他服务器的地址或端口有误`]),
     ].join('；'),
-  'account.notRecovered': (p) => `种子为 ${p.seed} 的运行结束时没有领导者，因此不能排除服务中断`,
+  'account.notRecovered': (p) => `种子为 ${p.seed} 的运行结束时写入无法成功，因此不能排除持续的服务中断`,
   'live.unused': () => '什么都没有发生：没有客户端发出请求，也没有命令改变任何东西',
   'live.unfinished': (p) => `运行在 ${moment(p.atUs)} 结束，此时步骤 ${p.step} 尚未完成`,
   'live.unfired': (p) => `触发器 “${p.trigger}” 从未触发`,

@@ -47,5 +47,5 @@ export const harmsInChinese: typeof harmsInEnglish = {
   differentData: (harm) =>
     `从 ${moment(harm.sinceUs)} 起，${differenceText(harm)}；而两者都在为客户端服务，zxid 都是 ${zxidAsPair(harm.zxid)}`,
   outage: ({ servers, sinceUs }, atUs) =>
-    `${moment(atUs)} 时仍没有领导者，而${servers.length === 0 ? '法定人数的服务器' : `服务器 ${list(servers, 'zh-CN')} `}从 ${moment(sinceUs)} 起就不再受故障妨碍`,
+    `${moment(atUs)} 时写入仍无法成功，而${servers.length === 0 ? '法定人数的服务器' : `服务器 ${list(servers, 'zh-CN')} `}从 ${moment(sinceUs)} 起就不再受故障妨碍`,
 };

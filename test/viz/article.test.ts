@@ -9,6 +9,7 @@ import { motionsIn } from '../../viz/state/motionsShown.ts';
 import { firstRowOf } from '../../viz/state/point.ts';
 import { requestIn } from '../../viz/state/requests.ts';
 import { layerNamesOf } from '../../viz/state/screens.ts';
+import { hasOutageAt } from '../../viz/trace/leadership.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { given } from '../support/given.ts';
 import { motionFaults, textOf } from './motionFaults.ts';
@@ -19,7 +20,7 @@ function played(figure: string) {
   const layers = layerNamesOf('embed', replay.summary, { ...address, staging: null, hasTraffic: false });
   const motions = motionsIn(replay, layers, null, []).filter(({ to }) => to > firstRowOf(replay, address));
   const text = motions.map((motion) => textOf(replay, motion, layers).replaceAll('#', '')).join('\n');
-  return { replay, layers, text };
+  return { replay, layers, motions, text };
 }
 
 const figureOf = (name: string): string => given(sectionNamed(name, 'en')).figure;
@@ -46,6 +47,13 @@ it.each([
   ['real-bug', '', /2 is killed.*3 activates.*is pending.*2 deletes.*2 starts again.*2 now leads/s],
 ])('the figure %s%s does what its section says', (name, change, said) => {
   expect(played(figureOf(name) + change).text).toMatch(said);
+});
+
+it('the real bug has two starts of 2, and no outage once the change is committed', () => {
+  const { replay, motions, text } = played(figureOf('real-bug'));
+  expect(text.match(/^2 starts/gm)).toHaveLength(2);
+  const activation = text.split('\n').findIndex((step) => step.startsWith('3 activates'));
+  expect(motions.slice(activation).filter(({ to }) => hasOutageAt(replay, to))).toEqual([]);
 });
 
 it.each([...sections.map(({ figure }) => figure), PLAYGROUND])(

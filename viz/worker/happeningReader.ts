@@ -6,7 +6,7 @@ import type { ProcessId } from '../../sim/index.ts';
 import type { Operation } from '../trace/clientView.ts';
 import { type ClusterState, sidesOf } from '../trace/clusterState.ts';
 import { adoptionIn, type Happening, type HappeningKind, type Sent, type Share } from '../trace/happening.ts';
-import { committingLeaders, leadersIn } from '../trace/leaders.ts';
+import { backedLeaders, leadersIn } from '../trace/leaders.ts';
 import { type QuorumConfig, standingOfSide } from '../trace/members.ts';
 import { isCut } from '../trace/networkState.ts';
 import { votersFor } from '../trace/tally.ts';
@@ -32,6 +32,8 @@ export class HappeningReader {
   private readonly acks = new Map<number, Sent[]>();
   /** The row at which each server last stopped. */
   private readonly stopped = new Map<ProcessId, number>();
+  /** The row at which a step last said with which members a server starts. */
+  private readonly loaded = new Map<ProcessId, number>();
   private isInBurst = false;
   private readonly config: QuorumConfig;
   /** After the row that is being read. */
@@ -161,8 +163,22 @@ export class HappeningReader {
     if ((line.weight !== 'key' && line.id !== 'line.started') || VERDICTS.test(line.id)) return;
     if (rankOf(line) >= ONLY_WITH_ALL) return void this.add('minor', row, { line });
     const sent = this.drawn(messagesBehind(line, row.node).map((name) => this.arrived.get(name)));
-    const happening = this.add('line', row, { line, sent, ...this.countedFor(line) });
+    const happening = this.add('line', row, {
+      line: this.withStartOnce(row, line),
+      sent,
+      ...this.countedFor(line),
+    });
     if (line.id === 'line.syncDecided') this.waiting.set(`sync ${line.params.learner}`, happening);
+  }
+
+  /** After "2 starts with configuration 1.0", "2 starts again" would read as another start. */
+  private withStartOnce(row: KnownRow, line: Line): Line {
+    const { node: server, i } = row;
+    if (line.id === 'line.configurationLoaded') this.loaded.set(server, i);
+    const isTold = (this.loaded.get(server) ?? -1) > (this.stopped.get(server) ?? -1);
+    return isTold && line.id === 'line.started' && row.kind === 'roundStart'
+      ? { ...line, id: 'line.roundStarted', params: { server, ...row.data } }
+      : line;
   }
 
   private countedFor(line: Line): Pick<Happening, 'shares' | 'leaders'> {
@@ -184,7 +200,7 @@ export class HappeningReader {
           : {};
       }
       case 'line.healed': {
-        const leaders = committingLeaders(state, this.config);
+        const leaders = backedLeaders(state, this.config);
         return leaders.length > 1 ? { leaders } : {};
       }
       default:

@@ -7,7 +7,7 @@ import { plain, stageOf, stillAt } from '../../viz/picture/scene.ts';
 import { verdictOf } from '../../viz/picture/verdict.ts';
 import { clusterInEnglish } from '../../viz/words/picture.ts';
 import { timeAt } from '../../viz/trace/columns.ts';
-import { leadershipAt } from '../../viz/trace/leadership.ts';
+import { hasOutageAt, leadershipAt } from '../../viz/trace/leadership.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 
 const { words } = await loadSpeech('en', true);
@@ -57,7 +57,13 @@ function at(seconds: number) {
         .join(' '),
     ),
     sides: sides.map(({ running, total, hasQuorum }) => `${running}/${total} ${hasQuorum}`),
-    verdict: verdictOf(replay.store.stateAfter(i), cast, leadershipAt(leaders, i), words),
+    verdict: verdictOf(
+      replay.store.stateAfter(i),
+      cast,
+      leadershipAt(leaders, i),
+      words,
+      hasOutageAt(replay, i),
+    ),
   };
 }
 

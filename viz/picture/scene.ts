@@ -4,7 +4,7 @@
  */
 import type { ProcessId } from '../../sim/index.ts';
 import type { Selection } from '../state/address.ts';
-import { committingLeaders } from '../trace/leaders.ts';
+import { backedLeaders } from '../trace/leaders.ts';
 import type { Replay } from '../trace/replay.ts';
 import { serviceIn } from '../trace/service.ts';
 import { type ClientMark, clientMarks } from './clientMarks.ts';
@@ -114,7 +114,7 @@ export function stillAt(
       width: layout.clientWidth,
     }),
     servers: serverMarks(state, seats, {
-      committing: committingLeaders(state, config),
+      backed: backedLeaders(state, config),
       focused,
       selected,
       hasBallots: layers.has('votes') && !layout.plate.rows.includes('votes'),
@@ -136,7 +136,7 @@ export function timersAt(
 ): readonly TimerMark[] {
   return [
     ...(layers.has('votes')
-      ? waitMarks(state, committingLeaders(state, replay.summary.cast.config), seats, us)
+      ? waitMarks(state, backedLeaders(state, replay.summary.cast.config), seats, us)
       : []),
     ...(layers.has('sessions') ? sessionMarks(serviceIn(state), seats, us) : []),
   ];

@@ -51,7 +51,7 @@ export function serverMarks(
   { servers }: ClusterState,
   seats: Seats,
   at: {
-    readonly committing: readonly ProcessId[];
+    readonly backed: readonly ProcessId[];
     readonly focused: ProcessId | null;
     readonly selected: ProcessId | null;
     readonly hasBallots: boolean;
@@ -63,7 +63,7 @@ export function serverMarks(
     const { outline, glyph } = looks[look];
     const shape = shapeOf(server, look);
     const isLooking = server.state === 'LOOKING' && !server.isStandalone;
-    const standing = standingOf(server, at.committing);
+    const standing = standingOf(server, at.backed);
     const side = Math.cos(angle) < -0.01 ? -1 : 1;
     const { disk } = server.facts;
     return {

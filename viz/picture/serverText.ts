@@ -5,7 +5,7 @@ import type { Shown } from '../state/lab.ts';
 import type { Cast } from '../trace/clusterState.ts';
 import { lastEntries, positionOf } from '../trace/entries.ts';
 import { type ClientService, serviceIn } from '../trace/service.ts';
-import { committingLeaders } from '../trace/leaders.ts';
+import { backedLeaders } from '../trace/leaders.ts';
 import { clientStanding } from '../trace/clientView.ts';
 import { ballotCastBy, lookOf, type ServerView, standingOf } from '../trace/serverView.ts';
 import { tallyOf } from '../trace/tally.ts';
@@ -16,7 +16,7 @@ import { configOf } from '../trace/members.ts';
 /** @returns By the numbers of the processes. */
 export function processNames({ state, replay, i }: Shown, words: Words): ReadonlyMap<ProcessId, string> {
   const { cast, proposals } = replay.summary;
-  const committing = committingLeaders(state, cast.config);
+  const backed = backedLeaders(state, cast.config);
   const logOf = (server: ServerView): string =>
     words.rooms.cluster.log(lastEntries(server, { state, proposals, i }, ENTRIES_MAX));
   const votersOf = ({ members }: ServerView): string =>
@@ -29,7 +29,7 @@ export function processNames({ state, replay, i }: Shown, words: Words): Readonl
   return new Map([
     ...state.servers.map(
       (server) =>
-        [server.id, serverName(server, cast, committing, words) + votersOf(server) + logOf(server)] as const,
+        [server.id, serverName(server, cast, backed, words) + votersOf(server) + logOf(server)] as const,
     ),
     ...serviceIn(state).map((service) => [service.client.id, clientName(service, words)] as const),
   ]);
@@ -40,7 +40,7 @@ const ENTRIES_MAX = 3;
 function serverName(
   server: ServerView,
   { config }: Cast,
-  committing: readonly ProcessId[],
+  backed: readonly ProcessId[],
   words: Words,
 ): string {
   const { id, isUp, isLeaving, isStandalone, phase, state, voters, facts } = server;
@@ -53,7 +53,7 @@ function serverName(
     id,
     look: lookOf(server),
     state,
-    standing: standingOf(server, committing),
+    standing: standingOf(server, backed),
     phase: !isUp ? null : isLeaving ? words.leavesRole : isOnItsWay ? words.phaseNames[phase] : null,
     epoch,
     promised: memory === null || memory.acceptedEpoch === memory.currentEpoch ? null : memory.acceptedEpoch,

@@ -37,12 +37,12 @@ export function timerMarks(servers: readonly ServerView[], seats: Seats, us: num
 }
 
 /**
- * @param committing - The leaders that have a quorum.
+ * @param backed - The leaders that have a quorum.
  * @returns Only the waits that may end an election or a role: for a better vote, or for servers that are silent.
  */
 export function waitMarks(
   { servers, network }: ClusterState,
-  committing: readonly ProcessId[],
+  backed: readonly ProcessId[],
   seats: Seats,
   us: number,
 ): readonly TimerMark[] {
@@ -57,7 +57,7 @@ export function waitMarks(
       leaderRead: !mark.isCalm || isCut(network, leader ?? id, id),
       learnerRead:
         server.supporters !== null &&
-        !committing.includes(id) &&
+        !backed.includes(id) &&
         (!mark.isCalm || servers.some((other) => other.leader === id && isCut(network, other.id, id))),
     }[timer.name];
     if (!matters) return [];

@@ -29,14 +29,14 @@ export function verdictOf(
   cast: Cast,
   { leader, lastLeader }: Leadership,
   words: Words,
-  isOutage = false,
+  isOutage: boolean,
 ): LeaderStatus {
   const alone = state.servers.find(({ isStandalone }) => isStandalone);
-  if (alone !== undefined) return standaloneVerdict(alone, words);
+  if (alone !== undefined) return standaloneVerdict(alone, words, isOutage);
   const all = leadersIn(state, cast.config);
-  const committing = all.filter(({ canCommit }) => canCommit);
-  if (committing.length > 1) return splitBrain(committing, words);
-  const first = committing[0] ?? all.find(({ server }) => server.id === leader) ?? all[0];
+  const backed = all.filter(({ isBacked }) => isBacked);
+  if (backed.length > 1 && !isOutage) return splitBrain(backed, words);
+  const first = backed[0] ?? all.find(({ server }) => server.id === leader) ?? all[0];
   const config =
     first === undefined ? configIn(state.servers, cast.config) : configOf(first.server, cast.config);
   const measure = measureOf(config);
@@ -60,13 +60,14 @@ const noLeader = (headline: string, because: string): LeaderStatus => ({
   because,
 });
 
-function standaloneVerdict(alone: ServerView, words: Words): LeaderStatus {
+function standaloneVerdict(alone: ServerView, words: Words, isOutage: boolean): LeaderStatus {
   const look = lookOf(alone);
   const headline = alone.isServing
     ? words.runsAlone({ server: alone.id })
     : `${words.startOf({ server: alone.id })}: ${words.looks[look]}`;
-  const canCommit = alone.isServing && !alone.isPaused;
-  return { ...noLeader(headline, words.runsAloneBecause), canCommit };
+  const canCommit = alone.isServing && !isOutage;
+  const because = alone.isServing && isOutage ? words.aloneStalledBecause : words.runsAloneBecause;
+  return { ...noLeader(headline, because), canCommit };
 }
 
 /** Two leaders that commit writes independently of each other. No correct ensemble gets here. */
@@ -89,17 +90,19 @@ interface Context {
 }
 
 function leaderVerdict(
-  { server, isEstablished, followers, canCommit: hasQuorum }: LeaderNow,
+  { server, isEstablished, followers, isBacked }: LeaderNow,
   all: readonly LeaderNow[],
   { leader, measure, words, isOutage }: Context,
 ): LeaderStatus {
-  const canCommit = hasQuorum && !isOutage;
+  // An outage ends at an instant, whose first rows do not show the quorum yet.
+  const canCommit = isBacked && !isOutage;
   const { id, isPaused, phase, facts, voters, round } = server;
   const epoch = facts.memory?.currentEpoch ?? 0;
   const others = all.filter((other) => other.server.id !== id).map((other) => other.server.id);
   const suffix = others.length === 0 ? '' : words.stillBelieve({ leaders: others });
   const { active, pending = null } = server.members ?? {};
   if (isEstablished) {
+    const isRemoved = active?.quorum.voters.includes(id) === false;
     const because =
       active !== undefined && pending !== null && !isPaused
         ? words.changingBecause({ followers, active: active.quorum.voters, pending: pending.quorum.voters })
@@ -107,8 +110,8 @@ function leaderVerdict(
           ? words.leadsBecause({ followers, ...measure })
           : isPaused
             ? words.pausedBecause
-            : hasQuorum
-              ? words.notLoggedBecause
+            : isBacked
+              ? words[isRemoved ? 'handedOverBecause' : 'notLoggedBecause']
               : words.cutOffBecause({ followers, ...measure });
     return {
       leader: id,

@@ -8,7 +8,7 @@ import type { Happening } from '../trace/happening.ts';
 import { leadershipAt } from '../trace/leadership.ts';
 import { momentOf } from '../trace/moments.ts';
 import type { RunSummary } from '../trace/protocol.ts';
-import { committingLeaders, leadersIn } from '../trace/leaders.ts';
+import { backedLeaders, leadersIn } from '../trace/leaders.ts';
 import type { Motion } from '../trace/motions.ts';
 import type { HandAction, Shown } from './lab.ts';
 import { DEFAULT_STORY, valuesWritten, WRITTEN_PATH } from './requests.ts';
@@ -56,7 +56,7 @@ export function interventionsFor(
  */
 function levelling({ replay: { summary }, state, row }: Shown): readonly string[] {
   const serving = state.servers.filter(({ isServing }) => isServing);
-  const [leader] = committingLeaders(state, summary.cast.config);
+  const [leader] = backedLeaders(state, summary.cast.config);
   const zxids = new Set(serving.map(({ facts }) => facts.memory?.lastProcessedZxid));
   const isNeeded = summary.name === DEFAULT_STORY && state.committed.length === 0 && zxids.size > 1;
   return isNeeded && leader !== undefined ? [at(row.t + 1, `read ${leader} /`)] : [];
@@ -79,7 +79,7 @@ function writing(
     ({ server, followers, isEstablished }) => isEstablished && (server.id === id || followers.includes(id)),
   );
   const isServing = state.servers.some((one) => one.id === id && one.isServing);
-  if (isServing && (cast.isStandalone || leader?.canCommit === true)) return [at(row.t + DELAY_US, write)];
+  if (isServing && (cast.isStandalone || leader?.isBacked === true)) return [at(row.t + DELAY_US, write)];
   const next = overview.looks.find((look) => look.server === id && look.isServing && look.row > i);
   if (next !== undefined && (leader === undefined || !isServing))
     return [at(timeAt(replay.columns, next.row) + OPENING_US, write)];

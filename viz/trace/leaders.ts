@@ -1,4 +1,4 @@
-/** Who leads at a moment, who follows, and whether a write would be committed. */
+/** Who leads at a moment, and who follows. Whether a write can succeed is in the outages of the run. */
 import { counts, isQuorumOf } from '../../model/protocol/leading/acknowledgements.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from './clusterState.ts';
@@ -13,7 +13,7 @@ export interface LeaderNow {
   /** Running servers that it can reach and that have its history, observers included. */
   readonly followers: readonly ProcessId[];
   /** It is established, and it and its followers are a quorum by its own rule. */
-  readonly canCommit: boolean;
+  readonly isBacked: boolean;
 }
 
 /** @param usual - Of the story: some variants change what a leader takes for a quorum. */
@@ -29,8 +29,8 @@ export const leadersIn = ({ servers, network }: ClusterState, usual: QuorumConfi
       const [config, all] = [configOf(server, usual), [server.id, ...followers]];
       const voters = all.filter((id) => counts({ config }, id));
       const hasQuorum = isQuorumOf({ config }, voters) && hasPendingQuorum(server, all);
-      const canCommit = isEstablished && !server.isPaused && hasQuorum;
-      return { server, isEstablished, followers, canCommit };
+      const isBacked = isEstablished && !server.isPaused && hasQuorum;
+      return { server, isEstablished, followers, isBacked };
     });
 
 /** Proposals go one way and ACKs the other, so a link that is cut in one direction is not enough. */
@@ -51,8 +51,8 @@ function isFollowing(
   );
 }
 
-/** @returns The leaders that can commit writes. */
-export const committingLeaders = (state: ClusterState, config: QuorumConfig): readonly ProcessId[] =>
+/** @returns The leaders that a quorum follows. */
+export const backedLeaders = (state: ClusterState, config: QuorumConfig): readonly ProcessId[] =>
   leadersIn(state, config)
-    .filter(({ canCommit }) => canCommit)
+    .filter(({ isBacked }) => isBacked)
     .map(({ server }) => server.id);

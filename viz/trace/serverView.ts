@@ -201,14 +201,14 @@ export const ballotCastBy = ({ isObserver, vote }: ServerView): Vote | null => (
 /** Of a leader. */
 export type Standing = 'elected' | 'established' | 'deserted';
 
-/** @param committing - Leaders that can commit writes now. */
+/** @param backed - Leaders that can commit writes now. */
 export function standingOf(
   { id, isUp, isLeaving, state, supporters }: ServerView,
-  committing: readonly ProcessId[],
+  backed: readonly ProcessId[],
 ): Standing | null {
   if (!isUp || isLeaving || state !== 'LEADING') return null;
   if (supporters === null) return 'elected';
-  return committing.includes(id) ? 'established' : 'deserted';
+  return backed.includes(id) ? 'established' : 'deserted';
 }
 
 /** From a row on a server has these facts. */

@@ -14,7 +14,7 @@ import { Caption } from '../../picture/Caption.tsx';
 import { Terms } from '../../parts/Terms.tsx';
 import { markingServers } from '../../words/serverNames.ts';
 import { ClusterPanel } from '../../picture/ClusterPanel.tsx';
-import { leadershipAt } from '../../trace/leadership.ts';
+import { hasOutageAt, leadershipAt } from '../../trace/leadership.ts';
 import { changesIn } from '../../experiment/Changes.tsx';
 import { verdictOf } from '../../picture/verdict.ts';
 import { type Beside, besideIn, requestBeside } from './beside.ts';
@@ -193,7 +193,8 @@ function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {
   if (shown === null) return <p class="verdictLine">…</p>;
   const { state, replay, i } = shown;
   const { cast, leaders } = replay.summary;
-  const { headline } = verdictOf(state, cast, leadershipAt(leaders, i), markingServers(lab.words.value));
+  const words = markingServers(lab.words.value);
+  const { headline } = verdictOf(state, cast, leadershipAt(leaders, i), words, hasOutageAt(replay, i));
   return (
     <p class="verdictLine">
       <b>

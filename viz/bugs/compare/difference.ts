@@ -2,7 +2,7 @@
 import type { ProcessId } from '../../../sim/index.ts';
 import type { RunSummary } from '../../trace/protocol.ts';
 import { positionOf } from '../../trace/entries.ts';
-import { committingLeaders } from '../../trace/leaders.ts';
+import { backedLeaders } from '../../trace/leaders.ts';
 import { lookOf } from '../../trace/serverView.ts';
 import { troubleOf } from '../../trace/trouble.ts';
 
@@ -46,4 +46,4 @@ export function differenceOf(other: RunSummary, shown: RunSummary): Difference {
 
 /** A short story ends soon after its faults, often before they are repaired. */
 export const endsWithoutLeader = ({ last, cast }: RunSummary): boolean =>
-  !cast.isStandalone && committingLeaders(last, cast.config).length === 0;
+  !cast.isStandalone && backedLeaders(last, cast.config).length === 0;

@@ -4,7 +4,7 @@ import { translated } from '../../../scenarios/text/translated.ts';
 import type { RunRequest, RunSummary } from '../../trace/protocol.ts';
 import { sidesOf } from '../../trace/clusterState.ts';
 import { lastEntries } from '../../trace/entries.ts';
-import { committingLeaders } from '../../trace/leaders.ts';
+import { backedLeaders } from '../../trace/leaders.ts';
 import type { exercisesInEnglish } from '../../words/exercises.ts';
 import { chinese } from './zh-CN/exercises.ts';
 
@@ -28,7 +28,7 @@ export interface Exercise {
 
 /** Who can commit writes when the run ends. */
 const leadersAtEnd = ({ last, cast, outages }: RunSummary): readonly number[] =>
-  outages.at(-1)?.untilUs === null ? [] : committingLeaders(last, cast.config);
+  outages.at(-1)?.untilUs === null ? [] : backedLeaders(last, cast.config);
 
 const hasVoters = ({ cast }: RunSummary, count: number): boolean =>
   cast.servers.length === count && cast.quorum.voters.length === count;

@@ -8,6 +8,7 @@ import type { Io } from '../../cli/terminal/io.ts';
 import { capsuleFromLink, readCapsule, readStory, resolveScenario, storyFromLink } from '../../api/index.ts';
 import { folderWith, repository, smallStory, zablab } from './terminal.ts';
 import { withoutAdvice } from './advice.ts';
+import { digestOf } from '../../sim/index.ts';
 
 const capsuleText = readFileSync(join(repository, 'test/search/capsules/half-is-a-quorum.zsim'), 'utf8');
 const folder = folderWith({
@@ -87,7 +88,9 @@ describe('the link', () => {
     const capsule = readCapsule(capsuleText);
     const { run = '', ...rest } = await shown('good.zsim');
     expect(rest).toEqual({});
-    expect(capsuleFromLink(run)).toEqual(capsule);
+    // The resolved story of an old capsule lacks the durations of its faults.
+    const digested = (one) => ({ ...one, run: digestOf(one.run) });
+    expect(digested(capsuleFromLink(run))).toEqual(digested(capsule));
     const { file = '', ...changes } = await shown('good.zsim', '--set', 'seed=other');
     expect(changes).toEqual({ seed: 'other' });
     expect(resolveScenario(storyFromLink(file)).run).toEqual(resolveScenario(capsule.story).run);

@@ -21,7 +21,7 @@ it.each([
     { ...start, steps: [{ at: '0s', start: 9 }] },
     'steps[0].start: there is no server 9 (servers are 1, 2, 3)',
   ],
-  [{ steps: [] }, 'the format version is missing: begin the file with "zablab: 2"'],
+  [{ steps: [] }, 'the format version is missing: begin the file with "zablab: 3"'],
 ])('%j', (story, line) => {
   expect(() => resolved(story)).toThrow(ScenarioError);
   expect(() => resolved(story)).toThrow(line);

@@ -162,7 +162,7 @@ describe('a fault that lasts for a while', () => {
     const authored = { at: '2s', ...action, for: '3s' } as AuthoredStep;
     expect(stepsOf(authored).at(-1)).toEqual({
       moment: { kind: 'at', us: 5_000_000 },
-      action: { do: 'fault', fault: end },
+      action: { do: 'fault', fault: { ...end, $for: 'over' } },
     });
   });
 

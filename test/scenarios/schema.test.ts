@@ -59,7 +59,7 @@ const bad: readonly unknown[] = [
   null,
   [],
   {},
-  { ...base, zablab: 3 },
+  { ...base, zablab: 4 },
   { ...base, colour: 'red' },
   { ...base, name: 'Not A Name' },
   { ...base, seed: 7 },

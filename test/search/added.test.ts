@@ -3,6 +3,10 @@ import { expect, it } from 'vitest';
 import { say, type Scenario } from '../../api/index.ts';
 import { answerFor } from '../../search/added/answer.ts';
 import { modelSubject, storySubject } from '../../search/subjects/stories.ts';
+import { beginRun } from '../../scenarios/run/run.ts';
+import { faultsInForce } from '../../sim/faults/lastingFaults.ts';
+import { knownUs } from '../../search/shrink/moments.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 
 const storyOf = (...steps: Scenario['steps']): Scenario => ({
   zablab: 1,
@@ -43,15 +47,28 @@ it('steps that wait long after an event are played', async () => {
   ]);
 });
 
-it('no added fault heals a partition of the story, or starts a server that it has stopped by its role', () => {
-  const [cuts, stops] = [
-    ['partition', 'cut', 'flap', 'bridge'],
-    ['kill', 'powerOff', 'restart'],
-  ];
-  const among = (verbs: readonly string[], story: Scenario) =>
-    verbs.filter((verb) => addedVerbs(story).has(verb));
-  expect(among([...cuts, ...stops], storyOf({ at: '0s', partition: [[1], [2, 3]] }))).toEqual(stops);
-  expect(among([...cuts, ...stops], storyOf({ after: 'leaderActive', kill: 'leader' }))).toEqual(cuts);
+it('added faults overlap those of the story, and end none of them', () => {
+  const own = storyOf({ at: '1s', cut: [1, 2], for: '20s' }, { at: '1s', kill: 'leader', for: '20s' });
+  const subject = storySubject(own);
+  const during = new Set();
+  for (let number = 0; number < 40; number++) {
+    const { story, kept } = subject.draw(`1/${number}`);
+    const run = beginRun(resolveScenario(story), { isUnchecked: true });
+    run.advance(1_000_000);
+    const killed = faultsInForce(run.world).filter(({ by }) => by.untilUs === 21e6);
+    run.advance(20_999_000);
+    expect(run.world.isLinked(1, 2)).toBe(false);
+    for (const { on } of killed) if (on.kind === 'down') expect(run.world.isUp(on.process)).toBe(false);
+    for (const step of story.steps.slice(kept))
+      if ((knownUs(step) ?? 21e6) < 21e6) for (const key of Object.keys(step)) during.add(key);
+  }
+  expect([...during]).toEqual(expect.arrayContaining(['partition', 'powerOff']));
+});
+
+it('a story that needs its older format gets no fault that would end its own', () => {
+  const own = storyOf({ at: '0s', cut: [2, 3] }, { at: '0s', partition: [[1], [2, 3]] });
+  const verbs = addedVerbs({ ...own, zablab: 2 });
+  expect(['partition', 'cut', 'flap', 'bridge', 'kill'].filter((verb) => verbs.has(verb))).toEqual(['kill']);
 });
 
 it('a story and the default search get faults of single clients, and a named profile gets none', async () => {

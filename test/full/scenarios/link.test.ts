@@ -91,7 +91,7 @@ const mistakes: Readonly<Record<string, readonly [link: string, says: RegExp]>> 
   null: [linkOf('null'), /^expected an object/u],
   'a list': [linkOf('[]'), /^expected an object/u],
   'no version': [linkOf('{}'), /version/u],
-  'a later version': [linkOf('{"zablab": 3}'), /version 3/u],
+  'a later version': [linkOf('{"zablab": 4}'), /version 4/u],
   'a capsule': [linkOf('{"capsule": 1, "zablab": "0.1.0"}'), /version/u],
   'an unknown key': [
     linkOf('{"zablab": 1, "ensemble": {"servers": 3}, "steps": [], "__proto__": {"x": 1}}'),

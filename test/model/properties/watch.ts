@@ -22,11 +22,13 @@ import { newServer } from '../../../model/server/server.ts';
 import {
   Backlog,
   type Disk,
+  type Fault,
   type Finding,
   HELD,
   type ProcessStates,
   type Property,
   SharedLog,
+  World,
 } from '../../../sim/index.ts';
 import { emptyDisk } from '../../../sim/disk/disk.ts';
 import { ensemble } from '../ensemble.ts';
@@ -58,6 +60,11 @@ export class Watch {
   private readonly servers = new Map<number, Server>();
   private readonly disks = new Map<number, Disk<unknown>>();
   private row = 0;
+  /** Keeps the list of the faults in force. */
+  private world = World.create(
+    { init: () => 0, copy: () => 0, handle() {} },
+    { seed: '1', processes: [1, 2, 3, 4, 5] },
+  );
   nowMs = 0;
   /** When the last of what is on its way arrives. */
   underWayUntilMs = 0;
@@ -83,6 +90,7 @@ export class Watch {
     for (const [id, server] of this.servers) fork.servers.set(id, { ...server });
     for (const [id, disk] of this.disks) fork.disks.set(id, disk);
     fork.row = this.row;
+    fork.world = this.world.fork();
     fork.nowMs = this.nowMs;
     fork.underWayUntilMs = this.underWayUntilMs;
     return fork;
@@ -105,6 +113,7 @@ export class Watch {
 
   kernel(process: number, kind: string, data: unknown = {}): Verdict {
     const seen = { kind, process, atUs: this.nowMs * 1_000, row: this.row++, data };
+    if (kind === 'fault') this.world.inject(data as Fault);
     const { knows, watches } = this.property;
     if (knows?.watches.includes(kind)) knows.note(this.known, seen, this.states());
     if (this.property.alsoKnows?.watches.includes(kind))
@@ -266,6 +275,7 @@ export class Watch {
       latencyBoundUs: () => 2_000,
       workBoundUs: () => 2_000,
       isHindered: () => false,
+      ...{ inForce: this.world.inForce },
       underWayUntilUs: () => this.underWayUntilMs * 1_000,
       timersOf: () => [],
       diskOf: this.diskOf,

@@ -2,7 +2,7 @@
 import { type Account, missedIn, type Remark } from '../../scenarios/run/account/account.ts';
 import { plannedOf } from '../../scenarios/run/account/steps.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
-import { servingServers } from '../../scenarios/run/outages/outages.ts';
+import { servingServers } from '../../scenarios/run/outages/service.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';

@@ -36,11 +36,13 @@ function play(story: Scenario) {
     watches: ['proposed', 'committed', 'clientAnswered'],
     init: () => null,
     copy: () => null,
-    observe(_, { kind, process, atUs, data }) {
+    observe(_, { kind, process, atUs, data }, states) {
       const key = `${process} ${(data as { record?: { zxid: number } }).record?.zxid}`;
       if (kind === 'proposed') proposedUs.set(key, atUs);
-      else if (kind === 'committed') commits.push([proposedUs.get(key) ?? 0, atUs]);
-      else if (JSON.stringify(data).includes('/probe')) answersUs.push(atUs);
+      else if (kind === 'committed') {
+        // The leader has committed a write once its own thread can apply it.
+        if (!states.hangs(process, 'commit')) commits.push([proposedUs.get(key) ?? 0, atUs]);
+      } else if (JSON.stringify(data).includes('/probe')) answersUs.push(atUs);
       return null;
     },
   });
@@ -119,7 +121,7 @@ it('a write is answered exactly if there is no outage', { timeout: 600_000 }, ()
   fc.assert(
     fc.property(trials, ({ ids, ensemble, faults, second }) => {
       const steps: readonly Step[] = [{ at: '0s', start: 'all' }, ...faults];
-      const story: Scenario = { zablab: 2, ensemble, steps, until: `${second + 2}s` };
+      const story: Scenario = { zablab: 3, ensemble, steps, until: `${second + 2}s` };
       const probes = ids.map(
         (id): Step => ({
           at: `${second}s`,
@@ -152,5 +154,22 @@ it.each(['all', 'reconfig', 'network'] as const)(
   (profile) => {
     for (let index = 0; index < (isFull ? 100 : 2); index++)
       play(drawCase({ profile }, `outages/${index}`).story);
+  },
+);
+
+it.each([
+  [{ servers: 3 }, 'all'],
+  [{ servers: 3, leaderServes: false }, [1, 2]],
+] as const)(
+  '%j has one outage while the commit threads of %j hang, although a write waits',
+  (ensemble, hang) => {
+    const steps: readonly Step[] = [
+      { at: '0s', start: 'all' },
+      { at: '5s', hang, thread: 'commit', for: '20s' },
+      { at: '15s', write: { path: '/a', value: '1' } },
+    ];
+    const run = beginRun(resolveScenario({ zablab: 3, ensemble, steps }));
+    run.advance(30 * SECOND);
+    expect(outagesOf(run).outages.slice(1)).toMatchObject([{ fromUs: 5 * SECOND, untilUs: 25 * SECOND }]);
   },
 );

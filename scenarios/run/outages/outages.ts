@@ -21,6 +21,7 @@ import type { Unable } from '../../text/outages.ts';
 import type { ZabStates } from '../serverFacts.ts';
 import {
   areLinked,
+  hasNoAnswer,
   inContact,
   isHung,
   obstacleOf,
@@ -188,6 +189,8 @@ function noteWrite(watch: Watch, seen: SeenObservation, states: ZabStates): void
     if (wait !== null) watch.past = [...watch.past, ended(wait, atUs)];
     watch.waiting = waitingOf(watch.leader, seen, states);
   } else if (zxid >= (proposed[process] ?? Number.POSITIVE_INFINITY) && writableLeader(states) === null) {
+    const leader = runningAt(states, process);
+    if (leader !== null && hasNoAnswer(leader, states)) return;
     // A write can collect its acknowledgements one by one, from followers that are never in reach together.
     watch.past = [...watch.past, ended(open, atUs)];
     watch.open = { ...open, fromUs: atUs, row, withoutQuorumUs: 0, sinceUs: open.sinceUs && atUs };

@@ -44,9 +44,16 @@ export function servingServers(states: ZabStates): readonly ProcessId[] {
 
 /** Whether no thread is left to propose a write, or none to answer it. */
 export const isHung = (leader: Readonly<Server>, states: ZabStates): boolean =>
-  states.hangs(leader.id, 'prep') ||
-  (states.hangs(leader.id, 'commit') &&
-    reachedLearners(leader, states).every((id) => states.hangs(id, 'commit')));
+  states.hangs(leader.id, 'prep') || hasNoAnswer(leader, states);
+
+/** Whether the `commit` thread hangs on each server that takes clients for this leader. */
+export function hasNoAnswer(leader: Readonly<Server>, states: ZabStates): boolean {
+  const own = leader.config.leaderServes || leader.role.kind !== 'leading' ? [leader.id] : [];
+  const hangs = (id: ProcessId): boolean => states.hangs(id, 'commit');
+  if (!own.every(hangs)) return false;
+  const all = [...own, ...reachedLearners(leader, states)];
+  return all.length > 0 && all.every(hangs);
+}
 
 /** @returns Why a running server would not log a proposal; null if it would. */
 export function obstacleOf(id: ProcessId, states: ZabStates): 'full' | 'failing' | 'hung' | null {

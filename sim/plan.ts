@@ -3,7 +3,7 @@ import type { ProcessId } from './actor.ts';
 import { assert } from './assert.ts';
 import { countWhile } from './data/countWhile.ts';
 import { hasFields } from './data/equalValues.ts';
-import type { Fault } from './faults/fault.ts';
+import type { Fault, TimedFault } from './faults/fault.ts';
 import type { SeenObservation } from './kernel/seenObservation.ts';
 import { unboxed } from './data/unboxed.ts';
 
@@ -179,13 +179,18 @@ export class PlanProgress {
     }
   }
 
-  /** Drops the faults that still wait for an observation, and those that follow them. Expectations are still judged. */
-  dropWaiting(): void {
-    const { left, seen } = this.ownCounts();
+  /**
+   * Drops the faults that still wait for an observation, and those that follow them. Expectations are still judged.
+   *
+   * @param endsUs - When the faults in force are over. Their ends stay.
+   */
+  dropWaiting(endsUs: readonly number[] = []): void {
+    const { left, seen, dueUs } = this.ownCounts();
     let isWaiting = false;
     for (const [index, { moment, action }] of this.outline.plan.entries()) {
       if (moment.kind !== 'then') isWaiting = moment.kind === 'when';
       if (!isWaiting || action.do !== 'fault') continue;
+      if ((action.fault as TimedFault).$for === 'over' && endsUs.includes(dueUs[index] ?? NEVER)) continue;
       this.setDue(index, NEVER);
       left[index] = 0;
       if (moment.kind === 'when') seen[index] = moment.nth ?? 1;

@@ -11,6 +11,7 @@ import { eventsBefore, type Plan, PlanProgress, type PlanStep } from './plan.ts'
 import type { Knowledge, Property, PropertyVerdict } from './property.ts';
 import type { SeenObservation } from './kernel/seenObservation.ts';
 import type { World } from './world.ts';
+import { allInForce } from './faults/inForce.ts';
 
 /** An expectation of the plan, judged at its moment. */
 export interface Judgement<Expectation> {
@@ -164,7 +165,10 @@ export class Run<State, V extends Vocabulary, Expectation> {
   inject(fault: Fault): void {
     this.world.inject(fault);
     this.anchored?.lookAgain();
-    if (fault.kind === 'settle') this.progress.dropWaiting();
+    if (fault.kind === 'settle')
+      this.progress.dropWaiting(
+        this.world.setting.combinesFaults ? allInForce(this.world).map(({ by }) => by.untilUs) : [],
+      );
     this.noteEvent();
   }
 

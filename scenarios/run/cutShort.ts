@@ -18,7 +18,9 @@ export function cutShortWarnings(
     );
     const index = asked?.sources?.[planned] ?? -1;
     const step = asked?.steps[index];
-    return step ? { path: ['steps', index], text: inOneLine(step) } : { path: [], text: faultText(fault) };
+    return step
+      ? { path: ['steps', index], text: inOneLine(step) }
+      : { path: [], text: faultText({ run }, fault) };
   };
   const all = world.cutShort.map(({ fault, by, atUs }) => ({
     step: stepOf(fault).text,

@@ -79,9 +79,10 @@ const familyOf = (fault: Fault): string =>
   arranges(fault) || fault.kind === 'settle' ? 'partition' : fault.kind;
 
 /** Whether a fault stays in force when a later step gives its thing another value. */
-function outlasts({ by, fault }: InForce, step: Injected, later: Fault, { value }: Effect): boolean {
+function outlasts({ by, fault }: InForce, step: Injected, later: Fault, { on, value }: Effect): boolean {
   if (step.isTimeUp) return by.untilUs > step.untilUs;
-  if (value === null && !arranges(later)) return false;
+  if (value === null && !arranges(later)) return Number.isFinite(step.untilUs);
+  if (on.kind === 'fail') return true;
   // A fault without a duration is a setting, which the next such fault of its kind replaces.
   return Math.min(by.untilUs, step.untilUs) < Number.POSITIVE_INFINITY || familyOf(fault) !== familyOf(later);
 }

@@ -3,7 +3,7 @@ import type { ProcessId, Vocabulary } from '../actor.ts';
 import type { AnyWorld, FaultWatcher } from '../kernel/anyWorld.ts';
 import type { World } from '../world.ts';
 import { type Fault, type FaultList, type InForce, type Injected, isEnd, TRUE_RATE_PPM } from './fault.ts';
-import { faultsOf } from './inForce.ts';
+import { faultsOf, faultsOn } from './inForce.ts';
 import { targetsIn } from './targets.ts';
 
 /** @returns The same world. From now on, it and its forks keep track of that. */
@@ -19,7 +19,19 @@ const watcher: FaultWatcher = {
     if (step.faults.every((fault) => !isEnd(fault) && isWaitingToTouch(fault)))
       world.untouched = [...world.untouched, step];
   },
-  end(world, { faults }) {
+  end(world, applied) {
+    const { faults } = applied;
+    // What waits for an earlier fault now waits for this one, too.
+    if (world.setting.combinesFaults && world.untouched.at(-1) === applied)
+      for (const id of faults.flatMap(targetsIn))
+        touch(
+          world,
+          Number(id),
+          ({ by, on }) =>
+            by === applied &&
+            ['pause', 'hang', 'cut', 'port'].includes(on.kind) &&
+            faultsOn(world, on).some((one) => !world.untouched.includes(one.by)),
+        );
     // Thousands of clients can be paused, so a fault of one process looks only at the others of that process.
     const only = faults.length === 1 ? processIn(faults) : null;
     const isOver = (step: Injected): boolean =>

@@ -136,6 +136,43 @@ describe('two faults on one thing', () => {
     expect([world.isLinked(2, 1), world.isUp(1), world.isUp(2)]).toEqual([true, false, true]);
   });
 
+  it('the cuts of an isolation and of a partition stay beside each other', () => {
+    expect(at(7, ['5s partition 3', '6s isolate 1 with 1']).isLinked(2, 3)).toBe(false);
+    expect(at(7, ['5s isolate 1 with 3', '6s partition 1']).isLinked(2, 3)).toBe(false);
+  });
+
+  it('one failure does not repair a disk that always fails', () => {
+    const world = at(7, ['5s failDisk 1', '6s failDisk 1 failures 1']);
+    expect(world.diskOf(1).condition.failing.append).toBe('all');
+  });
+
+  it('a normal latency with `for` ends no delay', () => {
+    expect(at(8, ['5s delay 1-3 1s for 6s', '6s delay 1-3 normal for 1s']).latencyBoundUs(1, 3)).toBe(
+      1_000_000,
+    );
+  });
+
+  const resolved = (...steps) =>
+    resolveScenario({
+      zablab: 3,
+      ensemble: { servers: 3 },
+      steps: [{ at: '0s', start: 'all' }, ...steps],
+      until: '20s',
+    });
+
+  it('a triggered fault ends in its time, although other servers have settled', () => {
+    const run = beginRun(
+      resolved({ after: 'leaderActive', wait: '5s', kill: 1, for: '5s' }, { at: '7s', settle: [2, 3] }),
+    );
+    run.advance(11_000_000);
+    expect(run.world.isUp(1)).toBe(true);
+  });
+
+  it('a pause that prolongs another has an effect', () => {
+    const story = resolved({ at: '5s', pause: 3, for: '2s' }, { at: '7s', pause: 3, for: '2s' });
+    expect(runScenario(story).verdict).toBe('passed');
+  });
+
   it('each isolation of a client has its own end', () => {
     const lines = ['1s isolate 1 for 6s', '2s isolate 1 refuse for 1s', '2s isolate all for 2s'];
     const refusing = (second) =>

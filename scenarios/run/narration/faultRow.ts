@@ -33,7 +33,7 @@ export function narrateFault({ scenario }: Narration, { data }: TraceRow): Narra
   const overlap = overlapIn(fault);
   // A partition is what it says, whichever other links are cut.
   if (overlap !== undefined && (overlap.isEnd || hindranceOf(fault) !== 'links'))
-    return narrateOverlap(fault, overlap, party);
+    return narrateOverlap(fault, overlap, scenario);
   if ('process' in fault) return narrateOfProcess(fault, party(fault.process));
   switch (fault.kind) {
     case 'partition':
@@ -93,14 +93,14 @@ export function narrateFault({ scenario }: Narration, { data }: TraceRow): Narra
 function narrateOverlap(
   own: Fault,
   { isEnd, ended, lasting: all }: Overlap,
-  party: (id: Target) => Party,
+  scenario: Narration['scenario'],
 ): Narrated {
   const fault = isEnd ? ended?.fault : own;
   if (fault === undefined) return null;
-  const lasting = [...new Set(all.map((one) => faultText(one.fault)))];
+  const lasting = [...new Set(all.map((one) => faultText(scenario, one.fault)))];
   const params = {
-    fault: faultText(fault),
-    parties: targetsIn(fault).map(party),
+    fault: faultText(scenario, fault),
+    parties: targetsIn(fault).map((id) => partyOf(scenario, id)),
     lasting,
     sinceUs: ended?.sinceUs ?? null,
   };

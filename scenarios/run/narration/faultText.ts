@@ -2,6 +2,8 @@
 import { disturbanceIn } from '../../../model/client/faults/clientFault.ts';
 import { targetsIn } from '../../../sim/faults/targets.ts';
 import type { Fault } from '../../../sim/index.ts';
+import { partyOf } from './processes.ts';
+import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 
 const verbs: Readonly<Record<string, string>> = {
   loss: 'dropPackets',
@@ -20,8 +22,11 @@ export function verbOf(fault: Fault): string {
 }
 
 /** @returns The verb and its servers, as in a line of `--do`: `cut 1>3`. */
-export function faultText(fault: Fault): string {
-  if (disturbanceIn(fault) !== null) return 'isolate';
+export function faultText(scenario: Pick<ResolvedScenario, 'run'>, fault: Fault): string {
+  const isolated = disturbanceIn(fault)?.client;
+  const party = partyOf(scenario, isolated ?? ('process' in fault ? fault.process : 0));
+  if (isolated !== undefined) return `isolate ${typeof party === 'object' ? party.client : party}`;
+  if (typeof party === 'object') return `${fault.kind}Client by ${party.client}`;
   if (fault.kind === 'partition') return `partition ${fault.sides.join('|')}`;
   if (fault.kind === 'bridge') return `bridge ${fault.through}`;
   if (fault.kind === 'settle') return `settle ${fault.processes}`;

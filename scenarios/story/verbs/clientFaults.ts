@@ -24,6 +24,7 @@ import {
   verb,
   verbWithEnd,
 } from './record.ts';
+import { TIME_US_MAX } from '../syntax/time.ts';
 
 /** Its number, name or session; `all`; or `any`: the client whose request fires the trigger. */
 const client: Argument<Named, Named> = {
@@ -138,8 +139,10 @@ export const clientFaultVerbs = {
       if (others.length === 0) throw new ScenarioError(path, { id: 'clientFault.wholeSite', params: {} });
       const expiry =
         expiresAfter === undefined ? { expires } : { expires: true, expiresAfterUs: micros(expiresAfter) };
+      // With a duration, it neither replaces a partition of the story nor is replaced by one.
+      const partition = { kind: 'partition', sides: [reaches, others], $for: 2 * TIME_US_MAX } as const;
       return [
-        ...(reaches.length === 0 ? [] : [{ kind: 'partition', sides: [reaches, others] } as const]),
+        ...(reaches.length === 0 ? [] : [partition]),
         ...commands(addressee(name, place), { kind: 'isolate', reaches, refuses, ...expiry }),
       ];
     },

@@ -29,6 +29,8 @@ export const outagesInEnglish = {
   'outage.firstElection': (p: Lasting) => `no leader yet${withoutQuorum(p)}`,
   'outage.leaderStopped': (p: OfLeader) => `leader ${p.leader} stopped${withoutQuorum(p)}`,
   'outage.leaderPaused': (p: OfLeader) => `leader ${p.leader} was paused${withoutQuorum(p)}`,
+  'outage.learnersHung': (p: OfLeader) =>
+    `leader ${p.leader} takes no clients, and a thread hung on each other server${withoutQuorum(p)}`,
   'outage.hung': (p: OfLeader) => `a thread of server ${p.leader} hung${withoutQuorum(p)}`,
   'outage.steppedDown': (p: OfLeader) => `leader ${p.leader} stepped down${withoutQuorum(p)}`,
   'outage.writesWait': (p: OfLeader) =>

@@ -26,6 +26,7 @@ import type { Process } from '../kernel/process.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 import type { ProcessId } from '../actor.ts';
 import { faultsOn, thing, valueOn } from './inForce.ts';
+import type { Latency } from '../network/latency.ts';
 
 export function disturbDisk(
   world: AnyWorld,
@@ -124,8 +125,11 @@ function diskAfter(process: Process, fault: DiskFault): Disk<unknown> {
 /** @returns The part of the disk's condition that a fault concerns, as the faults in force decide it. */
 function conditionBy(world: AnyWorld, id: ProcessId, fault: DiskFault): Partial<DiskCondition> {
   const byOperation = <Value>(kind: 'slow' | 'fail', read: (on: Thing) => Value) =>
-    Object.fromEntries(faultsOn(world, thing(kind, id)).map(({ on }) => [on.part, read(on)]));
-  if (fault.kind === 'slow') return { slow: byOperation('slow', (on) => valueOn(world, on, null)) };
+    Object.fromEntries(
+      faultsOn(world, thing(kind, id)).map(({ on }) => [String(on.part), read(on)] as const),
+    );
+  if (fault.kind === 'slow')
+    return { slow: byOperation('slow', (on) => valueOn<Latency>(world, on, { kind: 'constant', us: 0 })) };
   if (fault.kind === 'fill' || fault.kind === 'free')
     return { isFull: valueOn(world, thing('fill', id), false) };
   const times = (fault.kind === 'fail' ? fault.times : undefined) ?? 1;

@@ -89,7 +89,7 @@ describe('the link', () => {
     const { run = '', ...rest } = await shown('good.zsim');
     expect(rest).toEqual({});
     // The resolved story of an old capsule lacks the durations of its faults.
-    const digested = (one) => ({ ...one, run: digestOf(one.run) });
+    const digested = (one: typeof capsule) => ({ ...one, run: digestOf(one.run) });
     expect(digested(capsuleFromLink(run))).toEqual(digested(capsule));
     const { file = '', ...changes } = await shown('good.zsim', '--set', 'seed=other');
     expect(changes).toEqual({ seed: 'other' });

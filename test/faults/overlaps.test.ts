@@ -2,13 +2,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { beginRun, resolveScenario, runScenario, withInterventions } from '../../api/index.ts';
-import { createWorld } from '../../scenarios/run/runWith.ts';
 import { faultRecords, faultVerbs } from '../../scenarios/story/verbs/faults.ts';
-import { Run } from '../../sim/index.ts';
+import { Run, World } from '../../sim/index.ts';
 import { prober, working } from './probe.ts';
 import { isFull } from '../support/amount.ts';
+import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 
-const storyOf = (lines, zablab = 3) =>
+type Lines = readonly string[];
+type Span = readonly [fault: string, from: number, to: number];
+
+const storyOf = (lines: Lines, zablab = 3) =>
   resolveScenario(
     withInterventions(
       { zablab, ensemble: { servers: 5, clients: 1 }, steps: [{ at: '0s', start: 'all' }], until: '12s' },
@@ -18,9 +21,14 @@ const storyOf = (lines, zablab = 3) =>
   );
 
 /** @returns What works at each of these seconds, a little after the steps of that second. */
-function probed(lines, seconds, zablab = 3) {
+function probed(lines: Lines, seconds: readonly number[], zablab = 3) {
   const { run: description } = storyOf(lines, zablab);
-  const world = createWorld(description, { protocol: () => prober });
+  const world = World.create(prober, {
+    seed: '1',
+    network: description.network,
+    combinesFaults: description.combinesFaults === true,
+    processes: [1, 2, 3, 4, 5, 6],
+  });
   const run = Run.begin(world, { plan: description.steps, properties: [], judge: () => true });
   return seconds.map((second) => {
     run.advance(second * 1_000_000 + 10_000);
@@ -28,15 +36,15 @@ function probed(lines, seconds, zablab = 3) {
   });
 }
 
-const [healthy] = probed([], [1]);
-const hindered = (works) => [...healthy].filter((name) => !works.has(name));
+const [healthy = []] = probed([], [1]);
+const hindered = (works?: ReadonlySet<string>) => [...healthy].filter((name) => works?.has(name) !== true);
 
 /** The example of each lasting verb, with the servers 1 to 3 in each of three rotations. */
 const faults = faultVerbs
   .filter((verb) => faultRecords[verb].end !== null)
   .flatMap((verb) =>
     [0, 1, 2].map((turn) => {
-      const [whom, ...rest] = faultRecords[verb].example
+      const [whom = '', ...rest] = faultRecords[verb].example
         .replace(/ for \S+$/, '')
         .replace('leader', '3')
         .split(' ');
@@ -47,22 +55,24 @@ const faults = faultVerbs
       return words.join(' ').replace(/ 20$/, ' 90');
     }),
   );
-const alone = new Map(faults.map((fault) => [fault, hindered(probed([`1s ${fault}`], [1])[0])]));
+const byFault = new Map(faults.map((fault) => [fault, hindered(probed([`1s ${fault}`], [1])[0])]));
+
+const alone = (fault: string) => byFault.get(fault) ?? [];
 
 /** A pause, a hang and a lag end with their process. */
-const endsWithProcess = (all) =>
+const endsWithProcess = (all: Lines) =>
   all.some((one) => {
     const id = /^(?:pause|hang|lag) (\d)/.exec(one)?.[1];
     return id !== undefined && all.some((other) => new RegExp(`^(kill|powerOff) \\S*${id}`).test(other));
   });
 
-function check(spans, zablab = 3) {
+function check(spans: readonly Span[], zablab = 3) {
   const lines = spans.map(([fault, from, to]) => `${from}s ${fault} for ${to - from}s`);
-  const seconds = [...new Set(spans.flatMap(([, from, to]) => [from, to]))].toSorted();
+  const seconds = [...new Set(spans.flatMap(([, from, to]) => [from, to]))].toSorted((a, b) => a - b);
   probed(lines, seconds, zablab).forEach((works, index) => {
-    const second = seconds[index];
+    const second = seconds[index] ?? 0;
     const expected = spans.flatMap(([fault, from, to]) =>
-      from <= second && second < to ? alone.get(fault) : [],
+      from <= second && second < to ? alone(fault) : [],
     );
     expect(hindered(works).toSorted(), `${lines.join('; ')} at ${second}s`).toEqual(
       [...new Set(expected)].toSorted(),
@@ -70,12 +80,12 @@ function check(spans, zablab = 3) {
   });
 }
 
-const span = (from) =>
+const span = (from: Lines) =>
   fc
     .tuple(fc.constantFrom(...from), fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 5 }))
-    .map(([fault, begin, seconds]) => [fault, begin, begin + seconds]);
-const related = (fault) =>
-  faults.filter((other) => alone.get(other).some((name) => alone.get(fault).includes(name)));
+    .map(([fault, begin, seconds]): Span => [fault, begin, begin + seconds]);
+const related = (fault: string) =>
+  faults.filter((other) => alone(other).some((name) => alone(fault).includes(name)));
 const anySpans = fc
   .constantFrom(...faults)
   .chain((first) => fc.tuple(span([first]), fc.array(span(related(first)), { minLength: 1, maxLength: 2 })))
@@ -84,7 +94,7 @@ const anySpans = fc
 
 describe('by experiment', () => {
   it('the probe notices each lasting verb', () => {
-    expect(faults.filter((fault) => alone.get(fault).length === 0)).toEqual([]);
+    expect(faults.filter((fault) => alone(fault).length === 0)).toEqual([]);
   });
 
   it('a fault outlasts a shorter one of the same verb', () => {
@@ -108,7 +118,7 @@ describe('by experiment', () => {
   });
 });
 
-function at(second, lines) {
+function at(second: number, lines: Lines) {
   const run = beginRun(storyOf(lines));
   run.advance(second * 1_000_000);
   return run.world;
@@ -152,7 +162,7 @@ describe('two faults on one thing', () => {
     );
   });
 
-  const resolved = (...steps) =>
+  const resolved = (...steps: AuthoredStep[]) =>
     resolveScenario({
       zablab: 3,
       ensemble: { servers: 3 },
@@ -175,16 +185,16 @@ describe('two faults on one thing', () => {
 
   it('each isolation of a client has its own end', () => {
     const lines = ['1s isolate 1 for 6s', '2s isolate 1 refuse for 1s', '2s isolate all for 2s'];
-    const refusing = (second) =>
-      at(second, lines)
-        .stateOf(6)
-        .faults.isolations.map(({ refuses }) => refuses);
+    const refusing = (second: number) => {
+      const state = at(second, lines).stateOf(6);
+      return state?.kind === 'client' && state.faults?.isolations.map(({ refuses }) => refuses);
+    };
     expect([2, 3, 5, 8].map(refusing)).toEqual([[false, true, false], [false, false], [false], []]);
   });
 });
 
 describe('formats 1 and 2', () => {
-  const warningsOf = (lines) =>
+  const warningsOf = (lines: Lines) =>
     runScenario(storyOf(lines, 2)).warnings.map(({ path, problem }) => [path, problem.params]);
 
   it('warn where a fault ends another, and name both steps', () => {
@@ -205,13 +215,13 @@ describe('formats 1 and 2', () => {
       const [old, current] = [2, 3].map((format) =>
         runScenario(storyOf([`1s ${fault} for 1s`, '3s partition 1 for 1s'], format)),
       );
-      expect(current.digest, fault).toBe(old.digest);
+      expect(current?.digest, fault).toBe(old?.digest);
     }
   });
 });
 
 it('a short loss in one direction leaves no false alarm about a longer one', () => {
-  const steps = [
+  const steps: AuthoredStep[] = [
     { at: '0s', start: 'all' },
     { at: '1s', create: { path: '/a', data: 'x', by: 'alice' } },
     { at: '1s', dropPackets: [3, 2], percent: 5, for: '5s' },

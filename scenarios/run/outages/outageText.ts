@@ -4,7 +4,11 @@ import type { Outage } from './outages.ts';
 
 export function outageText({ cause, withoutQuorumUs, endsWithoutQuorum }: Outage): TellingMessage {
   const lasting = { withoutQuorumUs, ...(endsWithoutQuorum === true && { isOpen: true }) };
-  if ('isHung' in cause) return { id: 'outage.hung', params: { leader: cause.leader, ...lasting } };
+  if ('isHung' in cause)
+    return {
+      id: cause.isOfLearners ? 'outage.learnersHung' : 'outage.hung',
+      params: { leader: cause.leader, ...lasting },
+    };
   if (cause.kind === 'quorumLost' && cause.unable !== undefined) {
     const { leader, missing, unable } = cause;
     const lost = missing.filter((id) => !unable.some(({ servers }) => servers.includes(id)));

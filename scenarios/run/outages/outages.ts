@@ -68,6 +68,8 @@ export type OutageCause =
       readonly leader: ProcessId;
       readonly isAlone?: true;
       readonly isHung?: true;
+      /** The threads that hung were those of its learners, and the leader takes no clients. */
+      readonly isOfLearners?: true;
     };
 
 /** A time in which several servers called themselves leader. */
@@ -330,7 +332,7 @@ function causeOf(
     return { kind: 'steppedDown', leader, reason };
   }
   if (isHung(server, states) || states.hangs(leader, 'sync'))
-    return { kind: 'writesWait', leader, isHung: true };
+    return { kind: 'writesWait', leader, isHung: true, ...(!states.hangs(leader) && { isOfLearners: true }) };
   const reached = inContact(server, states);
   const pending = pendingOf(server);
   const missing = [...new Set([...config.quorum.voters, ...(pending?.quorum.voters ?? [])])]

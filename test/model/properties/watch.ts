@@ -33,6 +33,7 @@ import {
 import { emptyDisk } from '../../../sim/disk/disk.ts';
 import { ensemble } from '../ensemble.ts';
 import { HEALTHY } from '../../../sim/disk/diskCondition.ts';
+import { allInForce } from '../../../sim/faults/inForce.ts';
 
 /** The transaction `epoch.counter`; the value distinguishes two with the same zxid. */
 export const txn = (epoch: number, counter: number, value = 'v'): LogRecord =>
@@ -275,7 +276,7 @@ export class Watch {
       latencyBoundUs: () => 2_000,
       workBoundUs: () => 2_000,
       isHindered: () => false,
-      ...{ inForce: this.world.inForce },
+      ...{ inForce: [allInForce(this.world)] },
       underWayUntilUs: () => this.underWayUntilMs * 1_000,
       timersOf: () => [],
       diskOf: this.diskOf,

@@ -20,7 +20,6 @@ import { drawPlainReads, drawRareSteps } from './drawRareSteps.ts';
 import { priorities } from './priorities.ts';
 import type { Swarm } from './swarm.ts';
 import { drawStalls } from './disturbances/rounds.ts';
-import { migrated } from '../../scenarios/story/migrate.ts';
 
 /** The path that only clients of the second act write to. */
 export const FRESH = '/fresh';
@@ -31,6 +30,7 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
   const ids = serversOf(swarm);
   const context: DisturbanceContext = { choices, swarm, ids, number: 0 };
   const story: Scenario = {
+    // The other profiles keep the runs of their seeds.
     zablab: swarm.profile === 'all' ? drawFormat(seed) : 1,
     name: 'fuzz',
     ensemble: ensembleOf(
@@ -58,9 +58,7 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
     ...(swarm.kinds.includes('lateJoiner') ? { decisions: drawSlowSender(context) } : {}),
     until: ms(swarm.busyMs + secondActMs(swarm)),
   };
-  const set = swarm.settings === undefined ? story : applySettings(story, swarm.settings);
-  // The other profiles keep the runs of their seeds.
-  return swarm.profile === 'all' ? migrated(set) : set;
+  return swarm.settings === undefined ? story : applySettings(story, swarm.settings);
 }
 
 const serversOf = ({ servers, observers, spare = 0 }: Swarm): readonly number[] =>

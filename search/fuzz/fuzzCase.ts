@@ -12,6 +12,7 @@ import { type Judged, judgeStory } from '../../scenarios/run/judge.ts';
 import type { PlayOptions } from '../../scenarios/run/play.ts';
 import type { RunParts, ZabRun } from '../../scenarios/run/runWith.ts';
 import { drawSwarm, type FuzzOptions, type Swarm } from './swarm.ts';
+import { migrated } from '../../scenarios/story/migrate.ts';
 
 export interface FuzzCase {
   readonly seed: string;
@@ -48,8 +49,11 @@ export function fuzzCase(options: FuzzOptions, seed: string, playing: CaseOption
 
 export function drawCase(options: FuzzOptions, seed: string): DrawnCase {
   const swarm = drawSwarm(options, seed);
-  const drawn = { swarm, story: drawStory(swarm, seed) };
-  return (options.profile === 'all' ? withLiveCore(drawn) : null) ?? drawn;
+  const story = drawStory(swarm, seed);
+  // A named profile keeps the runs of its seeds, and so their format.
+  if (options.profile !== 'all') return { swarm, story };
+  const drawn = { swarm, story: migrated(story) };
+  return withLiveCore(drawn) ?? drawn;
 }
 
 type Judging = Pick<FuzzOptions, 'profile' | 'stopsEarly' | 'isFull'>;

@@ -18,7 +18,7 @@ import type { CliMessage } from '../terminal/language/message.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 
 /** A property, an invariant, a guarantee that the history of the clients violates, or an error of a program. */
-export function kindOf(failure: Failure): Pick<FailureRecord, 'kind' | 'name'> {
+function kindOf(failure: Failure): Pick<FailureRecord, 'kind' | 'name'> {
   const { property, own, message } = failure;
   if (property === LEADERLESS) return { kind: 'run', name: property };
   if (own !== true || message === null)

@@ -17,7 +17,7 @@ export const SERVICE_WATCHES: readonly string[] = [
 ];
 
 /** @returns Whether this server leads or runs alone, would commit a write now, and has a server that would answer it. */
-export function canCommit(id: ProcessId, states: ZabStates): boolean {
+function canCommit(id: ProcessId, states: ZabStates): boolean {
   const server = runningAt(states, id);
   const role = server?.role.kind;
   if (server === null || (role !== 'leading' && role !== 'standalone')) return false;

@@ -147,14 +147,14 @@ it('switches the language, and leads to the article and the player and back', ()
 
 it.each([
   ['manual/docs/tutorials/election.html', 'sh', 'zablab run fresh-five'],
-  ['manual/', 'text', 'zablab: 2'],
-  ['manual/docs/reference/stories.html', 'yaml', 'zablab: 2'],
+  ['manual/', 'text', 'zablab: 3'],
+  ['manual/docs/reference/stories.html', 'yaml', 'zablab: 3'],
 ])('a story of %s in a block of %s plays the run of the terminal', (path, language, text) =>
   onSite(path, async (page) => {
     const block = page.locator(`div.language-${language}`, { hasText: text }).first();
     const code = await block.locator('code').innerText();
     const file = join(scratch, 'story.yaml');
-    writeFileSync(file, language === 'text' ? code.slice(code.indexOf('  zablab: 2')) : code);
+    writeFileSync(file, language === 'text' ? code.slice(code.indexOf('  zablab: 3')) : code);
     await block.locator('+ .player a').first().click();
     await shown(page);
     expect(await digestOn(page)).toBe(await digestOf(language === 'sh' ? 'fresh-five' : file));

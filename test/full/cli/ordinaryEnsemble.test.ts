@@ -149,7 +149,7 @@ steps:
   - { at: 11s, loseDisk: 1 }
   - { at: 20s, start: 1 }`;
   const { mistake } = await inFolder({ 'disk.yaml': story }).reportOf(
-    'fuzz disk.yaml --find lost-write --seed 2',
+    'fuzz disk.yaml --find lost-write --seed 2 --bugs fixed',
   );
   expect(mistake?.text).toMatch(
     /\(loseDisk\)\. This is not a bug\.\nRemedy: Set db\.autocreate to false.* Price: .*waits for its operator/,

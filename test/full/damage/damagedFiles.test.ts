@@ -180,7 +180,7 @@ describe.each(Object.entries(samples))('a damaged %s', (kind, all) => {
       expect(await faultOf(line, content), line).toBeNull();
       // The valid file is not refused.
       expect((await type(line.replaceAll('FILE', 'damaged'))).err, line).not.toMatch(
-        /^(?:zablab: )?damaged\b|--save/,
+        /^(?:zablab: )?damaged\b(?!: warning)|--save/,
       );
     }
     const faults: string[] = [];

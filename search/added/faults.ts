@@ -117,9 +117,9 @@ function endedBy(
   );
 }
 
-/** The story may stop a server during an added fault, unless a restart follows that fault, as it does where a disk refuses writes. */
+/** The story may stop a server during an added fault, unless that would end the fault, or a restart follows the fault. */
 const mustRunUntilMs = ({ keepsOldFormat }: Timeline, verb: string, atMs: number, untilMs: number): number =>
-  keepsOldFormat === true || verb === 'failDisk' || verb === 'fillDisk' ? untilMs : atMs + 1;
+  keepsOldFormat === true || ['pause', 'failDisk', 'fillDisk'].includes(verb) ? untilMs : atMs + 1;
 
 /** @returns How long a fault lasts, in milliseconds: a moment, or about as long as a timeout. */
 export const drawLastingMs = (

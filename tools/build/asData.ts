@@ -14,6 +14,7 @@ const COMPUTED = [
   'model/bugs/texts.ts',
   'model/properties/catalogue.ts',
   'model/properties/ownTitles.ts',
+  'scenarios/run/outages/serviceWatches.ts',
   'scenarios/story/words/eventKindsByGroup.ts',
   'scenarios/story/words/eventTables.ts',
   'scenarios/text/zh-CN/records/laterTexts.ts',

@@ -7,10 +7,10 @@ import { eventKinds } from '../../story/words/events.ts';
 import { type WriteView, type Client, partsAnsweredIn } from '../answeredWrites.ts';
 import { type ClaimView, type Looks, ServerView } from '../ensembleView.ts';
 import { isWritable, outagesProperty } from '../outages/outages.ts';
-import { SERVICE_WATCHES } from '../outages/service.ts';
 import type { ZabStates } from '../serverFacts.ts';
 import { faultViewsOf } from './faultViews.ts';
 import { type State, View } from './view.ts';
+import { SERVICE_WATCHES } from '../outages/serviceWatches.ts';
 
 /** What each claim watches and knows. */
 export const WATCHING = {

@@ -4,8 +4,9 @@ import { dueWhenCalm, leaderEstablished } from '../../../model/properties/leader
 import { type QuietTail, quietTail } from '../../../model/properties/quietTail.ts';
 import { propertyOf } from '../../../model/properties/record.ts';
 import { property } from '../../../sim/index.ts';
-import { SERVICE_WATCHES, writableLeader } from '../outages/service.ts';
+import { writableLeader } from '../outages/service.ts';
 import { type HarmGhost, type HarmMonitor, propertyOfHarm } from './harm.ts';
+import { SERVICE_WATCHES } from '../outages/serviceWatches.ts';
 
 interface Ghost extends HarmGhost {
   readonly owed: unknown;

@@ -6,8 +6,9 @@ import { asServer, type ZabProcess } from '../../../model/index.ts';
 import { type ProcessId, type Property, property, type SeenObservation } from '../../../sim/index.ts';
 import { LATE_SERVERS } from '../chronicle.ts';
 import type { ZabStates } from '../serverFacts.ts';
-import { SERVICE_WATCHES, servingServers } from './service.ts';
+import { servingServers } from './service.ts';
 import type { ZabRun } from '../runWith.ts';
+import { SERVICE_WATCHES } from './serviceWatches.ts';
 
 /** A server that ran, or had ended itself, and did not serve while others did. */
 export interface LateServer {

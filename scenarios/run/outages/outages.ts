@@ -26,9 +26,9 @@ import {
   isHung,
   obstacleOf,
   runningAt,
-  SERVICE_WATCHES,
   writableLeader,
 } from './service.ts';
+import { SERVICE_WATCHES } from './serviceWatches.ts';
 
 /** A time in which no write could succeed. */
 export interface Outage {

@@ -3,18 +3,7 @@ import { asServer, hasHistory, isServing, isVoter, type Server } from '../../../
 import { wouldCommit } from '../../../model/protocol/leading/commit.ts';
 import { failsNow } from '../../../sim/disk/diskCondition.ts';
 import type { ProcessId } from '../../../sim/index.ts';
-import { eventKinds, isSeenByClients } from '../../story/words/events.ts';
 import type { ZabStates } from '../serverFacts.ts';
-
-/** These come with each vote or write, and change no role, member, link or disk. */
-const ROUTINE =
-  /^(?:vote|finalizeWait|notificationIgnored|proposed|appended|logSynced|ack|committed|delivered|treeChanged|relayed)/;
-
-/** The events after which the answer can differ: all others, so that a new kind of event or fault needs no entry. */
-export const SERVICE_WATCHES: readonly string[] = [
-  'fault',
-  ...eventKinds.filter((kind) => !ROUTINE.test(kind) && !isSeenByClients(kind)),
-];
 
 /** @returns Whether this server leads or runs alone, would commit a write now, and has a server that would answer it. */
 function canCommit(id: ProcessId, states: ZabStates): boolean {

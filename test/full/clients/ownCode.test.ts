@@ -80,7 +80,7 @@ it.each([
   [
     'idle.mjs --story later.yaml --fuzz 1',
     3,
-    /^1 run, none failed; no fault happened in any run\n\nNo verdict: .*\n\? .*kill: 1/,
+    /^! even without added faults[^]*\n1 run, none failed; no fault happened in any run\n\nNo verdict: .*\n\? .*kill: 1/,
   ],
   ['idle.mjs --fuzz 1', 3, /none of the random faults happened/],
   ['all.ts --history helper.ts', 2, /this file is an input/],

@@ -5,7 +5,8 @@ import type { ZabProcess } from './server/server.ts';
 import type { ZabVocabulary } from './server/vocabulary.ts';
 import { zabWith } from './zab.ts';
 import { handleAsClient } from './client/client.ts';
+import { onOwnRequest, onSubmitted } from './protocol/processors/prepProcessor.ts';
 
 /** @throws RangeError when the configuration names an unknown variant. */
 export const zab = (config: EnsembleConfig): Actor<ZabProcess, ZabVocabulary> =>
-  zabWith(config, handleAsClient);
+  zabWith(config, { handleAsClient, onSubmitted, onOwnRequest });

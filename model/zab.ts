@@ -64,13 +64,13 @@ import { CLIENT_PORT, QUORUM_PORT } from './configuration/ports.ts';
 import { onQueued, onSynced } from './protocol/processors/commitProcessor.ts';
 import { catchUp, onCommitArrived } from './protocol/processors/lag.ts';
 import { onAppendFailed } from './protocol/processors/logFile.ts';
-import { onOwnRequest, onSubmitted } from './protocol/processors/prepProcessor.ts';
+import type { onOwnRequest, onSubmitted } from './protocol/processors/prepProcessor.ts';
 import { onEndOfLog, onFlushed, onSnapshotWritten, onToLog } from './protocol/processors/syncProcessor.ts';
 import { copyServer, newServer, type Server, type ZabProcess } from './server/server.ts';
 import { onContainerCheck, onNextContainer } from './server/sessions/containers.ts';
 import { onServerCommand } from './protocol/serverCommand.ts';
 import { threads } from './protocol/threads.ts';
-import { onExpiryTick } from './server/sessions/leaderSessions.ts';
+import { onExpiryTick } from './server/sessions/silentSessions.ts';
 import { READ_ONLY, startReadOnly } from './server/sessions/readOnly.ts';
 import { onLocalExpiryTick } from './server/sessions/localSessions.ts';
 import { CONTAINERS, EXPIRY, LAG, LOCAL_EXPIRY, NEXT_CONTAINER } from './server/sessions/serviceState.ts';
@@ -79,10 +79,18 @@ import { isForServer, type ZabOutbox, type ZabVocabulary } from './server/vocabu
 import { exitFor } from './server/exit.ts';
 import { lastingCommands } from './protocol/lastingCommands.ts';
 
-const noClients: typeof handleAsClient = () => assert(false, 'a run with clients has their rules');
+/** The rules that an election does not need. */
+interface ForClients {
+  readonly handleAsClient: typeof handleAsClient;
+  readonly onSubmitted: typeof onSubmitted;
+  readonly onOwnRequest: typeof onOwnRequest;
+}
+
+const missing = (): void => assert(false, 'a run with clients has their rules');
+const noClients: ForClients = { handleAsClient: missing, onSubmitted: missing, onOwnRequest: missing };
 
 /** @throws RangeError when the configuration names an unknown variant. */
-export function zabWith(config: EnsembleConfig, asClient = noClients): Actor<ZabProcess, ZabVocabulary> {
+export function zabWith(config: EnsembleConfig, clients = noClients): Actor<ZabProcess, ZabVocabulary> {
   const configuration = configurationOf(config);
   const members = new Map(config.servers.map((member) => [member.id, member]));
   return {
@@ -93,8 +101,8 @@ export function zabWith(config: EnsembleConfig, asClient = noClients): Actor<Zab
     initialDisk: (id) => initialDiskOf(members.get(id), config),
     copy: (process) => (process.kind === 'server' ? copyServer(process) : copyClient(process)),
     handle(self, input, out) {
-      if (self.kind === 'client') return asClient(self, input, out);
-      if (input.kind !== 'boot') return handle(self, input, out);
+      if (self.kind === 'client') return clients.handleAsClient(self, input, out);
+      if (input.kind !== 'boot') return handle(self, input, out, clients);
       noteInput(self, input);
       const member = members.get(self.id);
       assert(member !== undefined, 'every server is a server of the ensemble');
@@ -119,11 +127,11 @@ function noteInput(self: Server, { clockUs, elapsedUs, drawn, damage = null }: I
   if (drawn.length > 0) self.randomWord = drawn.at(-1) as number;
 }
 
-function handle(self: Server, input: LaterInput, out: ZabOutbox): void {
+function handle(self: Server, input: LaterInput, out: ZabOutbox, clients: ForClients): void {
   noteInput(self, input);
   switch (input.kind) {
     case 'post':
-      return onHandOver(self, input, out);
+      return onHandOver(self, input, out, clients);
     case 'message':
       return onMessage(self, input, out);
     case 'timer':
@@ -152,6 +160,7 @@ function onHandOver(
   self: Server,
   { channel, key, item }: InputOf<ZabVocabulary, 'post'>,
   out: ZabOutbox,
+  clients: ForClients,
 ): void {
   switch (item.type) {
     case 'wake':
@@ -171,9 +180,9 @@ function onHandOver(
       catchUp(self, out);
       return onSynced(self, item.request, out);
     case 'submitted':
-      return onSubmitted(self, item.request, item.connection, out);
+      return clients.onSubmitted(self, item.request, item.connection, out);
     case 'ownRequest':
-      return onOwnRequest(self, item.session, item.request, out);
+      return clients.onOwnRequest(self, item.session, item.request, out);
     case 'envelope':
       if (channel === 'main') return takeNotification(self, item.peer, item.notification, out);
       if (channel === 'sender') return toSend(self, item.peer, item.notification, out);

@@ -9,8 +9,8 @@ import type {
 } from '../../model/index.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import { type KnownRow, known } from './rows.ts';
-import { isEphemeral } from '../../model/znodes/requests/checkCreate.ts';
 import { type Answered, answeredIn, isHousekeeping } from '../../model/client/outcomes/replies.ts';
+import { isEphemeral } from '../../model/znodes/requests/request.ts';
 
 export type SimpleOperation = Exclude<
   Extract<ClientObservation, { kind: 'clientAsks' }>['operation'],

@@ -11,7 +11,7 @@ import { keepsFiles, storeActive } from '../membership/files.ts';
 import { pendingOf } from '../../server/roles/reconfigState.ts';
 import type { PacketOf, QuorumPacket, ZabMessage } from '../../server/message.ts';
 import type { Server } from '../../server/server.ts';
-import { touchAll } from '../../server/sessions/leaderSessions.ts';
+import { touchAll } from '../../server/sessions/silentSessions.ts';
 import { reopen } from '../../server/sessions/port.ts';
 import { syncFollower } from '../synchronization/syncFollower.ts';
 import { isOn } from '../../bugs/variants.ts';

@@ -3,7 +3,7 @@ import { assertNever } from '../../../sim/index.ts';
 import { commitReconfig } from '../leading/commit.ts';
 import { establishWith } from '../leading/packetsFromLearner.ts';
 import { readAgain } from '../learning/packetsFromLeader.ts';
-import { proposeStored } from '../processors/prepProcessor.ts';
+import { proposeStored } from '../processors/propose.ts';
 import type { Server } from '../../server/server.ts';
 import type { ZabOutbox } from '../../server/vocabulary.ts';
 import type { Waiter } from '../../server/roles/reconfigState.ts';

@@ -7,12 +7,8 @@
 import { assert, AssertionError, type ConnectionId } from '../../../sim/index.ts';
 import { type LogRecord, recordOf, type Txn } from '../../server/database/record.ts';
 import { leaderRole, editProposals } from '../../server/roles/leaderState.ts';
-import { queueItem } from '../leading/packetsToLearner.ts';
 import { stepDown } from '../leading/stepDown.ts';
-import { see } from '../membership/change.ts';
-import { isReconfig, membershipIn } from '../../znodes/requests/readMembership.ts';
-import { pendingOf, type Waiter } from '../../server/roles/reconfigState.ts';
-import type { Request, ZabItem } from '../../server/message.ts';
+import type { Request } from '../../server/message.ts';
 import { isWrite, type WriteRequest } from '../../znodes/requests/request.ts';
 import type { Server } from '../../server/server.ts';
 import { checkedRead, preparedTxn, preparedWrite } from '../../server/sessions/leaderSessions.ts';
@@ -22,8 +18,7 @@ import { counterOf, epochOf, makeZxid, type Zxid } from '../../zxid.ts';
 import { operationClass } from '../../server/sessions/operationClass.ts';
 import { passToSyncProcessor } from './syncProcessor.ts';
 import { OWN } from '../../server/sessions/sessionTracker.ts';
-import { commitFollowing } from '../leading/commit.ts';
-import { finishWrites } from '../membership/files.ts';
+import { seeAndPropose } from './propose.ts';
 
 /**
  * A write is proposed even if the learner that passed it on is gone by now: `LearnerHandler.run` only queues it.
@@ -38,31 +33,6 @@ export function onSubmitted(self: Server, request: Request, connection: Connecti
   const txn = txnOf(self, request, connection, zxid, out);
   if (connection === 0) out.post('commit', { type: 'queued', request });
   seeAndPropose(self, recordOf(zxid, request.cxid, txn), connection === 0 ? 'local' : 'other', out);
-}
-
-/** `local`: a client of the leader. `other`: a learner, or the leader itself. */
-type Sender = 'local' | 'other';
-
-/** A new configuration is on disk before it is proposed. */
-function seeAndPropose(self: Server, record: LogRecord, sender: Sender, out: ZabOutbox): void {
-  if (isReconfig(record) && see(self, membershipIn(record), 'proposal', { kind: 'propose', record }, out))
-    out.block('prep');
-  else propose(self, record, sender, out);
-}
-
-/** The new configuration is on disk. */
-export function proposeStored(self: Server, waiter: Waiter & { kind: 'propose' }, out: ZabOutbox): void {
-  out.resume('prep');
-  propose(self, waiter.record, 'other', out);
-  if (waiter.delaysCommit === true) commitFollowing(self, out);
-}
-
-/** Another thread needs the leader's lock: a proposal that holds it while it writes its file is made first. */
-export function finishProposal(self: Server, out: ZabOutbox): void {
-  const { waiter } = self.reconfig;
-  if (waiter?.kind !== 'propose') return;
-  finishWrites(self, out);
-  proposeStored(self, waiter, out);
 }
 
 /** No client waits for it. */
@@ -144,24 +114,6 @@ function txnOf(
       throw new AssertionError('reads make no transaction');
   }
 }
-
-function propose(self: Server, record: LogRecord, sender: Sender, out: ZabOutbox): void {
-  const role = leaderRole(self);
-  const proposals = editProposals(self);
-  proposals.hzxid = record.zxid;
-  proposals.lastProposed = record.zxid;
-  const acks = isOn(self.config, 'own-ack-at-proposal') ? [self.id] : NONE;
-  const pending = pendingOf(self);
-  const joint = pending === null ? null : [self.config.quorum, pending.quorum];
-  proposals.outstanding.push({ record, acks, joint, isLocal: sender === 'local' });
-  out.observe({ kind: 'proposed', record, epoch: role.epoch });
-  const item: ZabItem = { type: 'packet', packet: { type: 'proposal', record } };
-  for (const handler of role.handlers)
-    if (handler.isForwarding && handler.learnerType === 'participant') queueItem(handler, item, out);
-  passToSyncProcessor(self, record, out);
-}
-
-const NONE: readonly number[] = [];
 
 function prepareAlone(self: Server, request: Request, out: ZabOutbox): void {
   const isRead = operationClass(request.operation) !== 'write';

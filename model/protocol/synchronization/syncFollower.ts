@@ -19,7 +19,7 @@ import type { ZabOutbox } from '../../server/vocabulary.ts';
 import { epochOf, type Zxid } from '../../zxid.ts';
 import { chooseSync, snapshot, type SyncContext, type SyncDecision } from './chooseSync.ts';
 import { mapped } from '../../../sim/data/mapped.ts';
-import { finishProposal } from '../processors/prepProcessor.ts';
+import { finishProposal } from '../processors/propose.ts';
 
 /** @returns The handler, forwarding from now on; null if it has died. */
 export function syncFollower(self: Server, handler: LearnerHandler, out: ZabOutbox): LearnerHandler | null {

@@ -1,7 +1,7 @@
 /**
- * What a leader does with requests for znodes, and with sessions that are silent for too long.
+ * What a leader does with requests for znodes.
  *
- * Source: `PrepRequestProcessor.pRequest`, `SessionTrackerImpl.run`, `ZooKeeperServer.expire`.
+ * Source: `PrepRequestProcessor.pRequest`.
  */
 import type { ConnectionId } from '../../../sim/index.ts';
 import type { ServiceTxn, WriteTxn } from '../database/record.ts';
@@ -11,7 +11,6 @@ import { znodesFor } from '../configZnode.ts';
 import type { Request, ServiceOperation } from '../message.ts';
 import type { Check } from '../../znodes/requests/check.ts';
 import { prepare } from '../../znodes/requests/prepare.ts';
-import { isServing } from '../serving.ts';
 import type { WriteRequest } from '../../znodes/requests/request.ts';
 import type { ServiceSettings } from '../../znodes/requests/serviceRules.ts';
 import type { Server } from '../server.ts';
@@ -20,21 +19,11 @@ import { isOn } from '../../bugs/variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import type { Zxid } from '../../zxid.ts';
 import { isLocal, isOwnSession, keepsSessions } from './localSessions.ts';
-import type { Touch } from './messages.ts';
-import { armExpiry, elapsedMs, setService, settingsOf, trackerOf } from './serviceState.ts';
+import { elapsedMs, setService, settingsOf, trackerOf } from './serviceState.ts';
 import { NO_SESSION } from './sessionId.ts';
 import { SUPERUSER } from '../../znodes/requests/identity.ts';
-import {
-  claim,
-  expireSessions,
-  forget,
-  markClosing,
-  OWN,
-  touch,
-  track,
-  withOwner,
-} from './sessionTracker.ts';
-import { checkCreateOrSet } from '../../znodes/requests/createOrSet.ts';
+import { claim, markClosing, OWN, track, withOwner } from './sessionTracker.ts';
+import { checkCreateOrSet } from '../../znodes/requests/checkCreateOrSet.ts';
 import { bytesOf } from '../../znodes/wire/utf8.ts';
 import { takeLate } from './lateRequests.ts';
 
@@ -168,30 +157,4 @@ export function checkedRead(self: Server, request: Request, out: ZabOutbox): Req
   if (operation.type !== 'service' || isLocal(self, session)) return request;
   const refused = refusalOf(self, session, OWN, out);
   return refused === null ? request : { ...request, operation: { ...operation, refused } };
-}
-
-/** A learner has heard of these sessions. */
-export function touchAll(self: Server, touched: readonly Touch[], out: ZabOutbox): void {
-  let tracker = trackerOf(self, out);
-  for (const [session, timeoutMs] of isOn(self.config, 'first-touch-only') ? touched.slice(0, 1) : touched)
-    tracker = touch(tracker, session, timeoutMs, elapsedMs(self)) ?? tracker;
-  setService(self, { tracker });
-}
-
-/** A tick is full: for each session whose bucket ends, the leader proposes its end. */
-export function onExpiryTick(self: Server, out: ZabOutbox): void {
-  const before = self.service.tracker;
-  if (before === null) return;
-  const { tracker, expired } = expireSessions(before, elapsedMs(self));
-  setService(self, {
-    tracker: isOn(self.config, 'ZOOKEEPER-1496') ? expired.reduce(forget, tracker) : tracker,
-  });
-  for (const session of expired) {
-    const known = before.sessions.get(session);
-    if (known === undefined || known.isClosing) continue;
-    const silentMs = elapsedMs(self) - known.heardMs;
-    out.observe({ kind: 'sessionExpired', session, timeoutMs: known.timeoutMs, silentMs });
-    if (isServing(self)) out.post('prep', { type: 'ownRequest', session, request: { type: 'closeSession' } });
-  }
-  armExpiry(self, tracker, out);
 }

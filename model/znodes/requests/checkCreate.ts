@@ -8,7 +8,7 @@ import type { ErrorCode } from './errorCode.ts';
 import { pendingWith, type PendingZnode, pendingZnode } from './outstanding.ts';
 import { pathMistake } from './path.ts';
 import { exceedsQuota } from './quotaCheck.ts';
-import type { CreateRequest } from './request.ts';
+import { type CreateRequest, isEphemeral } from './request.ts';
 
 /** The longest time to live that `ephemeralOwner` has room for. */
 const TTL_MAX_MS = 0xff_ffff_ffff;
@@ -45,8 +45,6 @@ export function checkCreate(check: Check, request: CreateRequest): CheckResult {
 }
 
 const isSequential = (flags: number): boolean => flags === 2 || flags === 3 || flags === 6;
-
-export const isEphemeral = (flags: number): boolean => flags === 1 || flags === 3;
 
 const isTtl = (flags: number): boolean => flags === 5 || flags === 6;
 

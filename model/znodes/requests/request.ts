@@ -166,3 +166,5 @@ const connectionTypes: readonly RequestType[] = ['auth', 'sasl', 'unknown'];
 
 export const isRead = (request: Request): request is ReadRequest =>
   !isWrite(request) && !connectionTypes.includes(request.type);
+
+export const isEphemeral = (flags: number): boolean => flags === 1 || flags === 3;

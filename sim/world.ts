@@ -319,9 +319,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   }
 
   private makeOwnProcess(id: ProcessId): Process {
-    const process = copyProcess(this.namedProcess(id), this.setting.actor, this.token);
-    this.processes[id] = process;
-    return process;
+    return (this.processes[id] = copyProcess(this.namedProcess(id), this.setting.actor, this.token));
   }
 
   /** @returns The next tie-breaker: by order of asking, or permuted by the seed. @internal */

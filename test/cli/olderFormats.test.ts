@@ -22,7 +22,10 @@ it.each([['election', '--do', '2s kill 1 for 9s'], ['one.yaml']])(
   '--do ends no fault of %s, nor does its link',
   async (...story) => {
     const words = [...story, '--do', '3s powerOff all for 1s'];
-    const { digest, warnings } = JSON.parse((await typed('run', ...words, '--json')).out);
+    const { digest, warnings } = JSON.parse((await typed('run', ...words, '--json')).out) as Record<
+      string,
+      unknown
+    >;
     expect(warnings).toEqual([]);
     const { hash } = new URL((await typed('view', ...words, ...page)).out);
     expect(shown(hash)).toMatchObject({ digest, warnings: [] });

@@ -35,7 +35,7 @@ export const prober: Actor<State, Words> = {
   init: () => ({ isLagging: false, begunUs: 0 }),
   copy: (self) => ({ ...self }),
   threads: { byDefault: () => 'prep', of: (_self, input) => (input === 'channel' ? 'prep' : null) },
-  commands: lastingCommands as never,
+  commands: lastingCommands,
   handle(self, input, out) {
     if (input.kind === 'boot') for (const port of PORTS) out.listen(port);
     else if (input.kind === 'post') out.observe({ kind: 'thread' });

@@ -58,7 +58,7 @@ it('added faults overlap those of the story, and end none of them', () => {
     const killed = faultsInForce(run.world).filter(({ by }) => by.untilUs === 21e6);
     run.advance(20_999_000);
     expect(run.world.isLinked(1, 2)).toBe(false);
-    for (const { on } of killed) if (on.kind === 'down') expect(run.world.isUp(on.process)).toBe(false);
+    expect(killed.filter(({ on }) => on.kind === 'down' && run.world.isUp(on.process))).toEqual([]);
     for (const step of story.steps.slice(kept))
       if ((knownUs(step) ?? 21e6) < 21e6) for (const key of Object.keys(step)) during.add(key);
   }

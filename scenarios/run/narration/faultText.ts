@@ -29,7 +29,7 @@ export function faultText(scenario: Pick<ResolvedScenario, 'run'>, fault: Fault)
   if (typeof party === 'object') return `${fault.kind}Client by ${party.client}`;
   if (fault.kind === 'partition') return `partition ${fault.sides.join('|')}`;
   if (fault.kind === 'bridge') return `bridge ${fault.through}`;
-  if (fault.kind === 'settle') return `settle ${fault.processes}`;
+  if (fault.kind === 'settle') return `settle ${fault.processes.join()}`;
   const isOneWay = fault.kind === 'hold' || ('ways' in fault && fault.ways === 'one');
   const servers = targetsIn(fault).join('among' in fault ? ',' : isOneWay ? '>' : '-');
   return `${verbOf(fault)} ${servers}${'port' in fault ? ` port ${fault.port}` : ''}`;

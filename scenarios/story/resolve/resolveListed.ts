@@ -145,13 +145,15 @@ export function resolveAmong(
     run,
     warnings,
     ...(hasOpenEnd(scenario) && { isOpenEnded: true }),
-    asked: {
-      steps: scenario.steps,
-      origins: all.map(({ path, isEnd, isImplied }) => (isEnd || isImplied === true ? null : path)),
-      sources: mapped(all, ({ path }) => (path[0] === 'steps' ? Number(path[1]) : -1)),
-    },
+    asked: askedOf(scenario, all),
   };
 }
+
+const askedOf = (scenario: Scenario, all: readonly UnfoldedStep[]) => ({
+  steps: scenario.steps,
+  origins: all.map(({ path, isEnd, isImplied }) => (isEnd || isImplied === true ? null : path)),
+  sources: mapped(all, ({ path }) => (path[0] === 'steps' ? Number(path[1]) : -1)),
+});
 
 /** A server makes such a znode only where it is allowed to: a story that wants one wants that too. */
 function makesTtlNode(step: AuthoredStep): boolean {

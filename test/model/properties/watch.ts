@@ -103,6 +103,10 @@ export class Watch {
     return server;
   }
 
+  private faults(): object {
+    return { inForce: [allInForce(this.world)] };
+  }
+
   get deadlineMs(): number {
     return this.property.deadlineUs(this.ghost) / 1_000;
   }
@@ -276,7 +280,7 @@ export class Watch {
       latencyBoundUs: () => 2_000,
       workBoundUs: () => 2_000,
       isHindered: () => false,
-      ...{ inForce: [allInForce(this.world)] },
+      ...this.faults(),
       underWayUntilUs: () => this.underWayUntilMs * 1_000,
       timersOf: () => [],
       diskOf: this.diskOf,

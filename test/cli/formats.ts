@@ -48,7 +48,7 @@ export function folderForFormats() {
     expect([code, document.ok, document.verdict]).toEqual([3, false, 'noVerdict']);
     expect(document.checked[0]?.missed).toMatchObject([{ kind: 'step', file: 'unfired.yaml', line: 6 }]);
     for (const report of [text, junit, sarif, markdown])
-      expect(report).toMatch(/99th\s+leaderEstablished.* never happened/);
+      expect(report.replaceAll(/\n +/g, ' ')).toMatch(/99th leaderEstablished.* never happened/);
     for (const report of [text, junit, markdown]) expect(report).toContain('unfired.yaml:6:5');
     expect(junit).toMatch(/failures="1"[^]*<failure [^>]*type="unchecked"/);
     expect(markdown).toMatch(/^❓ [^❌]*$/m);

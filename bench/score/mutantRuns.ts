@@ -18,12 +18,24 @@ export interface RunReport {
 }
 
 const reached = new Set<number>();
-let current = workerData as number;
+/** No mutation is on, and none is noted as reached. */
+const COMPARING = -2;
+const shared = Object.assign(globalThis, { currentMutation: workerData as number });
 
 Object.assign(globalThis, {
+  noteIf(mutation: number, differs: () => boolean): void {
+    if (reached.has(mutation)) return;
+    shared.currentMutation = COMPARING;
+    try {
+      if (differs()) reached.add(mutation);
+    } catch {
+      reached.add(mutation);
+    }
+    shared.currentMutation = -1;
+  },
   isMutated(mutation: number): boolean {
-    if (current < 0) reached.add(mutation);
-    return mutation === current;
+    if (shared.currentMutation === -1) reached.add(mutation);
+    return mutation === shared.currentMutation;
   },
   mutatedField(
     mutation: number,
@@ -32,8 +44,8 @@ Object.assign(globalThis, {
     other: string,
   ): unknown {
     const value = object?.[field];
-    if (current < 0 && value !== object?.[other]) reached.add(mutation);
-    return mutation === current ? object?.[other] : value;
+    if (shared.currentMutation === -1 && value !== object?.[other]) reached.add(mutation);
+    return mutation === shared.currentMutation ? object?.[other] : value;
   },
 });
 
@@ -46,7 +58,7 @@ const { defaultSearch } = await import('./exhibits.ts');
 report(-1, '', null);
 
 async function play({ mutation, runs }: RunsTask): Promise<void> {
-  current = mutation;
+  shared.currentMutation = mutation;
   const subject = defaultSearch({});
   for (const run of runs) {
     try {

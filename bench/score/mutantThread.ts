@@ -104,7 +104,13 @@ function withSwitches(
     rest.filter((one) => one.start >= end),
   );
   const [field, other] = [before, after].map((text) => /\w+$/.exec(text)?.[0]);
+  const original = source.slice(start, end);
+  // An expression that is given the outbox has effects, and must not be evaluated for a comparison.
+  const differs = /\bout\b/.test(original) ? 'true' : `(${original}) !== (${after})`;
+  const replaced = `((currentMutation === -1 ? noteIf(${number}, () => ${differs}) : currentMutation === ${number}) ? (${after}) : (${inner}))`;
   const switched = {
+    boundary: replaced,
+    operand: replaced,
     dropped: `{ if (!isMutated(${number})) ${inner} }`,
     negated: `(isMutated(${number}) === !(${inner}))`,
     neighbour: `mutatedField(${number}, ${inner.replace(/\??\.\w+$/, '')}, '${field}', '${other}')`,

@@ -4,12 +4,13 @@ import { resolve } from 'node:path';
 import { spanFrom } from '../../search/guided/spans.ts';
 import type { RunReport } from './mutantRuns.ts';
 import { MutantThread, writeMutants } from './mutantThread.ts';
-import { type Mutation, sampleMutations } from './mutations.ts';
+import { isOfGuard, type Mutation, shuffledMutations } from './mutations.ts';
 import { table } from './tables.ts';
 
 export interface Sample {
   readonly seed: string;
-  readonly count: number;
+  /** `guards`: all changes of a boundary or an operand in election, leading, learning and synchronisation. */
+  readonly count: number | 'guards';
   /** How many runs of the search each mutation gets. */
   readonly runs: number;
   readonly workers: number;
@@ -25,10 +26,9 @@ interface Survivor {
 
 /** @param only - Ids, of any sample; none: the whole sample. */
 export async function scoreMutations(sample: Sample, only: readonly string[]): Promise<string> {
-  const mutations =
-    only.length === 0
-      ? sampleMutations(sample.seed, sample.count)
-      : sampleMutations(sample.seed, Number.POSITIVE_INFINITY).filter(({ id }) => only.includes(id));
+  const all = shuffledMutations(sample.seed);
+  const whole = sample.count === 'guards' ? all.filter(isOfGuard) : all.slice(0, sample.count);
+  const mutations = only.length === 0 ? whole : all.filter(({ id }) => only.includes(id));
   const unknown = only.filter((id) => !mutations.some((one) => one.id === id));
   if (unknown.length > 0) throw new Error(`no such mutation: ${unknown.join(', ')}`);
   const folder = mkdtempSync(resolve('dist/mutant-'));

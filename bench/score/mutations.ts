@@ -1,4 +1,7 @@
-/** Small changes of the model's rules: a dropped statement, a negated condition, a neighbouring field. */
+/**
+ * Small changes of the model's rules: a dropped statement, a negated condition, a neighbouring field, `<` against `<=` (`boundary`), and one
+ * side of `&&` or `||` dropped (`operand`).
+ */
 import { createHash } from 'node:crypto';
 import { relative, sep } from 'node:path';
 import ts from 'typescript';
@@ -8,11 +11,13 @@ export interface Mutation {
   readonly id: string;
   readonly path: string;
   readonly line: number;
-  readonly kind: 'dropped' | 'negated' | 'neighbour';
-  /** Offsets in the source of the statement or the expression. */
+  readonly kind: 'dropped' | 'negated' | 'neighbour' | 'boundary' | 'operand';
+  /** Offsets in the source of the statement, or of the whole expression that contains the change. */
   readonly start: number;
   readonly end: number;
+  /** The code that is changed or dropped. */
   readonly before: string;
+  /** What replaces the source between the offsets. */
   readonly after: string;
 }
 
@@ -20,8 +25,14 @@ export interface Mutation {
 const RULES =
   /^model\/\w+\/(?:election|leading|learning|synchronization|processors|roles|sessions|watches|requests|tree|database)\//;
 
-/** @returns The same sample for the same seed, with as many of each kind as the code has in proportion. */
-export function sampleMutations(seed: string, count: number): readonly Mutation[] {
+export const isOfGuard = ({ path, kind }: Mutation): boolean =>
+  (kind === 'boundary' || kind === 'operand') &&
+  /\/(?:election|leading|learning|synchronization)\//.test(path);
+
+const OTHER_BOUNDARY: Readonly<Record<string, string>> = { '<': '<=', '<=': '<', '>': '>=', '>=': '>' };
+
+/** @returns All mutations, in an order that the seed determines. */
+export function shuffledMutations(seed: string): readonly Mutation[] {
   const { config } = ts.readConfigFile('model/tsconfig.json', (path) => ts.sys.readFile(path)) as {
     config: unknown;
   };
@@ -33,22 +44,22 @@ export function sampleMutations(seed: string, count: number): readonly Mutation[
     return RULES.test(path) ? mutationsIn(file, path, checker) : [];
   });
   const rank = new Map(all.map(({ id }) => [id, hashOf(`${seed} ${id}`)]));
-  return all.toSorted((a, b) => ((rank.get(a.id) ?? '') < (rank.get(b.id) ?? '') ? -1 : 1)).slice(0, count);
+  return all.toSorted((a, b) => ((rank.get(a.id) ?? '') < (rank.get(b.id) ?? '') ? -1 : 1));
 }
 
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 function mutationsIn(file: ts.SourceFile, path: string, checker: ts.TypeChecker): readonly Mutation[] {
   const found: Mutation[] = [];
-  const add = (kind: Mutation['kind'], node: ts.Node, after: string): void => {
-    const [start, end, before] = [node.getStart(), node.getEnd(), node.getText()];
+  const add = (kind: Mutation['kind'], node: ts.Node, after: string, whole = node): void => {
+    const [start, end, before] = [whole.getStart(), whole.getEnd(), node.getText()];
     const nth = found.filter((other) => other.kind === kind && other.before === before).length;
     // Without the layer: reasons for survivors are kept by these ids.
     const id = hashOf([path.replace(/\/\w+/, ''), kind, before, nth].join()).slice(0, 8);
     found.push({
       id,
       path,
-      line: file.getLineAndCharacterOfPosition(start).line + 1,
+      line: file.getLineAndCharacterOfPosition(node.getStart()).line + 1,
       kind,
       start,
       end,
@@ -69,10 +80,32 @@ function mutationsIn(file: ts.SourceFile, path: string, checker: ts.TypeChecker)
     if (condition !== null) add('negated', condition, `!(${condition.getText()})`);
     const neighbour = ts.isPropertyAccessExpression(node) ? neighbourOf(node, checker) : null;
     if (neighbour !== null) add('neighbour', node, node.getText().replace(/\w+$/, neighbour));
+    if (ts.isBinaryExpression(node)) for (const change of changesOf(node)) add(...change);
     ts.forEachChild(node, visit);
   };
   visit(file);
   return found;
+}
+
+const isLogical = (node: ts.Node): boolean =>
+  ts.isBinaryExpression(node) && ['&&', '||'].includes(node.operatorToken.getText());
+
+function changesOf(
+  node: ts.BinaryExpression,
+): readonly [kind: Mutation['kind'], changed: ts.Node, after: string, whole: ts.Node][] {
+  let whole: ts.Node = node;
+  while (isLogical(whole.parent) || ts.isParenthesizedExpression(whole.parent)) whole = whole.parent;
+  const { text } = node.getSourceFile();
+  const replaced = (code: string): string =>
+    `${text.slice(whole.getStart(), node.getStart())}(${code})${text.slice(node.getEnd(), whole.getEnd())}`;
+  const [left, right] = [node.left.getText(), node.right.getText()];
+  const other = OTHER_BOUNDARY[node.operatorToken.getText()];
+  if (other !== undefined) return [['boundary', node, replaced(`${left} ${other} ${right}`), whole]];
+  if (!isLogical(node)) return [];
+  return [
+    ['operand', node.left, replaced(right), whole],
+    ['operand', node.right, replaced(left), whole],
+  ];
 }
 
 /** @returns The next field of the same object that is a number, too; null if there is none, or if this one is not read. */

@@ -4,6 +4,7 @@
  * `npm run score -- --split-brain`: how soon `zablab fuzz --find split-brain` has a shrunk story.
  * `npm run score -- --mutations [ID…]`: how many generated mutations of the model it finds; `--seed` and `--count` choose the sample, `--runs` and
  * `--workers` what it gets. Without names, all but `--once` write `bench/score/README.md`.
+ * `npm run score -- --mutations --guards`: the same for all mutations of comparisons and of `&&` and `||` in the four phases.
  * `--scale SHARE` gives each of them that share of its runs, time, and bugs or mutations, and writes nothing.
  */
 import { availableParallelism } from 'node:os';
@@ -19,6 +20,7 @@ const { values, positionals } = parseArgs({
   options: {
     ...scaleOption,
     mutations: { type: 'boolean' },
+    guards: { type: 'boolean' },
     seed: { type: 'string', default: '1' },
     count: { type: 'string', default: String(scaled(200)) },
     runs: { type: 'string', default: String(RUNS) },
@@ -113,7 +115,7 @@ function countOf(option: 'count' | 'runs' | 'workers'): number {
 
 const sample = {
   seed: values.seed,
-  count: countOf('count'),
+  count: values.guards === true ? ('guards' as const) : countOf('count'),
   runs: countOf('runs'),
   workers: countOf('workers'),
 };
@@ -124,4 +126,5 @@ const text =
     ? await scoreMutations(sample, positionals)
     : await inPool(part === 'score' ? scoreBugs : scoreSplitBrain);
 console.log(text);
-if (positionals.length === 0 && values.once !== true && SCALE === 1) writePart(part, text);
+if (positionals.length === 0 && values.once !== true && SCALE === 1)
+  writePart(part === 'mutations' && values.guards === true ? 'guards' : part, text);

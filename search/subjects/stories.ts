@@ -7,7 +7,7 @@ import { isHinderedByFault } from '../../scenarios/run/account/leaderless.ts';
 import { writableLeader } from '../../scenarios/run/outages/service.ts';
 import { remarkText } from '../../scenarios/run/account/remarkText.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
-import { type Judged, judgeStory } from '../../scenarios/run/judge.ts';
+import { failureIn, type Judged, judgeStory } from '../../scenarios/run/judge.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import type { RunParts } from '../../scenarios/run/runWith.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
@@ -23,7 +23,7 @@ import { type CaseOptions, drawCase, playDrawn } from '../fuzz/fuzzCase.ts';
 import { withLiveCore } from '../fuzz/liveCore.ts';
 import type { FuzzOptions } from '../fuzz/swarm.ts';
 import { shrinkStory } from '../shrink/shrink.ts';
-import { type Drawn, type Outcome, type Subject, type SubjectOfStories } from '../subject.ts';
+import { type Drawn, type Outcome, STUCK, type Subject, type SubjectOfStories } from '../subject.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { aimedAt } from '../guided/aimedAt.ts';
 import { anyFaults } from '../guided/anyFaults.ts';
@@ -33,6 +33,7 @@ import { storySpace } from '../guided/storySpace.ts';
 import { withOtherDelays } from './expectations.ts';
 import { idleSteps } from './idleSteps.ts';
 import type { Pursuit } from '../guided/toHarm.ts';
+import { stormIn } from '../../scenarios/run/account/passingLoops.ts';
 
 export const outcomeOf = (
   { run, account, failure, isCutShort }: Judged,
@@ -72,20 +73,38 @@ function failingOf(drawn: Drawn, property: string, { profile }: FuzzOptions): Dr
   return { ...drawn, ...withLiveCore({ story, swarm }) };
 }
 
+/** A drawn workload is short, so only a wrong rule keeps messages flowing. The failure ends the search, in which each run would be as slow. */
+function failingAtStorm(played: Judged, seed: string): Judged {
+  const storm = played.isCutShort ? stormIn(played.run) : null;
+  if (storm === null) return played;
+  const text = { id: 'account.loop', params: { ...storm, seed } } as const;
+  const account: Account = [{ kind: 'run', name: STUCK, outcome: 'bad', text }];
+  return { ...played, account, failure: failureIn(account, played), isCutShort: false };
+}
+
 /** Ensemble, workload and faults are drawn. */
-export const modelSubject = (options: FuzzOptions, playing: CaseOptions = {}): SubjectOfStories => ({
-  shrink: (drawn, property, shrinking) =>
-    ofStories().shrink(failingOf(drawn, property, options), property, shrinking),
-  exhibit: (drawn, property) => ofStories().exhibit(failingOf(drawn, property, options), property),
-  draw: (seed) => ({ ...drawCase(options, seed), kept: 0 }),
-  play({ story, swarm }, watching) {
+export function modelSubject(options: FuzzOptions, playing: CaseOptions = {}): SubjectOfStories {
+  const play = ({ story, swarm }: Drawn, watching?: Parameters<SubjectOfStories['play']>[1]): Outcome => {
     if (swarm === undefined) throw new TypeError('a run of the model has a configuration');
     const drawn = { seed: story.seed ?? '1', swarm, story };
     const { played, verdict, resolved } = playDrawn(drawn, options, playing, watching?.properties);
     watching?.onEnd(played.run, resolved.run.ensemble);
-    return outcomeOf(played, verdict);
-  },
-});
+    return outcomeOf(playing.eventsMax === undefined ? failingAtStorm(played, drawn.seed) : played, verdict);
+  };
+  return {
+    shrink: (drawn, property, shrinking) =>
+      property === STUCK
+        ? null
+        : ofStories().shrink(failingOf(drawn, property, options), property, shrinking),
+    exhibit(drawn, property) {
+      if (property !== STUCK) return ofStories().exhibit(failingOf(drawn, property, options), property);
+      const { failure } = play(drawn);
+      return failure && { story: drawn.story, failure };
+    },
+    draw: (seed) => ({ ...drawCase(options, seed), kept: 0 }),
+    play,
+  };
+}
 
 export interface StoryOptions {
   readonly isFull?: boolean;

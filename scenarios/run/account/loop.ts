@@ -2,6 +2,8 @@
 import type { Loop } from '../../text/account.ts';
 import type { ZabRun } from '../runWith.ts';
 import { serverAt } from '../serverFacts.ts';
+import { lastCall } from '../../../sim/replay/lastCall.ts';
+import type { ZabVocabulary } from '../../../model/index.ts';
 
 /** Many turns of any loop. */
 const EVENTS = 2_000;
@@ -16,7 +18,7 @@ export function loopIn(run: ZabRun): Loop | null {
   const servers = world.ids.filter((id) => serverAt(world.states(), id) !== null);
   const roles = new Map<number, string | undefined>();
   const changing: number[] = [];
-  const sent = new Map<string, { readonly type: string; readonly from: number }>();
+  const senders = new Map<string, number[]>();
   let events = 0;
   for (; events < EVENTS && world.step(); events++) {
     for (const id of servers) {
@@ -24,9 +26,10 @@ export function loopIn(run: ZabRun): Loop | null {
       if (roles.has(id) && roles.get(id) !== role) changing.push(id);
       roles.set(id, role);
     }
-    for (const { kind, atUs, process, peer: from, payload } of world.inFlight())
-      if (kind === 'message' && servers.includes(from) && servers.includes(process))
-        sent.set(`${from} ${process} ${atUs}`, { type: (payload as { readonly type: string }).type, from });
+    // In a storm, far more messages are under way than could be listed at each event.
+    const input = lastCall<ZabVocabulary>(world)?.input;
+    if (input?.kind === 'message' && servers.includes(input.peer) && servers.includes(input.process))
+      senders.set(input.message.type, [...(senders.get(input.message.type) ?? []), input.peer]);
   }
   const rate = Math.floor((events * 1_000_000) / Math.max(1, world.nowUs - run.world.nowUs));
   if (rate < EVENTS_PER_SECOND_MIN) return null;
@@ -34,8 +37,6 @@ export function loopIn(run: ZabRun): Loop | null {
   const among = (ids: readonly number[]): readonly number[] =>
     servers.filter((id) => ids.filter((one) => one === id).length >= TIMES_MIN);
   if (among(changing).length > 0) return { servers: among(changing), message: null, eventsPerSecond };
-  const senders = new Map<string, number[]>();
-  for (const { type, from } of sent.values()) senders.set(type, [...(senders.get(type) ?? []), from]);
   const [message, ids] = [...senders].toSorted((a, b) => b[1].length - a[1].length)[0] ?? [null, []];
   return among(ids).length === 0 ? null : { servers: among(ids), message, eventsPerSecond };
 }

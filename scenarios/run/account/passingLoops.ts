@@ -74,6 +74,18 @@ export class PassingLoops {
   }
 }
 
+/** @returns The loop of a run that was cut short, if its servers only answer each other's messages, and ZooKeeper's would not. */
+export function stormIn(run: ZabRun): Loop | null {
+  const loop = loopIn(run);
+  if (loop === null || loop.message === null || isWithNonVoter(loop, run)) return null;
+  const { servers, eventsPerSecond } = loop;
+  const ticksMs = servers.map((id) => serverAt(run.world.states(), id)?.config.tickTime ?? 0);
+  return (eventsPerSecond * Math.min(...ticksMs)) / 1_000 > EVENTS_PER_TICK_MAX ? loop : null;
+}
+
+/** Ten times what the pings of nine servers take. */
+const EVENTS_PER_TICK_MAX = 500;
+
 const isWithNonVoter = ({ message, servers }: Loop, { world }: ZabRun): boolean =>
   message === 'notification' &&
   servers.some((id) => {

@@ -1,0 +1,26 @@
+/** What the handler of the last event was given and has asked for. Both are overwritten by the next event. */
+import type { Input, ProcessStates, Vocabulary } from '../actor.ts';
+import type { AnyWorld } from '../kernel/anyWorld.ts';
+import type { Effect, EffectKind, EffectOutbox } from '../kernel/outbox.ts';
+
+export interface Call<V extends Vocabulary> {
+  readonly input: Input<V> & { readonly process: number };
+  readonly outbox: EffectOutbox;
+}
+
+/** A property that watches this, followed by the name of a channel or a timer, sees each of its events before their observations. */
+export const INPUT = 'input ';
+
+/** @returns Undefined if the states are not those of a world. */
+export const lastCall = <V extends Vocabulary>(states: ProcessStates<unknown>): Call<V> | undefined =>
+  (states as Partial<AnyWorld>).setting as Call<V> | undefined;
+
+const NONE: readonly Effect[] = [];
+
+/** @param name - The channel of a `post`, or the kind of an observation. */
+export function effectsIn({ start, end }: EffectOutbox, kind: EffectKind, name?: string): readonly Effect[] {
+  let found: Effect[] | undefined;
+  for (let effect = start; effect !== end; effect = effect.next)
+    if (effect.kind === kind && (name === undefined || effect.name === name)) (found ??= []).push(effect);
+  return found ?? NONE;
+}

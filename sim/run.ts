@@ -260,7 +260,9 @@ export class Run<State, V extends Vocabulary, Expectation> {
 
   private stepWorld(untilUs: number): boolean {
     const { world } = this;
+    world.setting.input.process = -1;
     if (!world.step(untilUs)) return false;
+    this.monitors.noteInput(world);
     this.noteEvent();
     return true;
   }

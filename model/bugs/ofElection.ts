@@ -124,6 +124,10 @@ export const ofElection = {
     title: 'the current epoch is not written to disk',
     sentence: 'A server does not write the epoch of the leader it accepted to disk.',
   },
+  'promise-twice': {
+    title: 'an epoch is promised twice',
+    sentence: 'A learner promises an epoch that it has already promised, so a second leader can count it.',
+  },
   'epoch-is-round': {
     title: 'the election round is used as the epoch',
     sentence: 'A leader uses the round of its election as its epoch, and learners accept any epoch.',

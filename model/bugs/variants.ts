@@ -16,6 +16,11 @@ export type Variants = { readonly [Name in VariantName]?: true };
 export const isOn = (context: { readonly variants: Variants }, name: VariantName): boolean =>
   context.variants !== NONE && context.variants[name] === true;
 
+/** @returns Whether no other variant than this one is on. */
+export function hasOnly({ variants }: { readonly variants: Variants }, name: VariantName): boolean {
+  return variants === NONE || (variants[name] === true && Object.keys(variants).length === 1);
+}
+
 /** @returns The name that a variant has today. */
 export const variantMeant = (name: string): string =>
   variantNames.flatMap((known) => (known === name ? (renamedTo[known] ?? []) : []))[0] ?? name;

@@ -1,6 +1,7 @@
 import { HELD } from '../../sim/index.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import { type PropertyRecord, statelessCheck } from './record.ts';
+import { check, type PropertyRecord } from './record.ts';
+import { type Causes, OF_EXCUSES, unfoundedExcuse } from './excuses.ts';
 
 /**
  * Every `badState` counts, in every release: what real servers merely log as a warning in the course of an undisturbed run is not observed as
@@ -14,7 +15,8 @@ export const noBadState = {
   name: 'no bad state',
   mood: 'always',
   title: 'no protocol violation',
-  sentence: 'No server receives a message that is impossible if all servers follow the protocol.',
+  sentence:
+    'No server receives a message that is impossible if all servers follow the protocol, and no server gives up for a disk error that has not happened.',
   harm: 'stuck',
   damage: (p) => `Server ${p.server} gets a message from ${p.other} that it cannot handle`,
   violatedBy: [
@@ -25,9 +27,12 @@ export const noBadState = {
     'commit-out-of-order',
     'trunc-after-snap',
   ],
-  check: statelessCheck({
-    watches: ['badState', 'newLeaderAccepted', 'committed'],
-    observe(_ghost, { process, row, data }) {
+  check: check<Causes>({
+    watches: ['badState', 'newLeaderAccepted', 'committed', ...OF_EXCUSES],
+    init: () => ({ excusable: [] }),
+    copy: ({ excusable }) => ({ excusable }),
+    observe(causes, seen, states) {
+      const { process, row, data } = seen;
       const observation = data as ZabObservation;
       switch (observation.kind) {
         case 'badState': {
@@ -40,7 +45,7 @@ export const noBadState = {
         case 'committed':
           return observation.voters.length > 1 ? HELD : null;
         default:
-          return null;
+          return unfoundedExcuse(causes, seen, states);
       }
     },
   }),

@@ -1,11 +1,12 @@
 import { type Disk, type DiskFault, HELD, type ProcessId, type ProcessStates } from '../../sim/index.ts';
 import type { Snapshot, StoredRecord } from '../server/database/database.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import { asServer, type Server, type ZabProcess } from '../server/server.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
 import { check, type PropertyRecord } from './record.ts';
-import { isJointQuorum, isQuorum } from './reference/quorums.ts';
 import { diskHindranceOf } from '../../sim/faults/fault.ts';
+import { broadcastGuards } from './guards/broadcast.ts';
+import { mayCommit } from './reference/quorums.ts';
 
 interface Ghost {
   /** Servers that count as having every proposal: they do not sync, or their disk has lost what they may have acknowledged. */
@@ -28,20 +29,16 @@ function areInLogs(servers: readonly ProcessId[], zxid: Zxid, states: ProcessSta
   return true;
 }
 
-/** From a change of configuration on, a proposal needs the new quorum too. */
-const mayCommit = (leader: Readonly<Server>, zxid: Zxid, servers: readonly ProcessId[]): boolean =>
-  zxid >= leader.reconfig.seen.version
-    ? isJointQuorum(leader, servers)
-    : isQuorum(leader.config.membership.quorum, servers);
-
 /** Reads the disks, and does not trust the acknowledgements that the leader has counted. Source: step l.3.2 of the Zab paper. */
 export const committedOnDisks = {
   name: 'committed is on a quorum of disks',
   mood: 'always',
-  sentence: 'When a leader commits a proposal, the disks of a quorum have it, synced.',
+  sentence:
+    'When a leader commits a proposal, the disks of a quorum have it, synced. It commits in order, as soon as a quorum has acknowledged.',
   harm: 'lost',
   damage: (p) => `Server ${p.server} commits ${p.entry}, which too few disks have`,
   violatedBy: ['own-ack-at-proposal'],
+  guards: broadcastGuards,
   check: check<Ghost>({
     watches: ['committed', 'recovered', 'diskFault'],
     init: () => ({ exempt: [] }),

@@ -3,6 +3,7 @@ import { isSetBack } from '../../sim/faults/fault.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import type { ZabProcess } from '../server/server.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { promiseGuards } from './guards/promises.ts';
 
 interface Epochs {
   readonly accepted: number;
@@ -33,13 +34,14 @@ export const epochsNeverDecrease = {
   name: 'epochs never decrease',
   mood: 'always',
   sentence:
-    'The accepted epoch and the current epoch of a server never decrease, even after a crash: each is on disk before the server relies on it. No server follows an epoch below one that it has promised.',
+    'The accepted epoch and the current epoch of a server never decrease, even after a crash: each is on disk before the server relies on it. A server promises each epoch only once, and refuses exactly the epochs below one that it has promised.',
   harm: 'election',
   damage: (p) =>
     p.value('why') === 'belowPromise'
       ? `Server ${p.server} follows epoch ${p.value('after')}, although it has promised epoch ${p.value('before')}`
       : `Server ${p.server} ${p.value('why') === 'unstored' ? 'would go' : 'goes'} back from epoch ${p.value('before')} to ${p.value('after')}${p.value('why') === 'unstored' ? ' after a power failure' : ''}`,
-  violatedBy: ['forget-accepted-epoch', 'forget-current-epoch', 'ZOOKEEPER-1282'],
+  violatedBy: ['forget-accepted-epoch', 'forget-current-epoch', 'ZOOKEEPER-1282', 'promise-twice'],
+  guards: promiseGuards,
   check: check<Ghost>({
     watches: ['recovered', 'epochAccepted', 'newLeaderAccepted', 'epochEstablished', 'diskFault'],
     init: () => ({ epochs: [] }),

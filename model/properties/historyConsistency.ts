@@ -17,6 +17,7 @@ import {
 } from './chain.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { synchronizationGuards } from './guards/synchronization.ts';
 
 /** The history of one leader's epoch: what it had when it proposed the epoch, then what it proposed. A list, the newest first. */
 interface EpochHistory {
@@ -48,7 +49,7 @@ export const historyConsistency = {
   name: 'history consistency',
   mood: 'always',
   sentence:
-    'If two servers have accepted the leader of the same epoch, the log of one is a prefix of the log of the other.',
+    'If two servers have accepted the leader of the same epoch, the log of one is a prefix of the log of the other. The leader sends each learner what it lacks.',
   harm: 'disagree',
   damage: (p) => {
     const isLog = p.value('where') === 'log';
@@ -58,6 +59,7 @@ export const historyConsistency = {
     return `Server ${p.server} has ${p.entry} in its ${isLog ? 'log' : 'tree'}, where the history of its leader, ${p.leader}, does not have it`;
   },
   violatedBy: ['ZOOKEEPER-2845', 'ZOOKEEPER-4712', 'ZOOKEEPER-1549', 'trunc-keeps-next'],
+  guards: synchronizationGuards,
   check: check<Ghost>({
     watches: [
       'epochProposed',

@@ -8,6 +8,7 @@ import { isSameVote, type Vote } from '../server/vote.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { check, type PropertyRecord } from './record.ts';
 import { isJointQuorum } from './reference/quorums.ts';
+import { electionGuards } from './guards/election.ts';
 
 /** One vote that a server really proposed or decided, linked to the one before. It survives the server's crashes. */
 interface Cast {
@@ -38,6 +39,7 @@ export const honestTally = {
       ? `Server ${p.server} miscounts the vote of ${p.value('voter')}`
       : `A vote is counted that server ${p.value('voter')} did not cast`,
   violatedBy: ['count-any-round'],
+  guards: electionGuards,
   check: check<Ghost>({
     watches: [
       'configurationActivated',

@@ -3,6 +3,7 @@ import type { ZabObservation } from '../server/observation.ts';
 import { asServer } from '../server/server.ts';
 import { type PropertyRecord, statelessCheck } from './record.ts';
 import { isJointQuorum } from './reference/quorums.ts';
+import { establishmentGuards } from './guards/establishment.ts';
 
 /**
  * A server that overlooks its quorum waits until a timeout, and the next election mostly succeeds. `a leader is established` allows for that.
@@ -14,10 +15,11 @@ export const leaderCountsItself = {
   name: 'a leader counts itself',
   mood: 'always',
   sentence:
-    'A server becomes leader as soon as it sees that a quorum follows it in the current election round. The quorum that chooses the new epoch includes the leader. The leader serves as soon as a quorum, counting the leader, has acknowledged NEWLEADER.',
+    'A server becomes leader as soon as it sees that a quorum follows it in the current election round. The quorum that chooses the new epoch includes the leader. The leader serves as soon as a quorum, counting the leader, has acknowledged NEWLEADER. It takes no step without its quorum, and counts no learner that is ahead of it.',
   harm: 'stuck',
   damage: (p) => `Server ${p.server} has a quorum and still waits`,
   violatedBy: ['ZOOKEEPER-480', 'ZOOKEEPER-1144', 'ZOOKEEPER-1270'],
+  guards: establishmentGuards,
   check: statelessCheck({
     watches: ['quorumSeen', 'epochProposed', 'epochEstablished', 'newLeaderAcked'],
     observe(_ghost, { data, process, row }, states) {

@@ -2,6 +2,7 @@ import { HELD } from '../../sim/index.ts';
 import type { VoteCompared } from '../server/electionObservation.ts';
 import { isSameVote, type Vote } from '../server/vote.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { voteGuards } from './guards/votes.ts';
 
 /** Two votes that a server compared, linked to the pair before. */
 interface Preference {
@@ -26,10 +27,12 @@ export const orderOfVotes = {
   name: 'order of votes',
   mood: 'always',
   title: 'vote order is consistent',
-  sentence: 'No vote is both better and worse than another.',
+  sentence:
+    'No vote is both better and worse than another. The better vote has the higher epoch, then zxid, then id. A server answers a voter only if that voter lags behind.',
   harm: 'election',
   damage: 'Two votes each beat the other, so the election cannot end',
   violatedBy: ['ZOOKEEPER-1419'],
+  guards: voteGuards,
   check: check<Ghost>({
     watches: ['voteCompared'],
     init: () => ({ newest: undefined, count: 0, previous: undefined }),

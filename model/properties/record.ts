@@ -4,6 +4,7 @@ import type { VariantName } from '../bugs/variants.ts';
 import type { ZabProcess } from '../server/server.ts';
 import type { DamageSentence, DamageKind } from './harm.ts';
 import type { ZabObservation } from '../server/observation.ts';
+import { type Guards, withGuards } from './guards/guard.ts';
 
 export type PropertyRecord = RequiredProperty | Situation;
 
@@ -14,6 +15,8 @@ interface Described {
   readonly title?: string;
   readonly sentence: string;
   readonly check: Check;
+  /** Local checks of single decisions of a server. They have their own headlines, and add no cases. */
+  readonly guards?: Guards<unknown> | undefined;
 }
 
 /** What must be true, now or in the end. Its check returns `HELD` for each case that it judges, and null where there is none. */
@@ -95,10 +98,7 @@ export const statelessCheck = <Known = null, Also = null>(
 ): Check => check({ init: nothing, copy: nothing, ...definition });
 
 /** @returns What a run calls: it has none of the texts. */
-export const propertyOf = (record: PropertyRecord): Property<ZabProcess> =>
-  property({
-    ...record.check,
-    name: record.name,
-    mood: record.mood,
-    countsCases: record.mood !== 'sometimes',
-  });
+export function propertyOf({ check: own, name, mood, guards }: PropertyRecord): Property<ZabProcess> {
+  const definition = { ...own, name, mood, countsCases: mood !== 'sometimes' };
+  return property(guards === undefined ? definition : withGuards(definition, guards));
+}

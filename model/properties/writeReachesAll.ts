@@ -51,8 +51,11 @@ export const writeReachesAll = {
     observe(ghost, seen, states, quiet) {
       const { kind, process, atUs } = seen;
       if (kind === 'committed') noteCommit(ghost, seen, states, quiet);
-      else if (kind === 'epochRefused') remove(ghost, process, atUs, states, quiet);
-      else if (kind === 'delivered' || kind === 'learnerActive' || kind === 'leaderActive') {
+      else if (kind === 'epochRefused') {
+        const { epoch } = seen.data as Extract<ZabObservation, { readonly kind: typeof kind }>;
+        const promised = asServer(states.stateOf(process))?.acceptedEpoch ?? epoch;
+        if (promised > epoch) remove(ghost, process, atUs, states, quiet);
+      } else if (kind === 'delivered' || kind === 'learnerActive' || kind === 'leaderActive') {
         if (ghost.lacking.length === 0 || !hasApplied(process, ghost.zxid, states)) return null;
         const isLast = ghost.lacking.length === 1 && ghost.lacking[0] === process;
         remove(ghost, process, atUs, states, quiet);

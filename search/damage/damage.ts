@@ -14,6 +14,8 @@ import { serverValuesOf } from '../explain/serverValues.ts';
 import type { PathToBreach } from '../explain/traceToBreach.ts';
 import { type Evidence, evidenceIn, evidenceOfValues, type Focus } from './evidence.ts';
 import { wordsIn } from './damageView.ts';
+import { type GuardName, guardSentences } from '../../model/properties/guards/sentences.ts';
+import { translatedGuards } from '../../scenarios/text/zh-CN/records/guards.ts';
 
 export interface Damage {
   readonly harm: DamageKind;
@@ -75,7 +77,7 @@ export function damageOf(scenario: ResolvedScenario, failure: Failure, retraced:
     harm,
     isInLogs: harm === 'lost' || harm === 'disagree' || isAbout(property, 'lag'),
     headline: isOfInvariant(failure) ? headlineOfInvariant(failure) : sentenceOf(failure, factsIn),
-    hasValues: hasValues(claimNamed(property)?.damage, factsIn('en')),
+    hasValues: guardOf(failure) !== undefined || hasValues(claimNamed(property)?.damage, factsIn('en')),
     focus,
     evidence: isOfInvariant(failure)
       ? evidenceOfValues(run, serverValuesOf(scenario, failure, run))
@@ -95,17 +97,19 @@ function headlineOfInvariant({ property, message, atUs }: Failure): Damage['head
 }
 
 /** A user's own property, or an assertion of the model, has only its own message. */
-function sentenceOf(
-  { property, message }: Failure,
-  factsIn: (language: Language) => Facts,
-): Damage['headline'] {
+function sentenceOf(failure: Failure, factsIn: (language: Language) => Facts): Damage['headline'] {
+  const { property, message } = failure;
+  const guard = guardOf(failure);
   const said = (language: Language, damage: DamageSentence = message ?? property): string =>
     typeof damage === 'string' ? damage : damage(factsIn(language));
   return {
-    en: said('en', claimNamed(property)?.damage),
-    'zh-CN': said('zh-CN', translatedProperty(property)?.damage),
+    en: said('en', guard ? guardSentences[guard] : claimNamed(property)?.damage),
+    'zh-CN': said('zh-CN', guard ? translatedGuards[guard] : translatedProperty(property)?.damage),
   };
 }
+
+const guardOf = (failure: Failure): GuardName | undefined =>
+  isOwn(failure) ? undefined : (failure.finding?.values['guard'] as GuardName | undefined);
 
 function hasValues(damage: DamageSentence | undefined, facts: Facts): boolean {
   if (typeof damage !== 'function') return false;

@@ -17,6 +17,7 @@ import { unboxed } from '../data/unboxed.ts';
 export function callHandler(world: AnyWorld, process: Process, event: PendingEvent): void {
   const { input, outbox, actor } = world.setting;
   world.countEvent(event);
+  input.process = process.id;
   input.clockUs = world.nowUs;
   input.elapsedUs = world.nowUs;
   input.drawn = NOTHING_DRAWN;

@@ -29,6 +29,8 @@ export class ReusedInput {
   item: unknown = null;
   command: unknown = null;
   isAboutPeer = false;
+  /** The process whose handler was given it. A run sets it to −1 before each event. */
+  process = -1;
 
   /** The one place where the kernel vouches that the fields of `kind` are filled. */
   asInput(): Input<Vocabulary> {

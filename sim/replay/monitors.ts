@@ -3,10 +3,12 @@
  *
  * Tuned: each kind of observation has a linked list of its watchers. Following a link checks no bounds.
  */
-import type { ProcessStates } from '../actor.ts';
+import type { ProcessStates, Vocabulary } from '../actor.ts';
 import type { Knowledge, Property, PropertyVerdict } from '../property.ts';
 import type { SeenObservation } from '../kernel/seenObservation.ts';
 import { mapped } from '../data/mapped.ts';
+import { INPUT } from './lastCall.ts';
+import type { World } from '../world.ts';
 
 /** One property. */
 interface Monitor {
@@ -52,6 +54,8 @@ interface Watched<State> {
   /** Indices of the `eventually` ones. */
   readonly timed: readonly number[];
   readonly byKind: ReadonlyMap<string, Watchers<State>>;
+  /** The channels and timers that are watched. */
+  readonly inputs: readonly { readonly name: string; readonly kind: string }[];
 }
 
 export class Monitors<State> {
@@ -122,6 +126,21 @@ export class Monitors<State> {
       if (one.who.mood !== 'sometimes') this.breachCount++;
     }
     if (watchers.timed.length > 0) this.updateDeadlines(watchers.timed);
+  }
+
+  /** Passes the last event of a world to the properties that watch its channel or its timer. @internal */
+  noteInput<V extends Vocabulary>(world: World<State, V>): void {
+    const { input } = world.setting;
+    const { inputs } = this.watched;
+    if (input.kind !== 'post' && input.kind !== 'timer') return;
+    const own = input.kind === 'post' ? input.channel : input.timer;
+    for (let index = 0; index < inputs.length; index++) {
+      const { name, kind } = inputs[index] as (typeof inputs)[number];
+      if (name !== own || input.process < 0) continue;
+      const row = world.seen[0]?.row ?? world.currentRow;
+      const seen = { kind, process: input.process, atUs: world.nowUs, row, data: null };
+      this.note(seen, world, world.token, world.eventCount);
+    }
   }
 
   /** What an `eventually` property owed by now and did not get is a breach. */
@@ -251,7 +270,13 @@ function lookThrough<State>(properties: readonly Property<State>[]): Watched<Sta
       properties: watchersOf(kind, properties, knowledge),
       timed: indicesWhere(timed, (index) => properties[index]?.watches.includes(kind) === true),
     });
-  return { properties, knowledge, timed, byKind };
+  // As the key of an object, a name is compared by its address.
+  const inputs = Object.entries(
+    Object.fromEntries(
+      [...kinds].filter((kind) => kind.startsWith(INPUT)).map((kind) => [kind.slice(INPUT.length), kind]),
+    ),
+  ).map(([name, kind]) => ({ name, kind }));
+  return { properties, knowledge, timed, byKind, inputs };
 }
 
 const watchersOf = <

@@ -32,3 +32,12 @@ export function isJointQuorum(server: Readonly<Server>, servers: readonly number
   const pending = pendingAt(server);
   return pending === null || isQuorum(pending.quorum, servers);
 }
+
+/** From a change of configuration on, a proposal needs the new quorum too. */
+export const mayCommit = (leader: Readonly<Server>, zxid: number, servers: readonly number[]): boolean =>
+  zxid >= leader.reconfig.seen.version
+    ? isJointQuorum(leader, servers)
+    : isQuorum(leader.config.membership.quorum, servers);
+
+export const canChangeMembers = ({ config, release }: Readonly<Server>): boolean =>
+  config.reconfigEnabled && release.knowsReconfig;

@@ -109,7 +109,7 @@ export function onLeaderInfo(self: Server, { epoch }: PacketOf<'leaderInfo'>, ou
     out.observe({ kind: 'epochRefused', leader, epoch, acceptedEpoch });
     return loseLeader(self, 'epochTooLow', out);
   }
-  if (epoch === acceptedEpoch && !promisesNothing)
+  if (epoch === acceptedEpoch && !promisesNothing && !isOn(self.config, 'promise-twice'))
     return answerEpoch(self, { zxid: stage.zxid, epoch, currentEpoch: null }, out);
   const next: LearnerStage = { kind: 'acceptingEpoch', zxid: stage.zxid, epoch, currentEpoch };
   if (isOn(self.config, 'forget-accepted-epoch')) {

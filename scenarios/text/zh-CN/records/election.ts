@@ -11,7 +11,7 @@ export const properties = {
   'epochs never decrease': {
     title: '纪元不减',
     sentence:
-      '服务器承诺过的纪元，以及它承认其领导者的纪元，无论怎样崩溃都不会减小：服务器依赖它们之前，它们已经落盘。服务器不会跟随低于其承诺的纪元。',
+      '服务器承诺过的纪元，以及它承认其领导者的纪元，无论怎样崩溃都不会减小：服务器依赖它们之前，它们已经落盘。服务器对每个纪元只承诺一次，并且恰好拒绝低于其承诺的纪元。',
     damage: (p) =>
       p.value('why') === 'belowPromise'
         ? `服务器 ${p.server} 已承诺纪元 ${p.value('before')}，却跟随纪元 ${p.value('after')}`
@@ -44,13 +44,14 @@ export const properties = {
   },
   'order of votes': {
     title: '选票次序一致',
-    sentence: '没有一张选票既优于又劣于另一张选票。',
+    sentence:
+      '没有一张选票既优于又劣于另一张选票。更优的选票依次看纪元、zxid 和编号，较高者胜。服务器只回复落后的投票者。',
     damage: '两张选票互相胜过对方，选举无法结束',
   },
   'a leader counts itself': {
     title: '领导者把自己算在内',
     sentence:
-      '服务器看到法定人数在本轮跟随自己就开始领导，参与选定纪元，并在连同自己在内的法定人数确认 NEWLEADER 后就开始服务。',
+      '服务器看到法定人数在本轮跟随自己就开始领导，参与选定纪元，并在连同自己在内的法定人数确认 NEWLEADER 后就开始服务。它的每一步都需要法定人数，且不计入比自己超前的学习者。',
     damage: (p) => `服务器 ${p.server} 已有过半的支持，却仍在等待`,
   },
   'a leader is established': {
@@ -115,6 +116,7 @@ export const variants = {
   'ZOOKEEPER-1144': '领导者自己的 ACK 不能使其开始服务',
   'ZOOKEEPER-1270': '选定纪元时没有算上领导者',
   'ZOOKEEPER-596': '残缺的记录被当作已写入日志',
+  'promise-twice': '同一纪元被承诺两次',
   'forget-accepted-epoch': '已接受的纪元不写入磁盘',
   'forget-current-epoch': '当前纪元不写入磁盘',
   'epoch-is-round': '用选举轮次当纪元',

@@ -23,6 +23,7 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   'ZOOKEEPER-1144': '如果凑足法定人数的恰是领导者自己对 NEWLEADER 的确认，它就不会开始服务。',
   'ZOOKEEPER-1270': '先连上的跟随者不算上领导者就选定了新纪元，于是它可能是领导者已经接受过的纪元。',
   'ZOOKEEPER-596': '日志末尾的记录只写了一半，服务器无法加载它，却用它的 zxid 投票。',
+  'promise-twice': '学习者把已经承诺过的纪元再承诺一次，领导者因此会计入它。',
   'forget-accepted-epoch': '服务器不把已接受的纪元写入磁盘。',
   'forget-current-epoch': '服务器不把它所承认的领导者的纪元写入磁盘。',
   'epoch-is-round': '领导者把选举的轮次当作纪元，学习者则接受任何纪元。',

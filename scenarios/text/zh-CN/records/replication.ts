@@ -70,7 +70,8 @@ export const properties = {
   },
   'history consistency': {
     title: '历史一致',
-    sentence: '任意两台已承认同一纪元领导者的服务器中，必有一台的日志是另一台日志的前缀。',
+    sentence:
+      '任意两台已承认同一纪元领导者的服务器中，必有一台的日志是另一台日志的前缀。领导者向每个学习者发送它缺少的内容。',
     damage: (p) => {
       const isLog = p.value('where') === 'log';
       if (p.entry === '') return `服务器 ${p.server} 的历史与其 Leader ${p.leader} 不同`;
@@ -108,7 +109,8 @@ export const properties = {
   },
   'committed is on a quorum of disks': {
     title: '提交的事务已在法定人数的磁盘上',
-    sentence: '领导者提交提案时，该提案已同步到构成法定人数的服务器的磁盘上。',
+    sentence:
+      '领导者提交提案时，该提案已同步到构成法定人数的服务器的磁盘上。法定人数一确认，领导者就按顺序提交。',
     damage: (p) => `服务器 ${p.server} 提交了 ${p.entry}，但拥有它的磁盘不过半`,
   },
   'history before NEWLEADER': {
@@ -124,7 +126,8 @@ export const properties = {
   },
   'no bad state': {
     title: '没有违反协议',
-    sentence: '不会有服务器收到在各方都遵守协议时不可能出现的消息。',
+    sentence:
+      '不会有服务器收到在各方都遵守协议时不可能出现的消息，也不会有服务器因并未发生的磁盘错误而放弃。',
     damage: (p) => `服务器 ${p.server} 收到来自 ${p.other} 的消息，却无法处理`,
   },
   'a write is answered': {

@@ -1,0 +1,33 @@
+/** Which ACKs a leader counts, and when it commits. Paper: steps l.3.2 and l.3.3. Source: `Leader.processAck`, `tryToCommit`. */
+import { isQuorum, mayCommit } from '../reference/quorums.ts';
+import type { Guards, Of } from './guard.ts';
+import { counterOf } from '../../zxid.ts';
+
+export const broadcastGuards: Guards = {
+  watches: ['ackCounted', 'committed'],
+  judge({ kind, data }, server, { input }) {
+    const { role } = server;
+    if (role.kind !== 'leading') return null;
+    const oldest = role.proposals.outstanding[0];
+    if (kind === 'committed') {
+      const { zxid, voters } = data as Of<typeof kind>;
+      const isFirst = oldest === undefined || oldest.record.zxid > zxid;
+      if (!isFirst || !mayCommit(server, zxid, voters)) return { guard: 'commit', zxid };
+    } else {
+      const { zxid, voters, learner: peer } = data as Of<'ackCounted'>;
+      const packet = input.kind === 'message' && input.peer === peer ? input.message : null;
+      // The ACK of NEWLEADER, whose counter is 0, lets the leader read ACKs that have waited.
+      const isOfOther = packet?.type === 'ack' && packet.zxid !== zxid && counterOf(packet.zxid) !== 0;
+      if (isOfOther || voters.indexOf(peer) !== voters.length - 1) return { guard: 'ack', peer, zxid };
+    }
+    // Without a change of members, only an ACK of the oldest proposal makes the leader look at it.
+    if (
+      oldest === undefined ||
+      (oldest.joint === null && oldest.record.zxid !== (data as Of<'committed'>).zxid)
+    )
+      return null;
+    if (role.hasHandedOver || server.reconfig.waiter !== null) return null;
+    const isDue = (oldest.joint ?? [server.config.quorum]).every((quorum) => isQuorum(quorum, oldest.acks));
+    return isDue ? { guard: 'waits' } : null;
+  },
+};

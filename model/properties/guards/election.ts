@@ -1,0 +1,157 @@
+/** What a vote does to the election of the server that reads it. Source: `FastLeaderElection.lookForLeader`. */
+import { effectsIn } from '../../../sim/replay/lastCall.ts';
+import type { Election, RecordedVote } from '../../server/server.ts';
+import { isSameVote, type Vote } from '../../server/vote.ts';
+import { canChangeMembers, isJointQuorum, isQuorum } from '../reference/quorums.ts';
+import type { Checked, Guards, Of, ZabCall } from './guard.ts';
+import type { GuardName } from './sentences.ts';
+import { beats, envelopeIn, hasVote } from './votes.ts';
+import type { Envelope } from '../../server/message.ts';
+
+/** The election after the last vote, which was judged. */
+export interface Before {
+  readonly round: number;
+  readonly proposal: Vote | null;
+  readonly election: Election;
+  readonly decision: Checked['currentVote'];
+}
+
+export const electionGuards: Guards<Before> = {
+  watches: ['roundStart', 'input main', 'finalizeWaitExpired'],
+  judge({ kind, data }, server, call, before) {
+    if (kind === 'roundStart') {
+      const { round, vote } = data as Of<typeof kind>;
+      // A change of members begins the rounds anew.
+      const isFresh =
+        (canChangeMembers(server) || round > server.currentVote.round) && isSameVote(vote, ownVote(server));
+      const election = electionOf(server);
+      const isEmpty = election === null || election.recvset.length + election.outOfElection.length === 0;
+      return isFresh && isEmpty && isSentToAll(server, call) ? null : { guard: 'firstVote' };
+    }
+    if (before === undefined) return null;
+    if (kind === 'finalizeWaitExpired')
+      return isSameVote(server.currentVote.vote, before.proposal) ? null : { guard: 'decision' };
+    const guard = brokenByVote(server, call, before);
+    return guard === null ? null : { guard, peer: envelopeIn(call).peer };
+  },
+  remember(_seen, server) {
+    const election = electionOf(server);
+    const { logicalClock: round, proposal, currentVote: decision } = server;
+    return election === null ? undefined : { round, proposal, election, decision };
+  },
+};
+
+const electionOf = ({ role }: Checked): Election | null => (role.kind === 'looking' ? role.election : null);
+
+const ownVote = ({ id, config, isUntrusted, database, currentEpoch }: Checked): Vote | null =>
+  config.quorum.voters.includes(id)
+    ? { leader: id, zxid: isUntrusted ? -1 : database.lastProcessedZxid, peerEpoch: currentEpoch }
+    : null;
+
+function isSentToAll({ config, reconfig, proposal, logicalClock }: Checked, { outbox }: ZabCall): boolean {
+  const informed: number[] = [];
+  for (const { payload } of effectsIn(outbox, 'post', 'sender')) {
+    const { peer, notification } = payload as Envelope;
+    if (notification.round === logicalClock && isSameVote(notification.vote, proposal)) informed.push(peer);
+  }
+  const isInformed = (id: number): boolean => informed.includes(id);
+  return config.quorum.voters.every(isInformed) && reconfig.seen.quorum.voters.every(isInformed);
+}
+
+function brokenByVote(server: Checked, call: ZabCall, before: Before): GuardName | null {
+  const { peer: sid, notification } = envelopeIn(call);
+  const { vote, round, state, version = 2 } = notification;
+  if (before.election.finalizing !== null) {
+    const isBetter = vote !== null && beats(server, vote, before.proposal);
+    const isPutBack = effectsIn(call.outbox, 'post', 'main').length > 0;
+    return isBetter === (electionOf(server)?.finalizing === null) && isBetter === isPutBack
+      ? null
+      : 'lastWait';
+  }
+  if (state === 'LOOKING') return brokenByLookingVote(server, call, before);
+  if (vote === null || state === 'OBSERVING' || !hasVote(server, sid) || !hasVote(server, vote.leader))
+    return hasSameVotes(electionOf(server), before.election) ? null : 'counting';
+  const hasJoined = server.currentVote !== before.decision;
+  if (hasJoined !== mayJoin(server, { sid, vote, round, state, version }, before))
+    return hasJoined ? 'joins' : 'staysOut';
+  const election = electionOf(server);
+  if (hasJoined) return election !== null || server.logicalClock === round ? null : 'round';
+  if (election === null || election.outOfElection === before.election.outOfElection) return 'counting';
+  return (election.recvset !== before.election.recvset) === (round === before.round) ? null : 'counting';
+}
+
+const hasSameVotes = (one: Election | null, other: Election): boolean =>
+  one?.recvset === other.recvset && one.outOfElection === other.outOfElection;
+
+function brokenByLookingVote(server: Checked, call: ZabCall, before: Before): GuardName | null {
+  const { peer, notification } = envelopeIn(call);
+  const { vote, round } = notification;
+  const { config, release, logicalClock, proposal } = server;
+  const hasCandidate = vote !== null && config.quorum.voters.includes(vote.leader);
+  const isUntrusted =
+    release.untrustedVotesIgnored &&
+    (vote?.zxid === -1 || (server.isUntrusted && !config.observers.includes(server.id)));
+  // During a change of members, a voter that has no candidate still makes its round known.
+  const isHeeded =
+    hasVote(server, peer) &&
+    (hasCandidate
+      ? !isUntrusted
+      : canChangeMembers(server) && (vote === null || hasVote(server, vote.leader)));
+  const isLater = isHeeded && round > before.round;
+  const election = electionOf(server);
+  if (election === null) return 'decision';
+  if (logicalClock !== (isLater ? round : before.round)) return 'round';
+  const isCounted = isHeeded && hasCandidate && round === logicalClock;
+  const own = isLater ? ownVote(server) : before.proposal;
+  const isBetter = isCounted && beats(server, vote, own);
+  if (!isSameVote(proposal, isBetter ? vote : own)) return 'order';
+  if (isLater || isBetter ? !isSentToAll(server, call) : effectsIn(call.outbox, 'post').length > 0)
+    return 'answer';
+  if (!isCounted && !isLater) return hasSameVotes(election, before.election) ? null : 'counting';
+  let size = Number(isCounted);
+  if (!isLater) for (const one of before.election.recvset) size += Number(one.sid !== peer);
+  if (election.recvset.length !== size || election.recvset === before.election.recvset) return 'counting';
+  if (election.finalizing === null) return null;
+  const agreeing = election.recvset.filter((one) => one.round === round && isSameVote(one.vote, proposal));
+  return isJointQuorum(
+    server,
+    agreeing.map(({ sid }) => sid),
+  )
+    ? null
+    : 'decision';
+}
+
+/** A quorum names the leader, in this round or among those that have decided, and the leader itself has said that it leads. */
+function mayJoin(server: Checked, heard: RecordedVote, { election, round }: Before): boolean {
+  const { id, release, config } = server;
+  const { leader } = heard.vote;
+  const isBacked = (votes: readonly RecordedVote[]): boolean => {
+    const backers = [heard.sid];
+    for (const one of votes) if (agrees(server, one, heard)) backers.push(one.sid);
+    if (isJointQuorum(server, backers)) return true;
+    return (
+      leader !== id &&
+      isQuorum(
+        config.quorum,
+        backers.filter((sid) => sid !== id),
+      )
+    );
+  };
+  const isConfirmed = (votes: readonly RecordedVote[]): boolean =>
+    leader === id ? heard.round === round : votes.find(({ sid }) => sid === leader)?.state === 'LEADING';
+  const { recvset, outOfElection } = election;
+  if (isConfirmed([heard, ...outOfElection]) && isBacked(outOfElection)) return true;
+  return (
+    heard.round === round &&
+    isConfirmed(release.leaderCheckedIn === 'recvset' ? [heard, ...recvset] : outOfElection) &&
+    isBacked(recvset)
+  );
+}
+
+/** Source: `Vote.equals`. */
+function agrees({ release }: Checked, one: RecordedVote, decided: RecordedVote): boolean {
+  if (one.state === 'LOOKING' || release.wholeVotesCompared)
+    return one.round === decided.round && isSameVote(one.vote, decided.vote);
+  const isSameEpoch = one.version !== decided.version || one.vote.peerEpoch === decided.vote.peerEpoch;
+  return one.vote.leader === decided.vote.leader && isSameEpoch;
+}

@@ -1,0 +1,82 @@
+/**
+ * Local checks of the guards of the protocol. Each judges what one server has sent or stored by what it had received, and calls none of
+ * the rule's code: see docs/decisions/0062-a-check-for-each-guard.md.
+ */
+import type { ProcessStates, PropertyDefinition, SeenObservation } from '../../../sim/index.ts';
+import { type Call, lastCall } from '../../../sim/replay/lastCall.ts';
+import { hasOnly } from '../../bugs/variants.ts';
+import type { ZabObservation } from '../../server/observation.ts';
+import { asServer, type Server, type ZabProcess } from '../../server/server.ts';
+import type { ZabVocabulary } from '../../server/vocabulary.ts';
+import { type ByProcess, setFor } from '../byProcess.ts';
+import type { GuardName } from './sentences.ts';
+
+export type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
+export type ZabCall = Call<ZabVocabulary>;
+export type Checked = Readonly<Server>;
+
+/** The guard that a server has broken, with the values for its sentence; null if it has broken none. */
+export type Broken = {
+  readonly guard: GuardName;
+  readonly peer?: number;
+  readonly epoch?: number;
+  readonly zxid?: number;
+} | null;
+
+/** `Known` is what the checks remember of one server. The state of the server is that after the event. */
+export interface Guards<Known = never> {
+  readonly watches: readonly string[];
+  judge(seen: SeenObservation, server: Checked, call: ZabCall, known?: Known): Broken;
+  /** Called after `judge`. */
+  remember?(seen: SeenObservation, server: Checked, known?: Known): Known | undefined;
+}
+
+/** Any other injected bug replaces a rule on purpose, and its run goes on to the harm. */
+export const isJudged = ({ config }: Checked): boolean => hasOnly(config, 'promise-twice');
+
+type Definition = PropertyDefinition<unknown, ZabProcess, unknown, unknown>;
+
+interface Ghost {
+  readonly own: unknown;
+  readonly known: ByProcess<unknown>;
+}
+
+/** @returns A property without deadlines that is also violated when a server breaks one of these guards. */
+export function withGuards(own: Definition, guards: Guards<unknown>): Definition {
+  const watches = [...new Set([...own.watches, ...guards.watches])];
+  const readers = new Map(
+    watches.map((kind) => [
+      kind,
+      { isOwn: own.watches.includes(kind), isGuarded: guards.watches.includes(kind) },
+    ]),
+  );
+  return {
+    ...own,
+    watches,
+    init: (): Ghost => ({ own: own.init(), known: [] }),
+    copy: (ghost: Ghost): Ghost => ({ own: own.copy(ghost.own), known: ghost.known.slice() }),
+    forget: (ghost: Ghost, before) => own.forget?.(ghost.own, before),
+    observe(ghost: Ghost, seen, states, known, also) {
+      const reader = readers.get(seen.kind);
+      const finding = reader?.isOwn === true ? own.observe(ghost.own, seen, states, known, also) : null;
+      if (reader?.isGuarded !== true || (finding !== null && finding.isHeld !== true)) return finding;
+      const broken = brokenIn(seen, states, guards, ghost.known);
+      return broken === null ? finding : { rows: [seen.row], values: { server: seen.process, ...broken } };
+    },
+  };
+}
+
+function brokenIn(
+  seen: SeenObservation,
+  states: ProcessStates<ZabProcess>,
+  guards: Guards<unknown>,
+  all: ByProcess<unknown>,
+): Broken {
+  const server = asServer(states.stateOf(seen.process));
+  const call = lastCall<ZabVocabulary>(states);
+  if (server === null || call === undefined || !isJudged(server)) return null;
+  const known = all[server.id];
+  const broken = guards.judge(seen, server, call, known);
+  if (guards.remember !== undefined) setFor(all, server.id, guards.remember(seen, server, known));
+  return broken;
+}

@@ -1,0 +1,50 @@
+/** The headline of a violation, by the guard that was broken. */
+import type { DamageSentence } from '../harm.ts';
+
+export const guardSentences = {
+  firstVote: (p) =>
+    `Server ${p.server} does not begin its election with a new round and a vote for its own history`,
+  order: (p) =>
+    `Server ${p.server} does not choose between its vote and that of ${p.other} by epoch, zxid and id`,
+  answer: (p) =>
+    `Server ${p.server} answers a vote of ${p.other} that needs no answer, or does not send the vote that it owes`,
+  round: (p) => `Server ${p.server} is in the wrong round after a vote of ${p.other}`,
+  counting: (p) => `Server ${p.server} miscounts the vote of ${p.other}`,
+  lastWait: (p) =>
+    `Server ${p.server} overlooks a better vote of ${p.other} in its finalize wait, or stops waiting for one that is no better`,
+  decision: (p) =>
+    `Server ${p.server} ends its election without a quorum for its vote, or without the finalize wait`,
+  joins: (p) => `Server ${p.server} accepts a leader without the votes of a quorum and of that leader`,
+  staysOut: (p) => `Server ${p.server} keeps looking, although a quorum and its leader have answered`,
+  refusal: (p) =>
+    `Server ${p.server} refuses epoch ${p.value('epoch')} of ${p.other}, although it has promised no higher one`,
+  promised: (p) =>
+    `Server ${p.server} acknowledges epoch ${p.value('epoch')} of ${p.other}, although it has stored another epoch`,
+  promiseOnce: (p) =>
+    `Server ${p.server} promises epoch ${p.value('epoch')} a second time, now to ${p.other}`,
+  ownHistory: (p) => `Server ${p.server} reports a wrong epoch or last zxid to ${p.other}`,
+  epochQuorum: (p) =>
+    `Server ${p.server} proposes epoch ${p.value('epoch')} before a quorum has connected and the epoch is on disk`,
+  ahead: (p) =>
+    `Server ${p.server} keeps learner ${p.other}, whose history or configuration is newer than its own`,
+  notAhead: (p) => `Server ${p.server} drops learner ${p.other} as ahead, although it must synchronise it`,
+  oldPromise: (p) =>
+    `Server ${p.server} counts ${p.other} for epoch ${p.value('epoch')}, although its answer is no new promise`,
+  promiseQuorum: (p) => `Server ${p.server} begins epoch ${p.value('epoch')} before a quorum has promised it`,
+  historyQuorum: (p) =>
+    `Server ${p.server} establishes epoch ${p.value('epoch')} before it and a quorum have acknowledged NEWLEADER`,
+  waits: (p) => `Server ${p.server} has a quorum and still waits`,
+  stepDown: (p) => `Server ${p.server} keeps leading, although no quorum has answered within syncLimit`,
+  syncMode: (p) =>
+    `Server ${p.server} chooses a DIFF, TRUNC or SNAP that does not fit the last zxid of ${p.other}`,
+  syncContent: (p) =>
+    `Server ${p.server} does not send ${p.other} exactly the transactions that it lacks, and then NEWLEADER`,
+  truncation: (p) => `Server ${p.server} truncates its log at another place than its leader has named`,
+  ack: (p) =>
+    `Server ${p.server} counts an ACK of ${p.other} for ${p.entry} that is repeated, outdated or for another proposal`,
+  commit: (p) =>
+    `Server ${p.server} commits ${p.entry} without the ACKs of a quorum, or before an earlier proposal`,
+  excuse: (p) => `Server ${p.server} gives up as if its disk had failed or were empty, but its disk is sound`,
+} satisfies Readonly<Record<string, DamageSentence>>;
+
+export type GuardName = keyof typeof guardSentences;

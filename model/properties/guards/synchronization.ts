@@ -1,0 +1,107 @@
+/** What a leader sends to bring a learner up to date, and what a TRUNC removes. Paper: step l.2.1. Source: `LearnerHandler.syncFollower`. */
+import { effectsIn } from '../../../sim/replay/lastCall.ts';
+import type { QuorumPacket } from '../../server/message.ts';
+import type { LeaderRole, LearnerHandler } from '../../server/roles/leaderRole.ts';
+import { counterOf, epochOf, type Zxid } from '../../zxid.ts';
+import { pendingAt } from '../reference/quorums.ts';
+import type { Broken, Checked, Guards, Of } from './guard.ts';
+
+export const synchronizationGuards: Guards = {
+  watches: ['syncDecided', 'truncated'],
+  judge({ kind, data }, server, { outbox }) {
+    const { role, release, log } = server;
+    if (kind === 'truncated') {
+      const { zxid, removed } = data as Of<typeof kind>;
+      const isExact = (log.last()?.record.zxid ?? 0) <= zxid && (removed[0] ?? zxid + 1) > zxid;
+      return isExact || !release.gapsRefused ? null : { guard: 'truncation', zxid };
+    }
+    // Before 3.9.4, logs can have gaps and repeated records, which a leader sends as they are.
+    if (role.kind !== 'leading' || !release.gapsRefused) return null;
+    const decided = data as Of<'syncDecided'>;
+    const [handler, second] = role.handlers.filter(
+      ({ sid, step }) => sid === decided.learner && step === 'newLeaderAck',
+    );
+    if (handler === undefined || second !== undefined) return null;
+    const packets = effectsIn(outbox, 'post', 'toLearner')
+      .filter(({ second: connection }) => connection === handler.connection)
+      .map(({ payload }) => (payload as { readonly packet: QuorumPacket }).packet);
+    return judgeSync(decided, packets, server, role, handler);
+  },
+};
+
+function judgeSync(
+  decided: Of<'syncDecided'>,
+  packets: readonly QuorumPacket[],
+  server: Checked,
+  role: LeaderRole,
+  handler: LearnerHandler,
+): Broken {
+  const { sid: peer, peerZxid, learnerType } = handler;
+  const [first] = packets;
+  const { shared, later } = committedAround(first?.type === 'snap' ? first.zxid : peerZxid, server, role);
+  const isPromoted = learnerType === 'observer' && pendingAt(server)?.quorum.voters.includes(peer) === true;
+  const { lastProcessedZxid } = server.database;
+  const isRightMode =
+    first?.type === 'snap'
+      ? isPromoted || !fitsLog(decided, server, role, handler)
+      : first?.type === 'trunc'
+        ? isSoundCut(first.zxid, shared, later[0], handler) && (!isPromoted || peerZxid > lastProcessedZxid)
+        : (shared === peerZxid || counterOf(peerZxid) === 0 || peerZxid === lastProcessedZxid) && !isPromoted;
+  if (!isRightMode) return { guard: 'syncMode', peer };
+  const { outstanding } = role.proposals;
+  const open = learnerType === 'observer' ? [] : outstanding.map(({ record }) => record.zxid);
+  let [proposed, committed] = [0, 0];
+  for (const packet of packets) {
+    const isWrong =
+      (packet.type === 'proposal' &&
+        packet.record.zxid !== (later[proposed] ?? open[proposed - later.length])) ||
+      (packet.type === 'commit' && packet.zxid !== later[committed++]);
+    if (isWrong) return { guard: 'syncContent', peer };
+    if (packet.type === 'proposal') proposed++;
+  }
+  const isWhole = proposed === later.length + open.length && committed === later.length;
+  if (!isWhole || (packets.at(-1)?.type === 'newLeader') === (first?.type === 'snap'))
+    return { guard: 'syncContent', peer };
+  const stale = outstanding.find(({ acks }) => acks.includes(peer));
+  return stale === undefined ? null : { guard: 'ack', peer, zxid: stale.record.zxid };
+}
+
+/** @returns The last committed transaction up to `zxid`, and all later ones. */
+function committedAround(zxid: Zxid, { database }: Checked, { proposals }: LeaderRole) {
+  const { history } = database.tree;
+  const unapplied = proposals.toBeApplied.toJSON();
+  const later: Zxid[] = [];
+  for (let index = history.length + unapplied.length - 1; ; index--) {
+    const record = index < history.length ? history.at(index) : unapplied[index - history.length];
+    if (record === undefined || record.zxid <= zxid)
+      return { shared: record?.zxid ?? 0, later: later.reverse() };
+    later.push(record.zxid);
+  }
+}
+
+/** A TRUNC removes all that the leader has not committed, and nothing else. The learner must have the record at which it cuts. */
+const isSoundCut = (
+  cut: Zxid,
+  shared: Zxid,
+  next: Zxid | undefined,
+  { peerZxid, needsSnapshot }: LearnerHandler,
+): boolean =>
+  shared <= cut &&
+  cut < peerZxid &&
+  counterOf(peerZxid) > 0 &&
+  !needsSnapshot &&
+  epochOf(next ?? peerZxid) === epochOf(peerZxid);
+
+/** @returns Whether the transactions in the leader's memory are enough for a DIFF or a TRUNC. */
+function fitsLog(
+  { minCommittedLog, lastProcessedZxid }: Of<'syncDecided'>,
+  server: Checked,
+  role: LeaderRole,
+  handler: LearnerHandler,
+): boolean {
+  const { peerZxid } = handler;
+  if (peerZxid === lastProcessedZxid) return true;
+  if (minCommittedLog <= 0 || peerZxid < minCommittedLog) return false;
+  const { shared, later } = committedAround(peerZxid, server, role);
+  return shared === peerZxid || isSoundCut(shared, shared, later[0], handler);
+}

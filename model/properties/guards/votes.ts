@@ -1,0 +1,57 @@
+/** Which vote is the better one, and which votes a server answers. Source: `FastLeaderElection.totalOrderPredicate`, `WorkerReceiver.run`. */
+import { effectsIn } from '../../../sim/replay/lastCall.ts';
+import type { Envelope, Notification } from '../../server/message.ts';
+import { isSameVote, type Vote } from '../../server/vote.ts';
+import { canChangeMembers, pendingAt } from '../reference/quorums.ts';
+import type { Checked, Guards, Of, ZabCall } from './guard.ts';
+
+export const hasVote = ({ config, reconfig }: Checked, id: number): boolean =>
+  config.quorum.voters.includes(id) || reconfig.seen.quorum.voters.includes(id);
+
+export function beats({ config: { quorum } }: Checked, one: Vote, other: Vote | null): boolean {
+  const hasWeight =
+    quorum.kind === 'majority' ||
+    quorum.groups.some(({ members }) => members.some(({ sid, weight }) => sid === one.leader && weight > 0));
+  if (!hasWeight || other === null) return hasWeight;
+  return (one.peerEpoch - other.peerEpoch || one.zxid - other.zxid || one.leader - other.leader) > 0;
+}
+
+export const envelopeIn = ({ input }: ZabCall): Envelope => (input as { readonly item: Envelope }).item;
+
+export const voteGuards: Guards = {
+  watches: ['voteCompared', 'input receiver'],
+  judge({ kind, data }, server, call) {
+    if (kind !== 'voteCompared')
+      return isAnsweredRightly(server, call) ? null : { guard: 'answer', peer: envelopeIn(call).peer };
+    const { accepted, theirs, mine, decidedBy, from } = data as Of<typeof kind>;
+    const isRight = decidedBy === 'round' || accepted === beats(server, theirs, mine);
+    return isRight ? null : { guard: 'order', peer: from };
+  },
+};
+
+/** Two servers that answer each answer never stop. */
+function isAnsweredRightly(server: Checked, call: ZabCall): boolean {
+  // The vote was pushed out of its queue, has brought a configuration, or has ended a role.
+  if (effectsIn(call.outbox, 'observe').some(({ name }) => name !== 'notificationIgnored')) return true;
+  const { peer, notification } = envelopeIn(call);
+  const isLooking = server.role.kind === 'looking';
+  const isVoter = hasVote(server, peer);
+  const isOwed = !isVoter || (notification.state === 'LOOKING' && (!isLooking || lags(server, notification)));
+  const posts = effectsIn(call.outbox, 'post');
+  if (posts.length !== Number(isOwed) + Number(isLooking && isVoter)) return false;
+  if (!isOwed) return true;
+  const { vote, round, state } = (posts.at(-1) as { readonly payload: Envelope }).payload.notification;
+  const givesProposal = isLooking && (isVoter || canChangeMembers(server));
+  return (
+    isSameVote(vote, givesProposal ? server.proposal : server.currentVote.vote) &&
+    round === (isLooking || !isVoter ? server.logicalClock : server.currentVote.round) &&
+    (state === 'LOOKING') === isLooking
+  );
+}
+
+/** While a change is pending, a worse vote of the same round shows that its sender has missed the better one. */
+function lags(server: Checked, { round, vote }: Notification): boolean {
+  const { logicalClock, proposal } = server;
+  if (round !== logicalClock) return round < logicalClock;
+  return pendingAt(server) !== null && proposal !== null && beats(server, proposal, vote);
+}

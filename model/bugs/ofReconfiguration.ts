@@ -94,6 +94,13 @@ export const ofReconfiguration = {
     isOpen: true,
     profile: 'reconfig',
   },
+  'proposal-replaces-committed': {
+    title: 'a proposed configuration replaces a committed one',
+    sentence:
+      'A synchronising learner keeps a committed configuration only as pending, and forgets it when the leader proposes the next one. The learner can then lead without a quorum of the committed configuration.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
   'ZOOKEEPER-1699': {
     title: 'a leader stays without the new quorum',
     sentence:

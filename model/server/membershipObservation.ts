@@ -5,7 +5,7 @@ import { data, type Events, type ObservationOf, oneOf, serverId, transaction } f
 /** What brought a configuration. */
 const seenIn = ['proposal', 'newLeader', 'firstLeader'] as const;
 export type SeenIn = (typeof seenIn)[number];
-const activatedBy = ['commit', 'establishment', 'upToDate', 'notification'] as const;
+const activatedBy = ['commit', 'establishment', 'upToDate', 'notification', 'synchronization'] as const;
 export type ActivatedBy = (typeof activatedBy)[number];
 
 const version = transaction('the version of the configuration');

@@ -84,6 +84,8 @@ export type Notification = Extract<ZabMessage, { readonly type: 'notification' }
 const record = data<LogRecord>();
 /** The leader of a new configuration. With it, COMMIT and INFORM are COMMITANDACTIVATE and INFORMANDACTIVATE. */
 const designated = optional<number>();
+/** The leader's active configuration, in a packet that brings another. Not in ZooKeeper: the fix of `proposal-replaces-committed`. */
+const active = optional<Membership>();
 
 /** In the order of the protocol. Paper: CEPOCH, NEWEPOCH, ACK-E, NEWLEADER, ACK-LD, COMMIT-LD, PROPOSE, ACK, COMMIT. */
 export const quorumPackets = {
@@ -118,11 +120,14 @@ export const quorumPackets = {
   newLeader: {
     description:
       'NEWLEADER: the leader has sent its whole history, and asks the learner to store and acknowledge it.',
-    fields: { zxid: transaction('counter 0 of the new epoch'), membership },
+    fields: { zxid: transaction('counter 0 of the new epoch'), membership, active },
   },
   /** With its active one, which ZooKeeper does not send: see docs/reference/open-bugs.md. */
   upToDate: { description: 'UPTODATE: the learner may serve clients.', fields: { membership } },
-  proposal: { description: 'PROPOSAL: the leader asks a follower to log a transaction.', fields: { record } },
+  proposal: {
+    description: 'PROPOSAL: the leader asks a follower to log a transaction.',
+    fields: { record, active },
+  },
   ack: {
     description: 'ACK: the learner has logged a proposal, or has stored what NEWLEADER asks for.',
     fields: { zxid },

@@ -13,6 +13,9 @@ import type { ZabOutbox } from '../../server/vocabulary.ts';
 import { makeZxid } from '../../zxid.ts';
 import { noteProposal } from '../../server/roles/contacts.ts';
 import { hasHistory, type LearnerHandler } from '../../server/roles/leaderRole.ts';
+import type { Membership } from '../../configuration/membership.ts';
+import type { LogRecord } from '../../server/database/record.ts';
+import { isReconfig, membershipIn } from '../../znodes/requests/readMembership.ts';
 import { findHandler, leaderRole } from '../../server/roles/leaderState.ts';
 
 export function queuePacket({ connection }: LearnerHandler, packet: QuorumPacket, out: ZabOutbox): void {
@@ -54,5 +57,17 @@ export function newLeaderPacket(self: Server): PacketOf<'newLeader'> {
   const { seen } = self.reconfig;
   // Where reconfiguration is off, `see` does not keep the version that a leader gives its own list.
   const membership = seen.version === 0 && !keepsFiles(self) ? { ...seen, version: zxid } : seen;
-  return { type: 'newLeader', zxid, membership };
+  return { type: 'newLeader', zxid, membership, ...activeBeside(self, membership) };
+}
+
+export const proposalPacket = (self: Server, record: LogRecord): PacketOf<'proposal'> =>
+  isReconfig(record)
+    ? { type: 'proposal', record, ...activeBeside(self, membershipIn(record)) }
+    : { type: 'proposal', record };
+
+/** A learner has room for one pending configuration, so it must know the committed one before it sees another. */
+function activeBeside(self: Server, sent: Membership): { readonly active?: Membership } {
+  const active = self.config.membership;
+  const isOther = active.version > 0 && active.version !== sent.version;
+  return isOther && !isOn(self.config, 'proposal-replaces-committed') ? { active } : {};
 }

@@ -7,9 +7,9 @@
 import type { LogRecord } from '../../server/database/record.ts';
 import { activate, see, seesConfigurations } from '../membership/change.ts';
 import { storeActive } from '../membership/files.ts';
-import { asRead } from '../../configuration/membership.ts';
+import { asRead, hasSameMembers, type Membership } from '../../configuration/membership.ts';
 import { isReconfig, membershipIn } from '../../znodes/requests/readMembership.ts';
-import { setReconfig, type Waiter } from '../../server/roles/reconfigState.ts';
+import { pendingOf, setReconfig, type Waiter } from '../../server/roles/reconfigState.ts';
 import type { PacketOf, QuorumPacket } from '../../server/message.ts';
 import type { Server } from '../../server/server.ts';
 import { isOn } from '../../bugs/variants.ts';
@@ -27,18 +27,42 @@ function putBack(self: Server, packet: QuorumPacket): true {
   return true;
 }
 
-/** A `reconfig` is seen before it is logged. @returns Whether the packet was put back. */
-export const waitsToSeeProposal = (self: Server, packet: PacketOf<'proposal'>, out: ZabOutbox): boolean =>
-  isReconfig(packet.record) &&
-  see(self, asRead(membershipIn(packet.record)), 'proposal', LEARNER, out) &&
-  putBack(self, packet);
+/**
+ * A learner sees each configuration here. It first activates the leader's active one, if it has other members. ZooKeeper does that only at
+ * UPTODATE, and until then overwrites a committed configuration with the next: see docs/reference/open-bugs.md.
+ *
+ * @returns Whether the packet was put back, or the role has ended.
+ */
+function waitsToSee(
+  self: Server,
+  packet: PacketOf<'proposal' | 'newLeader'>,
+  sent: Membership,
+  out: ZabOutbox,
+): boolean {
+  const own = self.config.membership;
+  const { active = own } = packet;
+  if (active.version > own.version && !hasSameMembers(active, own)) {
+    const next = asRead(active);
+    if (storeActive(self, next, LEARNER, out)) return putBack(self, packet);
+    const activation = activate(self, next, 'synchronization', null, out) ? 'leaves' : 'stays';
+    if (!goesOnAfter(self, activation, out)) return true;
+  }
+  // An old `reconfig` in a DIFF does not show that the pending one has failed. Only NEWLEADER does.
+  const isOld = packet.type === 'proposal' && sent.version < (pendingOf(self)?.version ?? 0);
+  if (isOld && !isOn(self.config, 'proposal-replaces-committed')) return false;
+  return see(self, sent, packet.type, LEARNER, out) && putBack(self, packet);
+}
 
-/** NEWLEADER undoes a pending change that the leader has not seen. @returns Whether the packet was put back. */
+/** A `reconfig` is seen before it is logged. @returns As `waitsToSee`. */
+export const waitsToSeeProposal = (self: Server, packet: PacketOf<'proposal'>, out: ZabOutbox): boolean =>
+  isReconfig(packet.record) && waitsToSee(self, packet, asRead(membershipIn(packet.record)), out);
+
+/** NEWLEADER undoes a pending change that the leader has not seen. @returns As `waitsToSee`. */
 export function waitsToSeeNewLeader(self: Server, packet: PacketOf<'newLeader'>, out: ZabOutbox): boolean {
   if (!seesConfigurations(self)) return false;
   const offered = packet.membership === undefined ? self.config.membership : asRead(packet.membership);
   setReconfig(self, { offered });
-  return see(self, offered, 'newLeader', LEARNER, out) && putBack(self, packet);
+  return waitsToSee(self, packet, offered, out);
 }
 
 /** `waits`: the packet was put back. `leaves`: the change ends the role, which the caller does after its last use of it. */

@@ -5,7 +5,7 @@
  */
 import type { LogRecord } from '../../server/database/record.ts';
 import { leaderRole, editProposals } from '../../server/roles/leaderState.ts';
-import { queueItem } from '../leading/packetsToLearner.ts';
+import { proposalPacket, queueItem } from '../leading/packetsToLearner.ts';
 import { see } from '../membership/change.ts';
 import { isReconfig, membershipIn } from '../../znodes/requests/readMembership.ts';
 import { pendingOf, type Waiter } from '../../server/roles/reconfigState.ts';
@@ -52,7 +52,7 @@ function propose(self: Server, record: LogRecord, sender: Sender, out: ZabOutbox
   const joint = pending === null ? null : [self.config.quorum, pending.quorum];
   proposals.outstanding.push({ record, acks, joint, isLocal: sender === 'local' });
   out.observe({ kind: 'proposed', record, epoch: role.epoch });
-  const item: ZabItem = { type: 'packet', packet: { type: 'proposal', record } };
+  const item: ZabItem = { type: 'packet', packet: proposalPacket(self, record) };
   for (const handler of role.handlers)
     if (handler.isForwarding && handler.learnerType === 'participant') queueItem(handler, item, out);
   passToSyncProcessor(self, record, out);

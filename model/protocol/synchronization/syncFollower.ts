@@ -10,7 +10,7 @@ import type { LogRecord } from '../../server/database/record.ts';
 import { finishCommit } from '../leading/commit.ts';
 import type { LearnerHandler, Outstanding } from '../../server/roles/leaderRole.ts';
 import { dropLearner, handlerWith, leaderRole, editProposals } from '../../server/roles/leaderState.ts';
-import { newLeaderPacket, queuePacket } from '../leading/packetsToLearner.ts';
+import { newLeaderPacket, proposalPacket, queuePacket } from '../leading/packetsToLearner.ts';
 import { pendingOf } from '../../server/roles/reconfigState.ts';
 import type { Server } from '../../server/server.ts';
 import { snapshotBytes } from '../../server/database/sizes.ts';
@@ -116,11 +116,16 @@ function queueDecision(self: Server, handler: LearnerHandler, decision: SyncDeci
       queuePacket(handler, { type: 'snap', zxid, tree }, out);
       break;
   }
-  for (const record of decision.records) queueCommittedRecord(handler, record, out);
+  for (const record of decision.records) queueCommittedRecord(self, handler, record, out);
 }
 
-function queueCommittedRecord(handler: LearnerHandler, record: LogRecord, out: ZabOutbox): void {
-  queuePacket(handler, { type: 'proposal', record }, out);
+function queueCommittedRecord(
+  self: Server,
+  handler: LearnerHandler,
+  record: LogRecord,
+  out: ZabOutbox,
+): void {
+  queuePacket(handler, proposalPacket(self, record), out);
   queuePacket(handler, { type: 'commit', zxid: record.zxid }, out);
 }
 
@@ -135,12 +140,12 @@ function startForwarding(self: Server, handler: LearnerHandler, seen: Zxid, out:
   const { proposals } = leaderRole(self);
   if (proposals.lastProposed <= seen || isOn(self.config, 'ZOOKEEPER-962')) return 0;
   for (const record of proposals.toBeApplied.toJSON())
-    if (record.zxid > seen) queueCommittedRecord(handler, record, out);
+    if (record.zxid > seen) queueCommittedRecord(self, handler, record, out);
   if (handler.learnerType === 'observer') return 0;
   let outstanding = 0;
   for (const { record } of proposals.outstanding) {
     if (record.zxid <= seen) continue;
-    queuePacket(handler, { type: 'proposal', record }, out);
+    queuePacket(handler, proposalPacket(self, record), out);
     outstanding++;
   }
   return outstanding;

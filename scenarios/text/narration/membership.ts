@@ -18,6 +18,7 @@ const activatedBy: Readonly<Record<Seen<'configurationActivated'>['source'], str
   commit: '',
   establishment: ': both quorums have its history',
   upToDate: ', which it got from its leader',
+  synchronization: ', which it got from its leader',
   notification: ', which came with a vote',
 };
 

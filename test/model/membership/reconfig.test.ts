@@ -109,3 +109,36 @@ until: 2.21s`);
   expect(loadedWith('')).toMatchObject({ active: { version: 2 ** 32 }, pending: { version: 2 ** 32 + 4 } });
   expect(loadedWith('config-write-may-fail')).toMatchObject({ active: { version: 2 ** 32 }, pending: null });
 });
+
+it('proposal-replaces-committed: a learner keeps the committed configuration that came with a SNAP', () => {
+  const story = `zablab: 2
+ensemble: { servers: 2, spare: [3, 4], standaloneEnabled: false }
+network: { latency: 1ms }
+disk: { sync: 10ms }
+seed: "3"
+steps:
+  - { at: 0s, start: all }
+  - { at: 300ms, restart: 3 }
+  - { at: 300ms, reconfig: { add: [3], through: 2, by: 1 } }
+  - { at: 1s, kill: 2 }
+  - { at: 1.5s, reconfig: { add: [4], observers: [2], through: 3, by: 1 } }
+  - { at: 1.52s, restart: 3 }
+  - { at: 1.89s, restart: [2, 4] }
+  - { at: 1.89s, partition: [[1, 2], [3, 4]] }
+  - { at: 2s, partition: [[1], [2, 3, 4]] }
+  - { at: 2.11s, reconfig: { add: [2], remove: [1, 3, 4], through: 3, by: 1 } }
+  - { at: 2.13s, partition: [[1, 2, 4], [3]] }
+until: 13s`;
+  expect(brokenIn(story)).toEqual([]);
+  expect(brokenIn(`${story}\nbugs: as-released`)).toContain('configurations form a chain');
+});
+
+it('proposal-replaces-committed: also if the next change is pending when the learner joins', () => {
+  // 1 still counts as synchronised, so the leader accepts the second change without 2.
+  const story = readFileSync('scenarios/stories/openBugs/proposal-replaces-committed.yaml', 'utf8').replace(
+    '3.6s, letGo: two',
+    '4.3s, letGo: two',
+  );
+  expect(brokenIn(story)).toContain('nothing answered is lost');
+  expect(brokenIn(story.replace('[proposal-replaces-committed]', '[]'))).toEqual([]);
+});

@@ -17,6 +17,7 @@ const activatedBy: Readonly<Record<Seen<'configurationActivated'>['source'], str
   commit: '',
   establishment: '：新旧两个法定人数都已有它的历史',
   upToDate: '，该配置来自它的领导者',
+  synchronization: '，该配置来自它的领导者',
   notification: '，该配置随一张投票而来',
 };
 

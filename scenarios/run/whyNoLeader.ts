@@ -81,11 +81,12 @@ function obstacleOf(
   if (quorum === undefined) return { kind: 'noVoter' };
   const unit = quorum.kind === 'majority' ? 'voters' : 'groups';
   const measure = { needed: neededForQuorum(quorum), total: totalOfQuorum(quorum), unit } as const;
+  const voting = (ids: readonly ProcessId[]): readonly ProcessId[] => ids.filter((id) => isVoter(quorum, id));
   if (!able.some((one) => isQuorumOf(one, idsOf(able))))
-    return { kind: 'tooFew', servers: idsOf(able), measure };
+    return { kind: 'tooFew', servers: voting(idsOf(able)), measure };
   if (!able.some((one) => isQuorumOf(one, reachOf(one.id)))) {
     const [servers = []] = idsOf(able)
-      .map(reachOf)
+      .map((id) => voting(reachOf(id)))
       .toSorted((a, b) => b.length - a.length);
     return { kind: 'apart', servers, measure };
   }

@@ -3,7 +3,8 @@ import { type BroadcastObservation, counterOf, epochOf } from '../../../model/in
 import { assertNever, type ProcessId } from '../../../sim/index.ts';
 import { isWriteReported } from './asking.ts';
 import type { Weight } from './line.ts';
-import { measureOf, type Narration, type Narrated, notesOf } from './narration.ts';
+import { countAcks } from './counts.ts';
+import { type Narration, type Narrated, notesOf } from './narration.ts';
 
 export function narrateBroadcast(
   narration: Narration,
@@ -35,7 +36,7 @@ export function narrateBroadcast(
     }
     case 'ackCounted': {
       const { learner, zxid, voters } = observation;
-      const params = { server, learner, zxid, voters, ...measureOf(narration, server) };
+      const params = { server, learner, zxid, ...countAcks(narration, server, zxid, voters) };
       return ['detail', { id: 'line.ackCounted', params }];
     }
     case 'committed':
@@ -75,7 +76,7 @@ function committed(
     weightIf(isReported),
     {
       id: 'line.committed',
-      params: { server, zxid, voters, ...measureOf(narration, server), ...unsynced(narration) },
+      params: { server, zxid, ...countAcks(narration, server, zxid, voters), ...unsynced(narration) },
     },
   ];
 }

@@ -1,7 +1,8 @@
 /** Lines about discovery: which epoch, and which servers promised it. */
 import type { DiscoveryObservation } from '../../../model/index.ts';
 import { assertNever, type ProcessId } from '../../../sim/index.ts';
-import { measureOf, type Narration, type Narrated, notesOf } from './narration.ts';
+import { countSupport } from './counts.ts';
+import { type Narration, type Narrated, notesOf } from './narration.ts';
 
 export function narrateDiscovery(
   narration: Narration,
@@ -20,7 +21,7 @@ export function narrateDiscovery(
     case 'epochProposed': {
       const { epoch, voters } = observation;
       const highest = notesOf(narration, server).highestPromise;
-      const params = { ...measureOf(narration, server), server, epoch, voters, highest };
+      const params = { ...countSupport(narration, server, voters), server, epoch, highest };
       return ['key', { id: 'line.epochProposed', params }];
     }
     case 'epochAccepted': {
@@ -38,7 +39,10 @@ export function narrateDiscovery(
       const { epoch, voters } = observation;
       return [
         'key',
-        { id: 'line.epochEstablished', params: { ...measureOf(narration, server), server, epoch, voters } },
+        {
+          id: 'line.epochEstablished',
+          params: { ...countSupport(narration, server, voters), server, epoch },
+        },
       ];
     }
     default:

@@ -2,7 +2,8 @@
 import type { EndObservation, LifeObservation } from '../../../model/index.ts';
 import { assertNever, type ProcessId } from '../../../sim/index.ts';
 import type { Limit } from '../../text/narration/words.ts';
-import { measureOf, type Narration, type Narrated, notesOf } from './narration.ts';
+import { countRemaining } from './counts.ts';
+import { type Narration, type Narrated, notesOf } from './narration.ts';
 
 export function narrateLife(narration: Narration, server: ProcessId, observation: LifeObservation): Narrated {
   switch (observation.kind) {
@@ -35,7 +36,7 @@ export function narrateEnd(narration: Narration, server: ProcessId, observation:
         'key',
         {
           id: 'line.steppedDown',
-          params: { ...measureOf(narration, server), ...limit, server, epoch, reason, voters },
+          params: { ...countRemaining(narration, server, voters), ...limit, server, epoch, reason },
         },
       ];
     }

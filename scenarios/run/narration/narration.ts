@@ -1,10 +1,10 @@
 /** What a narration remembers between rows, mostly about each process. */
-import { type QuorumSystem, neededForQuorum, totalOfQuorum } from '../../../model/index.ts';
+import type { QuorumSystem } from '../../../model/index.ts';
 import type { Vote } from '../../../model/server/vote.ts';
 import { Backlog, type ProcessId, type SharedMap, type TraceRow } from '../../../sim/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import type { TellingMessage } from '../../text/tellingTypes.ts';
-import type { Measure, Tally } from '../../text/narration/words.ts';
+import type { Tally } from '../../text/narration/words.ts';
 import type { Weight } from './line.ts';
 import type { Asking } from './asking.ts';
 import type { Awaited } from './awaited.ts';
@@ -17,12 +17,19 @@ import type { Requests } from '../../../model/client/outcomes/requests.ts';
 /** The line for a row, without its time and place; null: none. */
 export type Narrated = readonly [Weight, TellingMessage] | null;
 
+/** During a change of members: the old voters and the new ones. */
+export type Quorums = readonly [QuorumSystem, QuorumSystem | null];
+
 /** Replaced, never edited. */
 export interface ServerNotes {
   /** Whose votes it counts, if its `zoo.cfg` is not that of the ensemble. */
   readonly quorum: QuorumSystem | null;
   /** The voters of its pending configuration. */
   readonly pending: QuorumSystem | null;
+  /** As a new leader: the voters of the configuration that it has just replaced. */
+  readonly previous?: QuorumSystem | undefined;
+  /** As a leader: its outstanding proposals from the time of a change. They need both quorums even after it. */
+  readonly joint?: readonly { readonly zxid: number; readonly quorums: Quorums }[] | undefined;
   /** Whether it has read its disk since its start. */
   readonly hasBooted: boolean;
   /** The last epoch that it has led; 0: none. */
@@ -117,10 +124,3 @@ export const notesOf = ({ notes }: Narration, process: ProcessId): ServerNotes =
 /** @returns Whose votes a server counts. */
 export const quorumOf = (narration: Narration, server: ProcessId): QuorumSystem =>
   notesOf(narration, server).quorum ?? narration.quorum;
-
-/** @returns What a quorum takes, as this server counts. */
-export function measureOf(narration: Narration, server: ProcessId): Measure {
-  const quorum = quorumOf(narration, server);
-  const unit = quorum.kind === 'majority' ? 'voters' : 'groups';
-  return { needed: neededForQuorum(quorum), total: totalOfQuorum(quorum), unit };
-}

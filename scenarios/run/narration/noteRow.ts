@@ -10,7 +10,8 @@ import { Backlog, type ProcessId, type TraceRow } from '../../../sim/index.ts';
 import type { Tally } from '../../text/narration/words.ts';
 import { answered, asked, commanded, failed, isWriteReported } from './asking.ts';
 import { afterAwaited } from './awaited.ts';
-import { isObservation, measureOf, type Narration, noNotes, type ServerNotes, notesOf } from './narration.ts';
+import { countSupport } from './counts.ts';
+import { isObservation, type Narration, noNotes, type ServerNotes, notesOf } from './narration.ts';
 import { afterOpening } from './opening.ts';
 import { startsSoon } from './opening.ts';
 import { startingWith } from './starting.ts';
@@ -80,7 +81,12 @@ function afterObservation(
     case 'configurationLoaded':
     case 'configurationSeen':
     case 'configurationActivated':
-      return { ...notes, quorum: observation.active.quorum, pending: observation.pending?.quorum ?? null };
+      return {
+        ...notes,
+        quorum: observation.active.quorum,
+        pending: observation.pending?.quorum ?? null,
+        previous: 'previous' in observation ? observation.previous.quorum : undefined,
+      };
     case 'leaderActive':
       return { ...notes, leads: observation.epoch };
     case 'roundStart':
@@ -109,7 +115,14 @@ function afterObservation(
     case 'backOff':
       return notes.isAsking ? notes : { ...notes, isAsking: true };
     case 'leaderStarts':
-      return { ...notes, highestPromise: observation.acceptedEpoch, emptyDiffs: [], acknowledged: [] };
+      return {
+        ...notes,
+        highestPromise: observation.acceptedEpoch,
+        emptyDiffs: [],
+        acknowledged: [],
+        previous: undefined,
+        joint: undefined,
+      };
     case 'learnerRegistered':
       return observation.acceptedEpoch > notes.highestPromise
         ? { ...notes, highestPromise: observation.acceptedEpoch }
@@ -121,10 +134,14 @@ function afterObservation(
     case 'newLeaderAccepted':
       return { ...notes, hasAccepted: true };
     case 'proposed':
-      return afterProposal(narration, notes, observation);
+      return afterProposal(narration, withJoint(notes, observation.record.zxid), observation);
     case 'committed':
-      return notes.proposals.includes(observation.zxid)
-        ? { ...notes, proposals: notes.proposals.filter((zxid) => zxid !== observation.zxid) }
+      return notes.proposals.includes(observation.zxid) || notes.joint?.[0] !== undefined
+        ? {
+            ...notes,
+            proposals: notes.proposals.filter((zxid) => zxid !== observation.zxid),
+            joint: notes.joint?.filter(({ zxid }) => zxid !== observation.zxid),
+          }
         : notes;
     default:
       return notes;
@@ -142,6 +159,12 @@ function syncDecided(
     emptyDiffs: isEmpty ? [...others, learner] : others,
     acknowledged: notes.acknowledged.filter((one) => one !== learner),
   };
+}
+
+function withJoint(notes: ServerNotes, zxid: number): ServerNotes {
+  const { quorum, pending, joint } = notes;
+  if (quorum === null || pending === null) return notes;
+  return { ...notes, joint: [...(joint ?? []), { zxid, quorums: [quorum, pending] }] };
 }
 
 function afterProposal(
@@ -164,10 +187,10 @@ function changesSession(txn: Txn): boolean {
 
 export function tallyOf(
   narration: Narration,
-  { vote, voters, needed }: Extract<ZabObservation, { kind: 'quorumSeen' }>,
+  { vote, voters }: Extract<ZabObservation, { kind: 'quorumSeen' }>,
   server: ProcessId,
 ): Tally {
-  return { ...measureOf(narration, server), leader: vote.leader, voters, needed };
+  return { ...countSupport(narration, server, voters), leader: vote.leader };
 }
 
 /** Notes that lines about several processes need. */

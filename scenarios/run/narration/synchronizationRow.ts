@@ -1,7 +1,8 @@
 /** Lines about synchronisation: how each learner catches up, and what it loses. */
 import type { SynchronizationObservation } from '../../../model/index.ts';
 import { assertNever, type ProcessId } from '../../../sim/index.ts';
-import { measureOf, type Narration, type Narrated, notesOf } from './narration.ts';
+import { countEstablishing } from './counts.ts';
+import { type Narration, type Narrated, notesOf } from './narration.ts';
 import { isKnownCommitted, isProposedHere } from './noteRow.ts';
 
 export function narrateSynchronization(
@@ -43,10 +44,9 @@ export function narrateSynchronization(
       const { joining, ofLargerId } = narration.opening;
       const isForItsId = joining.includes(server) && ofLargerId.includes(server);
       const params = {
-        ...measureOf(narration, server),
+        ...countEstablishing(narration, server, voters),
         server,
         epoch,
-        voters,
         zxid,
         historyLength,
         tookMs,

@@ -1,7 +1,7 @@
 /** How servers start, and how their roles end: English. */
 import { count, list } from '../format.ts';
 import { who } from './party.ts';
-import { measure, names } from './phrases.ts';
+import { inBoth, measure, names } from './phrases.ts';
 import {
   type Counted,
   type Limit,
@@ -56,7 +56,7 @@ const missing: Readonly<Partial<Record<StepDown, string>>> = {
 /** `(2 of 5 including itself; 3 needed)`. */
 const tooFew = (counted: Counted, besides: number): string =>
   counted.unit === 'voters'
-    ? `(${besides + 1} of ${counted.total} including itself; ${counted.needed} needed)`
+    ? `(${counted.count ?? besides + 1} of ${counted.total}${(counted.count ?? besides + 1) > besides ? ' including itself' : ' voters'}; ${counted.needed} needed)`
     : `(${measure(counted)}, itself included)`;
 
 /** A time limit with the setting that it comes from: `20s (initLimit)`. */
@@ -81,7 +81,7 @@ export const lifeInEnglish = {
   'line.steppedDown': (p: { server: number; epoch: number; reason: StepDown } & Limit & Counted) => {
     const rest = others(p.voters, p.server);
     const only = rest.length === 0 ? 'no other server' : `only ${names(rest)}`;
-    const enough = tooFew(p, rest.length);
+    const enough = p.joint === undefined ? tooFew(p, rest.length) : inBoth(p.joint, 'with itself, ');
     const stepsDown = `${p.server} steps down as leader of epoch ${p.epoch}`;
     switch (p.reason) {
       case 'notSufficientFollowers':

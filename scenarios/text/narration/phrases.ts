@@ -8,6 +8,7 @@ import {
   isTooFew,
   type Measure,
   rangeOf,
+  type Share,
   type Txn,
   valueText,
 } from './words.ts';
@@ -18,19 +19,31 @@ export const measure = (measured: Measure): string =>
     ? 'more than half of the weight needed'
     : `${measured.needed} of ${measured.total}${measured.unit === 'groups' ? ' groups' : ''} needed`;
 
+function standing(one: Share): string {
+  const isQuorum = one.count >= one.needed;
+  if (isByWeight(one)) return `${isQuorum ? 'a' : 'no'} quorum by weight`;
+  return `${one.count} of ${one.total}${one.unit === 'groups' ? ' groups' : ''}, ${isQuorum ? 'a quorum' : `${one.needed} needed`}`;
+}
+
+/** `(old voters: 2 of 3, a quorum; new voters: 1 of 3, 2 needed)`. */
+export const inBoth = ([old, next]: readonly [Share, Share], prefix = ''): string =>
+  `(${prefix}old voters: ${standing(old)}; new voters: ${standing(next)})`;
+
 /** After the names of the servers that are a quorum: `(3 of 5, a quorum)`. */
 export function asQuorum(counted: Counted): string {
+  if (counted.joint !== undefined) return inBoth(counted.joint);
   if (isByWeight(counted)) return '(a quorum by weight)';
   if (counted.unit === 'groups') return `(a quorum; ${measure(counted)})`;
-  const share = `${counted.voters.length} of ${counted.total}`;
+  const share = `${counted.count ?? counted.voters.length} of ${counted.total}`;
   return isTooFew(counted) ? `(${share}, which a bug accepts as a quorum)` : `(${share}, a quorum)`;
 }
 
 /** After the names of the servers counted so far: `(3 of 5, a quorum)`, `(2 of 5; 3 needed)`. */
 export const soFar = (counted: Counted): string => {
+  if (counted.joint !== undefined) return inBoth(counted.joint);
   if (counted.unit === 'groups') return `(${measure(counted)})`;
   return isTooFew(counted)
-    ? `(${counted.voters.length} of ${counted.total}; ${counted.needed} needed)`
+    ? `(${counted.count ?? counted.voters.length} of ${counted.total}; ${counted.needed} needed)`
     : asQuorum(counted);
 };
 

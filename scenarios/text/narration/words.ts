@@ -23,9 +23,18 @@ export interface Measure {
   readonly unit: 'voters' | 'groups';
 }
 
+/** How far some servers get in one configuration. */
+export interface Share extends Measure {
+  readonly count: number;
+}
+
 /** Servers that were counted, and what a quorum takes. */
 export interface Counted extends Measure {
   readonly voters: readonly number[];
+  /** Without the servers that have no vote; absent: all have one. */
+  readonly count?: number;
+  /** During a change of members: in the old configuration and in the new one. */
+  readonly joint?: readonly [Share, Share];
 }
 
 /** How long a server waited, and the setting that says so. */
@@ -44,8 +53,8 @@ export interface Tally extends Counted {
 export const isByWeight = ({ total, unit }: Measure): boolean => unit === 'groups' && total === 1;
 
 /** A variant may accept fewer servers than a quorum has. */
-export const isTooFew = ({ voters, needed, unit }: Counted): boolean =>
-  unit === 'voters' && voters.length < needed;
+export const isTooFew = ({ voters, count = voters.length, needed, unit }: Counted): boolean =>
+  unit === 'voters' && count < needed;
 
 export const isSameLeader = (server: number, vote: Pick<Vote, 'leader'>): boolean => vote.leader === server;
 

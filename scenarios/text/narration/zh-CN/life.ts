@@ -1,7 +1,7 @@
 /** How servers start, and how their roles end: Chinese. */
 import type { Translation } from '../../catalogue.ts';
 import { who } from './party.ts';
-import { measure, names } from './phrases.ts';
+import { inBoth, measure, names } from './phrases.ts';
 import type { lifeInEnglish } from '../life.ts';
 import { type Counted, type Limit, ms, type Observation, others, zxid } from '../words.ts';
 
@@ -44,7 +44,7 @@ const missing: Readonly<Partial<Record<Observation<'steppedDown'>['reason'], str
 /** `（连同自己，5 台中的 2 台，需 3 台）`. */
 const tooFew = (counted: Counted, besides: number): string =>
   counted.unit === 'voters'
-    ? `（连同自己，${counted.total} 台中的 ${besides + 1} 台，需 ${counted.needed} 台）`
+    ? `（${(counted.count ?? besides + 1) > besides ? '连同自己' : '只计投票者'}，${counted.total} 台中的 ${counted.count ?? besides + 1} 台，需 ${counted.needed} 台）`
     : `（连同自己，${measure(counted)}）`;
 
 /** A time limit with the setting that it comes from: `20s（initLimit）`. */
@@ -68,7 +68,7 @@ export const lifeInChinese: Translation<typeof lifeInEnglish> = {
   'line.steppedDown': (p) => {
     const rest = others(p.voters, p.server);
     const who = rest.length === 0 ? '没有其他服务器' : `只有 ${names(rest)} `;
-    const enough = tooFew(p, rest.length);
+    const enough = p.joint === undefined ? tooFew(p, rest.length) : inBoth(p.joint, '连同自己，');
     switch (p.reason) {
       case 'notSufficientFollowers':
         return `服务器 ${p.server} 卸任纪元 ${p.epoch} 的领导者：${rest.length === 0 ? '没有其他服务器应答' : `只有 ${names(rest)} 还应答`}${enough}`;

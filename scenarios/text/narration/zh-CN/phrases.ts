@@ -8,6 +8,7 @@ import {
   isTooFew,
   type Measure,
   rangeOf,
+  type Share,
   type Txn,
   valueText,
 } from '../words.ts';
@@ -22,10 +23,21 @@ export function measure(measured: Measure): string {
   return `${total} ${one}中需 ${needed} ${one}`;
 }
 
-const share = ({ voters, total }: Counted): string => `${total} 台中的 ${voters.length} 台`;
+const share = ({ voters, count = voters.length, total }: Counted): string => `${total} 台中的 ${count} 台`;
+
+function standing(one: Share): string {
+  const isQuorum = one.count >= one.needed;
+  if (isByWeight(one)) return `按权重${isQuorum ? '' : '未'}达到法定人数`;
+  const unit = one.unit === 'voters' ? '台' : '组';
+  return `${one.total} ${unit}中的 ${one.count} ${unit}，${isQuorum ? '达到法定人数' : `需 ${one.needed} ${unit}`}`;
+}
+
+export const inBoth = ([old, next]: readonly [Share, Share], prefix = ''): string =>
+  `（${prefix}旧投票者：${standing(old)}；新投票者：${standing(next)}）`;
 
 /** After the names of the servers that are a quorum: `（5 台中的 3 台，达到法定人数）`. */
 export function asQuorum(counted: Counted): string {
+  if (counted.joint !== undefined) return inBoth(counted.joint);
   if (isByWeight(counted)) return '（按权重达到法定人数）';
   if (counted.unit === 'groups') return `（达到法定人数：${measure(counted)}）`;
   return `（${share(counted)}，${isTooFew(counted) ? '被缺陷当作法定人数' : '达到法定人数'}）`;
@@ -33,6 +45,7 @@ export function asQuorum(counted: Counted): string {
 
 /** After the names of the servers counted so far. */
 export function soFar(counted: Counted): string {
+  if (counted.joint !== undefined) return inBoth(counted.joint);
   if (counted.unit === 'groups') return `（${measure(counted)}）`;
   return isTooFew(counted) ? `（${share(counted)}，需 ${counted.needed} 台）` : asQuorum(counted);
 }

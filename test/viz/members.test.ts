@@ -8,6 +8,7 @@ import { verdictOf } from '../../viz/picture/verdict.ts';
 import { clusterInEnglish } from '../../viz/words/picture.ts';
 import { timeAt } from '../../viz/trace/columns.ts';
 import { hasOutageAt, leadershipAt } from '../../viz/trace/leadership.ts';
+import { standingOfSide } from '../../viz/trace/members.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 
 const { words } = await loadSpeech('en', true);
@@ -101,4 +102,16 @@ it('a change is labelled in the logs', () => {
 
 it('a run without a change draws no members', () => {
   expect(replayOfStory('one-write').summary.show.layers).not.toContain('members');
+});
+
+it('a side that lacks the pending quorum is counted by the pending voters', () => {
+  const row = Array.from({ length: replay.columns.length }, (_, i) =>
+    timeAt(replay.columns, i),
+  ).findLastIndex((us) => us <= 3.5e6);
+  const { servers } = replay.store.stateAfter(row);
+  expect(standingOfSide([2, 3], servers, replay.summary.cast.config)).toEqual({
+    running: 2,
+    total: 5,
+    hasQuorum: false,
+  });
 });

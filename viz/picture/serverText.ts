@@ -11,7 +11,6 @@ import { ballotCastBy, lookOf, type ServerView, standingOf } from '../trace/serv
 import { tallyOf } from '../trace/tally.ts';
 import type { Words } from '../words/words.ts';
 import { outcomeOf } from '../trace/outcome.ts';
-import { configOf } from '../trace/members.ts';
 
 /** @returns By the numbers of the processes. */
 export function processNames({ state, replay, i }: Shown, words: Words): ReadonlyMap<ProcessId, string> {
@@ -45,7 +44,7 @@ function serverName(
 ): string {
   const { id, isUp, isLeaving, isStandalone, phase, state, voters, facts } = server;
   const { memory } = facts;
-  const { quorum } = configOf(server, config);
+  const all = (server.decidedBy ?? config.quorum).voters;
   const { epoch, zxid } = positionOf(server);
   const isLooking = state === 'LOOKING' && !isStandalone;
   const isOnItsWay = isUp && (phase === 'discovery' || phase === 'synchronization');
@@ -61,7 +60,9 @@ function serverName(
     votesFor: isLooking ? (ballotCastBy(server)?.leader ?? null) : null,
     tally: isLooking ? tallyOf(server, config) : null,
     electedBy:
-      state === 'LEADING' && voters !== null ? { count: voters.length, total: quorum.voters.length } : null,
+      state === 'LEADING' && voters !== null
+        ? { count: all.filter((one) => voters.includes(one)).length, total: all.length }
+        : null,
     troubles: facts.disk.map((trouble) => words.disks[trouble]),
   });
 }

@@ -4,7 +4,7 @@ import type { Cast, ClusterState } from '../trace/clusterState.ts';
 import { type LeaderNow, leadersIn } from '../trace/leaders.ts';
 import type { Leadership } from '../trace/leadership.ts';
 import { ballotCastBy, lookOf, type ServerView } from '../trace/serverView.ts';
-import { configIn, configOf, type QuorumConfig } from '../trace/members.ts';
+import { configIn, configOf, decidingConfig, type QuorumConfig } from '../trace/members.ts';
 import { type Measure, measureOf, tallyOf } from '../trace/tally.ts';
 import type { Words } from '../words/words.ts';
 
@@ -48,7 +48,7 @@ export function verdictOf(
   const isBereft = lastLeader !== null && state.servers.every((server) => server.state !== 'LOOKING');
   const hasBegun = state.servers.some(({ lives }) => lives > 0);
   const headline = lastLeader !== null ? words.ledLast : hasBegun ? words.noLeader : words.beforeAll;
-  const votes = electionText(state, cast.config, measure, words) ?? words.noVotes(measure);
+  const votes = electionText(state, cast.config, words) ?? words.noVotes(measure);
   return noLeader(headline, isBereft ? words.ledUntilNow({ leader: lastLeader, ...measure }) : votes);
 }
 
@@ -133,12 +133,7 @@ function leaderVerdict(
 }
 
 /** @returns Who votes for the candidate with the most votes, and how many of these votes one server has counted so far. */
-function electionText(
-  { servers }: ClusterState,
-  config: QuorumConfig,
-  measure: Measure,
-  words: Words,
-): string | null {
+function electionText({ servers }: ClusterState, config: QuorumConfig, words: Words): string | null {
   const ballots = servers.flatMap((server) => {
     const vote = server.isUp && server.state === 'LOOKING' ? ballotCastBy(server) : null;
     return vote === null ? [] : [{ server, candidate: vote.leader }];
@@ -151,5 +146,16 @@ function electionText(
   if (candidate === undefined) return null;
   const voters = votersFor(candidate);
   const counted = Math.max(...voters.map((server) => tallyOf(server, config)?.count ?? 0));
-  return words.mostVotes({ candidate, voters: voters.map(({ id }) => id), counted, ...measure });
+  const ids = voters.map(({ id }) => id);
+  const deciding = decidingConfig(
+    servers.find(({ id }) => id === candidate),
+    config,
+    ids,
+  );
+  return words.mostVotes({
+    candidate,
+    voters: ids.filter((id) => deciding.quorum.voters.includes(id)),
+    counted,
+    ...measureOf(deciding),
+  });
 }

@@ -99,7 +99,13 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
     case 'steppedDown':
       return change({ isServing: false, isLeaving: true, supporters: null });
     case 'stateChanged':
-      return withElection(change(afterDecision(row.data)), row);
+      return withElection(
+        withServer(before, node, ({ members }) => ({
+          ...afterDecision(row.data),
+          decidedBy: members?.active.quorum,
+        })),
+        row,
+      );
     case 'timerSet':
     case 'timerFire':
     case 'timerCancel':

@@ -34,6 +34,16 @@ export function hasPendingQuorum(server: Member | undefined, ids: readonly Proce
   return pending === null || containsQuorum(pending.quorum, ids);
 }
 
+/** @returns The configuration by which to count these servers: the pending one if they are no quorum of it, else the active one. */
+export function decidingConfig(
+  server: Member | undefined,
+  usual: QuorumConfig,
+  ids: readonly ProcessId[],
+): QuorumConfig {
+  const quorum = server?.members?.pending?.quorum;
+  return quorum === undefined || containsQuorum(quorum, ids) ? configOf(server, usual) : { ...usual, quorum };
+}
+
 export interface SideStanding {
   /** Voters that run, and those of the whole ensemble. */
   readonly running: number;
@@ -51,9 +61,9 @@ export function standingOfSide(
 ): SideStanding {
   const own = servers.filter(({ id }) => side.includes(id));
   const reference = referenceAmong(own) ?? referenceAmong(servers);
-  const config = configOf(reference, usual);
-  const { voters } = config.quorum;
   const up = own.filter(({ isUp }) => isUp).map(({ id }) => id);
+  const config = decidingConfig(reference, usual, up);
+  const { voters } = config.quorum;
   const running = up.filter((id) => voters.includes(id));
   const hasQuorum = isQuorumOf({ config }, running) && hasPendingQuorum(reference, up);
   const sum = (ids: readonly ProcessId[]): number =>

@@ -44,6 +44,8 @@ export interface ServerView {
   readonly heard: readonly HeardVote[];
   /** Whose votes decided, once it has decided; the tally until then is counted from `heard`. */
   readonly voters: readonly ProcessId[] | null;
+  /** The voters of its active configuration at that decision; absent: those of the story. */
+  readonly decidedBy?: Membership['quorum'] | undefined;
   /** It has a quorum and waits a little for a better vote. */
   readonly isFinalizing: boolean;
   readonly timers: readonly TimerView[];

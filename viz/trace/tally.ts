@@ -1,25 +1,29 @@
 /** How many votes a server has counted, and how many make a quorum, by the rules of the model. */
-import { countTowardsQuorum, isSameVote, neededForQuorum } from '../../model/index.ts';
+import { countTowardsQuorum, isSameVote, neededForQuorum, totalOfQuorum } from '../../model/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { isQuorumOf } from '../../model/protocol/leading/acknowledgements.ts';
 import { isOn } from '../../model/bugs/variants.ts';
 import { ballotCastBy, type ServerView } from './serverView.ts';
-import { configOf, type QuorumConfig } from './members.ts';
+import { decidingConfig, type QuorumConfig } from './members.ts';
 
 export interface Tally {
   readonly voters: readonly ProcessId[];
   readonly count: number;
   readonly needed: number;
+  readonly quorum: QuorumConfig['quorum'];
 }
 
 /** @returns Null for a server that counts nothing: it is down, observes, or has just begun. */
 export function tallyOf(server: ServerView, usual: QuorumConfig): Tally | null {
-  const { quorum, variants } = configOf(server, usual);
   const { isUp, isObserver, state, vote, heard, voters } = server;
   if (!isUp || isObserver || state === null || vote === null) return null;
   const agreeing = voters ?? heard.filter((other) => isSameVote(other.vote, vote)).map(({ from }) => from);
+  const { quorum, variants } =
+    voters === null
+      ? decidingConfig(server, usual, agreeing)
+      : { ...usual, quorum: server.decidedBy ?? usual.quorum };
   const needed = neededForQuorum(quorum) - (isOn({ variants }, 'half-is-a-quorum') ? 1 : 0);
-  return { voters: agreeing, count: countTowardsQuorum(quorum, agreeing), needed };
+  return { voters: agreeing, count: countTowardsQuorum(quorum, agreeing), needed, quorum };
 }
 
 /** What a quorum takes: voters, or groups of them. */
@@ -32,7 +36,7 @@ export interface Measure {
 export function measureOf(config: QuorumConfig): Measure {
   const { quorum } = config;
   if (quorum.kind === 'hierarchical')
-    return { needed: neededForQuorum(quorum), total: quorum.groups.length, unit: 'groups' };
+    return { needed: neededForQuorum(quorum), total: totalOfQuorum(quorum), unit: 'groups' };
   const { voters } = quorum;
   const needed = voters.findIndex((_, index) => isQuorumOf({ config }, voters.slice(0, index + 1))) + 1;
   return { needed, total: voters.length, unit: 'voters' };

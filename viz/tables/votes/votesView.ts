@@ -11,7 +11,7 @@ import {
   type OutsideVote,
   type ServerView,
 } from '../../trace/serverView.ts';
-import { configOf, type QuorumConfig } from '../../trace/members.ts';
+import type { QuorumConfig } from '../../trace/members.ts';
 import { tallyOf } from '../../trace/tally.ts';
 
 export interface VotesView {
@@ -101,10 +101,9 @@ function rowOf(server: ServerView, config: QuorumConfig): VoteRow {
 }
 
 function tallyShown(server: ServerView, config: QuorumConfig): TallyShown | null {
-  const { quorum } = configOf(server, config);
   const tally = tallyOf(server, config);
   if (tally === null) return null;
-  const { voters, count, needed } = tally;
+  const { voters, count, needed, quorum } = tally;
   const groups =
     quorum.kind === 'majority'
       ? []

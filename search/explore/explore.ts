@@ -1,6 +1,8 @@
 /** Searches every order from the end of a story, and turns what breaks into a story. */
 import { digestOf, type ProcessId } from '../../sim/index.ts';
 import { Branch, noteSeen, watch } from '../../sim/choices/branch.ts';
+import { type Fault, hindranceOf } from '../../sim/faults/fault.ts';
+import { allInForce } from '../../sim/faults/inForce.ts';
 import { asScenario, type PlainStory } from '../../scenarios/story/authored/plainStory.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { isService } from '../../scenarios/story/resolve/clients.ts';
@@ -31,6 +33,11 @@ const HASHES_VERSION = 3;
 /** Sessions count pings and keep times, so no state comes again, and a search without a limit would never end. */
 const SESSIONS_WITHIN_US = 10_000_000;
 
+/** The host of a killed server refuses connections, so nothing piles up. Latencies play no part in a search. */
+const keepsWaiting = (fault: Fault): boolean =>
+  fault.kind === 'hang' ||
+  (fault.kind !== 'kill' && !['nothing', 'speed', 'data'].includes(hindranceOf(fault)));
+
 const optionRules: OptionRules<Omit<SearchOptions, 'cast' | 'budget'>> = {
   waitingMax: isLimit(0),
   withinUs: ['0, 1, 2 … | null', (value) => value === null || isLimit(0)[1](value)],
@@ -40,6 +47,8 @@ const optionRules: OptionRules<Omit<SearchOptions, 'cast' | 'budget'>> = {
 export class Exploration {
   /** How much virtual time may pass; null: any. */
   readonly withinUs: number | null;
+  /** Whether a fault can leave servers waiting for ever. Each of their retries is a new state, so only `withinUs` ends the search. */
+  readonly hasEndlessFault: boolean;
   readonly search: Search;
   /** How many faults, repairs and requests of the story had not happened by its end. The search drops them. */
   readonly stepsDropped: number;
@@ -65,6 +74,10 @@ export class Exploration {
     this.stepsDropped = stepsDropped + endsAfter(this.story, this.resolved);
     const client = clientProcess({ servers }, 1);
     this.cast = { servers, client, through: usedBy(client, root, servers) };
+    this.hasEndlessFault =
+      bound.partitions > 0 ||
+      bound.powerFailures > 0 ||
+      allInForce(root.world.states()).some(({ fault }) => keepsWaiting(fault));
     const hasSessions = story.steps.some(isService) || story.recorded !== undefined;
     this.withinUs = options.withinUs ?? (hasSessions ? SESSIONS_WITHIN_US : null);
     this.search = new Search(root, {

@@ -18,13 +18,13 @@ export const exploreCommand = {
     bound: valued(
       'LIST',
       'crashes=1,writes=1',
-      'how many faults and writes to add at most, as in crashes=1,writes=1 (default: writes=1)',
+      'how many faults and writes to add at most, as in crashes=1,writes=1 (default: writes=1). Faults are practical for two servers; with three, even one crash takes millions of states',
     ),
     until: { ...storyOptions.until, text: 'stop the story at this virtual time, and explore from there' },
     within: valued(
       'TIME',
       '10s',
-      'explore at most this much virtual time (default: 10s for stories with znodes, otherwise no limit)',
+      'explore at most this much virtual time (default: 10s for stories with znodes; 20s with a partition, a power failure or another fault that keeps servers waiting; otherwise no limit)',
     ),
     states: valued('N', '5000000', 'stop after this many states (default: 1000000)', {
       read: integer(1, 100_000_000),

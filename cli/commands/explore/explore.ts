@@ -40,6 +40,8 @@ import { warnOfFormat } from '../../files/oldFormat.ts';
 type ExploreOptions = OptionsOf<typeof exploreCommand>;
 
 const DEFAULT_BOUND = 'writes=1';
+/** Twice the default of syncLimit: time to notice a fault, and to elect another leader. */
+const FAULTS_WITHIN_US = 20_000_000;
 const STATES = 1_000_000;
 /** Each state that waits in a search by levels keeps its world, of about 20 kB. */
 const WAITING_MAX = 50_000;
@@ -57,7 +59,7 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
   const saved = options.save === undefined ? null : new SearchFile(options.save, io);
   await tuneEngine('exploration');
   // Into the depth is fastest. If that finds something, a search by levels finds the shortest way there.
-  const deep = new Exploration(story, bound, { waitingMax: 0, withinUs: withinOf(options.within) });
+  const deep = depthFirst(story, bound, withinOf(options.within), saved);
   saved?.resume(deep);
   const isInterrupted = await searchAll(deep, statesMax, context).catch((error: unknown) => {
     throw saved === null ? error : saved.blame(error);
@@ -99,6 +101,18 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
     printJson({ ...documentOf(explored), ...verdictFields(account, context), otherBuilds }, context);
   else io.stdout.write(`${exploredLines(explored, options, context).join('\n')}\n`);
   return isInterrupted && explored.found === null ? EXIT.interrupted : exitCodeOf(account);
+}
+
+/** A search that would never end gets a time limit, unless it continues one that was saved without a limit. */
+function depthFirst(
+  story: Scenario,
+  bound: Bound,
+  withinUs: number | null,
+  saved: SearchFile | null,
+): Exploration {
+  const asked = new Exploration(story, bound, { waitingMax: 0, withinUs });
+  if (asked.withinUs !== null || !asked.hasEndlessFault || saved?.holds(asked) === true) return asked;
+  return new Exploration(story, bound, { waitingMax: 0, withinUs: FAULTS_WITHIN_US });
 }
 
 const verdictFields = (account: Account, { language }: Context): object => ({

@@ -44,6 +44,13 @@ export class SearchFile {
     this.existing = existsSync(resolve(directory, shown)) ? openFile(shown, ['search'], { directory }) : null;
   }
 
+  holds({ identity }: Exploration): boolean {
+    return (
+      this.existing !== null &&
+      readWith(this.existing, (bytes) => this.read(bytes)).saved.identity === identity
+    );
+  }
+
   /** Continues where the search in the file ended, if there is one. */
   resume({ identity, search }: Exploration): void {
     if (this.existing === null) return;

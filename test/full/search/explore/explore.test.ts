@@ -1,5 +1,5 @@
 /** Searches through every order, small enough to count. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
@@ -265,6 +265,26 @@ describe('zablab explore', () => {
     expect((await search()).out).toMatch(/within=10s\n.*\ncomplete for this bound/);
     expect((await search('--within', '1h')).code).toBe(3);
     expect((await search('--within', 'soon')).code).toBe(2);
+  });
+
+  it.each([
+    ['partitions=1', '', 20_000_000],
+    ['powerFailures=1', '', 20_000_000],
+    ['writes=1', ', { at: 900ms, pause: 1 }', 20_000_000],
+    ['writes=1', ', { at: 900ms, hang: 1 }', 20_000_000],
+    ['writes=0', ', { at: 900ms, cut: [1, 2] }', 20_000_000],
+    ['writes=0', ', { at: 900ms, powerOff: 1 }', 20_000_000],
+    ['writes=0', ', { at: 900ms, cut: [1, 2], for: 10ms }', null],
+    ['crashes=1', '', null],
+  ])('ends with %s%s', { timeout: 120_000 }, async (bound, step, withinUs) => {
+    const directory = mkdtempSync(join(tmpdir(), 'zablab-explore-'));
+    const story = `zablab: 3\nensemble: { servers: 2 }\nsteps: [{ at: 0s, start: all }${step}]\nuntil: 1s`;
+    writeFileSync(join(directory, 'two.yaml'), story);
+    const { out } = await zablab(['explore', 'two.yaml', '--bound', bound, '--states', '100000', '--json'], {
+      directory,
+    });
+    rmSync(directory, { recursive: true });
+    expect(JSON.parse(out)).toMatchObject({ complete: true, withinUs });
   });
 
   it('names what is wrong with a bound', async () => {

@@ -62,3 +62,28 @@ jobs:
           minutes=$((($(date +%s) - BEGAN) / 60))
           echo "This part took $minutes of 90 minutes." | tee -a "$GITHUB_STEP_SUMMARY"
           if [ "$minutes" -ge 45 ]; then echo "::warning::This part takes over half of its limit: add a shard."; fi
+
+  # With all bugs off, no search may find anything. One worker, so that 15 minutes are about 15 CPU minutes.
+  harm:
+    needs: seed
+    strategy:
+      fail-fast: false
+      matrix:
+        harm: [split-brain, lost-write, different-data, outage]
+    runs-on: ubuntu-latest
+    timeout-minutes: 40
+    env:
+      SEED: ${{ needs.seed.outputs.seed }}
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: node dist/bin/main.cjs fuzz --find ${{ matrix.harm }} --bugs fixed --seed "$SEED" --for 15m --workers 1
+      - if: ${{ failure() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: failures-${{ matrix.harm }}
+          path: zablab-failures

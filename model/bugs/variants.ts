@@ -16,10 +16,7 @@ export type Variants = { readonly [Name in VariantName]?: true };
 export const isOn = (context: { readonly variants: Variants }, name: VariantName): boolean =>
   context.variants !== NONE && context.variants[name] === true;
 
-/** @returns Whether no other variant than this one is on. */
-export function hasOnly({ variants }: { readonly variants: Variants }, name: VariantName): boolean {
-  return variants === NONE || (variants[name] === true && Object.keys(variants).length === 1);
-}
+export const isAnyOn = (context: { readonly variants: Variants }): boolean => context.variants !== NONE;
 
 /** @returns The name that a variant has today. */
 export const variantMeant = (name: string): string =>

@@ -2,11 +2,11 @@
 import type { DiskContents, Finding, ProcessId, ProcessStates, SeenObservation } from '../../sim/index.ts';
 import { effectsIn, lastCall } from '../../sim/replay/lastCall.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
-import { isJudged } from './guards/guard.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import type { BootRefusal } from '../server/recoveryObservation.ts';
 import type { Snapshot, StoredRecord } from '../server/database/database.ts';
 import { epochOf } from '../zxid.ts';
+import { isAnyOn } from '../bugs/variants.ts';
 
 export const OF_EXCUSES = [
   'diskFault',
@@ -30,7 +30,7 @@ export function unfoundedExcuse(
 ): Finding | null {
   if (causes.excusable.includes(process)) return null;
   const server = asServer(states.stateOf(process));
-  if (kind === 'diskFault' || (kind === 'recovered' && server !== null && !isJudged(server))) {
+  if (kind === 'diskFault' || (kind === 'recovered' && server !== null && isAnyOn(server.config))) {
     causes.excusable = [...causes.excusable, process].sort((a, b) => a - b);
     return null;
   }

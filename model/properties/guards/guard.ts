@@ -4,7 +4,7 @@
  */
 import type { ProcessStates, PropertyDefinition, SeenObservation } from '../../../sim/index.ts';
 import { type Call, lastCall } from '../../../sim/replay/lastCall.ts';
-import { hasOnly } from '../../bugs/variants.ts';
+import { isAnyOn, isOn, type VariantName } from '../../bugs/variants.ts';
 import type { ZabObservation } from '../../server/observation.ts';
 import { asServer, type Server, type ZabProcess } from '../../server/server.ts';
 import type { ZabVocabulary } from '../../server/vocabulary.ts';
@@ -26,13 +26,12 @@ export type Broken = {
 /** `Known` is what the checks remember of one server. The state of the server is that after the event. */
 export interface Guards<Known = never> {
   readonly watches: readonly string[];
+  /** An injected bug replaces a rule on purpose, and its run goes on to the harm. So only runs without bugs are judged, and those with this one. */
+  readonly bug?: VariantName;
   judge(seen: SeenObservation, server: Checked, call: ZabCall, known?: Known): Broken;
   /** Called after `judge`. */
   remember?(seen: SeenObservation, server: Checked, known?: Known): Known | undefined;
 }
-
-/** Any other injected bug replaces a rule on purpose, and its run goes on to the harm. */
-export const isJudged = ({ config }: Checked): boolean => hasOnly(config, 'promise-twice');
 
 type Definition = PropertyDefinition<unknown, ZabProcess, unknown, unknown>;
 
@@ -74,7 +73,8 @@ function brokenIn(
 ): Broken {
   const server = asServer(states.stateOf(seen.process));
   const call = lastCall<ZabVocabulary>(states);
-  if (server === null || call === undefined || !isJudged(server)) return null;
+  if (server === null || call === undefined) return null;
+  if (isAnyOn(server.config) && (guards.bug === undefined || !isOn(server.config, guards.bug))) return null;
   const known = all[server.id];
   const broken = guards.judge(seen, server, call, known);
   if (guards.remember !== undefined) setFor(all, server.id, guards.remember(seen, server, known));

@@ -5,6 +5,7 @@ import type { Guards, Of } from './guard.ts';
 
 /** Remembers the accepted epoch. */
 export const promiseGuards: Guards<number> = {
+  bug: 'promise-twice',
   watches: ['learnerConnects', 'epochAccepted', 'epochRefused', 'newLeaderAccepted'],
   judge({ kind, data }, server, { outbox }, promised) {
     if (kind === 'learnerConnects' || promised === undefined) return null;

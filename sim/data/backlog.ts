@@ -4,7 +4,6 @@
  *
  * Tuned: it is not made of a `SharedLog`. V8 learns that the lists of logs live long, and would treat all that has waited here as long-lived, too.
  */
-import { equalValues } from './equalValues.ts';
 
 /** Fewer elements that have left are not worth a copy of those that wait. */
 const LEFT_MIN = 64;
@@ -54,7 +53,8 @@ export class Backlog<T> {
     const { elements, head, length } = this;
     if (length === 0) return new Backlog([element], 0, 1);
     if (elements.length === head + length) elements.push(element);
-    else if (!equalValues(elements[head + length], element)) return Backlog.of([...this.toJSON(), element]);
+    // An equal element of another version will not do: `without` looks for this very one.
+    else if (elements[head + length] !== element) return Backlog.of([...this.toJSON(), element]);
     return new Backlog(elements, head, length + 1);
   }
 

@@ -213,3 +213,10 @@ it('forgets what no one will read again, and continues', () => {
     301,
   ]);
 });
+
+it('a backlog removes its own element, although another version has pushed an equal one in its place', () => {
+  const shared = Backlog.from([{ xid: 1 }]);
+  shared.push({ xid: 2 });
+  const own = { xid: 2 };
+  expect(shared.push(own).without(own).toJSON()).toEqual([{ xid: 1 }]);
+});

@@ -106,7 +106,7 @@ function withSwitches(
   const [field, other] = [before, after].map((text) => /\w+$/.exec(text)?.[0]);
   const original = source.slice(start, end);
   // An expression that is given the outbox has effects, and must not be evaluated for a comparison.
-  const differs = /\bout\b/.test(original) ? 'true' : `(${original}) !== (${after})`;
+  const differs = /\bout\s*[,)]/.test(original) ? 'true' : `(${original}) !== (${after})`;
   const replaced = `((currentMutation === -1 ? noteIf(${number}, () => ${differs}) : currentMutation === ${number}) ? (${after}) : (${inner}))`;
   const switched = {
     boundary: replaced,

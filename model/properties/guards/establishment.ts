@@ -1,20 +1,25 @@
 /**
- * The three quorums for which a new leader waits, and the one that it must keep.
+ * The three quorums for which a new leader waits. `leadership.ts` has the checks of an established leader.
  *
  * Paper: steps l.1.1, l.1.2 and l.2.2. Source: `Leader.getEpochToPropose`, `waitForEpochAck`, `waitForNewLeaderAck`, `lead`.
  */
 import { effectsIn } from '../../../sim/replay/lastCall.ts';
-import { answersUntilTick } from '../../server/roles/contacts.ts';
 import type { LeaderRole } from '../../server/roles/leaderRole.ts';
 import { makeZxid } from '../../zxid.ts';
 import { canChangeMembers, isJointQuorum, isQuorum, pendingAt } from '../reference/quorums.ts';
 import type { Broken, Checked, Guards, Of, ZabCall } from './guard.ts';
+import { judgeDrop, judgeHalfTick, judgeStepDown } from './leadership.ts';
+import type { QuorumSystem } from '../../configuration/quorum.ts';
 
 type History = LeaderRole['stateSummary'];
 
 /** The leader's history when it was elected, and the servers that have sent FOLLOWERINFO, a new promise, and the ACK of NEWLEADER. */
 export interface Heard {
   readonly history: History;
+  /** After the last event that was judged. */
+  readonly role: LeaderRole;
+  readonly seenVersion: number;
+  readonly former: QuorumSystem | null;
   readonly registered: readonly number[];
   readonly promised: readonly number[];
   readonly synced: readonly number[];
@@ -33,17 +38,26 @@ export const establishmentGuards: Guards<Heard> = {
     'epochEstablished',
     'newLeaderAcked',
     'leaderActive',
+    'learnerDropped',
+    'steppedDown',
+    'configurationSeen',
+    'configurationActivated',
     HALF_TICK,
   ],
   judge({ kind, data }, server, call, heard) {
     const { role } = server;
-    if (role.kind !== 'leading' || role.step === 'closing') return null;
-    if (kind === HALF_TICK) return keepsQuorum(server, role, call) ? null : { guard: 'stepDown' };
     if (heard === undefined) return null;
+    if (kind === HALF_TICK) return judgeHalfTick(server, heard.role, heard.former, call);
+    if (kind === 'steppedDown') return judgeStepDown(data as Of<typeof kind>, heard.role, call);
+    if (role.kind !== 'leading' || role.step === 'closing') return null;
     const { epoch } = role;
     switch (kind) {
       case 'learnerRegistered':
         return judgeRegistration(data as Of<typeof kind>, server, role, heard, call);
+      case 'learnerDropped':
+        return judgeDrop(data as Of<typeof kind>, server, call);
+      case 'configurationSeen':
+        return role.step !== 'broadcast' && heard.seenVersion > 0 ? { guard: 'pending' } : null;
       case 'epochProposed':
         return mayChooseEpoch(server, heard.registered) ? null : { guard: 'epochQuorum', epoch };
       case 'epochAcked':
@@ -51,7 +65,7 @@ export const establishmentGuards: Guards<Heard> = {
       case 'learnerAhead': {
         const { learner: peer, theirs } = data as Of<typeof kind>;
         const isRight = isAhead(server, peer, theirs, heard) && !role.isElectionFinished;
-        return isRight ? null : { guard: 'notAhead', peer };
+        return isRight ? null : { guard: 'drops', peer };
       }
       case 'syncDecided':
       case 'epochEstablished':
@@ -68,24 +82,41 @@ export const establishmentGuards: Guards<Heard> = {
         return null;
     }
   },
-  remember({ kind, data }, { id, role, currentEpoch, database }, heard) {
-    if (kind === 'leaderStarts') {
+  remember({ kind, data }, { id, role, currentEpoch, database, reconfig }, heard) {
+    if (role.kind !== 'leading') return undefined;
+    if (kind === 'leaderStarts' || heard === undefined) {
       const history = { currentEpoch, zxid: database.lastProcessedZxid };
-      return { history, registered: [id], promised: [id], synced: [id] };
+      return {
+        history,
+        role,
+        seenVersion: reconfig.seen.version,
+        former: null,
+        registered: [id],
+        promised: [id],
+        synced: [id],
+      };
     }
-    if (heard === undefined || role.kind !== 'leading' || kind === HALF_TICK) return heard;
-    const { learner, zxid } = data as Of<'newLeaderAcked'>;
-    const { history, registered, promised, synced } = heard;
-    const added = (ids: readonly number[], counts: boolean) =>
-      counts && !ids.includes(learner) ? [...ids, learner] : ids;
+    const { history, seenVersion, former, registered, promised, synced } = heard;
+    const isPromise = kind === 'epochAcked' && isNewPromise(data as Of<typeof kind>);
+    const isAck = kind === 'newLeaderAcked' && (data as Of<typeof kind>).zxid === makeZxid(role.epoch, 0);
+    // A proposal can outlive only the change that is committed before it.
+    const isChange = kind === 'configurationActivated';
     return {
       history,
-      registered: added(registered, kind === 'learnerRegistered'),
-      promised: added(promised, kind === 'epochAcked' && isNewPromise(data as Of<typeof kind>)),
-      synced: added(synced, kind === 'newLeaderAcked' && zxid === makeZxid(role.epoch, 0)),
+      role,
+      seenVersion,
+      former: isChange ? (role.proposals.outstanding[0]?.joint?.[0] ?? null) : former,
+      registered: kind === 'learnerRegistered' ? withLearner(registered, data) : registered,
+      promised: isPromise ? withLearner(promised, data) : promised,
+      synced: isAck ? withLearner(synced, data) : synced,
     };
   },
 };
+
+function withLearner(ids: readonly number[], data: unknown): readonly number[] {
+  const { learner } = data as { readonly learner: number };
+  return ids.includes(learner) ? ids : [...ids, learner];
+}
 
 const isEpochQuorum = (server: Checked, ids: readonly number[]): boolean =>
   canChangeMembers(server) ? isJointQuorum(server, ids) : isQuorum(server.config.quorum, ids);
@@ -152,27 +183,4 @@ function judgeAck(
   if ((isQuorumFormed && !mayServe(server, all)) || effectsIn(outbox, 'post', 'toLearner').length > 0)
     return { guard: 'historyQuorum', epoch };
   return step === 'newLeaderAck' && !isQuorumFormed && isJointQuorum(server, all) ? { guard: 'waits' } : null;
-}
-
-/** After each full tick. An observer acknowledges nothing, so it does not count as the voter that it is about to become. */
-function keepsQuorum(
-  server: Checked,
-  { tick, tickSkip, handlers, proposals }: LeaderRole,
-  { outbox }: ZabCall,
-): boolean {
-  if (!tickSkip || server.reconfig.waiter !== null) return true;
-  const alive = [server.id];
-  // The leader drops slow followers after it has counted.
-  for (const { payload } of effectsIn(outbox, 'observe', 'learnerDropped'))
-    alive.push((payload as Of<'learnerDropped'>).learner);
-  for (const handler of handlers) {
-    const { sid, step, learnerType } = handler;
-    if (step === 'info' || answersUntilTick(server, handler) < tick) continue;
-    if (learnerType === 'participant' || server.config.quorum.voters.includes(sid)) alive.push(sid);
-  }
-  const [oldest] = proposals.outstanding;
-  const old = oldest?.joint?.[0];
-  return (
-    isJointQuorum(server, alive) && (old === undefined || isQuorum(old, alive.concat(oldest?.acks ?? [])))
-  );
 }

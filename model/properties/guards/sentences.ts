@@ -27,7 +27,11 @@ export const guardSentences = {
     `Server ${p.server} proposes epoch ${p.value('epoch')} before a quorum has connected and the epoch is on disk`,
   ahead: (p) =>
     `Server ${p.server} keeps learner ${p.other}, whose history or configuration is newer than its own`,
-  notAhead: (p) => `Server ${p.server} drops learner ${p.other} as ahead, although it must synchronise it`,
+  drops: (p) => `Server ${p.server} drops learner ${p.other} for a reason that does not apply`,
+  keepsSlow: (p) =>
+    `Server ${p.server} keeps follower ${p.other}, which has not acknowledged a proposal within syncLimit`,
+  givesUp: (p) => `Server ${p.server} steps down for a reason that does not apply`,
+  pending: (p) => `Server ${p.server} replaces its pending configuration before it is established`,
   oldPromise: (p) =>
     `Server ${p.server} counts ${p.other} for epoch ${p.value('epoch')}, although its answer is no new promise`,
   promiseQuorum: (p) => `Server ${p.server} begins epoch ${p.value('epoch')} before a quorum has promised it`,

@@ -13,7 +13,12 @@ export const synchronizationGuards: Guards = {
     if (kind === 'truncated') {
       const { zxid, removed } = data as Of<typeof kind>;
       const isExact = (log.last()?.record.zxid ?? 0) <= zxid && (removed[0] ?? zxid + 1) > zxid;
-      return isExact || !release.gapsRefused ? null : { guard: 'truncation', zxid };
+      // After a SNAP, a learner cuts only if it has asked for the snapshot, or to remove records that an earlier snapshot has hidden.
+      const isAsked = effectsIn(outbox, 'observe', 'syncReceived').length > 0 || server.needsSnapshot;
+      const isHidden = removed.length > 0 && effectsIn(outbox, 'remove').length > 0;
+      return (isExact && (isAsked || isHidden)) || !release.gapsRefused
+        ? null
+        : { guard: 'truncation', zxid };
     }
     // Before 3.9.4, logs can have gaps and repeated records, which a leader sends as they are.
     if (role.kind !== 'leading' || !release.gapsRefused) return null;

@@ -22,6 +22,7 @@ import {
 import { EXPECTED } from '../../scenarios/run/failure.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
 import type { FoundStory } from './storySource.ts';
+import { STUCK } from '../../search/subject.ts';
 
 export interface BrokenRun {
   readonly story: Scenario;
@@ -58,7 +59,7 @@ export function knownBugOf({
 /** @returns The same for a capsule that has been replayed; null if it no longer fails. */
 export function knownBugOfReplay(capsule: Capsule, replay: Replay): KnownBug | null {
   const { breaks: isViolated, isExact, failure } = replay;
-  if (!isViolated || failure === null) return null;
+  if (!isViolated || failure === null || failure.property === STUCK) return null;
   return knownBugOf({
     failure,
     shrinkable: () => (isExact ? capsule.story : breakingStory(capsule, failure)),

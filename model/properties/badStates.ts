@@ -16,7 +16,7 @@ export const noBadState = {
   mood: 'always',
   title: 'no protocol violation',
   sentence:
-    'No server receives a message that is impossible if all servers follow the protocol, and no server gives up for a disk error that has not happened.',
+    'No server receives a message that is impossible if all servers follow the protocol, and no server gives up for a reason that does not apply.',
   harm: 'stuck',
   damage: (p) => `Server ${p.server} gets a message from ${p.other} that it cannot handle`,
   violatedBy: [

@@ -6,6 +6,7 @@ import { eventNamed, eventWords, plainNameOf } from '../story/words/events.ts';
 import { ScenarioError, type ScenarioWarning } from '../text/mistakes/scenarioError.ts';
 import { suggest } from '../text/suggest.ts';
 import { type Doubt, DOUBT } from './ownFinding.ts';
+import { INPUT } from '../../sim/replay/lastCall.ts';
 
 export const watchableEvents: readonly string[] = [...eventWords, 'fault', 'command'];
 
@@ -14,7 +15,8 @@ export function requireKnownEvents(properties: readonly Property<ZabProcess>[]):
   const known = watchableEvents;
   for (const { name, watches } of properties) {
     const word = watches.find(
-      (kind) => kind !== TICK && (!known.includes(kind) || eventNamed(kind) !== kind),
+      (kind) =>
+        kind !== TICK && !kind.startsWith(INPUT) && (!known.includes(kind) || eventNamed(kind) !== kind),
     );
     if (word === undefined) continue;
     const suggestion = known.includes(word) ? eventNamed(word) : suggest(word, known);

@@ -301,6 +301,8 @@ export const accountInEnglish = {
     ].join('; '),
   'account.notRecovered': (p: { seed: string }) =>
     `the run with the seed ${p.seed} ended while no write could succeed, so a lasting outage is not ruled out`,
+  'account.unexplained': (p: { seed: string }) =>
+    `the servers of the run with the seed ${p.seed} did not recover, and no fault explains that`,
   'live.unused': () => 'nothing happened: no client made a request, and no verb changed anything',
   'live.unfinished': (p: { step: string; atUs: number }) =>
     `the run ended at ${moment(p.atUs)}, before the step ${p.step} was over`,

@@ -72,12 +72,13 @@ export function damageOf(scenario: ResolvedScenario, failure: Failure, retraced:
     lagging: laggingIn(run, ids),
     list: (servers) => list(servers, language),
   });
+  const guard = isOwn(failure) ? undefined : (values['guard'] as GuardName | undefined);
   const harm = claimNamed(property)?.harm ?? 'stuck';
   return {
     harm,
     isInLogs: harm === 'lost' || harm === 'disagree' || isAbout(property, 'lag'),
-    headline: isOfInvariant(failure) ? headlineOfInvariant(failure) : sentenceOf(failure, factsIn),
-    hasValues: guardOf(failure) !== undefined || hasValues(claimNamed(property)?.damage, factsIn('en')),
+    headline: isOfInvariant(failure) ? headlineOfInvariant(failure) : sentenceOf(failure, guard, factsIn),
+    hasValues: hasValues(claimNamed(property)?.damage, factsIn('en')),
     focus,
     evidence: isOfInvariant(failure)
       ? evidenceOfValues(run, serverValuesOf(scenario, failure, run))
@@ -97,9 +98,11 @@ function headlineOfInvariant({ property, message, atUs }: Failure): Damage['head
 }
 
 /** A user's own property, or an assertion of the model, has only its own message. */
-function sentenceOf(failure: Failure, factsIn: (language: Language) => Facts): Damage['headline'] {
-  const { property, message } = failure;
-  const guard = guardOf(failure);
+function sentenceOf(
+  { property, message }: Failure,
+  guard: GuardName | undefined,
+  factsIn: (language: Language) => Facts,
+): Damage['headline'] {
   const said = (language: Language, damage: DamageSentence = message ?? property): string =>
     typeof damage === 'string' ? damage : damage(factsIn(language));
   return {
@@ -107,9 +110,6 @@ function sentenceOf(failure: Failure, factsIn: (language: Language) => Facts): D
     'zh-CN': said('zh-CN', guard ? translatedGuards[guard] : translatedProperty(property)?.damage),
   };
 }
-
-const guardOf = (failure: Failure): GuardName | undefined =>
-  isOwn(failure) ? undefined : (failure.finding?.values['guard'] as GuardName | undefined);
 
 function hasValues(damage: DamageSentence | undefined, facts: Facts): boolean {
   if (typeof damage !== 'function') return false;

@@ -22,6 +22,7 @@ import { blameFor, EVENTS_MAX, type Mistake, mistakeOf, withoutMistake } from '.
 import { type NeededSetting, neededSettings } from './neededSettings.ts';
 import { procedureBehind } from './procedure.ts';
 import { harmsInChinese } from './zh-CN/harmWords.ts';
+import { STUCK } from '../subject.ts';
 
 interface ToldHarm {
   readonly name: HarmName;
@@ -67,8 +68,8 @@ export const isBuiltIn = ({ own, property }: Failure): boolean =>
 const EVENTS_REPEATED_MAX = 50_000;
 
 export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Asked = {}): Inquiry {
-  // The finding has all that the claim has read, so no event is played.
-  if (asked.isBrief === true && isLate(failure))
+  // The finding has all that the claim has read, so no event is played. Nor is one of a storm.
+  if ((asked.isBrief === true && isLate(failure)) || (failure.property === STUCK && failure.event > 0))
     return { ...inquire(scenario, { ...failure, event: 0 }, { depth: 'causes' }), harms: null };
   const { begin, depth = 'all', isBrief = false } = asked;
   const { run } = scenario;

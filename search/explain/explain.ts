@@ -274,6 +274,7 @@ function lastingExits(rows: readonly TraceRow[]): readonly number[] {
 }
 
 function valuesText(values: Readonly<Record<string, unknown>>): TellingMessage | null {
+  if ('guard' in values) return null; // The headline has them.
   // For a protocol violation the last line already says what it is.
   const shown = Object.entries(values).filter(
     ([key, value]) => value !== undefined && value !== null && key !== 'what',

@@ -34,6 +34,7 @@ import { withOtherDelays } from './expectations.ts';
 import { idleSteps } from './idleSteps.ts';
 import type { Pursuit } from '../guided/toHarm.ts';
 import { stormIn } from '../../scenarios/run/account/passingLoops.ts';
+import { DEFAULT_RELEASE } from '../../model/release.ts';
 
 export const outcomeOf = (
   { run, account, failure, isCutShort }: Judged,
@@ -89,6 +90,21 @@ export function modelSubject(options: FuzzOptions, playing: CaseOptions = {}): S
     const drawn = { seed: story.seed ?? '1', swarm, story };
     const { played, verdict, resolved } = playDrawn(drawn, options, playing, watching?.properties);
     watching?.onEnd(played.run, resolved.run.ensemble);
+    // Without a bug or a setting of the user, each reason not to recover is known.
+    const isPlain =
+      (options.release ?? DEFAULT_RELEASE) === DEFAULT_RELEASE &&
+      (options.settings?.[0] ?? options.variants?.[0]) === undefined &&
+      options.bugs !== 'as-released';
+    if (
+      isPlain &&
+      options.profile === 'all' &&
+      verdict?.kind === 'unrecoverable' &&
+      verdict.because.id === 'fuzz.unexplained'
+    )
+      return outcomeOf(
+        { ...played, account: [...played.account, notRecovered(story, 'account.unexplained')] },
+        verdict,
+      );
     return outcomeOf(playing.eventsMax === undefined ? failingAtStorm(played, drawn.seed) : played, verdict);
   };
   return {
@@ -129,11 +145,14 @@ function accountAsWritten(own: Scenario, eventsMax: number): Account {
 }
 
 /** No other run makes up for it. */
-const notRecovered = ({ seed = '1' }: Scenario): Remark => ({
+const notRecovered = (
+  { seed = '1' }: Scenario,
+  id: 'account.notRecovered' | 'account.unexplained',
+): Remark => ({
   kind: 'run',
   name: 'recovery',
   outcome: 'missed',
-  text: { id: 'account.notRecovered', params: { seed } },
+  text: { id, params: { seed } },
 });
 
 /**
@@ -190,7 +209,9 @@ export function storySubject(
       const isOwn = !frame.recovers && isHinderedByFault(resolved.run, run);
       const isOpen = find === 'outage' && writableLeader(run.world.states()) === null;
       return outcomeOf(
-        isOpen ? { ...played, account: [...played.account, notRecovered(story)] } : played,
+        isOpen
+          ? { ...played, account: [...played.account, notRecovered(story, 'account.notRecovered')] }
+          : played,
         isOwn ? { ...verdict, because: { id: 'fuzz.ownFaults', params: {} } } : verdict,
       );
     },

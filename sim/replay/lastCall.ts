@@ -8,12 +8,15 @@ export interface Call<V extends Vocabulary> {
   readonly outbox: EffectOutbox;
 }
 
-/** A property that watches this, followed by the name of a channel or a timer, sees each of its events before their observations. */
+/** A property that watches this, followed by the name of a channel, a timer or a dialled port, sees each of its events before their observations. */
 export const INPUT = 'input ';
 
 /** @returns Undefined if the states are not those of a world. */
 export const lastCall = <V extends Vocabulary>(states: ProcessStates<unknown>): Call<V> | undefined =>
   (states as Partial<AnyWorld>).setting as Call<V> | undefined;
+
+export const hasDiskFailed = (states: ProcessStates<unknown>, id: number): boolean =>
+  (states as Partial<AnyWorld>).failedDisks?.includes(id) === true;
 
 const NONE: readonly Effect[] = [];
 

@@ -54,7 +54,7 @@ interface Watched<State> {
   /** Indices of the `eventually` ones. */
   readonly timed: readonly number[];
   readonly byKind: ReadonlyMap<string, Watchers<State>>;
-  /** The channels and timers that are watched. */
+  /** The channels, timers and ports that are watched. */
   readonly inputs: readonly { readonly name: string; readonly kind: string }[];
 }
 
@@ -128,12 +128,12 @@ export class Monitors<State> {
     if (watchers.timed.length > 0) this.updateDeadlines(watchers.timed);
   }
 
-  /** Passes the last event of a world to the properties that watch its channel or its timer. @internal */
+  /** Passes the last event of a world to the properties that watch its channel, its timer or the port that it has reached. @internal */
   noteInput<V extends Vocabulary>(world: World<State, V>): void {
     const { input } = world.setting;
     const { inputs } = this.watched;
-    if (input.kind !== 'post' && input.kind !== 'timer') return;
-    const own = input.kind === 'post' ? input.channel : input.timer;
+    if (input.kind !== 'post' && input.kind !== 'timer' && input.kind !== 'connected') return;
+    const own = input.kind === 'post' ? input.channel : input.kind === 'timer' ? input.timer : input.port;
     for (let index = 0; index < inputs.length; index++) {
       const { name, kind } = inputs[index] as (typeof inputs)[number];
       if (name !== own || input.process < 0) continue;

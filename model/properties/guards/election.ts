@@ -17,7 +17,7 @@ export interface Before {
 }
 
 export const electionGuards: Guards<Before> = {
-  watches: ['roundStart', 'input main', 'finalizeWaitExpired'],
+  watches: ['roundStart', 'input main', 'finalizeWaitExpired', 'backOff'],
   judge({ kind, data }, server, call, before) {
     if (kind === 'roundStart') {
       const { round, vote } = data as Of<typeof kind>;
@@ -29,6 +29,11 @@ export const electionGuards: Guards<Before> = {
       return isFresh && isEmpty && isSentToAll(server, call) ? null : { guard: 'firstVote' };
     }
     if (before === undefined) return null;
+    if (kind === 'backOff') {
+      const nextMs = Math.min(2 * before.election.pollMs, server.config.maxNotificationInterval);
+      const isSent = !(data as Of<typeof kind>).resent || isSentToAll(server, call);
+      return isSent && electionOf(server)?.pollMs === nextMs ? null : { guard: 'backOff' };
+    }
     if (kind === 'finalizeWaitExpired')
       return isSameVote(server.currentVote.vote, before.proposal) ? null : { guard: 'decision' };
     const guard = brokenByVote(server, call, before);

@@ -81,7 +81,8 @@ export function judgeDrop(
   { config }: Checked,
   { input }: ZabCall,
 ): Broken {
-  if (input.kind !== 'message' || input.message.type !== 'followerInfo') return null;
-  const isAhead = (input.message.configVersion ?? 0) > config.membership.version;
+  if (input.kind !== 'message') return null;
+  const isAhead =
+    input.message.type === 'followerInfo' && (input.message.configVersion ?? 0) > config.membership.version;
   return reason === 'configurationAhead' && !isAhead ? { guard: 'drops', peer: learner } : null;
 }

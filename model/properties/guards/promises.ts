@@ -6,9 +6,16 @@ import type { Guards, Of } from './guard.ts';
 /** Remembers the accepted epoch. */
 export const promiseGuards: Guards<number> = {
   bug: 'promise-twice',
-  watches: ['learnerConnects', 'epochAccepted', 'epochRefused', 'newLeaderAccepted'],
+  watches: ['input quorum', 'epochAccepted', 'epochRefused', 'newLeaderAccepted'],
   judge({ kind, data }, server, { outbox }, promised) {
-    if (kind === 'learnerConnects' || promised === undefined) return null;
+    if (kind === 'input quorum') {
+      const info = effectsIn(outbox, 'send')[0]?.payload as PacketOf<'followerInfo'> | undefined;
+      const isObserver = server.config.observers.includes(server.id);
+      const isTrue =
+        info?.acceptedEpoch === server.acceptedEpoch && (info.learnerType === 'observer') === isObserver;
+      return isTrue ? null : { guard: 'ownHistory' };
+    }
+    if (promised === undefined) return null;
     const { leader: peer, epoch } = data as Of<'epochAccepted' | 'epochRefused' | 'newLeaderAccepted'>;
     if (kind === 'epochRefused') return epoch < promised ? null : { guard: 'refusal', peer, epoch };
     if (epoch < promised || server.acceptedEpoch !== epoch) return { guard: 'promised', peer, epoch };
@@ -21,7 +28,7 @@ export const promiseGuards: Guards<number> = {
     const isTrue =
       sent?.zxid === (isUntrusted ? -1 : database.lastProcessedZxid) &&
       (epoch === promised || sent.currentEpoch === currentEpoch);
-    return isTrue ? null : { guard: 'ownHistory', peer, epoch };
+    return isTrue ? null : { guard: 'ownHistory' };
   },
   remember: (_seen, { acceptedEpoch }) => acceptedEpoch,
 };

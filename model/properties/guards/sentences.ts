@@ -8,6 +8,8 @@ export const guardSentences = {
     `Server ${p.server} does not choose between its vote and that of ${p.other} by epoch, zxid and id`,
   answer: (p) =>
     `Server ${p.server} answers a vote of ${p.other} that needs no answer, or does not send the vote that it owes`,
+  backOff: (p) =>
+    `Server ${p.server} does not repeat its vote with a doubled wait, up to maxNotificationInterval`,
   round: (p) => `Server ${p.server} is in the wrong round after a vote of ${p.other}`,
   counting: (p) => `Server ${p.server} miscounts the vote of ${p.other}`,
   lastWait: (p) =>
@@ -22,7 +24,7 @@ export const guardSentences = {
     `Server ${p.server} acknowledges epoch ${p.value('epoch')} of ${p.other}, although it has stored another epoch`,
   promiseOnce: (p) =>
     `Server ${p.server} promises epoch ${p.value('epoch')} a second time, now to ${p.other}`,
-  ownHistory: (p) => `Server ${p.server} reports a wrong epoch or last zxid to ${p.other}`,
+  ownHistory: (p) => `Server ${p.server} reports a wrong epoch, last zxid or role to its leader`,
   epochQuorum: (p) =>
     `Server ${p.server} proposes epoch ${p.value('epoch')} before a quorum has connected and the epoch is on disk`,
   ahead: (p) =>
@@ -48,7 +50,8 @@ export const guardSentences = {
     `Server ${p.server} counts an ACK of ${p.other} for ${p.entry} that is repeated, outdated or for another proposal`,
   commit: (p) =>
     `Server ${p.server} commits ${p.entry} without the ACKs of a quorum, or before an earlier proposal`,
-  excuse: (p) => `Server ${p.server} gives up as if its disk had failed or were empty, but its disk is sound`,
+  excuse: (p) =>
+    `Server ${p.server} gives up a connection, its role or its vote for a reason that does not apply`,
 } satisfies Readonly<Record<string, DamageSentence>>;
 
 export type GuardName = keyof typeof guardSentences;

@@ -155,6 +155,7 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
         : [`服务器 ${list(p.misaddressing, 'zh-CN')} 的 zoo.cfg 中，其他服务器的地址或端口有误`]),
     ].join('；'),
   'account.notRecovered': (p) => `种子为 ${p.seed} 的运行结束时写入无法成功，因此不能排除持续的服务中断`,
+  'account.unexplained': (p) => `种子为 ${p.seed} 的运行中服务器没有恢复，且没有故障可以解释`,
   'live.unused': () => '什么都没有发生：没有客户端发出请求，也没有命令改变任何东西',
   'live.unfinished': (p) => `运行在 ${moment(p.atUs)} 结束，此时步骤 ${p.step} 尚未完成`,
   'live.unfired': (p) => `触发器 “${p.trigger}” 从未触发`,

@@ -126,8 +126,7 @@ export const properties = {
   },
   'no bad state': {
     title: '没有违反协议',
-    sentence:
-      '不会有服务器收到在各方都遵守协议时不可能出现的消息，也不会有服务器因并未发生的磁盘错误而放弃。',
+    sentence: '不会有服务器收到在各方都遵守协议时不可能出现的消息，也不会有服务器以不成立的理由放弃。',
     damage: (p) => `服务器 ${p.server} 收到来自 ${p.other} 的消息，却无法处理`,
   },
   'a write is answered': {

@@ -13,6 +13,9 @@ import { drawChange } from './drawChange.ts';
 import { interrupt } from './interrupt.ts';
 import { exposing } from './expose.ts';
 import { drawClient, drawWrite, writeLast } from './requests.ts';
+import { drawFault, formsOf, otherVerbs } from '../drawFault.ts';
+import { duration } from '../../scenarios/text/format.ts';
+import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 
 type Option = readonly [weight: number, draw: () => AuthoredAction];
 
@@ -77,6 +80,37 @@ export function drawAction(branch: Branch, choices: RandomChoices): AuthoredActi
   let left = choices.below(options.reduce((sum, [weight]) => sum + weight, 0));
   const [, draw] = options.find(([weight]) => (left -= weight) < 0) as Option;
   return draw();
+}
+
+/** Those of `optionsIn`, and two that a server may need minutes to notice. */
+const OWN_VERBS = [
+  'kill',
+  'powerOff',
+  'restart',
+  'partition',
+  'cut',
+  'reset',
+  'pause',
+  'slowDisk',
+  'failDisk',
+  'forget',
+  'newAddress',
+];
+const otherForms = otherVerbs('servers', OWN_VERBS).flatMap(formsOf);
+const OTHERS_PERCENT = 4;
+
+/** As `anyFaults.disturb`, and now and then a fault of any other verb, as its record draws it. */
+export function disturbWithAnyVerb(branch: Branch, choices: RandomChoices): void {
+  const { cast, timeoutUs } = branch.root;
+  if (cast.servers.length < 2 || !choices.chance(OTHERS_PERCENT)) return anyFaults.disturb(branch, choices);
+  const form = choices.pick(otherForms);
+  const lastingUs = Math.min(choices.pick([50_000, 2 * timeoutUs]), 1_000 * (form.msMax ?? Infinity));
+  const lasting = () => ({ for: duration(lastingUs) });
+  const [fault, last] = drawFault(form, { choices, ids: cast.servers, number: branch.depth, lasting });
+  branch.add((at) => [
+    { at, ...fault },
+    ...(last ? [{ at: duration(micros(at) + lastingUs + 1_000), ...last }] : []),
+  ]);
 }
 
 export const anyFaults: Moves = {

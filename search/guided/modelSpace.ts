@@ -5,7 +5,7 @@ import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { applySettings } from '../../scenarios/story/settings.ts';
 import { type FuzzOptions, initLimitMin, releaseOf } from '../fuzz/swarm.ts';
-import { anyFaults } from './anyFaults.ts';
+import { anyFaults, disturbWithAnyVerb } from './anyFaults.ts';
 import { QUIET_US, startOf } from './branch.ts';
 import type { SpaceOfRuns } from './guidedSearch.ts';
 import { establishedLeader } from '../../scenarios/run/serverFacts.ts';
@@ -67,6 +67,7 @@ function drawRoot(options: Omit<FuzzOptions, 'profile'>, seed: string, find: Har
 
 export const modelSpace = (options: Omit<FuzzOptions, 'profile'>, find?: HarmName): SpaceOfRuns => ({
   ...anyFaults,
+  ...(find === undefined && { disturb: disturbWithAnyVerb }),
   plain: (seed) => ({ story: drawRoot(options, seed, find), kept: 0 }),
   begin: (seed) => startOf(drawRoot(options, seed, find), { clients: 4, watchesHarms: find !== undefined }),
   open(branch, choices) {

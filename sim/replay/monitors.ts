@@ -130,8 +130,9 @@ export class Monitors<State> {
 
   /** Passes the last event of a world to the properties that watch its channel, its timer or the port that it has reached. @internal */
   noteInput<V extends Vocabulary>(world: World<State, V>): void {
-    const { input } = world.setting;
     const { inputs } = this.watched;
+    if (inputs.length === 0) return;
+    const { input } = world.setting;
     if (input.kind !== 'post' && input.kind !== 'timer' && input.kind !== 'connected') return;
     const own = input.kind === 'post' ? input.channel : input.kind === 'timer' ? input.timer : input.port;
     for (let index = 0; index < inputs.length; index++) {

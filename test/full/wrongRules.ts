@@ -4,9 +4,7 @@ import type { ServiceRequest } from '../../model/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { CLIENT, type PlayedStory, type Step } from '../model/properties/playedStory.ts';
 import { atMs, cuts, kill, parts, starts, story, writes } from '../model/properties/storyVerbs.ts';
-
-/** `right` is an expression that occurs once in `file`, or that with what comes before it: `before«right»`. */
-export type WrongRule = readonly [file: string, right: string, wrong: string];
+import type { WrongRule } from '../support/mistakes.ts';
 
 export interface Group {
   readonly property: string;

@@ -2,7 +2,7 @@
  * Local checks of the guards of the protocol. Each judges what one server has sent or stored by what it had received, and calls none of
  * the rule's code: see docs/decisions/0062-a-check-for-each-guard.md.
  */
-import type { ProcessStates, PropertyDefinition, SeenObservation } from '../../../sim/index.ts';
+import type { PropertyDefinition, SeenObservation } from '../../../sim/index.ts';
 import { type Call, lastCall } from '../../../sim/replay/lastCall.ts';
 import { isAnyOn, isOn, type VariantName } from '../../bugs/variants.ts';
 import type { ZabObservation } from '../../server/observation.ts';
@@ -28,9 +28,9 @@ export interface Guards<Known = never> {
   readonly watches: readonly string[];
   /** An injected bug replaces a rule on purpose, and its run goes on to the harm. So only runs without bugs are judged, and those with this one. */
   readonly bug?: VariantName;
-  judge(seen: SeenObservation, server: Checked, call: ZabCall, known?: Known): Broken;
+  judge(this: void, seen: SeenObservation, server: Checked, call: ZabCall, known?: Known): Broken;
   /** Called after `judge`. */
-  remember?(seen: SeenObservation, server: Checked, known?: Known): Known | undefined;
+  remember?(this: void, seen: SeenObservation, server: Checked, known?: Known): Known | undefined;
 }
 
 type Definition = PropertyDefinition<unknown, ZabProcess, unknown, unknown>;
@@ -43,6 +43,9 @@ interface Ghost {
 /** @returns A property without deadlines that is also violated when a server breaks one of these guards. */
 export function withGuards(own: Definition, guards: Guards<unknown>): Definition {
   const watches = [...new Set([...own.watches, ...guards.watches])];
+  // Tuned: read once, because the records have different shapes.
+  const { judge, remember, bug } = guards;
+  const observe = own.observe.bind(own);
   const readers = new Map(
     watches.map((kind) => [
       kind,
@@ -57,26 +60,16 @@ export function withGuards(own: Definition, guards: Guards<unknown>): Definition
     forget: (ghost: Ghost, before) => own.forget?.(ghost.own, before),
     observe(ghost: Ghost, seen, states, known, also) {
       const reader = readers.get(seen.kind);
-      const finding = reader?.isOwn === true ? own.observe(ghost.own, seen, states, known, also) : null;
+      const finding = reader?.isOwn === true ? observe(ghost.own, seen, states, known, also) : null;
       if (reader?.isGuarded !== true || (finding !== null && finding.isHeld !== true)) return finding;
-      const broken = brokenIn(seen, states, guards, ghost.known);
+      const server = asServer(states.stateOf(seen.process));
+      const call = lastCall<ZabVocabulary>(states);
+      if (server === null || call === undefined) return finding;
+      if (isAnyOn(server.config) && (bug === undefined || !isOn(server.config, bug))) return finding;
+      const before = server.id < ghost.known.length ? ghost.known[server.id] : undefined;
+      const broken = judge(seen, server, call, before);
+      if (remember !== undefined) setFor(ghost.known, server.id, remember(seen, server, before));
       return broken === null ? finding : { rows: [seen.row], values: { server: seen.process, ...broken } };
     },
   };
-}
-
-function brokenIn(
-  seen: SeenObservation,
-  states: ProcessStates<ZabProcess>,
-  guards: Guards<unknown>,
-  all: ByProcess<unknown>,
-): Broken {
-  const server = asServer(states.stateOf(seen.process));
-  const call = lastCall<ZabVocabulary>(states);
-  if (server === null || call === undefined) return null;
-  if (isAnyOn(server.config) && (guards.bug === undefined || !isOn(server.config, guards.bug))) return null;
-  const known = all[server.id];
-  const broken = guards.judge(seen, server, call, known);
-  if (guards.remember !== undefined) setFor(all, server.id, guards.remember(seen, server, known));
-  return broken;
 }

@@ -1,0 +1,72 @@
+/** Each mistake of `brokenGuards.ts` is noticed by the check of its guard, and reported as any other violation is. */
+import { beforeAll, expect, it } from 'vitest';
+import { guardSentences } from '../../../model/properties/guards/sentences.ts';
+import type * as play from '../../../scenarios/run/play.ts';
+import type * as resolve from '../../../scenarios/story/resolve/resolve.ts';
+import type * as inquiry from '../../../search/damage/inquiry.ts';
+import type * as stories from '../../../search/subjects/stories.ts';
+import { switched, withMistakes } from '../../support/mistakes.ts';
+import { brokenGuards, echoedPings, rejoin } from './brokenGuards.ts';
+
+let built: typeof play & typeof resolve & typeof inquiry & typeof stories;
+const all = brokenGuards.flatMap(([story, mistakes]) =>
+  Object.entries(mistakes).map(([name, [guard, ...rule]]) => ({ name, guard, rule, story })),
+);
+
+beforeAll(async () => {
+  built = await withMistakes(
+    [
+      'scenarios/run/play.ts',
+      'scenarios/story/resolve/resolve.ts',
+      'search/damage/inquiry.ts',
+      'search/subjects/stories.ts',
+    ],
+    [...all.map(({ name, rule }) => [name, rule] as const), ['echo', echoedPings]],
+  );
+});
+
+/** @returns The guards that are broken, and the other properties that are violated. */
+function violationsIn(story: typeof rejoin, mistake: string): unknown[] {
+  switched.on = mistake;
+  const { run } = built.playStory(built.resolveScenario(story), { property: 'none', eventsMax: 4_000 });
+  return run
+    .verdicts()
+    .flatMap(({ mood, name, found }) =>
+      mood === 'sometimes' || found === null ? [] : [found.finding.values['guard'] ?? name],
+    );
+}
+
+it('the stories pass without a mistake', () => {
+  expect(brokenGuards.flatMap(([story]) => violationsIn(story, ''))).toEqual([]);
+});
+
+it.each(all)('$name', ({ name, guard, story }) => {
+  expect(violationsIn(story, name)).toContain(guard);
+});
+
+it('each guard has a mistake', () => {
+  expect(Object.keys(guardSentences).filter((name) => !all.some(({ guard }) => guard === name))).toEqual([]);
+});
+
+it('a refusal of the promised epoch does not excuse a server that lacks a write', () => {
+  switched.on = 'refuses the promised epoch';
+  const property = 'a write reaches everybody';
+  const scenario = built.resolveScenario({ ...rejoin, network: { latency: '10ms' }, until: '60s' });
+  expect(built.playStory(scenario, { property }).failure).toMatchObject({ property });
+});
+
+it('a broken guard of the election is shrunk, and has its own headline', async () => {
+  switched.on = 'joins without a quorum';
+  const shrunk = await built.ofStories().shrink({ story: rejoin, kept: 0 }, 'honest tally', {});
+  if (shrunk === null) throw new Error('not shrunk');
+  const { damage } = built.inquire(built.resolveScenario(shrunk.story), shrunk.failure);
+  expect(damage.headline.en).toMatch(/^Server \d accepts a leader without the votes of a quorum/);
+  expect(damage.headline['zh-CN']).toContain('就接受了该领导者');
+});
+
+it('a storm of messages fails its run', async () => {
+  switched.on = 'echo';
+  const subject = built.modelSubject({ profile: 'all' });
+  const { failure } = await subject.play(subject.draw('1/0'));
+  expect(failure).toMatchObject({ property: 'endless loop', event: 200_000 });
+});

@@ -21,6 +21,7 @@ export const messageShapes: Readonly<Record<string, Shape>> = {
   'account.recorded': object({ atUs: number(), message: either(nothing, text), name: text }),
   'account.step': object({ step: text, why: word('idle', 'lastInstant', 'late', 'noClient', 'noEvent', 'noFailure', 'noMessage', 'noPacket', 'noWork', 'notMoved', 'refused', 'tooShort', 'unanswered', 'unfired', 'unread') }, { error: text, inSearch: object({ needsFormat: boolean }, { down: listOf(number()), leaderless: listOf(number()) }), returnedUs: number() }),
   'account.underWay': object({ count: number(), first: text }),
+  'account.unexplained': object({ seed: text }),
   'account.unjudged': object({ because: either(nothing, text), claim: text }),
   'account.unmet': object({ because: either(nothing, text), claim: text }),
   'account.violated': object({ message: either(nothing, text), name: text }),

@@ -59,7 +59,10 @@ it('a broken guard of the election is shrunk, and has its own headline', async (
   switched.on = 'joins without a quorum';
   const shrunk = await built.ofStories().shrink({ story: rejoin, kept: 0 }, 'honest tally', {});
   if (shrunk === null) throw new Error('not shrunk');
-  const { damage } = built.inquire(built.resolveScenario(shrunk.story), shrunk.failure);
+  const scenario = built.resolveScenario(shrunk.story);
+  const { failure } = built.playStory(scenario);
+  if (failure === null) throw new Error('the shrunk story passes');
+  const { damage } = built.inquire(scenario, failure);
   expect(damage.headline.en).toMatch(/^Server \d accepts a leader without the votes of a quorum/);
   expect(damage.headline['zh-CN']).toContain('就接受了该领导者');
 });

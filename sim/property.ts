@@ -24,6 +24,9 @@ export interface Finding {
   readonly isHeld?: true;
 }
 
+/** A property that watches this, followed by the name of a channel, a timer or a dialled port, sees each of its events before their observations. */
+export const INPUT = 'input ';
+
 /** What `observe` returns when it had something to judge, and the property held. */
 export const HELD: Finding = { rows: [], values: {}, isHeld: true };
 

@@ -94,7 +94,7 @@ export const ofReconfiguration = {
     isOpen: true,
     profile: 'reconfig',
   },
-  'proposal-replaces-committed': {
+  'proposal-replaces-config': {
     title: 'a proposed configuration replaces a committed one',
     sentence:
       'A synchronising learner keeps a committed configuration only as pending, and forgets it when the leader proposes the next one. The learner can then lead without a quorum of the committed configuration.',

@@ -143,7 +143,7 @@ export const configurationsFormAChain = {
   damage: (p) => `Server ${p.server} activates a configuration that was not committed`,
   violatedBy: [
     'activated-before-commit',
-    'proposal-replaces-committed',
+    'proposal-replaces-config',
     'ZOOKEEPER-2819',
     'commit-with-old-quorum',
     'commit-with-new-quorum',

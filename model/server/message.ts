@@ -84,7 +84,7 @@ export type Notification = Extract<ZabMessage, { readonly type: 'notification' }
 const record = data<LogRecord>();
 /** The leader of a new configuration. With it, COMMIT and INFORM are COMMITANDACTIVATE and INFORMANDACTIVATE. */
 const designated = optional<number>();
-/** The leader's active configuration, in a packet that brings another. Not in ZooKeeper: the fix of `proposal-replaces-committed`. */
+/** The leader's active configuration, in a packet that brings another. Not in ZooKeeper: the fix of `proposal-replaces-config`. */
 const active = optional<Membership>();
 
 /** In the order of the protocol. Paper: CEPOCH, NEWEPOCH, ACK-E, NEWLEADER, ACK-LD, COMMIT-LD, PROPOSE, ACK, COMMIT. */

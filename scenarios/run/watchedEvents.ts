@@ -6,7 +6,7 @@ import { eventNamed, eventWords, plainNameOf } from '../story/words/events.ts';
 import { ScenarioError, type ScenarioWarning } from '../text/mistakes/scenarioError.ts';
 import { suggest } from '../text/suggest.ts';
 import { type Doubt, DOUBT } from './ownFinding.ts';
-import { INPUT } from '../../sim/replay/lastCall.ts';
+import { INPUT } from '../../sim/property.ts';
 
 export const watchableEvents: readonly string[] = [...eventWords, 'fault', 'command'];
 

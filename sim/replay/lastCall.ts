@@ -8,9 +8,6 @@ export interface Call<V extends Vocabulary> {
   readonly outbox: EffectOutbox;
 }
 
-/** A property that watches this, followed by the name of a channel, a timer or a dialled port, sees each of its events before their observations. */
-export const INPUT = 'input ';
-
 /** @returns Undefined if the states are not those of a world. */
 export const lastCall = <V extends Vocabulary>(states: ProcessStates<unknown>): Call<V> | undefined =>
   (states as Partial<AnyWorld>).setting as Call<V> | undefined;

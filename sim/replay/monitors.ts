@@ -4,10 +4,9 @@
  * Tuned: each kind of observation has a linked list of its watchers. Following a link checks no bounds.
  */
 import type { ProcessStates, Vocabulary } from '../actor.ts';
-import type { Knowledge, Property, PropertyVerdict } from '../property.ts';
+import { INPUT, type Knowledge, type Property, type PropertyVerdict } from '../property.ts';
 import type { SeenObservation } from '../kernel/seenObservation.ts';
 import { mapped } from '../data/mapped.ts';
-import { INPUT } from './lastCall.ts';
 import type { World } from '../world.ts';
 
 /** One property. */

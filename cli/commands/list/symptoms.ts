@@ -101,7 +101,7 @@ export const symptoms: Readonly<Record<string, string>> = {
   'observer-loses-write': 'reconfig, observer becomes participant, data loss',
   'old-quorum-still-needed': 'reconfig, writes hang after removed servers are stopped',
   'pending-blocks-joining': 'reconfig, cannot rejoin, zoo.cfg.dynamic.next',
-  'proposal-replaces-committed': 'reconfig twice, follower synchronises, split brain, two leaders',
+  'proposal-replaces-config': 'reconfig twice, follower synchronises, split brain, two leaders',
   'restart-forgets-pending': 'reconfig, split brain, data loss, zoo.cfg.dynamic.next',
   'returned-session-writes': 'client reconnects, writes out of order, value goes back, session moved',
   'snap-keeps-log': 'inconsistent data, uncommitted znode on one server after a snapshot sync',

@@ -69,5 +69,5 @@ export const proposalPacket = (self: Server, record: LogRecord): PacketOf<'propo
 function activeBeside(self: Server, sent: Membership): { readonly active?: Membership } {
   const active = self.config.membership;
   const isOther = active.version > 0 && active.version !== sent.version;
-  return isOther && !isOn(self.config, 'proposal-replaces-committed') ? { active } : {};
+  return isOther && !isOn(self.config, 'proposal-replaces-config') ? { active } : {};
 }

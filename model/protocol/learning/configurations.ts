@@ -49,7 +49,7 @@ function waitsToSee(
   }
   // An old `reconfig` in a DIFF does not show that the pending one has failed. Only NEWLEADER does.
   const isOld = packet.type === 'proposal' && sent.version < (pendingOf(self)?.version ?? 0);
-  if (isOld && !isOn(self.config, 'proposal-replaces-committed')) return false;
+  if (isOld && !isOn(self.config, 'proposal-replaces-config')) return false;
   return see(self, sent, packet.type, LEARNER, out) && putBack(self, packet);
 }
 

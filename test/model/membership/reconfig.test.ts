@@ -110,7 +110,7 @@ until: 2.21s`);
   expect(loadedWith('config-write-may-fail')).toMatchObject({ active: { version: 2 ** 32 }, pending: null });
 });
 
-it('proposal-replaces-committed: a learner keeps the committed configuration that came with a SNAP', () => {
+it('proposal-replaces-config: a learner keeps the committed configuration that came with a SNAP', () => {
   const story = `zablab: 2
 ensemble: { servers: 2, spare: [3, 4], standaloneEnabled: false }
 network: { latency: 1ms }
@@ -133,12 +133,12 @@ until: 13s`;
   expect(brokenIn(`${story}\nbugs: as-released`)).toContain('configurations form a chain');
 });
 
-it('proposal-replaces-committed: also if the next change is pending when the learner joins', () => {
+it('proposal-replaces-config: also if the next change is pending when the learner joins', () => {
   // 1 still counts as synchronised, so the leader accepts the second change without 2.
-  const story = readFileSync('scenarios/stories/openBugs/proposal-replaces-committed.yaml', 'utf8').replace(
+  const story = readFileSync('scenarios/stories/openBugs/proposal-replaces-config.yaml', 'utf8').replace(
     '3.6s, letGo: two',
     '4.3s, letGo: two',
   );
   expect(brokenIn(story)).toContain('nothing answered is lost');
-  expect(brokenIn(story.replace('[proposal-replaces-committed]', '[]'))).toEqual([]);
+  expect(brokenIn(story.replace('[proposal-replaces-config]', '[]'))).toEqual([]);
 });

@@ -139,8 +139,10 @@ describe('a write reaches everybody', () => {
 
   it('but for those who refuse the epoch of the leader', () => {
     const watch = begun();
-    for (const server of [1, 2, 3])
+    for (const server of [1, 2, 3]) {
+      watch.server(server).acceptedEpoch = 2;
       watch.tell(server, { kind: 'epochRefused', leader: 3, epoch: 1, acceptedEpoch: 2 });
+    }
     expect(watch.deadlineMs).toBe(Number.POSITIVE_INFINITY);
   });
 });

@@ -102,7 +102,7 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
     '选举中的服务器不应答同一轮中更差的选票，而每张这样的选票都会推迟它自己的重发。需要这个迟到投票者的选举永不结束。',
   'observer-acks-without-log':
     '新领导者把正被提升的观察者算作已有其历史，但观察者并未把历史写入日志，并在更换角色时将其丢弃。',
-  'proposal-replaces-committed':
+  'proposal-replaces-config':
     '正在同步的学习者只把已提交的配置当作待定配置，领导者提议下一份配置时便将它忘掉。此后它无需已提交配置的法定人数就能成为领导者。',
   'ZOOKEEPER-1699': '重配置期间领导者只检查旧的法定人数，于是即使什么都提交不了也不退位。',
   'ZOOKEEPER-1783': '第一个领导者让配置停留在版本 0，于是加入的服务器保留它自己的成员列表。',

@@ -59,7 +59,7 @@ export const variants = {
   'vote-for-removed-server': '投给已移除服务器的选票阻塞选举',
   'late-voter-unanswered': '迟到的投票者始终收不到最好的选票',
   'observer-acks-without-log': '正被提升的观察者确认了尚未写入日志的事务',
-  'proposal-replaces-committed': '提议中的配置顶替了已提交的配置',
+  'proposal-replaces-config': '提议中的配置顶替了已提交的配置',
   'ZOOKEEPER-1699': '没有新的法定人数，领导者仍不退位',
   'ZOOKEEPER-1783': '第一份配置没有版本号',
   'ZOOKEEPER-1807': '选举只计算旧的法定人数',

@@ -50,7 +50,7 @@ const harms: Readonly<Record<string, RegExp>> = {
   'trunc-of-committed': /\/x = 1 was answered and is gone/,
   'observer-loses-write': /\/x = 1 was answered and is gone/,
   'returned-session-writes': /\/x = new was answered and is gone: clients read "old"/,
-  'proposal-replaces-committed': /servers 5 and 2 both led epoch 2/,
+  'proposal-replaces-config': /servers 5 and 2 both led epoch 2/,
   'zookeeper-2099': /\/b = 1 was answered and is gone on server 4/,
   'zookeeper-1549': /\/ghost is absent on server 1/,
   'old-quorum-still-needed': /no write could succeed/,

@@ -13,7 +13,7 @@ answer:
     4, and lacks the answered write to /x.
   zh-CN: 能：已提交的配置在 2 那里只是待定配置，被新的提议覆盖了。于是 2 领导 1，而 5 领导 4；已应答的对 /x 的写入不在 2 那里。
 source: Learner.syncWithLeader, QuorumPeer.setLastSeenQuorumVerifier
-ensemble: { servers: 3, spare: [4, 5], variants: [proposal-replaces-committed] }
+ensemble: { servers: 3, spare: [4, 5], variants: [proposal-replaces-config] }
 network: { latency: 1ms }
 disk: { sync: 1ms }
 bugs: fixed

@@ -67,9 +67,9 @@ it('a broken guard of the election is shrunk, and has its own headline', async (
   expect(damage.headline['zh-CN']).toContain('就接受了该领导者');
 });
 
-it('a storm of messages fails its run', async () => {
+it('a storm of messages fails its run', () => {
   switched.on = 'echo';
   const subject = built.modelSubject({ profile: 'all' });
-  const { failure } = await subject.play(subject.draw('1/0'));
+  const { failure } = subject.play(subject.draw('1/0'));
   expect(failure).toMatchObject({ property: 'endless loop', event: 200_000 });
 });

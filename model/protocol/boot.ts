@@ -33,10 +33,10 @@ import { editSyncProcessor } from '../server/roles/syncProcessorState.ts';
 import { rulesOf } from '../release.ts';
 import { processTimeUs, type Server, serverState, votedZxid } from '../server/server.ts';
 import { cannotReadLog } from '../server/sessions/limits.ts';
-import { nextFollowsGap } from './synchronization/syncWithLeader.ts';
 import { isOn } from '../bugs/variants.ts';
 import type { ZabOutbox } from '../server/vocabulary.ts';
 import { epochOf, makeZxid, UNTRUSTED_ZXID, type Zxid } from '../zxid.ts';
+import { nextFollowsGap } from './synchronization/logGap.ts';
 
 export interface BootInput {
   readonly incarnation: number;

@@ -4,6 +4,7 @@ import type { Envelope, Notification } from '../../server/message.ts';
 import { isSameVote, type Vote } from '../../server/vote.ts';
 import { canChangeMembers, pendingAt } from '../reference/quorums.ts';
 import type { Checked, Guards, Of, ZabCall } from './guard.ts';
+import { hasSameMembers } from '../../configuration/membership.ts';
 
 export const hasVote = ({ config, reconfig }: Checked, id: number): boolean =>
   config.quorum.voters.includes(id) || reconfig.seen.quorum.voters.includes(id);
@@ -49,9 +50,12 @@ function isAnsweredRightly(server: Checked, call: ZabCall): boolean {
   );
 }
 
-/** While a change is pending, a worse vote of the same round shows that its sender has missed the better one. */
-function lags(server: Checked, { round, vote }: Notification): boolean {
+/** During or after a change of members, a worse vote of the same round shows that its sender has missed the better one. */
+function lags(server: Checked, { round, vote, membership }: Notification): boolean {
   const { logicalClock, proposal } = server;
   if (round !== logicalClock) return round < logicalClock;
-  return pendingAt(server) !== null && proposal !== null && beats(server, proposal, vote);
+  const own = server.config.membership;
+  const isOutdated =
+    membership !== undefined && membership.version < own.version && !hasSameMembers(membership, own);
+  return (pendingAt(server) !== null || isOutdated) && proposal !== null && beats(server, proposal, vote);
 }

@@ -17,6 +17,7 @@ import type { ZabOutbox } from '../../server/vocabulary.ts';
 import type { Vote } from '../../server/vote.ts';
 import { compareVotes } from './voteOrder.ts';
 import { ignoreNotification, inFormatOf } from './lookForLeader.ts';
+import { hasSameMembers } from '../../configuration/membership.ts';
 
 export function onReceived(self: Server, envelope: Envelope, out: ZabOutbox): void {
   const { peer: from, notification } = envelope;
@@ -44,8 +45,12 @@ export function onReceived(self: Server, envelope: Envelope, out: ZabOutbox): vo
 }
 
 /** The fix of `late-voter-unanswered`. Only the better of two votes is repeated, so the answers end. */
-function hasMissedOurVote(self: Server, { vote, round }: Envelope['notification']): boolean {
-  if (pendingOf(self) === null || isOn(self.config, 'late-voter-unanswered')) return false;
+function hasMissedOurVote(self: Server, { vote, round, membership }: Envelope['notification']): boolean {
+  const own = self.config.membership;
+  const hasMissedChange =
+    membership !== undefined && membership.version < own.version && !hasSameMembers(membership, own);
+  if ((pendingOf(self) === null && !hasMissedChange) || isOn(self.config, 'late-voter-unanswered'))
+    return false;
   if (round !== self.logicalClock || self.proposal === null) return false;
   return compareVotes(self.proposal, vote, self.config).isBetter;
 }

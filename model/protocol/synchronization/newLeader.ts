@@ -26,6 +26,7 @@ import type { ZabOutbox } from '../../server/vocabulary.ts';
 import { makeZxid, type Zxid } from '../../zxid.ts';
 import { deliverInSync } from './deliverInSync.ts';
 import { cutBeyondSnapshot, uncoversLog } from './truncAfterSnap.ts';
+import { nextFollowsGap } from './logGap.ts';
 
 /** The learner's main thread continues a moment later: others may be faster. */
 const LEARNER_CHANNEL = 'learner';
@@ -100,7 +101,10 @@ function takeStep(self: Server, step: NewLeaderStep, out: ZabOutbox): number | n
     case 'snapshot':
       return takeSnapshot(self, stage, out);
     case 'snapshotIfNeeded':
-      return stage.snapshotNeeded ? takeSnapshot(self, stage, out) : null;
+      if (!stage.snapshotNeeded) return null;
+      // With `snapshot.trust.empty`, a DIFF goes into the snapshot and not into the log.
+      if (stage.mode === 'DIFF') editSyncProcessor(self).followsGap = nextFollowsGap(self);
+      return takeSnapshot(self, stage, out);
     case 'mark':
       out.write('updatingEpoch', 1);
       return null;

@@ -47,6 +47,7 @@ import { beginNewLeader } from './newLeader.ts';
 import { cannotTruncate } from './truncAfterSnap.ts';
 import { onUpToDate } from './upToDate.ts';
 import { exitFor } from '../../server/exit.ts';
+import { nextFollowsGap } from './logGap.ts';
 
 /** DIFF, TRUNC or SNAP. */
 export function onFirstSyncPacket(self: Server, epoch: number, packet: QuorumPacket, out: ZabOutbox): void {
@@ -262,15 +263,4 @@ function onInform(self: Server, stage: Synchronizing, record: LogRecord, out: Za
       lastQueued: record.zxid,
     }),
   );
-}
-
-/**
- * @returns Whether the log ends elsewhere than memory, so that its next record will follow a gap: a SNAP has brought transactions that the log lacks,
- * or has left out some that it has. ZooKeeper leaves those in the log, and sends them later as if they were committed: the variant
- * `snap-keeps-log` does, see docs/decisions/0005.
- */
-export function nextFollowsGap({ config, database, log }: Server): boolean {
-  const inMemory = database.tree.history.last()?.zxid ?? 0;
-  const inLog = log.last()?.record.zxid ?? 0;
-  return isOn(config, 'snap-keeps-log') ? inMemory > inLog : inMemory !== inLog;
 }

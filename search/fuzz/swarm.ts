@@ -14,6 +14,7 @@ import { drawParts, OF_ROUNDS, upTo } from './drawParts.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { type DisturbanceName, disturbancesOf, disturbancesOfPhases } from './disturbances/disturbances.ts';
 import type { ProfileName, SwarmSettings, SearchName } from './swarmSettings.ts';
+import { drawHalfway } from './drawHalfway.ts';
 
 /** The options of a campaign. */
 export interface FuzzOptions {
@@ -79,6 +80,8 @@ export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
         : upTo(servers + observers),
   };
   const { search = 'swarm' } = options;
+  const halfway = options.profile === 'all' ? drawHalfway(drawn, options.servers, seed) : null;
+  if (halfway !== null) return deepFreeze(withSettings(halfway, options));
   if (profile === 'all') {
     const isChanging = options.profile === 'reconfig' || changesMembers(drawn, seed);
     const parts = drawParts(drawn, options.servers, seed, isChanging ? 'changing' : 'fixed');

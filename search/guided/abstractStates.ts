@@ -8,6 +8,7 @@ import type { ProcessId, SeenObservation } from '../../sim/index.ts';
 import { serverAt, type ZabStates } from '../../scenarios/run/serverFacts.ts';
 import { others } from '../fuzz/disturbances/context.ts';
 import { hasQuorums, MODE, type Standing, standingOf, votes } from './standing.ts';
+import { mapped } from '../../sim/data/mapped.ts';
 
 /**
  * - `server`: what lasts in the server that has acted, compared with the others
@@ -93,10 +94,15 @@ export function abstractStates(
   states: ZabStates,
   reach: (family: Family, key: number) => void,
 ): void {
-  const all = ids.map((id) => standingOf(states, id));
+  const all = mapped(ids, (id) => standingOf(states, id));
   const own = all[ids.indexOf(process)] as Standing;
-  const isBehind = (key: 'acceptedEpoch' | 'currentEpoch' | 'version' | 'logged'): boolean =>
-    all.some((other) => other[key] > own[key]);
+  let [acceptedEpoch, currentEpoch, version, logged] = [0, 0, 0, 0];
+  for (const one of all) {
+    acceptedEpoch = Math.max(acceptedEpoch, one.acceptedEpoch);
+    currentEpoch = Math.max(currentEpoch, one.currentEpoch);
+    version = Math.max(version, one.version);
+    logged = Math.max(logged, one.logged);
+  }
   const near = ids.filter(
     (id) => states.stateOf(id) !== null && (id === process || states.isLinked(process, id)),
   );
@@ -114,10 +120,10 @@ export function abstractStates(
       votes(own, own.pending),
       own.acceptedEpoch > own.currentEpoch,
       aloneAhead(own, all),
-      isBehind('acceptedEpoch'),
-      isBehind('currentEpoch'),
-      isBehind('version'),
-      isBehind('logged'),
+      own.acceptedEpoch < acceptedEpoch,
+      own.currentEpoch < currentEpoch,
+      own.version < version,
+      own.logged < logged,
       reaches(own.active),
       reaches(own.pending),
     ),
@@ -189,8 +195,11 @@ const neededBy = (one: Standing, other: Standing): number =>
   );
 
 /** None, one, or more. */
-const few = (some: readonly Standing[], fits: (one: Standing) => boolean): number =>
-  Math.min(2, some.filter(fits).length);
+function few(some: readonly Standing[], fits: (one: Standing) => boolean): number {
+  let count = 0;
+  for (const one of some) if (count < 2 && fits(one)) count++;
+  return count;
+}
 
 const holdQuorum = (some: readonly Standing[]): boolean =>
   some.some(
@@ -243,9 +252,10 @@ export function needNotMeet(one: QuorumSystem | null, other: QuorumSystem | null
 }
 
 function copiesOf(all: readonly Standing[]): number | null {
-  const applied = Math.max(
-    ...all.map((one) => (one.mode === MODE.leading || one.mode === MODE.serving ? one.applied : 0)),
-  );
+  let applied = 0;
+  for (const one of all)
+    if (one.mode === MODE.leading || one.mode === MODE.serving) applied = Math.max(applied, one.applied);
+  if (applied === 0) return null;
   const voters = all.filter((one) => one.active === null || votes(one, one.active));
   const lacking = voters.filter(({ logged }) => logged < applied);
   if (lacking.length === 0) return null;

@@ -70,14 +70,14 @@ describe('a learner that cannot cut what a snapshot has brought', () => {
     expect(cutTo(4).said('truncated')).toMatchObject([{ removed: [makeZxid(1, 5), makeZxid(1, 6)] }]);
   });
 
-  it('removes what lies beyond the new snapshot', () => {
+  it.each([3, 4])('removes what lies beyond the new snapshot 1.%i', (last) => {
     const talk = withGap();
     talk.self.needsSnapshot = true;
-    leaderSays(talk, { type: 'snap', ...upTo(3) }, { type: 'newLeader', zxid: makeZxid(4, 0) }).settles();
+    leaderSays(talk, { type: 'snap', ...upTo(last) }, { type: 'newLeader', zxid: makeZxid(4, 0) }).settles();
     const { log, snapshots, needsSnapshot } = talk.self;
     expect([log.length, snapshots.map(({ zxid }) => counterOf(zxid)), needsSnapshot]).toEqual([
       0,
-      [0, 3],
+      [0, last],
       false,
     ]);
   });

@@ -45,6 +45,8 @@ export const guardSentences = {
     `Server ${p.server} chooses a DIFF, TRUNC or SNAP that does not fit the last zxid of ${p.other}`,
   syncContent: (p) =>
     `Server ${p.server} does not send ${p.other} exactly the transactions that it lacks, and then NEWLEADER`,
+  leftOver: (p) =>
+    `Server ${p.server} acknowledges NEWLEADER with another history on disk, or another pending change, than its leader has sent`,
   truncation: (p) => `Server ${p.server} truncates its log at another place than its leader has named`,
   ack: (p) =>
     `Server ${p.server} counts an ACK of ${p.other} for ${p.entry} that is repeated, outdated or for another proposal`,

@@ -4,12 +4,27 @@ import type { QuorumPacket } from '../../server/message.ts';
 import type { LeaderRole, LearnerHandler } from '../../server/roles/leaderRole.ts';
 import { counterOf, epochOf, type Zxid } from '../../zxid.ts';
 import { pendingAt } from '../reference/quorums.ts';
-import type { Broken, Checked, Guards, Of } from './guard.ts';
+import type { Broken, Checked, Guards, Of, ZabCall } from './guard.ts';
+import { newestSnapshot } from '../../server/database/database.ts';
 
 export const synchronizationGuards: Guards = {
-  watches: ['syncDecided', 'truncated'],
+  watches: ['syncDecided', 'truncated', 'leaderLost', 'newLeaderAccepted'],
   judge({ kind, data }, server, { outbox }) {
     const { role, release, log } = server;
+    const { history } = server.database.tree;
+    if (kind === 'newLeaderAccepted')
+      return !release.gapsRefused || hasOnlyHistory(server, outbox) ? null : { guard: 'leftOver' };
+    if (kind === 'leaderLost') {
+      if ((data as Of<typeof kind>).reason !== 'needsSnapshot') return null;
+      const asked = effectsIn(outbox, 'observe', 'syncReceived')[0]?.payload as
+        | Of<'syncReceived'>
+        | undefined;
+      const isAsked = ({ zxid }: { readonly zxid: Zxid }): boolean => zxid === asked?.zxid;
+      const canCut =
+        log.toArray(log.start).some(({ record }) => isAsked(record)) &&
+        history.toArray(history.start).some(isAsked);
+      return canCut ? { guard: 'excuse' } : null;
+    }
     if (kind === 'truncated') {
       const { zxid, removed } = data as Of<typeof kind>;
       const isExact = (log.last()?.record.zxid ?? 0) <= zxid && (removed[0] ?? zxid + 1) > zxid;
@@ -33,6 +48,26 @@ export const synchronizationGuards: Guards = {
     return judgeSync(decided, packets, server, role, handler);
   },
 };
+
+/** Whether a restart would find the history and the pending change of the leader: nothing later, and nothing less. */
+function hasOnlyHistory(
+  { role, log, snapshots, database, syncProcessor, reconfig }: Checked,
+  outbox: ZabCall['outbox'],
+): boolean {
+  // The learner has read further packets in the same event.
+  if (
+    !('stage' in role) ||
+    role.stage.kind !== 'synchronizing' ||
+    effectsIn(outbox, 'observe', 'configurationSeen').length > 0
+  )
+    return true;
+  const last = database.tree.history.last()?.zxid ?? 0;
+  const newest = newestSnapshot(snapshots);
+  const stored = newest?.tree.history.last()?.zxid ?? 0;
+  const logged = log.at(syncProcessor.soundLength - 1)?.record.zxid ?? 0;
+  const isStored = (logged > (newest?.zxid ?? 0) ? logged : stored) === last;
+  return isStored && reconfig.seen.version <= (reconfig.offered ?? reconfig.seen).version;
+}
 
 function judgeSync(
   decided: Of<'syncDecided'>,

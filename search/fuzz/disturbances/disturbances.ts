@@ -32,6 +32,7 @@ import { neededDisk } from './neededDisk.ts';
 import { comeback } from './comeback.ts';
 import type { FaultVerb } from '../../../scenarios/story/verbs/faults.ts';
 import { formsOf, otherVerbs } from '../../drawFault.ts';
+import { slowRecovery, unfinishedChange, unfinishedLeader } from './halfway.ts';
 
 /** Faults with more around them than the record of a verb draws, or with other values. The seeds of named profiles mean these. */
 const disturbances = {
@@ -75,6 +76,9 @@ const disturbances = {
   interruptedElections,
   neededDisk,
   lateJoiner,
+  slowRecovery,
+  unfinishedLeader,
+  unfinishedChange,
   reconfiguration,
   reconfigurationRounds,
   growByRestarts,

@@ -13,7 +13,7 @@ const FOLLOW = 'protocol/learning/followLeader.ts';
 const SEND = 'protocol/synchronization/syncFollower.ts';
 const SYNC = 'protocol/synchronization/syncWithLeader.ts';
 
-const story = (ensemble: object, steps: readonly object[], more = {}) =>
+export const story = (ensemble: object, steps: readonly object[], more = {}) =>
   ({
     zablab: 3,
     ensemble: {
@@ -31,8 +31,8 @@ const story = (ensemble: object, steps: readonly object[], more = {}) =>
     until: '4s',
     ...more,
   }) as Scenario;
-const begin = { at: '0s', start: 'all' };
-const write = (at: string, through = 3) => ({ at, write: { through, path: '/x', value: at } });
+export const begin = { at: '0s', start: 'all' };
+export const write = (at: string, through = 3) => ({ at, write: { through, path: '/x', value: at } });
 
 export const rejoin = story({}, [begin, { at: '1s', restart: 1 }, write('2s')]);
 
@@ -203,6 +203,12 @@ export const brokenGuards: readonly (readonly [Scenario, Mistakes])[] = [
   [
     story({}, [begin, write('0.5s'), { at: '1s', kill: 1, for: '1s' }, write('1.5s')]),
     {
+      'takes a logged DIFF for unsynced': [
+        'leftOver',
+        'protocol/synchronization/newLeader.ts',
+        "step === 'logCommitted'",
+        'false',
+      ],
       'leaves a record out of a DIFF': [
         'syncContent',
         SEND,

@@ -7,9 +7,11 @@ import type * as inquiry from '../../../search/damage/inquiry.ts';
 import type * as stories from '../../../search/subjects/stories.ts';
 import { switched, withMistakes } from '../../support/mistakes.ts';
 import { brokenGuards, echoedPings, rejoin } from './brokenGuards.ts';
+import { rareGuards } from './rareGuards.ts';
 
 let built: typeof play & typeof resolve & typeof inquiry & typeof stories;
-const all = brokenGuards.flatMap(([story, mistakes]) =>
+const table = [...brokenGuards, ...rareGuards];
+const all = table.flatMap(([story, mistakes]) =>
   Object.entries(mistakes).map(([name, [guard, ...rule]]) => ({ name, guard, rule, story })),
 );
 
@@ -25,22 +27,29 @@ beforeAll(async () => {
   );
 });
 
-/** @returns The guards that are broken, and the other properties that are violated. */
+/** @returns The guards that are broken, the other violated properties, and what the story has missed. */
 function violationsIn(story: typeof rejoin, mistake: string): unknown[] {
   switched.on = mistake;
   const { run } = built.playStory(built.resolveScenario(story), { property: 'none', eventsMax: 4_000 });
-  return run
+  const violated = run
     .verdicts()
     .flatMap(({ mood, name, found }) =>
       mood === 'sometimes' || found === null ? [] : [found.finding.values['guard'] ?? name],
     );
+  const unmet = run.judgements.filter(({ met }) => !met);
+  return [...violated, ...unmet.map(() => 'expectation'), ...run.stepsLeft.map(() => 'step')];
 }
 
 it('the stories pass without a mistake', () => {
-  expect(brokenGuards.flatMap(([story]) => violationsIn(story, ''))).toEqual([]);
+  for (const [story, mistakes] of table)
+    expect.soft(violationsIn(story, ''), Object.keys(mistakes)[0]).toEqual([]);
 });
 
-it.each(all)('$name', ({ name, guard, story }) => {
+it.each(all.filter(({ guard }) => guard === 'throws'))('$name', ({ name, story }) => {
+  expect(() => violationsIn(story, name)).toThrow(/./);
+});
+
+it.each(all.filter(({ guard }) => guard !== 'throws'))('$name', ({ name, guard, story }) => {
   expect(violationsIn(story, name)).toContain(guard);
 });
 

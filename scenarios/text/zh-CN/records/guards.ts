@@ -32,6 +32,7 @@ export const translatedGuards: Readonly<Record<GuardName, DamageSentence>> = {
   stepDown: (p) => `在 syncLimit 之内没有法定人数应答，服务器 ${p.server} 却继续领导`,
   syncMode: (p) => `服务器 ${p.server} 选择的 DIFF、TRUNC 或 SNAP 与 ${p.other} 最后的 zxid 不符`,
   syncContent: (p) => `服务器 ${p.server} 没有向 ${p.other} 恰好发送它缺少的事务并随后发送 NEWLEADER`,
+  leftOver: (p) => `服务器 ${p.server} 确认了 NEWLEADER，但其磁盘上的历史或待定变更与领导者发来的不同`,
   truncation: (p) => `服务器 ${p.server} 截断日志的位置不是领导者指定的位置`,
   ack: (p) => `服务器 ${p.server} 为 ${p.entry} 计入了 ${p.other} 的重复、过时或属于其他提案的 ACK`,
   commit: (p) => `服务器 ${p.server} 未收到法定人数的 ACK，或者先于更早的提案，就提交了 ${p.entry}`,

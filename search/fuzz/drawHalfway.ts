@@ -1,0 +1,58 @@
+/** Runs of the profile `all` in which a recovery or a change of members stops halfway: their ensembles and disks. */
+import { rulesOf } from '../../model/release.ts';
+import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
+import { OF_ROUNDS, upTo } from './drawParts.ts';
+import type { SwarmSettings } from './swarmSettings.ts';
+
+const PERCENT = 6;
+
+/** A stream of its own, so that the other runs stay as they are. @returns Null for those. */
+export function drawHalfway<Drawn extends SwarmSettings>(
+  drawn: Drawn,
+  given: number | undefined,
+  seed: string,
+): Drawn | null {
+  const choices = new RandomChoices(seed, 'halfway');
+  if (!choices.chance(PERCENT)) return null;
+  const { knowsReconfig, untrustedVotesIgnored } = rulesOf(drawn.release);
+  const own = choices.pick([
+    { zxid: '1.4' },
+    { zxid: '1.3', currentEpoch: 2 },
+    untrustedVotesIgnored ? { zxid: -1 } : {},
+  ]);
+  const diskOf = (id: number, zxid = '1.3') => ({ id, zxid, acceptedEpoch: 2 });
+  const slow = {
+    servers: [{ id: 1, ...own }, diskOf(2), diskOf(3)],
+    ...(knowsReconfig && choices.chance(50) && { reconfigEnabled: true }),
+  };
+  const [kind, servers, ensemble] = choices.pick([
+    ['slowRecovery', 3, slow],
+    [
+      'unfinishedLeader',
+      5,
+      { servers: [choices.pick([1, 1, diskOf(1)]), diskOf(2), diskOf(3), diskOf(4), diskOf(5, '1.4')] },
+    ],
+    ['unfinishedChange', 4, { reconfigEnabled: true }],
+  ] as const);
+  const isChange = kind === 'unfinishedChange';
+  if ((given ?? servers) !== servers || (isChange && !knowsReconfig)) return null;
+  return {
+    ...drawn,
+    ...OF_ROUNDS,
+    search: 'phases',
+    kinds: [kind],
+    initLimit: 4,
+    syncLimit: 2,
+    servers,
+    observers: 0,
+    ...(isChange && { spare: 0, tickTime: 500 }),
+    groups: null,
+    weights: null,
+    core: upTo(servers),
+    clients: 2,
+    znodes: null,
+    counterMax: null,
+    snapshotSizeFactor: choices.pick([null, 0]),
+    ensemble,
+  };
+}

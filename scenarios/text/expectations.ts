@@ -2,6 +2,7 @@
 import { clientText } from './narration/party.ts';
 import { propertyTitle, zxidAsPair } from '../../model/index.ts';
 import { dataText, duration, list, moment } from './format.ts';
+import { outagesInEnglish, type Reason } from './outages.ts';
 
 /** A server, or all running servers. */
 export type Whose = number | 'running' | 'leader' | 'a follower' | 'the rest';
@@ -180,8 +181,10 @@ export const expectationsInEnglish = {
   'expect.notBroken': (p: { property: string }) =>
     `the story expects a violation of "${propertyTitle(p.property)}", but none occurred in this run`,
 
-  'found.outage': (p: { longestUs: number }) =>
-    p.longestUs === 0 ? 'no outage' : `an outage of ${moment(p.longestUs)}`,
+  'found.outage': (p: { longestUs: number; reason?: Reason; limitUs?: number }) =>
+    (p.longestUs === 0 ? 'no outage' : `an outage of ${moment(p.longestUs)}`) +
+    (p.reason ? `: ${outagesInEnglish[p.reason.id](p.reason)}` : '') +
+    (p.limitUs ? `; syncLimit × tickTime is ${duration(p.limitUs)}` : ''),
   'found.noSync': (p: { learner: number }) => `${p.learner} was not synchronised`,
   'found.answeredOf': (p: { asked: number; answered: number }) =>
     `${p.answered} of ${p.asked} writes were answered`,

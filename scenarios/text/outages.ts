@@ -23,6 +23,15 @@ export interface Unable {
   readonly servers: readonly number[];
 }
 
+/** One shape for several sentences, so that a file of results can be checked. */
+export interface Reason extends OfLeader {
+  readonly id: Exclude<
+    keyof typeof outagesInEnglish,
+    `outage.${'notLogged' | 'onlyServer' | 'rivalLeaders'}`
+  >;
+  readonly missing: readonly number[];
+}
+
 const OBSTACLES = { full: 'a full disk', failing: 'a disk error', hung: 'a hung thread' };
 
 export const outagesInEnglish = {

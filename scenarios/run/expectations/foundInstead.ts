@@ -14,6 +14,7 @@ import {
   serverAt,
   type ZabStates,
 } from '../serverFacts.ts';
+import { outageText } from '../outages/outageText.ts';
 
 /** @returns A sentence that is true at this instant; null if the expectation already says all there is to say. */
 export function foundInstead(
@@ -52,7 +53,7 @@ export function foundInstead(
     case 'unanswered':
       return writesOf(expectation, instant);
     case 'outage':
-      return { id: 'found.outage', params: { longestUs: longestOutageUs(instant) } };
+      return outageFound(run, instant);
     case 'node':
       return nodeFound(expectation, states);
     case 'session': {
@@ -209,4 +210,22 @@ function propertiesOf(
     (name) => verdicts.find((verdict) => verdict.name === name)?.held === (kind === 'breaks'),
   );
   return { id: kind === 'breaks' ? 'expect.holds' : 'expect.breaks', params: { properties: wrong } };
+}
+
+function outageFound({ ensemble }: Pick<RunDescription, 'ensemble'>, instant: Instant): ExpectationMessage {
+  const longestUs = longestOutageUs(instant);
+  const outage = instant.outages().find((one) => (one.untilUs ?? instant.atUs) - one.fromUs === longestUs);
+  const why = outage && longestUs > 0 ? outageText(outage) : null;
+  if (
+    !why ||
+    why.id === 'outage.notLogged' ||
+    why.id === 'outage.onlyServer' ||
+    why.id === 'outage.rivalLeaders'
+  )
+    return { id: 'found.outage', params: { longestUs } };
+  const reason = { id: why.id, leader: 0, missing: [], ...why.params };
+  // Followers wait this long for a silent leader.
+  const limitUs = ensemble.syncLimit * ensemble.tickTime * 1_000;
+  const isWait = reason.withoutQuorumUs === 0 && Math.abs(longestUs - limitUs) < limitUs / 2;
+  return { id: 'found.outage', params: { longestUs, reason, ...(isWait && { limitUs }) } };
 }

@@ -1,8 +1,13 @@
 /** The reason of an outage, as a message. */
-import type { TellingMessage } from '../../text/tellingTypes.ts';
+import type { MessageOf } from '../../text/catalogue.ts';
+import type { outagesInEnglish } from '../../text/outages.ts';
 import type { Outage } from './outages.ts';
 
-export function outageText({ cause, withoutQuorumUs, endsWithoutQuorum }: Outage): TellingMessage {
+export function outageText({
+  cause,
+  withoutQuorumUs,
+  endsWithoutQuorum,
+}: Outage): MessageOf<typeof outagesInEnglish> {
   const lasting = { withoutQuorumUs, ...(endsWithoutQuorum === true && { isOpen: true }) };
   if ('isHung' in cause)
     return {

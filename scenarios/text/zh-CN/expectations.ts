@@ -5,6 +5,7 @@ import type { EpochsOf, expectationsInEnglish, LogOf, NodeClaim, SessionState } 
 import { dataText, duration, list, moment } from '../format.ts';
 import { clientText } from '../narration/zh-CN/party.ts';
 import { propertyInChinese } from './properties.ts';
+import { outagesInChinese } from './outages.ts';
 
 const groups = {
   running: '每台运行中的服务器',
@@ -133,7 +134,10 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
   'expect.broken': (p) => `性质“${propertyInChinese(p.property)}”被违反`,
   'expect.notBroken': (p) => `故事预期性质“${propertyInChinese(p.property)}”被违反，但本次运行中没有发生`,
 
-  'found.outage': (p) => (p.longestUs === 0 ? '没有中断' : `中断 ${moment(p.longestUs)}`),
+  'found.outage': (p) =>
+    (p.longestUs === 0 ? '没有中断' : `中断 ${moment(p.longestUs)}`) +
+    (p.reason ? `：${outagesInChinese[p.reason.id](p.reason)}` : '') +
+    (p.limitUs ? `；syncLimit × tickTime 为 ${duration(p.limitUs)}` : ''),
   'found.noSync': (p) => `服务器 ${p.learner} 没有同步过`,
   'found.answeredOf': (p) => `${p.asked} 次写入中有 ${p.answered} 次得到应答`,
   'found.notAsked': (p) => `没有客户端写入 ${list(p.paths, 'zh-CN')}`,

@@ -44,6 +44,8 @@ export interface Remark extends Asked {
   /** Of an expectation: what was found instead, or why it had nothing to judge. */
   readonly because?: Message | LocalText;
   readonly atUs?: number;
+  /** The case of the story in which it was found. */
+  readonly label?: LocalText;
   /** The verdict does not need it. */
   readonly isOptional?: true;
 }

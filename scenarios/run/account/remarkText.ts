@@ -3,11 +3,9 @@ import type { Language } from '../../text/language.ts';
 import { say as sayOwn } from '../../text/message.ts';
 import type { Remark } from './account.ts';
 
-export function remarkText(
-  { kind, outcome, text, because }: Remark,
-  language: Language,
-  say = sayOwn,
-): string {
+export function remarkText({ label, ...remark }: Remark, language: Language, say = sayOwn): string {
+  if (label !== undefined) return `${say(label, language)} · ${remarkText(remark, language, say)}`;
+  const { kind, outcome, text, because } = remark;
   const claim = say(text, language);
   if (kind !== 'expectation') return claim;
   if (outcome === 'bad' && 'id' in text && text.id === 'expect.broken')

@@ -45,6 +45,8 @@ interface AuthoredSurroundings {
   readonly variants?: readonly string[];
   /** Servers that are not members at first. Each starts with a `zoo.cfg` that lists the members and itself, until a `reconfig` adds it. */
   readonly spare?: readonly number[];
+  /** This server has the best vote in the first election, unless another has a newer transaction. */
+  readonly firstLeader?: number;
   /** By id: `host:port` for clients, as `/zookeeper/config` lists it. */
   readonly clientAddresses?: Readonly<Record<number, string>>;
   /** Clients, numbered from 1; by default as many as steps name. */

@@ -17,3 +17,11 @@ export type PlainStory = Scenario | Widened<Scenario>;
 
 /** @returns The same object, for code that resolves it or only copies it. */
 export const asScenario = (story: PlainStory): Scenario => story as Scenario;
+
+/** A story that may name a `zooCfgFile` and sites, as a story file can. */
+export interface WrittenStory extends Partial<Record<keyof Scenario, unknown>> {
+  /** By name: ids, and patterns of host names such as `*.east.*`. Or one pattern that finds the names: `*.{site}.example`. */
+  readonly sites?: string | Readonly<Record<string, number | string | readonly (number | string)[]>>;
+  /** `site`, `leader` or both. */
+  readonly forEach?: string | readonly string[];
+}

@@ -10,9 +10,10 @@ import { resolveAmong } from './resolveListed.ts';
 import { oldReleasesOf } from './resolveService.ts';
 import { asScenario, type PlainStory } from '../authored/plainStory.ts';
 import type { Scenario } from '../authored/scenario.ts';
-import { type Cast, memberOf } from './servers.ts';
+import { type Cast, memberOf, requireServer } from './servers.ts';
 import { resolveZooCfg, zooCfgReader } from './zooCfgEnsemble.ts';
 import { withVerbsNoted } from './verbsOfFaults.ts';
+import type { EnsembleConfig } from '../../../model/index.ts';
 
 /**
  * @param fallbackName - What a story that has no name is called.
@@ -27,12 +28,27 @@ export function resolveScenario(given: PlainStory, fallbackName = 'unnamed'): Re
       ? { config: resolveEnsemble(ensemble, clients), warnings: [] }
       : resolveZooCfg(ensemble, clients);
   const warnings = [...known.warnings];
-  const resolved = resolveAmong({ config: known.config, warnings }, scenario, fallbackName, {
+  const config = withFirstLeader(known.config, ensemble.firstLeader);
+  const resolved = resolveAmong({ config, warnings }, scenario, fallbackName, {
     decide: resolveDecisions,
     readRecorded: resolveRecorded,
     readZooCfg: zooCfgReader(ensemble, known.config, warnings),
   });
   return withVerbsNoted(resolved);
+}
+
+/** All have promised one more epoch, and only this server has begun it. Real servers can be left so, and it adds no data. */
+function withFirstLeader(config: EnsembleConfig, leader: number | undefined): EnsembleConfig {
+  if (leader === undefined) return config;
+  requireServer(leader, { servers: config.servers.map(({ id }) => id) }, ['ensemble', 'firstLeader']);
+  const highest = (key: 'zxid' | 'acceptedEpoch') =>
+    Math.max(...config.servers.map(({ disk }) => disk?.[key] ?? 0));
+  const acceptedEpoch = highest('acceptedEpoch') + 1;
+  const servers = config.servers.map(({ disk, ...server }) => {
+    const leads = server.id === leader && disk?.zxid === highest('zxid');
+    return { ...server, disk: { ...disk, acceptedEpoch, ...(leads && { currentEpoch: acceptedEpoch }) } };
+  });
+  return { ...config, servers };
 }
 
 /** @returns Who plays in a story. */

@@ -76,6 +76,8 @@ const FRESH = { zxid: 0, currentEpoch: 0, acceptedEpoch: 0 } as const;
 export const readZooCfgOf = /* @__PURE__ */ keepingLast(readFiles);
 
 function readFiles(ensemble: AuthoredZooCfg): ReadZooCfg {
+  if ([ensemble.zooCfg].flat().some((text) => /^[^=\n#]*[./\\][^=\n]*$/.test(text.trim().slice(0, 4_096))))
+    throw new ScenarioError(['ensemble', 'zooCfg'], { id: 'error.zooCfgIsPath', params: {} });
   const files = filesOf(ensemble);
   const wrong = wrongMyids(files);
   const reading = readEnsemble(

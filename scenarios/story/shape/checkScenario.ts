@@ -6,6 +6,7 @@ import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { integer } from './shape.ts';
 import { clip } from '../syntax/time.ts';
 import { FORMAT_VERSION } from '../words/vocabulary.ts';
+import type { Keyed } from './typed.ts';
 
 /**
  * @param value - Plain data, as JSON has it.
@@ -16,6 +17,9 @@ export function checkScenario(value: unknown): Scenario {
   if (value === null || value === undefined)
     throw new ScenarioError([], { id: 'error.emptyFile', params: {} });
   checkVersion(value);
+  const { ensemble, sites, forEach } = value as Keyed;
+  if (!Array.isArray(value) && (sites ?? forEach ?? (Object(ensemble) as Keyed)['zooCfgFile']) !== undefined)
+    throw new ScenarioError([], { id: 'site.unread', params: {} });
   checkShape(scenarioShape, value, []);
   // The shape is the table of this type; the tests hold the two together.
   return value as Scenario;

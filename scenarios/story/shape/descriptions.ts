@@ -103,6 +103,10 @@ export const descriptions: Readonly<Record<string, string>> = {
   'ensemble.clientExpiry':
     'Simulated clients expire their own session after 4/3 of the timeout. By default from 3.9.3 on, except in format 1.',
   'ensemble.uptimeMs': 'How long the machines have run before the story begins. Session ids contain it.',
+  sites: 'Names for groups of servers, by ids or patterns of host names. Or one pattern: *.{site}.example.',
+  forEach: 'site: one run for each site, which steps call "the site". leader: one for each first leader.',
+  'ensemble.firstLeader': 'The server that has the best vote in the first election.',
+  'ensemble.zooCfgFile': 'Instead of servers and settings: the path of zoo.cfg, relative to the story.',
   'ensemble.zooCfg': 'Instead of servers and settings: the text of zoo.cfg, or of each server’s own.',
   'ensemble.myid': 'The text of each server’s myid file; by default each server has its own id there.',
   'ensemble.variants': 'The bugs to inject, by name: real bugs of ZooKeeper, or invented ones.',

@@ -78,6 +78,7 @@ export const ensembleShape = record(
     myid: listOf(text(1_000, 0), 1, SERVER_ID_MAX),
     listening: time,
     spare: listOf(serverId, 0, SERVER_ID_MAX),
+    firstLeader: serverId,
     clientAddresses: byServer(text(300)),
     clients: integer(0, CLIENTS_MAX),
     counterMax: integer(1, 4_294_967_294),

@@ -2,9 +2,10 @@
 import { descriptions } from './descriptions.ts';
 import { expectationShape } from './expectationShape.ts';
 import { latency } from './latencyShape.ts';
-import { scenarioShape } from './scenarioShape.ts';
+import { scenarioShape, writtenKeys, zooCfgFile } from './scenarioShape.ts';
 import type { RecordShape, Shape } from './shape.ts';
 import { stepShape } from './stepShape.ts';
+import { ensembleShape } from './ensembleShape.ts';
 
 type Schema = Readonly<Record<string, unknown>>;
 
@@ -26,10 +27,17 @@ const NAME = String.raw`/(?!\.\.?(/|$))${LETTER}+`;
 /** @returns The schema, draft 2020-12, as plain data. */
 export function jsonSchema(): Schema {
   const $defs = Object.fromEntries([...named].map(([shape, name]) => [name, schemaOf(shape, name)]));
+  const oneOf = [{ role: 'members', keys: ['servers', 'zooCfg', 'zooCfgFile'] }] as const;
+  const ensemble = { ...ensembleShape, keys: { ...ensembleShape.keys, zooCfgFile }, oneOf };
+  const story = schemaOf({ ...scenarioShape, keys: { ...scenarioShape.keys, ...writtenKeys, ensemble } }, '');
+  const { steps, expect, network, ...others } = story['properties'] as Schema;
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     title: 'A story of zablab',
-    ...schemaOf(scenarioShape, ''),
+    ...story,
+    // A schema cannot know the names of a story's sites.
+    properties: { ...others, steps: {}, expect: {}, network: {} },
+    anyOf: [{ properties: { steps, expect, network } }, { required: ['sites'] }],
     $defs,
   };
 }

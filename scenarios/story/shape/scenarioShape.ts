@@ -4,7 +4,7 @@ import { expectationShape } from './expectationShape.ts';
 import { inputShape } from './inputShape.ts';
 import { latency } from './latencyShape.ts';
 import { propertyWords } from '../words/propertyNames.ts';
-import { bugs, integer, listOf, record, text, timeAboveZero, word } from './shape.ts';
+import { bugs, either, type Shape, integer, listOf, record, text, timeAboveZero, word } from './shape.ts';
 import { stepShape } from './stepShape.ts';
 import { localText } from './textShape.ts';
 import { headlineNames, layerNames } from '../words/show.ts';
@@ -54,3 +54,12 @@ export const scenarioShape = record(
   },
   ['zablab', 'ensemble', 'steps'],
 );
+
+const some = (of: Shape): Shape => either(of, listOf(of, 1, SERVER_ID_MAX));
+
+/** What the reader of a file replaces, so that no capsule, link or job has it. */
+export const zooCfgFile = some(text(4_096));
+export const writtenKeys = {
+  sites: either(text(300), record({}, [], { others: some(either(serverId, text(300))) })),
+  forEach: some(word('word', ['site', 'leader'])),
+};

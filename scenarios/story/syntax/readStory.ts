@@ -38,9 +38,18 @@ const STORY: YamlFormat = {
  */
 export function readStory(text: string): StoryText {
   if (typeof (text as unknown) !== 'string') throw wrongArgument('readStory', 'text', "'zablab: 3 …'", text);
+  return readStoryWith(text, (value) => {
+    const scenario = checkScenario(value);
+    resolveScenario(scenario);
+    return { scenario };
+  });
+}
+
+/** @param read - Checks the plain data. Its errors get their positions. */
+export function readStoryWith<Read>(text: string, read: (value: unknown) => Read) {
   if (text.length > STORY_BYTES_MAX) throw tooLarge(text.length);
   if (text.includes('\0') || text.includes('\uFFFD')) throw notText();
-  return asWrittenOrPasted(text, STORY, (format) => storyIn(text, format));
+  return asWrittenOrPasted(text, STORY, (format) => storyIn(text, format, read));
 }
 
 /** A side of one word needs no brackets: `partition: leader`, `partition: [leader, the rest]`. A list without sides is one side. */
@@ -73,13 +82,12 @@ function withComma(document: YamlDocument, error: ScenarioError): ScenarioError 
   return new ScenarioError(path, { id: 'error.commaInBraces', params }, { key: true });
 }
 
-function storyIn(text: string, format: YamlFormat): StoryText {
+function storyIn<Read>(text: string, format: YamlFormat, read: (value: unknown) => Read) {
   const document = readYaml(text, format);
   const place = (error: ScenarioError): ScenarioError => placed(document, error);
   try {
-    const scenario = checkScenario(withListsOfSides(plainValue(document)));
-    resolveScenario(scenario);
-    return { scenario, place, positionOf: (at) => positionOf(document, at) };
+    const story = read(withListsOfSides(plainValue(document)));
+    return { ...story, place, positionOf: (at: Place) => positionOf(document, at) };
   } catch (error) {
     throw error instanceof ScenarioError && error.position === null
       ? place(withComma(document, error))

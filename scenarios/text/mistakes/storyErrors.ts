@@ -1,13 +1,39 @@
 /** Errors in the content of a story: English. */
 import { zxidAsPair } from '../../../model/index.ts';
 import { known } from './errors.ts';
-import { count, duration, list } from '../format.ts';
+import { count, duration, list, moment } from '../format.ts';
 
 const servers = (ids: readonly number[]): string =>
   ids.length === 1 ? `the only server is ${ids.join('')}` : `servers are ${known(ids.map(String))}`;
 
 export const storyErrorsInEnglish = {
+  // Sites and cases
+  'site.unread': () =>
+    'only commands and tests read "zooCfgFile", "sites" and "forEach", and only in a story; for the page, use zablab view FILE',
+  'site.name': () => 'the name of a site is one word that begins with a letter, and no role such as leader',
+  'site.pattern': (p: { max: number }) => `a pattern may have at most ${p.max} wildcards`,
+  'site.twice': (p: { server: number; other: string }) => `server ${p.server} is already in site ${p.other}`,
+  'site.empty': (p: { entry: number | string }) => `"${p.entry}" matches no server`,
+  'site.none': (p: { servers: readonly string[] }) =>
+    `no site has a server. Write { east: [1, 2], west: '*.west.*' } or '*.{site}.example' for ${known(p.servers)}`,
+  'site.outside': (p: { servers: readonly string[] }) => `no site has server ${p.servers.join(', ')}`,
+  'site.several': (p: { servers: readonly number[] }) =>
+    `only one server can stand here, but this site has ${list(p.servers, 'en')}`,
+  'site.forEach': () => 'to run each site, a story needs "sites", "forEach: site" and a step with "the site"',
+  'site.otherLeader': (p: { firstLeader: number; found: number }) =>
+    `server ${p.found} was elected in place of ${p.firstLeader}: start all servers at 0s with the same data, begin faults later, and set latencies under "network"`,
+  'site.choose': (p: { file: string; names: readonly string[] }) =>
+    `name one case, as in ${p.file}#${p.names[0]}; the cases are ${known(p.names)}`,
+  'site.case': (p: { site: string; ids: readonly number[]; left: number | null; of: number | null }) =>
+    `${p.site === '' ? 'in no site' : `site ${p.site}`} (server${p.ids.length > 1 ? 's' : ''} ${list(p.ids, 'en')}${p.left === null ? '' : `; no quorum without it${p.of === null ? ' by the groups and weights' : `: ${p.left} of ${p.of} voters`}`})`,
+  'site.leader': (p: { leader: number }) => `first leader ${p.leader}`,
+  'site.cases': (p: { all: number; red: readonly string[]; name: string; outageUs: number }) =>
+    p.red.length === 0
+      ? `${count(p.all, 'case')} passed; ${p.name} has the longest outage, ${moment(p.outageUs)}`
+      : `${p.red.length} of ${count(p.all, 'case')} did not pass: ${known(p.red)}`,
   // The ensemble
+  'error.zooCfgIsPath': () => '"zooCfg" takes the text of a zoo.cfg; for a path, write "zooCfgFile"',
+  'error.inFile': (p: { en: string; 'zh-CN': string }) => p.en,
   'error.duplicateServer': (p: { server: number }) => `server ${p.server} is listed twice`,
   'error.noVoters': () => 'no server can vote: every server is an observer',
   'error.roleContradiction': (p: { server: number }) =>

@@ -31,6 +31,7 @@ export function tellWarningFrom(
   position: Position | null = null,
 ): string {
   const text = sentence(mistakes, warning);
+  if (warning.problem.id === 'error.inFile') return text; // It has its own place.
   return `${placeText(file, position)}${sayFrom(mistakes, { id: 'error.warning', params: { text } })}`;
 }
 

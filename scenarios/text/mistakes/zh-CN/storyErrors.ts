@@ -2,10 +2,33 @@
 import { zxidAsPair } from '../../../../model/index.ts';
 import type { Translation } from '../../catalogue.ts';
 import { known } from './errors.ts';
-import { duration, list } from '../../format.ts';
+import { duration, list, moment } from '../../format.ts';
 import type { storyErrorsInEnglish } from '../storyErrors.ts';
 
 export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
+  'site.unread': () =>
+    '只有命令和测试会读取故事中的 “zooCfgFile”、“sites” 和 “forEach”；要在页面中查看，请用 zablab view FILE',
+  'site.name': () => '站点名必须是以字母开头的一个词，且不能是 leader 等角色名',
+  'site.pattern': (p) => `一个模式最多可以有 ${p.max} 个通配符`,
+  'site.twice': (p) => `服务器 ${p.server} 已属于站点 ${p.other}`,
+  'site.empty': (p) => `“${p.entry}” 没有匹配任何服务器`,
+  'site.none': (p) =>
+    `所有站点都没有服务器。请按 { east: [1, 2], west: '*.west.*' } 或 '*.{site}.example' 的形式划分 ${known(p.servers)}`,
+  'site.outside': (p) => `服务器 ${p.servers.join('、')} 不属于任何站点`,
+  'site.several': (p) => `此处只能写一台服务器，但该站点有 ${list(p.servers, 'zh-CN')}`,
+  'site.forEach': () => '要逐个站点运行，故事需要 “sites”、“forEach: site” 和一个含 “the site” 的步骤',
+  'site.otherLeader': (p) =>
+    `当选的是服务器 ${p.found} 而不是 ${p.firstLeader}：请让所有服务器以相同数据在 0s 启动，推迟故障，并在 “network” 中设置延迟`,
+  'site.choose': (p) => `请指定一种情形，例如 ${p.file}#${p.names[0]}；可选：${known(p.names)}`,
+  'site.case': (p) =>
+    `${p.site === '' ? '站点之外' : `站点 ${p.site}`}（服务器 ${list(p.ids, 'zh-CN')}${p.left === null ? '' : `；缺少它时${p.of === null ? '按分组和权重' : `只剩 ${p.left}/${p.of} 个投票者，`}达不到法定人数`}）`,
+  'site.leader': (p) => `首任领导者为 ${p.leader}`,
+  'site.cases': (p) =>
+    p.red.length === 0
+      ? `${p.all} 种情形全部通过；${p.name} 的中断最长，为 ${moment(p.outageUs)}`
+      : `${p.all} 种情形中有 ${p.red.length} 种未通过：${known(p.red)}`,
+  'error.zooCfgIsPath': () => '“zooCfg” 的值是 zoo.cfg 的内容；要写路径，请用 “zooCfgFile”',
+  'error.inFile': (p) => p['zh-CN'],
   'error.duplicateServer': (p) => `服务器 ${p.server} 被列出了两次`,
   'error.noVoters': () => '没有服务器可以投票：所有服务器都是观察者',
   'error.roleContradiction': (p) => `服务器 ${p.server} 在 “servers” 中是参与者，在 “observers” 中却是观察者`,

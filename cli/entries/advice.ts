@@ -6,7 +6,7 @@ import { ScenarioError } from '../../api/index.ts';
 import { correctionsOf, verbMeant } from '../../scenarios/story/intervention/corrections.ts';
 import { labelOf } from '../../scenarios/story/intervention/words.ts';
 import { prepareOpenRun } from '../files/prepareRun.ts';
-import { findStory, isKnownInput, openInput, storyIn } from '../files/storySource.ts';
+import { findStory, isKnownInput, openInput, casesIn } from '../files/storySource.ts';
 import { InputError, inputErrorLine } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import { commands } from '../commands/commandTable.ts';
@@ -61,7 +61,7 @@ function refusalOf([name = '', ...rest]: Line, io: Place): unknown {
       takes === undefined ? [] : words.map((word) => openInput(word.replace(/@[^/]*$/, ''), takes, io));
     const story = inputs.find(({ kind }) => kind === 'builtIn' || kind === 'story');
     if ('set' in command.options && (story !== undefined || name === 'run' || 'do' in options))
-      prepareOpenRun(story === undefined ? findStory(PLAIN_STORY, io) : storyIn(story), options);
+      prepareOpenRun(story === undefined ? findStory(PLAIN_STORY, io) : casesIn(story)[0], options);
     return null;
   } catch (error) {
     if (inputErrorLine(error, 'en') === null) throw error;

@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { type NamedRelease, releaseMeant } from '../../model/nearestRelease.ts';
-import { rulesOf } from '../../model/release.ts';
+import { isRelease, rulesOf } from '../../model/release.ts';
 import {
   distinct,
   type Notice,
@@ -37,10 +37,14 @@ import {
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { tell } from '../terminal/language/message.ts';
 import type { KnownSettings } from '../../apps/diagnose/logs/timeline.ts';
-import { InputError, StoryFileError } from '../terminal/errors.ts';
+import { InputError, inputErrorText, StoryFileError } from '../terminal/errors.ts';
 import { type Changes, keyAndValue, settingsOf } from './changes.ts';
-import { asText, chunksOf, type InputFile, readWith } from './inputFile.ts';
+import { asText, chunksOf, type InputFile, openFile, readWith } from './inputFile.ts';
 import { joinShown } from '../terminal/oneLine.ts';
+import { checked, type Keyed, type Typed } from '../../scenarios/story/shape/typed.ts';
+import { zooCfgFile } from '../../scenarios/story/shape/scenarioShape.ts';
+import { encodingOf } from '../../scenarios/story/syntax/fileKinds.ts';
+import type { Place } from './files.ts';
 
 export interface Configuration {
   readonly scenario: Scenario;
@@ -141,6 +145,31 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
   }
 }
 
+/** @param folder - Of the story, from `place`. @returns The story with the settings of its `zooCfgFile` as `zooCfg`. */
+export function withZooCfg(story: unknown, folder: string, place: Place, changes: Changes) {
+  const { zooCfgFile: named, ...own } = Object((Object(story) as Keyed)['ensemble']) as Keyed;
+  if (named === undefined) return { story };
+  const path = ['ensemble', 'zooCfgFile'];
+  const second = ['servers', 'zooCfg'].find((key) => own[key] !== undefined);
+  const params = { role: 'members', first: 'zooCfgFile', second: second ?? '' } as const;
+  if (second !== undefined) throw new ScenarioError(path, { id: 'error.onlyOneKeyOf', params });
+  const files = [checked(zooCfgFile as Typed<string | string[]>, named, path)].flat().map((name) => {
+    try {
+      return openFile(isAbsolute(name) ? name : joinShown(folder, name), ['configuration'], place);
+    } catch (error) {
+      if (!(error instanceof InputError) || ('id' in error.problem && error.problem.id === 'wrong.usedFile'))
+        throw error;
+      const why = inEachLanguage((language) => inputErrorText(error, language) ?? '');
+      throw new ScenarioError(path, { id: 'error.inFile', params: why });
+    }
+  });
+  const release = changes.release ?? [String(own['release'])].find(isRelease);
+  const { scenario, ...file } = configurationStory(files, { release });
+  const unread = ofKind(file.configuration.notices, 'unread');
+  if (unread.length > 0) throw new NoEnsembleError(unread, folder);
+  return { story: { ...(story as Keyed), ensemble: { ...scenario.ensemble, ...own } }, file };
+}
+
 /** @returns Null for a mistake in a line that the user has written. */
 function refusalOf(
   { problem }: ScenarioError,
@@ -199,7 +228,9 @@ function read(files: readonly InputFile[]): ReadConfiguration {
       const stats = statSync(found);
       if (!stats.isFile() || stats.size > STORY_BYTES_MAX) return null;
       paths.set(name, found);
-      return { name, text: asText(readFileSync(found)) };
+      files[0]?.place?.usedFiles?.push({ path: found, shown: name, option: null });
+      const bytes = readFileSync(found);
+      return { name, text: new TextDecoder(encodingOf(bytes)).decode(bytes) };
     } catch {
       return null; // The reader says which file to pass.
     }

@@ -24,6 +24,10 @@ export interface InputFile {
   readonly path: string;
   /** The 2 of `FILE#2`, which names a part of a recording. */
   readonly part: number | undefined;
+  /** The `east-3` of `FILE#east-3`, which names a case of a story. It stays in `shown`. */
+  readonly case?: string;
+  /** Notes the files that this one names. */
+  readonly place?: Place;
   /** The content, unpacked and in UTF-8. */
   readonly chunks: () => Iterable<Buffer>;
 }
@@ -41,7 +45,7 @@ export function openFile(word: string, takes: FileKinds, place: Place): InputFil
   const { directory } = place;
   if (word === '') throw new InputError({ id: 'wrong.noFile', params: { path: '""' } });
   const isWhole = isLink(word) || existsSync(resolve(directory, word));
-  const [, shown = word, part] = isWhole ? [] : (/^(.+)#(\d{1,7})$/su.exec(word) ?? []);
+  const [, shown = word, part] = isWhole ? [] : (/^(.+)#([\p{L}\w-]+)$/su.exec(word) ?? []);
   const path = resolve(directory, shown);
   const content = isLink(word) ? Buffer.from(word) : convertedContent(path, shown);
   useFile(shown, null, place);
@@ -50,12 +54,14 @@ export function openFile(word: string, takes: FileKinds, place: Place): InputFil
   const beginning = new TextDecoder().decode(first?.subarray(0, BEGINNING_BYTES));
   const kind = kindOf(shown, beginning, takes);
   if (!takes.includes(kind)) throw wrongKind(word, kind, takes);
-  if (part !== undefined && kind !== 'recording')
+  const file = { kind, shown, path, part: undefined, chunks, place };
+  if (part !== undefined && kind === 'story') return { ...file, shown: word, case: part };
+  if (part !== undefined && (kind !== 'recording' || !/^\d{1,7}$/.test(part)))
     throw new InputError({ id: 'wrong.noFile', params: { path: word } });
   // Node loads a program itself.
   if (kind === 'program' && (content !== null || !fileKinds.program.extension.test(shown)))
     throw new InputError({ id: 'wrong.programFile', params: { path: shown } });
-  return { kind, shown, path, part: part === undefined ? undefined : Number(part), chunks };
+  return { ...file, part: part === undefined ? undefined : Number(part) };
 }
 
 export const wrongKind = (word: string, kind: FileKind, takes: FileKinds): InputError =>

@@ -1,6 +1,7 @@
 /** Applies the changes of a command line to a story. */
 import {
   type Account,
+  type RunResult,
   applySettings,
   beginReplay,
   beginRun,
@@ -24,6 +25,7 @@ import { InputError } from '../terminal/errors.ts';
 import { type Changes, keyAndValue, settingsOf, wordsOf } from './changes.ts';
 import type { FoundStory } from './storySource.ts';
 import { upgradedWith } from '../../scenarios/run/upgraded.ts';
+import { linesWithIds } from '../../scenarios/story/sites/linesWithIds.ts';
 
 export interface PreparedRun {
   /** The story with the changes applied. It can be saved and run again. */
@@ -102,12 +104,15 @@ function withClaim(
 }
 
 /** Runs a story without printing it. @throws An input error if the story or a change is wrong. */
-export function accountOfStory(found: FoundStory, changes: Changes): Account {
+export function resultOfStory(found: FoundStory, changes: Changes): RunResult {
   const { resolved, begin } = prepareRun(found, changes);
   const run = begin({ forgets: true });
   run.advance(resolved.run.untilUs);
-  return resultOf(resolved, run).account;
+  return resultOf(resolved, run);
 }
+
+export const accountOfStory = (found: FoundStory, changes: Changes): Account =>
+  resultOfStory(found, changes).account;
 
 /** Notes what the changes mean for that which the story asks for. */
 function asChanged(
@@ -133,8 +138,15 @@ export function withChanges(found: FoundStory, changes: Changes): FoundStory {
   if (wordsOf(changes).length === 0) return found;
   refuseServers(found.kind, changes);
   const { capsule: _capsule, recorded: _recorded, ...rest } = found;
-  return { ...rest, scenario: upgradedWith(found.scenario, settingsOf(changes), changes.do ?? []) };
+  return {
+    ...rest,
+    scenario: upgradedWith(found.scenario, settingsOf(changes), linesFor(found, changes.do)),
+  };
 }
+
+/** @returns The steps of `--do`, with ids for the sites of the story. */
+export const linesFor = ({ naming }: FoundStory, lines: readonly string[] = []): readonly string[] =>
+  naming === undefined ? lines : lines.flatMap((line) => linesWithIds(line, naming));
 
 /** @throws InputError for a `zoo.cfg`, which lists its servers itself. */
 export function refuseServers(kind: FoundStory['kind'], { servers }: Changes): void {

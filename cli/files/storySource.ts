@@ -1,6 +1,6 @@
 /** Finds the story that a word on the command line names: a built-in one, or the one in a file. */
 import { existsSync } from 'node:fs';
-import { basename, extname, resolve } from 'node:path';
+import { basename, dirname, extname, resolve } from 'node:path';
 import {
   bugStories,
   type Capsule,
@@ -10,7 +10,8 @@ import {
   type Position,
   readCapsule,
   readRecorded,
-  readStory,
+  tellWarning,
+  type LocalText,
   RECORDED_BYTES_MAX,
   type RecordedPart,
   type Scenario,
@@ -21,19 +22,23 @@ import {
   suggest,
   tooLarge,
 } from '../../api/index.ts';
-import { storyWithoutSecrets } from '../../apps/diagnose/configuration/withoutSecrets.ts';
 import type { Changes } from './changes.ts';
 import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/run/readTraceStory.ts';
-import { InputError } from '../terminal/errors.ts';
+import { InputError, StoryFileError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
-import { type Configuration, configurationStory } from './configurationStory.ts';
+import { type Configuration, configurationStory, withZooCfg } from './configurationStory.ts';
 import {
   type FileKind,
   type FileKinds,
+  ENSEMBLE_KINDS,
   looksLikePath,
   STORY_KINDS,
 } from '../../scenarios/story/syntax/fileKinds.ts';
 import { asText, type InputFile, openFile, readWith, wrongKind } from './inputFile.ts';
+import type { Naming } from '../../scenarios/story/sites/withIds.ts';
+import { readStoryWith } from '../../scenarios/story/syntax/readStory.ts';
+import type { Place } from './files.ts';
+import { casesOf } from './storyCases.ts';
 
 export type Input =
   | InputFile
@@ -50,6 +55,10 @@ export interface FoundStory {
   readonly positionOf: (place: { readonly path: Path; readonly within: Position | null }) => Position | null;
   readonly warningsIn?: Configuration['warningsIn'];
   readonly configuration?: Configuration['configuration'];
+  /** Of a case of a story with `forEach`. */
+  readonly name?: string;
+  readonly label?: LocalText;
+  readonly naming?: Naming;
   readonly capsule?: Capsule;
   readonly recorded?: RecordedPart;
 }
@@ -68,7 +77,58 @@ export function openInput(word: string, takes: FileKinds, io: Pick<Io, 'director
 
 /** @throws InputError if there is no such story; StoryFileError if its file is wrong. */
 export const findStory = (word: string, io: Pick<Io, 'directory'>): FoundStory =>
-  storyIn(openInput(word, STORY_KINDS, io));
+  storyIn(asStory(openInput(word, ENSEMBLE_KINDS, io)));
+
+/** @returns For a `zoo.cfg`, a story in which its servers only start. */
+export function asStory(input: Input, until?: string): Input {
+  if (input.kind !== 'configuration') return input;
+  const ensemble = { zooCfgFile: basename(input.path) };
+  const text = JSON.stringify({ zablab: 3, ensemble, steps: [{ at: '0s', start: 'all' }], until });
+  return { ...input, kind: 'story', chunks: () => [Buffer.from(text)] };
+}
+
+/** @param folder - Of the story, from `place`. @throws An input error about the story or a file that it names. */
+export function readCases(value: unknown, folder: string, place: Place, changes: Changes = {}) {
+  const { story, file } = withZooCfg(value, folder, place, changes);
+  return { ...casesOf(story, changes), file };
+}
+
+/** As `storyIn`, for each case that the input names. */
+export function casesIn(input: Input, changes: Changes = {}): readonly [FoundStory, ...FoundStory[]] {
+  if (input.kind !== 'story') return [storyIn(input, changes)];
+  const { kind, path, place = { directory: '.' } } = input;
+  const shown = input.case === undefined ? input.shown : input.shown.slice(0, -input.case.length - 1);
+  const read = (bytes: Buffer) =>
+    readStoryWith(storyText(bytes), (value) => readCases(value, dirname(shown), place, changes));
+  const { cases, warnings, file, positionOf } = readWith({ ...input, shown }, read, STORY_BYTES_MAX);
+  const about = { ...file, kind, path, fallbackName: basename(shown, extname(shown)) };
+  const all = cases.map(
+    ({ story: scenario, writtenAt, ...one }): FoundStory => ({
+      ...about,
+      ...one,
+      scenario,
+      positionOf: (at) => positionOf({ ...at, path: writtenAt(at.path) }),
+      warningsIn: (language) => [
+        ...warnings.map((warning) => tellWarning(warning, language, shown, positionOf(warning))),
+        ...(file?.warningsIn(language) ?? []),
+      ],
+    }),
+  );
+  const [first, ...others] = all.filter(({ name }) => name === (input.case ?? name));
+  if (first !== undefined) return [first, ...others];
+  throw all[0]?.label
+    ? whichCase(shown, all)
+    : new InputError({ id: 'wrong.noFile', params: { path: input.shown } });
+}
+
+function whichCase(file: string, cases: readonly FoundStory[]): StoryFileError {
+  const params = { file, names: cases.flatMap(({ name }) => name ?? []) };
+  return new StoryFileError(file, new ScenarioError([], { id: 'site.choose', params }));
+}
+
+/** `warningsIn` has the warnings about a `zoo.cfg` that was read from a file, with their places there. */
+export const isOfStory = ({ configuration }: FoundStory, { path }: { readonly path: Path }): boolean =>
+  configuration === undefined || path[0] !== 'ensemble';
 
 const exists = (word: string, io: Pick<Io, 'directory'>): boolean =>
   word !== '' && existsSync(resolve(io.directory, word));
@@ -77,7 +137,7 @@ const exists = (word: string, io: Pick<Io, 'directory'>): boolean =>
 export const isKnownInput = (word: string, io: Pick<Io, 'directory'>): boolean =>
   storyNamed(word) !== undefined || exists(word, io);
 
-/** @throws StoryFileError if the content is wrong. */
+/** @throws StoryFileError if the content is wrong, or has several cases. */
 export function storyIn(input: Input, changes: Changes = {}): FoundStory {
   const { kind, shown } = input;
   const about = {
@@ -89,8 +149,9 @@ export function storyIn(input: Input, changes: Changes = {}): FoundStory {
   if (kind === 'builtIn') return { ...about, scenario: input.scenario };
   if (kind === 'configuration') return { ...about, ...configurationStory([input], changes) };
   if (kind === 'story') {
-    const read = readWith(input, (bytes) => readStory(storyText(bytes)), STORY_BYTES_MAX);
-    return { ...about, ...read, scenario: storyWithoutSecrets(read.scenario) };
+    const cases = casesIn(input, changes);
+    if (cases.length > 1) throw whichCase(shown, cases);
+    return cases[0];
   }
   if (kind === 'capsule') {
     const capsule = capsuleIn(input);

@@ -16,11 +16,11 @@ import { StoryFileError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import type { PageParameters } from './link.ts';
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
-import { isOpenFor } from './prepareRun.ts';
+import { isOpenFor, linesFor } from './prepareRun.ts';
 import { keyAndValue } from './changes.ts';
-import { STORY_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
-import { asText, readWith } from './inputFile.ts';
-import { type FoundStory, type Input, openInput, storyIn } from './storySource.ts';
+import { ENSEMBLE_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
+import { asText, type InputFile, readWith } from './inputFile.ts';
+import { asStory, type FoundStory, type Input, openInput, storyIn } from './storySource.ts';
 import { upgradedWith } from '../../scenarios/run/upgraded.ts';
 
 /**
@@ -34,23 +34,25 @@ export function viewTarget(
   interventions: readonly string[],
   io: Io,
 ): PageParameters {
-  return pageParameters(openInput(word, STORY_KINDS, io), settings, interventions);
+  return pageParameters(asStory(openInput(word, ENSEMBLE_KINDS, io)), settings, interventions);
 }
 
 /** As `viewTarget`, for an input that is already open. It may be a link. */
 export function pageParameters(
   input: Input,
   settings: readonly Setting[],
-  interventions: readonly string[],
+  typed: readonly string[],
 ): PageParameters {
+  const found = input.kind === 'link' ? null : storyIn(input);
+  const interventions = found === null ? typed : linesFor(found, typed);
   const changes: PageParameters = [
     // If a setting is repeated, the last value counts, as in `zablab run`.
     ...new Map(settings.map(keyAndValue)),
     ...interventions.map((intervention): [string, string] => ['do', intervention]),
   ];
   const format: PageParameters = interventions.length === 0 ? [] : [['format', '3']];
-  if (input.kind === 'link') {
-    const { story, parameters } = readWith(input, (bytes) => readLink(asText(bytes)));
+  if (found === null) {
+    const { story, parameters } = readWith(input as InputFile, (bytes) => readLink(asText(bytes)));
     applyChanges(story, settings, interventions);
     const kept = [...parameters].filter(([key]) => key === 'do' || !changes.some(([other]) => other === key));
     // The steps that a link has already keep their format.
@@ -60,7 +62,6 @@ export function pageParameters(
       ...(['do', 'branch', 'format'].some((key) => parameters.has(key)) ? [] : format),
     ];
   }
-  const found = storyIn(input);
   const changed = upgradedWith(found.scenario, settings, interventions);
   const ended = withSteadyEnd(changed, isOpenFor(found, settings));
   // A link ends where it says, or 5 s after its last step.

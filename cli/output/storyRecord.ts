@@ -15,7 +15,7 @@ import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type Changes, settingsOf, wordsOf } from '../files/changes.ts';
 import { pageLink } from '../files/link.ts';
 import type { PreparedRun } from '../files/prepareRun.ts';
-import type { FoundStory, Input } from '../files/storySource.ts';
+import { type FoundStory, type Input, isOfStory } from '../files/storySource.ts';
 import { pageParameters } from '../files/viewTarget.ts';
 import type { Context } from '../terminal/context.ts';
 import { StoryFileError } from '../terminal/errors.ts';
@@ -90,11 +90,14 @@ export function storyRecord(about: About, run: StoryRun, context: Context): Judg
   const { found, prepared, changes, result } = run;
   const { account, digest, events, endedAtUs, seed, properties, knownBugs = {} } = result;
   const { language } = context;
-  const warnings =
-    found.warningsIn?.(language) ??
-    result.warnings.map((warning, index) =>
-      tellWarning(warning, language, about.shown, prepared.warnedAt[index]),
-    );
+  const { label } = found;
+  const word = label ? run.input.shown : about.shown;
+  const ofFiles = (found.warningsIn?.(language) ?? []).map((sentence) => ({ sentence, position: null }));
+  const warnings = result.warnings.flatMap((warning, index) => {
+    const position = prepared.warnedAt[index] ?? null;
+    const sentence = tellWarning(warning, language, about.shown, position);
+    return isOfStory(found, warning) ? { sentence, position } : [];
+  });
   // Violations in a story that passed are those that it expects.
   const results = [...new Set(Object.values(knownBugs))].reduce(
     (line, bug) => withKnownBugText(line, bug, context),
@@ -103,9 +106,9 @@ export function storyRecord(about: About, run: StoryRun, context: Context): Judg
   const record = judged(
     about,
     {
-      account,
+      account: label ? account.map((entry) => ({ ...entry, label })) : account,
       positionOf: (path) => found.positionOf({ path, within: null }),
-      warnings: warnings.map((sentence, index) => ({ sentence, position: prepared.warnedAt[index] ?? null })),
+      warnings: [...ofFiles, ...warnings],
       summary: context.text(recordMessage('record.story', { events, ended: moment(endedAtUs), results })),
       details: [
         context.text(recordMessage('record.identity', { seed, digest, events })),
@@ -114,7 +117,7 @@ export function storyRecord(about: About, run: StoryRun, context: Context): Judg
           .map((verdict) => resultText(verdict, context)),
       ].join('\n'),
       endedAtUs,
-      command: [run.input.kind === 'configuration' ? 'diagnose' : 'run', about.shown, ...wordsOf(changes)],
+      command: [run.input.kind === 'configuration' ? 'diagnose' : 'run', word, ...wordsOf(changes)],
     },
     context,
   );
@@ -123,6 +126,7 @@ export function storyRecord(about: About, run: StoryRun, context: Context): Judg
     ...failure,
     seed,
     link,
+    label,
     ...(failure.kind === 'property' && { explanation: causeOf(failure.name, result, context) }),
     knownBug: failure.kind === 'property' ? (knownBugs[failure.name] ?? null) : null,
   }));

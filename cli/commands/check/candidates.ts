@@ -17,7 +17,7 @@ import { untilOf } from '../../live/programs/programStory.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
 import { type CampaignOptions, fuzzSetting, limitsOf } from '../../search/fuzzOptions.ts';
 import { type Shard, WHOLE } from '../../search/shard.ts';
-import { openInput, storyIn } from '../../files/storySource.ts';
+import { casesIn, openInput } from '../../files/storySource.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
 import { isReported } from '../../output/report/reports.ts';
 import { capsuleCandidate } from './checkCapsule.ts';
@@ -189,7 +189,7 @@ async function storySearch(
   const about = { subject: 'search', shown: file.shown, folder: file.folder } as const;
   let isValid = false;
   try {
-    const found = storyIn(file.open());
+    const [found] = casesIn(file.open());
     const { recorded, breaks = [] } = found.scenario;
     isValid = true;
     if (recorded === undefined && breaks.length === 0)

@@ -186,7 +186,9 @@ async function checkOne(
       throw error;
     const line = inputErrorLine(error, language);
     if (line === null) return { ...about, kind: 'fault', error };
-    const position = error instanceof StoryFileError ? error.error.position : null;
+    // The mistake may be in the zoo.cfg that a story names.
+    const isHere = error instanceof StoryFileError && about.shown.startsWith(error.file);
+    const position = isHere ? error.error.position : null;
     return { ...about, kind: 'wrong', error: line, position };
   }
 }
@@ -262,7 +264,7 @@ function printEnd(closing: readonly string[], done: readonly Checked[], { io }: 
     ...done.flatMap((one) => (one.kind === 'judged' ? one.warnings.map(({ sentence }) => sentence) : [])),
     ...done.flatMap((one) => (one.kind === 'wrong' ? [one.error] : [])),
   ];
-  for (const note of notes) io.stderr.write(`${oneLine(note)}\n`);
+  for (const note of new Set(notes)) io.stderr.write(`${oneLine(note)}\n`);
 }
 
 /** @throws InternalError if zablab itself failed. All results have been printed by then. */

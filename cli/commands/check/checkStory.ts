@@ -15,13 +15,14 @@ import {
 import { idleSteps, waitsForEvent } from '../../../search/subjects/idleSteps.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type PreparedRun, prepareOpenRun, withEndOfRun } from '../../files/prepareRun.ts';
-import { type Input, storyIn } from '../../files/storySource.ts';
+import type { Input } from '../../files/storySource.ts';
 import { type About, isRed, runRemark } from '../../output/report/record.ts';
 import { mainFailureOf, storyRecord } from '../../output/storyRecord.ts';
 import type { Context } from '../../terminal/context.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import type { Candidate } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
+import { decidingCase } from '../../files/decidingCase.ts';
 
 interface StoryOptions {
   /** Runs it a second time and compares the digests. */
@@ -46,8 +47,7 @@ export function storyCandidate(
   return {
     about,
     run: async (isInterrupted) => {
-      const input = find();
-      const found = storyIn(input, changes);
+      const { input, found, cases, lines } = await decidingCase(find(), changes, context);
       const open = prepareOpenRun(found, changes);
       const played = await runOnce(open, isInterrupted, !isOnlyCounted);
       const again = isRepeated && played !== null ? await runOnce(open, isInterrupted, false) : played;
@@ -72,7 +72,7 @@ export function storyCandidate(
       };
       const main =
         result.verdict === 'failed'
-          ? mainFailureOf(file.shown, { found, prepared, changes, result }, context)
+          ? mainFailureOf(cases ? input.shown : file.shown, { found, prepared, changes, result }, context)
           : null;
       const record = storyRecord(
         about,
@@ -81,7 +81,7 @@ export function storyCandidate(
       );
       const summary =
         judged === null || isRed(record)
-          ? record.summary
+          ? (lines.at(-1) ?? record.summary)
           : context.text(
               checkMessage('check.survives', { run: record.summary, faults: judged.outcomes.length }),
             );

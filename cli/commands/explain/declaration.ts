@@ -1,6 +1,6 @@
 import type { Declaration } from '../../arguments/declaration.ts';
 import { findOrProperty, json, storyOptions, strict } from '../../arguments/sharedOptions.ts';
-import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
+import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 
 export const explainCommand = {
   name: 'explain',
@@ -9,7 +9,7 @@ export const explainCommand = {
   argument: {
     usage: '<capsule or story>',
     max: 1,
-    takes: STORY_KINDS,
+    takes: ENSEMBLE_KINDS,
     missing: { id: 'wrong.fileForgotten', params: { command: 'explain' } },
   },
   options: { ...storyOptions, find: findOrProperty, strict, json },

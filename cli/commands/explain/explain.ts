@@ -12,7 +12,7 @@ import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
 import { wordsOf } from '../../files/changes.ts';
 import { accountOfStory, withEnd } from '../../files/prepareRun.ts';
-import { openInput, storyIn } from '../../files/storySource.ts';
+import { findStory } from '../../files/storySource.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { printDiagnosis } from '../../output/diagnosis.ts';
@@ -27,7 +27,7 @@ import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { informed } from '../../output/strict.ts';
 import { type Block, table } from '../../terminal/table.ts';
 import { wrap } from '../../terminal/width.ts';
-import { explainCommand } from './declaration.ts';
+import type { explainCommand } from './declaration.ts';
 import { explainMessage } from './texts.ts';
 import { warnOfFormat } from '../../files/oldFormat.ts';
 
@@ -36,7 +36,7 @@ const COLUMNS_MAX = 100;
 
 export function explain([word]: Words, options: OptionsOf<typeof explainCommand>, context: Context): number {
   const { stdout } = forLines(context, options).io;
-  const original = storyIn(openInput(word, explainCommand.argument.takes, context.io));
+  const original = findStory(word, context.io);
   const found = withEnd(original, options);
   const sought = soughtBy(options.find);
   warnOfFormat(found.scenario, word, context);

@@ -45,7 +45,7 @@ import { fullName } from '../../output/propertyText.ts';
 import { BUILD } from '../../../scenarios/run/version.ts';
 import { type RedisAddress, redisAddress } from '../../search/queue/address.ts';
 import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../../search/resultsFile.ts';
-import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
+import { casesIn, type FoundStory, isOfStory, openInput } from '../../files/storySource.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
 import { subjectOf } from '../../search/subjects.ts';
 import { fuzzCommand } from './declaration.ts';
@@ -68,7 +68,7 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
   const queue = setting.isChosen === true ? null : redisAddress(typed.queue, io.env);
   const subject = await subjectOf(setting.options);
   const story =
-    input === null || input.kind === 'program' ? null : storyIn(input, { release: setting.release });
+    input === null || input.kind === 'program' ? null : casesIn(input, { release: setting.release })[0];
   const about: About = {
     subject: input?.kind !== 'program' ? 'search' : setting.isInvariant === true ? 'invariant' : 'program',
     shown: setting.file ?? context.text(recordMessage('record.search')),
@@ -86,7 +86,9 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
     })),
   ];
   const positionOf = (path: Path) => story?.positionOf({ path, within: null }) ?? null;
-  const unread = accountOfNotices(story?.configuration?.notices ?? []);
+  const unread = accountOfNotices(
+    story?.kind === 'configuration' ? (story.configuration?.notices ?? []) : [],
+  );
   return {
     setting:
       unread.length === 0 ? setting : { ...setting, objections: [...unread, ...(setting.objections ?? [])] },
@@ -267,9 +269,9 @@ async function countedLines(what: Search, summary: Summary, layout: Layout, cont
 }
 
 /** What is doubtful about the story or the `zoo.cfg`. */
-const warningsOf = (found: FoundStory, language: Language): readonly Note[] =>
-  found.warningsIn?.(language).map((sentence) => ({ sentence })) ??
-  resolveScenario(found.scenario).warnings.map((warning) => ({
-    sentence: tellWarning(warning, language),
-    position: found.positionOf(warning),
-  }));
+const warningsOf = (found: FoundStory, language: Language): readonly Note[] => [
+  ...(found.warningsIn?.(language) ?? []).map((sentence) => ({ sentence })),
+  ...resolveScenario(found.scenario)
+    .warnings.filter((warning) => isOfStory(found, warning))
+    .map((warning) => ({ sentence: tellWarning(warning, language), position: found.positionOf(warning) })),
+];

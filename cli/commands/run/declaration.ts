@@ -1,6 +1,6 @@
 import { type Declaration, flag, valued } from '../../arguments/declaration.ts';
 import { reportOptions, serverWords, storyOptions } from '../../arguments/sharedOptions.ts';
-import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
+import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { formsIn } from '../../../scenarios/story/intervention/frontEnds.ts';
 import { integer } from '../../arguments/values.ts';
 
@@ -14,9 +14,9 @@ export const runCommand = {
   group: 'start',
   title: 'run a story and print what happened, and why',
   argument: {
-    usage: '[story or program]',
+    usage: '[story, zoo.cfg or program]',
     max: 1,
-    takes: [...STORY_KINDS, 'program'],
+    takes: [...ENSEMBLE_KINDS, 'program'],
   },
   options: {
     ...storyOptions,

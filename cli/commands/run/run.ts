@@ -18,7 +18,7 @@ import type { OptionsOf } from '../../arguments/declaration.ts';
 import { PLAIN_STORY } from '../../../scenarios/story/intervention/firstStarts.ts';
 import { type Context, forLines, ownVersion } from '../../terminal/context.ts';
 import { wordsOf } from '../../files/changes.ts';
-import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
+import { asStory, type FoundStory, isOfStory, openInput } from '../../files/storySource.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { openOutput, type OutputFile } from '../../files/files.ts';
@@ -42,6 +42,8 @@ import { type Io, listenForInterrupt } from '../../terminal/io.ts';
 import { BUILD, buildName } from '../../../scenarios/run/version.ts';
 import { pageIfValid } from '../../files/link.ts';
 import { requireTaken } from '../../arguments/values.ts';
+import { decidingCase } from '../../files/decidingCase.ts';
+import { wrap } from '../../terminal/width.ts';
 
 type RunOptions = OptionsOf<typeof runCommand>;
 
@@ -50,21 +52,22 @@ const EVENTS_WORTH_A_LINE = 4_000;
 
 /** @returns The exit code. */
 export async function run(
-  [word = PLAIN_STORY]: readonly string[],
+  [typed = PLAIN_STORY]: readonly string[],
   options: RunOptions,
   context: Context,
 ): Promise<number> {
   const { io, language } = context;
-  const input = openInput(word, runCommand.argument.takes, io);
-  if (input.kind === 'program')
-    return await (await import('./program.ts')).runProgram(input, options, context);
+  const given = openInput(typed, runCommand.argument.takes, io);
+  if (given.kind === 'program')
+    return await (await import('./program.ts')).runProgram(given, options, context);
   requireTaken(
     runCommand.options,
     options,
     'story',
-    (option) => new InputError({ id: 'wrong.fuzzStory', params: { option, word } }),
+    (option) => new InputError({ id: 'wrong.fuzzStory', params: { option, word: typed } }),
   );
-  const found = storyIn(input);
+  const { input, found, cases, lines: heading } = await decidingCase(asStory(given), options, context);
+  const word = cases === undefined ? typed : input.shown;
   const open = prepareOpenRun(found, options);
   // Listening starts before the trace file is made: otherwise an interruption would leave a partial file.
   const { isInterrupted, stopListening } = listenForInterrupt(io);
@@ -74,6 +77,8 @@ export async function run(
       options.history === undefined ? null : new HistoryFile(options.history, open.resolved, io);
     const trace = options.trace === undefined ? null : new TraceFile(options.trace, originOf(open), io);
     const lines = forLines(context, options);
+    for (const line of heading) lines.io.stdout.write(`${wrap(line, io.stdout.columns).join('\n')}\n\n`);
+    for (const line of found.warningsIn?.(language) ?? []) io.stderr.write(`${oneLine(line)}\n`);
     const watching = {
       trace,
       history,
@@ -88,7 +93,7 @@ export async function run(
     const page = result.verdict === 'failed' ? pageIfValid(io.env) : null;
     if (trace !== null || result.verdict === 'failed') warnOfPasswords(found.scenario, word, context);
     const checked = storyRecord(
-      { subject: 'story', shown: word, folder: input.kind === 'builtIn' ? null : word },
+      { subject: 'story', shown: typed, folder: input.kind === 'builtIn' ? null : typed },
       { input, found, prepared, changes: options, page, result: { ...result, account }, main },
       context,
     );
@@ -99,7 +104,7 @@ export async function run(
         warnOfDifference(found.recorded, result, lines);
       reports.write(report);
     }
-    reports.printJson(report, fields);
+    reports.printJson(report, { ...fields, cases });
     return isOver ? exitCodeOf(checked.account) : EXIT.interrupted;
   } catch (error) {
     if (inputErrorLine(error, language) !== null) throw error;
@@ -198,9 +203,9 @@ async function execute(
   const narrator = new RunOutput(about, output, context);
   const { progress } = context;
   const running = begin({ forgets: true });
-  open.resolved.warnings.forEach((warning, index) =>
-    io.stderr.write(`${oneLine(tellWarning(warning, language, word, warnedAt[index]))}\n`),
-  );
+  for (const [index, warning] of open.resolved.warnings.entries())
+    if (isOfStory(found, warning))
+      io.stderr.write(`${oneLine(tellWarning(warning, language, word, warnedAt[index]))}\n`);
   const isPosed = about.settings.some((setting) => /^(?:zxid|epoch)\./.test(setting));
   const impossible = isPosed ? impossibleIn(open.resolved.run.ensemble.servers.map(posedOf)) : null;
   if (impossible !== null) io.stderr.write(`zablab: ${impossible[language]}\n`);

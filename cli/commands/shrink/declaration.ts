@@ -1,6 +1,6 @@
 import { type Declaration, valued } from '../../arguments/declaration.ts';
 import { findOrProperty, json, storyOptions, strict } from '../../arguments/sharedOptions.ts';
-import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
+import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 
 export const shrinkCommand = {
   name: 'shrink',
@@ -9,7 +9,7 @@ export const shrinkCommand = {
   argument: {
     usage: '<capsule or story>',
     max: 1,
-    takes: STORY_KINDS,
+    takes: ENSEMBLE_KINDS,
     missing: { id: 'wrong.fileForgotten', params: { command: 'shrink' } },
   },
   options: {

@@ -15,7 +15,7 @@ import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { wordsOf } from '../../files/changes.ts';
 import { accountOfStory, withEnd } from '../../files/prepareRun.ts';
-import { openInput, storyIn } from '../../files/storySource.ts';
+import { findStory } from '../../files/storySource.ts';
 import { FailureFolder, outWriter } from '../../search/failureFolder.ts';
 import { notFound, soughtBy } from '../../files/findOption.ts';
 import { brokenRecord } from '../../output/brokenRecord.ts';
@@ -30,7 +30,7 @@ import { unbroken, wrap } from '../../terminal/width.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { informed } from '../../output/strict.ts';
-import { shrinkCommand } from './declaration.ts';
+import type { shrinkCommand } from './declaration.ts';
 import { shrinkMessage } from './texts.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 import { shrinkInThread } from '../../search/shrinking.ts';
@@ -46,7 +46,7 @@ const ATTEMPTS_MAX = 20_000;
 
 export async function shrink([word]: Words, options: ShrinkOptions, context: Context): Promise<number> {
   const { io, language } = context;
-  const found = storyIn(openInput(word, shrinkCommand.argument.takes, io));
+  const found = findStory(word, io);
   const sought = soughtBy(options.find);
   const changed = withEnd(found, options);
   warnOfFormat(changed.scenario, word, context);

@@ -7,7 +7,7 @@ import { knownSettingsIn } from '../../files/configurationStory.ts';
 import type { PageParameters } from '../../files/link.ts';
 import { warnOfPasswords } from '../../files/oldPasswords.ts';
 import { openAll } from '../../files/operatorFiles.ts';
-import { openInput, storyIn } from '../../files/storySource.ts';
+import { asStory, openInput, storyIn } from '../../files/storySource.ts';
 import { pageParameters } from '../../files/viewTarget.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
@@ -25,10 +25,10 @@ export async function shownFor(
 ): Promise<PageParameters> {
   const { io } = context;
   const { takes } = viewCommand.argument;
-  // A configuration may come with logs: they lack the list of servers.
+  // A configuration may come with logs: they lack the list of servers. With changes, it is a run of `zablab run`.
   const { logs, directories, others } = await openAll(
     words,
-    words.length > 1 ? [...takes, 'configuration'] : takes,
+    words.length > 1 || wordsOf(options).length > 0 ? [...takes, 'configuration'] : takes,
     io,
   );
   const [log] = logs;
@@ -36,7 +36,7 @@ export async function shownFor(
     log !== undefined && input.kind === 'configuration' ? [input] : [],
   );
   const [input, extra] = [
-    ...others.filter((one) => !files.some((file) => file === one)),
+    ...others.filter((one) => !files.some((file) => file === one)).map((one) => asStory(one)),
     ...directories.map(({ shown }) => openInput(shown, takes, io)),
   ];
   if (input !== undefined && log !== undefined)

@@ -79,17 +79,18 @@ export function inquiryPart(
 const withAside = (language: keyof LocalText, sentence: string, text: string): string =>
   sentence + tell({ id: 'text.aside', params: { text } }, language);
 
-type Failed = Pick<FailureRecord, 'sentence' | 'inquiry' | 'knownBug' | 'commands'>;
+type Failed = Pick<FailureRecord, 'sentence' | 'inquiry' | 'knownBug' | 'commands' | 'label'>;
 
 /** @returns The first lines of a report: the harms; without one, the damage. A claim of the user is its own harm. */
 export function headlinesOf(
-  { sentence, inquiry }: Failed,
+  { sentence, inquiry, label }: Failed,
   { language }: Pick<Context, 'language'>,
 ): readonly string[] {
   const harms = (inquiry?.harms ?? []).map(({ text }) => text[language]);
   const damage = inquiry?.damage ?? null;
-  if (damage === null) return [sentence, ...harms];
-  return harms.length > 0 ? harms : [damage[language]];
+  const [first = damage?.[language] ?? '', ...others] = damage === null ? [sentence, ...harms] : harms;
+  const before = label === undefined ? '' : `${say(label, language)} · `;
+  return [first.includes(before) ? first : before + first, ...others];
 }
 
 function isHarmless(inquiry: InquiryRecord | undefined): inquiry is InquiryRecord {

@@ -66,9 +66,10 @@ export function problemsOf(checked: Checked, context: Context, marks: Marks = 'f
 /** The details of a failure with an inquiry name its bug. */
 function lineOf(failure: FailureRecord, context: Context): string {
   const { sentence, condition = null, knownBug = null, inquiry } = failure;
+  const headlines = headlinesOf(failure, context);
   const parts = new Set([
-    ...headlinesOf(failure, context),
-    sentence,
+    ...headlines,
+    ...(headlines[0]?.endsWith(sentence) ? [] : [sentence]),
     ...(condition === null ? [] : [condition]),
   ]);
   return withKnownBugText([...parts].join(' · '), inquiry === undefined ? knownBug : null, context);

@@ -106,6 +106,8 @@ export interface FailureRecord extends NamedNote {
   readonly inquiry?: InquiryRecord;
   /** Other properties that its run violates. They have records of their own, which a terminal leaves out. */
   readonly alsoViolated?: readonly string[];
+  /** The case of the story that has failed. */
+  readonly label?: LocalText | undefined;
   /** Under which faults it fails. */
   readonly condition?: string | null;
   /** The first run of a search that failed like this, its seed, and how many runs did. */
@@ -232,7 +234,7 @@ export function judged(about: About, evidence: Evidence, { language }: Pick<Cont
 const entryKindOf = ({ kind }: NamedNote): EntryKind => (kind === 'guarantee' ? 'program' : kind);
 
 /** A program is one entry, however many ways to fail it has. It also fails with the sentence of another bad entry. */
-const describes = (failure: NamedNote, entry: Remark): boolean =>
+const describes = (failure: NamedNote, { label: _label, ...entry }: Remark): boolean =>
   failure.name === entry.name ||
   failure.name === remarkText(entry, 'en') ||
   (entry.kind === 'program' && entryKindOf(failure) === 'program');

@@ -1,0 +1,40 @@
+/** `run` and `check` play each case of a story, and report one. */
+import { setImmediate } from 'node:timers/promises';
+import { badIn, remarkText, say } from '../../api/index.ts';
+import { missedIn } from '../../scenarios/run/account/account.ts';
+import type { Context } from '../terminal/context.ts';
+import type { Changes } from './changes.ts';
+import { resultOfStory } from './prepareRun.ts';
+import { casesIn, type Input } from './storySource.ts';
+
+const RANKS = { failed: 0, noVerdict: 1, passed: 2 } as const;
+
+/** @returns Of the cases with the worst verdict, the one with the longest outage; and lines about it and the others. */
+export async function decidingCase(given: Input, changes: Changes, { language }: Context) {
+  const cases = casesIn(given, changes);
+  const played = [];
+  for (const found of cases.filter(({ label }) => label !== undefined)) {
+    await setImmediate();
+    const { verdict, account, outages, endedAtUs } = resultOfStory(found, changes);
+    const outageUs = Math.max(0, ...outages.map(({ fromUs, untilUs }) => (untilUs ?? endedAtUs) - fromUs));
+    played.push({ found, verdict, outageUs, remark: badIn(account)[0] ?? missedIn(account)[0] });
+  }
+  const [worst] = played.toSorted((a, b) => RANKS[a.verdict] - RANKS[b.verdict] || b.outageUs - a.outageUs);
+  if (worst === undefined) return { input: given, found: cases[0], lines: [], cases: undefined };
+  const { found, remark, outageUs } = worst;
+  const { name = '', label = { en: name } } = found;
+  const red = played.flatMap((one) => (one.verdict === 'passed' ? [] : (one.found.name ?? [])));
+  return {
+    input: 'case' in given ? given : { ...given, case: name, shown: `${given.shown}#${name}` },
+    found,
+    lines: [
+      ...(remark === undefined ? [] : [remarkText({ ...remark, label }, language)]),
+      say({ id: 'site.cases', params: { all: played.length, red, name, outageUs } }, language),
+    ],
+    cases: played.map((one) => ({
+      name: one.found.name,
+      verdict: one.verdict,
+      outageMs: one.outageUs / 1_000,
+    })),
+  };
+}

@@ -1,0 +1,112 @@
+/** Makes plain stories of one that has `sites` or `forEach` (docs/decisions/0063-files-sites-and-cases.md). */
+import {
+  applySettings,
+  checkScenario,
+  type Path,
+  playStory,
+  resolveScenario,
+  say,
+  type Scenario,
+  ScenarioError,
+  suggest,
+} from '../../api/index.ts';
+import { storyWithoutSecrets } from '../../apps/diagnose/configuration/withoutSecrets.ts';
+import { containsQuorum, quorumSystemOf, weightOf } from '../../model/index.ts';
+import { writableLeader } from '../../scenarios/run/outages/service.ts';
+import type { WrittenStory } from '../../scenarios/story/authored/plainStory.ts';
+import { castOf } from '../../scenarios/story/resolve/resolve.ts';
+import { checkShape } from '../../scenarios/story/shape/checkShape.ts';
+import { scenarioShape, writtenKeys } from '../../scenarios/story/shape/scenarioShape.ts';
+import { record } from '../../scenarios/story/shape/shape.ts';
+import { isSiteName, sitesOf } from '../../scenarios/story/sites/sites.ts';
+import { type Naming, THE_SITE, withIds } from '../../scenarios/story/sites/withIds.ts';
+import { micros } from '../../scenarios/story/syntax/latencyText.ts';
+import { inEachLanguage } from '../../scenarios/text/translated.ts';
+import { type Changes, settingsOf } from './changes.ts';
+
+/** @returns The story with ids for its sites, and where each of its parts was written. */
+function plain(written: unknown, naming: Naming) {
+  const origins = new Map<string, readonly number[]>();
+  const writtenAt = (path: Path): Path =>
+    path.reduce<Path>((before, key) => [...before, origins.get(before.join())?.[Number(key)] ?? key], []);
+  const [value] = withIds(scenarioShape, written, [], { ...naming, origins });
+  try {
+    resolveScenario(value as Scenario);
+    return { story: storyWithoutSecrets(value as Scenario), writtenAt, naming };
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    let { problem } = error;
+    if (problem.id === 'error.unknownWord' && problem.params.known.includes('the rest')) {
+      const known = [...[...naming.sites.keys()].map(String), ...problem.params.known];
+      problem = {
+        ...problem,
+        params: { ...problem.params, known, suggestion: suggest(problem.params.word, known) },
+      };
+    }
+    throw new ScenarioError(writtenAt(error.path), problem, { key: error.atKey, within: error.within });
+  }
+}
+
+/** @throws ScenarioError if another server leads first: the case would not be what its name says. */
+function ledBy(firstLeader: number, story: Scenario, changes: Changes): Scenario {
+  // An election waits only 200 ms for a better vote, which is too short for a distant server.
+  const lasting = `${micros(story.ensemble.startup ?? '0s') + 100_000}us`;
+  const near = { at: '0s', slow: firstLeader, latency: '1ms', for: lasting, optional: true } as const;
+  const steps = story.network === undefined ? story.steps : [...story.steps, near];
+  const led = { ...story, ensemble: { ...story.ensemble, firstLeader }, steps };
+  const { run } = playStory(resolveScenario(applySettings(led, settingsOf(changes))), {
+    parts: { isUnchecked: true },
+    everyUs: 50_000,
+    isOver: ({ world }) => writableLeader(world.states()) !== null,
+  });
+  const found = writableLeader(run.world.states()) ?? firstLeader;
+  if (found === firstLeader) return led;
+  throw new ScenarioError(['forEach'], { id: 'site.otherLeader', params: { firstLeader, found } });
+}
+
+/** @param value - With the text of its `zooCfgFile`. @returns At least one case. @throws ScenarioError about the story as it is written. */
+export function casesOf(value: unknown, changes: Changes) {
+  const { sites: authored, forEach, ...rest } = { ...(value as WrittenStory) };
+  checkShape(record(writtenKeys), { sites: authored, forEach }, []);
+  const each = [forEach ?? []].flat();
+  // Other keys of the ensemble may name sites.
+  const { servers, zooCfg, myid, release, spare } = Object(rest.ensemble) as Scenario['ensemble'];
+  const bare = { zablab: 3, ensemble: { servers, zooCfg, myid, release, spare }, steps: [] };
+  const cast = authored === undefined ? null : castOf(checkScenario((servers ?? zooCfg) ? bare : rest));
+  const { sites = [], outside = [], warnings = [] } = cast === null ? {} : sitesOf(authored ?? {}, cast);
+  if (
+    each.includes('site') &&
+    (cast === null || !JSON.stringify([rest.steps, rest.network]).includes(THE_SITE))
+  )
+    throw new ScenarioError(['forEach'], { id: 'site.forEach', params: {} });
+  const chosen = [...sites, ['', outside] as const].filter(([, ids]) => ids.length > 0);
+  const cases = (each.includes('site') ? chosen : [[null, []] as [null, number[]]]).flatMap(([site, ids]) => {
+    const named = new Map([...sites].filter(([name]) => isSiteName(name)));
+    if (site !== null) named.set(THE_SITE, ids);
+    const one = plain((authored ?? forEach) === undefined ? value : rest, {
+      sites: named,
+      servers: cast?.servers ?? [],
+    });
+    if (each.length === 0) return [{ ...one, name: '' }];
+    const { ensemble } = resolveScenario(applySettings(one.story, settingsOf(changes))).run;
+    const quorum = quorumSystemOf(ensemble.servers.filter(({ isSpare }) => isSpare !== true));
+    const left = quorum.voters.filter((id) => !ids.includes(id));
+    const of = quorum.kind === 'majority' ? quorum.voters.length : null;
+    const params = { site: site ?? '', ids, left: containsQuorum(quorum, left) ? null : left.length, of };
+    const leaders = each.includes('leader') ? quorum.voters.filter((id) => weightOf(quorum, id) > 0) : [];
+    return (leaders.length > 0 ? leaders : [null]).map((leader) => ({
+      ...one,
+      name: [site === '' ? 'none' : site, leader].filter((part) => part !== null).join('-'),
+      story: leader === null ? one.story : ledBy(leader, one.story, changes),
+      label: inEachLanguage((language) =>
+        [
+          site === null ? [] : say({ id: 'site.case', params }, language),
+          leader === null ? [] : say({ id: 'site.leader', params: { leader } }, language),
+        ]
+          .flat()
+          .join(' · '),
+      ),
+    }));
+  });
+  return { cases, warnings };
+}

@@ -1,0 +1,67 @@
+/** One search over all cases of a story. */
+import { type Account, together } from '../../scenarios/run/account/account.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import type { LocalText } from '../../scenarios/text/language.ts';
+import { type Drawn, numberIn, type Outcome, type Subject } from '../../search/subject.ts';
+
+export interface Case {
+  readonly story: Scenario;
+  /** Its site and its first leader; none, if the story has no `forEach`. */
+  readonly label?: LocalText | undefined;
+}
+
+/** An expectation that one case has judged says nothing about another. */
+const inCase = (account: Account, label: LocalText | undefined): Account =>
+  account.map((entry) => {
+    if (entry.outcome === 'seen' || label === undefined) return entry;
+    if (entry.outcome === 'bad') return { ...entry, label };
+    return entry.kind === 'expectation' ? { ...entry, label, name: `${entry.name} in a case` } : entry;
+  });
+
+/** Run 1 is played in each case, up to the first that fails. The cases take turns with the later runs. */
+export function overCases(
+  { story, cases = [] }: { readonly story: Scenario; readonly cases?: readonly Case[] | undefined },
+  subjectOf: (story: Scenario) => Subject,
+): Subject {
+  const first = subjectOf(story);
+  if (cases[0]?.label === undefined) return first;
+  const subjects = [first];
+  const at = (index = 0): Subject => (subjects[index] ??= subjectOf(cases[index]?.story ?? story));
+  const marked = (drawn: Drawn, index = 0): Drawn => ({
+    ...drawn,
+    case: { index, label: cases[index]?.label },
+  });
+  const play: Subject['play'] = async (drawn, watching) => {
+    const { index, label } = drawn.case ?? {};
+    const outcome = await at(index).play(drawn, watching);
+    const failed = outcome.failure && marked(outcome.failed ?? drawn, index);
+    return { ...outcome, account: inCase(outcome.account, label), ...(failed && { failed }) };
+  };
+  return {
+    ...first,
+    draw(seed) {
+      const run = numberIn(seed);
+      if (run === 1) return { ...first.draw(seed), inEachCase: seed };
+      // Guided runs build on each other. Each round begins one case later, because some things are done only in every fifth run.
+      const turn = Math.min(run, first.spanFrom?.(run).from ?? run);
+      const index = (turn + Math.floor(turn / cases.length)) % cases.length;
+      return marked(at(index).draw(seed), index);
+    },
+    async play(drawn, watching) {
+      const { inEachCase: seed } = drawn;
+      let all: Outcome = await play(seed === undefined ? drawn : marked(first.draw(seed)), watching);
+      for (let index = 1; seed !== undefined && all.failure === null && index < cases.length; index++) {
+        const next = await play(marked(at(index).draw(seed), index), watching);
+        all = {
+          ...next,
+          account: together(all.account, next.account),
+          events: all.events + next.events,
+          faults: all.faults + next.faults,
+        };
+      }
+      return all;
+    },
+    shrink: (drawn, ...rest) => at(drawn.case?.index).shrink(drawn, ...rest),
+    exhibit: (drawn, ...rest) => at(drawn.case?.index).exhibit(drawn, ...rest),
+  };
+}

@@ -11,6 +11,7 @@ import type { OverlapFacts } from './overlap/facts.ts';
 import type { ShrinkOptions, Shrunk } from './shrink/shrink.ts';
 import type { HarmName } from '../scenarios/run/harm/harm.ts';
 import type { Span } from './guided/spans.ts';
+import type { LocalText } from '../scenarios/text/language.ts';
 
 /** One run, before it is played. Plain data. */
 export interface Drawn {
@@ -25,6 +26,9 @@ export interface Drawn {
   readonly guided?: string;
   /** The seed of the run of which this story is a branch. */
   readonly branchOf?: string;
+  /** Which case of a story it is; or the seed of a run that is played in each case. */
+  readonly case?: { readonly index: number; readonly label: LocalText | undefined };
+  readonly inEachCase?: string;
 }
 
 export interface GuidedCounts {

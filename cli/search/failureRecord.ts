@@ -48,6 +48,7 @@ function briefFailure({ group, drawn }: Found, titles: Titles, context: Context)
     kind,
     name,
     sentence: context.text({ id: 'fuzz.group', params }),
+    ...(drawn.case && { label: drawn.case.label }),
     run: first.index,
     seed,
     runs,

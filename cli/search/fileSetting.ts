@@ -4,7 +4,7 @@ import { objectionsTo } from '../../apps/diagnose/configuration/judgeConfigurati
 import { applySettings, resolveScenario, type Scenario } from '../../api/index.ts';
 import { type Changes, forGeneratedStory, settingsOf, wordsOf } from '../files/changes.ts';
 import { refuseServers } from '../files/prepareRun.ts';
-import { type Input, storyIn } from '../files/storySource.ts';
+import { casesIn, type FoundStory, type Input } from '../files/storySource.ts';
 import type { Place } from '../files/files.ts';
 import { programStory, untilOf } from '../live/programs/programStory.ts';
 import { InputError } from '../terminal/errors.ts';
@@ -38,10 +38,12 @@ export async function fileSetting(
     release: release ?? bug?.release,
     set: [...set, ...ofBug],
   };
-  const given =
-    input.kind === 'program' ? null : applySettings(ownStory(input, changes), settingsOf(changes));
-  const isUnsaid = given !== null && (given.ensemble.bugs ?? given.bugs) === undefined;
-  const story = usualBugs && isUnsaid && bugModeOf(given) === 'fixed' ? { ...given, bugs: usualBugs } : given;
+  const cases = (input.kind === 'program' ? [] : casesIn(input, changes)).map((found) => {
+    const given = applySettings(ownStory(input, found), settingsOf(changes));
+    const isUnsaid = (given.ensemble.bugs ?? given.bugs) === undefined && bugModeOf(given) === 'fixed';
+    return { label: found.label, story: usualBugs && isUnsaid ? { ...given, bugs: usualBugs } : given };
+  });
+  const story = cases[0]?.story ?? null;
   const isForOverlaps = find === 'split-brain' && story !== null && allQuorumsMeet(story);
   const isAdapted = input.kind === 'builtIn' && wordsOf(changes).length > 0;
   const { ensemble } = resolveScenario(story ?? programStory(changes)).run;
@@ -49,7 +51,10 @@ export async function fileSetting(
     ...limitsOf(typed, isForOverlaps),
     ...(story === null
       ? await codeSetting(input, { ...passed, changes }, place)
-      : { options: { ...passed, story, ...(isAdapted && { isAdapted }) }, warnings: formatWarnings(story) }),
+      : {
+          options: { ...passed, story, ...(cases[0]?.label && { cases }), ...(isAdapted && { isAdapted }) },
+          warnings: formatWarnings(story),
+        }),
     isForOverlaps,
     profile: null,
     find,
@@ -77,15 +82,18 @@ async function codeSetting(
     const options = { ...passed, code, hash: await own.hash() };
     const found = await own.describe();
     const isInvariant = found.kind === 'invariant';
-    return { options, isInvariant, warnings: isInvariant ? formatWarnings(found.story) : [] };
+    return {
+      options,
+      isInvariant,
+      warnings: isInvariant ? [...found.warnings, ...formatWarnings(found.story)] : [],
+    };
   } finally {
     own.close();
   }
 }
 
 /** A `zoo.cfg` has no steps: its servers only start. */
-function ownStory(input: Input, changes: Changes): Scenario {
-  const { kind, scenario } = storyIn(input, changes);
+function ownStory(input: Input, { kind, scenario }: FoundStory): Scenario {
   if (scenario.recorded !== undefined)
     throw new InputError({ id: 'wrong.fuzzRecording', params: { path: input.shown } });
   if (kind !== 'configuration') return scenario;

@@ -74,6 +74,7 @@ export interface FailureLine {
   readonly link: string | null;
   /** Results of earlier releases have none. */
   readonly damage?: StoredDamage;
+  readonly label?: Remark['label'];
   readonly place?: Place;
 }
 
@@ -231,7 +232,11 @@ const causes = listOf(
 const bug = orNull(object({ names: texts, release: text }));
 const FAILURE = object(
   { property: text, run: count, steps: texts, capsule: text, again: text, replay: text, link: orNull(text) },
-  { damage: object({ headline: inBothLanguages, evidence, causes, bug }, { inquiry }), place },
+  {
+    damage: object({ headline: inBothLanguages, evidence, causes, bug }, { inquiry }),
+    place,
+    label: inBothLanguages,
+  },
 );
 
 /** @throws TypeError for some lines that are not. */
@@ -267,4 +272,4 @@ function isMessage(message: Remark['text']): boolean {
 
 const hasSentence = (entry: Entry): boolean =>
   entry.outcome === 'seen' ||
-  (isMessage(entry.text) && (entry.because === undefined || isMessage(entry.because)));
+  (isMessage(entry.text) && [entry.because, entry.label].every((one) => one === undefined || isMessage(one)));

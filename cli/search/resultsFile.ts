@@ -126,6 +126,7 @@ export class ResultsFile implements ChunkStore {
       again: record.commands?.repeat ?? '',
       replay: record.commands?.replay ?? '',
       link: linkOf(record),
+      label: record.label,
       ...(examined && { damage: damageIn(examined, record, context) }),
       ...placeField(record, this.searched.file),
     });

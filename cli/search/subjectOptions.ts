@@ -5,6 +5,7 @@ import type { ClientsOptions } from '../../search/programs/builtIn.ts';
 import type { StoryOptions } from '../../search/subjects/stories.ts';
 import type { Changes } from '../files/changes.ts';
 import type { Program } from '../live/programs/bundle.ts';
+import type { Case } from './cases.ts';
 
 /** A module of the user: a program or an invariant. */
 interface CodeOptions {
@@ -17,5 +18,5 @@ interface CodeOptions {
 export type SubjectOptions =
   | (ProfileOptions & { readonly endsAtBug?: string })
   | (ClientsOptions & { readonly profile: 'clients' })
-  | (StoryOptions & { readonly story: Scenario })
+  | (StoryOptions & { readonly story: Scenario; readonly cases?: readonly Case[] })
   | CodeOptions;

@@ -11,6 +11,7 @@ import { storySubject } from '../../search/subjects/stories.ts';
 import { playProgram } from '../live/programs/playProgram.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
+import { overCases } from './cases.ts';
 
 let last: { readonly key: string; readonly subject: Promise<Subject> } | null = null;
 
@@ -69,7 +70,7 @@ const endingAt = (bug: string, subject: Subject): Subject => ({
 });
 
 async function plainSubject(options: SubjectOptions): Promise<Subject> {
-  if ('story' in options) return storySubject(options.story, options);
+  if ('story' in options) return overCases(options, (story) => storySubject(story, options));
   if ('profile' in options)
     return options.profile === 'clients'
       ? clientsSubject(options, playProgram)

@@ -61,7 +61,7 @@ export function codeCandidate(file: CheckedFile, options: CodeOptions, context: 
             { ...checking, changes: own },
             changes.seed,
           );
-          const warnings = formatWarnings(found.story).map((one) => ({
+          const warnings = [...found.warnings, ...formatWarnings(found.story)].map((one) => ({
             sentence: tellWarning(one, context.language, shown),
           }));
           return done && { ...done, warnings: [...done.warnings, ...warnings] };

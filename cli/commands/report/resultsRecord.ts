@@ -93,6 +93,7 @@ function failureOf(
     ...(file !== null && { file }),
     ...failure?.place,
     condition,
+    label: failure?.label,
     ...(inquiry && { inquiry }),
     run: first,
     runs,

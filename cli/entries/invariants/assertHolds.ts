@@ -2,6 +2,7 @@
 import { basename } from 'node:path';
 import {
   playStory,
+  say,
   resolveScenario,
   type Scenario,
   ScenarioError,
@@ -28,7 +29,7 @@ import { isInProperty, requireVerdict } from '../../../search/arbitraries/drawnS
 import { judgeAlone, type JudgedAlone } from '../../../search/arbitraries/judgeAlone.ts';
 import { castOf } from '../../../scenarios/story/resolve/resolve.ts';
 import { inquiryPart } from '../../output/report/inquiry.ts';
-import { type Invariant, invariantRules, storyOf } from '../../search/code/invariant.ts';
+import { type Invariant, invariantRules, storiesOf } from '../../search/code/invariant.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { fileOfCaller, framesOfCaller, lineOfCaller } from './caller.ts';
 import { searchDrawn } from './drawnSearch.ts';
@@ -43,6 +44,7 @@ import {
 import { forUser, testContext, TestReport } from './report.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 import { formatWarnings } from '../../../scenarios/run/upgraded.ts';
+import type { Case } from '../../search/cases.ts';
 
 const warned = new Set<string>();
 
@@ -81,7 +83,10 @@ export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknow
     );
     report.label = options.name ?? lineOfCaller();
     if (areStories(story)) return requireDrawn(name, story, options, report);
-    const scenario = withSteadyEnd(storyOf(story, { directory: context.io.directory }));
+    const { story: own, cases, warnings } = storiesOf(story, { directory: context.io.directory });
+    for (const warning of warnings) report.note(tellWarning(warning, context.language));
+    if (cases[0]?.label !== undefined) return cases.forEach((one) => assertCase(one, options));
+    const scenario = withSteadyEnd(own);
     const { properties, absent } = stated(name, options, scenario);
     const judged = judgeAlone(scenario, properties);
     // A property draws hundreds of stories. The first that has a warning speaks for them.
@@ -113,6 +118,15 @@ export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknow
     if (areStories(story) || !isOfPlan(error, story)) throw told;
     const params = { sentence: messageOf(told), ids: castOf(story as Scenario).servers };
     throw new Error(context.text({ id: 'invariant.planIds', params }), { cause: error });
+  }
+}
+
+function assertCase({ story, label = { en: '' } }: Case, options: HoldsOptions): void {
+  try {
+    assertHolds(story, options);
+  } catch (error) {
+    // oxlint-disable-next-line preserve-caught-error -- a test runner would print the report twice
+    throw new Error(`${say(label, testContext().language)}\n${messageOf(error)}`);
   }
 }
 

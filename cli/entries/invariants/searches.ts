@@ -8,7 +8,7 @@ import type { ProgramResult } from '../../live/programs/programResult.ts';
 import { programStory, savedStory, untilOf } from '../../live/programs/programStory.ts';
 import type { Calling } from '../../../scenarios/run/claims/calls.ts';
 import { stated } from '../../../scenarios/run/claims/stated.ts';
-import { addedTo, storyOf } from '../../search/code/invariant.ts';
+import { addedTo, storiesOf, storyOf } from '../../search/code/invariant.ts';
 import { ownProgramSubject, type PlayOwn } from '../../search/code/ownCode.ts';
 import type { Context } from '../../terminal/context.ts';
 import { type TestTarget, claimOfInvariant, claimOfProgram } from './canary.ts';
@@ -16,6 +16,7 @@ import type { ProgramInvariant, ClaimInvariant } from './options.ts';
 import { noteTurn } from './watchdog.ts';
 import { formatWarnings } from '../../../scenarios/run/upgraded.ts';
 import type { ScenarioWarning } from '../../../scenarios/text/mistakes/scenarioError.ts';
+import { overCases } from '../../search/cases.ts';
 
 /** What the search is doing, for the report of an endless loop. */
 export interface Running {
@@ -69,14 +70,14 @@ export const watching =
   };
 
 function ofStory(invariant: ClaimInvariant, { name, running }: Setting, { io }: Context): Search {
-  const story = storyOf(invariant.story, { directory: io.directory });
+  const { story, cases, warnings } = storiesOf(invariant.story, { directory: io.directory });
   const { properties, unseen, absent } = stated(name, invariant, story, watching(running));
-  const subject = invariantSubject(story, properties, addedTo(invariant));
+  const subject = overCases({ story, cases }, (one) => invariantSubject(one, properties, addedTo(invariant)));
   return {
     subject,
     claim: claimOfInvariant(properties.map((one) => one.name)),
     story,
-    warnings: formatWarnings(story),
+    warnings: [...warnings, ...formatWarnings(story)],
     unseen,
     absent,
   };

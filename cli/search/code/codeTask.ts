@@ -1,6 +1,6 @@
 /** What the thread of a user's module is asked, and what it answers: plain data. */
 import type { ProgramNews } from '../../../clients/program/programClient.ts';
-import type { Scenario } from '../../../api/index.ts';
+import type { Stories } from './invariant.ts';
 import type { Drawn } from '../../../search/subject.ts';
 import type { Added } from '../../../search/subjects/invariants.ts';
 import type { Changes } from '../../files/changes.ts';
@@ -12,12 +12,11 @@ export type Description =
   /** `seeds`: the runs that `zablab check` repeats. */
   | { readonly kind: 'program'; readonly seeds: readonly string[]; readonly hasParameter: boolean }
   /** `files`: the paths from which its story was read. */
-  | {
+  | (Stories & {
       readonly kind: 'invariant';
-      readonly story: Scenario;
       readonly added: Added;
       readonly files: readonly string[];
-    }
+    })
   /** `holds`: what is meant to be checked, in a form that cannot be. */
   | { readonly kind: 'other'; readonly holds?: 'story' | 'list' };
 

@@ -24,8 +24,9 @@ import { type CodeTask, type Description, type Printed, PULSE, type ThreadMessag
 import type { Calling } from '../../../scenarios/run/claims/calls.ts';
 import { requiredClaims, stated } from '../../../scenarios/run/claims/stated.ts';
 import { type Exports, invariantIn, otherExport } from './exported.ts';
-import { addedTo, invariantRules, storyOf, withoutCode } from './invariant.ts';
+import { addedTo, invariantRules, storiesOf, withoutCode } from './invariant.ts';
 import { captureOutput, noteState } from './threadState.ts';
+import { overCases } from '../cases.ts';
 
 const { bundle, pulse } = workerData as { readonly bundle: Bundle; readonly pulse: Float64Array };
 const { shown: path } = bundle;
@@ -132,9 +133,9 @@ function described(exports: Exports): Description {
       directory: dirname(bundle.path),
       usedFiles: [],
     };
-    const story = storyOf(claim.story, place);
+    const stories = storiesOf(claim.story, place);
     const files = place.usedFiles.map((file) => file.path);
-    return { kind: 'invariant', story, files, added: addedTo(claim) };
+    return { kind: 'invariant', ...stories, files, added: addedTo(claim) };
   }
   const source = typeof exported === 'function' ? String(exported) : null;
   if (source === null || /^class\b/.test(source)) return otherExport(exported);
@@ -174,8 +175,10 @@ async function newInvariant(changes: Changes): Promise<Subject> {
   const claim = invariantIn(exports, path);
   if (about.kind !== 'invariant' || claim === null)
     throw new InputError({ id: 'wrong.otherCode', params: { path } });
-  const story = applySettings(about.story, settingsOf(changes));
-  return invariantSubject(story, stated(path, claim, story, supervised).properties, about.added);
+  return overCases(about, (own) => {
+    const story = applySettings(own, settingsOf(changes));
+    return invariantSubject(story, stated(path, claim, story, supervised).properties, about.added);
+  });
 }
 
 async function answer(task: CodeTask): Promise<unknown> {

@@ -1,22 +1,30 @@
 /** The claims of a user over a story, as a test or a module states them. */
 import { fileURLToPath } from 'node:url';
-import { checkScenario, resolveScenario, type Scenario } from '../../../api/index.ts';
+import type { Scenario, ScenarioWarning } from '../../../api/index.ts';
 import { claimRules, type Claims, isAboutEnd } from '../../../scenarios/run/claims/stated.ts';
 import { isListOf, isObject, isOneOf, isText, type OptionRules } from '../../../scenarios/run/options.ts';
 import { isOwn } from '../../../scenarios/run/failure.ts';
 import { addedVerbs } from '../../../search/added/faults.ts';
 import type { Exhibit } from '../../../search/subject.ts';
 import type { Added } from '../../../search/subjects/invariants.ts';
-import type { PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
+import type { PlainStory, WrittenStory } from '../../../scenarios/story/authored/plainStory.ts';
 import { withListsOfSides } from '../../../scenarios/story/syntax/readStory.ts';
 import type { Place } from '../../files/files.ts';
-import { findStory } from '../../files/storySource.ts';
+import { asStory, casesIn, type FoundStory, openInput, readCases } from '../../files/storySource.ts';
 import { InputError } from '../../terminal/errors.ts';
+import type { Case } from '../cases.ts';
+import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
+import type { Keyed } from '../../../scenarios/story/shape/typed.ts';
 
 /** Claims about the servers, whatever goes wrong. */
 export interface Invariant<Memory = Record<string, unknown>> extends Claims<Memory> {
-  /** A story: its file, the name of a built-in one, or its content. */
-  readonly story: string | URL | PlainStory;
+  /** A story: its file, a `zoo.cfg`, the name of a built-in one, or its content. */
+  readonly story:
+    | string
+    | URL
+    | PlainStory
+    | (WrittenStory &
+        ({ sites: unknown } | { forEach: unknown } | { ensemble: Keyed & { zooCfgFile: unknown } }));
   /** Adds random faults to those of the story; true by default. A list of verbs, such as `['restart']`, adds only those. */
   readonly faults?: boolean | readonly string[];
 }
@@ -41,14 +49,37 @@ export const addedTo = (invariant: Pick<Invariant<unknown>, 'claim' | 'claims' |
   awaitsRecovery: isAboutEnd(invariant),
 });
 
-/** @throws An input error about the story. */
-export function storyOf(story: Invariant['story'], place: Place): Scenario {
-  if (story instanceof URL) return findStory(fileURLToPath(story), place).scenario;
-  if (typeof story === 'string') return findStory(story, place).scenario;
-  if ('canShrinkWithoutContext' in story) throw new InputError({ id: 'invariant.arbitrary', params: {} });
-  const checked = checkScenario(withListsOfSides(story));
-  resolveScenario(checked);
-  return checked;
+/** @returns Its cases, the story of the first, and what is doubtful about its files and sites. @throws An input error about the story. */
+export function storiesOf(given: Invariant['story'], place: Place): Stories {
+  const word = given instanceof URL ? fileURLToPath(given) : given;
+  if (typeof word === 'string') {
+    const all = casesIn(asStory(openInput(word, ENSEMBLE_KINDS, place), '30s'));
+    const cases = all.map(({ scenario: story, label }) => ({ story, label }));
+    return { story: all[0].scenario, cases, warnings: asWarnings(all[0]) };
+  }
+  if ('canShrinkWithoutContext' in word) throw new InputError({ id: 'invariant.arbitrary', params: {} });
+  const read = readCases(withListsOfSides(word), '.', place);
+  const cases = read.cases.map(({ story, label }: Case) => ({ story, label }));
+  return { story: (cases[0] as Case).story, cases, warnings: [...read.warnings, ...asWarnings(read.file)] };
+}
+
+export interface Stories {
+  readonly story: Scenario;
+  readonly cases: readonly Case[];
+  readonly warnings: readonly ScenarioWarning[];
+}
+
+const asWarnings = ({ warningsIn = () => [] }: Pick<FoundStory, 'warningsIn'> = {}): ScenarioWarning[] =>
+  warningsIn('en').map((en, index) => {
+    const params = { en, 'zh-CN': warningsIn('zh-CN')[index] ?? en };
+    return { path: [], within: null, problem: { id: 'error.inFile', params } };
+  });
+
+/** @throws An input error about the story, also if it has several cases. */
+export function storyOf(given: Invariant['story'], place: Place): Scenario {
+  const { story, cases } = storiesOf(given, place);
+  if (cases.length === 1) return story;
+  throw new InputError({ id: 'wrong.together', params: { one: 'forEach', other: 'program / fast-check' } });
 }
 
 /** @returns The same failure in a form that is explained and saved without the code of the user. */

@@ -26,6 +26,7 @@ import type { Description, Printed } from './codeTask.ts';
 import { Stuck, Supervisor } from './supervisor.ts';
 import type { ShrinkOptions } from '../../../search/shrink/shrink.ts';
 import { shrinkInThread } from '../shrinking.ts';
+import { overCases } from '../cases.ts';
 
 export type PlayOwn = (request: PlayRequest) => Promise<ProgramResult>;
 
@@ -90,7 +91,8 @@ export class OwnCode {
     // Loading takes a thread, and a module without these words is no invariant.
     const about = /always|claim|zablab\//.test(code) ? await this.describe() : null;
     if (about?.kind !== 'invariant') return hash;
-    return createHash('sha256').update(hash).update(JSON.stringify(about.story)).digest('hex').slice(0, 16);
+    const stories = about.cases.map(({ story }) => JSON.stringify(story)).join();
+    return createHash('sha256').update(hash).update(stories).digest('hex').slice(0, 16);
   }
 
   /** Runs a program once. @throws InputError if it is not a program, or waits for a file or the network. */
@@ -140,7 +142,9 @@ export class OwnCode {
     if (found.kind === 'program') return ownProgramSubject(this.play, changes);
     if (found.kind === 'other')
       throw new InputError({ id: 'wrong.programExport', params: { path: this.bundle.shown } });
-    const drawing = invariantSubject(applySettings(found.story, settingsOf(changes)), [], found.added);
+    const drawing = overCases(found, (story) =>
+      invariantSubject(applySettings(story, settingsOf(changes)), [], found.added),
+    );
     return {
       idleSteps: drawing.idleSteps,
       draw: (seed) => drawing.draw(seed),

@@ -15,6 +15,7 @@ const modules: UserConfig = {
     target: 'node20',
     minify: false,
     rolldownOptions: {
+      preserveEntrySignatures: 'strict',
       // A package of which nothing is used is not loaded.
       treeshake: { moduleSideEffects: [{ external: true, sideEffects: false }] },
       input: {
@@ -45,6 +46,7 @@ const commonJs: UserConfig = {
     minify: false,
     license: { fileName: 'commonjs.licenses.md' },
     rolldownOptions: {
+      preserveEntrySignatures: 'strict',
       checks: { ineffectiveDynamicImport: false },
       input: {
         scenarios: here('../api/index.ts'),

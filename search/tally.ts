@@ -181,8 +181,7 @@ export const merge = (...all: readonly Tally[]): Tally =>
       all.flatMap(({ entries }) => entries),
       ({ from }) => from,
       ({ entry }) => `${entry.outcome} ${entry.kind} ${entry.name}`,
-      (one, { entry: { runs = 0 } }) =>
-        runs === 0 ? one : { ...one, entry: { ...one.entry, runs: runs + (one.entry.runs ?? 0) } },
+      (one, { entry }) => ({ ...one, entry: together([one.entry, entry])[0] ?? entry }),
     ),
     groups: joinedGroups(all.flatMap(({ groups }) => groups)),
     harmed: ofAll(all, 'harmed', earlier),

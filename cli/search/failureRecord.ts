@@ -35,7 +35,8 @@ export type Titles = ReadonlyMap<string, string> | undefined;
 function briefFailure({ group, drawn }: Found, titles: Titles, context: Context): FailureRecord {
   const { property, first, runs, others } = group;
   const { kind, name } = kindOf(first.failure);
-  const { message, atUs } = first.failure;
+  const { reason, atUs } = first.failure;
+  const message = reason?.[context.language] ?? first.failure.message;
   const isOfProgram = kind === 'program' || kind === 'guarantee';
   const seed = drawn.branchOf ?? drawn.story.seed ?? '1';
   const said =

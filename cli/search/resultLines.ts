@@ -166,7 +166,11 @@ const counts = is.byKey(count);
 const harm = is.word(...harmNames);
 const position = object({ line: count, column: count });
 const place = object({ file: text, position });
-const account = orNull(listOf(object({ kind: text, name: text, outcome: is.word('seen', 'missed', 'bad') })));
+const [outcome, wait] = [
+  is.word('seen', 'missed', 'bad'),
+  object({ us: count, excusedUs: count, countedUs: count }),
+];
+const account = orNull(listOf(object({ kind: text, name: text, outcome }, { wait })));
 const shard = object({ index: count, count: is.integer(0, 1_000) });
 
 const VERSIONED = object({}, { results: count });

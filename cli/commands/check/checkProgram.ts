@@ -182,6 +182,7 @@ async function checkInvariant(
   const account = together(steps, before?.evidence.account ?? [], done.evidence.account);
   const { digest, last } = done.summary;
   const endedAtUs = last?.failure.atUs ?? 0;
+  const cutShort = context.text({ id: 'invariant.cutShort', params: { runs: counts.cutShort } });
   const when = context.text({ id: 'text.aside', params: { text: moment(endedAtUs) } });
   const evidence = {
     account,
@@ -193,6 +194,7 @@ async function checkInvariant(
       context.text(checkMessage('check.invariant', { ...counts, hasHeld: verdictOf(account) === 'passed' })),
       ...judgedTexts(account, context, about.shown),
     ].join(' · '),
+    warnings: counts.cutShort > 0 ? [{ sentence: `${about.shown}: ${cutShort}` }] : [],
     details: context.text(recordMessage('record.identity', { ...counts, seed, digest })),
     endedAtUs,
     command: again(last?.index ?? 1),

@@ -169,6 +169,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   const done = await runSearch(subject, plan, around, context);
   const { summary } = done;
   const checked = searchRecord(about, { setting, warnings, positionOf }, done, context);
+  for (const { sentence } of checked.warnings.slice(warnings.length)) stderr.write(`${oneLine(sentence)}\n`);
   if (summary.harmed !== undefined) print(besidesLines(setting, summary, layout, context));
   // The run of a failure may have violated more properties in the same event.
   const isListed = ({ name }: { readonly name: string }): boolean =>

@@ -218,7 +218,7 @@ function requestCount(command: OwnCommand): number {
   }
 }
 
-function operationOf(command: OwnCommand, index: number): Operation {
+export function operationOf(command: OwnCommand, index: number): Operation {
   switch (command.do) {
     case 'write':
       return {

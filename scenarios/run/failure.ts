@@ -1,6 +1,7 @@
 /** The failure of a run. */
 import type { RunDescription } from '../story/resolve/resolved.ts';
 import { propertyNames } from '../story/words/propertyNames.ts';
+import type { LocalText } from '../text/language.ts';
 import { isViolation, type OwnFinding } from './ownFinding.ts';
 import type { ZabRun } from './runWith.ts';
 
@@ -30,6 +31,8 @@ export interface Failure {
   readonly message: string | null;
   /** What a property that is not built in has seen. */
   readonly finding?: OwnFinding;
+  /** Why a `within` has missed its limit. Capsules do not keep it. */
+  readonly reason?: LocalText;
 }
 
 /** @returns The properties that a story expects to break: at its end, or where an expectation says so. */

@@ -1,6 +1,8 @@
 /** What a property of a user has found, as plain data: with it, a capsule is explained without the code of that user. */
 import type { Finding } from '../../sim/index.ts';
 import type { Idle } from '../text/account.ts';
+import type { LocalText } from '../text/language.ts';
+import type { Account, Entry, Wait } from './account/account.ts';
 
 /** One value of each server, such as `read("/a")`. */
 export interface Reading {
@@ -20,7 +22,11 @@ export const FINDING_MAX = { items: 20, text: 200, message: 10_000 } as const;
 
 export interface Violation extends Finding {
   /** For its failure. `message`: of what was thrown, if anything was. */
-  readonly own: { readonly message: string | null; readonly finding: OwnFinding };
+  readonly own: {
+    readonly message: string | null;
+    readonly finding: OwnFinding;
+    readonly reason?: LocalText;
+  };
 }
 
 export const isViolation = (finding: Finding): finding is Violation => 'own' in finding;
@@ -37,6 +43,13 @@ export interface Doubt {
 
 /** The ghost of such a claim has its doubt under this key. */
 export const DOUBT = Symbol('doubt');
+
+/** And under this key, what a pass of it leaves out. */
+export const NOTES = Symbol('notes');
+
+export interface Noting {
+  [NOTES]: { readonly warnings: () => Account; readonly wait?: Wait; readonly hidden?: Entry };
+}
 
 export const doubtIn = (ghost: unknown): Doubt | null =>
   (ghost as { readonly [DOUBT]?: Doubt } | null | undefined)?.[DOUBT] ?? null;

@@ -122,7 +122,10 @@ const definitionRules: OptionRules<OwnPropertyDefinition<unknown, EventKind>> = 
   deadlineUs: isFunction,
 };
 
-/** @returns A property for `runScenario`, `beginRun` and `breachOf`. @throws ScenarioError about its definition. */
+/**
+ * @returns A property for `runScenario`, `beginRun` and `breachOf`. @throws ScenarioError about its definition.
+ * @deprecated Write a claim, such as `always('applied', …)`. An `observe` that lacks its `return` can pass without checking anything, and each event about requests covers only some kinds of steps.
+ */
 export function ownProperty<Ghost = Record<string, unknown>, const Kind extends EventKind = EventKind>(
   definition: OwnPropertyDefinition<Ghost, Kind>,
 ): Property<ZabProcess> {

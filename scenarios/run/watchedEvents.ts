@@ -5,7 +5,8 @@ import { TICK } from '../../sim/tick.ts';
 import { eventNamed, eventWords, plainNameOf } from '../story/words/events.ts';
 import { ScenarioError, type ScenarioWarning } from '../text/mistakes/scenarioError.ts';
 import { suggest } from '../text/suggest.ts';
-import { type Doubt, DOUBT } from './ownFinding.ts';
+import { warning } from './account/account.ts';
+import { type Doubt, DOUBT, NOTES } from './ownFinding.ts';
 import { INPUT } from '../../sim/property.ts';
 
 export const watchableEvents: readonly string[] = [...eventWords, 'fault', 'command'];
@@ -50,6 +51,10 @@ export function withUnseen(
       ? { idle: 'neverDue' }
       : { idle: hasSeen ? 'noJudgement' : 'noEvent', events };
   };
+  const warnings = () =>
+    events.map((event) =>
+      warning(event, unseen.has(eventNamed(event)) && { id: 'account.unseen', params: { name, event } }),
+    );
   // Not a spread: the property may be an instance of a class.
   const watched = property<
     { readonly own: unknown; [DOUBT]: Doubt | undefined },
@@ -65,7 +70,11 @@ export function withUnseen(
     countsCases,
     init() {
       const ghost = own.init();
-      return { own: ghost, [DOUBT]: doubtOf(ghost, false) };
+      return {
+        own: ghost,
+        [DOUBT]: doubtOf(ghost, false),
+        ...(sometimes === 'demanded' && { [NOTES]: { warnings } }),
+      };
     },
     copy: (ghost) => ({ ...ghost, own: own.copy(ghost.own) }),
     deadlineUs: (ghost) => own.deadlineUs(ghost.own),

@@ -184,6 +184,7 @@ export type Idle =
   | 'noEvent'
   | 'noJudgement'
   | 'notReached'
+  | 'noCause'
   | 'neverDue'
   | 'owed'
   | 'excused';
@@ -195,6 +196,8 @@ type IdleClaim = {
   readonly events?: readonly string[];
 };
 
+const COUNT_OWN = "to count the story's own faults, pass { excuse: 'added' } to within";
+
 const idles: Readonly<Record<Idle, (events: string) => string>> = {
   nothing: () =>
     'it never read a value of a server, a write or a fault; atMs alone is not enough, and a condition on it may need a later "until"',
@@ -204,6 +207,7 @@ const idles: Readonly<Record<Idle, (events: string) => string>> = {
   noResult: () => 'it only returned undefined and has no assertion; return true or false',
   noEvent: (events) =>
     `no event ${events} came; add a step that causes it, or claim never(${events}) if it must not come`,
+  noCause: (events) => `no step can cause the event ${events}; add a request, such as a create step`,
   uncalled: (methods) =>
     `it read the method ${methods} of a server, but never called it; give it a path or a write`,
   noJudgement: (events) =>
@@ -215,7 +219,7 @@ const idles: Readonly<Record<Idle, (events: string) => string>> = {
       ? 'it never became due; add a step that makes its condition false after it was true, such as kill: leader, or search more runs (with check: --fuzz 100)'
       : `it never became due, because no event ${events} came; add a step that causes it`,
   owed: () => 'it was still due at the end; raise "until"',
-  excused: () => 'while it was due, a fault kept each quorum from working; end that fault sooner, with "for"',
+  excused: () => `while it was due, a fault kept each quorum from working; ${COUNT_OWN}`,
 };
 
 export const eventsText = (events: readonly string[] = []): string =>
@@ -251,6 +255,14 @@ export const accountInEnglish = {
   'account.violated': (p: { name: string; message: string | null }) =>
     `${consequences[p.name] === undefined ? `"${propertyTitle(p.name)}" is violated` : `${consequences[p.name]}, which violates "${propertyTitle(p.name)}"`}${p.message === null ? '' : `: ${p.message}`}`,
   'account.idleInvariant': idleText,
+  'account.ownExcuse': (p: { name: string; limit: string }) =>
+    `warning: "${p.name}" waited longer than ${p.limit}, but steps of the story excused that; ${COUNT_OWN}`,
+  'account.absent': (p: { path: string }) =>
+    `warning: no server ever had the znode ${p.path}, and no step names it: is it misspelt?`,
+  'account.unseen': (p: { name: string; event: string }) =>
+    `warning: the event ${p.event} never occurred, so "${p.name}" checked nothing about it`,
+  'account.overdue': (p: { limit: string; outage: string | null }) =>
+    `a wait took longer than ${p.limit}${p.outage === null ? '' : `; no write could succeed: ${p.outage}`}`,
   'account.expectedError': (p: { step: string; errors: readonly string[] }) =>
     `the step ${p.step} gets ${p.errors.join(' or ')}`,
   'account.otherReply': (p: { error: string }) => (p.error === 'OK' ? 'it succeeded' : p.error),

@@ -10,7 +10,7 @@ import type { PlainStory } from '../../scenarios/story/authored/plainStory.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
 import { hasExpectations } from '../subjects/expectations.ts';
-import { requireVerdict } from './drawnStories.ts';
+import { isInProperty, requireVerdict } from './drawnStories.ts';
 import { judgeAlone } from './judgeAlone.ts';
 
 type BreachOptions<Memory = Record<string, unknown>> = Pick<RunParts, 'properties'> &
@@ -41,7 +41,7 @@ export function breachOf(story: PlainStory, ...rest: unknown[]): Failure | null 
   const checked = checkScenario(story);
   const properties = [
     ...(options.properties ?? []).map((one) => withUnseen(one).watched),
-    ...stated('claim', options, checked).properties,
+    ...stated('claim', options, checked, undefined, isInProperty() ? 'drawn' : 'written').properties,
   ];
   const first = hasExpectations(checked)
     ? playStory(resolveScenario(checked), { parts: { properties } }).failure

@@ -4,6 +4,7 @@ import {
   asOneRun,
   type Entry,
   isOwnClaim,
+  isWarning,
   missedIn,
   type Remark,
   together,
@@ -33,6 +34,7 @@ export class DrawnStories {
       asOneRun(
         account.filter((one) => isOwnClaim(one) && (one.kind === 'invariant' || one.outcome === 'seen')),
       ),
+      account.filter(isWarning),
       added,
     );
     if (missed.length > 0) [this.dropped, this.reason] = [this.dropped + 1, this.reason ?? missed[0] ?? null];
@@ -47,7 +49,7 @@ export class DrawnStories {
 
   /** What has happened in no story so far. */
   get missed(): readonly Remark[] {
-    return this.claims.filter((one): one is Remark => one.outcome === 'missed');
+    return this.claims.filter((one): one is Remark => one.outcome === 'missed' && !isWarning(one));
   }
 
   accountOf(isOver: boolean): Account {

@@ -82,15 +82,15 @@ const keepsDown = (world: AnyWorld, fault: Fault, untilUs: number): boolean =>
   (fault.kind === 'kill' || fault.kind === 'powerOff') &&
   faultsOn(world, thing('down', Number(fault.process))).some(({ by }) => by.untilUs !== untilUs);
 
+/** By the data of its row, a fault as the plan has it. Commands, and faults that a process has caused, are left out. */
+export const plannedFaults = new WeakMap<object, Fault>();
+
 function applyResolved(world: AnyWorld, step: Injected, fault: Fault, cause: number): void {
   const effects = effectsOf(world, fault);
   const overlap = enter(world, step, fault, effects);
-  world.currentRow = world.addSeenRow(
-    0,
-    'fault',
-    cause,
-    overlap === null ? fault : merged(fault, { overlap }),
-  );
+  const data = overlap === null ? fault : merged(fault, { overlap });
+  if (cause < 0 && fault.kind !== 'command') plannedFaults.set(data, step.asked);
+  world.currentRow = world.addSeenRow(0, 'fault', cause, data);
   switch (fault.kind) {
     case 'flap':
       return flap(world, fault);

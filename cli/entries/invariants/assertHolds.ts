@@ -10,7 +10,7 @@ import {
   writeSteps,
 } from '../../../api/index.ts';
 import { inquire } from '../../../search/damage/inquiry.ts';
-import { verdictOf } from '../../../scenarios/run/account/account.ts';
+import { isWarning, verdictOf } from '../../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { remarkText } from '../../../api/message.ts';
 import { withSteadyEnd } from '../../../scenarios/run/steadyEnd.ts';
@@ -87,7 +87,7 @@ export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknow
     for (const warning of warnings) report.note(tellWarning(warning, context.language));
     if (cases[0]?.label !== undefined) return cases.forEach((one) => assertCase(one, options));
     const scenario = withSteadyEnd(own);
-    const { properties, absent } = stated(name, options, scenario);
+    const { properties } = stated(name, options, scenario, undefined, isInProperty() ? 'drawn' : 'written');
     const judged = judgeAlone(scenario, properties);
     // A property draws hundreds of stories. The first that has a warning speaks for them.
     const caller = isInProperty() ? lineOfCaller() : null;
@@ -101,9 +101,8 @@ export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknow
       (drawn) => report.noteDrawn(drawn),
     );
     if (judged.failure === null) {
-      // Another drawn story may have the znode.
-      for (const path of absent.size === 0 || isInProperty() ? [] : absent)
-        report.note(context.text({ id: 'invariant.absent', params: { path } }));
+      const notes = judged.account.filter((one) => one.wait !== undefined || isWarning(one));
+      if (caller === null) report.noteJudged(1, notes);
       return;
     }
     // A claim of the test comes first, also if a built-in property was violated before it.

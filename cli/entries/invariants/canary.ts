@@ -11,7 +11,7 @@ import { isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
 import type { ProgramResult } from '../../live/programs/programResult.ts';
 import { never } from '../../../scenarios/run/claims/forms.ts';
-import { stated } from '../../../scenarios/run/claims/stated.ts';
+import { type Claims, stated } from '../../../scenarios/run/claims/stated.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import type { FoundFailure } from '../../../search/tally.ts';
 
@@ -22,12 +22,15 @@ export type Violated = true | string | RegExp;
 export interface TestTarget {
   /** Of an invariant; none for a program, which ends at its first failure. */
   readonly properties: readonly string[];
+  /** Whether its only claim has the name of the test, which says nothing about a failure. */
+  readonly isUnnamed?: boolean;
   /** What the failure of the last run was: the claim's own, an uncaught error of ZooKeeper, a mistake in the test, or something else. */
   kindOf(failure: Failure): 'own' | 'keeperError' | 'mistake' | 'other';
 }
 
-export const claimOfInvariant = (properties: readonly string[]): TestTarget => ({
+export const claimOfInvariant = (properties: readonly string[], { claims }: Claims): TestTarget => ({
   properties,
+  isUnnamed: properties.length === 1 && claims === undefined,
   kindOf: (failure) =>
     properties.includes(failure.property) ? 'own' : failure.property === EXPECTED ? 'mistake' : 'other',
 });
@@ -85,10 +88,9 @@ export const builtInMeant = (violated: Violated | false): string | undefined =>
 const saysIt = (violated: string | RegExp, text: string): boolean =>
   typeof violated === 'string' ? text.includes(violated) : text.search(violated) >= 0;
 
-/** @param claims - The names of those of the test. The name of a single one is that of the test, which says nothing about a failure. */
 export function isExpectedOf(
   violated: Violated,
-  claims: readonly string[],
+  { properties: claims, isUnnamed }: TestTarget,
   story: Scenario,
   failure: Failure,
 ): boolean {
@@ -97,7 +99,7 @@ export function isExpectedOf(
   const isNamed =
     claims.length === 0
       ? violated !== true && saysIt(violated, failure.property)
-      : failure.property === violated && (claims.length > 1 || !claims.includes(violated));
+      : failure.property === violated && (isUnnamed !== true || !claims.includes(violated));
   const isMeant = violated === true || isNamed || saysIt(violated, failure.message ?? '');
   if (!claims.includes(failure.property)) return violated !== true && isMeant;
   return isMeant && !isBeforeService(story, failure);
@@ -140,7 +142,7 @@ export class Canary {
     );
     const isExpected = async (failure: Failure, drawn: Drawn): Promise<boolean> => {
       if (properties.length > 0 || violated !== true)
-        return isExpectedOf(violated, properties, drawn.story, failure);
+        return isExpectedOf(violated, claim, drawn.story, failure);
       const kind = claim.kindOf(failure);
       return kind === 'keeperError' ? await needsFaults(subject, claim, drawn) : kind === 'own';
     };

@@ -1,16 +1,17 @@
 /** A search whose stories fast-check draws and shrinks. */
 import { createHash } from 'node:crypto';
 import type * as fc from 'fast-check';
-import { playStory, resolveScenario, type Scenario } from '../../../api/index.ts';
+import { playStory, resolveScenario, type Scenario, tellWarning } from '../../../api/index.ts';
 import { type Account, verdictOf } from '../../../scenarios/run/account/account.ts';
 import { stated } from '../../../scenarios/run/claims/stated.ts';
 import type { Calling } from '../../../scenarios/run/claims/calls.ts';
 import { withSteadyEnd } from '../../../scenarios/run/steadyEnd.ts';
+import { formatWarnings } from '../../../scenarios/run/upgraded.ts';
 import { DrawnStories } from '../../../search/arbitraries/drawnStories.ts';
 import { judgeAlone, type JudgedAlone } from '../../../search/arbitraries/judgeAlone.ts';
 import { storyOf } from '../../search/code/invariant.ts';
 import { fastCheck } from './arbitraries.ts';
-import { builtInMeant, isExpectedOf } from './canary.ts';
+import { builtInMeant, claimOfInvariant, isExpectedOf } from './canary.ts';
 import { type DrawnOptions, RUNS, type Stories } from './options.ts';
 import type { TestReport } from './report.ts';
 
@@ -41,8 +42,12 @@ export function searchDrawn(
     (fastCheck() as Partial<typeof fc>).check ?? assert;
   const drawn = new DrawnStories();
   let failed: JudgedAlone | null = null;
+  let hasWarned = false;
   const failureOf = (story: Scenario): JudgedAlone | null => {
-    const { properties } = stated(name, options, story, calling);
+    const { properties } = stated(name, options, story, calling, 'drawn');
+    const warnings = hasWarned ? [] : formatWarnings(story);
+    for (const one of warnings) report.note(tellWarning(one, report.context.language));
+    hasWarned ||= warnings.length > 0;
     const names = properties.map((one) => one.name);
     const judged = judgeAlone(story, properties);
     if (failed === null && judged.failure === null) drawn.add(judged, 'counts');
@@ -62,7 +67,7 @@ export function searchDrawn(
     const isWanted =
       violated === false
         ? failed === null || wanted.includes(failure.property)
-        : isExpectedOf(violated, names, judged.story, failure);
+        : isExpectedOf(violated, claimOfInvariant(names, options), judged.story, failure);
     if (!isWanted && failed === null) drawn.stories++;
     return isWanted ? { ...judged, failure } : null;
   };

@@ -20,9 +20,9 @@ export const never: typeof forms.never = inLanguage(forms.never);
 export const sometimes: typeof forms.sometimes = inLanguage(forms.sometimes);
 /** A claim that is true at the end of each run. */
 export const atEnd: typeof forms.atEnd = inLanguage(forms.atEnd);
-/** A claim that something is true again within a time, counted while no fault excuses it. */
+/** A claim that something is true again within a time, counted while no fault excuses it. To limit an outage, pass `{ excuse: 'added' }`. */
 export const within: typeof forms.within = inLanguage(forms.within);
 /** Makes the function of a claim from one with assertions. */
 export const asserting: typeof forms.asserting = inLanguage(forms.asserting);
-/** A property for the option `always` of earlier releases. */
+/** @deprecated Write a claim, such as `always('applied', …)`. An `observe` that lacks its `return` can pass without checking anything, and each event about requests covers only some kinds of steps. */
 export const ownProperty: typeof propertyOf = inLanguage(propertyOf);

@@ -4,7 +4,6 @@ import { type Account, type Entry, together, verdictOf } from '../../../scenario
 import { ADDED_MISSED } from '../../../scenarios/run/account/steps.ts';
 import { isLate } from '../../../scenarios/run/failure.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
-import { unseenWarning } from '../../../scenarios/run/watchedEvents.ts';
 import type { Subject } from '../../../search/subject.ts';
 import { idleSteps } from '../../../search/subjects/idleSteps.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
@@ -106,9 +105,9 @@ class Test {
 
   /** @param asked - What is missed unless a run has seen it. */
   async holds(asked: Account): Promise<Result> {
-    const { name, report } = this.setting;
+    const { report } = this.setting;
     const { context } = report;
-    const { subject, claim, unseen, absent } = this.search;
+    const { subject, claim } = this.search;
     const {
       reports: [found],
       summary,
@@ -127,14 +126,7 @@ class Test {
           ),
       };
     }
-    const doubts = [
-      ...(cutShort > 0 ? [context.text({ id: 'invariant.cutShort', params: { runs: cutShort } })] : []),
-      ...[...unseen].map((kind) =>
-        tellWarning(unseenWarning(claim.properties.at(-1) ?? name, kind), context.language),
-      ),
-      ...[...absent].map((path) => context.text({ id: 'invariant.absent', params: { path } })),
-    ];
-    for (const doubt of doubts) report.note(doubt);
+    if (cutShort > 0) report.note(context.text({ id: 'invariant.cutShort', params: { runs: cutShort } }));
     if (verdictOf(account) === 'passed') report.noteJudged(summary.runs, account);
     return { account, text: () => report.textOf(account, [], summary.runs) };
   }

@@ -54,6 +54,7 @@ export interface ClaimInvariant<Memory = Record<string, unknown>> extends Search
 export interface StoryInvariant<Memory = Record<string, unknown>>
   extends SearchOptions,
     Pick<Invariant<Memory>, 'story' | 'memory'> {
+  /** @deprecated Write `claim: always(…)`. A function that lacks its `return` can pass here without checking anything. */
   readonly always: NonNullable<Invariant<Memory>['always']>;
   /** Adds random faults to those of the story; true by default. */
   readonly faults?: boolean;

@@ -1,6 +1,7 @@
 /** What a test prints when it has not passed: the record of the commands, with the files that it saves. */
 import { capsuleToLink, moment, remarkText, writeCapsule } from '../../../api/index.ts';
 import type { Account } from '../../../scenarios/run/account/account.ts';
+import { warningTexts } from '../../../scenarios/run/account/remarkText.ts';
 import { type Failure, isOwn } from '../../../scenarios/run/failure.ts';
 import type { Exhibit } from '../../../search/subject.ts';
 import { LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
@@ -42,7 +43,8 @@ export class TestReport {
     search?: { readonly run: number; readonly runs: number },
   ): string {
     const { context, name } = this;
-    const { property, message, own, atUs } = failure;
+    const { property, reason, own, atUs } = failure;
+    const message = reason?.[context.language] ?? failure.message;
     // The message of an expectation or a program says it all, and the runner prints the name of the test.
     const isNamed = property !== name && (own !== true || message === null);
     const claim = isOwn(failure)
@@ -81,6 +83,7 @@ export class TestReport {
 
   /** A test that passes says how much that means. */
   noteJudged(runs: number, account: Account): void {
+    for (const text of warningTexts(account, this.context.language)) this.note(text);
     for (const text of this.judgedText(runs, account)) this.note(text);
   }
 
@@ -102,7 +105,8 @@ export class TestReport {
     const about = { subject: 'invariant', shown: this.name, folder: null } as const;
     const { context } = this;
     const text = recordText(judged(about, { account, failures, summary: '', command: [] }, context), context);
-    return [text, runs > 1 ? this.judgedText(runs, account) : [], unwrittenLine(context) ?? []]
+    const warnings = warningTexts(account, context.language);
+    return [text, warnings, runs > 1 ? this.judgedText(runs, account) : [], unwrittenLine(context) ?? []]
       .flat()
       .join('\n\n');
   }

@@ -39,10 +39,6 @@ export interface Search {
   /** Of an invariant; null for a program. */
   readonly story: Scenario | null;
   readonly warnings: readonly ScenarioWarning[];
-  /** The events that an own property watches and has not seen in any run so far. */
-  readonly unseen: ReadonlySet<string>;
-  /** The znodes that it has asked for in vain. */
-  readonly absent: ReadonlySet<string>;
 }
 
 const isOfProgram = (options: ClaimInvariant | ProgramInvariant): options is ProgramInvariant =>
@@ -71,15 +67,16 @@ export const watching =
 
 function ofStory(invariant: ClaimInvariant, { name, running }: Setting, { io }: Context): Search {
   const { story, cases, warnings } = storiesOf(invariant.story, { directory: io.directory });
-  const { properties, unseen, absent } = stated(name, invariant, story, watching(running));
-  const subject = overCases({ story, cases }, (one) => invariantSubject(one, properties, addedTo(invariant)));
+  const { properties } = stated(name, invariant, story, watching(running));
+  const subject = overCases({ story, cases }, (one) => invariantSubject(one, stated(name, invariant, one, watching(running)).properties, addedTo(invariant)));
   return {
     subject,
-    claim: claimOfInvariant(properties.map((one) => one.name)),
+    claim: claimOfInvariant(
+      properties.map((one) => one.name),
+      invariant,
+    ),
     story,
     warnings: [...warnings, ...formatWarnings(story)],
-    unseen,
-    absent,
   };
 }
 
@@ -110,7 +107,5 @@ function ofProgram(
     claim: claimOfProgram(() => last),
     story: null,
     warnings: within === undefined ? [] : formatWarnings(savedStory(within)),
-    unseen: new Set(),
-    absent: new Set(),
   };
 }

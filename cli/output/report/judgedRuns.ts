@@ -8,10 +8,16 @@ import { recordMessage } from './texts.ts';
 const runsOf = ({ outcome, runs, isAsWritten }: Entry): number =>
   outcome === 'missed' ? 0 : (runs ?? 1) + Number(isAsWritten === true);
 
-export const judgedRunsOf = (
-  account: Account,
-): readonly (Pick<Entry, 'kind' | 'name'> & { readonly runs: number })[] =>
-  account.filter(isOwnClaim).map((entry) => ({ kind: entry.kind, name: entry.name, runs: runsOf(entry) }));
+export const judgedRunsOf = (account: Account) =>
+  account.filter(isOwnClaim).map((entry) => {
+    const { kind, name, wait } = entry;
+    const ms = wait && {
+      longestMs: wait.us / 1e3,
+      excusedMs: wait.excusedUs / 1e3,
+      countedMs: wait.countedUs / 1e3,
+    };
+    return { kind, name, runs: runsOf(entry), wait: ms ?? null };
+  });
 
 /** Expectations with the same count share a line. @param unnamed - The name of the test or the module, which is not said again. */
 export function judgedTexts(account: Account, context: Context, unnamed = ''): readonly string[] {
@@ -21,11 +27,11 @@ export function judgedTexts(account: Account, context: Context, unnamed = ''): r
   return [
     ...claims.map((entry) => {
       const name = entry.name === unnamed && claims.length === 1 ? null : entry.name;
-      return recordMessage('record.claimRuns', {
-        name,
-        runs: runsOf(entry),
-        isReached: 'isReached' in entry,
-      });
+      const [{ wait }, isReached] = [entry, 'isReached' in entry];
+      const runs = recordMessage('record.claimRuns', { name, runs: runsOf(entry), isReached });
+      return wait && entry.outcome === 'seen'
+        ? recordMessage('record.wait', { ...wait, text: context.text(runs) })
+        : runs;
     }),
     ...[...new Set(expectations.map(runsOf))].map((runs) => {
       const same = expectations.filter((entry) => runsOf(entry) === runs);

@@ -29,6 +29,7 @@ import {
   type Verdict,
   verdictOf,
 } from '../../../scenarios/run/account/account.ts';
+import { warningTexts } from '../../../scenarios/run/account/remarkText.ts';
 import { remarkText } from '../../../api/message.ts';
 import type { Context } from '../../terminal/context.ts';
 import { type CliMessage, tell } from '../../terminal/language/message.ts';
@@ -223,7 +224,10 @@ export function judged(about: About, evidence: Evidence, { language }: Pick<Cont
     account,
     failures: [...failures, ...others].map((one) => ({ ...one, commands: { repeat, ...one.commands } })),
     missed: missedIn(account).map(noteOf),
-    warnings,
+    warnings: [
+      ...warnings,
+      ...warningTexts(account, language).map((text) => ({ sentence: `${about.shown}: ${text}` })),
+    ],
     summary,
     details,
     endedAtUs,

@@ -1,5 +1,6 @@
 /** Texts of the reports. */
-import { count, grouped } from '../../../api/index.ts';
+import { count, grouped, moment } from '../../../api/index.ts';
+import type { Wait } from '../../../scenarios/run/account/account.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
@@ -39,6 +40,8 @@ export const english = {
   'record.judged': () => 'checked',
   'record.claimRuns': (p: { name: string | null; runs: number; isReached: boolean }) =>
     `${p.name === null ? '' : `"${p.name}" `}${p.isReached ? 'reached' : 'checked'} in ${runs(p.runs)}`,
+  'record.wait': (p: Wait & { text: string }) =>
+    `${p.text}: longest wait ${moment(p.us)}, ${p.excusedUs === 0 ? 'none of it excused' : `${moment(p.excusedUs)} of it excused; at most ${moment(p.countedUs)} of any wait counted`}`,
   'record.expectationRuns': (p: { count: number; texts: readonly string[]; runs: number }) =>
     `${p.texts.length === 0 ? count(p.count, 'expectation') : p.texts.map((text) => `"${text}"`).join(', ')} checked in ${runs(p.runs)} without added faults`,
   'record.notRecovered': (p: { runs: number }) => `${runs(p.runs)} did not recover`,

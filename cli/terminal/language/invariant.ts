@@ -50,8 +50,6 @@ export const invariantInEnglish = {
     `${p.dropped} of ${p.stories} generated stories had no verdict; the first: ${p.reason}`,
   'invariant.found': (p: { runs: number; steps: number }) =>
     `violated as expected in run ${p.runs}; the shortest story has ${count(p.steps, 'step')}`,
-  'invariant.absent': (p: { path: string }) =>
-    `warning: no server ever had the znode ${p.path}, and no step names it: is it misspelt?`,
   'invariant.notProgram': (p: { path: string }) =>
     `${p.path} is an invariant, not a program: use "zablab check ${p.path}" or "zablab fuzz ${p.path}"`,
   'invariant.shrinking': (p: { steps: number }) => `violated; shrinking, ${count(p.steps, 'step')} left`,

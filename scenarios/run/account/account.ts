@@ -25,7 +25,16 @@ interface Asked {
   readonly runs?: number;
   /** The story as it is written has judged it, too, beside the runs of the search. */
   readonly isAsWritten?: true;
+  readonly wait?: Wait;
 }
+
+/** Of a `within`: its longest wait by the clock, the excused part of that, and the most that has counted of any wait. */
+export type Wait = Readonly<Record<'us' | 'excusedUs' | 'countedUs', number>>;
+
+export const longer = (a: Wait | undefined, b: Wait): Wait => ({
+  ...(a && (a.us - b.us || a.excusedUs - b.excusedUs) > 0 ? a : b),
+  countedUs: Math.max(a?.countedUs ?? 0, b.countedUs),
+});
 
 /** It happened; or it is a claim that had something to judge, and held. */
 interface Seen extends Asked {
@@ -84,6 +93,15 @@ const NOTHING_JUDGED: Remark = {
 /** With the number of a step, the name of a search's note that the step has no effect even without added faults. */
 export const IDLE_STEP = 'idle step ';
 
+/** @param text - False: this run shows that no run of its search needs the warning. */
+export const warning = (about: string, text: Message | false): Entry => ({
+  kind: 'run',
+  name: `warning ${about}`,
+  ...(text ? { outcome: 'missed', text, isOptional: true } : { outcome: 'seen' }),
+});
+
+export const isWarning = ({ kind, name }: Entry): boolean => kind === 'run' && name.startsWith('warning ');
+
 const WEIGHTS = { missed: 0, seen: 1, bad: 2 } as const;
 
 /** @returns The account of a search. What is bad in one run is bad; what has happened in one run has happened. */
@@ -95,7 +113,11 @@ export function together(...accounts: readonly Account[]): Account {
       const known = entries.get(key);
       const kept = known === undefined || WEIGHTS[entry.outcome] > WEIGHTS[known.outcome] ? entry : known;
       const runs = (known?.runs ?? 0) + (entry.runs ?? 0);
-      entries.set(key, runs === 0 ? kept : { ...kept, runs });
+      const wait = entry.wait ? longer(known?.wait, entry.wait) : known?.wait;
+      entries.set(
+        key,
+        runs > 0 || wait ? { ...kept, ...(runs > 0 && { runs }), ...(wait && { wait }) } : kept,
+      );
     }
   return [...entries.values()];
 }

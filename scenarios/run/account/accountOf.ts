@@ -3,7 +3,7 @@ import { properties as builtIn } from '../../../model/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { breachesExpected, type ExpectationResult, resultsOf } from '../expectations/expectationResult.ts';
 import { breachesOf, type Failure, failureOf, LEADERLESS } from '../failure.ts';
-import { doubtIn } from '../ownFinding.ts';
+import { doubtIn, NOTES, type Noting } from '../ownFinding.ts';
 import type { ZabRun } from '../runWith.ts';
 import { type Account, type Entry, type Remark, together } from './account.ts';
 import { conditionsOf } from './conditions.ts';
@@ -111,25 +111,18 @@ export function propertyEntries(run: ZabRun, expected: readonly string[]): reado
   for (const { name, mood, held, exercised, found } of run.verdicts()) {
     const doubt = builtInNames.has(name) ? null : doubtIn(run.ghostOf(name));
     if (mood === 'sometimes' && doubt === null) continue;
+    const notes = doubt && (run.ghostOf(name) as Partial<Noting>)[NOTES];
+    const about = { kind: 'invariant', name, ...(notes?.wait && { wait: notes.wait }) } as const;
     if (mood !== 'sometimes' && !held && !expected.includes(name))
       entries.push(failureEntry({ property: name, event: 0, atUs: found?.atUs ?? 0, message: null }));
     else if (builtInNames.has(name)) isAnyJudged ||= exercised > 0;
     else if (mood === 'sometimes' ? held : exercised > 0 && doubt?.isOpen !== true)
-      entries.push({
-        kind: 'invariant',
-        name,
-        outcome: 'seen',
-        ...(mood === 'sometimes' && { isReached: true }),
-      });
+      entries.push({ ...about, outcome: 'seen', ...(mood === 'sometimes' && { isReached: true }) });
     else {
       const params = { name, idle: doubt?.idle ?? null, ...(doubt?.events && { events: doubt.events }) };
-      entries.push({
-        kind: 'invariant',
-        name,
-        outcome: 'missed',
-        text: { id: 'account.idleInvariant', params },
-      });
+      entries.push({ ...about, outcome: 'missed', text: { id: 'account.idleInvariant', params } });
     }
+    if (notes) entries.push(...notes.warnings(), ...(notes.hidden ? [notes.hidden] : []));
   }
   return isAnyJudged ? [PROPERTIES_JUDGED, ...entries] : entries;
 }

@@ -1,7 +1,12 @@
 /** An entry of an account that is missed or bad, as a sentence. */
 import type { Language } from '../../text/language.ts';
 import { say as sayOwn } from '../../text/message.ts';
-import type { Remark } from './account.ts';
+import { type Account, isWarning, type Remark, together } from './account.ts';
+
+export const warningTexts = (account: Account, language: Language): readonly string[] =>
+  together(account.filter(isWarning)).flatMap((one) =>
+    one.outcome === 'missed' ? remarkText(one, language) : [],
+  );
 
 export function remarkText({ label, ...remark }: Remark, language: Language, say = sayOwn): string {
   if (label !== undefined) return `${say(label, language)} · ${remarkText(remark, language, say)}`;

@@ -1,6 +1,7 @@
 /** Calls the function of a claim, and makes a violation of what it has looked at. */
+import type { OwnCommand } from '../../../model/client/clientState.ts';
 import type { Requests } from '../../../model/client/outcomes/requests.ts';
-import type { SeenObservation } from '../../../sim/index.ts';
+import type { Fault, SeenObservation } from '../../../sim/index.ts';
 import { TICK } from '../../../sim/tick.ts';
 import { eventNamed } from '../../story/words/events.ts';
 import type { Idle } from '../../text/account.ts';
@@ -8,12 +9,13 @@ import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { described } from '../../text/mistakes/wrongArgument.ts';
 import { type EnsembleView, Looks } from '../ensembleView.ts';
 import { eventFor } from '../misspeltFields.ts';
-import { type Doubt, DOUBT, type Violation } from '../ownFinding.ts';
+import { type Doubt, DOUBT, type Noting, NOTES, type Violation } from '../ownFinding.ts';
 import { copyOf } from '../ownProperty.ts';
 import { requireNoPromise } from '../refusingAsync.ts';
 import type { ZabStates } from '../serverFacts.ts';
 import { isMistakeOfTest, messageOf, readingsIn, violationOf, writeText } from '../violation.ts';
 import type { AbsentPaths } from './absentPaths.ts';
+import { type Occurrence, OF_REQUESTS, requestEvents } from './requestEvents.ts';
 import type { State } from './view.ts';
 import { clientOf, Watch, type Who } from './watch.ts';
 
@@ -30,9 +32,13 @@ export interface Setting {
   readonly memory: object;
   readonly paths: AbsentPaths;
   readonly calling: Calling;
+  /** Whether a search has added this fault of the plan to the story. */
+  readonly isAdded: (fault: Fault) => boolean;
 }
 
-export interface Ghost {
+export interface Ghost extends Noting {
+  /** Each client that was asked for anything, with its current `write` or `read` step. */
+  tasks: Readonly<Record<number, OwnCommand | undefined>>;
   readonly watch: Watch;
   readonly memory: object;
   /** What the last call saw, and whether it has read the time and its memory. */
@@ -49,7 +55,7 @@ export interface Moment {
   readonly state: State;
   readonly atUs: number;
   /** For a claim about events. */
-  readonly event?: { readonly seen: SeenObservation; readonly word: string };
+  readonly event?: { readonly seen: Occurrence; readonly word: string };
 }
 
 /** What a call came to; a text is the message of what it has thrown. */
@@ -93,17 +99,42 @@ export class Calls {
   }
 
   init(doubt: Doubt): Ghost {
-    const { who, memory } = this.setting;
-    return { watch: new Watch(who, this.looks), memory: cloned(memory), last: null, [DOUBT]: doubt };
+    const { who, memory, paths } = this.setting;
+    const watch = new Watch(who, this.looks);
+    return {
+      watch,
+      memory: cloned(memory),
+      last: null,
+      tasks: {},
+      [DOUBT]: doubt,
+      [NOTES]: { warnings: () => paths.warnings() },
+    };
   }
 
   copy<Own extends Ghost>(ghost: Own): Own {
     return { ...ghost, watch: ghost.watch.copy(), memory: copyOf(ghost.memory) };
   }
 
-  isEvent({ kind, process }: SeenObservation, word: string): boolean {
-    return (
-      kind === eventNamed(word) && (!OF_PROCESSES.has(kind) || this.setting.who.servers.includes(process))
+  /** Call it once for each observation. @returns The events with these names that it stands for. */
+  eventsIn(
+    ghost: Ghost,
+    seen: SeenObservation,
+    words: readonly string[],
+    states: ZabStates,
+    known: Readonly<Requests>,
+  ) {
+    const { kind, process, row, data } = seen;
+    const isOfServer = this.setting.who.servers.includes(process);
+    let all: readonly Occurrence[] = [seen];
+    if (!isOfServer && row >= 0 && row === known.row && words.some((word) => OF_REQUESTS.includes(word))) {
+      all = requestEvents(seen, known.latest, states, ghost.tasks[process]);
+      const [client, { command }] = [states.stateOf(process), (data ?? {}) as { command?: OwnCommand }];
+      const task = (client?.kind === 'client' ? client.task?.command : undefined) ?? command;
+      if (task && task !== ghost.tasks[process]) ghost.tasks = { ...ghost.tasks, [process]: task };
+    }
+    if (!isOfServer && OF_PROCESSES.has(kind)) all = all.slice(1);
+    return words.flatMap((word) =>
+      all.flatMap((one) => (one.kind === eventNamed(word) ? { seen: one, word } : [])),
     );
   }
 
@@ -159,7 +190,7 @@ export class Calls {
     }
   }
 
-  private eventOf(seen: SeenObservation, word: string): object {
+  eventOf({ pending: _pending, ...seen }: Occurrence, word: string): object {
     const { who } = this.setting;
     const { process } = seen;
     const by = who.servers.includes(process) ? process : process === 0 ? null : clientOf(process, who);

@@ -7,6 +7,7 @@ import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { ZabStates } from '../serverFacts.ts';
 import { Calls, type Ghost, type Moment, onlyBooleans, rowsOf, type Setting } from './calls.ts';
 import type { Claim } from './forms.ts';
+import { OF_REQUESTS } from './requestEvents.ts';
 import { WATCHING } from './watch.ts';
 import { withinProperty } from './within.ts';
 
@@ -14,7 +15,7 @@ export function claimProperty(name: string, claim: Claim, setting: Setting): Pro
   const { form, event: word, test } = claim;
   const calls = new Calls(test ?? (() => true), setting, onlyBooleans(form));
   if (form === 'within') return withinProperty(name, claim, calls);
-  const events = word === null ? [] : [word];
+  const { events = word === null ? [] : [word] } = claim;
 
   function judge(ghost: Ghost, moment: Moment, seen: SeenObservation): Finding | null {
     const answer = calls.ask(ghost, moment);
@@ -32,38 +33,45 @@ export function claimProperty(name: string, claim: Claim, setting: Setting): Pro
     return null;
   }
 
+  function judgeAll(ghost: Ghost, moments: readonly Moment[], seen: SeenObservation): Finding | null {
+    let finding: Finding | null = null;
+    for (const moment of moments)
+      if (finding === null || finding === HELD) finding = judge(ghost, moment, seen) ?? finding;
+    return finding;
+  }
+
   function observe(
     ghost: Ghost,
     seen: SeenObservation,
     states: ZabStates,
     known: Readonly<Requests>,
   ): Finding | null {
-    if (word === null && form !== 'atEnd') {
-      let finding: Finding | null = null;
-      for (const moment of calls.momentsAt(ghost, seen, states, known)) {
-        finding = judge(ghost, moment, seen) ?? finding;
-        if (finding !== null && finding !== HELD) break;
-      }
-      return finding;
-    }
+    if (word === null && form !== 'atEnd')
+      return judgeAll(ghost, calls.momentsAt(ghost, seen, states, known), seen);
     ghost.watch.note(seen, states, known);
     const now = { state: ghost.watch.state, atUs: seen.atUs };
-    if (word !== null && calls.isEvent(seen, word))
-      return judge(ghost, { ...now, event: { seen, word } }, seen);
-    if (!isLastTick(seen)) return null;
+    if (!isLastTick(seen)) {
+      const moments = calls.eventsIn(ghost, seen, events, states, known).map((event) => ({ ...now, event }));
+      return judgeAll(ghost, moments, seen);
+    }
+    const canCome = (one: string): boolean =>
+      OF_REQUESTS.includes(one)
+        ? Object.keys(ghost.tasks).length > 0
+        : known.clients.size > 0 || !['sessionChanged', 'watchFired'].includes(one);
     // That an event has not come is known at the end.
-    return form === 'atEnd' ? judge(ghost, now, seen) : form === 'never' ? HELD : null;
+    return form === 'atEnd'
+      ? judge(ghost, now, seen)
+      : form === 'never' && events.some(canCome)
+        ? HELD
+        : null;
   }
 
+  const unseen = word === null ? 'nothing' : form === 'never' ? 'noCause' : 'noEvent';
   return property<Ghost, ZabProcess, Requests>({
     ...WATCHING,
     name,
     mood: form === 'sometimes' ? 'sometimes' : 'always',
-    init: () =>
-      calls.init({
-        idle: form === 'sometimes' ? 'notReached' : word === null ? 'nothing' : 'noEvent',
-        events,
-      }),
+    init: () => calls.init({ idle: form === 'sometimes' ? 'notReached' : unseen, events }),
     copy: (ghost) => calls.copy(ghost),
     observe(ghost, seen, states, known) {
       const finding = observe(ghost, seen, states, known);

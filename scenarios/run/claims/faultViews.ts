@@ -3,7 +3,7 @@ import type { Target } from '../../../sim/faults/fault.ts';
 import { faultsInForce } from '../../../sim/faults/lastingFaults.ts';
 import { targetsIn } from '../../../sim/faults/targets.ts';
 import type { Fault } from '../../../sim/index.ts';
-import { verbsOfFaults } from '../../story/resolve/verbsOfFaults.ts';
+import { stepsOfFaults } from '../../story/resolve/verbsOfFaults.ts';
 import { FAULT, type FaultView } from '../ensembleView.ts';
 import { serverAt, type ZabStates } from '../serverFacts.ts';
 import { verbOf } from '../narration/faultText.ts';
@@ -26,7 +26,9 @@ export function faultViewsOf(
     if (view.servers.length > 0 && !faults.some((other) => isSame(view, other))) faults.push(view);
   };
   for (const { fault, by } of faultsInForce(states)) {
-    const verb = verbsOfFaults.get(by.asked);
+    const verb = (['slow', 'blockPort'] as const).find(
+      (one) => one in (stepsOfFaults.get(by.asked)?.step ?? {}),
+    );
     const named = namedBy(fault, verb);
     add({
       kind: verb ?? (verbOf(fault) as FaultView['kind']),

@@ -6,7 +6,7 @@ import { resolveScenario } from '../../story/resolve/resolve.ts';
 import { TIME_US_MAX } from '../../story/syntax/time.ts';
 import { duration } from '../../text/format.ts';
 import { propertyEntries } from '../account/accountOf.ts';
-import type { Entry } from '../account/account.ts';
+import { type Entry, together } from '../account/account.ts';
 import { type Judged, judgeStory } from '../judge.ts';
 import { doubtIn } from '../ownFinding.ts';
 import { playStory } from '../play.ts';
@@ -56,10 +56,8 @@ export function judgeClaims(
       ({ run } = played);
       // A claim may be due again by then.
       const isPaid = casesOf(run, name) > casesOf(judged.run, name);
-      const entries: readonly Entry[] = isPaid
-        ? [{ kind: 'invariant', name, outcome: 'seen' }]
-        : propertyEntries(run, []);
-      account = [...account.filter(isNot(name)), ...entries];
+      const paid = isPaid ? [{ kind: 'invariant', name, outcome: 'seen' } as const] : [];
+      account = [...account.filter(isNot(name)), ...together(propertyEntries(run, []), paid)];
       if (isPaid || played.isCutShort) break;
     }
   }

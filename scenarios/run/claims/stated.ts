@@ -1,8 +1,9 @@
 /** The claims of a test or a module, as properties of the runs of one story. */
 import type { ZabProcess } from '../../../model/index.ts';
-import type { Property } from '../../../sim/index.ts';
+import type { Fault, Property } from '../../../sim/index.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
+import { stepsOfFaults } from '../../story/resolve/verbsOfFaults.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { ASSERTION, EXPECTED, LEADERLESS } from '../failure.ts';
 import { faultCount } from '../faultCount.ts';
@@ -26,8 +27,9 @@ export interface Claims<Memory = Record<string, unknown>> {
   /** What each claim finds in `memory` at the beginning of each run; `{}` by default. It is copied with `structuredClone`. */
   readonly memory?: Memory;
   /**
-   * The form of earlier releases; write `claim: always(…)` instead. It is violated if it throws, or returns false, null, 0, NaN or ''.
-   * Or a property of `ownProperty`.
+   * A function that is violated if it throws, or returns false, null, 0, NaN or ''; or a property of `ownProperty`.
+   *
+   * @deprecated Write `claim: always(…)`. A function that lacks its `return` can pass here without checking anything.
    */
   readonly always?: Always<Memory> | Property<ZabProcess>;
 }
@@ -105,29 +107,28 @@ function freeName(name: string, before: readonly Property<ZabProcess>[]): string
   return before.some((one) => one.name === free) ? `${free} (${before.length + 1})` : free;
 }
 
-export interface Stated {
-  readonly properties: readonly Property<ZabProcess>[];
-  /** The events that an `ownProperty` watches and has not seen so far. */
-  readonly unseen: ReadonlySet<string>;
-  /** The znodes that the claims have asked for in vain so far, except those that the story names. */
-  readonly absent: ReadonlySet<string>;
-}
-
 /** Whether the end of a run matters to them. */
 export const isAboutEnd = ({ claim, claims = {} }: Claims<unknown>): boolean =>
   [claim, ...Object.values(claims)].some((one) => one?.form === 'atEnd');
 
-/** @param name - Of the claim that has none of its own. */
+/** @param name - Of the claim that has none of its own. @param from - In a story that is `drawn`, the optional faults are added ones. */
 export function stated<Memory>(
   name: string,
   given: Claims<Memory>,
   story: Scenario,
   calling: Calling = (code) => code(),
-): Stated {
+  from: 'written' | 'drawn' = 'written',
+): { readonly properties: readonly Property<ZabProcess>[] } {
   const { claim, claims = {}, always, memory = {} } = given;
   requireNoInstance(memory);
   const paths = new AbsentPaths(story);
-  const setting = { who: castOf(story), memory: memory as object, paths, calling };
+  // Searches and the shrinker keep the steps of the story at the beginning. A step that is added during a run has no number.
+  const own = story.steps.filter((step) => !('expect' in step)).length;
+  const isAdded = (fault: Fault): boolean => {
+    const { step, number = Infinity } = stepsOfFaults.get(fault) ?? {};
+    return number > own || (from === 'drawn' && step?.optional === true);
+  };
+  const setting = { who: castOf(story), memory: memory as object, paths, calling, isAdded };
   const properties: Property<ZabProcess>[] = [];
   for (const [key, one] of [
     ...(claim === undefined ? [] : [[name, claim] as const]),
@@ -136,12 +137,12 @@ export function stated<Memory>(
     properties.push(claimProperty(freeName(key, properties), one, setting));
   if (typeof always === 'function')
     properties.push(alwaysProperty(freeName(name, properties), always as Always<object>, setting));
-  if (typeof always !== 'object') return { properties, unseen: new Set(), absent: paths.absent };
+  if (typeof always !== 'object') return { properties };
   if (given.memory !== undefined && properties.length === 0)
     throw new ScenarioError([], { id: 'option.unusedMemory', params: {} });
-  const { watched, unseen } = withUnseen(always, 'demanded');
+  const { watched } = withUnseen(always, 'demanded');
   const observe: Property<ZabProcess>['observe'] = (ghost, seen, ...others) =>
     calling(() => findingOf(watched.observe(ghost, seen, ...others), watched.mood, seen.row));
   properties.push({ ...watched, name: freeName(watched.name, properties), observe });
-  return { properties, unseen, absent: paths.absent };
+  return { properties };
 }

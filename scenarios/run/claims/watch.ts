@@ -6,7 +6,7 @@ import type { Cast } from '../../story/resolve/servers.ts';
 import { eventKinds } from '../../story/words/events.ts';
 import { type WriteView, type Client, partsAnsweredIn } from '../answeredWrites.ts';
 import { type ClaimView, type Looks, ServerView } from '../ensembleView.ts';
-import { isWritable, outagesProperty } from '../outages/outages.ts';
+import { isWritable, type Outage, outagesOf, outagesProperty } from '../outages/outages.ts';
 import type { ZabStates } from '../serverFacts.ts';
 import { faultViewsOf } from './faultViews.ts';
 import { type State, View } from './view.ts';
@@ -63,6 +63,12 @@ export class Watch {
 
   get lastWrite(): WriteView | undefined {
     return this.writes.at(-1);
+  }
+
+  outageAt(nowUs: number): Outage | undefined {
+    return outagesOf({ world: { nowUs }, ghostOf: () => this.outages }).outages.find(
+      (one) => one.untilUs === null,
+    );
   }
 
   note(seen: SeenObservation, states: ZabStates, known: Readonly<Requests>): void {

@@ -1,19 +1,20 @@
-/** Two verbs stand for a fault on each link of a server. The kernel knows only those faults, and a claim asks for the verb. */
+/** The kernel knows only faults. A claim asks which step of a story has caused one. */
 import type { Fault } from '../../../sim/index.ts';
+import type { AuthoredStep } from '../authored/authoredStep.ts';
 import type { ResolvedScenario } from './resolved.ts';
 
-const VERBS = ['slow', 'blockPort'] as const;
-
-export const verbsOfFaults = new WeakMap<Fault, (typeof VERBS)[number]>();
+/** `number` counts from 1 and leaves out expectations, which a search removes. */
+export const stepsOfFaults = new WeakMap<Fault, { readonly step: AuthoredStep; readonly number: number }>();
 
 /** @returns The same story. */
 export function withVerbsNoted(scenario: ResolvedScenario): ResolvedScenario {
   const { run, asked } = scenario;
-  for (const [index, path] of asked?.origins.entries() ?? []) {
-    const step = path?.[0] === 'steps' ? asked?.steps[Number(path[1])] : undefined;
-    const verb = step && VERBS.find((one) => one in step);
-    const action = run.steps[index]?.action;
-    if (verb !== undefined && action?.do === 'fault') verbsOfFaults.set(action.fault, verb);
+  let number = 0;
+  const steps = asked?.steps.map((step) => ({ step, number: 'expect' in step ? number : ++number }));
+  for (const [index, { action }] of run.steps.entries()) {
+    const step = steps?.[asked?.sources?.[index] ?? -1];
+    if (step && action.do === 'fault' && action.fault.kind !== 'command')
+      stepsOfFaults.set(action.fault, step);
   }
   return scenario;
 }

@@ -79,6 +79,8 @@ function searchedText({ why, error, returnedUs, inSearch }: Miss): string {
     .join('；');
 }
 
+const COUNT_OWN = "若要计入故事自身的故障，请给 within 传入 { excuse: 'added' }";
+
 const idles: Readonly<Record<Idle, (events: string) => string>> = {
   nothing: () => '它从未读取服务器、写入或故障的值；只读 atMs 是不够的，而关于它的条件可能需要更晚的 “until”',
   down: () => '它查看的服务器都已停机；请启动一台',
@@ -86,6 +88,7 @@ const idles: Readonly<Record<Idle, (events: string) => string>> = {
     '它查看 `answered` 时还没有写入得到应答；请在故事中加一次写入；如果不应有任何写入得到应答，请用 never(…)',
   noResult: () => '它只返回了 undefined，且没有断言；请返回 true 或 false',
   noEvent: (events) => `没有出现事件 ${events}；请加一个引发它的步骤；如果它不应出现，请用 never(${events})`,
+  noCause: (events) => `没有步骤能引发事件 ${events}；请加一个请求，例如 create 步骤`,
   uncalled: (methods) => `它读取了服务器的方法 ${methods}，却从未调用；请传入路径或写入`,
   noJudgement: (events) => `它对事件 ${events} 从未返回 true 或 false；请在成立时返回 true`,
   notReached: (events) =>
@@ -95,7 +98,7 @@ const idles: Readonly<Record<Idle, (events: string) => string>> = {
       ? '它从未开始计时；请加一个使其条件由真变假的步骤，例如 kill: leader，或搜索更多运行（用 check 时加 --fuzz 100）'
       : `它从未开始计时，因为没有出现事件 ${events}；请加一个引发它的步骤`,
   owed: () => '运行结束时它仍在计时；请推迟 “until”',
-  excused: () => '它到期期间，有故障使任何法定人数都无法工作；请用 “for” 提早结束该故障',
+  excused: () => `它到期期间，有故障使任何法定人数都无法工作；${COUNT_OWN}`,
 };
 
 export const accountInChinese: Translation<typeof accountInEnglish> = {
@@ -113,6 +116,11 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
     `${[translatedProperty(p.name)?.consequence ?? [], `违反了“${propertyInChinese(p.name)}”`].flat().join('，')}${p.message === null ? '' : `：${p.message}`}`,
   'account.idleInvariant': ({ name, idle = null, events }) =>
     `不变式“${name}”${idle === 'notReached' ? '从未达到' : idle === 'owed' || idle === 'excused' ? '没有得到检查' : '没有可检查的情形'}${idle === null ? '' : `：${idles[idle](eventsText(events))}`}`,
+  'account.ownExcuse': (p) =>
+    `警告：“${p.name}”的等待超过了 ${p.limit}，但因故事自身的步骤而未计时；${COUNT_OWN}`,
+  'account.absent': (p) => `警告：没有任何服务器有过 znode ${p.path}，也没有步骤提到它：是否拼写有误？`,
+  'account.unseen': (p) => `警告：事件 ${p.event} 从未发生，因此“${p.name}”没有对它做任何检查`,
+  'account.overdue': (p) => `一次等待超过了 ${p.limit}${p.outage === null ? '' : `；无法写入：${p.outage}`}`,
   'account.expectedError': (p) => `步骤 ${p.step} 得到 ${p.errors.join(' 或 ')}`,
   'account.otherReply': (p) => (p.error === 'OK' ? '它成功了' : p.error),
   'account.withSeed': (p) => `在其他延迟下（--seed ${p.seed}）：${p.sentence}`,

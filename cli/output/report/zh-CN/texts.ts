@@ -1,4 +1,4 @@
-import { grouped, type Translation } from '../../../../api/index.ts';
+import { grouped, moment, type Translation } from '../../../../api/index.ts';
 import { harmsInChinese } from '../../../../search/damage/zh-CN/harmWords.ts';
 import type { HarmName } from '../../../../scenarios/run/harm/harm.ts';
 import type { english } from '../texts.ts';
@@ -32,6 +32,8 @@ export const chinese: Translation<typeof english> = {
   'record.judged': () => '检查',
   'record.claimRuns': (p) =>
     `${p.name === null ? '' : `“${p.name}”`}在 ${grouped(p.runs)} 次运行中${p.isReached ? '达到' : '得到检查'}`,
+  'record.wait': (p) =>
+    `${p.text}：最长等待 ${moment(p.us)}，${p.excusedUs === 0 ? '全部计时' : `其中 ${moment(p.excusedUs)} 未计时；单次等待最多计时 ${moment(p.countedUs)}`}`,
   'record.expectationRuns': (p) =>
     `${p.texts.length === 0 ? `${p.count} 个预期` : p.texts.map((text) => `“${text}”`).join('、')}在 ${grouped(p.runs)} 次不添加故障的运行中得到检查`,
   'record.notRecovered': (p) => `${grouped(p.runs)} 次运行没有恢复`,

@@ -36,7 +36,6 @@ export const invariantInChinese: Translation<typeof invariantInEnglish> = {
   'invariant.judged': (p) => [`${p.runs} 次运行`, ...p.judged].join('；'),
   'invariant.dropped': (p) => `生成的 ${p.stories} 个故事中有 ${p.dropped} 个没有结论；第一个：${p.reason}`,
   'invariant.found': (p) => `如预期在第 ${p.runs} 次运行中被违反；最短的故事有 ${p.steps} 步`,
-  'invariant.absent': (p) => `警告：没有任何服务器有过 znode ${p.path}，也没有步骤提到它：是否拼写有误？`,
   'invariant.notProgram': (p) =>
     `${p.path} 是不变式，不是程序：请使用 “zablab check ${p.path}” 或 “zablab fuzz ${p.path}”`,
   'invariant.shrinking': (p) => `被违反；正在缩短，还剩 ${p.steps} 步`,

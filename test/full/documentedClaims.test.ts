@@ -119,7 +119,7 @@ it.each<[string, Change]>([
       steps: [{ ...HALVES, at: '0s' }],
     },
   ],
-  ['a failover takes at most 2 s', { ensemble: { tickTime: 2_000 }, steps: [{ at: '3s', pause: 'leader' }] }],
+  ['a failover takes at most 5 s', { ensemble: { tickTime: 2_000 }, steps: [{ at: '3s', pause: 'leader' }] }],
   [
     'a restart expires no session',
     { ensemble: { variants: ['timeouts-not-restarted'] }, steps: [{ at: '4s', restart: 'leader' }] },

@@ -163,7 +163,7 @@ byResult: groups properties by their result.
 Outages: holds the outages of a run, and the times with several leaders.
 OutageCause: is the reason for an outage.
 outageText: returns the message about the cause of an outage.
-ownProperty: defines a property of your own, which you can pass to `runScenario`, `beginRun` and `breachOf`.
+ownProperty: defines a property for `runScenario`, `beginRun` and `breachOf`. It is deprecated, because it [can miss what a claim finds](invariants.md#deprecated-forms).
 OwnPropertyDefinition: names the events that a property watches, the state that it keeps, and how it checks them.
 EventKind: is the name of an event.
 ZabStates: gives the state of each server and client at one instant.
@@ -330,7 +330,7 @@ always: returns a claim that a condition holds in every state of every run. If y
 never: returns a claim that a condition is never true, in any run. If you pass the name of an event, the claim is that no such event happens.
 sometimes: returns a claim that at least one run of a search reaches a given state or event.
 atEnd: returns a claim that a condition holds at the end of every run.
-within: "returns a claim with a deadline. If you pass a condition, then whenever it turns false, it must be true again within the given time. If you pass two events, the second must follow the first within that time. The time counts only while a quorum of servers is running and connected, and no fault slows a link, a disk or a clock. Each new fault restarts the count."
+within: "returns a claim with a deadline. If you pass a condition, then whenever it turns false, it must be true again within the given time. If you pass two events, the second must follow the first within that time. The option `excuse` says [which faults stop the time](invariants.md#time-limits), and `key` matches each wait to its own event."
 asserting: turns a function with assertions into a condition for `always` or `atEnd`. The condition is true unless the function throws.
 ClaimEvent: is an event as a claim receives it, with its virtual time (`atMs`) and the server or client at which it happened (`by`).
 ClaimView: is the state of the ensemble as a claim receives it.
@@ -522,5 +522,5 @@ TraceRow: is one entry of a trace.
 always in claims/forms.ts: returns a claim that a condition holds in every state of every run. If you pass the name of an event before the condition, the condition must hold at every such event instead.
 never in claims/forms.ts: returns a claim that a condition is never true, in any run. If you pass the name of an event, the claim is that no such event happens.
 sometimes in claims/forms.ts: returns a claim that at least one run of a search reaches a given state or event.
-within in claims/forms.ts: returns a claim with a deadline. If you pass a condition, then whenever it turns false, it must be true again within the given time. If you pass two events, the second must follow the first within that time. The time counts only while a quorum of servers is running and connected, and no fault slows a link, a disk or a clock. Each new fault restarts the count.
+within in claims/forms.ts: returns a claim with a deadline. If you pass a condition, then whenever it turns false, it must be true again within the given time. If you pass two events, the second must follow the first within that time. The option `excuse` says [which faults stop the time](invariants.md#time-limits), and `key` matches each wait to its own event.
 asserting in claims/forms.ts: turns a function with assertions into a condition for `always` or `atEnd`. The condition is true unless the function throws.

@@ -41,7 +41,7 @@ function section([name, { description, fields, plainName, seenBy }]: readonly [s
   );
   const paragraphs = [
     `### ${plainName ?? name}`,
-    wrap(description + (seenBy === undefined ? '' : ABOUT_BY[seenBy])),
+    wrap(description + (seenBy ? ABOUT_BY[seenBy] : '') + (plainName ? ` Its alias is \`${name}\`.` : '')),
     [
       ...asked,
       ...(others.length === 0 ? [] : [`- fields that only code can read: ${others.join(', ')}`]),
@@ -55,12 +55,6 @@ const events = Object.entries(eventGroups)
   .join('\n');
 
 const messages = Object.entries(messageRecords).map(section).join('\n');
-
-const aliases = Object.values(eventGroups).flatMap((records) =>
-  Object.entries<EventRecord>(records).flatMap(([name, { plainName }]) =>
-    plainName === undefined ? [] : [[`\`${plainName}\``, `\`${name}\``]],
-  ),
-);
 
 export const eventsPage = `# Events and messages
 
@@ -90,6 +84,10 @@ Some fields are marked as fields that only code can read. A story cannot wait fo
 claims and your own properties receive. A field whose name ends in \`?\` may be absent.
 
 When a claim receives an event of a client, \`by\` is the name or number that the story gives that client, such as \`alice\`.
+A claim can also name \`fault\`, for each fault or end of a fault, and \`command\`, for each instruction of a step to a client or a server.
+
+In a claim, each event about requests [covers all requests](invariants.md#an-event). In traces, \`after\` and \`when\`, znode steps cause only
+\`requestAnswered\` and \`requestLost\`, and \`write\` and \`read\` steps cause only \`clientAsks\`, \`clientAnswered\` and \`clientFails\`.
 
 The protocol goes through four phases:
 
@@ -124,6 +122,4 @@ A configuration in a trace has the fields \`version\`, \`servers\` (each with it
 ## Aliases
 
 Some events have a second name. A story may use either name. Traces, capsules and other files that zablab writes use the alias.
-
-${table(['event', 'alias in files and JSON'], aliases)}
 `;

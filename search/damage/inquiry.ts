@@ -69,8 +69,11 @@ const EVENTS_REPEATED_MAX = 50_000;
 
 export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Asked = {}): Inquiry {
   // The finding has all that the claim has read, so no event is played. Nor is one of a storm.
-  if ((asked.isBrief === true && isLate(failure)) || (failure.property === STUCK && failure.event > 0))
-    return { ...inquire(scenario, { ...failure, event: 0 }, { depth: 'causes' }), harms: null };
+  if ((asked.isBrief === true && isLate(failure)) || (failure.property === STUCK && failure.event > 0)) {
+    const { explanation, ...rest } = inquire(scenario, { ...failure, event: 0 }, { depth: 'causes' });
+    const servers = failure.property === STUCK ? [] : explanation.servers;
+    return { ...rest, harms: null, explanation: { ...explanation, servers } };
+  }
   const { begin, depth = 'all', isBrief = false } = asked;
   const { run } = scenario;
   const isPlayable = failure.event <= EVENTS_MAX && (begin === undefined || isSameAlone(run, failure));

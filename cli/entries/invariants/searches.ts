@@ -68,7 +68,9 @@ export const watching =
 function ofStory(invariant: ClaimInvariant, { name, running }: Setting, { io }: Context): Search {
   const { story, cases, warnings } = storiesOf(invariant.story, { directory: io.directory });
   const { properties } = stated(name, invariant, story, watching(running));
-  const subject = overCases({ story, cases }, (one) => invariantSubject(one, stated(name, invariant, one, watching(running)).properties, addedTo(invariant)));
+  const subject = overCases({ story, cases }, (one) =>
+    invariantSubject(one, stated(name, invariant, one, watching(running)).properties, addedTo(invariant)),
+  );
   return {
     subject,
     claim: claimOfInvariant(

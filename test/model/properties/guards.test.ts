@@ -81,4 +81,6 @@ it('a storm of messages fails its run', () => {
   const subject = built.modelSubject({ profile: 'all' });
   const { failure } = subject.play(subject.draw('1/0'));
   expect(failure).toMatchObject({ property: 'endless loop', event: 200_000 });
+  const scenario = built.resolveScenario(subject.draw('1/0').story);
+  expect(failure && built.inquire(scenario, failure).explanation.servers).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { OF_ROUNDS, upTo } from './drawParts.ts';
 import type { SwarmSettings } from './swarmSettings.ts';
 
-const PERCENT = 6;
+const PERCENT = 8;
 
 /** A stream of its own, so that the other runs stay as they are. @returns Null for those. */
 export function drawHalfway<Drawn extends SwarmSettings>(

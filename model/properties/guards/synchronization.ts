@@ -7,15 +7,29 @@ import { pendingAt } from '../reference/quorums.ts';
 import type { Broken, Checked, Guards, Of, ZabCall } from './guard.ts';
 import { newestSnapshot } from '../../server/database/database.ts';
 
-export const synchronizationGuards: Guards = {
-  watches: ['syncDecided', 'truncated', 'leaderLost', 'newLeaderAccepted'],
-  judge({ kind, data }, server, { outbox }) {
+/** Remembers since when a learner waits for NEWLEADER. */
+export const synchronizationGuards: Guards<number> = {
+  watches: [
+    'syncDecided',
+    'truncated',
+    'leaderLost',
+    'newLeaderAccepted',
+    'syncReceived',
+    'recovered',
+    'clockChange',
+  ],
+  remember: ({ kind }, { elapsedUs }) => (kind === 'syncReceived' ? elapsedUs : undefined),
+  judge({ kind, data }, server, { outbox }, sinceUs) {
     const { role, release, log } = server;
     const { history } = server.database.tree;
     if (kind === 'newLeaderAccepted')
       return !release.gapsRefused || hasOnlyHistory(server, outbox) ? null : { guard: 'leftOver' };
     if (kind === 'leaderLost') {
-      if ((data as Of<typeof kind>).reason !== 'needsSnapshot') return null;
+      const { reason } = data as Of<typeof kind>;
+      const { initLimit, tickTime } = server.config;
+      if (reason === 'timeout' && sinceUs !== undefined)
+        return server.elapsedUs - sinceUs < (initLimit * tickTime - 1) * 1_000 ? { guard: 'excuse' } : null;
+      if (reason !== 'needsSnapshot') return null;
       const asked = effectsIn(outbox, 'observe', 'syncReceived')[0]?.payload as
         | Of<'syncReceived'>
         | undefined;
@@ -36,7 +50,7 @@ export const synchronizationGuards: Guards = {
         : { guard: 'truncation', zxid };
     }
     // Before 3.9.4, logs can have gaps and repeated records, which a leader sends as they are.
-    if (role.kind !== 'leading' || !release.gapsRefused) return null;
+    if (kind !== 'syncDecided' || role.kind !== 'leading' || !release.gapsRefused) return null;
     const decided = data as Of<'syncDecided'>;
     const [handler, second] = role.handlers.filter(
       ({ sid, step }) => sid === decided.learner && step === 'newLeaderAck',

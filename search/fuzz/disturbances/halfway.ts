@@ -11,6 +11,14 @@ export function slowRecovery(context: DisturbanceContext): readonly AuthoredStep
   const longMs = swarm.initLimit * swarm.tickTime - 50;
   const held = (hold: readonly [number, number], type: 'followerInfo' | 'ackEpoch' | 'newLeader') =>
     ({ at: '900ms', hold, message: { type }, as: type.toLowerCase() }) as const;
+  // Or 1 dials only after that wait has ended, and the paused leader reads both at once.
+  if (choices.chance(25))
+    return [
+      { at: '1ms', kill: 1, for: '300ms' },
+      { at: '1ms', hold: [2, 3], message: { type: 'ackEpoch' }, as: 'promise', for: ms(longMs + 500) },
+      { at: '300ms', hold: [2, 1], message: { type: 'notification' }, as: 'vote', for: ms(longMs + 250) },
+      { at: '400ms', pause: [2, 3], for: ms(longMs + 250) },
+    ];
   return [
     { at: '1ms', kill: 1, for: '300ms' },
     { at: '1ms', hold: [2, 3], message: { type: 'ackEpoch' }, as: 'promise', for: '400ms' },
@@ -20,7 +28,7 @@ export function slowRecovery(context: DisturbanceContext): readonly AuthoredStep
     { ...held([3, 1], 'newLeader'), for: ms(3 * longMs) },
     { at: '900ms', kill: 1, for: '10ms' },
     { at: '900ms', ...drawWrite(context, 'leader') },
-    ...(choices.chance(50) ? [{ at: ms(1_000 + longMs), kill: 2 }] : []),
+    ...(choices.chance(70) ? [{ at: ms(1_000 + choices.pick([0, longMs])), kill: 2 }] : []),
   ];
 }
 
@@ -40,7 +48,10 @@ export function unfinishedLeader({ choices }: DisturbanceContext): readonly Auth
       for: choices.pick(['1ms', '600ms']),
     },
     { at: '750ms', start: 1 },
-    { at: '1300ms', restart: 1 },
+    // The leader keeps the old connection of 1 beside the new one.
+    { at: '1200ms', hold: [4, 1], message: { type: 'ping' }, as: 'unread', for: '600ms' },
+    { at: '1300ms', powerOff: 1, for: '1ms' },
+    ...(choices.chance(50) ? [{ at: '1350ms', kill: [2, 3] }] : []),
   ];
 }
 

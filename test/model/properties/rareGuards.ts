@@ -150,7 +150,7 @@ export const rareGuards: typeof brokenGuards = [
       { at: '2.2s', expect: { mode: { 1: 'looking' } } },
     ]),
     {
-      'fddb65d0: waits syncLimit for its history': ['expectation', READ, 'stage.newLeaderStep >= 0', 'true'],
+      'fddb65d0: waits syncLimit for its history': ['excuse', READ, 'stage.newLeaderStep >= 0', 'true'],
     },
   ],
   [
@@ -254,6 +254,79 @@ export const rareGuards: typeof brokenGuards = [
         'protocol/election/workerReceiver.ts',
         '!hasMissedChange',
         'true',
+      ],
+    },
+  ],
+  [
+    {
+      zablab: 3,
+      ensemble: { servers: 3, tickTime: 200 },
+      network: { latency: '1ms' },
+      disk: { sync: '10ms' },
+      steps: [
+        { at: '0s', start: 'all' },
+        { at: '500ms', reconfig: { remove: [1, 3], through: 3, by: 2 } },
+        { at: '610ms', kill: 3, for: '360ms' },
+        { at: '1s', settle: [1, 3] },
+      ],
+      until: '2s',
+    },
+    {
+      'bbe2d7c4: takes a joining follower for timed out': [
+        'givesUp',
+        'protocol/leading/leaderLoop.ts',
+        "«handler.step === 'serving'» && leftUs",
+        'true',
+      ],
+    },
+  ],
+  [
+    {
+      zablab: 3,
+      ensemble: { servers: 2, spare: [3, 4], standaloneEnabled: false, tickTime: 200 },
+      network: { latency: '1ms' },
+      disk: { sync: '1ms' },
+      steps: [
+        { at: '0s', start: [1, 2, 3, 4] },
+        { at: '500ms', reconfig: { add: [3, 4], through: 2, by: 3 } },
+        { at: '750ms', reconfig: { remove: [1, 2, 4], through: 1, by: 2 } },
+        { at: '500ms', settle: [1, 2, 3] },
+        { at: '1s', heal: 'all' },
+        { at: '1s', reconfig: { add: [1, 2, 4], remove: [3], through: 3, by: 1 } },
+        { at: '1.01s', kill: 3 },
+      ],
+      until: '1.5s',
+    },
+    {
+      '5a232c3d: ignores a decided vote for a pending voter': [
+        'counting',
+        'protocol/election/mainLoop.ts',
+        "const vote = «state === 'LOOKING'»",
+        'true',
+      ],
+    },
+  ],
+  [
+    {
+      zablab: 3,
+      ensemble: { servers: 3, spare: [4] },
+      network: { latency: '1ms' },
+      disk: { sync: '10ms' },
+      steps: [
+        { at: '0s', start: 'all' },
+        { at: '500ms', restart: 1 },
+        { at: '600ms', reconfig: { add: [4], remove: [3], through: 3, by: 2 } },
+        { at: '600ms', write: { through: 1, path: '/x', value: '1' } },
+        { at: '620ms', restart: 1 },
+      ],
+      until: '700ms',
+    },
+    {
+      'b6c12333: sends a committed transaction twice': [
+        'syncContent',
+        'protocol/synchronization/syncFollower.ts',
+        '«record.zxid > seen») queueCommittedRecord',
+        'record.zxid >= seen',
       ],
     },
   ],

@@ -22,7 +22,7 @@ export interface Drawn {
   readonly swarm?: Swarm;
   /** The built-in program that runs in the story. */
   readonly program?: string;
-  /** The seed of a guided run. Its branches are drawn while it is played, and one that fails is `Outcome.failed`. */
+  /** The seed of a guided run, or of one with claims. Its steps are drawn while it is played, and a story that fails is `Outcome.failed`. */
   readonly guided?: string;
   /** The seed of the run of which this story is a branch. */
   readonly branchOf?: string;
@@ -60,6 +60,8 @@ export interface Outcome {
   readonly harm?: HarmName;
   /** Only of a guided run. */
   readonly guided?: GuidedCounts;
+  /** The last branch of a guided run of a user's story. */
+  readonly branch?: Drawn;
   /** Only in a search for split brain. */
   readonly overlap?: OverlapFacts;
 }
@@ -110,6 +112,9 @@ export const numberIn = (seed: string): number => Number(seed.slice(seed.lastInd
 
 /** Stands in place of a property's name when code of the user never returned, or never stopped making requests. Such a run takes seconds, so a search ends with it. */
 export const STUCK = 'endless loop';
+
+/** With the names of bugs, the entry of an account that counts the failures which their fixes prevent. */
+export const ACCEPTED = 'accepted ';
 
 /** How many candidates the shrinking of one failure of a search may play. */
 export const SHRINK_ATTEMPTS_MAX = 3_000;

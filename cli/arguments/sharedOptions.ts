@@ -109,3 +109,9 @@ export const workers = valued(
 
 /** The story that `npm start` runs and `zablab view` shows by default. */
 export const DEFAULT_STORY = 'fresh-five';
+
+export const accept = valued(
+  'BUG,…',
+  'ZOOKEEPER-4394,ZOOKEEPER-4712',
+  'do not count failures that go away with these bugs fixed; "all" stands for each known bug of the release',
+);

@@ -64,6 +64,7 @@ export async function failureOf(found: Found, titles: Titles, context: Context):
   if (examined === null) return brief;
   const { exhibit, procedure, faults } = examined;
   const { continuations } = shrunk ?? {};
+  const bugs = examined.mistake?.known?.names;
   const told = {
     ...exhibit,
     isWhole: shrunk !== null,
@@ -75,6 +76,7 @@ export async function failureOf(found: Found, titles: Titles, context: Context):
   return {
     ...brief,
     atUs: exhibit.failure.atUs,
+    ...(bugs && { toAccept: { bugs, before: drawn.story.ensemble.fixes ?? [] } }),
     steps: shrunk === null ? [] : writeSteps(withShownNames(story)),
     ...(group.property !== STUCK && inquiryPart({ ...examined, ...(remedy && { remedy }) }, told, context)),
   };

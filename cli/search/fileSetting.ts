@@ -23,7 +23,10 @@ export async function fileSetting(
   place: Place,
 ): Promise<FuzzSetting> {
   const typed = forGeneratedStory(options);
-  requireTaken(searchOptions, typed, input.kind === 'program' ? 'program' : 'story', (option) =>
+  const module = input.kind === 'program' ? await moduleOf(input, place) : null;
+  const invariant = module?.story ?? null;
+  const taken = invariant === null ? typed : { ...typed, until: undefined };
+  requireTaken(searchOptions, taken, module !== null && invariant === null ? 'program' : 'story', (option) =>
     conflict(input.shown, option),
   );
   refuseServers(input.kind, typed);
@@ -33,24 +36,32 @@ export async function fileSetting(
   const ofBug = bug === null || bug.variants.length === 0 ? [] : [`variants=${bug.variants.join(',')}`];
   const changes: Changes = {
     servers,
-    bugs,
+    bugs: bugs ?? (invariant !== null && isUnsaid(invariant) ? (usualBugs ?? undefined) : undefined),
     until,
     release: release ?? bug?.release,
     set: [...set, ...ofBug],
   };
   const cases = (input.kind === 'program' ? [] : casesIn(input, changes)).map((found) => {
     const given = applySettings(ownStory(input, found), settingsOf(changes));
-    const isUnsaid = (given.ensemble.bugs ?? given.bugs) === undefined && bugModeOf(given) === 'fixed';
-    return { label: found.label, story: usualBugs && isUnsaid ? { ...given, bugs: usualBugs } : given };
+    return {
+      label: found.label,
+      story: usualBugs && isUnsaid(given) ? { ...given, bugs: usualBugs } : given,
+    };
   });
   const story = cases[0]?.story ?? null;
   const isForOverlaps = find === 'split-brain' && story !== null && allQuorumsMeet(story);
   const isAdapted = input.kind === 'builtIn' && wordsOf(changes).length > 0;
-  const { ensemble } = resolveScenario(story ?? programStory(changes)).run;
+  const { ensemble } = resolveScenario(
+    story ?? (invariant ? applySettings(invariant, settingsOf(changes)) : programStory(changes)),
+  ).run;
   return {
     ...limitsOf(typed, isForOverlaps),
     ...(story === null
-      ? await codeSetting(input, { ...passed, changes }, place)
+      ? {
+          options: { ...passed, changes, code: codeOf(input), hash: module?.hash ?? '' },
+          isInvariant: invariant !== null,
+          warnings: module?.warnings ?? [],
+        }
       : {
           options: { ...passed, story, ...(cases[0]?.label && { cases }), ...(isAdapted && { isAdapted }) },
           warnings: formatWarnings(story),
@@ -71,22 +82,18 @@ export async function fileSetting(
   };
 }
 
-async function codeSetting(
-  input: Input,
-  passed: { readonly changes: Changes },
-  place: Place,
-): Promise<Pick<FuzzSetting, 'options' | 'isInvariant' | 'warnings'>> {
-  const code = { shown: input.shown, path: 'path' in input ? input.path : input.shown };
-  const own = await OwnCode.open(code, place);
+const isUnsaid = (story: Scenario): boolean =>
+  (story.ensemble.bugs ?? story.bugs) === undefined && bugModeOf(story) === 'fixed';
+
+const codeOf = (input: Input) => ({ shown: input.shown, path: 'path' in input ? input.path : input.shown });
+
+/** @returns `story`: of an invariant. */
+async function moduleOf(input: Input, place: Place) {
+  const own = await OwnCode.open(codeOf(input), place);
   try {
-    const options = { ...passed, code, hash: await own.hash() };
-    const found = await own.describe();
-    const isInvariant = found.kind === 'invariant';
-    return {
-      options,
-      isInvariant,
-      warnings: isInvariant ? [...found.warnings, ...formatWarnings(found.story)] : [],
-    };
+    const [hash, found] = [await own.hash(), await own.describe()];
+    if (found.kind !== 'invariant') return { hash, story: null, warnings: [] };
+    return { hash, story: found.story, warnings: [...found.warnings, ...formatWarnings(found.story)] };
   } finally {
     own.close();
   }

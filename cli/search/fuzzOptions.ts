@@ -30,6 +30,7 @@ import { storyOptions } from '../arguments/sharedOptions.ts';
 import { RUNS_MAX, searchOptions } from './searchOptions.ts';
 import type { SearchPlan } from '../../search/driver.ts';
 import type { ScenarioWarning } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { acceptedBugs } from './acceptOption.ts';
 
 /** The options that determine a campaign, as typed. */
 export type CampaignOptions = Changes & Omit<Values<typeof searchOptions>, keyof Changes>;
@@ -52,6 +53,7 @@ export interface Limits extends Omit<SearchPlan, 'find'> {
   /** `workers` is only a limit. */
   readonly savesThreads: boolean;
   readonly plan: Plan;
+  readonly accept: readonly string[];
 }
 
 export interface FuzzSetting extends Limits {
@@ -110,10 +112,17 @@ export function readSearch(typed: CampaignOptions, namesRelease: boolean) {
     find,
     settings,
     /** The options of the subject, besides those that change its ensemble. */
-    passed: { ...passed, ...(full === true && { isFull: true }) },
+    passed: {
+      ...passed,
+      ...(full === true && { isFull: true }),
+      ...(typed.accept !== undefined && { accept: acceptedBugs(typed.accept) }),
+    },
     /** A harm is sought in the software that the user runs, unless the user says which bugs it has. */
     usualBugs: find !== null && namesRelease ? ('as-released' as const) : null,
-    words: (profile?: string) => wordsFor('run', searchOptions, { ...typed, profile, bug: bug?.name, seed }),
+    words: (profile?: string) => [
+      ...wordsFor('run', searchOptions, { ...typed, profile, bug: bug?.name, seed }),
+      ...wordsFor('search', searchOptions, { accept: typed.accept }),
+    ],
   };
 }
 
@@ -184,11 +193,21 @@ export function limitsOf(typed: CampaignOptions, isForOverlaps = false): Limits 
   const plan = { from: only ?? 0, runs: forMs === Infinity ? asked : null, shard };
   const part = partOf(plan.runs ?? RUNS_MAX, shard);
   const runs = plan.runs === null ? Infinity : part.runs;
+  const accept = acceptedBugs(typed.accept);
   const threads = {
     workers: Math.min(workers ?? defaultWorkers(), runs),
     savesThreads: workers === undefined,
   };
-  return { seed, first: only ?? part.first, isChosen: only !== undefined, runs, forMs, plan, ...threads };
+  return {
+    seed,
+    first: only ?? part.first,
+    isChosen: only !== undefined,
+    runs,
+    forMs,
+    plan,
+    accept,
+    ...threads,
+  };
 }
 
 function releaseOf(word: string): Release {

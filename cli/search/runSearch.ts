@@ -1,5 +1,6 @@
 /** Gives the driver of searches threads, a clock and files. `fuzz`, `check`, `run --fuzz` and invariants in tests all search through it. */
 import { performance } from 'node:perf_hooks';
+import { setImmediate } from 'node:timers/promises';
 import { remarkText } from '../../api/message.ts';
 import { IDLE_STEP, missedIn, type Remark, together } from '../../scenarios/run/account/account.ts';
 import { drive, type Host, type SearchPlan } from '../../search/driver.ts';
@@ -17,6 +18,8 @@ import { poolOfThisThread, startPool, type WorkerPool } from './pool.ts';
 import { shrinkInThread } from './shrinking.ts';
 import type { CampaignResult, Summary } from './summary.ts';
 import { failureOf, type Titles } from './failureRecord.ts';
+import { bugsToAccept } from '../../search/subjects/accepting.ts';
+import { seedOfCase } from '../../search/fuzz/fuzzCase.ts';
 
 /** Without `options`, the subject stays in this thread. */
 export type RunPlan = SearchPlan & Partial<Campaign> & { readonly workers?: number };
@@ -58,6 +61,7 @@ export async function runSearch(
   const inPool: Subject['shrink'] = (drawn, property, shrinking) =>
     shrinkInThread((task) => pool.shrink({ ...task, options, drawn, property }), shrinking, STOP_TIMEOUT_MS);
   const reports: FailureReport[] = [];
+  let areSeveral = false;
   const said: Remark[] = [];
   const sayIdle = (step: Remark): void => {
     said.push({ ...step, kind: 'run', name: `${IDLE_STEP}${step.name}`, isOptional: true });
@@ -80,6 +84,8 @@ export async function runSearch(
         const { fault } = summary;
         if (fault !== null && (fault.problem !== undefined || around.keepsFault !== true))
           throw errorOf(fault);
+        areSeveral =
+          summary.groups.length > 1 && !(summary.last ?? summary.harmed) && Boolean(around.origin?.file);
         stillIdle(summary).filter(waitsForEvent).forEach(sayIdle);
         await around.onCounted?.(summary);
       },
@@ -96,7 +102,8 @@ export async function runSearch(
       },
       onShrunk: () => context.progress.show(context.text({ id: 'progress.cause', params: {} })),
       async onFailure(found) {
-        const told = await failureOf(found, around.titles, context);
+        const whole = await failureOf(found, around.titles, context);
+        const told = { ...whole, isBrief: areSeveral && whole.toAccept !== undefined };
         const report = {
           ...found,
           record: around.origin ? withFiles(found, told, around.origin, context) : told,
@@ -105,12 +112,33 @@ export async function runSearch(
         around.onReport?.(report);
       },
     });
+    if (around.origin?.file && !plan.find && !done.last)
+      await completeBugs(subject, plan, reports, isInterrupted);
     const account = together(stillIdle(done), done.account, said);
     const summary = { ...done, account, isInterrupted: done.isInterrupted || isInterrupted() };
     return { summary, reports, evidence: evidenceOf(plan, summary, reports, context) };
   } finally {
     if (around.pool === undefined) await pool.stop();
   }
+}
+
+/** Adds the known bugs behind the other failing runs, so that one line accepts them all. */
+async function completeBugs(
+  subject: Subject,
+  { seed }: SearchPlan,
+  reports: FailureReport[],
+  isInterrupted: () => boolean,
+): Promise<void> {
+  const last = reports.at(-1);
+  if (!last?.record.toAccept || !reports.every(({ record }) => record.toAccept)) return;
+  let all: readonly string[] = [...new Set(reports.flatMap(({ record }) => record.toAccept?.bugs ?? []))];
+  const runs = reports.flatMap(({ group }) => [group.first.index, ...group.others]);
+  for (const run of runs.toSorted((a, b) => a - b)) {
+    // Signals are delivered between two turns of the event loop.
+    await setImmediate();
+    if (!isInterrupted()) all = await bugsToAccept(subject, subject.draw(seedOfCase(seed, run)), all);
+  }
+  reports.splice(-1, 1, { ...last, record: { ...last.record, toAccept: { ...last.record.toAccept, all } } });
 }
 
 function evidenceOf(
@@ -126,7 +154,7 @@ function evidenceOf(
       ...(isInterrupted || fault !== null ? [INTERRUPTED] : []),
       ...(runs === 0 ? [runRemark('missed', 'runs', recordMessage('record.noRuns'))] : []),
     ],
-    failures: reports.map(({ record }) => record),
+    failures: reports.map(({ record }) => record).toSorted((a, b) => Number(a.isBrief) - Number(b.isBrief)),
     summary: [recordMessage('record.searched', summary), recordMessage('program.faultsOfRuns', summary)]
       .map((message) => context.text(message))
       .join(' · '),

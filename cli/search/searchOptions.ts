@@ -3,6 +3,7 @@ import { type Bug, bugNamed, bugNames } from '../../model/index.ts';
 import { profileNames, searchNames, suggest } from '../../api/index.ts';
 import { flag, repeated, valued } from '../arguments/declaration.ts';
 import {
+  accept,
   ensembleOptions,
   find,
   page,
@@ -139,12 +140,11 @@ export const searchOptions = {
     'with --exec: do not count it as a failure if the command ends with a connection error',
     OF_EXEC,
   ),
-  accept: valued(
-    'FILE',
-    'accepted.yaml',
-    'with --exec: do not count the known failures that this file lists',
-    OF_EXEC,
-  ),
+  accept: {
+    ...accept,
+    text: `${accept.text}. With --exec: a file that lists the known failures`,
+    determines: 'search',
+  },
   strict: flag('with --exec: also count failures that follow the expiry of a session', OF_EXEC),
   timeout: valued(
     'TIME',

@@ -8,15 +8,17 @@ import type { Program } from '../live/programs/bundle.ts';
 import type { Case } from './cases.ts';
 
 /** A module of the user: a program or an invariant. */
-interface CodeOptions {
+interface CodeOptions extends Pick<StoryOptions, 'find' | 'isFull'> {
   readonly code: Program;
   /** Of its files, and of the story of an invariant. A worker on another machine must have the same. */
   readonly hash: string;
   readonly changes: Changes;
 }
 
-export type SubjectOptions =
-  | (ProfileOptions & { readonly endsAtBug?: string })
-  | (ClientsOptions & { readonly profile: 'clients' })
-  | (StoryOptions & { readonly story: Scenario; readonly cases?: readonly Case[] })
-  | CodeOptions;
+export type SubjectOptions = Pick<StoryOptions, 'accept'> &
+  (
+    | (ProfileOptions & { readonly endsAtBug?: string })
+    | (ClientsOptions & { readonly profile: 'clients' })
+    | (StoryOptions & { readonly story: Scenario; readonly cases?: readonly Case[] })
+    | CodeOptions
+  );

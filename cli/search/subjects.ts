@@ -12,6 +12,7 @@ import { playProgram } from '../live/programs/playProgram.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
 import { overCases } from './cases.ts';
+import { accepting } from '../../search/subjects/accepting.ts';
 
 let last: { readonly key: string; readonly subject: Promise<Subject> } | null = null;
 
@@ -19,7 +20,10 @@ let last: { readonly key: string; readonly subject: Promise<Subject> } | null = 
 export function subjectOf(options: SubjectOptions): Promise<Subject> {
   const key = JSON.stringify(options);
   if (last?.key === key) return last.subject;
-  const subject = newSubject(options);
+  const subject =
+    'code' in options
+      ? plainSubject(options)
+      : newSubject(options).then((one) => accepting(one, options.accept));
   last = { key, subject };
   // The file may be there next time.
   subject.catch(() => {
@@ -76,10 +80,10 @@ async function plainSubject(options: SubjectOptions): Promise<Subject> {
       ? clientsSubject(options, playProgram)
       : profileSubject(options, playProgram);
   const { OwnCode } = await import('./code/ownCode.ts');
-  const { code, hash, changes } = options;
+  const { code, hash, changes, ...asked } = options;
   for (const path of [code.path, resolve(code.shown)].filter((one) => existsSync(one))) {
     const own = await OwnCode.open({ ...code, path });
-    if ((await own.hash()) === hash) return await own.subject(changes);
+    if ((await own.hash()) === hash) return await own.subject(changes, asked);
   }
   throw new InputError({ id: 'wrong.otherCode', params: { path: code.shown } });
 }

@@ -3,6 +3,7 @@ import { DEFAULT_RELEASE, type Release, releases, rulesOf } from '../release.ts'
 import { hasBug, originOf } from './affected.ts';
 import type { Fix, Rules } from './record.ts';
 import { bugRecords } from './lookup.ts';
+import { variantNames } from './variants.ts';
 
 interface NamedFix extends Omit<Fix, 'order'> {
   /** Its JIRA id, or the name of the rule where none is known. */
@@ -47,6 +48,11 @@ export const suspectsIn = (release: Release, beside: readonly Release[] = []): r
       ? missingIn(release, named(rules)).flatMap((rule) => (originOf(rule.name) === null ? [] : rule.name))
       : name,
   );
+
+/** What a story can name in `fixes`. */
+export const fixNames = (): readonly string[] => [
+  ...new Set(['all', ...variantNames, ...[...known, ...ofEachRule].map(({ name }) => name)]),
+];
 
 export const onlyDelays = (name: string): boolean => named([name]).some((fix) => fix.onlyDelays === true);
 

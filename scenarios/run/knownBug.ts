@@ -1,11 +1,10 @@
 /** Names the bugs behind a violation or a harm, by playing the story again with them alone, and with their fixes alone. */
 import { releasesFixing } from '../../model/bugs/affected.ts';
-import { onlyDelays, suspectsIn } from '../../model/bugs/fixes.ts';
+import { onlyDelays } from '../../model/bugs/fixes.ts';
 import { variantMeant } from '../../model/bugs/variants.ts';
 import {
   DEFAULT_RELEASE,
   fixedIn,
-  fixesAfter,
   hasBug,
   openBugs,
   type Release,
@@ -24,6 +23,16 @@ import { harmNames, propertyOfHarm, ruleAgainst } from './harm/harm.ts';
 import { type Played, playStory } from './play.ts';
 import type { KnownBug } from './runResult.ts';
 import { claimNamed } from '../../model/properties/all.ts';
+import {
+  allReleasesOf,
+  fixesIn,
+  openBugsIn,
+  others,
+  rulesFor,
+  switchedOff,
+  variantsIn,
+  withFixes,
+} from '../story/resolve/fixes.ts';
 
 /** Longer runs take too long to try some twenty fixes. */
 const EVENTS_MAX = 300_000;
@@ -172,9 +181,6 @@ function outcomeOf(run: Story, effects: Effects): 'none' | 'some' | 'unknown' {
   return isCutShort && isEarly ? 'unknown' : 'none';
 }
 
-const others = (all: readonly string[], these: readonly string[]): readonly string[] =>
-  all.filter((name) => !these.includes(name));
-
 /**
  * A fix changes the timing, and so may by chance prevent what a lost disk has caused. Therefore other delays are tried, too.
  *
@@ -259,25 +265,6 @@ export function openBugsBehind(
   return needed(suspects.slice(-count), areEnough);
 }
 
-/** A story has all open bugs, or those that it names as variants. */
-const openBugsIn = ({ ensemble }: Story): readonly VariantName[] =>
-  openBugs.filter((bug) => ensemble.bugs === 'as-released' || ensemble.variants.includes(bug));
-
-const variantsIn = (run: Story): readonly string[] => [
-  ...new Set([...run.ensemble.variants.map(variantMeant), ...openBugsIn(run)]),
-];
-
-export const switchedOff = (run: Story, names: readonly string[]): Story => ({
-  ...run,
-  ensemble: { ...run.ensemble, bugs: 'fixed', variants: others(variantsIn(run), names) },
-});
-
-/** An upgrade can bring a bug that the oldest release lacks. */
-function fixesIn(run: Story): readonly string[] {
-  const all = allReleasesOf(run);
-  return [...new Set(all.flatMap((release) => suspectsIn(release, all)))];
-}
-
 function fixedBugBehind(run: Story, effects: Effects): KnownBug | null {
   const fixes = fixesIn(run);
   const holdsWithFixes = (names: readonly string[], story = run): boolean =>
@@ -342,14 +329,6 @@ const needed = <Name>(
     return areEnough(fewer) ? fewer : left;
   }, fixes);
 
-const withFixes = (run: Story, names: readonly string[]): Story => ({
-  ...run,
-  ensemble: { ...run.ensemble, rules: rulesFor(names, run) },
-});
-
-const rulesFor = (names: readonly string[], run: Story): ReturnType<typeof rulesOfFixes> =>
-  Object.fromEntries(allReleasesOf(run).flatMap((release) => Object.entries(rulesOfFixes(names, release))));
-
 const play = (run: Story, property: string): Played =>
   playStory({ run }, { property, eventsMax: EVENTS_MAX, parts: { isIncomparable: true } });
 
@@ -362,24 +341,3 @@ const withOtherDelays = (run: Story): readonly Story[] =>
     seed: index % 2 === 0 ? run.seed : `variation ${index}`,
     disk: { ...run.disk, sync: { kind: 'uniform', minUs: 0, maxUs: 200 * index } },
   }));
-
-/** Servers may run different releases. */
-const releasesOf = ({ ensemble }: Story): readonly Release[] => [
-  ensemble.release ?? DEFAULT_RELEASE,
-  ...ensemble.servers.flatMap(({ release }) => release ?? []),
-];
-
-/** Those with which steps start a server. */
-const laterReleasesOf = ({ steps }: Story): readonly Release[] =>
-  steps.flatMap(({ action }) => {
-    const argument = action.do === 'fault' && 'argument' in action.fault ? action.fault.argument : null;
-    const release =
-      typeof argument === 'object' && argument !== null && 'release' in argument && argument['release'];
-    return isRelease(release) ? [release] : [];
-  });
-
-/** @returns The oldest first. */
-export const allReleasesOf = (run: Story): readonly Release[] =>
-  [...new Set([...releasesOf(run), ...laterReleasesOf(run)])].toSorted(
-    (a, b) => fixesAfter(b).length - fixesAfter(a).length,
-  );

@@ -33,6 +33,7 @@ const places = {
   startup: ['ensemble', 'startup'],
   release: ['ensemble', 'release'],
   variants: ['ensemble', 'variants'],
+  fixes: ['ensemble', 'fixes'],
   bugs: ['bugs'],
   servers: ['ensemble', 'servers'],
   standalone: ['ensemble', 'standalone'],
@@ -245,7 +246,8 @@ const idsIn = (text: string): readonly unknown[] =>
 function plainValue(scenario: Scenario, key: SettingKey, value: string, path: Path): unknown {
   if (key === 'snapshotSizeFactor') return /^-?\d{1,9}(\.\d{1,9})?$/.test(value) ? Number(value) : value;
   if (isFlag(key)) return yes.includes(value) ? true : no.includes(value) ? false : value;
-  if (key === 'variants') return value === '' ? [] : value.split(',').map((name) => name.trim());
+  if (key === 'variants' || key === 'fixes')
+    return value === '' ? [] : value.split(',').map((name) => name.trim());
   if (key === 'spare') return idsIn(value);
   if (key === 'groups') return value.split('|').map(idsIn);
   if (!integers.includes(key)) return value;

@@ -83,7 +83,9 @@ export const drawAddedAt = (
   given: { readonly atMs: number; readonly aim: ProcessId | null; readonly number: number },
   choices: RandomChoices,
 ): readonly AuthoredStep[] =>
-  drawAdded(timeline, choices.pick(possibleIn(timeline)), given, choices).flatMap(({ steps }) => steps);
+  possibleIn(timeline).length === 0
+    ? []
+    : drawAdded(timeline, choices.pick(possibleIn(timeline)), given, choices).flatMap(({ steps }) => steps);
 
 /** @returns The fault with an end; nothing if the story forbids it then, or if it would stop a server for good. */
 export function endingIn(

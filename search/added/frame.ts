@@ -161,21 +161,14 @@ function expectedOf(run: RunDescription, meansNoLeader: (one: Expectation) => bo
 }
 
 /** @returns The story of one run: the frame with this seed, and what is added to it. */
-export function addTo(
-  frame: Frame,
-  seed: string,
-  added: 'workload' | 'overlap' | 'faults' | 'delays',
-): Scenario {
-  const { story, untilMs } = frame;
-  if (added === 'delays') return { ...story, seed, until: ms(untilMs) };
-  const timeline = added === 'faults' ? { ...frame, endMs: Math.min(frame.endMs, untilMs) } : frame;
+export function addTo(frame: Frame, seed: string, added: 'workload' | 'overlap'): Scenario {
+  const { story } = frame;
   const choices = new RandomChoices(seed, 'added faults');
   const faults =
-    (added === 'overlap' ? drawLongOverlap(frame, choices) : null) ?? drawAddedFaults(timeline, choices);
+    (added === 'overlap' ? drawLongOverlap(frame, choices) : null) ?? drawAddedFaults(frame, choices);
   const steps = [...story.steps, ...faults.flatMap((fault) => fault.steps)];
   // A fault can delay the event that a step waits for.
-  const overMs = Math.max(timeline.endMs, ...faults.map(({ untilMs: toMs }) => toMs + frame.waitMs));
-  if (added === 'faults') return { ...story, seed, steps, until: ms(Math.max(overMs, untilMs)) };
+  const overMs = Math.max(frame.endMs, ...faults.map(({ untilMs: toMs }) => toMs + frame.waitMs));
   const workload = drawWorkload(frame, faults, new RandomChoices(seed, 'added workload'));
   const ofClients = drawLostConnections(workload, overMs, seed);
   return closed(frame, { ...story, seed, steps: [...steps, ...workload, ...ofClients] }, overMs);

@@ -5,7 +5,6 @@ import {
   bugsBehind,
   type Effects,
   knownOf,
-  switchedOff,
   verbsBehind,
   withFixOf,
 } from '../../scenarios/run/knownBug.ts';
@@ -14,6 +13,7 @@ import { playStory } from '../../scenarios/run/play.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
+import { switchedOff } from '../../scenarios/story/resolve/fixes.ts';
 
 export interface Mistake {
   /** A bug of the release; null: the story has switched it on. */

@@ -61,9 +61,12 @@ function nextRun(search: GuidedSearch, seed: string, { events, find, account = [
   const counts = new Counts();
   let failed: { readonly branch: Branch; readonly failure: Failure } | null = null;
   let isHarmed = false;
+  let last: Branch | null = null;
+  const drawnOf = (branch: Branch) => ({ story: branch.story(), kept: branch.root.kept, branchOf: seed });
   while (search.events - before < events && (find === undefined ? failed === null : !isHarmed)) {
     const { from, branch } = search.next();
     counts.add(from, branch);
+    last = branch;
     isHarmed = find !== undefined && harmsIn(branch.run).some(({ name }) => name === find);
     const failure = isHarmed && find !== undefined ? failureOfHarm(branch, find) : branch.failure();
     // A violation before the branch began belongs to an earlier run.
@@ -82,9 +85,8 @@ function nextRun(search: GuidedSearch, seed: string, { events, find, account = [
       ...(failed === null ? [] : [failureEntry(failed.failure)]),
     ],
     failure: failed?.failure ?? null,
-    ...(failed !== null && {
-      failed: { story: failed.branch.story(), kept: failed.branch.root.kept, branchOf: seed },
-    }),
+    ...(failed !== null && { failed: drawnOf(failed.branch) }),
+    ...(last !== null && last.root.kept > 0 && { branch: drawnOf(last) }),
     ...(isHarmed && find !== undefined && { harm: find }),
     guided: { runs: 1, branches: counts.branches, loops: counts.loops },
     events: counts.events,

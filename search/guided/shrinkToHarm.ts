@@ -12,6 +12,7 @@ import type { Drawn } from '../subject.ts';
 import { pursue, type Pursuit } from './toHarm.ts';
 import { changed, withEnsemble } from '../shrink/parts.ts';
 import { duration } from '../../scenarios/text/format.ts';
+import type { RunParts } from '../../scenarios/run/runWith.ts';
 
 /** The budgets, in events: for any harm, for one that the user has named, and from two leaders to a lost write. */
 const EVENTS = { any: 50_000, named: 500_000, loss: 60_000 } as const;
@@ -98,7 +99,7 @@ export function shrinkToHarm(
 }
 
 /** The shrinker leaves the ensemble and the end of a user's story alone, but a branch has changed them. */
-function tidied({ story, harms = [] }: Shrunk, property: string): Scenario {
+export function tidied({ story, harms = [] }: Shrunk, property: string, parts: RunParts = {}): Scenario {
   const without = [
     (one: Scenario) => withEnsemble(one, { clients: undefined }),
     (one: Scenario) => ({
@@ -109,7 +110,7 @@ function tidied({ story, harms = [] }: Shrunk, property: string): Scenario {
   return without.reduce((best, simpler) => {
     const [before, after] = [resolveScenario(best), resolveScenario(simpler(best))];
     const isShorter = after.run.untilUs <= before.run.untilUs;
-    return isShorter && playStory(after, { property, harms }).failure !== null ? simpler(best) : best;
+    return isShorter && playStory(after, { property, harms, parts }).failure !== null ? simpler(best) : best;
   }, story);
 }
 

@@ -6,8 +6,8 @@ import { diskHindranceOf } from '../../sim/faults/fault.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { faultsBehind } from '../../scenarios/story/resolve/resolveSteps.ts';
-import { allReleasesOf } from '../../scenarios/run/knownBug.ts';
 import { reconfigsIn } from '../../scenarios/run/account/askedMembers.ts';
+import { allReleasesOf } from '../../scenarios/story/resolve/fixes.ts';
 
 /** Any two quorums of one list of members have a server in common, which remembers its promise unless its disk loses it. */
 export function allQuorumsMeet(story: Scenario): boolean {

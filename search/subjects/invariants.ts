@@ -1,106 +1,229 @@
-/** The claims of a user over a story, as a subject. They are checked beside the built-in properties. No requests are added: they may be about the data. */
+/** The search of a story, with claims of the user. They change none of its runs (docs/decisions/0064-claims-in-the-search-of-a-story.md). */
 import type { ZabProcess } from '../../model/index.ts';
 import type { Property } from '../../sim/index.ts';
-import { together } from '../../scenarios/run/account/account.ts';
-import { effectsProperty } from '../../scenarios/run/account/effects.ts';
+import { type Entry, isWarning, together } from '../../scenarios/run/account/account.ts';
+import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
+import type { Ghost } from '../../scenarios/run/claims/calls.ts';
 import { judgeClaims } from '../../scenarios/run/claims/judgeClaims.ts';
-import { EXPECTED, type Failure, isLate } from '../../scenarios/run/failure.ts';
+import { EXPECTED, type Failure, isLate, isOwn } from '../../scenarios/run/failure.ts';
 import { faultCount } from '../../scenarios/run/faultCount.ts';
+import { playStory } from '../../scenarios/run/play.ts';
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
-import { addTo, type Frame, frameOf } from '../added/frame.ts';
+import { clientIn } from '../../scenarios/story/resolve/clients.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { spanFrom } from '../guided/spans.ts';
+import { storySpace } from '../guided/storySpace.ts';
+import { pursue } from '../guided/toHarm.ts';
 import { changed } from '../shrink/parts.ts';
-import { withoutClaims } from '../shrink/shrink.ts';
-import { type Drawn, numberIn, type Subject } from '../subject.ts';
-import { hasExpectations, withOtherDelays } from './expectations.ts';
+import { shrinkStory, withoutClaims } from '../shrink/shrink.ts';
+import { type Drawn, numberIn, type Outcome, type Subject } from '../subject.ts';
+import { accepting } from './accepting.ts';
+import { hasAddedRequests, onlyOfLoss, withOnly } from './addedWrites.ts';
 import { idleSteps } from './idleSteps.ts';
-import { ofStories, outcomeOf } from './stories.ts';
+import { outcomeOf, shareFor, type StoryOptions, storySubject } from './stories.ts';
+import { tidied } from '../guided/shrinkToHarm.ts';
 
-/** What the runs after the first have. Plain data. */
-export interface Added {
-  /** False: only other delays. A list: only faults with these verbs. */
-  readonly faults: boolean | readonly string[];
+/** Plain data. */
+export interface Added extends StoryOptions {
+  /** False: the runs differ only in their delays. */
+  readonly faults: boolean;
   /** A run continues until its servers are steady. */
   readonly awaitsRecovery: boolean;
 }
 
-/** Run 1 is the story as it is written. It judges the expectations, and so does each run that differs from it only in its delays. */
-export function invariantSubject(
-  given: Scenario,
-  claims: readonly Property<ZabProcess>[],
-  { faults, awaitsRecovery }: Added,
-): Subject {
-  const own = awaitsRecovery ? withSteadyEnd(given) : given;
-  // It takes two runs, which a search of one run does not need.
-  let known: Frame | undefined;
-  const frame = (): Frame =>
-    (known ??= { ...frameOf(given), ...(typeof faults === 'object' && { verbs: faults }) });
-  const { shrink, exhibit } = ofStories({ properties: claims });
-  const parts = { properties: [faultCount] };
-  // Only expectations ask for outages, and a run with added faults has none.
-  const withoutOutages = { skipsOutages: true, properties: [effectsProperty, faultCount] };
-  const isFirst = ({ seed }: Scenario): boolean => seed === own.seed;
-  const judge = ({ story, kept }: Drawn) =>
-    judgeClaims(story, claims, {
-      parts,
-      ...(!isFirst(story) && {
-        eventsMax: frame().eventsMax,
-        outlasts: 'any',
-        expected: frame().expected,
-        ...(faults !== false && { kept, parts: withoutOutages }),
-      }),
-    });
-  // The last run that has failed, by its story.
-  let failed: { readonly story: string; readonly failure: Failure } | undefined;
-  const knownFailure = ({ story }: Drawn, property: string): Failure | null =>
-    failed?.failure.property === property && failed.story === JSON.stringify(story) ? failed.failure : null;
-  function drawn(seed: string): Scenario {
-    if (faults !== false) return withSteadyEnd(addTo(frame(), seed, 'faults'), awaitsRecovery);
-    // A violation that the story expects may depend on its delays.
-    const story =
-      hasExpectations(given) || awaitsRecovery
-        ? changed(given, { seed, breaks: undefined })
-        : addTo(frame(), seed, 'delays');
-    return awaitsRecovery ? withSteadyEnd(story) : story;
+type Claims = readonly Property<ZabProcess>[];
+
+const LOSS = ['lost-write'] as const;
+/** The budget for the way from a violation to a lost write. */
+const EVENTS_TO_LOSS = 12_000;
+
+/** Also the notes that come with a claim, which decide no verdict. */
+const isOfClaim = (entry: Entry): boolean =>
+  entry.kind === 'invariant' ||
+  isWarning(entry) ||
+  (entry.kind === 'run' && (entry.outcome === 'seen' || entry.isOptional === true));
+
+const hasNoWrite = ({ text }: Entry): boolean =>
+  text !== undefined &&
+  'id' in text &&
+  text.id === 'account.idleInvariant' &&
+  text.params.idle === 'unanswered';
+
+/** Run 1 begins with the story as it is written. The steps of a run are only known once it is played. */
+export class InvariantSubject implements Subject {
+  private readonly given: Scenario;
+  private readonly claims: Claims;
+  private readonly added: Added;
+  private searched: ReturnType<typeof storySubject> | undefined;
+  /** Those that ask whether a server has a write. */
+  private ofWrites: Claims | undefined;
+  /** The last run that has failed, by its story. */
+  private failed: { readonly story: string; readonly failure: Failure } | undefined;
+
+  constructor(given: Scenario, claims: Claims, added: Added) {
+    this.given = given;
+    this.claims = claims;
+    this.added = added;
   }
-  return {
-    idleSteps: () => idleSteps(own),
-    shrink(one, property, options) {
-      const seen = knownFailure(one, property);
-      if (property === EXPECTED || (seen !== null && isLate(seen))) return null;
-      if (seen?.finding === undefined || one.kept < one.story.steps.length)
-        return shrink(one, property, options);
-      // Nothing was added to the story.
-      const story = withoutClaims(one.story);
-      return {
-        story,
-        steps: story.steps.length,
-        attempts: 0,
-        eventsBefore: seen.event,
-        eventsAfter: seen.event,
-        isDone: true,
-      };
-    },
-    exhibit(one, property) {
-      const seen = knownFailure(one, property);
-      if (seen !== null && isLate(seen)) return { story: one.story, failure: seen };
-      if (property !== EXPECTED) return exhibit(one, property);
-      const { failure } = judge(one);
-      return failure?.property === EXPECTED ? { story: one.story, failure } : null;
-    },
-    draw: (seed) =>
-      numberIn(seed) === 1
-        ? { story: own, kept: own.steps.length }
-        : { story: drawn(seed), kept: frame().story.steps.length },
-    play(one) {
-      const judged = judge(one);
-      if (judged.failure !== null) failed = { story: JSON.stringify(judged.story), failure: judged.failure };
-      const more =
-        faults === false || isFirst(one.story) || judged.failure !== null
-          ? []
-          : withOtherDelays(given, one.story.seed);
-      const outcome = outcomeOf({ ...judged, account: together(judged.account, more) }, null);
-      return judged.story === one.story ? outcome : { ...outcome, failed: { ...one, story: judged.story } };
-    },
+
+  readonly idleSteps = () => idleSteps(this.written());
+
+  readonly spanFrom = (run: number) => spanFrom(run, shareFor(this.added.find));
+
+  readonly draw = (seed: string): Drawn => {
+    // A violation that the story expects may depend on its delays.
+    const story = numberIn(seed) === 1 ? this.given : changed(this.given, { seed, breaks: undefined });
+    return { story, kept: story.steps.length, guided: seed };
   };
+
+  readonly play = async (one: Drawn): Promise<Outcome> => {
+    const { story, kept, guided: seed } = one;
+    // The story of a failure is played again.
+    if (seed === undefined)
+      return hasAddedRequests(one) ? this.search().play(one) : this.judgeAlone(one, story, this.claims);
+    const { faults, accept } = this.added;
+    const isFirst = numberIn(seed) === 1;
+    if (faults) this.ofWrites ??= this.askingForWrites();
+    const options = { parts: { properties: [faultCount] }, ...(!isFirst && this.limits()) };
+    const written =
+      isFirst || !faults
+        ? await this.judge({ story: this.written(story), kept }, this.claims, options)
+        : null;
+    if (written !== null && (!faults || written.failure !== null)) return written;
+    const drawn = this.search().draw(seed);
+    const outcome = await accepting(this.search(), accept).play(drawn);
+    const run = outcome.failed ?? outcome.branch ?? drawn;
+    const own = (await this.atLoss(run, outcome)) ?? written ?? (await this.underFaults(run));
+    const { failure, failed = run } =
+      own.failure !== null && (outcome.harm ?? own.harm) === own.harm ? own : outcome;
+    // A run counts once for an accepted bug.
+    const isNew = ({ name }: Entry) => !outcome.account.some((entry) => entry.name === name && entry.runs);
+    const account = together(outcome.account, own.account.filter(isOfClaim).filter(isNew));
+    const verdicts = [...outcome.verdicts, ...own.verdicts.filter(({ name }) => this.isClaim(name))];
+    return { ...outcome, account, verdicts, failure, failed };
+  };
+
+  readonly shrink: Subject['shrink'] = (one, property, options) => {
+    const seen = this.knownFailure(one, property);
+    if (property === EXPECTED || (seen !== null && isLate(seen))) return null;
+    if (this.added.faults && !this.isClaim(property)) return this.search().shrink(one, property, options);
+    if (seen?.finding === undefined || one.kept < one.story.steps.length) {
+      const own = { ...options, kept: one.kept, properties: this.claimsFor(one) };
+      const lost = hasAddedRequests(one) && shrinkStory(one.story, property, { ...own, harms: LOSS });
+      const short = lost ? { ...lost, harms: LOSS } : shrinkStory(one.story, property, own);
+      // Whether a claim about the end is violated depends on that end.
+      if (short === null || this.added.awaitsRecovery) return short;
+      return { ...short, story: tidied(short, property, { properties: own.properties }) };
+    }
+    // Nothing was added to the story.
+    const [story, { event }] = [withoutClaims(one.story), seen];
+    return {
+      story,
+      steps: story.steps.length,
+      attempts: 0,
+      eventsBefore: event,
+      eventsAfter: event,
+      isDone: true,
+    };
+  };
+
+  readonly exhibit: Subject['exhibit'] = (one, property) => {
+    const [{ story }, seen] = [one, this.knownFailure(one, property)];
+    if (seen !== null && isLate(seen)) return { story, failure: seen };
+    const parts = { properties: this.claimsFor(one) };
+    const { failure } =
+      property === EXPECTED
+        ? judgeClaims(story, this.claims, story.seed === this.given.seed ? {} : this.limits())
+        : playStory(resolveScenario(story), { property, parts });
+    return failure && { story, failure, ...(property !== EXPECTED && { parts }) };
+  };
+
+  /** It takes several runs, which a search of one run does not need. */
+  private search() {
+    return (this.searched ??= storySubject(this.given, this.added));
+  }
+
+  private limits() {
+    const { eventsMax, expected } = this.search().frame;
+    return { eventsMax, expected, outlasts: 'any' } as const;
+  }
+
+  private written(story = this.given): Scenario {
+    return this.added.awaitsRecovery ? withSteadyEnd(story) : story;
+  }
+
+  private isClaim(property: string): boolean {
+    return this.claims.some(({ name }) => name === property);
+  }
+
+  private claimsFor(run: Drawn): Claims {
+    return hasAddedRequests(run) ? this.claims.map(onlyOfLoss) : this.claims;
+  }
+
+  private knownFailure({ story }: Drawn, property: string): Failure | null {
+    const { failed } = this;
+    return failed?.failure.property === property && failed.story === JSON.stringify(story)
+      ? failed.failure
+      : null;
+  }
+
+  /** Called before any other run, so that each thread finds the same. */
+  private askingForWrites(): Claims {
+    const { run, account } = judgeClaims(this.given, this.claims, { parts: UNWATCHED });
+    return this.claims.filter(
+      ({ name, mood }) =>
+        mood === 'always' &&
+        ((run.ghostOf(name) as Partial<Ghost> | null)?.watch?.looks.methods.has('has') === true ||
+          account.some((entry) => entry.name === name && hasNoWrite(entry))),
+    );
+  }
+
+  private async judge(
+    run: Drawn,
+    claims: Claims,
+    options: Parameters<typeof judgeClaims>[2] = {},
+  ): Promise<Outcome> {
+    const isAlone = options.parts === UNWATCHED;
+    const play = (one: Drawn): Outcome | Promise<Outcome> => {
+      const judged = judgeClaims(
+        withSteadyEnd(one.story, isAlone && this.added.awaitsRecovery),
+        claims,
+        options,
+      );
+      if (judged.failure !== null)
+        this.failed = { story: JSON.stringify(judged.story), failure: judged.failure };
+      return {
+        ...outcomeOf(judged, null, isAlone ? '' : undefined),
+        failed: { ...one, story: judged.story },
+      };
+    };
+    return await accepting({ play }, this.added.accept).play(run);
+  }
+
+  /** The search of the story checks all else. */
+  private judgeAlone(run: Drawn, story: Scenario, claims: Claims): Promise<Outcome> {
+    return this.judge({ ...run, story }, claims, { ...this.limits(), kept: run.kept, parts: UNWATCHED });
+  }
+
+  /** A story without requests has only the added writes to lose. */
+  private async underFaults(run: Drawn): Promise<Outcome> {
+    const [{ frame }, { ofWrites = [] }] = [this.search(), this];
+    const own = await this.judgeAlone(run, withOnly('faults', run, frame), this.claims);
+    const hasRequests = this.given.steps.some((step) => clientIn(step) !== null);
+    if (own.failure !== null || ofWrites.length === 0 || hasRequests) return own;
+    const story = withOnly('faults and writes', run, frame);
+    const more = await this.judgeAlone(run, story, ofWrites.map(onlyOfLoss));
+    return { ...more, account: together(own.account, more.account) };
+  }
+
+  /** Continues a run that has violated a built-in property. @returns Null unless it loses a write, and a claim notices that. */
+  private async atLoss(run: Drawn, { failure, harm }: Outcome): Promise<Outcome | null> {
+    const { ofWrites = [] } = this;
+    if (failure === null || isOwn(failure) || ofWrites.length === 0) return null;
+    const aim = { harms: LOSS, moves: storySpace(this.search().frame, true), events: EVENTS_TO_LOSS };
+    const lost = harm === 'lost-write' ? run : pursue(run, { ...aim, property: failure.property }).reached;
+    const own = lost && (await this.judgeAlone(run, lost.story, ofWrites.map(onlyOfLoss)));
+    return own?.failure ? { ...own, harm: 'lost-write' } : null;
+  }
 }

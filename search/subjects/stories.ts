@@ -9,7 +9,6 @@ import { remarkText } from '../../scenarios/run/account/remarkText.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { failureIn, type Judged, judgeStory } from '../../scenarios/run/judge.ts';
 import { playStory } from '../../scenarios/run/play.ts';
-import type { RunParts } from '../../scenarios/run/runWith.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
@@ -17,13 +16,19 @@ import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import { say } from '../../scenarios/text/message.ts';
 import { overlapVerbs } from '../added/longOverlap.ts';
 import { allQuorumsMeet } from '../overlap/quorumsMeet.ts';
-import { addTo, closingOf, frameOf } from '../added/frame.ts';
+import { addTo, closingOf, type Frame, frameOf } from '../added/frame.ts';
 import { Audit, type Convergence } from '../fuzz/convergence.ts';
 import { type CaseOptions, drawCase, playDrawn } from '../fuzz/fuzzCase.ts';
 import { withLiveCore } from '../fuzz/liveCore.ts';
 import type { FuzzOptions } from '../fuzz/swarm.ts';
-import { shrinkStory } from '../shrink/shrink.ts';
-import { type Drawn, type Outcome, STUCK, type Subject, type SubjectOfStories } from '../subject.ts';
+import {
+  ACCEPTED,
+  type Drawn,
+  type Outcome,
+  STUCK,
+  type Subject,
+  type SubjectOfStories,
+} from '../subject.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { aimedAt } from '../guided/aimedAt.ts';
 import { anyFaults } from '../guided/anyFaults.ts';
@@ -35,15 +40,17 @@ import { idleSteps } from './idleSteps.ts';
 import type { Pursuit } from '../guided/toHarm.ts';
 import { stormIn } from '../../scenarios/run/account/passingLoops.ts';
 import { DEFAULT_RELEASE } from '../../model/release.ts';
+import { unlessAccepted } from './accepting.ts';
 
 export const outcomeOf = (
   { run, account, failure, isCutShort }: Judged,
   convergence: Convergence | null,
+  digest = run.world.digest(),
 ): Outcome => ({
   account,
   failure,
   events: run.world.eventCount,
-  digest: run.world.digest(),
+  digest,
   requests: 0,
   faults: faultsIn(run),
   verdicts: run.verdicts(),
@@ -52,17 +59,11 @@ export const outcomeOf = (
 });
 
 /** Shrinks and exhibits any story. @param moves - What may be added to it on the way to a harm. */
-export const ofStories = (
-  parts: RunParts = {},
-  moves: Pursuit['moves'] = anyFaults,
-): Pick<Subject, 'shrink' | 'exhibit'> => ({
-  shrink: (drawn, property, options) =>
-    parts.properties === undefined
-      ? shrinkToHarm(drawn, property, options, moves)
-      : shrinkStory(drawn.story, property, { ...options, kept: drawn.kept, properties: parts.properties }),
+export const ofStories = (moves: Pursuit['moves'] = anyFaults): Pick<Subject, 'shrink' | 'exhibit'> => ({
+  shrink: (drawn, property, options) => shrinkToHarm(drawn, property, options, moves),
   exhibit({ story }, property) {
-    const { failure } = playStory(resolveScenario(story), { property, parts });
-    return failure === null ? null : { story, failure, parts };
+    const { failure } = playStory(resolveScenario(story), { property });
+    return failure === null ? null : { story, failure, parts: {} };
   },
 });
 
@@ -86,7 +87,12 @@ function failingAtStorm(played: Judged, seed: string): Judged {
 /** Ensemble, workload and faults are drawn. */
 export function modelSubject(options: FuzzOptions, playing: CaseOptions = {}): SubjectOfStories {
   const play = ({ story, swarm }: Drawn, watching?: Parameters<SubjectOfStories['play']>[1]): Outcome => {
-    if (swarm === undefined) throw new TypeError('a run of the model has a configuration');
+    // The story of a branch has no configuration.
+    if (swarm === undefined)
+      return outcomeOf(
+        judgeStory(resolveScenario(story), { kept: 0, isOfModel: true, expected: [LEADERLESS] }),
+        null,
+      );
     const drawn = { seed: story.seed ?? '1', swarm, story };
     const { played, verdict, resolved } = playDrawn(drawn, options, playing, watching?.properties);
     watching?.onEnd(played.run, resolved.run.ensemble);
@@ -126,8 +132,15 @@ export interface StoryOptions {
   readonly isFull?: boolean;
   /** An option has changed a built-in story, so its expectations are left out. */
   readonly isAdapted?: boolean;
-  readonly find?: HarmName;
+  readonly find?: HarmName | undefined;
+  /** The only verbs of added faults; all by default. */
+  readonly verbs?: readonly string[] | undefined;
+  /** The bugs whose failures do not count. */
+  readonly accept?: readonly string[] | undefined;
 }
+
+export const shareFor = (find?: HarmName) =>
+  find === 'split-brain' || find === 'lost-write' ? 'most' : 'some';
 
 function inStoryAsWritten(remark: Remark): LocalText {
   const sentenceIn = (language: Language): string =>
@@ -161,22 +174,22 @@ const notRecovered = (
  */
 export function storySubject(
   own: Scenario,
-  { isFull = false, isAdapted = false, find }: StoryOptions = {},
-): Subject {
-  const isForOverlaps = find === 'split-brain' && allQuorumsMeet(own);
-  const frame = { ...frameOf(own), ...(isForOverlaps && { verbs: overlapVerbs }) };
+  { isFull = false, isAdapted = false, find, verbs, accept = [] }: StoryOptions = {},
+): Subject & { readonly frame: Frame } {
+  const isForOverlaps = find === 'split-brain' && verbs === undefined && allQuorumsMeet(own);
+  const frame = { ...frameOf(own), ...(verbs && { verbs }), ...(isForOverlaps && { verbs: overlapVerbs }) };
   const { expectedInRecovery: expected, eventsMax } = frame;
-  const plain = accountAsWritten(own, eventsMax);
+  const plain = unlessAccepted(own, accept, (one) => accountAsWritten(one, eventsMax));
   const idle = idleSteps(own, plain);
   const asWritten = together(idle, plain).flatMap((entry): Account => {
     if (entry.kind === 'expectation') return isAdapted ? [] : [{ ...entry, runs: 0, isAsWritten: true }];
     // What is added may hide a failure of the story.
     if (entry.outcome === 'bad') return [{ ...entry, text: inStoryAsWritten(entry) }];
-    return entry.kind === 'step' || entry.name === ENSEMBLE ? [entry] : [];
+    return entry.kind === 'step' || entry.name === ENSEMBLE || entry.name.startsWith(ACCEPTED) ? [entry] : [];
   });
   const space = storySpace(frame, find !== undefined);
   const independent: SubjectOfStories = {
-    ...ofStories({}, space),
+    ...ofStories(space),
     idleSteps: () => idle,
     draw: (seed) => ({
       story: addTo(frame, seed, isForOverlaps ? 'overlap' : 'workload'),
@@ -198,10 +211,8 @@ export function storySubject(
         isOver: (run) => (audit.isOver(run) && !isFull) || audit.isRefused(run),
       });
       watching?.onEnd(judged.run, resolved.run.ensemble);
-      const played = {
-        ...judged,
-        account: together(asWritten, isAdapted ? [] : withOtherDelays(own, story.seed), judged.account),
-      };
+      const delayed = isAdapted ? [] : unlessAccepted(own, accept, (one) => withOtherDelays(one, story.seed));
+      const played = { ...judged, account: together(asWritten, delayed, judged.account) };
       const { run, failure, isCutShort } = played;
       if (failure !== null || isCutShort) return outcomeOf(played, null);
       const verdict = audit.verdictOf(run);
@@ -217,8 +228,7 @@ export function storySubject(
     },
   };
   const aimed = find === undefined ? independent : aimedAt(independent, find, space);
+  const guide = { space, events: frame.events, find, share: shareFor(find), account: asWritten } as const;
   // Guided runs measure no overlaps.
-  if (isForOverlaps) return aimed;
-  const share = find === 'split-brain' || find === 'lost-write' ? 'most' : 'some';
-  return withGuidedRuns(aimed, { space, events: frame.events, find, share, account: asWritten });
+  return { ...(isForOverlaps ? aimed : withGuidedRuns(aimed, guide)), frame };
 }

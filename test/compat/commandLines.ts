@@ -51,7 +51,7 @@ export function testLines(commit: string, { directory, type }: ReturnType<typeof
         ([path]) => !empty.some((list) => path.startsWith(`${list}[]`)),
       );
       expect(lossesIn(shapeOf(document), Object.fromEntries(kept))).toEqual([]);
-      for (const list of empty) expect(document).toHaveProperty(list, []);
+      for (const list of empty) expect(document).toHaveProperty(list.replace('[]', '[0]'), []);
       const anyDigest: unknown = expect.stringMatching(/^[\da-f]{16}$/);
       const now = { ...has, ...(hasOtherDigest && { digest: anyDigest }) };
       expect(document).toMatchObject(

@@ -35,6 +35,8 @@ const corrections: readonly (readonly [RegExp, Correction])[] = [
   [/^run members\.mjs --release 3\.4\.14/, { hasOtherDigest: true }],
   // It has always lost a write, but the property missed that, so its `breaks` lack "nothing answered is lost".
   [/^run written\.yaml/, { code: 1, of: '0fdc2829' }],
+  // An invariant now has the runs of its story's search, in which nothing is missed.
+  [/^fuzz named\.mjs --runs 2 /, { empty: ['checked[].missed'], hasOtherDigest: true }],
   // It saved no capsule, so it had no command that replays one.
   [/^run (?:throws\.mjs|lock\.mts) --fuzz/, { filled: { 'checked[].failures[].commands.replay': 'string' } }],
 ];

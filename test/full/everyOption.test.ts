@@ -183,6 +183,7 @@ const unseen: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     ['--no-built-in', '--detail', '--page'].map((name) => [`check homework ${name}`, 'no story is run']),
   ),
+  'fuzz --accept': 'these inputs meet no known bug: test/full/search/claims.test.ts has one',
   'view --open': 'it starts a browser',
   'shell --connect': 'it needs a server: test/apps/serve/shell/network.test.ts has one',
 };

@@ -28,6 +28,7 @@ import { searchCandidate } from './checkSearch.ts';
 import { storyCandidate } from './checkStory.ts';
 import { checkMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
+import { acceptedBugs } from '../../search/acceptOption.ts';
 
 type SelectionOptions = OptionsOf<typeof checkCommand>;
 
@@ -162,7 +163,13 @@ function candidateOf(
       return storyCandidate(
         { shown, folder },
         file.open,
-        { isRepeated: true, isSearched: search !== null, page, changes },
+        {
+          isRepeated: true,
+          isSearched: search !== null,
+          page,
+          changes,
+          accept: acceptedBugs(search?.accept),
+        },
         context,
       );
     case 'program':

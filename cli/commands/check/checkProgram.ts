@@ -1,8 +1,8 @@
 /** Checks a module. A client program runs twice with each of its seeds, an invariant once with its story; then both with random faults. */
-import { moment, tellWarning } from '../../../api/index.ts';
+import { applySettings, moment, tellWarning } from '../../../api/index.ts';
 import { type Account, together, verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Subject } from '../../../search/subject.ts';
-import { type Changes, wordsOf } from '../../files/changes.ts';
+import { type Changes, settingsOf, wordsOf } from '../../files/changes.ts';
 import { programStory, untilOf } from '../../live/programs/programStory.ts';
 import {
   type About,
@@ -11,7 +11,7 @@ import {
   judged,
   runRemark,
 } from '../../output/report/record.ts';
-import { judgedTexts } from '../../output/report/judgedRuns.ts';
+import { acceptedTexts, judgedTexts } from '../../output/report/judgedRuns.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { OwnCode } from '../../search/code/ownCode.ts';
 import { FailureFolder } from '../../search/failureFolder.ts';
@@ -26,6 +26,8 @@ import { checkMessage } from './texts.ts';
 import { type RunPlan, runSearch, type Searched } from '../../search/runSearch.ts';
 import { mergeCounts, NO_COUNTS } from '../../../search/tally.ts';
 import { formatWarnings } from '../../../scenarios/run/upgraded.ts';
+import type { Description } from '../../search/code/codeTask.ts';
+import { bugModeOf } from '../../../scenarios/story/resolve/bugMode.ts';
 
 interface CodeOptions {
   /** For random faults; null: none. */
@@ -56,11 +58,7 @@ export function codeCandidate(file: CheckedFile, options: CodeOptions, context: 
         const isNamed = shown === folder;
         if (found.kind === 'invariant') {
           const { seed: _seed, until: _until, ...own } = changes;
-          const done = await checkInvariant(
-            await code.subject(own, found),
-            { ...checking, changes: own },
-            changes.seed,
-          );
+          const done = await checkInvariant(found, { ...checking, changes: own }, changes.seed);
           const warnings = [...found.warnings, ...formatWarnings(found.story)].map((one) => ({
             sentence: tellWarning(one, context.language, shown),
           }));
@@ -107,7 +105,10 @@ async function checkProgram(seeds: readonly string[], checking: Checking): Promi
     const evidence = {
       account: together(...accounts),
       failures,
-      summary: context.text(recordMessage('record.program', { ...totals, ended: moment(totals.endedAtUs) })),
+      summary: [
+        context.text(recordMessage('record.program', { ...totals, ended: moment(totals.endedAtUs) })),
+        ...acceptedTexts(together(...accounts), context),
+      ].join(' · '),
       details: context.text(checkMessage('check.programOutput', { seeds, digests })),
       endedAtUs: totals.endedAtUs,
       command: again(seed),
@@ -138,7 +139,11 @@ async function checkProgram(seeds: readonly string[], checking: Checking): Promi
     return ended([], seed);
   }
   if (limits === null) return ended([]);
-  const subject = await code.subject(changes, { kind: 'program', seeds, hasParameter: true });
+  const subject = await code.subject(
+    changes,
+    { accept: limits.accept },
+    { kind: 'program', seeds, hasParameter: true },
+  );
   // `check PROGRAM --fuzz 1` keeps the exit code of earlier releases.
   const runs = { ...limits, first: limits.first + 1, isChosen: limits.runs === 1 };
   const done = await search(subject, runs, (_run, seed) => again(seed), checking);
@@ -152,35 +157,40 @@ async function checkProgram(seeds: readonly string[], checking: Checking): Promi
 
 /** @param ownSeed - Of `--seed` without a search: run 2 has its faults. */
 async function checkInvariant(
-  subject: Subject,
+  found: Extract<Description, { kind: 'invariant' }>,
   checking: Checking,
   ownSeed?: string,
 ): Promise<Judged | null> {
-  const { about, limits, changes, context } = checking;
+  const { about, code, limits, changes, context } = checking;
+  const { accept = [] } = limits ?? {};
+  const subject = await code.subject(changes, { accept }, found);
+  // A release can have several bugs, and one report should name them all.
+  const endsAtFailure = bugModeOf(applySettings(found.story, settingsOf(changes))) === 'fixed';
   const seed = limits?.seed ?? ownSeed ?? '1';
   const again = (run: number): readonly string[] => [
     'fuzz',
     about.shown,
     ...wordsOf({ ...changes, seed }),
+    ...(accept.length > 0 ? ['--accept', accept.join()] : []),
     '--only',
     String(run),
   ];
   const asWritten = await search(
-    subject,
+    ownSeed === undefined ? await code.subject(changes, { accept, faults: false }, found) : subject,
     { seed, first: 1, runs: ownSeed === undefined ? 1 : 2 },
     again,
     checking,
   );
   const done =
     limits !== null && asWritten?.reports.length === 0
-      ? await search(subject, { ...limits, first: limits.first + 2 }, again, checking)
+      ? await search(subject, { ...limits, endsAtFailure }, again, checking)
       : asWritten;
   if (asWritten === null || done === null) return null;
   const before = done === asWritten ? null : asWritten;
   const counts = mergeCounts(before?.summary ?? NO_COUNTS, done.summary);
   const steps = done.evidence.account.filter(({ kind }) => kind === 'step');
   const account = together(steps, before?.evidence.account ?? [], done.evidence.account);
-  const { digest, last } = done.summary;
+  const [{ digest }, last] = [done.summary, done.reports[0]?.group.first];
   const endedAtUs = last?.failure.atUs ?? 0;
   const cutShort = context.text({ id: 'invariant.cutShort', params: { runs: counts.cutShort } });
   const when = context.text({ id: 'text.aside', params: { text: moment(endedAtUs) } });
@@ -222,11 +232,11 @@ async function search(
   const onIdle = (sentence: string): void => context.io.stderr.write(`${file}: ${sentence}\n`);
   const around = {
     origin,
-    ...(plan.first > 1 && { onIdle }),
+    ...(plan.workers !== undefined && { onIdle }),
     isInterrupted,
     titles: new Map([[file, 'claim']]),
   };
   const failures = limits === null ? 'explained' : 'shrunk';
-  const done = await runSearch(subject, { ...plan, endsAtFailure: true, failures }, around, context);
+  const done = await runSearch(subject, { endsAtFailure: true, ...plan, failures }, around, context);
   return done.summary.isInterrupted && done.reports.length === 0 ? null : done;
 }

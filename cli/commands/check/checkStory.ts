@@ -34,13 +34,15 @@ interface StoryOptions {
   /** Address of the page for links; null: none. */
   readonly page: string | null;
   readonly changes: Changes;
+  /** If it fails, the run with these bugs fixed counts. */
+  readonly accept?: readonly string[];
 }
 
 /** @param find - Throws an input error if the file is wrong. */
 export function storyCandidate(
   file: Pick<About, 'shown' | 'folder'>,
   find: () => Input,
-  { isRepeated, isOnlyCounted = false, isSearched = false, page, changes }: StoryOptions,
+  { isRepeated, isOnlyCounted = false, isSearched = false, page, changes, accept = [] }: StoryOptions,
   context: Context,
 ): Candidate {
   const about = { ...file, subject: 'story', changes: wordsOf(changes) } as const;
@@ -53,6 +55,11 @@ export function storyCandidate(
       const again = isRepeated && played !== null ? await runOnce(open, isInterrupted, false) : played;
       if (played === null || again === null) return null;
       const { prepared, result } = played;
+      if (result.verdict === 'failed' && accept.length > 0) {
+        const set = [...(changes.set ?? []), `fixes=${accept.join()}`];
+        const options = { isRepeated, isSearched, page, changes: { ...changes, set } };
+        return await storyCandidate(file, find, options, context).run(isInterrupted);
+      }
       const digests = [result.digest, again.result.digest];
       const differs: readonly Remark[] =
         again.result.digest === result.digest

@@ -1,5 +1,6 @@
 import { type Declaration, flag, repeated, valued } from '../../arguments/declaration.ts';
 import {
+  accept,
   ensembleOptions,
   page,
   programLimit,
@@ -40,6 +41,7 @@ export const checkCommand = {
       'also search with random faults: one search for each story, one for each program, and one with generated stories. Each search does N runs, or all searches together take TIME',
       { read: budgetOf },
     ),
+    accept: { ...accept, needs: 'fuzz' },
     shard: valued('I/N', '2/4', 'check only part I of N, so that N machines share the work', {
       read: shardOf,
     }),

@@ -33,7 +33,7 @@ import { headingLines, summaryLines } from '../../search/fuzzOutput.ts';
 import { splitBrainLines } from '../../search/overlap/splitBrainLines.ts';
 import type { About, Note } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
-import { failureLines, type Layout, layoutOf, missedLines } from '../../output/report/text.ts';
+import { acceptLines, failureLines, type Layout, layoutOf, missedLines } from '../../output/report/text.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { searchRecord } from '../../search/searchRecord.ts';
 import { table } from '../../terminal/table.ts';
@@ -182,6 +182,8 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     print([
       ...rest.flatMap((one) => failureLines(checked, one, layout, context)),
       ...missedLines(checked, layout, context),
+      // Whoever looks for a bug or a harm wants to see it.
+      ...((setting.bug ?? setting.find) === null ? acceptLines(checked, layout, context) : []),
     ]);
   print(harmsAgainLines(done.evidence.failures, layout, context));
   if (results?.hasFailed === false) {

@@ -1,5 +1,5 @@
 import { type Declaration, flag, valued } from '../../arguments/declaration.ts';
-import { reportOptions, serverWords, storyOptions } from '../../arguments/sharedOptions.ts';
+import { accept, reportOptions, serverWords, storyOptions } from '../../arguments/sharedOptions.ts';
 import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { formsIn } from '../../../scenarios/story/intervention/frontEnds.ts';
 import { integer } from '../../arguments/values.ts';
@@ -59,6 +59,7 @@ export const runCommand = {
       read: integer(1, 1_000_000),
       excludes: ['history'],
     }),
+    accept: { ...accept, inputs: ['program'], needs: 'fuzz' },
     ...reportOptions,
   },
   examples: {

@@ -37,6 +37,9 @@ import { requireTaken, valuesOf, wordsFor } from '../../arguments/values.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
 import { warnOfFormat } from '../../files/oldFormat.ts';
 import { withAllEnds } from '../../../scenarios/run/upgraded.ts';
+import { acceptedBugs } from '../../search/acceptOption.ts';
+import { accepting } from '../../../search/subjects/accepting.ts';
+import { acceptedTexts } from '../../output/report/judgedRuns.ts';
 
 type ProgramOptions = OptionsOf<typeof runCommand>;
 
@@ -200,7 +203,8 @@ async function search(
     if (request.purpose === 'exhibit') shortest = { result, printed };
     return result;
   };
-  const subject = ownProgramSubject(play, { ...options, seed: undefined }, within);
+  const accept = acceptedBugs(options.accept);
+  const subject = accepting(ownProgramSubject(play, { ...options, seed: undefined }, within), accept);
   const plan = { seed: options.seed ?? '1', first: 1, runs, endsAtFailure: true };
   const origin: Origin = {
     words: [stemOf(shown), plan.seed],
@@ -224,6 +228,7 @@ async function search(
     if (summary.isInterrupted) return stopped(setting, { runs: summary.runs }, context);
     if (verdictOf(account) === 'failed') io.stdout.write(`${evidence.summary}\n`);
     else print({ id: 'program.survived', params: summary });
+    for (const text of acceptedTexts(account, context)) io.stdout.write(`${text}\n`);
     if (within !== undefined && hasExpectations(within) && runs > 1)
       print({ id: 'program.partlyJudged', params: {} });
     if (options.record !== undefined) print({ id: 'program.notRecorded', params: { path: options.record } });

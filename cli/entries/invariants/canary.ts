@@ -59,7 +59,7 @@ export function preferring(subject: Subject, properties: readonly string[]): Sub
       const first = outcome.failure?.property ?? EXPECTED;
       if (first === EXPECTED || properties.includes(first)) return outcome;
       for (const property of properties) {
-        const later = (await subject.exhibit(drawn, property))?.failure;
+        const later = (await subject.exhibit(outcome.failed ?? drawn, property))?.failure;
         if (later?.property === property) return { ...outcome, failure: later };
       }
       return outcome;
@@ -157,14 +157,14 @@ export class Canary {
       },
       play: async (drawn) => {
         const outcome = await searched.play(drawn);
-        const { failure } = outcome;
+        const { failure, failed = drawn } = outcome;
         if (failure === null || claim.kindOf(failure) === 'mistake') return outcome;
-        this.isFound = await isExpected(failure, drawn);
+        this.isFound = await isExpected(failure, failed);
         if (this.isFound || [STUCK, LOOP].includes(failure.property)) return outcome;
         this.other ??= {
           index: runs.get(drawn) ?? 1,
           failure,
-          isEarly: properties.includes(failure.property) && isBeforeService(drawn.story, failure),
+          isEarly: properties.includes(failure.property) && isBeforeService(failed.story, failure),
         };
         return { ...outcome, failure: null };
       },

@@ -14,6 +14,8 @@ import { fastCheck } from './arbitraries.ts';
 import { builtInMeant, claimOfInvariant, isExpectedOf } from './canary.ts';
 import { type DrawnOptions, RUNS, type Stories } from './options.ts';
 import type { TestReport } from './report.ts';
+import { acceptedBugs } from '../../search/acceptOption.ts';
+import { acceptedEntry, withFixed } from '../../../search/subjects/accepting.ts';
 
 /** fast-check takes only a number as its seed. */
 const numberOf = (seed: string): number =>
@@ -40,6 +42,7 @@ export function searchDrawn(
   const { assert, property } = fastCheck();
   const check: (...given: Parameters<typeof assert<[unknown]>>) => unknown =
     (fastCheck() as Partial<typeof fc>).check ?? assert;
+  const accept = acceptedBugs(options.accept, 'accept');
   const drawn = new DrawnStories();
   let failed: JudgedAlone | null = null;
   let hasWarned = false;
@@ -49,7 +52,13 @@ export function searchDrawn(
     for (const one of warnings) report.note(tellWarning(one, report.context.language));
     hasWarned ||= warnings.length > 0;
     const names = properties.map((one) => one.name);
-    const judged = judgeAlone(story, properties);
+    const first = judgeAlone(story, properties);
+    const again =
+      first.failure && accept.length > 0 ? judgeAlone(withFixed(story, accept), properties) : null;
+    const judged =
+      again?.failure === null
+        ? { ...again, account: [...again.account, acceptedEntry(accept)] }
+        : (again ?? first);
     if (failed === null && judged.failure === null) drawn.add(judged, 'counts');
     if (judged.failure === null)
       return failed === null && judged.isRefused && violated === false ? judged : null;

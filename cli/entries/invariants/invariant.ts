@@ -202,7 +202,7 @@ class Test {
     const { path, runs, report } = this.setting;
     const { group, drawn, story, stopped, examined, record } = found;
     const { index: run, failure } = group.first;
-    const where = [drawn.story.seed ?? '1', { run, runs }] as const;
+    const where = [drawn.branchOf ?? drawn.story.seed ?? '1', { run, runs }] as const;
     if (examined === null)
       throw new InputError({
         id: 'invariant.notAgain',

@@ -34,7 +34,7 @@ export interface HoldsOptions<Memory = Record<string, unknown>> extends ReportOp
   readonly name?: string;
 }
 
-interface SearchOptions extends ReportOptions {
+interface SearchOptions extends ReportOptions, Pick<Invariant, 'accept'> {
   /** How many runs, each with other delays and faults; 100 by default. */
   readonly runs?: number;
   /** `1` by default. */
@@ -94,6 +94,7 @@ export const reportRules: OptionRules<ReportOptions> = { folder: isText, page: i
 
 export const searchRules: OptionRules<SearchOptions> = {
   runs: isInteger(1),
+  accept: invariantRules.accept,
   seed: [isText[0], (value) => isText[1](value) || Number.isFinite(value)],
   violated: [
     "true | false | 'text' | /pattern/",

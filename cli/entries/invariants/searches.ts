@@ -1,7 +1,7 @@
 /** The subject of the search of a test: an invariant over a story, or a program. */
 import type { Scenario } from '../../../api/index.ts';
 import { type Drawn, numberIn, type Subject } from '../../../search/subject.ts';
-import { invariantSubject } from '../../../search/subjects/invariants.ts';
+import { InvariantSubject } from '../../../search/subjects/invariants.ts';
 import { placesInFile } from '../../live/programs/places.ts';
 import { playOwn } from '../../live/programs/playOwn.ts';
 import type { ProgramResult } from '../../live/programs/programResult.ts';
@@ -12,11 +12,13 @@ import { addedTo, storiesOf, storyOf } from '../../search/code/invariant.ts';
 import { ownProgramSubject, type PlayOwn } from '../../search/code/ownCode.ts';
 import type { Context } from '../../terminal/context.ts';
 import { type TestTarget, claimOfInvariant, claimOfProgram } from './canary.ts';
-import type { ProgramInvariant, ClaimInvariant } from './options.ts';
+import { type ClaimInvariant, type ProgramInvariant, RUNS } from './options.ts';
 import { noteTurn } from './watchdog.ts';
 import { formatWarnings } from '../../../scenarios/run/upgraded.ts';
 import type { ScenarioWarning } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { overCases } from '../../search/cases.ts';
+import { acceptedBugs } from '../../search/acceptOption.ts';
+import { accepting } from '../../../search/subjects/accepting.ts';
 
 /** What the search is doing, for the report of an endless loop. */
 export interface Running {
@@ -67,14 +69,17 @@ export const watching =
 
 function ofStory(invariant: ClaimInvariant, { name, running }: Setting, { io }: Context): Search {
   const { story, cases, warnings } = storiesOf(invariant.story, { directory: io.directory });
-  const { properties } = stated(name, invariant, story, watching(running));
-  const subject = overCases({ story, cases }, (one) =>
-    invariantSubject(one, stated(name, invariant, one, watching(running)).properties, addedTo(invariant)),
-  );
+  const claimsIn = (one: typeof story) => stated(name, invariant, one, watching(running)).properties;
+  const { runs = RUNS } = invariant;
+  const added = { ...addedTo(invariant), ...(runs === 1 && { faults: false }) };
+  const subject = overCases({ story, cases }, (one) => new InvariantSubject(one, claimsIn(one), added));
+  // A command counts its runs from 0, and a test from 1. Both do the same runs.
+  const draw = (seed: string) =>
+    subject.draw(runs > 1 && numberIn(seed) === runs ? seed.replace(/\d+$/, '0') : seed);
   return {
-    subject,
+    subject: { ...subject, draw },
     claim: claimOfInvariant(
-      properties.map((one) => one.name),
+      claimsIn(story).map((one) => one.name),
       invariant,
     ),
     story,
@@ -83,7 +88,7 @@ function ofStory(invariant: ClaimInvariant, { name, running }: Setting, { io }: 
 }
 
 function ofProgram(
-  { program: main, story, faults = true, until }: ProgramInvariant,
+  { program: main, story, faults = true, until, accept }: ProgramInvariant,
   { path, seed, running }: Setting,
   { io }: Context,
 ): Search {
@@ -96,7 +101,7 @@ function ofProgram(
   const own = { onTurn, shown: path, placeIn: placesInFile(path), load: () => Promise.resolve(loaded) };
   let last: ProgramResult | null = null;
   const play: PlayOwn = async (request) => (last = await playOwn(own, request));
-  const subject = ownProgramSubject(play, {}, within);
+  const subject = accepting(ownProgramSubject(play, {}, within), acceptedBugs(accept, 'accept'));
   // The first run has no added faults. Nor has any other seed without a slash.
   const plain = (run: number): Drawn => ({
     story: programStory({ seed: run === 1 ? seed : `${seed}-${run}`.replaceAll('/', '-') }, within),

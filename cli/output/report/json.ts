@@ -1,5 +1,5 @@
 /** The record as JSON: the fields that the documents of all commands that check have in common. */
-import { judgedRunsOf } from './judgedRuns.ts';
+import { acceptedIn, judgedRunsOf } from './judgedRuns.ts';
 import { type Language, moment, remarkText, say, tell } from '../../../api/index.ts';
 import { IDLE_STEP, verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -47,6 +47,7 @@ function checkedEntry(checked: Checked, context: Context) {
         : [],
     ),
     judged: checked.kind === 'judged' ? judgedRunsOf(checked.account) : [],
+    acceptedBugs: acceptedIn(account),
     warnings: warnings.map((one) => noteEntry(checked, one)),
   };
 }

@@ -3,6 +3,7 @@ import { say } from '../../../api/index.ts';
 import { type Account, type Entry, isOwnClaim } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
 import { recordMessage } from './texts.ts';
+import { ACCEPTED } from '../../../search/subject.ts';
 
 /** One run counts for each of its entries. */
 const runsOf = ({ outcome, runs, isAsWritten }: Entry): number =>
@@ -18,6 +19,17 @@ export const judgedRunsOf = (account: Account) =>
     };
     return { kind, name, runs: runsOf(entry), wait: ms ?? null };
   });
+
+/** The failures that were accepted, by the bugs whose fixes prevent them. */
+export const acceptedIn = (account: Account) =>
+  account
+    .filter(({ kind, name }) => kind === 'run' && name.startsWith(ACCEPTED))
+    .map(({ name, runs = 0 }) => ({ bugs: name.slice(ACCEPTED.length).split(','), runs: Math.max(1, runs) }));
+
+export function acceptedTexts(account: Account, context: Context): readonly string[] {
+  const all = acceptedIn(account);
+  return all.length === 0 ? [] : [context.text(recordMessage('record.accepted', { all }))];
+}
 
 /** Expectations with the same count share a line. @param unnamed - The name of the test or the module, which is not said again. */
 export function judgedTexts(account: Account, context: Context, unnamed = ''): readonly string[] {
@@ -41,5 +53,7 @@ export function judgedTexts(account: Account, context: Context, unnamed = ''): r
         : [];
       return recordMessage('record.expectationRuns', { count: same.length, texts, runs });
     }),
-  ].map((message) => context.text(message));
+  ]
+    .map((message) => context.text(message))
+    .concat(acceptedTexts(account, context));
 }

@@ -126,6 +126,15 @@ export interface FailureRecord extends NamedNote {
   /** What the servers held at the violation, a line for each. */
   readonly values?: readonly string[];
   readonly knownBug?: KnownBug | null;
+  /** In a search: the known bugs behind it, and those that were accepted already. */
+  readonly toAccept?: {
+    readonly bugs: readonly string[];
+    readonly before: readonly string[];
+    /** Behind all failing runs that were looked at. */
+    readonly all?: readonly string[];
+  };
+  /** It is a known bug among several failures. A terminal leaves its details to its capsule. */
+  readonly isBrief?: boolean;
   /** Path of the capsule or the recording. */
   readonly saved?: string | null;
   /** Path of the file with what a command printed. */

@@ -21,6 +21,9 @@ import { recordMessage } from './texts.ts';
 import { badIn, list } from '../../../api/index.ts';
 import { LOCAL_PAGE } from '../../files/link.ts';
 import { moment } from '../../../scenarios/text/format.ts';
+import { hasBug, releasesFixing } from '../../../model/bugs/affected.ts';
+import { DEFAULT_RELEASE } from '../../../model/release.ts';
+import { shortBugText } from '../../../scenarios/text/bugs.ts';
 
 export interface Layout {
   readonly columns: number;
@@ -72,6 +75,36 @@ export function recordLines(
     ),
     ...paragraph(headlineLines(alsoTexts(others, context), layout)),
     ...missedLines(checked, layout, context),
+    ...acceptLines(checked, layout, context),
+  ];
+}
+
+/** @returns What accepts the known bugs among the failures, and the release that has their fixes. */
+export function acceptLines(
+  { subject, failures }: Judged,
+  { columns, paint }: Layout,
+  context: Context,
+): readonly string[] {
+  const shown = failures.flatMap(({ toAccept }) => toAccept?.bugs ?? []);
+  const bugs = failures.find(({ toAccept }) => toAccept?.all)?.toAccept?.all ?? shown;
+  if (bugs.length === 0) return [];
+  const all = [...new Set([...failures.flatMap(({ toAccept }) => toAccept?.before ?? []), ...bugs])];
+  const release = bugs.some((bug) => hasBug(bug, DEFAULT_RELEASE) === true)
+    ? null
+    : (releasesFixing(bugs).at(-1) ?? DEFAULT_RELEASE);
+  const line =
+    subject === 'invariant'
+      ? ([context.text(recordMessage('record.inInvariant')), `accept: ['${all.join("', '")}'],`] as const)
+      : ([context.text(recordMessage('record.inCommand')), `--accept ${all.join()}`] as const);
+  return [
+    '',
+    ...bugs
+      .filter((bug) => !shown.includes(bug))
+      .map((bug) =>
+        context.text(recordMessage('record.otherRun', { bug: shortBugText(bug, context.language) })),
+      ),
+    ...wrap(context.text(recordMessage('record.toAccept', { release })), columns),
+    ...commandLines([line], paint),
   ];
 }
 
@@ -114,7 +147,11 @@ export function belowHeadlines(
   context: Context,
 ): readonly string[] {
   const { columns, paint } = layout;
-  const { condition = null } = failure;
+  const { condition = null, toAccept, commands } = failure;
+  if (failure.isBrief === true && layout.isDetailed !== true && commands?.replay)
+    return [...(toAccept?.bugs ?? []).map((bug) => shortBugText(bug, context.language)), commands.replay].map(
+      (line) => `  ${oneLine(line)}`,
+    );
   const place = placeOf(about, failure);
   const rows: readonly Block[] = [
     [context.text(recordMessage('record.place')), place === null ? [] : [oneLine(place)]],

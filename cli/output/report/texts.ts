@@ -42,6 +42,13 @@ export const english = {
     `${p.name === null ? '' : `"${p.name}" `}${p.isReached ? 'reached' : 'checked'} in ${runs(p.runs)}`,
   'record.wait': (p: Wait & { text: string }) =>
     `${p.text}: longest wait ${moment(p.us)}, ${p.excusedUs === 0 ? 'none of it excused' : `${moment(p.excusedUs)} of it excused; at most ${moment(p.countedUs)} of any wait counted`}`,
+  'record.accepted': (p: { all: readonly { bugs: readonly string[]; runs: number }[] }) =>
+    `accepted: ${p.all.map((one) => `${one.bugs.includes('all') ? 'known bugs' : one.bugs.join(' + ')} in ${runs(one.runs)}`).join(', ')}`,
+  'record.toAccept': (p: { release: string | null }) =>
+    `${p.release === null ? 'No release has all the fixes' : `Fixed in ZooKeeper ${p.release}`}. To accept these failures, add the following. Other runs may meet other bugs; "all" accepts each known bug.`,
+  'record.otherRun': (p: { bug: string }) => `Behind another failure: ${p.bug}`,
+  'record.inCommand': () => 'to the command',
+  'record.inInvariant': () => 'to the invariant',
   'record.expectationRuns': (p: { count: number; texts: readonly string[]; runs: number }) =>
     `${p.texts.length === 0 ? count(p.count, 'expectation') : p.texts.map((text) => `"${text}"`).join(', ')} checked in ${runs(p.runs)} without added faults`,
   'record.notRecovered': (p: { runs: number }) => `${runs(p.runs)} did not recover`,

@@ -20,14 +20,21 @@ export type Description =
   /** `holds`: what is meant to be checked, in a form that cannot be. */
   | { readonly kind: 'other'; readonly holds?: 'story' | 'list' };
 
+export interface InvariantRun {
+  readonly changes: Changes;
+  readonly added: Added;
+  readonly drawn: Drawn;
+}
+
 export type CodeTask =
   | { readonly type: 'describe' }
   | { readonly type: 'program'; readonly request: PlayRequest; readonly prints: boolean }
-  | ({ readonly type: 'invariant'; readonly changes: Changes; readonly drawn: Drawn } & (
-      | { readonly does: 'play' }
-      | { readonly does: 'exhibit'; readonly property: string }
-      | ({ readonly does: 'shrink' } & Omit<ShrinkTask, 'options' | 'drawn'>)
-    ));
+  | ({ readonly type: 'invariant' } & InvariantRun &
+      (
+        | { readonly does: 'play' }
+        | { readonly does: 'exhibit'; readonly property: string }
+        | ({ readonly does: 'shrink' } & Omit<ShrinkTask, 'options' | 'drawn'>)
+      ));
 
 /** What a program prints, and what happens to its clients. */
 export type Printed =

@@ -7,8 +7,8 @@ import type { Main } from '../../../clients/program/programRun.ts';
 import { applySettings, type Language, ScenarioError, tellError } from '../../../api/index.ts';
 import { checkOptions } from '../../../scenarios/run/options.ts';
 import type { Subject } from '../../../search/subject.ts';
-import { invariantSubject } from '../../../search/subjects/invariants.ts';
-import { type Changes, settingsOf } from '../../files/changes.ts';
+import { InvariantSubject } from '../../../search/subjects/invariants.ts';
+import { settingsOf } from '../../files/changes.ts';
 import type { Place } from '../../files/files.ts';
 import type { Bundle } from '../../live/programs/bundle.ts';
 import { BUNDLE_NAME, placedIn, placesInBundle } from '../../live/programs/places.ts';
@@ -20,7 +20,14 @@ import { InputError } from '../../terminal/errors.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { faultOf, shrinkFailure } from '../fuzzChunk.ts';
 import { importMetaOf } from '../../live/programs/importMeta.ts';
-import { type CodeTask, type Description, type Printed, PULSE, type ThreadMessage } from './codeTask.ts';
+import {
+  type CodeTask,
+  type Description,
+  type InvariantRun,
+  type Printed,
+  PULSE,
+  type ThreadMessage,
+} from './codeTask.ts';
 import type { Calling } from '../../../scenarios/run/claims/calls.ts';
 import { requiredClaims, stated } from '../../../scenarios/run/claims/stated.ts';
 import { type Exports, invariantIn, otherExport } from './exported.ts';
@@ -167,9 +174,9 @@ const supervised: Calling = (code) => {
   }
 };
 
-let invariant: Subject | undefined;
+const invariants = new Map<string, Subject>();
 
-async function newInvariant(changes: Changes): Promise<Subject> {
+async function newInvariant({ changes, added }: InvariantRun): Promise<Subject> {
   const exports = await loadedExports();
   const about = described(exports);
   const claim = invariantIn(exports, path);
@@ -177,7 +184,7 @@ async function newInvariant(changes: Changes): Promise<Subject> {
     throw new InputError({ id: 'wrong.otherCode', params: { path } });
   return overCases(about, (own) => {
     const story = applySettings(own, settingsOf(changes));
-    return invariantSubject(story, stated(path, claim, story, supervised).properties, about.added);
+    return new InvariantSubject(story, stated(path, claim, story, supervised).properties, added);
   });
 }
 
@@ -193,7 +200,9 @@ async function answer(task: CodeTask): Promise<unknown> {
   if (task.type === 'describe') return described(await loadedExports());
   if (task.type === 'program')
     return await playOwn(program, task.request, (atUs, news) => print({ type: 'news', atUs, news }));
-  invariant ??= await newInvariant(task.changes);
+  const key = JSON.stringify([task.changes, task.added]);
+  const invariant = invariants.get(key) ?? (await newInvariant(task));
+  invariants.set(key, invariant);
   if (task.does === 'play') return await invariant.play(task.drawn);
   if (task.does === 'shrink') return await shrinkFailure(task, invariant);
   const exhibit = await invariant.exhibit(task.drawn, task.property);

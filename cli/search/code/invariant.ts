@@ -15,6 +15,7 @@ import { InputError } from '../../terminal/errors.ts';
 import type { Case } from '../cases.ts';
 import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import type { Keyed } from '../../../scenarios/story/shape/typed.ts';
+import { acceptedBugs } from '../acceptOption.ts';
 
 /** Claims about the servers, whatever goes wrong. */
 export interface Invariant<Memory = Record<string, unknown>> extends Claims<Memory> {
@@ -27,6 +28,8 @@ export interface Invariant<Memory = Record<string, unknown>> extends Claims<Memo
         ({ sites: unknown } | { forEach: unknown } | { ensemble: Keyed & { zooCfgFile: unknown } }));
   /** Adds random faults to those of the story; true by default. A list of verbs, such as `['restart']`, adds only those. */
   readonly faults?: boolean | readonly string[];
+  /** A failure does not count if it goes away with these bugs fixed, such as `['ZOOKEEPER-4394']`. */
+  readonly accept?: readonly string[];
 }
 
 const [, areVerbs] = isListOf(isOneOf(addedVerbs), 1);
@@ -42,10 +45,13 @@ export const invariantRules: OptionRules<Invariant> = {
     (value) => typeof value === 'boolean' || areVerbs(value),
     addedVerbs,
   ],
+  accept: ["['ZOOKEEPER-4394', …]", isListOf(isText, 0)[1]],
 };
 
-export const addedTo = (invariant: Pick<Invariant<unknown>, 'claim' | 'claims' | 'faults'>): Added => ({
-  faults: invariant.faults ?? true,
+export const addedTo = (invariant: Omit<Invariant<unknown>, 'always'>): Added => ({
+  faults: invariant.faults !== false,
+  verbs: typeof invariant.faults === 'object' ? invariant.faults : undefined,
+  accept: acceptedBugs(invariant.accept, 'accept'),
   awaitsRecovery: isAboutEnd(invariant),
 });
 

@@ -5,16 +5,9 @@ import { splitStory } from '../../../clients/program/clientPauses.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { seedOfAllKinds } from '../../../search/programs/drawFaults.ts';
 import { programSubject } from '../../../search/programs/programSubject.ts';
-import {
-  type Drawn,
-  type Exhibit,
-  numberIn,
-  type Outcome,
-  STUCK,
-  type Subject,
-} from '../../../search/subject.ts';
+import { type Exhibit, numberIn, type Outcome, STUCK, type Subject } from '../../../search/subject.ts';
 import { idleSteps } from '../../../search/subjects/idleSteps.ts';
-import { invariantSubject } from '../../../search/subjects/invariants.ts';
+import { type Added, InvariantSubject } from '../../../search/subjects/invariants.ts';
 import { type Changes, settingsOf } from '../../files/changes.ts';
 import { type Place, useFile } from '../../files/files.ts';
 import { type Bundle, bundleOf, type Program } from '../../live/programs/bundle.ts';
@@ -22,11 +15,12 @@ import { type PlayRequest, withPlace } from '../../live/programs/playOwn.ts';
 import { endEntry, isBusy, type ProgramResult } from '../../live/programs/programResult.ts';
 import { programStory, untilOf } from '../../live/programs/programStory.ts';
 import { InputError } from '../../terminal/errors.ts';
-import type { Description, Printed } from './codeTask.ts';
+import type { Description, InvariantRun, Printed } from './codeTask.ts';
 import { Stuck, Supervisor } from './supervisor.ts';
 import type { ShrinkOptions } from '../../../search/shrink/shrink.ts';
 import { shrinkInThread } from '../shrinking.ts';
 import { overCases } from '../cases.ts';
+import { accepting } from '../../../search/subjects/accepting.ts';
 
 export type PlayOwn = (request: PlayRequest) => Promise<ProgramResult>;
 
@@ -137,21 +131,25 @@ export class OwnCode {
   };
 
   /** @throws InputError if the module exports neither a program nor an invariant. */
-  async subject(changes: Changes, about?: Description): Promise<Subject> {
+  async subject(changes: Changes, asked: Partial<Added> = {}, about?: Description): Promise<Subject> {
     const found = about ?? (await this.describe());
-    if (found.kind === 'program') return ownProgramSubject(this.play, changes);
+    if (found.kind === 'program') return accepting(ownProgramSubject(this.play, changes), asked.accept);
     if (found.kind === 'other')
       throw new InputError({ id: 'wrong.programExport', params: { path: this.bundle.shown } });
-    const drawing = overCases(found, (story) =>
-      invariantSubject(applySettings(story, settingsOf(changes)), [], found.added),
+    const accept = [...new Set([...(found.added.accept ?? []), ...(asked.accept ?? [])])];
+    const added = { ...found.added, ...asked, accept };
+    if (added.find !== undefined && !added.faults)
+      throw new InputError({ id: 'wrong.together', params: { one: '--find', other: 'faults: false' } });
+    const drawing = overCases(
+      found,
+      (story) => new InvariantSubject(applySettings(story, settingsOf(changes)), [], added),
     );
     return {
-      idleSteps: drawing.idleSteps,
-      draw: (seed) => drawing.draw(seed),
-      play: (drawn) => this.playInvariant(drawn, changes),
+      ...drawing,
+      play: (drawn) => this.playInvariant({ drawn, changes, added }),
       shrink: (drawn, property, options) =>
-        property === STUCK ? null : this.shrinkInvariant({ drawn, changes, property }, options),
-      exhibit: (drawn, property) => this.exhibitInvariant(drawn, changes, property),
+        property === STUCK ? null : this.shrinkInvariant({ drawn, changes, added, property }, options),
+      exhibit: (drawn, property) => this.exhibitInvariant({ drawn, changes, added }, property),
     };
   }
 
@@ -171,8 +169,8 @@ export class OwnCode {
     }
   }
 
-  private async playInvariant(drawn: Drawn, changes: Changes): Promise<Outcome> {
-    const task = { type: 'invariant', does: 'play', drawn, changes } as const;
+  private async playInvariant({ drawn, ...rest }: InvariantRun): Promise<Outcome> {
+    const task = { type: 'invariant', does: 'play', drawn, ...rest } as const;
     const outcome = await this.unlessStuck(drawn.story, () => this.supervisor.ask<Outcome>(task));
     if (!(outcome instanceof Stuck)) return outcome;
     const nothing = { events: 0, digest: '', requests: 0, faults: 0, verdicts: [], convergence: null };
@@ -181,7 +179,7 @@ export class OwnCode {
   }
 
   private async shrinkInvariant(
-    failing: { readonly drawn: Drawn; readonly changes: Changes; readonly property: string },
+    failing: InvariantRun & { readonly property: string },
     options: ShrinkOptions,
   ): Promise<Shrunk | null> {
     try {
@@ -195,8 +193,11 @@ export class OwnCode {
     }
   }
 
-  private async exhibitInvariant(drawn: Drawn, changes: Changes, property: string): Promise<Exhibit | null> {
-    const task = { type: 'invariant', does: 'exhibit', drawn, changes, property } as const;
+  private async exhibitInvariant(
+    { drawn, ...rest }: InvariantRun,
+    property: string,
+  ): Promise<Exhibit | null> {
+    const task = { type: 'invariant', does: 'exhibit', drawn, ...rest, property } as const;
     const found = await this.unlessStuck(drawn.story, () => this.supervisor.ask<Exhibit | null>(task));
     return found instanceof Stuck ? { story: drawn.story, failure: failureOf(found) } : found;
   }

@@ -35,6 +35,8 @@ export const fuzzInEnglish = {
   'wrong.together': (p: { one: string; other: string }) => `${p.one} and ${p.other} cannot be combined`,
   'wrong.bug': (p: { word: string; suggestion: string | null }) =>
     `--bug: unknown bug "${p.word}"${meant(p.suggestion, ' (expected the name of a bug or a JIRA id; "zablab fuzz --help" lists them)')}`,
+  'wrong.accept': (p: { option: string; word: string; suggestion: string | null }) =>
+    `${p.option}: unknown bug "${p.word}"${meant(p.suggestion, ' (expected "all", or names as a report prints them, such as ZOOKEEPER-4394)')}`,
   'wrong.campaignSeed': (p: { found: number; max: number }) =>
     `--seed: expected 1 to ${p.max} characters, found ${p.found}`,
   'wrong.fuzzRecording': (p: { path: string }) =>

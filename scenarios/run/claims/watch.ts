@@ -46,7 +46,7 @@ export class Watch {
   /** A search keeps no record of outages, so each claim does. */
   private outages = outagesProperty.init();
   private readonly who: Who;
-  private readonly looks: Looks;
+  readonly looks: Looks;
 
   constructor(who: Who, looks: Looks) {
     this.who = who;

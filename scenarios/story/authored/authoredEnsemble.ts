@@ -43,6 +43,8 @@ interface AuthoredSurroundings {
   readonly bugs?: BugMode;
   /** Single historical bugs and deliberate mistakes, switched on. */
   readonly variants?: readonly string[];
+  /** The bugs that it runs without; `all` stands for each known bug of its releases. */
+  readonly fixes?: readonly string[];
   /** Servers that are not members at first. Each starts with a `zoo.cfg` that lists the members and itself, until a `reconfig` adds it. */
   readonly spare?: readonly number[];
   /** This server has the best vote in the first election, unless another has a newer transaction. */

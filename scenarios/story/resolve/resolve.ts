@@ -14,6 +14,7 @@ import { type Cast, memberOf, requireServer } from './servers.ts';
 import { resolveZooCfg, zooCfgReader } from './zooCfgEnsemble.ts';
 import { withVerbsNoted } from './verbsOfFaults.ts';
 import type { EnsembleConfig } from '../../../model/index.ts';
+import { withFixesNamed } from './fixes.ts';
 
 /**
  * @param fallbackName - What a story that has no name is called.
@@ -34,7 +35,8 @@ export function resolveScenario(given: PlainStory, fallbackName = 'unnamed'): Re
     readRecorded: resolveRecorded,
     readZooCfg: zooCfgReader(ensemble, known.config, warnings),
   });
-  return withVerbsNoted(resolved);
+  const { fixes } = ensemble;
+  return withVerbsNoted(fixes ? { ...resolved, run: withFixesNamed(resolved.run, fixes) } : resolved);
 }
 
 /** All have promised one more epoch, and only this server has begun it. Real servers can be left so, and it adds no data. */

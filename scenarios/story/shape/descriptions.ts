@@ -109,6 +109,7 @@ export const descriptions: Readonly<Record<string, string>> = {
   'ensemble.zooCfgFile': 'Instead of servers and settings: the path of zoo.cfg, relative to the story.',
   'ensemble.zooCfg': 'Instead of servers and settings: the text of zoo.cfg, or of each server’s own.',
   'ensemble.myid': 'The text of each server’s myid file; by default each server has its own id there.',
+  'ensemble.fixes': 'The bugs to run without, by name, or all: each known bug of the release.',
   'ensemble.variants': 'The bugs to inject, by name: real bugs of ZooKeeper, or invented ones.',
   network: 'How long messages take.',
   'network.latency': 'The latency of every link; by default 500us..1500us.',

@@ -2,6 +2,7 @@
 import { releases, variantNames } from '../../../model/index.ts';
 import { bugs, byServer, either, integer, listOf, record, text, time, word, zxid } from './shape.ts';
 import { CLIENTS_MAX, SERVER_ID_MAX, ZOO_CFG_MAX } from '../words/vocabulary.ts';
+import { fixNames } from '../../../model/bugs/fixes.ts';
 
 const serverId = integer(0, SERVER_ID_MAX);
 const epoch = integer(0, 2_097_151);
@@ -74,6 +75,7 @@ export const ensembleShape = record(
     release,
     bugs,
     variants: listOf(word('variant', variantNames), 0, 100),
+    fixes: listOf(word('variant', fixNames()), 0, 500),
     zooCfg: either(zooCfg, listOf(zooCfg, 1, SERVER_ID_MAX)),
     myid: listOf(text(1_000, 0), 1, SERVER_ID_MAX),
     listening: time,

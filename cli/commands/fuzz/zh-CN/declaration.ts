@@ -39,7 +39,7 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
     under: '配合 --exec：只在针对该 znode 或其下节点的请求处注入故障，可重复给出',
     client: '配合 --exec：只对第 N 个连接的客户端注入故障，可重复给出',
     tolerate: '配合 --exec：传到调用方的连接错误不算失败',
-    accept: '配合 --exec：该文件列出的失败是已知的，不计入',
+    accept: '修复这些缺陷后即消失的失败不计入；all 表示该版本的所有已知缺陷。配合 --exec：列出已知失败的文件',
     strict: '配合 --exec：会话过期之后的失败也计入',
     timeout: '配合 --exec：每次运行的时限（默认：无故障运行时长的三倍再加 10 秒）',
     do: '配合 --exec：不做搜索，只用这些故障运行，可重复给出',

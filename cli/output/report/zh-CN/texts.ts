@@ -34,6 +34,13 @@ export const chinese: Translation<typeof english> = {
     `${p.name === null ? '' : `“${p.name}”`}在 ${grouped(p.runs)} 次运行中${p.isReached ? '达到' : '得到检查'}`,
   'record.wait': (p) =>
     `${p.text}：最长等待 ${moment(p.us)}，${p.excusedUs === 0 ? '全部计时' : `其中 ${moment(p.excusedUs)} 未计时；单次等待最多计时 ${moment(p.countedUs)}`}`,
+  'record.accepted': (p) =>
+    `已接受：${p.all.map((one) => `${one.bugs.includes('all') ? '已知缺陷' : one.bugs.join(' + ')}（${grouped(one.runs)} 次运行）`).join('、')}`,
+  'record.toAccept': (p) =>
+    `${p.release === null ? '尚无版本包含全部修复' : `ZooKeeper ${p.release} 已修复`}。要接受这些失败，请添加以下内容。其他运行可能遇到别的缺陷；all 表示接受所有已知缺陷。`,
+  'record.otherRun': (p) => `另一个失败的原因：${p.bug}`,
+  'record.inCommand': () => '加到命令',
+  'record.inInvariant': () => '加到不变式',
   'record.expectationRuns': (p) =>
     `${p.texts.length === 0 ? `${p.count} 个预期` : p.texts.map((text) => `“${text}”`).join('、')}在 ${grouped(p.runs)} 次不添加故障的运行中得到检查`,
   'record.notRecovered': (p) => `${grouped(p.runs)} 次运行没有恢复`,

@@ -23,6 +23,8 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'wrong.together': (p) => `${p.one} 与 ${p.other} 互斥：请只写其中一个`,
   'wrong.bug': (p) =>
     `--bug：没有缺陷 “${p.word}”${meant(p.suggestion, '（应为缺陷名或 JIRA 编号，“zablab fuzz --help” 列出全部）')}`,
+  'wrong.accept': (p) =>
+    `${p.option}：未知的缺陷“${p.word}”${meant(p.suggestion, '（应为 all，或报告中给出的名称，例如 ZOOKEEPER-4394）')}`,
   'wrong.campaignSeed': (p) =>
     `--seed：应为 1 到 ${p.max} 个字符，实为 ${p.found} 个：其后还要加上运行的序号`,
   'wrong.fuzzRecording': (p) =>

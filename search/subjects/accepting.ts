@@ -1,0 +1,99 @@
+/** A failure is accepted if its run passes with the accepted bugs fixed (docs/decisions/0065-accepted-bugs.md). */
+import { type Account, badIn, type Entry } from '../../scenarios/run/account/account.ts';
+import { graceEndUs, knownBugBehind } from '../../scenarios/run/knownBug.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { micros } from '../../scenarios/story/syntax/latencyText.ts';
+import { duration } from '../../scenarios/text/format.ts';
+import { withEnsemble } from '../shrink/parts.ts';
+import { ACCEPTED, type Drawn, type Outcome, STUCK, type Subject } from '../subject.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+
+export const acceptedEntry = (bugs: readonly string[], runs = 1): Entry => ({
+  kind: 'run',
+  name: ACCEPTED + bugs.join(),
+  outcome: 'seen',
+  runs,
+});
+
+export const withFixed = (story: Scenario, bugs: readonly string[]): Scenario =>
+  withEnsemble(story, { fixes: [...new Set([...(story.ensemble.fixes ?? []), ...bugs])] });
+
+/** For a run beside those of the search, such as that of the story as it is written. */
+export function unlessAccepted(
+  story: Scenario,
+  bugs: readonly string[],
+  judge: (one: Scenario) => Account,
+): Account {
+  const account = judge(story);
+  if (bugs.length === 0 || badIn(account).length === 0) return account;
+  const fixed = judge(withFixed(story, bugs));
+  return badIn(fixed).length > 0 ? fixed : [...fixed, acceptedEntry(bugs, 0)];
+}
+
+/** A fix changes the timing, and so may prevent another failure by chance. Other delays bring that back. */
+const OTHER_SEEDS = ['a', 'b'];
+
+const passes = ({ failure, isCutShort }: Outcome): boolean => failure === null && !isCutShort;
+
+/** @returns The same runs. One that fails is replaced by the run with the fixes, in which no accepted bug can be blamed. */
+export function accepting<Some extends Pick<Subject, 'play'>>(
+  subject: Some,
+  bugs: readonly string[] = [],
+): Some {
+  const play: Subject['play'] = async (drawn, watching) => {
+    const first = await subject.play(drawn, watching);
+    if (passes(first) || first.failure?.property === STUCK) return first;
+    const { failure, digest, guided } = first;
+    const run = withGrace(first.failed ?? drawn, first);
+    const replay = async (fixes: readonly string[], one = run): Promise<Outcome> => {
+      const failed = { ...one, story: withFixed(one.story, fixes) };
+      const outcome = await subject.play(failed);
+      const ofBranch = guided && {
+        guided,
+        convergence: null,
+        account: outcome.account.filter((entry) => entry.outcome !== 'missed'),
+      };
+      return { failed, ...outcome, digest, ...ofBranch };
+    };
+    const fixed = await replay(bugs);
+    if (!passes(fixed)) return fixed;
+    // The seed of a program is part of the command that repeats it.
+    for (const seed of first.requests === 0 ? OTHER_SEEDS : []) {
+      const other = await replay(bugs, {
+        branchOf: run.story.seed ?? '1',
+        ...run,
+        story: { ...run.story, seed },
+      });
+      if (failure !== null && other.failure?.property === failure.property) return other;
+    }
+    let behind = bugs;
+    for (const bug of bugs) if (behind.length > 1 && passes(await replay([bug]))) behind = [bug];
+    return { ...fixed, account: [...fixed.account, acceptedEntry(behind)] };
+  };
+  return bugs.length === 0 ? subject : { ...subject, play };
+}
+
+/**
+ * Only the first failure of each property is examined. Another run may violate it through another bug.
+ *
+ * @returns These bugs, and those that must be accepted besides for this run to pass, as far as they are known.
+ */
+export async function bugsToAccept(
+  subject: Subject,
+  drawn: Drawn,
+  bugs: readonly string[],
+): Promise<readonly string[]> {
+  const { failure, requests, failed = drawn } = await accepting(subject, bugs).play(drawn);
+  const isOfStory = failure !== null && requests === 0 && failure.finding === undefined;
+  if (!isOfStory) return bugs;
+  const known = knownBugBehind(resolveScenario(failed.story), failure.property);
+  const more = known?.names.filter((name) => !bugs.includes(name)) ?? [];
+  return more.length === 0 ? bugs : await bugsToAccept(subject, drawn, [...bugs, ...more]);
+}
+
+/** A branch ends at its failure, which a fix may only delay. */
+function withGrace(run: Drawn, { failure }: Outcome): Drawn {
+  if (run.branchOf === undefined || failure === null) return run;
+  const untilUs = Math.max(micros(run.story.until ?? '0s'), graceEndUs({ names: [], atUs: failure.atUs }));
+  return { ...run, story: { ...run.story, until: duration(untilUs) } };
+}

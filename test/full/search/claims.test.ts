@@ -1,0 +1,131 @@
+/** Claims in the search of a story, and accepted bugs. */
+import { afterAll, expect, it } from 'vitest';
+import { assertInvariant, always, atEnd, never } from '../../../cli/entries/test.ts';
+import { type Claims, stated } from '../../../scenarios/run/claims/stated.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { fixesIn } from '../../../scenarios/story/resolve/fixes.ts';
+import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
+import type { Subject } from '../../../search/subject.ts';
+import { accepting, bugsToAccept, withFixed } from '../../../search/subjects/accepting.ts';
+import { InvariantSubject } from '../../../search/subjects/invariants.ts';
+import { storySubject } from '../../../search/subjects/stories.ts';
+import { folderWith, zablab } from '../../cli/terminal.ts';
+
+const claim = always(({ servers, changed }) =>
+  changed.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))),
+);
+
+const start = { at: '0s', start: 'all' } as const;
+const storyOf = (ensemble: object = {}): Scenario => ({
+  zablab: 3,
+  ensemble: { servers: 3, ...ensemble },
+  steps: [start, { at: '2s', write: { path: '/a', value: 'own', through: 1, session: 'kept' } }],
+  until: '4s',
+});
+
+const rolling: Scenario = {
+  zablab: 3,
+  ensemble: { servers: 3, release: '3.8.4' },
+  steps: [
+    start,
+    { at: '5s', write: { path: '/config', value: 'v1' } },
+    ...[1, 2, 3].map((kill) => ({ at: `${60 * kill - 50}s`, kill, for: '30s' })),
+    { at: '190s', write: { path: '/config', value: 'v2' } },
+  ],
+};
+
+const folder = folderWith({ 'rolling.json': JSON.stringify(rolling) });
+afterAll(() => folder.remove());
+
+const play = async (subject: Subject, run: number) => await subject.play(subject.draw(`1/${run}`));
+const claiming = (story: Scenario, claims: Claims, accept: string[] = []) =>
+  new InvariantSubject(story, stated('claim', claims, story).properties, {
+    faults: true,
+    awaitsRecovery: false,
+    accept,
+  });
+
+it('a claim changes no run of its story, and is not blamed for an added write', async () => {
+  const story = storyOf({ forceSync: false });
+  const plain = storySubject(story);
+  const own = claiming(story, { claim: always(({ answered }) => answered.length <= 1) });
+  let failures = 0;
+  for (const run of [0, 1, 2, 3, 100, 101]) {
+    const { digest, failure } = await play(plain, run);
+    expect(await play(own, run)).toMatchObject({ digest, failure });
+    failures += Number(failure !== null);
+  }
+  expect(failures).toBeGreaterThan(0);
+});
+
+it('claims about the data of the story see no added request', async () => {
+  const claims = {
+    count: always(({ answered }) => answered.length <= 1),
+    paths: always(({ changed }) => changed.every(({ path }) => path === '/a')),
+    list: always(({ servers }) =>
+      servers.every((one) => (one.children('/') ?? []).every((name) => ['a', 'zookeeper'].includes(name))),
+    ),
+    data: atEnd(({ servers }) => servers.every((one) => [null, 'own'].includes(one.read('/a')))),
+    clients: never('clientAsks', ({ by }) => by !== 1),
+  };
+  await expect(assertInvariant('sound', { story: storyOf(), claims, runs: 15 })).resolves.toBeUndefined();
+});
+
+it.each([
+  ...[
+    'ack-before-sync',
+    'own-ack-at-proposal',
+    'skip-initial-history',
+    'vote-ignores-zxid',
+    'deliver-at-proposal',
+  ].map((bug) => ({ variants: [bug] })),
+  { forceSync: false },
+])('the claim of the README notices the loss of a write with %j', async (bug) => {
+  await expect(
+    assertInvariant('canary', { story: storyOf(bug), claim, violated: true, runs: 200 }),
+  ).resolves.toBeUndefined();
+});
+
+it('a story without requests has the added writes to lose', async () => {
+  const options = (forceSync: boolean) => ({ story: { ...storyOf({ forceSync }), steps: [start] }, claim });
+  await expect(assertInvariant('safe', { ...options(true), runs: 5 })).resolves.toBeUndefined();
+  await expect(assertInvariant('unsafe', { ...options(false), violated: true })).resolves.toBeUndefined();
+});
+
+it('only the bug behind a failure accepts it', async () => {
+  const failureWith = async (bug: string) => (await play(claiming(rolling, { claim }, [bug]), 9)).failure;
+  expect(await failureWith('ZOOKEEPER-4394')).toBeNull();
+  expect(await failureWith('ZOOKEEPER-2332')).toMatchObject({ property: 'no bad state' });
+  const subject = storySubject(rolling);
+  expect(await bugsToAccept(subject, subject.draw('1/43'), ['ZOOKEEPER-4394'])).toEqual([
+    'ZOOKEEPER-4394',
+    'ZOOKEEPER-2332',
+  ]);
+});
+
+it('an accepted failure hides no later one of its run', async () => {
+  const subject = storySubject(storyOf({ variants: ['half-is-a-quorum'], forceSync: false }));
+  const { failure } = await play(storySubject(storyOf({ forceSync: false })), 3);
+  expect(failure).not.toBeNull();
+  expect((await play(subject, 3)).failure?.property).toBe('quorum behind a decision');
+  expect((await play(accepting(subject, ['half-is-a-quorum']), 3)).failure).toEqual(failure);
+});
+
+it('a bug whose fix is part of an accepted one is not blamed', () => {
+  const left = (bug: string) => fixesIn(resolveScenario(withFixed(rolling, [bug])).run);
+  expect(left('ZOOKEEPER-4394')).not.toContain('ZOOKEEPER-4785');
+  expect(left('ZOOKEEPER-4785')).toContain('ZOOKEEPER-4394');
+});
+
+it('a red search prints the option with which it passes, and the pass counts', async () => {
+  const fuzz = (...more: string[]) =>
+    zablab(['fuzz', 'rolling.json', '--only', '9', ...more], { directory: folder.path });
+  const red = await fuzz();
+  expect(red.code).toBe(1);
+  expect(red.out).toMatch(/Fixed in ZooKeeper 3\.9\.3[^]*--accept ZOOKEEPER-4394\n/);
+  expect(JSON.parse((await fuzz('--accept', '4394', '--json')).out)).toMatchObject({
+    ok: true,
+    checked: [{ acceptedBugs: [{ bugs: ['ZOOKEEPER-4394'], runs: 1 }] }],
+  });
+  expect((await fuzz('--accept', '4395')).code).toBe(2);
+});

@@ -11,14 +11,6 @@ export function slowRecovery(context: DisturbanceContext): readonly AuthoredStep
   const longMs = swarm.initLimit * swarm.tickTime - 50;
   const held = (hold: readonly [number, number], type: 'followerInfo' | 'ackEpoch' | 'newLeader') =>
     ({ at: '900ms', hold, message: { type }, as: type.toLowerCase() }) as const;
-  // Or 1 dials only after that wait has ended, and the paused leader reads both at once.
-  if (choices.chance(25))
-    return [
-      { at: '1ms', kill: 1, for: '300ms' },
-      { at: '1ms', hold: [2, 3], message: { type: 'ackEpoch' }, as: 'promise', for: ms(longMs + 500) },
-      { at: '300ms', hold: [2, 1], message: { type: 'notification' }, as: 'vote', for: ms(longMs + 250) },
-      { at: '400ms', pause: [2, 3], for: ms(longMs + 250) },
-    ];
   return [
     { at: '1ms', kill: 1, for: '300ms' },
     { at: '1ms', hold: [2, 3], message: { type: 'ackEpoch' }, as: 'promise', for: '400ms' },

@@ -94,12 +94,16 @@ describe('from a tarball', () => {
 
   it.each(
     readdirSync('docs/examples').filter((name) => existsSync(join('docs/examples', name, 'package.json'))),
-  )('the example %s', (name) => {
-    const copy = join(folder.path, name);
-    cpSync(join(project, 'node_modules/zablab/docs/examples', name), copy, { recursive: true });
-    copyFileSync(join(project, tarball), join(copy, tarball));
-    expect(typed('npm install\nnpm test', copy)).toMatch(/pass|✓/);
-  });
+  )(
+    'the example %s',
+    (name) => {
+      const copy = join(folder.path, name);
+      cpSync(join(project, 'node_modules/zablab/docs/examples', name), copy, { recursive: true });
+      copyFileSync(join(project, tarball), join(copy, tarball));
+      expect(typed('npm install\nnpm test', copy)).toMatch(/pass|✓/);
+    },
+    180_000,
+  );
 
   const tests = `const fc = load('fast-check');\n${readFileSync('test/full/anyRunner.js.txt', 'utf8')}`;
   const ofVitest = `import { expect, test } from 'vitest';

@@ -198,7 +198,7 @@ function linesOf(checked: Checked, nameWidth: number, layout: Layout, context: C
   const { paint } = layout;
   const name = padEnd(oneLine(checked.shown), nameWidth);
   if (checked.kind === 'judged' && checked.failures[0]?.inquiry !== undefined)
-    return reportLines(checked, checked.failures[0], name, layout, context);
+    return reportLines(checked, checked.failures[0], name, { ...layout, isCauseFirst: true }, context);
   const text = oneLine(statusText(checked, context));
   if (!isRed(checked))
     return [

@@ -23,6 +23,8 @@ import { runInSlices } from '../../terminal/runInSlices.ts';
 import type { Candidate } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
 import { decidingCase } from '../../files/decidingCase.ts';
+import { acceptedEntry } from '../../../search/subjects/accepting.ts';
+import { judgedTexts } from '../../output/report/judgedRuns.ts';
 
 interface StoryOptions {
   /** Runs it a second time and compares the digests. */
@@ -58,7 +60,11 @@ export function storyCandidate(
       if (result.verdict === 'failed' && accept.length > 0) {
         const set = [...(changes.set ?? []), `fixes=${accept.join()}`];
         const options = { isRepeated, isSearched, page, changes: { ...changes, set } };
-        return await storyCandidate(file, find, options, context).run(isInterrupted);
+        const fixed = await storyCandidate(file, find, options, context).run(isInterrupted);
+        if (fixed?.kind !== 'judged' || isRed(fixed)) return fixed;
+        const accepted = [acceptedEntry(accept)];
+        const summary = [fixed.summary, ...judgedTexts(accepted, context)].join(' · ');
+        return { ...fixed, account: [...fixed.account, ...accepted], summary };
       }
       const digests = [result.digest, again.result.digest];
       const differs: readonly Remark[] =

@@ -30,6 +30,8 @@ export interface Layout {
   readonly paint: Paint;
   /** Adds the sentence of the property, the values of the servers, and the whole link. */
   readonly isDetailed?: boolean;
+  /** The cause comes before the violated property, for a log of which only the first lines are read. */
+  readonly isCauseFirst?: boolean;
   /** Before each headline; by default a cross. */
   readonly mark?: string;
 }
@@ -153,10 +155,14 @@ export function belowHeadlines(
       (line) => `  ${oneLine(line)}`,
     );
   const place = placeOf(about, failure);
+  const facts = factBlocks(failure, context);
+  const isFirst = ([label]: Block): boolean =>
+    layout.isCauseFirst === true && label === mistakeLabel(failure, context);
   const rows: readonly Block[] = [
+    ...facts.filter(isFirst),
     [context.text(recordMessage('record.place')), place === null ? [] : [oneLine(place)]],
     ...ruleBlocks(failure, context),
-    ...factBlocks(failure, context),
+    ...facts.filter((one) => !isFirst(one)),
   ];
   return [
     ...(condition === null ? [] : wrap(`  ${oneLine(condition)}`, columns, '  ').map(paint.bold)),

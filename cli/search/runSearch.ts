@@ -3,11 +3,11 @@ import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import { remarkText } from '../../api/message.ts';
 import { IDLE_STEP, missedIn, type Remark, together } from '../../scenarios/run/account/account.ts';
-import { drive, type Host, type SearchPlan } from '../../search/driver.ts';
+import { drive, type Found, type Host, type SearchPlan } from '../../search/driver.ts';
 import type { Subject } from '../../search/subject.ts';
 import { waitsForEvent } from '../../search/subjects/idleSteps.ts';
 import { fullName } from '../output/propertyText.ts';
-import { type Evidence, INTERRUPTED, runRemark } from '../output/report/record.ts';
+import { type Evidence, type FailureRecord, INTERRUPTED, runRemark } from '../output/report/record.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine } from '../terminal/oneLine.ts';
@@ -20,6 +20,9 @@ import type { CampaignResult, Summary } from './summary.ts';
 import { failureOf, type Titles } from './failureRecord.ts';
 import { bugsToAccept } from '../../search/subjects/accepting.ts';
 import { seedOfCase } from '../../search/fuzz/fuzzCase.ts';
+import { neededParts } from './neededParts.ts';
+import { mistakeTexts } from '../output/report/inquiry.ts';
+import type { Scenario } from '../../api/index.ts';
 
 /** Without `options`, the subject stays in this thread. */
 export type RunPlan = SearchPlan & Partial<Campaign> & { readonly workers?: number };
@@ -103,7 +106,11 @@ export async function runSearch(
       onShrunk: () => context.progress.show(context.text({ id: 'progress.cause', params: {} })),
       async onFailure(found) {
         const whole = await failureOf(found, around.titles, context);
-        const told = { ...whole, isBrief: areSeveral && whole.toAccept !== undefined };
+        const needs =
+          isInterrupted() || subject.spanFrom === undefined
+            ? {}
+            : await neededByClaim(subject, found, whole, context);
+        const told = { ...whole, ...needs, isBrief: areSeveral && whole.toAccept !== undefined };
         const report = {
           ...found,
           record: around.origin ? withFiles(found, told, around.origin, context) : told,
@@ -120,6 +127,26 @@ export async function runSearch(
   } finally {
     if (around.pool === undefined) await pool.stop();
   }
+}
+
+/** A violated claim without a harm has no other cause in its report. */
+async function neededByClaim(
+  subject: Subject,
+  { drawn, examined }: Found,
+  record: FailureRecord,
+  context: Context,
+) {
+  if (examined === null || record.kind !== 'invariant' || mistakeTexts(record, context).length > 0) return {};
+  const { story, failure } = examined.exhibit;
+  const passes = async (one: Scenario): Promise<boolean> => {
+    const outcome = await subject.play({
+      story: one,
+      kept: drawn.kept,
+      ...(drawn.case && { case: drawn.case }),
+    });
+    return outcome.failure === null && !outcome.isCutShort;
+  };
+  return await neededParts(story, failure.event, passes, context);
 }
 
 /** Adds the known bugs behind the other failing runs, so that one line accepts them all. */

@@ -18,6 +18,10 @@ export const acceptedEntry = (bugs: readonly string[], runs = 1): Entry => ({
 export const withFixed = (story: Scenario, bugs: readonly string[]): Scenario =>
   withEnsemble(story, { fixes: [...new Set([...(story.ensemble.fixes ?? []), ...bugs])] });
 
+/** A story that fails as it is written will fail in production. So `all` does not accept that; only the name of its bug does. */
+export const namedBugs = (bugs: readonly string[] = []): readonly string[] =>
+  bugs.filter((bug) => bug !== 'all');
+
 /** For a run beside those of the search, such as that of the story as it is written. */
 export function unlessAccepted(
   story: Scenario,

@@ -18,7 +18,7 @@ import { pursue } from '../guided/toHarm.ts';
 import { changed } from '../shrink/parts.ts';
 import { shrinkStory, withoutClaims } from '../shrink/shrink.ts';
 import { type Drawn, numberIn, type Outcome, type Subject } from '../subject.ts';
-import { accepting } from './accepting.ts';
+import { accepting, namedBugs } from './accepting.ts';
 import { hasAddedRequests, onlyOfLoss, withOnly } from './addedWrites.ts';
 import { idleSteps } from './idleSteps.ts';
 import { outcomeOf, shareFor, type StoryOptions, storySubject } from './stories.ts';
@@ -81,14 +81,19 @@ export class InvariantSubject implements Subject {
     const { story, kept, guided: seed } = one;
     // The story of a failure is played again.
     if (seed === undefined)
-      return hasAddedRequests(one) ? this.search().play(one) : this.judgeAlone(one, story, this.claims);
+      return hasAddedRequests(one) ? this.search().play(one) : this.judgeAlone(one, story, this.claims, []);
     const { faults, accept } = this.added;
     const isFirst = numberIn(seed) === 1;
     if (faults) this.ofWrites ??= this.askingForWrites();
     const options = { parts: { properties: [faultCount] }, ...(!isFirst && this.limits()) };
     const written =
       isFirst || !faults
-        ? await this.judge({ story: this.written(story), kept }, this.claims, options)
+        ? await this.judge(
+            { story: this.written(story), kept },
+            this.claims,
+            options,
+            isFirst ? namedBugs(accept) : accept,
+          )
         : null;
     if (written !== null && (!faults || written.failure !== null)) return written;
     const drawn = this.search().draw(seed);
@@ -182,7 +187,8 @@ export class InvariantSubject implements Subject {
   private async judge(
     run: Drawn,
     claims: Claims,
-    options: Parameters<typeof judgeClaims>[2] = {},
+    options: Parameters<typeof judgeClaims>[2],
+    accept: Added['accept'],
   ): Promise<Outcome> {
     const isAlone = options.parts === UNWATCHED;
     const play = (one: Drawn): Outcome | Promise<Outcome> => {
@@ -198,12 +204,22 @@ export class InvariantSubject implements Subject {
         failed: { ...one, story: judged.story },
       };
     };
-    return await accepting({ play }, this.added.accept).play(run);
+    return await accepting({ play }, accept).play(run);
   }
 
   /** The search of the story checks all else. */
-  private judgeAlone(run: Drawn, story: Scenario, claims: Claims): Promise<Outcome> {
-    return this.judge({ ...run, story }, claims, { ...this.limits(), kept: run.kept, parts: UNWATCHED });
+  private judgeAlone(
+    run: Drawn,
+    story: Scenario,
+    claims: Claims,
+    accept = this.added.accept,
+  ): Promise<Outcome> {
+    return this.judge(
+      { ...run, story },
+      claims,
+      { ...this.limits(), kept: run.kept, parts: UNWATCHED },
+      accept,
+    );
   }
 
   /** A story without requests has only the added writes to lose. */

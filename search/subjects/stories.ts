@@ -40,7 +40,7 @@ import { idleSteps } from './idleSteps.ts';
 import type { Pursuit } from '../guided/toHarm.ts';
 import { stormIn } from '../../scenarios/run/account/passingLoops.ts';
 import { DEFAULT_RELEASE } from '../../model/release.ts';
-import { unlessAccepted } from './accepting.ts';
+import { namedBugs, unlessAccepted } from './accepting.ts';
 
 export const outcomeOf = (
   { run, account, failure, isCutShort }: Judged,
@@ -179,7 +179,7 @@ export function storySubject(
   const isForOverlaps = find === 'split-brain' && verbs === undefined && allQuorumsMeet(own);
   const frame = { ...frameOf(own), ...(verbs && { verbs }), ...(isForOverlaps && { verbs: overlapVerbs }) };
   const { expectedInRecovery: expected, eventsMax } = frame;
-  const plain = unlessAccepted(own, accept, (one) => accountAsWritten(one, eventsMax));
+  const plain = unlessAccepted(own, namedBugs(accept), (one) => accountAsWritten(one, eventsMax));
   const idle = idleSteps(own, plain);
   const asWritten = together(idle, plain).flatMap((entry): Account => {
     if (entry.kind === 'expectation') return isAdapted ? [] : [{ ...entry, runs: 0, isAsWritten: true }];

@@ -35,6 +35,7 @@ import {
 } from '../../output/report/record.ts';
 import { headlinesOf } from '../../output/report/inquiry.ts';
 import {
+  acceptLines,
   belowHeadlines,
   headlineLines,
   type Layout,
@@ -215,6 +216,7 @@ function linesOf(checked: Checked, nameWidth: number, layout: Layout, context: C
     line,
     ...errors.slice(inFirstLine).map((error) => `  ${oneLine(placedText(checked, error))}`),
     ...(checked.subject === 'homework' ? [] : [`  ${paint.dim(oneLine(ways.join(' · ')))}`]),
+    ...acceptLines(checked, layout, context),
   ];
 }
 

@@ -63,7 +63,8 @@ export const english = {
     `seed ${p.seed}: two runs differ (digests ${p.digests.join(' and ')}): the program uses an unseeded source of randomness, such as crypto`,
   'check.survives': (p: { run: string; faults: number }) =>
     `${p.run}; ${p.faults} common faults were tried, and an answered write survives a power failure if the disks are kept`,
-  'check.more': (p: { first: string; more: number }) => `${p.first}, and ${p.more} more`,
+  'check.more': (p: { first: string; more: number }) =>
+    `${p.first} · ${p.more} more failure${p.more > 1 ? 's' : ''}`,
   'check.wrong': () => 'invalid story',
   'check.wrongAt': (p: { line: number; column: number }) =>
     `invalid story: line ${p.line}, column ${p.column}`,

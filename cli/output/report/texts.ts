@@ -45,7 +45,21 @@ export const english = {
   'record.accepted': (p: { all: readonly { bugs: readonly string[]; runs: number }[] }) =>
     `accepted: ${p.all.map((one) => `${one.bugs.includes('all') ? 'known bugs' : one.bugs.join(' + ')} in ${runs(one.runs)}`).join(', ')}`,
   'record.toAccept': (p: { release: string | null }) =>
-    `${p.release === null ? 'No release has all the fixes' : `Fixed in ZooKeeper ${p.release}`}. To accept these failures, add the following. Other runs may meet other bugs; "all" accepts each known bug.`,
+    `${p.release === null ? 'No release has all the fixes' : `Fixed in ZooKeeper ${p.release}`}. To accept these failures, add the following. Other runs may meet other bugs; "all" accepts each known bug that the story as written does not meet.`,
+  'record.passesWithout': (p: {
+    bug: string | null;
+    settings: readonly string[];
+    steps: readonly string[];
+    from: string | null;
+  }) =>
+    `The failure goes away ${[
+      ...(p.bug === null ? [] : [`with the fix of ${p.bug}`]),
+      ...p.settings.map((one) =>
+        one.includes(':observer') ? `with a voter in place of ${one}` : `with the default in place of ${one}`,
+      ),
+      ...p.steps.map((one) => `without the step ${one}`),
+      ...(p.from === null ? [] : [`without the faults from ${p.from} on`]),
+    ].join('; or ')}`,
   'record.otherRun': (p: { bug: string }) => `Behind another failure: ${p.bug}`,
   'record.inCommand': () => 'to the command',
   'record.inInvariant': () => 'to the invariant',

@@ -8,13 +8,14 @@ import { expect, it, onTestFinished } from 'vitest';
 const EXAMPLE = 'docs/examples/team';
 const guide = readFileSync('docs/guides/ci.md', 'utf8');
 
-function checked(commit: (zooCfg: string) => string) {
+function checked(commit: (zooCfg: string) => string, more: readonly string[] = ['checks'], story = '') {
   const cwd = mkdtempSync(join(tmpdir(), 'team-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   cpSync(EXAMPLE, cwd, { recursive: true });
   const file = join(cwd, 'conf/zoo.cfg');
   writeFileSync(file, commit(readFileSync(file, 'utf8')));
-  const words = [resolve('dist/bin/main.js'), 'check', 'checks', '--no-built-in'];
+  writeFileSync(join(cwd, 'own.yaml'), `zablab: 3\n${story}`);
+  const words = [resolve('dist/bin/main.js'), 'check', '--no-built-in', ...more];
   return spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
 }
 
@@ -37,4 +38,26 @@ it('names forceSync in its first five lines', () => {
     1,
     expect.stringMatching(/Lost write.*forceSync/),
   ]);
+});
+
+it.each([
+  [
+    'syncLimit=5',
+    'syncLimit=20',
+    'with the default in place of syncLimit=20; or without the step { at: 10s, powerOff:',
+  ],
+  ['north.example:2888:3888', '$&:observer', 'with a voter in place of server.5='],
+])('names the line %s, once it has changed', (line, changed, cause) => {
+  expect(checked((text) => text.replace(line, changed), ['checks/site-loss.yaml']).stdout).toContain(
+    `The failure goes away ${cause}`,
+  );
+});
+
+it('accepts a story that fails as it is written only by the name of its bug', () => {
+  const upgrade = `ensemble: { servers: 3, release: 3.4.14 }
+steps: [{ at: 0s, start: all }, { at: 3s, write: { path: /a, value: x } }, { at: 5s, restart: all, release: 3.6.4 }]`;
+  const accepting = (bugs: string) => checked(String, ['own.yaml', '--fuzz', '3', '--accept', bugs], upgrade);
+  const { status, stdout } = accepting('all');
+  expect([status, stdout]).toEqual([1, expect.stringMatching(/to the command +--accept startsWithSnapshot/)]);
+  expect(accepting('all,startsWithSnapshot').status).toBe(0);
 });

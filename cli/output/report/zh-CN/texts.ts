@@ -37,7 +37,14 @@ export const chinese: Translation<typeof english> = {
   'record.accepted': (p) =>
     `已接受：${p.all.map((one) => `${one.bugs.includes('all') ? '已知缺陷' : one.bugs.join(' + ')}（${grouped(one.runs)} 次运行）`).join('、')}`,
   'record.toAccept': (p) =>
-    `${p.release === null ? '尚无版本包含全部修复' : `ZooKeeper ${p.release} 已修复`}。要接受这些失败，请添加以下内容。其他运行可能遇到别的缺陷；all 表示接受所有已知缺陷。`,
+    `${p.release === null ? '尚无版本包含全部修复' : `ZooKeeper ${p.release} 已修复`}。要接受这些失败，请添加以下内容。其他运行可能遇到别的缺陷；all 表示接受原样故事不会遇到的所有已知缺陷。`,
+  'record.passesWithout': (p) =>
+    `以下任一改动都会使该失败消失：${[
+      ...(p.bug === null ? [] : [`修复 ${p.bug}`]),
+      ...p.settings.map((one) => `把 ${one} 改为${one.includes(':observer') ? '投票者' : '默认值'}`),
+      ...p.steps.map((one) => `去掉步骤 ${one}`),
+      ...(p.from === null ? [] : [`去掉从 ${p.from} 起的故障`]),
+    ].join('；')}`,
   'record.otherRun': (p) => `另一个失败的原因：${p.bug}`,
   'record.inCommand': () => '加到命令',
   'record.inInvariant': () => '加到不变式',

@@ -27,6 +27,8 @@ export interface Timeline {
   readonly stepsMs: readonly number[];
   /** The only verbs that are drawn; all by default. */
   readonly verbs?: readonly string[];
+  /** No fault begins before this time. */
+  readonly beginMs?: number;
   /** Faults begin before this time. */
   readonly endMs: number;
   /** Faults last about as long as one of these. */
@@ -97,7 +99,7 @@ export function endingIn(
   const step = { at: '0s', ...action };
   const verb = verbOf(step);
   const [draw] = possibleIn(timeline).filter((one) => one.verb === verb);
-  if (draw === undefined || verb === 'failDisk') return [];
+  if (draw === undefined || verb === 'failDisk' || atMs < (timeline.beginMs ?? 0)) return [];
   const isLasting = endsOf(verb).length > 0;
   const untilMs = atMs + (isLasting ? lastingMs : 0) + 1;
   const hit = draw.isOfLinks ? [] : [actionIn(step)[verb]].flat();
@@ -155,7 +157,7 @@ function drawAdded(
   const running = timeline.ids.filter((id) =>
     isUpThroughout(timeline, id, atMs, mustRunUntilMs(timeline, draw.verb, atMs, untilMs)),
   );
-  if (running.length === 0 && !draw.isOfLinks) return [];
+  if ((running.length === 0 && !draw.isOfLinks) || atMs < (timeline.beginMs ?? 0)) return [];
   const up = running.some((id) => id === aim) ? running.filter((id) => id === aim) : running;
   const lasting = () => ({ for: ms(lastingMs) });
   const drawn = drawFault(draw, { ...timeline, choices, up, lasting, number });
@@ -167,7 +169,10 @@ function drawAdded(
   // The time of an event is not known, so neither is which servers run then.
   const isAlwaysUp = timeline.ups.every(({ atMs: changeMs }) => changeMs === 0) && up.length > 0;
   const mayFollowEvent =
-    given.atMs === undefined && last === undefined && related.length === 0 && (isAlwaysUp || draw.isOfLinks);
+    (given.atMs ?? timeline.beginMs) === undefined &&
+    last === undefined &&
+    related.length === 0 &&
+    (isAlwaysUp || draw.isOfLinks);
   const moment = mayFollowEvent && choices.chance(25) ? drawEvent(choices) : { at: ms(atMs) };
   const steps = [{ ...moment, ...fault }, ...(last === undefined ? [] : [{ at: ms(untilMs), ...last }])];
   return [{ steps, atMs, untilMs }];

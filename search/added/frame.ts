@@ -98,6 +98,7 @@ export function frameOf(given: Scenario): Frame {
     'every' in step ? [] : (happened.steps[index]?.[0]?.atUs ?? []),
   );
   const boundMs = boundMsOf(run.ensemble);
+  const formedUs = happened.seen.find(({ kind }) => kind === 'leaderActive')?.atUs ?? 0;
   const frame = {
     story,
     expected: expectedOf(run, expectsNoLeader),
@@ -107,6 +108,8 @@ export function frameOf(given: Scenario): Frame {
     ids,
     ups,
     timeoutsMs,
+    // The file "initialize" is good for one start, so a crash before the first synchronisation would be as bad as a lost disk.
+    ...(run.ensemble.dbAutocreate === false && { beginMs: Math.ceil(formedUs / 1_000) + 1_000 }),
     endMs,
     boundMs,
     untilMs,

@@ -71,7 +71,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   // The finding has all that the claim has read, so no event is played. Nor is one of a storm.
   if ((asked.isBrief === true && isLate(failure)) || (failure.property === STUCK && failure.event > 0)) {
     const { explanation, ...rest } = inquire(scenario, { ...failure, event: 0 }, { depth: 'causes' });
-    const servers = failure.property === STUCK ? [] : explanation.servers;
+    const servers = failure.property === STUCK ? { ids: [], readings: [] } : explanation.servers;
     return { ...rest, harms: null, explanation: { ...explanation, servers } };
   }
   const { begin, depth = 'all', isBrief = false } = asked;

@@ -187,7 +187,7 @@ export class InvariantSubject implements Subject {
   private async judge(
     run: Drawn,
     claims: Claims,
-    options: Parameters<typeof judgeClaims>[2],
+    options: NonNullable<Parameters<typeof judgeClaims>[2]>,
     accept: Added['accept'],
   ): Promise<Outcome> {
     const isAlone = options.parts === UNWATCHED;

@@ -73,7 +73,7 @@ it('a story that needs its older format gets no fault that would end its own', (
 
 it('a story and the default search get faults of single clients, and a named profile gets none', async () => {
   const verbs = ['disconnect', 'isolate', 'loseRequest', 'loseReply'];
-  const withFaults = (subject: ReturnType<typeof storySubject>) =>
+  const withFaults = (subject: Pick<ReturnType<typeof storySubject>, 'draw'>) =>
     Array.from({ length: 200 }, (_, run) => subject.draw(`1/${run}`)).filter(({ story }) =>
       story.steps.some((step) => verbs.some((verb) => verb in step)),
     );
@@ -103,4 +103,14 @@ it('the answer names the steps around the whole fault, and counts equal faults',
   expect(say(answer, 'en')).toBe(
     'Two servers get the same epoch if 3 is paused between your steps 2 and 4; and 3 restarts twice after your step 4',
   );
+});
+
+it('a new ensemble with db.autocreate=false gets no crash before its servers have data', () => {
+  const early = (dbAutocreate: boolean) => {
+    const subject = storySubject({ ...storyOf(write), ensemble: { servers: 3, dbAutocreate } });
+    return Array.from({ length: 100 }, (_, run) => subject.draw(`1/${run}`).story.steps)
+      .flat()
+      .some((step) => 'powerOff' in step && (!('at' in step) || /^\d{1,3}ms/.test(step.at)));
+  };
+  expect([early(true), early(false)]).toEqual([true, false]);
 });

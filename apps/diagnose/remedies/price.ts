@@ -29,10 +29,11 @@ export function priceOf(trials: Trials, remedy: FoundRemedy): readonly RemedyMes
       : worseIn(remedy.kind === 'server' ? { ...before, elects: true } : before, after);
   });
   const moreUs = shownOutageUs(remedy.after) - shownOutageUs(trials.before);
+  const isOpen = remedy.after.outages.at(-1)?.untilUs === null;
   const isChanged = remedy.story.ensemble !== trials.story.ensemble && outcomes.length > 0;
   return [
     byNature(remedy, resolveScenario(trials.story).run.ensemble),
-    ...(moreUs < SHORT_US ? [] : [{ id: 'price.outage', params: { moreUs } } as const]),
+    ...(moreUs < SHORT_US ? [] : [{ id: 'price.outage', params: { moreUs, isOpen } } as const]),
     ...worse,
     ...(isChanged && worse.length === 0
       ? [{ id: 'price.noneWorse', params: { faults: outcomes.length } } as const]

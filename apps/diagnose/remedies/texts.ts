@@ -164,8 +164,8 @@ export const remediesInEnglish = {
     p.afterMs < p.beforeMs
       ? `A server has ${ms(p.afterMs)} instead of ${ms(p.beforeMs)} to connect to its leader and get its data`
       : `A leader that cannot be established is given up after ${ms(p.afterMs)} instead of ${ms(p.beforeMs)}`,
-  'price.outage': (p: { readonly moreUs: number }) =>
-    `In this story writes are unavailable for ${roughly(p.moreUs)} more`,
+  'price.outage': (p: { readonly moreUs: number; readonly isOpen?: boolean }) =>
+    `In this story writes are unavailable for ${roughly(p.moreUs)} more${p.isOpen === true ? ', and are not back at its end' : ''}`,
   'price.longer': (p: { readonly fault: FaultName; readonly beforeUs: number; readonly afterUs: number }) =>
     `If ${faults[p.fault]}, writes are unavailable for ${roughly(p.afterUs)} instead of ${roughly(p.beforeUs)}`,
   'price.election': (p: { readonly fault: FaultName }) =>

@@ -50,7 +50,7 @@ const ignored: Readonly<Record<IgnoredReason, string>> = {
   notAVoter: 'the sender or its candidate is not a voter',
   observing: 'the sender is an observer',
   lowerRound: 'its round is older',
-  untrusted: "the sender's empty database is not trusted",
+  untrusted: 'one of the two has an empty database that is not trusted',
   discarded: 'it arrived during the finalize wait and is no better',
   alreadyDecided: 'both servers have already decided',
   variant: 'an injected bug discards it',

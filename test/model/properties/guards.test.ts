@@ -82,5 +82,5 @@ it('a storm of messages fails its run', () => {
   const { failure } = subject.play(subject.draw('1/0'));
   expect(failure).toMatchObject({ property: 'endless loop', event: 200_000 });
   const scenario = built.resolveScenario(subject.draw('1/0').story);
-  expect(failure && built.inquire(scenario, failure).explanation.servers).toEqual([]);
+  expect(failure && built.inquire(scenario, failure).explanation.servers.ids).toEqual([]);
 });

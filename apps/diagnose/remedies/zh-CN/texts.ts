@@ -113,7 +113,8 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
     p.afterMs < p.beforeMs
       ? `服务器连接领导者并取得数据的时限从 ${ms(p.beforeMs)} 变为 ${ms(p.afterMs)}`
       : `无法确立的领导者要 ${ms(p.afterMs)} 后才被放弃，原来是 ${ms(p.beforeMs)}`,
-  'price.outage': (p) => `在这个故事中，无法写入的时间增加 ${roughly(p.moreUs)}`,
+  'price.outage': (p) =>
+    `在这个故事中，无法写入的时间增加 ${roughly(p.moreUs)}${p.isOpen === true ? '，且到故事结束时仍未恢复' : ''}`,
   'price.longer': (p) =>
     `如果${faults[p.fault]}，无法写入的时间从 ${roughly(p.beforeUs)} 延长到 ${roughly(p.afterUs)}`,
   'price.election': (p) => `如果${faults[p.fault]}，会发生选举；原来不会`,

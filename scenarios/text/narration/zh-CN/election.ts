@@ -53,7 +53,7 @@ const ignored: Readonly<Record<IgnoredReason, string>> = {
   notAVoter: '发送者或它的候选者没有投票权',
   observing: '发送者是观察者',
   lowerRound: '它的轮次更旧',
-  untrusted: '发送者的空数据库不可信',
+  untrusted: '其中一方的空数据库不可信',
   discarded: '它在最后的等待中到达，且并不更优',
   alreadyDecided: '双方都已作出决定',
   variant: '注入的缺陷将其丢弃',

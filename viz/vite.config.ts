@@ -67,6 +67,9 @@ const withArticle = (): Plugin => ({
   },
 });
 
+/** The first load names many later files, and their hashes do not compress. */
+const chunkFileNames = 'assets/[name]-[hash:6].js';
+
 /** The page is static: any web server, from any folder, can serve `dist/page`. */
 export default defineConfig({
   root: ROOT,
@@ -79,6 +82,7 @@ export default defineConfig({
     rolldownOptions: {
       checks: { bundlerTimings: false },
       output: {
+        chunkFileNames,
         codeSplitting: {
           groups: [
             {
@@ -105,6 +109,7 @@ export default defineConfig({
       experimental: { lazyBarrel: true },
       input: { index: HTML, article: here('app/article.ts') },
       output: {
+        chunkFileNames,
         codeSplitting: {
           groups: [
             { debugName: 'page', name: (id, context) => (isFirst(id, context, new Set()) ? 'page' : null) },

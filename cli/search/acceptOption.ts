@@ -17,3 +17,6 @@ export function acceptedBugs(words: string | readonly string[] = [], option = '-
   });
   return [...new Set(bugs)];
 }
+
+/** Whether the value of `--accept` begins with a bug, and so is not the name of a file. */
+export const namesBugs = (words: string): boolean => fixNames().includes(words.split(',')[0] ?? '');

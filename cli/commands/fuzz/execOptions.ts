@@ -1,4 +1,6 @@
 /** Checks the options of `zablab fuzz --exec`. */
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import {
   type AuthoredStep,
   type Path,
@@ -24,6 +26,7 @@ import { readAccepted } from './execAccepted.ts';
 import { execMessage } from './execTexts.ts';
 import { conflict, requireTaken, valuesOf, wordsFor } from '../../arguments/values.ts';
 import { searchOptions } from '../../search/searchOptions.ts';
+import { acceptedBugs, namesBugs } from '../../search/acceptOption.ts';
 
 export type FuzzOptions = OptionsOf<typeof fuzzCommand>;
 
@@ -67,9 +70,15 @@ export async function execSetting(
 ): Promise<ExecSetting> {
   if (command.trim() === '') throw new InputError(execMessage('exec.empty'));
   requireTaken(searchOptions, typed, 'command', (option) => conflict('--exec', option));
+  const { accept, ...others } = typed;
+  // A command does not repeat a run, so it cannot be tried with and without a fix.
+  if (accept !== undefined && namesBugs(accept) && !existsSync(resolve(context.io.directory, accept))) {
+    const set = [...(typed.set ?? []), `fixes=${acceptedBugs(accept).join()}`];
+    return await execSetting(command, word, { ...others, set }, context);
+  }
   // Most commands cannot run twice at once.
   const { workers = 1, timeout: timeoutMs = null, client: clients = [] } = valuesOf(searchOptions, typed);
-  const { seed, runs, forMs } = limitsOf(typed);
+  const { seed, runs, forMs } = limitsOf(others);
   const { do: _lines, ...changes } = typed;
   const { scenario: story, positionOf } = await placedLiveStory(word, { ...changes, strict: true }, context);
   if (story.recorded !== undefined)

@@ -68,7 +68,7 @@ const withArticle = (): Plugin => ({
 });
 
 /** The first load names many later files, and their hashes do not compress. */
-const chunkFileNames = 'assets/[name]-[hash:6].js';
+const chunkFileNames = 'assets/[name]-[hash:7].js';
 
 /** The page is static: any web server, from any folder, can serve `dist/page`. */
 export default defineConfig({
@@ -83,6 +83,7 @@ export default defineConfig({
       checks: { bundlerTimings: false },
       output: {
         chunkFileNames,
+        hashCharacters: 'hex',
         codeSplitting: {
           groups: [
             {
@@ -110,6 +111,7 @@ export default defineConfig({
       input: { index: HTML, article: here('app/article.ts') },
       output: {
         chunkFileNames,
+        hashCharacters: 'hex',
         codeSplitting: {
           groups: [
             { debugName: 'page', name: (id, context) => (isFirst(id, context, new Set()) ? 'page' : null) },

@@ -109,7 +109,7 @@ export function withFiles(
   return {
     ...told,
     facts: [...otherBugBlocks(origin, examined, first, context), ...(told.facts ?? [])],
-    condition: answer === null ? null : say(answer, context.language),
+    condition: answer === null ? (told.condition ?? null) : say(answer, context.language),
     ...(program === null ? {} : programPart(program, found, context)),
     saved,
     commands,

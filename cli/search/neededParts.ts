@@ -1,5 +1,11 @@
 /** Why a story misses the user's own expectation or claim: it is played again without each of its settings, faults and known bugs. */
-import { resolveScenario, type Scenario, ScenarioError, writeSteps } from '../../api/index.ts';
+import {
+  resolveScenario,
+  type RunDescription,
+  type Scenario,
+  ScenarioError,
+  writeSteps,
+} from '../../api/index.ts';
 import { fixesIn, openBugsIn } from '../../scenarios/story/resolve/fixes.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { withoutThens } from '../../search/shrink/moments.ts';
@@ -9,6 +15,10 @@ import type { FailureRecord } from '../output/report/record.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import type { Context } from '../terminal/context.ts';
 import { shortBugText } from '../../scenarios/text/bugs.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import { type Outage, outagesOf } from '../../scenarios/run/outages/outages.ts';
+import { serverAt } from '../../scenarios/run/serverFacts.ts';
+import { neededForQuorum } from '../../model/configuration/quorum.ts';
 
 type Trial = readonly [part: string, without: Scenario];
 
@@ -75,7 +85,7 @@ function withoutFaults(story: Scenario, andLater: boolean): readonly Trial[] {
   });
 }
 
-/** @param events - Of one run. @returns Nothing if no part is needed, or if the trials would take too long. */
+/** @param events - Of one run. @returns Nothing if the trials would take too long. */
 export async function neededParts(
   given: Scenario,
   events: number,
@@ -101,12 +111,33 @@ export async function neededParts(
     0,
     1,
   );
-  if ((bugs[0] ?? settings[0] ?? steps[0] ?? from) === null) return {};
+  const quorum = missingQuorum(run, context);
+  if ((bugs[0] ?? settings[0] ?? steps[0] ?? from) === null) return { condition: quorum[0] ?? null };
   const bug = bugs[0] === undefined ? null : shortBugText(bugs[0], context.language);
   return {
-    condition: context.text(recordMessage('record.passesWithout', { bug, settings, steps, from })),
+    condition: [
+      ...quorum,
+      context.text(recordMessage('record.passesWithout', { bug, settings, steps, from })),
+    ].join(' · '),
     ...(bug !== null && { toAccept: { bugs, before: story.ensemble.fixes ?? [] } }),
   };
+}
+
+/** @returns Who had a vote when the longest outage began, if it lacked a majority. No trial shows that there is one voter too many. */
+function missingQuorum(run: RunDescription, context: Context): readonly string[] {
+  const playedUntil = (untilUs: number) =>
+    playStory({ run: { ...run, untilUs } }, { parts: { isUnchecked: true }, eventsMax: EVENTS_MAX }).run;
+  const lengthOf = ({ fromUs, untilUs }: Outage): number => (untilUs ?? run.untilUs) - fromUs;
+  const [longest] = outagesOf(playedUntil(run.untilUs)).outages.toSorted((a, b) => lengthOf(b) - lengthOf(a));
+  if (longest === undefined || longest.withoutQuorumUs === 0) return [];
+  const { world } = playedUntil(longest.fromUs);
+  const [{ quorum = null } = {}] = world.ids
+    .flatMap((id) => serverAt(world.states(), id)?.config.membership ?? [])
+    .toSorted((a, b) => b.version - a.version);
+  if (quorum?.kind !== 'majority') return [];
+  return [
+    context.text(recordMessage('record.quorum', { voters: quorum.voters, needed: neededForQuorum(quorum) })),
+  ];
 }
 
 function isValid(story: Scenario): boolean {

@@ -207,7 +207,11 @@ async function checkInvariant(
     warnings: counts.cutShort > 0 ? [{ sentence: `${about.shown}: ${cutShort}` }] : [],
     details: context.text(recordMessage('record.identity', { ...counts, seed, digest })),
     endedAtUs,
-    command: again(last?.index ?? 1),
+    // An expectation that fails with other delays belongs to no single run.
+    command:
+      last === undefined && before !== null && verdictOf(account) === 'failed'
+        ? [...again(1).slice(0, -2), '--runs', String(done.summary.runs)]
+        : again(last?.index ?? 1),
   };
   return judged({ ...about, subject: 'invariant' }, evidence, context);
 }

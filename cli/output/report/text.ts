@@ -93,7 +93,7 @@ export function acceptLines(
   const all = [...new Set([...failures.flatMap(({ toAccept }) => toAccept?.before ?? []), ...bugs])];
   const release = bugs.some((bug) => hasBug(bug, DEFAULT_RELEASE) === true)
     ? null
-    : (releasesFixing(bugs).at(-1) ?? DEFAULT_RELEASE);
+    : list(releasesFixing(bugs), context.language) || DEFAULT_RELEASE;
   const line =
     subject === 'invariant'
       ? ([context.text(recordMessage('record.inInvariant')), `accept: ['${all.join("', '")}'],`] as const)

@@ -60,6 +60,8 @@ export const english = {
       ...p.steps.map((one) => `without the step ${one}`),
       ...(p.from === null ? [] : [`without the faults from ${p.from} on`]),
     ].join('; or ')}`,
+  'record.quorum': (p: { voters: readonly number[]; needed: number }) =>
+    `A quorum was ${p.needed} of ${count(p.voters.length, 'voter')} (${p.voters.join(', ')})`,
   'record.otherRun': (p: { bug: string }) => `Behind another failure: ${p.bug}`,
   'record.inCommand': () => 'to the command',
   'record.inInvariant': () => 'to the invariant',

@@ -8,6 +8,10 @@ import { expect, it, onTestFinished } from 'vitest';
 const EXAMPLE = 'docs/examples/team';
 const guide = readFileSync('docs/guides/ci.md', 'utf8');
 
+const limit = `import { within } from 'zablab/test';
+export const claim = within('5s', ({ writable }) => writable, { excuse: 'added' });
+export const story = { zablab: 3, ensemble: { zooCfgFile: 'conf/zoo.cfg' }, steps: [{ at: '0s', start: 'all' }, { at: '2s', kill: [1, 2], for: '9s' }] };`;
+
 function checked(commit: (zooCfg: string) => string, more: readonly string[] = ['checks'], story = '') {
   const cwd = mkdtempSync(join(tmpdir(), 'team-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
@@ -15,6 +19,7 @@ function checked(commit: (zooCfg: string) => string, more: readonly string[] = [
   const file = join(cwd, 'conf/zoo.cfg');
   writeFileSync(file, commit(readFileSync(file, 'utf8')));
   writeFileSync(join(cwd, 'own.yaml'), `zablab: 3\n${story}`);
+  writeFileSync(join(cwd, 'own.mjs'), limit);
   const words = [resolve('dist/bin/main.js'), 'check', '--no-built-in', ...more];
   return spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
 }
@@ -60,4 +65,11 @@ steps: [{ at: 0s, start: all }, { at: 3s, write: { path: /a, value: x } }, { at:
   const { status, stdout } = accepting('all');
   expect([status, stdout]).toEqual([1, expect.stringMatching(/to the command +--accept startsWithSnapshot/)]);
   expect(accepting('all,startsWithSnapshot').status).toBe(0);
+});
+
+it('the search of a claim names the voters, and the step that its failure needs', () => {
+  const { stdout } = checked((text) => text.replace(/server.5.*/, ''), ['own.mjs', '--fuzz', '3']);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(
+    'A quorum was 3 of 4 voters (1, 2, 3, 4) · The failure goes away without the step { at: 2s, kill:',
+  );
 });

@@ -45,6 +45,8 @@ export const chinese: Translation<typeof english> = {
       ...p.steps.map((one) => `去掉步骤 ${one}`),
       ...(p.from === null ? [] : [`去掉从 ${p.from} 起的故障`]),
     ].join('；')}`,
+  'record.quorum': (p) =>
+    `当时的法定人数是 ${p.voters.length} 个投票者（${p.voters.join('、')}）中的 ${p.needed} 个`,
   'record.otherRun': (p) => `另一个失败的原因：${p.bug}`,
   'record.inCommand': () => '加到命令',
   'record.inInvariant': () => '加到不变式',

@@ -181,8 +181,8 @@ export const expectationsInEnglish = {
   'expect.notBroken': (p: { property: string }) =>
     `the story expects a violation of "${propertyTitle(p.property)}", but none occurred in this run`,
 
-  'found.outage': (p: { longestUs: number; reason?: Reason; limitUs?: number }) =>
-    (p.longestUs === 0 ? 'no outage' : `an outage of ${moment(p.longestUs)}`) +
+  'found.outage': (p: { longestUs: number; reason?: Reason; limitUs?: number; isOpen?: boolean }) =>
+    (p.longestUs === 0 ? 'no outage' : `an outage of ${p.isOpen ? 'at least ' : ''}${moment(p.longestUs)}`) +
     (p.reason ? `: ${outagesInEnglish[p.reason.id](p.reason)}` : '') +
     (p.limitUs ? `; syncLimit × tickTime is ${duration(p.limitUs)}` : ''),
   'found.noSync': (p: { learner: number }) => `${p.learner} was not synchronised`,

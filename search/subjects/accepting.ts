@@ -18,7 +18,7 @@ export const acceptedEntry = (bugs: readonly string[], runs = 1): Entry => ({
 export const withFixed = (story: Scenario, bugs: readonly string[]): Scenario =>
   withEnsemble(story, { fixes: [...new Set([...(story.ensemble.fixes ?? []), ...bugs])] });
 
-/** A story that fails as it is written will fail in production. So `all` does not accept that; only the name of its bug does. */
+/** A story that fails without an added fault will fail in production. So `all` does not accept that; only the name of its bug does. */
 export const namedBugs = (bugs: readonly string[] = []): readonly string[] =>
   bugs.filter((bug) => bug !== 'all');
 

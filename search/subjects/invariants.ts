@@ -88,12 +88,7 @@ export class InvariantSubject implements Subject {
     const options = { parts: { properties: [faultCount] }, ...(!isFirst && this.limits()) };
     const written =
       isFirst || !faults
-        ? await this.judge(
-            { story: this.written(story), kept },
-            this.claims,
-            options,
-            isFirst ? namedBugs(accept) : accept,
-          )
+        ? await this.judge({ story: this.written(story), kept }, this.claims, options, namedBugs(accept))
         : null;
     if (written !== null && (!faults || written.failure !== null)) return written;
     const drawn = this.search().draw(seed);

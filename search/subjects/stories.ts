@@ -211,7 +211,9 @@ export function storySubject(
         isOver: (run) => (audit.isOver(run) && !isFull) || audit.isRefused(run),
       });
       watching?.onEnd(judged.run, resolved.run.ensemble);
-      const delayed = isAdapted ? [] : unlessAccepted(own, accept, (one) => withOtherDelays(one, story.seed));
+      const delayed = isAdapted
+        ? []
+        : unlessAccepted(own, namedBugs(accept), (one) => withOtherDelays(one, story.seed));
       const played = { ...judged, account: together(asWritten, delayed, judged.account) };
       const { run, failure, isCutShort } = played;
       if (failure !== null || isCutShort) return outcomeOf(played, null);

@@ -50,9 +50,17 @@ const files = {
   ),
 };
 
+const LOSES = 'four.cfg --set variants=half-is-a-quorum --do=0s\tpartition\t1,2';
+
 /** For each command, its line with each kind of input. After a `|` comes a slower one, for options that do not show in the first. */
 const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  run: { story: 'half.yaml', capsule: 'ephemeral.zsim', recording: 'program.ndjson', program: 'slow.mjs' },
+  run: {
+    configuration: 'zoo.cfg',
+    story: 'half.yaml',
+    capsule: 'ephemeral.zsim',
+    recording: 'program.ndjson',
+    program: 'slow.mjs',
+  },
   diagnose: {
     story: 'sound.yaml',
     capsule: 'ephemeral.zsim',
@@ -113,8 +121,18 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     recording: 'program.ndjson --states 50 --save s.bin | program.ndjson --within 1ms --detail',
   },
   replay: { capsule: 'ephemeral.zsim' },
-  explain: { story: 'half.yaml | ack-outlives-log', capsule: 'ephemeral.zsim', recording: 'program.ndjson' },
-  shrink: { story: 'half.yaml', capsule: 'ephemeral.zsim', recording: 'program.ndjson' },
+  explain: {
+    configuration: LOSES,
+    story: 'half.yaml | ack-outlives-log',
+    capsule: 'ephemeral.zsim',
+    recording: 'program.ndjson',
+  },
+  shrink: {
+    configuration: LOSES,
+    story: 'half.yaml',
+    capsule: 'ephemeral.zsim',
+    recording: 'program.ndjson',
+  },
   'check-history': { history: 'stale.ndjson | overlaps.ndjson', registers: 'registers.edn | overlaps.edn' },
   conform: {
     realRecording: 'recorded.ndjson',

@@ -28,6 +28,7 @@ import { mergeCounts, NO_COUNTS } from '../../../search/tally.ts';
 import { formatWarnings } from '../../../scenarios/run/upgraded.ts';
 import type { Description } from '../../search/code/codeTask.ts';
 import { bugModeOf } from '../../../scenarios/story/resolve/bugMode.ts';
+import { withCause, withCauseOfDelays } from './withCause.ts';
 
 interface CodeOptions {
   /** For random faults; null: none. */
@@ -164,8 +165,9 @@ async function checkInvariant(
   const { about, code, limits, changes, context } = checking;
   const { accept = [] } = limits ?? {};
   const subject = await code.subject(changes, { accept }, found);
+  const story = applySettings(found.story, settingsOf(changes));
   // A release can have several bugs, and one report should name them all.
-  const endsAtFailure = bugModeOf(applySettings(found.story, settingsOf(changes))) === 'fixed';
+  const endsAtFailure = bugModeOf(story) === 'fixed';
   const seed = limits?.seed ?? ownSeed ?? '1';
   const again = (run: number): readonly string[] => [
     'fuzz',
@@ -213,7 +215,12 @@ async function checkInvariant(
         ? [...again(1).slice(0, -2), '--runs', String(done.summary.runs)]
         : again(last?.index ?? 1),
   };
-  return judged({ ...about, subject: 'invariant' }, evidence, context);
+  const record = judged({ ...about, subject: 'invariant' }, evidence, context);
+  if (found.cases.length > 1) return record;
+  const accepted = found.added.accept ?? [];
+  return record.failures[0]?.kind === 'expectation'
+    ? await withCause(record, story, accepted, context)
+    : await withCauseOfDelays(record, story, { seed, runs: counts.runs, accept: accepted }, context);
 }
 
 /** Without `--fuzz`, `check` shrinks nothing and writes no file. @returns Null if it was interrupted before a failure. */

@@ -9,6 +9,7 @@ import { subjectOf } from '../../search/subjects.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { Candidate } from './checkResult.ts';
 import { runSearch } from '../../search/runSearch.ts';
+import { withCauseOfDelays } from './withCause.ts';
 
 interface Searched extends Pick<Evidence, 'positionOf'> {
   /** Of the story that is searched; null: the model is. */
@@ -32,7 +33,9 @@ export function searchCandidate(
       const around = { origin: originOf(setting, kept), onIdle, isInterrupted };
       const done = await runSearch(await subjectOf(setting.options), setting, around, context);
       if (done.summary.isInterrupted && done.reports.length === 0) return null;
-      return searchRecord(about, { ...places, setting }, done, context);
+      const record = searchRecord(about, { ...places, setting }, done, context);
+      if (setting.story === null || 'cases' in setting.options) return record;
+      return await withCauseOfDelays(record, setting.story, { ...setting, runs: done.summary.runs }, context);
     },
   };
 }

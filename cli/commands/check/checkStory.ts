@@ -1,10 +1,8 @@
 /** Runs a story, and makes its record. */
 import {
   type Remark,
-  resolveScenario,
   resultOf,
   type RunResult,
-  type Scenario,
   together,
   verdictOf,
   withKnownBugs,
@@ -18,7 +16,7 @@ import { idleSteps, waitsForEvent } from '../../../search/subjects/idleSteps.ts'
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type PreparedRun, prepareOpenRun, withEndOfRun } from '../../files/prepareRun.ts';
 import type { Input } from '../../files/storySource.ts';
-import { type About, type FailureRecord, isRed, runRemark } from '../../output/report/record.ts';
+import { type About, isRed, runRemark } from '../../output/report/record.ts';
 import { mainFailureOf, storyRecord } from '../../output/storyRecord.ts';
 import type { Context } from '../../terminal/context.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
@@ -27,10 +25,7 @@ import { checkMessage } from './texts.ts';
 import { decidingCase } from '../../files/decidingCase.ts';
 import { acceptedEntry, namedBugs } from '../../../search/subjects/accepting.ts';
 import { judgedTexts } from '../../output/report/judgedRuns.ts';
-import { neededParts } from '../../search/neededParts.ts';
-import { judgeStory } from '../../../scenarios/run/judge.ts';
-import { badIn } from '../../../scenarios/run/account/account.ts';
-import { mistakeTexts } from '../../output/report/inquiry.ts';
+import { withCause } from './withCause.ts';
 
 interface StoryOptions {
   /** Runs it a second time and compares the digests. */
@@ -105,35 +100,13 @@ export function storyCandidate(
           : context.text(
               checkMessage('check.survives', { run: record.summary, faults: judged.outcomes.length }),
             );
-      const failures =
+      const told =
         found.kind === 'story'
-          ? await withCause(record.failures, played, isSearched, context)
-          : record.failures;
-      return { ...record, failures, summary, story: { result: own, warnedAt: prepared.warnedAt } };
+          ? await withCause(record, prepared.scenario, isSearched ? (asked ?? []) : null, context)
+          : record;
+      return { ...told, summary, story: { result: own, warnedAt: prepared.warnedAt } };
     },
   };
-}
-
-/** @param canAccept - Only a search takes `--accept`. */
-async function withCause(
-  [first, ...others]: readonly FailureRecord[],
-  {
-    prepared: { scenario },
-    result: { events },
-  }: { readonly prepared: PreparedRun; readonly result: RunResult },
-  canAccept: boolean,
-  context: Context,
-): Promise<readonly FailureRecord[]> {
-  if (first === undefined) return [];
-  const passes = (story: Scenario): boolean => {
-    const { account, isCutShort } = judgeStory(resolveScenario(story), { eventsMax: 10 * events });
-    return !isCutShort && badIn(account).length === 0;
-  };
-  const { toAccept, ...needs } =
-    mistakeTexts(first, context).length > 0 ? {} : await neededParts(scenario, events, passes, context);
-  const bugs = toAccept?.bugs ?? first.inquiry?.mistake?.known?.names;
-  const before = scenario.ensemble.fixes ?? [];
-  return [{ ...first, ...needs, ...(canAccept && bugs && { toAccept: { bugs, before } }) }, ...others];
 }
 
 /** A `zoo.cfg` has no requests or faults of its own. The cases of the runs that judge it count, too. */

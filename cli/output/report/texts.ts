@@ -45,7 +45,7 @@ export const english = {
   'record.accepted': (p: { all: readonly { bugs: readonly string[]; runs: number }[] }) =>
     `accepted: ${p.all.map((one) => `${one.bugs.includes('all') ? 'known bugs' : one.bugs.join(' + ')} in ${runs(one.runs)}`).join(', ')}`,
   'record.toAccept': (p: { release: string | null }) =>
-    `${p.release === null ? 'No release has all the fixes' : `Fixed in ZooKeeper ${p.release}`}. To accept these failures, add the following. Other runs may meet other bugs; "all" accepts each known bug that the story as written does not meet.`,
+    `${p.release === null ? 'No release has all the fixes' : `Fixed in ZooKeeper ${p.release}`}. To accept these failures, add the following, in place of any earlier list. Other runs may meet other bugs; "all" accepts each known bug that needs an added fault.`,
   'record.passesWithout': (p: {
     bug: string | null;
     settings: readonly string[];

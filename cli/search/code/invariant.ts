@@ -1,4 +1,5 @@
 /** The claims of a user over a story, as a test or a module states them. */
+import { relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Scenario, ScenarioWarning } from '../../../api/index.ts';
 import { claimRules, type Claims, isAboutEnd } from '../../../scenarios/run/claims/stated.ts';
@@ -64,7 +65,11 @@ export function storiesOf(given: Invariant['story'], place: Place): Stories {
     return { story: all[0].scenario, cases, warnings: asWarnings(all[0]) };
   }
   if ('canShrinkWithoutContext' in word) throw new InputError({ id: 'invariant.arbitrary', params: {} });
-  const read = readCases(withListsOfSides(word), '.', place);
+  // Messages name a file from the working directory, not from the module.
+  const read = readCases(withListsOfSides(word), relative('.', place.directory), {
+    ...place,
+    directory: resolve(),
+  });
   const cases = read.cases.map(({ story, label }: Case) => ({ story, label }));
   return { story: (cases[0] as Case).story, cases, warnings: [...read.warnings, ...asWarnings(read.file)] };
 }

@@ -227,5 +227,13 @@ function outageFound({ ensemble }: Pick<RunDescription, 'ensemble'>, instant: In
   // Followers wait this long for a silent leader.
   const limitUs = ensemble.syncLimit * ensemble.tickTime * 1_000;
   const isWait = reason.withoutQuorumUs === 0 && Math.abs(longestUs - limitUs) < limitUs / 2;
-  return { id: 'found.outage', params: { longestUs, reason, ...(isWait && { limitUs }) } };
+  return {
+    id: 'found.outage',
+    params: {
+      longestUs,
+      reason,
+      ...(isWait && { limitUs }),
+      ...(outage?.untilUs === null && { isOpen: true }),
+    },
+  };
 }

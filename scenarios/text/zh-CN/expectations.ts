@@ -135,7 +135,7 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
   'expect.notBroken': (p) => `故事预期性质“${propertyInChinese(p.property)}”被违反，但本次运行中没有发生`,
 
   'found.outage': (p) =>
-    (p.longestUs === 0 ? '没有中断' : `中断 ${moment(p.longestUs)}`) +
+    (p.longestUs === 0 ? '没有中断' : `中断${p.isOpen ? '至少' : ''} ${moment(p.longestUs)}`) +
     (p.reason ? `：${outagesInChinese[p.reason.id](p.reason)}` : '') +
     (p.limitUs ? `；syncLimit × tickTime 为 ${duration(p.limitUs)}` : ''),
   'found.noSync': (p) => `服务器 ${p.learner} 没有同步过`,

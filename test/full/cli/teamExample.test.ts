@@ -63,7 +63,10 @@ it('accepts a story that fails as it is written only by the name of its bug', ()
 steps: [{ at: 0s, start: all }, { at: 3s, write: { path: /a, value: x } }, { at: 5s, restart: all, release: 3.6.4 }]`;
   const accepting = (bugs: string) => checked(String, ['own.yaml', '--fuzz', '3', '--accept', bugs], upgrade);
   const { status, stdout } = accepting('all');
-  expect([status, stdout]).toEqual([1, expect.stringMatching(/to the command +--accept startsWithSnapshot/)]);
+  expect([status, stdout]).toEqual([
+    1,
+    expect.stringMatching(/to the command +--accept all,startsWithSnapshot/),
+  ]);
   expect(accepting('all,startsWithSnapshot').status).toBe(0);
 });
 

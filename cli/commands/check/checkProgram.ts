@@ -218,7 +218,8 @@ async function checkInvariant(
   const record = judged({ ...about, subject: 'invariant' }, evidence, context);
   if (found.cases.length > 1) return record;
   const accepted = found.added.accept ?? [];
-  return record.failures[0]?.kind === 'expectation'
+  return record.failures[0]?.kind === 'expectation' ||
+    (limits === null && record.failures[0]?.kind === 'property')
     ? await withCause(record, story, accepted, context)
     : await withCauseOfDelays(record, story, { seed, runs: counts.runs, accept: accepted }, context);
 }

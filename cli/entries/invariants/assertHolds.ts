@@ -29,7 +29,7 @@ import { isInProperty, requireVerdict } from '../../../search/arbitraries/drawnS
 import { judgeAlone, type JudgedAlone } from '../../../search/arbitraries/judgeAlone.ts';
 import { castOf } from '../../../scenarios/story/resolve/resolve.ts';
 import { inquiryPart } from '../../output/report/inquiry.ts';
-import { type Invariant, invariantRules, storiesOf } from '../../search/code/invariant.ts';
+import { type GivenStory, invariantRules, storiesOf } from '../../search/code/invariant.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { fileOfCaller, framesOfCaller, lineOfCaller } from './caller.ts';
 import { searchDrawn } from './drawnSearch.ts';
@@ -58,10 +58,10 @@ const rules = { ...claimRules, name: isText, ...reportRules };
  * @throws Error with the report of the failure, whose capsule is saved; or one that names what was not checked.
  */
 export function assertHolds<Memory = Record<string, unknown>>(
-  story: Invariant['story'] | Stories,
+  story: GivenStory | Stories,
   options?: OrIndex<DrawnOptions<Memory>>,
 ): void;
-export function assertHolds(story: Invariant['story'] | Stories, ...rest: unknown[]): void {
+export function assertHolds(story: GivenStory | Stories, ...rest: unknown[]): void {
   const [options = {}, ...more] = argumentsAfter(story, rest) as [HoldsOptions?, ...unknown[]];
   const context = testContext();
   try {
@@ -158,7 +158,7 @@ export function requireDrawn(
 }
 
 /** Whether an optional step, such as those of `anyFaultPlan`, is about other servers than the story has. */
-const isOfPlan = (error: unknown, story: Invariant['story']): boolean =>
+const isOfPlan = (error: unknown, story: GivenStory): boolean =>
   error instanceof ScenarioError &&
   ['error.noSuchServer', 'error.sidesLeaveOut'].includes(error.problem.id) &&
   error.path[0] === 'steps' &&

@@ -9,7 +9,12 @@ import {
   type OptionRule,
   type OptionRules,
 } from '../../../scenarios/run/options.ts';
-import { type Invariant, invariantRules } from '../../search/code/invariant.ts';
+import {
+  type GivenStory,
+  type Invariant,
+  invariantRules,
+  type NamedStory,
+} from '../../search/code/invariant.ts';
 import { type Claims, requiredClaims } from '../../../scenarios/run/claims/stated.ts';
 import { InputError } from '../../terminal/errors.ts';
 
@@ -48,7 +53,9 @@ interface SearchOptions extends ReportOptions, Pick<Invariant, 'accept'> {
 }
 
 /** The options for claims about the servers, whatever goes wrong. */
-export interface ClaimInvariant<Memory = Record<string, unknown>> extends SearchOptions, Invariant<Memory> {}
+export interface ClaimInvariant<Memory = Record<string, unknown>, Story = NamedStory>
+  extends SearchOptions,
+    Invariant<Memory, Story> {}
 
 /** The options with `always`, as in earlier releases. */
 export interface StoryInvariant<Memory = Record<string, unknown>>
@@ -84,7 +91,7 @@ export type InvariantOptions<Memory = Record<string, unknown>> = StoryInvariant<
 
 /** The options of `invariant`, in all their forms. */
 export type TestOptions<Memory = Record<string, unknown>> =
-  | ClaimInvariant<Memory>
+  | ClaimInvariant<Memory, GivenStory>
   | DrawnInvariant<Memory>
   | InvariantOptions<Memory>;
 

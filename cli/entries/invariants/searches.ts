@@ -8,7 +8,7 @@ import type { ProgramResult } from '../../live/programs/programResult.ts';
 import { programStory, savedStory, untilOf } from '../../live/programs/programStory.ts';
 import type { Calling } from '../../../scenarios/run/claims/calls.ts';
 import { stated } from '../../../scenarios/run/claims/stated.ts';
-import { addedTo, storiesOf, storyOf } from '../../search/code/invariant.ts';
+import { addedTo, type GivenStory, storiesOf, storyOf } from '../../search/code/invariant.ts';
 import { ownProgramSubject, type PlayOwn } from '../../search/code/ownCode.ts';
 import type { Context } from '../../terminal/context.ts';
 import { type TestTarget, claimOfInvariant, claimOfProgram } from './canary.ts';
@@ -67,7 +67,11 @@ export const watching =
     }
   };
 
-function ofStory(invariant: ClaimInvariant, { name, running }: Setting, { io }: Context): Search {
+function ofStory(
+  invariant: ClaimInvariant<Record<string, unknown>, GivenStory>,
+  { name, running }: Setting,
+  { io }: Context,
+): Search {
   const { story, cases, warnings } = storiesOf(invariant.story, { directory: io.directory });
   const claimsIn = (one: typeof story) => stated(name, invariant, one, watching(running)).properties;
   const { runs = RUNS } = invariant;

@@ -18,15 +18,18 @@ import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import type { Keyed } from '../../../scenarios/story/shape/typed.ts';
 import { acceptedBugs } from '../acceptOption.ts';
 
+/** The released types of options have this type of story, which programs may read. */
+export type NamedStory = string | URL | PlainStory;
+/** What functions take. */
+export type GivenStory =
+  | NamedStory
+  | (WrittenStory &
+      ({ sites: unknown } | { forEach: unknown } | { ensemble: Keyed & { zooCfgFile: unknown } }));
+
 /** Claims about the servers, whatever goes wrong. */
-export interface Invariant<Memory = Record<string, unknown>> extends Claims<Memory> {
+export interface Invariant<Memory = Record<string, unknown>, Story = NamedStory> extends Claims<Memory> {
   /** A story: its file, a `zoo.cfg`, the name of a built-in one, or its content. */
-  readonly story:
-    | string
-    | URL
-    | PlainStory
-    | (WrittenStory &
-        ({ sites: unknown } | { forEach: unknown } | { ensemble: Keyed & { zooCfgFile: unknown } }));
+  readonly story: Story;
   /** Adds random faults to those of the story; true by default. A list of verbs, such as `['restart']`, adds only those. */
   readonly faults?: boolean | readonly string[];
   /** A failure does not count if it goes away with these bugs fixed, such as `['ZOOKEEPER-4394']`. */
@@ -49,7 +52,7 @@ export const invariantRules: OptionRules<Invariant> = {
   accept: ["['ZOOKEEPER-4394', …]", isListOf(isText, 0)[1]],
 };
 
-export const addedTo = (invariant: Omit<Invariant<unknown>, 'always'>): Added => ({
+export const addedTo = (invariant: Omit<Invariant<unknown>, 'always' | 'story'>): Added => ({
   faults: invariant.faults !== false,
   verbs: typeof invariant.faults === 'object' ? invariant.faults : undefined,
   accept: acceptedBugs(invariant.accept, 'accept'),
@@ -57,7 +60,7 @@ export const addedTo = (invariant: Omit<Invariant<unknown>, 'always'>): Added =>
 });
 
 /** @returns Its cases, the story of the first, and what is doubtful about its files and sites. @throws An input error about the story. */
-export function storiesOf(given: Invariant['story'], place: Place): Stories {
+export function storiesOf(given: GivenStory, place: Place): Stories {
   const word = given instanceof URL ? fileURLToPath(given) : given;
   if (typeof word === 'string') {
     const all = casesIn(asStory(openInput(word, ENSEMBLE_KINDS, place), '30s'));
@@ -87,7 +90,7 @@ const asWarnings = ({ warningsIn = () => [] }: Pick<FoundStory, 'warningsIn'> = 
   });
 
 /** @throws An input error about the story, also if it has several cases. */
-export function storyOf(given: Invariant['story'], place: Place): Scenario {
+export function storyOf(given: GivenStory, place: Place): Scenario {
   const { story, cases } = storiesOf(given, place);
   if (cases.length === 1) return story;
   throw new InputError({ id: 'wrong.together', params: { one: 'forEach', other: 'program / fast-check' } });

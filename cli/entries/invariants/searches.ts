@@ -43,15 +43,13 @@ export interface Search {
   readonly warnings: readonly ScenarioWarning[];
 }
 
-const isOfProgram = (options: ClaimInvariant | ProgramInvariant): options is ProgramInvariant =>
+type OfClaims = ClaimInvariant<Record<string, unknown>, GivenStory>;
+
+const isOfProgram = (options: OfClaims | ProgramInvariant): options is ProgramInvariant =>
   'program' in options && options.program !== undefined;
 
 /** @throws An input error about the story. */
-export const searchOf = (
-  options: ClaimInvariant | ProgramInvariant,
-  setting: Setting,
-  context: Context,
-): Search =>
+export const searchOf = (options: OfClaims | ProgramInvariant, setting: Setting, context: Context): Search =>
   isOfProgram(options) ? ofProgram(options, setting, context) : ofStory(options, setting, context);
 
 /** Lets the watchdog see when the code of the user has control. */
@@ -67,11 +65,7 @@ export const watching =
     }
   };
 
-function ofStory(
-  invariant: ClaimInvariant<Record<string, unknown>, GivenStory>,
-  { name, running }: Setting,
-  { io }: Context,
-): Search {
+function ofStory(invariant: OfClaims, { name, running }: Setting, { io }: Context): Search {
   const { story, cases, warnings } = storiesOf(invariant.story, { directory: io.directory });
   const claimsIn = (one: typeof story) => stated(name, invariant, one, watching(running)).properties;
   const { runs = RUNS } = invariant;

@@ -131,9 +131,9 @@ function missingQuorum(run: RunDescription, context: Context): readonly string[]
   const [longest] = outagesOf(playedUntil(run.untilUs)).outages.toSorted((a, b) => lengthOf(b) - lengthOf(a));
   if (longest === undefined || longest.withoutQuorumUs === 0) return [];
   const { world } = playedUntil(longest.fromUs);
-  const [{ quorum = null } = {}] = world.ids
+  const quorum = world.ids
     .flatMap((id) => serverAt(world.states(), id)?.config.membership ?? [])
-    .toSorted((a, b) => b.version - a.version);
+    .toSorted((a, b) => b.version - a.version)[0]?.quorum;
   if (quorum?.kind !== 'majority') return [];
   return [
     context.text(recordMessage('record.quorum', { voters: quorum.voters, needed: neededForQuorum(quorum) })),

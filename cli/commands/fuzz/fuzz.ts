@@ -274,7 +274,7 @@ async function countedLines(what: Search, summary: Summary, layout: Layout, cont
 /** What is doubtful about the story or the `zoo.cfg`. */
 const warningsOf = (found: FoundStory, language: Language): readonly Note[] => [
   ...(found.warningsIn?.(language) ?? []).map((sentence) => ({ sentence })),
-  ...resolveScenario(found.scenario)
-    .warnings.filter((warning) => isOfStory(found, warning))
+  ...(found.kind === 'configuration' ? [] : resolveScenario(found.scenario).warnings)
+    .filter((warning) => isOfStory(found, warning))
     .map((warning) => ({ sentence: tellWarning(warning, language), position: found.positionOf(warning) })),
 ];

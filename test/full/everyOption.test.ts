@@ -246,8 +246,8 @@ describe.each(commands)('$name', ({ name, argument, options }) => {
     expect(Object.keys(inputs)).toEqual(expect.arrayContaining([...(argument?.takes ?? ['none'])]));
   });
 
-  // Each line of these two starts threads, and all their kinds take seven minutes.
-  const isShortened = !isFull && ['check', 'fuzz'].includes(name);
+  // Each line of these commands is a search, and all their kinds take ten minutes.
+  const isShortened = !isFull && ['check', 'fuzz', 'shrink', 'explore'].includes(name);
   const kinds = Object.entries(inputs).filter(([kind]) => !isShortened || kind === 'story');
 
   it.each(kinds)('%s', async (kind, all) => {

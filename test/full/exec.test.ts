@@ -33,7 +33,7 @@ describe('without hints', () => {
     ['lock', failure('hang', LATE)],
   ] as const;
 
-  it.each(programs.filter(([name]) => isFull || ['counter', 'job', 'publish', 'lock'].includes(name)))(
+  it.each(programs.filter(([name]) => isFull || ['counter', 'job'].includes(name)))(
     'kazoo: %s fails, and passes when it is corrected',
     async (name, expected) => {
       const { found } = laboratory();

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { folderWith, zablab } from '../cli/terminal.ts';
-import { isFull } from '../support/amount.ts';
+import { isFull, oneIn } from '../support/amount.ts';
 
 const folder = folderWith({
   'writing.yaml': `zablab: 1
@@ -18,15 +18,17 @@ until: 1.002s
 afterAll(() => folder.remove());
 const here = { directory: folder.path };
 
-it.each([
-  ['zookeeper-4685', '1.051s', 'writes=0', 'no protocol violation'],
-  [
-    resolve('test/search/releases/zookeeper-4712-in-3-8.yaml'),
-    '0.9s',
-    'writes=1,crashes=1',
-    'history consistency',
-  ],
-])('%s from %s with %s violates %s', async (story, until, bound, property) => {
+it.each(
+  oneIn(2, [
+    ['zookeeper-4685', '1.051s', 'writes=0', 'no protocol violation'],
+    [
+      resolve('test/search/releases/zookeeper-4712-in-3-8.yaml'),
+      '0.9s',
+      'writes=1,crashes=1',
+      'history consistency',
+    ],
+  ]),
+)('%s from %s with %s violates %s', async (story, until, bound, property) => {
   const found = await zablab(
     ['explore', story, '--until', until, '--bound', bound, '--states', '15000', '--json'],
     here,

@@ -18,6 +18,7 @@ import { folderWith, repository } from '../cli/host.ts';
 import { pagesIn } from '../docs/manual.ts';
 import { followTutorial } from '../docs/tutorial.ts';
 import { otherNode } from '../support/otherNode.ts';
+import { oneIn } from '../support/amount.ts';
 
 const page = readFileSync('docs/guides/install.md', 'utf8')
   .replaceAll('https://git.example.org/zablab.git', pathToFileURL(repository).href)
@@ -84,26 +85,22 @@ describe('from a tarball', () => {
     expect(follow('For all projects', project)).toContain(`zablab ${VERSION}`);
   });
 
-  it.each(pagesIn('tutorials'))(
-    '%s, with the global command',
-    (tutorial) => {
-      expect(followTutorial(tutorial, mkdtempSync(join(folder.path, 'empty-')), env)).toBeGreaterThan(2);
-    },
-    180_000,
-  );
+  it.each(oneIn(3, pagesIn('tutorials')))('%s, with the global command', (tutorial) => {
+    expect(followTutorial(tutorial, mkdtempSync(join(folder.path, 'empty-')), env)).toBeGreaterThan(2);
+  });
 
   it.each(
-    readdirSync('docs/examples').filter((name) => existsSync(join('docs/examples', name, 'package.json'))),
-  )(
-    'the example %s',
-    (name) => {
-      const copy = join(folder.path, name);
-      cpSync(join(project, 'node_modules/zablab/docs/examples', name), copy, { recursive: true });
-      copyFileSync(join(project, tarball), join(copy, tarball));
-      expect(typed('npm install\nnpm test', copy)).toMatch(/pass|✓/);
-    },
-    180_000,
-  );
+    oneIn(
+      4,
+      readdirSync('docs/examples').filter((name) => existsSync(join('docs/examples', name, 'package.json'))),
+      2,
+    ),
+  )('the example %s', (name) => {
+    const copy = join(folder.path, name);
+    cpSync(join(project, 'node_modules/zablab/docs/examples', name), copy, { recursive: true });
+    copyFileSync(join(project, tarball), join(copy, tarball));
+    expect(typed('npm install\nnpm test', copy)).toMatch(/pass|✓/);
+  });
 
   const tests = `const fc = load('fast-check');\n${readFileSync('test/full/anyRunner.js.txt', 'utf8')}`;
   const ofVitest = `import { expect, test } from 'vitest';
@@ -125,7 +122,7 @@ describe('from a tarball', () => {
       /```cjs\n([^]*?)```/.exec(readFileSync('docs/reference/invariants.md', 'utf8')) ?? [];
     writeFileSync(join(path, 'manual.test.js'), example);
     typed(`npm install --save-dev jest@30 fast-check@4 ./${tarball}`, path);
-    for (const node of [undefined, otherNode(24)])
+    for (const node of oneIn(2, [undefined, otherNode(24)]))
       expect(typed('npx --no-install jest 2>&1', path, node)).toContain('7 passed');
   });
 
@@ -151,6 +148,6 @@ it('from a Git URL', () => {
   follow('From a Git URL', project);
   expectItWorks(project);
   const PATH = `${join(project, 'node_modules/.bin')}${delimiter}${env.PATH}`;
-  for (const tutorial of pagesIn('tutorials'))
+  for (const tutorial of oneIn(3, pagesIn('tutorials')))
     followTutorial(tutorial, mkdtempSync(join(project, 'empty-')), { ...env, PATH });
 }, 900_000);

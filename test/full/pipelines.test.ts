@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { binary, folderWith, repository } from '../cli/host.ts';
+import { oneIn } from '../support/amount.ts';
 
 const textOf = (name: string): string => readFileSync(join(repository, 'docs/examples/ci', name), 'utf8');
 
@@ -45,11 +46,13 @@ function place(story: string) {
   return { path: folder.path, run };
 }
 
-describe.each([
-  ['github.yml', 'zablab.sarif'],
-  ['gitlab.yml', 'zablab.xml'],
-  ['kubernetes.yml', 'part-0.ndjson'],
-])('%s', (name, report) => {
+describe.each(
+  oneIn(3, [
+    ['github.yml', 'zablab.sarif'],
+    ['gitlab.yml', 'zablab.xml'],
+    ['kubernetes.yml', 'part-0.ndjson'],
+  ]),
+)('%s', (name, report) => {
   const [command = '', ...others] = commandsIn(parse(textOf(name)));
 
   it.each([

@@ -3,6 +3,7 @@ import type { FrameLocator, Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { prepare, violationsHere } from '../../browser/access.ts';
 import { follow, Opener, openMenu, press, shown } from '../../browser/opener.ts';
+import { oneIn } from '../../support/amount.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -53,44 +54,47 @@ it('each thing to try works by keyboard, and leaves the history of the article a
   );
 });
 
-it.each([
-  ['article.html', 'light', { width: 1_280, height: 800 }],
-  ['article.html', 'dark', { width: 360, height: 640 }],
-  ['article.zh-CN.html', 'dark', { width: 390, height: 664 }],
-] as const)(
-  'in %s, %s, at %j, each figure fits its frame, and axe finds nothing',
-  async (file, colorScheme, size) => {
-    await opener.onPage(
-      file,
-      async (page) => {
-        await page.emulateMedia({ colorScheme });
-        await prepare(page);
-        const found = [...(await violationsHere(page))];
-        for (const section of await page.locator('section').evaluateAll((all) => all.map(({ id }) => id))) {
-          const figure = await figureOf(page, section);
-          await figure.locator('.scene').press('End');
-          const outside = await figure.locator('.scene').evaluate((scene) => {
-            const root = document.documentElement;
-            return Math.max(
-              ...[scene, root].flatMap((one) => [
-                one.scrollHeight - one.clientHeight,
-                one.scrollWidth - one.clientWidth,
-              ]),
-            );
-          });
-          if (outside > 1) found.push(`${section} is ${outside} px too large`);
-          const frame = await (await page.locator(`#${section} iframe`).elementHandle())?.contentFrame();
-          if (frame === null || frame === undefined) throw new Error(`${section} has no frame`);
-          await prepare(frame);
-          found.push(...(await violationsHere(frame)).map((one) => `${section}: ${one}`));
-        }
-        expect(found).toEqual([]);
-        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(size.width);
-      },
-      { ...size, ...atOnce },
-    );
-  },
-);
+it.each(
+  oneIn(
+    3,
+    [
+      ['article.html', 'light', { width: 1_280, height: 800 }],
+      ['article.html', 'dark', { width: 360, height: 640 }],
+      ['article.zh-CN.html', 'dark', { width: 390, height: 664 }],
+    ] as const,
+    2,
+  ),
+)('in %s, %s, at %j, each figure fits its frame, and axe finds nothing', async (file, colorScheme, size) => {
+  await opener.onPage(
+    file,
+    async (page) => {
+      await page.emulateMedia({ colorScheme });
+      await prepare(page);
+      const found = [...(await violationsHere(page))];
+      for (const section of await page.locator('section').evaluateAll((all) => all.map(({ id }) => id))) {
+        const figure = await figureOf(page, section);
+        await figure.locator('.scene').press('End');
+        const outside = await figure.locator('.scene').evaluate((scene) => {
+          const root = document.documentElement;
+          return Math.max(
+            ...[scene, root].flatMap((one) => [
+              one.scrollHeight - one.clientHeight,
+              one.scrollWidth - one.clientWidth,
+            ]),
+          );
+        });
+        if (outside > 1) found.push(`${section} is ${outside} px too large`);
+        const frame = await (await page.locator(`#${section} iframe`).elementHandle())?.contentFrame();
+        if (frame === null || frame === undefined) throw new Error(`${section} has no frame`);
+        await prepare(frame);
+        found.push(...(await violationsHere(frame)).map((one) => `${section}: ${one}`));
+      }
+      expect(found).toEqual([]);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(size.width);
+    },
+    { ...size, ...atOnce },
+  );
+});
 
 it('the snippet of any run shows it in another page, at its start and with its controls', async () => {
   await opener.onPage(

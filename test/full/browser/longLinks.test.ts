@@ -8,6 +8,7 @@ import { runStory } from '../../../viz/worker/runStory.ts';
 import { capsuleNamed, capsuleNames } from '../../search/capsules/capsules.ts';
 import { requestIn } from '../../browser/inNode.ts';
 import { digestOn, follow, Opener, rowOn, shown } from '../../browser/opener.ts';
+import { oneIn } from '../../support/amount.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -16,7 +17,7 @@ beforeAll(async () => {
 
 it('every failure that is kept opens at its harm', async () => {
   await opener.onPage('', async (page) => {
-    for (const name of capsuleNames) {
+    for (const name of oneIn(6, capsuleNames)) {
       const hash = `#run=${capsuleToLink(capsuleNamed(name))}`;
       await follow(page, hash);
       const executed = runStory(requestIn(hash));

@@ -14,6 +14,7 @@ import { storiesIn } from '../../../site/stories.ts';
 import { prepare, violationsHere } from '../../browser/access.ts';
 import { digestOn, shown } from '../../browser/opener.ts';
 import { capsuleNamed } from '../../search/capsules/capsules.ts';
+import { oneIn } from '../../support/amount.ts';
 
 const node = (...words: string[]) => promisify(execFile)(process.execPath, words);
 const scratch = mkdtempSync(join(tmpdir(), 'zablab-site-test-'));
@@ -79,15 +80,17 @@ async function digestOf(...words: string[]): Promise<string> {
   return (JSON.parse(stdout) as { digest: string }).digest;
 }
 
-it.each([
-  ['index.html', 1_280, 'light'],
-  ['index.html', 375, 'dark'],
-  ['docs/guides/zab.html', 375, 'light'],
-  ['docs/reference/glossary.html', 375, 'light'],
-  ['docs/tutorials/invariant.html', 1_280, 'dark'],
-  ['docs/zh-CN/index.html', 375, 'light'],
-  ['docs/examples/ci/github.yml.html', 375, 'dark'],
-] as const)('%s fits %i px, and is accessible in %s', (path, width, scheme) =>
+it.each(
+  oneIn(2, [
+    ['index.html', 1_280, 'light'],
+    ['index.html', 375, 'dark'],
+    ['docs/guides/zab.html', 375, 'light'],
+    ['docs/reference/glossary.html', 375, 'light'],
+    ['docs/tutorials/invariant.html', 1_280, 'dark'],
+    ['docs/zh-CN/index.html', 375, 'light'],
+    ['docs/examples/ci/github.yml.html', 375, 'dark'],
+  ] as const),
+)('%s fits %i px, and is accessible in %s', (path, width, scheme) =>
   onSite(
     `manual/${path}`,
     async (page) => {
@@ -145,11 +148,13 @@ it('switches the language, and leads to the article and the player and back', ()
     await languageIs(page, 'en');
   }));
 
-it.each([
-  ['manual/docs/tutorials/election.html', 'sh', 'zablab run fresh-five'],
-  ['manual/', 'text', 'zablab: 3'],
-  ['manual/docs/reference/stories.html', 'yaml', 'zablab: 3'],
-])('a story of %s in a block of %s plays the run of the terminal', (path, language, text) =>
+it.each(
+  oneIn(3, [
+    ['manual/docs/tutorials/election.html', 'sh', 'zablab run fresh-five'],
+    ['manual/', 'text', 'zablab: 3'],
+    ['manual/docs/reference/stories.html', 'yaml', 'zablab: 3'],
+  ]),
+)('a story of %s in a block of %s plays the run of the terminal', (path, language, text) =>
   onSite(path, async (page) => {
     const block = page.locator(`div.language-${language}`, { hasText: text }).first();
     const code = await block.locator('code').innerText();

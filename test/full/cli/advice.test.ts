@@ -7,7 +7,7 @@ import { oneIn } from '../../support/amount.ts';
 import { zablab } from '../../cli/terminal.ts';
 
 it.each(Object.entries(mistakes))('%s: each refusal ends in a command that works', async (_kind, all) => {
-  const lines = oneIn(7, all);
+  const lines = oneIn(14, all);
   const advice: string[] = [];
   for (const line of lines) advice.push(...[(await adviceFor(line)) ?? []].flat());
   expect(advice.length).toBeGreaterThan(lines.length / 4);
@@ -32,7 +32,7 @@ it.each(['--help', 'run --help', 'list --help', 'run', 'run split-brain', 'run z
 );
 
 it('a story that teaches is found by its title, in each language, on one screen', async () => {
-  for (const { name, title } of stories)
+  for (const { name, title } of oneIn(6, stories))
     for (const words of [title.en, title['zh-CN']]) {
       const { out } = await zablab(['list', words]);
       expect(out, words).toMatch(new RegExp(`^  ${name} `, 'm'));

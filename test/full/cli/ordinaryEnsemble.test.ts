@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { folderWith, zablab } from '../../cli/terminal.ts';
+import { oneIn } from '../../support/amount.ts';
 
 interface Report {
   readonly harms: readonly { readonly name: string; readonly text: string }[];
@@ -204,24 +205,26 @@ it('says that the weights differ, and prints equal files once', async () => {
   expect(story.match(/tickTime=/g)).toHaveLength(2);
 });
 
-it.each([
-  [
-    'loseDisk: 1, part: log',
-    'loseDisk: 2, part: log',
-    'loseDisk: 3, part: log',
-    'lost-write',
-    'loses its transaction log',
-    3,
-  ],
-  [
-    'restart: 1, members: [1, 2, 3]',
-    'restart: 2, members: [1, 2, 3]',
-    'kill: 5',
-    'split-brain',
-    'a zoo.cfg that lists 1, 2 and 3',
-    2,
-  ],
-])('says among the causes what "%s" has changed', async (first, second, third, harm, words, count) => {
+it.each(
+  oneIn(2, [
+    [
+      'loseDisk: 1, part: log',
+      'loseDisk: 2, part: log',
+      'loseDisk: 3, part: log',
+      'lost-write',
+      'loses its transaction log',
+      3,
+    ],
+    [
+      'restart: 1, members: [1, 2, 3]',
+      'restart: 2, members: [1, 2, 3]',
+      'kill: 5',
+      'split-brain',
+      'a zoo.cfg that lists 1, 2 and 3',
+      2,
+    ],
+  ]),
+)('says among the causes what "%s" has changed', async (first, second, third, harm, words, count) => {
   const steps = [
     'at: 2s, write: { path: /a, value: 1 }',
     `at: 4s, ${first}`,

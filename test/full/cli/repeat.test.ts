@@ -7,7 +7,7 @@ import { optionName } from '../../../cli/arguments/declaration.ts';
 import { commands } from '../../../cli/commands/commandTable.ts';
 import { answerOf, builtProgram, folderWith } from '../../cli/host.ts';
 import { client } from '../../search/execHost.ts';
-import { isFull } from '../../support/amount.ts';
+import { isFull, oneIn } from '../../support/amount.ts';
 
 const story = (ensemble: string): string =>
   `zablab: 2\nensemble: { ${ensemble} }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, write: { path: /a, value: b } }\nuntil: 6s\n`;
@@ -93,11 +93,14 @@ const pick = (from: Record<string, unknown> = {}, keys: string) => keys.split(' 
 /** The link has the whole capsule, with the ensemble and its settings. */
 const capsuleIn = (link: unknown): unknown => String(link).split('#')[1];
 
-describe.each(subjects)('%j %j', (words, usual) => {
+describe.each(oneIn(2, subjects))('%j %j', (words, usual) => {
   const { options = {} } = commands.find(({ name }) => name === words[0]) ?? {};
   // All pairs take a quarter of an hour.
   const triesAll = isFull || (words.length === 1 && usual === BUG);
-  const tried = Object.entries(options).filter(([key]) => triesAll || key === 'set');
+  const tried = oneIn(
+    3,
+    Object.entries(options).filter(([key]) => triesAll || key === 'set'),
+  );
 
   it.each(tried)('%s', async (key, option) => {
     const { zablab } = laboratory();

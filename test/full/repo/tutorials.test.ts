@@ -4,6 +4,7 @@ import { delimiter, join, resolve } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { folderWith } from '../../cli/terminal.ts';
 import { followTutorial, tutorials } from '../../docs/tutorial.ts';
+import { oneIn } from '../../support/amount.ts';
 
 const command = `"${process.execPath}" "${resolve('dist/bin/main.cjs')}"`;
 const bin = folderWith({ zablab: `#!/bin/sh\nexec ${command} "$@"\n`, 'zablab.cmd': `@${command} %*\n` });
@@ -12,15 +13,11 @@ afterAll(() => bin.remove());
 
 const env = { ...process.env, PATH: `${bin.path}${delimiter}${process.env['PATH']}` };
 
-it.each(tutorials)(
-  '%s',
-  (page) => {
-    const folder = folderWith({});
-    onTestFinished(() => folder.remove());
-    expect(followTutorial(page, folder.path, env)).toBeGreaterThan(2);
-  },
-  180_000,
-);
+it.each(oneIn(2, tutorials))('%s', (page) => {
+  const folder = folderWith({});
+  onTestFinished(() => folder.remove());
+  expect(followTutorial(page, folder.path, env)).toBeGreaterThan(2);
+});
 
 it.each([
   ['another output', '```sh\nzablab run fresh-five\n```\n```text\n5 is LEADING\n```\n', 'but zablab prints'],

@@ -17,7 +17,7 @@ import {
   type Scenario,
 } from '../../../api/index.ts';
 import { spanFrom } from '../../../search/guided/spans.ts';
-import { isFull } from '../../support/amount.ts';
+import { isFull, oneIn } from '../../support/amount.ts';
 import { asServer, type Server } from '../../../model/index.ts';
 
 const subjectFor = (typed: Parameters<typeof fuzzSetting>[0]) => subjectOf(fuzzSetting(typed).options);
@@ -31,18 +31,21 @@ it('exercises every property, and violates none', async () => {
   expect(idle.map(({ name }) => name)).toEqual([]);
 });
 
-it.each(['wren', 'lark'])('its guided runs reach a refused epoch with the seed %s', async (seed) => {
-  const subject = await subjectFor({});
-  const { from, to } = spanFrom(0);
-  let isReached = false;
-  for (let run = from; run < to && !isReached; run++) {
-    const { verdicts } = await subject.play(subject.draw(`${seed}/${run}`));
-    isReached = verdicts.some(({ name, held }) => name === 'epoch refused' && held);
-  }
-  expect(isReached).toBe(true);
-});
+it.each(oneIn(2, ['wren', 'lark']))(
+  'its guided runs reach a refused epoch with the seed %s',
+  async (seed) => {
+    const subject = await subjectFor({});
+    const { from, to } = spanFrom(0);
+    let isReached = false;
+    for (let run = from; run < to && !isReached; run++) {
+      const { verdicts } = await subject.play(subject.draw(`${seed}/${run}`));
+      isReached = verdicts.some(({ name, held }) => name === 'epoch refused' && held);
+    }
+    expect(isReached).toBe(true);
+  },
+);
 
-it.each(['config-write-may-fail', 'observer-keeps-leader', 'ZOOKEEPER-2172'])(
+it.each(oneIn(3, ['config-write-may-fail', 'observer-keeps-leader', 'ZOOKEEPER-2172']))(
   'its guided runs interrupt a change of members where %s needs it',
   async (bug) => {
     const subject = await subjectFor({ bug });

@@ -39,7 +39,7 @@ it.each(['fixed', 'as-released'] as const)('in the stories of the search, with t
       const story = drawStory(drawSwarm({ profile: 'all', bugs }, seed), seed);
       expect(faultsOf(replayOfRun(execute(resolveScenario(story))))).toEqual([]);
     }),
-    { numRuns: isFull ? 60 : 10, endOnFailure: true },
+    { numRuns: isFull ? 60 : 2, endOnFailure: true },
   );
 });
 

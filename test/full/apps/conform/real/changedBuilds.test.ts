@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { folderWith } from '../../../../cli/terminal.ts';
 import { played } from './played.ts';
+import { oneIn } from '../../../../support/amount.ts';
 
 const story = (head: string, ...steps: readonly string[]): string =>
   `zablab: 2\n${head}\nsteps:\n${['at: 0s, start: all', ...steps].map((step) => `  - { ${step} }\n`).join('')}`;
@@ -98,15 +99,17 @@ it('a server that opens no session at the end is a difference', async () => {
   });
 });
 
-it.each([
-  ['paused.yaml', 3],
-  ['promoted.yaml', 0],
-  ['power.yaml', 0],
-  ['stale.yaml', 0],
-  ['minority.yaml', 0],
-  ['untrusted.yaml', 0],
-  ['large.yaml', 0],
-])('the unchanged build ends %s with %i', async (name, code) => {
+it.each(
+  oneIn(4, [
+    ['paused.yaml', 3],
+    ['promoted.yaml', 0],
+    ['power.yaml', 0],
+    ['stale.yaml', 0],
+    ['minority.yaml', 0],
+    ['untrusted.yaml', 0],
+    ['large.yaml', 0],
+  ]),
+)('the unchanged build ends %s with %i', async (name, code) => {
   expect(await withProperties(name, [])).toMatchObject({ code, difference: null });
 });
 

@@ -32,10 +32,12 @@ function kindOf(failure: Failure): Pick<FailureRecord, 'kind' | 'name'> {
 export type Titles = ReadonlyMap<string, string> | undefined;
 
 /** @returns Only what is known without playing the run again. */
-function briefFailure({ group, drawn }: Found, titles: Titles, context: Context): FailureRecord {
+function briefFailure({ group, drawn, examined }: Found, titles: Titles, context: Context): FailureRecord {
   const { property, first, runs, others } = group;
   const { kind, name } = kindOf(first.failure);
-  const { reason, atUs } = first.failure;
+  const { atUs } = first.failure;
+  // A reason has times, which must be those of the printed story.
+  const { reason } = examined?.exhibit.failure ?? first.failure;
   const message = reason?.[context.language] ?? first.failure.message;
   const isOfProgram = kind === 'program' || kind === 'guarantee';
   const seed = drawn.branchOf ?? drawn.story.seed ?? '1';

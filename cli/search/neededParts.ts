@@ -19,11 +19,17 @@ import { playStory } from '../../scenarios/run/play.ts';
 import { type Outage, outagesOf } from '../../scenarios/run/outages/outages.ts';
 import { serverAt } from '../../scenarios/run/serverFacts.ts';
 import { neededForQuorum } from '../../model/configuration/quorum.ts';
+import { diagnose } from '../../apps/diagnose/remedies/diagnose.ts';
+import { fileKeyOf, fileValueOf } from '../../model/configuration/zooCfg/index.ts';
+import { chronicleOf } from '../../scenarios/run/chronicle.ts';
+import { withoutExpectations } from '../../search/subjects/expectations.ts';
+import { answerMessage } from '../output/answerTexts.ts';
 
 type Trial = readonly [part: string, without: Scenario];
 
 /** For all trials together. */
 const EVENTS_MAX = 600_000;
+const LONG_ELECTION_US = 20_000_000;
 /** A `zoo.cfg` must have these, so they get the values of ZooKeeper's sample file. */
 const USUAL: Readonly<Record<string, string>> = {
   tickTime: 'tickTime=2000',
@@ -32,6 +38,33 @@ const USUAL: Readonly<Record<string, string>> = {
 };
 /** Without these, it would be another story. */
 const OF_STORY = ['servers', 'spare', 'clients', 'zooCfg', 'myid', 'firstLeader', 'fixes', 'reconfigEnabled'];
+
+const keyOf = (line: string): string => line.split(/[\s=:]/)[0] ?? '';
+
+/** Gives all files the line that most of them have for a server. */
+function withSameServers(story: Scenario): readonly Trial[] {
+  const files = [story.ensemble.zooCfg ?? []].flat().map((text) => text.split('\n'));
+  const lines = files.flat().filter((line) => line.startsWith('server.'));
+  const common = lines.filter((line) => 2 * lines.filter((one) => one === line).length > files.length);
+  const usual = (line: string): string => common.find((one) => keyOf(one) === keyOf(line)) ?? line;
+  const odd = [...new Set(lines)].filter((line) => usual(line) !== line);
+  const zooCfg = files.map((file) => file.map(usual).join('\n'));
+  return odd.length === 0 ? [] : [[odd.join(', '), withEnsemble(story, { zooCfg })]];
+}
+
+/** Default settings can be the cause, too, if servers that have a quorum take long to elect. */
+function withRemedy(story: Scenario, outage: Outage | undefined, endUs: number): readonly Trial[] {
+  if (outage === undefined || lengthOf(outage, endUs) - outage.withoutQuorumUs < LONG_ELECTION_US) return [];
+  const remedy = diagnose(withoutExpectations(story), EVENTS_MAX / 4, {
+    isQuick: true,
+    hasBug: false,
+  })?.remedy;
+  if (remedy?.kind !== 'setting') return [];
+  const { key, better } = remedy;
+  return [
+    [`${fileKeyOf(key) ?? key}=${fileValueOf(key, better)}`, { ...story, ensemble: remedy.story.ensemble }],
+  ];
+}
 
 function withoutSettings(story: Scenario): readonly Trial[] {
   const { zooCfg = [] } = story.ensemble;
@@ -44,7 +77,7 @@ function withoutSettings(story: Scenario): readonly Trial[] {
   const groups = lines.filter((line) => line.startsWith('group.'));
   return [
     ...lines.flatMap((line): readonly Trial[] => {
-      const [key = ''] = line.split(/[\s=:]/);
+      const key = keyOf(line);
       const usual = key.startsWith('server.') ? line.replace(':observer', '') : (USUAL[key] ?? '');
       if (usual === line || OF_STORY.includes(key) || groups.includes(line)) return [];
       return [[line, edited((one) => (one === line ? usual : one))]];
@@ -103,6 +136,12 @@ export async function neededParts(
   }
   if (events * story.steps.length > EVENTS_MAX || (await passes(story))) return {};
   const settings = await passing(withoutSettings(story));
+  const [odd = null] = await passing(withSameServers(story));
+  const whole = playedUntil(run, run.untilUs);
+  const [longest] = outagesOf(whole).outages.toSorted(
+    (a, b) => lengthOf(b, run.untilUs) - lengthOf(a, run.untilUs),
+  );
+  const [remedy = null] = await passing(settings.length > 0 ? [] : withRemedy(story, longest, run.untilUs));
   const steps = await passing(withoutFaults(story, false));
   const from = steps.length > 0 ? null : ((await passing(withoutFaults(story, true))).at(-1) ?? null);
   const suspects = [...fixesIn(run), ...openBugsIn(run)];
@@ -111,26 +150,42 @@ export async function neededParts(
     0,
     1,
   );
-  const quorum = missingQuorum(run, context);
-  if ((bugs[0] ?? settings[0] ?? steps[0] ?? from) === null) return { condition: quorum[0] ?? null };
+  const facts = [...refusalsIn(whole, context), ...missingQuorum(run, longest, context)];
+  if ((bugs[0] ?? settings[0] ?? odd ?? remedy ?? steps[0] ?? from) === null)
+    return { condition: facts.join(' · ') || null };
   const bug = bugs[0] === undefined ? null : shortBugText(bugs[0], context.language);
   return {
     condition: [
-      ...quorum,
-      context.text(recordMessage('record.passesWithout', { bug, settings, steps, from })),
+      ...facts,
+      context.text(recordMessage('record.passesWithout', { bug, settings, odd, remedy, steps, from })),
     ].join(' · '),
     ...(bug !== null && { toAccept: { bugs, before: story.ensemble.fixes ?? [] } }),
   };
 }
 
+const playedUntil = (run: RunDescription, untilUs: number) =>
+  playStory({ run: { ...run, untilUs } }, { parts: { isUnchecked: true }, eventsMax: EVENTS_MAX }).run;
+const lengthOf = ({ fromUs, untilUs }: Outage, endUs: number): number => (untilUs ?? endUs) - fromUs;
+
+/** @returns Why servers are down at the end although the story has started them. */
+function refusalsIn(played: ReturnType<typeof playedUntil>, context: Context): readonly string[] {
+  const last = new Map(chronicleOf(played).exits.map(({ server, refusal }) => [server, refusal]));
+  const down = [...last.keys()].filter((id) => serverAt(played.world.states(), id) === null);
+  return [...new Set(down.flatMap((id) => last.get(id) ?? []))].map((refusal) =>
+    context.text(
+      answerMessage('leader.refuses', { servers: down.filter((id) => last.get(id) === refusal), refusal }),
+    ),
+  );
+}
+
 /** @returns Who had a vote when the longest outage began, if it lacked a majority. No trial shows that there is one voter too many. */
-function missingQuorum(run: RunDescription, context: Context): readonly string[] {
-  const playedUntil = (untilUs: number) =>
-    playStory({ run: { ...run, untilUs } }, { parts: { isUnchecked: true }, eventsMax: EVENTS_MAX }).run;
-  const lengthOf = ({ fromUs, untilUs }: Outage): number => (untilUs ?? run.untilUs) - fromUs;
-  const [longest] = outagesOf(playedUntil(run.untilUs)).outages.toSorted((a, b) => lengthOf(b) - lengthOf(a));
+function missingQuorum(
+  run: RunDescription,
+  longest: Outage | undefined,
+  context: Context,
+): readonly string[] {
   if (longest === undefined || longest.withoutQuorumUs === 0) return [];
-  const { world } = playedUntil(longest.fromUs);
+  const { world } = playedUntil(run, longest.fromUs);
   const quorum = world.ids
     .flatMap((id) => serverAt(world.states(), id)?.config.membership ?? [])
     .toSorted((a, b) => b.version - a.version)[0]?.quorum;

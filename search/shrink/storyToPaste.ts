@@ -72,6 +72,7 @@ function linesOf(story: Scenario, order: readonly number[], kept: number): reado
 function withOneZooCfg(story: Scenario, failure: Failure): Scenario {
   const { ensemble } = story;
   if (typeof ensemble.zooCfg !== 'object' || story.decisions !== undefined) return story;
+  if (new Set(ensemble.zooCfg.map(sharedLinesOf)).size > 1) return story;
   const shared = [...new Set(ensemble.zooCfg)].flatMap((text) => [text, text.replace(OF_ONE_SERVER, '')]);
   const warningsOf = (one: Scenario): number =>
     resolveScenario(one).warnings.filter(({ problem }) => problem.id === 'zooCfg.addressTwice').length;
@@ -85,6 +86,14 @@ function withOneZooCfg(story: Scenario, failure: Failure): Scenario {
 }
 
 const OF_ONE_SERVER = /^\s*(?:peerType|clientPort)\s*=.*\n?/gm;
+
+const sharedLinesOf = (text: string): string =>
+  text
+    .replace(OF_ONE_SERVER, '')
+    .split('\n')
+    .filter((line) => !/^\s*(?:data\w*Dir|#|$)/.test(line))
+    .sort()
+    .join();
 
 function withoutDefaults(story: Scenario): Scenario {
   const plain = changed(story, { bugs: undefined });

@@ -1,6 +1,12 @@
 /** Subjects whose runs are plain stories: those of the model, and a story of the user. */
 import { faultCount, faultsIn } from '../../scenarios/run/faultCount.ts';
-import { type Account, type Remark, together } from '../../scenarios/run/account/account.ts';
+import {
+  type Account,
+  badIn,
+  type Entry,
+  type Remark,
+  together,
+} from '../../scenarios/run/account/account.ts';
 import { ENSEMBLE } from '../../scenarios/run/account/accountOf.ts';
 import { effectsProperty } from '../../scenarios/run/account/effects.ts';
 import { isHinderedByFault } from '../../scenarios/run/account/leaderless.ts';
@@ -35,7 +41,7 @@ import { anyFaults } from '../guided/anyFaults.ts';
 import { withGuidedRuns } from '../guided/guidedRuns.ts';
 import { shrinkToHarm } from '../guided/shrinkToHarm.ts';
 import { storySpace } from '../guided/storySpace.ts';
-import { withOtherDelays } from './expectations.ts';
+import { OF_DELAYS, withOtherDelays } from './expectations.ts';
 import { idleSteps } from './idleSteps.ts';
 import type { Pursuit } from '../guided/toHarm.ts';
 import { stormIn } from '../../scenarios/run/account/passingLoops.ts';
@@ -187,6 +193,7 @@ export function storySubject(
     if (entry.outcome === 'bad') return [{ ...entry, text: inStoryAsWritten(entry) }];
     return entry.kind === 'step' || entry.name === ENSEMBLE || entry.name.startsWith(ACCEPTED) ? [entry] : [];
   });
+  const isNews = ({ name }: Entry): boolean => !badIn(plain).some((bad) => OF_DELAYS + bad.name === name);
   const space = storySpace(frame, find !== undefined);
   const independent: SubjectOfStories = {
     ...ofStories(space),
@@ -213,7 +220,7 @@ export function storySubject(
       watching?.onEnd(judged.run, resolved.run.ensemble);
       const delayed = isAdapted
         ? []
-        : unlessAccepted(own, namedBugs(accept), (one) => withOtherDelays(one, story.seed));
+        : unlessAccepted(own, namedBugs(accept), (one) => withOtherDelays(one, story.seed)).filter(isNews);
       const played = { ...judged, account: together(asWritten, delayed, judged.account) };
       const { run, failure, isCutShort } = played;
       if (failure !== null || isCutShort) return outcomeOf(played, null);

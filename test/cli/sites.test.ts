@@ -12,6 +12,12 @@ const read = (more: object) => casesOf({ ...base, ...more }, {});
 const cut = (then: string, ...ends: number[]) => ({ then, cut: ends, optional: true });
 
 describe('a site', () => {
+  it('names the server of an event, if it has only one', () => {
+    const stepOf = (after: string) => read({ steps: [start, { after, kill: 1 }] }).cases[0]?.story.steps[1];
+    expect(stepOf('2nd appended by north')).toEqual({ after: '2nd appended by 5', kill: 1 });
+    expect(() => stepOf('appended by east')).toThrow(/after: .*1.*2/);
+  });
+
   it.each([
     [{ kill: ['east', 5] }, [{ kill: [1, 2, 5] }]],
     [

@@ -91,7 +91,7 @@ describe('from a tarball', () => {
 
   it.each(
     oneIn(
-      4,
+      3,
       readdirSync('docs/examples').filter((name) => existsSync(join('docs/examples', name, 'package.json'))),
       2,
     ),

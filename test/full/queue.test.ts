@@ -1,7 +1,7 @@
 /** Campaigns on several machines: workers and the campaign itself are killed, Redis is absent, full, closed or goes away. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { newStop, requestStop } from '../../cli/search/fuzzTask.ts';
@@ -261,7 +261,7 @@ describe('a campaign ends with the digest of a local run', () => {
     }
   });
 
-  it('of a story and of a program', async () => {
+  it('of a story, of a program, and of cases with accepted bugs', async () => {
     const { path } = place();
     writeFileSync(
       join(path, 'p.mjs'),
@@ -269,8 +269,12 @@ describe('a campaign ends with the digest of a local run', () => {
     );
     const { address } = await startRedis();
     start(path, 'worker', '--queue', address, '--workers', '1');
-    for (const file of ['one-write', 'p.mjs']) {
-      const line = ['fuzz', file, '--runs', '12', '--workers', '1', '--json'];
+    for (const file of [
+      ['one-write'],
+      ['p.mjs'],
+      [resolve('docs/examples/team/checks/site-loss.yaml'), '--accept', 'all'],
+    ]) {
+      const line = ['fuzz', ...file, '--runs', '12', '--workers', '1', '--json'];
       const shared = await start(path, ...line, '--queue', address).ended;
       expect(resultOf(shared.out)).toEqual(resultOf((await start(path, ...line).ended).out));
     }

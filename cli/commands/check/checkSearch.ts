@@ -10,6 +10,7 @@ import type { Context } from '../../terminal/context.ts';
 import type { Candidate } from './checkResult.ts';
 import { runSearch } from '../../search/runSearch.ts';
 import { withCauseOfDelays } from './withCause.ts';
+import { badIn } from '../../../scenarios/run/account/account.ts';
 
 interface Searched extends Pick<Evidence, 'positionOf'> {
   /** Of the story that is searched; null: the model is. */
@@ -34,8 +35,12 @@ export function searchCandidate(
       const done = await runSearch(await subjectOf(setting.options), setting, around, context);
       if (done.summary.isInterrupted && done.reports.length === 0) return null;
       const record = searchRecord(about, { ...places, setting }, done, context);
-      if (setting.story === null || 'cases' in setting.options) return record;
-      return await withCauseOfDelays(record, setting.story, { ...setting, runs: done.summary.runs }, context);
+      if (setting.story === null) return record;
+      const label = badIn(done.summary.account)[0]?.label?.en;
+      const { cases = [{ story: setting.story }] } = 'cases' in setting.options ? setting.options : {};
+      const failing = cases.find((one) => one.label?.en === label);
+      if (failing === undefined) return record;
+      return await withCauseOfDelays(record, failing.story, { ...setting, runs: done.summary.runs }, context);
     },
   };
 }

@@ -56,6 +56,7 @@ import type { Summary } from '../../search/summary.ts';
 import { harmWordsIn } from '../../../search/damage/inquiry.ts';
 import { guidedMessage } from '../../search/guidedTexts.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
+import { withEnsemble } from '../../../search/shrink/parts.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 
@@ -79,7 +80,7 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
     page: pageAddress(typed.page, io.env) ?? LOCAL_PAGE,
   };
   const warnings = [
-    ...(story === null ? [] : warningsOf(story, language)),
+    ...(story === null ? [] : warningsOf(story, setting.release, language)),
     ...(setting.warnings ?? []).map((one) => ({
       sentence: tellWarning(one, language),
       position: story?.positionOf(one) ?? null,
@@ -272,9 +273,13 @@ async function countedLines(what: Search, summary: Summary, layout: Layout, cont
 }
 
 /** What is doubtful about the story or the `zoo.cfg`. */
-const warningsOf = (found: FoundStory, language: Language): readonly Note[] => [
+const warningsOf = (found: FoundStory, release: string | undefined, language: Language): readonly Note[] => [
   ...(found.warningsIn?.(language) ?? []).map((sentence) => ({ sentence })),
-  ...(found.kind === 'configuration' ? [] : resolveScenario(found.scenario).warnings)
+  ...(found.kind === 'configuration'
+    ? []
+    : resolveScenario(release === undefined ? found.scenario : withEnsemble(found.scenario, { release }))
+        .warnings
+  )
     .filter((warning) => isOfStory(found, warning))
     .map((warning) => ({ sentence: tellWarning(warning, language), position: found.positionOf(warning) })),
 ];

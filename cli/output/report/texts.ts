@@ -49,6 +49,8 @@ export const english = {
   'record.passesWithout': (p: {
     bug: string | null;
     settings: readonly string[];
+    odd: string | null;
+    remedy: string | null;
     steps: readonly string[];
     from: string | null;
   }) =>
@@ -57,6 +59,8 @@ export const english = {
       ...p.settings.map((one) =>
         one.includes(':observer') ? `with a voter in place of ${one}` : `with the default in place of ${one}`,
       ),
+      ...(p.odd === null ? [] : [`with what the other files have in place of ${p.odd}`]),
+      ...(p.remedy === null ? [] : [`with ${p.remedy}`]),
       ...p.steps.map((one) => `without the step ${one}`),
       ...(p.from === null ? [] : [`without the faults from ${p.from} on`]),
     ].join('; or ')}`,

@@ -27,6 +27,7 @@ const isIds = (shape: Shape): boolean =>
 
 /** @returns The value; several, if a site stands where only one server can. The list around them gets them all. */
 export function withIds(shape: Shape, value: unknown, path: Path, naming: Naming): readonly unknown[] {
+  if (path.at(-1) === 'after' && typeof value === 'string') return [eventWithId(value, path, naming)];
   const forms = formsOf(shape);
   const ids = forms.some((form) => isId(form) || isIds(form)) ? idsOf(value, path, naming) : undefined;
   if (ids !== undefined) {
@@ -63,6 +64,13 @@ export function withIds(shape: Shape, value: unknown, path: Path, naming: Naming
     ? copies.map(asCopy)
     : copies.filter(({ from, to }) => from === undefined || from !== to);
 }
+
+const eventWithId = (event: string, path: Path, naming: Naming): string =>
+  event.replace(/(?<=\sby\s+)(?:the site|\S+)/, (word) => {
+    const ids = idsOf(word, path, naming) ?? [];
+    if (ids.length > 1) throw new ScenarioError(path, { id: 'site.several', params: { servers: ids } });
+    return String(ids[0] ?? word);
+  });
 
 function idsOf(word: unknown, path: Path, { sites }: Naming): readonly number[] | undefined {
   const ids = sites.get(word);

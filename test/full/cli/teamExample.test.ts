@@ -76,3 +76,41 @@ it('the search of a claim names the voters, and the step that its failure needs'
     'A quorum was 3 of 4 voters (1, 2, 3, 4) · The failure goes away without the step { at: 2s, kill:',
   );
 });
+
+const fileOf = (own: number, host: string, more = ''): string =>
+  `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\n${more}${[1, 2, 3].map((id) => `server.${id}=${id === own ? host : `zk${id}`}:2888:3888\n`).join('')}`;
+const ownFiles = (textOf: (id: number) => string): string =>
+  `zooCfg: ${JSON.stringify([1, 2, 3].map(textOf))}, myid: ['1', '2', '3']`;
+const WRITE = '{ at: 4s, write: { path: /a, value: v } }';
+
+it.each([
+  [
+    'servers: 3',
+    `${WRITE}, { at: 5s, loseDisk: 1, part: snapshots }`,
+    'mode: { 1: follower }',
+    '1 refuses to start: it has a log but no snapshot',
+  ],
+  [
+    `release: 3.5.7, ${ownFiles((id) => fileOf(id, '0.0.0.0'))}`,
+    '{ at: 5s, kill: 1, for: 3s }',
+    'mode: { 1: follower }',
+    'with what the other files have in place of server.1=0.0.0.0:2888:3888',
+  ],
+  [
+    'servers: 3, release: 3.5.9',
+    `{ at: 1s, pause: 1, for: 50s }, ${WRITE}, { at: 8s, powerOff: leader, for: 2m }`,
+    'outage: { atMost: 100s }',
+    'with fastleader.maxNotificationInterval=2000',
+  ],
+])('names the cause of a missed expectation: case %#', (ensemble, steps, expected, cause) => {
+  const story = `ensemble: { ${ensemble} }\nsteps: [{ at: 0s, start: all }, ${steps}]\nexpect: [{ ${expected} }]`;
+  const { stdout } = checked(String, ['own.yaml', '--fuzz', '1', '--accept', 'all'], story);
+  expect(stdout.split('\n')[0]).toContain(cause);
+  expect(stdout).not.toContain('more failure');
+});
+
+it('does not print files with different settings as one', () => {
+  const story = `ensemble: { ${ownFiles((id) => fileOf(0, '', id > 1 ? 'forceSync=no\n' : ''))} }
+steps: [{ at: 0s, start: all }, ${WRITE}, { at: 5s, powerOff: all }, { at: 6s, start: [2, 3] }]`;
+  expect(checked(String, ['own.yaml'], story).stdout.match(/tickTime=/g)).toHaveLength(2);
+});

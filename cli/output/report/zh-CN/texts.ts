@@ -42,6 +42,8 @@ export const chinese: Translation<typeof english> = {
     `以下任一改动都会使该失败消失：${[
       ...(p.bug === null ? [] : [`修复 ${p.bug}`]),
       ...p.settings.map((one) => `把 ${one} 改为${one.includes(':observer') ? '投票者' : '默认值'}`),
+      ...(p.odd === null ? [] : [`把 ${p.odd} 改得与其他文件一致`]),
+      ...(p.remedy === null ? [] : [`设置 ${p.remedy}`]),
       ...p.steps.map((one) => `去掉步骤 ${one}`),
       ...(p.from === null ? [] : [`去掉从 ${p.from} 起的故障`]),
     ].join('；')}`,

@@ -112,5 +112,7 @@ it.each([
 it('does not print files with different settings as one', () => {
   const story = `ensemble: { ${ownFiles((id) => fileOf(0, '', id > 1 ? 'forceSync=no\n' : ''))} }
 steps: [{ at: 0s, start: all }, ${WRITE}, { at: 5s, powerOff: all }, { at: 6s, start: [2, 3] }]`;
-  expect(checked(String, ['own.yaml'], story).stdout.match(/tickTime=/g)).toHaveLength(2);
+  const { stdout } = checked(String, ['own.yaml'], story);
+  expect(stdout).toMatch(/Lost write.*\n.*forceSync=no/);
+  expect(stdout).not.toContain('zooCfg: |');
 });

@@ -23,6 +23,23 @@ import { type Naming, THE_SITE, withIds } from '../../scenarios/story/sites/with
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { type Changes, settingsOf } from './changes.ts';
+import { stepsOf } from '../../search/subjects/idleSteps.ts';
+import { changed } from '../../search/shrink/parts.ts';
+import { InputError } from '../terminal/errors.ts';
+
+/** The copies of a step are optional, but one of them must have an effect. If none has, the first is judged as the step was written. */
+function withIdleCopies(story: Scenario, written: Scenario, origins: readonly number[] = []): Scenario {
+  if (new Set(origins).size === origins.length) return story;
+  const seen = stepsOf(story).flatMap(({ outcome, path }) =>
+    outcome === 'seen' ? [origins[Number(path?.[1])]] : [],
+  );
+  const steps = story.steps.map((step, index) => {
+    const origin = origins[index] ?? 0;
+    const isJudged = origins.indexOf(origin) === index && !seen.includes(origin);
+    return isJudged ? changed(step, { optional: written.steps[origin]?.optional }) : step;
+  });
+  return { ...story, steps };
+}
 
 /** @returns The story with ids for its sites, and where each of its parts was written. */
 function plain(written: unknown, naming: Naming) {
@@ -31,8 +48,9 @@ function plain(written: unknown, naming: Naming) {
     path.reduce<Path>((before, key) => [...before, origins.get(before.join())?.[Number(key)] ?? key], []);
   const [value] = withIds(scenarioShape, written, [], { ...naming, origins });
   try {
-    resolveScenario(value as Scenario);
-    return { story: storyWithoutSecrets(value as Scenario), writtenAt, naming };
+    const story = withIdleCopies(value as Scenario, written as Scenario, origins.get('steps'));
+    resolveScenario(story);
+    return { story: storyWithoutSecrets(story), writtenAt, naming };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     let { problem } = error;
@@ -87,6 +105,11 @@ export function casesOf(value: unknown, changes: Changes) {
       sites: named,
       servers: cast?.servers ?? [],
     });
+    if (
+      cast !== null &&
+      castOf(applySettings(one.story, settingsOf(changes))).servers.join() !== cast.servers.join()
+    )
+      throw new InputError({ id: 'wrong.together', params: { one: 'sites', other: '--servers' } });
     if (each.length === 0) return [{ ...one, name: '' }];
     const { ensemble } = resolveScenario(applySettings(one.story, settingsOf(changes))).run;
     const quorum = quorumSystemOf(ensemble.servers.filter(({ isSpare }) => isSpare !== true));

@@ -257,6 +257,8 @@ export const accountInEnglish = {
   'account.idleInvariant': idleText,
   'account.ownExcuse': (p: { name: string; limit: string }) =>
     `warning: "${p.name}" waited longer than ${p.limit}, but steps of the story excused that; ${COUNT_OWN}`,
+  'account.lateStart': (p: { name: string; atUs: number }) =>
+    `warning: "${p.name}" was first true at ${moment(p.atUs)}, and the time before that did not count`,
   'account.absent': (p: { path: string }) =>
     `warning: no server ever had the znode ${p.path}, and no step names it: is it misspelt?`,
   'account.unseen': (p: { name: string; event: string }) =>

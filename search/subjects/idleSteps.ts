@@ -24,7 +24,7 @@ const OF_EVENTS: readonly Miss['why'][] = [
 export const waitsForEvent = ({ text }: Remark): boolean =>
   'id' in text && text.id === 'account.step' && OF_EVENTS.includes(text.params.why);
 
-const stepsOf = (story: Scenario): Account =>
+export const stepsOf = (story: Scenario): Account =>
   judgeStory(resolveScenario(story), { eventsMax: 1_000_000, expected: propertyNames }).account.filter(
     ({ kind }) => kind === 'step',
   );

@@ -30,6 +30,8 @@ export interface Added extends StoryOptions {
   readonly faults: boolean;
   /** A run continues until its servers are steady. */
   readonly awaitsRecovery: boolean;
+  /** What is wrong with a configuration, whatever the runs show. */
+  readonly objections?: readonly Entry[];
 }
 
 type Claims = readonly Property<ZabProcess>[];
@@ -82,7 +84,7 @@ export class InvariantSubject implements Subject {
     // The story of a failure is played again.
     if (seed === undefined)
       return hasAddedRequests(one) ? this.search().play(one) : this.judgeAlone(one, story, this.claims, []);
-    const { faults, accept } = this.added;
+    const { faults, accept, objections = [] } = this.added;
     const isFirst = numberIn(seed) === 1;
     if (faults) this.ofWrites ??= this.askingForWrites();
     const options = { parts: { properties: [faultCount] }, ...(!isFirst && this.limits()) };
@@ -90,7 +92,8 @@ export class InvariantSubject implements Subject {
       isFirst || !faults
         ? await this.judge({ story: this.written(story), kept }, this.claims, options, namedBugs(accept))
         : null;
-    if (written !== null && (!faults || written.failure !== null)) return written;
+    if (written !== null && (!faults || written.failure !== null))
+      return { ...written, account: [...written.account, ...objections] };
     const drawn = this.search().draw(seed);
     const outcome = await accepting(this.search(), accept).play(drawn);
     const run = outcome.failed ?? outcome.branch ?? drawn;
@@ -99,7 +102,7 @@ export class InvariantSubject implements Subject {
       own.failure !== null && (outcome.harm ?? own.harm) === own.harm ? own : outcome;
     // A run counts once for an accepted bug.
     const isNew = ({ name }: Entry) => !outcome.account.some((entry) => entry.name === name && entry.runs);
-    const account = together(outcome.account, own.account.filter(isOfClaim).filter(isNew));
+    const account = together(outcome.account, own.account.filter(isOfClaim).filter(isNew), objections);
     const verdicts = [...outcome.verdicts, ...own.verdicts.filter(({ name }) => this.isClaim(name))];
     return { ...outcome, account, verdicts, failure, failed };
   };

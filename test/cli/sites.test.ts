@@ -84,3 +84,14 @@ describe('a site', () => {
     }
   });
 });
+
+it('a cut between sites must happen', () => {
+  const cutAt = (moment: object) =>
+    read({ steps: [start, { ...moment, cut: ['east', 'north'] }], until: '5s' }).cases[0]?.story.steps[1];
+  expect(cutAt({ after: 'clientAnswered' })).toEqual({ after: 'clientAnswered', cut: [1, 5] });
+  expect(() => cutAt({ at: '9s' })).toThrow(/^steps\[1\]/);
+});
+
+it('sites refuse another number of servers', () => {
+  expect(() => casesOf(base, { servers: '7' })).toThrow(/sites.*--servers|wrong.together/);
+});

@@ -181,3 +181,19 @@ describe('in a test', () => {
     assertHolds(fc.constant(story), canary);
   });
 });
+
+it('a keyed wait begins with its step, also if the client finds no server', () => {
+  const write = (at: string) => ({ at, write: { path: '/a', value: 1 } });
+  const claim = within('1s', 'clientAsks', 'clientAnswered', {
+    key: ({ data }) => data.cxid,
+    excuse: 'added',
+  });
+  expect(judge(claim, [write('1s'), write('1s'), write('3s')]).result).toBe('passed');
+  expect(judge(claim, [write('1s'), kill([1, 2], '2s'), write('3s')]).result).toBe(4);
+});
+
+it('warns of a first election that takes longer than the limit', () => {
+  expect(judge(limit('added'), [kill([1, 2], '0s'), kill(1, '8s', '1s')]).warnings).toEqual([
+    expect.stringContaining('was first true at 5.'),
+  ]);
+});

@@ -23,7 +23,7 @@ import { runInSlices } from '../../terminal/runInSlices.ts';
 import type { Candidate } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
 import { decidingCase } from '../../files/decidingCase.ts';
-import { acceptedEntry, namedBugs } from '../../../search/subjects/accepting.ts';
+import { acceptedEntry, namedBugs, withFixed } from '../../../search/subjects/accepting.ts';
 import { judgedTexts } from '../../output/report/judgedRuns.ts';
 import { withCause } from './withCause.ts';
 
@@ -60,7 +60,10 @@ export function storyCandidate(
       if (played === null || again === null) return null;
       const { prepared, result } = played;
       if (result.verdict === 'failed' && accept.length > 0) {
-        const set = [...(changes.set ?? []), `fixes=${accept.join()}`];
+        const set = [
+          ...(changes.set ?? []),
+          `fixes=${withFixed(prepared.scenario, accept).ensemble.fixes?.join()}`,
+        ];
         const options = { isRepeated, isSearched, page, changes: { ...changes, set } };
         const fixed = await storyCandidate(file, find, options, context).run(isInterrupted);
         if (fixed?.kind !== 'judged' || isRed(fixed)) return fixed;

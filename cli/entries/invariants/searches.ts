@@ -19,6 +19,7 @@ import type { ScenarioWarning } from '../../../scenarios/text/mistakes/scenarioE
 import { overCases } from '../../search/cases.ts';
 import { acceptedBugs } from '../../search/acceptOption.ts';
 import { accepting } from '../../../search/subjects/accepting.ts';
+import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 
 /** What the search is doing, for the report of an endless loop. */
 export interface Running {
@@ -66,10 +67,11 @@ export const watching =
   };
 
 function ofStory(invariant: OfClaims, { name, running }: Setting, { io }: Context): Search {
-  const { story, cases, warnings } = storiesOf(invariant.story, { directory: io.directory });
+  const { story, cases, warnings, isConfiguration } = storiesOf(invariant.story, { directory: io.directory });
   const claimsIn = (one: typeof story) => stated(name, invariant, one, watching(running)).properties;
   const { runs = RUNS } = invariant;
-  const added = { ...addedTo(invariant), ...(runs === 1 && { faults: false }) };
+  const objections = isConfiguration && !invariant.violated ? objectionsTo(story) : [];
+  const added = { ...addedTo(invariant), objections, ...(runs === 1 && { faults: false }) };
   const subject = overCases({ story, cases }, (one) => new InvariantSubject(one, claimsIn(one), added));
   // A command counts its runs from 0, and a test from 1. Both do the same runs.
   const draw = (seed: string) =>

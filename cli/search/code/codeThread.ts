@@ -34,6 +34,7 @@ import { type Exports, invariantIn, otherExport } from './exported.ts';
 import { addedTo, invariantRules, storiesOf, withoutCode } from './invariant.ts';
 import { captureOutput, noteState } from './threadState.ts';
 import { overCases } from '../cases.ts';
+import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 
 const { bundle, pulse } = workerData as { readonly bundle: Bundle; readonly pulse: Float64Array };
 const { shown: path } = bundle;
@@ -184,7 +185,11 @@ async function newInvariant({ changes, added }: InvariantRun): Promise<Subject> 
     throw new InputError({ id: 'wrong.otherCode', params: { path } });
   return overCases(about, (own) => {
     const story = applySettings(own, settingsOf(changes));
-    return new InvariantSubject(story, stated(path, claim, story, supervised).properties, added);
+    const objections = about.isConfiguration ? objectionsTo(story) : [];
+    return new InvariantSubject(story, stated(path, claim, story, supervised).properties, {
+      ...added,
+      objections,
+    });
   });
 }
 

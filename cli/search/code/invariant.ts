@@ -63,9 +63,15 @@ export const addedTo = (invariant: Omit<Invariant<unknown>, 'always' | 'story'>)
 export function storiesOf(given: GivenStory, place: Place): Stories {
   const word = given instanceof URL ? fileURLToPath(given) : given;
   if (typeof word === 'string') {
-    const all = casesIn(asStory(openInput(word, ENSEMBLE_KINDS, place), '30s'));
+    const input = openInput(word, ENSEMBLE_KINDS, place);
+    const all = casesIn(asStory(input, '30s'));
     const cases = all.map(({ scenario: story, label }) => ({ story, label }));
-    return { story: all[0].scenario, cases, warnings: asWarnings(all[0]) };
+    return {
+      story: all[0].scenario,
+      cases,
+      warnings: asWarnings(all[0]),
+      isConfiguration: input.kind === 'configuration',
+    };
   }
   if ('canShrinkWithoutContext' in word) throw new InputError({ id: 'invariant.arbitrary', params: {} });
   // Messages name a file from the working directory, not from the module.
@@ -80,6 +86,8 @@ export function storiesOf(given: GivenStory, place: Place): Stories {
 export interface Stories {
   readonly story: Scenario;
   readonly cases: readonly Case[];
+  /** It is a `zoo.cfg`, which `check` also judges under common faults. */
+  readonly isConfiguration?: boolean;
   readonly warnings: readonly ScenarioWarning[];
 }
 

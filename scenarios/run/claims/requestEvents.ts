@@ -56,6 +56,14 @@ export function requestEvents(
   return [own, ...events.filter(({ kind }) => kind !== seen.kind)];
 }
 
+/** @returns The request of a `write` or `read` step at the time of that step, when its client may have no server yet. */
+export function unsentRequest(seen: SeenObservation): Occurrence | null {
+  const { command } = (seen.kind === 'command' ? seen.data : {}) as { readonly command?: OwnCommand };
+  if (command?.do !== 'write' && command?.do !== 'read') return null;
+  const kind = 'clientAsks';
+  return { ...seen, kind, data: { kind, server: 0, cxid: 0, operation: operationOf(command, 0) } };
+}
+
 function inBothForms(one: ClientRequest): readonly [operation: object, request: object] {
   const at = 'path' in one && { path: one.path };
   if (one.type === 'set') return [one, { type: 'setData', ...at, data: bytesOf(one.value), version: -1 }];

@@ -12,7 +12,7 @@ import { outageText } from '../outages/outageText.ts';
 import { DOUBT, NOTES, type Violation } from '../ownFinding.ts';
 import { type Calls, type Ghost, type Moment, rowsOf } from './calls.ts';
 import type { Claim, ClaimEvent } from './forms.ts';
-import { type Occurrence, OF_REQUESTS } from './requestEvents.ts';
+import { type Occurrence, OF_REQUESTS, unsentRequest } from './requestEvents.ts';
 import { beginsFault, Stopwatch } from './stopwatch.ts';
 import { WATCHING } from './watch.ts';
 
@@ -25,6 +25,8 @@ interface Debt {
   readonly key: unknown;
   /** Its request, while that is under way. No reply to another one ends the wait. */
   readonly pending: Pending | undefined;
+  /** The client, while it has not sent the request. */
+  readonly unsentBy?: number | undefined;
 }
 
 interface Timed extends Ghost {
@@ -35,6 +37,7 @@ interface Timed extends Ghost {
   lastRow: number;
   /** The last answer of its function; null before the first. */
   isTrue: boolean | null;
+  wasEverTrue?: true;
 }
 
 function rulesOf(name: string, claim: Claim, calls: Calls) {
@@ -84,6 +87,13 @@ function rulesOf(name: string, claim: Claim, calls: Calls) {
   /** @returns Whether the wait is over at once. */
   function owe(ghost: Timed, seen: Occurrence, its?: unknown, sinceUs = seen.atUs): boolean {
     const [pending, readUs] = [isOfReplies ? seen.pending : undefined, ghost.stopwatch.readAt(sinceUs)];
+    const unsent = pending && ghost.debts.find(({ unsentBy }) => unsentBy === seen.process);
+    if (unsent) {
+      const sent =
+        its === null ? [] : { ...unsent, key: its, pending, rows: rowsOf(seen), unsentBy: undefined };
+      ghost.debts = ghost.debts.flatMap((debt) => (debt === unsent ? sent : debt));
+      return false;
+    }
     if (its === null || (!pending && ghost.debts.some((one) => one.key === its))) return false;
     const debt = { sinceUs, readUs, seenUs: seen.atUs, rows: rowsOf(seen), key: its, pending };
     if (ghost.isTrue) measure(ghost, debt, seen.atUs);
@@ -91,11 +101,33 @@ function rulesOf(name: string, claim: Claim, calls: Calls) {
     return ghost.isTrue === true;
   }
 
-  return { after, next, isStrict, dueUs, keyOf, measure, pay, owe };
+  /** A wait for a reply includes the time in which its client looks for a server. */
+  function oweUnsent(ghost: Timed, seen: Occurrence): void {
+    const [asked, { debts }] = [isOfReplies && after.includes('clientAsks') && unsentRequest(seen), ghost];
+    if (!asked || debts.some(({ unsentBy }) => unsentBy === seen.process)) return;
+    owe(ghost, asked, keyOf({ seen: asked, word: asked.kind }));
+    ghost.debts = ghost.debts.map((debt) =>
+      debts.includes(debt) ? debt : { ...debt, unsentBy: seen.process },
+    );
+  }
+
+  /** A wait begins only when the function stops being true. */
+  function noteFirstTruth(ghost: Timed, atUs: number): void {
+    ghost.wasEverTrue = true;
+    if (after.length > 0 || atUs <= us || ghost.stopwatch.addedUs > 0) return;
+    const hidden = warning(name, { id: 'account.lateStart', params: { name, atUs } });
+    ghost[NOTES] = { ...ghost[NOTES], hidden };
+  }
+
+  return { after, next, isStrict, dueUs, keyOf, measure, pay, owe, oweUnsent, noteFirstTruth };
 }
 
 export function withinProperty(name: string, claim: Claim, calls: Calls): Property<ZabProcess> {
-  const { after, next, isStrict, dueUs, keyOf, measure, pay, owe } = rulesOf(name, claim, calls);
+  const { after, next, isStrict, dueUs, keyOf, measure, pay, owe, oweUnsent, noteFirstTruth } = rulesOf(
+    name,
+    claim,
+    calls,
+  );
   const words = [...new Set([...after, ...next])];
   return property<Timed, ZabProcess, Requests>({
     ...WATCHING,
@@ -117,11 +149,13 @@ export function withinProperty(name: string, claim: Claim, calls: Calls): Proper
       if (seen.kind === 'stateChanged') ghost.lastRow = seen.row;
       if (calls.momentsAt(ghost, seen, states, known).length > 0 && next.length === 0)
         ghost.isTrue = ask(ghost, atUs, calls);
+      if (ghost.isTrue && !ghost.wasEverTrue) noteFirstTruth(ghost, atUs);
       const events = calls.eventsIn(ghost, seen, words, states, known);
       const ends = events.filter(({ word }) => next.includes(word)).map(keyOf);
       if (oldest) measure(ghost, oldest, atUs);
       let hasCounted = oldest && pay(ghost, atUs, ends, known.row === seen.row ? known.latest : []);
       const isFirst = ghost.debts.length === 0;
+      oweUnsent(ghost, seen);
       for (const one of events)
         if (after.includes(one.word) && owe(ghost, one.seen, keyOf(one)) && !oldest) hasCounted = true;
       // A fault that causes no outage at all has kept the limit.

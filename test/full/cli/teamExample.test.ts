@@ -20,6 +20,7 @@ function checked(commit: (zooCfg: string) => string, more: readonly string[] = [
   writeFileSync(file, commit(readFileSync(file, 'utf8')));
   writeFileSync(join(cwd, 'own.yaml'), `zablab: 3\n${story}`);
   writeFileSync(join(cwd, 'own.mjs'), limit);
+  writeFileSync(join(cwd, 'cfg.mjs'), limit.replace(/story = .*/, "story = 'conf/zoo.cfg';"));
   const words = [resolve('dist/bin/main.js'), 'check', '--no-built-in', ...more];
   return spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
 }
@@ -115,4 +116,18 @@ steps: [{ at: 0s, start: all }, ${WRITE}, { at: 5s, powerOff: all }, { at: 6s, s
   const { stdout } = checked(String, ['own.yaml'], story);
   expect(stdout).toMatch(/Lost write.*\n.*forceSync=no/);
   expect(stdout).not.toContain('zooCfg: |');
+});
+
+it('a claim about a zoo.cfg fails where the zoo.cfg alone does', () => {
+  const { status, stdout } = checked((text) => `${text}forceSync=no\n`, ['cfg.mjs']);
+  expect([status, stdout]).toEqual([1, expect.stringContaining('LOST')]);
+});
+
+it('--accept keeps the fixes of the story', () => {
+  const story = `ensemble: { servers: 3, release: 3.4.14, fixes: [startsWithSnapshot] }
+steps: [{ at: 0s, start: all }, ${WRITE}, { at: 5s, restart: all, release: 3.6.4 }]
+expect: [{ outage: { atMost: 1ms } }]`;
+  expect(checked(String, ['own.yaml', '--fuzz', '1', '--accept', 'ZOOKEEPER-4394'], story).stdout).toMatch(
+    /^✗ own.yaml +not met: the longest outage/,
+  );
 });

@@ -3,7 +3,7 @@
  * checked and applied as the `setData` or the `create`s that it stands for (`docs/decisions/0012-one-namespace.md`).
  */
 import { type Application, applyTransaction } from '../tree/applyTransaction.ts';
-import { type DataTree, OPEN_ACL, pathsDownTo } from '../tree/dataTree.ts';
+import { type DataTree, OPEN_ACL, parentOf, pathsDownTo, znodeAt } from '../tree/dataTree.ts';
 import type { Transaction, TransactionBody } from '../tree/transaction.ts';
 import type { Bytes } from '../tree/znode.ts';
 
@@ -14,7 +14,9 @@ export function applyCreateOrSet(
   path: string,
   data: Bytes,
 ): Application {
-  const applied = applyTransaction(tree, { ...transaction, body: creation(path, data, -1) });
+  // In a fuzzy snapshot, the parent may have counted this creation already.
+  const isCounted = (znodeAt(tree, parentOf(path))?.pzxid ?? -1) >= transaction.zxid;
+  const applied = applyTransaction(tree, { ...transaction, body: creation(path, data, isCounted ? 0 : -1) });
   if (applied.result.error === 'OK') return applied;
   const bodies: TransactionBody[] = [
     ...pathsDownTo(path).map((missing) => creation(missing, null, 0)),

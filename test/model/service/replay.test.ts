@@ -7,6 +7,7 @@ import { loadTree } from '../../../model/znodes/tree/loadTree.ts';
 import type { Transaction } from '../../../model/znodes/tree/transaction.ts';
 import type { Znode } from '../../../model/znodes/tree/znode.ts';
 import { create, everyone, TestLeader } from './server.ts';
+import { applyCreateOrSet } from '../../../model/znodes/requests/createOrSet.ts';
 
 const path = fc.constantFrom('/a', '/b', '/a/a', '/a/b', '/a/a/a', '/b/a', '/b/a/b');
 const data = fc.constantFrom('', 'x', 'yyy', null);
@@ -114,4 +115,14 @@ describe('a replay', () => {
       { numRuns: 400 },
     );
   });
+});
+
+it('a write from before the run is counted once, although a fuzzy snapshot has it', () => {
+  const after = (...zxids: number[]) =>
+    zxids.reduce(
+      (tree, zxid) => applyCreateOrSet(tree, { zxid, timeMs: 0, session: '', cxid: 0 }, `/${zxid}`, 'v').tree,
+      emptyTree(),
+    );
+  expect(after(1, 2, 1, 2).nodes.get('/')?.creations).toBe(2);
+  expect(after(1, 2, 1, 2).hash).toEqual(after(1, 2).hash);
 });

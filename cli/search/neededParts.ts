@@ -24,6 +24,8 @@ import { fileKeyOf, fileValueOf } from '../../model/configuration/zooCfg/index.t
 import { chronicleOf } from '../../scenarios/run/chronicle.ts';
 import { withoutExpectations } from '../../search/subjects/expectations.ts';
 import { answerMessage } from '../output/answerTexts.ts';
+import { plannedOf } from '../../scenarios/run/account/steps.ts';
+import { DEFAULT_RELEASE } from '../../model/index.ts';
 
 type Trial = readonly [part: string, without: Scenario];
 
@@ -96,6 +98,11 @@ function withoutSettings(story: Scenario): readonly Trial[] {
   ];
 }
 
+const stepText = (step: Scenario['steps'][number]): string =>
+  writeSteps({ steps: [step] })
+    .join(' ')
+    .slice(2);
+
 /** Keeps the place of a step that is left out, because places tell the user's steps from added ones. */
 const NOTHING = { at: '0s', heal: 'all', optional: true } as const;
 
@@ -108,11 +115,8 @@ function withoutFaults(story: Scenario, andLater: boolean): readonly Trial[] {
   );
   return faults.map((fault, index) => {
     const gone = faults.slice(index, andLater ? undefined : index + 1);
-    const text = writeSteps({ steps: [fault] })
-      .join(' ')
-      .slice(2);
     return [
-      text,
+      stepText(fault),
       { ...story, steps: [...gone.map(() => NOTHING), ...steps.filter((step) => !gone.includes(step))] },
     ];
   });
@@ -150,14 +154,26 @@ export async function neededParts(
     0,
     1,
   );
-  const facts = [...refusalsIn(whole, context), ...missingQuorum(run, longest, context)];
+  const facts = [...refusalsIn(whole, context), ...missingQuorum(story, longest, context)];
   if ((bugs[0] ?? settings[0] ?? odd ?? remedy ?? steps[0] ?? from) === null)
     return { condition: facts.join(' · ') || null };
   const bug = bugs[0] === undefined ? null : shortBugText(bugs[0], context.language);
   return {
     condition: [
       ...facts,
-      context.text(recordMessage('record.passesWithout', { bug, settings, odd, remedy, steps, from })),
+      context.text(
+        recordMessage('record.passesWithout', {
+          bug,
+          settings: settings.map((line) => [
+            line,
+            keyOf(line) === 'release' ? DEFAULT_RELEASE : (USUAL[keyOf(line)] ?? null),
+          ]),
+          odd,
+          remedy,
+          steps,
+          from,
+        }),
+      ),
     ].join(' · '),
     ...(bug !== null && { toAccept: { bugs, before: story.ensemble.fixes ?? [] } }),
   };
@@ -178,20 +194,32 @@ function refusalsIn(played: ReturnType<typeof playedUntil>, context: Context): r
   );
 }
 
-/** @returns Who had a vote when the longest outage began, if it lacked a majority. No trial shows that there is one voter too many. */
-function missingQuorum(
-  run: RunDescription,
-  longest: Outage | undefined,
-  context: Context,
-): readonly string[] {
+/**
+ * No trial shows that there is one voter too many, or that a `reconfig` has left one out.
+ *
+ * @returns Who had a vote when the longest outage began, if it lacked a majority, and the changes of members until then.
+ */
+function missingQuorum(story: Scenario, longest: Outage | undefined, context: Context): readonly string[] {
   if (longest === undefined || longest.withoutQuorumUs === 0) return [];
-  const { world } = playedUntil(run, longest.fromUs);
-  const quorum = world.ids
-    .flatMap((id) => serverAt(world.states(), id)?.config.membership ?? [])
+  const { run, asked } = resolveScenario(story);
+  const played = playedUntil(run, longest.fromUs);
+  const servers = played.world.ids.flatMap((id) => serverAt(played.world.states(), id) ?? []);
+  const quorum = servers
+    .map(({ config }) => config.membership)
     .toSorted((a, b) => b.version - a.version)[0]?.quorum;
   if (quorum?.kind !== 'majority') return [];
+  const planned = asked && plannedOf(asked);
+  const changes = story.steps
+    .filter(
+      (step, index) => 'reconfig' in step && planned?.get(index)?.some((one) => played.timesTaken(one) > 0),
+    )
+    .map(stepText);
+  const { voters } = quorum;
+  const others = servers.map(({ id }) => id).filter((id) => !voters.includes(id));
   return [
-    context.text(recordMessage('record.quorum', { voters: quorum.voters, needed: neededForQuorum(quorum) })),
+    context.text(
+      recordMessage('record.quorum', { voters, needed: neededForQuorum(quorum), others, changes }),
+    ),
   ];
 }
 

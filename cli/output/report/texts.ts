@@ -48,7 +48,7 @@ export const english = {
     `${p.release === null ? 'No release has all the fixes' : `Fixed in ZooKeeper ${p.release}`}. To accept these failures, add the following, in place of any earlier list. Other runs may meet other bugs; "all" accepts each known bug that needs an added fault.`,
   'record.passesWithout': (p: {
     bug: string | null;
-    settings: readonly string[];
+    settings: readonly (readonly [given: string, tried: string | null])[];
     odd: string | null;
     remedy: string | null;
     steps: readonly string[];
@@ -56,16 +56,23 @@ export const english = {
   }) =>
     `The failure goes away ${[
       ...(p.bug === null ? [] : [`with the fix of ${p.bug}`]),
-      ...p.settings.map((one) =>
-        one.includes(':observer') ? `with a voter in place of ${one}` : `with the default in place of ${one}`,
+      ...p.settings.map(([one, tried]) =>
+        one.includes(':observer')
+          ? `with a voter in place of ${one}`
+          : `with ${tried ?? 'the default'} in place of ${one}`,
       ),
       ...(p.odd === null ? [] : [`with what the other files have in place of ${p.odd}`]),
       ...(p.remedy === null ? [] : [`with ${p.remedy}`]),
       ...p.steps.map((one) => `without the step ${one}`),
       ...(p.from === null ? [] : [`without the faults from ${p.from} on`]),
     ].join('; or ')}`,
-  'record.quorum': (p: { voters: readonly number[]; needed: number }) =>
-    `A quorum was ${p.needed} of ${count(p.voters.length, 'voter')} (${p.voters.join(', ')})`,
+  'record.quorum': (p: {
+    voters: readonly number[];
+    needed: number;
+    others: readonly number[];
+    changes: readonly string[];
+  }) =>
+    `A quorum was ${p.needed} of ${count(p.voters.length, 'voter')} (${p.voters.join(', ')})${p.changes.length === 0 ? '' : ` after ${p.changes.join(', ')}`}${p.others.length === 0 ? '' : `; running without a vote: ${p.others.join(', ')}`}`,
   'record.otherRun': (p: { bug: string }) => `Behind another failure: ${p.bug}`,
   'record.inCommand': () => 'to the command',
   'record.inInvariant': () => 'to the invariant',

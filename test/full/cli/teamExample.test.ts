@@ -50,7 +50,7 @@ it.each([
   [
     'syncLimit=5',
     'syncLimit=20',
-    'with the default in place of syncLimit=20; or without the step { at: 10s, powerOff:',
+    'with syncLimit=5 in place of syncLimit=20; or without the step { at: 10s, powerOff:',
   ],
   ['north.example:2888:3888', '$&:observer', 'with a voter in place of server.5='],
 ])('names the line %s, once it has changed', (line, changed, cause) => {
@@ -102,6 +102,12 @@ it.each([
     `{ at: 1s, pause: 1, for: 50s }, ${WRITE}, { at: 8s, powerOff: leader, for: 2m }`,
     'outage: { atMost: 100s }',
     'with fastleader.maxNotificationInterval=2000',
+  ],
+  [
+    'servers: 4, observers: [4], reconfigEnabled: true',
+    '{ at: 2s, reconfig: { remove: [1] } }, { at: 3s, kill: 1 }, { at: 4s, kill: 2, for: 5s }',
+    'outage: { atMost: 2s }',
+    '(2, 3) after { at: 2s, reconfig: { remove: [ 1 ] } }; running without a vote: 4',
   ],
 ])('names the cause of a missed expectation: case %#', (ensemble, steps, expected, cause) => {
   const story = `ensemble: { ${ensemble} }\nsteps: [{ at: 0s, start: all }, ${steps}]\nexpect: [{ ${expected} }]`;

@@ -41,14 +41,17 @@ export const chinese: Translation<typeof english> = {
   'record.passesWithout': (p) =>
     `以下任一改动都会使该失败消失：${[
       ...(p.bug === null ? [] : [`修复 ${p.bug}`]),
-      ...p.settings.map((one) => `把 ${one} 改为${one.includes(':observer') ? '投票者' : '默认值'}`),
+      ...p.settings.map(
+        ([one, tried]) =>
+          `把 ${one} 改为${one.includes(':observer') ? '投票者' : tried ? ` ${tried}` : '默认值'}`,
+      ),
       ...(p.odd === null ? [] : [`把 ${p.odd} 改得与其他文件一致`]),
       ...(p.remedy === null ? [] : [`设置 ${p.remedy}`]),
       ...p.steps.map((one) => `去掉步骤 ${one}`),
       ...(p.from === null ? [] : [`去掉从 ${p.from} 起的故障`]),
     ].join('；')}`,
   'record.quorum': (p) =>
-    `当时的法定人数是 ${p.voters.length} 个投票者（${p.voters.join('、')}）中的 ${p.needed} 个`,
+    `当时的法定人数是 ${p.voters.length} 个投票者（${p.voters.join('、')}）中的 ${p.needed} 个${p.changes.length === 0 ? '' : `，此前的成员变更：${p.changes.join('、')}`}${p.others.length === 0 ? '' : `；在运行但没有投票权：${p.others.join('、')}`}`,
   'record.otherRun': (p) => `另一个失败的原因：${p.bug}`,
   'record.inCommand': () => '加到命令',
   'record.inInvariant': () => '加到不变式',

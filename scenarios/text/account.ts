@@ -127,7 +127,7 @@ const OPTIONAL = 'add "optional: true" (with --do: the word optional)';
 
 const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
   late: 'raise "until"',
-  unanswered: 'its client must reach a server that has a quorum before the run ends',
+  unanswered: 'its client must reach a server that serves clients before the run ends',
   noFailure: 'add a write in that time to see what the servers do (with --do: "TIME write leader /x=1")',
   noWork: 'add a write in that time',
   noPacket:

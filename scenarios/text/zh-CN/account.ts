@@ -36,7 +36,7 @@ const OPTIONAL = '加上 “optional: true”（用 --do 时加上 optional 一�
 
 const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
   late: '请推迟 “until”',
-  unanswered: '它的客户端必须在运行结束前连上一台拥有法定人数的服务器',
+  unanswered: '它的客户端必须在运行结束前连上一台为客户端提供服务的服务器',
   noFailure: '请在这段时间里加一次写入，看服务器如何应对（用 --do 时："时间 write leader /x=1"）',
   noWork: '请在这段时间里加一次写入',
   noPacket: '请延长它，或在这段时间里加一次写入（两个跟随者之间不互发消息，请指明领导者）',

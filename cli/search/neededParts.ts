@@ -1,31 +1,22 @@
 /** Why a story misses the user's own expectation or claim: it is played again without each of its settings, faults and known bugs. */
-import {
-  resolveScenario,
-  type RunDescription,
-  type Scenario,
-  ScenarioError,
-  writeSteps,
-} from '../../api/index.ts';
+import { resolveScenario, type Scenario, ScenarioError } from '../../api/index.ts';
 import { fixesIn, openBugsIn } from '../../scenarios/story/resolve/fixes.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { withoutThens } from '../../search/shrink/moments.ts';
-import { verbOf, withEnsemble } from '../../search/shrink/parts.ts';
+import { changed, verbOf, withEnsemble } from '../../search/shrink/parts.ts';
 import { withFixed } from '../../search/subjects/accepting.ts';
 import type { FailureRecord } from '../output/report/record.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import type { Context } from '../terminal/context.ts';
 import { shortBugText } from '../../scenarios/text/bugs.ts';
-import { playStory } from '../../scenarios/run/play.ts';
 import { type Outage, outagesOf } from '../../scenarios/run/outages/outages.ts';
-import { serverAt } from '../../scenarios/run/serverFacts.ts';
-import { neededForQuorum } from '../../model/configuration/quorum.ts';
 import { diagnose } from '../../apps/diagnose/remedies/diagnose.ts';
 import { fileKeyOf, fileValueOf } from '../../model/configuration/zooCfg/index.ts';
-import { chronicleOf } from '../../scenarios/run/chronicle.ts';
 import { withoutExpectations } from '../../search/subjects/expectations.ts';
-import { answerMessage } from '../output/answerTexts.ts';
-import { plannedOf } from '../../scenarios/run/account/steps.ts';
 import { DEFAULT_RELEASE } from '../../model/index.ts';
+import { expiryIn, lengthOf, playedUntil, quorumAt, refusalsIn, stepText } from './runFacts.ts';
+import { judgeStory } from '../../scenarios/run/judge.ts';
+import { badIn } from '../../scenarios/run/account/account.ts';
 
 type Trial = readonly [part: string, without: Scenario];
 
@@ -40,6 +31,15 @@ const USUAL: Readonly<Record<string, string>> = {
 };
 /** Without these, it would be another story. */
 const OF_STORY = ['servers', 'spare', 'clients', 'zooCfg', 'myid', 'firstLeader', 'fixes', 'reconfigEnabled'];
+
+const TRIAL_EVENTS_MAX = 100_000;
+export const judgeTrial = (story: Scenario) =>
+  judgeStory(resolveScenario(story), { eventsMax: TRIAL_EVENTS_MAX });
+
+export function passesAlone(story: Scenario): boolean {
+  const { account, isCutShort } = judgeTrial(story);
+  return !isCutShort && badIn(account).length === 0;
+}
 
 const keyOf = (line: string): string => line.split(/[\s=:]/)[0] ?? '';
 
@@ -87,6 +87,12 @@ function withoutSettings(story: Scenario): readonly Trial[] {
     ...(groups.length > 1
       ? [[groups.join(' '), edited((one) => (/^(?:group|weight)\./.test(one) ? '' : one))] as const]
       : []),
+    ...(['network', 'disk'] as const).flatMap((key): readonly Trial[] => {
+      const times = new Set(JSON.stringify(story[key] ?? {}).match(/(?<=")\d[^"]*s(?=")/g));
+      return times.size === 0
+        ? []
+        : [[`${key} (${[...times].join(', ')})`, changed(story, { [key]: undefined })]];
+    }),
     ...Object.entries(story.ensemble)
       .filter(([key, value]) => value !== undefined && !OF_STORY.includes(key))
       .map(
@@ -97,11 +103,6 @@ function withoutSettings(story: Scenario): readonly Trial[] {
       ),
   ];
 }
-
-const stepText = (step: Scenario['steps'][number]): string =>
-  writeSteps({ steps: [step] })
-    .join(' ')
-    .slice(2);
 
 /** Keeps the place of a step that is left out, because places tell the user's steps from added ones. */
 const NOTHING = { at: '0s', heal: 'all', optional: true } as const;
@@ -154,7 +155,17 @@ export async function neededParts(
     0,
     1,
   );
-  const facts = [...refusalsIn(whole, context), ...missingQuorum(story, longest, context)];
+  // Slow links matter if a quorum needs a distant voter.
+  const quorumUs = longest?.withoutQuorumUs
+    ? longest.fromUs
+    : settings.some((one) => keyOf(one) === 'network')
+      ? run.untilUs
+      : null;
+  const facts = [
+    ...refusalsIn(whole, context),
+    ...expiryIn(story, whole, context),
+    ...(quorumUs === null ? [] : quorumAt(story, quorumUs, context)),
+  ];
   if ((bugs[0] ?? settings[0] ?? odd ?? remedy ?? steps[0] ?? from) === null)
     return { condition: facts.join(' · ') || null };
   const bug = bugs[0] === undefined ? null : shortBugText(bugs[0], context.language);
@@ -177,50 +188,6 @@ export async function neededParts(
     ].join(' · '),
     ...(bug !== null && { toAccept: { bugs, before: story.ensemble.fixes ?? [] } }),
   };
-}
-
-const playedUntil = (run: RunDescription, untilUs: number) =>
-  playStory({ run: { ...run, untilUs } }, { parts: { isUnchecked: true }, eventsMax: EVENTS_MAX }).run;
-const lengthOf = ({ fromUs, untilUs }: Outage, endUs: number): number => (untilUs ?? endUs) - fromUs;
-
-/** @returns Why servers are down at the end although the story has started them. */
-function refusalsIn(played: ReturnType<typeof playedUntil>, context: Context): readonly string[] {
-  const last = new Map(chronicleOf(played).exits.map(({ server, refusal }) => [server, refusal]));
-  const down = [...last.keys()].filter((id) => serverAt(played.world.states(), id) === null);
-  return [...new Set(down.flatMap((id) => last.get(id) ?? []))].map((refusal) =>
-    context.text(
-      answerMessage('leader.refuses', { servers: down.filter((id) => last.get(id) === refusal), refusal }),
-    ),
-  );
-}
-
-/**
- * No trial shows that there is one voter too many, or that a `reconfig` has left one out.
- *
- * @returns Who had a vote when the longest outage began, if it lacked a majority, and the changes of members until then.
- */
-function missingQuorum(story: Scenario, longest: Outage | undefined, context: Context): readonly string[] {
-  if (longest === undefined || longest.withoutQuorumUs === 0) return [];
-  const { run, asked } = resolveScenario(story);
-  const played = playedUntil(run, longest.fromUs);
-  const servers = played.world.ids.flatMap((id) => serverAt(played.world.states(), id) ?? []);
-  const quorum = servers
-    .map(({ config }) => config.membership)
-    .toSorted((a, b) => b.version - a.version)[0]?.quorum;
-  if (quorum?.kind !== 'majority') return [];
-  const planned = asked && plannedOf(asked);
-  const changes = story.steps
-    .filter(
-      (step, index) => 'reconfig' in step && planned?.get(index)?.some((one) => played.timesTaken(one) > 0),
-    )
-    .map(stepText);
-  const { voters } = quorum;
-  const others = servers.map(({ id }) => id).filter((id) => !voters.includes(id));
-  return [
-    context.text(
-      recordMessage('record.quorum', { voters, needed: neededForQuorum(quorum), others, changes }),
-    ),
-  ];
 }
 
 function isValid(story: Scenario): boolean {

@@ -20,9 +20,10 @@ import type { CampaignResult, Summary } from './summary.ts';
 import { failureOf, type Titles } from './failureRecord.ts';
 import { bugsToAccept } from '../../search/subjects/accepting.ts';
 import { seedOfCase } from '../../search/fuzz/fuzzCase.ts';
-import { neededParts } from './neededParts.ts';
-import { mistakeTexts } from '../output/report/inquiry.ts';
+import { neededParts, passesAlone } from './neededParts.ts';
+import { bugTexts, mistakeTexts } from '../output/report/inquiry.ts';
 import type { Scenario } from '../../api/index.ts';
+import { withoutClaims } from '../../search/shrink/shrink.ts';
 
 /** Without `options`, the subject stays in this thread. */
 export type RunPlan = SearchPlan & Partial<Campaign> & { readonly workers?: number };
@@ -109,7 +110,7 @@ export async function runSearch(
         const needs =
           isInterrupted() || subject.spanFrom === undefined
             ? {}
-            : await neededByClaim(subject, found, whole, context);
+            : await neededBy(subject, found, whole, context);
         const told = { ...whole, ...needs, isBrief: areSeveral && whole.toAccept !== undefined };
         const report = {
           ...found,
@@ -129,15 +130,19 @@ export async function runSearch(
   }
 }
 
-/** A violated claim without a harm has no other cause in its report. */
-async function neededByClaim(
+/** A violated claim without a harm has no other cause in its report. And shrinking does not show which of the user's steps matter. */
+async function neededBy(
   subject: Subject,
   { drawn, examined }: Found,
   record: FailureRecord,
   context: Context,
 ) {
-  if (examined === null || record.kind !== 'invariant' || mistakeTexts(record, context).length > 0) return {};
+  if (examined === null) return {};
   const { story, failure } = examined.exhibit;
+  const isOfOwnSteps = story.steps.length <= drawn.kept && bugTexts(record, context).length === 0;
+  if (!isOfOwnSteps && (record.kind !== 'invariant' || mistakeTexts(record, context).length > 0)) return {};
+  if (record.kind !== 'invariant')
+    return await neededParts(withoutClaims(story), failure.event, passesAlone, context);
   const passes = async (one: Scenario): Promise<boolean> => {
     const outcome = await subject.play({
       story: one,

@@ -1,22 +1,11 @@
 /** Adds to the first failure of a story what it needs, and the bugs to accept. */
-import { resolveScenario, type Scenario } from '../../../api/index.ts';
-import { badIn } from '../../../scenarios/run/account/account.ts';
-import { judgeStory } from '../../../scenarios/run/judge.ts';
-import { mistakeTexts } from '../../output/report/inquiry.ts';
+import type { Scenario } from '../../../api/index.ts';
+import { bugTexts } from '../../output/report/inquiry.ts';
 import type { Judged } from '../../output/report/record.ts';
-import { neededParts } from '../../search/neededParts.ts';
+import { judgeTrial, neededParts, passesAlone } from '../../search/neededParts.ts';
 import type { Context } from '../../terminal/context.ts';
 import { OF_DELAYS, withOtherDelays } from '../../../search/subjects/expectations.ts';
 import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
-
-/** Of one trial. */
-const EVENTS_MAX = 100_000;
-const judge = (story: Scenario) => judgeStory(resolveScenario(story), { eventsMax: EVENTS_MAX });
-
-function passes(story: Scenario): boolean {
-  const { account, isCutShort } = judge(story);
-  return !isCutShort && badIn(account).length === 0;
-}
 
 /** @param accepted - By the command; null if that takes no `--accept`. */
 export async function withCause(
@@ -28,9 +17,9 @@ export async function withCause(
   const [first, ...others] = record.failures;
   if (first === undefined) return record;
   const { toAccept, ...needs } =
-    mistakeTexts(first, context).length > 0
+    bugTexts(first, context).length > 0
       ? {}
-      : await neededParts(story, judge(story).run.world.eventCount, passes, context);
+      : await neededParts(story, judgeTrial(story).run.world.eventCount, passesAlone, context);
   const bugs = toAccept?.bugs ?? first.inquiry?.mistake?.known?.names;
   const told = { ...first, ...needs, ...(accepted && bugs && { toAccept: { bugs, before: accepted } }) };
   return { ...record, failures: [told, ...others] };

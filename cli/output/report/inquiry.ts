@@ -13,6 +13,7 @@ import { knownBugTexts, ownBugTexts } from '../releaseText.ts';
 import { causesOf } from './causes.ts';
 import type { FailureRecord, InquiryRecord } from './record.ts';
 import { recordMessage } from './texts.ts';
+import { fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
 
 interface Told {
   readonly story: Scenario;
@@ -116,7 +117,7 @@ export function harmlessTexts(failure: Failed, context: Context): readonly strin
   ];
 }
 
-function bugTexts({ inquiry, knownBug = null }: Failed, context: Context): readonly string[] {
+export function bugTexts({ inquiry, knownBug = null }: Failed, context: Context): readonly string[] {
   const { known = knownBug, switchedOn = [], ofRelease = [] } = inquiry?.mistake ?? {};
   return known === null
     ? knownBugTexts(null, context, switchedOn, (name) => ofRelease.includes(name))
@@ -141,7 +142,11 @@ export function mistakeTexts(failure: Failed, context: Context): readonly string
 }
 
 export const needTexts = ({ inquiry }: Failed, { language }: Context): readonly string[] =>
-  (inquiry?.needs ?? []).map(wordsIn(language).usual);
+  (inquiry?.needs ?? []).map((need) => {
+    // In a `zoo.cfg`, `forceSync=false` means yes.
+    const inFile = (word: string) => fileValueOf(need.name, word === 'true' || word);
+    return wordsIn(language).usual({ ...need, value: inFile(need.value), usual: inFile(need.usual) });
+  });
 
 /** @returns The field `report` of JSON documents. */
 export function reportEntry(failure: Failed & Pick<FailureRecord, 'explanation'>, context: Context) {

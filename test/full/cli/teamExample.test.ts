@@ -109,6 +109,18 @@ it.each([
     'outage: { atMost: 2s }',
     '(2, 3) after { at: 2s, reconfig: { remove: [ 1 ] } }; running without a vote: 4',
   ],
+  [
+    'servers: 3',
+    '{ at: 1s, create: { path: /a, ephemeral: true, by: 1, timeout: 6s } }, { at: 2s, pauseClient: { by: 1 }, for: 12s }',
+    'node: { path: /a, at: running, exists: true }',
+    'with a negotiated timeout of 6s',
+  ],
+  [
+    ownFiles(() => fileOf(0, '', 'group.1=1:2:3\nweight.1=2\n')),
+    '{ at: 2s, kill: 1, for: 5s }',
+    'outage: { atMost: 2s }',
+    'more than half of the weight: weight.1=2 weight.2=1 weight.3=1',
+  ],
 ])('names the cause of a missed expectation: case %#', (ensemble, steps, expected, cause) => {
   const story = `ensemble: { ${ensemble} }\nsteps: [{ at: 0s, start: all }, ${steps}]\nexpect: [{ ${expected} }]`;
   const { stdout } = checked(String, ['own.yaml', '--fuzz', '1', '--accept', 'all'], story);
@@ -135,5 +147,13 @@ steps: [{ at: 0s, start: all }, ${WRITE}, { at: 5s, restart: all, release: 3.6.4
 expect: [{ outage: { atMost: 1ms } }]`;
   expect(checked(String, ['own.yaml', '--fuzz', '1', '--accept', 'ZOOKEEPER-4394'], story).stdout).toMatch(
     /^✗ own.yaml +not met: the longest outage/,
+  );
+});
+
+it('a lost write without a bug names each step that it needs', () => {
+  const story = `ensemble: { servers: 3 }
+steps: [{ at: 0s, start: all }, { at: 2s, kill: 1, for: 6s }, ${WRITE}, { at: 5s, kill: 3 }, { at: 6s, loseDisk: 2 }]`;
+  expect(checked(String, ['own.yaml'], story).stdout).toMatch(
+    /Lost write.*\n.*without the step \{ at: 2s, kill: 1/,
   );
 });

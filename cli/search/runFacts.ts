@@ -1,0 +1,99 @@
+/** What a failing run shows of its cause, where no trial does: a setting or a step that is absent cannot be left out. */
+import {
+  beginRun,
+  resolveScenario,
+  type RunDescription,
+  type Scenario,
+  writeSteps,
+} from '../../api/index.ts';
+import { duration, moment } from '../../scenarios/text/format.ts';
+import { recordMessage } from '../output/report/texts.ts';
+import type { Context } from '../terminal/context.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import type { Outage } from '../../scenarios/run/outages/outages.ts';
+import { serverAt } from '../../scenarios/run/serverFacts.ts';
+import { neededForQuorum } from '../../model/configuration/quorum.ts';
+import { chronicleOf } from '../../scenarios/run/chronicle.ts';
+import { answerMessage } from '../output/answerTexts.ts';
+import { plannedOf } from '../../scenarios/run/account/steps.ts';
+import { weightOf, type ZabObservation } from '../../model/index.ts';
+import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
+
+const EVENTS_MAX = 600_000;
+
+export const stepText = (step: Scenario['steps'][number]): string =>
+  writeSteps({ steps: [step] })
+    .join(' ')
+    .slice(2);
+
+export const playedUntil = (run: RunDescription, untilUs: number) =>
+  playStory({ run: { ...run, untilUs } }, { parts: { isUnchecked: true }, eventsMax: EVENTS_MAX }).run;
+export const lengthOf = ({ fromUs, untilUs }: Outage, endUs: number): number => (untilUs ?? endUs) - fromUs;
+
+/** @returns Why servers are down at the end although the story has started them. */
+export function refusalsIn(played: ReturnType<typeof playedUntil>, context: Context): readonly string[] {
+  const last = new Map(chronicleOf(played).exits.map(({ server, refusal }) => [server, refusal]));
+  const down = [...last.keys()].filter((id) => serverAt(played.world.states(), id) === null);
+  return [...new Set(down.flatMap((id) => last.get(id) ?? []))].map((refusal) =>
+    context.text(
+      answerMessage('leader.refuses', { servers: down.filter((id) => last.get(id) === refusal), refusal }),
+    ),
+  );
+}
+
+/** @returns Who had a vote at this time, and the changes of members until then. */
+export function quorumAt(story: Scenario, atUs: number, context: Context): readonly string[] {
+  const { run, asked } = resolveScenario(story);
+  const played = playedUntil(run, atUs);
+  const servers = played.world.ids.flatMap((id) => serverAt(played.world.states(), id) ?? []);
+  const quorum = servers
+    .map(({ config }) => config.membership)
+    .toSorted((a, b) => b.version - a.version)[0]?.quorum;
+  if (quorum === undefined) return [];
+  if (quorum.kind !== 'majority') {
+    const members = run.ensemble.servers.filter(({ id }) => quorum.voters.includes(id));
+    const groups = [...new Set(members.map(({ group }) => group))].map((group) =>
+      members
+        .flatMap(({ id, group: own }) => (own === group ? `weight.${id}=${weightOf(quorum, id)}` : []))
+        .join(' '),
+    );
+    return [context.text(recordMessage('record.weights', { groups }))];
+  }
+  const planned = asked && plannedOf(asked);
+  const changes = story.steps
+    .filter(
+      (step, index) => 'reconfig' in step && planned?.get(index)?.some((one) => played.timesTaken(one) > 0),
+    )
+    .map(stepText);
+  const { voters } = quorum;
+  const others = servers.map(({ id }) => id).filter((id) => !voters.includes(id));
+  return [
+    context.text(
+      recordMessage('record.quorum', { voters, needed: neededForQuorum(quorum), others, changes }),
+    ),
+  ];
+}
+
+/** @returns The first session that has timed out. */
+export function expiryIn(
+  story: Scenario,
+  played: ReturnType<typeof playedUntil>,
+  context: Context,
+): readonly string[] {
+  const expired = chronicleOf(played).sessions.flatMap(({ state, session }) =>
+    state === 'expired' ? [session] : [],
+  );
+  const run = beginRun(resolveScenario(story), UNWATCHED);
+  while (expired.length > 0 && run.step(played.world.nowUs))
+    for (const { kind, data, atUs } of run.world.seen) {
+      const said =
+        kind === 'sessionExpired' ? (data as Extract<ZabObservation, { kind: typeof kind }>) : null;
+      if (said !== null && said.isForced !== true && expired.includes(said.session))
+        return [
+          context.text(
+            recordMessage('record.expired', { at: moment(atUs), timeout: duration(said.timeoutMs * 1_000) }),
+          ),
+        ];
+    }
+  return [];
+}

@@ -163,7 +163,7 @@ export async function neededParts(
       : null;
   const facts = [
     ...refusalsIn(whole, context),
-    ...expiryIn(story, whole, context),
+    ...expiryIn(story, context),
     ...(quorumUs === null ? [] : quorumAt(story, quorumUs, context)),
   ];
   if ((bugs[0] ?? settings[0] ?? odd ?? remedy ?? steps[0] ?? from) === null)

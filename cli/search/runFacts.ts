@@ -18,6 +18,7 @@ import { answerMessage } from '../output/answerTexts.ts';
 import { plannedOf } from '../../scenarios/run/account/steps.ts';
 import { weightOf, type ZabObservation } from '../../model/index.ts';
 import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
+import { runningAt } from '../../scenarios/run/outages/service.ts';
 
 const EVENTS_MAX = 600_000;
 
@@ -66,24 +67,28 @@ export function quorumAt(story: Scenario, atUs: number, context: Context): reado
     )
     .map(stepText);
   const { voters } = quorum;
+  const down = voters.filter((id) => runningAt(played.world.states(), id) === null);
   const others = servers.map(({ id }) => id).filter((id) => !voters.includes(id));
   return [
     context.text(
-      recordMessage('record.quorum', { voters, needed: neededForQuorum(quorum), others, changes }),
+      recordMessage('record.quorum', { voters, needed: neededForQuorum(quorum), others, down, changes }),
     ),
   ];
 }
 
-/** @returns The first session that has timed out. */
-export function expiryIn(
-  story: Scenario,
-  played: ReturnType<typeof playedUntil>,
-  context: Context,
-): readonly string[] {
+/** A session may also be the cause by outliving the story. */
+const LATER_US = 300_000_000;
+
+/** @returns The first session that times out, if the story depends on sessions. */
+export function expiryIn(story: Scenario, context: Context): readonly string[] {
+  if (!/ephemeral|session|watch/.test(JSON.stringify([story.steps, story.expect]))) return [];
+  const own = resolveScenario(story).run;
+  const untilUs = own.untilUs + LATER_US;
+  const played = playedUntil(own, untilUs);
   const expired = chronicleOf(played).sessions.flatMap(({ state, session }) =>
     state === 'expired' ? [session] : [],
   );
-  const run = beginRun(resolveScenario(story), UNWATCHED);
+  const run = beginRun({ run: { ...own, untilUs } }, UNWATCHED);
   while (expired.length > 0 && run.step(played.world.nowUs))
     for (const { kind, data, atUs } of run.world.seen) {
       const said =

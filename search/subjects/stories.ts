@@ -47,6 +47,8 @@ import type { Pursuit } from '../guided/toHarm.ts';
 import { stormIn } from '../../scenarios/run/account/passingLoops.ts';
 import { DEFAULT_RELEASE } from '../../model/release.ts';
 import { namedBugs, unlessAccepted } from './accepting.ts';
+import { duration } from '../../scenarios/text/format.ts';
+import { endEarly } from '../../scenarios/story/resolve/endEarly.ts';
 
 export const outcomeOf = (
   { run, account, failure, isCutShort }: Judged,
@@ -202,7 +204,8 @@ export function storySubject(
       story: addTo(frame, seed, isForOverlaps ? 'overlap' : 'workload'),
       kept: frame.story.steps.length,
     }),
-    play({ story }, watching) {
+    play(drawn, watching) {
+      const { story } = drawn;
       const audit = new Audit({ busyMs: closingOf(story), core: frame.ids });
       const resolved = resolveScenario(story);
       const judged = judgeStory(resolved, {
@@ -223,6 +226,12 @@ export function storySubject(
         : unlessAccepted(own, namedBugs(accept), (one) => withOtherDelays(one, story.seed)).filter(isNews);
       const played = { ...judged, account: together(asWritten, delayed, judged.account) };
       const { run, failure, isCutShort } = played;
+      // Endless votes have ended this run early. A replay would use up its events before the end of the story.
+      if (failure?.property === LEADERLESS && failure.event >= eventsMax)
+        return {
+          ...outcomeOf(played, null),
+          failed: { ...drawn, story: endEarly({ ...story, until: duration(failure.atUs) }) },
+        };
       if (failure !== null || isCutShort) return outcomeOf(played, null);
       const verdict = audit.verdictOf(run);
       if (verdict.kind === 'recoverable') return outcomeOf(played, verdict);

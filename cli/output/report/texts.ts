@@ -70,13 +70,14 @@ export const english = {
     voters: readonly number[];
     needed: number;
     others: readonly number[];
+    down: readonly number[];
     changes: readonly string[];
   }) =>
-    `A quorum was ${p.needed} of ${count(p.voters.length, 'voter')} (${p.voters.join(', ')})${p.changes.length === 0 ? '' : ` after ${p.changes.join(', ')}`}${p.others.length === 0 ? '' : `; running without a vote: ${p.others.join(', ')}`}`,
+    `A quorum was ${p.needed} of ${count(p.voters.length, 'voter')} (${p.voters.join(', ')})${p.changes.length === 0 ? '' : ` after ${p.changes.join(', ')}`}${p.others.length === 0 ? '' : `; running without a vote: ${p.others.join(', ')}`}${p.down.length === 0 ? '' : `; down, paused or starting: ${p.down.join(', ')}`}`,
   'record.weights': (p: { groups: readonly string[] }) =>
     `A quorum was more than half of the weight${p.groups.length > 1 ? ' in most of these groups' : ''}: ${p.groups.join(' | ')}`,
   'record.expired': (p: { at: string; timeout: string }) =>
-    `A session expired at ${p.at}, with a negotiated timeout of ${p.timeout}`,
+    `A session expires at ${p.at}, with a negotiated timeout of ${p.timeout}`,
   'record.otherRun': (p: { bug: string }) => `Behind another failure: ${p.bug}`,
   'record.inCommand': () => 'to the command',
   'record.inInvariant': () => 'to the invariant',

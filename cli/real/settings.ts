@@ -6,13 +6,20 @@ import {
   ownConfigurationOf,
 } from '../../model/configuration/configuration.ts';
 import { membershipText } from '../../model/configuration/membership.ts';
+import { UNTRUSTED_ZXID } from '../../model/zxid.ts';
 import { ENDLESS_MS } from '../../apps/conform/lockstep/clients.ts';
 import type { Loopback } from './loopback.ts';
 
 type Values = Readonly<Record<string, string | number | boolean>>;
 
-export const configOf = (ensemble: EnsembleConfig, member?: EnsembleServer): Configuration =>
-  member?.zooCfg === undefined ? configurationOf(ensemble) : ownConfigurationOf(ensemble, member.zooCfg);
+export function configOf(ensemble: EnsembleConfig, member?: EnsembleServer): Configuration {
+  const config =
+    member?.zooCfg === undefined ? configurationOf(ensemble) : ownConfigurationOf(ensemble, member.zooCfg);
+  // No file holds the zxid −1: a real server has it when it does not trust its empty database.
+  return member?.disk?.zxid === UNTRUSTED_ZXID
+    ? { ...config, dbAutocreate: false, isNewEnsemble: false }
+    : config;
+}
 
 /** @returns Lines such as `server.4=…`, separated in any way, with the addresses of the real servers. */
 export const relocated = (list: string, network: Loopback): string =>

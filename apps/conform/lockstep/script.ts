@@ -175,6 +175,7 @@ function obstacleIn(row: TraceRow): Obstacle | false {
       const { request } = message;
       if (['malformed', 'unknown'].includes(request.type)) return 'unusualRequest';
       const parts = request.type === 'multi' ? request.parts : [request];
+      if (parts.some((part) => 'counters' in part)) return 'unusualRequest';
       const acls = parts.flatMap((part) => ('acl' in part ? (part.acl ?? []) : []));
       return acls.some(({ scheme }) => scheme === 'ip') && 'aclOfAddress';
     }

@@ -210,3 +210,19 @@ it.each([
     err: expect.stringContaining(why) as unknown,
   });
 });
+
+it.each([
+  [{}, []],
+  [{ firstVersion: 7 }, ['unusualRequest']],
+  [{ nextSequence: 7 }, ['unusualRequest']],
+])('no real client can choose the counters of a new znode: %j', (counters, obstacles) => {
+  const story: Scenario = {
+    zablab: 3,
+    ensemble: { servers: 3 },
+    steps: [
+      { at: '0s', start: 'all' },
+      { at: '1s', create: { path: '/a', ...counters } },
+    ],
+  };
+  expect(scriptFor(story).obstacles).toEqual(obstacles);
+});

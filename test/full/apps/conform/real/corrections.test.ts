@@ -1,4 +1,4 @@
-/** Damaged logs and a session that moves, on Debian's ZooKeeper 3.8.0. */
+/** Damaged logs, a lost database and a session that moves, on Debian's ZooKeeper 3.8.0. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -47,6 +47,17 @@ const cases: readonly (readonly [string, Scenario, server: number, logged: RegEx
   ['a TRUNC cuts damage off', damagedBeforeTrunc(0), 3, /Truncating log/],
   ['a read at the leader waits for the write of its session', readAfterMove(3), 3, /LEADING/],
   ['a read at another follower does not', readAfterMove(1), 1, /FOLLOWING/],
+  [
+    'a server with zxid −1 does not trust its database',
+    {
+      zablab: 3,
+      ensemble: { servers: [{ id: 1, zxid: -1 }, 2, 3] },
+      steps: [{ at: '0s', start: 'all' }],
+      until: '2s',
+    },
+    1,
+    /Unexpected empty data tree/,
+  ],
 ];
 
 it.each(cases)(

@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { runnable } from './withoutBrowser.ts';
 
 const LONGEST =
-  /\/full\/(?:install|bench|exec|execVerdicts|queue|everyOption|explored|browser\/(?:access|longLinks))\.test/;
+  /\/full\/(?:install|bench|exec|execVerdicts|queue|everyOption|explored|search\/blame|cli\/repeat|apps\/conform\/real\/stories|browser\/(?:access|longLinks))\.test/;
 
 const rank = ({ moduleId }: TestSpecification): number => (LONGEST.test(moduleId) ? 0 : 1);
 

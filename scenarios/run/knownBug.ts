@@ -103,11 +103,11 @@ export function bugsBehind(
   const isShown = (story: Story): boolean => outcome(story) === 'some';
   const only = (names: readonly string[]): Story => switchedOff(run, others(suspects, names));
   const bare = suspects.length === 0 ? 'some' : outcome(only([]));
-  if (bare !== 'none') {
-    const fixed = bare === 'some' ? fixedBugBehind(run, effects) : null;
+  if (bare === 'some') {
+    const fixed = fixedBugBehind(run, effects);
     if (fixed !== null) return { variants: [], fixed };
     // The release and another bug may each do it alone.
-    const first = bare === 'some' && suspects.length > 0 ? fixedBugBehind(only([]), effects) : null;
+    const first = suspects.length > 0 ? fixedBugBehind(only([]), effects) : null;
     if (first === null) return null;
     const variants = needed(suspects, (names) => isClean(switchedOff(withFixOf(first, run), names)));
     return { variants, fixed: { names: first.names, fixedIn: null } };
@@ -120,13 +120,16 @@ export function bugsBehind(
     const ranked = likeliestLast(suspects, played ?? play(run, effects.names[0] ?? ''));
     const first = ranked.slice(-TRIED_FIRST).findLast((name) => areBehind([name]));
     if (first !== undefined) return [first];
+    // Without any bug the run has no result, as in a storm of votes. So not even all bugs together are known to be behind the effects.
+    if (bare === 'unknown') return [];
     const few = enough(ranked, areBehind);
     // Another delay can hide an effect, so more bugs are not always worse.
     if (areBehind(few)) return needed(few, areBehind);
     const one = ranked.findLast((name) => areBehind([name]));
     return one === undefined ? needed(ranked, areBehind) : [one];
   };
-  const variants = suspects.length > 1 ? smallest() : suspects;
+  const variants = suspects.length > 1 || bare === 'unknown' ? smallest() : suspects;
+  if (variants.length === 0) return null;
   // What the story has switched on by name is meant to run in its release.
   const isAlone =
     variants.some((name) => whole.ensemble.variants.map(variantMeant).includes(name)) ||

@@ -107,3 +107,22 @@ it.each(parts.map((bugs) => [bugs.map(({ name }) => name).join(', '), bugs] as c
     expect(checked).not.toEqual([]);
   },
 );
+
+it('a bug is named although the story ends in a storm of votes once all bugs are off', () => {
+  const resolved = resolveScenario({
+    zablab: 3,
+    ensemble: { servers: 2, spare: [3, 4], standaloneEnabled: false, variants: ['ZOOKEEPER-1699'] },
+    network: { latency: '1ms' },
+    disk: { sync: '1ms' },
+    bugs: 'as-released',
+    steps: [
+      { at: '0s', start: [1, 2, 4] },
+      { at: '1s', reconfig: { remove: [1], through: 2, by: 2 } },
+      { at: '2s', reconfig: { add: [1, 4], observers: [2], through: 2, by: 2 } },
+      { at: '2s', cut: [1, 2] },
+    ],
+    until: '373s',
+  });
+  const { mistake, procedure } = inquire(resolved, given(playStory(resolved).failure));
+  expect([mistake?.switchedOn, procedure]).toEqual([['ZOOKEEPER-1699'], null]);
+});

@@ -58,7 +58,8 @@ export function foundLines(
   const first = notes.flatMap((note) => (note ? [...wrap(context.text(note), io.stdout.columns), ''] : []));
   const details = query.replace(NO_SERVICE, '').replace(noServiceInChinese, '');
   const isSymptom = details !== query;
-  const hasCauses = isSymptom && (isWeak || wordsIn(details).length <= 1);
+  const isTitle = stories.some(({ title }) => Object.values(title).includes(query));
+  const hasCauses = isSymptom && !isTitle && (isWeak || wordsIn(details).length <= 1);
   if (hasCauses) {
     const [heading = '', ...causes] = context.text(listMessage('list.causes')).split('\n');
     const item = (text: string) => wrap(text, io.stdout.columns - 2).map((s, at) => (at ? '  ' : '- ') + s);

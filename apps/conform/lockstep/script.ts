@@ -153,6 +153,10 @@ function obstacleIn(row: TraceRow): Obstacle | false {
       return 'clocks';
     case 'limitExceeded':
       return (row.data as { readonly what: string }).what === 'connection' && 'connectionLimit';
+    // The real servers can always bind their addresses.
+    case 'bindFailed':
+    case 'portBound':
+      return 'wrongAddresses';
     case 'hang':
       return 'hungThreads';
     case 'diskFault': {

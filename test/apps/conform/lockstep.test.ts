@@ -226,3 +226,10 @@ it.each([
   };
   expect(scriptFor(story).obstacles).toEqual(obstacles);
 });
+
+it.each(['own-name-unresolved', 'own-name-loopback', 'own-address-foreign'])(
+  'the driver cannot give a real server the address of %s',
+  (name) => {
+    expect(scriptFor(name).obstacles).toContain('wrongAddresses');
+  },
+);

@@ -7,6 +7,7 @@ import { optionName } from '../../../cli/arguments/declaration.ts';
 import { commands } from '../../../cli/commands/commandTable.ts';
 import { answerOf, builtProgram, folderWith } from '../../cli/host.ts';
 import { client } from '../../search/execHost.ts';
+import { given } from '../../support/given.ts';
 import { isFull, oneIn } from '../../support/amount.ts';
 
 const story = (ensemble: string): string =>
@@ -57,6 +58,8 @@ const trials: Readonly<Record<string, Typed>> = {
   only: { only: '3', runs: undefined },
   shard: { shard: '2/2' },
   fuzz: { fuzz: '21' },
+  faults: { faults: 'kill,powerOff' },
+  maxFaults: { maxFaults: '9' },
   client: { client: '1' },
   under: { under: '/' },
   do: { do: 'on create: loseReply', faults: undefined, under: undefined },
@@ -109,6 +112,7 @@ describe.each(oneIn(2, subjects))('%j %j', (words, usual) => {
       ...(trials[key] ?? { [key]: option.kind === 'flag' || option.example }),
     };
     if (key === 'shard' && 'runs' in usual) typed['runs'] = String(2 * Number(usual['runs']));
+    if (key === 'faults' && 'exec' in usual) typed['faults'] = 'loseReply,loseRequest';
     if (key === 'only' && words[1] === 'program.mjs') typed['only'] = '1';
     const found = await zablab([...words, ...wordsOf(typed)]);
     const isLimited =
@@ -127,11 +131,20 @@ describe.each(oneIn(2, subjects))('%j %j', (words, usual) => {
       code,
       pick(failure, 'kind name seed'),
       repeat[0] === 'fuzz' && [capsuleIn(failure?.['link']), pick(failure, 'run steps')],
-      words[0] === 'fuzz' && pick(document.failures?.[0], 'event atMs swarm steps story'),
+      words[0] === 'fuzz' &&
+        !('exec' in usual) &&
+        pick(
+          given(document.failures?.find(({ run }) => run === failure?.['run'])),
+          'event atMs swarm steps story',
+        ),
       words[0] === 'run' && document.digest,
     ];
     expect(runOf(again), line).toEqual(runOf(found));
-    expect(repeat).toEqual(expect.arrayContaining(option.determines === 'run' ? [optionName(key)] : []));
+    // For a command, `--do` names the very faults that the search has chosen.
+    const isReplaced = 'exec' in usual && ['faults', 'maxFaults'].includes(key);
+    expect(repeat).toEqual(
+      expect.arrayContaining(option.determines === 'run' && !isReplaced ? [optionName(key)] : []),
+    );
   });
 });
 

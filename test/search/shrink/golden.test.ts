@@ -35,6 +35,15 @@ const withoutVariants = (story: Scenario): Scenario => ({
   breaks: [],
 });
 
+/** The plan and the digest, which are the same whether a fault ends by `for` or by a step of its own. */
+function outcomeOf(story: Scenario) {
+  const resolved = resolveScenario(story);
+  const plan: unknown = JSON.parse(
+    JSON.stringify(resolved.run, (key, value: unknown) => (key === '$for' ? undefined : value)),
+  );
+  return { plan, digest: runScenario(resolved).digest };
+}
+
 describe('shrunk stories', () => {
   it.each(shrunk)('$file: breaks what it says, and nothing without its variant', ({ story }) => {
     const { isOk, properties } = runScenario(resolveScenario(story));
@@ -54,6 +63,6 @@ describe('shrunk stories', () => {
 
   it.each(oneIn(3, shrunk))('$file: another shrink changes nothing', ({ story }) => {
     const again = shrinkStory(story, story.breaks?.[0] ?? '', { attemptsMax: 2_000 });
-    expect(resolveScenario(given(again).story).run).toEqual(resolveScenario(story).run);
+    expect(outcomeOf(given(again).story)).toEqual(outcomeOf(story));
   });
 });

@@ -44,7 +44,7 @@ export function onReceived(self: Server, envelope: Envelope, out: ZabOutbox): vo
   ignoreNotification(from, 'alreadyDecided', out);
 }
 
-/** The fix of `late-voter-unanswered`. Only the better of two votes is repeated, so the answers end. */
+/** The fix of `late-voter-unanswered`. Only the better of two votes is repeated, so the answers end if each knows the other as a voter. */
 function hasMissedOurVote(self: Server, { vote, round, membership }: Envelope['notification']): boolean {
   const own = self.config.membership;
   const hasMissedChange =

@@ -51,11 +51,14 @@ export default defineConfig(({ mode }) => ({
     ],
     include: ['test/**/*.test.ts'],
     exclude: mode === 'full' ? configDefaults.exclude : [...configDefaults.exclude, 'test/full/**'],
-    setupFiles: ['test/support/propertySeed.ts'],
-    env: mode === 'full' ? { ...allCases, ...seedOr(randomInt(2 ** 31)) } : seedOr(20_261_121),
+    setupFiles: ['test/support/propertySeed.ts', 'test/support/cpuTime.ts'],
+    env:
+      mode === 'full'
+        ? { ...allCases, ...seedOr(randomInt(2 ** 31)) }
+        : { ...(mode === 'test' && { ZABLAB_QUICK: 'yes' }), ...seedOr(20_261_121) },
     // By default vitest leaves one core idle, which is half of a two-core machine. Many slow tests wait for real clients.
     maxWorkers: availableParallelism() + (mode === 'full' ? 1 : 0),
-    ...(['full', 'coverage'].includes(mode) && { reporters: ['default', new Figures()] }),
+    reporters: [new Figures(), 'default'],
     coverage: {
       enabled: mode === 'coverage',
       provider: 'custom',

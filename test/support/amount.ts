@@ -1,6 +1,12 @@
-/** `npm test` and CI run a part of the cases that take long. `npm run test:full` runs all of them, unless `ZABLAB_BRIEF` is set. */
+/** How many of its cases a test runs: few in `npm test`, more in CI, and all in `npm run test:full`. */
+export const isQuick = process.env['ZABLAB_QUICK'] !== undefined;
+/** False in CI, which sets `ZABLAB_BRIEF`. */
 export const isFull = process.env['ZABLAB_FULL'] !== undefined;
 
 /** @returns One case in `count`, beginning with the case at `first`; all of them in `npm run test:full`. */
 export const oneIn = <Case>(count: number, cases: readonly Case[], first = 0): readonly Case[] =>
   cases.filter((_, index) => isFull || index % count === first);
+
+/** @returns As `oneIn` in `npm test`, and all cases in CI. */
+export const quickly = <Case>(count: number, cases: readonly Case[], first = 0): readonly Case[] =>
+  cases.filter((_, index) => !isQuick || index % count === first);

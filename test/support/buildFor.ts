@@ -32,6 +32,10 @@ export const opensSockets = (test: string): boolean =>
     (text) => !/^(?:tools|test.support.system\.ts)/.test(text) && OPENS_SOCKETS.test(text),
   );
 
+/** For `.ci/run`, which runs the other cases of these files. */
+export const hasMoreCases = (test: string): boolean =>
+  textsOf([test]).some((text) => /import \{[^}]*\b(?:isQuick|quickly)\b/.test(text));
+
 /** @returns The path and text of each test, and of each file of `test`, `tools` and `bench` that it imports, also indirectly. */
 function textsOf(tests: readonly string[]): readonly string[] {
   const files = new Set(tests.map((test) => resolve(root, test)));

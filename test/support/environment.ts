@@ -10,7 +10,7 @@ const KEPT = [
   '(https?|no)_proxy|NODE_EXTRA_CA_CERTS|SSL_CERT_(FILE|DIR)',
   'npm_config_(registry|cache|cafile|(user|global)config|.*proxy|audit|fund|prefer_offline)',
   // The options of the tests themselves.
-  'ZABLAB_(BROWSER|BRIEF|FULL|PROPERTY_SEED|DAMAGED|REAL|STORIES|SEARCH)|VITEST.*',
+  'ZABLAB_(BROWSER|BRIEF|FULL|TIMES|PROPERTY_SEED|DAMAGED|REAL|STORIES|SEARCH)|VITEST.*',
 ];
 
 export function setup(): void {

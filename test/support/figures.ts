@@ -1,13 +1,15 @@
-/** Prints the slowest files of a run of tests, and with `--coverage` the line coverage of each folder. In GitHub Actions, also in the job summary. */
+/** Prints the CPU time of each test file, and with `--coverage` the line coverage of each folder. In GitHub Actions, also in the job summary. */
 import { appendFileSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import type { Reporter, TestModule } from 'vitest/node';
+import type { Timed } from './cpuTime.ts';
+import { keepTimes } from './longestFirst.ts';
 
-const FILES_SHOWN = 10;
 /** Read before `environment.ts` removes it. */
 const summary = process.env['GITHUB_STEP_SUMMARY'];
 const root = resolve(import.meta.dirname, '../..');
 const pathOf = (file: string): string => relative(root, file).replaceAll(sep, '/');
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** The part of istanbul's `CoverageMap` that is used here. */
 interface Coverage {
@@ -19,14 +21,23 @@ export class Figures implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     const times = modules.map((one) => {
       const { duration, collectDuration } = one.diagnostic();
-      return { path: pathOf(one.moduleId), seconds: Math.round((duration + collectDuration) / 1_000) };
+      const { cpuSeconds = 0 } = one.meta() as Timed;
+      return { path: pathOf(one.moduleId), cpuSeconds, seconds: (duration + collectDuration) / 1_000 };
     });
-    const slowest = times.toSorted((a, b) => b.seconds - a.seconds).slice(0, FILES_SHOWN);
-    if (times.length > 1)
-      print(
-        ['slowest files', 'seconds'],
-        slowest.map(({ path, seconds }) => [path, seconds]),
-      );
+    const all = {
+      path: 'all',
+      cpuSeconds: sum(times.map((one) => one.cpuSeconds)),
+      seconds: sum(times.map((one) => one.seconds)),
+    };
+    const rows = [...times, ...(times.length > 1 ? [all] : [])].toSorted(
+      (a, b) => a.cpuSeconds - b.cpuSeconds,
+    );
+    // The slowest come last, where a terminal shows them.
+    print(
+      ['file', 'CPU seconds', 'seconds'],
+      rows.map(({ path, cpuSeconds, seconds }) => [path, cpuSeconds.toFixed(1), seconds.toFixed(1)]),
+    );
+    if (process.env['ZABLAB_TIMES'] !== undefined) keepTimes(times);
   }
 
   onCoverage(given: unknown): void {

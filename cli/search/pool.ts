@@ -19,7 +19,7 @@ export interface WorkerPool {
   shrink(task: ShrinkTask): Promise<Shrunk | null>;
   /** No more runs are wanted. Chunks that would take long to come end without runs. */
   withdraw?(): void;
-  /** Ends all threads at once; their unfinished tasks are lost. */
+  /** If a task is unfinished, it ends all threads at once, and the task is lost. */
   stop(): Promise<void>;
 }
 
@@ -61,13 +61,19 @@ export function poolOfThisThread(
 const isCode = (options: SubjectOptions | null): options is SubjectOptions =>
   options !== null && 'code' in options;
 
+/** A new thread takes seconds to compile the simulator. So idle threads wait for the next search of this process with as many workers. */
+const idle = new Map<number, Tinypool>();
+
 /** A thread starts when a task needs it. */
 export function startPool(workers: number): WorkerPool {
   const ofCode = poolOfThisThread((options) => subjectOf(options as SubjectOptions), workers);
   let started: Promise<Tinypool> | null = null;
+  let unfinished = 0;
   // The package is an ES module, which the bundled command can load only this way.
   const threads = (): Promise<Tinypool> =>
     (started ??= import('tinypool').then(async (tinypool) => {
+      const warm = idle.get(workers);
+      if (warm !== undefined && idle.delete(workers)) return warm;
       await tuneEngine('shortRuns');
       return new tinypool.Tinypool({
         filename: entryOfThread('poolWorker'),
@@ -84,19 +90,27 @@ export function startPool(workers: number): WorkerPool {
         isolateWorkers: false,
       });
     }));
+  async function inThread<Result>(
+    task: ChunkTask | ShrinkTask,
+    name: 'runChunk' | 'shrink',
+  ): Promise<Result> {
+    unfinished++;
+    const result = (await (await threads()).run(task, { name })) as Result;
+    // A thread that has thrown is not used again.
+    unfinished--;
+    return result;
+  }
+  let stopped: Promise<void> | null = null;
+  async function stop(): Promise<void> {
+    await ofCode.stop();
+    const pool = await started;
+    if (pool === null || unfinished > 0 || idle.has(workers)) return await pool?.destroy();
+    idle.set(workers, pool);
+  }
   return {
     workers,
-    runChunk: async (task) =>
-      isCode(task.options)
-        ? await ofCode.runChunk(task)
-        : ((await (await threads()).run(task, { name: 'runChunk' })) as ChunkResult),
-    shrink: async (task) =>
-      isCode(task.options)
-        ? await ofCode.shrink(task)
-        : ((await (await threads()).run(task, { name: 'shrink' })) as Shrunk | null),
-    async stop() {
-      await ofCode.stop();
-      await (await started)?.destroy();
-    },
+    runChunk: (task) => (isCode(task.options) ? ofCode.runChunk(task) : inThread(task, 'runChunk')),
+    shrink: (task) => (isCode(task.options) ? ofCode.shrink(task) : inThread(task, 'shrink')),
+    stop: () => (stopped ??= stop()),
   };
 }

@@ -10,7 +10,7 @@ import { seedOfCase } from './fuzz/fuzzCase.ts';
 import { fuzzLoop, type Runs } from './fuzzLoop.ts';
 import type { Progress } from './shrink/search.ts';
 import type { Shrunk } from './shrink/shrink.ts';
-import { type Drawn, type Exhibit, SHRINK_ATTEMPTS_MAX, type Subject, LIMITS } from './subject.ts';
+import { type Drawn, type Exhibit, SHRINK_ATTEMPTS_MAX, type Subject } from './subject.ts';
 import { accountOfTally, type FailureGroup, groupOf, NO_RUNS, type Tally, tallyOf } from './tally.ts';
 
 export interface SearchPlan extends Pick<Runs, 'endsAtFailure'> {
@@ -75,8 +75,8 @@ export async function drive<Played extends Tally>(
 ): Promise<Counted<Played> & { readonly failures: readonly Found[] }> {
   const played = await host.play();
   // Remarks about the limits are beside the point for a single run, and after the harm.
-  const account = accountOfTally(played).filter(({ name, outcome }) =>
-    name.includes(LIMITS)
+  const account = accountOfTally(played).filter(({ name, topic, outcome }) =>
+    topic === 'limits'
       ? outcome === 'seen' || !(plan.isChosen || played.harmed)
       : plan.isChosen !== true || name !== ADDED_SEEN.name,
   );

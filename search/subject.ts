@@ -133,11 +133,5 @@ export const numberIn = (seed: string): number => Number(seed.slice(seed.lastInd
 /** Stands in place of a property's name when code of the user never returned, or never stopped making requests. Such a run takes seconds, so a search ends with it. */
 export const STUCK = 'endless loop';
 
-/** With the names of bugs, the entry of an account that counts the failures which their fixes prevent. */
-export const ACCEPTED = 'accepted ';
-
-/** The entry of an account that names the limits on faults. */
-export const LIMITS = 'limits on faults';
-
 /** How many candidates the shrinking of one failure of a search may play. */
 export const SHRINK_ATTEMPTS_MAX = 3_000;

@@ -61,7 +61,10 @@ function refusalOf([name = '', ...rest]: Line, io: Place): unknown {
       takes === undefined ? [] : words.map((word) => openInput(word.replace(/@[^/]*$/, ''), takes, io));
     const story = inputs.find(({ kind }) => kind === 'builtIn' || kind === 'story');
     if ('set' in command.options && (story !== undefined || name === 'run' || 'do' in options))
-      prepareOpenRun(story === undefined ? findStory(PLAIN_STORY, io) : casesIn(story)[0], options);
+      prepareOpenRun(
+        story === undefined ? findStory(PLAIN_STORY, io) : casesIn(story, {}, 'first')[0],
+        options,
+      );
     return null;
   } catch (error) {
     if (inputErrorLine(error, 'en') === null) throw error;

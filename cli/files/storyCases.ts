@@ -82,8 +82,12 @@ function ledBy(firstLeader: number, story: Scenario, changes: Changes): Scenario
   throw new ScenarioError(['forEach'], { id: 'site.otherLeader', params: { firstLeader, found } });
 }
 
-/** @param value - With the text of its `zooCfgFile`. @returns At least one case. @throws ScenarioError about the story as it is written. */
-export function casesOf(value: unknown, changes: Changes) {
+/**
+ * @param value - With the text of its `zooCfgFile`.
+ * @param wanted - The name of the only case that is needed, or `first`. Making a case can take an election.
+ * @returns The cases that are wanted, and the names of all. @throws ScenarioError about the story as it is written.
+ */
+export function casesOf(value: unknown, changes: Changes, wanted?: { readonly name: string } | 'first') {
   const { sites: authored, forEach, ...rest } = { ...(value as WrittenStory) };
   checkShape(record(writtenKeys), { sites: authored, forEach }, []);
   const each = [forEach ?? []].flat();
@@ -98,7 +102,7 @@ export function casesOf(value: unknown, changes: Changes) {
   )
     throw new ScenarioError(['forEach'], { id: 'site.forEach', params: {} });
   const chosen = [...sites, ['', outside] as const].filter(([, ids]) => ids.length > 0);
-  const cases = (each.includes('site') ? chosen : [[null, []] as [null, number[]]]).flatMap(([site, ids]) => {
+  const all = (each.includes('site') ? chosen : [[null, []] as [null, number[]]]).flatMap(([site, ids]) => {
     const named = new Map([...sites].filter(([name]) => isSiteName(name)));
     if (site !== null) named.set(THE_SITE, ids);
     const one = plain((authored ?? forEach) === undefined ? value : rest, {
@@ -110,7 +114,7 @@ export function casesOf(value: unknown, changes: Changes) {
       castOf(applySettings(one.story, settingsOf(changes))).servers.join() !== cast.servers.join()
     )
       throw new InputError({ id: 'wrong.together', params: { one: 'sites', other: '--servers' } });
-    if (each.length === 0) return [{ ...one, name: '' }];
+    if (each.length === 0) return [{ ...one, name: '', leader: null as number | null }];
     const { ensemble } = resolveScenario(applySettings(one.story, settingsOf(changes))).run;
     const quorum = quorumSystemOf(ensemble.servers.filter(({ isSpare }) => isSpare !== true));
     const left = quorum.voters.filter((id) => !ids.includes(id));
@@ -120,7 +124,7 @@ export function casesOf(value: unknown, changes: Changes) {
     return (leaders.length > 0 ? leaders : [null]).map((leader) => ({
       ...one,
       name: [site === '' ? 'none' : site, leader].filter((part) => part !== null).join('-'),
-      story: leader === null ? one.story : ledBy(leader, one.story, changes),
+      leader,
       label: inEachLanguage((language) =>
         [
           site === null ? [] : say({ id: 'site.case', params }, language),
@@ -131,5 +135,10 @@ export function casesOf(value: unknown, changes: Changes) {
       ),
     }));
   });
-  return { cases, warnings };
+  const cases = all
+    .filter(({ name }, index) => (wanted === 'first' ? index === 0 : name === (wanted?.name ?? name)))
+    .map(({ leader, ...one }) =>
+      leader === null ? one : { ...one, story: ledBy(leader, one.story, changes) },
+    );
+  return { cases, names: each.length === 0 ? [] : all.map(({ name }) => name), warnings };
 }

@@ -105,21 +105,32 @@ export function asStory(input: Input, until?: string): Input {
 }
 
 /** @param folder - Of the story, from `place`. @throws An input error about the story or a file that it names. */
-export function readCases(value: unknown, folder: string, place: Place, changes: Changes = {}) {
+export function readCases(
+  value: unknown,
+  folder: string,
+  place: Place,
+  changes: Changes = {},
+  wanted?: Parameters<typeof casesOf>[2],
+) {
   const { story, file } = withZooCfg(value, folder, place, changes);
-  return { ...casesOf(story, changes), file };
+  return { ...casesOf(story, changes, wanted), file };
 }
 
-/** As `storyIn`, for each case that the input names. */
-export function casesIn(input: Input, changes: Changes = {}): readonly [FoundStory, ...FoundStory[]] {
+/** As `storyIn`, for the cases that the input names: for all of them, for the first, or for the only one. */
+export function casesIn(
+  input: Input,
+  changes: Changes = {},
+  which: 'all' | 'first' | 'only' = 'all',
+): readonly [FoundStory, ...FoundStory[]] {
   if (input.kind !== 'story') return [storyIn(input, changes)];
   const { kind, path, place = { directory: '.' } } = input;
   const shown = input.case === undefined ? input.shown : input.shown.slice(0, -input.case.length - 1);
+  const wanted = input.case !== undefined ? { name: input.case } : which === 'all' ? undefined : 'first';
   const read = (bytes: Buffer) =>
-    readStoryWith(storyText(bytes), (value) => readCases(value, dirname(shown), place, changes));
-  const { cases, warnings, file, positionOf } = readWith({ ...input, shown }, read, STORY_BYTES_MAX);
+    readStoryWith(storyText(bytes), (value) => readCases(value, dirname(shown), place, changes, wanted));
+  const { cases, names, warnings, file, positionOf } = readWith({ ...input, shown }, read, STORY_BYTES_MAX);
   const about = { ...file, kind, path, fallbackName: basename(shown, extname(shown)) };
-  const all = cases.map(
+  const [first, ...others] = cases.map(
     ({ story: scenario, writtenAt, ...one }): FoundStory => ({
       ...about,
       ...one,
@@ -131,16 +142,13 @@ export function casesIn(input: Input, changes: Changes = {}): readonly [FoundSto
       ],
     }),
   );
-  const [first, ...others] = all.filter(({ name }) => name === (input.case ?? name));
-  if (first !== undefined) return [first, ...others];
-  throw all[0]?.label
-    ? whichCase(shown, all)
-    : new InputError({ id: 'wrong.noFile', params: { path: input.shown } });
-}
-
-function whichCase(file: string, cases: readonly FoundStory[]): StoryFileError {
-  const params = { file, names: cases.flatMap(({ name }) => name ?? []) };
-  return new StoryFileError(file, new ScenarioError([], { id: 'site.choose', params }));
+  const isAmbiguous = which === 'only' && input.case === undefined && names.length > 1;
+  if (first !== undefined && !isAmbiguous) return [first, ...others];
+  if (names.length === 0) throw new InputError({ id: 'wrong.noFile', params: { path: input.shown } });
+  throw new StoryFileError(
+    shown,
+    new ScenarioError([], { id: 'site.choose', params: { file: shown, names } }),
+  );
 }
 
 /** `warningsIn` has the warnings about a `zoo.cfg` that was read from a file, with their places there. */
@@ -165,11 +173,7 @@ export function storyIn(input: Input, changes: Changes = {}): FoundStory {
   };
   if (kind === 'builtIn') return { ...about, scenario: input.scenario };
   if (kind === 'configuration') return { ...about, ...configurationStory([input], changes) };
-  if (kind === 'story') {
-    const cases = casesIn(input, changes);
-    if (cases.length > 1) throw whichCase(shown, cases);
-    return cases[0];
-  }
+  if (kind === 'story') return casesIn(input, changes, 'only')[0];
   if (kind === 'capsule') {
     const capsule = capsuleIn(input);
     return { ...about, scenario: capsule.story, capsule };

@@ -9,7 +9,6 @@ import {
   badIn,
   beginRun,
   type Diagnosis,
-  findCauses,
   type KnownBug,
   type Line,
   missedIn,
@@ -52,6 +51,9 @@ import { isAlike } from '../../scenarios/run/narration/outline.ts';
 import { subjectOf } from '../../scenarios/run/narration/routine.ts';
 import { waitingWords } from '../../scenarios/run/waiting/waitingTexts.ts';
 import { findWaits, NO_WAITS, type Waits, waitingBlock, waitingDocument } from './waiting.ts';
+import { budgetOfCauses, causesWithin } from '../../apps/diagnose/remedies/findCause.ts';
+import type { Budget } from '../../scenarios/run/experiment.ts';
+import { wordsIn } from '../../search/damage/damageView.ts';
 
 /** All that is said of a story, in the language of the user. */
 export interface Diagnosed {
@@ -65,6 +67,8 @@ export interface Diagnosed {
   /** The one that says most, and all. */
   readonly cause: string | null;
   readonly causes: readonly string[];
+  /** A replay that looked for a cause or a repair has reached its limit of events. */
+  readonly budgetRanOut: boolean;
   readonly waiting: Waits;
   readonly networkNote: string | null;
   /** The property that the run violates. */
@@ -192,9 +196,11 @@ export function diagnosedOf(
   // An upgrade is no way out of an outage, if there is another.
   const isUpgrade = tried?.repair?.do === 'restart' && tried.remedy?.kind === 'release';
   const needsCure = isStory && tried?.remedy?.kind !== 'action' && (!tried?.repair || isUpgrade);
-  const cure = needsCure && tried && cureOf(story, tried.before, { events: EVENTS_MAX / 10 });
+  const ofCure: Budget = { events: EVENTS_MAX / 10 };
+  const cure = needsCure && tried && cureOf(story, tried.before, ofCure);
   const repair = cure && say({ id: 'remedy.cure', params: cure }, language);
-  const lines = diagnosis === null ? [] : causeLines(story, diagnosis);
+  const causes = diagnosis === null ? [] : causeLines(story, diagnosis);
+  const lines = causes.map((one) => one.lines);
   const main = mainCause(lines[0] ?? []);
   const mistakes = [
     ...addresses,
@@ -236,6 +242,7 @@ export function diagnosedOf(
     text: advice?.text ?? withoutRemedy(),
     cause: mistakes[0] ?? (main && tell(main, language)),
     causes: [...new Set([...mistakes, ...timed])],
+    budgetRanOut: [ofCure, ...causes.map(({ budget }) => budget)].some(({ hasRunOut }) => hasRunOut),
     networkNote: networkNoteOf(found, context),
     violated: broken?.failure.property ?? null,
     damage:
@@ -264,19 +271,22 @@ function withRulesJoined(lines: readonly Line[]): readonly Line[] {
 }
 
 /** Of the worst problem, of each wait, and of the one that the remedy solves. */
-function causeLines(story: Scenario, { before, problems, remedy }: Diagnosis): readonly (readonly Line[])[] {
+function causeLines(story: Scenario, { before, problems, remedy }: Diagnosis) {
   const shown = problems.filter(
     (problem, index) =>
       index === 0 || problem === 'outage' || problem === 'late' || problem === remedy?.problem,
   );
-  return shown.map((problem) => findCauses(story, before, problem));
+  return shown.map((problem) => {
+    const budget = budgetOfCauses();
+    return { lines: causesWithin(budget, story, before, problem), budget };
+  });
 }
 
 const headingOf = ({ name, run }: ResolvedScenario, context: Context): string =>
   `${oneLine(context.text({ id: 'run.heading', params: { story: name, seed: run.seed } }))} · ${ensembleText(run.ensemble, context)}`;
 
 export function problemBlocks(
-  { diagnosis, advice, causes, networkNote, waiting }: Diagnosed,
+  { diagnosis, advice, causes, budgetRanOut, networkNote, waiting }: Diagnosed,
   context: Context,
 ): readonly Block[] {
   const run = diagnosis?.before;
@@ -290,7 +300,10 @@ export function problemBlocks(
     waitingBlock(waiting, context, causes),
     ...(diagnosis === null ? [] : [rivalsBlock(diagnosis.before, context)]),
     [context.text({ id: 'diagnose.network', params: {} }), networkNote === null ? [] : [networkNote]],
-    [context.text({ id: 'diagnose.cause', params: {} }), causes],
+    [
+      context.text({ id: 'diagnose.cause', params: {} }),
+      budgetRanOut ? [...causes, wordsIn(context.language).budgetRanOut] : causes,
+    ],
   ];
 }
 
@@ -367,6 +380,7 @@ export function diagnosisDocument(
     repair: advice?.repair ?? null,
     cause: said.cause,
     causes: said.causes,
+    ...(said.budgetRanOut && { budgetRanOut: true }),
     remedy: remedy && {
       kind: remedy.kind,
       ...(remedy.kind === 'setting'

@@ -204,13 +204,15 @@ function violationBugTexts(
   });
 }
 
-/** Only where the outcome depends on them. */
+/** Only where the outcome depends on them, or may. */
 function openBugsTexts(
-  { bugs }: RunResult,
+  { bugs, budgetRanOut }: RunResult,
   { release }: Pick<EnsembleConfig, 'release'>,
   context: Context,
 ): readonly string[] {
-  if (bugs === undefined || bugs.outcomeDependsOn.length === 0) return [];
+  const isUnknown = budgetRanOut === true && bugs !== undefined;
+  if (bugs === undefined || bugs.outcomeDependsOn.length === 0)
+    return isUnknown ? [context.text(runMessage('run.bugsUnknown', { mode: bugs.mode }))] : [];
   const params = { mode: bugs.mode, names: bugs.outcomeDependsOn, release };
   return [context.text(runMessage('run.openBugs', params))];
 }

@@ -140,6 +140,7 @@ function factsOf(found: Found, context: Context): readonly Block[] {
   const isUnknown =
     (mistake ?? knownBug ?? procedure ?? faults[0] ?? null) === null &&
     shrunk !== null &&
+    examined?.budgetRanOut !== true &&
     isBuiltIn(group.first.failure) &&
     fixesAfter(release).length > 0;
   return [

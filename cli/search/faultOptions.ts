@@ -1,12 +1,12 @@
 /** `--faults` and `--max-faults`: their values, and what a search says about them. */
 import { propertyName, say } from '../../api/index.ts';
 import { claimNamed } from '../../model/properties/all.ts';
-import { type Account, badIn, type Entry } from '../../scenarios/run/account/account.ts';
+import { type Account, badIn, type Entry, warning } from '../../scenarios/run/account/account.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { kindsOfFaults } from '../../search/added/faults.ts';
 import { addedKinds, type FaultLimits, isLimited } from '../../search/faultLimits.ts';
-import { LIMITS, numberIn, type Outcome, type Subject } from '../../search/subject.ts';
+import { numberIn, type Outcome, type Subject } from '../../search/subject.ts';
 import type { StoryOptions } from '../../search/subjects/stories.ts';
 import type { Values } from '../arguments/declaration.ts';
 import { faultOptions } from '../arguments/sharedOptions.ts';
@@ -26,6 +26,12 @@ export function faultLimitsOf(typed: Values<typeof faultOptions>): FaultLimits {
 
 const local = (message: CliMessage) => inEachLanguage((language) => tell(message, language));
 
+const LIMITS = 'limits on faults';
+const aboutLimits: typeof warning = (about, text) => ({
+  ...warning(`${LIMITS} ${about}`, text),
+  topic: 'limits',
+});
+
 /** @returns The same runs. Their accounts name the limits, and miss the faults that no run gets. */
 export function tellingLimits(subject: Subject, limits: StoryOptions): Subject {
   if (!isLimited(limits)) return subject;
@@ -39,19 +45,14 @@ export function tellingLimits(subject: Subject, limits: StoryOptions): Subject {
     const kinds = addedKinds(run.story, run.kept);
     const hasFault = outcome.faults > 0 && (kinds.length > 0 || run.guided !== undefined);
     const isSeen = hasFault || outcome.failure !== null;
-    const ofKinds = (isSeen && run.guided === undefined ? (limits.verbs ?? []) : []).map((kind): Entry => {
-      const about = { kind: 'run', name: `warning ${LIMITS} ${kind}` } as const;
-      if (kinds.includes(kind) || outcome.failure !== null) return { ...about, outcome: 'seen' };
-      return {
-        ...about,
-        outcome: 'missed',
-        isOptional: true,
-        text: local(guidedMessage('limits.unused', { kind })),
-      };
+    const ofKinds = (isSeen && run.guided === undefined ? (limits.verbs ?? []) : []).map((kind) => {
+      const isUnused = !kinds.includes(kind) && outcome.failure === null;
+      return aboutLimits(kind, isUnused && local(guidedMessage('limits.unused', { kind })));
     });
     const own: Entry = {
       kind: 'run',
       name: `${LIMITS} ${said.en}`,
+      topic: 'limits',
       outcome: isSeen ? 'seen' : 'missed',
       text: isSeen ? said : none,
     };
@@ -77,7 +78,7 @@ function onlyHarmFails(outcome: Outcome, run: number): Outcome {
   );
   const account: Account = [
     ...outcome.account.filter((one) => one.outcome !== 'bad' || !isBuiltIn(one.name)),
-    { kind: 'run', name: `warning ${LIMITS} ${failure.property}`, outcome: 'missed', isOptional: true, text },
+    aboutLimits(failure.property, text),
   ];
   return { ...outcome, account, isTolerated: true };
 }

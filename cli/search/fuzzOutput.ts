@@ -1,7 +1,6 @@
 /** Prints a campaign: its options and its summary. */
 import { DEFAULT_RELEASE } from '../../model/index.ts';
 import { moment, propertyName, say } from '../../api/index.ts';
-import { LOOP } from '../../scenarios/run/account/accountOf.ts';
 import { hasExpectations } from '../../search/subjects/expectations.ts';
 import type { Context } from '../terminal/context.ts';
 import { areBugsOff, possibleProbes } from './searchedBugs.ts';
@@ -164,7 +163,7 @@ function verdictTexts(summary: Summary, isDetailed: boolean, context: Context): 
       : [`${NEUTRAL} ${context.text({ id: 'fuzz.cutShort', params: { runs: cutShort } })}`]),
     // The verdict names any other loop.
     ...summary.account.flatMap((one) =>
-      one.name.startsWith(LOOP) && one.outcome === 'missed' && one.isOptional === true
+      one.topic === 'loop' && one.outcome === 'missed' && one.isOptional === true
         ? [`${NEUTRAL} ${say(one.text, context.language)}`]
         : [],
     ),

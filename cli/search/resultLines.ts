@@ -14,6 +14,7 @@ import type { TimedChunk } from './campaign.ts';
 import type { Plan } from './fuzzOptions.ts';
 import { messageShapes } from './generated/messageShapes.ts';
 import { byCounter } from '../../search/tally.ts';
+import { withFactsOfName } from './oldEntries.ts';
 
 /** Format 1 has no `results`, `build` or `plan`. */
 export const RESULTS_VERSION = 2;
@@ -149,7 +150,7 @@ function resultLineOf(text: string, path: string): ResultLine | null {
     if (typeof line.campaign !== 'string') return null;
     if (line.type === 'campaign' && !is.fits(VERSIONED, line)) return null;
     if (line.type !== 'campaign' || (line.results ?? 1) <= RESULTS_VERSION)
-      return isWhole(line) ? line : null;
+      return isWhole(line) ? withFactsOfNames(line) : null;
   } catch {
     return null;
   }
@@ -158,6 +159,9 @@ function resultLineOf(text: string, path: string): ResultLine | null {
     params: { path, found: Number(line.results), known: RESULTS_VERSION },
   });
 }
+
+const withFactsOfNames = (line: ResultLine): ResultLine =>
+  line.type === 'chunk' && line.account ? { ...line, account: line.account.map(withFactsOfName) } : line;
 
 // The shapes name only the fields that are read.
 const { count, text, inBothLanguages, object, listOf, orNull } = is;
@@ -170,7 +174,7 @@ const [outcome, wait] = [
   is.word('seen', 'missed', 'bad'),
   object({ us: count, excusedUs: count, countedUs: count }),
 ];
-const account = orNull(listOf(object({ kind: text, name: text, outcome }, { wait })));
+const account = orNull(listOf(object({ kind: text, name: text, outcome }, { wait, bugs: texts })));
 const shard = object({ index: count, count: is.integer(0, 1_000) });
 
 const VERSIONED = object({}, { results: count });

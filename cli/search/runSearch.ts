@@ -2,7 +2,7 @@
 import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import { remarkText } from '../../api/message.ts';
-import { IDLE_STEP, missedIn, type Remark, together } from '../../scenarios/run/account/account.ts';
+import { missedIn, type Remark, together } from '../../scenarios/run/account/account.ts';
 import { drive, type Found, type Host, type SearchPlan } from '../../search/driver.ts';
 import type { Subject } from '../../search/subject.ts';
 import { waitsForEvent } from '../../search/subjects/idleSteps.ts';
@@ -20,11 +20,11 @@ import type { CampaignResult, Summary } from './summary.ts';
 import { failureOf, type Titles } from './failureRecord.ts';
 import { bugsToAccept } from '../../search/subjects/accepting.ts';
 import { seedOfCase } from '../../search/fuzz/fuzzCase.ts';
-import { neededParts, passesAlone } from './neededParts.ts';
+import { type Judge, judgeAlone } from '../../search/needs/neededParts.ts';
+import { conditionOf } from './condition.ts';
 import { bugTexts, mistakeTexts } from '../output/report/inquiry.ts';
-import type { Scenario } from '../../api/index.ts';
 import { withoutClaims } from '../../search/shrink/shrink.ts';
-import type { Asking } from './answers/otherSearches.ts';
+import type { Asking } from './answers/answers.ts';
 
 /** Without `options`, the subject stays in this thread. */
 export type RunPlan = SearchPlan & Partial<Campaign> & { readonly workers?: number };
@@ -71,7 +71,14 @@ export async function runSearch(
   let areSeveral = false;
   const said: Remark[] = [];
   const sayIdle = (step: Remark): void => {
-    said.push({ ...step, kind: 'run', name: `${IDLE_STEP}${step.name}`, isOptional: true });
+    said.push({
+      ...step,
+      kind: 'run',
+      name: `idle step ${step.name}`,
+      topic: 'idleStep',
+      of: step.name,
+      isOptional: true,
+    });
     around.onIdle?.(oneLine(remarkText(step, context.language)));
   };
   try {
@@ -127,7 +134,11 @@ export async function runSearch(
       await completeBugs(subject, plan, reports, isInterrupted);
     const { onAnswer, origin } = around;
     if (onAnswer)
-      await addAnswers(reports, { plan, origin, summary: done, pool, isInterrupted, onAnswer }, context);
+      await addAnswers(
+        reports,
+        { plan, origin, events: done.events, pool, isInterrupted, onAnswer },
+        context,
+      );
     const account = together(stillIdle(done), done.account, said);
     const summary = { ...done, account, isInterrupted: done.isInterrupted || isInterrupted() };
     return { summary, reports, evidence: evidenceOf(plan, summary, reports, context) };
@@ -155,16 +166,16 @@ async function neededBy(
   const isOfOwnSteps = story.steps.length <= drawn.kept && bugTexts(record, context).length === 0;
   if (!isOfOwnSteps && (record.kind !== 'invariant' || mistakeTexts(record, context).length > 0)) return {};
   if (record.kind !== 'invariant')
-    return await neededParts(withoutClaims(story), failure.event, passesAlone, context);
-  const passes = async (one: Scenario): Promise<boolean> => {
+    return await conditionOf(withoutClaims(story), failure.event, judgeAlone, context);
+  const replay: Judge = async (one) => {
     const outcome = await subject.play({
       story: one,
       kept: drawn.kept,
       ...(drawn.case && { case: drawn.case }),
     });
-    return outcome.failure === null && !outcome.isCutShort;
+    return { ...outcome, fails: outcome.failure !== null };
   };
-  return await neededParts(story, failure.event, passes, context);
+  return await conditionOf(story, failure.event, replay, context);
 }
 
 /** Adds the known bugs behind the other failing runs, so that one line accepts them all. */

@@ -14,11 +14,10 @@ import { tell } from '../terminal/language/message.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { withTimeToSpare } from '../../search/fewest/windows.ts';
+import { isOfData } from '../../apps/diagnose/remedies/quickSetting.ts';
 
 /** Of all alternatives together: about a second of work. */
 const EVENTS_MAX = 200_000;
-
-export const isOfData = (problem: string): boolean => ['safety', 'discarded', 'violation'].includes(problem);
 
 export function remedyFor(failing: Scenario): Required<LocalText> | null {
   const story = withTimeToSpare(withoutClaims(failing));

@@ -5,7 +5,7 @@ import type { ClientsOptions } from '../../search/programs/builtIn.ts';
 import type { StoryOptions } from '../../search/subjects/stories.ts';
 import type { Changes } from '../files/changes.ts';
 import type { Program } from '../live/programs/bundle.ts';
-import type { Case } from './cases.ts';
+import type { Case } from '../../search/subjects/cases.ts';
 
 /** A module of the user: a program or an invariant. */
 interface CodeOptions extends Pick<StoryOptions, 'find' | 'isFull'> {

@@ -11,7 +11,7 @@ import { storySubject } from '../../search/subjects/stories.ts';
 import { playProgram } from '../live/programs/playProgram.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
-import { overCases } from './cases.ts';
+import { overCases } from '../../search/subjects/cases.ts';
 import { accepting } from '../../search/subjects/accepting.ts';
 import { tellingLimits } from './faultOptions.ts';
 

@@ -1,5 +1,5 @@
 /** The verbs of one run: those that have failed or found nothing to act on, and those whose effect the account of the run judges. */
-import type { Account, Entry, Remark } from '../../scenarios/run/account/account.ts';
+import type { Account, Remark } from '../../scenarios/run/account/account.ts';
 import {
   type GivenVerb,
   missedVerb,
@@ -9,8 +9,6 @@ import {
 import type { LiveFault } from '../../scenarios/story/inputs/inputFaults.ts';
 
 const FAILED = 'live.verbFailed';
-
-export const isFailedVerb = ({ name }: Entry): boolean => name.startsWith(`${FAILED} `);
 
 export class MissedVerbs {
   readonly given: GivenVerb[] = [];
@@ -25,6 +23,7 @@ export class MissedVerbs {
     this.add({
       kind: 'step',
       name: `${FAILED} ${verb}`,
+      topic: 'failedVerb',
       outcome: 'missed',
       text: { id: FAILED, params: { verb } },
     });

@@ -2,15 +2,7 @@
 import { releasesFixing } from '../../model/bugs/affected.ts';
 import { onlyDelays } from '../../model/bugs/fixes.ts';
 import { variantMeant } from '../../model/bugs/variants.ts';
-import {
-  DEFAULT_RELEASE,
-  fixedIn,
-  hasBug,
-  openBugs,
-  type Release,
-  rulesOfFixes,
-  type VariantName,
-} from '../../model/index.ts';
+import { DEFAULT_RELEASE, fixedIn, hasBug, openBugs, type Release, rulesOfFixes } from '../../model/index.ts';
 import { type NamedRelease, releaseAsked } from '../../model/nearestRelease.ts';
 import { isRelease } from '../../model/release.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
@@ -33,9 +25,13 @@ import {
   variantsIn,
   withFixes,
 } from '../story/resolve/fixes.ts';
+import { type Answer, type Budget, experiment, needed, type Replay, replayed } from './experiment.ts';
 
 /** Longer runs take too long to try some twenty fixes. */
 const EVENTS_MAX = 300_000;
+
+/** For all replays that look for the bugs of one failure. An old release takes a few hundred. */
+export const budgetOfBlame = (): Budget => ({ events: 10_000_000, ofOneReplay: EVENTS_MAX });
 
 type Story = ResolvedScenario['run'];
 
@@ -61,11 +57,16 @@ export interface Blamed {
  * @param scenario - A story that violates the property, the shorter the better.
  * @returns Null if no known fix helps, or if the story does not violate the property.
  */
-export function knownBugBehind({ run }: Pick<ResolvedScenario, 'run'>, property: string): KnownBug | null {
+export const knownBugBehind = ({ run }: Pick<ResolvedScenario, 'run'>, property: string): KnownBug | null =>
+  knownBugWithin(budgetOfBlame(), run, property);
+
+export function knownBugWithin(budget: Budget, run: Story, property: string): KnownBug | null {
   if (openBugsIn(run).length === 0 && fixesIn(run).length === 0) return null;
   const played = play(run, property);
-  if (played.failure === null || verbsBehind(run, property).length > 0) return null;
-  const blamed = bugsBehind(run, { names: [property], atUs: played.failure.atUs }, openBugsIn(run), played);
+  if (played.isCutShort) budget.hasRunOut = true;
+  if (played.failure === null || verbsBehind(run, property, budget).length > 0) return null;
+  const effects = { names: [property], atUs: played.failure.atUs };
+  const blamed = bugsBehind(run, effects, budget, { suspects: openBugsIn(run), played });
   return blamed && knownOf(blamed);
 }
 
@@ -76,38 +77,52 @@ export function knownOf({ variants, fixed }: Blamed): KnownBug | null {
   return { ...fixed, names: [...new Set([...fixed.names, ...variants])] };
 }
 
+interface Suspected {
+  /** The variants and open bugs that may be switched off; by default all. */
+  readonly suspects?: readonly string[];
+  /** The story up to the first of the effects, if the caller has played it. */
+  readonly played?: Played;
+}
+
+/** @returns A function that says whether the effects remain if the story has the bugs of another. No set of bugs is played twice. */
+function askingAbout(run: Story, effects: Effects, budget: Budget) {
+  const [known, method] = [new Map<string, Answer>(), { replay: showing(effects), budget }];
+  return ({ ensemble }: Story): Answer => {
+    const key = JSON.stringify([ensemble.bugs, ensemble.variants, ensemble.rules]);
+    const answer = known.get(key) ?? experiment(run, (story) => ({ ...story, ensemble }), method);
+    known.set(key, answer);
+    return answer;
+  };
+}
+
 /**
  * The fix of any bug may prevent an effect by chance, because it changes the timing. So bugs are blamed only if the story has one of the effects
  * with these bugs alone, and none of the effects without them (docs/decisions/0046-the-report-of-a-failure.md).
  *
- * @param suspects - The variants and open bugs that may be switched off.
- * @param played - The story up to the first of the effects, if the caller has played it.
- * @returns A smallest set of such bugs; null if there is none.
+ * @returns A smallest set of such bugs; null if there is none, or if the budget does not last.
  */
 export function bugsBehind(
   whole: Story,
   effects: Effects,
-  suspects = variantsIn(whole),
-  played?: Played,
+  budget: Budget,
+  suspected: Suspected = {},
 ): Blamed | null {
-  const run = { ...whole, untilUs: Math.max(whole.untilUs, graceEndUs(effects)) };
-  // The stories differ only in their bugs.
-  const known = new Map<string, ReturnType<typeof outcomeOf>>();
-  const outcome = (story: Story): ReturnType<typeof outcomeOf> => {
-    const key = JSON.stringify([story.ensemble.variants, story.ensemble.rules]);
-    const found = known.get(key) ?? outcomeOf(story, effects);
-    known.set(key, found);
-    return found;
-  };
-  const isClean = (story: Story): boolean => outcome(story) === 'none';
-  const isShown = (story: Story): boolean => outcome(story) === 'some';
+  const blamed = blame(withGrace(whole, effects), effects, budget, suspected);
+  return budget.events > 0 ? blamed : null;
+}
+
+function blame(run: Story, effects: Effects, budget: Budget, suspected: Suspected): Blamed | null {
+  const { suspects = variantsIn(run), played } = suspected;
+  const answerFor = askingAbout(run, effects, budget);
+  const isClean = (story: Story): boolean => answerFor(story) === 'gone';
+  const isShown = (story: Story): boolean => answerFor(story) === 'remains';
   const only = (names: readonly string[]): Story => switchedOff(run, others(suspects, names));
-  const bare = suspects.length === 0 ? 'some' : outcome(only([]));
-  if (bare === 'some') {
-    const fixed = fixedBugBehind(run, effects);
+  const bare = suspects.length === 0 ? 'remains' : answerFor(only([]));
+  if (bare === 'remains') {
+    const fixed = fixedBugBehind(run, effects, budget);
     if (fixed !== null) return { variants: [], fixed };
     // The release and another bug may each do it alone.
-    const first = suspects.length > 0 ? fixedBugBehind(only([]), effects) : null;
+    const first = suspects.length > 0 ? fixedBugBehind(only([]), effects, budget) : null;
     if (first === null) return null;
     const variants = needed(suspects, (names) => isClean(switchedOff(withFixOf(first, run), names)));
     return { variants, fixed: { names: first.names, fixedIn: null } };
@@ -132,10 +147,10 @@ export function bugsBehind(
   if (variants.length === 0) return null;
   // What the story has switched on by name is meant to run in its release.
   const isAlone =
-    variants.some((name) => whole.ensemble.variants.map(variantMeant).includes(name)) ||
+    variants.some((name) => run.ensemble.variants.map(variantMeant).includes(name)) ||
     fixesIn(run).length === 0 ||
     isShown(withFixes(only(variants), fixesIn(run)));
-  return { variants, fixed: isAlone ? null : fixedBugBehind(run, effects) };
+  return { variants, fixed: isAlone ? null : fixedBugBehind(run, effects, budget) };
 }
 
 /** So many of the likeliest bugs are tried alone, before the list is halved. */
@@ -156,10 +171,12 @@ function enough(
 }
 
 /** @returns Those of the effects that the story still has if it has no other bugs than these. */
-export function effectsOf({ variants }: Blamed, run: Story, { names, atUs }: Effects): readonly string[] {
+export function effectsOf({ variants }: Blamed, run: Story, { names, atUs }: Effects, budget: Budget) {
   const off = others(variantsIn(run), variants);
   if (off.length === 0 || names.length === 1) return names;
-  return names.filter((name) => outcomeOf(switchedOff(run, off), { names: [name], atUs }) === 'some');
+  return names.filter(
+    (name) => askingAbout(run, { names: [name], atUs }, budget)(switchedOff(run, off)) === 'remains',
+  );
 }
 
 /** A fix that only delays an effect by this much, or by a quarter, has not prevented it. */
@@ -168,21 +185,25 @@ const GRACE_US = 2_000_000;
 export const graceEndUs = ({ names, atUs }: Effects): number =>
   names.includes(LEADERLESS) ? 0 : atUs + Math.max(GRACE_US, Math.ceil(atUs / 4));
 
-/** @returns `unknown` if the run ends too early, or an assertion of the model fails. */
-function outcomeOf(run: Story, effects: Effects): 'none' | 'some' | 'unknown' {
-  const { names } = effects;
-  const watched = others(names, [LEADERLESS]);
-  const options = names.length === 1 ? { property: names[0] as string } : {};
-  const parts = checkingOnly(watched);
-  const played = names.includes(LEADERLESS)
-    ? playStory({ run }, { property: LEADERLESS, eventsMax: EVENTS_MAX, parts: { properties: harmMonitors } })
-    : playStory({ run }, { ...options, eventsMax: EVENTS_MAX, parts });
-  const { failure, isCutShort } = played;
-  if (watched.some((name) => failureOf(played.run, name) !== null)) return 'some';
-  if (failure !== null) return names.includes(failure.property) ? 'some' : 'unknown';
-  const isEarly = names.includes(LEADERLESS) || played.run.world.nowUs < graceEndUs(effects);
-  return isCutShort && isEarly ? 'unknown' : 'none';
-}
+const withGrace = (run: Story, effects: Effects): Story => ({
+  ...run,
+  untilUs: Math.max(run.untilUs, graceEndUs(effects)),
+});
+
+/** Looks for one of the effects. Its answer is `unknown` if the run ends too early, or an assertion of the model fails. */
+const showing =
+  (effects: Effects): Replay<Story> =>
+  (story, eventsMax) => {
+    const { names } = effects;
+    const watched = others(names, [LEADERLESS]);
+    const options = names.includes(LEADERLESS)
+      ? { property: LEADERLESS, parts: { properties: harmMonitors } }
+      : { ...(names.length === 1 && { property: names[0] as string }), parts: checkingOnly(watched) };
+    const { run, failure, isCutShort } = playStory({ run: story }, { ...options, eventsMax });
+    const isShown = names.some((name) => name === failure?.property || failureOf(run, name) !== null);
+    const isEarly = names.includes(LEADERLESS) || run.world.nowUs < graceEndUs(effects);
+    return replayed({ run, isCutShort: isCutShort && isEarly }, isShown || (failure === null ? false : null));
+  };
 
 /**
  * A fix changes the timing, and so may by chance prevent what a lost disk has caused. Therefore other delays are tried, too.
@@ -190,7 +211,7 @@ function outcomeOf(run: Story, effects: Effects): 'none' | 'some' | 'unknown' {
  * @param property - Or a harm, as `propertyOfHarm` names it.
  * @returns The verbs of the story whose records say that they violate the property, if they do so without any bug.
  */
-export function verbsBehind(run: Story, property: string): readonly string[] {
+export function verbsBehind(run: Story, property: string, budget = budgetOfBlame()): readonly string[] {
   const harm = harmNames.find((name) => propertyOfHarm(name) === property);
   const faults = [
     ...run.steps.flatMap(({ action }) => (action.do === 'fault' ? [action] : [])),
@@ -202,8 +223,9 @@ export function verbsBehind(run: Story, property: string): readonly string[] {
   );
   if (verbs.length === 0) return [];
   const sound = withFixes(switchedOff(run, variantsIn(run)), fixesIn(run));
-  const stories = [sound, ...withOtherDelays(sound).slice(0, VARIATIONS / 3)];
-  return stories.some((story) => play(story, property).failure?.property === property) ? verbs : [];
+  const method = { replay: showing({ names: [property], atUs: sound.untilUs }), budget };
+  const changes = [(story: Story) => story, ...OTHER_DELAYS.slice(0, OTHER_DELAYS.length / 3)];
+  return changes.some((change) => experiment(sound, change, method) === 'remains') ? verbs : [];
 }
 
 /**
@@ -229,13 +251,14 @@ export function withFixOf({ names }: Pick<KnownBug, 'names'>, run: Story): Story
 }
 
 /** @returns Whether this bug is behind a violation of the story, too. */
-export function isBehind(bug: KnownBug, run: Story, effects: Effects): boolean {
-  const longer = { ...run, untilUs: Math.max(run.untilUs, graceEndUs(effects)) };
+export function isBehind(bug: KnownBug, run: Story, effects: Effects, budget: Budget): boolean {
+  const longer = withGrace(run, effects);
+  const answerFor = askingAbout(longer, effects, budget);
   const off = others(openBugsIn(run), bug.names);
   return (
-    outcomeOf(withFixOf(bug, longer), effects) === 'none' &&
-    (off.length === 0 || outcomeOf(switchedOff(longer, off), effects) === 'some') &&
-    effects.names.every((name) => verbsBehind(run, name).length === 0)
+    answerFor(withFixOf(bug, longer)) === 'gone' &&
+    (off.length === 0 || answerFor(switchedOff(longer, off)) === 'remains') &&
+    effects.names.every((name) => verbsBehind(run, name, budget).length === 0)
   );
 }
 
@@ -243,37 +266,20 @@ export function isBehind(bug: KnownBug, run: Story, effects: Effects): boolean {
 export function needsBug(name: string, run: Story, effects: Effects): boolean {
   if (fixesIn(run).length === 0) return true;
   const longer = { ...run, untilUs: Math.max(effects.atUs, graceEndUs(effects)) };
+  const answerFor = askingAbout(longer, effects, budgetOfBlame());
   return (
-    outcomeOf(withFixOf({ names: [name] }, longer), effects) === 'none' &&
+    answerFor(withFixOf({ names: [name] }, longer)) === 'gone' &&
     (variantsIn(run).includes(name) ||
-      outcomeOf(withFixes(longer, others(fixesIn(run), [name])), effects) === 'some')
+      answerFor(withFixes(longer, others(fixesIn(run), [name]))) === 'remains')
   );
 }
 
-/**
- * @param suspects - Open bugs that are on in the story, the likeliest last. Where the fix of either of two would do, the later one is named.
- * @param isAsIfFixed - Whether a story ends as it does with all of them fixed. With none of them fixed it does not.
- * @returns Those that must be fixed for that.
- */
-export function openBugsBehind(
-  run: Story,
-  suspects: readonly VariantName[],
-  isAsIfFixed: (story: Story) => boolean,
-): readonly VariantName[] {
-  const areEnough = (names: readonly string[]): boolean =>
-    names.length > 0 && isAsIfFixed(switchedOff(run, names));
-  // The likeliest one alone, then two, then four.
-  let count = 1;
-  while (count < suspects.length && !areEnough(suspects.slice(-count))) count *= 2;
-  return needed(suspects.slice(-count), areEnough);
-}
-
-function fixedBugBehind(run: Story, effects: Effects): KnownBug | null {
+function fixedBugBehind(run: Story, effects: Effects, budget: Budget): KnownBug | null {
   const fixes = fixesIn(run);
-  const holdsWithFixes = (names: readonly string[], story = run): boolean =>
-    outcomeOf(withFixes(story, names), effects) === 'none';
+  const answerFor = askingAbout(run, effects, budget);
+  const holdsWithFixes = (names: readonly string[]): boolean => answerFor(withFixes(run, names)) === 'gone';
   // A setting or a procedure that does it without any bug is the cause, even if one fix hides it by chance.
-  if (outcomeOf(withFixes(switchedOff(run, variantsIn(run)), fixes), effects) === 'some') return null;
+  if (answerFor(withFixes(switchedOff(run, variantsIn(run)), fixes)) === 'remains') return null;
   const [likely = '', ...more] = effects.likely ?? [];
   if (
     more.length === 0 &&
@@ -292,8 +298,11 @@ function fixedBugBehind(run: Story, effects: Effects): KnownBug | null {
   if (name !== undefined) return fixedBug([name], run);
   if (candidates.length > 0) {
     // The story needs several. Those that only shape its timing are not needed with other delays.
-    const stories = withOtherDelays(run);
-    const held = candidates.map((one) => stories.filter((story) => holdsWithFixes([one], story)).length);
+    const method = { replay: showing(effects), budget };
+    const held = candidates.map(
+      (one) =>
+        OTHER_DELAYS.filter((change) => experiment(withFixes(run, [one]), change, method) === 'gone').length,
+    );
     const best = candidates.filter((_, at) => held[at] === Math.max(...held));
     // Later fixes of the same rule include the first.
     const rulesOf = (one: string): readonly string[] => Object.keys(rulesFor([one], run));
@@ -322,25 +331,16 @@ export function isSpared(named: NamedRelease | undefined, { names }: KnownBug): 
   return !isRelease(own) && names.some((name) => hasBug(name, own) === false);
 }
 
-/** @returns Of fixes that are enough together, those that cannot be left out. */
-const needed = <Name>(
-  fixes: readonly Name[],
-  areEnough: (names: readonly Name[]) => boolean,
-): readonly Name[] =>
-  fixes.reduce((left, each) => {
-    const fewer = left.filter((other) => other !== each);
-    return areEnough(fewer) ? fewer : left;
-  }, fixes);
-
 const play = (run: Story, property: string): Played =>
   playStory({ run }, { property, eventsMax: EVENTS_MAX, parts: { isIncomparable: true } });
 
-const VARIATIONS = 24;
-
-/** @returns The story with other seeds, and with disks that take from no time to a few milliseconds. */
-const withOtherDelays = (run: Story): readonly Story[] =>
-  Array.from({ length: VARIATIONS }, (_, index) => ({
-    ...run,
-    seed: index % 2 === 0 ? run.seed : `variation ${index}`,
-    disk: { ...run.disk, sync: { kind: 'uniform', minUs: 0, maxUs: 200 * index } },
-  }));
+/** Other seeds, and disks that take from no time to a few milliseconds. */
+const OTHER_DELAYS = Array.from(
+  { length: 24 },
+  (_, index) =>
+    (run: Story): Story => ({
+      ...run,
+      seed: index % 2 === 0 ? run.seed : `variation ${index}`,
+      disk: { ...run.disk, sync: { kind: 'uniform', minUs: 0, maxUs: 200 * index } },
+    }),
+);

@@ -2,28 +2,40 @@
  * Adds to the result of a run what ZooKeeper's known bugs have to do with it: the bug behind each violation, and whether the outcome depends on
  * bugs that are open in every release. `knownBug.ts` finds the bugs, by running the story again with their fixes.
  */
-import { type ClientCommand, openBugs } from '../../model/index.ts';
+import { type ClientCommand, openBugs, type VariantName } from '../../model/index.ts';
 import type { Fault } from '../../sim/index.ts';
-import type { ResolvedScenario } from '../story/resolve/resolved.ts';
-import { isBehind, knownBugBehind, openBugsBehind } from './knownBug.ts';
+import type { ResolvedScenario, RunDescription } from '../story/resolve/resolved.ts';
+import { switchedOff } from '../story/resolve/fixes.ts';
+import { type Budget, experiment, needed, reaches, type Replay, replayed } from './experiment.ts';
+import { budgetOfBlame, isBehind, knownBugWithin } from './knownBug.ts';
 import { byResult } from './propertyResults.ts';
-import { runScenario } from './run.ts';
-import type { KnownBug, OpenBugs, RunResult } from './runResult.ts';
+import { beginRun } from './run.ts';
+import { factsOf, type KnownBug, type RunFacts, type RunResult } from './runResult.ts';
+import { withEndOf } from './steadyEnd.ts';
 
 /** Longer runs are not run again. */
 const EVENTS_MAX = 2_000_000;
+/** A replay gets this many times the events of the run, and this many more. One that needs more is probably in a loop. */
+const EVENTS_TIMES = 4;
+const EVENTS_MORE = 40_000;
 
 /** @returns The result with the known bug behind each violation that has one. */
 export function withKnownBugs(scenario: ResolvedScenario, result: RunResult): RunResult {
-  const knownBugs = new Map<string, KnownBug>();
+  const [knownBugs, budget] = [new Map<string, KnownBug>(), budgetOfBlame()];
   for (const { name, found } of byResult(result.properties).violated) {
     const effects = { names: [name], atUs: found?.atUs ?? result.endedAtUs };
     // One bug often violates several properties, and trying it takes two runs instead of dozens.
-    const earlier = [...new Set(knownBugs.values())].find((bug) => isBehind(bug, scenario.run, effects));
-    const bug = earlier ?? knownBugBehind(scenario, name);
+    const earlier = [...new Set(knownBugs.values())].find((bug) =>
+      isBehind(bug, scenario.run, effects, budget),
+    );
+    const bug = earlier ?? knownBugWithin(budget, scenario.run, name);
     if (bug !== null) knownBugs.set(name, bug);
   }
-  return knownBugs.size === 0 ? result : { ...result, knownBugs: Object.fromEntries(knownBugs) };
+  return {
+    ...result,
+    ...(knownBugs.size > 0 && { knownBugs: Object.fromEntries(knownBugs) }),
+    ...(budget.hasRunOut && { budgetRanOut: true }),
+  };
 }
 
 /**
@@ -32,31 +44,72 @@ export function withKnownBugs(scenario: ResolvedScenario, result: RunResult): Ru
  */
 export function withOpenBugs(scenario: ResolvedScenario, whole: RunResult): RunResult {
   const result = withKnownBugs(scenario, whole);
-  const mode = scenario.run.ensemble.bugs ?? 'fixed';
-  const same: OpenBugs = { mode, outcomeDependsOn: [] };
-  if (!mayMatter(scenario, result)) return { ...result, bugs: same };
-  const resultFor = (run: ResolvedScenario['run']): RunResult => runScenario({ ...scenario, run });
-  const ensemble = { ...scenario.run.ensemble, bugs: mode === 'fixed' ? 'as-released' : 'fixed' } as const;
-  const other = resultFor({ ...scenario.run, ensemble });
-  if (outcomeOf(other) === outcomeOf(result)) return { ...result, bugs: same };
-  const fixed = mode === 'fixed' ? result : other;
-  const named = Object.values(result.knownBugs ?? {}).flatMap(({ names }) => names);
-  const outcomeDependsOn = openBugsBehind(
-    { ...scenario.run, ensemble: { ...ensemble, bugs: 'as-released' } },
-    openBugs
-      .filter((bug) => !ensemble.variants.includes(bug))
-      .toSorted((a, b) => Number(named.includes(a)) - Number(named.includes(b))),
-    (run) => outcomeOf(resultFor(run)) === outcomeOf(fixed),
-  );
-  return { ...result, bugs: { mode, outcomeDependsOn } };
+  const budget: Budget = {
+    events: result.events > EVENTS_MAX ? 0 : budgetOfBlame().events,
+    ofOneReplay: EVENTS_TIMES * result.events + EVENTS_MORE,
+  };
+  const bugs = {
+    mode: scenario.run.ensemble.bugs ?? 'fixed',
+    outcomeDependsOn: mayMatter(scenario, result) ? openBugsBehind(scenario, result, budget) : [],
+  };
+  return { ...result, bugs, ...(budget.hasRunOut && { budgetRanOut: true }) };
 }
+
+/** @returns The open bugs that must be fixed for the story to end as it does with all of them fixed. */
+function openBugsBehind(
+  scenario: ResolvedScenario,
+  result: RunResult,
+  budget: Budget,
+): readonly VariantName[] {
+  const { run } = scenario;
+  const isReleased = run.ensemble.bugs === 'as-released';
+  const inMode =
+    (bugs: 'fixed' | 'as-released') =>
+    (story: RunDescription): RunDescription => ({
+      ...story,
+      ensemble: { ...story.ensemble, bugs },
+    });
+  const outcomes = [outcomeOf(result)];
+  const differingFrom = (outcome?: string) => ({
+    budget,
+    replay: ending(scenario, (facts) => {
+      outcomes.push(outcomeOf(facts));
+      return outcomes.at(-1) !== outcome;
+    }),
+  });
+  const otherMode = inMode(isReleased ? 'fixed' : 'as-released');
+  if (experiment(run, otherMode, differingFrom(outcomes[0])) !== 'remains') return [];
+  const [released, method] = [inMode('as-released')(run), differingFrom(outcomes[isReleased ? 1 : 0])];
+  const areEnough = (names: readonly string[]): boolean =>
+    names.length > 0 && experiment(released, (story) => switchedOff(story, names), method) === 'gone';
+  // Where the fix of either of two would do, the one that is behind a violation is named.
+  const named = Object.values(result.knownBugs ?? {}).flatMap(({ names }) => names);
+  const suspects = openBugs
+    .filter((bug) => !run.ensemble.variants.includes(bug))
+    .toSorted((a, b) => Number(named.includes(a)) - Number(named.includes(b)));
+  // The likeliest one alone, then two, then four.
+  let count = 1;
+  while (count < suspects.length && !areEnough(suspects.slice(-count))) count *= 2;
+  const behind = needed(suspects.slice(-count), areEnough);
+  return budget.events > 0 ? behind : [];
+}
+
+/** Plays a story to its end, as `runScenario` does. */
+const ending =
+  (scenario: ResolvedScenario, fails: (facts: RunFacts) => boolean): Replay<RunDescription> =>
+  (story, eventsMax) => {
+    const run = beginRun({ run: story }, { forgets: true });
+    const ended = reaches(run, story.untilUs, eventsMax) && withEndOf({ ...scenario, run: story }, run);
+    const isOver = ended && reaches(run, ended.run.untilUs, eventsMax);
+    return replayed({ run, isCutShort: !isOver }, isOver && fails(factsOf(ended, run)));
+  };
 
 /** All of them need a server that comes back, or a disk that fails. */
 function mayMatter({ run }: ResolvedScenario, result: RunResult): boolean {
   const faults = run.steps.flatMap(({ action }) =>
     action.do === 'fault' && action.fault.kind !== 'start' ? action.fault : [],
   );
-  if (result.events > EVENTS_MAX || faults.length === 0) return false;
+  if (faults.length === 0) return false;
   return !faults.every(isPlainRequest) || !isCalm(result);
 }
 
@@ -72,7 +125,7 @@ const isCalm = ({ elections, outages, syncs, isOk }: RunResult): boolean =>
   new Set(syncs.map(({ learner }) => learner)).size === syncs.length;
 
 /** Where the servers are in the end, what was expected, and what broke. */
-const outcomeOf = ({ leader, servers, expectations, properties }: RunResult): string =>
+const outcomeOf = ({ leader, servers, expectations, properties }: RunFacts): string =>
   JSON.stringify([
     leader,
     servers,

@@ -35,6 +35,7 @@ export interface ResultDocument {
   readonly warnings: readonly WarningEntry[];
   /** Whether the run had the bugs that are open in every release, and the ones on which its outcome depends. */
   readonly bugs?: OpenBugs;
+  readonly budgetRanOut?: true;
   readonly ok: boolean;
 }
 
@@ -135,6 +136,7 @@ export function resultDocument(
       ...positions[index],
     })),
     ...(result.bugs === undefined ? {} : { bugs: result.bugs }),
+    ...(result.budgetRanOut && { budgetRanOut: true }),
     ok: isOk,
   };
 }

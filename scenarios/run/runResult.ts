@@ -48,6 +48,8 @@ export interface RunResult {
   readonly bugs?: OpenBugs;
   /** By violated property: the bug of the release behind it, where one was looked for and found (`withKnownBugs`). */
   readonly knownBugs?: Readonly<Record<string, KnownBug>>;
+  /** A replay has reached its limit of events, so `bugs` and `knownBugs` may lack a bug. */
+  readonly budgetRanOut?: true;
   /** What was asked, and what happened to each of it. */
   readonly account: Account;
   readonly verdict: Verdict;
@@ -74,7 +76,7 @@ export interface KnownBug {
 export interface OpenBugs {
   /** How the story ran. */
   readonly mode: BugMode;
-  /** The bugs on which the outcome depends; empty: it is the same with and without them. */
+  /** The bugs on which the outcome depends; empty: it is the same with and without them, unless `budgetRanOut` is set. */
   readonly outcomeDependsOn: readonly VariantName[];
 }
 

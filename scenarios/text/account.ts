@@ -267,6 +267,8 @@ export const accountInEnglish = {
   'account.idleInvariant': idleText,
   'account.ownExcuse': (p: { name: string; limit: string }) =>
     `warning: "${p.name}" waited longer than ${p.limit}, but steps of the story excused that; ${COUNT_OWN}`,
+  'account.acceptedInDoubt': () =>
+    'warning: a failure was accepted although its replay with other delays reached its limit of events',
   'account.lateStart': (p: { name: string; atUs: number }) =>
     `warning: "${p.name}" was first true at ${moment(p.atUs)}, and the time before that did not count`,
   'account.absent': (p: { path: string }) =>

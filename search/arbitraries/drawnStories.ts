@@ -11,7 +11,6 @@ import {
   verdictOf,
 } from '../../scenarios/run/account/account.ts';
 import { isUnreached, type JudgedAlone } from './judgeAlone.ts';
-import { ACCEPTED } from '../subject.ts';
 
 /** More than four stories of five without a verdict are too many. Fewer than this many may be chance. */
 const [DROPPED_FOR_EACH_MAX, DROPPED_MIN] = [4, 40];
@@ -37,7 +36,7 @@ export class DrawnStories {
       ),
       account.filter(isWarning),
       added,
-      account.filter(({ name }) => name.startsWith(ACCEPTED)),
+      account.filter(({ topic }) => topic === 'accepted'),
     );
     if (missed.length > 0) [this.dropped, this.reason] = [this.dropped + 1, this.reason ?? missed[0] ?? null];
     return missed;

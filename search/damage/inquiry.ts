@@ -5,7 +5,15 @@ import { accountInChinese } from '../../scenarios/text/zh-CN/account.ts';
 import { ASSERTION, type Failure, isLate, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type HarmName, type HarmSeen, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
-import { type Effects, effectsOf, graceEndUs, verbsBehind, withFixOf } from '../../scenarios/run/knownBug.ts';
+import type { Budget } from '../../scenarios/run/experiment.ts';
+import {
+  budgetOfBlame,
+  type Effects,
+  effectsOf,
+  graceEndUs,
+  verbsBehind,
+  withFixOf,
+} from '../../scenarios/run/knownBug.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
@@ -56,6 +64,8 @@ export interface Inquiry {
   /** What is wrong with the story, if no bug and no fault of a disk is behind the failure. */
   readonly procedure: Required<LocalText> | null;
   readonly needs: readonly NeededSetting[];
+  /** A replay has reached its limit of events, so a bug or a setting may be missing. */
+  readonly budgetRanOut: boolean;
   readonly explanation: Explanation;
 }
 
@@ -92,8 +102,9 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const violation = isTried && isBuiltIn(failure) ? failure : null;
   const ofHarms = isTried ? (seen ?? []).map((one) => failureOfHarm(run, one)) : [];
   const worst = ofHarms[0] ?? violation;
+  const budget = budgetOfBlame();
   const mistake =
-    worst && mistakeFor(run, seen ?? [], ofHarms.length > 0 ? ofHarms : [worst], asked.knownBug);
+    worst && mistakeFor(run, seen ?? [], ofHarms.length > 0 ? ofHarms : [worst], budget, asked.knownBug);
   const ending = worst && endingAfter(run, worst);
   const retraced = traceToBreach(scenario, failure, begin);
   const servers = seen?.[0]
@@ -104,8 +115,8 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
       ? null
       : firstBugEvent(mistake, ending, worst, servers);
   const isWhole = depth === 'all' && worst !== null && worst.event <= EVENTS_REPEATED_MAX;
-  const needs = isWhole ? neededSettings(endingAfter(run, worst), worst) : [];
-  const faults = mistake === null && worst !== null ? verbsBehind(run, worst.property) : [];
+  const needs = isWhole ? neededSettings(endingAfter(run, worst), worst, budget) : [];
+  const faults = mistake === null && worst !== null ? verbsBehind(run, worst.property, budget) : [];
   return {
     harms: seen?.map((one) => ({ name: one.name, atUs: one.atUs, text: harmText(one, run) })) ?? null,
     seen: seen ?? [],
@@ -116,6 +127,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
     faults,
     procedure: isWhole && mistake === null && faults.length === 0 ? procedureBehind(run, worst, needs) : null,
     needs,
+    budgetRanOut: budget.hasRunOut === true || (depth !== 'causes' && failure.event > EVENTS_MAX),
     explanation: explainUpTo(scenario, failure, retraced, {
       harms: seen ?? [],
       bugEvent,
@@ -183,6 +195,7 @@ function mistakeFor(
   run: RunDescription,
   harms: readonly HarmSeen[],
   failures: readonly Failure[],
+  budget: Budget,
   known: KnownBug | null = null,
 ): Mistake | null {
   const names = failures.map(({ property }) => property);
@@ -193,11 +206,11 @@ function mistakeFor(
   };
   if (known !== null && harms.length === 0 && run.ensemble.variants.length === 0)
     return { known, switchedOn: [] };
-  const blamed = blameFor(run, effects);
+  const blamed = blameFor(run, effects, budget);
   if (blamed === null) return null;
-  const left = effectsOf(blamed, run, effects);
+  const left = effectsOf(blamed, run, effects, budget);
   const alone = harms.flatMap(({ name }, at) => (left.includes(names[at] ?? '') ? [name] : []));
-  const first = harms.length > 0 && blamed.variants.length > 1 ? bugsOfFirstViolation(run) : [];
+  const first = harms.length > 0 && blamed.variants.length > 1 ? bugsOfFirstViolation(run, budget) : [];
   const mistake = mistakeOf({ ...blamed, variants: beginningWith(first, blamed.variants) }, run);
   return { ...mistake, ...(alone.length > 0 && alone.length < harms.length && { alone }) };
 }

@@ -2,6 +2,7 @@
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import {
   type Blamed,
+  budgetOfBlame,
   bugsBehind,
   type Effects,
   knownOf,
@@ -15,6 +16,7 @@ import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { switchedOff, variantsIn } from '../../scenarios/story/resolve/fixes.ts';
+import type { Budget } from '../../scenarios/run/experiment.ts';
 
 export interface Mistake {
   /** A bug of the release; null: the story has switched it on. */
@@ -31,11 +33,11 @@ export interface Mistake {
 export const EVENTS_MAX = 300_000;
 
 /** @returns Null if no bug is behind them, or if a fault of a disk causes one of them without any bug of the release. */
-export function blameFor(run: RunDescription, effects: Effects): Blamed | null {
-  const blamed = bugsBehind(run, effects);
+export function blameFor(run: RunDescription, effects: Effects, budget: Budget): Blamed | null {
+  const blamed = bugsBehind(run, effects, budget);
   const named = run.ensemble.variants.map(variantMeant);
   if (blamed === null || blamed.variants.some((name) => named.includes(name))) return blamed;
-  return effects.names.some((name) => verbsBehind(run, name).length > 0) ? null : blamed;
+  return effects.names.some((name) => verbsBehind(run, name, budget).length > 0) ? null : blamed;
 }
 
 export function mistakeOf(blamed: Blamed, { ensemble }: RunDescription): Mistake {
@@ -48,17 +50,17 @@ export function mistakeOf(blamed: Blamed, { ensemble }: RunDescription): Mistake
 /** @param property - Or a harm, as `propertyOfHarm` names it. @returns Null if no fix helps. */
 export function mistakeBehind(run: RunDescription, property: string): Mistake | null {
   const { failure } = playStory({ run }, { property, eventsMax: EVENTS_MAX, parts: checkingOnly(property) });
-  const blamed = failure && blameFor(run, { names: [property], atUs: failure.atUs });
+  const blamed = failure && blameFor(run, { names: [property], atUs: failure.atUs }, budgetOfBlame());
   return blamed && mistakeOf(blamed, run);
 }
 
 /** @returns The variants and open bugs behind the first violation of a run. One that is known to violate its property comes first. */
-export function bugsOfFirstViolation(run: RunDescription): readonly string[] {
+export function bugsOfFirstViolation(run: RunDescription, budget = budgetOfBlame()): readonly string[] {
   if (variantsIn(run).length < 2) return [];
   const played = playStory({ run }, { eventsMax: EVENTS_MAX, parts: { isIncomparable: true } });
   if (played.failure === null) return [];
   const effects = { names: [played.failure.property], atUs: played.failure.atUs };
-  const blamed = bugsBehind({ ...run, untilUs: effects.atUs }, effects, undefined, played);
+  const blamed = bugsBehind({ ...run, untilUs: effects.atUs }, effects, budget, { played });
   const causes = claimNamed(played.failure.property)?.violatedBy ?? [];
   return beginningWith('none' in causes ? [] : causes, blamed?.variants ?? []);
 }

@@ -6,7 +6,7 @@ import type { Moment } from '../../sim/index.ts';
 import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import { propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
-import { playStory } from '../../scenarios/run/play.ts';
+import { type Budget, experiment, failing, type Replay } from '../../scenarios/run/experiment.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { duration } from '../../scenarios/text/format.ts';
@@ -44,27 +44,32 @@ const TIMEOUTS_LATER = 2;
 const EVENTS_TIMES = 4;
 const EVENTS_MORE = 60_000;
 
-export function neededSettings(run: RunDescription, { property, event }: Failure): readonly NeededSetting[] {
+export function neededSettings(
+  run: RunDescription,
+  { property, event }: Failure,
+  budget: Budget,
+): readonly NeededSetting[] {
   const { ensemble } = run;
   const usual = resolveScenario({ zablab: 2, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }] })
     .run.ensemble;
   const [own, defaults] = [configurationOf(ensemble), configurationOf(usual)];
-  const eventsMax = event * EVENTS_TIMES + EVENTS_MORE;
   const parts = checkingOnly(property);
   const hasDeadline =
     parts.properties?.[0]?.mood === 'eventually' && property !== propertyOfHarm('different-data');
-  // A run that is cut short has shown nothing.
-  const passes = (other: RunDescription): boolean => {
-    const { failure, isCutShort } = playStory({ run: other }, { property, eventsMax, parts });
-    return failure === null && !isCutShort;
-  };
+  const eventsMax = event * EVENTS_TIMES + EVENTS_MORE;
+  const replay: Replay<RunDescription> = (story, left) =>
+    failing({ property, parts })(story, Math.min(left, eventsMax));
+  const passes = (change: (story: RunDescription) => RunDescription): boolean =>
+    experiment(run, change, { replay, budget }) === 'gone';
   /** With longer timeouts, the steps of the story may have to be later, too. */
   const passesWith = (changes: Partial<EnsembleConfig>, stretches: readonly Stretch[] = []): boolean => {
     const changed = { ...run, ensemble: { ...ensemble, ...changes } };
     const config = configurationOf(changed.ensemble);
     const moreUs =
       1_000 * (hasDeadline ? recoveryBoundMs(config) : TIMEOUTS_LATER * config.initLimit * config.tickTime);
-    return [...stretches, (us: number) => us].every((longer) => passes(stretched(changed, longer, moreUs)));
+    return [...stretches, (us: number) => us].every((longer) =>
+      passes(() => stretched(changed, longer, moreUs)),
+    );
   };
   const limitMs = (of: EnsembleConfig, limit: Limit): number => of[limit] * of.tickTime;
   const stretchesOf = (limit: Limit): readonly Stretch[] =>
@@ -80,7 +85,8 @@ export function neededSettings(run: RunDescription, { property, event }: Failure
   // Any change ends a failure that needs the delays of one seed.
   const isTiming =
     limits.length > 0 &&
-    ((!hasDeadline && property !== LEADERLESS) || ['a', 'b'].every((seed) => passes({ ...run, seed })));
+    ((!hasDeadline && property !== LEADERLESS) ||
+      ['a', 'b'].every((seed) => passes((story) => ({ ...story, seed }))));
   return [
     ...limits.map((limit) => ({
       name: `${limit} × tickTime`,

@@ -31,7 +31,7 @@ export interface Precaution {
 const GAP_US = 30_000_000;
 const SHIFTS_MAX = 8;
 
-const isWorkload = (step: AuthoredStep): boolean =>
+export const isWorkload = (step: AuthoredStep): boolean =>
   (isRequest(step) || isService(step)) && !('reconfig' in step);
 
 /** @returns Null if the story only starts servers and makes requests. */

@@ -21,6 +21,13 @@ import { outage } from '../../scenarios/run/harm/outage.ts';
 import { failureOf, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { roundedUp, stretched } from '../shrink/realisticTimes.ts';
 import { writableLeader } from '../../scenarios/run/outages/service.ts';
+import {
+  type Answer,
+  type Budget,
+  experiment,
+  type Replay,
+  replayed,
+} from '../../scenarios/run/experiment.ts';
 
 export interface Window {
   readonly step: AuthoredStep;
@@ -36,7 +43,7 @@ export interface Window {
   readonly isEndless: boolean;
   /** A time outside that did it, too. */
   readonly otherUs: number | null;
-  /** A run beyond them had too many events, so the window may be wider. */
+  /** A replay had too many events, so the window may be wider. */
   readonly isOpen: boolean;
   /** It may come minutes later, if the added steps after it and the ends of added faults come as much later. */
   readonly mayWait: boolean;
@@ -49,24 +56,36 @@ const SAMPLES = 8;
 const GAPS_MAX = 4;
 const SEEDS = 10;
 
-/** @returns Null if the run has too many events to tell. */
-export function doesHarm(story: Scenario, harm: HarmName): boolean | null {
-  if (!isValid(story)) return false;
-  const property = propertyOfHarm(harm);
-  const { run, failure, isCutShort } = playStory(resolveScenario(story), {
-    eventsMax: EVENTS_MAX / 3,
-    ...(harm === 'outage'
-      ? { property: LEADERLESS, parts: { properties: [outage], skipsOutages: true, isIncomparable: true } }
-      : { property, parts: checkingOnly(property) }),
-  });
-  if (failure?.property === LEADERLESS || failureOf(run, property) !== null) return true;
-  if (isCutShort) return null;
-  // The verdict of a run excuses some lasting outages, such as one of servers that the story has stopped. An operator does not.
-  const overUs = Math.max(...story.steps.map((step) => (knownUs(step) ?? 0) + 1_000 * lastingMsOf(step)));
-  return (
-    harm === 'outage' && writableLeader(run.world.states()) === null && run.world.nowUs - overUs >= SPARE_US
-  );
-}
+/** For one window, which takes some fifty replays, or for one other question about a harm. */
+const budgetOfHarm = (): Budget => ({ events: 10 * EVENTS_MAX, ofOneReplay: EVENTS_MAX / 3 });
+
+const harming =
+  (harm: HarmName): Replay<Scenario> =>
+  (story, eventsMax) => {
+    // A step that is moved may become impossible, such as the start of a running server.
+    if (!isValid(story)) return { fails: false, events: 0, isCutShort: false };
+    const property = propertyOfHarm(harm);
+    const played = playStory(resolveScenario(story), {
+      eventsMax,
+      ...(harm === 'outage'
+        ? { property: LEADERLESS, parts: { properties: [outage], skipsOutages: true, isIncomparable: true } }
+        : { property, parts: checkingOnly(property) }),
+    });
+    const { run, failure, isCutShort } = played;
+    if (failure?.property === LEADERLESS || failureOf(run, property) !== null) return replayed(played, true);
+    // The verdict of a run excuses some lasting outages, such as one of servers that the story has stopped. An operator does not.
+    const overUs = Math.max(...story.steps.map((step) => (knownUs(step) ?? 0) + 1_000 * lastingMsOf(step)));
+    const staysDown = writableLeader(run.world.states()) === null && run.world.nowUs - overUs >= SPARE_US;
+    return replayed(played, harm === 'outage' && !isCutShort && staysDown);
+  };
+
+/** @returns Whether the story still does the harm after a change. */
+export const harmAfter = (
+  story: Scenario,
+  change: (story: Scenario) => Scenario,
+  harm: HarmName,
+  budget = budgetOfHarm(),
+): Answer => experiment(story, change, { replay: harming(harm), budget });
 
 /** @returns When each step begins; null if it never does. */
 export function timesOf(story: Scenario): readonly (number | null)[] {
@@ -84,9 +103,9 @@ export function withTimeToSpare(story: Scenario): Scenario {
 export function seedsWithHarm(story: Scenario, harm: HarmName) {
   let harmed = 0;
   for (const seed of upTo(SEEDS)) {
-    const result = doesHarm({ ...story, seed: String(seed) }, harm);
-    if (result === null) return null;
-    harmed += Number(result);
+    const answer = harmAfter(story, (one) => ({ ...one, seed: String(seed) }), harm);
+    if (answer === 'unknown') return null;
+    harmed += Number(answer === 'remains');
   }
   return { harmed, of: SEEDS };
 }
@@ -111,9 +130,11 @@ export function* windowsOf(drawn: Drawn, harm: HarmName): Generator<Window> {
       if (event !== null && us >= event.atUs) return changed(step, { wait: duration(us - event.atUs) });
       return 'every' in step ? { ...step, from: duration(us) } : stepOf({ at: duration(us) }, actionIn(step));
     };
-    const harmsAt = (byUs: number) => doesHarm(replaced(story, index, movedTo(atUs + byUs)), harm);
-    const early = sideOf((us) => harmsAt(-us), atUs);
-    const late = sideOf(harmsAt, untilUs - atUs);
+    const budget = budgetOfHarm();
+    const answerAt = (us: number, whole = story) =>
+      harmAfter(whole, (one) => replaced(one, index, movedTo(us)), harm, budget);
+    const early = sideOf((us) => answerAt(atUs - us), atUs);
+    const late = sideOf((us) => answerAt(atUs + us), untilUs - atUs);
     const timeOf = (before = 0, after = -before): number | null => (after === 0 ? null : atUs + after);
     // Exceptions are likeliest at and just before another step.
     const nearSteps = times
@@ -132,14 +153,16 @@ export function* windowsOf(drawn: Drawn, harm: HarmName): Generator<Window> {
       gaps: gapsAt(
         [...samples, ...nearSteps],
         unitOf(toUs - fromUs),
-        (us) => us > fromUs && us < toUs && harmsAt(us - atUs) === false,
+        (us) => us > fromUs && us < toUs && answerAt(us) === 'gone',
       ),
-      isEndless: [toUs + SECOND_US / 10, untilUs].every((us) =>
-        doesHarm(replaced(longer, index, movedTo(us)), harm),
-      ),
+      isEndless: [toUs + SECOND_US / 10, untilUs].every((us) => answerAt(us, longer) === 'remains'),
       otherUs: timeOf(early.otherUs, late.otherUs),
-      isOpen: early.isOpen || late.isOpen,
-      mayWait: event === null && LATER_US.every((us) => doesHarm(stretched(known, atUs - 1, us), harm)),
+      mayWait:
+        event === null &&
+        LATER_US.every(
+          (us) => harmAfter(story, () => stretched(known, atUs - 1, us), harm, budget) === 'remains',
+        ),
+      isOpen: budget.hasRunOut === true,
     };
   }
 }
@@ -167,17 +190,13 @@ interface Side {
   /** Distances inside, at which to look for gaps. */
   readonly samples: readonly number[];
   readonly otherUs: number | undefined;
-  readonly isOpen: boolean;
 }
 
 /** @param skips - How many short gaps it may cross, such as the instant of another step. @returns How far a step can move in one direction, in whole units that suit the distance. */
-function sideOf(play: (us: number) => boolean | null, limitUs: number, skips = 2): Side {
-  let isOpen = false;
-  const harmsAt = (byUs: number): boolean => {
-    const result = isOpen ? null : play(byUs);
-    isOpen = result === null;
-    return result === true;
-  };
+function sideOf(play: (us: number) => Answer, limitUs: number, skips = 2): Side {
+  let last: Answer = 'remains';
+  // After one replay with too many events, the next ones would have as many.
+  const harmsAt = (byUs: number): boolean => (last = last === 'unknown' ? last : play(byUs)) === 'remains';
   let [us, beyondUs] = [0, 1_000];
   while (beyondUs <= limitUs && harmsAt(beyondUs)) [us, beyondUs] = [beyondUs, beyondUs * 10];
   const unitUs = unitOf(us);
@@ -203,6 +222,5 @@ function sideOf(play: (us: number) => boolean | null, limitUs: number, skips = 2
     us,
     samples,
     otherUs: [...new Set(outside.map((more) => us + more))].find((one) => one <= limitUs && harmsAt(one)),
-    isOpen,
   };
 }

@@ -15,6 +15,9 @@ import { pursue, type Pursuit } from './toHarm.ts';
 import { changed, withEnsemble } from '../shrink/parts.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import type { RunParts } from '../../scenarios/run/runWith.ts';
+import { experiment, failing } from '../../scenarios/run/experiment.ts';
+import { budgetOfBlame } from '../../scenarios/run/knownBug.ts';
+import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 
 /** The budgets, in events: for any harm, for one that the user has named, and from two leaders to a lost write. */
 const EVENTS = { any: 50_000, named: 500_000, loss: 60_000 } as const;
@@ -181,9 +184,11 @@ class Cause {
 
   /** Takes one run, and may be true by chance. */
   isNeededFor(story: Scenario, harm: HarmName): boolean {
-    if (this.mistake === null) return true;
-    const run = withoutMistake(this.mistake, resolveScenario(story).run);
-    return playStory({ run }, { property: propertyOfHarm(harm), parts: UNWATCHED }).failure === null;
+    const { mistake } = this;
+    if (mistake === null) return true;
+    const replay = failing({ property: propertyOfHarm(harm), parts: UNWATCHED });
+    const fixed = (run: RunDescription) => withoutMistake(mistake, run);
+    return experiment(resolveScenario(story).run, fixed, { replay, budget: budgetOfBlame() }) !== 'remains';
   }
 
   isBlamedFor(story: Scenario, harm: HarmName): boolean {

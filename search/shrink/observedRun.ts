@@ -22,6 +22,9 @@ export interface ObservedRun {
   readonly seen: readonly Pick<SeenObservation, 'kind' | 'process' | 'atUs' | 'data'>[];
 }
 
+/** The steps and observations of a loop after these events are not seen. */
+const EVENTS_MAX = 1_000_000;
+
 /** @param story - A story that breaks the property. */
 export function observeRun(
   story: Scenario,
@@ -45,7 +48,7 @@ export function observeRun(
   const happened: ObservedFault[][] = story.steps.map(() => []);
   const seen: Pick<SeenObservation, 'kind' | 'process' | 'atUs' | 'data'>[] = [];
   try {
-    while (watched.step(untilUs)) {
+    while (watched.world.eventCount < EVENTS_MAX && watched.step(untilUs)) {
       for (const { kind, process, atUs, data } of watched.world.seen) {
         if (kind === 'fault')
           happened[markOf(data) ?? -1]?.push({ atUs, fault: data as Fault, event: watched.world.eventCount });

@@ -1,16 +1,19 @@
 /** A failure is accepted if its run passes with the accepted bugs fixed (docs/decisions/0065-accepted-bugs.md). */
-import { type Account, badIn, type Entry } from '../../scenarios/run/account/account.ts';
-import { graceEndUs, knownBugBehind } from '../../scenarios/run/knownBug.ts';
+import { type Account, badIn, type Entry, warning } from '../../scenarios/run/account/account.ts';
+import { experiment } from '../../scenarios/run/experiment.ts';
+import { budgetOfBlame, graceEndUs, knownBugBehind } from '../../scenarios/run/knownBug.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { withEnsemble } from '../shrink/parts.ts';
-import { ACCEPTED, type Drawn, type Outcome, STUCK, type Subject } from '../subject.ts';
+import { type Drawn, type Outcome, STUCK, type Subject } from '../subject.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 
 export const acceptedEntry = (bugs: readonly string[], runs = 1): Entry => ({
   kind: 'run',
-  name: ACCEPTED + bugs.join(),
+  name: `accepted ${bugs.join()}`,
+  topic: 'accepted',
+  bugs,
   outcome: 'seen',
   runs,
 });
@@ -49,30 +52,39 @@ export function accepting<Some extends Pick<Subject, 'play'>>(
     if (passes(first) || first.failure?.property === STUCK) return first;
     const { failure, digest, guided } = first;
     const run = withGrace(first.failed ?? drawn, first);
-    const replay = async (fixes: readonly string[], one = run): Promise<Outcome> => {
-      const failed = { ...one, story: withFixed(one.story, fixes) };
+    const [outcomes, budget] = [[] as Outcome[], budgetOfBlame()];
+    // A subject gives each of its runs a limit of events itself.
+    const replay = async (story: Scenario) => {
+      const isOtherSeed = story.seed !== run.story.seed;
+      const failed = { ...(isOtherSeed && { branchOf: run.story.seed ?? '1' }), ...run, story };
       const outcome = await subject.play(failed);
       const ofBranch = guided && {
         guided,
         convergence: null,
         account: outcome.account.filter((entry) => entry.outcome !== 'missed'),
       };
-      return { failed, ...outcome, digest, ...ofBranch, ...(first.levels && { levels: first.levels }) };
-    };
-    const fixed = await replay(bugs);
-    if (!passes(fixed)) return fixed;
-    // The seed of a program is part of the command that repeats it.
-    for (const seed of first.requests === 0 ? OTHER_SEEDS : []) {
-      const other = await replay(bugs, {
-        branchOf: run.story.seed ?? '1',
-        ...run,
-        story: { ...run.story, seed },
+      outcomes.push({
+        failed,
+        ...outcome,
+        digest,
+        ...ofBranch,
+        ...(first.levels && { levels: first.levels }),
       });
-      if (failure !== null && other.failure?.property === failure.property) return other;
-    }
+      const isSame = failure !== null && outcome.failure?.property === failure.property;
+      return { ...outcome, fails: isOtherSeed ? isSame : !passes(outcome) };
+    };
+    const answerWith = (fixes: readonly string[], seeds: readonly string[] = []) =>
+      experiment(run.story, (story) => withFixed(story, fixes), { replay, budget, seeds });
+    // The seed of a program is part of the command that repeats it.
+    if ((await answerWith(bugs, first.requests === 0 ? OTHER_SEEDS : [])) === 'remains')
+      return outcomes.at(-1) ?? first;
     let behind = bugs;
-    for (const bug of bugs) if (behind.length > 1 && passes(await replay([bug]))) behind = [bug];
-    return { ...fixed, account: [...fixed.account, acceptedEntry(behind)] };
+    for (const bug of bugs) if (behind.length > 1 && (await answerWith([bug])) === 'gone') behind = [bug];
+    const [fixed = first] = outcomes;
+    const doubt = budget.hasRunOut
+      ? [warning('accepted', { id: 'account.acceptedInDoubt', params: {} })]
+      : [];
+    return { ...fixed, account: [...fixed.account, acceptedEntry(behind), ...doubt] };
   };
   return bugs.length === 0 ? subject : { ...subject, play };
 }

@@ -24,8 +24,6 @@ export const withoutExpectations = (story: Scenario): Scenario =>
 
 /** Beside one run of this many, the story is played without added faults. */
 const EVERY = 5;
-/** Begins the name of an expectation that is not met in such a run. */
-export const OF_DELAYS = 'delays ';
 
 /**
  * A story that names its seed or its decisions, or expects a violation, is about one run.
@@ -51,7 +49,9 @@ export function withOtherDelays(own: Scenario, seed = '1'): Account {
     return [
       {
         kind: 'run',
-        name: OF_DELAYS + entry.name,
+        name: `delays ${entry.name}`,
+        topic: 'otherDelays',
+        of: entry.name,
         outcome: 'bad',
         text,
         ...(entry.path && { path: entry.path }),

@@ -27,21 +27,14 @@ import { Audit, type Convergence } from '../fuzz/convergence.ts';
 import { type CaseOptions, drawCase, playDrawn } from '../fuzz/fuzzCase.ts';
 import { withLiveCore } from '../fuzz/liveCore.ts';
 import type { FuzzOptions } from '../fuzz/swarm.ts';
-import {
-  ACCEPTED,
-  type Drawn,
-  type Outcome,
-  STUCK,
-  type Subject,
-  type SubjectOfStories,
-} from '../subject.ts';
+import { type Drawn, type Outcome, STUCK, type Subject, type SubjectOfStories } from '../subject.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { aimedAt } from '../guided/aimedAt.ts';
 import { anyFaults } from '../guided/anyFaults.ts';
 import { withGuidedRuns } from '../guided/guidedRuns.ts';
 import { shrinkToHarm } from '../guided/shrinkToHarm.ts';
 import { storySpace } from '../guided/storySpace.ts';
-import { OF_DELAYS, withOtherDelays } from './expectations.ts';
+import { withOtherDelays } from './expectations.ts';
 import { idleSteps } from './idleSteps.ts';
 import type { Pursuit } from '../guided/toHarm.ts';
 import { stormIn } from '../../scenarios/run/account/passingLoops.ts';
@@ -204,9 +197,9 @@ export function storySubject(
     if (entry.kind === 'expectation') return isAdapted ? [] : [{ ...entry, runs: 0, isAsWritten: true }];
     // What is added may hide a failure of the story.
     if (entry.outcome === 'bad') return [{ ...entry, text: inStoryAsWritten(entry), isAsWritten: true }];
-    return entry.kind === 'step' || entry.name === ENSEMBLE || entry.name.startsWith(ACCEPTED) ? [entry] : [];
+    return entry.kind === 'step' || entry.name === ENSEMBLE || entry.topic === 'accepted' ? [entry] : [];
   });
-  const isNews = ({ name }: Entry): boolean => !badIn(plain).some((bad) => OF_DELAYS + bad.name === name);
+  const isNews = ({ of }: Entry): boolean => !badIn(plain).some(({ name }) => name === of);
   const space = storySpace(frame, find !== undefined);
   const independent: SubjectOfStories = {
     ...ofStories(space),

@@ -33,6 +33,7 @@ export function explainBreach(
   const knownBug = failure.own === true ? null : knownBugBehind(scenario, failure.property);
   const inquiry = inquire(scenario, failure, { begin, knownBug });
   const { explanation, damage, harms, seen, mistake, needs, faults, procedure } = inquiry;
+  const doubt = inquiry.budgetRanOut ? inEachLanguage((language) => wordsIn(language).budgetRanOut) : null;
   const columns = recording.columns();
   const texts = (harms ?? []).map(({ text }) => text);
   const [headline = damage.headline, ...others] = isBuiltIn(failure) ? texts : [damage.headline, ...texts];
@@ -69,7 +70,10 @@ export function explainBreach(
     harms: others,
     harm: isBuiltIn(failure) ? (places[0] ?? null) : null,
     fix: fixOf(scenario, mistake),
-    reason: faults.length === 0 ? procedure : inEachLanguage((language) => wordsIn(language).noBug(faults)),
+    reason:
+      faults.length > 0
+        ? inEachLanguage((language) => wordsIn(language).noBug(faults))
+        : (procedure ?? doubt),
     needs,
     story: isPasted ? storyToPaste(story, failure).join('\n') : null,
   };

@@ -7,8 +7,9 @@ import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import type { InForce } from '../../../sim/faults/fault.ts';
 import { allInForce } from '../../../sim/faults/inForce.ts';
 import { longestWait } from './findCause.ts';
-import { type Budget, isStuck, type Measured, measure } from './measure.ts';
+import { isStuck, type Measured, measure, measuring } from './measure.ts';
 import { problemsOf } from './problems.ts';
+import { type Budget, experiment, needed } from '../../../scenarios/run/experiment.ts';
 
 /** By the kind of thing: the step that ends its faults, as `--do` takes it. */
 const endings = ({ on: { process: id, peer } }: InForce): Partial<Record<string, string>> => ({
@@ -42,24 +43,35 @@ export function cureOf(story: Scenario, before: Measured, budget: Budget) {
   );
   const blocked = faults.flatMap(({ on }) => (on.kind === 'port' ? (on.part ?? []) : []));
   const violated = before.violations.map(({ property }) => property);
-  const tried = (steps: readonly string[]) => {
-    const added = steps.map((step) => readIntervention(`${atUs}us ${step}`));
-    const after = measure({ ...story, steps: [...story.steps, ...added], until }, budget);
-    if (!after?.violations.every(({ property }) => violated.includes(property))) return null;
-    const endUs = Math.max(atUs, ...[...after.outages, ...after.waits].map((one) => one.untilUs ?? dueUs));
-    const down = servers.filter((id) => !after.running.includes(id));
-    const ports = steps.includes('heal all') ? [...new Set(blocked)] : [];
-    return endUs < dueUs ? { steps, ports, atUs, tookUs: endUs - atUs, down } : null;
-  };
+  const withSteps = (steps: readonly string[]) => (one: Scenario) => ({
+    ...one,
+    steps: [...one.steps, ...steps.map((step) => readIntervention(`${atUs}us ${step}`))],
+    until,
+  });
+  const endOf = ({ outages, waits }: Measured): number =>
+    Math.max(atUs, ...[...outages, ...waits].map((one) => one.untilUs ?? dueUs));
+  const replay = measuring(
+    (after) => endOf(after) >= dueUs || after.violations.some(({ property }) => !violated.includes(property)),
+  );
+  const cures = (steps: readonly string[]) =>
+    experiment(story, withSteps(steps), { replay, budget }) === 'gone';
   // A story cannot `start` a server that has exited by itself.
   const isOff = (id: number) =>
     faults.some(({ on }) => on.kind === 'down' && on.process === id) ||
     kernelOf(run.world).processes[id]?.incarnation === 0;
   const starts = ended ? [] : servers.map((id) => `${isOff(id) ? 'start' : 'restart'} ${id}`).sort();
   const all = [...new Set(faults.flatMap((one) => endings(one)[one.on.kind] ?? [])), ...starts];
-  let cure = all.length === 0 ? null : tried(all);
+  if (all.length === 0 || !cures(all)) return null;
   // Starts are left out first, since a machine may be dead. A paused server is in no wait, so no replay would miss it.
-  for (const spare of all.filter((step) => !step.startsWith('resume')).reverse())
-    cure &&= tried(cure.steps.filter((step) => step !== spare)) ?? cure;
-  return budget.events > 0 && cure?.steps.length ? cure : null;
+  const optional = all.filter((step) => !step.startsWith('resume')).reverse();
+  const keeping = (some: readonly string[]) =>
+    all.filter((step) => some.includes(step) || !optional.includes(step));
+  const steps = keeping(needed(optional, (some) => cures(keeping(some))));
+  // A replay has played these steps to the end.
+  const after =
+    budget.hasRunOut || steps.length === 0 ? null : measure(withSteps(steps)(story), { events: Infinity });
+  if (after === null) return null;
+  const ports = steps.includes('heal all') ? [...new Set(blocked)] : [];
+  const down = servers.filter((id) => !after.running.includes(id));
+  return { steps, ports, atUs, tookUs: endOf(after) - atUs, down };
 }

@@ -10,7 +10,7 @@ import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import type { RemedyMessage, Repair } from './texts.ts';
 import { actionRemedy } from './actionRemedy.ts';
 import { lostExpectations } from './harm.ts';
-import { type Budget, type Measured, measure, NOTICEABLE_US } from './measure.ts';
+import { type Measured, measure, NOTICEABLE_US } from './measure.ts';
 import { type FoundRemedy, priceOf } from './price.ts';
 import { type Problem, problemsOf } from './problems.ts';
 import { releaseRemedy } from './releaseRemedy.ts';
@@ -19,6 +19,7 @@ import { restartRemedy } from './restartRemedy.ts';
 import { serverRemedy } from './serverRemedy.ts';
 import { settingRemedy } from './settingRemedy.ts';
 import { LOOP_EVENTS, Trials } from './trials.ts';
+import type { Budget } from '../../../scenarios/run/experiment.ts';
 
 export type Remedy = FoundRemedy & {
   /** What it solves. */

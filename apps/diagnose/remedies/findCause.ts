@@ -19,6 +19,8 @@ import { UNWATCHED } from '../../../scenarios/run/checkingOnly.ts';
 import { Attempts } from '../../../scenarios/run/waiting/attempts.ts';
 import { obstaclesIn, type Reason } from '../../../scenarios/run/waiting/obstacles.ts';
 import { waitingDuring, waitingIn } from '../../../scenarios/run/waiting/waiting.ts';
+import type { Budget } from '../../../scenarios/run/experiment.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 
 /** The time of a problem. */
 export interface Window {
@@ -68,12 +70,21 @@ export function windowOf(run: Measured, problem: Problem): Window | null {
  * @param problem - By default the worst of the run.
  * @returns The faults in their order, then a mistake that they do not explain, or the event that says why the wait was long.
  */
-export function findCauses(
+export const findCauses = (
   given: PlainStory,
   measured: Measured,
   problem: Problem = problemsOf(measured)[0] ?? 'outage',
+): readonly Line[] => causesWithin(budgetOfCauses(), asScenario(given), measured, problem);
+
+/** For the replays that look for the causes of one problem. */
+export const budgetOfCauses = (): Budget => ({ events: 300_000 });
+
+export function causesWithin(
+  budget: Budget,
+  story: Scenario,
+  measured: Measured,
+  problem: Problem,
 ): readonly Line[] {
-  const story = asScenario(given);
   const window = windowOf(measured, problem);
   if (window === null) return [];
   const resolved = resolveScenario(story);
@@ -109,7 +120,7 @@ export function findCauses(
     ...others.filter(isOfProcess).slice(-FAULTS_MAX),
     ...others.filter((line) => !isOfProcess(line) && isSuspect(line)).slice(-FAULTS_MAX),
   ];
-  const needed = isLasting ? neededLines(resolved, window, { spans, planned, named }) : named;
+  const needed = isLasting ? neededLines(resolved, window, { spans, planned, named }, budget) : named;
   const shown = all
     .filter((line) => needed.includes(line))
     .filter(({ id, node }) => id !== 'line.exited' || node !== mistake?.node);

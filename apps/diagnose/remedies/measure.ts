@@ -21,6 +21,7 @@ import { type LateServer, waitsOf } from '../../../scenarios/run/outages/lateSer
 import type { Effect, Fate } from './texts.ts';
 import { endAheadOf } from '../../../scenarios/run/steadyEnd.ts';
 import { type SessionFate, sessionsOf, sessionsProperty } from './sessionRecord.ts';
+import { type Budget, reaches, type Replay } from '../../../scenarios/run/experiment.ts';
 
 /** Waits shorter than this are part of every election. */
 export const NOTICEABLE_US = 3_000_000;
@@ -55,13 +56,6 @@ export interface Measured {
   /** Set if that was looked for, and the run ends within an outage or a wait that would end by itself: an `until` that shows its end. */
   readonly cutShort?: { readonly problem: 'outage' | 'late'; readonly untilUs: number };
 }
-
-/** Events that may still be executed: the alternatives of a long run would take minutes. */
-export interface Budget {
-  events: number;
-}
-
-const EVENTS_BETWEEN_LOOKS = 1_000;
 
 const sum = (times: readonly number[]): number => times.reduce((total, us) => total + us, 0);
 
@@ -121,7 +115,9 @@ export function measure(story: Scenario, budget: Budget, { looksAhead = false } 
   try {
     const resolved = resolveScenario(story);
     const run = beginRun(resolved, { properties: [sessionsProperty] });
-    if (!runsWithin(run, resolved.run.untilUs, budget)) return null;
+    const isWhole = reaches(run, resolved.run.untilUs, budget.events);
+    budget.events -= run.world.eventCount;
+    if (!isWhole) return null;
     const whole = measured(resolved, run);
     return looksAhead ? withCutShort({ ...whole, lost: lostIn(resolved, whole) }, run) : whole;
   } catch (error) {
@@ -178,15 +174,14 @@ function withCutShort(whole: Measured, run: ZabRun): Measured {
   return isOver ? { ...whole, cutShort: { problem: late.length === 0 ? 'outage' : 'late', untilUs } } : whole;
 }
 
-export function runsWithin(run: ZabRun, untilUs: number, budget: Budget): boolean {
-  let isWithin = true;
-  for (let events = 1; isWithin && run.step(untilUs); events++)
-    if (events % EVENTS_BETWEEN_LOOKS === 0) isWithin = run.world.eventCount <= budget.events;
-  isWithin &&= run.world.eventCount <= budget.events;
-  budget.events = isWithin ? budget.events - run.world.eventCount : 0;
-  if (isWithin) run.advance(untilUs);
-  return isWithin;
-}
+/** For an experiment. @param remains - Whether a run still has the problem. */
+export const measuring =
+  (remains: (run: Measured) => boolean): Replay<Scenario> =>
+  (story, eventsMax) => {
+    const left = { events: eventsMax };
+    const run = measure(story, left);
+    return { fails: run && remains(run), events: eventsMax - left.events, isCutShort: left.events < 0 };
+  };
 
 function measured(resolved: ResolvedScenario, run: ZabRun): Measured {
   const { outages, rivalLeaders, endedAtUs, events, elections, expectations, properties } = factsOf(

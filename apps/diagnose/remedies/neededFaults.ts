@@ -1,16 +1,14 @@
 /** No attempt meets the restart that made a server read a damaged file, or the crash that chose the leader. Replays find such faults. */
 import { outagesOf } from '../../../scenarios/run/outages/outages.ts';
 import { waitsOf } from '../../../scenarios/run/outages/lateServers.ts';
-import { beginRun } from '../../../scenarios/run/run.ts';
-import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
-import { AssertionError, type Fault } from '../../../sim/index.ts';
+import { type Budget, experiment, needed, type Replay, replayed } from '../../../scenarios/run/experiment.ts';
+import { playStory } from '../../../scenarios/run/play.ts';
+import type { ResolvedScenario, RunDescription } from '../../../scenarios/story/resolve/resolved.ts';
+import type { Fault } from '../../../sim/index.ts';
 import { isEnd } from '../../../sim/faults/fault.ts';
 import type { Line } from '../../../scenarios/run/narration/line.ts';
 import { concerns, type FaultSpan, isOfProcess } from './faultsInEffect.ts';
-import { runsWithin } from './measure.ts';
 
-/** For all replays together. */
-const EVENTS_MAX = 300_000;
 /** Takes the place of a fault, because the next step may count its time from it. */
 const NOTHING = { do: 'fault', fault: { kind: 'release', name: 'no hold' } } as const;
 
@@ -26,6 +24,7 @@ export function neededLines(
     planned,
     named,
   }: { spans: readonly FaultSpan[]; planned: ReadonlyMap<Line, Fault | undefined>; named: readonly Line[] },
+  budget: Budget,
 ): readonly Line[] {
   // What is done to a stopped server would act differently on a running one, so it belongs to the stop.
   const stops = spans.filter(
@@ -54,32 +53,26 @@ export function neededLines(
   );
   const linesOf = (some: readonly (Fault | undefined)[]) =>
     [...units].flatMap(([line, unit]) => (unit && some.includes(unit) ? line : []));
-  const budget = { events: EVENTS_MAX };
-  const remainsWithout = (some: readonly Fault[]): boolean => {
-    const faults = linesOf(some).map((line) => planned.get(line));
-    const steps = run.steps.map((step) =>
-      step.action.do === 'fault' && faults.includes(step.action.fault) ? { ...step, action: NOTHING } : step,
+  const replay: Replay<RunDescription> = (story, eventsMax) => {
+    const played = playStory(
+      { run: { ...story, untilUs: wait.untilUs } },
+      { eventsMax, parts: { isUnchecked: true } },
     );
-    try {
-      const again = beginRun({ run: { ...run, steps } }, { isUnchecked: true });
-      if (!runsWithin(again, wait.untilUs, budget)) return false;
-      const last =
-        wait.server === null
-          ? outagesOf(again).outages.at(-1)
-          : waitsOf(again).findLast(({ server }) => server === wait.server);
-      return (
-        last !== undefined &&
-        (last.untilUs ?? wait.untilUs) === wait.untilUs &&
-        2 * last.fromUs <= wait.fromUs + wait.untilUs
-      );
-    } catch (error) {
-      if (error instanceof AssertionError) return false;
-      throw error;
-    }
+    const last =
+      wait.server === null
+        ? outagesOf(played.run).outages.at(-1)
+        : waitsOf(played.run).findLast(({ server }) => server === wait.server);
+    const lastsToEnd = last !== undefined && (last.untilUs ?? wait.untilUs) === wait.untilUs;
+    const isAsLong = lastsToEnd && 2 * last.fromUs <= wait.fromUs + wait.untilUs;
+    return replayed(played, isAsLong && !played.isCutShort && played.failure === null);
   };
-  const spare = unnamed.length === 0 || remainsWithout(unnamed) ? [...unnamed] : [];
-  for (const unit of spare.length === 0 ? unnamed : [])
-    if (budget.events > 0 && remainsWithout([...spare, unit])) spare.push(unit);
-  const needed = budget.events > 0 ? unnamed.filter((unit) => !spare.includes(unit)) : [];
-  return [...named, ...linesOf([...namedUnits, ...needed])];
+  const areEnough = (kept: readonly Fault[]): boolean => {
+    const gone = linesOf(unnamed.filter((unit) => !kept.includes(unit))).map((line) => planned.get(line));
+    const steps = run.steps.map((step) =>
+      step.action.do === 'fault' && gone.includes(step.action.fault) ? { ...step, action: NOTHING } : step,
+    );
+    return experiment(run, (story) => ({ ...story, steps }), { replay, budget }) === 'remains';
+  };
+  const kept = unnamed.length === 0 || areEnough([]) ? [] : needed(unnamed, areEnough);
+  return [...named, ...linesOf([...namedUnits, ...(budget.hasRunOut ? [] : kept)])];
 }

@@ -5,9 +5,10 @@ import type { AuthoredStep } from '../../../scenarios/story/authored/authoredSte
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { duration } from '../../../scenarios/text/format.ts';
-import { type Budget, isStuck, type Measured, measure } from './measure.ts';
+import { isStuck, type Measured, measure } from './measure.ts';
 import type { FoundRemedy } from './price.ts';
 import type { Repair } from './texts.ts';
+import type { Budget } from '../../../scenarios/run/experiment.ts';
 
 /** @returns Null if the run ends well, or if nothing that was tried helps. */
 export function repairOf(

@@ -7,8 +7,9 @@ import { duration } from '../../../scenarios/text/format.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { type FaultOutcome, tryCommonFaults } from './commonFaults.ts';
 import { doesHarm, lostExpectations } from './harm.ts';
-import { type Budget, type Measured, measure } from './measure.ts';
+import { type Measured, measure, measuring } from './measure.ts';
 import { type Problem, problemsOf, solves, waitOf } from './problems.ts';
+import { type Budget, experiment } from '../../../scenarios/run/experiment.ts';
 
 export interface Change {
   readonly story: Scenario;
@@ -123,10 +124,13 @@ export class Trials {
       const key = `${seed} ${laterUs}`;
       const before = this.withSeeds.get(key) ?? measure(varied(this.story, seed, laterUs), budget);
       this.withSeeds.set(key, before);
-      const after = before && measure(varied(story, seed, laterUs), budget);
-      if (before === null || after === null) return true;
-      if (problem !== 'outage' && problem !== 'late') return !problemsOf(after).includes(problem);
-      return waitOf(problem, this.before, after) <= waitOf(problem, this.before, before) + BY_CHANCE_US;
+      if (before === null) return true;
+      const replay = measuring((after) =>
+        problem === 'outage' || problem === 'late'
+          ? waitOf(problem, this.before, after) > waitOf(problem, this.before, before) + BY_CHANCE_US
+          : problemsOf(after).includes(problem),
+      );
+      return experiment(story, (one) => varied(one, seed, laterUs), { replay, budget }) !== 'remains';
     });
   }
 

@@ -200,7 +200,7 @@ async function storySearch(
   const about = { subject: 'search', shown: file.shown, folder: file.folder } as const;
   let isValid = false;
   try {
-    const [found] = casesIn(file.open());
+    const [found] = casesIn(file.open(), {}, 'first');
     const { recorded, breaks = [] } = found.scenario;
     isValid = true;
     if (recorded === undefined && breaks.length === 0)

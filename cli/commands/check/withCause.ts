@@ -2,9 +2,10 @@
 import type { Scenario } from '../../../api/index.ts';
 import { bugTexts } from '../../output/report/inquiry.ts';
 import type { Judged } from '../../output/report/record.ts';
-import { judgeTrial, neededParts, passesAlone } from '../../search/neededParts.ts';
+import { judgeAlone, TRIAL_EVENTS_MAX } from '../../../search/needs/neededParts.ts';
+import { conditionOf } from '../../search/condition.ts';
 import type { Context } from '../../terminal/context.ts';
-import { OF_DELAYS, withOtherDelays } from '../../../search/subjects/expectations.ts';
+import { withOtherDelays } from '../../../search/subjects/expectations.ts';
 import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
 
 /** @param accepted - By the command; null if that takes no `--accept`. */
@@ -19,7 +20,7 @@ export async function withCause(
   const { toAccept, ...needs } =
     bugTexts(first, context).length > 0
       ? {}
-      : await neededParts(story, judgeTrial(story).run.world.eventCount, passesAlone, context);
+      : await conditionOf(story, judgeAlone(story, TRIAL_EVENTS_MAX).events, judgeAlone, context);
   const bugs = toAccept?.bugs ?? first.inquiry?.mistake?.known?.names;
   const told = {
     ...first,
@@ -41,7 +42,8 @@ export async function withCauseOfDelays(
   context: Context,
 ): Promise<Judged> {
   const name = record.failures[0]?.name;
-  for (let run = 0; name?.startsWith(OF_DELAYS) === true && run < runs; run++)
+  const isOfDelays = record.account.some((entry) => entry.name === name && entry.topic === 'otherDelays');
+  for (let run = 0; isOfDelays && run < runs; run++)
     if (withOtherDelays(story, seedOfCase(seed, run)).some((entry) => entry.name === name))
       return await withCause(record, { ...story, seed: seedOfCase(seed, run) }, accept, context);
   return record;

@@ -2,7 +2,6 @@
 import { isUnder, pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import { type Account, type Entry, type Remark, resolveScenario, together } from '../../../api/index.ts';
 import { USE } from '../../../clients/host/judge.ts';
-import { isFailedVerb } from '../../../clients/host/missedVerbs.ts';
 import { INTERRUPTED } from '../../output/report/record.ts';
 import { clientsIn, type CommandRun, requestsIn } from '../../search/exec/commandRun.ts';
 import type { Findings } from '../../search/exec/findings.ts';
@@ -77,7 +76,8 @@ function serverEntries(
     ...clean.flatMap(({ parts }) => parts.map(({ account }) => account)),
     disturbed.filter(counts),
   ).filter(
-    (entry) => placeOf(entry) !== 0 && !isFailedVerb(entry) && !(entry.kind === 'run' && entry.name === USE),
+    (entry) =>
+      placeOf(entry) !== 0 && entry.topic !== 'failedVerb' && !(entry.kind === 'run' && entry.name === USE),
   );
 }
 

@@ -70,7 +70,9 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
   const queue = setting.isChosen === true ? null : redisAddress(typed.queue, io.env);
   const subject = await subjectOf(setting.options);
   const story =
-    input === null || input.kind === 'program' ? null : casesIn(input, { release: setting.release })[0];
+    input === null || input.kind === 'program'
+      ? null
+      : casesIn(input, { release: setting.release }, 'first')[0];
   const about: About = {
     subject: input?.kind !== 'program' ? 'search' : setting.isInvariant === true ? 'invariant' : 'program',
     shown: setting.file ?? context.text(recordMessage('record.search')),

@@ -30,7 +30,6 @@ import {
   type Tally,
   tallyOf,
 } from '../../../search/tally.ts';
-import { LIMITS } from '../../../search/subject.ts';
 
 interface FoundProperty {
   readonly property: string;
@@ -287,7 +286,7 @@ function ofAll(searches: readonly Search[]): Account {
       (remark) => [JSON.stringify([remark, places.get(placeKey(remark))]), remark] as const,
     ),
   );
-  const ofLimits = found.filter(({ name }) => name.startsWith(`warning ${LIMITS}`));
+  const ofLimits = found.filter(({ topic, isWarning }) => topic === 'limits' && isWarning);
   const seen = searches.flatMap(({ account }) => account.filter(({ outcome }) => outcome === 'seen'));
   return [...together(seen), ...badIn(found), ...ofLimits, ...new Map(remarks).values()];
 }

@@ -44,7 +44,7 @@ import {
 import { forUser, testContext, TestReport } from './report.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 import { formatWarnings } from '../../../scenarios/run/upgraded.ts';
-import type { Case } from '../../search/cases.ts';
+import type { Case } from '../../../search/subjects/cases.ts';
 
 const warned = new Set<string>();
 

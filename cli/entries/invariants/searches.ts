@@ -16,7 +16,7 @@ import { type ClaimInvariant, type ProgramInvariant, RUNS } from './options.ts';
 import { noteTurn } from './watchdog.ts';
 import { formatWarnings } from '../../../scenarios/run/upgraded.ts';
 import type { ScenarioWarning } from '../../../scenarios/text/mistakes/scenarioError.ts';
-import { overCases } from '../../search/cases.ts';
+import { overCases } from '../../../search/subjects/cases.ts';
 import { acceptedBugs } from '../../search/acceptOption.ts';
 import { accepting } from '../../../search/subjects/accepting.ts';
 import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';

@@ -39,6 +39,7 @@ export function inquiryPart(
     procedure,
     remedy,
     needs,
+    budgetRanOut,
     explanation,
   }: Inquiry & Pick<InquiryRecord, 'remedy'>,
   { story, failure, isWhole = false, kept = 0, continuations, sought }: Told,
@@ -66,6 +67,7 @@ export function inquiryPart(
       ...(procedure !== null && { procedure }),
       ...(remedy !== undefined && { remedy }),
       needs,
+      ...(budgetRanOut && { budgetRanOut }),
       story: lines !== null && lines.length <= linesMax ? lines : null,
       ...(story.ensemble.release !== undefined && { release: story.ensemble.release }),
       ...(continuations !== undefined && { continuations }),
@@ -139,6 +141,10 @@ export function mistakeTexts(failure: Failed, context: Context): readonly string
   ];
 }
 
+/** It follows `mistakeTexts`, and is no cause itself. */
+export const budgetTexts = ({ inquiry }: Failed, { language }: Context): readonly string[] =>
+  inquiry?.budgetRanOut ? [wordsIn(language).budgetRanOut] : [];
+
 export const needTexts = ({ inquiry }: Failed, { language }: Context): readonly string[] =>
   (inquiry?.needs ?? []).map((need) => {
     // In a `zoo.cfg`, `forceSync=false` means yes.
@@ -164,6 +170,7 @@ export function reportEntry(
     mistake: text === '' ? null : { names: mistake?.known?.names ?? mistake?.switchedOn ?? [], text },
     story: story && `${story.join('\n')}\n`,
     needs,
+    ...(inquiry.budgetRanOut && { budgetRanOut: true }),
     ...(failure.answers && { answers: failure.answers }),
     causes: causes.map(({ atUs, text, role }) => ({ atMs: atUs / 1_000, role, text })),
   };

@@ -1,7 +1,7 @@
 /** The record as JSON: the fields that the documents of all commands that check have in common. */
 import { acceptedIn, judgedRunsOf } from './judgedRuns.ts';
 import { type Language, moment, remarkText, say, tell } from '../../../api/index.ts';
-import { IDLE_STEP, verdictOf } from '../../../scenarios/run/account/account.ts';
+import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
 import { reportEntry } from './inquiry.ts';
 import { linkOf } from './problems.ts';
@@ -42,8 +42,8 @@ function checkedEntry(checked: Checked, context: Context) {
     failures: failures.map((one) => failureEntry(checked, one, context)),
     missed: missed.map((one) => namedEntry(checked, one)),
     idleSteps: account.flatMap((one) =>
-      one.outcome === 'missed' && one.name.startsWith(IDLE_STEP)
-        ? [{ name: one.name.slice(IDLE_STEP.length), sentence: remarkText(one, context.language) }]
+      one.outcome === 'missed' && one.topic === 'idleStep'
+        ? [{ name: one.of, sentence: remarkText(one, context.language) }]
         : [],
     ),
     judged: checked.kind === 'judged' ? judgedRunsOf(checked.account) : [],

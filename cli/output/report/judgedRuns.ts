@@ -3,7 +3,6 @@ import { say } from '../../../api/index.ts';
 import { type Account, type Entry, isOwnClaim } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
 import { recordMessage } from './texts.ts';
-import { ACCEPTED, LIMITS } from '../../../search/subject.ts';
 
 /** One run counts for each of its entries. */
 const runsOf = ({ outcome, runs, isAsWritten }: Entry): number =>
@@ -22,13 +21,11 @@ export const judgedRunsOf = (account: Account) =>
 
 /** The failures that were accepted, by the bugs whose fixes prevent them. */
 export const acceptedIn = (account: Account) =>
-  account
-    .filter(({ kind, name }) => kind === 'run' && name.startsWith(ACCEPTED))
-    .map(({ name, runs = 0 }) => ({ bugs: name.slice(ACCEPTED.length).split(','), runs: Math.max(1, runs) }));
+  account.flatMap(({ bugs, runs = 0 }) => (bugs ? { bugs, runs: Math.max(1, runs) } : []));
 
 export const limitTexts = (account: Account, { language }: Context): readonly string[] =>
-  account.flatMap(({ name, outcome, text }) =>
-    name.startsWith(LIMITS) && outcome === 'seen' && text ? say(text, language) : [],
+  account.flatMap(({ topic, outcome, text }) =>
+    topic === 'limits' && outcome === 'seen' && text ? say(text, language) : [],
   );
 
 /** What narrows a pass: the limits on faults, and the accepted failures. */

@@ -36,6 +36,7 @@ import { type CliMessage, tell } from '../../terminal/language/message.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import type { Block } from '../../terminal/table.ts';
 import { recordMessage } from './texts.ts';
+import type { HarmAnswer } from '../../../search/answers/answers.ts';
 
 /** `search`: random runs of the model or of a story. `command`: that of `--exec`. `other`: a file that is not checked. */
 export type Subject =
@@ -93,6 +94,7 @@ export interface InquiryRecord extends Pick<Inquiry, 'harms' | 'mistake' | 'need
   /** The lines of a file that fails in the same way; null: it would be too long. */
   readonly story: readonly string[] | null;
   readonly faults?: Inquiry['faults'];
+  readonly budgetRanOut?: true;
   readonly procedure?: Required<LocalText>;
   /** A change with which the story was played, and did no such harm. Only where no bug is behind it. */
   readonly remedy?: Required<LocalText>;
@@ -103,8 +105,26 @@ export interface InquiryRecord extends Pick<Inquiry, 'harms' | 'mistake' | 'need
   readonly sought?: HarmName;
 }
 
+/** JSON documents have milliseconds: `atUs` becomes `atMs`. */
+export type InMs<Fields> = {
+  [Key in keyof Fields as Key extends `${infer Name}Us` ? `${Name}Ms` : Key]: Fields[Key];
+};
+type Answer<Topic> = Omit<Extract<HarmAnswer, { readonly about: Topic }>, 'about'>;
+type Said<Fields> = InMs<Fields> & { readonly text: string };
+type Window = Answer<'window'>['window'];
+type Nested = { event: InMs<Window['event']>; gaps: readonly InMs<Window['gaps'][number]>[] };
+
 /** The field `report.answers` of JSON documents. An answer is absent if it was not asked for, or if the command was interrupted. */
-export type Answers = Readonly<Partial<Record<'faults' | 'healing' | 'procedure' | 'precaution', object>>>;
+export interface Answers {
+  readonly faults?: Said<
+    Answer<'faults'> & { windows: readonly Said<Omit<Window, keyof Nested> & Nested>[] }
+  >;
+  readonly healing?: Said<
+    { needsLaterSteps: boolean } & (NonNullable<Answer<'healing'>['after']> | { heals: null })
+  >;
+  readonly procedure?: Said<Answer<'procedure'> & { beyond: Said<Answer<'beyond'>> | null }>;
+  readonly precaution?: Said<Omit<Answer<'precaution'>, 'search'>>;
+}
 
 export interface FailureRecord extends NamedNote {
   readonly answers?: Answers;

@@ -8,6 +8,7 @@ import { wrap } from '../../terminal/width.ts';
 import { fullName } from '../propertyText.ts';
 import { causeLines, causesOf } from './causes.ts';
 import {
+  budgetTexts,
   harmlessTexts,
   harmSearchOf,
   headlinesOf,
@@ -193,7 +194,10 @@ export function ruleBlocks(
 
 export const factBlocks = (failure: FailureRecord, context: Context): readonly Block[] => [
   [context.text(recordMessage('record.harm')), harmlessTexts(failure, context).map(oneLine)],
-  [mistakeLabel(failure, context), mistakeTexts(failure, context).map(oneLine)],
+  [
+    mistakeLabel(failure, context),
+    [...mistakeTexts(failure, context), ...budgetTexts(failure, context)].map(oneLine),
+  ],
   ...(failure.facts ?? []),
   [context.text(recordMessage('record.needs')), needTexts(failure, context).map(oneLine)],
 ];

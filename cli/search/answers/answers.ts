@@ -1,91 +1,121 @@
-/** What an operator asks about a harm. Each answer comes from replays or from searches (docs/decisions/0069-the-fewest-faults.md). */
+/** Prints the answers about a harm, puts them into the record, and gives their searches threads and files. */
 import { setImmediate } from 'node:timers/promises';
-import type { Answers } from '../../output/report/record.ts';
-import { whatOf } from '../../../search/added/answer.ts';
-import type { Found } from '../../../search/driver.ts';
-import { type Asking, OtherSearches } from './otherSearches.ts';
+import { answersTo, type HarmAnswer } from '../../../search/answers/answers.ts';
+import type { OtherSearch, Searching } from '../../../search/answers/otherSearches.ts';
+import type { Found, SearchPlan } from '../../../search/driver.ts';
+import { changed } from '../../../search/shrink/parts.ts';
+import { storyLines } from '../../../search/shrink/storyToPaste.ts';
+import type { Answers, InMs } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
-import { withoutClaims } from '../../../search/shrink/shrink.ts';
-import { answersMessage } from './texts.ts';
-import { doesHarm, seedsWithHarm, windowsOf, withTimeToSpare } from '../../../search/fewest/windows.ts';
-import { micros } from '../../../scenarios/story/syntax/latencyText.ts';
-import { aftermathOf, lastsAlone } from '../../../search/fewest/aftermath.ts';
-import { beginsFault } from '../../../search/faultLimits.ts';
+import { shellWords } from '../../terminal/oneLine.ts';
+import { type Campaign, campaign } from '../campaign.ts';
+import { fileWord } from '../failureFolder.ts';
+import type { Origin } from '../failureReport.ts';
+import { errorOf } from '../fuzzTask.ts';
+import type { WorkerPool } from '../pool.ts';
+import { subjectOf } from '../subjects.ts';
+import { answerMessage, answersMessage } from './texts.ts';
 
-/** A window takes some fifty runs. */
-const EVENTS_FOR_WINDOWS = 40_000;
+export interface Asking {
+  readonly plan: SearchPlan & Partial<Campaign>;
+  readonly origin: Origin | null;
+  /** Of the search that has found the harm. */
+  readonly events: number;
+  readonly pool: WorkerPool;
+  readonly isInterrupted: () => boolean;
+  /** Gets each sentence as soon as it is known. */
+  readonly onAnswer: (text: string, role: 'answer' | 'item' | 'command') => void;
+}
 
 export async function answersFor(found: Found, asking: Asking, context: Context): Promise<Answers> {
-  const { examined, shrunk } = found;
-  const { plan, isInterrupted, onAnswer } = asking;
-  const harm = examined?.harms?.[0]?.name;
-  if (harm === undefined || !examined || shrunk === null || examined.exhibit.story.recorded !== undefined)
-    return {};
-  const drawn = { story: withoutClaims(examined.exhibit.story), kept: found.drawn.kept };
-  const goesOn = async (): Promise<boolean> => {
+  const { isInterrupted, onAnswer } = asking;
+  let answers: Answers = {};
+  for await (const answer of isInterrupted() ? [] : answersTo(found, searchingOf(asking, context))) {
+    // A search that was interrupted has shown nothing.
+    if (isInterrupted()) break;
+    const text = context.text(answerMessage(answer));
+    onAnswer(text, answer.about === 'window' ? 'item' : 'answer');
+    if ('search' in answer && answer.search?.command) onAnswer(answer.search.command, 'command');
+    answers = { ...answers, ...fieldsOf(answer, text, answers) };
     context.progress.show(context.text(answersMessage('answers.replaying')));
     // Signals are delivered between two turns of the event loop.
     await setImmediate();
-    return !isInterrupted();
-  };
-  const said = (message: Parameters<Context['text']>[0], role: 'answer' | 'item' = 'answer'): string => {
-    onAnswer(context.text(message), role);
-    return context.text(message);
-  };
-  if (!(await goesOn())) return {};
-
-  const bugs = examined.mistake?.known?.names ?? examined.mistake?.switchedOn ?? [];
-  said(answersMessage('answers.harm', { harms: (examined.harms ?? []).map(({ name }) => name), bugs }));
-  const count = drawn.story.steps.slice(drawn.kept).filter(beginsFault).length;
-  const story = withTimeToSpare(drawn.story);
-  const isMeasured = count * shrunk.eventsAfter <= EVENTS_FOR_WINDOWS && doesHarm(story, harm);
-  const seeds = isMeasured ? seedsWithHarm(story, harm) : null;
-  const untilMs = micros(story.until ?? '0s') / 1_000;
-  const windows: object[] = [];
-  const faults = {
-    count,
-    seeds,
-    untilMs,
-    windows,
-    text: said(answersMessage('answers.faults', { count, seeds, untilMs })),
-  };
-  for (const window of seeds ? windowsOf({ ...drawn, story }, harm) : []) {
-    const text = said(
-      answersMessage('answers.window', { ...window, ...whatOf(window.step), number: windows.length + 1 }),
-      'item',
-    );
-    windows.push({
-      ...inMs(window),
-      event: window.event && inMs(window.event),
-      gaps: window.gaps.map(inMs),
-      text,
-    });
-    if (!(await goesOn())) return { faults };
+    if (isInterrupted()) break;
   }
-  const after = aftermathOf(drawn);
-  const needsLaterSteps = after?.heals === true && lastsAlone(drawn, examined.harms?.[0]?.atUs ?? 0);
-  const healing = {
-    needsLaterSteps,
-    heals: null,
-    ...(after && inMs(after)),
-    text: said(
-      answersMessage('answers.healing', { after, needsLaterSteps, isSplit: harm === 'split-brain' }),
-    ),
-  };
-  const isSearched = plan.find === harm && drawn.kept > 0 && plan.isChosen !== true && (await goesOn());
-  return {
-    faults,
-    healing,
-    ...(isSearched && (await new OtherSearches({ ...found, examined }, harm, asking, context).answers())),
-  };
+  return answers;
 }
 
-/** JSON documents have milliseconds. */
-const inMs = (fields: object): object =>
+function searchingOf({ plan, origin, events, pool, isInterrupted }: Asking, context: Context): Searching {
+  const { seed, savesThreads = false } = plan;
+  const commandOf = ({ name, options: { story, find, verbs, maxFaults, accept }, runs }: OtherSearch) => {
+    const saved = origin?.folder.keep(
+      [...origin.words, name].map(fileWord).join('-'),
+      `${storyLines(changed(story, { name: undefined, group: undefined })).join('\n')}\n`,
+      '.yaml',
+    );
+    const typed = {
+      find,
+      seed,
+      faults: verbs?.join(),
+      'max-faults': maxFaults,
+      accept: accept?.join(),
+      runs,
+    };
+    const words = Object.entries(typed).flatMap(([key, value = '']) =>
+      value === '' ? [] : [`--${key}`, `${value}`],
+    );
+    return saved ? shellWords(['zablab', 'fuzz', saved, ...words]) : null;
+  };
+  async function play({ options, runs }: OtherSearch) {
+    const { spanFrom } = await subjectOf(options);
+    const setting = { seed, first: 0, runs, forMs: Infinity, options, spanFrom, savesThreads };
+    const tally = await campaign(setting, pool, {
+      isInterrupted,
+      onProgress: ({ runs: done }) =>
+        context.progress.show(context.text(answersMessage('answers.searching', { done, runs }))),
+    });
+    if (tally.fault !== null) throw errorOf(tally.fault);
+    return isInterrupted() ? null : tally;
+  }
+  return { plan, options: plan.options ?? {}, events, commandOf, play };
+}
+
+/** @returns The field of `report.answers` that this answer fills or extends. */
+function fieldsOf(answer: HarmAnswer, text: string, { faults, procedure }: Answers): Answers {
+  switch (answer.about) {
+    case 'harm':
+      return {};
+    case 'faults': {
+      const { count, seeds, untilUs, budgetRanOut } = answer;
+      return { faults: { ...inMs({ count, seeds, untilUs, budgetRanOut }), windows: [], text } };
+    }
+    case 'window': {
+      const { event, gaps } = answer.window;
+      const window = { ...inMs(answer.window), event: event && inMs(event), gaps: gaps.map(inMs), text };
+      return faults ? { faults: { ...faults, windows: [...faults.windows, window] } } : {};
+    }
+    case 'healing': {
+      const { after, needsLaterSteps } = answer;
+      return { healing: { needsLaterSteps, ...(after ? inMs(after) : { heals: null }), text } };
+    }
+    case 'procedure': {
+      const { isNone, foundWithout, search } = answer;
+      return { procedure: { isNone, foundWithout, search, text, beyond: null } };
+    }
+    case 'beyond':
+      return procedure
+        ? { procedure: { ...procedure, beyond: { fixed: answer.fixed, search: answer.search, text } } }
+        : {};
+    case 'precaution':
+      return { precaution: { change: answer.change, tried: answer.tried, text } };
+  }
+}
+
+const inMs = <Fields extends object>(fields: Fields): InMs<Fields> =>
   Object.fromEntries(
     Object.entries(fields).map(([key, value]: [string, unknown]) =>
       key.endsWith('Us')
         ? [key.replace(/Us$/, 'Ms'), value === null ? null : Number(value) / 1_000]
         : [key, value],
     ),
-  );
+  ) as InMs<Fields>;

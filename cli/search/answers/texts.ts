@@ -1,27 +1,15 @@
 /** The answers to an operator's questions about a harm. */
 import { count, duration, grouped, list } from '../../../scenarios/text/format.ts';
-import { type AddedCause, whatOf } from '../../../search/text/answer.ts';
+import { whatOf as verbAndServers } from '../../../search/added/answer.ts';
+import { whatOf } from '../../../search/text/answer.ts';
 import type { Window } from '../../../search/fewest/windows.ts';
 import { chinese } from './zh-CN/texts.ts';
-import type { Precaution } from '../../../search/fewest/alternatives.ts';
+import type { HarmAnswer } from '../../../search/answers/answers.ts';
+import type { Change, Result } from '../../../search/answers/otherSearches.ts';
 import type { Aftermath } from '../../../search/fewest/aftermath.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 
-/** Of one more search for the same harm. */
-export interface Result {
-  /** Null: it was left out, because it would take too long. */
-  readonly found: boolean | null;
-  readonly runs: number;
-  readonly maxFaults: number | null;
-  readonly command: string | null;
-  /** Of the run that has the harm, before it is shrunk. */
-  readonly faults: number | null;
-  readonly bugs: readonly string[];
-  /** Its faults do no harm without the procedure. */
-  readonly needsProcedure: boolean | null;
-}
-
-export type Change = Omit<Precaution, 'story'>;
+type About<Topic> = Extract<HarmAnswer, { readonly about: Topic }>;
 
 function resultText({ found, runs, maxFaults, faults, bugs }: Result): string {
   if (found === null) return 'the same search takes too long to be done here';
@@ -74,37 +62,36 @@ export const english = {
   'answers.replaying': () => 'replaying the story with other times; Ctrl-C keeps what is printed',
   'answers.searching': (p: { done: number; runs: number }) =>
     `searching a changed story: ${p.done} of ${p.runs} runs; Ctrl-C keeps what is printed`,
-  'answers.harm': (p: { harms: readonly string[]; bugs: readonly string[] }) =>
+  'answers.harm': (p: About<'harm'>) =>
     `What is the harm? ${list(p.harms, 'en')}${p.bugs.length === 0 ? '' : `, through ${list(p.bugs, 'en')}`}.`,
-  'answers.faults': (p: { count: number; seeds: { harmed: number; of: number } | null; untilMs: number }) =>
+  'answers.faults': (p: About<'faults'>) =>
     `Which faults does it take? ${p.count === 0 ? 'None besides the steps of the story.' : `The fewest found so far is ${p.count}.`} ${
       p.seeds === null
-        ? 'Other times and seeds were not tried.'
-        : `With "until: ${duration(1_000 * p.untilMs)}", the story does this harm with ${p.seeds.harmed} of the seeds 1 to ${p.seeds.of}.${p.count === 0 ? '' : ' With its own seed, and one step moved at a time, the fault can begin:'}`
+        ? `Other times and seeds were not tried${p.budgetRanOut ? ': the story has too many events' : ''}.`
+        : `With "until: ${duration(p.untilUs)}", the story does this harm with ${p.seeds.harmed} of the seeds 1 to ${p.seeds.of}.${p.count === 0 ? '' : ' With its own seed, and one step moved at a time, the fault can begin:'}`
     }`,
-  'answers.window': (p: Window & Pick<AddedCause, 'verb' | 'servers'> & { number: number }) =>
-    `(${p.number}) ${whatOf(p)}: ${windowText(p)}${p.isEndless ? ' (and later, in a longer story)' : ''}${p.gaps.length === 0 ? '' : `, with exceptions such as ${list(p.gaps.map(gapText), 'en')}`}${p.otherUs === null ? '' : `, and at other times such as ${duration(p.otherUs)}`}${p.isOpen ? '; perhaps wider, since other runs had too many events' : ''}${p.mayWait ? '; or minutes later, if the other faults wait for it' : ''}`,
-  'answers.healing': ({
-    after,
-    isSplit,
-    needsLaterSteps,
-  }: {
-    after: Aftermath | null;
-    needsLaterSteps: boolean;
-    isSplit: boolean;
-  }) =>
+  'answers.window': ({ number, window: p }: About<'window'>) =>
+    `(${number}) ${whatOf(verbAndServers(p.step))}: ${windowText(p)}${p.isEndless ? ' (and later, in a longer story)' : ''}${p.gaps.length === 0 ? '' : `, with exceptions such as ${list(p.gaps.map(gapText), 'en')}`}${p.otherUs === null ? '' : `, and at other times such as ${duration(p.otherUs)}`}${p.isOpen ? '; perhaps wider, since other runs had too many events' : ''}${p.mayWait ? '; or minutes later, if the other faults wait for it' : ''}`,
+  'answers.healing': ({ after, isSplit, needsLaterSteps }: About<'healing'>) =>
     `Does it heal when the faults end? ${after === null ? 'Unknown: the run has too many events.' : `${needsLaterSteps ? 'Not by itself, only through your later steps' : after.heals ? (after.absent.length > 0 ? 'Partly' : 'In this story, yes') : 'No'}. ${after.settledUs === null ? 'At' : `After "settle" of all servers at ${duration(after.settledUs)}, at`} ${duration(after.atUs)}, ${stateText(after)}.${isSplit && after.heals ? ' If both leaders take writes, some can be lost, and the data can stay different.' : ''}`}`,
-  'answers.noProcedure': () => 'Is a procedure to blame? No: the file has none.',
-  'answers.procedureAlone': () =>
-    'Is your procedure to blame? Yes: it does this harm without any added fault.',
-  'answers.procedure': ({ without }: { without: Result | null }) =>
-    `Is your procedure to blame? ${without === null ? 'No: the same faults do this harm without it.' : `${without.found === null ? 'Unknown:' : without.found ? 'These faults need it. But' : 'Probably:'} without it, ${resultText(without)}.`}`,
-  'answers.beyond': (p: { bugs: readonly string[]; next: Result }) =>
-    `What does the procedure add? With ${list(p.bugs, 'en')} set aside, ${resultText(p.next)}.${p.next.needsProcedure ? ' Those faults need the procedure; this command says whether others do not.' : ''}`,
-  'answers.precaution': (p: Change & { search: Result; instead: readonly string[] }) =>
-    `What prevents it? With ${changeText(p)}, ${resultText(p.search)}.${p.instead.length === 0 ? '' : ` The faults above then do another harm: ${p.instead.join(', ')}.`}${p.value.startsWith('db.auto') ? ' An empty server then has no vote, so the ensemble may stay without a leader.' : ''}`,
-  'answers.noPrecaution': (p: { tried: readonly (Change & { search: Result })[] }) =>
-    `What prevents it? No search has confirmed a precaution.${p.tried.flatMap((one) => (one.search.found ? ` Even with ${changeText(one)}, ${resultText(one.search)}.` : [])).join('')}${p.tried.some(({ search }) => search.found === null) ? ' Some searches were left out, because they take too long.' : ''}`,
+  'answers.procedure': ({ isNone, foundWithout, search }: About<'procedure'>) => {
+    if (isNone) return 'Is a procedure to blame? No: the file has none.';
+    if (search === null)
+      return `Is your procedure to blame? ${foundWithout ? 'No: the same faults do this harm without it.' : 'Yes: it does this harm without any added fault.'}`;
+    return `Is your procedure to blame? ${search.found === null ? 'Unknown:' : search.found ? 'These faults need it. But' : 'Probably:'} without it, ${resultText(search)}.`;
+  },
+  'answers.beyond': ({ fixed, search }: About<'beyond'>) =>
+    `What does the procedure add? With ${list(fixed, 'en')} set aside, ${resultText(search)}.${search.needsProcedure ? ' Those faults need the procedure; this command says whether others do not.' : ''}`,
+  'answers.precaution': ({ change, tried }: About<'precaution'>) => {
+    const p = change && tried.at(-1);
+    return p
+      ? `What prevents it? With ${changeText(p)}, ${resultText(p.search)}.${p.instead.length === 0 ? '' : ` The faults above then do another harm: ${p.instead.join(', ')}.`}${p.value.startsWith('db.auto') ? ' An empty server then has no vote, so the ensemble may stay without a leader.' : ''}`
+      : `What prevents it? No search has confirmed a precaution.${tried.flatMap((one) => (one.search.found ? ` Even with ${changeText(one)}, ${resultText(one.search)}.` : [])).join('')}${tried.some(({ search }) => search.found === null) ? ' Some searches were left out, because they take too long.' : ''}`;
+  },
 };
 
 export const answersMessage = messagesOf(english, chinese);
+
+// The topic picks the sentence and its values together, which the compiler cannot follow through the union.
+export const answerMessage = (answer: HarmAnswer) =>
+  answersMessage(`answers.${answer.about}`, answer as never);

@@ -33,7 +33,7 @@ import { requiredClaims, stated } from '../../../scenarios/run/claims/stated.ts'
 import { type Exports, invariantIn, otherExport } from './exported.ts';
 import { addedTo, invariantRules, storiesOf, withoutCode } from './invariant.ts';
 import { captureOutput, noteState } from './threadState.ts';
-import { overCases } from '../cases.ts';
+import { overCases } from '../../../search/subjects/cases.ts';
 import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 
 const { bundle, pulse } = workerData as { readonly bundle: Bundle; readonly pulse: Float64Array };

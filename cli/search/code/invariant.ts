@@ -20,7 +20,7 @@ import { withListsOfSides } from '../../../scenarios/story/syntax/readStory.ts';
 import type { Place } from '../../files/files.ts';
 import { asStory, casesIn, type FoundStory, openInput, readCases } from '../../files/storySource.ts';
 import { InputError } from '../../terminal/errors.ts';
-import type { Case } from '../cases.ts';
+import type { Case } from '../../../search/subjects/cases.ts';
 import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import type { Keyed } from '../../../scenarios/story/shape/typed.ts';
 import { acceptedBugs } from '../acceptOption.ts';

@@ -19,7 +19,7 @@ import type { Description, InvariantRun, Printed } from './codeTask.ts';
 import { Stuck, Supervisor } from './supervisor.ts';
 import type { ShrinkOptions } from '../../../search/shrink/shrink.ts';
 import { shrinkInThread } from '../shrinking.ts';
-import { overCases } from '../cases.ts';
+import { overCases } from '../../../search/subjects/cases.ts';
 import { accepting } from '../../../search/subjects/accepting.ts';
 import { type FaultLimits, isLimited } from '../../../search/faultLimits.ts';
 import { tellingLimits } from '../faultOptions.ts';

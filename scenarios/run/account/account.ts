@@ -19,6 +19,13 @@ interface Asked {
   readonly kind: EntryKind;
   /** Unique within its kind, and the same in each run of a search: the name of a property, the number of a step. */
   readonly name: string;
+  /** Code reads these fields, and takes no fact from a name. */
+  readonly topic?: 'accepted' | 'limits' | 'loop' | 'idleStep' | 'otherDelays' | 'failedVerb';
+  /** Of `accepted`: the bugs whose fixes prevent the failures that it counts. */
+  readonly bugs?: readonly string[];
+  /** Of `idleStep` and `otherDelays`: the name of the step or the expectation. */
+  readonly of?: string;
+  readonly isWarning?: true;
   /** Where it stands in the story. */
   readonly path?: Path;
   /** Of an invariant or an expectation in a search: how many runs have judged it. */
@@ -90,17 +97,15 @@ const NOTHING_JUDGED: Remark = {
   text: { id: 'account.nothingJudged', params: {} },
 };
 
-/** With the number of a step, the name of a search's note that the step has no effect even without added faults. */
-export const IDLE_STEP = 'idle step ';
-
 /** @param text - False: this run shows that no run of its search needs the warning. */
-export const warning = (about: string, text: Message | false): Entry => ({
+export const warning = (about: string, text: Remark['text'] | false): Entry => ({
   kind: 'run',
   name: `warning ${about}`,
+  isWarning: true,
   ...(text ? { outcome: 'missed', text, isOptional: true } : { outcome: 'seen' }),
 });
 
-export const isWarning = ({ kind, name }: Entry): boolean => kind === 'run' && name.startsWith('warning ');
+export const isWarning = (entry: Entry): boolean => entry.isWarning === true;
 
 const WEIGHTS = { missed: 0, seen: 1, bad: 2 } as const;
 

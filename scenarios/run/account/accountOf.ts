@@ -66,7 +66,18 @@ function cutShortEntries(scenario: ResolvedScenario, run: ZabRun, isOptional: bo
   if (loop === null) return [end];
   const text = { id: 'account.loop', params: { ...loop, seed: scenario.run.seed } } as const;
   const atUs = run.world.nowUs;
-  return [{ kind: 'run', name: LOOP, outcome: 'missed', text, atUs, ...(isOptional && { isOptional }) }, end];
+  return [
+    {
+      kind: 'run',
+      name: LOOP,
+      topic: 'loop',
+      outcome: 'missed',
+      text,
+      atUs,
+      ...(isOptional && { isOptional }),
+    },
+    end,
+  ];
 }
 
 /** The model lets two servers listen on one port. Real ones cannot. */

@@ -50,7 +50,15 @@ export class PassingLoops {
     const id = isOfVotes ? 'account.endlessVotes' : 'account.passingLoop';
     const text = { id, params: { ...loop, seed: this.description.seed } } as const;
     if (!this.seen.has(name))
-      this.seen.set(name, { kind: 'run', name, outcome: 'missed', isOptional: true, text, atUs });
+      this.seen.set(name, {
+        kind: 'run',
+        name,
+        topic: 'loop',
+        outcome: 'missed',
+        isOptional: true,
+        text,
+        atUs,
+      });
     this.hasSpare = true;
     return atUs <= this.lastUs || isOwed(run) || this.mayRecover(run) ? 'more' : 'end';
   };

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { resolveScenario, type Scenario } from '../../../api/index.ts';
 import { harmsOf } from '../../../scenarios/run/harm/harmsOf.ts';
 import { aftermathOf, lastsAlone } from '../../../search/fewest/aftermath.ts';
-import { doesHarm, windowsOf } from '../../../search/fewest/windows.ts';
+import { harmAfter, windowsOf } from '../../../search/fewest/windows.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 import { storySubject } from '../../../search/subjects/stories.ts';
 
@@ -92,7 +92,10 @@ it('a run with too many events does not count as one without harm', () => {
     steps: [{ at: '0s', start: 'all' }],
     until: '10h',
   };
-  expect([story, { ...story, until: '5s' }].map((one) => doesHarm(one, 'lost-write'))).toEqual([null, false]);
+  expect(['10h', '5s'].map((until) => harmAfter(story, (one) => ({ ...one, until }), 'lost-write'))).toEqual([
+    'unknown',
+    'gone',
+  ]);
 });
 
 it('an outage counts even if the story has stopped the servers', () => {
@@ -105,7 +108,10 @@ it('an outage counts even if the story has stopped the servers', () => {
     ],
     until: '60s',
   });
-  expect([[1], [1, 2]].map((ids) => doesHarm(stopping(ids), 'outage'))).toEqual([false, true]);
+  expect([[1], [1, 2]].map((ids) => harmAfter(stopping([]), () => stopping(ids), 'outage'))).toEqual([
+    'gone',
+    'remains',
+  ]);
 });
 
 it('a run of a level is the same alone, as with --only, and after the earlier runs', async () => {

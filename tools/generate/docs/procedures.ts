@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Change, Result } from '../../../cli/search/answers/texts.ts';
+import type { Change, Result } from '../../../search/answers/otherSearches.ts';
 import { harmNames } from '../../../scenarios/run/harm/harm.ts';
 import { table } from './markdown.ts';
 

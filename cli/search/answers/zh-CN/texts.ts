@@ -1,7 +1,9 @@
 import { duration, grouped, list } from '../../../../scenarios/text/format.ts';
 import { whatOf } from '../../../../search/text/zh-CN/answer.ts';
 import type { Window } from '../../../../search/fewest/windows.ts';
-import type { Change, english, Result } from '../texts.ts';
+import { whatOf as verbAndServers } from '../../../../search/added/answer.ts';
+import type { Change, Result } from '../../../../search/answers/otherSearches.ts';
+import type { english } from '../texts.ts';
 import type { Aftermath } from '../../../../search/fewest/aftermath.ts';
 import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 
@@ -53,21 +55,25 @@ export const chinese: Translation<typeof english> = {
   'answers.faults': (p) =>
     `需要哪些故障？${p.count === 0 ? '除故事自身的步骤外不需要故障。' : `目前找到的最少数量是 ${p.count} 个。`}${
       p.seeds === null
-        ? '没有尝试其他时间和种子。'
-        : `设置“until: ${duration(1_000 * p.untilMs)}”后，种子 1 到 ${p.seeds.of} 中有 ${p.seeds.harmed} 个造成这种危害。${p.count === 0 ? '' : '使用故事自己的种子、每次只移动一步时，故障可以在以下时间开始：'}`
+        ? `没有尝试其他时间和种子${p.budgetRanOut ? '：故事的事件太多' : ''}。`
+        : `设置“until: ${duration(p.untilUs)}”后，种子 1 到 ${p.seeds.of} 中有 ${p.seeds.harmed} 个造成这种危害。${p.count === 0 ? '' : '使用故事自己的种子、每次只移动一步时，故障可以在以下时间开始：'}`
     }`,
-  'answers.window': (p) =>
-    `(${p.number}) ${whatOf(p)}：${windowText(p)}${p.isEndless ? '（故事更长时还可以更晚）' : ''}${p.gaps.length === 0 ? '' : `，但 ${p.gaps.map(gapText).join('、')} 等除外`}${p.otherUs === null ? '' : `，以及 ${duration(p.otherUs)} 等其他时间`}${p.isOpen ? '；其他运行的事件太多，窗口可能更宽' : ''}${p.mayWait ? '；如果其他故障随之顺延，也可以晚几分钟' : ''}`,
+  'answers.window': ({ number, window: p }) =>
+    `(${number}) ${whatOf(verbAndServers(p.step))}：${windowText(p)}${p.isEndless ? '（故事更长时还可以更晚）' : ''}${p.gaps.length === 0 ? '' : `，但 ${p.gaps.map(gapText).join('、')} 等除外`}${p.otherUs === null ? '' : `，以及 ${duration(p.otherUs)} 等其他时间`}${p.isOpen ? '；其他运行的事件太多，窗口可能更宽' : ''}${p.mayWait ? '；如果其他故障随之顺延，也可以晚几分钟' : ''}`,
   'answers.healing': ({ after, isSplit, needsLaterSteps }) =>
     `故障结束后会自愈吗？${after === null ? '未知：运行的事件太多。' : `${needsLaterSteps ? '不会自行恢复，要靠你后面的步骤' : after.heals ? (after.absent.length > 0 ? '部分会' : '在这个故事中会') : '不会'}。${after.settledUs === null ? '' : `在 ${duration(after.settledUs)} 对所有服务器执行“settle”后，`}到 ${duration(after.atUs)} 时，${stateText(after)}。${isSplit && after.heals ? '如果两个领导者都接受了写入，有些写入可能丢失，数据也可能一直不同。' : ''}`}`,
-  'answers.noProcedure': () => '是操作流程造成的吗？不是：文件中没有操作流程。',
-  'answers.procedureAlone': () => '是你的操作流程造成的吗？是：不添加任何故障，它就会造成这种危害。',
-  'answers.procedure': ({ without }) =>
-    `是你的操作流程造成的吗？${without === null ? '不是：没有该流程，同样的故障也会造成这种危害。' : `${without.found === null ? '未知：' : without.found ? '这些故障离不开该流程。但' : '很可能：'}去掉该流程后，${resultText(without)}。`}`,
-  'answers.beyond': (p) =>
-    `该流程增加了什么风险？排除 ${list(p.bugs, 'zh-CN')} 后，${resultText(p.next)}。${p.next.needsProcedure ? '这些故障离不开该流程；其他故障是否如此，可用下面的命令查看。' : ''}`,
-  'answers.precaution': (p) =>
-    `如何预防？${changeText(p)} 后，${resultText(p.search)}。${p.instead.length === 0 ? '' : `上述故障会转而造成另一种危害：${p.instead.join('、')}。`}${p.value.startsWith('db.auto') ? '此时空的服务器没有投票权，集群可能一直没有领导者。' : ''}`,
-  'answers.noPrecaution': (p) =>
-    `如何预防？还没有经搜索证实的预防措施。${p.tried.flatMap((one) => (one.search.found ? `${changeText(one)} 后，${resultText(one.search)}。` : [])).join('')}${p.tried.some(({ search }) => search.found === null) ? '有些搜索耗时太长，没有执行。' : ''}`,
+  'answers.procedure': ({ isNone, foundWithout, search }) => {
+    if (isNone) return '是操作流程造成的吗？不是：文件中没有操作流程。';
+    if (search === null)
+      return `是你的操作流程造成的吗？${foundWithout ? '不是：没有该流程，同样的故障也会造成这种危害。' : '是：不添加任何故障，它就会造成这种危害。'}`;
+    return `是你的操作流程造成的吗？${search.found === null ? '未知：' : search.found ? '这些故障离不开该流程。但' : '很可能：'}去掉该流程后，${resultText(search)}。`;
+  },
+  'answers.beyond': ({ fixed, search }) =>
+    `该流程增加了什么风险？排除 ${list(fixed, 'zh-CN')} 后，${resultText(search)}。${search.needsProcedure ? '这些故障离不开该流程；其他故障是否如此，可用下面的命令查看。' : ''}`,
+  'answers.precaution': ({ change, tried }) => {
+    const p = change && tried.at(-1);
+    return p
+      ? `如何预防？${changeText(p)} 后，${resultText(p.search)}。${p.instead.length === 0 ? '' : `上述故障会转而造成另一种危害：${p.instead.join('、')}。`}${p.value.startsWith('db.auto') ? '此时空的服务器没有投票权，集群可能一直没有领导者。' : ''}`
+      : `如何预防？还没有经搜索证实的预防措施。${tried.flatMap((one) => (one.search.found ? `${changeText(one)} 后，${resultText(one.search)}。` : [])).join('')}${tried.some(({ search }) => search.found === null) ? '有些搜索耗时太长，没有执行。' : ''}`;
+  },
 };

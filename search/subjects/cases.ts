@@ -2,7 +2,7 @@
 import { type Account, together } from '../../scenarios/run/account/account.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
-import { type Drawn, numberIn, type Outcome, type Subject } from '../../search/subject.ts';
+import { type Drawn, numberIn, type Outcome, type Subject } from '../subject.ts';
 
 export interface Case {
   readonly story: Scenario;

@@ -1,25 +1,20 @@
 /** What a failing run shows of its cause, where no trial does: a setting or a step that is absent cannot be left out. */
-import {
-  beginRun,
-  resolveScenario,
-  type RunDescription,
-  type Scenario,
-  writeSteps,
-} from '../../api/index.ts';
-import { duration, moment } from '../../scenarios/text/format.ts';
-import { recordMessage } from '../output/report/texts.ts';
-import type { Context } from '../terminal/context.ts';
-import { playStory } from '../../scenarios/run/play.ts';
-import type { Outage } from '../../scenarios/run/outages/outages.ts';
-import { serverAt } from '../../scenarios/run/serverFacts.ts';
 import { neededForQuorum } from '../../model/configuration/quorum.ts';
-import { chronicleOf } from '../../scenarios/run/chronicle.ts';
-import { answerMessage } from '../output/answerTexts.ts';
-import { plannedOf } from '../../scenarios/run/account/steps.ts';
 import { counterOf, weightOf, type ZabObservation } from '../../model/index.ts';
+import { plannedOf } from '../../scenarios/run/account/steps.ts';
 import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
+import { chronicleOf } from '../../scenarios/run/chronicle.ts';
 import { runningAt } from '../../scenarios/run/outages/service.ts';
-import { changed } from '../../search/shrink/parts.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import { beginRun } from '../../scenarios/run/run.ts';
+import { serverAt } from '../../scenarios/run/serverFacts.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
+import { writeSteps } from '../../scenarios/story/syntax/writeStory.ts';
+import { changed } from '../shrink/parts.ts';
+
+export type RunFact = ReturnType<typeof refusalsIn | typeof quorumAt | typeof expiryIn>[number];
 
 const EVENTS_MAX = 600_000;
 
@@ -30,21 +25,19 @@ export const stepText = (step: Scenario['steps'][number]): string =>
 
 export const playedUntil = (run: RunDescription, untilUs: number) =>
   playStory({ run: { ...run, untilUs } }, { parts: { isUnchecked: true }, eventsMax: EVENTS_MAX }).run;
-export const lengthOf = ({ fromUs, untilUs }: Outage, endUs: number): number => (untilUs ?? endUs) - fromUs;
 
 /** @returns Why servers are down at the end although the story has started them. */
-export function refusalsIn(played: ReturnType<typeof playedUntil>, context: Context): readonly string[] {
+export function refusalsIn(played: ReturnType<typeof playedUntil>) {
   const last = new Map(chronicleOf(played).exits.map(({ server, refusal }) => [server, refusal]));
   const down = [...last.keys()].filter((id) => serverAt(played.world.states(), id) === null);
-  return [...new Set(down.flatMap((id) => last.get(id) ?? []))].map((refusal) =>
-    context.text(
-      answerMessage('leader.refuses', { servers: down.filter((id) => last.get(id) === refusal), refusal }),
-    ),
+  return [...new Set(down.flatMap((id) => last.get(id) ?? []))].map(
+    (refusal) =>
+      ({ kind: 'refusal', servers: down.filter((id) => last.get(id) === refusal), refusal }) as const,
   );
 }
 
 /** @returns Who had a vote at this time, and the changes of members until then. */
-export function quorumAt(story: Scenario, atUs: number, context: Context): readonly string[] {
+export function quorumAt(story: Scenario, atUs: number) {
   const { run, asked } = resolveScenario(story);
   const played = playedUntil(run, atUs);
   const servers = played.world.ids.flatMap((id) => serverAt(played.world.states(), id) ?? []);
@@ -59,7 +52,7 @@ export function quorumAt(story: Scenario, atUs: number, context: Context): reado
         .flatMap(({ id, group: own }) => (own === group ? `weight.${id}=${weightOf(quorum, id)}` : []))
         .join(' '),
     );
-    return [context.text(recordMessage('record.weights', { groups }))];
+    return [{ kind: 'weights', groups } as const];
   }
   const planned = asked && plannedOf(asked);
   // A refused request has changed nothing.
@@ -72,25 +65,14 @@ export function quorumAt(story: Scenario, atUs: number, context: Context): reado
   const { voters } = quorum;
   const down = voters.filter((id) => runningAt(played.world.states(), id) === null);
   const others = servers.map(({ id }) => id).filter((id) => !voters.includes(id));
-  return [
-    context.text(
-      recordMessage('record.quorum', {
-        voters,
-        needed: neededForQuorum(quorum),
-        others,
-        down,
-        changes,
-        at: moment(atUs),
-      }),
-    ),
-  ];
+  return [{ kind: 'quorum', voters, needed: neededForQuorum(quorum), others, down, changes, atUs } as const];
 }
 
 /** A session may also be the cause by outliving the story. */
 const LATER_US = 300_000_000;
 
 /** @returns The first session that times out, if the story depends on sessions. */
-export function expiryIn(story: Scenario, context: Context): readonly string[] {
+export function expiryIn(story: Scenario) {
   if (!/ephemeral|session|watch/.test(JSON.stringify([story.steps, story.expect]))) return [];
   const own = resolveScenario(story).run;
   const untilUs = own.untilUs + LATER_US;
@@ -104,11 +86,7 @@ export function expiryIn(story: Scenario, context: Context): readonly string[] {
       const said =
         kind === 'sessionExpired' ? (data as Extract<ZabObservation, { kind: typeof kind }>) : null;
       if (said !== null && said.isForced !== true && expired.includes(said.session))
-        return [
-          context.text(
-            recordMessage('record.expired', { at: moment(atUs), timeout: duration(said.timeoutMs * 1_000) }),
-          ),
-        ];
+        return [{ kind: 'expiry', atUs, timeoutUs: said.timeoutMs * 1_000 } as const];
     }
   return [];
 }

@@ -1,0 +1,54 @@
+/** Says under which condition a story misses the user's own expectation or claim. */
+import { quickSettingFor } from '../../apps/diagnose/remedies/quickSetting.ts';
+import { DEFAULT_RELEASE } from '../../model/index.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { shortBugText } from '../../scenarios/text/bugs.ts';
+import { duration, moment } from '../../scenarios/text/format.ts';
+import { wordsIn } from '../../search/damage/damageView.ts';
+import { type Judge, keyOf, neededParts, USUAL } from '../../search/needs/neededParts.ts';
+import type { RunFact } from '../../search/needs/runFacts.ts';
+import { answerMessage } from '../output/answerTexts.ts';
+import type { FailureRecord } from '../output/report/record.ts';
+import { recordMessage } from '../output/report/texts.ts';
+import type { Context } from '../terminal/context.ts';
+import type { CliMessage } from '../terminal/language/message.ts';
+
+/** @param events - Of the failing run. */
+export async function conditionOf(
+  story: Scenario,
+  events: number,
+  replay: Judge,
+  context: Context,
+): Promise<Pick<FailureRecord, 'condition' | 'toAccept'>> {
+  const needs = await neededParts(story, events, { replay, settingFor: quickSettingFor });
+  if (needs === null) return {};
+  const { facts, bug, settings, odd, remedy, steps, from, budgetRanOut } = needs;
+  const goesAway = recordMessage('record.passesWithout', {
+    ...needs,
+    bug: bug && shortBugText(bug, context.language),
+    settings: settings.map((line) => [
+      line,
+      keyOf(line) === 'release' ? DEFAULT_RELEASE : (USUAL[keyOf(line)] ?? null),
+    ]),
+  });
+  const isExplained = (bug ?? settings[0] ?? odd ?? remedy ?? steps[0] ?? from) !== null;
+  const texts = [...facts.map(messageOf), ...(isExplained ? [goesAway] : [])].map((one) => context.text(one));
+  return {
+    condition:
+      [...texts, ...(budgetRanOut ? [wordsIn(context.language).budgetRanOut] : [])].join(' · ') || null,
+    ...(bug !== null && { toAccept: { bugs: [bug], before: story.ensemble.fixes ?? [] } }),
+  };
+}
+
+function messageOf(fact: RunFact): CliMessage {
+  switch (fact.kind) {
+    case 'refusal':
+      return answerMessage('leader.refuses', fact);
+    case 'weights':
+      return recordMessage('record.weights', fact);
+    case 'quorum':
+      return recordMessage('record.quorum', { ...fact, at: moment(fact.atUs) });
+    case 'expiry':
+      return recordMessage('record.expired', { at: moment(fact.atUs), timeout: duration(fact.timeoutUs) });
+  }
+}

@@ -1,0 +1,101 @@
+/** "Does the story still fail with this change?" Each such question is an experiment (docs/decisions/0073-one-experiment.md). */
+import type { RunDescription } from '../story/resolve/resolved.ts';
+import { type Played, type PlayOptions, playStory } from './play.ts';
+import type { ZabRun } from './runWith.ts';
+
+export type Answer = 'gone' | 'remains' | 'unknown';
+
+/** Counts events and not seconds, so that each machine gives the same answers. */
+export interface Budget {
+  /** What is left for all replays together. */
+  events: number;
+  /** Keeps one replay that is in a loop from using up the events of all. */
+  readonly ofOneReplay?: number;
+  /** Set when a replay has no answer for lack of events. The report must say so. */
+  hasRunOut?: true;
+}
+
+export interface Replayed {
+  /** Null: the run has ended in another way, which says nothing about the failure. */
+  readonly fails: boolean | null;
+  readonly events: number;
+  readonly isCutShort: boolean;
+}
+
+/** Plays a story for at most this many events, and looks for the failure. */
+export type Replay<Story, Result = Replayed> = (story: Story, eventsMax: number) => Result;
+
+interface Method<Story, Result> {
+  readonly replay: Replay<Story, Result>;
+  readonly budget: Budget;
+  /** Tried after the story's own seed. A change moves all later delays, so one run may pass by chance. */
+  readonly seeds?: readonly string[];
+}
+
+type Seeded = { readonly seed?: string | undefined };
+type Soon<Value> = Value | Promise<Value>;
+
+/** @returns `remains` if the changed story fails with one of the seeds; `gone` if it passes with all of them; otherwise `unknown`. */
+export function experiment<Story extends Seeded>(
+  story: Story,
+  change: (story: Story) => Story,
+  method: Method<Story, Replayed>,
+): Answer;
+export function experiment<Story extends Seeded>(
+  story: Story,
+  change: (story: Story) => Story,
+  method: Method<Story, Soon<Replayed>>,
+): Soon<Answer>;
+export function experiment<Story extends Seeded>(
+  story: Story,
+  change: (story: Story) => Story,
+  { replay, budget, seeds = [] }: Method<Story, Soon<Replayed>>,
+): Soon<Answer> {
+  const changed = change(story);
+  function answerOf([next, ...rest]: readonly Story[], soFar: Answer): Soon<Answer> {
+    if (next === undefined) return soFar;
+    const eventsMax = Math.min(budget.events, budget.ofOneReplay ?? Infinity);
+    const count = ({ fails, events, isCutShort }: Replayed): Soon<Answer> => {
+      budget.events -= events;
+      if (fails === true) return 'remains';
+      if (isCutShort) budget.hasRunOut = true;
+      return answerOf(rest, isCutShort || fails === null ? 'unknown' : soFar);
+    };
+    const replayed = eventsMax > 0 ? replay(next, eventsMax) : NOT_PLAYED;
+    return replayed instanceof Promise ? replayed.then(count) : count(replayed);
+  }
+  return answerOf([changed, ...seeds.map((seed) => ({ ...changed, seed }))], 'gone');
+}
+
+const NOT_PLAYED: Replayed = { fails: null, events: 0, isCutShort: true };
+
+export const replayed = ({ run, isCutShort }: Omit<Played, 'failure'>, fails: boolean | null): Replayed => ({
+  fails,
+  events: run.world.eventCount,
+  isCutShort,
+});
+
+/** The failure remains if `playStory` with these options gives one. */
+export const failing =
+  (options: PlayOptions): Replay<RunDescription> =>
+  (run, eventsMax) => {
+    const played = playStory({ run }, { ...options, eventsMax });
+    return replayed(played, played.failure !== null);
+  };
+
+/** Unlike `playStory`, it continues after any violation. @returns Whether the run has reached that time. */
+export function reaches(run: ZabRun, untilUs: number, eventsMax: number): boolean {
+  while (run.step(untilUs)) if (run.world.eventCount > eventsMax) return false;
+  run.advance(untilUs);
+  return true;
+}
+
+/** @returns Of parts that are enough together, those that cannot be left out. Earlier parts are left out first. */
+export const needed = <Part>(
+  parts: readonly Part[],
+  areEnough: (some: readonly Part[]) => boolean,
+): readonly Part[] =>
+  parts.reduce((left, each) => {
+    const fewer = left.filter((other) => other !== each);
+    return areEnough(fewer) ? fewer : left;
+  }, parts);

@@ -1,0 +1,60 @@
+/** What an operator asks about a harm. Each answer comes from replays or from searches (docs/decisions/0069-the-fewest-faults.md). */
+import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+import { micros } from '../../scenarios/story/syntax/latencyText.ts';
+import type { Found } from '../driver.ts';
+import { type Aftermath, aftermathOf, lastsAlone } from '../fewest/aftermath.ts';
+import { harmAfter, seedsWithHarm, type Window, windowsOf, withTimeToSpare } from '../fewest/windows.ts';
+import { withoutClaims } from '../shrink/shrink.ts';
+import { faultsOf, type OtherAnswer, OtherSearches, type Searching } from './otherSearches.ts';
+
+export type HarmAnswer =
+  | OtherAnswer
+  | { readonly about: 'harm'; readonly harms: readonly HarmName[]; readonly bugs: readonly string[] }
+  | {
+      readonly about: 'faults';
+      readonly count: number;
+      /** Null: other times and seeds were not tried. */
+      readonly seeds: ReturnType<typeof seedsWithHarm>;
+      readonly untilUs: number;
+      readonly budgetRanOut: boolean;
+    }
+  | { readonly about: 'window'; readonly number: number; readonly window: Window }
+  | {
+      readonly about: 'healing';
+      /** Null: the run has too many events. */
+      readonly after: Aftermath | null;
+      readonly needsLaterSteps: boolean;
+      readonly isSplit: boolean;
+    };
+
+/** A window takes some fifty runs. */
+const EVENTS_FOR_WINDOWS = 40_000;
+
+/** Gives each answer as soon as it is known. A caller that has waited long enough stops asking for the next. */
+export async function* answersTo(found: Found, searching: Searching): AsyncGenerator<HarmAnswer> {
+  const { examined, shrunk } = found;
+  const [worst] = examined?.harms ?? [];
+  if (!worst || !examined || shrunk === null || examined.exhibit.story.recorded !== undefined) return;
+  const harm = worst.name;
+  const bugs = examined.mistake?.known?.names ?? examined.mistake?.switchedOn ?? [];
+  yield { about: 'harm', harms: (examined.harms ?? []).map(({ name }) => name), bugs };
+
+  const drawn = { story: withoutClaims(examined.exhibit.story), kept: found.drawn.kept };
+  const [count, story] = [faultsOf(drawn), withTimeToSpare(drawn.story)];
+  const isShort = count * shrunk.eventsAfter <= EVENTS_FOR_WINDOWS;
+  const withMoreTime = isShort ? harmAfter(drawn.story, withTimeToSpare, harm) : 'unknown';
+  const seeds = withMoreTime === 'remains' ? seedsWithHarm(story, harm) : null;
+  const budgetRanOut = seeds === null && withMoreTime !== 'gone';
+  yield { about: 'faults', count, seeds, untilUs: micros(story.until ?? '0s'), budgetRanOut };
+  let number = 0;
+  for (const window of seeds ? windowsOf({ ...drawn, story }, harm) : [])
+    yield { about: 'window', number: ++number, window };
+
+  const after = aftermathOf(drawn);
+  const needsLaterSteps = after?.heals === true && lastsAlone(drawn, worst.atUs);
+  yield { about: 'healing', after, needsLaterSteps, isSplit: harm === 'split-brain' };
+
+  const { find, isChosen } = searching.plan;
+  if (find === harm && drawn.kept > 0 && isChosen !== true)
+    yield* new OtherSearches({ ...found, examined }, harm, searching).answers();
+}

@@ -1,0 +1,208 @@
+/** Repeats a search without the user's procedure, without the bug that it has found, and with precautions. */
+import type { Answer } from '../../scenarios/run/experiment.ts';
+import { type HarmName, harmNames, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { mistakeBehind } from '../damage/mistake.ts';
+import type { Examined, Found, SearchPlan } from '../driver.ts';
+import { beginsFault } from '../faultLimits.ts';
+import { type Precaution, precautionsFor, shifted, withoutProcedure } from '../fewest/alternatives.ts';
+import { EVENTS_OF_RUN, LEVELS_MAX } from '../fewest/levelSearch.ts';
+import { harmAfter, withTimeToSpare } from '../fewest/windows.ts';
+import { LEVEL_RUNS } from '../guided/spans.ts';
+import { withEnsemble, withSteps } from '../shrink/parts.ts';
+import { withoutClaims } from '../shrink/shrink.ts';
+import type { Drawn } from '../subject.ts';
+import type { Case } from '../subjects/cases.ts';
+import type { StoryOptions } from '../subjects/stories.ts';
+import type { Tally } from '../tally.ts';
+
+/** The search that has found a harm, and the means to do others. */
+export interface Searching {
+  readonly plan: SearchPlan;
+  readonly options: StoryOptions & { readonly story?: Scenario; readonly cases?: readonly Case[] };
+  readonly events: number;
+  /** @returns What a user types to repeat it. */
+  readonly commandOf?: (search: OtherSearch) => string | null;
+  /** Does its runs with the seed of the plan. @returns Null if it was interrupted. */
+  readonly play: (search: OtherSearch) => Promise<Tally | null>;
+}
+
+export interface OtherSearch {
+  readonly name: 'without-procedure' | 'procedure' | 'precaution';
+  readonly options: StoryOptions & { readonly story: Scenario };
+  readonly runs: number;
+}
+
+/** Of one more search for the same harm. */
+export interface Result {
+  /** Null: it was left out, because it would take too long. */
+  readonly found: boolean | null;
+  readonly runs: number;
+  readonly maxFaults: number | null;
+  readonly command: string | null;
+  /** Of the run that has the harm, before it is shrunk. */
+  readonly faults: number | null;
+  readonly bugs: readonly string[];
+  /** Its faults do no harm without the procedure. */
+  readonly needsProcedure: boolean | null;
+}
+
+export type Change = Omit<Precaution, 'story'>;
+
+export type OtherAnswer =
+  | {
+      readonly about: 'procedure';
+      readonly isNone: boolean;
+      readonly foundWithout: boolean | null;
+      /** Null: the faults do the harm without the procedure, or the procedure does it without faults. */
+      readonly search: Result | null;
+    }
+  | { readonly about: 'beyond'; readonly fixed: readonly string[]; readonly search: Result }
+  | {
+      readonly about: 'precaution';
+      /** The last one that was tried, if its search has found nothing. */
+      readonly change: Change | null;
+      readonly search: Result | null;
+      /** `instead`: other harms that the same faults do with the change. */
+      readonly tried: readonly (Change & {
+        readonly search: Result;
+        readonly instead: readonly HarmName[];
+      })[];
+    };
+
+/** For all these searches together. A limit in events gives the same answers on each machine. */
+const EVENTS = 2_500_000;
+
+export class OtherSearches {
+  private left = EVENTS;
+  private readonly found: Found & { readonly examined: Examined };
+  private readonly harm: HarmName;
+  private readonly searching: Searching;
+  private readonly own: Scenario;
+  /** The shortest story, with the steps that were added. */
+  private readonly drawn: Drawn;
+  /** The number of faults at which the harm was found; null if the guided search found it. */
+  private readonly level: number | null;
+
+  constructor(found: OtherSearches['found'], harm: HarmName, searching: Searching) {
+    const { drawn, group, story } = found;
+    const { options } = searching;
+    const ofFile = (options.cases?.[drawn.case?.index ?? 0] ?? options).story;
+    this.found = found;
+    this.harm = harm;
+    this.searching = searching;
+    this.own = withoutClaims(ofFile ?? withSteps(story, story.steps.slice(0, drawn.kept)));
+    this.drawn = { ...drawn, story };
+    this.level = group.first.index < LEVEL_RUNS ? Math.max(1, faultsOf(drawn)) : null;
+  }
+
+  async *answers(): AsyncGenerator<OtherAnswer> {
+    const procedure = await this.procedure();
+    yield procedure;
+    const { foundWithout, search, isNone } = procedure;
+    const own = this.found.examined.mistake?.known?.names ?? [];
+    if (foundWithout && !isNone) yield* this.beyond(search?.bugs ?? own);
+    // Another order of steps can still help if the ensemble alone needs more faults.
+    const isOfEnsemble = foundWithout === true && (search?.faults ?? 0) <= (this.level ?? Infinity);
+    const precaution = await this.precaution(isOfEnsemble);
+    yield precaution;
+    // The procedure may do the harm without that bug, too.
+    if (!foundWithout && precaution.change === null && this.left >= LEVEL_RUNS * EVENTS_OF_RUN)
+      yield* this.beyond(own);
+  }
+
+  private async procedure() {
+    const plain = withoutProcedure(this.own);
+    const isSame = plain === null || this.harmWith(plain, this.drawn) === 'remains';
+    const search =
+      isSame || faultsOf(this.drawn) === 0
+        ? null
+        : await this.search(withEnsemble(plain, { spare: undefined }), 'without-procedure');
+    return {
+      about: 'procedure',
+      isNone: plain === null,
+      foundWithout: search ? search.found : isSame,
+      search,
+    } as const;
+  }
+
+  private async *beyond(fixed: readonly string[]): AsyncGenerator<OtherAnswer> {
+    if (fixed.length > 0)
+      yield { about: 'beyond', fixed, search: await this.search(this.own, 'procedure', fixed) };
+  }
+
+  private async precaution(isOfEnsemble: boolean) {
+    const tried = [];
+    for (const { story, ...change } of precautionsFor(this.own, this.found.examined)) {
+      if (isOfEnsemble && (change.kind === 'oneByOne' || change.kind === 'slower')) continue;
+      if (shifted(this.drawn, story).some((one) => this.harmWith(story, one) === 'remains')) continue;
+      const search = await this.search(story, 'precaution');
+      const helps = search.found === false;
+      const instead = harmNames.filter(
+        (harm) => helps && this.harmWith(story, this.drawn, harm) === 'remains',
+      );
+      tried.push({ ...change, search, instead });
+      if (helps) return { about: 'precaution', change, search, tried } as const;
+    }
+    return { about: 'precaution', change: null, search: null, tried } as const;
+  }
+
+  /** Whether the steps that were added to a run do the harm in another story, too. */
+  private harmWith(other: Scenario, { story, kept }: Drawn, harm = this.harm): Answer {
+    const { clients, fixes } = story.ensemble;
+    const { ensemble } = withEnsemble(other, { clients, fixes });
+    const steps = [...other.steps, ...story.steps.slice(kept)];
+    return harmAfter(story, (one) => ({ ...withTimeToSpare(one), ensemble, steps }), harm);
+  }
+
+  /**
+   * It goes to the end of the level of the harm, or twice as far as the guided search went. Without the procedure it has one more level,
+   * and with bugs set aside all. A precaution gets more runs, because it may make the story longer.
+   */
+  private async search(
+    story: Scenario,
+    name: OtherSearch['name'],
+    bugs: readonly string[] = [],
+  ): Promise<Result> {
+    const { found, harm: find, level, searching } = this;
+    const given = searching.options;
+    const more = bugs.length > 0 ? LEVELS_MAX : Number(name === 'without-procedure');
+    const maxFaults =
+      level === null ? given.maxFaults : Math.min(given.maxFaults ?? LEVELS_MAX, LEVELS_MAX, level + more);
+    const done = found.group.first.index + 1;
+    const isWhole =
+      maxFaults === given.maxFaults || (name === 'precaution' && this.left >= LEVEL_RUNS * EVENTS_OF_RUN);
+    const ofLevel = isWhole ? LEVEL_RUNS : Math.max(done, ((maxFaults ?? 0) * LEVEL_RUNS) / LEVELS_MAX);
+    const runs = level === null ? 2 * done : ofLevel;
+    const accept = [...new Set([...(given.accept ?? []), ...bugs])];
+    const search = { name, runs, options: { story, find, verbs: given.verbs, maxFaults, accept } };
+    const command = searching.commandOf?.(search) ?? null;
+    const result = {
+      runs,
+      maxFaults: maxFaults ?? null,
+      command,
+      faults: null,
+      bugs: [],
+      needsProcedure: null,
+    };
+    const ofLevels = EVENTS_OF_RUN * Math.min(runs, LEVEL_RUNS);
+    const expected = ofLevels + (level === null ? 3 * Math.max(0, searching.events - ofLevels) : 0);
+    const tally = expected > this.left ? null : await searching.play(search);
+    if (tally === null) return { ...result, found: null };
+    this.left -= tally.events;
+    const drawn = tally.harmed?.drawn;
+    if (drawn === undefined) return { ...result, found: tally.harmed !== undefined };
+    const plain = withoutProcedure(story);
+    return {
+      ...result,
+      found: true,
+      faults: faultsOf(drawn),
+      bugs: mistakeBehind(resolveScenario(drawn.story).run, propertyOfHarm(find))?.known?.names ?? [],
+      needsProcedure: plain !== null && this.harmWith(plain, drawn) === 'gone',
+    };
+  }
+}
+
+export const faultsOf = ({ story, kept }: Drawn): number =>
+  story.steps.slice(kept).filter(beginsFault).length;

@@ -1,0 +1,185 @@
+/** Why a story misses the user's own expectation or claim: it is played again without each of its settings, faults and known bugs. */
+import { badIn } from '../../scenarios/run/account/account.ts';
+import {
+  type Budget,
+  experiment,
+  type Replay,
+  type Replayed,
+  replayed,
+} from '../../scenarios/run/experiment.ts';
+import { judgeStory } from '../../scenarios/run/judge.ts';
+import { type Outage, outagesOf } from '../../scenarios/run/outages/outages.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { fixesIn, openBugsIn } from '../../scenarios/story/resolve/fixes.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { duration } from '../../scenarios/text/format.ts';
+import { isWorkload } from '../fewest/alternatives.ts';
+import { withoutThens } from '../shrink/moments.ts';
+import { actionIn, changed, verbOf, withEnsemble, withSteps } from '../shrink/parts.ts';
+import { isValid } from '../shrink/removeContradictions.ts';
+import { withFixed } from '../subjects/accepting.ts';
+import { withoutExpectations } from '../subjects/expectations.ts';
+import { expiryIn, playedUntil, quorumAt, refusalsIn, type RunFact, stepText } from './runFacts.ts';
+
+export type Trial = readonly [part: string, without: (story: Scenario) => Scenario];
+export type Judge = Replay<Scenario, Replayed | Promise<Replayed>>;
+
+/** Each of these alone makes the failure go away. */
+export interface Needs {
+  /** Its fix. */
+  readonly bug: string | null;
+  /** Their defaults. */
+  readonly settings: readonly string[];
+  /** In place of these lines of a `zoo.cfg`, those that most of the files have. */
+  readonly odd: string | null;
+  /** A setting that the story lacks. */
+  readonly remedy: string | null;
+  /** Leaving out one of these steps; or else, all faults from this one on. */
+  readonly steps: readonly string[];
+  readonly from: string | null;
+  readonly facts: readonly RunFact[];
+  readonly budgetRanOut: boolean;
+}
+
+/** A story whose steps, times its events, are more is not tried at all. */
+const EVENTS_MAX = 600_000;
+export const TRIAL_EVENTS_MAX = 100_000;
+const OTHER_SEEDS = ['a', 'b', 'c', 'd'];
+const LONG_ELECTION_US = 20_000_000;
+/** A `zoo.cfg` must have these, so they get the values of ZooKeeper's sample file. */
+export const USUAL: Readonly<Record<string, string>> = {
+  tickTime: 'tickTime=2000',
+  initLimit: 'initLimit=10',
+  syncLimit: 'syncLimit=5',
+};
+/** Without these, it would be another story. */
+const OF_STORY = ['servers', 'spare', 'clients', 'zooCfg', 'myid', 'firstLeader', 'fixes', 'reconfigEnabled'];
+
+/** For a story that needs no code of the user. */
+export const judgeAlone: Replay<Scenario> = (story, eventsMax) => {
+  const judged = judgeStory(resolveScenario(story), { eventsMax });
+  return replayed(judged, badIn(judged.account).length > 0);
+};
+
+export const keyOf = (line: string): string => line.split(/[\s=:]/)[0] ?? '';
+
+/** Gives all files the line that most of them have for a server. */
+function withSameServers(story: Scenario): readonly Trial[] {
+  const files = [story.ensemble.zooCfg ?? []].flat().map((text) => text.split('\n'));
+  const lines = files.flat().filter((line) => line.startsWith('server.'));
+  const common = lines.filter((line) => 2 * lines.filter((one) => one === line).length > files.length);
+  const usual = (line: string): string => common.find((one) => keyOf(one) === keyOf(line)) ?? line;
+  const odd = [...new Set(lines)].filter((line) => usual(line) !== line);
+  const zooCfg = files.map((file) => file.map(usual).join('\n'));
+  return odd.length === 0 ? [] : [[odd.join(', '), (one) => withEnsemble(one, { zooCfg })]];
+}
+
+function withoutSettings(story: Scenario): readonly Trial[] {
+  const { zooCfg = [] } = story.ensemble;
+  const files = [zooCfg].flat().map((text) => text.split('\n').map((line) => line.trim()));
+  const edited = (edit: (line: string) => string): Trial[1] => {
+    const texts = files.map((lines) => lines.map(edit).join('\n'));
+    return (one) => withEnsemble(one, { zooCfg: typeof zooCfg === 'string' ? texts[0] : texts });
+  };
+  const lines = [...new Set(files.flat())];
+  const groups = lines.filter((line) => line.startsWith('group.'));
+  return [
+    ...lines.flatMap((line): readonly Trial[] => {
+      const key = keyOf(line);
+      const usual = key.startsWith('server.') ? line.replace(':observer', '') : (USUAL[key] ?? '');
+      if (usual === line || OF_STORY.includes(key) || groups.includes(line)) return [];
+      return [[line, edited((one) => (one === line ? usual : one))]];
+    }),
+    ...(groups.length > 1
+      ? [[groups.join(' '), edited((one) => (/^(?:group|weight)\./.test(one) ? '' : one))] as const]
+      : []),
+    ...(['network', 'disk'] as const).flatMap((key): readonly Trial[] => {
+      const times = new Set(JSON.stringify(story[key] ?? {}).match(/(?<=")\d[^"]*s(?=")/g));
+      return times.size === 0
+        ? []
+        : [[`${key} (${[...times].join(', ')})`, (one) => changed(one, { [key]: undefined })]];
+    }),
+    ...Object.entries(story.ensemble)
+      .filter(([key, value]) => value !== undefined && !OF_STORY.includes(key))
+      .map(
+        ([key, value]): Trial => [
+          `${key}: ${JSON.stringify(value).replaceAll('"', '')}`,
+          (one) => withEnsemble(one, { [key]: undefined }),
+        ],
+      ),
+  ];
+}
+
+/** Keeps the place of a step that is left out, because places tell the user's steps from added ones. */
+const NOTHING = { at: '0s', heal: 'all', optional: true } as const;
+
+/** A request without a path, such as the end of a session, can be a cause. */
+const hasPath = (step: Scenario['steps'][number]): boolean =>
+  isWorkload(step) && ['path', 'parts'].some((key) => key in Object(actionIn(step)[verbOf(step)]));
+
+/** @param andLater - Also leaves out the later faults. */
+function withoutFaults(story: Scenario, andLater: boolean): readonly Trial[] {
+  const { steps } = withoutThens(story);
+  // Without a start or a request, there would be nothing to judge.
+  const faults = steps.filter((step) => !['start', 'expect'].includes(verbOf(step)) && !hasPath(step));
+  return faults.map((fault, index) => {
+    const gone = faults.slice(index, andLater ? undefined : index + 1);
+    return [
+      stepText(fault),
+      (one) => withSteps(one, [...gone.map(() => NOTHING), ...steps.filter((step) => !gone.includes(step))]),
+    ];
+  });
+}
+
+interface Means {
+  readonly replay: Judge;
+  /** Proposes a setting against any problem of a story, or only against a loss of data. */
+  readonly settingFor?: (story: Scenario, problems: 'any' | 'ofData') => readonly Trial[];
+}
+
+const NO_NEEDS = { bug: null, settings: [], odd: null, remedy: null, steps: [], from: null, facts: [] };
+
+/** @param events - Of one run. @returns Null if the story does not fail again. */
+export async function neededParts(
+  given: Scenario,
+  events: number,
+  { replay, settingFor }: Means,
+): Promise<Needs | null> {
+  if (events * given.steps.length > EVENTS_MAX) return { ...NO_NEEDS, budgetRanOut: true };
+  const { run } = resolveScenario(given);
+  const story = { ...given, until: duration(run.untilUs) };
+  const budget: Budget = { events: 3 * EVENTS_MAX, ofOneReplay: TRIAL_EVENTS_MAX };
+  const helps = async (change: Trial[1], seeds: readonly string[] = []): Promise<boolean> =>
+    isValid(change(story)) && (await experiment(story, change, { replay, budget, seeds })) === 'gone';
+  async function passing(trials: readonly Trial[]): Promise<readonly string[]> {
+    const parts = [];
+    for (const [part, without] of trials) if (await helps(without, OTHER_SEEDS)) parts.push(part);
+    return parts;
+  }
+  if (await helps((one) => one)) return null;
+  const settings = await passing(withoutSettings(story));
+  const [odd = null] = await passing(withSameServers(story));
+  const whole = playedUntil(run, run.untilUs);
+  const lengthOf = ({ fromUs, untilUs }: Outage): number => (untilUs ?? run.untilUs) - fromUs;
+  const [longest] = outagesOf(whole).outages.toSorted((a, b) => lengthOf(b) - lengthOf(a));
+  // Default settings can be the cause, too, if data is lost, or if servers that have a quorum take long to elect.
+  const isSlow = longest !== undefined && lengthOf(longest) - longest.withoutQuorumUs >= LONG_ELECTION_US;
+  const proposed =
+    settings.length > 0 ? [] : settingFor?.(withoutExpectations(story), isSlow ? 'any' : 'ofData');
+  const [remedy = null] = await passing(proposed ?? []);
+  const steps = await passing(withoutFaults(story, false));
+  const from = steps.length > 0 ? null : ((await passing(withoutFaults(story, true))).at(-1) ?? null);
+  const fixing = (bug: string): Trial => [bug, (one) => withFixed(one, [bug])];
+  const suspects = [...fixesIn(run), ...openBugsIn(run)];
+  const isOfBug = suspects.length > 0 && (await helps(fixing('all')[1]));
+  const [bug = null] = await passing(isOfBug ? suspects.map(fixing) : []);
+  // Slow links matter if a quorum needs a distant voter.
+  const isOfLinks = settings.some((one) => keyOf(one) === 'network');
+  const quorumUs = longest?.withoutQuorumUs ? longest.fromUs : isOfLinks ? run.untilUs : null;
+  const facts = [
+    ...refusalsIn(whole),
+    ...expiryIn(story),
+    ...(quorumUs === null ? [] : quorumAt(story, quorumUs)),
+  ];
+  return { bug, settings, odd, remedy, steps, from, facts, budgetRanOut: budget.hasRunOut === true };
+}

@@ -28,7 +28,9 @@ const seedOr = (otherwise: number) => ({
   ZABLAB_PROPERTY_SEED: process.env['ZABLAB_PROPERTY_SEED'] ?? String(otherwise),
 });
 
-const allCases = process.env['ZABLAB_BRIEF'] === undefined ? { ZABLAB_FULL: 'yes' } : {};
+/** CI runs more cases than `npm test`, and fewer than `npm run test:full` (`test/support/amount.ts`). */
+const isOfCi = process.env['ZABLAB_BRIEF'] !== undefined;
+const [fewCases, allCases] = isOfCi ? [{}, {}] : [{ ZABLAB_QUICK: 'yes' }, { ZABLAB_FULL: 'yes' }];
 
 /** V8 has renamed this setting. */
 const optimiseLater = process.versions.node.startsWith('20.')
@@ -55,7 +57,7 @@ export default defineConfig(({ mode }) => ({
     env:
       mode === 'full'
         ? { ...allCases, ...seedOr(randomInt(2 ** 31)) }
-        : { ...(mode === 'test' && { ZABLAB_QUICK: 'yes' }), ...seedOr(20_261_121) },
+        : { ...(mode === 'test' && fewCases), ...seedOr(20_261_121) },
     // By default vitest leaves one core idle, which is half of a two-core machine. Many slow tests wait for real clients.
     maxWorkers: availableParallelism() + (mode === 'full' ? 1 : 0),
     reporters: [new Figures(), 'default'],

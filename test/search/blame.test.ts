@@ -66,9 +66,7 @@ it('has each step among the causes', () => {
 });
 
 it('marks the count that a wrong quorum accepts, and not what the server does next', () => {
-  const commit = readStory(
-    readFileSync('test/model/membership/mutations/commit-with-new-quorum.yaml', 'utf8'),
-  ).scenario;
+  const commit = readStory(readFileSync('test/failures/commit-with-new-quorum.yaml', 'utf8')).scenario;
   const marked = [commit, given(storyNamed('epoch-by-old-quorum'))].map((story) =>
     tell(given(inquiryOf(story).explanation.bug).acts, 'en'),
   );

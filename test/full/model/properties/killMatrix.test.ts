@@ -1,5 +1,4 @@
 /** Each variant violates the properties whose records name it in `violatedBy`, in runs that violate nothing without it. */
-import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { variantRecords, type WrittenVariants } from '../../../../model/bugs/all.ts';
 import { type Release, type VariantName, variantNames } from '../../../../model/index.ts';
@@ -9,7 +8,6 @@ import {
   bugStories,
   fuzzCase,
   type FuzzOptions,
-  readStory,
   resolveScenario,
   runScenario,
   type Scenario,
@@ -22,6 +20,7 @@ import { directedSessions } from '../../../model/properties/directedSessions.ts'
 import { directedRecovery } from '../../../model/properties/directedStories.ts';
 import { type Outcome, outcomeOf, type PlayedStory } from '../../../model/properties/playedStory.ts';
 import { randomStory } from '../../../model/properties/randomStories.ts';
+import { storedFailure } from '../../../../tools/generate/pins/storedFailures.ts';
 
 type Names = readonly string[];
 
@@ -68,13 +67,12 @@ const inDirectedStories: Trial = (variant, wanted) => {
   return left;
 };
 
-function storedStory(variant: VariantName): Scenario | undefined {
-  const file = `test/model/membership/mutations/${variant}.yaml`;
-  if (existsSync(file)) return readStory(readFileSync(file, 'utf8')).scenario;
-  return bugStories.find(
+const storedStory = (variant: VariantName): Scenario | undefined =>
+  bugStories.find(
     ({ name, ensemble }) => name === variant.toLowerCase() && ensemble.variants?.includes(variant),
-  );
-}
+  ) ??
+  storedFailure(variant) ??
+  undefined;
 
 /** @returns What the variant violates in the story. Without it, only a bug that it needs may violate anything. */
 function violatedIn(scenario: Scenario, variant: VariantName): Names {

@@ -1,5 +1,4 @@
 zablab: 2
-name: activate-older
 ensemble: { servers: [ 3, 5 ], tickTime: 200, spare: [ 7, 8 ], variants: [ activate-older ] }
 network: { latency: 1ms }
 disk: { sync: 5ms }
@@ -9,5 +8,3 @@ steps:
   - { at: 1s, reconfig: { members: [ 3, 5, 7 ], through: 5, by: 1 } }
   - { at: 1.03s, pause: 5, for: 1s }
 until: 2.5s
-breaks:
-  - configuration never goes back

@@ -1,5 +1,4 @@
 zablab: 2
-name: pending-not-stored
 ensemble: { servers: [ 4 ], spare: [ 5, 6, 7 ], variants: [ pending-not-stored ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }
@@ -10,5 +9,3 @@ steps:
   - { at: 1s, reconfig: { add: [ 5, 6, 7 ], through: 4, by: 2 } }
   - { at: 1.01s, powerOff: 4, for: 1ms }
 until: 1.5s
-breaks:
-  - no leader under an older configuration

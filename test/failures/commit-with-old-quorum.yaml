@@ -1,5 +1,4 @@
 zablab: 1
-name: commit-with-old-quorum
 ensemble: { servers: [ 3 ], spare: [ 4, 5 ], variants: [ commit-with-old-quorum ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }
@@ -8,5 +7,3 @@ steps:
   - { at: 0s, start: [ 3, 5 ] }
   - { at: 1s, reconfig: { add: [ 5 ], through: 3, by: 2 } }
 until: 1.5s
-breaks:
-  - configurations form a chain

@@ -1,5 +1,4 @@
 zablab: 1
-name: version-counts-up
 ensemble: { servers: 2, spare: [ 3, 4, 5 ], variants: [ version-counts-up ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }
@@ -11,5 +10,3 @@ steps:
   - { at: 2s, start: [ 2, 4 ] }
   - { at: 3s, reconfig: { members: [ 2, 3, 4 ], observers: [ 1 ], through: 1, by: 2 } }
 until: 3.5s
-breaks:
-  - one configuration per version

@@ -1,5 +1,4 @@
 zablab: 1
-name: two-changes-at-once
 ensemble: { servers: [ 2, 3 ], variants: [ two-changes-at-once ] }
 network: { latency: 10ms }
 disk: { sync: 1ms }
@@ -9,5 +8,3 @@ steps:
   - { at: 1s, reconfig: { remove: [ 4 ], through: 3, by: 1 } }
   - { at: 1s, reconfig: { remove: [ 1 ], through: 3, by: 3 } }
 until: 1.5s
-breaks:
-  - one change at a time

@@ -1,5 +1,4 @@
 zablab: 1
-name: commit-with-new-quorum
 ensemble: { servers: [ 1, 2, 3, 5 ], variants: [ commit-with-new-quorum ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }
@@ -11,5 +10,3 @@ decisions:
   - "queue 5 toLearner→2 #6: 5ms"
   - "queue 1 sync #2: 3ms"
 until: 1.5s
-breaks:
-  - configurations form a chain

@@ -1,5 +1,4 @@
 zablab: 1
-name: commit-after-hand-over
 ensemble: { servers: [ 2, 3 ], variants: [ commit-after-hand-over ] }
 network: { latency: 1ms }
 disk: { sync: 10ms }
@@ -9,5 +8,3 @@ steps:
   - { at: 1s, reconfig: { add: [ server.3=localhost:4002:3890;2183 ], through: 3, by: 1 } }
   - { at: 1s, write: { through: 3, path: /x, value: "1" } }
 until: 1.5s
-breaks:
-  - no commit after a hand-over

@@ -1,5 +1,4 @@
 zablab: 1
-name: establish-with-old-quorum
 ensemble: { servers: 3, tickTime: 200, spare: [ 4, 5, 6 ], variants: [ establish-with-old-quorum ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }
@@ -10,5 +9,3 @@ steps:
   - { at: 1s, reconfig: { add: [ 5 ], remove: [ 6 ], through: 1, by: 1 } }
   - { at: 1.02s, restart: 1 }
 until: 1.5s
-breaks:
-  - configurations form a chain

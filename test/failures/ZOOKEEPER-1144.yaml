@@ -1,0 +1,8 @@
+zablab: 1
+ensemble: { servers: 3, variants: [ ZOOKEEPER-1144 ] }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: [ 2, 3 ] }
+  - { at: 0s, slowDisk: 3, latency: 50ms }
+until: 1s

@@ -1,0 +1,8 @@
+zablab: 1
+ensemble: { servers: 3, variants: [ ZOOKEEPER-1270 ] }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 100ms, slowDisk: 3, latency: 300ms, operations: [ save ] }
+until: 1s

@@ -1,0 +1,9 @@
+zablab: 1
+ensemble: { servers: 2, variants: [ ZOOKEEPER-1319 ] }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, restart: 1 }
+  - { at: 1s, write: { through: 2, path: /x, value: "1" } }
+until: 3s

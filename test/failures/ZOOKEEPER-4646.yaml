@@ -1,0 +1,10 @@
+zablab: 1
+ensemble: { servers: 2, variants: [ ZOOKEEPER-4646 ] }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, write: { through: 1, path: /x, value: "1" } }
+  - { at: 2s, write: { through: 1, path: /x, value: "1" } }
+  - { after: stateChanged, failDisk: 2, operations: [ append ] }
+until: 4s

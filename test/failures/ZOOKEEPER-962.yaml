@@ -1,0 +1,9 @@
+zablab: 1
+ensemble: { servers: 3, variants: [ ZOOKEEPER-962 ] }
+network: { latency: 1ms }
+disk: { sync: 10ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 500ms, kill: 3, for: 1.5s }
+  - { at: 2s, write: { through: 1, path: /x, value: "1" } }
+until: 2.5s

@@ -1,0 +1,7 @@
+zablab: 1
+ensemble: { servers: 2, variants: [ ZOOKEEPER-975 ] }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: [ 1, 2 ], apart: 1ms }
+until: 100ms

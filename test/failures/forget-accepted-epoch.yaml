@@ -1,0 +1,6 @@
+zablab: 1
+ensemble: { servers: 3, variants: [ forget-accepted-epoch ] }
+steps:
+  - { at: 0s, start: all }
+  - { after: ackEpochSent by 1, wait: 1ms, restart: 1 }
+until: 5s

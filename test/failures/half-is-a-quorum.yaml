@@ -1,0 +1,7 @@
+zablab: 1
+ensemble: { servers: 4, variants: [ half-is-a-quorum ] }
+network: { partitions: stall }
+steps:
+  - { at: 0s, partition: [ [ 1, 2 ], [ 3, 4 ] ] }
+  - { at: 0s, start: all }
+until: 3s

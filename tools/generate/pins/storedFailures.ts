@@ -1,0 +1,41 @@
+/** One small story for each bug, which fails with the bug and not with its fix. Tests of reports start from these instead of searching. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Failure, readStory, resolveScenario, type Scenario } from '../../../api/index.ts';
+import { bugRecords } from '../../../model/bugs/lookup.ts';
+import { variantRecords } from '../../../model/bugs/all.ts';
+import { experiment, replayed } from '../../../scenarios/run/experiment.ts';
+import { budgetOfBlame } from '../../../scenarios/run/knownBug.ts';
+import { judgeStory } from '../../../scenarios/run/judge.ts';
+import { withFixed } from '../../../search/subjects/accepting.ts';
+
+const violatesNothing = (name: string): boolean =>
+  Object.entries(variantRecords).some(
+    ([own, record]) => own === name && (record.harmless ?? record.never ?? record.renamedTo) !== undefined,
+  );
+
+/** All bugs that a story can have, but those whose records say that they violate nothing, or have another name now. */
+export const failingBugs: readonly string[] = bugRecords
+  .filter(
+    ({ name, variants, release }) => (variants.length > 0 || release !== undefined) && !violatesNothing(name),
+  )
+  .map(({ name }) => name);
+
+export const pathOfFailure = (bug: string): string =>
+  join(import.meta.dirname, `../../../test/failures/${bug}.yaml`);
+
+export const storedFailure = (bug: string): Scenario | null =>
+  existsSync(pathOfFailure(bug)) ? readStory(readFileSync(pathOfFailure(bug), 'utf8')).scenario : null;
+
+const judged = (story: Scenario, eventsMax: number) => judgeStory(resolveScenario(story), { eventsMax });
+
+/** @returns The first failure of the story, if the fix of the bug prevents it. */
+export function failureThrough(bug: string, story: Scenario): Failure | null {
+  const { failure } = judged(story, 50_000);
+  const replay = (fixed: Scenario, eventsMax: number) => {
+    const again = judged(fixed, eventsMax);
+    return replayed(again, again.failure?.property === failure?.property);
+  };
+  const method = { replay, budget: budgetOfBlame() };
+  return failure && experiment(story, (one) => withFixed(one, [bug]), method) === 'gone' ? failure : null;
+}

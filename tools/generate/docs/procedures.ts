@@ -12,6 +12,7 @@ import { table } from './markdown.ts';
 
 const FOLDER = 'docs/examples/procedures';
 const RUNS = '200';
+const NONE = 'none found';
 const PROCEDURES = {
   none: 'Three servers without any procedure',
   restart: 'A rolling restart of three servers',
@@ -78,12 +79,12 @@ function rowOf(name: string, file: string, harm: string): readonly string[] {
     readonly checked: readonly { readonly failures: readonly { readonly report: Report }[] }[];
   };
   const report = checked[0]?.failures[0]?.report;
-  if (!found) return [harm, 'none found', '', '', '', ''];
+  if (!found) return [harm, NONE, '', '', '', ''];
   if (report?.answers === undefined) throw new Error(`${file}: the report of ${harm} has no answers`);
   const { faults, procedure, precaution } = report.answers;
   const path = `${FOLDER}/found/${name}-${harm}.yaml`;
   writeFileSync(path, report.story);
-  const { kind, value = 'none found' } = precaution?.change ?? {};
+  const { kind, value = NONE } = precaution?.change ?? {};
   const without = procedure?.foundWithout ?? null;
   return [
     harm,
@@ -97,16 +98,23 @@ function rowOf(name: string, file: string, harm: string): readonly string[] {
 
 rmSync(`${FOLDER}/found`, { recursive: true, force: true });
 mkdirSync(`${FOLDER}/found`);
-const sections = Object.entries(PROCEDURES).map(([name, title]) => {
+const searched = Object.entries(PROCEDURES).map(([name, title]) => {
   const file = `${name === 'grow-at-once' ? 'scenarios/stories/operation' : FOLDER}/${name}.yaml`;
   const head = ['harm', 'fewest faults found', 'bug', 'without the procedure', 'precaution', 'real servers'];
-  const rows = table(
-    head,
-    harmNames.map((harm) => rowOf(name, file, harm)),
-  );
-  process.stderr.write(`${title}\n${rows}\n`);
-  return `## ${title}\n\nThe steps are in [${name}.yaml](../../${file}).\n\n${rows}\n`;
+  const rows = harmNames.map((harm) => rowOf(name, file, harm));
+  process.stderr.write(`${title}\n${table(head, rows)}\n`);
+  return {
+    hasHarm: rows.some(([, faults]) => faults !== NONE),
+    link: `[${title.charAt(0).toLowerCase()}${title.slice(1)}](../../${file})`,
+    section: `## ${title}\n\nThe steps are in [${name}.yaml](../../${file}).\n\n${table(head, rows)}\n`,
+  };
 });
+const sections = searched.filter(({ hasHarm }) => hasHarm).map(({ section }) => section);
+const harmless = searched.filter(({ hasHarm }) => !hasHarm).map(({ link }) => link);
+if (harmless.length > 0)
+  sections.push(
+    `## Procedures in which no harm was found\n\nThe searches found none of the harms in ${new Intl.ListFormat('en-GB').format(harmless)}.\n`,
+  );
 rmSync(out, { recursive: true });
 
 writeFileSync(

@@ -152,6 +152,16 @@ describe('the pages that a newcomer reads stay short', () => {
   });
 });
 
+it.each(['README.md', ...pagesIn('tutorials', 'guides', 'zh-CN', 'zh-CN/tutorials')])(
+  '%s shows no digest, count of events or number of a run, which change with the search',
+  (page) => {
+    const changing =
+      /\b[0-9a-f]{16}\b|\d (?:events|个事件)|(?:\brun|运行) \d|seed \d+\/\d|-\d+-\d+-[\w-]+\.zsim/g;
+    const blocks = readFileSync(page, 'utf8').match(/```(?:sh|text)\n[^]*?```/g) ?? [];
+    expect(blocks.flatMap((block) => block.match(changing) ?? [])).toEqual([]);
+  },
+);
+
 it.each(['README.md', ...pagesIn('tutorials')])('the translation of %s has the same commands', (page) => {
   const commandsOf = (path: string): readonly string[] =>
     [...readFileSync(path, 'utf8').matchAll(/```sh\n[^]*?```/g)].map(([block]) =>

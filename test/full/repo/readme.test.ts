@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { documentsWithOutput, withOutput } from '../../../tools/generate/docs/shownOutput.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
+import { expectExcerpt } from '../../docs/tutorial.ts';
 
 it.each(documentsWithOutput)('%s shows what the program prints (npm run docs writes it again)', (name) => {
   const text = readFileSync(name, 'utf8');
@@ -23,6 +24,13 @@ describe('the README', () => {
     return { code, out: out.replaceAll(/\s+/g, ' ') };
   }
 
+  it('has the search that the tutorial types', () => {
+    const [, search] = /^npx (zablab fuzz .*--find .*)/m.exec(readFileSync('README.md', 'utf8')) ?? [];
+    expect(readFileSync('docs/tutorials/split-brain.md', 'utf8')).toContain(
+      `\n${search}    # exits with 1\n`,
+    );
+  });
+
   it('has a story with the harms and the bug that it shows', async () => {
     const [report = '', story = ''] = blockWith('Split brain').split('\n\n');
     const { code, out } = await typed({ 'pasted.yaml': story }, 'run', 'pasted.yaml');
@@ -34,6 +42,6 @@ describe('the README', () => {
     const files = { 'durable.mjs': blockWith('export default') };
     const { code, out } = await typed(files, 'check', '.', '--no-built-in', '--fuzz', '200');
     expect(code).toBe(0);
-    expect(out).toContain(blockWith('held in').replace('✓ ci/', '').replaceAll(/\s+/g, ' ').trim());
+    expectExcerpt('README.md', blockWith('held in').replace('✓ ci/', ''), out);
   });
 });

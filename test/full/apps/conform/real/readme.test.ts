@@ -1,20 +1,18 @@
 /** The split brains that the README, the tutorial and the list of open bugs show happen on real servers. */
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
-import { folderWith, zablab } from '../../../../cli/terminal.ts';
+import { folderWith } from '../../../../cli/terminal.ts';
 import { played } from './played.ts';
 
 const flat = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
-it('the search of the README prints its story, which splits ZooKeeper 3.8.0', async () => {
-  const [, command = '', block = ''] =
-    /npx zablab (fuzz .*--find .*)[^]*?```text\n([^]*?)```/.exec(readFileSync('README.md', 'utf8')) ?? [];
+// `repo/tutorials.test.ts` does the search, which may find another story with the same bug.
+it('the story of the README splits ZooKeeper 3.8.0', async () => {
+  const [, block = ''] =
+    /npx zablab fuzz .*--find [^]*?```text\n([^]*?)```/.exec(readFileSync('README.md', 'utf8')) ?? [];
   const story = block.split('\n\n')[1] ?? 'no story';
   const folder = folderWith({ 'split.yaml': story });
   onTestFinished(() => folder.remove());
-  const { code, out } = await zablab(command.split(' '), { directory: folder.path });
-  expect(code).toBe(1);
-  for (const part of block.split(/\n(?=bug |\n)/)) expect(flat(out)).toContain(flat(part));
   for (const page of ['tutorials/split-brain', 'zh-CN/tutorials/split-brain', 'zh-CN/README'])
     expect(flat(readFileSync(`docs/${page}.md`, 'utf8'))).toContain(flat(story));
 

@@ -15,8 +15,8 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../api/index.ts';
 import { folderWith, repository } from '../cli/host.ts';
-import { pagesIn } from '../docs/manual.ts';
-import { followTutorial } from '../docs/tutorial.ts';
+import { codeOf } from '../docs/codeOf.ts';
+import { expectExcerpt, followTutorial, withInstalledPackage } from '../docs/tutorial.ts';
 import { otherNode } from '../support/otherNode.ts';
 import { oneIn } from '../support/amount.ts';
 
@@ -50,7 +50,22 @@ function typed(lines: string, cwd: string, node?: string): string {
   return stdout;
 }
 
-const follow = (heading: string, cwd: string): string =>
+const SECTIONS = [
+  'From a checkout',
+  'From a tarball',
+  'With pnpm',
+  'For all projects',
+  'From a Git URL',
+  'Try it',
+] as const;
+
+it('has no block but the one in each section that is followed here', () => {
+  const blocks = [...page.matchAll(/^ *```\w*\n[^]*?```/gm)];
+  const headings = blocks.map(({ index }) => [...page.slice(0, index).matchAll(/^#+ (.*)/gm)].at(-1)?.[1]);
+  expect(headings).toEqual(SECTIONS);
+});
+
+const follow = (heading: (typeof SECTIONS)[number], cwd: string): string =>
   typed(/```sh\n([^]*?)```/.exec(page.split(`# ${heading}\n`)[1] ?? '')?.[1] ?? 'exit 1', cwd);
 
 function newProject(name: string): string {
@@ -85,21 +100,27 @@ describe('from a tarball', () => {
     expect(follow('For all projects', project)).toContain(`zablab ${VERSION}`);
   });
 
-  it.each(oneIn(3, pagesIn('tutorials')))('%s, with the global command', (tutorial) => {
+  it.each(withInstalledPackage)('%s, with the global command', (tutorial) => {
     expect(followTutorial(tutorial, mkdtempSync(join(folder.path, 'empty-')), env)).toBeGreaterThan(2);
   });
 
-  it.each(
-    oneIn(
-      3,
-      readdirSync('docs/examples').filter((name) => existsSync(join('docs/examples', name, 'package.json'))),
-      2,
-    ),
-  )('the example %s', (name) => {
+  function testExample(name: string): string {
     const copy = join(folder.path, name);
     cpSync(join(project, 'node_modules/zablab/docs/examples', name), copy, { recursive: true });
     copyFileSync(join(project, tarball), join(copy, tarball));
-    expect(typed('npm install\nnpm test', copy)).toMatch(/pass|✓/);
+    return typed('npm install\nnpm test', copy);
+  }
+
+  const examples = readdirSync('docs/examples').filter(
+    (name) => name !== 'team' && existsSync(join('docs/examples', name, 'package.json')),
+  );
+
+  it.each(oneIn(4, examples, 2))('the example %s', (name) => {
+    expect(testExample(name)).toMatch(/pass|✓/);
+  });
+
+  it('the example team prints what its guide shows', () => {
+    expectExcerpt('docs/guides/ci.md', codeOf('docs/guides/ci.md', 'text'), testExample('team'));
   });
 
   const tests = `const fc = load('fast-check');\n${readFileSync('test/full/anyRunner.js.txt', 'utf8')}`;
@@ -148,6 +169,6 @@ it('from a Git URL', () => {
   follow('From a Git URL', project);
   expectItWorks(project);
   const PATH = `${join(project, 'node_modules/.bin')}${delimiter}${env.PATH}`;
-  for (const tutorial of oneIn(3, pagesIn('tutorials')))
+  for (const tutorial of withInstalledPackage)
     followTutorial(tutorial, mkdtempSync(join(project, 'empty-')), { ...env, PATH });
 }, 900_000);

@@ -8,6 +8,7 @@ import { anyFaultPlan, assertHolds, type EnsembleView } from '../../cli/entries/
 import { Opener } from '../browser/opener.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 import { manual } from '../docs/manual.ts';
+import { isFull } from '../support/amount.ts';
 import { consumerOf } from '../support/consumer.ts';
 
 const project = folderWith({ 'package.json': '{ "type": "module" }' });
@@ -17,13 +18,13 @@ symlinkSync(resolve('.'), join(project.path, 'node_modules/zablab'), 'junction')
 for (const name of ['fast-check', 'vitest'])
   symlinkSync(resolve('node_modules', name), join(project.path, 'node_modules', name), 'junction');
 
-function runTests(runner: 'vitest' | 'node', name: string, text: string) {
+function runTests(runner: 'vitest' | 'node', name: string, text: string, ...options: string[]) {
   writeFileSync(join(project.path, name), text);
   const words =
     runner === 'node'
       ? ['--test', '--test-reporter=spec']
       : [resolve('node_modules/vitest/vitest.mjs'), 'run'];
-  const { status, stdout, stderr } = spawnSync(process.execPath, [...words, name], {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...words, ...options, name], {
     cwd: project.path,
     encoding: 'utf8',
   });
@@ -43,8 +44,9 @@ describe('the examples of the manual', () => {
       .join('\n');
   const testsIn = (text: string) => text.match(/^(?:invariant|test)\(/gm)?.length;
 
-  it.each([guide, reference])('of %s pass in vitest, as one file', (page) => {
-    const text = testFileOf(page);
+  // `repo/tutorials.test.ts` runs those of the guide in vitest.
+  it('of the reference pass in vitest, as one file', () => {
+    const text = testFileOf(reference);
     const { status, output } = runTests('vitest', 'manual.test.ts', text);
     expect(output).toContain(`${testsIn(text)} passed (${testsIn(text)})`);
     expect(status).toBe(0);
@@ -52,8 +54,10 @@ describe('the examples of the manual', () => {
 
   it('of the guide pass in node:test, as JavaScript', () => {
     const text = testFileOf(guide).replaceAll('zablab/vitest', 'zablab/node-test');
-    const { status, output } = runTests('node', 'ensemble.test.mjs', text);
-    expect(output).toContain(`pass ${testsIn(text)}\n`);
+    // The runs are the same as in vitest, so one test shows that the file works with this runner.
+    const only = isFull ? [] : ['--test-name-pattern=^no answered write'];
+    const { status, output } = runTests('node', 'ensemble.test.mjs', text, ...only);
+    expect(output).toContain(`pass ${isFull ? testsIn(text) : 1}\n`);
     expect(status).toBe(0);
   });
 

@@ -10,16 +10,13 @@ import { seed } from '../support/propertySeed.ts';
 const folder = folderWith({});
 afterAll(() => folder.remove());
 
-it.each([
-  ['docs/guides/programs.md', 1, 'KeeperError: CONNECTIONLOSS'],
-  ['docs/reference/recipes.md', 2, 'have the lock at the same time'],
-])('the program in %s fails as shown', async (page, nth, failure) => {
+it('the program in docs/reference/recipes.md fails as shown', async () => {
   const file = join(folder.path, 'program.ts');
-  writeFileSync(file, codeOf(page, 'ts', nth));
+  writeFileSync(file, codeOf('docs/reference/recipes.md', 'ts', 2));
   const record = join(folder.path, 'program.ndjson');
   const { code, out } = await zablabProcess(['run', file, '--fuzz', '1000', '--record', record]);
   expect(code).toBe(1);
-  expect(out).toContain(failure);
+  expect(out).toContain('have the lock at the same time');
 });
 
 const runs = isFull ? '3000' : '300';

@@ -1,4 +1,7 @@
-/** The bad commits of the guide "Run in CI", in its example. `install.test.ts` runs the whole job on the good one. */
+/**
+ * Bad commits to the example of the guide "Run in CI". `repo/tutorials.test.ts` makes the one whose output the guide shows, and
+ * `install.test.ts` runs the whole job on the good one.
+ */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -28,15 +31,6 @@ function checked(commit: (zooCfg: string) => string, more: readonly string[] = [
 
 it.each(['checks/site-loss.yaml', '.github/workflows/zookeeper.yml'])('the guide shows %s', (file) => {
   expect(guide).toContain(readFileSync(join(EXAMPLE, file), 'utf8'));
-});
-
-it.each([
-  ['zk3.west', 0, /^✓.*/m],
-  ['zk3.east', 1, /^✗[^…]*/m],
-])('with %s, the job prints what the guide shows', (host, code, shown) => {
-  const { status, stdout } = checked((text) => text.replace('zk3.west', host));
-  expect(status).toBe(code);
-  expect(stdout).toContain(shown.exec(guide)?.[0]);
 });
 
 it('names forceSync in its first five lines', () => {

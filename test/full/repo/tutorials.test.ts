@@ -1,10 +1,11 @@
-/** The tutorials work as they are written, from an empty folder. `install.test.ts` follows them with installed packages. */
-import { chmodSync } from 'node:fs';
+/** The tutorials and the guides work as they are written. `install.test.ts` follows tutorials with installed packages. */
+import { chmodSync, mkdirSync, symlinkSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { folderWith } from '../../cli/terminal.ts';
-import { followTutorial, tutorials } from '../../docs/tutorial.ts';
-import { oneIn } from '../../support/amount.ts';
+import { pagesIn } from '../../docs/manual.ts';
+import { followTutorial, tutorials, withInstalledPackage } from '../../docs/tutorial.ts';
+import { isFull, oneIn } from '../../support/amount.ts';
 
 const command = `"${process.execPath}" "${resolve('dist/bin/main.cjs')}"`;
 const bin = folderWith({ zablab: `#!/bin/sh\nexec ${command} "$@"\n`, 'zablab.cmd': `@${command} %*\n` });
@@ -13,22 +14,65 @@ afterAll(() => bin.remove());
 
 const env = { ...process.env, PATH: `${bin.path}${delimiter}${process.env['PATH']}` };
 
-it.each(oneIn(2, tutorials))('%s', (page) => {
-  const folder = folderWith({});
+function newFolder(files: Record<string, string> = {}): string {
+  const folder = folderWith(files);
   onTestFinished(() => folder.remove());
-  expect(followTutorial(page, folder.path, env)).toBeGreaterThan(2);
+  return folder.path;
+}
+
+/** A project in which the packages that the guides name are installed. */
+function newProject(): string {
+  const path = newFolder({ 'package.json': '{ "type": "module" }' });
+  const modules = join(path, 'node_modules');
+  mkdirSync(join(modules, '.bin'), { recursive: true });
+  symlinkSync(resolve('.'), join(modules, 'zablab'), 'junction');
+  for (const name of ['fast-check', 'node-zookeeper-client', 'vitest'])
+    symlinkSync(resolve('node_modules', name), join(modules, name), 'junction');
+  symlinkSync('../vitest/vitest.mjs', join(modules, '.bin/vitest'));
+  return path;
+}
+
+it.each(oneIn(2, tutorials).filter((page) => isFull || !withInstalledPackage.includes(page)))(
+  '%s',
+  (page) => {
+    expect(followTutorial(page, newFolder(), env)).toBeGreaterThan(2);
+  },
+);
+
+it.each(pagesIn('guides'))('%s', (page) => {
+  // Where the page is served elsewhere, `zablab view` prints its link and ends.
+  followTutorial(page, newProject(), { ...env, ZABLAB_PAGE: 'https://example.org/' });
 });
 
+const block = (kind: string, text: string): string => `\`\`\`${kind}\n${text}\n\`\`\`\n`;
+const prints = block('sh', 'echo one two');
+
 it.each([
-  ['another output', '```sh\nzablab run fresh-five\n```\n```text\n5 is LEADING\n```\n', 'but zablab prints'],
+  ['another output', prints + block('text', 'three'), 'but zablab prints'],
+  ['lines in another order', prints + block('text', 'two\n…\none'), 'but zablab prints'],
+  ['a part that is printed only once', prints + block('text', 'one … one'), 'but zablab prints'],
+  ['output of no command', block('text', 'one'), 'but zablab prints'],
+  ['another exit code', block('sh', 'echo one # exits with 1 or 3'), 'exits with 0'],
+  ['a failing command in a comment', '<!-- type: exit 2 -->\n', 'exits with 2'],
   [
-    'lines in another order',
-    '```sh\nzablab run fresh-five\n```\n```text\n5 starts\n…\n1 starts\n```\n',
+    'a long search that is refused',
+    `<!-- long search -->\n${block('sh', 'zablab fuzz --no-such')}`,
+    'exits with 2',
+  ],
+  ['a file without a name', block('yaml', 'zablab: 3'), 'neither saved nor typed'],
+  ['a block without a language', block('', 'zablab run'), 'neither saved nor typed'],
+  ['no reason not to type a block', `<!-- not typed: -->\n${block('sh', 'exit 1')}`, 'exits with 1'],
+  [
+    'two outputs of a block that is not typed',
+    `<!-- not typed: why -->\n${prints}${block('text', 'one')}${block('text', 'two')}`,
     'but zablab prints',
   ],
-  ['another exit code', '```sh\nzablab run fresh-five # exits with 1\n```\n', 'expected +0 to be 1'],
-])('a tutorial with %s fails', (_, text, message) => {
-  const folder = folderWith({ 'wrong.md': text });
-  onTestFinished(() => folder.remove());
-  expect(() => followTutorial(join(folder.path, 'wrong.md'), folder.path, env)).toThrow(message);
+  [
+    'a test that does not follow it',
+    '<!-- followed by test/full/install.test.ts: why -->\n',
+    'does not name',
+  ],
+])('a page with %s fails', (_, text, message) => {
+  const folder = newFolder({ 'wrong.md': text });
+  expect(() => followTutorial(join(folder, 'wrong.md'), folder, env)).toThrow(message);
 });

@@ -1,0 +1,9 @@
+zablab: 1
+ensemble: { servers: 2, variants: [ clock-of-each-server ] }
+name: fuzz
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, create: { path: /b, by: 1, data: "0" } }
+until: 1.5s

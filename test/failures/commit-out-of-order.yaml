@@ -1,0 +1,10 @@
+zablab: 1
+ensemble: { servers: 1, variants: [ commit-out-of-order ] }
+name: fuzz
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: 1 }
+  - { at: 1s, write: { through: 1, path: /x, value: "1" } }
+  - { at: 1s, write: { path: /a, value: "1", through: 1, client: 2 } }
+until: 1.5s

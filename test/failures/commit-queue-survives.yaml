@@ -1,0 +1,11 @@
+zablab: 1
+ensemble: { servers: 3, variants: [ commit-queue-survives ] }
+name: fuzz
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, restart: 3 }
+  - { at: 2s, pause: 3, for: 10s }
+  - { at: 2s, write: { through: 2, path: /x, value: "1" } }
+until: 13s

@@ -1,0 +1,10 @@
+zablab: 1
+ensemble: { servers: 2, tickTime: 200, variants: [ expiry-outlives-role ] }
+name: fuzz
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 0s, watch: { path: /a/b, by: 4, timeout: 1.2s } }
+  - { at: 1s, pause: 2, for: 900ms }
+until: 2.5s

@@ -1,0 +1,9 @@
+zablab: 1
+ensemble: { servers: 2, variants: [ learners-expire ] }
+name: fuzz
+network: { latency: 1ms }
+disk: { sync: 10ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 0s, watch: { path: /b/a, by: 3, timeout: 600ms } }
+until: 6.5s

@@ -1,0 +1,10 @@
+zablab: 1
+ensemble: { servers: 3, variants: [ no-step-down ] }
+name: fuzz
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, partition: [ [ 1, 2 ], [ 3 ] ], for: 10s }
+  - { at: 13s, write: { through: 2, path: /x, value: "1" } }
+until: 754s

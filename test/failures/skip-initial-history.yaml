@@ -1,0 +1,9 @@
+zablab: 1
+ensemble: { servers: 2, counterMax: 2, variants: [ skip-initial-history ] }
+name: fuzz
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, write: { path: /a, value: "1", through: 1, count: 2, window: 2 } }
+until: 2s

@@ -1,0 +1,10 @@
+zablab: 1
+ensemble: { servers: 3, variants: [ vote-by-id ] }
+name: fuzz
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 0s, partition: [ [ 3 ], [ 1, 2 ] ] }
+  - { at: 1s, settle: [ 1, 3 ] }
+until: 372s

@@ -1,6 +1,7 @@
 /** Finds a small part of a history that no order explains. Every part that is left out cannot be the cause. */
 import { changes, type Operation } from './operation.ts';
 import { type Demand, search } from './search.ts';
+import { countWhile } from '../../sim/data/countWhile.ts';
 
 /** Places that one search may use, and how many searches there may be: a history of one key can be long. */
 const PLACES_MAX = 100_000;
@@ -46,13 +47,8 @@ function shortestBeginning(
       if (operation.to <= end) return [operation];
       return changes(operation) ? [{ ...operation, to: Infinity }] : [];
     });
-  let [low, high] = [0, replies.length - 1];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (isBroken(until(replies[middle] ?? 0))) high = middle;
-    else low = middle + 1;
-  }
-  return until(replies[high] ?? 0);
+  const unbroken = countWhile(replies.slice(0, -1), (end) => !isBroken(until(end)));
+  return until(replies[unbroken] ?? 0);
 }
 
 /** Cuts the history at the latest moment at which nothing was under way; the value at that moment is left open. */

@@ -1,5 +1,5 @@
 /** A binary search. @param fits - Holds for a first part of the list, and for nothing after it. @returns The length of that part. */
-export function countWhile<T>(list: readonly T[], fits: (element: T) => boolean): number {
+export function countWhile<T>(list: ArrayLike<T>, fits: (element: T) => boolean): number {
   let low = 0;
   for (let high = list.length; low < high; ) {
     const middle = (low + high) >> 1;

@@ -1,17 +1,9 @@
 /** Many events can have the same time. These functions find the place of an intervention among them. */
 import type { Columns } from './columns.ts';
+import { countWhile } from '../../sim/data/countWhile.ts';
 
 /** @returns The first row that is not earlier; the number of all rows where all are. */
-export function firstRowAt(times: Float64Array, us: number): number {
-  let low = 0;
-  let high = times.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((times[middle] ?? 0) < us) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+export const firstRowAt = (times: Float64Array, us: number): number => countWhile(times, (time) => time < us);
 
 /** @returns The last row of the event that row `i` belongs to. */
 export function lastRowOfEvent({ events, length }: Columns, i: number): number {

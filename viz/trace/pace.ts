@@ -4,6 +4,7 @@
  * logarithm. Silent rows in between lie where their time puts them: pings and timers do not make a silence longer.
  */
 import { causeAt, type Columns, kindAt, timeAt, weightAt } from './columns.ts';
+import { countWhile } from '../../sim/data/countWhile.ts';
 
 const REST_MS = { silent: 0, detail: 60, key: 900 } as const;
 /** Added to the way of a request, and to that of its reply. Their rows are silent: a read would be over within one frame. */
@@ -90,13 +91,5 @@ function slowDown(starts: Float64Array, columns: Columns, sends: ReadonlySet<num
 const travelMs = (us: number): number => 140 * Math.log10(1 + us / 100);
 
 /** @returns The last index whose start is not after `ms`. */
-function lastAtMost(starts: Float64Array, ms: number): number {
-  let low = 0;
-  let high = starts.length - 1;
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    if ((starts[middle] ?? 0) <= ms) low = middle;
-    else high = middle - 1;
-  }
-  return low;
-}
+const lastAtMost = (starts: Float64Array, ms: number): number =>
+  Math.max(0, countWhile(starts, (start) => start <= ms) - 1);

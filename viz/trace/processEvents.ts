@@ -4,6 +4,7 @@
  */
 import type { ProcessId } from '../../sim/index.ts';
 import { type Columns, kindAt, nodeAt } from './columns.ts';
+import { countWhile } from '../../sim/data/countWhile.ts';
 
 export interface ProcessEvents {
   readonly count: number;
@@ -66,16 +67,8 @@ export const isNarratedMessage = (columns: Columns, send: number, clients: reado
 const isOfMessage = (kind: string): boolean => kind === 'send' || kind === 'deliver' || kind === 'drop';
 
 /** @returns The last process event that has begun at row `i`; −1: none has. */
-export function eventIndexAt({ count, firsts }: ProcessEvents, i: number): number {
-  let low = 0;
-  let high = count;
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if ((firsts[middle] ?? 0) <= i) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
-}
+export const eventIndexAt = ({ count, firsts }: ProcessEvents, i: number): number =>
+  countWhile(firsts.subarray(0, count), (first) => first <= i) - 1;
 
 /** @returns The row that stands for a process event: the heaviest, and of equals the one that is not a message. */
 export function mainRowOf(columns: Columns, { firsts, lasts }: ProcessEvents, eventIndex: number): number {

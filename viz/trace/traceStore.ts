@@ -7,6 +7,7 @@ import { History } from './history.ts';
 import type { Rows } from './rows.ts';
 import type { LastLines, TraceWindow } from './window.ts';
 import { linesAfter } from './window.ts';
+import { countWhile } from '../../sim/data/countWhile.ts';
 
 /** This many windows are kept; those that were looked at longest ago are forgotten, and can be had again: never that of the cursor. */
 const WINDOWS_MAX = 48;
@@ -46,14 +47,7 @@ export class TraceStore implements Rows {
 
   /** @returns The number of the window that has row `i`. */
   windowOf(i: number): number {
-    let low = 0;
-    let high = this.firsts.length - 1;
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2);
-      if ((this.firsts[middle] ?? 0) <= i) low = middle;
-      else high = middle - 1;
-    }
-    return low;
+    return Math.max(0, countWhile(this.firsts, (first) => first <= i) - 1);
   }
 
   /** Whether everything about row `i` is here. */

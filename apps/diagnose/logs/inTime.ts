@@ -1,4 +1,5 @@
 /** Finds what happened in a span of time without looking at all else: logs of an ensemble that keeps electing have thousands of everything. */
+import { countWhile } from '../../../sim/data/countWhile.ts';
 
 export class InTime<Item> {
   readonly all: readonly Item[];
@@ -21,12 +22,6 @@ export class InTime<Item> {
   }
 
   private placeOf(at: number): number {
-    let [low, high] = [0, this.all.length];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.timeOf(this.all[middle] as Item) < at) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countWhile(this.all, (item) => this.timeOf(item) < at);
   }
 }

@@ -1,4 +1,5 @@
 /** A set of run numbers. Those of a campaign are mostly consecutive, so it stays small. */
+import { countWhile } from '../../../sim/data/countWhile.ts';
 
 /** From the first run to after the last. */
 export type Range = readonly [from: number, to: number];
@@ -35,13 +36,7 @@ export class RunRanges {
   }
 
   private firstReaching(run: number): number {
-    let [low, high] = [0, this.ranges.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.ranges[middle]?.[1] ?? 0) < run) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countWhile(this.ranges, ([, end]) => end < run);
   }
 }
 

@@ -5,6 +5,7 @@
  *
  * Source: `java.util.Properties.load`.
  */
+import { countWhile } from '../../../sim/data/countWhile.ts';
 
 /** Both counted from 1; the column in UTF-16 units. */
 interface Position {
@@ -145,13 +146,10 @@ function unescape({ chars, offsets }: LogicalLine, begin: number, end: number): 
 function positionsOf(text: string): (offset: number) => Position {
   const begins = [...naturalLines(text)].map(({ begin }) => begin);
   return (offset) => {
-    let low = 0; // The line begins at or before the offset,
-    let high = begins.length; // this one after it.
-    while (high - low > 1) {
-      const middle = (low + high) >>> 1;
-      if ((begins[middle] ?? 0) <= offset) low = middle;
-      else high = middle;
-    }
-    return { line: low + 1, column: offset - (begins[low] ?? 0) + 1 };
+    const line = Math.max(
+      1,
+      countWhile(begins, (begin) => begin <= offset),
+    );
+    return { line, column: offset - (begins[line - 1] ?? 0) + 1 };
   };
 }

@@ -11,6 +11,7 @@ import type { ZabStates } from '../serverFacts.ts';
 import { faultViewsOf } from './faultViews.ts';
 import { type State, View } from './view.ts';
 import { SERVICE_WATCHES } from '../outages/serviceWatches.ts';
+import { countWhile } from '../../../sim/data/countWhile.ts';
 
 /** What each claim watches and knows. */
 export const WATCHING = {
@@ -112,13 +113,7 @@ export class Watch {
   }
 
   private countUpTo(zxid: number): number {
-    let low = 0;
-    for (let high = this.byZxid.length; low < high; ) {
-      const middle = (low + high) >> 1;
-      if ((this.byZxid[middle]?.zxid ?? 0) <= zxid) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countWhile(this.byZxid, (write) => write.zxid <= zxid);
   }
 
   /** @returns The writes about which a server, or the list of answers, says something else than in the state `from`. */

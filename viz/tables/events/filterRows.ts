@@ -4,6 +4,7 @@ import type { Columns } from '../../trace/columns.ts';
 import { conesOf } from '../../trace/cones.ts';
 import { type EventFamily, familyTest } from './families.ts';
 import { type Query, testOf } from './query.ts';
+import { countWhile } from '../../../sim/data/countWhile.ts';
 
 export interface Filter {
   readonly family: EventFamily;
@@ -84,13 +85,4 @@ function wordTest(words: readonly string[], { ofKind, ofRow, here }: Texts, colu
 }
 
 /** @returns The place of the last listed row that is not after `row`; −1: all are. */
-export function placeIn(rows: Int32Array, row: number): number {
-  let low = -1;
-  let high = rows.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if ((rows[middle] ?? 0) <= row) low = middle;
-    else high = middle - 1;
-  }
-  return low;
-}
+export const placeIn = (rows: Int32Array, row: number): number => countWhile(rows, (one) => one <= row) - 1;

@@ -6,6 +6,7 @@ import { causeAt, type Columns, isOutsideAt, kindAt } from '../../trace/columns.
 import type { Replay } from '../../trace/replay.ts';
 import { known } from '../../trace/rows.ts';
 import { narratedCauses } from './causes.ts';
+import { countWhile } from '../../../sim/data/countWhile.ts';
 
 type Rung = 'round' | 'peerEpoch' | 'zxid' | 'sid' | 'weight0' | 'none';
 
@@ -83,20 +84,9 @@ function syncOf({ store }: Replay, i: number): SyncBounds | null {
 
 /** @returns The first key line after row `i`; of one server, if one is given. */
 function nextKey({ keys }: Replay, i: number, server: ProcessId | null): Line | null {
-  let at = firstAfter(keys, i);
+  let at = countWhile(keys, ({ row }) => row <= i);
   while (server !== null && at < keys.length && keys[at]?.node !== server) at++;
   return keys[at] ?? null;
-}
-
-function firstAfter(keys: readonly Line[], i: number): number {
-  let low = 0;
-  let high = keys.length;
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if ((keys[middle]?.row ?? 0) <= i) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 function nextOf(replay: Replay, server: ProcessId, i: number, next: Line | null): Why['nextOfServer'] {

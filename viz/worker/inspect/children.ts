@@ -2,6 +2,7 @@
 import type { Tree } from '../../../model/index.ts';
 import { treeDifferenceOf } from './treeDifference.ts';
 import { nodeAt } from './nodes.ts';
+import { countWhile } from '../../../sim/data/countWhile.ts';
 
 /** Sorting 100,000 names takes half a second, so the last list of a node is kept, and what has changed since is put into it. */
 interface Kept {
@@ -60,16 +61,8 @@ export function withKeys(
 }
 
 /** @returns Where a key is, or would be. */
-export function placeOf(keys: readonly string[], key: string): number {
-  let low = 0;
-  let high = keys.length;
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if ((keys[middle] ?? '') < key) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+export const placeOf = (keys: readonly string[], key: string): number =>
+  countWhile(keys, (other) => other < key);
 
 /** @returns Keys of children that another tree has and this one lacks, as far as its last transactions say. */
 export const childrenOnlyIn = (

@@ -28,6 +28,7 @@ import { basename, dirname, extname, join, resolve } from 'node:path';
 import { InputError, systemCode } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import type { WriteProblem } from '../terminal/language/all.ts';
+import { ifPossible } from '../../sim/data/thrown.ts';
 
 export type Place = Pick<Io, 'directory' | 'usedFiles' | 'unwritten' | 'atEnd'>;
 
@@ -140,14 +141,6 @@ function targetOf(path: string, links = 0): string {
   const folder = targetOf(dirname(path), links);
   const link = links < LINKS_MAX ? ifPossible(() => readlinkSync(path)) : null;
   return link === null ? join(folder, basename(path)) : targetOf(resolve(folder, link), links + 1);
-}
-
-function ifPossible<Result>(work: () => Result): Result | null {
-  try {
-    return work();
-  } catch {
-    return null;
-  }
 }
 
 export type { OutputFile };

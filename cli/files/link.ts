@@ -1,6 +1,7 @@
 /** Addresses of the page, with what it should show. */
 import { InputError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
+import { ifPossible, unlessThrown } from '../../sim/data/thrown.ts';
 
 /** The default port of `zablab view`, if it is free. It is fixed so that saved links work again. */
 export const DEFAULT_PORT = 4_173;
@@ -26,13 +27,8 @@ export function pageAddress(typed: string | undefined, env: Io['env']): string |
 }
 
 /** What a link may be. `javascript:` and `data:` would run in the page that has the link. */
-export function isAddress(word: string): boolean {
-  try {
-    return ['http:', 'https:', 'file:'].includes(new URL(word).protocol);
-  } catch {
-    return false;
-  }
-}
+export const isAddress = (word: string): boolean =>
+  ['http:', 'https:', 'file:'].includes(ifPossible(() => new URL(word).protocol) ?? '');
 
 /**
  * Parameters of the page: `story`, `run` or `file`, settings, one `do` for each intervention, and the
@@ -45,11 +41,5 @@ export const pageLink = (page: string, shown: PageParameters): string =>
   `${page}#${new URLSearchParams(shown).toString()}`;
 
 /** A wrong ZABLAB_PAGE costs only the link of a report. */
-export function pageIfValid(env: Io['env']): string | null {
-  try {
-    return pageAddress(undefined, env);
-  } catch (error) {
-    if (error instanceof InputError) return null;
-    throw error;
-  }
-}
+export const pageIfValid = (env: Io['env']): string | null =>
+  unlessThrown(InputError, () => pageAddress(undefined, env));

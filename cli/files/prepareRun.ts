@@ -26,6 +26,7 @@ import { type Changes, keyAndValue, settingsOf, wordsOf } from './changes.ts';
 import type { FoundStory } from './storySource.ts';
 import { upgradedWith } from '../../scenarios/run/upgraded.ts';
 import { linesWithIds } from '../../scenarios/story/sites/linesWithIds.ts';
+import { throws } from '../../sim/data/thrown.ts';
 
 export interface PreparedRun {
   /** The story with the changes applied. It can be saved and run again. */
@@ -176,12 +177,5 @@ export function prepareStory(scenario: Scenario, origin: Origin): PreparedRun {
   };
 }
 
-function isAccepted(scenario: Scenario, change: Setting): boolean {
-  try {
-    applySettings(scenario, [change]);
-    return true;
-  } catch (error) {
-    if (error instanceof ScenarioError) return false;
-    throw error;
-  }
-}
+const isAccepted = (scenario: Scenario, change: Setting): boolean =>
+  !throws(ScenarioError, () => applySettings(scenario, [change]));

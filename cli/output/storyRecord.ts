@@ -25,6 +25,7 @@ import { type About, type Judged, judged } from './report/record.ts';
 import { recordMessage } from './report/texts.ts';
 import { brokenText, heldSummary, resultText } from './verdicts.ts';
 import { propertyTitle } from '../../model/index.ts';
+import { unlessThrown } from '../../sim/data/thrown.ts';
 
 export interface StoryRun {
   readonly input: Input;
@@ -152,12 +153,9 @@ export function resultsText(verdicts: readonly CountedVerdict[], context: Contex
 }
 
 function linkTo({ input, changes, page }: StoryRun): string | null {
-  try {
-    return page === null
-      ? null
-      : pageLink(page, pageParameters(input, settingsOf(changes), changes.do ?? []));
-  } catch (error) {
-    if (error instanceof StoryFileError) return null;
-    throw error;
-  }
+  if (page === null) return null;
+  const shown = unlessThrown(StoryFileError, () =>
+    pageParameters(input, settingsOf(changes), changes.do ?? []),
+  );
+  return shown && pageLink(page, shown);
 }

@@ -2,16 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { posix } from 'node:path';
+import { ifPossible } from '../../sim/data/thrown.ts';
 
 /** @param root - Where `proc` and `sys` are. */
 export function usableProcessors(processors = availableParallelism(), root = ''): number {
-  const read = (path: string): string => {
-    try {
-      return readFileSync(root + path, 'utf8');
-    } catch {
-      return '';
-    }
-  };
+  const read = (path: string): string => ifPossible(() => readFileSync(root + path, 'utf8')) ?? '';
   const quotas = read('/proc/self/cgroup')
     .split('\n')
     .flatMap((line) => {

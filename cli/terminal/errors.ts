@@ -1,11 +1,11 @@
 /** Errors, their exit codes, and the line that is printed for each. */
-import { isError } from '../../scenarios/text/isError.ts';
 import { type Account, verdictOf } from '../../scenarios/run/account/account.ts';
 import { type Language, ScenarioError, tellError } from '../../api/index.ts';
 import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
 import { describeErrors } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';
 import { type CliMessage, tell } from './language/message.ts';
+import { isError } from '../../sim/data/thrown.ts';
 
 // The bundles leave out `errorMessages.ts`, of which they use no export. Each of them has this file.
 describeErrors((error) => tellErrorFrom(englishMistakes, error));

@@ -1,5 +1,4 @@
 /** What a program and the pauses of its clients add to the account of its ensemble. */
-import { isError } from '../../scenarios/text/isError.ts';
 import type { ClientRequest } from '../../model/client/outcomes/replies.ts';
 import type { Account, Entry } from '../../scenarios/run/account/account.ts';
 import { refusalIn } from '../../scenarios/run/account/effects.ts';
@@ -11,6 +10,7 @@ import type { Message } from '../../scenarios/text/message.ts';
 import type { ProgramClient } from './programClient.ts';
 import { nameOf } from './requestName.ts';
 import type { Sleepers, Undone } from './sleepers.ts';
+import { isError } from '../../sim/data/thrown.ts';
 
 const AWAITED = 'awaited';
 

@@ -9,6 +9,7 @@ import { checkShape } from '../story/shape/checkShape.ts';
 import { integer, record, text } from '../story/shape/shape.ts';
 import { parsed } from '../story/syntax/json.ts';
 import { beginRun } from './run.ts';
+import { caught } from '../../sim/data/thrown.ts';
 
 /** zablab writes no longer lines. */
 export const TRACE_LINE_BYTES_MAX = 16_777_216;
@@ -41,11 +42,9 @@ export const readTraceStory = (beginning: string): Scenario =>
 function digestAfter(events: number, story: Scenario): string {
   const resolved = resolveScenario(story);
   const run = beginRun(resolved);
-  try {
+  // The run of the trace may have ended at an assertion, too.
+  caught(AssertionError, () => {
     while (run.world.eventCount < events && run.step(resolved.run.untilUs));
-  } catch (error) {
-    // The run of the trace may have ended there, too.
-    if (!(error instanceof AssertionError)) throw error;
-  }
+  });
   return run.world.digest();
 }

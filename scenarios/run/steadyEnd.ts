@@ -14,6 +14,7 @@ import { DEAD_CONNECTION_US } from './account/leaderless.ts';
 import { servingServers } from './outages/service.ts';
 import { runWith, type ZabRun } from './runWith.ts';
 import { modeOf, serverAt, type ZabStates } from './serverFacts.ts';
+import { throws } from '../../sim/data/thrown.ts';
 
 const STEP_US = 1_000_000;
 
@@ -82,13 +83,11 @@ export function endAheadOf(run: ZabRun): End {
     const atUs = world.nowUs + STEP_US;
     if (atUs + STEP_US > TIME_US_MAX) break;
     const eventsBefore = world.eventCount;
-    try {
+    const hasFailed = throws(AssertionError, () => {
       while (world.eventCount < eventCount + EVENTS_MAX && ahead.step(atUs));
-    } catch (error) {
-      // The run itself reports it.
-      if (error instanceof AssertionError) return { untilUs: atUs, isSteady: true };
-      throw error;
-    }
+    });
+    // The run itself reports it.
+    if (hasFailed) return { untilUs: atUs, isSteady: true };
     if (world.eventCount >= eventCount + EVENTS_MAX) {
       // Very short ticks use up the events, too, but change nothing.
       const isChanging = outlineOf(world.states()) !== outline || 2 * (atUs - changedUs) < atUs - fromUs;
@@ -130,11 +129,6 @@ export function withSteadyEnd(story: Scenario, isOpen = hasOpenEnd(story)): Scen
   if (!isOpen) return story;
   const resolved = { ...resolveScenario(story), isOpenEnded: true } as const;
   const run = runWith([], resolved, { protocol: zab, isIncomparable: true });
-  try {
-    run.advance(resolved.run.untilUs);
-  } catch (error) {
-    if (error instanceof AssertionError) return story;
-    throw error;
-  }
+  if (throws(AssertionError, () => run.advance(resolved.run.untilUs))) return story;
   return endedAs(story, withEndOf(resolved, run));
 }

@@ -11,6 +11,7 @@ import { applySettings, type Setting } from '../story/settings.ts';
 import type { ScenarioWarning } from '../text/mistakes/scenarioError.ts';
 import { cutShortWarnings } from './cutShort.ts';
 import { beginRun } from './run.ts';
+import { caught } from '../../sim/data/thrown.ts';
 
 /** A story whose servers loop must not hold up its search. */
 const EVENTS_MAX = 2_000_000;
@@ -90,11 +91,9 @@ function played(story: Scenario) {
   const scenario = resolveScenario(story);
   const run = beginRun(scenario, { isUnchecked: true, skipsOutages: true });
   const { world } = run;
-  try {
+  caught(AssertionError, () => {
     while (world.eventCount < EVENTS_MAX && run.step(scenario.run.untilUs));
-  } catch (error) {
-    if (!(error instanceof AssertionError)) throw error;
-  }
+  });
   return {
     digest: world.digest(),
     hasCutShort: world.cutShort.length > 0,

@@ -1,5 +1,4 @@
 /** Makes a violation of what the code of a user returns or throws. */
-import { isError } from '../text/isError.ts';
 import { zxidAsPair } from '../../model/index.ts';
 import type { Finding } from '../../sim/index.ts';
 import type { AnsweredWrite } from './answeredWrites.ts';
@@ -7,6 +6,7 @@ import { type Question, ServerView } from './ensembleView.ts';
 import { shortened } from './logEntry.ts';
 import { FINDING_MAX, type Reading, type Violation } from './ownFinding.ts';
 import type { ZabStates } from './serverFacts.ts';
+import { isError } from '../../sim/data/thrown.ts';
 
 /** Whether it has a class that JavaScript itself throws for wrong code. */
 export const isOfJavaScript = (error: unknown): boolean =>

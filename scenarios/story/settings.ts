@@ -17,6 +17,7 @@ import { serverFacts, serverKeyIn, withServerSettings } from './serverSettings.t
 import { suggest } from '../text/suggest.ts';
 import { clip } from './syntax/time.ts';
 import { requireField, wrongArgument } from '../text/mistakes/wrongArgument.ts';
+import { caught } from '../../sim/data/thrown.ts';
 
 /** One change: `KEY=VALUE` as people type it, or a key and a value from an option of its own, such as `--seed`. */
 export type Setting = string | { readonly option: string; readonly key: SettingKey; readonly value: string };
@@ -198,13 +199,8 @@ function parseSetting(setting: Setting): ParsedSetting {
 }
 
 function contradictionOf(scenario: () => Scenario): ScenarioError | null {
-  try {
-    resolveScenario(scenario());
-    return null;
-  } catch (error) {
-    if (error instanceof ScenarioError) return error;
-    throw error;
-  }
+  const resolved = caught(ScenarioError, () => resolveScenario(scenario()));
+  return resolved instanceof ScenarioError ? resolved : null;
 }
 
 function change(scenario: Scenario, { option, key: word, value }: ParsedSetting): Scenario {

@@ -14,6 +14,7 @@ import { beginRun } from '../../scenarios/run/run.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { establishedLeader } from '../../scenarios/run/serverFacts.ts';
+import { unlessThrown } from '../../sim/data/thrown.ts';
 
 export interface BugEvent {
   readonly event: number;
@@ -49,7 +50,8 @@ export function bugEventOf(
   };
   const helpsAfter = (before: ZabRun, isEnough?: (running: ZabRun) => boolean): boolean => {
     fix.isOn = true;
-    return staysFree(before.fork(), run, failure, isEnough);
+    // An assertion fails if the fix has come in the middle of something that it does in another way.
+    return unlessThrown(AssertionError, () => staysFree(before.fork(), run, failure, isEnough)) ?? false;
   };
   let early = beginRun({ run }, parts);
   // Some fixes end a lasting outage however late they come. Such a fix must bring a leader before the story ends.
@@ -102,19 +104,13 @@ function staysFree(
   isEnough?: (running: ZabRun) => boolean,
 ): boolean {
   const eventsMax = event * EVENTS_TIMES + EVENTS_MORE;
-  try {
-    for (let breaches = -1; running.step(run.untilUs); breaches = running.breachCount) {
-      // An ensemble with a leader has many more events than one without. Endless votes are an outage, but no other harm.
-      if (running.world.eventCount > eventsMax)
-        return property === LEADERLESS ? hasLeader(running) : HARMS_OF_DATA.includes(property);
-      if (running.breachCount > breaches && failureOf(running, property) !== null) return false;
-    }
-    running.advance(run.untilUs);
-    if (isEnough !== undefined) return isEnough(running);
-    return (property === LEADERLESS ? leaderlessIn(run, running) : failureOf(running, property)) === null;
-  } catch (error) {
-    // The fix has come in the middle of something that it does in another way.
-    if (error instanceof AssertionError) return false;
-    throw error;
+  for (let breaches = -1; running.step(run.untilUs); breaches = running.breachCount) {
+    // An ensemble with a leader has many more events than one without. Endless votes are an outage, but no other harm.
+    if (running.world.eventCount > eventsMax)
+      return property === LEADERLESS ? hasLeader(running) : HARMS_OF_DATA.includes(property);
+    if (running.breachCount > breaches && failureOf(running, property) !== null) return false;
   }
+  running.advance(run.untilUs);
+  if (isEnough !== undefined) return isEnough(running);
+  return (property === LEADERLESS ? leaderlessIn(run, running) : failureOf(running, property)) === null;
 }

@@ -4,6 +4,7 @@ import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts
 import { type Failure, isOwn } from '../../scenarios/run/failure.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import { throws } from '../../sim/data/thrown.ts';
 
 export interface PathToBreach {
   readonly rows: readonly TraceRow[];
@@ -26,7 +27,7 @@ export function traceToBreach(
   const run = begin();
   const trace = new Trace();
   run.world.trace = trace;
-  const isFound = stepTo(run, scenario.run.untilUs, failure);
+  const isFound = !throws(AssertionError, () => stepTo(run, scenario.run.untilUs, failure));
   const finding = (isFound ? foundIn(run, failure.property)?.finding : null) ?? failure.finding;
   const rows = [...trace.rows()];
   const shown = (finding?.rows ?? []).filter((row) => row >= 0 && row < rows.length);
@@ -43,25 +44,16 @@ export function traceOn(
   return [...(run.world.trace?.rows() ?? [])];
 }
 
-/**
- * @returns Whether the property broke. False if an assertion of the model failed, or if this is another run.
- */
-function stepTo(run: ZabRun, untilUs: number, failure: Failure): boolean {
+/** Stops where the property broke, or at the end if this is another run. */
+function stepTo(run: ZabRun, untilUs: number, failure: Failure): void {
   const { property, event, atUs } = failure;
-  try {
-    // The run may lack the property. Then only the failure says where it was violated.
-    if (isOwn(failure)) {
-      while (run.world.eventCount < event && run.step(Math.min(atUs, untilUs)));
-      return true;
-    }
-    while (run.step(untilUs))
-      if (run.world.eventCount >= event && foundIn(run, property) !== null) return true;
-    run.advance(untilUs);
-    return true;
-  } catch (error) {
-    if (error instanceof AssertionError) return false;
-    throw error;
+  // The run may lack the property. Then only the failure says where it was violated.
+  if (isOwn(failure)) {
+    while (run.world.eventCount < event && run.step(Math.min(atUs, untilUs)));
+    return;
   }
+  while (run.step(untilUs)) if (run.world.eventCount >= event && foundIn(run, property) !== null) return;
+  run.advance(untilUs);
 }
 
 const foundIn = (run: ZabRun, property: string) =>

@@ -5,6 +5,7 @@ import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { replaced } from './parts.ts';
+import { throws } from '../../sim/data/thrown.ts';
 
 /** A candidate that would lose more steps than this is given up. */
 const LOST_MAX = 20;
@@ -36,12 +37,4 @@ export function removeContradictions(
   return null;
 }
 
-export function isValid(story: Scenario): boolean {
-  try {
-    resolveScenario(story);
-    return true;
-  } catch (error) {
-    if (error instanceof ScenarioError) return false;
-    throw error;
-  }
-}
+export const isValid = (story: Scenario): boolean => !throws(ScenarioError, () => resolveScenario(story));

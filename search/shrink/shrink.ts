@@ -25,6 +25,7 @@ import { simplerFaults } from './simplerFaults.ts';
 import { simplifyMoments } from './simplerMoments.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import type { FaultLimits } from '../faultLimits.ts';
+import { caught } from '../../sim/data/thrown.ts';
 
 export interface ShrinkOptions {
   /** Maximum number of runs; 5,000 by default. */
@@ -216,12 +217,8 @@ function* dropPairs(search: Search): Trying {
 export function ending(story: Scenario, property: string): Scenario {
   const resolved = resolveScenario(story);
   const run = beginRun(resolved);
-  try {
-    run.advance(resolved.run.untilUs);
-  } catch (error) {
-    // If an assertion of the model failed, the run ends there.
-    if (!(error instanceof AssertionError)) throw error;
-  }
+  // If an assertion of the model failed, the run ends there.
+  caught(AssertionError, () => run.advance(resolved.run.untilUs));
   const broken = run
     .verdicts()
     .flatMap(({ name, mood, held }) => (mood === 'sometimes' || held ? [] : [name]));

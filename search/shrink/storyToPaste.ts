@@ -17,6 +17,7 @@ import { observeRun } from './observedRun.ts';
 import { changed, withEnsemble, withSteps } from './parts.ts';
 import { withoutClaims } from './shrink.ts';
 import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
+import { unlessThrown } from '../../sim/data/thrown.ts';
 
 /** A report indents the story by two columns, in a terminal of 80. */
 const LINE_WIDTH = 78;
@@ -132,12 +133,7 @@ function isSameFailure(story: Scenario, other: Scenario, failure: Failure): bool
     const { atUs } = playStory(resolved, { ...limit, property: failure.property }).failure ?? {};
     return JSON.stringify([atUs, harmsOf(resolved, limit).map((harm) => [harm.name, harm.atUs])]);
   };
-  try {
-    return outcomeOf(story) === outcomeOf(other);
-  } catch (error) {
-    if (error instanceof ScenarioError) return false;
-    throw error;
-  }
+  return unlessThrown(ScenarioError, () => outcomeOf(story) === outcomeOf(other)) ?? false;
 }
 
 /** A field takes one line, or as few as its items fit into. */

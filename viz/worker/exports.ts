@@ -8,6 +8,7 @@ import type { ExecutedRun } from './executeWith.ts';
 import { changed } from '../../scenarios/run/upgraded.ts';
 import { storyOfSource } from './runStory.ts';
 import { BUILD } from '../../scenarios/run/version.ts';
+import { unlessThrown } from '../../sim/data/thrown.ts';
 
 /** @returns A story file, with the changes and interventions of the run in it. */
 export const storyText = (request: RunRequest): string =>
@@ -68,11 +69,5 @@ export function traceFile(
 }
 
 /** A run that is there for what breaks in it may end where the model objects to itself. */
-function stepsOn(run: ZabRun, untilUs: number): boolean {
-  try {
-    return run.step(untilUs);
-  } catch (error) {
-    if (error instanceof AssertionError) return false;
-    throw error;
-  }
-}
+const stepsOn = (run: ZabRun, untilUs: number): boolean =>
+  unlessThrown(AssertionError, () => run.step(untilUs)) ?? false;

@@ -18,6 +18,7 @@ import type { Opened } from '../trace/protocol.ts';
 import { LINK_CHARACTERS_MAX } from '../trace/memoryLink.ts';
 import { beginningOf } from './fileStream.ts';
 import { rememberCapsule, rememberStory } from './imports.ts';
+import { unlessThrown } from '../../sim/data/thrown.ts';
 
 /** A larger recording has more events than the page can hold. */
 const RECORDING_BYTES_MAX = 32_000_000;
@@ -81,13 +82,8 @@ function openCapsule(bytes: Uint8Array): Opened {
 
 /** @returns Null where the link would be too long for an address. */
 function linkOr(make: () => string): string | null {
-  try {
-    const link = make();
-    return link.length > LINK_CHARACTERS_MAX ? null : link;
-  } catch (error) {
-    if (error instanceof ScenarioError) return null;
-    throw error;
-  }
+  const link = unlessThrown(ScenarioError, make);
+  return link !== null && link.length <= LINK_CHARACTERS_MAX ? link : null;
 }
 
 const asText = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);

@@ -13,6 +13,7 @@ import { AssertionError, type ProcessId } from '../../sim/index.ts';
 import type { ElectionOutcome, RunRequest, WhatIf } from '../trace/protocol.ts';
 import { changed } from '../../scenarios/run/upgraded.ts';
 import { storyInFormatOf } from './runStory.ts';
+import { unlessThrown } from '../../sim/data/thrown.ts';
 
 /** This many starts are moved. */
 const STARTS_MAX = 6;
@@ -88,18 +89,9 @@ const otherSeeds = (own: string): readonly string[] =>
 
 /** @returns Null where the story does not allow the change. */
 function* outcomeOf(story: Scenario, request: RunRequest): Generator<void, ElectionOutcome | null> {
-  const scenario = resolvedOrNull(story, request);
+  const scenario = unlessThrown(ScenarioError, () => resolveScenario(changed(story, request)));
   if (scenario === null) return null;
   return { request, ...(yield* firstEstablished(scenario)) };
-}
-
-function resolvedOrNull(story: Scenario, request: RunRequest): ResolvedScenario | null {
-  try {
-    return resolveScenario(changed(story, request));
-  } catch (error) {
-    if (error instanceof ScenarioError) return null;
-    throw error;
-  }
 }
 
 function* firstEstablished(

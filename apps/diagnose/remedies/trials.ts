@@ -10,6 +10,7 @@ import { doesHarm, lostExpectations } from './harm.ts';
 import { type Measured, measure, measuring } from './measure.ts';
 import { type Problem, problemsOf, solves, waitOf } from './problems.ts';
 import { type Budget, experiment } from '../../../scenarios/run/experiment.ts';
+import { unlessThrown } from '../../../sim/data/thrown.ts';
 
 export interface Change {
   readonly story: Scenario;
@@ -23,15 +24,10 @@ export type Tried<Some extends Change> = Some & { readonly after: Measured };
 /** @returns Null if the story does not take it. */
 export function changed(story: Scenario, option: NonNullable<Change['option']>): Change | null {
   const [name, value] = option;
-  try {
-    return {
-      story: applyChanges(story, name === '--set' ? [value] : [], name === '--do' ? [value] : []),
-      option,
-    };
-  } catch (error) {
-    if (error instanceof ScenarioError) return null;
-    throw error;
-  }
+  return unlessThrown(ScenarioError, () => ({
+    story: applyChanges(story, name === '--set' ? [value] : [], name === '--do' ? [value] : []),
+    option,
+  }));
 }
 
 const OTHER_SEEDS: readonly string[] = ['remedy/1', 'remedy/2'];

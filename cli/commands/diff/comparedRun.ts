@@ -24,6 +24,7 @@ import { prepareRun, type PreparedRun, prepareStory } from '../../files/prepareR
 import { isKnownInput, openInput, storyIn } from '../../files/storySource.ts';
 import { diffMessage } from './texts.ts';
 import { BUILD, buildName } from '../../../scenarios/run/version.ts';
+import { unlessThrown } from '../../../sim/data/thrown.ts';
 
 interface About {
   readonly story: string;
@@ -127,10 +128,7 @@ function hasTheseRows(file: InputFile, side: ExecutedRun): boolean {
 
 /** @returns Null if the header does not contain a valid story, because the file was changed. */
 function executeAgain(header: FoundHeader, shown: string): ExecutedRun | null {
-  try {
-    return executed(prepareStory(checkScenario(header.scenario), { fallbackName: header.story }), shown);
-  } catch (error) {
-    if (error instanceof ScenarioError) return null;
-    throw error;
-  }
+  return unlessThrown(ScenarioError, () =>
+    executed(prepareStory(checkScenario(header.scenario), { fallbackName: header.story }), shown),
+  );
 }

@@ -7,6 +7,7 @@ import { InputError } from '../../terminal/errors.ts';
 import type { TraceHeader } from '../../files/traceFile.ts';
 import { asText, type InputFile } from '../../files/inputFile.ts';
 import { diffMessage } from './texts.ts';
+import { ifPossible } from '../../../sim/data/thrown.ts';
 
 /** The header as found. Its story has not been checked yet. */
 export type FoundHeader = Omit<TraceHeader, 'scenario' | 'run'> & { readonly scenario: unknown };
@@ -90,10 +91,6 @@ function readRow(text: string, index: number): TraceRow | null {
 }
 
 function parseObject(text: string): Keyed | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Keyed) : null;
-  } catch {
-    return null;
-  }
+  const value = ifPossible((): unknown => JSON.parse(text));
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Keyed) : null;
 }

@@ -24,6 +24,7 @@ import { entryText } from './execDocuments.ts';
 import type { ExecSetting } from './execOptions.ts';
 import type { Cost, ExecReport, ListedEntry } from './execReport.ts';
 import { emptyChunk } from '../../search/fuzzTask.ts';
+import { ifPossible } from '../../../sim/data/thrown.ts';
 
 export class ExecResults {
   private readonly file: OutputFile;
@@ -119,13 +120,7 @@ export class ExecResults {
 }
 
 /** `openOutput` reports a path that cannot be used. */
-function statOf(path: string) {
-  try {
-    return statSync(path);
-  } catch {
-    return null;
-  }
-}
+const statOf = (path: string) => ifPossible(() => statSync(path));
 
 function requireResults(shown: string, directory: string): void {
   for (const { line } of readResults(openFile(shown, ['results'], { directory }).chunks(), shown))

@@ -1,6 +1,5 @@
 /** Runs a program of the user in this thread: with seeded globals and virtual timers, and with a check that it uses nothing else. */
 import { inspect, types } from 'node:util';
-import { isError } from '../../../scenarios/text/isError.ts';
 import type { NewsListener } from '../../../clients/program/programClient.ts';
 import { messageOf, ResultError } from '../../../clients/program/programErrors.ts';
 import { type Main, type Played, type ProgramEnd, ProgramRun } from '../../../clients/program/programRun.ts';
@@ -25,6 +24,7 @@ import { idle } from './playProgram.ts';
 import { endEntry, isBusy, type OwnEnd, type ProgramResult } from './programResult.ts';
 import { type ProgramScope, scopes } from './programScope.ts';
 import { randomOf, replaceGlobals } from './seededGlobals.ts';
+import { isError } from '../../../sim/data/thrown.ts';
 
 export interface OwnProgram {
   /** Its file, for messages. */

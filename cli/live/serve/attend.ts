@@ -7,6 +7,7 @@ import type { Io } from '../../terminal/io.ts';
 import { type VerbAnswer, verbErrorText } from './answerVerb.ts';
 import type { EnsembleServer } from './ensembleServer.ts';
 import { doVerb, tickUs } from '../../../apps/serve/doVerb.ts';
+import { ifPossible } from '../../../sim/data/thrown.ts';
 
 /** A longer tick is done in parts, so that a signal is noticed. */
 const TICK_US_MAX = 3_600_000_000;
@@ -14,11 +15,7 @@ const TICK_US_MAX = 3_600_000_000;
 /** @returns Standard input where verbs may come from; null if it has no verbs, as with `/dev/null`. */
 export function verbInput(): Readable | null {
   const { stdin } = process;
-  try {
-    return !stdin.isTTY && fstatSync(0).isCharacterDevice() ? null : stdin;
-  } catch {
-    return null;
-  }
+  return ifPossible(() => (!stdin.isTTY && fstatSync(0).isCharacterDevice() ? null : stdin));
 }
 
 export const isQuit = (line: string): boolean => line.trim() === 'quit';

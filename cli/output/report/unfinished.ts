@@ -10,6 +10,7 @@ import { jsonFields } from './json.ts';
 import { type About, type Checked, INTERRUPTED, judged } from './record.ts';
 import { type Format, formatNames, formats, writeForGitHub } from './reports.ts';
 import { recordMessage } from './texts.ts';
+import { caught } from '../../../sim/data/thrown.ts';
 
 /** `refused`: the command line could not be read, so a word after `--junit` may not be meant for it. */
 export type Ending =
@@ -111,10 +112,4 @@ function beginningOf(path: string): string {
 }
 
 /** The command prints its first error, and no second one. */
-function unlessRefused(write: () => unknown): void {
-  try {
-    write();
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-  }
-}
+const unlessRefused = (write: () => unknown): unknown => caught(InputError, write);

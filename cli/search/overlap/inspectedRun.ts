@@ -30,6 +30,7 @@ import { type Origin, originOf } from '../failureReport.ts';
 import type { FuzzSetting } from '../fuzzOptions.ts';
 import { overlapMessage, type Party } from './texts.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
+import { unlessThrown } from '../../../sim/data/thrown.ts';
 
 export interface Chosen {
   readonly setting: FuzzSetting;
@@ -186,13 +187,10 @@ export function waysToOpen(
 
 /** @returns Null if the story is too large for one. */
 function linkTo(story: Scenario, row: number, page: string): string | null {
-  try {
-    return pageLink(page, [
-      ['file', storyToLink(story)],
-      ['at', String(row)],
-    ]);
-  } catch (error) {
-    if (error instanceof ScenarioError) return null;
-    throw error;
-  }
+  const file = unlessThrown(ScenarioError, () => storyToLink(story));
+  if (file === null) return null;
+  return pageLink(page, [
+    ['file', file],
+    ['at', String(row)],
+  ]);
 }

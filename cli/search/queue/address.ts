@@ -1,6 +1,7 @@
 /** The address of Redis. Its password is never printed, however it is written. */
 import { InputError } from '../../terminal/errors.ts';
 import type { Io } from '../../terminal/io.ts';
+import { ifPossible } from '../../../sim/data/thrown.ts';
 
 export interface RedisAddress {
   /** For the client. */
@@ -40,10 +41,5 @@ export function redisAddress(typed: string | undefined, env: Io['env']): RedisAd
 }
 
 /** `%2F` is a slash; a `%` that begins no such code stands for itself. */
-function encoded(text: string): string {
-  try {
-    return encodeURIComponent(decodeURIComponent(text));
-  } catch {
-    return encodeURIComponent(text);
-  }
-}
+const encoded = (text: string): string =>
+  encodeURIComponent(ifPossible(() => decodeURIComponent(text)) ?? text);

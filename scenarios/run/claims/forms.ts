@@ -8,6 +8,7 @@ import type { EventKind, WatchedEvent } from '../ownProperty.ts';
 import { requireNoPromise } from '../refusingAsync.ts';
 import { watchableEvents } from '../watchedEvents.ts';
 import { mayAssert } from './silence.ts';
+import { ifPossible } from '../../../sim/data/thrown.ts';
 
 /** An event, as a claim gets it. */
 export type ClaimEvent<Kind extends EventKind = EventKind> = WatchedEvent<Kind> & {
@@ -130,11 +131,8 @@ export function within(time: string, ...given: unknown[]): Claim {
 }
 
 function timeOf(time: unknown): number {
-  try {
-    if (typeof time === 'string' && micros(time) > 0) return micros(time);
-  } catch {
-    // The message below shows the forms of a time.
-  }
+  const us = typeof time === 'string' ? ifPossible(() => micros(time)) : null;
+  if (us !== null && us > 0) return us;
   throw wrongArgument('within', 'time', "'500ms' | '2s' | …", time);
 }
 

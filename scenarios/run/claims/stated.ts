@@ -18,6 +18,7 @@ import { type Calling, cloned } from './calls.ts';
 import { claimProperty } from './claimProperty.ts';
 import { type Claim, FORMS, isClaim } from './forms.ts';
 import { type Always, alwaysProperty } from './releasedAlways.ts';
+import { ifPossible } from '../../../sim/data/thrown.ts';
 
 export interface Claims<Memory = Record<string, unknown>> {
   /** What `always`, `never`, `sometimes`, `atEnd` or `within` returns. It has the name of its test or module. */
@@ -36,13 +37,8 @@ export interface Claims<Memory = Record<string, unknown>> {
 
 const CLAIM = 'always(…) | never(…) | sometimes(…) | atEnd(…) | within(…)';
 
-function canBeCopied(value: unknown): boolean {
-  try {
-    return typeof value === 'object' && cloned(value) !== null;
-  } catch {
-    return false;
-  }
-}
+const canBeCopied = (value: unknown): boolean =>
+  typeof value === 'object' && ifPossible(() => cloned(value)) !== null;
 
 const areClaims = (value: unknown): boolean =>
   isObject[1](value) &&

@@ -13,6 +13,7 @@ import { namesOf, verbTable } from './frontEnds.ts';
 import { readIntervention } from './readIntervention.ts';
 import { readTarget } from './targets.ts';
 import { type InterventionVerb, interventionVerbs } from './verbs.ts';
+import { throws } from '../../../sim/data/thrown.ts';
 
 /** The time of a line that has none. By then an ensemble has its leader. */
 export const USUAL_TIME = '10s';
@@ -89,15 +90,7 @@ function namings(words: readonly string[]) {
 }
 
 /** @returns Whether it throws no error about the input. */
-function passes(check: () => unknown): boolean {
-  try {
-    check();
-    return true;
-  } catch (error) {
-    if (error instanceof ScenarioError) return false;
-    throw error;
-  }
-}
+const passes = (check: () => unknown): boolean => !throws(ScenarioError, check);
 
 /** @returns Lines of `--do` that the parser accepts, the nearest first. */
 export function* correctionsOf(text: string): Generator<string> {

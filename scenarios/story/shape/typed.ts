@@ -3,6 +3,7 @@ import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { checkShape } from './checkShape.ts';
 import * as shape from './shape.ts';
 import { accepts, thingOf } from './valueKind.ts';
+import { throws } from '../../../sim/data/thrown.ts';
 
 /** `value` exists only for the compiler. */
 export type Typed<Value> = shape.Shape & { readonly value?: Value };
@@ -83,13 +84,5 @@ function testOf(expected: shape.Shape): Test {
     });
     return (value) => thingOf(value) === 'object' && fields.every((test) => test(value as Keyed));
   }
-  return (value) => {
-    try {
-      checkShape(expected, value, []);
-      return true;
-    } catch (error) {
-      if (error instanceof ScenarioError) return false;
-      throw error;
-    }
-  };
+  return (value) => !throws(ScenarioError, () => checkShape(expected, value, []));
 }

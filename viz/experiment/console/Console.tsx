@@ -13,6 +13,7 @@ import { lastRowOfEvent } from '../../trace/instants.ts';
 import type { Replay } from '../../trace/replay.ts';
 import { mistakeText } from '../../words/speech.ts';
 import { type Command, commandIn, type Speaker } from './command.ts';
+import { caught } from '../../../sim/data/thrown.ts';
 import './console.css';
 
 interface Entry {
@@ -35,7 +36,7 @@ export function Console({ lab }: { readonly lab: Lab }): JSX.Element {
       through: null,
     };
     speaker.value = now;
-    const command = readLine(line, now);
+    const command = caught(ScenarioError, () => commandIn(line, now));
     if (command instanceof ScenarioError) {
       void refusalOf(lab, line, command).then((text) => answer(line, text));
     } else obey(command, line, now);
@@ -176,15 +177,6 @@ async function refusalOf(lab: Lab, line: string, error: ScenarioError): Promise<
   const servers = lab.shown.value?.state.servers.map(({ id }) => id) ?? [];
   const meant = servers.length === 0 ? null : correctionAtPrompt(line, servers);
   return meant === null ? refusal : await said({ id: 'intervention.try', params: { refusal, line: meant } });
-}
-
-function readLine(line: string, speaker: Speaker): Command | ScenarioError {
-  try {
-    return commandIn(line, speaker);
-  } catch (error) {
-    if (error instanceof ScenarioError) return error;
-    throw error;
-  }
 }
 
 /** Shows the next run where the command has had its effect. Null: it was refused, and the page says why. */

@@ -1,6 +1,7 @@
 /** Serves the built page to this machine only. */
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { createServer, type RequestListener, type Server } from 'node:http';
+import { createServer, type RequestListener } from 'node:http';
 import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -30,12 +31,12 @@ export async function servePage(folder: string, port: number | null): Promise<Se
   if (!existsSync(join(folder, 'index.html'))) throw new InputError(viewMessage('wrong.noPage', { folder }));
   const server = createServer(answers(folder));
   try {
-    await listen(server, port ?? DEFAULT_PORT);
+    await once(server.listen({ port: port ?? DEFAULT_PORT, host: HOST }), 'listening');
   } catch (error) {
     const code = systemCode(error);
     if (code === null) throw error;
     if (port !== null) throw new InputError(viewMessage('wrong.port', { port, code }));
-    await listen(server, 0);
+    await once(server.listen({ port: 0, host: HOST }), 'listening');
   }
   const address = server.address() as AddressInfo;
   return {
@@ -45,16 +46,6 @@ export async function servePage(folder: string, port: number | null): Promise<Se
       server.closeAllConnections();
     },
   };
-}
-
-function listen(server: Server, port: number): Promise<void> {
-  return new Promise((listening, failed) => {
-    server.once('error', failed);
-    server.listen({ port, host: HOST }, () => {
-      server.off('error', failed);
-      listening();
-    });
-  });
 }
 
 function answers(folder: string): RequestListener {

@@ -1,4 +1,5 @@
 /** One port for each server. As with real servers it is open while its server runs, and refuses clients while the server is down. */
+import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { addressText } from '../../../model/configuration/zooCfg/address.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
@@ -168,12 +169,6 @@ const textOf = ({ address, port }: AddressInfo): string => addressText({ host: a
 
 const isMissing = ({ isWanted, listener }: ClientPort): boolean => isWanted && !listener.listening;
 
-function listen(listener: Server, port: number, host: string): Promise<void> {
-  return new Promise((listening, failed) => {
-    listener.once('error', failed);
-    listener.listen({ port, host }, () => {
-      listener.off('error', failed);
-      listening();
-    });
-  });
+async function listen(listener: Server, port: number, host: string): Promise<void> {
+  await once(listener.listen({ port, host }), 'listening');
 }

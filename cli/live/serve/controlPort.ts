@@ -2,6 +2,7 @@
  * The verbs over HTTP, for tests in any language: `curl -d 'kill 3' http://127.0.0.1:PORT`. On loopback by default. A web page in a browser of this
  * machine could send requests here, too, so those are refused.
  */
+import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { VerbAnswer } from './answerVerb.ts';
@@ -19,7 +20,7 @@ const LOOPBACK = /^(?:(?:::ffff:)?127(?:\.\d+){3}|::1)$/;
 const BODY_BYTES_MAX = 10_000;
 
 /** @returns The server, when it listens. It emits `quit` after it has answered that verb. Rejects where the port cannot be used. */
-export function openControlPort(port: number, answer: Answer, host = '127.0.0.1'): Promise<Server> {
+export async function openControlPort(port: number, answer: Answer, host = '127.0.0.1'): Promise<Server> {
   const server: Server = createServer((request, response) =>
     respond(
       request,
@@ -31,13 +32,8 @@ export function openControlPort(port: number, answer: Answer, host = '127.0.0.1'
       },
     ),
   );
-  return new Promise((listening, failed) => {
-    server.once('error', failed);
-    server.listen({ port, host }, () => {
-      server.off('error', failed);
-      listening(server);
-    });
-  });
+  await once(server.listen({ port, host }), 'listening');
+  return server;
 }
 
 function respond(request: IncomingMessage, response: ServerResponse, host: Interface, answer: Answer): void {

@@ -7,7 +7,7 @@ import { Transport } from '../timeline/Transport.tsx';
 import { Announcer } from './Announcer.tsx';
 import { listenToKeys } from './keys.ts';
 import { isList as isListView } from '../state/address.ts';
-import type { Lab } from '../state/lab.ts';
+import type { OfLab } from '../state/lab.ts';
 import { isProjector, layout } from '../state/layout.ts';
 import { lazy } from '../parts/lazy.tsx';
 import { Notice } from './Notice.tsx';
@@ -25,11 +25,7 @@ const Homework = lazy(() => import('../learn/Homework.tsx').then((file) => file.
 const Embed = lazy(() => import('./Embed.tsx').then((file) => file.Embed), false);
 const TermSheet = lazy(() => import('../learn/terms/TermSheet.tsx').then((file) => file.TermSheet));
 
-interface Props {
-  readonly lab: Lab;
-}
-
-export function App({ lab }: Props): JSX.Element {
+export function App({ lab }: OfLab): JSX.Element {
   useEffect(() => listenToKeys(lab), [lab]);
   useEffect(() => listenToDrops(lab), [lab]);
   const { language, theme, replay, progress, words } = lab;
@@ -67,7 +63,7 @@ export function App({ lab }: Props): JSX.Element {
   );
 }
 
-function Screen({ lab }: Props): JSX.Element {
+function Screen({ lab }: OfLab): JSX.Element {
   const screen = lab.screen.value;
   if (screen === 'learn') return <Course lab={lab} />;
   if (screen === 'bugs') return <Museum lab={lab} />;

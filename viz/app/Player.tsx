@@ -11,7 +11,7 @@ import { lazy } from '../parts/lazy.tsx';
 import { Caption } from '../picture/Caption.tsx';
 import { ClusterPanel } from '../picture/ClusterPanel.tsx';
 import { Headline } from '../picture/Headline.tsx';
-import type { Lab } from '../state/lab.ts';
+import type { Lab, OfLab } from '../state/lab.ts';
 import { layout } from '../state/layout.ts';
 import { troubleOf } from '../trace/trouble.ts';
 import { articleLink } from '../state/oneFile.ts';
@@ -32,11 +32,7 @@ export const LessonCard = lazy(() => import('../learn/LessonCard.tsx').then((fil
 export const Logs = lazy(() => import('../picture/Logs.tsx').then((file) => file.Logs));
 export const Question = lazy(() => import('../tables/why/Question.tsx').then((file) => file.Question));
 
-interface Props {
-  readonly lab: Lab;
-}
-
-export function Player({ lab }: Props): JSX.Element {
+export function Player({ lab }: OfLab): JSX.Element {
   const screen = lab.screen.value;
   const isAll = screen === 'tables' && layout.value === 'wide' && lab.preset.value === 'lab';
   const column = useRef<HTMLDivElement>(null);
@@ -82,7 +78,7 @@ export function hasLogs(lab: Lab): boolean {
   return hasEntries && lab.layers.value.has('logs') && !isStaged(lab) && lab.screen.value !== 'tables';
 }
 
-function Subject({ lab }: Props): JSX.Element | null {
+function Subject({ lab }: OfLab): JSX.Element | null {
   const isAtStart = useComputed(() => lab.shown.value?.i === 0).value;
   const isAtEnd = useComputed(() => (lab.shown.value?.i ?? 0) >= (lab.motions.value.at(-1)?.to ?? 0)).value;
   const summary = lab.replay.value?.summary;

@@ -7,21 +7,17 @@ import { mistakeOf } from '../../scenarios/text/bugs.ts';
 import { shellWords } from '../../scenarios/text/shellWords.ts';
 import { Copying } from '../experiment/files/Copying.tsx';
 import { Select } from '../parts/Select.tsx';
-import type { Lab } from '../state/lab.ts';
+import type { Lab, OfLab } from '../state/lab.ts';
 import { startFuzzer } from '../state/panelRequests.ts';
 import { type FoundStory, rules } from '../trace/searching.ts';
 import { current, forget, play, type Prediction, type Search, start, stop } from './searches.ts';
 import './fuzzer.css';
 
-export interface Props {
-  readonly lab: Lab;
-}
-
 /** What the reader has chosen, and beside which story. */
 const choice = signal<{ source: string; bug: string; prediction: Prediction } | null>(null);
 const isOpen = signal(false);
 
-export function FindFailure({ lab }: Props): JSX.Element {
+export function FindFailure({ lab }: OfLab): JSX.Element {
   const own = lab.words.value.rooms.fuzzer;
   if (lab.isFigure.value) return <Form lab={lab} />;
   return (
@@ -32,7 +28,7 @@ export function FindFailure({ lab }: Props): JSX.Element {
   );
 }
 
-function Form({ lab }: Props): JSX.Element {
+function Form({ lab }: OfLab): JSX.Element {
   const own = lab.words.value.rooms.fuzzer;
   const shown = lab.request.value.source;
   const source = shown.kind === 'story' ? shown.name : shown.link;
@@ -138,7 +134,7 @@ function statusOf(lab: Lab, { state, prediction, isRunning }: Search): string {
   ]);
 }
 
-function Repeat({ lab, found }: Props & { readonly found: FoundStory }): JSX.Element | null {
+function Repeat({ lab, found }: OfLab & { readonly found: FoundStory }): JSX.Element | null {
   const own = lab.words.value.rooms.fuzzer;
   if (isChangedByHand(lab)) return null;
   const parameters = new URLSearchParams({ file: found.link, ...lab.request.value.settings });

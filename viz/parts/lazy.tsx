@@ -2,12 +2,8 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { FunctionComponent, JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Lab } from '../state/lab.ts';
+import type { OfLab } from '../state/lab.ts';
 import { reportNotLoaded } from '../state/notLoaded.ts';
-
-interface OfLab {
-  readonly lab: Lab;
-}
 
 export type PanelComponent = FunctionComponent<OfLab>;
 

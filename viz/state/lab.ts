@@ -132,6 +132,16 @@ export interface Lab {
   readonly act: Act;
 }
 
+/** The props of a component that reads the lab. */
+export interface OfLab {
+  readonly lab: Lab;
+}
+
+/** The props of a component that shows a row of a run. */
+export interface OfShown extends OfLab {
+  readonly shown: Shown;
+}
+
 export interface Staging {
   readonly layers: readonly (LayerName | 'noResults')[];
   /** Null between two stops. */

@@ -4,7 +4,7 @@ import { grouped, list, moment } from '../../../scenarios/text/format.ts';
 import { textIn } from '../../../scenarios/text/language.ts';
 import { summaryRequests } from '../../state/panelRequests.ts';
 import { keyMap, otherKeys } from '../../state/keyMap.ts';
-import type { Lab } from '../../state/lab.ts';
+import type { OfLab } from '../../state/lab.ts';
 import { Panel } from '../../parts/Panel.tsx';
 import { singleKeys, verbosities, verbosity } from '../../state/preferences.ts';
 import type { RunSummary } from '../../trace/protocol.ts';
@@ -14,12 +14,8 @@ import { Select } from '../../parts/Select.tsx';
 import { Head } from '../../parts/Head.tsx';
 import './about.css';
 
-interface Props {
-  readonly lab: Lab;
-}
-
 /** Reads the run and not the cursor: it stays as it is while one steps. */
-export function AboutPanel({ lab }: Props): JSX.Element | null {
+export function AboutPanel({ lab }: OfLab): JSX.Element | null {
   const replay = lab.replay.value;
   return (
     <Panel name="about" title={lab.words.value.tabs.about} isTitleHidden>
@@ -37,7 +33,7 @@ export function AboutPanel({ lab }: Props): JSX.Element | null {
   );
 }
 
-const Use = ({ lab }: Props): JSX.Element => (
+const Use = ({ lab }: OfLab): JSX.Element => (
   <section>
     <h3>{lab.words.value.rooms.about.use}</h3>
     <ul class="leftOut">
@@ -48,7 +44,7 @@ const Use = ({ lab }: Props): JSX.Element => (
   </section>
 );
 
-function ThisRun({ lab, replay }: Props & { readonly replay: Replay }): JSX.Element {
+function ThisRun({ lab, replay }: OfLab & { readonly replay: Replay }): JSX.Element {
   const { summary, columns } = replay;
   const { title, asks, name, seed, zablab, digest, events, endedAtUs, capsule, isCutShort } = summary;
   const { words, language, speech } = lab;
@@ -95,7 +91,7 @@ function ThisRun({ lab, replay }: Props & { readonly replay: Replay }): JSX.Elem
 }
 
 /** Properties that broke, those that held, expectations that never came up. */
-function Endings({ lab, summary }: Props & { readonly summary: RunSummary }): JSX.Element {
+function Endings({ lab, summary }: OfLab & { readonly summary: RunSummary }): JSX.Element {
   const { words, speech, act } = lab;
   const own = words.value.rooms.about;
   const { endings } = summary;
@@ -124,7 +120,7 @@ function Endings({ lab, summary }: Props & { readonly summary: RunSummary }): JS
 function Honesty({
   lab,
   summary: { releases, variants },
-}: Props & { readonly summary: RunSummary }): JSX.Element {
+}: OfLab & { readonly summary: RunSummary }): JSX.Element {
   const own = lab.words.value.rooms.about;
   const { speech } = lab;
   const language = lab.language.value;
@@ -150,7 +146,7 @@ function Honesty({
   );
 }
 
-function Settings({ lab }: Props): JSX.Element {
+function Settings({ lab }: OfLab): JSX.Element {
   const own = lab.words.value.rooms.about;
   return (
     <section>
@@ -190,7 +186,7 @@ function Settings({ lab }: Props): JSX.Element {
   );
 }
 
-function Keyboard({ lab }: Props): JSX.Element {
+function Keyboard({ lab }: OfLab): JSX.Element {
   const own = lab.words.value.rooms.about;
   const rows = [
     ...keyMap.map(({ keys, move }) => ({ keys, does: own.moves[move] })),

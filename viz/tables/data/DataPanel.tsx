@@ -4,8 +4,8 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { zxidAsPair } from '../../../model/zxid.ts';
 import type { ProcessId } from '../../../sim/index.ts';
-import type { Lab, Shown } from '../../state/lab.ts';
-import { Panel } from '../../parts/Panel.tsx';
+import type { Lab, OfShown } from '../../state/lab.ts';
+import { tabPanel } from '../../parts/Panel.tsx';
 import type { Inspection, TransactionRange } from '../../trace/inspection.ts';
 import { NodeDetails } from './NodeDetails.tsx';
 import { NodeTree } from './NodeTree.tsx';
@@ -18,19 +18,12 @@ import './data.css';
 /** It outlasts the panel: another tab and back, and the same znodes are open. */
 const open = signal<readonly string[]>(['/']);
 
-export function DataPanel({ lab }: { readonly lab: Lab }): JSX.Element {
-  const shown = lab.shown.value;
-  return (
-    <Panel name="data" title={lab.words.value.tabs.data} isTitleHidden={lab.preset.value !== 'lab'}>
-      {shown === null ? null : <Data lab={lab} shown={shown} />}
-    </Panel>
-  );
-}
+export const DataPanel = tabPanel('data', Data, 'seenInLab');
 
 /** Before the height of the list is known. */
 const FIRST_LINES = { first: 0, end: 40 };
 
-function Data({ lab, shown }: { readonly lab: Lab; readonly shown: Shown }): JSX.Element {
+function Data({ lab, shown }: OfShown): JSX.Element {
   const [range, setRange] = useState(FIRST_LINES);
   const { inspection, isCurrent } = useInspection(lab, {
     digest: shown.replay.summary.digest,

@@ -1,13 +1,11 @@
 /** Data, access list and stat of the selected znode; where servers differ, each value with its servers. */
 import type { JSX } from 'preact';
-import type { Lab, Shown } from '../../state/lab.ts';
+import type { OfShown } from '../../state/lab.ts';
 import { holderOf } from './holderOf.ts';
 import type { Inspection } from '../../trace/inspection.ts';
 import { nodeTexts } from './nodeTexts.ts';
 
-interface NodeDetailsProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
+interface NodeDetailsProps extends OfShown {
   readonly inspection: Inspection;
 }
 

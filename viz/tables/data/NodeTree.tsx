@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { zxidAsPair } from '../../../model/zxid.ts';
-import type { Lab, Shown } from '../../state/lab.ts';
+import type { OfShown } from '../../state/lab.ts';
 import { layout } from '../../state/layout.ts';
 import { Badge } from '../../picture/Badge.tsx';
 import {
@@ -18,9 +18,7 @@ import type { Inspection } from '../../trace/inspection.ts';
 import { NodeRow } from './NodeRow.tsx';
 import { treeStep } from './treeStep.ts';
 
-interface NodeTreeProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
+interface NodeTreeProps extends OfShown {
   readonly inspection: Inspection;
   /** Key of the node whose fields are shown. */
   readonly picked: string | null;

@@ -2,15 +2,13 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { duration } from '../../../scenarios/text/format.ts';
 import type { ProcessId } from '../../../sim/index.ts';
-import type { Lab, Shown } from '../../state/lab.ts';
+import type { Lab, OfShown, Shown } from '../../state/lab.ts';
 import { holderOf } from './holderOf.ts';
 import type { Inspection, Listed, SessionFacts } from '../../trace/inspection.ts';
 import type { DataWords } from '../../words/data.ts';
 import { Head } from '../../parts/Head.tsx';
 
-interface TableProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
+interface TableProps extends OfShown {
   readonly inspection: Inspection;
   /** The selected server; null: all. */
   readonly only: ProcessId | null;

@@ -2,16 +2,14 @@
 import type { JSX } from 'preact';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { moment } from '../../../scenarios/text/format.ts';
-import type { Lab, Shown } from '../../state/lab.ts';
+import type { Lab, OfShown, Shown } from '../../state/lab.ts';
 import { layout } from '../../state/layout.ts';
 import { nodeAt, timeAt, weightAt } from '../../trace/columns.ts';
 import { placeIn } from './filterRows.ts';
 import { rowText, since } from './rowText.ts';
 import { drawnRows, type ListBox, placeAfterKey, rowsSeen, scrollHeightPx, scrollToSee } from './windowed.ts';
 
-interface EventGridProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
+interface EventGridProps extends OfShown {
   /** Ascending. */
   readonly rows: Int32Array;
 }
@@ -130,9 +128,7 @@ function useList(lab: Lab, { i }: Shown, rows: Int32Array): List {
   return { grid, box, active, here, scrollPx, onKey, onScroll };
 }
 
-interface EventRowProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
+interface EventRowProps extends OfShown {
   readonly id: string;
   readonly row: number;
   /** The row listed before it. */

@@ -5,8 +5,8 @@ import { useEffect, useId, useMemo, useRef } from 'preact/hooks';
 import { grouped } from '../../../scenarios/text/format.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import { searchRequests } from '../../state/panelRequests.ts';
-import type { Lab, Shown } from '../../state/lab.ts';
-import { Panel } from '../../parts/Panel.tsx';
+import type { OfShown } from '../../state/lab.ts';
+import { tabPanel } from '../../parts/Panel.tsx';
 import { EventGrid } from './EventGrid.tsx';
 import { type EventFamily, families } from './families.ts';
 import { type Filter, filterRows } from './filterRows.ts';
@@ -30,21 +30,9 @@ const choose = (fields: Partial<Chosen>): void => {
   chosen.value = { ...chosen.peek(), ...fields };
 };
 
-export function EventsPanel({ lab }: { readonly lab: Lab }): JSX.Element | null {
-  const shown = lab.shown.value;
-  return (
-    <Panel name="events" title={lab.words.value.tabs.events} isTitleHidden>
-      {shown === null ? null : <Search lab={lab} shown={shown} />}
-    </Panel>
-  );
-}
+export const EventsPanel = tabPanel('events', Search, 'hidden');
 
-interface SearchProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
-}
-
-function Search({ lab, shown }: SearchProps): JSX.Element {
+function Search({ lab, shown }: OfShown): JSX.Element {
   const { store, columns } = shown.replay;
   const own = lab.words.value.rooms.events;
   const speech = lab.speech.value;
@@ -78,7 +66,7 @@ function Search({ lab, shown }: SearchProps): JSX.Element {
 }
 
 /** Of a very long run words are found only where its windows have come. */
-function Partly({ lab, shown }: SearchProps): JSX.Element | null {
+function Partly({ lab, shown }: OfShown): JSX.Element | null {
   const { store } = shown.replay;
   const { here } = textsOf(store, lab.speech.value);
   const present = here.reduce((sum, { first, end }) => sum + end - first, 0);
@@ -90,7 +78,7 @@ function Partly({ lab, shown }: SearchProps): JSX.Element | null {
 /** Requests to search that have been followed. */
 let followed = 0;
 
-function Form({ lab, shown }: SearchProps): JSX.Element {
+function Form({ lab, shown }: OfShown): JSX.Element {
   const input = useRef<HTMLInputElement>(null);
   const help = useId();
   useEffect(
@@ -153,7 +141,7 @@ function Form({ lab, shown }: SearchProps): JSX.Element {
 }
 
 /** Whose rows are listed; with no button pressed, those of all processes. */
-function Chips({ lab, shown }: SearchProps): JSX.Element {
+function Chips({ lab, shown }: OfShown): JSX.Element {
   const { servers, clients, clientLabels } = shown.replay.summary.cast;
   const own = lab.words.value.rooms.events;
   const { nodes } = chosen.value;

@@ -5,8 +5,8 @@ import { byResult } from '../../../scenarios/run/propertyResults.ts';
 import { moment } from '../../../scenarios/text/format.ts';
 import { propertySentence } from '../../../scenarios/text/property.ts';
 import { propertyLabel } from '../../words/propertyLabel.ts';
-import type { Lab, Shown } from '../../state/lab.ts';
-import { Panel } from '../../parts/Panel.tsx';
+import type { Lab, OfShown } from '../../state/lab.ts';
+import { tabPanel } from '../../parts/Panel.tsx';
 import {
   placed,
   type PropertyGroup,
@@ -17,21 +17,9 @@ import {
 import { Head } from '../../parts/Head.tsx';
 import './properties.css';
 
-export function PropertiesPanel({ lab }: { readonly lab: Lab }): JSX.Element | null {
-  const shown = lab.shown.value;
-  return (
-    <Panel name="properties" title={lab.words.value.tabs.properties} isTitleHidden>
-      {shown === null ? null : <Groups lab={lab} shown={shown} />}
-    </Panel>
-  );
-}
+export const PropertiesPanel = tabPanel('properties', Groups, 'hidden');
 
-interface GroupsProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
-}
-
-function Groups({ lab, shown }: GroupsProps): JSX.Element {
+function Groups({ lab, shown }: OfShown): JSX.Element {
   const { replay, i } = shown;
   const { summary, columns, lastRow } = replay;
   const own = lab.words.value.rooms.properties;

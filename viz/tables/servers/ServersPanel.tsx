@@ -1,28 +1,14 @@
 /** The picture as tables: all servers, clients and messages at this moment. They can be selected here without a pointer. */
 import type { JSX } from 'preact';
-import type { Lab, Shown } from '../../state/lab.ts';
-import { Panel } from '../../parts/Panel.tsx';
+import type { Lab, OfShown } from '../../state/lab.ts';
+import { tabPanel } from '../../parts/Panel.tsx';
 import { Badge } from '../../picture/Badge.tsx';
 import { leadershipAt } from '../../trace/leadership.ts';
 import { clientRow, messageRows, serverRow } from './serverRows.ts';
 import { Head } from '../../parts/Head.tsx';
 import './servers.css';
 
-export function ServersPanel({ lab }: { readonly lab: Lab }): JSX.Element | null {
-  const shown = lab.shown.value;
-  return (
-    <Panel name="servers" title={lab.words.value.tabs.servers}>
-      {shown === null ? null : <Tables lab={lab} shown={shown} />}
-    </Panel>
-  );
-}
-
-interface PartProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
-}
-
-const Tables = ({ lab, shown }: PartProps): JSX.Element => (
+const Tables = ({ lab, shown }: OfShown): JSX.Element => (
   <>
     <ServerTable lab={lab} shown={shown} />
     {shown.state.clients.length === 0 ? null : <ClientTable lab={lab} shown={shown} />}
@@ -30,7 +16,9 @@ const Tables = ({ lab, shown }: PartProps): JSX.Element => (
   </>
 );
 
-function ServerTable({ lab, shown }: PartProps): JSX.Element {
+export const ServersPanel = tabPanel('servers', Tables, 'seen');
+
+function ServerTable({ lab, shown }: OfShown): JSX.Element {
   const words = lab.words.value;
   const own = words.rooms.servers;
   const { leader } = leadershipAt(shown.replay.summary.leaders, shown.i);
@@ -76,7 +64,7 @@ function ServerTable({ lab, shown }: PartProps): JSX.Element {
   );
 }
 
-function ClientTable({ lab, shown }: PartProps): JSX.Element {
+function ClientTable({ lab, shown }: OfShown): JSX.Element {
   const words = lab.words.value;
   const own = words.rooms.servers;
   return (
@@ -137,7 +125,7 @@ function Pick({ lab, id, label, text }: PickProps): JSX.Element {
 /** More would take too long to draw at each step. */
 const MESSAGES_MAX = 24;
 
-function Messages({ lab, shown }: PartProps): JSX.Element {
+function Messages({ lab, shown }: OfShown): JSX.Element {
   const words = lab.words.value;
   const own = words.rooms.servers;
   const picked = lab.selection.value;

@@ -2,9 +2,9 @@
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useId, useMemo, useRef } from 'preact/hooks';
-import type { Lab, Shown } from '../../state/lab.ts';
+import type { Lab, OfShown, Shown } from '../../state/lab.ts';
 import { layout } from '../../state/layout.ts';
-import { Panel } from '../../parts/Panel.tsx';
+import { tabPanel } from '../../parts/Panel.tsx';
 import { processEventsOf } from '../../trace/processEvents.ts';
 import { clearPicked, type DiagramOptions, diagramOptionsOf, pickedAt } from './diagramOptions.ts';
 import { Diagram, type Size } from './Diagram.tsx';
@@ -17,19 +17,12 @@ import { litByDefault, type View, viewOf } from './view.ts';
 import './spaceTime.css';
 import { showsQuiet } from '../../state/panelRequests.ts';
 
-export function SpaceTimePanel({ lab }: { readonly lab: Lab }): JSX.Element | null {
-  const shown = lab.shown.value;
-  return (
-    <Panel name="time" title={lab.words.value.tabs.time}>
-      {shown === null ? null : <SpaceTime lab={lab} shown={shown} />}
-    </Panel>
-  );
-}
+export const SpaceTimePanel = tabPanel('time', SpaceTime, 'seen');
 
 /** With less width than this time goes down, unless the panel is low. */
 const WIDE_ENOUGH = 480;
 
-function SpaceTime({ lab, shown }: { readonly lab: Lab; readonly shown: Shown }): JSX.Element {
+function SpaceTime({ lab, shown }: OfShown): JSX.Element {
   const diagramOptions = diagramOptionsOf(lab);
   const id = useId();
   const size = useSignal<Size | null>(null);

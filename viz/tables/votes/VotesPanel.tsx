@@ -1,7 +1,7 @@
 /** The state of the election, and what decided the last comparison of votes. */
 import type { JSX } from 'preact';
-import type { Lab, Shown } from '../../state/lab.ts';
-import { Panel } from '../../parts/Panel.tsx';
+import type { Lab, OfShown } from '../../state/lab.ts';
+import { tabPanel } from '../../parts/Panel.tsx';
 import { type Standing, type VoteRow, votesView } from './votesView.ts';
 import { VoteTable } from './VoteTable.tsx';
 import './votes.css';
@@ -9,16 +9,9 @@ import { useState } from 'preact/hooks';
 import { lazy } from '../../parts/lazy.tsx';
 import type { OutsideProps } from './OutsideTable.tsx';
 
-export function VotesPanel({ lab }: { readonly lab: Lab }): JSX.Element | null {
-  const shown = lab.shown.value;
-  return (
-    <Panel name="votes" title={lab.words.value.tabs.votes} isTitleHidden={lab.preset.value !== 'lab'}>
-      {shown === null ? null : <Votes lab={lab} shown={shown} />}
-    </Panel>
-  );
-}
+export const VotesPanel = tabPanel('votes', Votes, 'seenInLab');
 
-function Votes({ lab, shown }: { readonly lab: Lab; readonly shown: Shown }): JSX.Element {
+function Votes({ lab, shown }: OfShown): JSX.Element {
   const { replay, state, i } = shown;
   const { cast } = replay.summary;
   const selection = lab.selection.value;

@@ -1,7 +1,7 @@
 /** Why a server was elected, and what would have changed the result. */
 import type { JSX } from 'preact';
 import { duration } from '../../../scenarios/text/format.ts';
-import type { Lab, Shown } from '../../state/lab.ts';
+import type { Lab, OfShown } from '../../state/lab.ts';
 import type { LeadingSpan } from '../../trace/overview.ts';
 import type { WhatIf } from '../../trace/protocol.ts';
 import { type Election, electionOf, isFirstEstablished, winsOf } from './election.ts';
@@ -12,9 +12,7 @@ import { measureOf } from '../../trace/tally.ts';
 import type { Words } from '../../words/words.ts';
 import { configOf } from '../../trace/members.ts';
 
-export interface ElectionProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
+export interface ElectionProps extends OfShown {
   readonly span: LeadingSpan;
 }
 

@@ -2,13 +2,11 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { moment } from '../../../scenarios/text/format.ts';
-import type { Lab, Shown } from '../../state/lab.ts';
+import type { OfShown } from '../../state/lab.ts';
 import { timeAt } from '../../trace/columns.ts';
 import { MomentButton } from './MomentList.tsx';
 
-interface RowButtonProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
+interface RowButtonProps extends OfShown {
   readonly row: number;
 }
 

@@ -1,12 +1,12 @@
 /** Why servers do not serve at the cursor, in the sentences of `zablab run`. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Lab, Shown } from '../../state/lab.ts';
+import type { OfShown } from '../../state/lab.ts';
 
 /** The worker plays the run again for each answer, so the cursor has to rest first. */
 const REST_MS = 200;
 
-export function Waiting({ lab, shown }: { readonly lab: Lab; readonly shown: Shown }): JSX.Element | null {
+export function Waiting({ lab, shown }: OfShown): JSX.Element | null {
   const asked = { digest: shown.replay.summary.digest, row: shown.i, language: lab.language.value };
   const key = JSON.stringify(asked);
   const isPlaying = lab.playing.value !== null;

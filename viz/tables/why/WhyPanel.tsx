@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { zxidAsPair } from '../../../model/zxid.ts';
 import { moment } from '../../../scenarios/text/format.ts';
-import type { Lab, Move, Shown } from '../../state/lab.ts';
+import type { Lab, Move, OfShown } from '../../state/lab.ts';
 import { Panel } from '../../parts/Panel.tsx';
 import { clientText } from '../../trace/clientText.ts';
 import { MomentButton, MomentList } from './MomentList.tsx';
@@ -27,12 +27,7 @@ export function WhyPanel({ lab }: { readonly lab: Lab }): JSX.Element | null {
   );
 }
 
-interface BlockProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
-}
-
-function Blocks({ lab, shown }: BlockProps): JSX.Element {
+function Blocks({ lab, shown }: OfShown): JSX.Element {
   const why = whyAt(shown.replay, shown.i);
   const { moments } = lab.words.value.rooms.why;
   return (
@@ -50,7 +45,7 @@ function Blocks({ lab, shown }: BlockProps): JSX.Element {
   );
 }
 
-interface WhyProps extends BlockProps {
+interface WhyProps extends OfShown {
   readonly why: Why;
 }
 
@@ -179,13 +174,8 @@ const Details = lazy<ElectionProps>(() =>
   import('./ElectionDetails.tsx').then((room) => room.ElectionDetails),
 );
 
-interface ElectionBlockProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
-}
-
 /** Why did 3 win? The answer is loaded when it is opened. */
-function ElectionBlock({ lab, shown }: ElectionBlockProps): JSX.Element | null {
+function ElectionBlock({ lab, shown }: OfShown): JSX.Element | null {
   const span = leadingAt(shown.replay.summary, shown.i);
   const [isOpen, setOpen] = useState(false);
   const isDecision = span?.from === shown.i;

@@ -1,5 +1,5 @@
 /** Reads that miss an ephemeral znode of a session that is alive. */
-import { countBelow } from './countBelow.ts';
+import { countBelow } from '../../sim/data/countWhile.ts';
 import { byRequest, changes, type Operation } from './operation.ts';
 import type { SignsOfLife } from './vanishing.ts';
 import { type Contradiction, groupBy } from './views.ts';

@@ -1,5 +1,5 @@
 /** The writes on one key: which of them a value shows, and what a read must not be older than. */
-import { countBelow } from './countBelow.ts';
+import { countBelow } from '../../sim/data/countWhile.ts';
 import { changes, type Operation } from './operation.ts';
 
 /** The writes that gave a key the same value. */

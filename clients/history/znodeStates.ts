@@ -1,5 +1,5 @@
 /** One key as a sequential object: what each operation does to it. States are small integers, so that the search can compare them fast. */
-import { countBelow } from './countBelow.ts';
+import { countBelow } from '../../sim/data/countWhile.ts';
 import type { Operation } from './operation.ts';
 import { isVanishing } from './vanishing.ts';
 

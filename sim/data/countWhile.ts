@@ -8,3 +8,7 @@ export function countWhile<T>(list: ArrayLike<T>, fits: (element: T) => boolean)
   }
   return low;
 }
+
+/** @returns How many of these ascending values are below a bound. */
+export const countBelow = <Value extends number | string>(values: ArrayLike<Value>, bound: Value): number =>
+  countWhile(values, (value) => value < bound);

@@ -67,8 +67,8 @@ export const isNarratedMessage = (columns: Columns, send: number, clients: reado
 const isOfMessage = (kind: string): boolean => kind === 'send' || kind === 'deliver' || kind === 'drop';
 
 /** @returns The last process event that has begun at row `i`; −1: none has. */
-export const eventIndexAt = ({ count, firsts }: ProcessEvents, i: number): number =>
-  countWhile(firsts.subarray(0, count), (first) => first <= i) - 1;
+export const eventIndexAt = ({ firsts }: ProcessEvents, i: number): number =>
+  countWhile(firsts, (first) => first <= i) - 1;
 
 /** @returns The row that stands for a process event: the heaviest, and of equals the one that is not a message. */
 export function mainRowOf(columns: Columns, { firsts, lasts }: ProcessEvents, eventIndex: number): number {

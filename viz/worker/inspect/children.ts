@@ -2,7 +2,7 @@
 import type { Tree } from '../../../model/index.ts';
 import { treeDifferenceOf } from './treeDifference.ts';
 import { nodeAt } from './nodes.ts';
-import { countWhile } from '../../../sim/data/countWhile.ts';
+import { countBelow } from '../../../sim/data/countWhile.ts';
 
 /** Sorting 100,000 names takes half a second, so the last list of a node is kept, and what has changed since is put into it. */
 interface Kept {
@@ -52,17 +52,13 @@ export function withKeys(
 ): readonly string[] {
   const result = [...keys];
   for (const key of changed) {
-    const place = placeOf(result, key);
+    const place = countBelow(result, key);
     const isListed = result[place] === key;
     if (isThere(key) && !isListed) result.splice(place, 0, key);
     else if (!isThere(key) && isListed) result.splice(place, 1);
   }
   return result;
 }
-
-/** @returns Where a key is, or would be. */
-export const placeOf = (keys: readonly string[], key: string): number =>
-  countWhile(keys, (other) => other < key);
 
 /** @returns Keys of children that another tree has and this one lacks, as far as its last transactions say. */
 export const childrenOnlyIn = (

@@ -2,10 +2,11 @@
 import type { Tree } from '../../../model/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { InspectionAsked, NodeCell, NodeLine } from '../../trace/inspection.ts';
-import { childKeys, childrenOnlyIn, parentKey, placeOf, withKeys } from './children.ts';
+import { childKeys, childrenOnlyIn, parentKey, withKeys } from './children.ts';
 import { nameOf } from '../../../model/znodes/tree/dataTree.ts';
 import type { Znode } from '../../../model/znodes/tree/znode.ts';
 import { isSameNode, nodeAt } from './nodes.ts';
+import { countBelow } from '../../../sim/data/countWhile.ts';
 
 /** The tree of one server; null: it is down. */
 export interface ServerTree {
@@ -41,7 +42,7 @@ export function linesOf(
     const children = childrenIn(servers, newest, key);
     const inner = open
       .filter((child) => child !== '/' && parentKey(child) === key)
-      .map((child) => ({ child, place: placeOf(children, child) }))
+      .map((child) => ({ child, place: countBelow(children, child) }))
       .filter(({ child, place }) => children[place] === child); // The others are not there now.
     let passed = 0;
     for (const { child, place } of inner.toSorted((one, other) => one.place - other.place)) {

@@ -10,10 +10,11 @@ import { byRequest, changes, type History, INITIAL, type Operation } from './ope
 import { type Demand, search, type SearchAnswer } from './search.ts';
 import { treeFactsOf, withDescendants } from './treeRules.ts';
 import { isVanishing, type SignsOfLife, signsOfLife, withVanishing } from './vanishing.ts';
-import { type Contradiction, checkViews, groupBy } from './views.ts';
+import { type Contradiction, checkViews } from './views.ts';
 import { smallestWitness } from './witness.ts';
 import { holdsInZxidOrder } from './zxidOrder.ts';
 import { PARENT } from './writeSteps.ts';
+import { groupBy } from '../../sim/data/groupBy.ts';
 
 export interface HistoryReport {
   /** Whether nothing contradicts what is expected. */

@@ -2,7 +2,8 @@
 import { countBelow } from '../../sim/data/countWhile.ts';
 import { byRequest, changes, type Operation } from './operation.ts';
 import type { SignsOfLife } from './vanishing.ts';
-import { type Contradiction, groupBy } from './views.ts';
+import type { Contradiction } from './views.ts';
+import { groupBy } from '../../sim/data/groupBy.ts';
 
 /**
  * A client has seen what was complete before its own last write began. If it then misses an ephemeral znode whose session is

@@ -4,7 +4,8 @@
  */
 import { parentOf as pathAbove } from '../../model/znodes/tree/dataTree.ts';
 import { changes, type Operation } from './operation.ts';
-import { type Contradiction, groupBy } from './views.ts';
+import type { Contradiction } from './views.ts';
+import { groupBy } from '../../sim/data/groupBy.ts';
 
 type ByKey = ReadonlyMap<string, readonly Operation[]>;
 

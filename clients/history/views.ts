@@ -7,6 +7,7 @@ import type { Guarantee, Reason } from './guarantees.ts';
 import { findLateWrite } from './lateWrites.ts';
 import { changes, type History, type Operation } from './operation.ts';
 import { Writes } from './writes.ts';
+import { groupBy } from '../../sim/data/groupBy.ts';
 
 export interface Contradiction {
   readonly guarantee: Guarantee;
@@ -141,18 +142,4 @@ function checkZxids(operations: readonly Operation[], replies: readonly Operatio
     if (highest !== null && highest.session !== session && zxid < highest.zxid)
       report('linearizable writes', 'zxidsAgainstTime', highest, write);
   }
-}
-
-export function groupBy<Value, Key>(
-  values: readonly Value[],
-  keyOf: (value: Value) => Key,
-): ReadonlyMap<Key, readonly Value[]> {
-  const groups = new Map<Key, Value[]>();
-  for (const value of values) {
-    const key = keyOf(value);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [value]);
-    else group.push(value);
-  }
-  return groups;
 }

@@ -2,6 +2,7 @@
 import { isOutside, type TraceRow } from '../../sim/index.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import { isDisturbance } from './disturbances.ts';
+import { groupBy } from '../../sim/data/groupBy.ts';
 
 /** One turn of a loop, in virtual microseconds. */
 export interface Loop {
@@ -42,11 +43,7 @@ export function lastTurn(
 
 /** The step that repeats least often occurs once in a turn, so all others lie between two of its occurrences. */
 function turnIn(lines: readonly Line[], endUs: number): Turn | null {
-  const steps = new Map<string, Line[]>();
-  for (const line of lines) {
-    const step = `${line.node} ${line.id}`;
-    if (steps.get(step)?.push(line) === undefined) steps.set(step, [line]);
-  }
+  const steps = groupBy(lines, ({ node, id }) => `${node} ${id}`);
   const [rarest] = [...steps.values()]
     .filter((step) => lasts(step, endUs))
     .toSorted((a, b) => a.length - b.length);

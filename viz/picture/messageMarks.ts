@@ -7,6 +7,7 @@ import type { Focus } from './focus.ts';
 import { arrowHead, laneBetween, lanePath, pointOn, xy } from './lane.ts';
 import { type MessageLook, messageLook } from './messageLook.ts';
 import { type Point, type Seats, seatIn } from './ring.ts';
+import { groupBy } from '../../sim/data/groupBy.ts';
 
 export interface MessageMark extends Point, MessageLook {
   readonly key: string;
@@ -221,13 +222,6 @@ function colourOf(
 }
 
 /** @returns The messages of each direction of each link, in their order. */
-function queuesOf(flights: readonly Flight[]): readonly (readonly Flight[])[] {
-  const queues = new Map<string, Flight[]>();
-  for (const flight of flights) {
-    const key = directionKey(flight.from, flight.to);
-    const queue = queues.get(key);
-    if (queue === undefined) queues.set(key, [flight]);
-    else queue.push(flight);
-  }
-  return [...queues.values()];
-}
+const queuesOf = (flights: readonly Flight[]): readonly (readonly Flight[])[] => [
+  ...groupBy(flights, ({ from, to }) => directionKey(from, to)).values(),
+];

@@ -1,5 +1,6 @@
 /** `wchs`, `wchc` and `wchp`: watches on data. Those on children are in no word. Source: `WatchCommand`, `WatchManager`. */
 import type { ServerInfo } from './serverInfo.ts';
+import { groupBy } from '../../../sim/data/groupBy.ts';
 
 interface Watch {
   readonly path: string;
@@ -13,11 +14,9 @@ export function wchs(asked: ServerInfo): string {
   return `${counts}\nTotal watches:${watches.length}\n`;
 }
 
-export const wchc = (asked: ServerInfo): string =>
-  groupsOf(watchesOf(asked).map(({ path, session }) => [session, path]));
+export const wchc = (asked: ServerInfo): string => groupsOf(watchesOf(asked), 'session', 'path');
 
-export const wchp = (asked: ServerInfo): string =>
-  groupsOf(watchesOf(asked).map(({ path, session }) => [path, session]));
+export const wchp = (asked: ServerInfo): string => groupsOf(watchesOf(asked), 'path', 'session');
 
 export function watchesOf({ state }: Pick<ServerInfo, 'state'>): readonly Watch[] {
   const sessions = new Map(state.clients.map(({ connection, session }) => [String(connection), session]));
@@ -26,11 +25,9 @@ export function watchesOf({ state }: Pick<ServerInfo, 'state'>): readonly Watch[
   );
 }
 
-function groupsOf(pairs: readonly (readonly [string, string])[]): string {
-  const groups = new Map<string, string[]>();
-  for (const [group, entry] of pairs) groups.set(group, [...(groups.get(group) ?? []), entry]);
-  const lines = [...groups].map(
-    ([group, entries]) => `${group}\n${entries.map((entry) => `\t${entry}\n`).join('')}`,
+function groupsOf(watches: readonly Watch[], heading: keyof Watch, entry: keyof Watch): string {
+  const lines = [...groupBy(watches, (watch) => watch[heading])].map(
+    ([name, group]) => `${name}\n${group.map((watch) => `\t${watch[entry]}\n`).join('')}`,
   );
   return `${lines.join('')}\n`;
 }

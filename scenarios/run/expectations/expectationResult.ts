@@ -3,6 +3,7 @@ import { equalValues, type Judgement, type PropertyVerdict } from '../../../sim/
 import { claimOf } from './claim.ts';
 import type { Expectation, ResolvedScenario } from '../../story/resolve/resolved.ts';
 import type { Expected } from '../../text/words.ts';
+import { groupBy } from '../../../sim/data/groupBy.ts';
 
 export interface ExpectationResult {
   /** In the words of the author, or in ours. */
@@ -33,7 +34,7 @@ export function expectationsOf(scenario: ResolvedScenario, run: Judged): readonl
   ];
 }
 
-const indexes = new WeakMap<object, Map<Expectation | null, number[]>>();
+const indexes = new WeakMap<object, ReadonlyMap<Expectation | null, readonly number[]>>();
 
 /** A story can have an expectation for each of thousands of clients or restarts, so each list is searched once. */
 function placesOf<T>(
@@ -41,13 +42,7 @@ function placesOf<T>(
   list: readonly T[],
   of: (one: T) => Expectation | null,
 ): readonly number[] {
-  const index = indexes.get(list) ?? new Map<Expectation | null, number[]>();
-  if (index.size === 0)
-    for (const [place, one] of list.entries()) {
-      const places = index.get(of(one));
-      if (places === undefined) index.set(of(one), [place]);
-      else places.push(place);
-    }
+  const index = indexes.get(list) ?? groupBy(list.keys(), (place) => of(list[place] as T));
   indexes.set(list, index);
   return index.get(expectation) ?? [];
 }

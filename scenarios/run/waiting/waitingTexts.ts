@@ -6,20 +6,13 @@ import type { Reason } from './obstacles.ts';
 import { english } from './texts.ts';
 import type { Waiting } from './waiting.ts';
 import { chinese } from './zh-CN/texts.ts';
+import { groupBy } from '../../../sim/data/groupBy.ts';
 
 export const waitingWords = { en: english, 'zh-CN': chinese };
 
-function groupsOf<Item>(
-  items: readonly Item[],
-  keyOf: (item: Item) => unknown,
-): (readonly [Item, ...Item[]])[] {
-  const groups = new Map<string, readonly [Item, ...Item[]]>();
-  for (const item of items) {
-    const before = groups.get(String(keyOf(item)));
-    groups.set(String(keyOf(item)), before === undefined ? [item] : [...before, item]);
-  }
-  return [...groups.values()];
-}
+const groupsOf = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown) => [
+  ...groupBy(items, (item) => String(keyOf(item))).values(),
+];
 
 const sorted = (ids: readonly number[]): readonly number[] => [...new Set(ids)].sort((a, b) => a - b);
 const idsOf = (all: readonly { readonly server: number }[]) => sorted(all.map(({ server }) => server));

@@ -4,6 +4,13 @@ import type { BaseType, Selection } from 'd3';
 /** A group whose children are joined to marks. */
 export type Layer = Selection<SVGGElement, unknown, BaseType, unknown>;
 
+/** @returns The children of a layer that the selector finds, each matched to the mark with its key, and ready to be joined. */
+export const keyed = <Mark extends { readonly key: string | number }>(
+  layer: Layer,
+  selector: string,
+  marks: readonly Mark[],
+) => layer.selectAll<SVGGraphicsElement, Mark>(selector).data(marks, ({ key }) => key);
+
 type Value = string | number | null;
 
 const written = new WeakMap<Element, Map<string, Value>>();

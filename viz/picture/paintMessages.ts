@@ -4,7 +4,7 @@ import { placed } from './lane.ts';
 import { signPaths } from './messageLook.ts';
 import type { MessageMark } from './messageMarks.ts';
 import { familyPaths } from './shapes.ts';
-import { attr, type Layer, text } from './attributes.ts';
+import { attr, keyed, type Layer, text } from './attributes.ts';
 
 const CROSS_PATH = 'M-11,-11L11,11M-11,11L11,-11';
 /** A pause sign on a disc, at its upper right. */
@@ -14,10 +14,9 @@ const BRACKETS_PATH = 'M-22,-14V-22H-14M14,-22H22V-14M22,14V22H14M-14,22H-22V14'
 
 export function paintMessages(tails: Layer, layer: Layer, messages: readonly MessageMark[]): void {
   paintWays(tails, messages);
-  const groups = layer
-    .selectAll<SVGGElement, MessageMark>('g.message')
-    .data(messages, ({ key }) => key)
-    .join((entering) => entering.append('g').attr('data-send', ({ send }) => send));
+  const groups = keyed(layer, 'g.message', messages).join((entering) =>
+    entering.append('g').attr('data-send', ({ send }) => send),
+  );
   attr(groups, 'class', messageClass);
   attr(groups, 'style', styleOf);
   attr(groups, 'transform', (mark) => `${placed(mark)}${mark.isWaiting ? 'scale(.7)' : ''}`);
@@ -26,13 +25,10 @@ export function paintMessages(tails: Layer, layer: Layer, messages: readonly Mes
 
 /** Each has a short trail; where nothing flies, the whole of it as an arrow. */
 function paintWays(tails: Layer, messages: readonly MessageMark[]): void {
-  const paths = tails
-    .selectAll<SVGPathElement, MessageMark>('path')
-    .data(
-      messages.filter(({ family, way, isWaiting }) => way !== null || (family !== 'quiet' && !isWaiting)),
-      ({ key }) => key,
-    )
-    .join('path');
+  const withTrail = messages.filter(
+    ({ family, way, isWaiting }) => way !== null || (family !== 'quiet' && !isWaiting),
+  );
+  const paths = keyed(tails, 'path', withTrail).join('path');
   attr(paths, 'class', ({ way }) => (way === null ? 'tail' : 'way'));
   attr(paths, 'style', styleOf);
   attr(paths, 'd', ({ tail, way }) => (way === null ? tail : `${way.path}${way.arrowHead}`));

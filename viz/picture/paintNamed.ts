@@ -1,5 +1,5 @@
 /** Draws the messages that a caption names. */
-import { attr, text } from './attributes.ts';
+import { attr, keyed, text } from './attributes.ts';
 import { placed, tenth } from './lane.ts';
 import { isLoud, type NamedMark } from './namedMarks.ts';
 import type { Picture } from './painter.ts';
@@ -8,16 +8,13 @@ import { CROSS_PATH } from './shapes.ts';
 const classOf = ({ message }: NamedMark): string => message.look;
 
 export function paintNamed({ layers }: Picture, marks: readonly NamedMark[]): void {
-  const ways = layers.ways
-    .selectAll<SVGGElement, NamedMark>('g')
-    .data(marks, ({ key }) => key)
-    .join((entering) => {
-      const way = entering.append('g');
-      way.append('path').attr('class', 'line').attr('pathLength', 1);
-      way.append('path').attr('class', 'head');
-      way.append('path').attr('class', 'cross');
-      return way;
-    });
+  const ways = keyed(layers.ways, 'g', marks).join((entering) => {
+    const way = entering.append('g');
+    way.append('path').attr('class', 'line').attr('pathLength', 1);
+    way.append('path').attr('class', 'head');
+    way.append('path').attr('class', 'cross');
+    return way;
+  });
   attr(ways, 'class', classOf);
   attr(ways.select('.line'), 'd', ({ path }) => path);
   attr(ways.select('.line'), 'stroke-dasharray', ({ drawn }) => `${drawn.toFixed(3)} 2`);
@@ -25,14 +22,11 @@ export function paintNamed({ layers }: Picture, marks: readonly NamedMark[]): vo
   attr(ways.select('.cross'), 'd', ({ stop }) => (stop === null ? null : CROSS_PATH));
   attr(ways.select('.cross'), 'transform', ({ stop }) => (stop === null ? null : placed(stop)));
 
-  const labels = layers.named
-    .selectAll<SVGGElement, NamedMark>('g')
-    .data(marks, ({ key }) => key)
-    .join((entering) => {
-      const label = entering.append('g').attr('data-way', ({ message }) => `${message.from}>${message.to}`);
-      label.append('rect').attr('rx', 8);
-      return label;
-    });
+  const labels = keyed(layers.named, 'g', marks).join((entering) => {
+    const label = entering.append('g').attr('data-way', ({ message }) => `${message.from}>${message.to}`);
+    label.append('rect').attr('rx', 8);
+    return label;
+  });
   attr(labels, 'class', classOf);
   attr(labels, 'transform', placed);
   const boxes = labels.select('rect');

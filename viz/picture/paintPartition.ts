@@ -1,6 +1,6 @@
 /** Draws the sides of a partition and the wall between them. */
 import { placed } from './lane.ts';
-import { attr, type Layer, text } from './attributes.ts';
+import { attr, keyed, type Layer, text } from './attributes.ts';
 import type { PictureWords } from '../words/picture.ts';
 import type { SideMark } from './sideMarks.ts';
 import type { WallMark } from './wallMarks.ts';
@@ -20,16 +20,10 @@ export function paintPartition(
 }
 
 function paintSides(backdrops: Layer, labels: Layer, { sides }: Marks, words: PictureWords): void {
-  const hulls = backdrops
-    .selectAll<SVGPathElement, SideMark>('path')
-    .data(sides, ({ key }) => key)
-    .join('path');
+  const hulls = keyed(backdrops, 'path', sides).join('path');
   attr(hulls, 'class', ({ hasQuorum }) => `side ${hasQuorum ? 'quorum' : 'minority'}`);
   attr(hulls, 'd', ({ path }) => path);
-  const texts = labels
-    .selectAll<SVGTextElement, SideMark>('text')
-    .data(sides, ({ key }) => key)
-    .join('text');
+  const texts = keyed(labels, 'text', sides).join('text');
   attr(texts, 'class', ({ hasQuorum }) => `sideLabel ${hasQuorum ? 'quorum' : 'minority'}`);
   attr(texts, 'transform', ({ label }) => placed(label));
   const lines = texts
@@ -42,9 +36,7 @@ function paintSides(backdrops: Layer, labels: Layer, { sides }: Marks, words: Pi
 }
 
 function paintWall(layer: Layer, { wall }: Marks): void {
-  const walls = layer
-    .selectAll<SVGPathElement, WallMark>('path')
-    .data(wall === null ? [] : [wall], ({ key }) => key)
+  const walls = keyed(layer, 'path', wall === null ? [] : [wall])
     .join('path')
     .attr('class', 'wall');
   attr(walls, 'd', ({ path }) => path);

@@ -5,7 +5,7 @@ import { placed } from './lane.ts';
 import { TEXT_SIZE } from './ring.ts';
 import type { ServerMark } from './serverMarks.ts';
 import { CROWN_PATH, DISK_PATH } from './shapes.ts';
-import { attr, type Layer, text } from './attributes.ts';
+import { attr, keyed, type Layer, text } from './attributes.ts';
 
 type Groups = Selection<SVGGElement, ServerMark, BaseType, unknown>;
 
@@ -13,10 +13,7 @@ const BALLOT_PATH = 'M-21,-14H15L21,-8V14H-21Z';
 const ARROW_PATH = 'M-14,0H-3M-7.5,-4.5L-3,0L-7.5,4.5';
 
 export function paintServers(layer: Layer, servers: readonly ServerMark[]): void {
-  const groups: Groups = layer
-    .selectAll<SVGGElement, ServerMark>('g.server')
-    .data(servers, ({ key }) => key)
-    .join(enterServer);
+  const groups: Groups = keyed(layer, 'g.server', servers).join(enterServer);
   attr(groups, 'class', classesOf);
   attr(groups, 'style', ({ look }) => styleOfLook(look));
   attr(groups, 'transform', placed);

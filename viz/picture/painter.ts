@@ -1,7 +1,6 @@
 /** Draws a scene with keyed D3 joins: an element belongs to the same server or message as long as it exists. */
 import { select } from 'd3';
 import { placed, tenth } from './lane.ts';
-import type { LearnerLinkMark, LinkMark } from './linkMarks.ts';
 import { paintServers } from './paintServers.ts';
 import type { StillScene } from './scene.ts';
 import { CROSS_PATH, ONE_WAY_PATH } from './shapes.ts';
@@ -10,7 +9,7 @@ import { paintClients, paintZnodes } from './paintClients.ts';
 import { paintPartition } from './paintPartition.ts';
 import { paintCells, paintPlates } from './paintPlates.ts';
 import type { PictureWords } from '../words/picture.ts';
-import { attr, type Layer, text } from './attributes.ts';
+import { attr, keyed, type Layer, text } from './attributes.ts';
 import type { QuorumMark } from './quorumMarks.ts';
 
 export interface Picture {
@@ -78,35 +77,21 @@ export function pictureIn(svg: SVGSVGElement): Picture {
 }
 
 function paintQuorums(outlines: Layer, labels: Layer, quorums: readonly QuorumMark[]): void {
-  const paths = outlines
-    .selectAll<SVGPathElement, QuorumMark>('path')
-    .data(quorums, ({ key }) => key)
-    .join('path');
+  const paths = keyed(outlines, 'path', quorums).join('path');
   attr(paths, 'class', ({ key }) => `voters ${key}`);
   attr(paths, 'd', ({ path }) => path);
-  const texts = labels
-    .selectAll<SVGTextElement, QuorumMark>('text')
-    .data(quorums, ({ key }) => key)
-    .join('text');
+  const texts = keyed(labels, 'text', quorums).join('text');
   attr(texts, 'class', ({ key }) => `sideLabel ${key}`);
   attr(texts, 'y', ({ key }) => 24 * (key === 'active' ? -0.5 : 0.5));
   text(texts, ({ label }) => label);
 }
 
 function paintLinks(lines: Layer, crosses: Layer, { links }: StillScene): void {
-  const paths = lines
-    .selectAll<SVGPathElement, LinkMark>('path')
-    .data(links, ({ key }) => key)
-    .join('path');
+  const paths = keyed(lines, 'path', links).join('path');
   attr(paths, 'class', ({ state }) => `link ${state}`);
   attr(paths, 'd', ({ path }) => path);
-  const signs = crosses
-    .selectAll<SVGPathElement, LinkMark>('path')
-    .data(
-      links.filter(({ cross, oneWaySign }) => cross !== null || oneWaySign !== null),
-      ({ key }) => key,
-    )
-    .join('path');
+  const withSign = links.filter(({ cross, oneWaySign }) => cross !== null || oneWaySign !== null);
+  const signs = keyed(crosses, 'path', withSign).join('path');
   attr(signs, 'class', ({ oneWaySign }) => (oneWaySign === null ? 'cross' : 'cross oneWay'));
   attr(signs, 'd', ({ oneWaySign }) => (oneWaySign === null ? CROSS_PATH : ONE_WAY_PATH));
   attr(signs, 'transform', ({ cross, oneWaySign }) =>
@@ -117,20 +102,16 @@ function paintLinks(lines: Layer, crosses: Layer, { links }: StillScene): void {
 }
 
 function paintLearnerLinks(layer: Layer, { learnerLinks }: StillScene): void {
-  const paths = layer
-    .selectAll<SVGPathElement, LearnerLinkMark>('path')
-    .data(learnerLinks, ({ key }) => key)
-    .join('path');
+  const paths = keyed(layer, 'path', learnerLinks).join('path');
   attr(paths, 'class', ({ learner, isServing }) => `learnerLink ${learner}${isServing ? '' : ' early'}`);
   attr(paths, 'd', ({ path }) => path);
 }
 
 /** A whole circle, of which a part is drawn: only its dashes change with the time. */
 function paintTimers(layer: Layer, timers: readonly TimerMark[]): void {
-  const circles = layer
-    .selectAll<SVGCircleElement, TimerMark>('circle')
-    .data(timers, ({ key }) => key)
-    .join((entering) => entering.append('circle').attr('pathLength', 1));
+  const circles = keyed(layer, 'circle', timers).join((entering) =>
+    entering.append('circle').attr('pathLength', 1),
+  );
   attr(circles, 'class', ({ name, isCalm }) => `timer ${name}${isCalm ? ' calm' : ''}`);
   attr(circles, 'r', ({ radius }) => radius);
   attr(circles, 'transform', (mark) => `${placed(mark)}rotate(-90)`);

@@ -11,7 +11,7 @@ import {
   seatIn,
   towards,
 } from './ring.ts';
-import { xy } from './lane.ts';
+import { pointOn, xy } from './lane.ts';
 
 export interface WallMark {
   readonly key: string;
@@ -67,11 +67,8 @@ function gapsBetween(
 function bent([start = CENTRE, end = CENTRE]: readonly Point[]): readonly Point[] {
   const [before, after] = [start, end].map((point) => towards(CENTRE, directionFrom(CENTRE, point), BEND));
   if (before === undefined || after === undefined) return [start, CENTRE, end];
-  const curve = Array.from({ length: 7 }, (_, k) => {
-    const [t, rest] = [(k + 1) / 8, 1 - (k + 1) / 8];
-    const mix = (a: number, b: number, c: number) => rest * rest * a + 2 * rest * t * b + t * t * c;
-    return { x: mix(before.x, CENTRE.x, after.x), y: mix(before.y, CENTRE.y, after.y) };
-  });
+  const lane = { start: before, bend: CENTRE, end: after };
+  const curve = Array.from({ length: 7 }, (_, k) => pointOn(lane, (k + 1) / 8));
   return [start, before, ...curve, after, end];
 }
 

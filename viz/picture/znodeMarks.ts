@@ -7,7 +7,7 @@ import type { Cell } from './cell.ts';
 import { type Layout, type Point, seatIn, widthOf } from './ring.ts';
 import type { Layers } from '../state/lab.ts';
 
-export interface ZnodeLine {
+interface ZnodeLine {
   readonly key: string;
   readonly kind: 'owns' | 'watches';
   readonly client: ProcessId;

@@ -1,7 +1,6 @@
 /** `zablab conform`: checks whether a real ZooKeeper, recorded or running, agrees with the model. */
 import { basename } from 'node:path';
 import {
-  type Conformity,
   conformityOf,
   type RecordedService,
   type Recording,
@@ -42,23 +41,26 @@ export async function conform(words: Words, options: ConformOptions, context: Co
     : conformService(recorded.service, report);
 }
 
+/** Prints the differences of each case as soon as it has been compared. */
+const compareAll = <Case, Result extends Compared>(
+  cases: readonly Case[],
+  compare: (one: Case) => Result,
+  report: Report,
+): readonly Result[] =>
+  cases.map((one, done) => {
+    const progress = conformMessage('conform.progress', { done, cases: cases.length });
+    const result = report.during(progress, () => compare(one));
+    if (result.differences.length > 0) report.differences(result.name, result.differences);
+    return result;
+  });
+
 function conformElections(elections: readonly Recording[], report: Report): number {
   report.open(conformMessage('conform.heading'));
-  const differing: Conformity[] = [];
-  for (const [index, recording] of elections.entries()) {
-    const params = { done: index, cases: elections.length };
-    const conformity = report.during(conformMessage('conform.progress', params), () =>
-      conformityOf(recording),
-    );
-    if (conformity.difference === null) continue;
-    differing.push(conformity);
-    report.differences(conformity.name, [conformity.difference]);
-  }
-  const cases = elections.length;
-  const agreeing = cases - differing.length;
-  const differences = differing.map(({ name, difference }) => ({ case: name, ...difference }));
-  const verdict: CliMessage = conformMessage('conform.verdict', { cases, agreeing });
-  return report.close(verdict, { cases, agreeing, differences });
+  const compare = (recording: Recording): Compared => {
+    const { name, difference } = conformityOf(recording);
+    return { name, differences: difference === null ? [] : [difference] };
+  };
+  return closeCases(compareAll(elections, compare, report), report);
 }
 
 function conformService(service: readonly RecordedService[], report: Report): number {
@@ -68,15 +70,7 @@ function conformService(service: readonly RecordedService[], report: Report): nu
       ? conformMessage('conform.operationsHeading')
       : conformMessage('conform.serviceHeading', { isOfSessions: type === 'sessions' }),
   );
-  const conformities: ServiceConformity[] = [];
-  for (const [index, recorded] of service.entries()) {
-    const params = { done: index, cases: service.length };
-    const conformity = report.during(conformMessage('conform.progress', params), () =>
-      serviceConformityOf(recorded),
-    );
-    conformities.push(conformity);
-    if (conformity.differences.length > 0) report.differences(conformity.name, conformity.differences);
-  }
+  const conformities = compareAll(service, serviceConformityOf, report);
   if (type === 'operations') return closeCases(conformities, report);
   const sequences = service.length;
   const steps = conformities.reduce((sum, conformity) => sum + conformity.steps, 0);
@@ -88,7 +82,7 @@ function conformService(service: readonly RecordedService[], report: Report): nu
   return report.close(verdict, { sequences, steps, agreeing, differences });
 }
 
-function closeCases(conformities: readonly ServiceConformity[], report: Report): number {
+function closeCases(conformities: readonly Compared[], report: Report): number {
   const cases = conformities.length;
   const agreeing = conformities.filter(({ differences }) => differences.length === 0).length;
   const differences = conformities.flatMap(({ name, differences: own }) =>
@@ -101,12 +95,7 @@ function closeCases(conformities: readonly ServiceConformity[], report: Report):
   });
 }
 
-interface Difference {
-  readonly field: string;
-  readonly recorded: unknown;
-  readonly simulated: unknown;
-  readonly through?: 'follower';
-}
+type Compared = Pick<ServiceConformity, 'name' | 'differences'>;
 
 interface ReportDocument {
   readonly agreeing: number;
@@ -143,7 +132,7 @@ class Report {
     return outcome;
   }
 
-  differences(name: string, differences: readonly Difference[]): void {
+  differences(name: string, differences: Compared['differences']): void {
     this.write(this.paint.cyan(oneLine(name)));
     for (const { field, recorded, simulated, through } of differences) {
       const place =

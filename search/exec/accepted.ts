@@ -1,6 +1,7 @@
 /** Failures of a command that are known, as a committed file lists them (docs/decisions/0040-accepted-failures.md). */
 import { partsOf } from './errorMessage.ts';
 import { shownFault } from './sweep.ts';
+import { fits } from '../../scenarios/text/glob.ts';
 
 export const ACCEPTED_VERSION = 1;
 
@@ -58,19 +59,6 @@ function containsAll(faults: readonly string[], [pattern, ...others]: readonly s
   return faults.some(
     (fault, index) => fits(pattern, fault) && containsAll(faults.toSpliced(index, 1), others),
   );
-}
-
-function fits(pattern: string, text: string): boolean {
-  const [first = '', ...parts] = pattern.split('*');
-  const last = parts.pop();
-  if (last === undefined) return text === first;
-  let at = first.length;
-  for (const part of parts) {
-    const found = text.indexOf(part, at);
-    if (found < 0) return false;
-    at = found + part.length;
-  }
-  return text.startsWith(first) && text.endsWith(last) && text.length - last.length >= at;
 }
 
 const [MESSAGE_MAX, VALUE_MAX] = [200, 40];

@@ -4,6 +4,7 @@
  */
 import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
 import { type Columns, type Weight, weightNames } from '../../trace/columns.ts';
+import { fits } from '../../../scenarios/text/glob.ts';
 
 type Sign = '=' | '!=' | '>=' | '<=' | '>' | '<';
 
@@ -83,7 +84,7 @@ function numberOf(key: Exclude<QueryKey, 'kind'>, text: string): number | null {
 export function testOf(condition: Condition, columns: Columns): (row: number) => boolean {
   if (condition.key === 'kind') {
     const { kinds, kindNames } = columns;
-    const isMeant = kindNames.map((name) => condition.globs.some((glob) => fits(name.toLowerCase(), glob)));
+    const isMeant = kindNames.map((name) => condition.globs.some((glob) => fits(glob, name.toLowerCase())));
     const wanted = condition.sign === '=';
     return (row) => isMeant[kinds[row] ?? 0] === wanted;
   }
@@ -122,19 +123,4 @@ function numbersOf(key: Exclude<QueryKey, 'kind'>, columns: Columns): (row: numb
     case 'weight':
       return (row) => weights[row] ?? 0;
   }
-}
-
-/** `*` stands for any letters. */
-function fits(name: string, glob: string): boolean {
-  const [start = '', ...rest] = glob.split('*');
-  const end = rest.pop();
-  if (end === undefined) return name === glob;
-  if (!name.startsWith(start) || !name.endsWith(end) || name.length < start.length + end.length) return false;
-  let at = start.length;
-  for (const part of rest) {
-    const found = name.indexOf(part, at);
-    if (found < 0) return false;
-    at = found + part.length;
-  }
-  return at <= name.length - end.length;
 }

@@ -7,7 +7,7 @@ import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { type Paint, paintServer } from '../../terminal/paint.ts';
 import type { ExecutedRun, ComparedRun } from './comparedRun.ts';
-import { padEnd, padStart, widthOf, wrap } from '../../terminal/width.ts';
+import { clipped, padEnd, padStart, widthOf, wrap } from '../../terminal/width.ts';
 import { diffMessage } from './texts.ts';
 
 type Pair<Item> = readonly [Item, Item];
@@ -149,7 +149,7 @@ function rowTexts(row: TraceRow, sentence: string | null, width: number, paint: 
   const other = peer === 0 ? '' : ` ${kind === 'send' ? '→' : '←'} ${paintServer(paint, peer, String(peer))}`;
   const head = `${kind}${own}${other}`;
   if (row.data === null) return [head];
-  const data = clip(valueText(row.data), Math.max(20, width - widthOf(head) - GAP.length));
+  const data = clipped(valueText(row.data), Math.max(20, width - widthOf(head) - GAP.length));
   return [`${head}${GAP}${paint.dim(data)}`];
 }
 
@@ -198,19 +198,9 @@ function fieldLines({ path, a, b }: FieldDifference, context: Context, paint: Pa
   const room = Math.max(20, width - 8);
   return [
     `    ${name}`,
-    `      ${paint.dim('A')} ${clip(textA, room)}`,
-    `      ${paint.dim('B')} ${clip(textB, room)}`,
+    `      ${paint.dim('A')} ${clipped(textA, room)}`,
+    `      ${paint.dim('B')} ${clipped(textB, room)}`,
   ];
 }
 
 const valueText = (value: unknown): string => oneLine(JSON.stringify(value) ?? '');
-
-function clip(text: string, width: number): string {
-  if (widthOf(text) <= width) return text;
-  let cut = '';
-  for (const character of text) {
-    if (widthOf(cut) + widthOf(character) + 1 > width) break;
-    cut += character;
-  }
-  return `${cut}…`;
-}

@@ -22,6 +22,7 @@ import { ENSEMBLE_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
 import { asText, type InputFile, readWith } from './inputFile.ts';
 import { asStory, type FoundStory, type Input, openInput, storyIn } from './storySource.ts';
 import { upgradedWith } from '../../scenarios/run/upgraded.ts';
+import { namedAfterFile } from '../../scenarios/story/link/storyLink.ts';
 
 /**
  * @param settings - In the order of the command line.
@@ -85,12 +86,8 @@ function readLink(link: string): { readonly story: Scenario; readonly parameters
 
 function storyLink(shown: string, { scenario, fallbackName }: FoundStory): string {
   try {
-    return storyToLink(named(scenario, fallbackName));
+    return storyToLink(namedAfterFile(scenario, fallbackName));
   } catch (error) {
     throw error instanceof ScenarioError ? new StoryFileError(shown, error) : error;
   }
 }
-
-/** The page does not know the file's name, so the story gets it, if it is a valid name. */
-const named = (scenario: Scenario, name: string): Scenario =>
-  scenario.name === undefined && /^[a-z][a-z0-9-]{0,63}$/.test(name) ? { ...scenario, name } : scenario;

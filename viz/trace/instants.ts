@@ -1,5 +1,5 @@
 /** Many events can have the same time. These functions find the place of an intervention among them. */
-import type { Columns } from './columns.ts';
+import { type Columns, timeAt } from './columns.ts';
 import { countWhile } from '../../sim/data/countWhile.ts';
 
 /** @returns The first row that is not earlier; the number of all rows where all are. */
@@ -33,4 +33,13 @@ export function instantAfter({ times, events }: Columns, i: number): Instant {
   const us = times[i] ?? 0;
   const before = firstRowAt(times, us) - 1;
   return { us, events: (events[i] ?? 0) - (before < 0 ? 0 : (events[before] ?? 0)) };
+}
+
+/** @param rows - Those of a violation. @returns The last of them; where only the passing of time shows it, or an objection, the last row until then. */
+export function rowShowing(columns: Columns, rows: readonly number[], atUs: number): number {
+  const shown = rows.at(-1) ?? -1;
+  if (shown >= 0 && shown < columns.length) return shown;
+  let row = columns.length - 1;
+  while (row > 0 && timeAt(columns, row) > atUs) row--;
+  return Math.max(0, row);
 }

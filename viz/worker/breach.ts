@@ -15,7 +15,8 @@ import { leaderlessIn } from '../../scenarios/run/account/leaderless.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import type { AssertionError } from '../../sim/index.ts';
 import type { Breach } from '../trace/protocol.ts';
-import { type Columns, timeAt } from '../trace/columns.ts';
+import type { Columns } from '../trace/columns.ts';
+import { rowShowing } from '../trace/instants.ts';
 
 interface Happened {
   readonly run: ZabRun;
@@ -83,9 +84,5 @@ function failureIn({ run, objection }: Happened, property: string): Failure | nu
 /** The last row that shows it; where only the passing of time does, or an objection, the last one until then. */
 function rowOf({ property, atUs }: Failure, { run, columns }: Where): number {
   const finding = run?.verdicts().find(({ name }) => name === property)?.found?.finding;
-  const shown = finding?.rows.at(-1) ?? -1;
-  if (shown >= 0 && shown < columns.length) return shown;
-  let row = columns.length - 1;
-  while (row > 0 && timeAt(columns, row) > atUs) row--;
-  return Math.max(0, row);
+  return rowShowing(columns, finding?.rows ?? [], atUs);
 }

@@ -19,6 +19,7 @@ import { LINK_CHARACTERS_MAX } from '../trace/memoryLink.ts';
 import { beginningOf } from './fileStream.ts';
 import { rememberCapsule, rememberStory } from './imports.ts';
 import { unlessThrown } from '../../sim/data/thrown.ts';
+import { namedAfterFile } from '../../scenarios/story/link/storyLink.ts';
 
 /** A larger recording has more events than the page can hold. */
 const RECORDING_BYTES_MAX = 32_000_000;
@@ -63,7 +64,7 @@ async function whole(
 }
 
 function opened(name: string, scenario: Scenario): Opened {
-  const story = named(scenario, name);
+  const story = namedAfterFile(scenario, name.replace(/\.[^.]*$/, ''));
   const link = linkOr(() => storyToLink(story));
   return {
     source: { kind: 'file', link: link ?? rememberStory(story) },
@@ -94,12 +95,4 @@ function textOf(bytes: Uint8Array): string {
   } catch {
     throw notText();
   }
-}
-
-/** A page sees no path. What is not a name of a story is left out. */
-function named(scenario: Scenario, file: string): Scenario {
-  const name = file.replace(/\.[^.]*$/, '');
-  return scenario.name === undefined && /^[a-z][a-z0-9-]{0,63}$/.test(name)
-    ? { ...scenario, name }
-    : scenario;
 }

@@ -23,6 +23,10 @@ export function storyToLink(scenario: PlainStory): string {
   return link;
 }
 
+/** The page does not know the file's name, so the story gets it, if it is a valid name. */
+export const namedAfterFile = (scenario: Scenario, name: string): Scenario =>
+  scenario.name === undefined && /^[a-z][a-z0-9-]{0,63}$/.test(name) ? { ...scenario, name } : scenario;
+
 /** @throws ScenarioError if it is not such a link, or if its story has a mistake. */
 export function storyFromLink(text: string): Scenario {
   const value = unpacked(text);

@@ -2,7 +2,8 @@
 import type { Mood } from '../../../sim/index.ts';
 import { propertyResult } from '../../../scenarios/run/propertyResults.ts';
 import type { PropertyOutcome, RunSummary } from '../../trace/protocol.ts';
-import { type Columns, timeAt } from '../../trace/columns.ts';
+import type { Columns } from '../../trace/columns.ts';
+import { rowShowing } from '../../trace/instants.ts';
 
 /** `pending`: what should come true is not overdue yet. */
 export type Standing = 'holds' | 'broken' | 'notExercised' | 'pending' | 'reached' | 'notReached';
@@ -87,15 +88,8 @@ function itemOf(
   return { ...item, now: mood === 'eventually' && !isOver ? 'pending' : isBroken ? 'holds' : ever, ever };
 }
 
-/** Where only the passing of time shows it, the last row until then. */
-function rowOf({ foundAtUs, rows }: PropertyOutcome, columns: Columns): number | null {
-  if (foundAtUs === null) return null;
-  const shown = rows.at(-1) ?? -1;
-  if (shown >= 0 && shown < columns.length) return shown;
-  let row = columns.length - 1;
-  while (row > 0 && timeAt(columns, row) > foundAtUs) row--;
-  return Math.max(0, row);
-}
+const rowOf = ({ foundAtUs, rows }: PropertyOutcome, columns: Columns): number | null =>
+  foundAtUs === null ? null : rowShowing(columns, rows, foundAtUs);
 
 const reachedFirst = (items: readonly PropertyItem[]): readonly PropertyItem[] => [
   ...items.filter(({ ever }) => ever === 'reached').toSorted((a, b) => (a.row ?? 0) - (b.row ?? 0)),

@@ -7,6 +7,7 @@ import type { Lab } from '../../state/lab.ts';
 import { Sheet } from '../../parts/Sheet.tsx';
 import { lastRowOfEvent } from '../../trace/instants.ts';
 import { shownIn } from '../../state/plan.ts';
+import { IconButton } from '../../parts/IconButton.tsx';
 import './branches.css';
 
 interface BranchBarProps {
@@ -54,6 +55,7 @@ export function BranchBar({ lab, note }: BranchBarProps): JSX.Element {
 
 const UNDO = 'M9 6L4 11l5 5M4 11h10a5 5 0 0 1 0 10h-3';
 const REDO = 'M15 6l5 5-5 5M20 11H10a5 5 0 0 0 0 10h3';
+const CROSS = 'M5 5l14 14M19 5L5 19';
 
 interface StepProps {
   readonly label: string;
@@ -63,18 +65,7 @@ interface StepProps {
 }
 
 const Step = ({ label, icon, can, step }: StepProps): JSX.Element => (
-  <button
-    type="button"
-    class="step"
-    title={label}
-    aria-label={label}
-    aria-disabled={!can}
-    onClick={() => (can ? step() : undefined)}
-  >
-    <svg viewBox="0 0 24 24" aria-hidden="true">
-      <path d={icon} />
-    </svg>
-  </button>
+  <IconButton class="step" icon={icon} name={label} isUseless={!can} onClick={() => can && step()} />
 );
 
 interface DetailsProps {
@@ -175,17 +166,12 @@ function Row({ lab, text, index, close, takeOut }: RowProps): JSX.Element {
           <code>{text}</code>
         </button>
       )}
-      <button
-        type="button"
+      <IconButton
         class="takeOut"
-        aria-label={own.removeChange({ what: text })}
-        title={own.removeChange({ what: text })}
+        icon={CROSS}
+        name={own.removeChange({ what: text })}
         onClick={() => takeOut(index)}
-      >
-        <svg viewBox="0 0 24 24" aria-hidden="true">
-          <path d="M5 5l14 14M19 5L5 19" />
-        </svg>
-      </button>
+      />
     </li>
   );
 }

@@ -13,6 +13,8 @@ import {
   requestNames,
   requestWords,
 } from './clientRequests.ts';
+import { TextField } from './TextField.tsx';
+import { Select } from '../../parts/Select.tsx';
 
 interface RequestFormProps {
   readonly lab: Lab;
@@ -49,18 +51,14 @@ export function RequestForm({ lab, at, clients, through, close }: RequestFormPro
         {clients.length < 2 ? null : (
           <label class="field">
             <span>{own.client}</span>{' '}
-            <select
-              value={String(form.client)}
-              onChange={({ currentTarget: { value } }) =>
-                change({ client: clients.find((one) => String(one) === value) ?? value })
+            <Select
+              value={form.client}
+              among={clients}
+              set={(client) => change({ client })}
+              textOf={(client) =>
+                client === newClient ? own.newClient({ name: newClient }) : String(client)
               }
-            >
-              {clients.map((client) => (
-                <option value={String(client)} key={client}>
-                  {client === newClient ? own.newClient({ name: newClient }) : client}
-                </option>
-              ))}
-            </select>
+            />
           </label>
         )}
         <TextField label={own.path} value={form.path} size={14} set={(path) => change({ path })} />
@@ -98,24 +96,3 @@ export function RequestForm({ lab, at, clients, through, close }: RequestFormPro
     </div>
   );
 }
-
-interface TextFieldProps {
-  readonly label: string;
-  readonly value: string;
-  readonly size: number;
-  readonly set: (value: string) => void;
-}
-
-const TextField = ({ label, value, size, set }: TextFieldProps): JSX.Element => (
-  <label class="field">
-    <span>{label}</span>{' '}
-    <input
-      size={size}
-      maxLength={200}
-      autocomplete="off"
-      spellcheck={false}
-      value={value}
-      onInput={({ currentTarget }) => set(currentTarget.value)}
-    />
-  </label>
-);

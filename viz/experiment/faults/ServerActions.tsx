@@ -23,6 +23,7 @@ import { askingClients } from './clientRequests.ts';
 import { RequestForm } from './RequestForm.tsx';
 import { Sheet } from '../../parts/Sheet.tsx';
 import { Select } from '../../parts/Select.tsx';
+import { TextField } from './TextField.tsx';
 
 interface ServerProps {
   readonly lab: Lab;
@@ -143,6 +144,7 @@ function Links(props: SectionProps): JSX.Element {
   const [latency, setLatency] = useState('200ms');
   const to = chosen !== null && others.includes(chosen) ? chosen : others[0];
   const actions = to === undefined ? [] : linkActions(facts, [server, to], ways, latency.trim());
+  const offered = actions.filter(({ name }) => name !== 'delay' || isLatency(latency));
   return (
     <fieldset class="section">
       <legend>{own.links}</legend>
@@ -162,17 +164,9 @@ function Links(props: SectionProps): JSX.Element {
         <LatencyField lab={lab} latency={latency} set={setLatency} />
       </div>
       <div class="actions">
-        {actions
-          .filter(({ name }) => name !== 'delay' || isLatency(latency))
-          .map((action) => (
-            <ActionButton
-              lab={lab}
-              key={action.name}
-              action={action}
-              label={own[action.name]}
-              onDone={close}
-            />
-          ))}
+        {offered.map((action) => (
+          <ActionButton lab={lab} key={action.name} action={action} label={own[action.name]} onDone={close} />
+        ))}
         <Buttons {...props} group="link" to={to} />
         <ActionButton lab={lab} action={isolate(facts, server)} label={own.isolate} onDone={close} />
         <ActionButton
@@ -195,24 +189,21 @@ interface LatencyProps {
 function LatencyField({ lab, latency, set }: LatencyProps): JSX.Element {
   const own = lab.words.value.rooms.faults;
   return (
-    <label class="field">
-      <span>{own.latency}</span>{' '}
-      <input
-        size={8}
-        maxLength={40}
-        autocomplete="off"
-        spellcheck={false}
-        value={latency}
-        placeholder={own.latencyHelp}
-        aria-invalid={!isLatency(latency)}
-        onInput={({ currentTarget }) => set(currentTarget.value)}
-      />
+    <TextField
+      label={own.latency}
+      size={8}
+      maxLength={40}
+      value={latency}
+      set={set}
+      placeholder={own.latencyHelp}
+      aria-invalid={!isLatency(latency)}
+    >
       {isLatency(latency) ? null : (
         <small class="reason" role="alert">
           {own.badLatency}
         </small>
       )}
-    </label>
+    </TextField>
   );
 }
 
@@ -220,6 +211,8 @@ function Disk(props: SectionProps): JSX.Element {
   const { lab, facts, server, close } = props;
   const own = lab.words.value.rooms.faults;
   const [latency, setLatency] = useState('50ms');
+  const actions = diskActions(facts, server, latency.trim());
+  const offered = actions.filter(({ name }) => name !== 'slowDisk' || isLatency(latency));
   return (
     <fieldset class="section">
       <legend>{own.disk}</legend>
@@ -227,17 +220,9 @@ function Disk(props: SectionProps): JSX.Element {
         <LatencyField lab={lab} latency={latency} set={setLatency} />
       </div>
       <div class="actions">
-        {diskActions(facts, server, latency.trim())
-          .filter(({ name }) => name !== 'slowDisk' || isLatency(latency))
-          .map((action) => (
-            <ActionButton
-              lab={lab}
-              key={action.name}
-              action={action}
-              label={own[action.name]}
-              onDone={close}
-            />
-          ))}
+        {offered.map((action) => (
+          <ActionButton lab={lab} key={action.name} action={action} label={own[action.name]} onDone={close} />
+        ))}
         <Buttons {...props} group="disk" />
       </div>
     </fieldset>
@@ -253,28 +238,15 @@ function Clock({ lab, server, close }: SectionProps): JSX.Element {
     <fieldset class="section">
       <legend>{own.clock}</legend>
       <div class="choices">
-        <label class="field">
-          <span>{own.rate}</span>{' '}
-          <input
-            size={6}
-            maxLength={12}
-            inputMode="decimal"
-            autocomplete="off"
-            value={rate}
-            onInput={({ currentTarget }) => setRate(currentTarget.value)}
-          />
-        </label>
-        <label class="field">
-          <span>{own.jump}</span>{' '}
-          <input
-            size={8}
-            maxLength={20}
-            autocomplete="off"
-            value={jump}
-            placeholder={own.jumpHelp}
-            onInput={({ currentTarget }) => setJump(currentTarget.value)}
-          />
-        </label>
+        <TextField label={own.rate} size={6} maxLength={12} inputMode="decimal" value={rate} set={setRate} />
+        <TextField
+          label={own.jump}
+          size={8}
+          maxLength={20}
+          placeholder={own.jumpHelp}
+          value={jump}
+          set={setJump}
+        />
       </div>
       {words === null ? (
         <small class="reason" role="alert">

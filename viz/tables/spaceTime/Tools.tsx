@@ -5,6 +5,7 @@ import { mainRowOf } from '../../trace/processEvents.ts';
 import { scales, zooms } from './page.ts';
 import { type Place, zoomOf } from './diagramOptions.ts';
 import { Select } from '../../parts/Select.tsx';
+import { IconButton } from '../../parts/IconButton.tsx';
 
 const icons = {
   earlier: 'M15 5l-8 7 8 7',
@@ -22,11 +23,11 @@ export function Tools(props: Place): JSX.Element {
   };
   return (
     <div class="timeTools">
-      <IconButton icon="earlier" name={own.earlier} onClick={() => turn(props, -1)} />
-      <IconButton icon="later" name={own.later} onClick={() => turn(props, 1)} />
-      <IconButton icon="closer" name={own.closer} isUseless={zoom === 0} onClick={() => zoomBy(-1)} />
+      <IconButton icon={icons.earlier} name={own.earlier} onClick={() => turn(props, -1)} />
+      <IconButton icon={icons.later} name={own.later} onClick={() => turn(props, 1)} />
+      <IconButton icon={icons.closer} name={own.closer} isUseless={zoom === 0} onClick={() => zoomBy(-1)} />
       <IconButton
-        icon="wider"
+        icon={icons.wider}
         name={own.wider}
         isUseless={zoom === zooms.length - 1}
         onClick={() => zoomBy(1)}
@@ -75,25 +76,3 @@ function turn({ diagramOptions, shown, view }: Place, by: 1 | -1): void {
     cursor: shown.i,
   };
 }
-
-interface IconButtonProps {
-  readonly icon: keyof typeof icons;
-  readonly name: string;
-  readonly isUseless?: boolean;
-  readonly onClick: () => void;
-}
-
-const IconButton = ({ icon, name, isUseless = false, onClick }: IconButtonProps): JSX.Element => (
-  <button
-    type="button"
-    class="icon"
-    title={name}
-    aria-label={name}
-    aria-disabled={isUseless}
-    onClick={onClick}
-  >
-    <svg viewBox="0 0 24 24" aria-hidden="true">
-      <path d={icons[icon]} />
-    </svg>
-  </button>
-);

@@ -19,10 +19,10 @@ import {
 import { thingOf, wrongType } from '../../scenarios/story/shape/valueKind.ts';
 import { clip } from '../../scenarios/story/syntax/time.ts';
 import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
-import { ASSERTION, type Failure } from '../../scenarios/run/failure.ts';
+import { ASSERTION } from '../../scenarios/run/failure.ts';
 import { FINDING_MAX } from '../../scenarios/run/ownFinding.ts';
 import type { Mistake } from '../../scenarios/text/mistakes/mistakes.ts';
-import { CAPSULE_VERSION, castOfRun, type RecordedDecision, type RecordedFault } from './capsule.ts';
+import { type Capsule, CAPSULE_VERSION, castOfRun, type RecordedDecision } from './capsule.ts';
 import { readLine } from './lines.ts';
 
 type Keyed = Readonly<Record<string, unknown>>;
@@ -81,21 +81,12 @@ const shapes: Readonly<Record<string, Shape>> = {
 export const derived: readonly string[] = ['seed', 'run', 'leaves', 'faults', 'decisions'];
 
 /** A checked capsule. Fields that a link left out are undefined. */
-export interface Checked {
-  readonly zablab: string;
-  readonly build?: string;
-  readonly failure: Failure;
-  readonly digest: string;
-  readonly events: number;
-  readonly seed: string | undefined;
-  readonly story: Scenario;
+export interface Checked extends Omit<Capsule, 'capsule' | Derived>, Partial<Pick<Capsule, Derived>> {
   /** The story as this version resolves it. */
   readonly resolved: RunDescription;
-  readonly run: RunDescription | undefined;
-  readonly leaves: readonly string[] | undefined;
-  readonly faults: readonly RecordedFault[] | undefined;
-  readonly decisions: readonly RecordedDecision[] | undefined;
 }
+
+type Derived = 'seed' | 'run' | 'leaves' | 'faults' | 'decisions';
 
 /**
  * @param mayLack - Keys that may be missing.

@@ -6,8 +6,9 @@ import { type LeaderNow, leadersIn } from '../trace/leaders.ts';
 import type { Leadership } from '../trace/leadership.ts';
 import { ballotCastBy, lookOf, type ServerView } from '../trace/serverView.ts';
 import { configIn, configOf, decidingConfig, type QuorumConfig } from '../trace/members.ts';
-import { type Measure, measureOf, ofOneRound, tallyOf, votersFor, votesNeeded } from '../trace/tally.ts';
+import { measureOf, ofOneRound, tallyOf, votersFor, votesNeeded } from '../trace/tally.ts';
 import type { Words } from '../words/words.ts';
+import type { Measure } from '../../scenarios/text/narration/words.ts';
 
 export interface LeaderStatus {
   /** The one server that leads; null: none, or several that can all commit writes. */

@@ -4,11 +4,10 @@ import { momentAt } from '../../scenarios/story/intervention/moments.ts';
 import type { Address } from './address.ts';
 import type { Motion } from '../trace/motions.ts';
 import { interventionsFor, outcomeRow } from './byHand.ts';
-import type { Act, HandAction, Shown } from './lab.ts';
+import type { Act, HandAction, Lab } from './lab.ts';
 import { firstRowAt, hasOutsideRow, type Instant, instantAfter, lastRowOfEvent } from '../trace/instants.ts';
 import type { Cursor } from '../trace/pace.ts';
 import type { Replay } from '../trace/replay.ts';
-import type { Words } from '../words/words.ts';
 import { continuationAt } from './continuation.ts';
 import { fieldsOf, type Plan, shownIn, type Undoing, type Undone, undone, without } from './plan.ts';
 import {
@@ -37,16 +36,11 @@ export interface RunOptions {
 }
 
 /** What this needs of the lab. */
-export interface BranchContext {
+export interface BranchContext
+  extends Pick<Lab, 'plan' | 'replay' | 'shown' | 'progress' | 'notice' | 'words'> {
   readonly address: ReadonlySignal<Address>;
-  readonly plan: ReadonlySignal<Plan>;
   readonly undoing: Signal<Undoing>;
-  readonly replay: ReadonlySignal<Replay | null>;
-  readonly shown: ReadonlySignal<Shown | null>;
   readonly cursor: ReadonlySignal<Cursor>;
-  readonly progress: ReadonlySignal<number | null>;
-  readonly notice: Signal<string | null>;
-  readonly words: ReadonlySignal<Words>;
   readonly stop: () => void;
   readonly change: (fields: Partial<Address>) => void;
   readonly runWith: (fields: Partial<Address>, options: RunOptions) => void;

@@ -5,6 +5,7 @@ import { isQuorumOf } from '../../model/protocol/leading/acknowledgements.ts';
 import { isOn } from '../../model/bugs/variants.ts';
 import { ballotCastBy, type ServerView } from './serverView.ts';
 import { decidingConfig, type QuorumConfig } from './members.ts';
+import type { Measure } from '../../scenarios/text/narration/words.ts';
 
 export interface Tally {
   readonly voters: readonly ProcessId[];
@@ -28,13 +29,6 @@ export function tallyOf(server: ServerView, usual: QuorumConfig): Tally | null {
 
 export const votesNeeded = (config: QuorumConfig): number =>
   Math.max(1, neededForQuorum(config.quorum) - (isOn(config, 'half-is-a-quorum') ? 1 : 0));
-
-/** What a quorum takes: voters, or groups of them. */
-export interface Measure {
-  readonly needed: number;
-  readonly total: number;
-  readonly unit: 'voters' | 'groups';
-}
 
 export function measureOf(config: QuorumConfig): Measure {
   const { quorum } = config;

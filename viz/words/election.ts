@@ -1,6 +1,6 @@
 /** Words about an election and what would have changed it: English. */
 import { list } from '../../scenarios/text/format.ts';
-import type { Measure } from '../trace/tally.ts';
+import type { Measure } from '../../scenarios/text/narration/words.ts';
 
 const wins = (leader: number | null): string =>
   leader === null ? 'there would be no leader' : `${leader} would lead`;

@@ -1,6 +1,6 @@
 /** Words of the headline, the controls and the tabs: English. */
 import { list } from '../../scenarios/text/format.ts';
-import type { Measure } from '../trace/tally.ts';
+import type { Measure } from '../../scenarios/text/narration/words.ts';
 
 const names = (servers: readonly number[]): string => list(servers, 'en');
 

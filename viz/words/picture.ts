@@ -6,8 +6,8 @@ import type { Standing } from '../trace/serverView.ts';
 import { type ClientLabel, clientText } from '../trace/clientText.ts';
 import type { Entry } from '../trace/entries.ts';
 import type { SideStanding } from '../trace/members.ts';
-import type { Measure } from '../trace/tally.ts';
 import type { ClientOutcome } from '../trace/outcome.ts';
+import type { Measure } from '../../scenarios/text/narration/words.ts';
 
 const standings: Readonly<Record<Standing, string>> = {
   elected: 'elected, not established yet',

@@ -40,16 +40,11 @@ interface Entry {
   readonly column?: number;
 }
 
-interface StoryEntry {
+interface StoryEntry extends Omit<Entry, 'file' | 'details' | 'knownBug'> {
   /** Name of a built-in story, or the file. */
   readonly story: string;
-  readonly ok: boolean;
-  readonly failures: readonly string[];
   /** The result as `run --json` prints it; null if the story could not run. */
   readonly result: ResultDocument | null;
-  readonly command: readonly string[] | null;
-  readonly line?: number;
-  readonly column?: number;
 }
 
 export function checkDocument(all: readonly CheckResult[], context: Context): CheckDocument {

@@ -18,7 +18,7 @@ import { Canary, preferring, type Violated, violatedFor } from './canary.ts';
 import { requireDrawn } from './assertHolds.ts';
 import { areStories, type DrawnInvariant, type TestOptions, requireValid, RUNS } from './options.ts';
 import { forUser, testContext, TestReport } from './report.ts';
-import { type Running, type Search, searchOf, watching } from './searches.ts';
+import { type Search, searchOf, type Setting as SearchSetting, watching } from './searches.ts';
 import { watchForLoops } from './watchdog.ts';
 import { performance } from 'node:perf_hooks';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
@@ -79,12 +79,8 @@ export async function requireInvariant<Memory>(
 const isDrawn = (options: TestOptions): options is DrawnInvariant =>
   !('program' in options) && areStories(options.story);
 
-interface Setting {
-  readonly name: string;
-  readonly path: string;
+interface Setting extends SearchSetting {
   readonly runs: number;
-  readonly seed: string;
-  readonly running: Running;
   readonly report: TestReport;
 }
 

@@ -23,13 +23,13 @@ import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfigur
 import { tellingLimits } from '../../search/faultOptions.ts';
 
 /** What the search is doing, for the report of an endless loop. */
-export interface Running {
+interface Running {
   seed: string;
   /** Whether the code of the user has control. */
   isInCode: boolean;
 }
 
-interface Setting {
+export interface Setting {
   readonly name: string;
   /** The file of the test. */
   readonly path: string;

@@ -14,11 +14,7 @@ import type { Place } from './diagramOptions.ts';
 import { compare, eventIndexOfRow, eventTextOf } from './eventText.ts';
 import type { View } from './view.ts';
 import { mainRowOf } from '../../trace/processEvents.ts';
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+import type { Size } from '../../picture/ring.ts';
 
 /** How near to an event one has to point, in pixels. */
 const REACH = 22;

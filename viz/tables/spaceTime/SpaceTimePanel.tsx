@@ -7,7 +7,7 @@ import { layout } from '../../state/layout.ts';
 import { tabPanel } from '../../parts/Panel.tsx';
 import { processEventsOf } from '../../trace/processEvents.ts';
 import { clearPicked, type DiagramOptions, diagramOptionsOf, pickedAt } from './diagramOptions.ts';
-import { Diagram, type Size } from './Diagram.tsx';
+import { Diagram } from './Diagram.tsx';
 import { pageAround, zooms } from './page.ts';
 import { type Place, zoomOf } from './diagramOptions.ts';
 import { Relations } from './Relations.tsx';
@@ -16,6 +16,7 @@ import { DiagramTable } from './DiagramTable.tsx';
 import { litByDefault, type View, viewOf } from './view.ts';
 import './spaceTime.css';
 import { showsQuiet } from '../../state/panelRequests.ts';
+import type { Size } from '../../picture/ring.ts';
 
 export const SpaceTimePanel = tabPanel('time', SpaceTime, 'seen');
 

@@ -4,13 +4,10 @@ import { type Columns, kindAt, nodeAt } from '../../trace/columns.ts';
 import type { LeadingSpan } from '../../trace/overview.ts';
 import type { Replay } from '../../trace/replay.ts';
 import { known } from '../../trace/rows.ts';
+import type { Election as Counted } from '../../trace/clusterState.ts';
 
-export interface Election {
-  readonly leader: ProcessId;
-  /** Where it decided. */
-  readonly row: number;
-  readonly round: number;
-  readonly voters: readonly ProcessId[];
+/** `row` is where the leader decided. */
+export interface Election extends Counted {
   /** Where it first counted a quorum for itself in that round; null: it never did, or it joined those who followed it already. */
   readonly quorumRow: number | null;
   /** Of each voter the last comparison with another candidate that was not a tie; null: there was none. */

@@ -1,7 +1,7 @@
 /** Words of the headline, the controls and the tabs: Chinese. */
 import { list } from '../../../scenarios/text/format.ts';
-import type { Measure } from '../../trace/tally.ts';
 import type { pageInEnglish } from '../page.ts';
+import type { Measure } from '../../../scenarios/text/narration/words.ts';
 
 const names = (servers: readonly number[]): string => list(servers, 'zh-CN');
 

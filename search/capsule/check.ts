@@ -81,12 +81,13 @@ const shapes: Readonly<Record<string, Shape>> = {
 export const derived: readonly string[] = ['seed', 'run', 'leaves', 'faults', 'decisions'];
 
 /** A checked capsule. Fields that a link left out are undefined. */
-export interface Checked extends Omit<Capsule, 'capsule' | Derived>, Partial<Pick<Capsule, Derived>> {
+export interface Checked extends Omit<Capsule, 'capsule' | Derived>, Lacking {
   /** The story as this version resolves it. */
   readonly resolved: RunDescription;
 }
 
 type Derived = 'seed' | 'run' | 'leaves' | 'faults' | 'decisions';
+type Lacking = { readonly [Key in Derived]: Capsule[Key] | undefined };
 
 /**
  * @param mayLack - Keys that may be missing.

@@ -2,16 +2,8 @@
 import type { ClusterState } from './clusterState.ts';
 import { type KnownRow } from './rows.ts';
 import type { Cut, Facts, ServerView, Sync } from './serverView.ts';
-import {
-  noZxids,
-  sizeOf,
-  type ZxidRange,
-  type ZxidRanges,
-  zxidRangesOf,
-  union,
-  without,
-  withZxid,
-} from './zxidRanges.ts';
+import { noZxids, sizeOf, type ZxidRanges, zxidRangesOf, union, without, withZxid } from './zxidRanges.ts';
+import type { ZxidRange } from '../../scenarios/story/syntax/zxidText.ts';
 
 /** @returns The state after `row` of a server; the very same one if the row says nothing of the history. */
 export function historyAfter(before: ClusterState, row: KnownRow): ClusterState {

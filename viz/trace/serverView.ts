@@ -2,9 +2,10 @@
 import type { Phase, ServerState, Vote, VoteCompared, ZabObservation, Zxid } from '../../model/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Look } from '../look/palette.ts';
-import { noZxids, type ZxidRange, type ZxidRanges } from './zxidRanges.ts';
+import { noZxids, type ZxidRanges } from './zxidRanges.ts';
 import type { TimerView } from './timerView.ts';
 import type { Membership } from '../../model/configuration/membership.ts';
+import type { ZxidRange } from '../../scenarios/story/syntax/zxidText.ts';
 
 export interface ServerView {
   readonly id: ProcessId;

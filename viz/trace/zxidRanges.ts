@@ -1,11 +1,6 @@
 /** Sets of zxids as ascending ranges: a log of ten thousand transactions is a few of them. */
 import type { Zxid } from '../../model/index.ts';
-
-export interface ZxidRange {
-  readonly from: Zxid;
-  /** The last one, too. */
-  readonly to: Zxid;
-}
+import type { ZxidRange } from '../../scenarios/story/syntax/zxidText.ts';
 
 export type ZxidRanges = readonly ZxidRange[];
 

@@ -64,6 +64,7 @@ async function whole(
 }
 
 function opened(name: string, scenario: Scenario): Opened {
+  // A page sees no path.
   const story = namedAfterFile(scenario, name.replace(/\.[^.]*$/, ''));
   const link = linkOr(() => storyToLink(story));
   return {

@@ -24,6 +24,7 @@ export function readZxid(value: string | number): Zxid | Mistake {
 /** `1.1-1.5`, or one zxid alone. */
 export interface ZxidRange {
   readonly from: Zxid;
+  /** The last one, too. */
   readonly to: Zxid;
 }
 

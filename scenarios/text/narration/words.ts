@@ -15,7 +15,7 @@ export type Seen<Kind extends ZabObservation['kind']> = Observation<Kind> & { re
 /** A server, by id or by the word that the story used, or a client. */
 export type Party = Target | { readonly client: number | string };
 
-/** What a quorum takes. */
+/** What a quorum takes: voters, or groups of them. */
 export interface Measure {
   readonly needed: number;
   /** All voters, or all groups that have any weight. */

@@ -1,9 +1,9 @@
 import type { InputHTMLAttributes, JSX } from 'preact';
 
-interface TextFieldProps extends InputHTMLAttributes<HTMLInputElement> {
+type TextFieldProps = InputHTMLAttributes & {
   readonly label: string;
   readonly set: (value: string) => void;
-}
+};
 
 /** Its children follow the input. */
 export const TextField = ({ label, set, children, ...attributes }: TextFieldProps): JSX.Element => (

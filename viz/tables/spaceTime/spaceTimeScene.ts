@@ -5,7 +5,7 @@
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Look } from '../../look/palette.ts';
 import { type Columns, kindAt, nodeAt, weightAt } from '../../trace/columns.ts';
-import { type Cones, type Relation, relationOfEvent } from '../../trace/cones.ts';
+import { type Cones, type Relation, relationOfEvent, type RowRange } from '../../trace/cones.ts';
 import {
   type ProcessEvents,
   processEventsOf,
@@ -211,17 +211,12 @@ function kindOf(columns: Columns, row: number): EventKind {
   return kind === 'send' || kind === 'deliver' ? 'message' : 'detail';
 }
 
-interface Rows {
-  readonly first: number;
-  readonly end: number;
-}
-
-const rowsOf = ({ firsts, lasts }: ProcessEvents, page: Page): Rows => ({
+const rowsOf = ({ firsts, lasts }: ProcessEvents, page: Page): RowRange => ({
   first: firsts[page.first] ?? 0,
   end: (lasts[page.end - 1] ?? -1) + 1,
 });
 
-function foldedOn({ columns, summary }: Replay, { first, end }: Rows): number {
+function foldedOn({ columns, summary }: Replay, { first, end }: RowRange): number {
   const { clients } = summary.cast;
   let folded = 0;
   for (let i = first; i < end; i++)
@@ -229,7 +224,7 @@ function foldedOn({ columns, summary }: Replay, { first, end }: Rows): number {
   return folded;
 }
 
-function missingOn({ store }: Replay, { first, end }: Rows): readonly number[] {
+function missingOn({ store }: Replay, { first, end }: RowRange): readonly number[] {
   const missing: number[] = [];
   for (let number = store.windowOf(first); number < store.firsts.length; number++) {
     const row = Math.max(first, store.firsts[number] ?? 0);

@@ -2,7 +2,6 @@
 import { epochOf, makeZxid, type Zxid, zxidAsPair } from '../../model/index.ts';
 import { duration } from '../text/format.ts';
 import { type Path, ScenarioError } from '../text/mistakes/scenarioError.ts';
-import { suggest } from '../text/suggest.ts';
 import type { AuthoredServer, AuthoredServerList } from './authored/authoredEnsemble.ts';
 import type { AuthoredStep } from './authored/authoredStep.ts';
 import type { Scenario } from './authored/scenario.ts';
@@ -14,6 +13,7 @@ import { startAlone, startedBy } from './resolve/startSteps.ts';
 import { clip, readTimeFrom } from './syntax/time.ts';
 import { readZxid } from './syntax/zxidText.ts';
 import { posedText } from './posedTexts.ts';
+import { unknownWord } from './words/wordProblem.ts';
 
 /** In the order in which they are applied: a server is added before it gets a disk. */
 export const serverFacts = ['role', 'zxid', 'epoch', 'round', 'start', 'weight'] as const;
@@ -130,15 +130,7 @@ function withRole(
   ensemble: AuthoredServerList,
   { option, server: id, value }: ServerSetting,
 ): Scenario {
-  if (!roles.includes(value)) {
-    const params = {
-      kind: 'word',
-      word: clip(value),
-      suggestion: suggest(value, roles),
-      known: roles,
-    } as const;
-    throw new ScenarioError([option], { id: 'error.unknownWord', params });
-  }
+  if (!roles.includes(value)) throw new ScenarioError([option], unknownWord('word', roles, value));
   const before = listServers(ensemble);
   const { role: _, ...own } = before.find((server) => server.id === id) ?? { id };
   const changed: readonly AuthoredServer[] =

@@ -2,9 +2,8 @@
 import { scalarProblem } from './checkScalar.ts';
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { KeyGroup, RecordShape, Shape } from './shape.ts';
-import { suggest } from '../../text/suggest.ts';
 import { accepts, thingOf, thingsOf, wrongType } from './valueKind.ts';
-import { clip } from '../syntax/time.ts';
+import { unknownWord } from '../words/wordProblem.ts';
 
 type Keyed = Readonly<Record<string, unknown>>;
 
@@ -106,10 +105,8 @@ function checkByClient(shape: Extract<Shape, { kind: 'byClient' }>, value: Keyed
   }
 }
 
-function unknownKey(key: string, known: readonly string[], path: Path): ScenarioError {
-  const params = { kind: 'key', word: clip(key), suggestion: suggest(key, known), known } as const;
-  return new ScenarioError([...path, key], { id: 'error.unknownWord', params }, { key: true });
-}
+const unknownKey = (key: string, known: readonly string[], path: Path): ScenarioError =>
+  new ScenarioError([...path, key], unknownWord('key', known, key), { key: true });
 
 function expectThing(value: unknown, thing: 'list', path: Path): readonly unknown[];
 function expectThing(value: unknown, thing: 'object', path: Path): Keyed;

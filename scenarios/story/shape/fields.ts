@@ -2,11 +2,9 @@
 import type { FieldType } from '../../../model/server/field.ts';
 import type { WordKind } from '../../text/mistakes/errors.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
-import { wordProblem } from '../words/wordProblem.ts';
+import { unknownWord, wordProblem } from '../words/wordProblem.ts';
 import { type Cast, serverProblem } from '../resolve/servers.ts';
-import { suggest } from '../../text/suggest.ts';
 import { wrongType } from './valueKind.ts';
-import { clip } from '../syntax/time.ts';
 import { readZxid } from '../syntax/zxidText.ts';
 
 type Scalar = string | number | boolean | null;
@@ -37,7 +35,7 @@ export function whereOf(
     const type = Object.hasOwn(fields, field) ? fields[field] : undefined;
     if (type === undefined) {
       const known = Object.keys(fields);
-      const problem = wordProblem(of, known, field) ?? unknownField(of, known, field);
+      const problem = wordProblem(of, known, field) ?? unknownWord(of, known, field);
       return { field, isKey: true, problem };
     }
     const read = valueOf(type, value, cast);
@@ -46,11 +44,6 @@ export function whereOf(
   }
   return { where };
 }
-
-const unknownField = (kind: WordKind, known: readonly string[], field: string): Mistake => ({
-  id: 'error.unknownWord',
-  params: { kind, word: clip(field), suggestion: suggest(field, known), known },
-});
 
 function valueOf(type: FieldType, value: Scalar | undefined, cast: Cast): Scalar | Mistake {
   if (typeof type === 'object' && 'orNull' in type)

@@ -7,13 +7,13 @@ import { suggest } from '../../text/suggest.ts';
 
 export function wordProblem(kind: WordKind, known: readonly string[], word: string): Mistake | null {
   if (known.includes(word) || (kind === 'release' && releaseNamed(word) !== null)) return null;
-  return kind === 'release'
-    ? unknownRelease(word)
-    : {
-        id: 'error.unknownWord',
-        params: { kind, word: clip(word), suggestion: suggest(word, known), known },
-      };
+  return kind === 'release' ? unknownRelease(word) : unknownWord(kind, known, word);
 }
+
+export const unknownWord = (kind: WordKind, known: readonly string[], word: string): Mistake => ({
+  id: 'error.unknownWord',
+  params: { kind, word: clip(word), suggestion: suggest(word, known), known },
+});
 
 /** @returns What is wrong with the name of a release that is not known, and which one to use. */
 export const unknownRelease = (word: string): Mistake => ({

@@ -2,7 +2,7 @@
 import { closeSync, lstatSync, openSync, readdirSync, readSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { InputError, systemCode } from '../terminal/errors.ts';
-import { readError } from './inputFile.ts';
+import { reading } from './inputFile.ts';
 import { joinShown } from '../terminal/oneLine.ts';
 
 export interface Folder {
@@ -36,15 +36,6 @@ const NO_DATA = /^(?:myid|initialize|zoo\.cfg.*|.*\.(?:pid|log|out))$/;
 
 interface Walked extends Folder {
   readonly deadLinks: readonly string[];
-}
-
-/** @throws InputError that names `shown`, if a system call fails. */
-export function reading<Result>(shown: string, read: () => Result): Result {
-  try {
-    return read();
-  } catch (error) {
-    throw readError(error, shown);
-  }
 }
 
 /** @returns The beginning of a file: nothing of another kind of entry, and null if there is none. */

@@ -19,10 +19,9 @@ import {
   type Folder,
   hasFile,
   isNamedForLogs,
-  reading,
   smallFile,
 } from './dataDirectory.ts';
-import { chunksOf } from './inputFile.ts';
+import { chunksOf, reading } from './inputFile.ts';
 import { glanceAt, readSnapshot } from './snapshotFile.ts';
 
 type Entry = NamedFile & { readonly path: string };

@@ -83,6 +83,15 @@ export function readWith<Content>(
   }
 }
 
+/** @throws InputError that names `shown`, if a system call fails. */
+export function reading<Result>(shown: string, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    throw readError(error, shown);
+  }
+}
+
 /** Without a byte order mark. */
 export const asText = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
 

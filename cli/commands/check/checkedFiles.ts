@@ -10,7 +10,7 @@ import {
   kindByContent,
   kindByName,
 } from '../../../scenarios/story/syntax/fileKinds.ts';
-import { type InputFile, openFile, readError } from '../../files/inputFile.ts';
+import { type InputFile, openFile, reading } from '../../files/inputFile.ts';
 import { fileOfStory } from '../../files/storyFolder.ts';
 import { looksLikeInvariant, outlineOf } from '../../live/programs/bundle.ts';
 import { InputError, inputErrorLine } from '../../terminal/errors.ts';
@@ -188,13 +188,8 @@ function contentKindOf({ shown }: Listed, { directory }: Io): FileKind | undefin
 }
 
 function entriesOf({ path, shown }: Listed): readonly Dirent[] {
-  try {
-    return readdirSync(path, { withFileTypes: true }).sort((a, b) =>
-      a.name < b.name ? -1 : a.name > b.name ? 1 : 0,
-    );
-  } catch (error) {
-    throw readError(error, shown);
-  }
+  const entries = reading(shown, () => readdirSync(path, { withFileTypes: true }));
+  return entries.sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
 }
 
 const withoutExtension = (path: string): string => path.replace(/(?:[/\\]index)?\.[cm]?[jt]s$/i, '');

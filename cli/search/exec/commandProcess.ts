@@ -2,6 +2,7 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Io } from '../../terminal/io.ts';
+import { ifPossible } from '../../../sim/data/thrown.ts';
 
 /** The end of the output has the error. */
 const OUTPUT_CHARACTERS_MAX = 500_000;
@@ -75,10 +76,7 @@ export class CommandProcess {
       if (exitCode === null) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' });
       return;
     }
-    try {
-      process.kill(-pid, signal);
-    } catch {
-      // No process of the group is left.
-    }
+    // It may be that no process of the group is left.
+    ifPossible(() => process.kill(-pid, signal));
   }
 }

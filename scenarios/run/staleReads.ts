@@ -9,6 +9,7 @@ import type { Caller, Pending, RequestEvent } from '../../model/client/outcomes/
 import { textOf } from '../../model/znodes/wire/utf8.ts';
 import { type ProcessId, type SeenObservation, SharedMap } from '../../sim/index.ts';
 import { writesAnsweredIn } from './answeredWrites.ts';
+import { parentOf } from '../../model/client/faults/requestPattern.ts';
 
 /** A write whose client has its answer. */
 export interface NewerWrite {
@@ -69,7 +70,6 @@ const VERBS: Readonly<Partial<Record<ClientRequest['type'], StaleRead['verb']>>>
   getChildren2: 'children',
 };
 
-const parentOf = (path: string): string => path.slice(0, Math.max(1, path.lastIndexOf('/')));
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const isRemoval = ({ type }: NewerWrite): boolean => type === 'delete' || type === 'closeSession';
 

@@ -88,7 +88,7 @@ export function grouped(amount: number): string {
 }
 
 /** `us / unit` in decimal notation, exact: integer division, never a floating-point quotient. */
-function decimal(us: number, unit: number): string {
+export function decimal(us: number, unit: number): string {
   const fraction = String(us % unit)
     .padStart(String(unit).length - 1, '0')
     .replace(/0+$/, '');

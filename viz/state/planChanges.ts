@@ -3,6 +3,7 @@ import { moment } from '../../scenarios/text/format.ts';
 import { INTERVENTIONS_MAX } from '../../scenarios/story/link/changesIn.ts';
 import { BRANCHES_MAX, nameIn } from './address.ts';
 import { type Plan, shownIn, type Undoing, type Undone, withBranch, withInterventions } from './plan.ts';
+import { equalValues } from '../../sim/data/equalValues.ts';
 
 /** @returns The plan in which the shown branch continues with one more; null where it has too many. */
 export const extended = (plan: Plan, intervention: string): Plan | null =>
@@ -16,15 +17,12 @@ export const extended = (plan: Plan, intervention: string): Plan | null =>
  */
 export function forked(plan: Plan, kept: readonly string[], intervention: string, name: string): Plan | null {
   const interventions = [...kept, intervention];
-  const same = plan.branches.findIndex((branch) => isSame(branch.interventions, interventions));
+  const same = plan.branches.findIndex((branch) => equalValues(branch.interventions, interventions));
   if (same >= 0) return { ...plan, shown: same };
   if (plan.branches.length >= BRANCHES_MAX || interventions.length > INTERVENTIONS_MAX) return null;
   const shown = plan.shown + 1;
   return { branches: plan.branches.toSpliced(shown, 0, { name: nameIn(name), interventions }), shown };
 }
-
-const isSame = (a: readonly string[], b: readonly string[]): boolean =>
-  a.length === b.length && a.every((one, at) => one === b[at]);
 
 export const showing = (plan: Plan, place: number): Plan =>
   place >= 0 && place < plan.branches.length ? { ...plan, shown: place } : plan;

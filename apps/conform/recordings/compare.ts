@@ -5,6 +5,7 @@ import { type LoggedSync, syncsInLog, lostEpochs, type Mode } from './logLines.t
 import type { RecordedServer, RecordedSnapshot, Recording } from './recording.ts';
 import type { RecorderView } from './recorderView.ts';
 import type { Sight } from './simulation.ts';
+import { equalValues } from '../../../sim/data/equalValues.ts';
 
 /** Which fields to compare: all, or those that must agree under every seed. */
 export type Fields = 'all' | 'essential';
@@ -40,7 +41,7 @@ export class Comparison {
     const shownLeaders = snapshot.servers.flatMap(({ sid }) =>
       sight.servers.get(sid)?.state === 'leader' ? [sid] : [],
     );
-    if (!isEqual(leaders, shownLeaders))
+    if (!equalValues(leaders, shownLeaders))
       yield { field: `${place}.leader`, recorded: leaders, simulated: shownLeaders };
     for (const server of snapshot.servers) {
       const shown = sight.servers.get(server.sid);
@@ -135,6 +136,3 @@ export class Comparison {
 /** @returns The number that an epoch would have if no earlier epoch had been lost. */
 const without = (lost: readonly number[], epoch: number): number =>
   epoch - lost.filter((other) => other < epoch).length;
-
-const isEqual = (a: readonly number[], b: readonly number[]): boolean =>
-  a.length === b.length && a.every((value, index) => value === b[index]);

@@ -1,6 +1,7 @@
 /** Moments that a user selects in a run, as moments of interventions. */
 import type { Time } from '../authored/scenario.ts';
 import type { TraceRow } from '../../../sim/index.ts';
+import { decimal } from '../../text/format.ts';
 
 const MICROSECONDS_OF_SECOND = 1_000_000;
 
@@ -10,17 +11,10 @@ const MICROSECONDS_OF_SECOND = 1_000_000;
  * @returns The fields of a step: `{ ...momentAt(1_240_000, 2), kill: 3 }`.
  */
 export const momentAt = (us: number, behind = 0): { readonly at: Time; readonly behind?: number } => ({
-  at: seconds(us),
+  // Exact: moves the decimal point and does not divide.
+  at: `${decimal(us, MICROSECONDS_OF_SECOND)}s`,
   ...(behind === 0 ? {} : { behind }),
 });
-
-/** Exact: moves the decimal point and does not divide. */
-function seconds(us: number): Time {
-  const fraction = String(us % MICROSECONDS_OF_SECOND)
-    .padStart(6, '0')
-    .replace(/0+$/, '');
-  return `${Math.floor(us / MICROSECONDS_OF_SECOND)}${fraction === '' ? '' : `.${fraction}`}s`;
-}
 
 /**
  * How many events of its instant have happened up to and including the event of a row.

@@ -7,7 +7,6 @@ import { chainPath, pinMarks } from './paths.ts';
 import { pickedAt, pinOn } from './diagramOptions.ts';
 import { LANE_MIN, laneCount } from './lanes.ts';
 import { focusMoveOf, eventNear, moveFocus } from './moves.ts';
-import { xy } from './paths.ts';
 import { acrossPath, isOnPlot, Picture } from './Picture.tsx';
 import type { SpaceTimeScene } from './spaceTimeScene.ts';
 import type { Place } from './diagramOptions.ts';
@@ -15,6 +14,7 @@ import { compare, eventIndexOfRow, eventTextOf } from './eventText.ts';
 import type { View } from './view.ts';
 import { mainRowOf } from '../../trace/processEvents.ts';
 import type { Size } from '../../picture/ring.ts';
+import { xy } from '../../picture/lane.ts';
 
 /** How near to an event one has to point, in pixels. */
 const REACH = 22;

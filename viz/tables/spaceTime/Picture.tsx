@@ -4,9 +4,10 @@ import { Hatch } from '../../parts/Hatch.tsx';
 import { moment } from '../../../scenarios/text/format.ts';
 import { glyphPaths } from '../../picture/shapes.ts';
 import { looks } from '../../look/palette.ts';
-import { arrowPaths, bandPaths, type DrawnPath, eventPaths, xy } from './paths.ts';
+import { arrowPaths, bandPaths, type DrawnPath, eventPaths } from './paths.ts';
 import type { Point } from './arrowMarks.ts';
 import type { BandMark, LaneMark, SpaceTimeScene } from './spaceTimeScene.ts';
+import { xy } from '../../picture/lane.ts';
 
 /** A band shorter than this has no letter. */
 const LETTER_ROOM = 24;

@@ -2,7 +2,7 @@
  * Marks of one kind become one path, so that a page of a thousand events is some dozens of elements: what lies on the same pixels is drawn once, and
  * nothing is left out.
  */
-import { tenth } from '../../picture/lane.ts';
+import { tenth, xy } from '../../picture/lane.ts';
 import type { ArrowMark, Point } from './arrowMarks.ts';
 import type { BandMark, EventKind, EventMark, SpaceTimeScene } from './spaceTimeScene.ts';
 
@@ -121,8 +121,6 @@ const diamondAt = ({ x, y }: Point, r: number): string =>
   `M${xy({ x, y: y - r })}l${r},${r}l${-r},${r}l${-r},${-r}Z`;
 const discAt = ({ x, y }: Point, r: number): string =>
   `M${xy({ x: x - r, y })}a${r},${r} 0 1 0 ${2 * r},0a${r},${r} 0 1 0 ${-2 * r},0`;
-
-export const xy = ({ x, y }: Point): string => `${tenth(x)},${tenth(y)}`;
 
 /** Pieces of paths by their classes, each piece once. */
 class Paths {

@@ -1,8 +1,9 @@
 /** Reads that miss an ephemeral znode of a session that is alive. */
-import { countBelow } from './countBelow.ts';
+import { countBelow } from '../../sim/data/countWhile.ts';
 import { byRequest, changes, type Operation } from './operation.ts';
 import type { SignsOfLife } from './vanishing.ts';
-import { type Contradiction, groupBy } from './views.ts';
+import type { Contradiction } from './views.ts';
+import { groupBy } from '../../sim/data/groupBy.ts';
 
 /**
  * A client has seen what was complete before its own last write began. If it then misses an ephemeral znode whose session is

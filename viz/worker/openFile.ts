@@ -18,6 +18,8 @@ import type { Opened } from '../trace/protocol.ts';
 import { LINK_CHARACTERS_MAX } from '../trace/memoryLink.ts';
 import { beginningOf } from './fileStream.ts';
 import { rememberCapsule, rememberStory } from './imports.ts';
+import { unlessThrown } from '../../sim/data/thrown.ts';
+import { namedAfterFile } from '../../scenarios/story/link/storyLink.ts';
 
 /** A larger recording has more events than the page can hold. */
 const RECORDING_BYTES_MAX = 32_000_000;
@@ -62,7 +64,8 @@ async function whole(
 }
 
 function opened(name: string, scenario: Scenario): Opened {
-  const story = named(scenario, name);
+  // A page sees no path.
+  const story = namedAfterFile(scenario, name.replace(/\.[^.]*$/, ''));
   const link = linkOr(() => storyToLink(story));
   return {
     source: { kind: 'file', link: link ?? rememberStory(story) },
@@ -81,13 +84,8 @@ function openCapsule(bytes: Uint8Array): Opened {
 
 /** @returns Null where the link would be too long for an address. */
 function linkOr(make: () => string): string | null {
-  try {
-    const link = make();
-    return link.length > LINK_CHARACTERS_MAX ? null : link;
-  } catch (error) {
-    if (error instanceof ScenarioError) return null;
-    throw error;
-  }
+  const link = unlessThrown(ScenarioError, make);
+  return link !== null && link.length <= LINK_CHARACTERS_MAX ? link : null;
 }
 
 const asText = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
@@ -98,12 +96,4 @@ function textOf(bytes: Uint8Array): string {
   } catch {
     throw notText();
   }
-}
-
-/** A page sees no path. What is not a name of a story is left out. */
-function named(scenario: Scenario, file: string): Scenario {
-  const name = file.replace(/\.[^.]*$/, '');
-  return scenario.name === undefined && /^[a-z][a-z0-9-]{0,63}$/.test(name)
-    ? { ...scenario, name }
-    : scenario;
 }

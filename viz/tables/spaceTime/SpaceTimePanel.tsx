@@ -2,12 +2,12 @@
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useId, useMemo, useRef } from 'preact/hooks';
-import type { Lab, Shown } from '../../state/lab.ts';
+import type { Lab, OfShown, Shown } from '../../state/lab.ts';
 import { layout } from '../../state/layout.ts';
-import { Panel } from '../../parts/Panel.tsx';
+import { tabPanel } from '../../parts/Panel.tsx';
 import { processEventsOf } from '../../trace/processEvents.ts';
 import { clearPicked, type DiagramOptions, diagramOptionsOf, pickedAt } from './diagramOptions.ts';
-import { Diagram, type Size } from './Diagram.tsx';
+import { Diagram } from './Diagram.tsx';
 import { pageAround, zooms } from './page.ts';
 import { type Place, zoomOf } from './diagramOptions.ts';
 import { Relations } from './Relations.tsx';
@@ -16,20 +16,14 @@ import { DiagramTable } from './DiagramTable.tsx';
 import { litByDefault, type View, viewOf } from './view.ts';
 import './spaceTime.css';
 import { showsQuiet } from '../../state/panelRequests.ts';
+import type { Size } from '../../picture/ring.ts';
 
-export function SpaceTimePanel({ lab }: { readonly lab: Lab }): JSX.Element | null {
-  const shown = lab.shown.value;
-  return (
-    <Panel name="time" title={lab.words.value.tabs.time}>
-      {shown === null ? null : <SpaceTime lab={lab} shown={shown} />}
-    </Panel>
-  );
-}
+export const SpaceTimePanel = tabPanel('time', SpaceTime, 'seen');
 
 /** With less width than this time goes down, unless the panel is low. */
 const WIDE_ENOUGH = 480;
 
-function SpaceTime({ lab, shown }: { readonly lab: Lab; readonly shown: Shown }): JSX.Element {
+function SpaceTime({ lab, shown }: OfShown): JSX.Element {
   const diagramOptions = diagramOptionsOf(lab);
   const id = useId();
   const size = useSignal<Size | null>(null);

@@ -12,12 +12,12 @@ export interface VerbAnswer {
 }
 
 /** @returns The answer to a line, after it has taken effect. */
-export function answerVerb(line: string, host: Host): VerbAnswer {
+export function answerVerb(line: string, host: Host, language: Language = 'en'): VerbAnswer {
   try {
     return { isOk: true, text: doVerb(line, host) };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    return { isOk: false, text: verbErrorText(error, 'en', line, host) };
+    return { isOk: false, text: verbErrorText(error, language, line, host) };
   }
 }
 

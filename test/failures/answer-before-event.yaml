@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: 1, variants: [ answer-before-event ] }
-name: fuzz
 network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:

@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: 2, variants: [ clock-of-each-server ] }
-name: fuzz
 network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:

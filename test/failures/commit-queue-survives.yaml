@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: 3, variants: [ commit-queue-survives ] }
-name: fuzz
 network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:

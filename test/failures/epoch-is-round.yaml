@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: 1, variants: [ epoch-is-round ] }
-name: fuzz
 network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:

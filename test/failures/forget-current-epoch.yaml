@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: 1, variants: [ forget-current-epoch ] }
-name: fuzz
 network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:

@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: 2, variants: [ learners-expire ] }
-name: fuzz
 network: { latency: 1ms }
 disk: { sync: 10ms }
 steps:

@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: [ 1, 3 ], variants: [ local-sync ] }
-name: fuzz
 network: { latency: 10ms }
 disk: { sync: 1ms }
 seed: "7"

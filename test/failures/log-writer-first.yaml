@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: 3, release: 3.8.0, variants: [ log-writer-first ] }
-name: fuzz
 network: { latency: 1ms }
 disk: { sync: 1ms }
 handOver: 100us

@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: 3, variants: [ no-step-down ] }
-name: fuzz
 network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:

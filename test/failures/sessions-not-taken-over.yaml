@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: 1, counterMax: 1, variants: [ sessions-not-taken-over ] }
-name: fuzz
 network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:

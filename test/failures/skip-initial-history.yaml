@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: 2, counterMax: 2, variants: [ skip-initial-history ] }
-name: fuzz
 network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:

@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: 1, counterMax: 1, variants: [ timeouts-not-restarted ] }
-name: fuzz
 network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:

@@ -1,6 +1,5 @@
 zablab: 1
 ensemble: { servers: 2, tickTime: 400, variants: [ watch-gap ] }
-name: fuzz
 network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:

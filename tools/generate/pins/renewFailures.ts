@@ -29,7 +29,7 @@ function* searched(name: string): Generator<Scenario> {
     const { story, played } = fuzzCase(options, seedOfCase('stored', run));
     const failure = played.failure && failureThrough(name, story);
     const shrunk = failure && shrinkStory(story, failure.property, { attemptsMax: ATTEMPTS_MAX });
-    if (shrunk) yield withoutClaims(shrunk.story);
+    if (shrunk) yield shrunk.story;
   }
 }
 
@@ -37,13 +37,13 @@ const asked = process.argv.slice(2);
 
 function* candidates(bug: string): Generator<Scenario> {
   const builtIn = asked.length === 0 ? storyNamed(bug) : undefined;
-  if (builtIn !== undefined) yield changed(withoutClaims(builtIn), { name: undefined, group: undefined });
+  if (builtIn !== undefined) yield builtIn;
   yield* searched(bug);
 }
 
 function renew(bug: string): boolean {
   for (const story of candidates(bug)) {
-    const text = `${storyLines(story).join('\n')}\n`;
+    const text = `${storyLines(changed(withoutClaims(story), { name: undefined, group: undefined })).join('\n')}\n`;
     if (failureThrough(bug, readStory(text).scenario) === null) continue;
     writeFileSync(pathOfFailure(bug), text);
     return true;

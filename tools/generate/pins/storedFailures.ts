@@ -8,6 +8,10 @@ import { experiment, replayed } from '../../../scenarios/run/experiment.ts';
 import { budgetOfBlame } from '../../../scenarios/run/knownBug.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { withFixed } from '../../../search/subjects/accepting.ts';
+import { withEnsemble } from '../../../search/shrink/parts.ts';
+import { isValid } from '../../../search/shrink/removeContradictions.ts';
+import { hasBug } from '../../../model/bugs/affected.ts';
+import { releases } from '../../../model/index.ts';
 
 const violatesNothing = (name: string): boolean =>
   Object.entries(variantRecords).some(
@@ -29,6 +33,12 @@ export const storedFailure = (bug: string): Scenario | null =>
 
 const judged = (story: Scenario, eventsMax: number) => judgeStory(resolveScenario(story), { eventsMax });
 
+/** Some bugs of old releases have no fix of their own in the model. */
+const withoutBug = (story: Scenario, bug: string): Scenario =>
+  isValid(withFixed(story, [bug]))
+    ? withFixed(story, [bug])
+    : withEnsemble(story, { release: releases.findLast((one) => hasBug(bug, one) === false) });
+
 /** @returns The first failure of the story, if the fix of the bug prevents it. */
 export function failureThrough(bug: string, story: Scenario): Failure | null {
   const { failure } = judged(story, 50_000);
@@ -37,5 +47,5 @@ export function failureThrough(bug: string, story: Scenario): Failure | null {
     return replayed(again, again.failure?.property === failure?.property);
   };
   const method = { replay, budget: budgetOfBlame() };
-  return failure && experiment(story, (one) => withFixed(one, [bug]), method) === 'gone' ? failure : null;
+  return failure && experiment(story, (one) => withoutBug(one, bug), method) === 'gone' ? failure : null;
 }

@@ -1,0 +1,11 @@
+zablab: 1
+ensemble: { servers: [{ id: 1, log: "1.1" }, { id: 2, log: "1.1" }, { id: 3, log: "1.1-1.2" }], release: 3.8.0 }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, slowDisk: 2, latency: 300ms, operations: [sync] }
+  - { at: 0s, start: [2, 3] }
+  - { after: leaderActive, kill: 3 }
+  - { after: leaderActive, powerOff: 2, for: 1s }
+  - { after: leaderActive, start: 1 }
+until: 20s

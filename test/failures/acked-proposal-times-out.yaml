@@ -1,0 +1,8 @@
+zablab: 1
+ensemble: { servers: 2, variants: [ acked-proposal-times-out ] }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, write: { through: 2, path: /x, value: "1" } }
+until: 12s

@@ -1,0 +1,9 @@
+zablab: 1
+ensemble: { servers: 1, variants: [ ended-session-connected ] }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: 1 }
+  - { at: 500ms, get: { path: /b/a/a, by: 5, timeout: 1.2s, watch: true } }
+  - { at: 1s, pauseClient: { by: 5 } }
+until: 6.5s

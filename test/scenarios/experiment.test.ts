@@ -110,6 +110,7 @@ it('a step that waits for a write to a path is a fault, and can be the cause', a
     until: '3s',
   };
   expect((await neededParts(story, 500, { replay: judgeAlone }))?.steps).toEqual([
+    expect.stringContaining('loseReply'),
     expect.stringContaining('kill'),
   ]);
 });

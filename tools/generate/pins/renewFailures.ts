@@ -22,7 +22,8 @@ const ATTEMPTS_MAX = 400;
 
 function* searched(name: string): Generator<Scenario> {
   const bug = bugNamed(name);
-  if (bug === null) throw new Error(`there is no bug ${name}`);
+  // `--bug` does not take a bug that needs a particular setup.
+  if (bug === null) return;
   const { release, profile = 'everything', needs } = bug;
   const options = { profile, release, variants: [...bug.variants, ...(needs ? [needs] : [])] };
   for (let run = 0; run < RUNS; run++) {

@@ -18,12 +18,13 @@ const violatesNothing = (name: string): boolean =>
     ([own, record]) => own === name && (record.harmless ?? record.never ?? record.renamedTo) !== undefined,
   );
 
-/** All bugs that a story can have, but those whose records say that they violate nothing, or have another name now. */
+/** In the model this bug does no harm. Its fix is what allows `child-lost-in-replay`. */
+const WITHOUT_EFFECT = 'ZOOKEEPER-4846';
+
+/** All bugs, but those whose records say that they violate nothing, or have another name now. */
 export const failingBugs: readonly string[] = bugRecords
-  .filter(
-    ({ name, variants, release }) => (variants.length > 0 || release !== undefined) && !violatesNothing(name),
-  )
-  .map(({ name }) => name);
+  .map(({ name }) => name)
+  .filter((name) => !violatesNothing(name) && name !== WITHOUT_EFFECT);
 
 export const pathOfFailure = (bug: string): string =>
   join(import.meta.dirname, `../../../test/failures/${bug}.yaml`);

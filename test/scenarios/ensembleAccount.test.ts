@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import {
   badIn,
   explainFailure,
-  fuzzCase,
   readStory,
   remarkText,
   resolveScenario,
@@ -13,6 +12,7 @@ import { judgeStory } from '../../scenarios/run/judge.ts';
 import { storySubject } from '../../search/subjects/stories.ts';
 import { given } from '../support/given.ts';
 import { said, SESSION, storyOf } from './accounts.ts';
+import { storedCase } from '../search/storedCases.ts';
 
 describe('the ensemble', () => {
   const plain = (rest: string) =>
@@ -147,7 +147,7 @@ describe('the ensemble', () => {
 
 describe('a run', () => {
   it('has no leader because most disks are empty and not trusted, which is a fault', () => {
-    const { played, verdict } = fuzzCase({ profile: 'disk' }, 'campaign/36');
+    const { played, verdict } = storedCase('most disks are empty', { profile: 'disk' });
     expect([played.failure, verdict]).toMatchObject([null, { because: { id: 'fuzz.untrusted' } }]);
   });
 

@@ -26,7 +26,7 @@ describe('anyStory', () => {
     const four = anyStory({ servers: [4, 4], observersMax: 0, variants: ['half-is-a-quorum'] });
     const { counterexample } = fc.check(
       fc.property(four, (story) => breachOf(story) === null),
-      { numRuns: 200, seed: 1 },
+      { numRuns: 2_000, seed: 1 },
     );
     expect(counterexample?.[0].steps).toEqual([{ at: '0s', start: 'all' }]);
   });
@@ -35,7 +35,7 @@ describe('anyStory', () => {
     const story = anyStory({ servers: [3, 3], observersMax: 0, variants: ['ack-before-sync'] });
     const { counterexample } = fc.check(
       fc.property(story, (one) => breachOf(one) === null),
-      { numRuns: 500, seed: 2 },
+      { numRuns: 2_000, seed: 2 },
     );
     expect(counterexample?.[0].steps.length).toBeLessThanOrEqual(4);
   });

@@ -6,9 +6,26 @@ import { drive, type Host, inThisThread, type SearchPlan } from '../../search/dr
 import type { Subject } from '../../search/subject.ts';
 import { modelSubject } from '../../search/subjects/stories.ts';
 import type { Tally } from '../../search/tally.ts';
+import type { Scenario } from '../../api/index.ts';
 
 const options = { profile: 'split-brain', servers: 4, variants: ['half-is-a-quorum'] } as const;
-const model = modelSubject(options);
+const story: Scenario = {
+  zablab: 3,
+  ensemble: { servers: 4, variants: options.variants },
+  steps: [
+    {
+      at: '0s',
+      partition: [
+        [1, 2],
+        [3, 4],
+      ],
+    },
+    { at: '0s', start: 'all' },
+  ],
+  until: '2s',
+};
+/** Each of its runs fails. */
+const model: Subject = { ...modelSubject(options), draw: (seed) => ({ story: { ...story, seed }, kept: 0 }) };
 const usual = { seed: '1', first: 0, runs: 5, endsAtFailure: true };
 
 function searched(host: Partial<Host<Tally>> = {}, own: Partial<SearchPlan> = {}, subject: Subject = model) {
@@ -23,17 +40,18 @@ it('counts, continues, shrinks and blames where there is no Node', async () => {
     drive(subject, plan, { play: () => inThisThread(subject, plan) }).then(JSON.stringify).then(resolve, reject);`;
   const stdin = { contents, resolveDir: `${import.meta.dirname}/../..` };
   const { outputFiles } = await build({ stdin, bundle: true, write: false, platform: 'browser' });
+  const plan = { ...usual, runs: 200 };
   const elsewhere = await new Promise((resolve, reject) => {
     runInNewContext(outputFiles[0]?.text ?? '', {
       options,
-      plan: usual,
+      plan,
       resolve,
       reject,
       TextEncoder,
       TextDecoder,
     });
   });
-  const here = await searched();
+  const here = await searched({}, plan, modelSubject(options));
   expect(elsewhere).toBe(JSON.stringify(here));
   expect(here.failures).toMatchObject([
     { stopped: null, examined: { mistake: { switchedOn: options.variants } } },

@@ -2,11 +2,17 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { fuzzCase, type FuzzCase, type ProfileName, seedOfCase } from '../../api/index.ts';
+import { isQuick } from '../support/amount.ts';
+import { storedCase } from './storedCases.ts';
 
 const RUNS = 12;
 
-const both = (profile: ProfileName, variants: readonly string[] = []): readonly (readonly FuzzCase[])[] =>
-  Array.from({ length: RUNS }, (_, index) =>
+const both = (
+  runs: number,
+  profile: ProfileName,
+  variants: readonly string[] = [],
+): readonly (readonly FuzzCase[])[] =>
+  Array.from({ length: runs }, (_, index) =>
     [false, true].map((stopsEarly) =>
       fuzzCase({ profile, variants, stopsEarly }, seedOfCase('early', index)),
     ),
@@ -15,7 +21,7 @@ const eventsOf = (cases: readonly (FuzzCase | undefined)[]): number =>
   cases.reduce((sum, one) => sum + (one?.played.run.world.eventCount ?? 0), 0);
 
 describe('a run that stops early', () => {
-  const runs = both('recovery');
+  const runs = both(RUNS, 'recovery');
 
   it('has the same story and a verdict, and does less than two thirds of the work', () => {
     for (const [full, early] of runs) {
@@ -35,12 +41,16 @@ describe('a run that stops early', () => {
   });
 
   it('continues while a leader cannot commit: ZOOKEEPER-2247', () => {
-    const options = { profile: 'disk', variants: ['ZOOKEEPER-2247'], stopsEarly: true } as const;
-    expect(fuzzCase(options, 'sus/38').played.failure?.property).toBe('a write is answered');
+    expect(storedCase('ZOOKEEPER-2247', { profile: 'disk', stopsEarly: true }).played.failure?.property).toBe(
+      'a write is answered',
+    );
   });
 
   it('has the same failures, at the same event', () => {
-    const found = both('recovery', ['ZOOKEEPER-2845']);
+    const known = [false, true].map((stopsEarly) =>
+      storedCase('ZOOKEEPER-2845', { profile: 'recovery', stopsEarly }),
+    );
+    const found = [known, ...both(isQuick ? 1 : RUNS, 'recovery', ['ZOOKEEPER-2845'])];
     const failures = found.map((pair) => pair.map(({ played }) => played.failure));
     expect(failures.filter(([full]) => full !== null).length).toBeGreaterThan(0);
     expect(failures.filter(([full, early]) => early !== null && !isDeepStrictEqual(early, full))).toEqual([]);

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import {
   badIn,
   drawSwarm,
-  fuzzCase,
   playStory,
   remarkText,
   resolveScenario,
@@ -16,6 +15,7 @@ import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
 import { withLiveCore } from '../../search/fuzz/liveCore.ts';
 import { modelSubject, storySubject } from '../../search/subjects/stories.ts';
+import { storedCase } from './storedCases.ts';
 
 const ensemble = { servers: 3, spare: [4], tickTime: 200, maxNotificationInterval: 400 } as const;
 const storyOf = (steps: Scenario['steps'], rest: Partial<Scenario> = {}): Scenario => ({
@@ -57,20 +57,20 @@ describe('a joiner that is restarted while the change that needs it is pending',
     expect(await failureOf({ leader: 'none' })).toBeUndefined();
   });
 
-  it.each([
-    ['one refuses', '1/126'],
-    ['all refuse', 'a/2298'],
-  ])('is counted by name in a search of the model, if %s', (_, seed) => {
-    const { played, verdict } = fuzzCase({ profile: 'reconfig' }, seed);
-    expect([played.failure, verdict]).toMatchObject([null, { because: { id: 'fuzz.lostMember' } }]);
-  });
+  it.each(['one member refuses', 'all members refuse'])(
+    'is counted by name in a search of the model, if %s',
+    (name) => {
+      const { played, verdict } = storedCase(name, { profile: 'reconfig' });
+      expect([played.failure, verdict]).toMatchObject([null, { because: { id: 'fuzz.lostMember' } }]);
+    },
+  );
 });
 
 describe('a settle that leaves out a voter of the quorum', () => {
   const options = { profile: 'reconfig' } as const;
 
   it('keeps its run in the profile reconfig, whose recovery is judged with that voter', () => {
-    const { swarm, story, played, verdict } = fuzzCase(options, '1/120');
+    const { swarm, story, played, verdict } = storedCase('a voter is not settled', options);
     expect(verdict?.kind).toBe('recoverable');
     expect(played.run.world.digest()).toBe(playStory(resolveScenario(story)).run.world.digest());
     expect(withLiveCore({ swarm, story })?.swarm.core.length).toBeGreaterThan(swarm.core.length);

@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { drawStory, drawSwarm, fuzzCase, seedOfCase } from '../../api/index.ts';
 
-const SEEDS = Array.from({ length: 5 }, (_, index) => seedOfCase('searches', index));
+const seedsUpTo = (length: number) => Array.from({ length }, (_, index) => seedOfCase('searches', index));
+const SEEDS = seedsUpTo(5);
 
 describe.each(['random', 'priorities', 'phases'] as const)('the search %s', (search) => {
   it('breaks nothing, and every run ends with a verdict', () => {
@@ -16,7 +17,7 @@ describe.each(['random', 'priorities', 'phases'] as const)('the search %s', (sea
 
 describe('stories', () => {
   const kindsOf = (search: 'swarm' | 'random'): number =>
-    Math.min(...SEEDS.map((seed) => drawSwarm({ profile: 'everything', search }, seed).kinds.length));
+    Math.min(...seedsUpTo(50).map((seed) => drawSwarm({ profile: 'everything', search }, seed).kinds.length));
 
   it('of a random search have every kind of fault in each run', () => {
     expect(kindsOf('swarm')).toBeLessThan(4);

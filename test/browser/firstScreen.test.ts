@@ -19,6 +19,7 @@ import {
   shown,
   textsBelow,
 } from './opener.ts';
+import { quickly } from '../support/amount.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -69,13 +70,13 @@ it('has at most 15 controls and 45 words beside a captioned picture of half the 
       // With less motion it stands still.
       expect(await page.getByRole('button', { name: 'Pause', exact: true }).count()).toBe(0);
       await prepare(page);
-      for (const hash of [
+      for (const hash of quickly(5, [
         '#view=start&theme=dark',
         '#view=learn&lang=zh-CN',
         '#view=bugs&theme=dark',
         '#lesson=trunc.1',
         '#lesson=try-stop',
-      ]) {
+      ])) {
         await follow(page, hash);
         expect(await violationsHere(page), hash).toEqual([]);
       }
@@ -140,7 +141,8 @@ it('three gestures show why a minority cannot write', async () => {
   );
 });
 
-it.each(['index.html', 'article.html', 'article.zh-CN.html'])(
+// Each mostly waits for late requests, in a context of its own.
+it.concurrent.each(quickly(3, ['index.html', 'article.html', 'article.zh-CN.html']))(
   `%s loads at most ${FIRST_LOAD_KB_MAX} kB of gzipped script`,
   async (file) => {
     const files = await firstLoad(opener.browser, opener.url + file, 'dist/page');

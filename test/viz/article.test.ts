@@ -15,8 +15,9 @@ import { hasOutageAt } from '../../viz/trace/leadership.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { given } from '../support/given.ts';
 import { motionFaults, textOf } from './motionFaults.ts';
+import { quickly } from '../support/amount.ts';
 
-function played(figure: string) {
+function play(figure: string) {
   const address = readAddress(figure, '');
   const replay = replayOfRun(runStory(requestIn(address)));
   const layers = layerNamesOf('embed', replay.summary, { ...address, staging: null, hasTraffic: false });
@@ -25,37 +26,55 @@ function played(figure: string) {
   return { replay, layers, motions, text };
 }
 
+const plays = new Map<string, ReturnType<typeof play>>();
+
+function played(figure: string) {
+  const known = plays.get(figure) ?? play(figure);
+  plays.set(figure, known);
+  return known;
+}
+
 const figureOf = (name: string): string => given(sectionNamed(name, 'en')).figure;
 
-it.each([
-  ['quorum', '', /2 of 5: no quorum.*waits 200ms.*3 now leads.*4 follows 3.*5 follows 3/s],
-  ['kill', '', /^5 is killed.*4 now leads.*3 now leads.*2 of 5, no quorum(?!.*now leads)/s],
-  ['write', '', /passes "green" to its leader.*proposes.*commits "green".*\(3 of 5\).*answers client 1/s],
-  ['newest', '', /larger zxid.*1 sends 2 and 3 the missing entries.*1 now leads/s],
-  ['newest', '&zxid.2=1.4', /2 now leads/],
-  ['epoch', '&zxid.2=1.6', /larger epoch.*2 removes 4 entries.*1 now leads/s],
-  ['epoch', '&epoch.2=2', /2 now leads/],
-  ['rounds', '&round.2=9', /moves? to that round.*1 now leads/s],
-  [
-    'cut',
-    '',
-    /^(?!.*commits "red").*only 2 of 5.*4 commits "blue".*heals.*1 replaces its data.*the same for 5/s,
-  ],
-  [
-    'rounds',
-    '',
-    /A vote of round 1 reaches 1 and 2. They are in round 4, and ignore.*reaches 3. It moves.*1 now leads/s,
-  ],
-  ['epoch', '', /TRUNC.*2 removes 2 entries.*1 now leads/s],
-  [
-    'discovery',
-    '',
-    /^(?!.*commits).*2 proposes epoch 2.*1 promises epoch 2.*2 now leads.*3 resumes.*3 proposes "red".*only 1 of 3.*3 steps down.*3 follows 2.*3 removes "red"/s,
-  ],
-  ['half', '&variants=', /^(?!.*commits).*4 proposes "red"/s],
-  ['half', '', /4 commits "red".*2 commits "blue"/s],
-  ['real-bug', '', /3 activates.*is cut.*is pending.*2 deletes.*start again.*2 now leads.*3 commits "x=1"/s],
-])('the figure %s%s does what its section says', (name, change, said) => {
+it.each(
+  quickly(
+    3,
+    [
+      ['quorum', '', /2 of 5: no quorum.*waits 200ms.*3 now leads.*4 follows 3.*5 follows 3/s],
+      ['kill', '', /^5 is killed.*4 now leads.*3 now leads.*2 of 5, no quorum(?!.*now leads)/s],
+      ['write', '', /passes "green" to its leader.*proposes.*commits "green".*\(3 of 5\).*answers client 1/s],
+      ['newest', '', /larger zxid.*1 sends 2 and 3 the missing entries.*1 now leads/s],
+      ['newest', '&zxid.2=1.4', /2 now leads/],
+      ['epoch', '&zxid.2=1.6', /larger epoch.*2 removes 4 entries.*1 now leads/s],
+      ['epoch', '&epoch.2=2', /2 now leads/],
+      ['rounds', '&round.2=9', /moves? to that round.*1 now leads/s],
+      [
+        'cut',
+        '',
+        /^(?!.*commits "red").*only 2 of 5.*4 commits "blue".*heals.*1 replaces its data.*the same for 5/s,
+      ],
+      [
+        'rounds',
+        '',
+        /A vote of round 1 reaches 1 and 2. They are in round 4, and ignore.*reaches 3. It moves.*1 now leads/s,
+      ],
+      ['epoch', '', /TRUNC.*2 removes 2 entries.*1 now leads/s],
+      [
+        'discovery',
+        '',
+        /^(?!.*commits).*2 proposes epoch 2.*1 promises epoch 2.*2 now leads.*3 resumes.*3 proposes "red".*only 1 of 3.*3 steps down.*3 follows 2.*3 removes "red"/s,
+      ],
+      ['half', '&variants=', /^(?!.*commits).*4 proposes "red"/s],
+      ['half', '', /4 commits "red".*2 commits "blue"/s],
+      [
+        'real-bug',
+        '',
+        /3 activates.*is cut.*is pending.*2 deletes.*start again.*2 now leads.*3 commits "x=1"/s,
+      ],
+    ],
+    2,
+  ),
+)('the figure %s%s does what its section says', (name, change, said) => {
   expect(played(figureOf(name) + change).text).toMatch(said);
 });
 
@@ -80,12 +99,15 @@ it('the plan for a class has the sections with their questions', () => {
   );
 });
 
-it.each(sections.map(({ figure }) => figure))('%s has true captions, and survives its address', (figure) => {
-  const { replay, layers } = played(figure);
-  expect(motionFaults(replay, { width: 540, height: 460 }, layers)).toEqual([]);
-  const address = readAddress(figure, '');
-  expect(readAddress(writeAddress(address), '')).toEqual(address);
-});
+it.each(quickly(6, sections, 2).map(({ figure }) => figure))(
+  '%s has true captions, and survives its address',
+  (figure) => {
+    const { replay, layers } = played(figure);
+    expect(motionFaults(replay, { width: 540, height: 460 }, layers)).toEqual([]);
+    const address = readAddress(figure, '');
+    expect(readAddress(writeAddress(address), '')).toEqual(address);
+  },
+);
 
 it.each(['en', 'zh-CN'] as const)(
   'in %s, no term is used in a section before the one that defines it',

@@ -24,6 +24,7 @@ import { execute } from '../../viz/worker/execute.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { capsuleNamed } from '../search/capsules/capsules.ts';
 import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { isQuick } from '../support/amount.ts';
 
 const openLink = (link: string, settings: Readonly<Record<string, string>> = {}) =>
   runStory({ source: { kind: 'capsule', link }, seed: null, settings, interventions: [] });
@@ -152,7 +153,7 @@ describe('a link to a failure', () => {
   });
 
   it('takes changes, and shows whether it still breaks', () => {
-    const { summary } = openLink(capsuleToLink(recorded), { variants: '' });
+    const { summary } = openLink(capsuleToLink(recorded), { variants: '', ...(isQuick && { until: '2s' }) });
     expect(summary.capsule?.fidelity).toEqual({ kind: 'changed' });
     expect(summary.breach).toBeNull();
     expect(breachTexts(summary, null, english)?.provenance).toContain(

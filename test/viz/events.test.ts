@@ -18,9 +18,8 @@ import { conesOf, relationTo } from '../../viz/trace/cones.ts';
 import { kindAt, nodeAt, timeAt, weightAt } from '../../viz/trace/columns.ts';
 import { TraceStore } from '../../viz/trace/traceStore.ts';
 import { loadSpeech } from '../../viz/words/speech.ts';
-import { execute } from '../../viz/worker/execute.ts';
-import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { troubledReplay } from './troubledReplay.ts';
 
 const { store, columns, lastRow } = replayOfStory('split-brain');
 const english = await loadSpeech('en', true);
@@ -179,7 +178,7 @@ describe('a row', () => {
 
   it('has words for each kind without a sentence', () => {
     const { kinds } = english.words.rooms.events;
-    const { store: troubled, columns: of } = replayOfRun(execute(manyTroubles));
+    const { store: troubled, columns: of } = troubledReplay();
     const untold = new Set<string>();
     for (let row = 0; row < of.length; row++) if (troubled.lineOf(row) === null) untold.add(kindAt(of, row));
     expect([...untold].filter((kind) => kinds[kind] === undefined)).toEqual([]);

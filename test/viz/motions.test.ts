@@ -10,6 +10,7 @@ import { SERVER_MARK, withServers } from '../../viz/words/serverNames.ts';
 import { given } from '../support/given.ts';
 import { falseCaptions } from './falseCaptions.ts';
 import { layersOf, motionFaults, speeches, stepsOf, textOf } from './motionFaults.ts';
+import { quickly } from '../support/amount.ts';
 
 function storyOf(name: string) {
   const replay = replayOfStory(name);
@@ -97,25 +98,27 @@ it('the story of one write shows each of its hops', () => {
   expect(hops).toEqual(['asks', 'passes', 'proposes', 'commits', 'COMMIT', 'answers']);
 });
 
-it.each(['why-a-quorum', 'resync-trunc', 'paused-client'])(
+it.each(quickly(3, ['why-a-quorum', 'resync-trunc', 'paused-client'], 2))(
   'each frame of %s agrees with its caption',
   (name) => {
     expect(motionFaults(replayOfStory(name), { width: 800, height: 560 })).toEqual([]);
   },
 );
 
-it.each([
-  ['2 of 5: no', '1 of 5: no'],
-  ['2 of 5: no quorum', '2 of 5'],
-  ['reaches #1 and #2', 'reaches #1'],
-  ['same zxid, larger id', 'newer data'],
-  ['#3 is killed. Still running: 4', '#3 is killed. Still running: 5'],
-  ['#3 is killed', '#2 is killed'],
-  ['#1, #2 and #3 name', '#3 names'],
-  ['commits "blue"', 'commits "red"'],
-  ['only 2 of 5', 'only 1 of 5'],
-  ['#3 is LEADING', '#3 has a newer snapshot'],
-])('the trace contradicts a caption in which "%s" becomes "%s"', (right, wrong) => {
+it.each(
+  quickly(4, [
+    ['2 of 5: no', '1 of 5: no'],
+    ['2 of 5: no quorum', '2 of 5'],
+    ['reaches #1 and #2', 'reaches #1'],
+    ['same zxid, larger id', 'newer data'],
+    ['#3 is killed. Still running: 4', '#3 is killed. Still running: 5'],
+    ['#3 is killed', '#2 is killed'],
+    ['#1, #2 and #3 name', '#3 names'],
+    ['commits "blue"', 'commits "red"'],
+    ['only 2 of 5', 'only 1 of 5'],
+    ['#3 is LEADING', '#3 has a newer snapshot'],
+  ]),
+)('the trace contradicts a caption in which "%s" becomes "%s"', (right, wrong) => {
   const { replay, layers, motions } = storyOf('why-a-quorum');
   const steps = stepsOf(replay, motions);
   const changed = given(steps.find(({ text }) => text.includes(right)));

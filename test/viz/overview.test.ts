@@ -4,9 +4,8 @@ import type { Overview } from '../../viz/trace/overview.ts';
 import type { ClusterState } from '../../viz/trace/clusterState.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { lookOf } from '../../viz/trace/serverView.ts';
-import { execute } from '../../viz/worker/execute.ts';
-import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { troubledReplay } from './troubledReplay.ts';
 
 const isAt = ({ from, to }: { from: number; to: number | null }, i: number): boolean =>
   from <= i && (to === null || i < to);
@@ -69,7 +68,7 @@ const runs: readonly (readonly [string, Replay])[] = [
   ['fresh-five', replayOfStory('fresh-five')],
   ['split-brain', replayOfStory('split-brain')],
   ['paused-leader', replayOfStory('paused-leader')],
-  ['many troubles', replayOfRun(execute(manyTroubles))],
+  ['many troubles', troubledReplay()],
 ];
 
 describe.each(runs)('the course of %s', (_name, { store, summary, lastRow }) => {

@@ -16,17 +16,16 @@ import { eventIndexAt, processEventsOf } from '../../viz/trace/processEvents.ts'
 import { lookOf } from '../../viz/trace/serverView.ts';
 import { TraceStore } from '../../viz/trace/traceStore.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
-import { execute } from '../../viz/worker/execute.ts';
-import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { quickly } from '../support/amount.ts';
+import { troubledReplay } from './troubledReplay.ts';
 
 const splitBrain = replayOfStory('split-brain');
 const freshFive = replayOfStory('fresh-five');
-const troubled = replayOfRun(execute(manyTroubles));
-const runs: readonly (readonly [string, Replay])[] = [
-  ['fresh-five', freshFive],
-  ['split-brain', splitBrain],
-  ['many troubles', troubled],
+const runs: readonly (readonly [string, () => Replay])[] = [
+  ['fresh-five', () => freshFive],
+  ['split-brain', () => splitBrain],
+  ['many troubles', troubledReplay],
 ];
 
 const outlookAt = (row: number, other: Partial<ViewOptions> = {}): ViewOptions => ({
@@ -57,7 +56,8 @@ const marksOf = (replay: Replay, outlook: ViewOptions) => {
   return { ...marks, at: [axis.ofRow(outlook.row), pointOf(outlook.row)] };
 };
 
-describe.each(runs)('the diagram of %s', (_name, replay) => {
+describe.each(quickly(3, runs, 1))('the diagram of %s', (_name, played) => {
+  const replay = played();
   const { columns, lastRow, summary } = replay;
 
   it('is the same however one came to it', () => {

@@ -8,15 +8,14 @@ import { brokenRows, sectionsOf, tracksOf } from '../../viz/timeline/timelineSce
 import { timeScale, zoomed } from '../../viz/timeline/timeScale.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
 import { loadSpeech } from '../../viz/words/speech.ts';
-import { execute } from '../../viz/worker/execute.ts';
-import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { troubledReplay } from './troubledReplay.ts';
 
 const speeches = [await loadSpeech('en', true), await loadSpeech('zh-CN', true)];
 
 const WIDTH = 900;
 const splitBrain = replayOfStory('split-brain');
-const troubled = replayOfRun(execute(manyTroubles));
+const troubled = troubledReplay();
 const half = replayOfStory('half-is-a-quorum');
 const runs: readonly (readonly [string, Replay])[] = [
   ['split-brain', splitBrain],

@@ -7,6 +7,7 @@ import { Trace } from '../../sim/index.ts';
 import { known, rowAt } from '../../viz/trace/rows.ts';
 import { votesView } from '../../viz/tables/votes/votesView.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { quickly } from '../support/amount.ts';
 
 const names = [
   'fresh-five',
@@ -31,7 +32,7 @@ function electionOf(server: Readonly<Server> | null): object | null {
   };
 }
 
-describe.each(names)('%s', (name) => {
+describe.each(quickly(5, names))('%s', (name) => {
   const replay = replayOfStory(name);
   const { config } = replay.summary.cast;
   const viewAt = (i: number, selected: number | null = null) =>

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { adviceFor, commandsPrintedBy, expectToWork, mistakes } from './advice.ts';
 import { zablab } from './terminal.ts';
+import { quickly } from '../support/amount.ts';
 
 it.each([
   ['10s crash leader', '10s kill leader'],
@@ -54,7 +55,7 @@ it('a JIRA id never leads to another bug', async () => {
   );
 });
 
-it.each(Object.entries(mistakes))(
+it.each(quickly(3, Object.entries(mistakes)))(
   '%s: the first refusal ends in a command that works',
   async (_kind, lines) => {
     let advice: string | null = null;
@@ -63,11 +64,14 @@ it.each(Object.entries(mistakes))(
   },
 );
 
-it.each(['list lost write', 'help crash'])('the commands that "%s" prints work', async (line) => {
-  const commands = await commandsPrintedBy(line.split(' '));
-  expect(commands).not.toEqual([]);
-  for (const command of commands) await expectToWork(command);
-});
+it.each(quickly(2, ['list lost write', 'help crash'], 1))(
+  'the commands that "%s" prints work',
+  async (line) => {
+    const commands = await commandsPrintedBy(line.split(' '));
+    expect(commands).not.toEqual([]);
+    for (const command of commands) await expectToWork(command);
+  },
+);
 
 it.each([
   ['run fresh-five', '5s cut 1-2', 0, 'Nothing used this link'],

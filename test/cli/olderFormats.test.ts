@@ -8,6 +8,7 @@ import { stallsByFormat } from '../../scenarios/story/migrate.ts';
 import { readAddress, writeAddress } from '../../viz/state/address.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { folderWith, zablab } from './terminal.ts';
+import { quickly } from '../support/amount.ts';
 
 const textOf = (format: number, ...steps: readonly string[]): string =>
   `zablab: ${format}\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }, ${steps.join(', ')}]\n`;
@@ -50,7 +51,7 @@ it.each([
 });
 
 it('no built-in story warns', () => {
-  expect([...stories, ...bugStories].flatMap(formatWarnings)).toEqual([]);
+  expect(quickly(6, [...stories, ...bugStories]).flatMap(formatWarnings)).toEqual([]);
 });
 
 it('an upgraded story of format 1 still gets the note about dropped packets', () => {

@@ -5,6 +5,7 @@ import { optionName } from '../../cli/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { widthOf } from '../../cli/terminal/width.ts';
 import { zablab } from './terminal.ts';
+import { isQuick } from '../support/amount.ts';
 
 const pages = [
   [],
@@ -56,6 +57,7 @@ describe('help pages', () => {
   });
 
   it('the examples are valid commands', async () => {
+    const examples: string[] = [];
     for (const page of ['root', 'run', 'check', 'list', 'diff']) {
       const { out } = await zablab(page === 'root' ? ['--help'] : ['help', page]);
       const typed = [
@@ -64,7 +66,11 @@ describe('help pages', () => {
         .map(([, start = '', rest = '']) => `${start}${rest}`)
         .filter((line) => !/[[<]|--trace/.test(line));
       expect(typed.length).toBeGreaterThan(0);
-      for (const line of typed) expect((await zablab(wordsOf(line))).code, line).toBeLessThan(2);
+      examples.push(...typed);
+    }
+    for (const line of new Set(examples)) {
+      const part = isQuick && line === 'check' ? ['--shard', '1/30'] : [];
+      expect((await zablab([...wordsOf(line), ...part])).code, line).toBeLessThan(2);
     }
   });
 

@@ -6,6 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../scenarios/run/version.ts';
 import { binary, folderWith, repository, smallStory, zablabProcess } from './terminal.ts';
 import { isPosix } from '../support/system.ts';
+import { quickly } from '../support/amount.ts';
 
 const folder = folderWith({
   'wrong.yaml': smallStory.replace('leader: any', 'leader: 1'),
@@ -27,30 +28,52 @@ async function withOutputTo(stdout: number | 'pipe', ...argv: readonly string[])
 }
 
 describe.concurrent('the command', () => {
-  it('runs fresh-five', async ({ expect }) => {
-    const { code, out, err } = await zablabProcess(['run', 'fresh-five']);
-    expect({ code, err }).toEqual({ code: 0, err: '' });
-    expect(out).toContain('3 is LEADING');
+  it.for(
+    quickly(3, [
+      {
+        does: 'runs fresh-five',
+        words: ['fresh-five'],
+        code: 0,
+        read: String,
+        has: expect.stringContaining('3 is LEADING') as unknown,
+      },
+      {
+        does: 'prints one JSON document',
+        words: ['fresh-five', '--json'],
+        code: 0,
+        read: JSON.parse,
+        has: expect.objectContaining({ scenario: 'fresh-five', leader: 3 }) as unknown,
+      },
+      {
+        does: 'exits with 1 for a failed expectation',
+        words: [join(folder.path, 'wrong.yaml')],
+        code: 1,
+        read: String,
+        has: expect.stringContaining('not met') as unknown,
+      },
+    ]),
+  )('$does', async ({ words, code, read, has }, { expect }) => {
+    const { out, ...rest } = await zablabProcess(['run', ...words]);
+    expect(rest).toEqual({ code, err: '' });
+    expect(read(out)).toEqual(has);
   });
 
-  it('exits with 1 for a failed expectation and 2 for bad input', async ({ expect }) => {
-    expect((await zablabProcess(['run', join(folder.path, 'wrong.yaml')])).code).toBe(1);
+  it('exits with 2 for bad input', async ({ expect }) => {
     const { code, out, err } = await zablabProcess(['run', 'no-such-story']);
     expect({ code, out, lines: err.split('\n').length }).toEqual({ code: 2, out: '', lines: 2 });
   });
 
-  it('prints one JSON document', async ({ expect }) => {
-    const { out } = await zablabProcess(['run', 'fresh-five', '--json']);
-    expect(JSON.parse(out)).toMatchObject({ scenario: 'fresh-five', leader: 3 });
-  });
-
-  it('exits without an error message when the reader closes the pipe', async ({ expect }) => {
-    expect(await withOutputTo('pipe', 'run', 'fresh-five', '--detail')).toEqual({ code: 0, err: '' });
-  });
-
-  it('keeps its exit code when the reader has closed the pipe', async ({ expect }) => {
-    expect(await withOutputTo('pipe', 'run', 'wrong.yaml')).toEqual({ code: 1, err: '' });
-  });
+  it.for(
+    quickly(2, [
+      { words: ['wrong.yaml'], code: 1 },
+      { words: ['fresh-five', '--detail'], code: 0 },
+    ]),
+  )(
+    'keeps the exit code $code, without an error message, when the reader closes the pipe',
+    async ({ words, code }, { expect }) => {
+      expect(await withOutputTo('pipe', 'run', ...words)).toEqual({ code, err: '' });
+    },
+  );
 
   it('reports output that cannot be written', async ({ expect }) => {
     // Writing to a read-only descriptor fails like writing to a full disk, on every system.

@@ -1,5 +1,5 @@
 /** A file gives the same result however an editor has saved it. */
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { folderWith, zablab } from './terminal.ts';
 
 const crlf = (text: string) => text.replaceAll('\n', '\r\n');
@@ -40,8 +40,12 @@ describe.each([
   ['diagnose', 'zoo.cfg', zooCfg],
   ['check-history', 'ops.ndjson', '{"client":1,"op":"create","path":"/a","value":"1","from":0,"to":1}\n'],
 ])('zablab %s %s', (command, file, text) => {
+  let out = '';
+  beforeAll(async () => {
+    ({ out } = await resultOf(command, file, text));
+  });
+
   it.each(Object.entries(savings))('with %s', async (_name, save) => {
-    const { out } = await resultOf(command, file, text);
     expect(await resultOf(command, file, save(text))).toMatchObject({ code: 0, out });
   });
 });

@@ -9,6 +9,7 @@ import {
   readService,
   serviceConformityOf,
 } from '../../../apps/conform/recordings/service/recordedService.ts';
+import { isQuick, quickly } from '../../support/amount.ts';
 
 const textOf = (name: string): string =>
   gunzipSync(readFileSync(join(import.meta.dirname, `${name}.ndjson.gz`))).toString();
@@ -27,37 +28,46 @@ const sequenceWith = (pattern: RegExp): string => sequences.find((text) => patte
 const [standalone = '', , leaderChange = ''] = textOf('sessions').split('\n');
 
 it.each([
-  ['tree', 1_720],
+  ['tree', isQuick ? 126 : 1_720],
   ['paths', 174],
-  ['sessions', 76],
-])('the recording %s agrees in all %d steps', (name, count) => {
-  const conformities = read(textOf(name)).map(serviceConformityOf);
+  ['sessions', isQuick ? 35 : 76],
+])('the recording %s agrees in %d steps', (name, count) => {
+  const conformities = quickly(12, read(textOf(name))).map(serviceConformityOf);
   expect(conformities.filter(({ differences }) => differences.length > 0)).toEqual([]);
   expect(conformities.reduce((sum, { steps }) => sum + steps, 0)).toBe(count);
 });
 
 describe('a recording in which one thing is changed', () => {
-  it.each([
-    ['an error', /"err": "NODEEXISTS"/, '"err": "OK"', '.err'],
-    ['a zxid', /"zxid": 9\b/, '"zxid": 8', '.zxid'],
-    ['a stat', /"pzxid": 6\b/, '"pzxid": 5', '.pzxid'],
-    ['a name', /"zxid": (\d+), "path": "/, '"zxid": $1, "path": "/x', '.path'],
-    ['an owner', /"ephemeralOwner": "c0"/, '"ephemeralOwner": "c1"', '.ephemeralOwner'],
-    ['a timeout', /}, "timeout": 30000/, '}, "timeout": 4000', '.timeout'],
-    ['a resumed session', /"sameSession": true/, '"sameSession": false', '.sameSession'],
-    ['an event', /\[\["NodeCreated", /, '[["NodeDeleted", ', '[0]'],
-    ['a watcher at the end', /"watches": \[\[/, '"watches": [["/none", []], [', '.watches'],
-  ])('differs there: %s', (_what, from, to, field) => {
+  it.each(
+    quickly(3, [
+      ['an error', /"err": "NODEEXISTS"/, '"err": "OK"', '.err'],
+      ['a zxid', /"zxid": 9\b/, '"zxid": 8', '.zxid'],
+      ['a stat', /"pzxid": 6\b/, '"pzxid": 5', '.pzxid'],
+      ['a name', /"zxid": (\d+), "path": "/, '"zxid": $1, "path": "/x', '.path'],
+      ['an owner', /"ephemeralOwner": "c0"/, '"ephemeralOwner": "c1"', '.ephemeralOwner'],
+      ['a timeout', /}, "timeout": 30000/, '}, "timeout": 4000', '.timeout'],
+      ['a resumed session', /"sameSession": true/, '"sameSession": false', '.sameSession'],
+      ['an event', /\[\["NodeCreated", /, '[["NodeDeleted", ', '[0]'],
+      ['a watcher at the end', /"watches": \[\[/, '"watches": [["/none", []], [', '.watches'],
+    ]),
+  )('differs there: %s', (_what, from, to, field) => {
     expect(differencesOf(sequenceWith(from).replace(from, to))).toMatchObject([
       { field: expect.stringContaining(field) as unknown },
     ]);
   });
 
-  it.each([
-    ['a session that ended a quarter of a tick too early', '"gone": 5.2855', '"gone": 5.16', 'rows[0].gone'],
-    ['a session that lived a tick too long', '"gone": 6.2845', '"gone": 6.7845', 'rows[2].gone'],
-    ['a timeout below two ticks', '"negotiated": 1000', '"negotiated": 500', 'rows[0].negotiated'],
-  ])('differs in %s', (_what, from, to, field) => {
+  it.each(
+    quickly(3, [
+      [
+        'a session that ended a quarter of a tick too early',
+        '"gone": 5.2855',
+        '"gone": 5.16',
+        'rows[0].gone',
+      ],
+      ['a session that lived a tick too long', '"gone": 6.2845', '"gone": 6.7845', 'rows[2].gone'],
+      ['a timeout below two ticks', '"negotiated": 1000', '"negotiated": 500', 'rows[0].negotiated'],
+    ]),
+  )('differs in %s', (_what, from, to, field) => {
     expect(differencesOf(standalone.replace(from, to))).toMatchObject([{ field: `outcome.${field}` }]);
   });
 });

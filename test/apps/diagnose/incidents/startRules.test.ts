@@ -17,6 +17,7 @@ import {
   snapshot,
   zxid,
 } from './madeDisks.ts';
+import { isQuick, quickly } from '../../../support/amount.ts';
 
 const next = (...all: readonly Buffer[]): Files => ({ 'log.10000000b': log(all) });
 const eleventh = (options: Parameters<typeof record>[1]): Files => next(record(zxid(1, 11), options));
@@ -116,7 +117,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, number |
   ['a myid with a blank', { '../myid': '1 \n' }, { '3.8.0': null }],
 ];
 
-it.each(cases)('%s', async (_, files, byRelease) => {
+it.each(quickly(3, cases, 2))('%s', async (_, files, byRelease) => {
   const directory = ensemble(files);
   for (const [release, last] of Object.entries(byRelease)) {
     const { servers, text, code } = await diagnosed(directory, '.', '--release', release);
@@ -174,53 +175,64 @@ describe('the answer', () => {
   const upTo = (counter: number): Buffer => digested(zxid(1, counter));
   const empty: Files = { ...noFiles, currentEpoch: null, acceptedEpoch: null };
 
-  it.each<readonly [RegExp, string, number, readonly Files[]]>([
-    [/^Any start order is safe/, 'healthy', 0, [{ 'acceptedEpoch.tmp': '1', '.DS_Store': '' }]],
-    [
-      /^Do not start yet: .* 2 transactions are lost.* Server 1 would not start\. Not known: zk3/,
-      'problem',
-      1,
-      [{ ...more, currentEpoch: '' }, empty, { x: '' }],
-    ],
-    [/^Do not start 1 yet: transactions are missing/, 'problem', 1, [withBytes(sixthAt, Buffer.alloc(20))]],
-    [
-      /^Server 1 would start, but has damaged files$/,
-      'problem',
-      1,
-      [{ 'log.100000001': ten.subarray(0, sixthAt + 20) }],
-    ],
-    [
-      /^No quorum can form: 1 and 2 would not start$/,
-      'problem',
-      1,
-      [{ currentEpoch: '0' }, { currentEpoch: '0' }],
-    ],
-    [/^Not known: zk1\/version-2\/old-log.1 may hold data/, 'unknown', 3, [{ 'old-log.1': ten }]],
-    [
-      /^Not known: zk1\/version-2.bak may hold data/,
-      'unknown',
+  it.each(
+    quickly<readonly [RegExp, string, number, readonly Files[]]>(
       3,
-      [{ '../version-2.bak/log.100000001': ten }],
-    ],
-    [
-      /^Not known: the files do not show how 1 would start/,
-      'unknown',
-      3,
-      [{ 'snapshot.100000005': snapshot(), 'log.100000001.bak': flipped(ten, 60) }],
-    ],
-    [/^Do not start 1/, 'problem', 1, [{ 'snapshot.100000005': snapshot({}, 0) }]],
-    [/^Any start order is safe:/, 'healthy', 0, [{ 'snapshot.100000005': upTo(5) }]],
-    [/^Do not start 1 yet/, 'problem', 1, [{ 'snapshot.100000005': upTo(4) }]],
-    [/^Do not start 1 yet:/, 'problem', 1, [{ 'snapshot.100000005.gz': gzipSync(upTo(4)) }]],
-    [
-      /^Not known: the files do not show how 1/,
-      'unknown',
-      3,
-      [{ 'snapshot.100000005': upTo(5), 'snapshot.100000005.bak': upTo(4) }],
-    ],
-    [/^Not known: 1 would not start unless the file myid/, 'unknown', 3, [{ '../myid': null }]],
-    [/^Not known: no directory has any data/, 'unknown', 3, [empty, empty, empty]],
-  ])('%s', async (text, answer, code, changes) => {
+      [
+        [/^Any start order is safe/, 'healthy', 0, [{ 'acceptedEpoch.tmp': '1', '.DS_Store': '' }]],
+        [
+          /^Do not start yet: .* 2 transactions are lost.* Server 1 would not start\. Not known: zk3/,
+          'problem',
+          1,
+          [{ ...more, currentEpoch: '' }, empty, { x: '' }],
+        ],
+        [
+          /^Do not start 1 yet: transactions are missing/,
+          'problem',
+          1,
+          [withBytes(sixthAt, Buffer.alloc(20))],
+        ],
+        [
+          /^Server 1 would start, but has damaged files$/,
+          'problem',
+          1,
+          [{ 'log.100000001': ten.subarray(0, sixthAt + 20) }],
+        ],
+        [
+          /^No quorum can form: 1 and 2 would not start$/,
+          'problem',
+          1,
+          [{ currentEpoch: '0' }, { currentEpoch: '0' }],
+        ],
+        [/^Not known: zk1\/version-2\/old-log.1 may hold data/, 'unknown', 3, [{ 'old-log.1': ten }]],
+        [
+          /^Not known: zk1\/version-2.bak may hold data/,
+          'unknown',
+          3,
+          [{ '../version-2.bak/log.100000001': ten }],
+        ],
+        [
+          /^Not known: the files do not show how 1 would start/,
+          'unknown',
+          3,
+          [{ 'snapshot.100000005': snapshot(), 'log.100000001.bak': flipped(ten, 60) }],
+        ],
+        [/^Do not start 1/, 'problem', 1, [{ 'snapshot.100000005': snapshot({}, 0) }]],
+        [/^Any start order is safe:/, 'healthy', 0, [{ 'snapshot.100000005': upTo(5) }]],
+        [/^Do not start 1 yet/, 'problem', 1, [{ 'snapshot.100000005': upTo(4) }]],
+        [/^Do not start 1 yet:/, 'problem', 1, [{ 'snapshot.100000005.gz': gzipSync(upTo(4)) }]],
+        [
+          /^Not known: the files do not show how 1/,
+          'unknown',
+          3,
+          [{ 'snapshot.100000005': upTo(5), 'snapshot.100000005.bak': upTo(4) }],
+        ],
+        [/^Not known: 1 would not start unless the file myid/, 'unknown', 3, [{ '../myid': null }]],
+        [/^Not known: no directory has any data/, 'unknown', 3, [empty, empty, empty]],
+      ],
+      1,
+    ),
+  )('%s', async (text, answer, code, changes) => {
     const directory = ensemble(...changes);
     const document = await diagnosed(directory, 'zk1', 'zk2', 'zk3');
     expect(document.text).toMatch(text);
@@ -270,14 +282,16 @@ describe('a server that has accepted a later epoch', () => {
 });
 
 describe('remedies', () => {
-  it.each<readonly [Files, RegExp, string, number]>([
-    [{ currentEpoch: '2' }, /below currentEpoch/, 'acceptedEpoch', 2],
-    [{ currentEpoch: '0' }, /below the epoch of its last zxid/, 'currentEpoch', 1],
-    [{ currentEpoch: '1 \n' }, /white space beside the number/, 'currentEpoch', 1],
-    [{ acceptedEpoch: '\n2' }, /white space beside the number/, 'acceptedEpoch', 2],
-    [{ acceptedEpoch: '1x' }, /something other than an epoch/, 'acceptedEpoch', 1],
-    [{ ...newEpoch, 'currentEpoch.tmp': '' }, /holds no number/, 'currentEpoch.tmp', 2],
-  ])('for epochs let the server start (%#)', async (files, text, file, value) => {
+  it.each(
+    quickly<readonly [Files, RegExp, string, number]>(3, [
+      [{ currentEpoch: '2' }, /below currentEpoch/, 'acceptedEpoch', 2],
+      [{ currentEpoch: '0' }, /below the epoch of its last zxid/, 'currentEpoch', 1],
+      [{ currentEpoch: '1 \n' }, /white space beside the number/, 'currentEpoch', 1],
+      [{ acceptedEpoch: '\n2' }, /white space beside the number/, 'acceptedEpoch', 2],
+      [{ acceptedEpoch: '1x' }, /something other than an epoch/, 'acceptedEpoch', 1],
+      [{ ...newEpoch, 'currentEpoch.tmp': '' }, /holds no number/, 'currentEpoch.tmp', 2],
+    ]),
+  )('for epochs let the server start (%#)', async (files, text, file, value) => {
     const [damage] =
       (await diagnosed(ensemble(files), '.')).servers[0]?.damage.filter(({ fatal }) => fatal) ?? [];
     expect(damage?.text).toMatch(text);
@@ -322,10 +336,16 @@ describe('oversize and odd input', () => {
     expect([code, err]).toEqual([2, expect.stringContaining('have 10002 transaction logs')]);
   });
 
-  it.each([
-    ['', /does not begin like a snapshot/],
-    ['ZKSN', /content is damaged/],
-  ])('30 GB of zeros in a snapshot.X.gz after "%s" are not unpacked', async (magic, text) => {
+  it.each(
+    quickly(
+      2,
+      [
+        ['', /does not begin like a snapshot/],
+        ['ZKSN', /content is damaged/],
+      ],
+      1,
+    ),
+  )('30 GB of zeros in a snapshot.X.gz after "%s" are not unpacked', async (magic, text) => {
     const members = Array.from<Buffer>({ length: 1_800 }).fill(gzipSync(Buffer.alloc(1 << 24)));
     const directory = ensemble({ 'snapshot.100000005.gz': Buffer.concat([gzipSync(magic), ...members]) });
     expect((await diagnosed(directory, '.')).servers[0]?.damage[0]?.text).toMatch(text);
@@ -346,12 +366,13 @@ describe('oversize and odd input', () => {
       });
   });
 
-  it('20,000 gaps make a few lines', async () => {
-    const gaps = (first: number): Files => next(...records(zxid(1, first), 20_000, 2));
+  it('thousands of gaps make a few lines', async () => {
+    const count = isQuick ? 2_000 : 20_000;
+    const gaps = (first: number): Files => next(...records(zxid(1, first), count, 2));
     const { out } = await zablab(['diagnose', '.', '--release', '3.8.0'], {
       directory: ensemble(gaps(12), gaps(13)),
     });
-    expect(out).toContain('further gaps in its logs: 19997');
+    expect(out).toContain(`further gaps in its logs: ${count - 3}`);
     expect(out.split('\n').length).toBeLessThan(100);
   });
 

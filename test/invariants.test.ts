@@ -6,7 +6,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { always, anyStory, assertHolds, type Claim, never, type Scenario, sometimes } from 'zablab/vitest';
 
-const runs = process.env['ZABLAB_FULL'] === undefined ? 40 : 400;
+const isQuick = process.env['ZABLAB_QUICK'] !== undefined;
+const runs = process.env['ZABLAB_FULL'] === undefined ? (isQuick ? 15 : 40) : 400;
 const stories = (...variants: string[]) =>
   anyStory({ servers: [3, 4], observersMax: 0, faultsMax: 4, busyMs: 2_000, tailMs: 3_000, variants });
 
@@ -68,10 +69,10 @@ function violates(story: Scenario, claim: Claim): boolean {
   }
 }
 
-describe.each(promises)('$name', ({ claim, bug }) => {
+describe.each(isQuick ? promises.slice(2, 3) : promises)('$name', ({ claim, bug }) => {
   it(`is violated by ${bug}, in a few steps`, () => {
     const holds = fc.property(stories(bug), (story) => !violates(story, claim));
-    const { counterexample } = fc.check(holds, { numRuns: 40, seed: 1 });
+    const { counterexample } = fc.check(holds, { numRuns: 400, seed: 1 });
     expect(counterexample?.[0].steps.length).toBeLessThanOrEqual(6);
   });
 });

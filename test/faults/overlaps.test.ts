@@ -5,7 +5,7 @@ import { beginRun, resolveScenario, runScenario, withInterventions } from '../..
 import { faultRecords, faultVerbs } from '../../scenarios/story/verbs/faults.ts';
 import { Run, World } from '../../sim/index.ts';
 import { prober, working } from './probe.ts';
-import { isFull } from '../support/amount.ts';
+import { isFull, isQuick, quickly } from '../support/amount.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 
 type Lines = readonly string[];
@@ -105,7 +105,10 @@ describe('by experiment', () => {
   });
 
   it('a fault outlasts a shorter one of the same verb', () => {
-    for (const fault of faults.filter((_one, index) => index % 3 === 0))
+    for (const fault of quickly(
+      4,
+      faults.filter((_one, index) => index % 3 === 0),
+    ))
       check([
         [fault, 1, 4],
         [fault, 2, 3],
@@ -115,7 +118,7 @@ describe('by experiment', () => {
   it('pairs and triples hinder exactly while one of them lasts', () => {
     fc.assert(
       fc.property(anySpans, (spans) => check(spans)),
-      { numRuns: isFull ? 2_000 : 40 },
+      { numRuns: isFull ? 2_000 : isQuick ? 10 : 40 },
     );
   }, 600_000);
 
@@ -227,7 +230,10 @@ describe('formats 1 and 2', () => {
   });
 
   it('have the run of format 3 where no faults overlap', () => {
-    for (const fault of faults.filter((_one, index) => index % 3 === 0)) {
+    for (const fault of quickly(
+      4,
+      faults.filter((_one, index) => index % 3 === 0),
+    )) {
       const [old, current] = [2, 3].map((format) =>
         runScenario(storyOf([`1s ${fault} for 1s`, '3s partition 1 for 1s'], format)),
       );

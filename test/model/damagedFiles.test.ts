@@ -14,30 +14,34 @@ import {
   writes,
 } from './confirmedStories.ts';
 import { narrated } from './narrated.ts';
+import { quickly } from '../support/amount.ts';
 
 const textOf = (story: Scenario): string => narrated(story).text;
-const stopped = (story: Scenario): readonly number[] =>
-  [...textOf(story).matchAll(/: (\d) reads its data from disk again/g)]
+const stoppedIn = (text: string): readonly number[] =>
+  [...text.matchAll(/: (\d) reads its data from disk again/g)]
     .map(([, id]) => Number(id))
     .toSorted((a, b) => a - b);
+const stopped = (story: Scenario): readonly number[] => stoppedIn(textOf(story));
 
 describe('at the end of a role', () => {
-  it.each(releases)('followers of %s find a damaged record, and elect no leader', (release) => {
+  it.each(quickly(5, releases))('followers of %s find a damaged record, and elect no leader', (release) => {
     const story: Scenario = {
       ...damagedFollowers({ release, tickTime: 500 }),
       until: '600s',
       expect: [{ state: { 1: 'LOOKING', 2: 'LOOKING' } }],
     };
-    expect(stopped(story)).toEqual([1, 2]);
-    expect(textOf(story)).not.toMatch(/epoch 2/);
+    const text = textOf(story);
+    expect(stoppedIn(text)).toEqual([1, 2]);
+    expect(text).not.toMatch(/epoch 2/);
     expect(runScenario(resolveScenario(story)).verdict).toBe('passed');
   });
 
   it('a leader finds it too, and the others elect without it', () => {
     const story = storyOf({}, '60s', writes('1s'), flip('2s', 3, 3), { at: '3s', pause: 3, for: '15s' });
-    expect(stopped(story)).toEqual([3]);
-    expect(textOf(story)).toMatch(/2 leads epoch 2/);
-    expect(narrated(story).violated).toEqual([]);
+    const { text, violated } = narrated(story);
+    expect(stoppedIn(text)).toEqual([3]);
+    expect(text).toMatch(/2 leads epoch 2/);
+    expect(violated).toEqual([]);
   });
 
   it('an ensemble that stays without a leader names the damaged servers', () => {
@@ -109,11 +113,17 @@ describe('a start', () => {
 });
 
 describe('a leader that reads a DIFF from its damaged log', () => {
-  it.each([
-    ['3.4.14', /3 sends 1 .*SNAP.*/],
-    ['3.8.6', /3 sends 1 .*SNAP.*log on disk is damaged/],
-    ['3.9.3', /3 drops 1: 3 reads what 1 lacks from its own log/],
-  ])('in %s', (release, line) => {
+  it.each(
+    quickly(
+      3,
+      [
+        ['3.4.14', /3 sends 1 .*SNAP.*/],
+        ['3.8.6', /3 sends 1 .*SNAP.*log on disk is damaged/],
+        ['3.9.3', /3 drops 1: 3 reads what 1 lacks from its own log/],
+      ],
+      2,
+    ),
+  )('in %s', (release, line) => {
     const { text, violated } = narrated(damagedLeader({ release }));
     expect(text).toMatch(line);
     expect(violated).toEqual([]);

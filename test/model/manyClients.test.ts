@@ -15,6 +15,7 @@ import {
 } from '../../model/server/sessions/clientList.ts';
 import { faultsInForce } from '../../sim/faults/lastingFaults.ts';
 import type { Network } from '../../sim/network/network.ts';
+import { isQuick, quickly } from '../support/amount.ts';
 
 const storyOf = (steps: readonly object[], until: string) =>
   resolveScenario({
@@ -71,7 +72,7 @@ it('a server finds its clients in a long list, also after a fork has changed it'
         }
       }
     }),
-    { numRuns: 30 },
+    { numRuns: isQuick ? 6 : 30 },
   );
 });
 
@@ -99,11 +100,13 @@ it('the network finds the connections of a process among many, and faults of cli
   expect(run.breachCount).toBe(0);
 });
 
-it.each([
-  ['a follower', { restart: 1 }],
-  ['a follower that loses power', { powerOff: 1, for: '100ms' }],
-  ['the leader', { restart: 'leader' }],
-])('each start of %s loads what a replay from its snapshot gives', (_who, fault) => {
+it.each(
+  quickly(3, [
+    ['a follower', { restart: 1 }],
+    ['a follower that loses power', { powerOff: 1, for: '100ms' }],
+    ['the leader', { restart: 'leader' }],
+  ]),
+)('each start of %s loads what a replay from its snapshot gives', (_who, fault) => {
   const times = 'restart' in fault && fault.restart === 'leader' ? 150 : 12;
   const write = { path: '/x', value: 'v', count: times > 100 ? 1 : 30 };
   const run = beginRun(

@@ -8,6 +8,7 @@ import { type EnsembleServer, makeZxid, properties } from '../../model/index.ts'
 import type { Fault } from '../../sim/index.ts';
 import { ensemble } from './ensemble.ts';
 import { type ObservedFault, start, Story } from './worlds.ts';
+import { isQuick } from '../support/amount.ts';
 
 const sid = fc.integer({ min: 1, max: 5 });
 const fault: fc.Arbitrary<Fault> = fc.oneof(
@@ -93,7 +94,7 @@ describe('random faults', () => {
         }).until(400_000);
         expect(story.broken).toEqual([]);
       }),
-      { numRuns: 40, seed: 1 },
+      { numRuns: isQuick ? 6 : 40, seed: 1 },
     );
   });
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Entry, readStory, resolveScenario, runScenario, together, verdictOf } from '../../api/index.ts';
 import { said, SESSION, storyOf } from './accounts.ts';
+import { quickly } from '../support/amount.ts';
 
 const AT_3 = '{ at: 1s, create: { path: /a, through: 3 } }';
 
@@ -156,7 +157,7 @@ describe('a step', () => {
     ['at: 8s, set: { path: /a, data: x }', 'no reply', 'at: 7s, set: { path: /a, data: x }', SESSION],
   ];
 
-  it.each(cases.map(([missed, why, twin, before]) => ({ missed, why, twin, before })))(
+  it.each(quickly(5, cases).map(([missed, why, twin, before]) => ({ missed, why, twin, before })))(
     '{ $missed } has not happened: $why',
     ({ missed, why, twin, before }) => {
       const after = (step: string) => said(storyOf([before ?? [], `{ ${step} }`].flat().join(', ')));

@@ -12,6 +12,7 @@ import {
 } from '../../api/index.ts';
 import { Trace } from '../../sim/index.ts';
 import { given } from '../support/given.ts';
+import { quickly } from '../support/amount.ts';
 
 /** By story: words of the answer, and a sentence of the run that confirms them. */
 const claims: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
@@ -209,7 +210,7 @@ const claims: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
 };
 
 describe('the answer of a story', () => {
-  it.each(Object.entries(claims))('%s: is what happens', (name, own) => {
+  it.each(quickly(4, Object.entries(claims)))('%s: is what happens', (name, own) => {
     const story = given(storyNamed(name));
     const { answer } = story;
     if (answer === undefined) throw new Error('it has none');

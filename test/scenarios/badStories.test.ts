@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { errorOf, good, withEnsemble, withLine } from './errorOf.ts';
+import { isQuick } from '../support/amount.ts';
 
 /** Stands in a story where the error should point. */
 const MARK = '▲';
@@ -292,8 +293,8 @@ describe('a story that means harm is refused quickly', () => {
     expect(errorOf('['.repeat(100_000))).toContain('this is nested too deeply: at most 64 levels are read');
   });
 
-  it('sixty thousand keys are looked through in linear time', () => {
-    const keys = Array.from({ length: 60_000 }, (_, index) => `key${index}: 1`);
+  it('thousands of keys are looked through in linear time', () => {
+    const keys = Array.from({ length: isQuick ? 6_000 : 60_000 }, (_, index) => `key${index}: 1`);
     expect(errorOf(keys.join('\n'))).toContain('the format version is missing');
   });
 

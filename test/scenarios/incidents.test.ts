@@ -4,6 +4,7 @@ import { beginRun, knownBugBehind, readIntervention, resolveScenario, runScenari
 import { asServer } from '../../model/index.ts';
 import { missedIn } from '../../scenarios/run/account/account.ts';
 import { Trace } from '../../sim/index.ts';
+import { isQuick } from '../support/amount.ts';
 
 /** Server 3 leads. A write takes three zxids, with the opening and the closing of its session. */
 const storyOf = (lines: readonly string[], ensemble: object = {}, until = '4s') =>
@@ -95,20 +96,24 @@ describe('an earlier disk is restored', () => {
     expect(played(['2s restoreDisk 1 1.5s']).missed).toMatchObject([{ why: 'idle' }]);
   });
 
-  it('has the backup after a run that is long enough to forget', () => {
-    const scenario = resolveScenario({
-      zablab: 2,
-      ensemble: { servers: 3, snapCount: 200 },
-      steps: [
-        { at: '0s', start: 'all' },
-        { at: '1s', write: { path: '/x', value: '1', through: 2, count: 3_000, window: 10 } },
-        { at: '20s', restoreDisk: 1, asOf: '1.1s' },
-      ],
-      expect: [{ value: { at: 1, path: '/x2999', is: '1' } }, { sync: { learner: 1, mode: 'SNAP' } }],
-      until: '22s',
-    });
-    expect(runScenario(scenario).verdict).toBe('passed');
-  });
+  // The longer run forgets its first transactions.
+  it.each([isQuick ? ([400, 'DIFF'] as const) : ([3_000, 'SNAP'] as const)])(
+    'has the backup after %i writes, and gets a %s',
+    (count, mode) => {
+      const scenario = resolveScenario({
+        zablab: 2,
+        ensemble: { servers: 3, snapCount: 200 },
+        steps: [
+          { at: '0s', start: 'all' },
+          { at: '1s', write: { path: '/x', value: '1', through: 2, count, window: 10 } },
+          { at: '20s', restoreDisk: 1, asOf: '1.1s' },
+        ],
+        expect: [{ value: { at: 1, path: `/x${count - 1}`, is: '1' } }, { sync: { learner: 1, mode } }],
+        until: '22s',
+      });
+      expect(runScenario(scenario).verdict).toBe('passed');
+    },
+  );
 
   it('gives each fork its own past', () => {
     const run = beginRun(storyOf(writes));

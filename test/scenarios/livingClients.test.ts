@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
 import { Trace, type TraceRow } from '../../sim/index.ts';
+import { isQuick } from '../support/amount.ts';
 
 function rowsOf(steps: Scenario['steps'], until = '60s'): readonly TraceRow[] {
   const trace = new Trace(0);
@@ -58,15 +59,16 @@ describe('a client', () => {
   });
 
   it('waits until the ensemble serves again, and continues with what it has not sent', () => {
+    const count = isQuick ? 200 : 2_000;
     const rows = rowsOf([
       start,
-      { at: '2s', write: { path: '/x', value: '1', count: 2_000 } },
-      { at: '3s', kill: 'all', for: '10s' },
+      { at: '2s', write: { path: '/x', value: '1', count } },
+      { at: `${2_000 + count / 2}ms`, kill: 'all', for: '10s' },
     ]);
     const answered = rows.filter(({ kind }) => kind === 'clientAnswered');
     // One request was on its way when all servers stopped.
-    expect(Object.keys(answers(rows))).toHaveLength(1_999);
-    expect(answered.some(({ t }) => t > 13_000_000)).toBe(true);
+    expect(Object.keys(answers(rows))).toHaveLength(count - 1);
+    expect(answered.some(({ t }) => t > (12_000 + count / 2) * 1_000)).toBe(true);
   });
 
   it('leaves a server that does not answer', () => {

@@ -17,6 +17,7 @@ import {
 import { moment } from '../../api/index.ts';
 import { Trace } from '../../sim/index.ts';
 import { everyFault } from './everyFault.ts';
+import { quickly } from '../support/amount.ts';
 
 function narrated(story: Scenario) {
   const scenario = resolveScenario(story);
@@ -72,7 +73,7 @@ describe('the narration of fresh-five', () => {
 
 describe('the narration of every story', () => {
   it('has a line for each decision of each server', () => {
-    for (const story of stories) {
+    for (const story of quickly(10, stories)) {
       const { trace, lines } = narrated(story);
       const decisions = [...trace.rows()].filter(
         ({ kind, data }) =>

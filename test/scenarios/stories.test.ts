@@ -18,7 +18,7 @@ import {
   storyTitles,
   verdictOf,
 } from '../../api/index.ts';
-import { isFull } from '../support/amount.ts';
+import { isFull, quickly } from '../support/amount.ts';
 
 const run = (story: Scenario, ...settings: readonly string[]): RunResult =>
   runScenario(resolveScenario(applySettings(story, settings)));
@@ -38,7 +38,13 @@ const complaints = ({ expectations, properties, isOk }: RunResult): readonly str
   ...(isOk ? [] : ['not ok']),
 ];
 
-const seeds = Array.from({ length: isFull ? 20 : 3 }, (_, index) => `seed=${index + 1}`);
+const seeds = quickly(
+  3,
+  Array.from({ length: isFull ? 20 : 3 }, (_, index) => `seed=${index + 1}`),
+);
+
+const times = (fromMs: number, toMs: number, apartMs: number): readonly number[] =>
+  Array.from({ length: Math.floor((toMs - fromMs) / apartMs) + 1 }, (_, index) => fromMs + index * apartMs);
 
 /** With one seed in ten, 1 has synced its truncation before it is killed. */
 const sometimesViolated: Readonly<Record<string, string>> = {
@@ -57,7 +63,7 @@ describe('every story', () => {
     expect(new Set(stories.map(({ name }) => name)).size).toBe(stories.length);
   });
 
-  for (const story of stories) {
+  for (const story of quickly(2, stories)) {
     it(`${story.name} keeps what it promises, whatever the seed`, () => {
       for (const seed of seeds) {
         const result = run(story, seed);
@@ -75,7 +81,7 @@ describe('every story', () => {
   }
 
   it('gives the same result twice, and another digest with another seed', () => {
-    for (const story of stories) {
+    for (const story of quickly(30, stories)) {
       const first = run(story);
       expect(run(story)).toEqual(first);
       expect(first.digest).not.toBe(run(story, 'seed=another').digest);
@@ -125,14 +131,14 @@ describe('fresh-five, changed', () => {
 
   it('never fails falsely, whatever the start times: it is right, or it does not apply', () => {
     for (let id = 1; id <= 5; id++) {
-      for (let ms = 0; ms <= 4_500; ms += 130) {
+      for (const ms of quickly(12, times(0, 4_500, 130), id)) {
         expect(falseAlarms(run(freshFive, `start.${id}=${ms}ms`)), `start.${id}=${ms}ms`).toEqual([]);
       }
     }
   });
 
   it('nor with any number of servers, nor on any network', () => {
-    for (const servers of [1, 2, 3, 4, 6, 8, 9, 12, 21]) {
+    for (const servers of quickly(3, [1, 2, 3, 4, 6, 8, 9, 12, 21])) {
       expect(falseAlarms(run(freshFive, `servers=${servers}`)), `servers=${servers}`).toEqual([]);
     }
     for (const latency of ['0s', '10us', '20ms', '1ms..80ms', '150ms']) {
@@ -150,7 +156,7 @@ describe('late-better-id, changed', () => {
 
   it('in between it is a race, and the story says so instead of guessing', () => {
     const races = [];
-    for (let ms = 2_100; ms <= 2_900; ms += 7) {
+    for (const ms of quickly(8, times(2_100, 2_900, 7))) {
       const result = run(named('late-better-id'), `start.4=${ms}ms`, `seed=${ms}`);
       expect(falseAlarms(result), `start.4=${ms}ms`).toEqual([]);
       if (result.expectations[0]?.unjudged !== null) races.push(ms);

@@ -14,6 +14,7 @@ import {
   writeStory,
 } from '../../api/index.ts';
 import { everyKey } from './everyKey.ts';
+import { isQuick } from '../support/amount.ts';
 
 /** What comes back from the text is the same story, and the same run. */
 function expectSameAgain(story: Scenario): void {
@@ -82,12 +83,12 @@ describe('a story as the text of a file', () => {
           steps: [{ at: '1s', write: { path: '/a', value: text, through: 1 } }],
         });
       }),
-      { numRuns: 200 },
+      { numRuns: isQuick ? 30 : 200 },
     );
   });
 
   it('whatever a campaign draws', () => {
-    for (let seed = 0; seed < 20; seed++) {
+    for (let seed = 0; seed < (isQuick ? 4 : 20); seed++) {
       const drawn = drawStory(
         drawSwarm({ profile: profileNames[seed % profileNames.length] ?? 'everything' }, `w${seed}`),
         `w${seed}`,

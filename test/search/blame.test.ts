@@ -14,6 +14,7 @@ import {
 } from '../../api/index.ts';
 import { inquire } from '../../search/damage/inquiry.ts';
 import { given } from '../support/given.ts';
+import { quickly } from '../support/amount.ts';
 
 function inquiryOf(story: Scenario, harm?: 'split-brain' | 'lost-write') {
   const resolved = resolveScenario(story);
@@ -37,7 +38,7 @@ steps:
   - { at: 2s, restart: [2, 4] }
 until: 2.5s`).scenario;
 
-it.each(['split-brain', 'lost-write'] as const)(
+it.each(quickly(2, ['split-brain', 'lost-write'] as const))(
   'names the same bug, whichever harm comes first: %s',
   (harm) => {
     const { mistake, knownBug } = inquiryOf(TWO_SUSPECTS, harm);

@@ -15,6 +15,7 @@ import {
   tallyOf,
 } from '../../search/tally.ts';
 import { mergedFrom } from '../cli/results.ts';
+import { isQuick } from '../support/amount.ts';
 
 const [small, name] = [fc.nat(3), fc.constantFrom('a', 'b', 'constructor')];
 const anyRun = fc
@@ -62,6 +63,7 @@ const anyRun = fc
       }) as unknown as Outcome,
   );
 const anyRuns = fc.array(anyRun, { minLength: 1, maxLength: 30, size: 'max' });
+const numRuns = isQuick ? 15 : 100;
 const anyCuts = fc.array(fc.nat(30));
 const anyOrder = fc.infiniteStream(fc.noBias(fc.nat()));
 
@@ -100,6 +102,7 @@ it('any chunks, merged in any order and grouping, give the tally of all runs', (
         expect([count, first.index, ...others]).toEqual([failed.length, ...failed.slice(0, 6)]);
       }
     }),
+    { numRuns },
   ));
 
 const reportOf = (chunks: readonly Chunk[]) => {
@@ -132,6 +135,7 @@ it('a report counts repeated runs once in any order of the lines, or says that i
         expect(report).toMatchObject({ runs: runs.length, damaged: 0, found, ...sums });
       },
     ),
+    { numRuns },
   ));
 
 it.each([

@@ -18,6 +18,7 @@ import {
   type Timed,
 } from '../../tools/generate/pins/registerRun.ts';
 import { PORT } from '../../tools/generate/pins/primaryBackup.ts';
+import { isQuick } from '../support/amount.ts';
 
 const UNTIL_US = 1_200_000;
 
@@ -177,7 +178,7 @@ describe('any faults', () => {
         sought.advance(UNTIL_US);
         expect(outcome(sought)).toEqual(expected);
       }),
-      { numRuns: 60 },
+      { numRuns: isQuick ? 12 : 60 },
     );
   });
 
@@ -199,7 +200,7 @@ describe('any faults', () => {
         run.advance(UNTIL_US);
         expect(outcome(run)).toEqual(outcome(headless));
       }),
-      { numRuns: 60 },
+      { numRuns: isQuick ? 12 : 60 },
     );
   });
 

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Latency } from '../../sim/index.ts';
 import { type Act, dial, linkOf, listen, play, send, type Timed } from '../support/puppets.ts';
+import { isQuick } from '../support/amount.ts';
 
 const MS = 1_000;
 const S = 1_000_000;
@@ -101,7 +102,7 @@ describe('order', () => {
           expect(read(texts(1, 'message'))).toEqual(numbered(lines));
         },
       ),
-      { numRuns: 150 },
+      { numRuns: isQuick ? 25 : 150 },
     );
   });
 
@@ -128,7 +129,7 @@ describe('order', () => {
           expect(answers).toEqual(numbered(answers.length));
         },
       ),
-      { numRuns: 400 },
+      { numRuns: isQuick ? 60 : 400 },
     );
   });
 });

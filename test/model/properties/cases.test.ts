@@ -93,13 +93,15 @@ describe('cases', () => {
   });
 
   it('each property of the protocol holds with cases in some built-in story', () => {
-    const verdicts = stories.flatMap((story) => runScenario(resolveScenario(story)).properties);
     const protocol = claims.slice(0, claims.findIndex(({ name }) => name === 'a leader counts itself') + 1);
-    const idle = protocol.filter(
-      ({ name }) => !verdicts.some((one) => one.name === name && one.held && one.exercised > 0),
-    );
+    const idle = new Set<string>(protocol.map(({ name }) => name));
+    for (const story of stories) {
+      if (idle.size === 0) break;
+      for (const { name, held, exercised } of runScenario(resolveScenario(story)).properties)
+        if (held && exercised > 0) idle.delete(name);
+    }
     expect(protocol).not.toEqual([]);
-    expect(idle.map(({ name }) => name)).toEqual([]);
+    expect([...idle]).toEqual([]);
   });
 
   it('a fork counts for itself', () => {

@@ -21,6 +21,7 @@ import {
 } from '../../../api/index.ts';
 import type { TraceRow } from '../../../sim/index.ts';
 import { type Broken, brokenBy, brokenStories } from './broken.ts';
+import { quickly } from '../../support/amount.ts';
 
 const sentences = ({ lines }: Explanation, language: Language = 'en'): readonly string[] =>
   lines.map((line) => tell(line, language));
@@ -143,8 +144,9 @@ it('describes values in words', () => {
   expect(recorded('apply-twice').values).toMatch(/, delivered again$/);
 });
 
-describe.each(brokenStories)('$name, $property', (broken) => {
+describe.each(quickly(5, brokenStories))('$name, $property', (broken) => {
   const { rows, breach } = traceToBreach(broken.scenario, broken.failure);
+  const explanation = explained(broken);
 
   it('the chain has no gap: each row caused the next, preceded it on its process, or kept it from happening', () => {
     for (const end of breach) {
@@ -167,16 +169,15 @@ describe.each(brokenStories)('$name, $property', (broken) => {
   });
 
   it('has at most twelve lines, in order, without repetition', () => {
-    const { lines } = explained(broken);
+    const { lines } = explanation;
     expect(lines.length).toBeGreaterThan(1);
     expect(lines.length).toBeLessThanOrEqual(12);
     const order = lines.map(({ row }) => row);
     expect(order).toEqual([...new Set(order)].toSorted((a, b) => a - b));
-    expect(new Set(sentences(explained(broken))).size).toBe(lines.length);
+    expect(new Set(sentences(explanation)).size).toBe(lines.length);
   });
 
   it('is also in Chinese', () => {
-    const explanation = explained(broken);
     const chain = [
       ...sentences(explanation, 'zh-CN'),
       say(propertyName(explanation.property), 'zh-CN'),
@@ -192,7 +193,7 @@ describe.each(brokenStories)('$name, $property', (broken) => {
   });
 
   it('is the same each time', () => {
-    expect(explained(broken)).toEqual(explained(broken));
+    expect(explained(broken)).toEqual(explanation);
   });
 });
 

@@ -53,8 +53,10 @@ describe.concurrent('the command', () => {
       },
     ]),
   )('$does', async ({ words, code, read, has }, { expect }) => {
-    const { out, ...rest } = await zablabProcess(['run', ...words]);
-    expect(rest).toEqual({ code, err: '' });
+    const { out, err, ...rest } = await zablabProcess(['run', ...words]);
+    expect(rest).toEqual({ code });
+    // With --json, the text for people goes to standard error.
+    expect(err === '').toBe(!words.includes('--json'));
     expect(read(out)).toEqual(has);
   });
 

@@ -34,7 +34,11 @@ export const opensSockets = (test: string): boolean =>
 
 /** For `.ci/run`, which runs the other cases of these files. */
 export const hasMoreCases = (test: string): boolean =>
-  textsOf([test]).some((text) => /import \{[^}]*\b(?:isQuick|quickly)\b/.test(text));
+  textsOf([test]).some(
+    (text) =>
+      /import \{[^}]*\b(?:isQuick|quickly)\b|env\S+ZABLAB_QUICK/.test(text) &&
+      !text.startsWith('test/support/amount'),
+  );
 
 /** @returns The path and text of each test, and of each file of `test`, `tools` and `bench` that it imports, also indirectly. */
 function textsOf(tests: readonly string[]): readonly string[] {

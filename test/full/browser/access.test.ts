@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { capsuleToLink } from '../../../api/index.ts';
 import { accessDimensions, prepare, violationsHere, violationsOn } from '../../browser/access.ts';
-import { Opener, shown } from '../../browser/opener.ts';
+import { follow, Opener, shown } from '../../browser/opener.ts';
 import { capsuleNamed } from '../../search/capsules/capsules.ts';
 import { textOf } from '../../apps/diagnose/incidents/corpus.ts';
 import { isFull, oneIn } from '../../support/amount.ts';
@@ -17,12 +17,22 @@ beforeAll(async () => {
 /** With little time, a third of the combinations in which each two values meet. */
 const combinations = (isFull ? everyCombination : pairwise)(accessDimensions);
 
-it.each(accessDimensions.place)('axe finds nothing in %s', async (place) => {
-  await opener.onPage('', async (page) => {
+const chosen = accessDimensions.place.flatMap((place, index) =>
+  oneIn(
+    3,
+    combinations.filter((one) => one.place === place),
+    index % 3,
+  ),
+);
+
+// The page computes each run only once.
+it.each(accessDimensions.run)('axe finds nothing in any place of the run "%s"', async (run) => {
+  await opener.onPage('#view=learn', async (page) => {
     await prepare(page);
     const found: Record<string, readonly string[]> = {};
-    const own = combinations.filter((one) => one.place === place);
-    for (const access of oneIn(3, own, accessDimensions.place.indexOf(place) % 3)) {
+    const own = chosen.filter((one) => one.run === run);
+    expect(own).not.toEqual([]);
+    for (const access of own.toSorted((one, other) => Number(one.width) - Number(other.width))) {
       const violations = await violationsOn(page, access);
       if (violations.length > 0) found[Object.values(access).join(' ')] = violations;
     }
@@ -52,6 +62,7 @@ async function openLogs(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
+/** Neighbours have different runs, because a link to the same run leaves the cursor where it is. */
 const parts: Readonly<Record<string, Part>> = {
   'the sheet that cuts the network': {
     hash: 'view=start',
@@ -72,11 +83,11 @@ const parts: Readonly<Record<string, Part>> = {
     open: click('.lesson .choices button'),
     selector: '.lesson .reply',
   },
-  'a wrong answer': { hash: 'lesson=late.1.0-0&preset=present', selector: '.reply.wrong' },
   'a right answer and the ladder': {
     hash: 'story=all-at-once&lesson=guess.1.0-4&preset=present',
     selector: '.lesson:has(.reply.right) .decides',
   },
+  'a wrong answer': { hash: 'lesson=late.1.0-0&preset=present', selector: '.reply.wrong' },
   'a section of the article': { hash: 'lesson=cut', selector: '.lesson.section b' },
   homework: { hash: 'homework=1&student=Ada', selector: '.homework fieldset' },
   'a failure': { hash: `run=${capsuleToLink(capsuleNamed('half-is-a-quorum'))}`, selector: '#chainBox' },
@@ -89,17 +100,22 @@ const looks = [
   { look: 'theme=dark&lang=zh-CN', width: 390, height: 664 },
 ];
 
-it.each(Object.entries(parts))('axe finds nothing in %s, light and dark', async (_name, part) => {
-  for (const { look, ...size } of looks)
-    await opener.onPage(
-      `#${part.hash}&${look}`,
-      async (page) => {
-        await prepare(page);
-        await part.open?.(page);
-        await page.locator(part.selector).first().waitFor();
+it.each(looks)('axe finds nothing in any part, with $look', async ({ look, ...size }) => {
+  await opener.onPage(
+    `#${look}`,
+    async (page) => {
+      await prepare(page);
+      for (const [name, { hash, open, selector }] of Object.entries(parts)) {
+        await follow(page, `#${hash}&${look}`);
+        await open?.(page);
+        await page.locator(selector).first().waitFor();
         await shown(page);
-        expect(await violationsHere(page), look).toEqual([]);
-      },
-      { ...size, isMotionReduced: true },
-    );
+        expect.soft(await violationsHere(page), name).toEqual([]);
+        // An open sheet would hide the next part from axe.
+        await page.keyboard.press('Escape');
+        await page.locator('.sheet:visible').waitFor({ state: 'detached' });
+      }
+    },
+    { ...size, isMotionReduced: true },
+  );
 });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { prepare, violationsHere } from '../../browser/access.ts';
-import { Opener, press, pressByKeyboard, shown } from '../../browser/opener.ts';
+import { follow, Opener, press, pressByKeyboard, shown } from '../../browser/opener.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -19,13 +19,13 @@ const markedOn = (page: Page): Promise<readonly string[]> =>
     }),
   );
 
-it.each([
-  ['zookeeper-3911', 'server 1, 1.2'],
-  ['zookeeper-4646', 'server 2, 2.1'],
-  ['zookeeper-1732', 'server 2, 1.2'],
-])('the logs of %s mark the entry that the headline is about', async (story, cell) => {
-  await opener.onPage(`#story=${story}`, async (page) => {
-    await expect.poll(() => markedOn(page)).toEqual([cell]);
+it('the logs mark the entry that the headline is about', async () => {
+  await opener.onPage('#story=zookeeper-3911', async (page) => {
+    await expect.poll(() => markedOn(page)).toEqual(['server 1, 1.2']);
+    await follow(page, '#story=zookeeper-4646');
+    await expect.poll(() => markedOn(page)).toEqual(['server 2, 2.1']);
+    await follow(page, '#story=zookeeper-1732');
+    await expect.poll(() => markedOn(page)).toEqual(['server 2, 1.2']);
   });
 });
 

@@ -14,20 +14,21 @@ const FIGURE = '#story=one-write&layers=search,votes,logs,epochs&preset=embed';
 it('plays what it finds, also with the rule restored; link and command give the same digest', async () => {
   await opener.onPage(FIGURE, async (page) => {
     const digests = new Map<string, string | null>();
-    const repeats = async (text: RegExp, exitCode: number): Promise<void> => {
+    const repeats = async (text: RegExp, exitCodes: readonly number[]): Promise<void> => {
       await page.locator('.fuzzer').getByText(text).waitFor({ timeout: 120_000 });
       await page.getByRole('button', { name: /^Pause/ }).waitFor();
       const command = await page.getByLabel('Command for this run').inputValue();
       const { code, out } = await zablab([...command.replaceAll(/["']/g, '').split(' ').slice(1), '--json']);
-      expect([code, JSON.parse(out)]).toMatchObject([exitCode, { digest: await digestOn(page) }]);
+      expect(exitCodes).toContain(code);
+      expect(JSON.parse(out)).toMatchObject({ digest: await digestOn(page) });
       digests.set(await page.getByLabel('Link to this run').inputValue(), await digestOn(page));
     };
     await page.getByLabel('I predict').selectOption('split-brain');
     await press(page, 'Find a failure');
-    await repeats(/^Split brain: .* You predicted this harm\.$/, 1);
+    await repeats(/^Split brain: .* You predicted this harm\.$/, [1]);
     await press(page, 'Restore the rule');
-    // Neither half has a leader now, so the story's write is never done, and there is no verdict.
-    await repeats(/no property is violated/, 3);
+    // If the story writes while neither half has a leader, that write is never done, and there is no verdict.
+    await repeats(/no property is violated/, [0, 3]);
     await page.getByText('Link and command').click();
     await prepare(page);
     expect(await violationsHere(page)).toEqual([]);

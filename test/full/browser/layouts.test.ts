@@ -87,10 +87,10 @@ it('no place scrolls sideways in any window, and all that can be pressed or read
   await opener.onPage('', async (page) => {
     const found = new Map<string, string>();
     const runs = ['story=split-brain&at=900&sel=s5', 'story=fresh-five&at=150&lang=zh-CN'];
-    // One window size after the other, because resizing takes longer than a link.
+    // In order, because another run or another size takes longer than another place.
     const windows = pairwise({ width: Object.keys(WIDTHS), place: places, run: runs });
     for (const { width, run, place } of oneIn(3, windows).toSorted(
-      (one, other) => Number(one.width) - Number(other.width),
+      (one, other) => one.run.localeCompare(other.run) || Number(one.width) - Number(other.width),
     )) {
       await page.setViewportSize({ width: Number(width), height: WIDTHS[Number(width)] ?? 0 });
       await follow(page, `#${run}&${place}`);
@@ -115,21 +115,41 @@ const isWhollySeen = (page: Page, selector: string): Promise<boolean> =>
 
 const ladder = ['.electionLadder .decides', '.electionLadder p'];
 
-it.each([
-  [390, 664, 'story=split-brain', ['#asks']],
-  [390, 664, 'story=split-brain&at=900', ['#headline', '[data-process="3"] .body', '.caption']],
-  [390, 664, 'lesson=numbers.1&preset=present', ['.pictureBox', '.lesson .next']],
-  [390, 664, 'story=recovery-by-zxid&lesson=guess.1&preset=present', ladder],
-  [390, 664, 'story=fresh-five&preset=present&at=1200', ['.pictureBox', '.caption', ...ladder]],
-  [844, 390, 'story=split-brain&at=900', ['#headline', '[data-process="3"] .body', '.caption']],
-  [1_280, 720, 'story=recovery-by-clock&lesson=guess.1&preset=present', ['.caption', ...ladder]],
-  [1_280, 720, 'story=fresh-five&preset=present&at=1200', ['.caption', ...ladder]],
-])('a window of %i × %i shows what matters of %s without scrolling', async (width, height, hash, parts) => {
+const splitBrain = { 'story=split-brain&at=900': ['#headline', '[data-process="3"] .body', '.caption'] };
+
+it.each<[number, number, Readonly<Record<string, readonly string[]>>]>([
+  [
+    390,
+    664,
+    {
+      'story=split-brain': ['#asks'],
+      ...splitBrain,
+      'lesson=numbers.1&preset=present': ['.pictureBox', '.lesson .next'],
+      'story=recovery-by-zxid&lesson=guess.1&preset=present': ladder,
+      'story=fresh-five&preset=present&at=1200': ['.pictureBox', '.caption', ...ladder],
+    },
+  ],
+  [844, 390, splitBrain],
+  [
+    1_280,
+    720,
+    {
+      'story=recovery-by-clock&lesson=guess.1&preset=present': ['.caption', ...ladder],
+      'story=fresh-five&preset=present&at=1200': ['.caption', ...ladder],
+    },
+  ],
+])('a window of %i × %i shows what matters without scrolling', async (width, height, partsAt) => {
+  const [first] = Object.keys(partsAt);
   await opener.onPage(
-    `#${hash}`,
+    `#${first}`,
     async (page) => {
-      for (const part of [...parts, '.stepForward'])
-        await expect.poll(() => isWhollySeen(page, part), { message: part, timeout: 20_000 }).toBe(true);
+      for (const [hash, parts] of Object.entries(partsAt)) {
+        if (hash !== first) await follow(page, `#${hash}`);
+        for (const part of [...parts, '.stepForward'])
+          await expect
+            .poll(() => isWhollySeen(page, part), { message: `${hash}: ${part}`, timeout: 20_000 })
+            .toBe(true);
+      }
     },
     { width, height, isMotionReduced: true },
   );

@@ -1,6 +1,6 @@
 /** Links, at length: every failure that is kept opens at its harm, and a run of a thousand hours has an end. */
 import { beforeAll, expect, it } from 'vitest';
-import { capsuleToLink, storyNamed } from '../../../api/index.ts';
+import { capsuleToLink, storyToLink } from '../../../api/index.ts';
 import { packed } from '../../../scenarios/story/link/packed.ts';
 import { english } from '../../../tools/generate/gallery/allWords.ts';
 import { explainBreach } from '../../../viz/worker/explanation.ts';
@@ -14,6 +14,14 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
+
+/** A server that is alone sends no messages, so its events take the least time. */
+const story = {
+  zablab: 3,
+  ensemble: { servers: 1, tickTime: 100 },
+  steps: [{ at: '0s', start: 'all' }],
+  until: '1000h',
+} as const;
 
 it('every failure that is kept opens at its harm', async () => {
   await opener.onPage('', async (page) => {
@@ -33,7 +41,6 @@ it('every failure that is kept opens at its harm', async () => {
 
 it('a failure that says it is millions of events long is given up in time', async () => {
   const { capsule, zablab, failure, digest } = capsuleNamed('half-is-a-quorum');
-  const story = { ...storyNamed('fresh-five'), until: '1000h' };
   const hash = `#run=${packed({ capsule, zablab, failure, digest, events: 4_000_000, story })}`;
   await opener.onPage('#story=fresh-five', async (page) => {
     await page.evaluate((to) => {
@@ -47,9 +54,9 @@ it('a failure that says it is millions of events long is given up in time', asyn
 
 it('a run of a thousand hours is shown as far as a page can hold it, and says so', async () => {
   await opener.onPage('#story=fresh-five', async (page) => {
-    await page.evaluate(() => {
-      location.hash = '#until=1000h&traffic=1';
-    });
+    await page.evaluate((link) => {
+      location.hash = `#file=${link}&traffic=1`;
+    }, storyToLink(story));
     await page.locator('.lab[aria-busy="true"]').waitFor();
     await page.locator('.lab[aria-busy="false"]').waitFor({ timeout: 600_000 });
     await shown(page);

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { sectionNamed } from '../../../viz/learn/article/article.ts';
-import { captionOn, Opener, pictureOn, press, rowOn } from '../../browser/opener.ts';
+import { captionOn, follow, Opener, pictureOn, press, rowOn } from '../../browser/opener.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -119,14 +119,16 @@ it.each([
   ['Present', '&preset=present', { width: 1_280, height: 720 }],
   ['an embedded figure', '&preset=embed', { width: 720, height: 420 }],
 ])('no caption is cut off on %s', async (_, preset, size) => {
-  for (const language of ['en', 'zh-CN'])
-    await opener.onPage(
-      `#story=split-brain&lang=${language}${preset}`,
-      async (page) => {
+  await opener.onPage(
+    `#story=split-brain${preset}`,
+    async (page) => {
+      for (const language of ['en', 'zh-CN']) {
+        await follow(page, `#story=split-brain&lang=${language}${preset}`);
+        await page.locator(`html[lang="${language}"]`).waitFor();
         await page.keyboard.press('Home');
         const cut = [];
-        for (let before = -1; (await rowOn(page)) > before; ) {
-          before = await rowOn(page);
+        for (let before = -1, row = await rowOn(page); row > before; row = await rowOn(page)) {
+          before = row;
           await page.keyboard.press('ArrowRight');
           cut.push(
             await page.locator('.caption').evaluate((caption) => {
@@ -141,7 +143,8 @@ it.each([
           );
         }
         expect([cut.length > 15, cut.filter(Boolean)]).toEqual([true, []]);
-      },
-      { ...size, isMotionReduced: true },
-    );
+      }
+    },
+    { ...size, isMotionReduced: true },
+  );
 });

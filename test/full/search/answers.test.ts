@@ -175,7 +175,7 @@ it('one fault loses a write without forceSync, and the command of the precaution
   onTestFinished(() => folder.remove());
   const typed = (line: string) => zablab(line.split(' '), { directory: folder.path });
   const { levels, checked } = JSON.parse(
-    (await typed('fuzz own.yaml --find lost-write --faults powerOff --json')).out,
+    (await typed('fuzz own.yaml --find lost-write --faults powerOff --workers 1 --json')).out,
   ) as {
     levels: unknown;
     checked: [
@@ -190,5 +190,7 @@ it('one fault loses a write without forceSync, and the command of the precaution
     procedure: { foundWithout: true },
     precaution: { change: { kind: 'setting', value: 'forceSync=yes' } },
   });
-  expect((await typed(answers.precaution.tried[0].search.command.replace('zablab ', ''))).code).toBe(0);
+  expect(
+    (await typed(`${answers.precaution.tried[0].search.command.replace('zablab ', '')} --workers 1`)).code,
+  ).toBe(0);
 });

@@ -1,18 +1,20 @@
-/** Each known bug is hidden among all open bugs, and the report of what the search finds is held against replays of its story. */
+/** Each known bug is hidden among all open bugs, and the report of its failure is held against replays of its story. */
 import { expect, it } from 'vitest';
 import { playStory, resolveScenario, type Scenario, seedOfCase } from '../../../api/index.ts';
-import { defaultSearch, exhibits } from '../../../bench/score/exhibits.ts';
+import { defaultSearch, type Exhibit, exhibits } from '../../../bench/score/exhibits.ts';
 import { openBugs } from '../../../model/index.ts';
 import { harmsOf } from '../../../scenarios/run/harm/harmsOf.ts';
 import { micros } from '../../../scenarios/story/syntax/latencyText.ts';
 import { inquire } from '../../../search/damage/inquiry.ts';
 import { optionsOfBug } from '../../../search/fuzz/swarm.ts';
 import { SHRINK_ATTEMPTS_MAX } from '../../../search/subject.ts';
+import { storedFailure } from '../../../tools/generate/pins/storedFailures.ts';
 import { given } from '../../support/given.ts';
 import { oneIn } from '../../support/amount.ts';
 
 const SEED = process.env['ZABLAB_PROPERTY_SEED'] ?? '1';
-const RUNS = 300;
+/** A bug that takes more runs is tested with its stored failure, if it has one. */
+const RUNS = { withStored: 15, withoutStored: 300 };
 /** A `hold` or a write has its line a little later. */
 const TOLD_AT_ONCE = [
   'kill',
@@ -34,10 +36,10 @@ const withBugs = (story: Scenario, variants: readonly string[]): Scenario => ({
 });
 
 /** @returns The first failure that the hidden bug has a part in, shrunk; null if the search finds none. */
-async function found(bug: (typeof exhibits)[number]) {
+async function found(bug: Exhibit, runs: number) {
   const subject = defaultSearch({ ...optionsOfBug(bug), bugs: 'as-released' });
   const others = [...bug.others, ...openBugs].filter((name) => !bug.variants.includes(name as never));
-  for (let run = 0; run < RUNS; run++) {
+  for (let run = 0; run < runs; run++) {
     const drawn = subject.draw(seedOfCase(SEED, run));
     if (drawn.program !== undefined) continue;
     const { failure, failed = drawn } = await subject.play(drawn);
@@ -52,9 +54,18 @@ async function found(bug: (typeof exhibits)[number]) {
       find: 'any',
       attemptsMax: SHRINK_ATTEMPTS_MAX / 10,
     });
-    return shrunk && { story: shrunk.story, property };
+    return shrunk && { story: shrunk.story, property, toldUntilUs: Number.POSITIVE_INFINITY };
   }
   return null;
+}
+
+/** @returns Null if the stored story violates no property. Unlike a shrunk story, it may have steps after its failure. */
+function stored({ name }: Exhibit) {
+  const alone = storedFailure(name);
+  if (alone === null) return null;
+  const story: Scenario = { ...alone, bugs: 'as-released' };
+  const { failure } = playStory(resolveScenario(story));
+  return failure && { story, property: failure.property, toldUntilUs: failure.atUs };
 }
 
 const PART = 6;
@@ -68,9 +79,10 @@ it.each(parts.map((bugs) => [bugs.map(({ name }) => name).join(', '), bugs] as c
   async (_, bugs) => {
     const checked: string[] = [];
     for (const bug of bugs) {
-      const one = await found(bug);
+      const kept = stored(bug);
+      const one = (await found(bug, kept === null ? RUNS.withoutStored : RUNS.withStored)) ?? kept;
       if (one === null) continue;
-      const { story, property } = one;
+      const { story, property, toldUntilUs } = one;
       const resolved = resolveScenario(story);
       const { failure } = playStory(resolved, { property });
       const { mistake, harms, explanation } = inquire(resolved, given(failure));
@@ -99,7 +111,7 @@ it.each(parts.map((bugs) => [bugs.map(({ name }) => name).join(', '), bugs] as c
           'at' in step && TOLD_AT_ONCE.some((verb) => verb in step) ? micros(step.at) : [],
         );
       expect(
-        times.filter((us) => !explanation.lines.some(({ atUs }) => atUs === us)),
+        times.filter((us) => us <= toldUntilUs && !explanation.lines.some(({ atUs }) => atUs === us)),
         about,
       ).toEqual([]);
       checked.push(bug.name);

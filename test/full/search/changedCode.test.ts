@@ -46,8 +46,14 @@ const changes = {
   },
 } satisfies Readonly<Record<string, Change>>;
 
-const replayOf = (name: string, { parts, of }: Change): Replay =>
-  replayCapsule(of(capsuleNamed(name)), parts);
+const replays = new Map<string, Replay>();
+
+function replayOf(name: string, change: Change): Replay {
+  const key = `${name}, ${change.name}`;
+  const replay = replays.get(key) ?? replayCapsule(change.of(capsuleNamed(name)), change.parts);
+  replays.set(key, replay);
+  return replay;
+}
 
 /** Whether it breaks with its seed and without recorded decisions. */
 function breaksBySeed(name: string, { parts, of }: Change): boolean {

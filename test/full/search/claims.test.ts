@@ -10,6 +10,7 @@ import { accepting, bugsToAccept, withFixed } from '../../../search/subjects/acc
 import { InvariantSubject } from '../../../search/subjects/invariants.ts';
 import { storySubject } from '../../../search/subjects/stories.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
+import { drawnStory } from './drawn/drawnStory.ts';
 
 const claim = always(({ servers, changed }) =>
   changed.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))),
@@ -34,10 +35,29 @@ const rolling: Scenario = {
   ],
 };
 
-const folder = folderWith({ 'rolling.json': JSON.stringify(rolling) });
+const old = storyOf({ release: '3.8.4' });
+const folder = folderWith({ 'old.json': JSON.stringify(old) });
 afterAll(() => folder.remove());
 
 const play = async (subject: Subject, run: number) => await subject.play(subject.draw(`1/${run}`));
+
+/** @returns The first run that is like this. */
+async function firstRun(isWanted: (run: number) => Promise<boolean>): Promise<number> {
+  for (let run = 0; run < 500; run++) if (await isWanted(run)) return run;
+  throw new Error('no run is as wanted');
+}
+
+let found: Promise<number> | undefined;
+
+/** @returns A run of `old` that fails only through ZOOKEEPER-4394. */
+function runWithBug(): Promise<number> {
+  const subject = storySubject(old);
+  return (found ??= firstRun(async (run) => {
+    if ((await play(subject, run)).failure?.property !== 'no bad state') return false;
+    return (await bugsToAccept(subject, subject.draw(`1/${run}`), [])).join() === 'ZOOKEEPER-4394';
+  }));
+}
+
 const claiming = (story: Scenario, claims: Claims, accept: string[] = []) =>
   new InvariantSubject(story, stated('claim', claims, story).properties, {
     faults: true,
@@ -49,13 +69,11 @@ it('a claim changes no run of its story, and is not blamed for an added write', 
   const story = storyOf({ forceSync: false });
   const plain = storySubject(story);
   const own = claiming(story, { claim: always(({ answered }) => answered.length <= 1) });
-  let failures = 0;
-  for (const run of [0, 1, 2, 3, 100, 101]) {
+  const failing = await firstRun(async (run) => (await play(plain, run)).failure !== null);
+  for (const run of new Set([0, 1, 2, failing, 100, 101])) {
     const { digest, failure } = await play(plain, run);
     expect(await play(own, run)).toMatchObject({ digest, failure });
-    failures += Number(failure !== null);
   }
-  expect(failures).toBeGreaterThan(0);
 });
 
 it('claims about the data of the story see no added request', async () => {
@@ -82,33 +100,39 @@ it.each([
   { forceSync: false },
 ])('the claim of the README notices the loss of a write with %j', async (bug) => {
   await expect(
-    assertInvariant('canary', { story: storyOf(bug), claim, violated: true, runs: 200 }),
+    assertInvariant('canary', { story: storyOf(bug), claim, violated: true, runs: 1_000 }),
   ).resolves.toBeUndefined();
 });
 
 it('a story without requests has the added writes to lose', async () => {
   const options = (forceSync: boolean) => ({ story: { ...storyOf({ forceSync }), steps: [start] }, claim });
   await expect(assertInvariant('safe', { ...options(true), runs: 5 })).resolves.toBeUndefined();
-  await expect(assertInvariant('unsafe', { ...options(false), violated: true })).resolves.toBeUndefined();
+  await expect(
+    assertInvariant('unsafe', { ...options(false), violated: true, runs: 1_000 }),
+  ).resolves.toBeUndefined();
 });
 
 it('only the bug behind a failure accepts it', async () => {
-  const failureWith = async (bug: string) => (await play(claiming(rolling, { claim }, [bug]), 9)).failure;
+  const run = await runWithBug();
+  const failureWith = async (bug: string) => (await play(claiming(old, { claim }, [bug]), run)).failure;
   expect(await failureWith('ZOOKEEPER-4394')).toBeNull();
   expect(await failureWith('ZOOKEEPER-2332')).toMatchObject({ property: 'no bad state' });
   const subject = storySubject(rolling);
-  expect(await bugsToAccept(subject, subject.draw('1/43'), ['ZOOKEEPER-4394'])).toEqual([
-    'ZOOKEEPER-4394',
-    'ZOOKEEPER-2332',
-  ]);
+  expect(
+    await bugsToAccept(subject, { story: drawnStory('twoOldBugs'), kept: rolling.steps.length }, [
+      'ZOOKEEPER-4394',
+    ]),
+  ).toEqual(['ZOOKEEPER-4394', 'ZOOKEEPER-2332']);
 });
 
 it('an accepted failure hides no later one of its run', async () => {
-  const subject = storySubject(storyOf({ variants: ['half-is-a-quorum'], forceSync: false }));
-  const { failure } = await play(storySubject(storyOf({ forceSync: false })), 3);
+  const story = drawnStory('unsyncedWrite');
+  const { failure } = await storySubject(storyOf({ forceSync: false })).play({ story, kept: 2 });
   expect(failure).not.toBeNull();
-  expect((await play(subject, 3)).failure?.property).toBe('quorum behind a decision');
-  expect((await play(accepting(subject, ['half-is-a-quorum']), 3)).failure).toEqual(failure);
+  const own = storyOf({ variants: ['half-is-a-quorum'], forceSync: false });
+  const [subject, drawn] = [storySubject(own), { story: { ...story, ensemble: own.ensemble }, kept: 2 }];
+  expect((await subject.play(drawn)).failure?.property).toBe('quorum behind a decision');
+  expect((await accepting(subject, ['half-is-a-quorum']).play(drawn)).failure).toEqual(failure);
 });
 
 it('a bug whose fix is part of an accepted one is not blamed', () => {
@@ -118,8 +142,11 @@ it('a bug whose fix is part of an accepted one is not blamed', () => {
 });
 
 it('a red search prints the option with which it passes, and the pass counts', async () => {
+  const only = await runWithBug();
   const fuzz = (...more: string[]) =>
-    zablab(['fuzz', 'rolling.json', '--only', '9', ...more], { directory: folder.path });
+    zablab(['fuzz', 'old.json', '--only', String(only), '--workers', '1', ...more], {
+      directory: folder.path,
+    });
   const red = await fuzz();
   expect(red.code).toBe(1);
   expect(red.out).toMatch(/Fixed in ZooKeeper 3\.9\.3[^]*--accept ZOOKEEPER-4394\n/);

@@ -4,11 +4,9 @@ import {
   type AuthoredStep,
   beginRun,
   type Convergence,
-  fuzzCase,
   resolveScenario,
   type Scenario,
   say,
-  seedOfCase,
 } from '../../../api/index.ts';
 import { convergenceOf, hasConverged } from '../../../search/fuzz/convergence.ts';
 
@@ -26,7 +24,12 @@ function verdictOf(
   {
     core = all,
     ensemble = {},
-  }: { readonly core?: readonly number[]; readonly ensemble?: Partial<Scenario['ensemble']> } = {},
+    until = '40s',
+  }: {
+    readonly until?: string;
+    readonly core?: readonly number[];
+    readonly ensemble?: Partial<Scenario['ensemble']>;
+  } = {},
 ): Convergence {
   const story = {
     zablab: 1,
@@ -37,7 +40,7 @@ function verdictOf(
       ...ensemble,
     } as Scenario['ensemble'],
     steps: [...steps, ...settled(core)],
-    until: '40s',
+    until,
   } as const;
   const { run } = resolveScenario(story);
   const running = beginRun({ run });
@@ -51,6 +54,11 @@ const reasonOf = (verdict: Convergence): string =>
   verdict.kind === 'recoverable' ? verdict.kind : say(verdict.because, 'en');
 
 const start: AuthoredStep = { at: '0s', start: 'all' };
+const withDamagedEpochs: readonly AuthoredStep[] = [
+  start,
+  { at: '2s', kill: [1, 2] },
+  { at: '2.1s', flipByte: [1, 2], of: { cell: 'acceptedEpoch' } },
+];
 
 describe('in the second act servers', () => {
   it('recover from partitions, a power failure, a full disk', () => {
@@ -72,11 +80,7 @@ describe('in the second act servers', () => {
   });
 
   it('do not recover if a quorum refuses to start', () => {
-    const verdict = verdictOf([
-      start,
-      { at: '2s', kill: [1, 2] },
-      { at: '2.1s', flipByte: [1, 2], of: { cell: 'acceptedEpoch' } },
-    ]);
+    const verdict = verdictOf(withDamagedEpochs);
     expect(reasonOf(verdict)).toBe(
       '1 refuses to start: an epoch file cannot be read and 2 refuses to start: an epoch file cannot be read',
     );
@@ -91,7 +95,8 @@ describe('in the second act servers', () => {
 
   it('do not recover if one has promised a later epoch than its leader: it waits for another election', () => {
     const servers = [1, 2, { id: 3, acceptedEpoch: 9 }];
-    expect(reasonOf(verdictOf([{ at: '0s', start: [1, 2] }], { ensemble: { servers } }))).toBe(
+    // 3 tries again without a pause, so a short run is enough.
+    expect(reasonOf(verdictOf([{ at: '0s', start: [1, 2] }], { ensemble: { servers }, until: '15s' }))).toBe(
       '3 has promised epoch 9 and refuses 2, the leader of epoch 1: it can join only after another election',
     );
   });
@@ -121,8 +126,8 @@ describe('in the second act servers', () => {
   });
 
   it('have a sentence for each reason, in both languages', () => {
-    const { verdict } = fuzzCase({ profile: 'disk' }, seedOfCase('c', 14));
-    const because = verdict?.kind === 'unrecoverable' ? verdict.because : null;
+    const verdict = verdictOf(withDamagedEpochs);
+    const because = verdict.kind === 'unrecoverable' ? verdict.because : null;
     expect(because && say(because, 'zh-CN')).toMatch(/^服务器 .*拒绝启动/);
   });
 });

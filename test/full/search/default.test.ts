@@ -19,27 +19,41 @@ import {
 import { spanFrom } from '../../../search/guided/spans.ts';
 import { isFull, oneIn } from '../../support/amount.ts';
 import { asServer, type Server } from '../../../model/index.ts';
+import { drawnStory } from './drawn/drawnStory.ts';
 
 const subjectFor = (typed: Parameters<typeof fuzzSetting>[0]) => subjectOf(fuzzSetting(typed).options);
-const chunkOf = (typed: Parameters<typeof fuzzSetting>[0], count: number) =>
-  runChunk({ campaign: '1', from: 0, count, stop: newStop() }, subjectFor(typed));
+
+/** Plays the runs of the search, a few at a time, until the caller has seen enough. */
+async function* chunksOf(typed: Parameters<typeof fuzzSetting>[0], count: number) {
+  const subject = subjectFor(typed);
+  for (let from = 0; from < 1_000; from += count)
+    yield await runChunk({ campaign: '1', from, count, stop: newStop() }, subject);
+}
 
 it('exercises every property, and violates none', async () => {
-  const { failures, fault, exercised = {} } = await chunkOf({}, isFull ? 1_000 : 220);
-  expect({ failures, fault }).toEqual({ failures: [], fault: null });
-  const idle = properties.filter(({ name, mood }) => mood !== 'sometimes' && !((exercised[name] ?? 0) > 0));
-  expect(idle.map(({ name }) => name)).toEqual([]);
+  let idle = properties.filter(({ mood }) => mood !== 'sometimes').map(({ name }) => name);
+  for await (const { failures, fault, exercised = {} } of chunksOf({}, isFull ? 1_000 : 20)) {
+    expect({ failures, fault }).toEqual({ failures: [], fault: null });
+    idle = idle.filter((name) => !((exercised[name] ?? 0) > 0));
+    if (idle.length === 0) break;
+  }
+  expect(idle).toEqual([]);
 });
+
+/** The guided runs among the first two thousand. */
+const guidedRuns = [spanFrom(0), spanFrom(1_000)].flatMap(({ from, to }) =>
+  Array.from({ length: to - from }, (_, index) => from + index),
+);
 
 it.each(oneIn(2, ['wren', 'lark']))(
   'its guided runs reach a refused epoch with the seed %s',
   async (seed) => {
     const subject = await subjectFor({});
-    const { from, to } = spanFrom(0);
     let isReached = false;
-    for (let run = from; run < to && !isReached; run++) {
+    for (const run of guidedRuns) {
       const { verdicts } = await subject.play(subject.draw(`${seed}/${run}`));
       isReached = verdicts.some(({ name, held }) => name === 'epoch refused' && held);
+      if (isReached) break;
     }
     expect(isReached).toBe(true);
   },
@@ -49,10 +63,11 @@ it.each(oneIn(3, ['config-write-may-fail', 'observer-keeps-leader', 'ZOOKEEPER-2
   'its guided runs interrupt a change of members where %s needs it',
   async (bug) => {
     const subject = await subjectFor({ bug });
-    const { from, to } = spanFrom(0);
     let failure = null;
-    for (let run = from; run < to && failure === null; run++)
+    for (const run of guidedRuns) {
       ({ failure } = await subject.play(subject.draw(`1/${run}`)));
+      if (failure !== null) break;
+    }
     expect(failure).not.toBeNull();
   },
 );
@@ -88,7 +103,12 @@ it.each([
   ['1208', 'no ephemeral outlives its session'],
   ['4394', 'no bad state'],
 ])('--bug %s needs no other option', async (bug, property) => {
-  expect((await chunkOf({ bug }, 50)).failures.map(({ failure }) => failure.property)).toContain(property);
+  const violated: string[] = [];
+  for await (const { failures } of chunksOf({ bug }, 2)) {
+    violated.push(...failures.map(({ failure }) => failure.property));
+    if (violated.includes(property)) break;
+  }
+  expect(violated).toContain(property);
 });
 
 it('searches for the variant of an old release in the newest release, too, unless a release is given', async () => {
@@ -207,8 +227,8 @@ describe('stories that it has found in the sound model', () => {
     expect(violatedBy(scenario)).toBeNull();
   });
 
-  it('a loss of power does not make a flipped record the last of its log', async () => {
-    const { story } = (await subjectFor({})).draw('dec27/42683');
+  it('a loss of power does not make a flipped record the last of its log', () => {
+    const story = drawnStory('flippedRecord');
     expect(story.steps).toContainEqual(expect.objectContaining({ flipByte: 2, of: { record: 1 } }));
     expect(violatedBy(story)).toBeNull();
   });

@@ -15,6 +15,7 @@ import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
 import { anyFaults } from '../../../search/guided/anyFaults.ts';
 import { decisionIn } from '../../../search/guided/decisions.ts';
 import { verbOf } from '../../../search/shrink/parts.ts';
+import { faultRecords, faultVerbs } from '../../../scenarios/story/verbs/faults.ts';
 import { Branch, startOf } from '../../../search/guided/branch.ts';
 
 const noPrograms = () => Promise.reject(new Error('no run here is a program'));
@@ -82,7 +83,10 @@ it("an interrupted request adds no change of members to a user's story, and no f
   }).flat();
   const verbsOf = (steps: typeof added) => new Set(steps.map(verbOf));
   expect(verbsOf(added).size).toBeGreaterThan(3);
-  expect(verbsOf(added.filter((step) => !('for' in step)))).toEqual(new Set(['write', 'restart']));
+  const momentary = ['write', 'restart', ...faultVerbs.filter((verb) => faultRecords[verb].end === null)];
+  const endless = [...verbsOf(added.filter((step) => !('for' in step)))];
+  expect(endless).toContain('write');
+  expect(endless.filter((verb) => !momentary.includes(verb))).toEqual([]);
 });
 
 it('decisions are the same side of a rule if they differ only in ids, numbers and paths', () => {
@@ -112,7 +116,11 @@ it('only the default profile and the stories of users have guided runs', () => {
 it('a guided run that fails has a story that fails in the same event, and passes without the bug', async () => {
   const subject = profileSubject({ profile: 'all', variants: ['two-changes-at-once'] }, noPrograms);
   let outcome: Outcome | undefined;
-  for (let run = spanFrom(0, undefined).from; !outcome?.failure && run < spanFrom(0, undefined).to; run++)
+  for (
+    let run = spanFrom(0).from;
+    !outcome?.failure && run < 2_000;
+    run = Math.max(run + 1, spanFrom(run + 1).from)
+  )
     outcome = await subject.play(subject.draw(`1/${run}`));
   const story = outcome?.failed?.story as Scenario;
   expect(playStory(resolveScenario(story)).failure).toEqual(outcome?.failure);

@@ -1,11 +1,21 @@
 /** All that the page displays of a failure agrees with `zablab explain`: captions, warnings, headlines, causes and the text for screen readers. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
-import { bugStories, capsuleToLink, moment, readCapsule, stories, storyToLink } from '../../../api/index.ts';
+import {
+  bugStories,
+  capsuleOf,
+  capsuleToLink,
+  moment,
+  playStory,
+  resolveScenario,
+  stories,
+  storyToLink,
+  writeCapsule,
+} from '../../../api/index.ts';
 import { readStory } from '../../../scenarios/story/syntax/readStory.ts';
 import { replayOfStory } from '../../../tools/generate/gallery/replays.ts';
+import { storedFailure } from '../../../tools/generate/pins/storedFailures.ts';
 import { captionOf } from '../../../viz/picture/caption/captionOf.ts';
 import { fitted } from '../../../viz/picture/caption/fitted.ts';
 import { verdictOf } from '../../../viz/picture/verdict.ts';
@@ -366,20 +376,10 @@ it.each(
     'deliver-at-proposal',
     'epoch-is-round',
   ]),
-)('a failure with the bug %s, from a new seed', { timeout: 600_000 }, async (bug) => {
-  const out = join(folder.path, bug);
-  await zablab([
-    'fuzz',
-    '--bug',
-    bug,
-    '--seed',
-    fc.sample(fc.noBias(fc.nat()), 1).join(),
-    '--workers',
-    '1',
-    '--out',
-    out,
-  ]);
-  const file = join(out, given(readdirSync(out).find((name) => name.endsWith('.zsim'))));
-  const link = capsuleToLink(readCapsule(readFileSync(file, 'utf8')));
-  await compare(given(displayed({ kind: 'capsule', link })), file);
+)('the capsule of a failure with the bug %s', async (bug) => {
+  const story = given(storedFailure(bug));
+  const capsule = given(capsuleOf(story, given(playStory(resolveScenario(story)).failure)));
+  const file = join(folder.path, `${bug}.zsim`);
+  writeFileSync(file, writeCapsule(capsule));
+  await compare(given(displayed({ kind: 'capsule', link: capsuleToLink(capsule) })), file);
 });

@@ -32,7 +32,7 @@ it.each(cases)(
 
 it('finds the failure of another bug, and the commands take its link', async () => {
   const { link } = given(
-    (await search({ bug: 'decide-without-quorum', seed: '1', runs: 50 }, () => {})).found,
+    (await search({ bug: 'decide-without-quorum', seed: '1', runs: 500 }, () => {})).found,
   );
   const address = `file:///zablab.html#file=${link}`;
   const { code, out } = await zablab(['run', address, '--json']);

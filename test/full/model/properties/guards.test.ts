@@ -5,6 +5,7 @@ import type * as play from '../../../../scenarios/run/play.ts';
 import type * as resolve from '../../../../scenarios/story/resolve/resolve.ts';
 import type * as inquiry from '../../../../search/damage/inquiry.ts';
 import type * as stories from '../../../../search/subjects/stories.ts';
+import { given } from '../../../support/given.ts';
 import { switched, withMistakes } from '../../../support/mistakes.ts';
 import { brokenGuards, echoedPings, rejoin } from '../../../model/properties/brokenGuards.ts';
 import { rareGuards } from '../../../model/properties/rareGuards.ts';
@@ -79,8 +80,13 @@ it('a broken guard of the election is shrunk, and has its own headline', async (
 it('a storm of messages fails its run', () => {
   switched.on = 'echo';
   const subject = built.modelSubject({ profile: 'all' });
-  const { failure } = subject.play(subject.draw('1/0'));
+  const drawn = given(
+    Array.from({ length: 20 }, (_, run) => subject.draw(`1/${run}`)).find(
+      ({ story: { ensemble } }) => 'servers' in ensemble && ensemble.servers === 3,
+    ),
+  );
+  const { failure } = subject.play(drawn);
   expect(failure).toMatchObject({ property: 'endless loop', event: 200_000 });
-  const scenario = built.resolveScenario(subject.draw('1/0').story);
+  const scenario = built.resolveScenario(drawn.story);
   expect(failure && built.inquire(scenario, failure).explanation.servers.ids).toEqual([]);
 });

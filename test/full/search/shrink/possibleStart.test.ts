@@ -1,13 +1,13 @@
 import { afterAll, expect, it } from 'vitest';
 import { folderWith, zablab } from '../../../cli/terminal.ts';
+import { drawnStory } from '../drawn/drawnStory.ts';
 
-const folder = folderWith({});
+const folder = folderWith({ 'found.json': JSON.stringify(drawnStory('manyVoters')) });
 afterAll(() => folder.remove());
 
 it('the shrinker does not replace a bug by data of an epoch that no quorum has accepted', {
   timeout: 300_000,
 }, async () => {
-  const words = 'fuzz --bug ZOOKEEPER-2872 --seed 9309 --only 57 --out'.split(' ');
-  const { out } = await zablab([...words, folder.path]);
-  expect(out).toMatch(/^property +history consistency.*\nbug /m);
+  const { out } = await zablab(['shrink', 'found.json'], { directory: folder.path });
+  expect(out).toMatch(/^property +"history consistency".*\nbug /m);
 });

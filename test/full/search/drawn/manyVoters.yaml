@@ -1,0 +1,106 @@
+zablab: 3
+name: fuzz
+ensemble: { servers: [ { id: 1, zxid: "1.2" }, { id: 2, zxid: "1.2" }, { id: 3, zxid: "1.2" }, { id: 4, zxid: "1.4" }, { id: 5, zxid: "1.2" }, { id: 6, zxid: "1.2" }, { id: 7, zxid: "1.2" } ], groups: [ [ 1 ], [ 2 ], [ 3 ], [ 4 ], [ 5 ], [ 6 ], [ 7 ] ], weights: { "1": 3, "2": 2, "3": 2, "4": 1, "5": 2, "6": 1, "7": 1 }, tickTime: 200, initLimit: 10, syncLimit: 3, cnxTimeout: 200, maxNotificationInterval: 400, counterMax: 6, snapshotSizeFactor: 1, release: 3.5.9, variants: [], clients: 5, clientExpiry: false }
+network: { partitions: stall, latency: 500us..2ms }
+disk: { append: 20us, write: 100us, save: 1ms, sync: 1ms..5ms }
+handOver: 1us..5ms
+seed: 9309/57
+bugs: fixed
+steps:
+  - { at: 0s, start: all }
+  - { every: 700ms, times: 3, create: { path: /a, by: 1, data: "0" } }
+  - { at: 10.364s, create: { path: /a/b, ephemeral: true, sequential: true, by: 1, timeout: 1.2s } }
+  - { at: 2.98s, get: { path: /a/b, by: 4, timeout: 4s, watch: true } }
+  - { at: 980ms, children: { path: /a, by: 2, timeout: 1.2s, watch: true } }
+  - { then: 20ms, get: { path: /a, by: 2, timeout: 600ms, watch: true } }
+  - { at: 14.98s, multi: { by: 1, timeout: 1.2s, parts: [ { create: { path: /a/a, ephemeral: true } }, { set: { path: /a/a, data: "48", version: -1 } }, { set: { path: /a/a, data: "89", version: 0 } }, { delete: { path: /a, version: -1 } } ] } }
+  - { at: 14.98s, set: { path: /a, by: 2, timeout: 600ms, data: "2", version: 0 } }
+  - { at: 14.98s, closeSession: { by: 3 } }
+  - { at: 14.98s, set: { path: /a, data: "33", version: -1, by: 4, timeout: 600ms } }
+  - { at: 3.105s, children: { path: /a/a, by: 4, timeout: 1.2s, watch: true } }
+  - { at: 14.8s, set: { path: /a/a, data: "13", version: -1, by: 1, timeout: 4s } }
+  - { at: 14.8s, exists: { path: /a, by: 2, timeout: 4s, watch: true, sync: true } }
+  - { at: 14.8s, children: { path: /a/b, by: 3, timeout: 4s, watch: true } }
+  - { at: 14.8s, create: { path: /a/a, ephemeral: true, by: 4, timeout: 1.2s } }
+  - { at: 4.2s, get: { path: /a/a, by: 1, timeout: 4s, watch: true, sync: true } }
+  - { at: 7.584s, closeSession: { by: 4 } }
+  - { then: 0s, delete: { path: /a/b, version: -1, by: 4, timeout: 600ms } }
+  - { then: 0s, watch: { path: /a/b, by: 4, timeout: 4s, below: true } }
+  - { then: 0s, pauseClient: { by: 4 }, for: 600ms }
+  - { then: 20ms, delete: { path: /a/b, version: -1, by: 4, timeout: 1.2s } }
+  - { then: 1ms, multi: { by: 4, timeout: 1.2s, parts: [ { set: { path: /a/a, data: "21", version: -1 } }, { create: { path: /a/a, ephemeral: true, sequential: true } }, { create: { path: /a/a, ephemeral: true } }, { delete: { path: /a, version: 1 } } ] } }
+  - { at: 700ms, write: { path: /a, value: 255, through: leader, client: 3, count: 2, window: 2, session: own } }
+  - { at: 1s, partition: [ [ 4, 5, 6, 2 ], [ 1 ], [ 3 ], [ 7 ] ] }
+  - { then: 0s, restart: 4 }
+  - { then: 0s, restart: 6 }
+  - { then: 0s, restart: 2 }
+  - { then: 1.2s, write: { path: /a, value: 598, through: 2, client: 4, count: 3, window: 1, session: own } }
+  - { at: 3s, partition: [ [ 5, 6, 2, 3 ], [ 1 ], [ 4 ], [ 7 ] ] }
+  - { then: 0s, restart: 5 }
+  - { then: 0s, restart: 6 }
+  - { then: 0s, restart: 2 }
+  - { then: 0s, restart: 3 }
+  - { then: 1.4s, partition: [ [ 1 ], [ 2 ], [ 3 ], [ 4 ], [ 5 ], [ 6 ], [ 7 ] ] }
+  - { then: 1ms, write: { path: /a, value: 201, through: leader, client: 1, count: 2, window: 1, session: kept } }
+  - { at: 5s, partition: [ [ 6, 2, 3, 7 ], [ 1 ], [ 4 ], [ 5 ] ] }
+  - { then: 0s, restart: 6 }
+  - { then: 0s, restart: 2 }
+  - { then: 0s, restart: 3 }
+  - { then: 1.4s, partition: [ [ 1 ], [ 2 ], [ 3 ], [ 4 ], [ 5 ], [ 6 ], [ 7 ] ] }
+  - { then: 1ms, write: { path: /a, value: 572, through: leader, client: 1, count: 1, window: 1, session: own } }
+  - { at: 7s, partition: [ [ 2, 3, 7, 1 ], [ 4 ], [ 5 ], [ 6 ] ] }
+  - { then: 0s, restart: 2 }
+  - { then: 0s, restart: 3 }
+  - { then: 0s, restart: 7 }
+  - { then: 0s, restart: 1 }
+  - { at: 9s, partition: [ [ 3, 7, 1, 4 ], [ 2 ], [ 5 ], [ 6 ] ] }
+  - { then: 0s, restart: 7 }
+  - { then: 0s, restart: 1 }
+  - { then: 0s, restart: 4 }
+  - { then: 1.2s, write: { path: /a, value: 26, through: 4, client: 4, count: 3, window: 1, session: kept } }
+  - { at: 11s, partition: [ [ 7, 1, 4, 5 ], [ 2 ], [ 3 ], [ 6 ] ] }
+  - { then: 0s, restart: 7 }
+  - { then: 0s, restart: 1 }
+  - { then: 0s, restart: 4 }
+  - { at: 13s, partition: [ [ 1, 4, 5, 6 ], [ 2 ], [ 3 ], [ 7 ] ] }
+  - { then: 0s, restart: 1 }
+  - { then: 0s, restart: 4 }
+  - { then: 0s, restart: 5 }
+  - { then: 0s, restart: 6 }
+  - { at: 15s, partition: [ [ 4, 5, 6, 2 ], [ 1 ], [ 3 ], [ 7 ] ] }
+  - { then: 0s, restart: 4 }
+  - { then: 0s, restart: 5 }
+  - { then: 0s, restart: 6 }
+  - { then: 0s, restart: 2 }
+  - { at: 6.997s, restart: 4 }
+  - { at: 15.2s, settle: [ 1, 2, 3, 4, 5, 6, 7 ] }
+  - { every: 300ms, from: 15.201s, times: 157, write: { path: /fresh, value: 1, through: leader, client: 5 } }
+  - { after: clientAnswered by 5, children: { path: /, by: 1, sync: true } }
+  - { then: 0s, get: { path: /a, by: 1 } }
+  - { then: 0s, children: { path: /a, by: 1 } }
+  - { then: 0s, get: { path: /a/a, by: 1 } }
+  - { then: 0s, children: { path: /a/a, by: 1 } }
+  - { then: 0s, get: { path: /a/b, by: 1 } }
+  - { then: 0s, children: { path: /a/b, by: 1 } }
+  - { after: clientAnswered by 5, children: { path: /, by: 2, sync: true } }
+  - { then: 0s, get: { path: /a, by: 2 } }
+  - { then: 0s, children: { path: /a, by: 2 } }
+  - { then: 0s, get: { path: /a/a, by: 2 } }
+  - { then: 0s, children: { path: /a/a, by: 2 } }
+  - { then: 0s, get: { path: /a/b, by: 2 } }
+  - { then: 0s, children: { path: /a/b, by: 2 } }
+  - { after: clientAnswered by 5, children: { path: /, by: 3, sync: true } }
+  - { then: 0s, get: { path: /a, by: 3 } }
+  - { then: 0s, children: { path: /a, by: 3 } }
+  - { then: 0s, get: { path: /a/a, by: 3 } }
+  - { then: 0s, children: { path: /a/a, by: 3 } }
+  - { then: 0s, get: { path: /a/b, by: 3 } }
+  - { then: 0s, children: { path: /a/b, by: 3 } }
+  - { after: clientAnswered by 5, children: { path: /, by: 4, sync: true } }
+  - { then: 0s, get: { path: /a, by: 4 } }
+  - { then: 0s, children: { path: /a, by: 4 } }
+  - { then: 0s, get: { path: /a/a, by: 4 } }
+  - { then: 0s, children: { path: /a/a, by: 4 } }
+  - { then: 0s, get: { path: /a/b, by: 4 } }
+  - { then: 0s, children: { path: /a/b, by: 4 } }
+until: 86.4s

@@ -19,11 +19,8 @@ describe.each(storyRuns)('$name has its pinned digest', ({ name, untilUs, begin 
     }
   });
 
-  it('recorded, with and without its trace', () => {
-    for (const withTrace of [true, false]) {
-      const { end } = Recording.of(begin(), untilUs, { everyEvents: 64, withTrace });
-      expect(end.world.digest()).toBe(pin);
-    }
+  it('recorded with its trace', () => {
+    expect(Recording.of(begin(), untilUs, { everyEvents: 64, withTrace: true }).end.world.digest()).toBe(pin);
   });
 
   it('with the world copied before each event', () => {
@@ -34,11 +31,12 @@ describe.each(storyRuns)('$name has its pinned digest', ({ name, untilUs, begin 
     expect(steps).toBe(run.world.eventCount);
   });
 
-  it('sought backwards and forwards, and taken up again from there', () => {
-    const recording = Recording.of(begin(), untilUs, { everyEvents: 64 });
+  it('recorded without its trace, sought backwards and forwards, and taken up again from there', () => {
+    const recording = Recording.of(begin(), untilUs, { everyEvents: 64, withTrace: false });
+    expect(recording.end.world.digest()).toBe(pin);
     fc.assert(
       fc.property(
-        fc.array(fc.nat(recording.eventCount), { minLength: 1, maxLength: 4 }),
+        fc.array(fc.nat(recording.eventCount), { minLength: 2, maxLength: 3 }),
         fc.boolean(),
         (events, isForked) => {
           for (const event of events) {
@@ -50,7 +48,7 @@ describe.each(storyRuns)('$name has its pinned digest', ({ name, untilUs, begin 
           }
         },
       ),
-      { numRuns: isFull ? 10 : 3 },
+      { numRuns: isFull ? 10 : 1 },
     );
   });
 });

@@ -28,6 +28,14 @@ function runOf(
 
 const held = ({ run }: { readonly run: RegisterRun }) =>
   Object.fromEntries(run.verdicts().map(({ mood, held: isHeld }) => [mood, isHeld]));
+
+/** Without a trace, which takes longer than the run. */
+function heldIn(story: RegisterStory) {
+  const run = beginRegister(story);
+  run.advance(registerUntilUs);
+  return held({ run });
+}
+
 const acknowledged = (rows: readonly TraceRow[]) =>
   rows
     .filter(({ kind }) => kind === 'acknowledged')
@@ -112,7 +120,7 @@ describe('the register', () => {
 
   it.each(Object.entries(registerStories))('keeps its properties: %s', (_name, faults) => {
     for (const seed of seeds.slice(0, 6))
-      expect(held(runOf({ seed, faults }))).toMatchObject({ always: true, eventually: true });
+      expect(heldIn({ seed, faults })).toMatchObject({ always: true, eventually: true });
   });
 
   it('keeps what it acknowledged under random faults, and continues when they are over', () => {
@@ -167,7 +175,7 @@ describe('the register', () => {
     fc.assert(
       fc.property(faults, fc.nat(), (random, seed) => {
         const inTime = [...random].sort(([a], [b]) => a - b);
-        expect(held(runOf({ seed: `s/${seed}`, faults: [...inTime, ...calm] }))).toMatchObject({
+        expect(heldIn({ seed: `s/${seed}`, faults: [...inTime, ...calm] })).toMatchObject({
           always: true,
           eventually: true,
         });
@@ -178,7 +186,7 @@ describe('the register', () => {
 });
 
 describe('a flaw is seen by the properties', () => {
-  const isBroken = (mood: string, story: RegisterStory): boolean => held(runOf(story))[mood] === false;
+  const isBroken = (mood: string, story: RegisterStory): boolean => heldIn(story)[mood] === false;
 
   it('answering before the sync: power fails everywhere, and the servers that come back have lost a write', () => {
     const breaks = (flaw: Flaw): readonly boolean[] =>

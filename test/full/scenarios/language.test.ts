@@ -30,12 +30,17 @@ import { story as freshFive } from '../../../scenarios/story/builtIn/generated/l
 import { Trace } from '../../../sim/index.ts';
 import { everyFault } from '../../scenarios/everyFault.ts';
 
-const allLines: readonly Line[] = [...stories, everyFault].flatMap((story) => {
+const narrated: readonly Line[] = [...stories, everyFault].flatMap((story) => {
   const scenario = resolveScenario(story);
   const trace = new Trace();
   const result = runScenario(scenario, { trace });
   return [...narrateAll(scenario, trace.rows()), ...narrateEnding(scenario, result)];
 });
+
+/** Most lines are repeated many times. */
+const allLines = [
+  ...new Map(narrated.map((line) => [JSON.stringify([line.id, line.params]), line])).values(),
+];
 
 /** Their sentences come later than those of the first run. */
 const comesLater = ({ id }: Line): boolean => Object.hasOwn(laterInEnglish, id);

@@ -1,5 +1,5 @@
 /** A story in a link is read back unchanged; any other text is an error of one line. */
-import { deflateSync, strToU8 } from 'fflate';
+import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyStory } from '../../../api/fastCheck.ts';
@@ -18,8 +18,7 @@ import { everyKey } from '../../scenarios/everyKey.ts';
 const builtIn: readonly Scenario[] = [...stories, everyFault, ...everyKey];
 
 /** Any bytes, as a link has them. */
-const linkOf = (text: string): string =>
-  Buffer.from(deflateSync(strToU8(text), { level: 9 })).toString('base64url');
+const linkOf = (text: string): string => deflateRawSync(text).toString('base64url');
 
 /** @returns The error line in `language`, or null of a story. */
 function lineOf(link: string, language: 'en' | 'zh-CN' = 'en'): string | null {

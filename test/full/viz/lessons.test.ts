@@ -8,7 +8,7 @@ import { requestOf } from '../../../viz/learn/taking.ts';
 import type { Size } from '../../../viz/picture/ring.ts';
 import { stageOf } from '../../../viz/picture/scene.ts';
 import { clusterInEnglish } from '../../../viz/words/picture.ts';
-import { cursorAtRow } from '../../../viz/trace/replay.ts';
+import { cursorAtRow, type Replay } from '../../../viz/trace/replay.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 import { notDrawn, untrueOf } from '../../viz/sceneFacts.ts';
 import { sceneAt } from '../../../viz/picture/traffic.ts';
@@ -23,8 +23,11 @@ const ROOMS: Record<string, Size> = {
   phone: { width: 570, height: 440 },
 };
 
+const replays = new Map<Part, Replay>();
+
 function scenesOf(part: Part, room: Size, layers?: Part['layers']) {
-  const replay = replayOfRun(runStory(requestOf(part)));
+  const replay = replays.get(part) ?? replayOfRun(runStory(requestOf(part)));
+  replays.set(part, replay);
   const stops = stopsOf(part, replay);
   const scenes = part.steps.map((step, at) => {
     const stage = stageOf(replay, clusterInEnglish, new Set(layers ?? step.layers ?? part.layers), room);

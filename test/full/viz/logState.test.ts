@@ -14,7 +14,8 @@ import {
 } from '../../../viz/trace/zxidRanges.ts';
 import { execute } from '../../../viz/worker/execute.ts';
 import { manyTroubles } from '../../viz/manyTroubles.ts';
-import { replayOfRun } from '../../../tools/generate/gallery/replays.ts';
+import { replayOfRun, replayOfStory } from '../../../tools/generate/gallery/replays.ts';
+import { expectEqual } from './expectEqual.ts';
 
 interface Entry {
   readonly record: { readonly zxid: Zxid };
@@ -50,8 +51,8 @@ const shownOf = ({ logged, applied, unsynced, lastLogged }: LogFacts): unknown =
 
 const scenarios = [...stories.map((story) => resolveScenario(story)), manyTroubles];
 
-describe.each(scenarios.map((scenario) => [scenario.name, scenario] as const))('%s', (_name, scenario) => {
-  const { store, summary } = replayOfRun(execute(scenario));
+describe.each(scenarios.map((scenario) => [scenario.name, scenario] as const))('%s', (name, scenario) => {
+  const { store, summary } = scenario === manyTroubles ? replayOfRun(execute(scenario)) : replayOfStory(name);
 
   it('has the logs and the histories of the model', () => {
     const run = beginRun(scenario);
@@ -64,9 +65,7 @@ describe.each(scenarios.map((scenario) => [scenario.name, scenario] as const))('
       const states = run.world.states();
       for (const { id, facts } of servers) {
         compared++;
-        expect(shownOf(facts.log), `server ${id} after row ${trace.length - 1}`).toEqual(
-          actualOf(states, id),
-        );
+        expectEqual(shownOf(facts.log), actualOf(states, id), `server ${id} after row ${trace.length - 1}`);
       }
     };
     while (run.step(scenario.run.untilUs))

@@ -9,6 +9,7 @@ import type { ExecutedRun } from '../../../viz/worker/executeWith.ts';
 import { WINDOW_ROWS } from '../../../viz/worker/reader.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 import { oneIn } from '../../support/amount.ts';
+import { expectEqual } from './expectEqual.ts';
 
 const played = (name: string, settings: Readonly<Record<string, string>> = {}): ExecutedRun =>
   runStory({ source: { kind: 'story', name }, seed: null, settings, interventions: [] });
@@ -33,8 +34,14 @@ describe.each(oneIn(2, stories).map(({ name }) => name))('%s', (name) => {
     expect(columns.length).toBe(trace.length);
     const data = windows.flatMap((window) => window?.data ?? []);
     const rows = [...trace.rows()];
-    expect(rows.map(({ i }) => rowFrom(columns, i, data[i]))).toEqual(rows);
-    expect(windows.flatMap((window) => window?.lines ?? []).filter((line) => line !== null)).toEqual(lines);
+    expectEqual(
+      rows.map(({ i }) => rowFrom(columns, i, data[i])),
+      rows,
+    );
+    expectEqual(
+      windows.flatMap((window) => window?.lines ?? []).filter((line) => line !== null),
+      lines,
+    );
   });
 
   it('has windows that follow each other without a gap, the last as long as it is', () => {
@@ -47,7 +54,7 @@ describe.each(oneIn(2, stories).map(({ name }) => name))('%s', (name) => {
   });
 
   it('reads every window again as it was', () => {
-    for (const [number, window] of windows.entries()) expect(recording.readAgain(number)).toEqual(window);
+    for (const [number, window] of windows.entries()) expectEqual(recording.readAgain(number), window);
   });
 
   it('knows where every message ends', () => {

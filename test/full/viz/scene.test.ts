@@ -14,13 +14,13 @@ import { manyTroubles } from '../../viz/manyTroubles.ts';
 import { fullStage } from '../../viz/stage.ts';
 import { ranOf, replayOfStory } from '../../../tools/generate/gallery/replays.ts';
 import { type Scene, sceneAt } from '../../../viz/picture/traffic.ts';
+import { expectEqual } from './expectEqual.ts';
 
-const scenarios = [
+const runs = [
   ...oneIn(8, stories).map((story) => resolveScenario(story)),
   manyTroubles,
   resolveScenario({ ...busyRun, until: '3.5s' }),
-];
-const runs = scenarios.map((scenario) => [scenario.name, ranOf(execute(scenario))] as const);
+].map((scenario) => [scenario.name, ranOf(execute(scenario))] as const);
 const places = (lastRow: number) => fc.array(fc.nat(lastRow), { minLength: 1, maxLength: 12 });
 const anyOptions = (lastRow: number): fc.Arbitrary<SceneOptions> =>
   fc.record({
@@ -33,8 +33,14 @@ const anyOptions = (lastRow: number): fc.Arbitrary<SceneOptions> =>
     hasFlight: fc.boolean(),
     showsQuiet: fc.boolean(),
   });
-const sceneOf = (replay: Replay, i: number, options: SceneOptions = plain): Scene =>
-  sceneAt(fullStage(replay), cursorAtRow(replay, i), options);
+
+const stages = new WeakMap<Replay, ReturnType<typeof fullStage>>();
+
+function sceneOf(replay: Replay, i: number, options: SceneOptions = plain): Scene {
+  const stage = stages.get(replay) ?? fullStage(replay);
+  stages.set(replay, stage);
+  return sceneAt(stage, cursorAtRow(replay, i), options);
+}
 
 /** Whether the straight way from `a` to `b` crosses a path of straight lines. */
 function crosses(path: string, a: Point, b: Point): boolean {
@@ -57,7 +63,8 @@ describe.each(runs)('the picture of %s', (_name, ran) => {
       fc.property(places(lastRow), anyOptions(lastRow), (visited, options) => {
         for (const i of visited) sceneAt(stage, cursorAtRow(replay, i), options);
         const last = visited.at(-1) ?? 0;
-        expect(sceneAt(stage, cursorAtRow(replay, last), options)).toEqual(
+        expectEqual(
+          sceneAt(stage, cursorAtRow(replay, last), options),
           sceneOf(replayOf(ran), last, options),
         );
       }),
@@ -70,9 +77,9 @@ describe.each(runs)('the picture of %s', (_name, ran) => {
     for (let i = 1; i < lastRow; i += stride) {
       const here = store.stateAfter(i);
       store.stateAfter(i + 1);
-      expect(store.stateAfter(i)).toEqual(here);
+      expectEqual(store.stateAfter(i), here);
       store.stateAfter(i - 1);
-      expect(store.stateAfter(i)).toEqual(here);
+      expectEqual(store.stateAfter(i), here);
     }
   });
 

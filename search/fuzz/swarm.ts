@@ -73,7 +73,7 @@ export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
     ...drawLatencies(choices),
     ...drawWrites(choices, profile),
     startsApart: choices.chance(profile === 'elections' ? 80 : 30),
-    ...drawFaults(choices, profile),
+    ...drawFaults(choices, options.profile),
     core:
       hierarchy === null && choices.chance(40)
         ? drawCore(choices, servers, observers)

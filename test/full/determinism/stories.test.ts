@@ -36,7 +36,7 @@ describe.each(storyRuns)('$name has its pinned digest', ({ name, untilUs, begin 
     expect(recording.end.world.digest()).toBe(pin);
     fc.assert(
       fc.property(
-        fc.array(fc.nat(recording.eventCount), { minLength: 2, maxLength: 3 }),
+        fc.array(fc.nat(recording.eventCount), { minLength: 1, maxLength: 4 }),
         fc.boolean(),
         (events, isForked) => {
           for (const event of events) {
@@ -48,7 +48,7 @@ describe.each(storyRuns)('$name has its pinned digest', ({ name, untilUs, begin 
           }
         },
       ),
-      { numRuns: isFull ? 10 : 1 },
+      { numRuns: isFull ? 10 : 3 },
     );
   });
 });

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { binary, repository } from '../cli/terminal.ts';
+import { QUICK_JAVA } from './java.ts';
 
 const JARS = '/usr/share/java/*';
 const env = {
@@ -28,8 +29,16 @@ const fixtures = [
     name: 'junit',
     packages: 'default-jdk-headless libcurator-framework-java junit5',
     commands: [
-      ['javac', '-cp', JARS, 'Zablab.java', 'ExampleTest.java'],
-      ['java', '-cp', `.:${JARS}`, 'org.junit.platform.console.ConsoleLauncher', '-c', 'ExampleTest'],
+      ['javac', ...QUICK_JAVA.map((option) => `-J${option}`), '-cp', JARS, 'Zablab.java', 'ExampleTest.java'],
+      [
+        'java',
+        ...QUICK_JAVA,
+        '-cp',
+        `.:${JARS}`,
+        'org.junit.platform.console.ConsoleLauncher',
+        '-c',
+        'ExampleTest',
+      ],
     ],
     processes: ['serve --port 0'],
   },

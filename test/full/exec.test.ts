@@ -6,10 +6,12 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { isFull } from '../support/amount.ts';
 import { binary, repository } from '../cli/host.ts';
-import { client, curatorJars, laboratory, node } from '../search/execHost.ts';
+import { client, laboratory, node } from '../search/execHost.ts';
+import { curatorPrograms } from './curator.ts';
 
 vi.setConfig({ testTimeout: 400_000 });
 
+const curator = curatorPrograms();
 const PYTHON = '/usr/bin/python3';
 const file = (name: string): string => join(repository, 'test/full/commands', name);
 const failure = (kind: string, sentence: RegExp) => ({
@@ -49,9 +51,8 @@ describe('without hints', () => {
   );
 
   it("Curator's InterProcessMutex fails, and passes when it is corrected", async () => {
-    const { found, path } = laboratory();
-    execFileSync('javac', ['-cp', curatorJars, '-d', path, file('Mutex.java')]);
-    const command = `java -XX:TieredStopAtLevel=1 -cp .:${curatorJars} Mutex`;
+    const { found } = laboratory();
+    const command = await curator('Mutex');
     expect(await found(command, '--workers', '3')).toMatchObject({
       code: 1,
       failures: [

@@ -1,10 +1,10 @@
 /** `fuzz --exec` in CI: known failures, outages, fixtures and reports. It needs the packages that exec.test.ts names. */
-import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { repository } from '../cli/host.ts';
-import { client, curatorJars, laboratory, node } from '../search/execHost.ts';
+import { client, laboratory, node } from '../search/execHost.ts';
+import { curatorPrograms } from './curator.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 
@@ -187,10 +187,10 @@ it.each(['allDown', 'outage'])('%s is the fault that text calls allDown, and JSO
 });
 
 describe("an outage with Curator's LeaderLatch", () => {
+  const curator = curatorPrograms();
   const search = async (mode: string) => {
-    const { found, path } = laboratory();
-    execFileSync('javac', ['-cp', curatorJars, '-d', path, file('Latch.java')]);
-    const command = `java -XX:TieredStopAtLevel=1 -cp .:${curatorJars} Latch ${mode}`;
+    const { found } = laboratory();
+    const command = `${await curator('Latch')} ${mode}`;
     return await found(command, '--faults', 'outage', '--under', '/l', '--client', '2', '--workers', '5');
   };
 

@@ -1,9 +1,10 @@
 /** Debian's ZooKeeper with other properties than the model has, which stands for a changed build. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { folderWith } from '../../../../cli/terminal.ts';
+import { javac } from '../../../java.ts';
 import { played } from './played.ts';
 import { oneIn } from '../../../../support/amount.ts';
 
@@ -87,9 +88,12 @@ it('a harm that only the real servers have is a difference', async () => {
 
 /** @returns An option with which server 1 refuses all clients. */
 function closingOne(): string {
-  execFileSync('javac', ['OnlyOne.java'], { cwd: folder.path });
-  execFileSync('jar', ['cfm', 'agent.jar', 'manifest', 'OnlyOne.class'], { cwd: folder.path });
-  return `--java=-javaagent:${join(folder.path, 'agent.jar')}`;
+  const agent = join(folder.path, 'agent.jar');
+  if (!existsSync(agent)) {
+    javac(join(folder.path, 'OnlyOne.java'));
+    execFileSync('jar', ['cfm', agent, 'manifest', 'OnlyOne.class'], { cwd: folder.path });
+  }
+  return `--java=-javaagent:${agent}`;
 }
 
 it('a server that opens no session at the end is a difference', async () => {

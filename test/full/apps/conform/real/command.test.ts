@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync } from '
 import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { binary, folderWith, repository, zablab } from '../../../../cli/terminal.ts';
-import { DEBIAN, played } from './played.ts';
+import { DEBIAN, played, quickStart } from './played.ts';
 
 const folder = folderWith({ 'zookeeper.tar.gz': '', 'pom.xml': '' });
 afterAll(() => folder.remove());
@@ -166,7 +166,7 @@ it('names the violation of a story that harms no client', async () => {
 const playedText = async (story: string) => {
   const own = folderWith({ 'story.yaml': `zablab: 2\nnetwork: { latency: 1ms }\n${story}` });
   onTestFinished(() => own.remove());
-  const words = ['conform', 'story.yaml', '--real', DEBIAN, '--lang', 'en'];
+  const words = ['conform', 'story.yaml', '--real', DEBIAN, await quickStart(), '--lang', 'en'];
   const { code, out } = await zablab(words, { directory: own.path, env: process.env });
   return { code, text: out.replaceAll(/\s+/g, ' ') };
 };

@@ -16,8 +16,10 @@ import { heading, line, summary } from './table.ts';
 const options = readOptions();
 
 if (options.section !== undefined) {
-  const measure = await sectionNamed(options.section).load();
-  console.log(JSON.stringify(await measure()));
+  for (const section of options.section.map(sectionNamed)) {
+    const measure = await section.load();
+    console.log(JSON.stringify(await measure()));
+  }
 } else report((options.only ?? sections.map(({ name }) => name)).map(sectionNamed), options.json);
 
 function readOptions() {
@@ -29,8 +31,8 @@ function readOptions() {
         json: { type: 'string' },
         /** Measure this section only; may be repeated. */
         only: { type: 'string', multiple: true },
-        /** Used by this program itself: measure one section here and print its rows as JSON. */
-        section: { type: 'string' },
+        /** Used by this program itself: measure these sections here, and print the rows of each as a line of JSON. */
+        section: { type: 'string', multiple: true },
       },
     }).values;
   } catch {
@@ -53,9 +55,11 @@ function report(wanted: readonly Section[], jsonFile: string | undefined): void 
     `Node ${version}, ${cores} cores. CPU time, medians of interleaved rounds, ${pc.dim('min – max')}.`,
   );
   if (SCALE < 1) console.log(`Each size is ${SCALE} of what its title says, so no target applies.`);
-  const reports = wanted.map(({ name, title }): SectionReport => {
+  // Such a scale only shows that the sections work, and most of its time would go to loading the simulator for each.
+  const together = SCALE <= 0.001 ? measureApart(wanted.map(({ name }) => name)) : null;
+  const reports = wanted.map(({ name, title }, index): SectionReport => {
     console.log(heading(title));
-    const rows = measureApart(name);
+    const rows = together?.[index] ?? measureApart([name]).flat();
     for (const row of rows) console.log(line(row));
     return { section: name, title, rows };
   });
@@ -67,14 +71,18 @@ function report(wanted: readonly Section[], jsonFile: string | undefined): void 
   );
 }
 
-function measureApart(name: string): readonly Row[] {
+/** @returns The rows of each section, from one new process. */
+function measureApart(names: readonly string[]): readonly (readonly Row[])[] {
   const program = fileURLToPath(import.meta.url);
-  const { status, stdout } = spawnSync(process.execPath, ['--expose-gc', program, '--section', name], {
+  const words = names.flatMap((name) => ['--section', name]);
+  const { status, stdout } = spawnSync(process.execPath, ['--expose-gc', program, ...words], {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { ...process.env, ...scaleVariable },
     encoding: 'utf8',
     maxBuffer: 2 ** 24,
   });
-  if (status !== 0) throw new Error(`the section ${name} could not be measured`);
-  return JSON.parse(stdout) as readonly Row[];
+  const lines = stdout.split('\n').filter(Boolean);
+  if (status !== 0)
+    throw new Error(`the section ${names[lines.length] ?? names.at(-1)} could not be measured`);
+  return lines.map((text) => JSON.parse(text) as readonly Row[]);
 }

@@ -28,7 +28,12 @@ function played(writes: number, claim?: Claim): Subject {
   const endMs = 1_100 + 30 * times;
   const steps = [
     { at: '0s', start: 'all' },
-    { every: '30ms', from: '1s', times, write: { path: '/x', value: 'v', count: 100, window: 100 } },
+    {
+      every: '30ms',
+      from: '1s',
+      times,
+      write: { path: '/x', value: 'v', count: Math.min(writes, 100), window: 100 },
+    },
     { at: `${endMs}ms`, kill: 'leader' },
   ];
   const story = { zablab: 2, ensemble: { servers: 3 }, steps, until: `${endMs + 1_000}ms` };
@@ -42,7 +47,7 @@ function played(writes: number, claim?: Claim): Subject {
 }
 
 export const costOfClaims = (): readonly Row[] =>
-  [500, scaled(50_000, 500)].flatMap((writes, index) => {
+  [scaled(500, 10), scaled(50_000, 100)].flatMap((writes, index) => {
     const subjects = Object.entries(claims).map(([name, claim]) => [name, played(writes, claim)] as const);
     const { plain, ...rates } = measureInTurns(
       { plain: played(writes), ...Object.fromEntries(subjects) },

@@ -1,6 +1,6 @@
 /** Twenty JUnit tests with the fixture and with Curator's `TestingServer`: processor time of Java and of all that it starts. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { atMost, type Row, row } from '../row.ts';
@@ -8,6 +8,7 @@ import { scaled } from '../scale.ts';
 import { program } from '../workloads/servers.ts';
 
 const ROUNDS = scaled(5);
+const TESTS = scaled(20, 2);
 const JARS =
   `curator-client curator-framework curator-test zookeeper zookeeper-jute guava slf4j-api slf4j-nop metrics-core
   snappy-java netty-handler netty-transport opentest4j apiguardian-api picocli junit-jupiter-api junit-jupiter-engine
@@ -21,14 +22,11 @@ export function fixture(): readonly Row[] {
   const folder = mkdtempSync(join(tmpdir(), 'zablab-fixture-'));
   try {
     const classes = [folder, ...JARS].join(':');
-    const sources = ['fixtures/junit/Zablab.java', 'bench/workloads/TwentyTests.java'];
-    execFileSync('javac', [
-      '-cp',
-      classes,
-      '-d',
-      folder,
-      ...sources.map((path) => join(program, '../../..', path)),
-    ]);
+    const root = join(program, '../../..');
+    const tests = join(folder, 'TwentyTests.java');
+    const source = readFileSync(join(root, 'bench/workloads/TwentyTests.java'), 'utf8');
+    writeFileSync(tests, source.replaceAll('@RepeatedTest(20)', `@RepeatedTest(${TESTS})`));
+    execFileSync('javac', ['-cp', classes, '-d', folder, join(root, 'fixtures/junit/Zablab.java'), tests]);
     const rounds = Array.from({ length: ROUNDS }, () => ({
       ours: secondsOf('WithZablab', classes),
       theirs: secondsOf('WithTestingServer', classes),

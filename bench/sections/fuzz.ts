@@ -2,9 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { type FuzzCase, fuzzCase, seedOfCase, shrinkStory } from '../../api/index.ts';
+import { SHRINK_ATTEMPTS_MAX } from '../../search/subject.ts';
 import { cpuSeconds, keptBytes } from '../measure.ts';
 import { atLeast, atMost, type Row, row } from '../row.ts';
-import { scaled } from '../scale.ts';
+import { SCALE, scaled } from '../scale.ts';
 
 const ROUNDS = scaled(5);
 const RUNS = scaled(100);
@@ -101,6 +102,7 @@ export function memoryOfCampaign(): readonly Row[] {
 /** Bugs that lose what was committed, and how many of their failures are shrunk. */
 const SHRUNK_BUGS = ['ZOOKEEPER-2845', 'ZOOKEEPER-1154', 'no-trunc'] as const;
 const LONG_EVENTS = scaled(10_000);
+const SHRINK_LIMIT = SCALE === 1 ? {} : { attemptsMax: scaled(SHRINK_ATTEMPTS_MAX) };
 
 /** Failures late in a run of more than ten thousand events, and the time from there to a story that is read in a minute. */
 export function shrinking(): readonly Row[] {
@@ -113,7 +115,7 @@ export function shrinking(): readonly Row[] {
     let shrunk: ReturnType<typeof shrinkStory> = null;
     seconds.push(
       cpuSeconds(() => {
-        shrunk = shrinkStory(story, property);
+        shrunk = shrinkStory(story, property, SHRINK_LIMIT);
       }),
     );
     before.push(played.failure?.event ?? 0);

@@ -5,9 +5,12 @@ import { existsSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { SCALE } from '../scale.ts';
 import { WireClient } from './wireClient.ts';
 
 const START_MS_MAX = 60_000;
+/** At a tiny scale, frequent attempts to connect would be most of the work. */
+const RETRY_MS = Math.max(2, 0.1 / SCALE);
 /** It names the jars that it needs. */
 const JAR = '/usr/share/java/zookeeper.jar';
 
@@ -47,7 +50,7 @@ export async function firstClient(address: string): Promise<WireClient> {
       return await WireClient.open(address);
     } catch (error) {
       if (performance.now() > endMs) throw error;
-      await sleep(2);
+      await sleep(RETRY_MS);
     }
   }
 }

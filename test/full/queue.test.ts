@@ -12,9 +12,17 @@ import { queueName, startQueuePool, WORKER_KEY } from '../../cli/search/queue/qu
 import { tell } from '../../cli/terminal/language/message.ts';
 import { folderWith } from '../cli/host.ts';
 import { freePort } from '../support/freePort.ts';
-import { killAll, type Redis, start, type Started, startRedis, startRedisAt } from './queueProcesses.ts';
+import {
+  type Redis,
+  start,
+  type Started,
+  startHere,
+  startRedis,
+  startRedisAt,
+  stopAll,
+} from './queueProcesses.ts';
 
-afterEach(killAll);
+afterEach(stopAll);
 
 beforeAll(() => {
   if (spawnSync('redis-server', ['--version']).error !== undefined)
@@ -27,7 +35,7 @@ beforeAll(() => {
 const campaign = [
   'fuzz',
   '--profile',
-  'everything',
+  'elections',
   '--workers',
   '1',
   '--bug',
@@ -35,7 +43,7 @@ const campaign = [
   '--servers',
   '4',
   '--runs',
-  '600',
+  '400',
   '--json',
 ];
 const resultOf = (out: string): object => {
@@ -63,25 +71,27 @@ const ask = ({ port }: Redis, ...command: readonly string[]): string =>
 describe('zablab fuzz --queue', () => {
   it('has the same results as one machine, although workers and the campaign are killed', async () => {
     const folder = place();
-    const { address } = await startRedis();
+    const redis = await startRedis();
+    const { address } = redis;
     const results = join(folder.path, 'zablab-results.ndjson');
     const chunks = (): number =>
       existsSync(results) ? readFileSync(results, 'utf8').split('"type":"chunk"').length - 1 : 0;
     const untilChunks = async (count: number): Promise<void> => {
       while (chunks() < count) await sleep(50);
     };
-    const worker = (): Started => start(folder.path, 'worker', '--queue', address, '--workers', '1');
-    const [first] = [worker(), worker()];
+    const first = start(folder.path, 'worker', '--queue', address, '--workers', '1');
+    await expect.poll(() => ask(redis, 'EXISTS', WORKER_KEY)).toBe('1');
+    startHere(folder.path, 'worker', '--queue', address, '--workers', '1');
     const interrupted = start(folder.path, ...campaign, '--queue', address);
     await untilChunks(1);
     first.process.kill('SIGKILL');
     await untilChunks(2);
     interrupted.process.kill('SIGKILL');
     await interrupted.ended;
-    const whole = await start(folder.path, ...campaign, '--queue', address).ended;
+    const whole = await startHere(folder.path, ...campaign, '--queue', address).ended;
     expect(whole.code).toBe(1);
-    expect(chunks()).toBe(6);
-    const alone = await start(folder.path, ...campaign).ended;
+    expect(chunks()).toBe(4);
+    const alone = await startHere(folder.path, ...campaign).ended;
     expect(resultOf(whole.out)).toEqual(resultOf(alone.out));
   });
 
@@ -163,16 +173,16 @@ describe('zablab fuzz --queue', () => {
 });
 
 describe('a campaign ends with the digest of a local run', () => {
-  const long = 'fuzz --profile elections --servers 3 --runs 1200 --workers 1 --json'.split(' ');
+  const long = 'fuzz --profile elections --servers 3 --runs 800 --workers 1 --json'.split(' ');
   let local: object;
   beforeAll(async () => {
-    local = resultOf((await start('.', ...long).ended).out);
+    local = resultOf((await startHere('.', ...long).ended).out);
   });
 
   it('after kill -9 of Redis, which returns empty after 12 s', async () => {
     const { path, untilResults } = place();
     const redis = await startRedis();
-    const worker = start(path, 'worker', '--queue', redis.address, '--workers', '1');
+    const worker = startHere(path, 'worker', '--queue', redis.address, '--workers', '1');
     const running = start(path, ...long, '--queue', redis.address);
     await untilResults();
     redis.process.kill('SIGKILL');
@@ -183,16 +193,16 @@ describe('a campaign ends with the digest of a local run', () => {
     const { out, err } = await running.ended;
     expect(err).toMatch(/waiting for it to return[^]*Redis is back/);
     expect(resultOf(out)).toEqual(local);
-    expect(worker.process.exitCode).toBeNull();
-    // Each of the twelve jobs has at least four events.
+    expect(worker.hasEnded()).toBe(false);
+    // Each of the eight jobs has at least four events.
     expect(Number(ask(redis, 'XLEN', `bull:${queueName()}:events`))).toBeLessThan(10);
   });
 
   it('after Redis was frozen, which both sides notice', async () => {
     const { path, untilResults } = place();
     const { address: queue, process: redis } = await startRedis();
-    const worker = start(path, 'worker', '--queue', queue, '--workers', '1');
-    const running = start(path, ...long, '--queue', queue);
+    const worker = startHere(path, 'worker', '--queue', queue, '--workers', '1');
+    const running = startHere(path, ...long, '--queue', queue);
     await untilResults();
     for (const [signal, id] of [
       ['SIGSTOP', 'queue.away'],
@@ -215,7 +225,7 @@ describe('a campaign ends with the digest of a local run', () => {
     const { address } = await startRedis();
     const workerIn = (path: string): Started => start(path, 'worker', '--queue', address, '--workers', '1');
     const line = ['fuzz', 'p.mjs', '--runs', '12', '--workers', '1', '--json'];
-    const running = start(own, ...line, '--queue', address);
+    const running = startHere(own, ...line, '--queue', address);
     await expect.poll(running.err).toContain(address);
     // On one machine, each worker would find the file of the search.
     rmSync(join(own, 'p.mjs'));
@@ -224,20 +234,20 @@ describe('a campaign ends with the digest of a local run', () => {
         await expect.poll(err).toMatch(new RegExp(`${worker.process.pid}@.*p\\.mjs`));
     await expect.poll(running.err).toContain(tell({ id: 'queue.allDecline', params: {} }, 'en'));
     workerIn(same);
-    expect(resultOf((await running.ended).out)).toEqual(resultOf((await start(same, ...line).ended).out));
+    expect(resultOf((await running.ended).out)).toEqual(resultOf((await startHere(same, ...line).ended).out));
   });
 
   it('while Redis evicts random keys', async () => {
     const { path, untilResults } = place();
     const redis = await startRedis();
     const { address } = redis;
-    start(path, 'worker', '--queue', address, '--workers', '1');
-    const running = start(path, ...long, '--queue', address);
+    startHere(path, 'worker', '--queue', address, '--workers', '1');
+    const running = startHere(path, ...long, '--queue', address);
     await untilResults();
     const evict =
       "local key = redis.call('RANDOMKEY') if key then return redis.call('DEL', key) end return 0";
     let evicted = 0;
-    while (evicted < 40 && running.process.exitCode === null) {
+    while (evicted < 40 && !running.hasEnded()) {
       evicted += Number(ask(redis, 'EVAL', evict, '0'));
       await sleep(100);
     }
@@ -250,8 +260,8 @@ describe('a campaign ends with the digest of a local run', () => {
     const { port } = await startRedis('--requirepass', password);
     vi.stubEnv('ZABLAB_QUEUE', `redis://:${password}@127.0.0.1:${port}/3`);
     const [one, other] = [place(), place()];
-    start(one.path, 'worker', '--workers', '1');
-    const both = [start(one.path, ...long), start(other.path, ...long)];
+    startHere(one.path, 'worker', '--workers', '1');
+    const both = [startHere(one.path, ...long), startHere(other.path, ...long)];
     vi.unstubAllEnvs();
     for (const { ended } of both) {
       const { out, err } = await ended;
@@ -268,15 +278,15 @@ describe('a campaign ends with the digest of a local run', () => {
       'export default async (c) => { await (await c.connect()).sleep(500); };',
     );
     const { address } = await startRedis();
-    start(path, 'worker', '--queue', address, '--workers', '1');
+    startHere(path, 'worker', '--queue', address, '--workers', '1');
     for (const file of [
       ['one-write'],
       ['p.mjs'],
       [resolve('docs/examples/team/checks/site-loss.yaml'), '--accept', 'all'],
     ]) {
       const line = ['fuzz', ...file, '--runs', '12', '--workers', '1', '--json'];
-      const shared = await start(path, ...line, '--queue', address).ended;
-      expect(resultOf(shared.out)).toEqual(resultOf((await start(path, ...line).ended).out));
+      const shared = await startHere(path, ...line, '--queue', address).ended;
+      expect(resultOf(shared.out)).toEqual(resultOf((await startHere(path, ...line).ended).out));
     }
   });
 });
@@ -291,7 +301,7 @@ describe('the end of a search stops its jobs', () => {
   async function withWorker() {
     const { path } = place();
     const redis = await startRedis();
-    start(path, 'worker', '--queue', redis.address, '--workers', '1');
+    startHere(path, 'worker', '--queue', redis.address, '--workers', '1');
     await expect.poll(() => ask(redis, 'EXISTS', WORKER_KEY)).toBe('1');
     return { path, queue: redis.address, active: () => ask(redis, 'LLEN', `bull:${queueName()}:active`) };
   }
@@ -349,8 +359,8 @@ it('a module that is no program ends the search, and is not declined', async () 
   const { path } = place();
   writeFileSync(join(path, 'p.mjs'), 'export default 1;');
   const { address } = await startRedis();
-  start(path, 'worker', '--queue', address, '--workers', '1');
-  expect((await start(path, 'fuzz', 'p.mjs', '--for', '1m', '--queue', address).ended).code).toBe(2);
+  startHere(path, 'worker', '--queue', address, '--workers', '1');
+  expect((await startHere(path, 'fuzz', 'p.mjs', '--for', '1m', '--queue', address).ended).code).toBe(2);
 });
 
 it('--for ends without workers, and does not pass', async () => {

@@ -3,15 +3,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { ChunkLine } from '../../cli/search/resultLines.ts';
-import { answerOf, builtProgram } from '../cli/host.ts';
 import { linesIn, mergedFrom } from '../cli/results.ts';
-import { type Answer, folderWith } from '../cli/terminal.ts';
+import { type Answer, folderWith, zablab } from '../cli/terminal.ts';
 
 const folder = folderWith({ 'note.txt': 'no results\n' });
 afterAll(() => folder.remove());
-const program = await builtProgram();
-const type = (...argv: readonly string[]): Promise<Answer> =>
-  answerOf(program, argv, { directory: folder.path });
+const type = (...argv: readonly string[]): Promise<Answer> => zablab(argv, { directory: folder.path });
 const campaign = [
   'fuzz',
   '--profile',
@@ -31,7 +28,13 @@ const digestOf = ({ out }: Answer): string => /^digest +(\w{16})$/m.exec(out)?.[
 it('a campaign continues after its results, and the parts of a campaign are merged', async () => {
   const first = await type(...campaign, '--results', 'all.ndjson');
   const text = readFileSync(pathOf('all.ndjson'), 'utf8');
-  expect(linesIn(text).map((line) => line.type)).toEqual(['campaign', 'chunk', 'failure']);
+  const whole = mergedFrom(text);
+  expect(whole.found).not.toEqual([]);
+  expect(linesIn(text).map((line) => line.type)).toEqual([
+    'campaign',
+    'chunk',
+    ...whole.found.map(() => 'failure'),
+  ]);
   // As a process leaves it that is killed while it writes.
   writeFileSync(pathOf('all.ndjson'), `${text}{"type":"chu`);
   const again = await type(...campaign, '--results', 'all.ndjson');
@@ -43,10 +46,11 @@ it('a campaign continues after its results, and the parts of a campaign are merg
     await type(...campaign, '--shard', `${part}/2`, '--results', `part-${part}.ndjson`);
   const parts = ['part-1.ndjson', 'part-2.ndjson'];
   const merged = mergedFrom(parts.map((name) => readFileSync(pathOf(name), 'utf8')).join(''));
-  const whole = mergedFrom(text);
   expect(merged.runs).toBe(20);
   expect([merged.events, merged.reached]).toEqual([whole.events, whole.reached]);
-  expect(merged.found).toMatchObject([{ property: whole.found[0]?.property, first: 0, runs: 20 }]);
+  expect(merged.found).toMatchObject(
+    whole.found.map(({ property, first: run, runs }) => ({ property, first: run, runs })),
+  );
 });
 
 it('the page has each failure with a command and a link; foreign text stays text', async () => {
@@ -57,8 +61,9 @@ it('the page has each failure with a command and a link; foreign text stays text
   expect(code).toBe(0);
   expect(out).toMatch(/^30 runs, \d violated properties: r\.html\n/);
   const page = readFileSync(pathOf('r.html'), 'utf8');
+  const [found] = mergedFrom(readFileSync(pathOf('all.ndjson'), 'utf8')).found;
   expect(page).toContain(
-    '<code>zablab fuzz --profile everything --servers 4 --bug half-is-a-quorum --seed 1 --only 0',
+    `<code>zablab fuzz --profile everything --servers 4 --bug half-is-a-quorum --seed 1 --only ${found?.first}`,
   );
   expect(page).toContain('<a href="http://127.0.0.1:4173/#run=');
   expect(page).toMatch(

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { anyFaultPlan, anyStory, assertHolds } from '../../cli/entries/test.ts';
 import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
-import { type Answer, answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
+import { type Answer, folderWith, repository, zablab as typed } from '../cli/terminal.ts';
 import { client } from '../search/execHost.ts';
 import { isFull } from '../support/amount.ts';
 import { type Sabotage, sabotages } from './sabotages.ts';
@@ -36,11 +36,8 @@ const folder = folderWith({
 });
 afterAll(() => folder.remove());
 
-const zablab = async (...argv: string[]): Promise<Answer> =>
-  answerOf(await builtProgram(), argv, {
-    directory: folder.path,
-    env: process.env,
-  });
+const zablab = (...argv: string[]): Promise<Answer> =>
+  typed(argv, { directory: folder.path, env: process.env });
 
 const searches = new Map<string, Promise<Answer>>();
 
@@ -88,8 +85,7 @@ describe('fuzz --exec', () => {
 });
 
 describe('a test runner', () => {
-  beforeAll(async () => {
-    await builtProgram();
+  beforeAll(() => {
     mkdirSync(join(folder.path, 'node_modules'));
     symlinkSync(repository, join(folder.path, 'node_modules/zablab'), 'junction');
     symlinkSync(

@@ -104,10 +104,16 @@ describe('from a tarball', () => {
     expect(followTutorial(tutorial, mkdtempSync(join(folder.path, 'empty-')), env)).toBeGreaterThan(2);
   });
 
+  /** npm takes long to resolve and unpack the tarball. With these files it has only to check them, and to add the other packages. */
+  function copyInstalled(path: string): void {
+    for (const name of [tarball, 'package-lock.json', 'node_modules'])
+      cpSync(join(project, name), join(path, name), { recursive: true, verbatimSymlinks: true });
+  }
+
   function testExample(name: string): string {
     const copy = join(folder.path, name);
     cpSync(join(project, 'node_modules/zablab/docs/examples', name), copy, { recursive: true });
-    copyFileSync(join(project, tarball), join(copy, tarball));
+    copyInstalled(copy);
     return typed('npm install\nnpm test', copy);
   }
 
@@ -132,7 +138,8 @@ describe('from a tarball', () => {
 
   function projectWith(name: string, file: string, text: string): string {
     const path = newProject(name);
-    copyFileSync(join(project, tarball), join(path, tarball));
+    copyFileSync(join(project, 'package.json'), join(path, 'package.json'));
+    copyInstalled(path);
     writeFileSync(join(path, file), text);
     return path;
   }
@@ -142,19 +149,21 @@ describe('from a tarball', () => {
     const [, example = ''] =
       /```cjs\n([^]*?)```/.exec(readFileSync('docs/reference/invariants.md', 'utf8')) ?? [];
     writeFileSync(join(path, 'manual.test.js'), example);
-    typed(`npm install --save-dev jest@30 fast-check@4 ./${tarball}`, path);
+    typed('npm install --save-dev jest@30 fast-check@4', path);
     for (const node of oneIn(2, [undefined, otherNode(24)]))
       expect(typed('npx --no-install jest 2>&1', path, node)).toContain('7 passed');
   });
 
   it('with vitest 5 and fast-check 5', () => {
     const path = projectWith('with-vitest', 'one.test.mjs', ofVitest);
-    const lines = `npm install --save-dev vitest@5 fast-check@5 ./${tarball}\nnpx --no-install vitest run`;
+    const lines = 'npm install --save-dev vitest@5 fast-check@5\nnpx --no-install vitest run';
     expect(typed(lines, path, otherNode(24))).toContain('8 passed');
   });
 
   it('with pnpm, vitest 5 and fast-check 4', () => {
-    const path = projectWith('with-pnpm', 'one.test.mjs', ofVitest);
+    const path = newProject('with-pnpm');
+    copyFileSync(join(project, tarball), join(path, tarball));
+    writeFileSync(join(path, 'one.test.mjs'), ofVitest);
     typed('npm install --global pnpm@12', path);
     follow('With pnpm', path);
     expectItWorks(path);

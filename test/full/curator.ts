@@ -21,9 +21,11 @@ export function curatorPrograms(): (name: 'Mutex' | 'Latch') => Promise<string> 
     return await archivedClasses('curator', { java: 'java', classPath: curatorJars }, async (option) => {
       const ensemble = await serve();
       const env = { ...process.env, ZOOKEEPER: ensemble.connectString };
-      await promisify(execFile)('java', [option, ...options, 'Mutex'], { env }).finally(() =>
-        ensemble.close(),
-      );
+      try {
+        await promisify(execFile)('java', [option, ...options, 'Mutex'], { env });
+      } finally {
+        await ensemble.close();
+      }
     });
   }
 

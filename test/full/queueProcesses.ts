@@ -40,7 +40,7 @@ export async function startRedisAt(port: number, options: readonly string[] = []
   return { address: `redis://127.0.0.1:${port}`, port, process: child };
 }
 
-export interface Running {
+interface Running {
   /** Standard error so far. */
   readonly err: () => string;
   readonly hasEnded: () => boolean;
@@ -67,7 +67,9 @@ export function startHere(directory: string, ...argv: readonly string[]): Runnin
   });
   stops.push(async () => {
     // It may not be listening yet.
-    const again = setInterval(() => listeners.forEach((listener) => listener()), 20);
+    const again = setInterval(() => {
+      for (const listener of listeners) listener();
+    }, 20);
     await ended.finally(() => clearInterval(again));
   });
   return { err: () => err, hasEnded: () => hasEnded, ended };

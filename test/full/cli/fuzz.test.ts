@@ -2,23 +2,32 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { pathOfFailure } from '../../../tools/generate/pins/storedFailures.ts';
+import { needsBug } from '../../../scenarios/run/knownBug.ts';
 import { VERSION } from '../../../scenarios/run/version.ts';
 import { FailureFolder } from '../../../cli/search/failureFolder.ts';
+import { type CampaignOptions, fuzzSetting } from '../../../cli/search/fuzzOptions.ts';
+import { subjectOf } from '../../../cli/search/subjects.ts';
 import { widthOf } from '../../../cli/terminal/width.ts';
 import { bugNames, properties } from '../../../model/index.ts';
-import { capsuleFromLink, readCapsule, readStory, replayCapsule, stories } from '../../../api/index.ts';
+import {
+  capsuleFromLink,
+  readCapsule,
+  readStory,
+  replayCapsule,
+  resolveScenario,
+  stories,
+} from '../../../api/index.ts';
 import { isFull } from '../../support/amount.ts';
-import { answerOf, builtProgram, type Terminal } from '../../cli/host.ts';
-import { type Answer, folderWith, smallStory } from '../../cli/terminal.ts';
+import { given } from '../../support/given.ts';
+import { type Answer, folderWith, smallStory, zablab } from '../../cli/terminal.ts';
 
 const folder = folderWith({ 'calm.yaml': smallStory });
 afterAll(() => folder.remove());
 
-const program = await builtProgram();
-const zablab = (argv: readonly string[], terminal: Terminal): Promise<Answer> =>
-  answerOf(program, argv, terminal);
-
-const typed = ['fuzz', '--bug', 'half-is-a-quorum', '--servers', '4', '--seed', 'a b', '--runs', '6'];
+/** Most runs of four servers meet this bug. */
+const search = ['fuzz', '--bug', 'half-is-a-quorum', '--servers', '4', '--seed', 'a b', '--runs', '6'];
+const typed = [...search, '--workers', '1'];
 const type = (argv: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Answer> =>
   zablab(argv, { directory: folder.path, env });
 
@@ -94,15 +103,14 @@ describe('zablab fuzz, with a failure', () => {
   });
 
   it('gives the same results with one worker and with two', async () => {
-    const one = await type([...typed, '--workers', '1']);
-    const two = await type([...typed, '--workers', '2']);
+    const two = await type([...search, '--workers', '2']);
     const withoutTimes = ({ out }: Answer): string =>
       out
         .replace(/^runs .*$/m, '')
         .replace(/per CPU minute: .*/, '')
         .replace(/\d workers?/, '')
         .replace(/events in.*\n.*events\/s\)/, '');
-    expect(withoutTimes(two)).toBe(withoutTimes(one));
+    expect(withoutTimes(two)).toBe(withoutTimes(found));
   });
 
   it('prints one JSON document that is the same each time, except for wall times', async () => {
@@ -262,7 +270,7 @@ describe('a capsule as a story', () => {
     expect(out).toMatch(/^✓ \S+\.zsim +violated again at .*: the property "quorum behind a decision"$/m);
   });
 
-  // The others take ten seconds each.
+  // The others take longer.
   it.each([
     ['ZOOKEEPER-335', 'a new epoch is higher'],
     ...(isFull
@@ -274,7 +282,7 @@ describe('a capsule as a story', () => {
   ])('that only breaks by what was decided in it is shrunk with that: %s', async (name, property) => {
     otherSeed(name);
     expect((await type(['replay', `${name}.zsim`])).out).toMatch(/^fidelity {2}100 %/m);
-    const { code, out } = await type(['shrink', `${name}.zsim`]);
+    const { code, out } = await type(['shrink', `${name}.zsim`, '--find', property]);
     expect(code).toBe(0);
     expect(out).toMatch(new RegExp(`^${name} · seed other\\n.*^property +"${property}" is violated`, 'ms'));
     expect(behind('written', out)).toBe(`${name}.short.zsim`);
@@ -283,33 +291,16 @@ describe('a capsule as a story', () => {
 });
 
 it('shrinks a story that ends earlier after steps are removed', async () => {
-  const { code, out } = await type([
-    'fuzz',
-    '--bug',
-    'deliver-at-proposal',
-    '--profile',
-    'writes',
-    '--only',
-    '47',
-  ]);
-  expect(code).toBe(1);
+  const story = join(import.meta.dirname, 'stories/ends-earlier.yaml');
+  const { code, out } = await type(['shrink', story, '--out', 'earlier.yaml']);
+  expect(code).toBe(0);
   expect(out).toMatch(/^shrunk +from \d+ steps to \d/m);
 });
 
 it.runIf(process.platform === 'linux')(
   'refuses a path where no directory can be created, without an endless loop',
   async () => {
-    const one = [
-      'fuzz',
-      '--bug',
-      'half-is-a-quorum',
-      '--servers',
-      '4',
-      '--only',
-      '0',
-      '--out',
-      '/proc/nothing',
-    ];
+    const one = ['fuzz', pathOfFailure('half-is-a-quorum'), '--runs', '1', '--out', '/proc/nothing'];
     const { code, err } = await type(one);
     expect(code).toBe(2);
     expect(err).toMatch(/cannot create the directory \/proc\/nothing/);
@@ -341,14 +332,24 @@ it('an unknown bug number does not suggest an unrelated bug', async () => {
 
 describe('zablab fuzz, without a failure', () => {
   it('exits with 0, and creates no folder', async () => {
-    const { code, out, err } = await type(['fuzz', '--runs', '2', '--servers', '3', '--out', 'nothing']);
+    const { code, out, err } = await type([
+      'fuzz',
+      '--runs',
+      '2',
+      '--servers',
+      '3',
+      '--workers',
+      '1',
+      '--out',
+      'nothing',
+    ]);
     expect({ code, err }).toEqual({ code: 0, err: '' });
     expect(out).toMatch(/^properties {2}✓ \d+ held(, \d+ had nothing to check)?$/m);
     expect(existsSync(join(folder.path, 'nothing'))).toBe(false);
   });
 
   it('prints the drawn configuration of a single run', async () => {
-    const { code, out } = await type(['fuzz', '--only', '3', '--servers', '3']);
+    const { code, out } = await type(['fuzz', '--profile', 'writes', '--only', '3', '--servers', '3']);
     expect(code).toBe(0);
     expect(out).toMatch(/^setup {2}· 3 servers/m);
     expect(out).toMatch(/\n {7}· tickTime \d+ ms, /);
@@ -357,7 +358,7 @@ describe('zablab fuzz, without a failure', () => {
   });
 
   it('shows its progress in one line of a terminal', async () => {
-    const { err } = await zablab(['fuzz', '--for', '1s', '--servers', '3'], {
+    const { err } = await zablab(['fuzz', '--for', '1s', '--servers', '3', '--workers', '1'], {
       directory: folder.path,
       isErrorTTY: true,
     });
@@ -393,7 +394,29 @@ it('a failure folder does not overwrite files', () => {
 });
 
 it('shrinks to the bug that was asked for, although a shorter story has another bug of its release', async () => {
-  const { out } = await zablab(['fuzz', '--bug', '1551'], { directory: folder.path });
+  const { scenario: story } = readStory(`zablab: 3
+ensemble: { servers: 4, observers: [4], tickTime: 200, maxNotificationInterval: 400, release: 3.4.5 }
+network: { latency: 500us..2ms }
+disk: { sync: 1ms..20ms }
+seed: '981789451'
+bugs: fixed
+steps:
+  - { at: 0s, start: all }
+  - { at: 461ms, cut: [3, 4], for: 1s }
+  - { at: 1.466s, write: { path: /x, value: 3, through: 3, client: 2 } }
+until: 61s`);
+  const property = 'a write reaches everybody';
+  const shortestFor = async (options: CampaignOptions) => {
+    const subject = await subjectOf(fuzzSetting(options).options);
+    const short = given(await subject.shrink({ story, kept: 0 }, property, { attemptsMax: 250 })).story;
+    const { run } = resolveScenario(short);
+    return { short, needsIt: needsBug('ZOOKEEPER-1551', run, { names: [property], atUs: run.untilUs }) };
+  };
+  expect((await shortestFor({ release: '3.4.5' })).needsIt).toBe(false);
+  const { short, needsIt } = await shortestFor({ bug: '1551' });
+  expect(needsIt).toBe(true);
+  writeFileSync(join(folder.path, 'shortest.json'), JSON.stringify(short));
+  const { out } = await type(['explain', 'shortest.json']);
   expect(out.replaceAll(/\s+/g, ' ')).toContain('This is ZOOKEEPER-1551, fixed in');
   expect(out).not.toContain('other bug');
-}, 120_000);
+});

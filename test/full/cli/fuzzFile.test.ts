@@ -3,7 +3,13 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readStory } from '../../../api/index.ts';
-import { answerOf, builtProgram, folderWith } from '../../cli/host.ts';
+import { openInput } from '../../../cli/files/storySource.ts';
+import { fileSetting } from '../../../cli/search/fileSetting.ts';
+import { subjectOf } from '../../../cli/search/subjects.ts';
+import { inThisThread } from '../../../search/driver.ts';
+import { folderWith } from '../../cli/terminal.ts';
+import { given } from '../../support/given.ts';
+import { zablab as command } from './withCode.ts';
 
 const grow = `zablab: 1
 ensemble:
@@ -41,13 +47,22 @@ type Found = Record<'answer' | 'link' | 'replay' | 'rerun' | 'capsule', string> 
 };
 type Document = { digest: string; properties: { held: boolean }[]; failures: [Found] };
 
-const program = await builtProgram();
-const zablab = (line: string) => answerOf(program, line.split(' '), { directory: folder.path });
+const zablab = (line: string) => command(line.split(' '), { directory: folder.path });
 const fuzz = async (line: string) => {
   const answer = await zablab(`fuzz ${line} --workers 1 --json`);
   return { ...answer, document: JSON.parse(answer.out) as Document };
 };
 const typed = (command: string) => zablab(command.replace(/^zablab /, ''));
+
+/** Which run fails first changes with each new kind of fault. */
+async function firstFailing(file: string, set: readonly string[] = []): Promise<number> {
+  const place = { directory: folder.path };
+  const input = openInput(file, ['story', 'configuration'], place);
+  const setting = await fileSetting(input, { set, runs: '100' }, place);
+  const subject = await subjectOf(setting.options);
+  const { groups } = await inThisThread(subject, setting, (soFar) => soFar.groups.length === 0);
+  return given(groups[0]).first.index;
+}
 
 it('the results of an invariant are not used again after its story has changed', async () => {
   writeFileSync(
@@ -63,7 +78,7 @@ it('the results of an invariant are not used again after its story has changed',
 
 describe('a story', () => {
   it('keeps its steps, and the answer names the added faults between them', async () => {
-    const { code, err, document } = await fuzz('grow.yaml --runs 6');
+    const { code, err, document } = await fuzz(`grow.yaml --only ${await firstFailing('grow.yaml')}`);
     expect(code).toBe(1);
     expect(err).not.toContain('are not checked');
     expect(document).toMatchObject({ file: 'grow.yaml', profile: null, servers: 5, ok: false });
@@ -101,7 +116,7 @@ describe('a story', () => {
       join(folder.path, 'all/known.yaml'),
       readFileSync('scenarios/stories/inventedBugs/ack-before-sync.yaml'),
     );
-    const { code, out } = await zablab('check all --fuzz 2 --json');
+    const { code, out } = await zablab('check all --fuzz 2 --workers 1 --json');
     const { storySearches, search } = JSON.parse(out) as Record<string, unknown>;
     expect(code).toBe(1);
     expect(storySearches).toMatchObject([
@@ -130,7 +145,8 @@ describe('a zoo.cfg', () => {
   });
 
   it('loses writes with --set forceSync=false', async () => {
-    const { code, document } = await fuzz('zoo.cfg --set forceSync=false --runs 30');
+    const run = await firstFailing('zoo.cfg', ['forceSync=false']);
+    const { code, document } = await fuzz(`zoo.cfg --set forceSync=false --only ${run}`);
     expect(code).toBe(1);
     expect(document.failures[0].answer).toContain('power');
   });

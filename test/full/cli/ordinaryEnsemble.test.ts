@@ -1,51 +1,96 @@
 /** What a search answers for an ordinary ensemble or procedure. */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { readStory } from '../../../api/index.ts';
+import { remarkText } from '../../../api/message.ts';
+import { openInput } from '../../../cli/files/storySource.ts';
+import { reportEntry } from '../../../cli/output/report/inquiry.ts';
+import { fileSetting } from '../../../cli/search/fileSetting.ts';
+import type { CampaignOptions, FuzzSetting } from '../../../cli/search/fuzzOptions.ts';
+import { poolOfThisThread } from '../../../cli/search/pool.ts';
+import { runSearch } from '../../../cli/search/runSearch.ts';
+import { subjectOf } from '../../../cli/search/subjects.ts';
+import { contextOf } from '../../../cli/terminal/context.ts';
+import { processIo } from '../../../cli/terminal/io.ts';
+import { inThisThread } from '../../../search/driver.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 import { oneIn } from '../../support/amount.ts';
+import { given } from '../../support/given.ts';
 
-interface Report {
-  readonly harms: readonly { readonly name: string; readonly text: string }[];
-  readonly mistake: { readonly names: readonly string[]; readonly text: string } | null;
-  readonly story: string;
-  readonly causes: readonly { readonly role: string; readonly text: string }[];
+const io = processIo();
+
+/** @returns A run that a search has once drawn, with the ensemble of this search. */
+function storedRun(name: string, { story }: FuzzSetting) {
+  const { scenario } = readStory(readFileSync(join(import.meta.dirname, `stories/${name}.yaml`), 'utf8'));
+  const { clients } = scenario.ensemble;
+  const ensemble = { ...given(story).ensemble, ...(clients !== undefined && { clients }) };
+  return { story: { ...scenario, ensemble }, kept: 1 };
 }
 
 function inFolder(files: Record<string, string>) {
   const folder = folderWith(files);
   onTestFinished(() => folder.remove());
+  const context = contextOf({ ...io, directory: folder.path }, 'en');
   async function type(line: string) {
-    const { code, out, err } = await zablab(line.split(' '), { directory: folder.path });
-    return { code, out, text: (line.includes('--json') ? err : out).replaceAll(/\s+/g, ' ') };
+    const words = [...line.split(' '), ...(line.startsWith('fuzz') ? ['--workers', '1'] : [])];
+    const { code, out } = await zablab(words, { directory: folder.path });
+    return { code, out, text: out.replaceAll(/\s+/g, ' ') };
   }
-  /** @returns The report of a search, and checks that its story fails with the same harms when it is pasted. */
-  async function reportOf(line: string): Promise<Report> {
-    const { checked } = JSON.parse((await type(`${line} --json`)).out) as {
-      checked: readonly [{ failures: readonly [{ report: Report }] }];
-    };
-    const [{ report }] = checked[0].failures;
-    writeFileSync(join(folder.path, 'pasted.yaml'), report.story);
+  async function searchOf(file: string, typed: CampaignOptions) {
+    const input = openInput(file, ['story', 'configuration'], context.io);
+    const setting = await fileSetting(input, typed, context.io);
+    return { setting, subject: await subjectOf(setting.options) };
+  }
+  /**
+   * As `zablab fuzz FILE --json`, without the further searches that answer an operator's questions.
+   * @param stored - The name of a run that takes the place of the drawn ones.
+   * @returns The report, after a check that its story fails with the same harms when it is pasted.
+   */
+  async function reportOf(file: string, typed: CampaignOptions, stored?: string) {
+    const { setting, subject: drawing } = await searchOf(file, typed);
+    const subject = stored === undefined ? drawing : { ...drawing, draw: () => storedRun(stored, setting) };
+    const around = { pool: poolOfThisThread(() => subject), origin: null };
+    const { reports } = await runSearch(subject, setting, around, context);
+    const report = given(reportEntry(given(reports[0]).record, context));
+    const [story, harms] = [given(report.story), given(report.harms)];
+    writeFileSync(join(folder.path, 'pasted.yaml'), story);
     const pasted = await type('run pasted.yaml');
     expect(pasted.code).toBe(1);
-    for (const { text } of report.harms) expect(pasted.text).toContain(text);
-    return report;
+    for (const { text } of harms) expect(pasted.text).toContain(text);
+    return { ...report, story, harms };
   }
-  return { type, reportOf };
+  /** @returns How the search of the zoo.cfg judges a stored run. */
+  async function judged(name: string, typed: CampaignOptions) {
+    const { setting, subject } = await searchOf('zoo.cfg', typed);
+    const { account, convergence, failure } = await subject.play(storedRun(name, setting));
+    const remarks = account.flatMap((entry) => (entry.outcome === 'missed' ? remarkText(entry, 'en') : []));
+    return { failure, recovery: convergence?.kind, remarks };
+  }
+  return { type, searchOf, reportOf, judged };
 }
 
-const TWO_SITES = [
-  'tickTime=2000',
-  'initLimit=10',
-  'syncLimit=5',
-  'dataDir=/var/lib/zookeeper',
-  'clientPort=2181',
-  ...[1, 2, 3, 4, 5, 6, 7].map((id) => `server.${id}=zk${id}:2888:3888${id > 5 ? ':observer' : ''}`),
-].join('\n');
+const cfgOf = (...lines: string[]): string =>
+  [
+    'tickTime=2000',
+    'initLimit=10',
+    'syncLimit=5',
+    'dataDir=/var/lib/zookeeper',
+    'clientPort=2181',
+    ...lines,
+    '',
+  ].join('\n');
+const serverLines = (...ids: number[]) => ids.map((id) => `server.${id}=zk${id}:2888:3888`);
+const observerLines = (...ids: number[]) => serverLines(...ids).map((line) => `${line}:observer`);
+const THREE = cfgOf(...serverLines(1, 2, 3));
+const OBSERVERS = cfgOf(...serverLines(1, 2, 3), ...observerLines(4, 5));
+const TWO_SITES = cfgOf(...serverLines(1, 2, 3, 4, 5), ...observerLines(6, 7));
 
-it('finds the write that the release loses, and prints the zoo.cfg once', async () => {
+it('names the bug by which the release loses a write, and prints the zoo.cfg once', async () => {
   const { mistake, harms, story } = await inFolder({ 'zoo.cfg': TWO_SITES }).reportOf(
-    'fuzz zoo.cfg --find lost-write --seed e',
+    'zoo.cfg',
+    { find: 'lost-write', only: '0' },
+    'full-disk',
   );
   expect([harms[0]?.name, mistake?.names]).toEqual(['lost-write', ['ZOOKEEPER-4882']]);
   expect(story.match(/tickTime/g)).toHaveLength(1);
@@ -70,7 +115,7 @@ it.each([
   ['fuzz --find outage --release 3.9.5 --runs 1', false],
   ['fuzz zoo.cfg --find outage --runs 2', false],
 ])('%s: open bugs are off, and the result says so: %s', async (line, areOff) => {
-  const { text } = await inFolder({ 'zoo.cfg': TWO_SITES }).type(line);
+  const { text } = await inFolder({ 'zoo.cfg': THREE }).type(line);
   expect([text.includes('open bugs switched off'), text.includes('still has were off')]).toEqual([
     areOff,
     areOff,
@@ -79,15 +124,17 @@ it.each([
 
 it('leaves the open bugs off if --bugs or the story says so', async () => {
   const story = 'zablab: 2\nbugs: fixed\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }]';
-  const { type } = inFolder({ 'zoo.cfg': TWO_SITES, 'own.yaml': story });
+  const { type } = inFolder({ 'zoo.cfg': THREE, 'own.yaml': story });
   for (const line of ['zoo.cfg --bugs fixed', 'own.yaml'])
     expect((await type(`fuzz ${line} --find outage --runs 2`)).text).toContain('open bugs switched off');
 });
 
 it('names the endless votes of an observer, and judges the run', async () => {
-  const { code, text } = await inFolder({ 'zoo.cfg': TWO_SITES }).type('fuzz zoo.cfg --seed 2 --only 44');
-  expect(code).toBe(0);
-  expect(text).toMatch(/1 run recovered.*without a pause \(ZOOKEEPER-3534\): 3, 4, 5 and 7/);
+  expect(await inFolder({ 'zoo.cfg': TWO_SITES }).judged('votes-of-observer', {})).toEqual({
+    failure: null,
+    recovery: 'recoverable',
+    remarks: [expect.stringContaining('without a pause (ZOOKEEPER-3534): 3, 4, 5 and 7')],
+  });
 });
 
 it('does not blame a voter that waits for the handshake of an observer', async () => {
@@ -116,9 +163,10 @@ steps:
   - { at: 16s, kill: 2 }`;
 
 it('calls a procedure that ends without a leader an outage, and names the step without effect', async () => {
-  const { harms, mistake } = await inFolder({ 'replace.yaml': REPLACE }).reportOf(
-    'fuzz replace.yaml --find outage --bugs fixed',
-  );
+  const { harms, mistake } = await inFolder({ 'replace.yaml': REPLACE }).reportOf('replace.yaml', {
+    find: 'outage',
+    bugs: 'fixed',
+  });
   expect(harms[0]?.text).toMatch(/^Outage: .* "reconfig -\w+ \d" at .* did not take effect/);
   expect(mistake).toMatchObject({
     names: [],
@@ -135,7 +183,7 @@ steps:
   - { at: 0s, start: [1, 2, 3] }
   - { at: 1s, start: [4, 5] }
   - { at: 2s, restart: 1, members: [1, 2, 3, 4, 5] }`;
-  const { mistake } = await inFolder({ 'grow.yaml': story }).reportOf('fuzz grow.yaml --find split-brain');
+  const { mistake } = await inFolder({ 'grow.yaml': story }).reportOf('grow.yaml', { find: 'split-brain' });
   expect(mistake?.text).toMatch(
     /different lists of voters.*2 and 3 list \[1, 2, 3\]\. .* one server at a time .*\nRemedy: Give all servers the same list/,
   );
@@ -149,9 +197,10 @@ steps:
   - { at: 10s, kill: 1 }
   - { at: 11s, loseDisk: 1 }
   - { at: 20s, start: 1 }`;
-  const { mistake } = await inFolder({ 'disk.yaml': story }).reportOf(
-    'fuzz disk.yaml --find lost-write --seed 2 --bugs fixed',
-  );
+  const { mistake } = await inFolder({ 'disk.yaml': story }).reportOf('disk.yaml', {
+    find: 'lost-write',
+    bugs: 'fixed',
+  });
   expect(mistake?.text).toMatch(
     /\(loseDisk\)\. This is not a bug\.\nRemedy: Set db\.autocreate to false.* Price: .*waits for its operator/,
   );
@@ -159,9 +208,6 @@ steps:
 
 const storyOf = (ensemble: string, ...steps: string[]): string =>
   `zablab: 2\nensemble: { ${ensemble} }\nsteps:\n${['at: 0s, start: all', ...steps].map((step) => `  - { ${step} }\n`).join('')}`;
-const cfgOf = (...lines: string[]): string => [...TWO_SITES.split('\n').slice(0, 5), ...lines, ''].join('\n');
-const serverLines = (...ids: number[]) => ids.map((id) => `server.${id}=zk${id}:2888:3888`);
-const OBSERVERS = cfgOf(...serverLines(1, 2, 3), ...serverLines(4, 5).map((line) => `${line}:observer`));
 
 it('lets a server with the id 0 join again after a cut', async () => {
   const { type } = inFolder({
@@ -173,11 +219,12 @@ it('lets a server with the id 0 join again after a cut', async () => {
 });
 
 it('plays on after endless votes until what a partition has held up arrives', async () => {
-  const { text } = await inFolder({ 'zoo.cfg': OBSERVERS }).type(
-    'fuzz zoo.cfg --release 3.6.4 --bugs fixed --find outage --seed u --only 67',
-  );
-  expect(text).toContain('ZOOKEEPER-3534');
-  expect(text).toContain('1 run recovered');
+  const typed = { release: '3.6.4', bugs: 'fixed', find: 'outage' };
+  expect(await inFolder({ 'zoo.cfg': OBSERVERS }).judged('votes-in-partition', typed)).toEqual({
+    failure: null,
+    recovery: 'recoverable',
+    remarks: [expect.stringContaining('ZOOKEEPER-3534')],
+  });
 });
 
 it('does not say that no fault is left if the story has stopped most voters', async () => {
@@ -189,18 +236,17 @@ it('does not say that no fault is left if the story has stopped most voters', as
 });
 
 it('prints the zoo.cfg of a run that did not recover once', async () => {
-  const story = `zablab: 2\nensemble: { zooCfg: ${JSON.stringify([1, 2, 3].map(() => cfgOf(...serverLines(1, 2, 3))))}, myid: ['1', '2', '3'] }
+  const story = `zablab: 2\nensemble: { zooCfg: ${JSON.stringify([THREE, THREE, THREE])}, myid: ['1', '2', '3'] }
 steps: [{ at: 0s, start: all }, { at: 2s, kill: [1, 2] }]`;
   const { out } = await inFolder({ 'a.yaml': story }).type('fuzz a.yaml --find outage --only 0');
   expect(out.match(/tickTime=/g)).toHaveLength(1);
 });
 
 it('says that the weights differ, and prints equal files once', async () => {
-  const plain = cfgOf(...serverLines(1, 2, 3));
-  const files = [plain, plain, `${plain}group.1=1:2:3\nweight.1=1\nweight.2=1\nweight.3=5\n`];
+  const files = [THREE, THREE, `${THREE}group.1=1:2:3\nweight.1=1\nweight.2=1\nweight.3=5\n`];
   const { mistake, story } = await inFolder({
     'a.yaml': storyOf(`zooCfg: ${JSON.stringify(files)}, myid: ['1', '2', '3']`),
-  }).reportOf('fuzz a.yaml --find split-brain --runs 30');
+  }).reportOf('a.yaml', { find: 'split-brain' });
   expect(mistake?.text).toContain('different groups or weights');
   expect(story.match(/tickTime=/g)).toHaveLength(2);
 });
@@ -233,7 +279,7 @@ it.each(
   ];
   const { causes } = await inFolder({
     'a.yaml': storyOf(`servers: ${harm === 'lost-write' ? 3 : 5}`, ...steps),
-  }).reportOf(`fuzz a.yaml --find ${harm} --runs 100`);
+  }).reportOf('a.yaml', { find: harm });
   expect(causes.filter(({ text }) => text.includes(words))).toHaveLength(count);
 });
 
@@ -241,12 +287,12 @@ it('says that the story has damaged the files of the servers that do not start',
   const steps = [4, 8].map((s) => `at: ${s}s, loseDisk: ${s / 4}, part: snapshots`);
   const { mistake } = await inFolder({
     'a.yaml': storyOf('servers: 3', 'at: 2s, write: { path: /a, value: 1 }', ...steps),
-  }).reportOf('fuzz a.yaml --find outage --runs 30');
+  }).reportOf('a.yaml', { find: 'outage' });
   expect(mistake?.text).toContain('damages the files of 1 and 2');
 });
 
 it.each([
-  ['a bug that is switched on', cfgOf(...serverLines(1, 2, 3)), ' --bug forget-accepted-epoch'],
+  ['a bug that is switched on', THREE, ' --bug forget-accepted-epoch'],
   ['a release that counts observers', TWO_SITES, ' --release 3.4.9'],
   ['an oracle', cfgOf(...serverLines(1, 2), 'oraclePath=/var/oracle'), ''],
 ])('does not say that all quorums meet with %s', async (_name, cfg, option) => {
@@ -255,4 +301,11 @@ it.each([
   );
   expect(text).toContain('runs');
   expect(text).not.toContain('a server in common');
+});
+
+it('finds a write that the release loses', async () => {
+  const { setting, subject } = await inFolder({ 'zoo.cfg': THREE }).searchOf('zoo.cfg', {
+    find: 'lost-write',
+  });
+  expect((await inThisThread(subject, setting)).harmed?.harm).toBe('lost-write');
 });

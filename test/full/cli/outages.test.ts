@@ -48,6 +48,8 @@ async function type(...argv: readonly string[]) {
 }
 
 const OUTAGE = ['--find', 'outage', '--workers', '1'];
+/** For a story that has the outage in each run. After a single run, no other searches follow. */
+const ONE_RUN = ['--only', '0'];
 
 it('does not say "No outage" of runs that did not recover, and opens one', async () => {
   const { code, said } = await type('fuzz', 'few.yaml', ...OUTAGE, '--runs', '2', '--results', 'few.ndjson');
@@ -62,12 +64,19 @@ it('does not say "No outage" of runs that did not recover, and opens one', async
 });
 
 it('prints the summary before the report of an outage, whose story is short and in one language', async () => {
-  const { code, out, said } = await type('fuzz', 'empty.yaml', ...OUTAGE, '--runs', '2');
+  const { code, out, said } = await type(
+    'fuzz',
+    'empty.yaml',
+    ...OUTAGE,
+    ...ONE_RUN,
+    '--results',
+    'empty.ndjson',
+  );
   expect(code).toBe(1);
   expect(out.indexOf('\ndigest')).toBeLessThan(out.indexOf('\n✗ Outage: '));
   expect(Number(/until: ([\d.]+)s/.exec(out)?.[1])).toBeLessThan(20);
   expect(new Set(said.match(/watched for \d+ s/g)).size).toBe(1);
-  const chinese = await type('fuzz', 'empty.yaml', ...OUTAGE, '--runs', '2', '--lang', 'zh-CN');
+  const chinese = await type('report', 'empty.ndjson', '--lang', 'zh-CN');
   expect(chinese.said).toContain('集群有领导者');
   expect(chinese.said).not.toContain('“the ensemble');
 });
@@ -96,7 +105,7 @@ it('says that a failure is of another bug than the one that was asked for', asyn
       '{ at: 1s, kill: [1, 3] }\n{ at: 2s, newAddress: 3 }\n{ at: 3s, start: 3 }',
     ),
   });
-  const words = ['--bug', 'ZOOKEEPER-2355', '--release', '3.4.5', '--only', '0'];
+  const words = ['--bug', 'ZOOKEEPER-2355', '--release', '3.4.5', ...ONE_RUN];
   const { out } = await zablab(['fuzz', 'moved.yaml', ...OUTAGE, ...words], { directory: moved.path });
   moved.remove();
   expect(out.replaceAll(/\s+/g, ' ')).toContain('This is ZOOKEEPER-1506, and not ZOOKEEPER-2355');

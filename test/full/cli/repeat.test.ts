@@ -5,28 +5,30 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { optionName } from '../../../cli/arguments/declaration.ts';
 import { commands } from '../../../cli/commands/commandTable.ts';
-import { answerOf, builtProgram, folderWith } from '../../cli/host.ts';
+import { folderWith } from '../../cli/terminal.ts';
 import { client } from '../../search/execHost.ts';
 import { given } from '../../support/given.ts';
 import { isFull, oneIn } from '../../support/amount.ts';
+import { zablab as command } from './withCode.ts';
 
 const story = (ensemble: string): string =>
   `zablab: 2\nensemble: { ${ensemble} }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, write: { path: /a, value: b } }\nuntil: 6s\n`;
 const files = {
-  'my story.yaml': story('servers: 3, variants: [ack-before-sync]'),
+  'my story.yaml': story('servers: 2, variants: [ack-before-sync]'),
   'sound.yaml': story('servers: 3'),
-  'zoo.cfg': `tickTime=500\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n${[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`,
+  'alone.yaml': story('servers: 1'),
+  'zoo.cfg': `tickTime=500\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n${[1, 2].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`,
   // Both fail only under faults. The message of the program tells its runs apart.
   'program.mjs': `export default async (client) => {
     const zk = await client.connect();
     for (let n = 0; n < 20; n++)
       await zk.create('/n' + n).then(() => zk.sleep(500), () => { throw new Error('at ' + client.now()); });
   };`,
-  'claim.mjs': `export default { story: 'sound.yaml', always: ({ atMs, servers }) => atMs < 1000 || servers.every(({ mode }) => mode !== 'down') };`,
+  'claim.mjs': `export default { story: 'alone.yaml', always: ({ atMs, servers }) => atMs < 1000 || servers.every(({ mode }) => mode !== 'down') };`,
 };
 
 const BUG = { bug: 'ack-before-sync', runs: '1' };
-const CHECK = { fuzz: '20', noBuiltIn: true };
+const CHECK = { fuzz: '20', noBuiltIn: true, workers: '1' };
 type Typed = Readonly<Record<string, string | boolean | undefined>>;
 
 const subjects: readonly (readonly [words: readonly string[], usual: Typed])[] = [
@@ -35,8 +37,8 @@ const subjects: readonly (readonly [words: readonly string[], usual: Typed])[] =
   [['fuzz', 'my story.yaml'], { runs: '1' }],
   [['fuzz', 'one-write'], BUG],
   [['fuzz', 'zoo.cfg'], BUG],
-  [['fuzz', 'program.mjs'], { runs: '6' }],
-  [['fuzz', 'claim.mjs'], { runs: '8' }],
+  [['fuzz', 'program.mjs'], { runs: '6', workers: '1' }],
+  [['fuzz', 'claim.mjs'], { runs: '8', workers: '1' }],
   [['fuzz'], { exec: client('plain'), faults: 'loseReply', under: '/a' }],
   [['check', 'my story.yaml'], { ...CHECK, fuzz: '2' }],
   [['check', 'program.mjs'], CHECK],
@@ -67,8 +69,6 @@ const trials: Readonly<Record<string, Typed>> = {
   ...Object.fromEntries(['exec', 'queue', 'tolerate', 'accept', 'exclude'].map((key) => [key, {}])),
 };
 
-const program = await builtProgram();
-
 interface Document {
   readonly digest?: string;
   readonly failures?: readonly Record<string, unknown>[];
@@ -81,7 +81,7 @@ function laboratory() {
   const folder = folderWith(files);
   onTestFinished(() => folder.remove());
   const zablab = async (argv: readonly string[], env = {}) => {
-    const { code, out, err } = await answerOf(program, [...argv, '--json'], { directory: folder.path, env });
+    const { code, out, err } = await command([...argv, '--json'], { directory: folder.path, env });
     const document = JSON.parse(out || '{"checked":[]}') as Document;
     return { code, err, document, failure: document.checked.at(-1)?.failures[0] };
   };
@@ -113,7 +113,11 @@ describe.each(oneIn(2, subjects))('%j %j', (words, usual) => {
     };
     if (key === 'shard' && 'runs' in usual) typed['runs'] = String(2 * Number(usual['runs']));
     if (key === 'faults' && 'exec' in usual) typed['faults'] = 'loseReply,loseRequest';
-    if (key === 'only' && words[1] === 'program.mjs') typed['only'] = '1';
+    if (key === 'only' && 'runs' in usual) {
+      // A run that fails, and is not the first.
+      const later = { ...usual, runs: String(2 * Number(usual['runs'])), shard: '2/2' };
+      typed['only'] = JSON.stringify((await zablab([...words, ...wordsOf(later)])).failure?.['run']);
+    }
     const found = await zablab([...words, ...wordsOf(typed)]);
     const isLimited =
       (option.inputs ?? option.needs) !== undefined ||
@@ -149,14 +153,15 @@ describe.each(oneIn(2, subjects))('%j %j', (words, usual) => {
 });
 
 it.each([
-  ['fuzz program.mjs --only 1', []],
+  ['fuzz program.mjs --runs 6 --workers 1', []],
   ['check program.mjs --no-built-in --fuzz 9', []],
-  ['run program.mjs --fuzz 9', ['program-1.ndjson', 'program-1.yaml']],
+  ['run program.mjs --fuzz 9', ['program-N.ndjson', 'program-N.yaml']],
 ])('%s saves a capsule that fails again', async (line, besides) => {
   const { zablab, path } = laboratory();
   await zablab(line.split(' '));
-  expect(readdirSync(path).filter((name) => name.startsWith('program-'))).toEqual(besides);
+  const written = readdirSync(path).filter((name) => name.startsWith('program-'));
+  expect(written.map((name) => name.replace(/\d+/, 'N'))).toEqual(besides);
   const capsules = readdirSync(join(path, 'zablab-failures')).filter((name) => name.endsWith('.zsim'));
-  expect(capsules).toEqual([expect.stringMatching(/^program-1-1-/)]);
+  expect(capsules).toEqual([expect.stringMatching(/^program-1-\d+-/)]);
   expect((await zablab(['check', `zablab-failures/${capsules[0]}`, '--no-built-in'])).code).toBe(0);
 });

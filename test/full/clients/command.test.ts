@@ -1,7 +1,8 @@
 /** `zablab run` with a program. */
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { folderWith, zablab, zablabProcess } from '../../cli/terminal.ts';
+import { folderWith, zablabProcess } from '../../cli/terminal.ts';
+import { zablab } from '../cli/withCode.ts';
 
 const program = (body: string): string =>
   `export default async function (client) {\n  const zk = await client.connect();\n${body}\n}\n`;
@@ -90,11 +91,13 @@ describe('zablab run PROGRAM', () => {
 });
 
 it('zablab fuzz --profile clients finds what a bug breaks', async () => {
-  const typed = ['fuzz', '--profile', 'clients', '--only', '1', '--bug', 'half-is-a-quorum', '--json'];
-  const { code, out, err } = await zablabProcess([...typed, '--out', join(folder.path, 'found')]);
+  const search = 'fuzz --profile clients --bug ack-before-sync';
+  const typed = `${search} --runs 2 --workers 1 --json`.split(' ');
+  const { code, out, err } = await zablab(typed, { directory: folder.path });
+  const { failures } = JSON.parse(out) as { failures: [{ run: number }] };
   expect(code).toBe(1);
-  expect(JSON.parse(out)).toMatchObject({ runs: 1, failures: [{ run: 1, kind: 'property' }] });
-  expect(err).toContain('zablab fuzz --profile clients --bug half-is-a-quorum --seed 1 --only 1');
+  expect(failures).toMatchObject([{ kind: 'property' }]);
+  expect(err).toContain(`${search} --seed 1 --only ${failures[0].run}`);
 });
 
 it('two-holders says that the fenced transaction is refused', async () => {
@@ -114,5 +117,5 @@ it('zablab fuzz --profile clients takes a setting beside the faults of clients',
     '--set',
     'followerLag=50ms',
   ];
-  expect((await zablabProcess([...typed, '--out', join(folder.path, 'none')])).code).toBe(0);
+  expect((await zablab(typed, { directory: folder.path })).code).toBe(0);
 });

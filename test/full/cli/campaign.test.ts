@@ -1,19 +1,12 @@
 /** Campaigns give the same results with any number of threads. */
-import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { campaign, type Campaign, type CampaignListeners } from '../../../cli/search/campaign.ts';
 import { runChunk as runOf } from '../../../cli/search/fuzzChunk.ts';
 import { type ChunkTask, newStop, requestStop } from '../../../cli/search/fuzzTask.ts';
-import type { WorkerPool } from '../../../cli/search/pool.ts';
+import { startPool, type WorkerPool } from '../../../cli/search/pool.ts';
 import type { SubjectOptions } from '../../../cli/search/subjectOptions.ts';
 import { subjectOf } from '../../../cli/search/subjects.ts';
-import { repository } from '../../cli/host.ts';
 import { accountOfTally, type Tally } from '../../../search/tally.ts';
-
-/** As built: threads that load the sources need seconds to start. */
-const { startPool } = (await import(join(repository, 'dist/cli/search/pool.js'))) as {
-  readonly startPool: (workers: number) => WorkerPool;
-};
 
 const setting: Campaign = {
   options: { profile: 'everything', servers: 3, variants: ['half-is-a-quorum'] },

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../../scenarios/run/version.ts';
 import { stories } from '../../../api/index.ts';
-import { folderWith, smallStory, zablab } from '../../cli/terminal.ts';
+import { type Answer, folderWith, smallStory, zablab } from '../../cli/terminal.ts';
 
 const folder = folderWith({ 'package.txt': 'no story' });
 const here = { directory: folder.path };
@@ -164,7 +164,7 @@ describe('zablab check', () => {
   });
 
   it('reports an internal error as such', async () => {
-    const { code, err } = await zablab(['check', 'good'], {
+    const { code, err } = await zablab(['check', 'good', '--no-built-in'], {
       ...here,
       onOut: (text) => {
         if (text.startsWith('✓ good/b')) throw new TypeError('the pen broke');
@@ -175,9 +175,14 @@ describe('zablab check', () => {
   });
 });
 
+/** The built-in stories take seconds, so the JSON document and a JUnit report come from one run. */
+let ofWrong: Promise<Answer> | undefined;
+const checkedWrong = (): Promise<Answer> =>
+  (ofWrong ??= zablab(['check', 'wrong', '--json', '--junit', 'wrong.xml'], here));
+
 describe('zablab check --json', () => {
   it('prints one JSON document; text goes to standard error', async () => {
-    const { code, out, err } = await zablab(['check', 'wrong', '--json'], here);
+    const { code, out, err } = await checkedWrong();
     const document = JSON.parse(out) as CheckDocument;
     expect(code).toBe(2);
     expect(err).toContain('✓ wrong/b.yaml');
@@ -229,12 +234,13 @@ function elementsOf(
 
 describe('zablab check --junit', () => {
   const report = async (...argv: readonly string[]): Promise<string> => {
-    await zablab(['check', ...argv, '--junit', 'report.xml'], here);
+    await zablab(['check', ...argv, '--no-built-in', '--junit', 'report.xml'], here);
     return readFileSync(inFolder('report.xml'), 'utf8');
   };
 
   it('has a suite for the built-in stories and one for the folder, with correct counts', async () => {
-    const elements = elementsOf(await report('wrong'));
+    await checkedWrong();
+    const elements = elementsOf(readFileSync(inFolder('wrong.xml'), 'utf8'));
     const suites = elements.filter(({ name }) => name === 'testsuite');
     expect(suites.map(({ attributes }) => attributes['name'])).toEqual(['zablab', 'wrong']);
     expect(suites[1]?.attributes).toMatchObject({ tests: '4', failures: '0', errors: '3', skipped: '0' });
@@ -257,7 +263,8 @@ describe('zablab check --junit', () => {
   it('writes the same bytes each time, and never a partial file', async () => {
     const first = await report('good');
     expect(await report('good')).toBe(first);
-    expect(first).not.toMatch(/timestamp|hostname/);
+    await checkedWrong();
+    expect(first + readFileSync(inFolder('wrong.xml'), 'utf8')).not.toMatch(/timestamp|hostname/);
     expect(readdirSync(folder.path).filter((name) => name.endsWith('.part'))).toEqual([]);
   });
 

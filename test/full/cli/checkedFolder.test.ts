@@ -6,6 +6,7 @@ import { filesOf } from '../../../cli/commands/check/checkedFiles.ts';
 import { sarifReport } from '../../../cli/output/report/sarif.ts';
 import { contextOf } from '../../../cli/terminal/context.ts';
 import { folderWith, smallStory, zablab } from '../../cli/terminal.ts';
+import { bundled } from './withCode.ts';
 
 const folder = folderWith({
   'a-exits.mjs': 'export default async (c) => { console.log("noise"); process.exit(0); };',
@@ -28,7 +29,7 @@ mkdirSync(join(folder.path, 'drafts'));
 writeFileSync(join(folder.path, 'drafts/broken.yaml'), 'no story');
 afterAll(() => folder.remove());
 const check = (line: string) =>
-  zablab(['check', '--no-built-in', ...line.split(' ')], { directory: folder.path });
+  bundled(['check', '--no-built-in', ...line.split(' ')], { directory: folder.path });
 
 it('runs every program and invariant, and lists every other file with the reason', async () => {
   const { code, out, err } = await check('. --exclude drafts --json --junit reports/j.xml');
@@ -117,7 +118,7 @@ it.each([
   ["export default { story: 'one-write', never: 'kill' };", 2],
 ])('what looks like an invariant is checked or refused: %s', async (source, code) => {
   const own = folderWith({ 'a.mjs': `import { never } from 'zablab/test';\n${source}` });
-  const checked = await zablab(['check', '.', '--no-built-in'], { directory: own.path });
+  const checked = await bundled(['check', '.', '--no-built-in'], { directory: own.path });
   own.remove();
   expect(checked.code).toBe(code);
 });

@@ -5,10 +5,11 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { requireInvariant } from '../../../cli/entries/invariants/invariant.ts';
 import { assertHolds } from '../../../cli/entries/test.ts';
-import { answerOf, builtProgram, folderWith, repository } from '../../cli/host.ts';
 import { linesIn } from '../../cli/results.ts';
+import { folderWith, repository } from '../../cli/terminal.ts';
 import { client } from '../../search/execHost.ts';
 import { fillDisk, isPosix } from '../../support/system.ts';
+import { zablab } from './withCode.ts';
 
 const inputs = {
   'two.yaml': `zablab: 2
@@ -23,13 +24,12 @@ until: 2s
   'never.mjs': 'export default { story: "one-write", always: () => false };\n',
 };
 const FUZZ = 'fuzz --bug half-is-a-quorum --profile split-brain --runs 3 --workers 1';
-const program = await builtProgram();
 
 function laboratory(more: Readonly<Record<string, string>> = {}) {
   const folder = folderWith({ ...inputs, ...more });
   onTestFinished(() => folder.remove());
   const typed = (line: string, ...words: readonly string[]) =>
-    answerOf(program, [...line.split(' '), ...words], { directory: folder.path, columns: 100 });
+    zablab([...line.split(' '), ...words], { directory: folder.path, columns: 100 });
   return {
     path: folder.path,
     typed,

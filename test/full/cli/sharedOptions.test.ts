@@ -5,7 +5,8 @@ import { afterAll, expect, it } from 'vitest';
 import { commands } from '../../../cli/commands/commandTable.ts';
 import { fuzzSetting } from '../../../cli/search/fuzzOptions.ts';
 import { drawStory, drawSwarm, type FuzzOptions, stories } from '../../../api/index.ts';
-import { folderWith, smallStory, zablab } from '../../cli/terminal.ts';
+import { folderWith, smallStory } from '../../cli/terminal.ts';
+import { zablab } from './withCode.ts';
 
 const folder = folderWith({
   'good.yaml': smallStory,

@@ -2,12 +2,12 @@
  * Bad commits to the example of the guide "Run in CI". `repo/tutorials.test.ts` makes the one whose output the guide shows, and
  * `install.test.ts` runs the whole job on the good one.
  */
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { folderWith, zablab } from '../../cli/terminal.ts';
+import { folderWith } from '../../cli/terminal.ts';
+import { zablab } from './withCode.ts';
 
 const EXAMPLE = 'docs/examples/team';
 const guide = readFileSync('docs/guides/ci.md', 'utf8');
@@ -16,7 +16,7 @@ const limit = `import { within } from 'zablab/test';
 export const claim = within('5s', ({ writable }) => writable, { excuse: 'added' });
 export const story = { zablab: 3, ensemble: { zooCfgFile: 'conf/zoo.cfg' }, steps: [{ at: '0s', start: 'all' }, { at: '2s', kill: [1, 2], for: '9s' }] };`;
 
-function checked(commit: (zooCfg: string) => string, more: readonly string[] = ['checks'], story = '') {
+async function checked(commit: (zooCfg: string) => string, more: readonly string[] = ['checks'], story = '') {
   const cwd = mkdtempSync(join(tmpdir(), 'team-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   cpSync(EXAMPLE, cwd, { recursive: true });
@@ -25,20 +25,17 @@ function checked(commit: (zooCfg: string) => string, more: readonly string[] = [
   writeFileSync(join(cwd, 'own.yaml'), `zablab: 3\n${story}`);
   writeFileSync(join(cwd, 'own.mjs'), limit);
   writeFileSync(join(cwd, 'cfg.mjs'), limit.replace(/story = .*/, "story = 'conf/zoo.cfg';"));
-  const words = [resolve('dist/bin/main.js'), 'check', '--no-built-in', ...more];
-  return spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
+  const threads = more.includes('--fuzz') ? ['--workers', '1'] : [];
+  return await zablab(['check', '--no-built-in', ...more, ...threads], { directory: cwd });
 }
 
 it.each(['checks/site-loss.yaml', '.github/workflows/zookeeper.yml'])('the guide shows %s', (file) => {
   expect(guide).toContain(readFileSync(join(EXAMPLE, file), 'utf8'));
 });
 
-it('names forceSync in its first five lines', () => {
-  const { status, stdout } = checked((text) => `${text}forceSync=no\n`);
-  expect([status, stdout.split('\n', 5).join('')]).toEqual([
-    1,
-    expect.stringMatching(/Lost write.*forceSync/),
-  ]);
+it('names forceSync in its first five lines', async () => {
+  const { code, out } = await checked((text) => `${text}forceSync=no\n`);
+  expect([code, out.split('\n', 5).join('')]).toEqual([1, expect.stringMatching(/Lost write.*forceSync/)]);
 });
 
 it.each([
@@ -48,10 +45,9 @@ it.each([
     'with syncLimit=5 in place of syncLimit=20; or without the step { at: 10s, powerOff:',
   ],
   ['north.example:2888:3888', '$&:observer', 'with a voter in place of server.5='],
-])('names the line %s, once it has changed', (line, changed, cause) => {
-  expect(checked((text) => text.replace(line, changed), ['checks/site-loss.yaml']).stdout).toContain(
-    `The failure goes away ${cause}`,
-  );
+])('names the line %s, once it has changed', async (line, changed, cause) => {
+  const { out } = await checked((text) => text.replace(line, changed), ['checks/site-loss.yaml']);
+  expect(out).toContain(`The failure goes away ${cause}`);
 });
 
 it('names a missing setting that would have kept a write', async () => {
@@ -72,21 +68,18 @@ it('names a missing setting that would have kept a write', async () => {
   expect(out.split('\n', 5).join('')).toContain('db.autocreate=false');
 });
 
-it('accepts a story that fails as it is written only by the name of its bug', () => {
+it('accepts a story that fails as it is written only by the name of its bug', async () => {
   const upgrade = `ensemble: { servers: 3, release: 3.4.14 }
 steps: [{ at: 0s, start: all }, { at: 3s, write: { path: /a, value: x } }, { at: 5s, restart: all, release: 3.6.4 }]`;
   const accepting = (bugs: string) => checked(String, ['own.yaml', '--fuzz', '3', '--accept', bugs], upgrade);
-  const { status, stdout } = accepting('all');
-  expect([status, stdout]).toEqual([
-    1,
-    expect.stringMatching(/to the command +--accept all,startsWithSnapshot/),
-  ]);
-  expect(accepting('all,startsWithSnapshot').status).toBe(0);
+  const { code, out } = await accepting('all');
+  expect([code, out]).toEqual([1, expect.stringMatching(/to the command +--accept all,startsWithSnapshot/)]);
+  expect((await accepting('all,startsWithSnapshot')).code).toBe(0);
 });
 
-it('the search of a claim names the voters, and the step that its failure needs', () => {
-  const { stdout } = checked((text) => text.replace(/server.5.*/, ''), ['own.mjs', '--fuzz', '3']);
-  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(
+it('the search of a claim names the voters, and the step that its failure needs', async () => {
+  const { out } = await checked((text) => text.replace(/server.5.*/, ''), ['own.mjs', '--fuzz', '3']);
+  expect(out.replaceAll(/\s+/g, ' ')).toContain(
     'A quorum was 3 of 4 voters (1, 2, 3, 4); down, paused or starting at 2.000 s: 1, 2 · The failure goes away without the step { at: 2s, kill:',
   );
 });
@@ -134,39 +127,39 @@ it.each([
     'outage: { atMost: 2s }',
     'more than half of the weight: weight.1=2 weight.2=1 weight.3=1',
   ],
-])('names the cause of a missed expectation: case %#', (ensemble, steps, expected, cause) => {
+])('names the cause of a missed expectation: case %#', async (ensemble, steps, expected, cause) => {
   const story = `ensemble: { ${ensemble} }\nsteps: [{ at: 0s, start: all }, ${steps}]\nexpect: [{ ${expected} }]`;
-  const { stdout } = checked(String, ['own.yaml', '--fuzz', '1', '--accept', 'all'], story);
-  expect(stdout.split('\n')[0]).toContain(cause);
-  expect(stdout).not.toContain('more failure');
+  const { out } = await checked(String, ['own.yaml', '--fuzz', '1', '--accept', 'all'], story);
+  expect(out.split('\n')[0]).toContain(cause);
+  expect(out).not.toContain('more failure');
 });
 
-it('does not print files with different settings as one', () => {
+it('does not print files with different settings as one', async () => {
   const story = `ensemble: { ${ownFiles((id) => fileOf(0, '', id > 1 ? 'forceSync=no\n' : ''))} }
 steps: [{ at: 0s, start: all }, ${WRITE}, { at: 5s, powerOff: all }, { at: 6s, start: [2, 3] }]`;
-  const { stdout } = checked(String, ['own.yaml'], story);
-  expect(stdout).toMatch(/Lost write.*\n.*forceSync=no/);
-  expect(stdout).not.toContain('zooCfg: |');
+  const { out } = await checked(String, ['own.yaml'], story);
+  expect(out).toMatch(/Lost write.*\n.*forceSync=no/);
+  expect(out).not.toContain('zooCfg: |');
 });
 
-it('a claim about a zoo.cfg fails where the zoo.cfg alone does', () => {
-  const { status, stdout } = checked((text) => `${text}forceSync=no\n`, ['cfg.mjs']);
-  expect([status, stdout]).toEqual([1, expect.stringContaining('LOST')]);
+it('a claim about a zoo.cfg fails where the zoo.cfg alone does', async () => {
+  const { code, out } = await checked((text) => `${text}forceSync=no\n`, ['cfg.mjs']);
+  expect([code, out]).toEqual([1, expect.stringContaining('LOST')]);
 });
 
-it('--accept keeps the fixes of the story', () => {
+it('--accept keeps the fixes of the story', async () => {
   const story = `ensemble: { servers: 3, release: 3.4.14, fixes: [startsWithSnapshot] }
 steps: [{ at: 0s, start: all }, ${WRITE}, { at: 5s, restart: all, release: 3.6.4 }]
 expect: [{ outage: { atMost: 1ms } }]`;
-  expect(checked(String, ['own.yaml', '--fuzz', '1', '--accept', 'ZOOKEEPER-4394'], story).stdout).toMatch(
-    /^✗ own.yaml +not met: the longest outage/,
-  );
+  const { out } = await checked(String, ['own.yaml', '--fuzz', '1', '--accept', 'ZOOKEEPER-4394'], story);
+  expect(out).toMatch(/^✗ own.yaml +not met: the longest outage/);
 });
 
-it('a lost write without a bug names each step that it needs', () => {
+it('a lost write without a bug names each step that it needs', async () => {
   const story = `ensemble: { servers: 3 }
 steps: [{ at: 0s, start: all }, { at: 2s, kill: 1, for: 6s }, ${WRITE}, { at: 5s, kill: 3 }, { at: 6s, loseDisk: 2, part: everything }]`;
-  expect(checked(String, ['own.yaml'], story).stdout.split('\n', 5).join(' ').replaceAll(/ +/g, ' ')).toMatch(
+  const { out } = await checked(String, ['own.yaml'], story);
+  expect(out.split('\n', 5).join(' ').replaceAll(/ +/g, ' ')).toMatch(
     /Lost write.*without the step \{ at: 2s, kill: 1/,
   );
 });

@@ -65,7 +65,10 @@ describe('run', () => {
 
 it('check has the three results in its lines and reports', async () => {
   const directory = folderOf({ 'alone.yaml': noQuorum });
-  const lines = await printed(['check', '.', '--junit', 'j.xml', '--summary', 's.md'], directory);
+  const lines = await printed(
+    ['check', '.', '--no-built-in', '--junit', 'j.xml', '--summary', 's.md'],
+    directory,
+  );
   expect(lines).toMatch(/alone\.yaml \d+ events, 5\.000 s; \d+ held, \d+ had nothing to check/);
   expect(readFileSync(join(directory, 'j.xml'), 'utf8')).toContain('\na write is answered: nothing to check');
   expect(readFileSync(join(directory, 's.md'), 'utf8')).toMatch(
@@ -127,8 +130,10 @@ describe('a violation that comes from a known bug', () => {
     expect(await printed(['run', capsule], directory)).toContain(text);
     const { properties } = await documentOf<ResultDocument>(['run', capsule], directory);
     expect(properties.find(({ name }) => name === 'no bad state')).toMatchObject({ held: false, knownBug });
-    expect(await printed(['check', 'found'], directory)).toContain(text);
-    expect(await documentOf(['check', 'found'], directory)).toMatchObject({ capsules: [{ knownBug }] });
+    expect(await printed(['check', 'found', '--no-built-in'], directory)).toContain(text);
+    expect(await documentOf(['check', 'found', '--no-built-in'], directory)).toMatchObject({
+      capsules: [{ knownBug }],
+    });
   });
 
   it('is named by shrink', async () => {
@@ -151,7 +156,7 @@ describe('a violation that comes from a known bug', () => {
       .replace(', variants: [snap-keeps-log]', '')
       .replace(/breaks:[^]*(?=until:)/, 'bugs: as-released\n');
     const directory = folderOf({ 'open.yaml': story });
-    expect(await printed(['check', '.'], directory)).toMatch(
+    expect(await printed(['check', '.', '--no-built-in'], directory)).toMatch(
       /bug A follower .+\. This is snap-keeps-log, not fixed in any release/,
     );
     expect(await printed(['explain', 'ack-outlives-log'])).toContain(

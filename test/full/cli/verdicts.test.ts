@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { answerOf, builtProgram, folderWith, repository } from '../../cli/host.ts';
+import { folderWith, repository } from '../../cli/terminal.ts';
+import { zablab as command } from './withCode.ts';
 
 const cfgOf = (host: (id: number) => string, more = ''): string =>
   `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\n${more}${[1, 2, 3].map((id) => `server.${id}=${host(id)}:2888:3888\n`).join('')}`;
@@ -40,7 +41,7 @@ const folder = folderWith({
 afterAll(() => folder.remove());
 
 async function zablab(line: string, ...more: string[]) {
-  const { code, out, err } = await answerOf(await builtProgram(), [...line.split(' '), ...more], {
+  const { code, out, err } = await command([...line.split(' '), ...more], {
     directory: folder.path,
   });
   return { code, text: (out + err).replaceAll(/\s+/g, ' ') };

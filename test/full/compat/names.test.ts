@@ -16,7 +16,7 @@ import {
   withInterventions,
 } from 'zablab';
 import { anyFaultPlan, faultWords } from 'zablab/fast-check';
-import { answerOf, builtProgram } from '../../cli/host.ts';
+import { zablab } from '../../cli/terminal.ts';
 import { commits, goldenJson } from '../../compat/golden.ts';
 
 /** The values that each field of an event or a message may have: one of each kind, or all words. */
@@ -123,10 +123,9 @@ describe.each(commits)('of %s', (commit) => {
     expect(profiles).toHaveLength(names.profiles.length);
     expect(refusedOf(profiles, (profile) => drawSwarm({ profile }, 'x'))).toEqual([]);
     expect(names.languages.map(languageOf)).toEqual(names.languages);
-    const main = await builtProgram();
     for (const bug of names.bugs) {
       // What stands behind it is wrong, so nothing runs: but the bug is known.
-      const { err } = await answerOf(main, ['fuzz', '--bug', bug, '--runs', 'none']);
+      const { err } = await zablab(['fuzz', '--bug', bug, '--runs', 'none']);
       expect(err, bug).toContain('--runs');
     }
   });

@@ -7,17 +7,17 @@ import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { FileKind } from '../../../scenarios/story/syntax/fileKinds.ts';
-import { answerOf, builtProgram, folderWith, repository } from '../../cli/host.ts';
+import { folderWith, repository } from '../../cli/terminal.ts';
 import { isFull } from '../../support/amount.ts';
 import { seed } from '../../support/propertySeed.ts';
+import { zablab } from '../cli/withCode.ts';
 import { damaged, type Form } from './mutations.ts';
 
 const CASES = Number(process.env['ZABLAB_DAMAGED'] ?? (isFull ? 150 : 10));
 const PAGE = 'http://127.0.0.1:4173/';
 const folder = folderWith({});
-const program = await builtProgram();
 const type = (line: string) =>
-  answerOf(program, line.split(' '), {
+  zablab(line.split(' '), {
     directory: folder.path,
     env: { ZABLAB_PAGE: PAGE, ZABLAB_DEBUG: '1' },
   });
@@ -55,6 +55,13 @@ const writtenBy = (line: string) => async (): Promise<Buffer> => {
   return stored('new')();
 };
 
+/** Two tests change the results of one search. */
+let failedSearch: Promise<Buffer> | undefined;
+const resultsOfBug = (): Promise<Buffer> =>
+  (failedSearch ??= writtenBy(
+    'fuzz --bug half-is-a-quorum --servers 4 --runs 12 --workers 1 --results FILE',
+  )());
+
 const REPORT = 'report FILE --out page.html --junit page.xml --summary page.md';
 const REPORTS = [REPORT, `${REPORT} --lang zh-CN`, `${REPORT} --json`];
 const CAMPAIGN = 'fuzz --profile elections --servers 3 --runs 2 --workers 1 --results FILE';
@@ -76,7 +83,7 @@ const samples: Readonly<Record<FileKind, readonly Sample[]>> = {
       sample(
         'yaml',
         stored('pair.yaml'),
-        'check FILE',
+        'check FILE --no-built-in',
         'explore FILE --bound writes=1 --states 5',
         'shell --story FILE ls /',
       ),
@@ -89,12 +96,12 @@ const samples: Readonly<Record<FileKind, readonly Sample[]>> = {
     sample(
       'text',
       text('Ada,https://example.org/#homework=1&student=Ada&leader=2&rung=zxid\n'),
-      'check FILE',
+      'check FILE --no-built-in',
     ),
   ],
   capsule: [
     sample('json', stored('split.zsim'), 'replay FILE', 'run FILE', 'view FILE', 'explain FILE'),
-    slow(sample('json', stored('split.zsim'), 'check FILE')),
+    slow(sample('json', stored('split.zsim'), 'check FILE --no-built-in')),
     sample('json', stored('invariant.zsim'), 'replay FILE', 'view FILE'),
   ],
   trace: [
@@ -128,11 +135,7 @@ const samples: Readonly<Record<FileKind, readonly Sample[]>> = {
   results: [
     sample('lines', stored('failed.ndjson'), ...REPORTS),
     sample('lines', stored('lock-results.ndjson'), ...REPORTS),
-    sample(
-      'lines',
-      writtenBy('fuzz --bug half-is-a-quorum --servers 4 --runs 12 --workers 1 --results FILE'),
-      ...REPORTS,
-    ),
+    sample('lines', resultsOfBug, ...REPORTS),
     sample('lines', writtenBy('fuzz --find split-brain --runs 4 --workers 1 --results FILE'), ...REPORTS),
     slow(sample('lines', writtenBy(CAMPAIGN), CAMPAIGN, REPORT)),
   ],
@@ -194,9 +197,7 @@ describe.each(Object.entries(samples))('a damaged %s', (kind, all) => {
 });
 
 it('results whose failure lacks its harms are answered or refused', async () => {
-  const whole = await writtenBy(
-    'fuzz --bug half-is-a-quorum --servers 4 --runs 12 --workers 1 --results FILE',
-  )();
+  const whole = await resultsOfBug();
   expect(whole.toString()).toContain('"harms":');
   expect(await faultOf(REPORT, Buffer.from(whole.toString().replaceAll('"harms":', '"other":')))).toBeNull();
 });

@@ -79,8 +79,8 @@ it.each<[string, number, object]>([
 });
 
 it.each([
-  ['check no-ids.yaml', 1],
-  ['check variable.yaml', 3],
+  ['check no-ids.yaml --no-built-in', 1],
+  ['check variable.yaml --no-built-in', 3],
   ['fuzz variable.yaml --runs 2 --workers 1', 3],
   ['measure variable.yaml --runs 1 --strict', 3],
   ['check image.yaml', 2],

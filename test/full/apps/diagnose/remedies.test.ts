@@ -27,7 +27,14 @@ const incident = (ensemble: AuthoredEnsemble, steps: readonly AuthoredStep[], un
   until,
 });
 
-const diagnosed = (story: Scenario): Diagnosis => diagnose(story) as Diagnosis;
+/** Several tests read the diagnosis of one incident. */
+const diagnoses = new Map<string, Diagnosis>();
+function diagnosed(story: Scenario): Diagnosis {
+  const key = JSON.stringify(story);
+  const diagnosis = diagnoses.get(key) ?? (diagnose(story) as Diagnosis);
+  diagnoses.set(key, diagnosis);
+  return diagnosis;
+}
 const seconds = (us: number): number => us / 1_000_000;
 
 /** The leader has died, and 1 needs 24 s to store a snapshot; initLimit is 20 s. */

@@ -1,6 +1,7 @@
 /** A search first says which steps have no effect even without added faults. */
 import { afterAll, expect, it } from 'vitest';
-import { answerOf, builtProgram, folderWith } from '../../cli/host.ts';
+import { folderWith } from '../../cli/terminal.ts';
+import { zablab as command } from './withCode.ts';
 
 const story = (format: number, ...steps: readonly string[]): string =>
   `zablab: ${format}\nensemble: { servers: 3, spare: [4] }\nsteps: [{ at: 0s, start: all }, ${steps.join(', ')}]\nuntil: 30s\n`;
@@ -21,8 +22,7 @@ const folder = folderWith({
 });
 afterAll(() => folder.remove());
 
-const program = await builtProgram();
-const zablab = (line: string) => answerOf(program, line.split(' '), { directory: folder.path });
+const zablab = (line: string) => command(line.split(' '), { directory: folder.path });
 const idleIn = (json: string): readonly string[] =>
   (JSON.parse(json) as { checked: { idleSteps: { sentence: string }[] }[] }).checked.flatMap(
     ({ idleSteps }) => idleSteps.map(({ sentence }) => sentence),
@@ -32,17 +32,16 @@ it.each([
   'fuzz old.yaml --runs 3 --workers 1',
   'fuzz old.yaml --runs 3 --workers 1 --find outage',
   'fuzz claim.mjs --runs 3 --workers 1',
-  'check old.yaml --fuzz 3 --no-built-in',
-  'check claim.mjs --fuzz 3 --no-built-in',
+  'check old.yaml --fuzz 3 --workers 1 --no-built-in',
+  'check claim.mjs --fuzz 3 --workers 1 --no-built-in',
   'run program.mjs --story old.yaml --fuzz 2',
 ])('%s names the step, the reason and the cure', async (line) => {
-  const { out, err } = await zablab(line);
-  expect(err + out).toContain('even without added faults');
-  expect(out.split('even without')[0]).not.toMatch(/was found|passed|runs +\d/);
-  expect(err + out).not.toContain('optional');
-  expect(idleIn((await zablab(`${line} --json`)).out)).toEqual([
-    expect.stringMatching(/reconfig.*at that time: 1;.*"zablab: 3"/),
-  ]);
+  // With --json, the text goes to standard error.
+  const { out, err } = await zablab(`${line} --json`);
+  expect(err).toContain('even without added faults');
+  expect(err.split('even without')[0]).not.toMatch(/was found|passed|runs +\d/);
+  expect(err).not.toContain('optional');
+  expect(idleIn(out)).toEqual([expect.stringMatching(/reconfig.*at that time: 1;.*"zablab: 3"/)]);
 });
 
 it.each(['named', 'vain'])('does not advise format 3 for %s.yaml', async (name) => {

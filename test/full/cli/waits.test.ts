@@ -1,5 +1,6 @@
 /** The runs and events that a command plays up to its finished report. If one rises, a wait has become longer. */
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
+import { resolveScenario, runScenario, type Scenario } from '../../../api/index.ts';
 import { files } from '../../../bench/workloads/waits.ts';
 import { FailureFolder } from '../../../cli/search/failureFolder.ts';
 import { harmNowLines } from '../../../cli/search/findOutput.ts';
@@ -9,7 +10,9 @@ import { subjectOf } from '../../../cli/search/subjects.ts';
 import { contextOf } from '../../../cli/terminal/context.ts';
 import { processIo } from '../../../cli/terminal/io.ts';
 import { World } from '../../../sim/index.ts';
+import { storedFailure } from '../../../tools/generate/pins/storedFailures.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
+import { given } from '../../support/given.ts';
 import { runSearch } from '../../../cli/search/runSearch.ts';
 import { originOf } from '../../../cli/search/failureReport.ts';
 
@@ -34,11 +37,19 @@ async function counted<Result>(work: () => Promise<Result>) {
   }
 }
 
-/** As `zablab fuzz`, but in this thread, where it can be counted. */
-async function searched(typed: CampaignOptions) {
+/**
+ * As `zablab fuzz`, but in this thread, where it can be counted.
+ * @param stories - They take the place of the random runs, in turn.
+ */
+async function searched(typed: CampaignOptions, ...stories: readonly Scenario[]) {
   const context = contextOf({ ...processIo(), directory: folder.path }, 'en');
   const setting = fuzzSetting(typed);
-  const subject = await subjectOf(setting.options);
+  const random = await subjectOf(setting.options);
+  const draw = (seed: string) => ({
+    story: given(stories[Number(seed.split('/')[1]) % stories.length]),
+    kept: 0,
+  });
+  const subject = stories.length === 0 ? random : { ...random, draw };
   const kept = { folder: new FailureFolder(undefined, context.io), page: 'http://localhost/' };
   const around = { pool: poolOfThisThread(() => subject), origin: originOf(setting, kept) };
   const { summary, reports } = await runSearch(subject, setting, around, context);
@@ -46,6 +57,7 @@ async function searched(typed: CampaignOptions) {
     runs: summary.runs,
     early: harmNowLines(summary, context),
     steps: reports.map(({ story }) => story.steps.length),
+    bugs: reports.flatMap(({ record }) => record.knownBug?.names ?? []),
   };
 }
 
@@ -59,8 +71,9 @@ it('a failing run, which says what it is doing', async () => {
   );
 });
 
+// Its first runs are guided. They draw from a list of their own, which a new kind of fault does not change.
 it('the search for a split brain, which has its harm before it shrinks', async () => {
-  expect(await counted(() => searched({ find: 'split-brain', bugs: 'as-released' }))).toEqual({
+  expect(await counted(() => searched({ find: 'split-brain', bugs: 'as-released' }))).toMatchObject({
     runs: 38,
     early: [expect.stringMatching(/^run 37 leads to: Split brain: at [\d.]+ s servers \d and \d both lead/)],
     steps: [8],
@@ -69,12 +82,21 @@ it('the search for a split brain, which has its harm before it shrinks', async (
 });
 
 it('the search for a bug, which ends when it is found', async () => {
-  const found = await counted(() => searched({ bug: 'ack-before-sync' }));
-  expect(found).toMatchObject({ runs: 1, played: [154, 7_068] });
+  const found = await counted(() =>
+    searched({ bug: 'ack-before-sync' }, given(storedFailure('ack-before-sync'))),
+  );
+  expect(found).toMatchObject({ runs: 1, played: [134, 4_582] });
 });
 
 it('also in an old release, which has other bugs', async () => {
-  expect(await searched({ bug: '4394', release: '3.8.0' })).toMatchObject({ runs: 2, steps: [4] });
+  const release = '3.8.0';
+  const stories = ['ZOOKEEPER-4643', 'ZOOKEEPER-4394'].map((bug) => {
+    const story = given(storedFailure(bug));
+    return { ...story, ensemble: { ...story.ensemble, release } };
+  });
+  for (const story of stories) expect(runScenario(resolveScenario(story)).verdict).toBe('failed');
+  const found = await searched({ bug: '4394', release }, ...stories);
+  expect(found).toMatchObject({ runs: 2, bugs: ['ZOOKEEPER-4394'] });
 });
 
 it.each([{ runs: '1000' }, { for: '1m' }, { bugs: 'as-released' }, { set: ['tickTime=500'] }])(

@@ -2,7 +2,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { folderWith, smallStory, zablab } from '../../cli/terminal.ts';
+import { folderWith, smallStory } from '../../cli/terminal.ts';
+import { zablab } from '../cli/withCode.ts';
 
 const folder = folderWith({
   'helper.ts':
@@ -65,12 +66,12 @@ it('TypeScript, packages and timers work, and what the program prints is not in 
   expect(err).toMatch(/^fast 3 200127 3 true\nfinished at 200\./);
   expect(JSON.parse(out)).toMatchObject({ ok: true, faults: 0 });
   expect(code).toBe(0);
-  expect((await run('all.ts --fuzz 3')).out).toMatch(/^3 runs, none failed; \d+ faults happened/);
+  expect((await run('all.ts --fuzz 12')).out).toMatch(/^12 runs, none failed; \d+ faults? happened/);
 });
 
 it.each([
   ['late.mjs', 1, /failed at 3\.\d+ s, line 2:28: Error: deadline/],
-  ['leaves.cjs --fuzz 2', 0, /^2 runs, none failed/],
+  ['leaves.cjs --fuzz 12', 0, /^12 runs, none failed/],
   ['logs.cjs', 1, /^logged\n✗ .*process\.kill/],
   ['generator.mjs', 2, /expected a program/],
   ['stackless.mjs', 1, /Error: odd/],

@@ -14,9 +14,11 @@ function digestOf({ name, begin, untilUs }: StoryRun): readonly [string, string]
 }
 
 it('the digests are the pinned ones', () => {
-  if (isQuick)
-    expect(pinned.elections).toMatchObject(Object.fromEntries(quickly(5, storyRuns).map(digestOf)));
-  else expect(computeDigests()).toEqual(pinned);
+  const some = () => ({
+    ...pinned,
+    elections: { ...pinned.elections, ...Object.fromEntries(quickly(5, storyRuns).map(digestOf)) },
+  });
+  expect(isQuick ? some() : computeDigests()).toEqual(pinned);
 });
 
 it('all pinned digests differ', () => {

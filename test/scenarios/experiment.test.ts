@@ -1,7 +1,13 @@
 /** The answers of an experiment, and that no replay runs without a budget. */
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { resolveScenario, runScenario, type Scenario, withOpenBugs } from '../../api/index.ts';
-import { type Budget, experiment, needed, type Replayed } from '../../scenarios/run/experiment.ts';
+import {
+  type Budget,
+  experiment,
+  needed,
+  type Replay,
+  type Replayed,
+} from '../../scenarios/run/experiment.ts';
 import { bugsBehind } from '../../scenarios/run/knownBug.ts';
 import { judgeAlone, neededParts } from '../../search/needs/neededParts.ts';
 import { World } from '../../sim/index.ts';
@@ -30,7 +36,7 @@ it.each([
   const [own, ...seeds] = line.split(' ');
   for (const wrap of [(one: Replayed) => one, (one: Replayed) => Promise.resolve(one)]) {
     const budget: Budget = { events: 100, ofOneReplay: 50 };
-    const replay = vi.fn(({ seed = '' }: { seed?: string | undefined }, _max: number) =>
+    const replay = vi.fn<Replay<{ seed?: string | undefined }, ReturnType<typeof wrap>>>(({ seed = '' }) =>
       wrap(given(runs[seed])),
     );
     expect(await experiment({}, () => ({ seed: own }), { replay, budget, seeds })).toBe(answer);

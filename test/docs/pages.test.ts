@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { pages } from '../../tools/generate/docs/pages.ts';
+import { pages, slowPages } from '../../tools/generate/docs/pages.ts';
+import { isQuick } from '../support/amount.ts';
 
-it.each(Object.entries(pages))('%s is up to date (`npm run docs` writes it)', (path, text) => {
+const all = isQuick ? pages : { ...pages, ...(await slowPages()) };
+
+it.each(Object.entries(all))('%s is up to date (`npm run docs` writes it)', (path, text) => {
   expect(readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')).toBe(text);
 });

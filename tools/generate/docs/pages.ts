@@ -1,5 +1,4 @@
 /** The documents that are made from the code, by their paths. `npm run docs` writes them. */
-import { apiPage } from './api.ts';
 import { bugsPage } from './bugs.ts';
 import { commandsPage } from './commands.ts';
 import { eventsPage } from './events.ts';
@@ -8,8 +7,12 @@ import { releasesPage } from './releases.ts';
 import { pagesWithScore } from './score.ts';
 import { verbsPage } from './verbs.ts';
 
+/** This page runs its examples and reads the declarations of the package, which takes seconds. */
+export const slowPages = async (): Promise<typeof pages> => ({
+  'docs/reference/api.md': (await import('./api.ts')).apiPage,
+});
+
 export const pages: Readonly<Record<string, string>> = {
-  'docs/reference/api.md': apiPage,
   'docs/reference/commands.md': commandsPage,
   'docs/reference/events.md': eventsPage,
   'docs/reference/properties.md': propertiesPage,

@@ -10,7 +10,6 @@ import {
   duration,
   type Failure,
   type KnownBug,
-  knownBugBehind,
   playStory,
   type Replay,
   replayCapsule,
@@ -23,6 +22,7 @@ import { EXPECTED } from '../../scenarios/run/failure.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
 import type { FoundStory } from './storySource.ts';
 import { STUCK } from '../../search/subject.ts';
+import { budgetOfBlame, knownBugWithin } from '../../scenarios/run/knownBug.ts';
 
 export interface BrokenRun {
   readonly story: Scenario;
@@ -48,12 +48,12 @@ export function brokenRunOf(found: FoundStory, property?: string): BrokenRun | n
 }
 
 /** @returns The bug of its release that makes the run fail, or null. */
-export function knownBugOf({
-  shrinkable,
-  failure,
-}: Pick<BrokenRun, 'shrinkable' | 'failure'>): KnownBug | null {
+export function knownBugOf(
+  { shrinkable, failure }: Pick<BrokenRun, 'shrinkable' | 'failure'>,
+  budget = budgetOfBlame(),
+): KnownBug | null {
   const story = failure.own === true ? null : shrinkable();
-  return story === null ? null : knownBugBehind(resolveScenario(story), failure.property);
+  return story === null ? null : knownBugWithin(budget, resolveScenario(story).run, failure.property);
 }
 
 /** @returns The same for a capsule that has been replayed; null if it no longer fails. */

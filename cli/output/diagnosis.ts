@@ -54,6 +54,7 @@ import { findWaits, NO_WAITS, type Waits, waitingBlock, waitingDocument } from '
 import { budgetOfCauses, causesWithin } from '../../apps/diagnose/remedies/findCause.ts';
 import type { Budget } from '../../scenarios/run/experiment.ts';
 import { wordsIn } from '../../search/damage/damageView.ts';
+import { budgetOfBlame } from '../../scenarios/run/knownBug.ts';
 
 /** All that is said of a story, in the language of the user. */
 export interface Diagnosed {
@@ -196,7 +197,7 @@ export function diagnosedOf(
   // An upgrade is no way out of an outage, if there is another.
   const isUpgrade = tried?.repair?.do === 'restart' && tried.remedy?.kind === 'release';
   const needsCure = isStory && tried?.remedy?.kind !== 'action' && (!tried?.repair || isUpgrade);
-  const ofCure: Budget = { events: EVENTS_MAX / 10 };
+  const [ofCure, ofBug]: [Budget, Budget] = [{ events: EVENTS_MAX / 10 }, budgetOfBlame()];
   const cure = needsCure && tried && cureOf(story, tried.before, ofCure);
   const repair = cure && say({ id: 'remedy.cure', params: cure }, language);
   const causes = diagnosis === null ? [] : causeLines(story, diagnosis);
@@ -232,6 +233,7 @@ export function diagnosedOf(
     return `${tell(line, language)}${likewise} (${unbroken(moment(line.atUs))})`;
   });
   const explain = broken === null || !isStory ? [] : [shellWords(['zablab', 'explain', ...words])];
+  const knownBug = broken && knownBugOf(broken, ofBug);
   const attempts = () => new Attempts(resolved, beginRun(resolved, UNWATCHED));
   return {
     waiting: tried?.hasProblem ? findWaits(attempts, tried.before, tried.before.lateServers) : NO_WAITS,
@@ -242,7 +244,9 @@ export function diagnosedOf(
     text: advice?.text ?? withoutRemedy(),
     cause: mistakes[0] ?? (main && tell(main, language)),
     causes: [...new Set([...mistakes, ...timed])],
-    budgetRanOut: [ofCure, ...causes.map(({ budget }) => budget)].some(({ hasRunOut }) => hasRunOut),
+    budgetRanOut:
+      (tried?.isComplete === false && tried.remedy !== null) ||
+      [ofCure, ofBug, ...causes.map(({ budget }) => budget)].some(({ hasRunOut }) => hasRunOut),
     networkNote: networkNoteOf(found, context),
     violated: broken?.failure.property ?? null,
     damage:
@@ -253,7 +257,7 @@ export function diagnosedOf(
             traceToBreach(broken.resolved, broken.failure, broken.begin),
           ).headline[language]
         : null,
-    knownBug: broken && knownBugOf(broken),
+    knownBug,
     commands: [...[advice?.command ?? []].flat(), ...explain],
   };
 }

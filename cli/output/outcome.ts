@@ -207,14 +207,14 @@ function violationBugTexts(
 /** Only where the outcome depends on them, or may. */
 function openBugsTexts(
   { bugs, budgetRanOut }: RunResult,
-  { release }: Pick<EnsembleConfig, 'release'>,
+  { release, bugs: mode = 'fixed' }: Pick<EnsembleConfig, 'release' | 'bugs'>,
   context: Context,
 ): readonly string[] {
-  const isUnknown = budgetRanOut === true && bugs !== undefined;
-  if (bugs === undefined || bugs.outcomeDependsOn.length === 0)
-    return isUnknown ? [context.text(runMessage('run.bugsUnknown', { mode: bugs.mode }))] : [];
-  const params = { mode: bugs.mode, names: bugs.outcomeDependsOn, release };
-  return [context.text(runMessage('run.openBugs', params))];
+  const names = bugs?.outcomeDependsOn ?? [];
+  return [
+    ...(names.length > 0 ? [runMessage('run.openBugs', { mode, names, release })] : []),
+    ...(budgetRanOut ? [runMessage('run.bugsUnknown', { mode })] : []),
+  ].map((message) => context.text(message));
 }
 
 function remedySuggestions({ advice, isDetailed }: EndedRun): readonly Suggestion[] {

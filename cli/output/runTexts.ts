@@ -44,7 +44,7 @@ export const english = {
       ? `ZooKeeper ${p.release} itself ends differently, because of ${list(p.names, 'en')}. To see that, add --bugs as-released`
       : `the outcome depends on ${list(p.names, 'en')}, open in ZooKeeper ${p.release}. To run without ${p.names.length === 1 ? 'it' : 'them'}, add --bugs fixed`,
   'run.bugsUnknown': (p: { mode: 'fixed' | 'as-released' }) =>
-    `a replay reached its limit of events, so the outcome may depend on a known bug. To compare, add --bugs ${p.mode === 'fixed' ? 'as-released' : 'fixed'}`,
+    `replays need more events than their limit, so the outcome may depend on a known bug. To compare, add --bugs ${p.mode === 'fixed' ? 'as-released' : 'fixed'}`,
   'run.digest': () => 'digest',
   'run.size': (p: { events: number; ended: string }) => `${grouped(p.events)}, in ${p.ended} of virtual time`,
   'run.events': () => 'events',

@@ -91,7 +91,8 @@ function openBugsBehind(
   let count = 1;
   while (count < suspects.length && !areEnough(suspects.slice(-count))) count *= 2;
   const behind = needed(suspects.slice(-count), areEnough);
-  return budget.events > 0 ? behind : [];
+  // A bug whose replay was cut short has not been shown to matter.
+  return budget.hasRunOut ? [] : behind;
 }
 
 /** Plays a story to its end, as `runScenario` does. */

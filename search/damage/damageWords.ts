@@ -65,7 +65,7 @@ export const damageInEnglish = {
       )}. Majorities of two lists that differ by one server always do, so change one server at a time in all files, or use reconfig.`,
   differentWeights: (sets: readonly (readonly number[])[]) =>
     `The files of the servers have different groups or weights, whose quorums need not have a server in common (${sets.map((ids) => list(ids, 'en')).join(' against ')}). Give all servers the same group and weight lines.`,
-  budgetRanOut: 'A replay reached its limit of events, so a cause or a remedy may be missing here.',
+  budgetRanOut: 'Replays need more events than their limit, so a cause or a remedy may be missing here.',
   noBug: (verbs: readonly string[]) =>
     `ZooKeeper relies on disks to keep what they have synced, but in this story a disk loses synced data (${verbs.join(', ')}). This is not a bug.`,
   damagesFiles: (servers: readonly number[]) =>

@@ -44,7 +44,7 @@ export interface Needs {
 /** A story whose steps, times its events, are more is not tried at all. */
 const EVENTS_MAX = 600_000;
 export const TRIAL_EVENTS_MAX = 100_000;
-const OTHER_SEEDS = ['a', 'b', 'c', 'd'];
+const [OTHER_SEED, ...MORE_SEEDS] = ['a', 'b', 'c', 'd'] as const;
 const LONG_ELECTION_US = 20_000_000;
 /** A `zoo.cfg` must have these, so they get the values of ZooKeeper's sample file. */
 export const USUAL: Readonly<Record<string, string>> = {
@@ -153,7 +153,13 @@ export async function neededParts(
     isValid(change(story)) && (await experiment(story, change, { replay, budget, seeds })) === 'gone';
   async function passing(trials: readonly Trial[]): Promise<readonly string[]> {
     const parts = [];
-    for (const [part, without] of trials) if (await helps(without, OTHER_SEEDS)) parts.push(part);
+    // A change that leads into a loop would do so with each seed, so its own seed comes first and alone.
+    for (const [part, without] of trials)
+      if (
+        (await helps(without)) &&
+        (await helps((one) => ({ ...without(one), seed: OTHER_SEED }), MORE_SEEDS))
+      )
+        parts.push(part);
     return parts;
   }
   if (await helps((one) => one)) return null;

@@ -15,6 +15,7 @@ import { failureThrough, storedFailure } from '../../tools/generate/pins/storedF
 import { folderWith, zablab } from '../cli/terminal.ts';
 import { given } from '../support/given.ts';
 import { conditionOf } from '../../cli/search/condition.ts';
+import { quickly } from '../support/amount.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -83,11 +84,24 @@ it('a quiet story whose replay with the open bugs is in a loop ends, and says wh
   const { code, out } = await zablab(['run', 'quiet.yaml'], { directory: folder.path, columns: 200 });
   expect(code).toBe(0);
   expect(out.replaceAll(/\s+/g, ' ')).toContain(
-    'a replay reached its limit of events, so the outcome may depend on a known bug',
+    'replays need more events than their limit, so the outcome may depend on a known bug',
   );
   expect(
     create.mock.results.reduce((sum, { value }) => sum + (value as World<never, never>).eventCount, 0),
   ).toBeLessThan(100_000);
+});
+
+it.each(quickly(2, ['check'], 1))('%s says that, too', async () => {
+  const folder = folderWith({
+    'quiet.yaml': JSON.stringify({ ...STORM, expect: [{ leader: 1 }], until: '60s' }),
+  });
+  onTestFinished(() => folder.remove());
+  const { out } = await zablab(['check', 'quiet.yaml', '--no-built-in', '--json'], {
+    directory: folder.path,
+  });
+  expect(JSON.parse(out)).toMatchObject({
+    checked: [{ warnings: [{ sentence: expect.stringContaining('may depend on a known bug') as string }] }],
+  });
 });
 
 it('a run that is too long to replay is not called independent of the open bugs', () => {

@@ -75,9 +75,10 @@ export function diagnoseStory(story: Scenario, eventsMax: number, options: Optio
   const { hasBug = problems.length > 0 && isOfBug(story, before) } = options;
   const whole = problems.filter((problem) => problem !== before.cutShort?.problem);
   const found = remedyOf(story, before, whole, budget, { ...options, hasBug });
-  const isComplete = budget.events > 0;
+  const ofRepair = { events: eventsMax };
   const needsRepair = options.isQuick || options.hasBug ? found.remedy !== null : whole.length > 0;
-  const repair = needsRepair ? repairOf(story, before, found.remedy, { events: eventsMax }) : null;
+  const repair = needsRepair ? repairOf(story, before, found.remedy, ofRepair) : null;
+  const isComplete = budget.events > 0 && ofRepair.events > 0;
   return { before, problems, ...found, repair, hasProblem: problems.length > 0, isComplete };
 }
 

@@ -26,6 +26,7 @@ import { decidingCase } from '../../files/decidingCase.ts';
 import { acceptedEntry, namedBugs, withFixed } from '../../../search/subjects/accepting.ts';
 import { judgedTexts } from '../../output/report/judgedRuns.ts';
 import { withCause } from './withCause.ts';
+import { runMessage } from '../../output/runTexts.ts';
 
 interface StoryOptions {
   /** Runs it a second time and compares the digests. */
@@ -108,7 +109,11 @@ export function storyCandidate(
           ? await withCause(record, prepared.scenario, isSearched ? (asked ?? []) : null, context)
           : record;
       // The owner of a job cannot act on a warning about a built-in story that passes.
-      const warnings = isRoutine(told) ? [] : told.warnings;
+      const doubt = context.text(
+        runMessage('run.bugsUnknown', { mode: prepared.resolved.run.ensemble.bugs ?? 'fixed' }),
+      );
+      const doubts = result.budgetRanOut ? [{ sentence: `${about.shown}: ${doubt}` }] : [];
+      const warnings = isRoutine(told) ? [] : [...told.warnings, ...doubts];
       return { ...told, warnings, summary, story: { result: own, warnedAt: prepared.warnedAt } };
     },
   };

@@ -89,7 +89,7 @@ it('the search for a bug, which ends when it is found', async () => {
 });
 
 it('also in an old release, which has other bugs', async () => {
-  const release = '3.8.0';
+  const release = '3.8.0' as const;
   const stories = ['ZOOKEEPER-4643', 'ZOOKEEPER-4394'].map((bug) => {
     const story = given(storedFailure(bug));
     return { ...story, ensemble: { ...story.ensemble, release } };

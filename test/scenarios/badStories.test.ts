@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { errorOf, good, withEnsemble, withLine } from './errorOf.ts';
 import { isQuick } from '../support/amount.ts';
+import { verbs } from '../../scenarios/story/verbs/all.ts';
 
 /** Stands in a story where the error should point. */
 const MARK = '▲';
@@ -207,7 +208,7 @@ const mistakes: Readonly<Record<string, readonly (readonly [string, string])[]>>
     ],
     [
       step('at: 9s').replace('- { at: 9s', '- ▲{ at: 9s'),
-      'steps[1]: this step has no action: add one of start, kill, powerOff, restart, pause, resume, cut, partition, heal, delay, reset, clock, expect, write, read, sync, open, close, create, set, delete, get, children, exists, and 39 more',
+      `steps[1]: this step has no action: add one of start, kill, powerOff, restart, pause, resume, cut, partition, heal, delay, reset, clock, expect, write, read, sync, open, close, create, set, delete, get, children, exists, and ${verbs.length - 24} more`,
     ],
     [step('at: 1s, ▲then: 2s, kill: 3'), 'steps[1].then: this step has two times, "at" and "then": keep one'],
     [

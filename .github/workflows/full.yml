@@ -1,4 +1,4 @@
-# Runs all tests each night, with a new seed. Each part prints its slowest files. To repeat a run: ZABLAB_PROPERTY_SEED=… npm run test:full
+# Runs all tests each night, with a new seed. Each part prints the CPU time of each file. To repeat a run: ZABLAB_PROPERTY_SEED=… npm run test:full
 name: full
 
 on:

@@ -51,10 +51,10 @@ import { isAlike } from '../../scenarios/run/narration/outline.ts';
 import { subjectOf } from '../../scenarios/run/narration/routine.ts';
 import { waitingWords } from '../../scenarios/run/waiting/waitingTexts.ts';
 import { findWaits, NO_WAITS, type Waits, waitingBlock, waitingDocument } from './waiting.ts';
-import { budgetOfCauses, causesWithin } from '../../apps/diagnose/remedies/findCause.ts';
 import type { Budget } from '../../scenarios/run/experiment.ts';
 import { wordsIn } from '../../search/damage/damageView.ts';
 import { budgetOfBlame } from '../../scenarios/run/knownBug.ts';
+import { causeLines, withRulesJoined } from './diagnosisCauses.ts';
 
 /** All that is said of a story, in the language of the user. */
 export interface Diagnosed {
@@ -260,30 +260,6 @@ export function diagnosedOf(
     knownBug,
     commands: [...[advice?.command ?? []].flat(), ...explain],
   };
-}
-
-/** The rules of a firewall before one port share a line. */
-function withRulesJoined(lines: readonly Line[]): readonly Line[] {
-  const rules = lines.filter((line) => line.id === 'line.portBlocked');
-  const keyOf = ({ atUs, params }: Line): string => JSON.stringify({ ...params, from: atUs });
-  return lines.flatMap((line): Line | [] => {
-    if (line.id !== 'line.portBlocked' || line.params.ways === 'both') return line;
-    const same = rules.filter((rule) => keyOf(rule) === keyOf(line));
-    const each = [same.map(({ params }) => params.from), [line.params.to]];
-    return line === same[0] ? { ...line, params: { ...line.params, each } } : [];
-  });
-}
-
-/** Of the worst problem, of each wait, and of the one that the remedy solves. */
-function causeLines(story: Scenario, { before, problems, remedy }: Diagnosis) {
-  const shown = problems.filter(
-    (problem, index) =>
-      index === 0 || problem === 'outage' || problem === 'late' || problem === remedy?.problem,
-  );
-  return shown.map((problem) => {
-    const budget = budgetOfCauses();
-    return { lines: causesWithin(budget, story, before, problem), budget };
-  });
 }
 
 const headingOf = ({ name, run }: ResolvedScenario, context: Context): string =>

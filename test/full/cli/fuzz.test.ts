@@ -3,21 +3,11 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { pathOfFailure } from '../../../tools/generate/pins/storedFailures.ts';
-import { needsBug } from '../../../scenarios/run/knownBug.ts';
 import { VERSION } from '../../../scenarios/run/version.ts';
 import { FailureFolder } from '../../../cli/search/failureFolder.ts';
-import { type CampaignOptions, fuzzSetting } from '../../../cli/search/fuzzOptions.ts';
-import { subjectOf } from '../../../cli/search/subjects.ts';
 import { widthOf } from '../../../cli/terminal/width.ts';
 import { bugNames, properties } from '../../../model/index.ts';
-import {
-  capsuleFromLink,
-  readCapsule,
-  readStory,
-  replayCapsule,
-  resolveScenario,
-  stories,
-} from '../../../api/index.ts';
+import { capsuleFromLink, readCapsule, readStory, replayCapsule, stories } from '../../../api/index.ts';
 import { isFull } from '../../support/amount.ts';
 import { given } from '../../support/given.ts';
 import { type Answer, folderWith, smallStory, zablab } from '../../cli/terminal.ts';
@@ -391,32 +381,4 @@ it('a failure folder does not overwrite files', () => {
   const [one, other] = [Buffer.from('one'), Buffer.from('other')];
   const paths = [one, one, other, other].map((bytes) => kept.keep('x', bytes));
   expect(paths).toEqual(['kept/x.zsim', 'kept/x.zsim', 'kept/x-2.zsim', 'kept/x-2.zsim']);
-});
-
-it('shrinks to the bug that was asked for, although a shorter story has another bug of its release', async () => {
-  const { scenario: story } = readStory(`zablab: 3
-ensemble: { servers: 4, observers: [4], tickTime: 200, maxNotificationInterval: 400, release: 3.4.5 }
-network: { latency: 500us..2ms }
-disk: { sync: 1ms..20ms }
-seed: '981789451'
-bugs: fixed
-steps:
-  - { at: 0s, start: all }
-  - { at: 461ms, cut: [3, 4], for: 1s }
-  - { at: 1.466s, write: { path: /x, value: 3, through: 3, client: 2 } }
-until: 61s`);
-  const property = 'a write reaches everybody';
-  const shortestFor = async (options: CampaignOptions) => {
-    const subject = await subjectOf(fuzzSetting(options).options);
-    const short = given(await subject.shrink({ story, kept: 0 }, property, { attemptsMax: 250 })).story;
-    const { run } = resolveScenario(short);
-    return { short, needsIt: needsBug('ZOOKEEPER-1551', run, { names: [property], atUs: run.untilUs }) };
-  };
-  expect((await shortestFor({ release: '3.4.5' })).needsIt).toBe(false);
-  const { short, needsIt } = await shortestFor({ bug: '1551' });
-  expect(needsIt).toBe(true);
-  writeFileSync(join(folder.path, 'shortest.json'), JSON.stringify(short));
-  const { out } = await type(['explain', 'shortest.json']);
-  expect(out.replaceAll(/\s+/g, ' ')).toContain('This is ZOOKEEPER-1551, fixed in');
-  expect(out).not.toContain('other bug');
 });

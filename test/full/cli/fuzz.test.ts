@@ -9,7 +9,6 @@ import { widthOf } from '../../../cli/terminal/width.ts';
 import { bugNames, properties } from '../../../model/index.ts';
 import { capsuleFromLink, readCapsule, readStory, replayCapsule, stories } from '../../../api/index.ts';
 import { isFull } from '../../support/amount.ts';
-import { given } from '../../support/given.ts';
 import { type Answer, folderWith, smallStory, zablab } from '../../cli/terminal.ts';
 
 const folder = folderWith({ 'calm.yaml': smallStory });

@@ -77,7 +77,7 @@ export const english = {
       ...(p.reached === 0 ? [] : [`${count(p.reached, 'coverage goal')} reached`]),
     ].join(', '),
   'next.long': (p: { lines: number }) => `shows ${count(p.lines, 'more decision')}`,
-  'next.later': () => 'the same story, until the servers have settled',
+  'next.later': () => 'the same story, for a longer time',
 };
 
 export const answerMessage = messagesOf(english, chinese);

@@ -174,12 +174,8 @@ function bugBlock({ explanation: { bug } }: MainFailure['record'], context: Cont
   const { language } = context;
   const step = (line: Line): string =>
     context.text(runMessage('run.actsAt', { at: unbroken(moment(line.atUs)), text: tell(line, language) }));
-  const { acts = null, withFix = null } = bug ?? {};
-  const text = bug === undefined ? '' : withFixText(bug, language, (line) => tell(line, language));
-  const later =
-    withFix === null || text === '' || withFix.beside.row === acts?.row ? [] : [step(withFix.beside)];
-  const instead = text === '' ? [] : [text];
-  return [context.text(runMessage('run.acts')), acts === null ? [] : [step(acts), ...later, ...instead]];
+  const texts = bug ? [step(bug.acts), withFixText(bug, language, (line) => tell(line, language))] : [];
+  return [context.text(runMessage('run.acts')), texts.filter((text) => text !== '')];
 }
 
 /** One line for each bug that the report does not name. It names its properties unless it is behind all violations. A report of harms names all bugs that matter. */

@@ -1,5 +1,6 @@
 /** The row `waiting` of `run` and `diagnose`: the longest wait that has ended, and the waits at the end. */
 import { type LateServer, moment, type RunResult } from '../../api/index.ts';
+import { tell } from '../../scenarios/run/narration/tell.ts';
 import type { Attempts } from '../../scenarios/run/waiting/attempts.ts';
 import { type Waiting, waitingDuring, waitingIn } from '../../scenarios/run/waiting/waiting.ts';
 import { reasonTexts, waitingTexts, waitingWords } from '../../scenarios/run/waiting/waitingTexts.ts';
@@ -51,13 +52,22 @@ export function waitingBlock(
 ): Block {
   const words = waitingWords[language];
   const over = earlier.filter(({ server }) => !atEnd.some((one) => one.server === server));
-  const before = waitingTexts(over, language).map((text, index) =>
+  // One screen has no room for the last attempts, if a cause already tells one of that kind.
+  const told = [...atEnd, ...over]
+    .flatMap(({ reasons }) => reasons.flatMap((one) => ('line' in one ? one.line : [])))
+    .flatMap((line) => (causes.some((cause) => cause.startsWith(tell(line, language))) ? line.id : []));
+  const textsOf = (all: readonly Waiting[]): readonly string[] =>
+    waitingTexts(
+      all.map((one) => ({
+        ...one,
+        reasons: one.reasons.filter((why) => !('line' in why && told.includes(why.line.id))),
+      })),
+      language,
+    );
+  const before = textsOf(over).map((text, index) =>
     index === 0 ? words.at(unbroken(moment(over[0]?.atUs ?? 0, 1)), text) : text,
   );
-  const all = [...waitingTexts(atEnd, language), ...before];
-  // One screen has no room for the last attempts, if a cause already tells one of them.
-  const isTold = all.some((text) => causes.some((cause) => (words.last + cause).startsWith(text)));
-  return [words.label, all.filter((text) => !(isTold && text.startsWith(words.last)))];
+  return [words.label, [...textsOf(atEnd), ...before]];
 }
 
 /** Only `diagnose` takes the time to search for the steps that end a wait. */

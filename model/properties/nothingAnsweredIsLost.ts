@@ -149,7 +149,9 @@ function answered(
   // An old leader may answer after the newest one was established.
   const { epoch, leader, rival, held } = ghost;
   const last = longest.at(promised - 1)?.record.zxid ?? zxid;
-  if (promised > held && (epochOf(last) < epoch || isRivalled(leader, rival, server, states)))
+  const isLate = promised > held && (epochOf(last) < epoch || isRivalled(leader, rival, server, states));
+  const tree = isLate ? treeOf(leader, states) : null;
+  if (isLate && (tree === null || !beginsWith(tree, longest, promised)))
     return { rows: [ghost.leaderRow, row], values: { server, zxid: last, leader, epoch } };
   ghost.promised = promised;
   ghost.row = row;

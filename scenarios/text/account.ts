@@ -319,7 +319,7 @@ export const accountInEnglish = {
       ...(p.pending === undefined
         ? []
         : [
-            `a change to the voters ${list(p.pending, 'en')} is pending, and a leader needs a quorum of them, too`,
+            `a server takes a change to the voters ${list(p.pending, 'en')} for pending, and needs a quorum of them, too`,
           ]),
       ...(p.exited.some(({ refusal }) => refusal === 'notAMember')
         ? [

@@ -43,6 +43,7 @@ export const outagesInEnglish = {
   'outage.noClients': (p: OfLeader) => `leader ${p.leader} takes no clients, and no other server serves`,
   'outage.hung': (p: OfLeader) => `a thread of server ${p.leader} hung${withoutQuorum(p)}`,
   'outage.steppedDown': (p: OfLeader) => `leader ${p.leader} stepped down${withoutQuorum(p)}`,
+  'outage.handedOver': (p: OfLeader) => `leader ${p.leader} handed over${withoutQuorum(p)}`,
   'outage.writesWait': (p: OfLeader) =>
     `leader ${p.leader} waited for a quorum to acknowledge a write${withoutQuorum(p)}`,
   'outage.quorumLost': (p: OfLeader & { readonly missing: readonly number[] }) =>

@@ -28,7 +28,7 @@ export function listCauses(
   const words = wordsIn(language);
   const tell = (line: Line): string => say(line, language);
   const { lines, loop, bug, atUs } = explanation;
-  const isSpecial = ({ row }: Line): boolean => row === bug?.acts.row || row === bug?.withFix?.beside.row;
+  const isSpecial = ({ row }: Line): boolean => row === bug?.acts.row;
   const groups: Line[][] = [];
   const isToldWithVote = ({ id, node, atUs: us }: Line): boolean =>
     id === 'line.booted' &&

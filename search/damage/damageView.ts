@@ -1,5 +1,6 @@
 /** The view of damage that the page and the report of a campaign share: plain elements, made by the caller's function. */
 import { fixText } from '../../scenarios/text/bugs.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import type { Language } from '../../scenarios/text/language.ts';
 import { readingName, readingValue } from '../text/readings.ts';
 import { type BugBehind, damageInEnglish } from './damageWords.ts';
@@ -36,10 +37,9 @@ export function bugNote(
   tell: (line: Line) => string,
 ): string {
   const words = wordsIn(language);
-  if (bug === null) return '';
-  const acts = row !== bug.acts.row ? [] : [bug.isInLoop === true ? words.bugActsInLoop : words.bugActs];
-  const fixed = row === (bug.withFix?.beside ?? bug.acts).row ? [withFixText(bug, language, tell)] : [];
-  return [...acts, ...fixed].join(language === 'en' ? ' ' : '').trim();
+  if (row !== bug?.acts.row) return '';
+  const acts = bug.isInLoop === true ? words.bugActsInLoop : words.bugActs;
+  return [acts, withFixText(bug, language, tell)].join(language === 'en' ? ' ' : '').trim();
 }
 
 /**
@@ -48,7 +48,7 @@ export function bugNote(
  * @returns Nothing if the lines differ only in values that their words do not show.
  */
 export function withFixText(
-  { withFix, isPremature }: BugLines,
+  { acts, withFix, isPremature, fixedFromUs }: BugLines,
   language: Language,
   tell: (line: Line) => string,
 ): string {
@@ -57,7 +57,9 @@ export function withFixText(
   const [fixed, own] = [tell(line), tell(beside)];
   if (fixed === own) return '';
   const isSpared = line.id === 'line.poweredOff' && line.params.lost === 0 && !line.params.torn;
-  if (!isSpared || beside.id !== line.id) return wordsIn(language).withFix(fixed);
+  const from = fixedFromUs === undefined ? null : moment(fixedFromUs);
+  const at = beside.row === acts.row ? null : moment(line.atUs);
+  if (!isSpared || beside.id !== line.id) return wordsIn(language).withFix(fixed, from, at);
   return wordsIn(language).notWithFix(tell({ ...beside, params: { ...beside.params, isLossOnly: true } }));
 }
 

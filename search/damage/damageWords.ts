@@ -49,7 +49,8 @@ export const damageInEnglish = {
   waitsWithFix: 'With the fix, the server does nothing more in this step.',
   notHereWithFix: 'With the fix, the server does not do this here.',
   /** With the fix from the start, the run may not have come here. */
-  withFix: (text: string) => `With the fix from here on: ${text}`,
+  withFix: (text: string, from: string | null, at: string | null) =>
+    `With the fix from ${from ?? 'here'} on${at === null ? '' : `, at ${at}`}: ${text}`,
   notWithFix: (text: string) => `With the fix this does not happen: ${text}`,
   usual: ({ name, value, usual, isTiming }: NeededSetting) =>
     `${name} = ${value} (default: ${usual})${isTiming ? ', for which its steps are timed' : ''}`,

@@ -41,6 +41,8 @@ type Stretch = (us: number) => number;
 
 /** With longer timeouts a failure may come this many times initLimit later. */
 const TIMEOUTS_LATER = 2;
+/** The latest deadline, that of a write, allows for this many. It moves with the settings. */
+const RECOVERIES = 2;
 const EVENTS_TIMES = 4;
 const EVENTS_MORE = 60_000;
 
@@ -66,7 +68,10 @@ export function neededSettings(
     const changed = { ...run, ensemble: { ...ensemble, ...changes } };
     const config = configurationOf(changed.ensemble);
     const moreUs =
-      1_000 * (hasDeadline ? recoveryBoundMs(config) : TIMEOUTS_LATER * config.initLimit * config.tickTime);
+      1_000 *
+      (hasDeadline
+        ? RECOVERIES * recoveryBoundMs(config)
+        : TIMEOUTS_LATER * config.initLimit * config.tickTime);
     return [...stretches, (us: number) => us].every((longer) =>
       passes(() => stretched(changed, longer, moreUs)),
     );

@@ -9,6 +9,8 @@ export interface BugLines {
   readonly acts: Line;
   /** `beside` is `acts`, or the later line in which the difference first shows. Null: with the fix there is no such line. */
   readonly withFix: { readonly line: Line; readonly beside: Line } | null;
+  /** The bug has acted in an earlier event without a decision, and first shows in `acts`. */
+  readonly fixedFromUs?: number;
   /** With the fix, the server notes the same message and does nothing more. */
   readonly isPremature?: true;
   /** That line is a step of a loop. */
@@ -62,28 +64,31 @@ export function bugLinesOf(
   const decided = others.filter(({ weight }) => weight === 'key');
   const instead =
     (decided.length > 0 ? decided : others).find(({ id }) => id === now?.id) ?? mostTelling(others);
-  const params = { server: node, isIdle: instead !== undefined };
-  const effect = instead === undefined ? firstEffect(rows, first, own) : undefined;
-  const acts: Line = now ?? effect ?? { id: 'explained.silent', params, row, atUs, node, weight: 'key' };
+  const params = { server: node, isIdle: true };
+  const acts: Line = now ?? { id: 'explained.silent', params, row, atUs, node, weight: 'key' };
   if (instead !== undefined) return { acts, withFix: { line: instead, beside: acts } };
+  const effect = firstEffect(rows, first, own);
   const at = own.findIndex((line, index) => !isSame(line, fixed[index]));
-  const [beside, line] = [own[at], fixed[at]];
+  const [ownNext, fixedNext] = [own.slice(at, at + EFFECT_LINES_MAX), fixed.slice(at, at + EFFECT_LINES_MAX)];
+  const isOther = own[at]?.id !== fixed[at]?.id;
+  // A line that only comes in another order is no difference.
+  const [beside, line] = isOther
+    ? [only(ownNext, fixedNext)[0], only(fixedNext, ownNext)[0]]
+    : [own[at], fixed[at]];
   // What the event has left in the server first shows in a later line.
-  if (line === undefined || line.id !== beside?.id) {
+  if (line === undefined || beside === undefined || isOther) {
     const isEffect =
       effect !== undefined && !fixed.slice(0, EFFECT_LINES_MAX).some((one) => isSame(effect, one));
     const missing = extra ?? (isEffect ? effect : undefined);
     if (missing !== undefined) return { acts: missing, withFix: null };
-    // Lines of different times may differ only because the fix has changed the timing.
+    // Lines may differ only because the fix has changed the timing.
     const isAtOnce =
       line !== undefined && beside !== undefined && Math.abs(line.atUs - beside.atUs) <= HAND_OVER_US;
     return isAtOnce ? { acts: beside, withFix: { line, beside } } : null;
   }
-  // A thread hands its result to the next one, which has the line.
-  return {
-    acts: now === undefined && beside.atUs - atUs <= HAND_OVER_US ? beside : acts,
-    withFix: { line, beside },
-  };
+  if (decision !== undefined) return { acts: decision, withFix: { line, beside } };
+  const isLater = beside.atUs - atUs > HAND_OVER_US;
+  return { acts: beside, withFix: { line, beside }, ...(isLater && { fixedFromUs: atUs }) };
 }
 
 /** @returns The first of these lines that the event of this row has caused, as when one thread hands something to the next. */

@@ -15,7 +15,7 @@ it('the answer to each case is what its run shows', () => {
   const seen = students.map((student) => {
     const { store, summary } = replayOfStory('all-at-once', caseOf({ homework: '1', student }).settings);
     const { row, leader } = given(summary.last.lastElection);
-    const { rungs } = given(electionLadder(store.stateAfter(row), summary.cast.config, leader));
+    const { rungs } = given(electionLadder(store.stateAfter(row), summary, leader));
     return { leader, rung: rungs.find(({ standing }) => standing === 'decides')?.name };
   });
   expect(students.map(answerOf)).toEqual(seen);

@@ -174,6 +174,15 @@ it.each([
   ['ack-outlives-log', '3 commits 1.3', 'commits 1.3: 1 and 3 (2 of 3, a quorum) have it on disk'],
   ['ZOOKEEPER-1699', '2.203 s ▶ 2', '370.203 s ▶'],
   ['ZOOKEEPER-2418', 'its committed log is empty', '0.0 to 0.0'],
+  ['commit-after-hand-over', 'leader 3 handed over', 'leader 3 stepped down'],
+  ['ZOOKEEPER-1549', '(2.001 s to 5.216 s)', '(3.000 s to'],
+  ['observer-acks-without-log', 'was without 5 and 6', 'too few servers'],
+  ['leads-without-epoch', '3 gives up leading after 2s', '3 of 3 including itself'],
+  ['ZOOKEEPER-1732', 'This is ZOOKEEPER-1732', 'needs maxNotificationInterval'],
+  ['epoch-not-in-zxid', '▶ 1 proposes 0.1', 'nothing answered is lost'],
+  ['ZOOKEEPER-4394', 'This is ZOOKEEPER-4394', '▶ 1 ignores a vote'],
+  ['version-of-applied-znode', '1.7: BADVERSION: nothing changes', 'gets new data; BADVERSION'],
+  ['vote-for-removed-server', ' s, 1 ignores a vote from 2', 'the same for 2, 3 and 4'],
   ['first-touch-only', 'no answer from server 3: delete /x', 'delete /x; it may or may not'],
 ])('the report of %s says "%s", and not "%s"', async (bug, truth, falsehood) => {
   const out = await typed(`run ${pathOfFailure(bug)} --long`);

@@ -39,7 +39,7 @@ describe('a joiner that is restarted while the change that needs it is pending',
       remarkText(one, 'en'),
     );
     expect(texts).toEqual([
-      expect.stringMatching(/no fault is left; 4 does not start: .* the voters 3 and 4 is pending/),
+      expect.stringMatching(/no fault is left; 4 does not start: .* the voters 3 and 4 for pending/),
     ]);
     expect(judgeStory(resolveScenario(storyOf([change, { at: '2s', restart: 4 }]))).failure).toBeNull();
   });

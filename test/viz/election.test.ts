@@ -62,7 +62,7 @@ it('a server that stays in an old round is ignored, has no place, and is not sai
   expect(text).not.toContain('That makes 3 of 3');
   const { row } = given(replay.summary.last.lastElection);
   expect(placesAt(replay, row)).toBe('1: 1 2 | _');
-  expect(electionLadder(replay.store.stateAfter(row), replay.summary.cast.config, 1)?.moved).toEqual([1]);
+  expect(electionLadder(replay.store.stateAfter(row), replay.summary, 1)?.moved).toEqual([1]);
 });
 
 it('discovery draws its messages and each promise, and then the followers are solid', () => {

@@ -28,7 +28,7 @@ const TOLD: readonly (readonly [KnownRow['kind'], RegExp])[] = [
 ];
 
 export function falseCaptions(replay: Replay, steps: readonly Step[], layers: Layers): string[] {
-  const { quorum, config } = replay.summary.cast;
+  const { quorum } = replay.summary.cast;
   const facts: Facts[] = [];
   const rows = Array.from({ length: replay.lastRow + 1 }, (_, i) => known(rowAt(replay.store, i)));
   for (const row of rows) facts.push((facts.at(-1) ?? new Facts()).after(row));
@@ -52,8 +52,7 @@ export function falseCaptions(replay: Replay, steps: readonly Step[], layers: La
       isShare(ids, count, total, verdict) {
         if (count === undefined || !isPlain) return true;
         const voting = quorum.voters.filter((id) => ids.includes(id)).length;
-        const half = JSON.stringify(config.variants).includes('half-is-a-quorum') ? 1 : 0;
-        const isQuorum = 2 * voting + half > quorum.voters.length;
+        const isQuorum = 2 * voting > quorum.voters.length;
         return (
           `${count} ${total}` === `${voting} ${quorum.voters.length}` &&
           (verdict === undefined || isQuorum === (verdict === 'a'))

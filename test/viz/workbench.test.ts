@@ -12,7 +12,7 @@ import { isQuick } from '../support/amount.ts';
 function ladderOf(settings: Record<string, string>) {
   const { store, summary } = replayOfStory(ELECTION_STORY, settings);
   const { row, leader } = given(summary.last.lastElection);
-  const ladder = given(electionLadder(store.stateAfter(row), summary.cast.config, leader));
+  const ladder = given(electionLadder(store.stateAfter(row), summary, leader));
   const lit = ladder.rungs.filter(({ standing }) => standing === 'decides' || standing === 'levels');
   return { leader, lit: lit.map(({ name }) => name), impossible: impossibleIn(summary.members) };
 }

@@ -115,8 +115,8 @@ const forbidden: IForbiddenRuleType[] = [
   {
     name: 'the narration does not ask which bugs are on',
     severity: 'error',
-    from: { path: '^scenarios/(run|text)/narration/' },
-    to: { path: '^(model/bugs/|scenarios/story/resolve/fixes)' },
+    from: { path: '^(scenarios/(run|text)/narration|viz/(trace|picture))/' },
+    to: { path: '^(model/bugs/|model/protocol/leading/acknowledgements|scenarios/story/resolve/fixes)' },
   },
   // A mistake in shared code would be in the prediction too.
   {

@@ -28,7 +28,7 @@ export function useLadder(lab: Lab): Election | null {
   if (shown === null || !isHere) return null;
   const { store, summary } = shown.replay;
   const state = isOver ? store.stateAfter(last.row) : shown.state;
-  const ladder = electionLadder(state, summary.cast.config, isOver ? last.leader : null);
+  const ladder = electionLadder(state, summary, isOver ? last.leader : null);
   if (ladder === null || (!isOver && ladder.candidates.length < 2)) return null;
   const absent = state.servers.flatMap(({ id, isObserver, isUp, lives }): readonly Absent[] => {
     if (isObserver || ladder.candidates.includes(id)) return [];

@@ -1,10 +1,11 @@
 /** An election as a ladder: round, epoch, zxid, id. On each rung some candidates drop out; the one on which the last drops out decides. */
+import { variantsNamed } from '../../model/bugs/variants.ts';
 import { compareVotes } from '../../model/protocol/election/voteOrder.ts';
 import type { Vote } from '../../model/server/vote.ts';
 import { zxidAsPair } from '../../model/zxid.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
-import type { QuorumConfig } from '../trace/members.ts';
+import type { RunSummary } from '../trace/protocol.ts';
 
 export const rungNames = ['round', 'peerEpoch', 'zxid', 'sid'] as const;
 export type RungName = (typeof rungNames)[number];
@@ -31,9 +32,10 @@ interface Rung {
 /** @param elected - Null while the election is open. @returns Null if no voter looks for a leader. */
 export function electionLadder(
   { servers }: ClusterState,
-  config: QuorumConfig,
+  { cast, variants }: Pick<RunSummary, 'cast' | 'variants'>,
   elected: ProcessId | null,
 ): ElectionLadder | null {
+  const config = { quorum: cast.quorum, variants: variantsNamed(variants) };
   const voters = servers.find(({ id }) => id === elected)?.voters ?? [];
   const standing = servers.flatMap(({ id, isUp, state, candidacy, round }) => {
     const takesPart =

@@ -32,7 +32,7 @@ export function quorumMarks(
       quorum?.voters.flatMap((id) => (servers.some((one) => one.id === id) ? (seats.get(id) ?? []) : [])) ??
       [];
     if (quorum === undefined || around.length === 0) return [];
-    const label = words.quorums[key](measureOf({ ...usual, quorum }));
+    const label = words.quorums[key](measureOf({ quorum }));
     return [{ key, voters: quorum.voters, path: pathOf(outlineOf(around, MARGINS[key])), label }];
   });
 }

@@ -1,12 +1,12 @@
 /** The headline: who leads at the cursor, whether writes can be committed, and why; or how far an election is. */
-import { isQuorumOf } from '../../model/protocol/leading/acknowledgements.ts';
+import { containsQuorum } from '../../model/configuration/quorum.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Cast, ClusterState } from '../trace/clusterState.ts';
 import { type LeaderNow, leadersIn } from '../trace/leaders.ts';
 import type { Leadership } from '../trace/leadership.ts';
 import { ballotCastBy, lookOf, type ServerView } from '../trace/serverView.ts';
 import { configIn, configOf, countAlike, type QuorumConfig } from '../trace/members.ts';
-import { measureOf, ofOneRound, tallyOf, votersFor, votesNeeded } from '../trace/tally.ts';
+import { measureOf, ofOneRound, tallyOf, votersFor } from '../trace/tally.ts';
 import type { Words } from '../words/words.ts';
 import type { Measure } from '../../scenarios/text/narration/words.ts';
 
@@ -37,15 +37,16 @@ export function verdictOf(
   if (alone !== undefined) return standaloneVerdict(alone, words, isOutage);
   const all = leadersIn(state, cast.config);
   const backed = all.filter(({ isBacked }) => isBacked);
-  if (backed.length > 1 && !isOutage) return splitBrain(backed, words);
-  const first = backed[0] ?? all.find(({ server }) => server.id === leader) ?? all[0];
+  const committing = backed.filter(({ server }) => server.facts.canCommit);
+  if (committing.length > 1 && !isOutage) return splitBrain(committing, words);
+  const first = committing[0] ?? backed[0] ?? all.find(({ server }) => server.id === leader) ?? all[0];
   const config =
     first === undefined ? configIn(state.servers, cast.config) : configOf(first.server, cast.config);
   const measure = measureOf(config);
   if (first !== undefined) {
     // The model names no leader if a bug gives two of them a quorum.
     const { id } = first.server;
-    const isSupported = id === leader || isQuorumOf({ config }, votersFor(id, state.servers));
+    const isSupported = id === leader || containsQuorum(config.quorum, votersFor(id, state.servers));
     return leaderVerdict(first, all, { isSupported, measure, words, isOutage });
   }
 
@@ -84,9 +85,9 @@ const splitBrain = (leaders: readonly LeaderNow[], words: Words): LeaderStatus =
   isEstablished: true,
   canCommit: true,
   headline: words.splitBrain({ leaders: leaders.map(({ server }) => server.id) }),
-  because: words.splitBrainBecause({
-    leaders: leaders.map(({ server, voters }) => ({ leader: server.id, followers: voters })),
-  }),
+  because: leaders
+    .map(({ server, acking }) => words.countsAsQuorum({ leader: server.id, followers: acking }))
+    .join(' '),
 });
 
 interface Context {
@@ -98,12 +99,11 @@ interface Context {
 }
 
 function leaderVerdict(
-  { server, isEstablished, followers, acking, voters: backers, isBacked }: LeaderNow,
+  { server, isEstablished, followers, acking, voters: backers, hasQuorum, isBacked }: LeaderNow,
   all: readonly LeaderNow[],
   { isSupported, measure, words, isOutage }: Context,
 ): LeaderStatus {
-  // An outage ends at an instant, whose first rows do not show the quorum yet.
-  const canCommit = isBacked && !isOutage;
+  const canCommit = isBacked && server.facts.canCommit && !isOutage;
   const { id, isPaused, phase, facts, voters, round, ownedEpoch } = server;
   const epoch = facts.memory?.currentEpoch ?? 0;
   const others = all.filter((other) => other.server.id !== id).map((other) => other.server.id);
@@ -111,20 +111,17 @@ function leaderVerdict(
   const { active, pending = null } = server.members ?? {};
   if (isEstablished) {
     const isRemoved = active?.quorum.voters.includes(id) === false;
-    const because =
-      active !== undefined && pending !== null && !isPaused
-        ? words.changingBecause({
-            followers: acking,
-            active: active.quorum.voters,
-            pending: pending.quorum.voters,
-          })
-        : canCommit
-          ? words.leadsBecause({ followers, ...measure })
-          : isPaused
-            ? words.pausedBecause
-            : isBacked
-              ? words[isRemoved ? 'handedOverBecause' : 'notLoggedBecause']
-              : words.cutOffBecause({ followers: backers, ...measure });
+    const because = ((): string => {
+      if (isPaused) return words.pausedBecause;
+      if (canCommit && !hasQuorum) return words.countsAsQuorum({ leader: id, followers: acking });
+      if (active !== undefined && pending !== null) {
+        const lists = { active: active.quorum.voters, pending: pending.quorum.voters };
+        return words.changingBecause({ followers: acking, ...lists });
+      }
+      if (canCommit) return words.leadsBecause({ followers, ...measure });
+      if (!isBacked) return words.cutOffBecause({ followers: backers, ...measure });
+      return words[isRemoved ? 'handedOverBecause' : 'notLoggedBecause'];
+    })();
     return {
       leader: id,
       isEstablished,
@@ -168,14 +165,18 @@ function electionText({ servers }: ClusterState, config: QuorumConfig, words: Wo
     .map((ballot) => ballot.candidate)
     .toSorted((a, b) => backersOf(b).length - backersOf(a).length || b - a);
   if (candidate === undefined) return null;
+  // A server that has counted a quorum, or has decided, may have counted otherwise.
+  const isCounted = servers.some(
+    (one) => one.isUp && one.vote?.leader === candidate && (one.isFinalizing || one.state === 'FOLLOWING'),
+  );
   const voters = backersOf(candidate);
   const counted = Math.max(...voters.map((server) => tallyOf(server, config)?.count ?? 0));
   return words.mostVotes({
     candidate,
     voters: voters.map(({ id }) => id),
     counted,
+    isCounted,
     areWaiting: voters.some(({ isFinalizing }) => isFinalizing),
     ...measureOf(config),
-    needed: votesNeeded(config),
   });
 }

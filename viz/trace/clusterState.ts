@@ -34,7 +34,6 @@ export interface Cast {
   /** Of each client the name that its story gives it, or its number, from 1. */
   readonly clientLabels: readonly (string | number)[];
   readonly quorum: QuorumSystem;
-  /** Some variants change what counts as a quorum. */
   readonly config: QuorumConfig;
   /** Its one server runs alone, without elections. */
   readonly isStandalone: boolean;

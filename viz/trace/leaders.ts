@@ -1,5 +1,5 @@
 /** Who leads at a moment, and who follows. Whether a write can succeed is in the outages of the run. */
-import { counts, isQuorumOf } from '../../model/protocol/leading/acknowledgements.ts';
+import { containsQuorum } from '../../model/configuration/quorum.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from './clusterState.ts';
 import { isCut, type NetworkState } from './networkState.ts';
@@ -12,14 +12,15 @@ export interface LeaderNow {
   readonly isEstablished: boolean;
   /** Running servers that it can reach and that have its history, observers included. */
   readonly followers: readonly ProcessId[];
-  /** Those of them that are no observers, and those that it counts as voters. */
+  /** Those of them that are no observers, and those that are voters. */
   readonly acking: readonly ProcessId[];
   readonly voters: readonly ProcessId[];
-  /** It is established, and it and its followers are a quorum by its own rule. */
+  /** It and its followers are a quorum of its configurations. */
+  readonly hasQuorum: boolean;
+  /** It is established, and has a quorum or can commit without one. */
   readonly isBacked: boolean;
 }
 
-/** @param usual - Of the story: some variants change what a leader takes for a quorum. */
 export const leadersIn = ({ servers, network }: ClusterState, usual: QuorumConfig): readonly LeaderNow[] =>
   servers
     .filter(({ isUp, isLeaving, state }) => isUp && !isLeaving && state === 'LEADING')
@@ -29,14 +30,12 @@ export const leadersIn = ({ servers, network }: ClusterState, usual: QuorumConfi
         .filter((other) => isFollowing(other, server, network))
         .map(({ id }) => id)
         .sort((a, b) => a - b);
-      // An observer acknowledges no proposal, even if a bug would count it.
       const acking = followers.filter((id) => servers.find((one) => one.id === id)?.state !== 'OBSERVING');
-      const [config, all] = [configOf(server, usual), [server.id, ...acking]];
-      const voters = all.filter((id) => counts({ config }, id));
-      const hasQuorum = isQuorumOf({ config }, voters) && hasPendingQuorum(server, all);
-      const isBacked = isEstablished && !server.isPaused && hasQuorum;
-      const others = voters.filter((id) => id !== server.id);
-      return { server, isEstablished, followers, acking, voters: others, isBacked };
+      const [{ quorum }, all] = [configOf(server, usual), [server.id, ...acking]];
+      const hasQuorum = containsQuorum(quorum, all) && hasPendingQuorum(server, all);
+      const isBacked = isEstablished && !server.isPaused && (hasQuorum || server.facts.canCommit);
+      const voters = acking.filter((id) => quorum.voters.includes(id));
+      return { server, isEstablished, followers, acking, voters, hasQuorum, isBacked };
     });
 
 /** Proposals go one way and ACKs the other, so a link that is cut in one direction is not enough. */

@@ -1,11 +1,10 @@
 /** Who votes. Each server has its own configuration, and they differ while the members change. */
-import { counts, isQuorumOf, type QuorumCounter } from '../../model/protocol/leading/acknowledgements.ts';
-import { containsQuorum, weightOf } from '../../model/configuration/quorum.ts';
+import { containsQuorum, type QuorumSystem, weightOf } from '../../model/configuration/quorum.ts';
 import { equalValues, type ProcessId } from '../../sim/index.ts';
 import type { ServerView } from './serverView.ts';
 
-/** Who votes, and the variants that change how votes are counted. */
-export type QuorumConfig = QuorumCounter['config'];
+/** It has no bugs: the page counts as the configuration says, and tells a server's own count from its trace entry. */
+export type QuorumConfig = { readonly quorum: QuorumSystem };
 
 type Member = Pick<ServerView, 'id' | 'isUp' | 'members'> & Partial<Pick<ServerView, 'supporters'>>;
 
@@ -13,8 +12,7 @@ type Member = Pick<ServerView, 'id' | 'isUp' | 'members'> & Partial<Pick<ServerV
 export const configOf = (
   server: Pick<ServerView, 'members'> | undefined,
   usual: QuorumConfig,
-): QuorumConfig =>
-  server?.members === undefined ? usual : { ...usual, quorum: server.members.active.quorum };
+): QuorumConfig => (server?.members === undefined ? usual : server.members.active);
 
 /** @returns The server whose configuration stands for these: an established leader, or else one that runs. Of several, the newest counts. */
 export function referenceAmong<One extends Member>(servers: readonly One[]): One | undefined {
@@ -45,7 +43,7 @@ export function decidingConfig(
   ids: readonly ProcessId[],
 ): QuorumConfig {
   const quorum = server?.members?.pending?.quorum;
-  return quorum === undefined || containsQuorum(quorum, ids) ? configOf(server, usual) : { ...usual, quorum };
+  return quorum === undefined || containsQuorum(quorum, ids) ? configOf(server, usual) : { quorum };
 }
 
 export interface SideStanding {
@@ -68,13 +66,13 @@ export function standingOfSide(
   const up = own.filter(({ isUp }) => isUp).map(({ id }) => id);
   const config = decidingConfig(reference, usual, up);
   const { voters } = config.quorum;
-  const running = up.filter((id) => counts({ config }, id));
-  const hasQuorum = isQuorumOf({ config }, running) && hasPendingQuorum(reference, up);
+  const running = up.filter((id) => voters.includes(id));
+  const hasQuorum = containsQuorum(config.quorum, running) && hasPendingQuorum(reference, up);
   const sum = (ids: readonly ProcessId[]): number =>
     ids.reduce((all, id) => all + weightOf(config.quorum, id), 0);
   const isWeighted = voters.some((id) => weightOf(config.quorum, id) !== 1);
   return {
-    running: running.filter((id) => voters.includes(id)).length,
+    running: running.length,
     total: voters.length,
     hasQuorum,
     ...(isWeighted && { weight: [sum(running), sum(voters)] }),

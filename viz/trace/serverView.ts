@@ -108,6 +108,8 @@ export interface Facts {
   readonly storedEpoch: number;
   readonly log: LogFacts;
   readonly service: ServiceFacts;
+  /** It leads, and would commit a write now. */
+  readonly canCommit: boolean;
 }
 
 /** The first few of each. */
@@ -154,7 +156,14 @@ export const noLog: LogFacts = {
   inSnapshot: noZxids,
 };
 
-export const noFacts: Facts = { memory: null, disk: [], storedEpoch: 0, log: noLog, service: noService };
+export const noFacts: Facts = {
+  memory: null,
+  disk: [],
+  storedEpoch: 0,
+  log: noLog,
+  service: noService,
+  canCommit: false,
+};
 
 /** What a server knows of an election before it has heard of any vote. */
 export const undecided = {

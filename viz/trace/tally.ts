@@ -1,8 +1,6 @@
-/** How many votes a server has counted, and how many make a quorum, by the rules of the model. */
+/** How many votes a server has counted, and how many make a quorum. */
 import { countTowardsQuorum, isSameVote, neededForQuorum, totalOfQuorum } from '../../model/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import { isQuorumOf } from '../../model/protocol/leading/acknowledgements.ts';
-import { isOn } from '../../model/bugs/variants.ts';
 import { ballotCastBy, type ServerView } from './serverView.ts';
 import { decidingConfig, type QuorumConfig } from './members.ts';
 import type { Measure } from '../../scenarios/text/narration/words.ts';
@@ -19,25 +17,17 @@ export function tallyOf(server: ServerView, usual: QuorumConfig): Tally | null {
   const { isUp, isObserver, state, vote, heard, voters } = server;
   if (!isUp || isObserver || state === null || vote === null) return null;
   const agreeing = voters ?? heard.filter((other) => isSameVote(other.vote, vote)).map(({ from }) => from);
-  const { quorum, variants } =
-    voters === null
-      ? decidingConfig(server, usual, agreeing)
-      : { ...usual, quorum: server.decidedBy ?? usual.quorum };
-  const needed = votesNeeded({ quorum, variants });
+  const quorum =
+    voters === null ? decidingConfig(server, usual, agreeing).quorum : (server.decidedBy ?? usual.quorum);
+  const needed = neededForQuorum(quorum);
   return { voters: agreeing, count: countTowardsQuorum(quorum, agreeing), needed, quorum };
 }
 
-export const votesNeeded = (config: QuorumConfig): number =>
-  Math.max(1, neededForQuorum(config.quorum) - (isOn(config, 'half-is-a-quorum') ? 1 : 0));
-
-export function measureOf(config: QuorumConfig): Measure {
-  const { quorum } = config;
-  if (quorum.kind === 'hierarchical')
-    return { needed: neededForQuorum(quorum), total: totalOfQuorum(quorum), unit: 'groups' };
-  const { voters } = quorum;
-  const needed = voters.findIndex((_, index) => isQuorumOf({ config }, voters.slice(0, index + 1))) + 1;
-  return { needed, total: voters.length, unit: 'voters', isBelief: needed !== neededForQuorum(quorum) };
-}
+export const measureOf = ({ quorum }: QuorumConfig): Measure => ({
+  needed: neededForQuorum(quorum),
+  total: totalOfQuorum(quorum),
+  unit: quorum.kind === 'hierarchical' ? 'groups' : 'voters',
+});
 
 /** Votes of different rounds do not add up. @returns Those of the round that has most; the first such round if there are several. */
 export const ofOneRound = (voters: readonly ServerView[]): readonly ServerView[] =>

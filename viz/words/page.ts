@@ -4,8 +4,7 @@ import type { Measure } from '../../scenarios/text/narration/words.ts';
 
 const names = (servers: readonly number[]): string => list(servers, 'en');
 
-function measure({ needed, total, unit, isBelief }: Measure): string {
-  if (isBelief === true) return `the servers take ${needed} of ${total} for a quorum`;
+function measure({ needed, total, unit }: Measure): string {
   if (unit === 'voters') return `${needed} of ${total} make a quorum`;
   const weight = 'more than half of the weight';
   return total === 1 ? `${weight} is a quorum` : `${weight} in ${needed} of ${total} groups is a quorum`;
@@ -97,12 +96,8 @@ export const pageInEnglish = {
   pausedBecause: 'It is paused. Its followers look for a new leader if the pause lasts too long.',
   splitBrain: (p: { leaders: readonly number[] }) =>
     `Split brain: ${names(p.leaders)} ${p.leaders.length === 2 ? 'both' : 'all'} lead`,
-  splitBrainBecause: (p: {
-    leaders: readonly { readonly leader: number; readonly followers: readonly number[] }[];
-  }) =>
-    p.leaders
-      .map(({ leader, followers }) => `${leader} counts ${names([leader, ...followers])} as a quorum.`)
-      .join(' '),
+  countsAsQuorum: (p: { leader: number; followers: readonly number[] }) =>
+    `${p.leader} counts ${names([p.leader, ...p.followers])} as a quorum.`,
   elected: (p: { leader: number }) => `Server ${p.leader} is elected, not yet established`,
   electedBecause: (p: { voters: readonly number[]; round: number } & Measure) =>
     `Elected by ${names(p.voters)} in round ${p.round} (${measure(p)}). `,
@@ -119,19 +114,25 @@ export const pageInEnglish = {
   ledUntilNow: (p: { leader: number } & Measure) =>
     `${p.leader} was elected last. The servers must elect a new one: ${measure(p)}.`,
   tooFew: (p: { running: number } & Measure) =>
-    `Too few voters are running to elect a leader: ${measure(p)}. Start ${p.needed - p.running} more.`,
+    `Too few voters are running: ${measure(p)}. Start ${p.needed - p.running} more.`,
   listsDiffer: 'The servers have different lists of voters, or a change of the list is pending.',
   noVotes: (p: Measure) => `No server has voted yet: ${measure(p)}.`,
   mostVotes: (
-    p: { candidate: number; voters: readonly number[]; counted: number; areWaiting: boolean } & Measure,
+    p: {
+      candidate: number;
+      voters: readonly number[];
+      counted: number;
+      isCounted: boolean;
+      areWaiting: boolean;
+    } & Measure,
   ) => {
     const { candidate, voters, counted, needed } = p;
-    if (p.unit === 'groups')
+    if (p.unit === 'groups' || (p.isCounted && voters.length < needed))
       return `${names(voters)} ${voters.length === 1 ? 'votes' : 'vote'} for ${candidate}: ${measure(p)}.`;
     const votes = needed === 1 ? '1 vote' : `${needed} votes`;
     if (voters.length < needed) return `Server ${candidate} has ${voters.length} of the ${votes} it needs.`;
     const next = p.areWaiting ? ' Its voters wait briefly for a better vote.' : '';
-    return `Server ${candidate} has the ${votes} it needs.${counted >= needed ? next : ' No server has counted all of them yet.'}`;
+    return `Server ${candidate} has the ${votes} it needs.${p.isCounted || counted >= needed ? next : ' No server has counted all of them yet.'}`;
   },
   beforeAll: 'Nothing has happened yet.',
 

@@ -1,7 +1,6 @@
 /** Executes a run and keeps what the page shows of it. The caller begins it, with the properties that it checks. */
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { quorumSystemOf } from '../../model/index.ts';
-import { variantsNamed } from '../../model/bugs/variants.ts';
 import { narrateEnding, type ResolvedScenario, VERSION, type ZabRun } from '../../api/index.ts';
 import { clientLabel } from '../../scenarios/run/narration/processes.ts';
 import { factsOf, type RunFacts } from '../../scenarios/run/runResult.ts';
@@ -179,7 +178,7 @@ function castOf({ run }: ResolvedScenario, { world }: ZabRun, outsiders: readonl
     clients,
     clientLabels: clients.map((id) => clientLabel({ run }, id)),
     quorum,
-    config: { quorum, variants: variantsNamed(ensemble.variants) },
+    config: { quorum },
     isStandalone: ensemble.standalone ?? false,
   };
 }

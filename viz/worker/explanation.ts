@@ -82,24 +82,14 @@ export function causesOfProblems({ story }: ExecutedRun): readonly Line[] {
   return [...new Map(lines.map((line) => [line.row, line])).values()].sort((a, b) => a.row - b.row);
 }
 
-/** What the server does, and what it does with the fix. A difference that shows later has a step there. */
+/** What the server does, and what it does with the fix. */
 function bugFindings({ explanation: { bug } }: Inquiry): readonly Finding[] {
   if (bug === undefined) return [];
-  const { acts, withFix } = bug;
+  const { acts } = bug;
   const here = inEachLanguage((language) => wordsIn(language).bugActsAt(acts.node, bug.isInLoop === true));
   const fixed = inEachLanguage((language) => withFixText(bug, language, (line) => say(line, language)));
-  const shows = withFix?.beside ?? acts;
-  const first = {
-    role: 'bug',
-    row: acts.row,
-    line: acts.id === 'explained.silent' ? undefined : acts,
-  } as const;
-  return shows.row === acts.row
-    ? [{ ...first, texts: [here, fixed] }]
-    : [
-        { ...first, texts: [here] },
-        { role: 'bug', row: shows.row, line: shows, texts: [fixed] },
-      ];
+  const line = acts.id === 'explained.silent' ? undefined : acts;
+  return [{ role: 'bug', row: acts.row, line, texts: [here, fixed] }];
 }
 
 /** @returns The last row of an event; if a time limit has run out before that event, the last row until then. */

@@ -1,5 +1,6 @@
 /** Reads from the model, after each event, what servers know: the page copies it, and works nothing out. */
 import { asServer, epochOf, type ZabProcess } from '../../model/index.ts';
+import { canCommit } from '../../scenarios/run/outages/service.ts';
 import { equalValues, type ProcessId, type ProcessStates } from '../../sim/index.ts';
 import type { FactsFrom } from '../trace/serverView.ts';
 import { type DiskTrouble, type Facts, type LogFacts, noFacts, noService } from '../trace/serverView.ts';
@@ -44,6 +45,7 @@ export class FactReader {
 const areSame = (a: Facts, b: Facts): boolean =>
   (a.log === b.log || equalValues(a.log, b.log)) &&
   a.service === b.service &&
+  a.canCommit === b.canCommit &&
   a.storedEpoch === b.storedEpoch &&
   a.memory?.currentEpoch === b.memory?.currentEpoch &&
   a.memory?.acceptedEpoch === b.memory?.acceptedEpoch &&
@@ -67,7 +69,14 @@ export function factsOf(
         };
   const stored = states.diskOf(id).contents.cells['currentEpoch'];
   const storedEpoch = typeof stored === 'number' ? stored : epochOf(log.lastLogged);
-  return { memory, disk: diskTroubles(states, id), storedEpoch, log, service };
+  return {
+    memory,
+    disk: diskTroubles(states, id),
+    storedEpoch,
+    log,
+    service,
+    canCommit: canCommit(id, states),
+  };
 }
 
 function diskTroubles(states: ProcessStates<ZabProcess>, id: ProcessId): readonly DiskTrouble[] {

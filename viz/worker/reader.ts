@@ -12,6 +12,7 @@ import {
   type ResolvedScenario,
   type ZabRun,
 } from '../../api/index.ts';
+import { SERVICE_WATCHES } from '../../scenarios/run/outages/serviceWatches.ts';
 import { AssertionError, isOutside, type ProcessId, Trace, type TraceRow } from '../../sim/index.ts';
 import { afterRow, withFacts } from '../trace/afterRow.ts';
 import { type Cast, type ClusterState, stateBefore } from '../trace/clusterState.ts';
@@ -51,6 +52,7 @@ export const noListener: Listener = {
   event: () => undefined,
 };
 
+const CHANGES_SERVICE = new Set(SERVICE_WATCHES);
 const NO_FACTS: readonly FactsFrom[] = [];
 
 export class Reader {
@@ -177,10 +179,13 @@ export class Reader {
   private factsOf(rows: readonly TraceRow[]): readonly FactsFrom[] {
     const nodes: ProcessId[] = [];
     let changes: readonly FactsFrom[] = NO_FACTS;
-    for (const row of rows) {
-      const { i, node } = row;
-      // An event is of one process, and at most of a few.
-      if (isOutside(row) || nodes.includes(node)) continue;
+    // An event is of one process, and at most of a few. But a fault or another server can cost a leader its quorum.
+    const leaders = rows.some(({ kind }) => CHANGES_SERVICE.has(kind))
+      ? this.state.servers.filter(({ state }) => state === 'LEADING')
+      : [];
+    const own = rows.filter((row) => !isOutside(row));
+    for (const { i, node } of [...own, ...leaders.map(({ id }) => ({ i: rows.at(-1)?.i ?? 0, node: id }))]) {
+      if (nodes.includes(node)) continue;
       nodes.push(node);
       const { world } = this.run;
       const change = this.facts.read(world.states(), node, this.rowThatShows(node) ?? i, world.nowUs);

@@ -62,5 +62,5 @@ export const chinese: Translation<typeof english> = {
       ...(p.reached === 0 ? [] : [`达到 ${p.reached} 个覆盖目标`]),
     ].join('，'),
   'next.long': (p) => `另外 ${grouped(p.lines)} 个决定`,
-  'next.later': () => '同一个故事，直到各服务器稳定',
+  'next.later': () => '同一个故事，运行更长时间',
 };

@@ -14,6 +14,7 @@ export function outageText({
       id: cause.isOfLearners ? 'outage.learnersHung' : 'outage.hung',
       params: { leader: cause.leader, ...lasting },
     };
+  if ('isHandOver' in cause) return { id: 'outage.handedOver', params: { leader: cause.leader, ...lasting } };
   if ('takesNoClients' in cause)
     return { id: 'outage.noClients', params: { leader: cause.leader, ...lasting } };
   if (cause.kind === 'quorumLost' && cause.unable !== undefined) {

@@ -53,7 +53,12 @@ export type OutageCause =
   | { readonly kind: 'firstElection' }
   /** The process of the leader, or of the only server, ended or was paused. */
   | { readonly kind: 'leaderStopped' | 'leaderPaused'; readonly leader: ProcessId; readonly isAlone?: true }
-  | { readonly kind: 'steppedDown'; readonly leader: ProcessId; readonly reason: StepDownReason | null }
+  | {
+      readonly kind: 'steppedDown';
+      readonly leader: ProcessId;
+      readonly reason: StepDownReason | null;
+      readonly isHandOver?: true;
+    }
   /** The leader had no quorum any longer: these servers were down or paused, or not connected to it, or `unable` to log. */
   | {
       readonly kind: 'quorumLost';
@@ -118,6 +123,8 @@ interface Waiting {
 
 /** A write that takes longer has met an obstacle. */
 const WAITS_LONG_US = 3_000_000;
+/** If a write has waited this long when an outage begins, the outage has begun with that wait. */
+const WAITS_IN_VAIN_US = 500_000;
 
 const NAME = 'outages';
 
@@ -221,8 +228,9 @@ function waitingOf(
 function longWait(
   { leader, isAlone, isOnlyVoter, waiting }: Readonly<Watch>,
   nowUs: number,
+  longUs = WAITS_LONG_US,
 ): OpenOutage | null {
-  if (leader === null || waiting === null || nowUs - waiting.sinceUs < WAITS_LONG_US) return null;
+  if (leader === null || waiting === null || nowUs - waiting.sinceUs < longUs) return null;
   const { sinceUs: fromUs, row } = waiting;
   return {
     fromUs,
@@ -249,7 +257,7 @@ function noteOutage(watch: Watch, seen: SeenObservation, running: Running, state
   if (watch.open === null) {
     if (watch.leader !== null) return;
     const sinceUs = hasQuorum ? null : seen.atUs;
-    const wait = longWait({ ...watch, leader: before }, seen.atUs);
+    const wait = longWait({ ...watch, leader: before }, seen.atUs, WAITS_IN_VAIN_US);
     watch.waiting = null;
     watch.proposed = wait === null ? {} : { [before ?? 0]: 0 };
     if (wait !== null) watch.open = { ...wait, sinceUs };
@@ -333,7 +341,8 @@ function causeOf(
     const isSaid = kind === 'steppedDown' && process === leader;
     // The kind of an observation decides its data.
     const reason = isSaid ? (data as Extract<ZabObservation, { readonly kind: 'steppedDown' }>).reason : null;
-    return { kind: 'steppedDown', leader, reason };
+    const isHandOver = role.kind === 'leading' && role.hasHandedOver;
+    return { kind: 'steppedDown', leader, reason, ...(isHandOver && { isHandOver }) };
   }
   if (isHung(server, states) || states.hangs(leader, 'sync'))
     return { kind: 'writesWait', leader, isHung: true, ...(!states.hangs(leader) && { isOfLearners: true }) };

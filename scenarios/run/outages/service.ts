@@ -88,6 +88,7 @@ export function runningAt(states: ZabStates, id: ProcessId): Readonly<Server> | 
   const server = states.isPaused(id) ? null : asServer(states.stateOf(id));
   if (server === null) return null;
   // While a process starts up it looks for no leader yet, so it has no vote.
-  const isStartingUp = server.role.kind === 'looking' && server.proposal === null;
+  const isStartingUp =
+    server.role.kind === 'looking' && server.proposal === null && !server.reconfig.isElectionHalted;
   return isStartingUp && isVoter(server.config.quorum, id) ? null : server;
 }

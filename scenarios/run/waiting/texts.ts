@@ -77,10 +77,9 @@ export const english = {
     return `${verb} ${whom}${port === null ? '' : ` on the ${port} port`}: `;
   },
   over: (text: string) => `${text} (at the last attempt; no longer so)`,
-  mended: (time: string, text: string) => `at ${time}, ${text}. Its name resolves correctly by now`,
+  mended: (text: string) => `${text}. Its name resolves correctly by now`,
   group: (ids: Ids, group: number, members: Ids) =>
     `${are(ids, 'reaches', 'reach')} no majority of group ${group} (${names(members)})`,
-  last: 'last attempt: ',
-  likewise: (ids: Ids) => `; the same for ${names(ids)}`,
+  likewise: (ids: Ids) => `; similar for ${names(ids)}`,
   at: (time: string, text: string) => `at ${time}, ${text}`,
 };

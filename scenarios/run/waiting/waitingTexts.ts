@@ -35,12 +35,9 @@ export function reasonTexts(reasons: readonly Reason[], language: Language): rea
     const servers = idsOf(group);
     if (first.kind === 'decided') {
       const others = servers.filter((id) => id !== first.server);
-      const text = tell(first.line, language);
-      const isOfRole = /leader|learner|stepped|epoch/.test(first.line.id);
+      const text = words.at(moment(first.line.atUs, 1), tell(first.line, language));
       return (
-        (isOfRole ? words.last : '') +
-        (first.isMended ? words.mended(moment(first.line.atUs, 1), text) : text) +
-        (others.length === 0 ? '' : words.likewise(others))
+        (first.isMended ? words.mended(text) : text) + (others.length === 0 ? '' : words.likewise(others))
       );
     }
     if (first.kind === 'group') return words.group(servers, first.group, first.members);

@@ -1,5 +1,6 @@
 /** What transactions on znodes and sessions do: English. */
 import type { ServiceChange } from '../../../model/index.ts';
+import { effectiveParts } from './words.ts';
 
 /** What a transaction on znodes and sessions does. */
 export function changeText(body: ServiceChange): string {
@@ -27,7 +28,7 @@ export function changeText(body: ServiceChange): string {
     case 'error':
       return `${body.error}: nothing changes`;
     case 'multi':
-      return body.bodies.map(changeText).join('; ');
+      return effectiveParts(body.bodies).map(changeText).join('; ');
     case 'check':
       return `${body.path} is checked`;
   }

@@ -1,6 +1,6 @@
 /** Why servers do not start, and how their roles end: English. */
 import { inBoth, measure, names } from './phrases.ts';
-import { type Counted, ms, type Observation, others, type Seen } from './words.ts';
+import { type Counted, hasCountedEnough, ms, type Observation, others, type Seen } from './words.ts';
 
 const REFILL = 'empty its data directory if a quorum of other servers has the data: it will get it from them';
 
@@ -57,6 +57,7 @@ export const endsInEnglish = {
       case 'internalError':
         return `${stepsDown}, because its disk or one of its threads failed`;
       default:
+        if (hasCountedEnough(p)) return `${p.server} gives up leading after ${limit(p)}`;
         return `${p.server} gives up leading: within ${limit(p)} it has counted ${only} as having ${missing[p.reason]} ${enough}`;
     }
   },

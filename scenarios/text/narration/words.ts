@@ -53,8 +53,6 @@ export interface Measure {
   /** All voters, or all groups that have any weight. */
   readonly total: number;
   readonly unit: 'voters' | 'groups';
-  /** The servers count so, but it is no quorum. */
-  readonly isBelief?: boolean;
 }
 
 /** How far some servers get in one configuration. */
@@ -187,3 +185,15 @@ export function zxidsText(zxids: readonly number[], language: Language, to = 'to
   const last = zxids.at(-1) ?? first;
   return `${zxid(first)} ${to} ${zxid(last)}`;
 }
+
+/** If so, the count is not why a leader gives up. */
+export const hasCountedEnough = ({ joint, count, voters, needed }: Counted): boolean =>
+  joint === undefined && (count ?? voters.length) >= needed;
+
+/** If one part of a multi fails, none takes effect. */
+export const effectiveParts = <Part extends { readonly type: string }>(
+  parts: readonly Part[],
+): readonly Part[] =>
+  parts.some(({ type }) => type === 'error')
+    ? parts.filter(({ type }) => type === 'error').slice(0, 1)
+    : parts;

@@ -168,7 +168,7 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
       ...(p.moved === undefined ? [] : [moved({ servers: p.moved })]),
       ...(p.pending === undefined
         ? []
-        : [`把投票者改为 ${list(p.pending, 'zh-CN')} 的变更尚未完成，领导者还需要其中的法定人数`]),
+        : [`有服务器认为把投票者改为 ${list(p.pending, 'zh-CN')} 的变更尚未完成，因此还需要其中的法定人数`]),
       ...(p.exited.some(({ refusal }) => refusal === 'notAMember')
         ? ['在运维人员改正该配置之前，ZooKeeper 每次启动都会报 “My id … not in the peer list” 并退出']
         : []),

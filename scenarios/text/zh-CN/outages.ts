@@ -17,6 +17,7 @@ export const outagesInChinese: Translation<typeof outagesInEnglish> = {
   'outage.noClients': (p) => `领导者 ${p.leader} 不接受客户端，也没有其他服务器提供服务`,
   'outage.hung': (p) => `服务器 ${p.leader} 的一个线程卡住${withoutQuorum(p)}`,
   'outage.steppedDown': (p) => `领导者 ${p.leader} 退位${withoutQuorum(p)}`,
+  'outage.handedOver': (p) => `领导者 ${p.leader} 交出领导权${withoutQuorum(p)}`,
   'outage.writesWait': (p) => `领导者 ${p.leader} 等待法定人数确认一次写入${withoutQuorum(p)}`,
   'outage.quorumLost': (p) =>
     `领导者 ${p.leader} 缺少服务器 ${list(p.missing, 'zh-CN')}，不再拥有法定人数${withoutQuorum(p)}`,

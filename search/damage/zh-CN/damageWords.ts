@@ -37,7 +37,8 @@ export const damageInChinese: typeof damageInEnglish = {
   bugActsInLoop: '缺陷在这里起作用（循环中的一轮）。',
   waitsWithFix: '修复之后，服务器在这一步不再做别的事。',
   notHereWithFix: '修复之后，服务器在这里不这样做。',
-  withFix: (text) => `若从此时起修复：${text}`,
+  withFix: (text, from, at) =>
+    `若从${from === null ? '此时' : ` ${from} `}起修复${at === null ? '' : `，则在 ${at}`}：${text}`,
   notWithFix: (text) => `若已修复则不会发生：${text}`,
   usual: ({ name, value, usual, isTiming }) =>
     `${name} = ${value}（默认：${usual}）${isTiming ? '，各步骤的时间按它安排' : ''}`,

@@ -34,13 +34,13 @@ it.each([
     '5s start 4 members 1,2,4',
     '1 and 2 do not count the votes of 4: the member lists differ',
   ],
-  ['run --set epoch.1=9 --until 11s', '10s start 1', 'last attempt: 1 refuses 3 as leader of epoch 1'],
+  ['run --set epoch.1=9 --until 11s', '10s start 1', ' s, 1 refuses 3 as leader of epoch 1'],
   ['run', '0s ownAddress all loopback; 1s start all', '1 binds its election port on loopback'],
   ['run', '0s ownAddress 1 foreign; 1s start all', '1 cannot bind its election port'],
   [
     'run --release 3.4.14',
     '2s kill 1; 3s write 2 /a=1 count 600; 9s slowDisk 1 30s operations save; 10s start 1',
-    'the disk is slow on 1 last attempt: 3 drops 1: it has read nothing from 1 for 20s (initLimit)',
+    ' s, 3 drops 1: it has read nothing from 1 for 20s (initLimit)',
   ],
 ])('%s with "%s" says "%s"', async (words, steps, reason) => {
   expect((await typed(words, steps)).split(' outages ').at(-1)).toContain(reason);

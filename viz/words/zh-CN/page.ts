@@ -5,8 +5,7 @@ import type { Measure } from '../../../scenarios/text/narration/words.ts';
 
 const names = (servers: readonly number[]): string => list(servers, 'zh-CN');
 
-function measure({ needed, total, unit, isBelief }: Measure): string {
-  if (isBelief === true) return `服务器把 ${total} 台中的 ${needed} 台当作法定人数`;
+function measure({ needed, total, unit }: Measure): string {
   if (unit === 'voters') return `法定人数（quorum）是 ${total} 台中的 ${needed} 台`;
   return total === 1
     ? '法定人数（quorum）是过半的权重'
@@ -80,10 +79,7 @@ export const pageInChinese: typeof pageInEnglish = {
   handedOverBecause: '它已不再是投票者，正把领导权交给另一台服务器。',
   pausedBecause: '它已暂停。如果暂停太久，跟随者会选举新的领导者。',
   splitBrain: ({ leaders }) => `脑裂（split brain）：${names(leaders)} 同时领导`,
-  splitBrainBecause: ({ leaders }) =>
-    leaders
-      .map(({ leader, followers }) => `${leader} 把 ${names([leader, ...followers])} 算作法定人数。`)
-      .join(''),
+  countsAsQuorum: ({ leader, followers }) => `${leader} 把 ${names([leader, ...followers])} 算作法定人数。`,
   elected: ({ leader }) => `服务器 ${leader} 已当选，地位尚未确立`,
   electedBecause: (p) => `在第 ${p.round} 轮中由 ${names(p.voters)} 选出；${measure(p)}。`,
   nextEpoch: '接下来，法定人数要承诺跟随它的新纪元；在此之前它不提供服务。',
@@ -96,15 +92,16 @@ export const pageInChinese: typeof pageInEnglish = {
   noLeader: '还没有领导者',
   ledLast: '已经没有领导者了',
   ledUntilNow: (p) => `上一次当选的是 ${p.leader}。其余服务器要选出新的：${measure(p)}。`,
-  tooFew: (p) => `运行中的投票者太少，选不出领导者：${measure(p)}。请再启动 ${p.needed - p.running} 台。`,
+  tooFew: (p) => `运行中的投票者太少：${measure(p)}。请再启动 ${p.needed - p.running} 台。`,
   listsDiffer: '各服务器的投票者列表不同，或有尚未完成的成员变更。',
   noVotes: (p) => `还没有服务器投票：${measure(p)}。`,
   mostVotes: (p) => {
     const { candidate, voters, counted, needed } = p;
-    if (p.unit === 'groups') return `${names(voters)} 投给 ${candidate}：${measure(p)}。`;
+    if (p.unit === 'groups' || (p.isCounted && voters.length < needed))
+      return `${names(voters)} 投给 ${candidate}：${measure(p)}。`;
     if (voters.length < needed) return `服务器 ${candidate} 需要 ${needed} 票，现有 ${voters.length} 票。`;
     const next = p.areWaiting ? '投票者再等片刻，看有没有更优的选票。' : '';
-    return `服务器 ${candidate} 已有所需的 ${needed} 票。${counted >= needed ? next : '还没有服务器收齐这些票。'}`;
+    return `服务器 ${candidate} 已有所需的 ${needed} 票。${p.isCounted || counted >= needed ? next : '还没有服务器收齐这些票。'}`;
   },
   beforeAll: '什么都还没有发生。',
 

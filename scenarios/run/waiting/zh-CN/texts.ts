@@ -60,9 +60,8 @@ export const chinese: typeof english = {
     return `服务器 ${names(ids)} ${kind === 'slow' || kind === 'lossy' ? '难以' : '无法'}连通${where}：`;
   },
   over: (text) => `${text}（这是上次尝试时的情况，现已改变）`,
-  mended: (time, text) => `在 ${time}，${text}。它的域名现已能正确解析`,
+  mended: (text) => `${text}。它的域名现已能正确解析`,
   group: (ids, group, members) => `服务器 ${names(ids)} 连不上第 ${group} 组（${names(members)}）的多数`,
-  last: '上次尝试：',
-  likewise: (ids) => `；${names(ids)} 也是如此`,
+  likewise: (ids) => `；${names(ids)} 的情况类似`,
   at: (time, text) => `在 ${time}，${text}`,
 };

@@ -1,5 +1,6 @@
 /** What transactions on znodes and sessions do: Chinese. */
 import type { ServiceChange } from '../../../../model/index.ts';
+import { effectiveParts } from '../words.ts';
 
 export function changeText(body: ServiceChange): string {
   switch (body.type) {
@@ -24,7 +25,7 @@ export function changeText(body: ServiceChange): string {
     case 'error':
       return `${body.error}：没有变化`;
     case 'multi':
-      return body.bodies.map(changeText).join('；');
+      return effectiveParts(body.bodies).map(changeText).join('；');
     case 'check':
       return `检查 ${body.path}`;
   }

@@ -2,7 +2,7 @@
 import type { Translation } from '../../catalogue.ts';
 import { inBoth, measure, names } from './phrases.ts';
 import type { endsInEnglish, Timed } from '../ends.ts';
-import { type Counted, ms, type Observation, others } from '../words.ts';
+import { type Counted, hasCountedEnough, ms, type Observation, others } from '../words.ts';
 
 const REFILL = '在持有数据的其他服务器达到法定人数时清空数据目录：它会从它们那里取得数据';
 
@@ -52,6 +52,7 @@ export const endsInChinese: Translation<typeof endsInEnglish> = {
       case 'internalError':
         return `服务器 ${p.server} 卸任纪元 ${p.epoch} 的领导者：它的磁盘或某个线程出了故障`;
       default:
+        if (hasCountedEnough(p)) return `服务器 ${p.server} 在 ${limit(p)}之后放弃领导`;
         return `服务器 ${p.server} 放弃领导：按它的计数，${limit(p)}内${who}${missing[p.reason]}${enough}`;
     }
   },

@@ -65,7 +65,7 @@ export const english = {
   'late.servers': (p: Servers & { from: string; lasted: string | null; why: LateKind }) =>
     `${one(p.servers, 'server', 'servers')} ${names(p.servers)} ${lateKinds[p.why]} ${p.lasted === null ? `from ${p.from} to the end` : `for ${p.lasted}, from ${p.from}`}`,
   'late.more': (p: { times: number }) =>
-    `and ${count(p.times, 'shorter period')} in which single servers could take no writes`,
+    `and ${count(p.times, 'other period')} in which single servers could take no writes`,
   'end.label': () => 'end',
   'end.early': (p: { at: string }) => `the run ends at ${p.at}, before the servers have settled`,
   'end.restless': (p: { at: string }) => `the servers still keep changing at ${p.at}, where the run ends`,

@@ -1,12 +1,11 @@
 /** The row `waiting` of `run` and `diagnose`: the longest wait that has ended, and the waits at the end. */
-import { type LateServer, moment, type RunResult } from '../../api/index.ts';
+import type { LateServer, RunResult } from '../../api/index.ts';
 import { tell } from '../../scenarios/run/narration/tell.ts';
 import type { Attempts } from '../../scenarios/run/waiting/attempts.ts';
 import { type Waiting, waitingDuring, waitingIn } from '../../scenarios/run/waiting/waiting.ts';
 import { reasonTexts, waitingTexts, waitingWords } from '../../scenarios/run/waiting/waitingTexts.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Block } from '../terminal/table.ts';
-import { unbroken } from '../terminal/width.ts';
 import type { Advice } from './remedy.ts';
 
 const LONG_US = 5_000_000;
@@ -56,18 +55,16 @@ export function waitingBlock(
   const told = [...atEnd, ...over]
     .flatMap(({ reasons }) => reasons.flatMap((one) => ('line' in one ? one.line : [])))
     .flatMap((line) => (causes.some((cause) => cause.startsWith(tell(line, language))) ? line.id : []));
-  const textsOf = (all: readonly Waiting[]): readonly string[] =>
+  const textsOf = (all: readonly Waiting[], atUs?: number): readonly string[] =>
     waitingTexts(
       all.map((one) => ({
         ...one,
         reasons: one.reasons.filter((why) => !('line' in why && told.includes(why.line.id))),
       })),
       language,
+      atUs,
     );
-  const before = textsOf(over).map((text, index) =>
-    index === 0 ? words.at(unbroken(moment(over[0]?.atUs ?? 0, 1)), text) : text,
-  );
-  return [words.label, [...textsOf(atEnd), ...before]];
+  return [words.label, [...textsOf(atEnd), ...textsOf(over, over[0]?.atUs)]];
 }
 
 /** Only `diagnose` takes the time to search for the steps that end a wait. */

@@ -151,7 +151,7 @@ function answered(
   const last = longest.at(promised - 1)?.record.zxid ?? zxid;
   const isLate = promised > held && (epochOf(last) < epoch || isRivalled(leader, rival, server, states));
   const tree = isLate ? treeOf(leader, states) : null;
-  if (isLate && (tree === null || !beginsWith(tree, longest, promised)))
+  if (isLate && (tree === null ? server !== leader : !beginsWith(tree, longest, promised)))
     return { rows: [ghost.leaderRow, row], values: { server, zxid: last, leader, epoch } };
   ghost.promised = promised;
   ghost.row = row;

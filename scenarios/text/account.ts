@@ -78,6 +78,8 @@ export interface Miss {
     | 'unanswered'
     | 'refused';
   readonly error?: string;
+  /** An earlier step asks for the same, so it may be that one. */
+  readonly hasTwin?: true;
   /** The step is an option of a command line that names no file. */
   readonly isTyped?: true;
   /** When the program returned that ended the run while the step was waiting. */
@@ -142,8 +144,8 @@ const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
 /** A request that is too large gets no reply: its server closes the connection. */
 export const errorWordOf = (error: string): string => (error === 'jute.maxbuffer' ? 'CONNECTIONLOSS' : error);
 
-function missText({ why, error, returnedUs, isTyped }: Miss, of: 'step' | 'verb'): string {
-  const what = `${misses[why]}${error === undefined ? '' : ` ${error}`}`;
+function missText({ why, error, returnedUs, isTyped, hasTwin }: Miss, of: 'step' | 'verb'): string {
+  const what = `${hasTwin ? 'or an earlier one with the same request ' : ''}${misses[why]}${error === undefined ? '' : ` ${error}`}`;
   if (returnedUs !== undefined) {
     const returned = `the program returned at ${moment(returnedUs)}`;
     const said = why === 'late' ? `never happened: ${returned}, before it` : `${what}; ${returned}`;
@@ -305,7 +307,7 @@ export const accountInEnglish = {
     `${
       p.tooFew === null
         ? `the run ended at ${moment(p.atUs)} before its first leader`
-        : `there was never a leader, and the servers that run (${p.tooFew.join(', ')}) are not a quorum`
+        : `no leader was ever established, and the servers that run (${p.tooFew.join(', ')}) are not a quorum`
     }${p.isTyped ? '' : `; if that is meant, the story needs ${NO_LEADER}`}`,
   'account.leaderless': (p: Leaderless) =>
     [

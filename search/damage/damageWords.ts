@@ -42,8 +42,6 @@ export const damageInEnglish = {
   violates: (claim: string, how?: string) => `This violates "${claim}"${how === undefined ? '' : `: ${how}`}`,
   aside: (text: string) => ` (${text})`,
   assertionFails: (claim: string) => `An assertion fails: ${claim}`,
-  bugActsAt: (server: number, isInLoop: boolean) =>
-    `Here the bug acts, at server ${server}${isInLoop ? ', in one turn of a loop' : ''}.`,
   bugActs: 'Here the bug acts.',
   bugActsInLoop: 'Here the bug acts, in one turn of the loop.',
   waitsWithFix: 'With the fix, the server does nothing more in this step.',

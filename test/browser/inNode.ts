@@ -3,7 +3,6 @@ import { applyChanges, resolveScenario, runScenario, storyNamed } from '../../ap
 import { readAddress } from '../../viz/state/address.ts';
 import type { RunRequest } from '../../viz/trace/protocol.ts';
 import { lastRowOfEvent } from '../../viz/trace/instants.ts';
-import { hasOutageAt, leadershipAt } from '../../viz/trace/leadership.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { verdictOf } from '../../viz/picture/verdict.ts';
 import type { Words } from '../../viz/words/words.ts';
@@ -22,9 +21,7 @@ export const replayAt = (hash: string): Replay => replayOfRun(runStory(requestIn
 
 /** Who leads at a row, and why. */
 export function verdictIn(replay: Replay, i: number, words: Words = english) {
-  const { cast, leaders } = replay.summary;
-  const state = replay.store.stateAfter(i);
-  return verdictOf(state, cast, leadershipAt(leaders, i), words, hasOutageAt(replay, i));
+  return verdictOf({ replay, i, state: replay.store.stateAfter(i) }, words);
 }
 
 /** @returns The rows at which steps of one kind end, from row 0 on. */

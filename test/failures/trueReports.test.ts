@@ -93,6 +93,18 @@ steps:
   - { at: 21s, partition: [ [ 2, 1 ], [ 3 ] ] }
   - { at: 32s, write: { through: 2, path: /last, value: 4 } }
 until: 34s`,
+  'ownEpoch.yaml': `zablab: 3
+ensemble: { servers: 1, variants: [ epoch-not-in-zxid ] }
+steps: [${start}, { at: 1s, write: { through: 1, path: /x, value: "1" } }, { after: 2nd applied by 1, kill: 1 }]
+until: 1.5s`,
+  'twins.yaml': `zablab: 3
+ensemble: { servers: 3 }
+steps:
+  - ${start}
+  - { at: 2s, partition: [ [ 1, 2 ], [ 3 ] ], for: 10s }
+  - { at: 2s, write: { path: /a, value: "1", through: 3, client: 2 } }
+  - { at: 2s, write: { path: /a, value: "1", through: 2, client: 2 } }
+until: 30s`,
   'unstored.yaml': `zablab: 3
 ensemble: { servers: 1, variants: [forget-accepted-epoch] }
 steps: [${start}]
@@ -164,6 +176,14 @@ it('a learner that keeps too much does not make the answers of its leader lost',
 
 it('a violation is told by what the server has done, and predicts nothing', async () => {
   expect(await typed('run unstored.yaml')).toContain('Server 1 relies on epoch 1, but has stored 0');
+});
+
+it('a write is not lost because the leader that has answered it is killed', async () => {
+  expect(await typed('run ownEpoch.yaml')).not.toMatch(/Lost write|of them lost|nothing answered is lost/);
+});
+
+it('of two steps with the same request and one reply, neither is blamed alone', async () => {
+  expect(await typed('run twins.yaml')).toContain('or an earlier one with the same request got no reply');
 });
 
 it.each([

@@ -7,7 +7,6 @@ import { plain, stageOf, stillAt } from '../../viz/picture/scene.ts';
 import { verdictOf } from '../../viz/picture/verdict.ts';
 import { clusterInEnglish } from '../../viz/words/picture.ts';
 import { timeAt } from '../../viz/trace/columns.ts';
-import { hasOutageAt, leadershipAt } from '../../viz/trace/leadership.ts';
 import { standingOfSide } from '../../viz/trace/members.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 
@@ -48,7 +47,7 @@ function at(seconds: number) {
   const rows = Array.from({ length: replay.columns.length }, (_, row) => row);
   const i = rows.findLast((row) => timeAt(replay.columns, row) <= seconds * 1e6) ?? 0;
   const { quorums, plates, sides } = stillAt(stageOf(replay, clusterInEnglish), i, plain);
-  const { cast, leaders } = replay.summary;
+  const { cast } = replay.summary;
   return {
     quorums: quorums.map(({ voters, label }) => `${voters.join('')} ${label}`),
     lists: plates.map(({ cells }) =>
@@ -58,13 +57,7 @@ function at(seconds: number) {
         .join(' '),
     ),
     sides: sides.map(({ running, total, hasQuorum }) => `${running}/${total} ${hasQuorum}`),
-    verdict: verdictOf(
-      replay.store.stateAfter(i),
-      cast,
-      leadershipAt(leaders, i),
-      words,
-      hasOutageAt(replay, i),
-    ),
+    verdict: verdictOf({ replay, i, state: replay.store.stateAfter(i) }, words),
   };
 }
 
@@ -109,7 +102,7 @@ it('a side that lacks the pending quorum is counted by the pending voters', () =
     timeAt(replay.columns, i),
   ).findLastIndex((us) => us <= 3.5e6);
   const { servers } = replay.store.stateAfter(row);
-  expect(standingOfSide([2, 3], servers, replay.summary.cast.config)).toEqual({
+  expect(standingOfSide([2, 3], servers)).toEqual({
     running: 2,
     total: 5,
     hasQuorum: false,

@@ -34,9 +34,8 @@ function electionOf(server: Readonly<Server> | null): object | null {
 
 describe.each(quickly(5, names))('%s', (name) => {
   const replay = replayOfStory(name);
-  const { config } = replay.summary.cast;
   const viewAt = (i: number, selected: number | null = null) =>
-    votesView(replay.store.stateAfter(i), config, selected);
+    votesView(replay.store.stateAfter(i), selected);
 
   it('shows the votes, recvset and outofelection of every server that looks', () => {
     const story = storyNamed(name);

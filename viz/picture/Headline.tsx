@@ -3,7 +3,6 @@ import type { JSX } from 'preact';
 import { countDrawing } from '../state/counters.ts';
 import type { Lab } from '../state/lab.ts';
 import { Terms } from '../parts/Terms.tsx';
-import { hasOutageAt, leadershipAt } from '../trace/leadership.ts';
 import { markedByHand, markingServers } from '../words/serverNames.ts';
 import { processNames } from './serverText.ts';
 import { subjectOf } from './subject.ts';
@@ -13,14 +12,13 @@ export function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const shown = lab.shown.value;
   countDrawing('verdict');
   if (shown === null) return null;
-  const { state, replay, i } = shown;
-  const { cast, leaders, show } = replay.summary;
+  const { show } = shown.replay.summary;
   const own = lab.words.value;
   const isPlain = lab.layers.value.has('plain');
   const words = markingServers(
     isPlain ? { ...own, leads: own.leadsPlainly, leadsCutOff: own.cutOffPlainly } : own,
   );
-  const verdict = verdictOf(state, cast, leadershipAt(leaders, i), words, hasOutageAt(replay, i));
+  const verdict = verdictOf(shown, words);
   const staging = lab.staging.value;
   const [subject, more] = subjectOf(show.headline, shown, markingServers(own.rooms.cluster));
   const headline =

@@ -2,7 +2,7 @@
 import type { ProcessId } from '../../sim/index.ts';
 import type { Shown } from '../state/lab.ts';
 import { type ClusterState, sidesOf } from '../trace/clusterState.ts';
-import { standingOfSide, type QuorumConfig } from '../trace/members.ts';
+import { standingOfSide } from '../trace/members.ts';
 import { gathered } from './gathered.ts';
 import type { Layout, Seats } from './ring.ts';
 import { type SideMark, sideShapes, type SideShape } from './sideMarks.ts';
@@ -48,24 +48,24 @@ export const seatsIn = (state: ClusterState, layout: Layout): Seats =>
   shapesIn(state, layout)?.seats ?? layout.seats;
 
 /** @returns Null if each server can reach all others, directly or through others. */
-export function partitionIn(state: ClusterState, config: QuorumConfig, layout: Layout): Partition | null {
+export function partitionIn(state: ClusterState, layout: Layout): Partition | null {
   const shapes = shapesIn(state, layout);
   if (shapes === null) return null;
   return {
     seats: shapes.seats,
-    sides: shapes.sides.map((side) => ({ ...side, ...standingOfSide(side.members, state.servers, config) })),
+    sides: shapes.sides.map((side) => ({ ...side, ...standingOfSide(side.members, state.servers) })),
     wall: shapes.wall,
   };
 }
 
 /** @returns An empty text if each server can reach all others. */
-export function sidesText({ state, replay }: Shown, words: PictureWords): string {
+export function sidesText({ state }: Shown, words: PictureWords): string {
   const groups = state.network.cuts.length === 0 ? [] : sidesOf(state);
   if (groups.length < 2) return '';
   return words.partition({
     sides: groups.map((members) => ({
       members,
-      ...standingOfSide(members, state.servers, replay.summary.cast.config),
+      ...standingOfSide(members, state.servers),
     })),
   });
 }

@@ -18,7 +18,6 @@ import {
 } from './ring.ts';
 import type { Layers } from '../state/lab.ts';
 import type { PictureWords } from '../words/picture.ts';
-import { configOf } from '../trace/members.ts';
 import { colourOf } from '../look/palette.ts';
 import type { Cell } from './cell.ts';
 import { type Places, placesOf } from './votePlaces.ts';
@@ -89,11 +88,11 @@ export function plateMarks(context: Context, layout: Layout, seats: Seats): read
 
 /** @param harm - Takes the place of what the row has. */
 function rowOf(row: PlateRow, server: ServerView, context: Context, room: number, harm?: string): Places {
-  const { state, summary, layers, words } = context;
+  const { state, layers, words } = context;
   const all = harm === undefined ? contentOf(row, server, context) : [content('harm', 'harmed', harm)];
   const places =
     row === 'votes' && all.length === 0 && layers.has('votes')
-      ? placesOf(server, state.servers, summary.cast.config, { room, label: words.quorum })
+      ? placesOf(server, state.servers, { room, label: words.quorum })
       : null;
   if (places !== null) return places;
   const fitting = row === 'facts' ? fitted(all, room + OVERHANG, context.named) : all;
@@ -165,7 +164,7 @@ const promiseOf = ({ round, facts: { memory } }: ServerView, { words }: Context)
 
 function factsOf(server: ServerView, context: Context): readonly Content[] {
   const { summary, layers, words, named } = context;
-  const { quorum } = configOf(server, summary.cast.config);
+  const { quorum } = server;
   const { id, isObserver, lives } = server;
   const { epoch, zxid } = positionOf(server);
   const first = summary.members.find((member) => member.id === id)?.round ?? 1;
@@ -192,9 +191,9 @@ function factsOf(server: ServerView, context: Context): readonly Content[] {
 }
 
 /** A server that runs without a vote says so, unless a change is pending: that takes the room. */
-function membersOf(server: ServerView, { summary, words }: Context): readonly Content[] {
+function membersOf(server: ServerView, { words }: Context): readonly Content[] {
   if (server.lives === 0) return [];
-  const { voters } = configOf(server, summary.cast.config).quorum;
+  const { voters } = server.quorum;
   const active = content('active', 'members active', rangesOf(voters));
   const pending = server.members?.pending?.quorum.voters;
   if (pending !== undefined) return [active, content('pending', 'members pending', rangesOf(pending))];

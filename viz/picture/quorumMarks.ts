@@ -1,5 +1,5 @@
 /** Who votes: a line around the voters, and while the members change, a second one around the proposed voters. */
-import { configOf, type QuorumConfig, referenceAmong } from '../trace/members.ts';
+import { referenceAmong } from '../trace/members.ts';
 import type { ServerView } from '../trace/serverView.ts';
 import { measureOf } from '../trace/tally.ts';
 import type { Seats } from './ring.ts';
@@ -19,12 +19,11 @@ const MARGINS = { active: 6, pending: 12 };
 
 export function quorumMarks(
   servers: readonly ServerView[],
-  usual: QuorumConfig,
   seats: Seats,
   words: PictureWords,
 ): readonly QuorumMark[] {
   const reference = referenceAmong(servers);
-  const quorums = { active: configOf(reference, usual).quorum, pending: reference?.members?.pending?.quorum };
+  const quorums = { active: reference.quorum, pending: reference.members?.pending?.quorum };
   return (['active', 'pending'] as const).flatMap((key) => {
     const quorum = quorums[key];
     // A change can name a server that the story does not have.
@@ -32,7 +31,7 @@ export function quorumMarks(
       quorum?.voters.flatMap((id) => (servers.some((one) => one.id === id) ? (seats.get(id) ?? []) : [])) ??
       [];
     if (quorum === undefined || around.length === 0) return [];
-    const label = words.quorums[key](measureOf({ quorum }));
+    const label = words.quorums[key](measureOf(quorum));
     return [{ key, voters: quorum.voters, path: pathOf(outlineOf(around, MARGINS[key])), label }];
   });
 }

@@ -77,11 +77,10 @@ export function stillAt(
   { selection, harmed = new Map(), named = [] }: SceneOptions,
 ): StillScene {
   const { store, summary } = replay;
-  const { config } = summary.cast;
   const state = store.stateAfter(i);
   const focused = layers.has('traffic') ? (store.row(i)?.node ?? null) : null;
   const selected: ProcessId | null = selection?.kind === 'process' ? selection.id : null;
-  const found = partitionIn(state, config, layout);
+  const found = partitionIn(state, layout);
   const seats = found?.seats ?? layout.seats;
   const sides = found?.sides ?? [];
   const leaders = state.servers.filter(
@@ -99,7 +98,7 @@ export function stillAt(
     frame: layout.frame,
     sides,
     // In a partition, each side has its own line and count.
-    quorums: layers.has('members') && found === null ? quorumMarks(state.servers, config, seats, words) : [],
+    quorums: layers.has('members') && found === null ? quorumMarks(state.servers, seats, words) : [],
     links: linkMarks(
       state,
       seats,
@@ -116,7 +115,7 @@ export function stillAt(
       width: layout.clientWidth,
     }),
     servers: serverMarks(state, seats, {
-      backed: backedLeaders(state, config),
+      backed: backedLeaders(state),
       focused,
       selected,
       hasBallots: layers.has('votes') && !layout.plate.rows.includes('votes'),
@@ -131,15 +130,13 @@ export function stillAt(
 
 /** @returns The arcs of a step. */
 export function timersAt(
-  { layers, replay }: Stage,
+  { layers }: Stage,
   { seats }: StillScene,
   state: ClusterState,
   us: number,
 ): readonly TimerMark[] {
   return [
-    ...(layers.has('votes')
-      ? waitMarks(state, backedLeaders(state, replay.summary.cast.config), seats, us)
-      : []),
+    ...(layers.has('votes') ? waitMarks(state, backedLeaders(state), seats, us) : []),
     ...(layers.has('sessions') ? sessionMarks(serviceIn(state), seats, us) : []),
   ];
 }

@@ -2,7 +2,6 @@
 import { zxidAsPair } from '../../model/zxid.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Shown } from '../state/lab.ts';
-import type { Cast } from '../trace/clusterState.ts';
 import { lastEntries, positionOf } from '../trace/entries.ts';
 import { type ClientService, serviceIn } from '../trace/service.ts';
 import { backedLeaders } from '../trace/leaders.ts';
@@ -14,8 +13,8 @@ import { outcomeOf } from '../trace/outcome.ts';
 
 /** @returns By the numbers of the processes. */
 export function processNames({ state, replay, i }: Shown, words: Words): ReadonlyMap<ProcessId, string> {
-  const { cast, proposals } = replay.summary;
-  const backed = backedLeaders(state, cast.config);
+  const { proposals } = replay.summary;
+  const backed = backedLeaders(state);
   const logOf = (server: ServerView): string =>
     words.rooms.cluster.log(lastEntries(server, { state, proposals, i }, ENTRIES_MAX));
   const votersOf = ({ members }: ServerView): string =>
@@ -27,8 +26,7 @@ export function processNames({ state, replay, i }: Shown, words: Words): Readonl
         });
   return new Map([
     ...state.servers.map(
-      (server) =>
-        [server.id, serverName(server, cast, backed, words) + votersOf(server) + logOf(server)] as const,
+      (server) => [server.id, serverName(server, backed, words) + votersOf(server) + logOf(server)] as const,
     ),
     ...serviceIn(state).map((service) => [service.client.id, clientName(service, words)] as const),
   ]);
@@ -36,15 +34,10 @@ export function processNames({ state, replay, i }: Shown, words: Words): Readonl
 
 const ENTRIES_MAX = 3;
 
-function serverName(
-  server: ServerView,
-  { config }: Cast,
-  backed: readonly ProcessId[],
-  words: Words,
-): string {
+function serverName(server: ServerView, backed: readonly ProcessId[], words: Words): string {
   const { id, isUp, isLeaving, isStandalone, phase, state, voters, facts } = server;
   const { memory } = facts;
-  const all = (server.decidedBy ?? config.quorum).voters;
+  const all = (server.decidedBy ?? server.quorum).voters;
   const { epoch, zxid } = positionOf(server);
   const isLooking = state === 'LOOKING' && !isStandalone;
   const isOnItsWay = isUp && (phase === 'discovery' || phase === 'synchronization');
@@ -58,7 +51,7 @@ function serverName(
     promised: memory === null || memory.acceptedEpoch === memory.currentEpoch ? null : memory.acceptedEpoch,
     zxid: zxidAsPair(zxid),
     votesFor: isLooking ? (ballotCastBy(server)?.leader ?? null) : null,
-    tally: isLooking ? tallyOf(server, config) : null,
+    tally: isLooking ? tallyOf(server) : null,
     electedBy:
       state === 'LEADING' && voters !== null
         ? { count: all.filter((one) => voters.includes(one)).length, total: all.length }

@@ -1,11 +1,12 @@
 /** The headline: who leads at the cursor, whether writes can be committed, and why; or how far an election is. */
 import { containsQuorum } from '../../model/configuration/quorum.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import type { Cast, ClusterState } from '../trace/clusterState.ts';
+import type { ClusterState } from '../trace/clusterState.ts';
 import { type LeaderNow, leadersIn } from '../trace/leaders.ts';
-import type { Leadership } from '../trace/leadership.ts';
+import { hasOutageAt, leadershipAt } from '../trace/leadership.ts';
+import type { Shown } from '../state/lab.ts';
 import { ballotCastBy, lookOf, type ServerView } from '../trace/serverView.ts';
-import { configIn, configOf, countAlike, type QuorumConfig } from '../trace/members.ts';
+import { countAlike, referenceAmong } from '../trace/members.ts';
 import { measureOf, ofOneRound, tallyOf, votersFor } from '../trace/tally.ts';
 import type { Words } from '../words/words.ts';
 import type { Measure } from '../../scenarios/text/narration/words.ts';
@@ -21,43 +22,35 @@ export interface LeaderStatus {
   readonly because: string;
 }
 
-/**
- * @param leadership - Who leads with the votes of a quorum, and who did so last, as the model says.
- * @param isOutage - Whether no write succeeds. A leader with a quorum of followers does not know that while their disks hang, or while a firewall
- * drops its packets.
- */
-export function verdictOf(
-  state: ClusterState,
-  cast: Cast,
-  { leader, lastLeader }: Leadership,
-  words: Words,
-  isOutage: boolean,
-): LeaderStatus {
+export function verdictOf({ replay, i, state }: Omit<Shown, 'row'>, words: Words): LeaderStatus {
+  const { leader, lastLeader } = leadershipAt(replay.summary.leaders, i);
+  // A leader with a quorum of followers does not know that their disks hang, or that a firewall drops its packets.
+  const isOutage = hasOutageAt(replay, i);
   const alone = state.servers.find(({ isStandalone }) => isStandalone);
   if (alone !== undefined) return standaloneVerdict(alone, words, isOutage);
-  const all = leadersIn(state, cast.config);
+  const all = leadersIn(state);
   const backed = all.filter(({ isBacked }) => isBacked);
   const committing = backed.filter(({ server }) => server.facts.canCommit);
   if (committing.length > 1 && !isOutage) return splitBrain(committing, words);
   const first = committing[0] ?? backed[0] ?? all.find(({ server }) => server.id === leader) ?? all[0];
-  const config =
-    first === undefined ? configIn(state.servers, cast.config) : configOf(first.server, cast.config);
-  const measure = measureOf(config);
+  const { quorum } = first?.server ?? referenceAmong(state.servers);
+  const measure = measureOf(quorum);
   if (first !== undefined) {
     // The model names no leader if a bug gives two of them a quorum.
     const { id } = first.server;
-    const isSupported = id === leader || containsQuorum(config.quorum, votersFor(id, state.servers));
+    const isSupported = id === leader || containsQuorum(quorum, votersFor(id, state.servers));
     return leaderVerdict(first, all, { isSupported, measure, words, isOutage });
   }
 
-  const running = state.servers.filter(({ id, isUp }) => isUp && config.quorum.voters.includes(id)).length;
-  if (lastLeader !== null && measure.unit === 'voters' && running < measure.needed)
-    return noLeader(words.ledLast, words.tooFew({ running, ...measure }));
+  const running = state.servers.filter(({ id, isUp }) => isUp && quorum.voters.includes(id)).length;
+  const isAlike = countAlike(state.servers);
+  if (lastLeader !== null && isAlike && measure.unit === 'voters' && running < measure.needed)
+    return noLeader(words.ledLast, words.tooFew(measure));
   const isBereft = lastLeader !== null && state.servers.every((server) => server.state !== 'LOOKING');
   const hasBegun = state.servers.some(({ lives }) => lives > 0);
   const headline = lastLeader !== null ? words.ledLast : hasBegun ? words.noLeader : words.beforeAll;
-  if (!countAlike(state.servers, cast.config)) return noLeader(headline, words.listsDiffer);
-  const votes = electionText(state, config, words) ?? (hasBegun ? '' : words.noVotes(measure));
+  if (!isAlike) return noLeader(headline, words.listsDiffer);
+  const votes = electionText(state, quorum, words) ?? (hasBegun ? '' : words.noVotes(measure));
   return noLeader(headline, isBereft ? words.ledUntilNow({ leader: lastLeader, ...measure }) : votes);
 }
 
@@ -119,7 +112,7 @@ function leaderVerdict(
         return words.changingBecause({ followers: acking, ...lists });
       }
       if (canCommit) return words.leadsBecause({ followers, ...measure });
-      if (!isBacked) return words.cutOffBecause({ followers: backers, ...measure });
+      if (!hasQuorum) return words.cutOffBecause({ followers: backers, ...measure });
       return words[isRemoved ? 'handedOverBecause' : 'notLoggedBecause'];
     })();
     return {
@@ -145,12 +138,10 @@ function leaderVerdict(
 }
 
 /** @returns Who votes for the candidate with the most votes, and how many of these votes one server has counted so far. */
-function electionText({ servers }: ClusterState, config: QuorumConfig, words: Words): string | null {
+function electionText({ servers }: ClusterState, quorum: ServerView['quorum'], words: Words): string | null {
   const ballots = servers.flatMap((server) => {
     const vote = server.isUp && server.state === 'LOOKING' ? ballotCastBy(server) : null;
-    return vote === null || !config.quorum.voters.includes(server.id)
-      ? []
-      : [{ server, candidate: vote.leader }];
+    return vote === null || !quorum.voters.includes(server.id) ? [] : [{ server, candidate: vote.leader }];
   });
   // Those that have decided for it keep their votes.
   const backersOf = (candidate: ProcessId): readonly ServerView[] => {
@@ -170,13 +161,13 @@ function electionText({ servers }: ClusterState, config: QuorumConfig, words: Wo
     (one) => one.isUp && one.vote?.leader === candidate && (one.isFinalizing || one.state === 'FOLLOWING'),
   );
   const voters = backersOf(candidate);
-  const counted = Math.max(...voters.map((server) => tallyOf(server, config)?.count ?? 0));
+  const counted = Math.max(...voters.map((server) => tallyOf(server)?.count ?? 0));
   return words.mostVotes({
     candidate,
     voters: voters.map(({ id }) => id),
     counted,
     isCounted,
-    areWaiting: voters.some(({ isFinalizing }) => isFinalizing),
-    ...measureOf(config),
+    servers: voters.flatMap(({ id, isFinalizing }) => (isFinalizing ? id : [])),
+    ...measureOf(quorum),
   });
 }

@@ -1,6 +1,6 @@
 /** A row of places beside each candidate, which its votes fill. A line stands after those that make a quorum. */
 import type { ProcessId } from '../../sim/index.ts';
-import { configOf, type QuorumConfig, standingOfSide } from '../trace/members.ts';
+import { standingOfSide } from '../trace/members.ts';
 import type { ServerView } from '../trace/serverView.ts';
 import { measureOf, votersFor } from '../trace/tally.ts';
 import type { Cell } from './cell.ts';
@@ -18,12 +18,11 @@ export interface Places {
 export function placesOf(
   candidate: ServerView,
   servers: readonly ServerView[],
-  usual: QuorumConfig,
   { room, label }: { readonly room: number; readonly label: string },
 ): Places | null {
   const voters = votersFor(candidate.id, servers);
   if (voters.length === 0) return null;
-  const { needed, total } = countFor(voters, candidate, servers, usual);
+  const { needed, total } = countFor(voters, candidate, servers);
   const count = Math.max(needed, Math.min(total, Math.floor((room - LINE) / PITCH)));
   const cell = (key: string, look: string, text: string, x: number, width: number): Cell => ({
     key,
@@ -59,11 +58,9 @@ function countFor(
   voters: readonly ProcessId[],
   candidate: ServerView,
   servers: readonly ServerView[],
-  usual: QuorumConfig,
 ): { readonly needed: number; readonly total: number } {
-  const config = configOf(candidate, usual);
-  const { hasQuorum } = standingOfSide(voters, servers, usual);
-  const measure = measureOf(config);
+  const { hasQuorum } = standingOfSide(voters, servers);
+  const measure = measureOf(candidate.quorum);
   if (measure.unit === 'voters' && hasQuorum === voters.length >= measure.needed) return measure;
   const needed = voters.length + (hasQuorum ? 0 : 1);
   return { needed, total: needed };

@@ -56,7 +56,7 @@ export function interventionsFor(
  */
 function levelling({ replay: { summary }, state, row }: Shown): readonly string[] {
   const serving = state.servers.filter(({ isServing }) => isServing);
-  const [leader] = backedLeaders(state, summary.cast.config);
+  const [leader] = backedLeaders(state);
   const zxids = new Set(serving.map(({ facts }) => facts.memory?.lastProcessedZxid));
   const isNeeded = summary.name === DEFAULT_STORY && state.committed.length === 0 && zxids.size > 1;
   return isNeeded && leader !== undefined ? [at(row.t + 1, `read ${leader} /`)] : [];
@@ -75,7 +75,7 @@ function writing(
   const value = colourNames[valuesWritten(done).length % colourNames.length];
   const client = 1 + Math.max(0, ...cast.clientLabels.filter((label) => typeof label === 'number'));
   const write = `write ${id} ${WRITTEN_PATH}=${value} client ${client}`;
-  const leader = leadersIn(state, cast.config).find(
+  const leader = leadersIn(state).find(
     ({ server, followers, isEstablished }) => isEstablished && (server.id === id || followers.includes(id)),
   );
   const isServing = state.servers.some((one) => one.id === id && one.isServing);

@@ -101,7 +101,11 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
     case 'configurationSeen':
     case 'configurationActivated': {
       const { active, pending } = row.data;
-      return change({ members: { active, pending }, isObserver: active.observers.includes(node) });
+      return change({
+        members: { active, pending },
+        quorum: active.quorum,
+        isObserver: active.observers.includes(node),
+      });
     }
     case 'newLeaderAccepted':
       return change({ isSynchronized: true });
@@ -110,10 +114,7 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
       return change({ isServing: false, isLeaving: true, supporters: null });
     case 'stateChanged':
       return withElection(
-        withServer(before, node, ({ members }) => ({
-          ...afterDecision(row.data),
-          decidedBy: members?.active.quorum,
-        })),
+        withServer(before, node, ({ quorum }) => ({ ...afterDecision(row.data), decidedBy: quorum })),
         row,
       );
     case 'timerSet':

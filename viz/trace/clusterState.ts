@@ -1,6 +1,5 @@
 /** What can be seen of the ensemble after some row of the trace. */
 import type { QuorumSystem } from '../../model/index.ts';
-import type { QuorumConfig } from './members.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { type ClientView, idleClient } from './clientView.ts';
 import { isCut, type NetworkState, quietNetwork } from './networkState.ts';
@@ -34,13 +33,14 @@ export interface Cast {
   /** Of each client the name that its story gives it, or its number, from 1. */
   readonly clientLabels: readonly (string | number)[];
   readonly quorum: QuorumSystem;
-  readonly config: QuorumConfig;
   /** Its one server runs alone, without elections. */
   readonly isStandalone: boolean;
 }
 
 export const stateBefore = (cast: Cast): ClusterState => ({
-  servers: cast.servers.map((server) => notStarted({ ...server, isStandalone: cast.isStandalone })),
+  servers: cast.servers.map((server) =>
+    notStarted({ ...server, isStandalone: cast.isStandalone, quorum: cast.quorum }),
+  ),
   clients: cast.clients.map((id, index) => idleClient(id, cast.clientLabels[index] ?? index + 1)),
   network: quietNetwork,
   committed: noZxids,

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from './clusterState.ts';
 import { isCut, type NetworkState } from './networkState.ts';
 import type { ServerView } from './serverView.ts';
-import { configOf, hasPendingQuorum, type QuorumConfig } from './members.ts';
+import { hasPendingQuorum } from './members.ts';
 
 export interface LeaderNow {
   readonly server: ServerView;
@@ -21,7 +21,7 @@ export interface LeaderNow {
   readonly isBacked: boolean;
 }
 
-export const leadersIn = ({ servers, network }: ClusterState, usual: QuorumConfig): readonly LeaderNow[] =>
+export const leadersIn = ({ servers, network }: ClusterState): readonly LeaderNow[] =>
   servers
     .filter(({ isUp, isLeaving, state }) => isUp && !isLeaving && state === 'LEADING')
     .map((server) => {
@@ -31,7 +31,7 @@ export const leadersIn = ({ servers, network }: ClusterState, usual: QuorumConfi
         .map(({ id }) => id)
         .sort((a, b) => a - b);
       const acking = followers.filter((id) => servers.find((one) => one.id === id)?.state !== 'OBSERVING');
-      const [{ quorum }, all] = [configOf(server, usual), [server.id, ...acking]];
+      const [{ quorum }, all] = [server, [server.id, ...acking]];
       const hasQuorum = containsQuorum(quorum, all) && hasPendingQuorum(server, all);
       const isBacked = isEstablished && !server.isPaused && (hasQuorum || server.facts.canCommit);
       const voters = acking.filter((id) => quorum.voters.includes(id));
@@ -58,7 +58,7 @@ function isFollowing(
 }
 
 /** @returns The leaders that a quorum follows. */
-export const backedLeaders = (state: ClusterState, config: QuorumConfig): readonly ProcessId[] =>
-  leadersIn(state, config)
+export const backedLeaders = (state: ClusterState): readonly ProcessId[] =>
+  leadersIn(state)
     .filter(({ isBacked }) => isBacked)
     .map(({ server }) => server.id);

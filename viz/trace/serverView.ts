@@ -10,6 +10,8 @@ import type { ZxidRange } from '../../scenarios/story/syntax/zxidText.ts';
 export interface ServerView {
   readonly id: ProcessId;
   readonly isObserver: boolean;
+  /** The voters of its last active configuration, or else those of the story. */
+  readonly quorum: Membership['quorum'];
   /** Its last configurations, also while it is down. Absent: it has the list of the story. */
   readonly members?: { readonly active: Membership; readonly pending: Membership | null };
   /** It knows no election. */
@@ -47,7 +49,7 @@ export interface ServerView {
   readonly heard: readonly HeardVote[];
   /** Whose votes decided, once it has decided; the tally until then is counted from `heard`. */
   readonly voters: readonly ProcessId[] | null;
-  /** The voters of its active configuration at that decision; absent: those of the story. */
+  /** The voters of its active configuration at that decision. */
   readonly decidedBy?: Membership['quorum'] | undefined;
   /** Of a leader: the epoch that a quorum has promised it. Its phase changes later, when it has stored that epoch. */
   readonly ownedEpoch: number | null;
@@ -192,7 +194,9 @@ export const withoutRole = {
   timers: [],
 } as const satisfies Partial<ServerView>;
 
-export const notStarted = (member: Pick<ServerView, 'id' | 'isObserver' | 'isStandalone'>): ServerView => ({
+export const notStarted = (
+  member: Pick<ServerView, 'id' | 'isObserver' | 'isStandalone' | 'quorum'>,
+): ServerView => ({
   ...member,
   isUp: false,
   isPaused: false,

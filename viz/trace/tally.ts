@@ -2,28 +2,27 @@
 import { countTowardsQuorum, isSameVote, neededForQuorum, totalOfQuorum } from '../../model/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { ballotCastBy, type ServerView } from './serverView.ts';
-import { decidingConfig, type QuorumConfig } from './members.ts';
+import { decidingQuorum } from './members.ts';
 import type { Measure } from '../../scenarios/text/narration/words.ts';
 
 export interface Tally {
   readonly voters: readonly ProcessId[];
   readonly count: number;
   readonly needed: number;
-  readonly quorum: QuorumConfig['quorum'];
+  readonly quorum: ServerView['quorum'];
 }
 
 /** @returns Null for a server that counts nothing: it is down, observes, or has just begun. */
-export function tallyOf(server: ServerView, usual: QuorumConfig): Tally | null {
+export function tallyOf(server: ServerView): Tally | null {
   const { isUp, isObserver, state, vote, heard, voters } = server;
   if (!isUp || isObserver || state === null || vote === null) return null;
   const agreeing = voters ?? heard.filter((other) => isSameVote(other.vote, vote)).map(({ from }) => from);
-  const quorum =
-    voters === null ? decidingConfig(server, usual, agreeing).quorum : (server.decidedBy ?? usual.quorum);
+  const quorum = voters === null ? decidingQuorum(server, agreeing) : (server.decidedBy ?? server.quorum);
   const needed = neededForQuorum(quorum);
   return { voters: agreeing, count: countTowardsQuorum(quorum, agreeing), needed, quorum };
 }
 
-export const measureOf = ({ quorum }: QuorumConfig): Measure => ({
+export const measureOf = (quorum: ServerView['quorum']): Measure => ({
   needed: neededForQuorum(quorum),
   total: totalOfQuorum(quorum),
   unit: quorum.kind === 'hierarchical' ? 'groups' : 'voters',

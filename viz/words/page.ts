@@ -10,6 +10,10 @@ function measure({ needed, total, unit }: Measure): string {
   return total === 1 ? `${weight} is a quorum` : `${weight} in ${needed} of ${total} groups is a quorum`;
 }
 
+type Tallied = Measure &
+  Record<'candidate' | 'counted', number> &
+  Record<'voters' | 'servers', readonly number[]> & { isCounted: boolean };
+
 export const pageInEnglish = {
   title: 'zablab: how a ZooKeeper ensemble agrees',
   about: 'zablab simulates ZooKeeper: five servers elect a leader and keep copies of your data.',
@@ -113,25 +117,18 @@ export const pageInEnglish = {
   ledLast: 'No leader now',
   ledUntilNow: (p: { leader: number } & Measure) =>
     `${p.leader} was elected last. The servers must elect a new one: ${measure(p)}.`,
-  tooFew: (p: { running: number } & Measure) =>
-    `Too few voters are running: ${measure(p)}. Start ${p.needed - p.running} more.`,
+  tooFew: (p: Measure) => `Too few voters are running: ${measure(p)}.`,
   listsDiffer: 'The servers have different lists of voters, or a change of the list is pending.',
   noVotes: (p: Measure) => `No server has voted yet: ${measure(p)}.`,
-  mostVotes: (
-    p: {
-      candidate: number;
-      voters: readonly number[];
-      counted: number;
-      isCounted: boolean;
-      areWaiting: boolean;
-    } & Measure,
-  ) => {
-    const { candidate, voters, counted, needed } = p;
+  /** `servers`: those of its voters that wait for a better vote. */
+  mostVotes: (p: Tallied) => {
+    const { candidate, voters, counted, needed, servers } = p;
     if (p.unit === 'groups' || (p.isCounted && voters.length < needed))
-      return `${names(voters)} ${voters.length === 1 ? 'votes' : 'vote'} for ${candidate}: ${measure(p)}.`;
+      return `Server ${candidate} has the ${voters.length === 1 ? 'vote' : 'votes'} of ${names(voters)}, and ${measure(p)}.`;
     const votes = needed === 1 ? '1 vote' : `${needed} votes`;
     if (voters.length < needed) return `Server ${candidate} has ${voters.length} of the ${votes} it needs.`;
-    const next = p.areWaiting ? ' Its voters wait briefly for a better vote.' : '';
+    const waits = ` ${names(servers)} ${servers.length === 1 ? 'waits' : 'wait'} briefly for a better vote.`;
+    const next = servers.length === 0 ? '' : waits;
     return `Server ${candidate} has the ${votes} it needs.${p.isCounted || counted >= needed ? next : ' No server has counted all of them yet.'}`;
   },
   beforeAll: 'Nothing has happened yet.',

@@ -37,7 +37,7 @@ export function breachOf(
   happened: Happened,
 ): Breach | null {
   const expected = breachesOf(scenario.run);
-  const wanted = property === null ? expected : [property, ASSERTION];
+  const wanted = [...(property === null ? expected : [property]), ASSERTION];
   const { run } = happened;
   const leaderless = (): Failure | null =>
     run.world.nowUs < scenario.run.untilUs ? null : leaderlessIn(scenario.run, run);

@@ -60,11 +60,7 @@ export interface Execution {
   readonly outsiders?: Outsiders | null;
 }
 
-/**
- * Gives way after each window of its trace.
- *
- * @throws AssertionError where the model objects to itself, unless the run is there for what breaks in it: then it ends there.
- */
+/** Gives way after each window of its trace. The run ends where an assertion of the model fails. */
 export function* executingWith(
   scenario: ResolvedScenario,
   { begin, findBreach, about = null, ignoresExpectations = false, verdicts, outsiders = null }: Execution,
@@ -73,17 +69,12 @@ export function* executingWith(
   const run = begin();
   const cast = castOf(scenario, run, outsiders?.ids ?? []);
   const reader = Reader.of(scenario, run, cast);
-  const recording = new PageRecording(
-    reader,
-    {
-      untilUs,
-      eventsMax,
-      mayObject: about !== null,
-      ignoresExpectations,
-      attributed: outsiders?.attributed,
-    },
-    cast.config,
-  );
+  const recording = new PageRecording(reader, {
+    untilUs,
+    eventsMax,
+    ignoresExpectations,
+    attributed: outsiders?.attributed,
+  });
   while (recording.advance()) yield { atUs: run.world.nowUs, untilUs, events: run.world.eventCount };
   const columns = recording.columns();
   const { objection } = recording;
@@ -178,7 +169,6 @@ function castOf({ run }: ResolvedScenario, { world }: ZabRun, outsiders: readonl
     clients,
     clientLabels: clients.map((id) => clientLabel({ run }, id)),
     quorum,
-    config: { quorum },
     isStandalone: ensemble.standalone ?? false,
   };
 }

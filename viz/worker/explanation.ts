@@ -9,7 +9,7 @@ import type { Language } from '../../scenarios/text/language.ts';
 import { say } from '../../scenarios/text/message.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { listCauses } from '../../search/damage/causes.ts';
-import { withFixText, wordsIn } from '../../search/damage/damageView.ts';
+import { bugNote, wordsIn } from '../../search/damage/damageView.ts';
 import { fixOf } from '../../search/damage/fix.ts';
 import { inquire, type Inquiry, isBuiltIn, suspectsOf } from '../../search/damage/inquiry.ts';
 import { EVENTS_MAX } from '../../search/damage/mistake.ts';
@@ -86,10 +86,9 @@ export function causesOfProblems({ story }: ExecutedRun): readonly Line[] {
 function bugFindings({ explanation: { bug } }: Inquiry): readonly Finding[] {
   if (bug === undefined) return [];
   const { acts } = bug;
-  const here = inEachLanguage((language) => wordsIn(language).bugActsAt(acts.node, bug.isInLoop === true));
-  const fixed = inEachLanguage((language) => withFixText(bug, language, (line) => say(line, language)));
+  const note = inEachLanguage((language) => bugNote(bug, acts, language, (line) => say(line, language)));
   const line = acts.id === 'explained.silent' ? undefined : acts;
-  return [{ role: 'bug', row: acts.row, line, texts: [here, fixed] }];
+  return [{ role: 'bug', row: acts.row, line, texts: [note] }];
 }
 
 /** @returns The last row of an event; if a time limit has run out before that event, the last row until then. */

@@ -7,7 +7,7 @@ import type { Operation } from '../trace/clientView.ts';
 import { type ClusterState, sidesOf } from '../trace/clusterState.ts';
 import { adoptionIn, type Happening, type HappeningKind, type Sent, type Share } from '../trace/happening.ts';
 import { backedLeaders, leadersIn } from '../trace/leaders.ts';
-import { countAlike, type QuorumConfig, standingOfSide } from '../trace/members.ts';
+import { countAlike, referenceAmong, standingOfSide } from '../trace/members.ts';
 import { isCut } from '../trace/networkState.ts';
 import { votersFor } from '../trace/tally.ts';
 import type { KnownRow } from '../trace/rows.ts';
@@ -41,12 +41,10 @@ export class HappeningReader {
   /** Of the configuration that each server has activated last. */
   private readonly versions = new Map<ProcessId, number>();
   private isInBurst = false;
-  private readonly config: QuorumConfig;
   /** After the row that is being read. */
   private state: ClusterState;
 
-  constructor(config: QuorumConfig, state: ClusterState) {
-    this.config = config;
+  constructor(state: ClusterState) {
     this.state = state;
   }
 
@@ -70,9 +68,9 @@ export class HappeningReader {
   }
 
   private share(servers: readonly ProcessId[], all = this.state.servers): Share {
-    const { quorum } = this.config;
+    const { quorum } = referenceAmong(all);
     const hasGroups = quorum.kind === 'hierarchical' && quorum.groups.length > 1;
-    return { servers, hasGroups, ...standingOfSide(servers, all, this.config) };
+    return { servers, hasGroups, ...standingOfSide(servers, all) };
   }
 
   /** A server that has stopped since is not drawn as a sender. */
@@ -166,8 +164,7 @@ export class HappeningReader {
       const { zxid } = line.params;
       if (this.isInBurst) return;
       this.acks.set(zxid, []);
-      const { followers = [] } =
-        leadersIn(this.state, this.config).find(({ server }) => server.id === row.node) ?? {};
+      const { followers = [] } = leadersIn(this.state).find(({ server }) => server.id === row.node) ?? {};
       const shares = line.id === 'line.proposed' ? [this.share([row.node, ...followers])] : [];
       return void this.waiting.set(`proposal ${zxid}`, this.add('proposal', row, { line, zxid, shares }));
     }
@@ -226,7 +223,7 @@ export class HappeningReader {
   private countedFor(line: Line): Pick<Happening, 'shares' | 'leaders'> {
     const { state } = this;
     const running = state.servers.filter(({ isUp }) => isUp);
-    const leaders = line.id === 'line.healed' ? backedLeaders(state, this.config) : [];
+    const leaders = line.id === 'line.healed' ? backedLeaders(state) : [];
     if (leaders.length > 1) return { leaders };
     const candidate = adoptionIn(line)?.after.leader;
     if (candidate !== undefined) {
@@ -243,7 +240,7 @@ export class HappeningReader {
   }
 
   private sharesOf(servers: readonly ProcessId[]): Pick<Happening, 'shares'> {
-    return countAlike(this.state.servers, this.config) ? { shares: [this.share(servers)] } : {};
+    return countAlike(this.state.servers) ? { shares: [this.share(servers)] } : {};
   }
 
   private noteCommit(row: Extract<KnownRow, { kind: 'committed' }>, line: Line): void {

@@ -29,8 +29,6 @@ export interface Limits {
   readonly untilUs: number;
   /** A run that has not ended after this many events is ended. */
   readonly eventsMax: number;
-  /** The model may object to itself: then the run ends there. */
-  readonly mayObject: boolean;
   /** The expectations of a story are about the run as it was written, not about a changed one. */
   readonly ignoresExpectations: boolean;
   /** Gives a row of the relay to its client; absent if the run has no relay. */
@@ -106,7 +104,6 @@ export class Reader {
     return new Reader(run.fork(), copyNarration(narration), facts.fork(), at);
   }
 
-  /** @throws AssertionError where the model objects to itself, unless it may. */
   readWindow(limits: Limits, listener: Listener): TraceWindow {
     const { run, state: before, lastLines: linesBefore, windowNumber: number } = this;
     const { world } = run;
@@ -126,7 +123,7 @@ export class Reader {
       }
       if (this.isOver) readOn(); // What the story expected at its end.
     } catch (error) {
-      if (!limits.mayObject || !(error instanceof AssertionError)) throw error;
+      if (!(error instanceof AssertionError)) throw error;
       this.objection = error;
       this.isOver = true;
       readOn();

@@ -8,7 +8,6 @@ import { type Columns, ColumnsBuilder } from '../trace/columns.ts';
 import type { Stop } from '../trace/flights.ts';
 import { OccurrencesFound } from '../trace/occurrences.ts';
 import type { LeaderFrom } from '../trace/leadership.ts';
-import type { QuorumConfig } from '../trace/members.ts';
 import { known } from '../trace/rows.ts';
 import { TrailBuilder } from '../trace/trail.ts';
 import type { TraceWindow } from '../trace/window.ts';
@@ -48,9 +47,9 @@ export class PageRecording {
   private readonly runAtRow: RunAtRow;
 
   /** @param reader - At the beginning of its run. */
-  constructor(reader: Reader, limits: Limits, config: QuorumConfig) {
+  constructor(reader: Reader, limits: Limits) {
     this.reader = reader;
-    this.happenings = new HappeningReader(config, reader.last);
+    this.happenings = new HappeningReader(reader.last);
     this.limits = limits;
     this.runAtRow = new RunAtRow(limits.untilUs);
     this.listener = {

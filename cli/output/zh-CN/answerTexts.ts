@@ -50,7 +50,7 @@ export const chinese: Translation<typeof english> = {
   'text.clauses': (p) => p.parts.join('；'),
   'late.servers': (p) =>
     `服务器 ${names(p.servers)} 从 ${p.from} 起${p.lasted === null ? '直到结束都' : `有 ${p.lasted} `}${lateKinds[p.why]}`,
-  'late.more': (p) => `另有 ${grouped(p.times)} 次个别服务器较短的等待`,
+  'late.more': (p) => `另有 ${grouped(p.times)} 次个别服务器的等待`,
   'end.label': () => '终点',
   'end.early': (p) => `运行在 ${p.at} 结束，此时各服务器还没有稳定`,
   'end.restless': (p) => `运行在 ${p.at} 结束，此时服务器仍在不断变化`,

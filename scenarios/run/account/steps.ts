@@ -299,7 +299,8 @@ class StepReader {
       doubt === undefined ? [expectation] : [],
     );
     if (this.expectations.some((one) => expectsFailure(one, pathsOf(request), error))) return null;
-    return error === null ? { why: 'unanswered' } : { why: 'refused', error };
+    const twin = this.used.has(key) && { hasTwin: true as const };
+    return error === null ? { why: 'unanswered', ...twin } : { why: 'refused', error };
   }
 
   private isClient(process: Target): boolean {

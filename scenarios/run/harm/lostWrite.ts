@@ -76,9 +76,9 @@ function answered(ghost: Ghost, seen: SeenObservation, states: ZabStates): Findi
     if (newest === null) continue;
     const isOfOther =
       epochOf(write.zxid) < newest.epoch || isRivalled(newest.server, newest.rival, answer.through, states);
-    const now = serverAt(states, newest.server)?.database.tree ?? newest.tree;
-    if (isOfOther && lacks(newest.tree, write) && lacks(now, write))
-      return found(ghost, answer, newest, states);
+    const now = serverAt(states, newest.server)?.database.tree;
+    const isLacked = now === undefined ? answer.through !== newest.server : lacks(now, write);
+    if (isOfOther && lacks(newest.tree, write) && isLacked) return found(ghost, answer, newest, states);
   }
   return null;
 }

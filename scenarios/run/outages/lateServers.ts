@@ -43,7 +43,7 @@ const begin = (): Watch => ({ due: [], waits: [], late: [], leader: null });
 export const lateServersProperty: Property<ZabProcess> = property<Watch, ZabProcess>({
   name: LATE_SERVERS,
   mood: 'sometimes',
-  watches: SERVICE_WATCHES,
+  watches: [...SERVICE_WATCHES, 'clientTurnedAway'],
   init: begin,
   copy: (watch) => ({ ...watch }),
   observe(watch, seen, states) {

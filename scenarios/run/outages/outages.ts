@@ -297,9 +297,13 @@ function noteBeginning(watch: Watch, seen: SeenObservation, running: Running, st
     const isAlone = 'takesNoClients' in found && running.every(({ role }) => role.kind !== 'following');
     if ('unable' in found || 'isHung' in found || isAlone) cause = found;
   } else if (isAtOnce && (cause.kind === 'quorumLost' || ('reason' in cause && cause.reason === null))) {
-    // The leader stops with the others, or gives its reason, or more disks fill.
-    const isOfLeader = process === cause.leader && (kind === 'steppedDown' || ENDS.includes(kind));
-    if (isOfLeader || 'unable' in cause)
+    // More servers stop, or the leader gives its reason, or more disks fill.
+    const isOfLeader = process === cause.leader && kind === 'steppedDown';
+    if (
+      isOfLeader ||
+      'unable' in cause ||
+      (ENDS.includes(kind) && (process === cause.leader || 'missing' in cause))
+    )
       cause = { ...causeOf(cause.leader, seen, states), ...(watch.isAlone && { isAlone: true }) };
   }
   // The row of a fault comes before those that show its effect.

@@ -1,6 +1,6 @@
 /** Whether a write can succeed in a state of the world. The record of outages, claims, searches and the page all ask here. */
 import { asServer, hasHistory, isServing, isVoter, type Server } from '../../../model/index.ts';
-import { servesClients } from '../../../model/server/serving.ts';
+import { isInError, servesClients } from '../../../model/server/serving.ts';
 import { wouldCommit } from '../../../model/protocol/leading/commit.ts';
 import { failsNow } from '../../../sim/disk/diskCondition.ts';
 import type { ProcessId } from '../../../sim/index.ts';
@@ -36,7 +36,9 @@ export function servingServers(states: ZabStates): readonly ProcessId[] {
     const isUpToDate = (one: ProcessId): boolean => isServing(runningAt(states, one) ?? server);
     serving.push(id, ...reachedLearners(server, states).filter(isUpToDate));
   }
-  return serving.filter((one) => !states.hangs(one, 'commit'));
+  return serving.filter(
+    (one) => !states.hangs(one, 'commit') && !isInError(runningAt(states, one) as Server),
+  );
 }
 
 /** Whether no thread is left to propose a write, or none to answer it. */

@@ -70,9 +70,14 @@ export function reasonTexts(reasons: readonly Reason[], language: Language): rea
   });
 }
 
-/** @returns What the servers wait for, then what is in their way, and then how their last attempts ended. */
-export function waitingTexts(waiting: readonly Waiting[], language: Language): readonly string[] {
+/** @param atUs - Of a wait that is over. @returns What the servers wait for, then what is in their way, and then how their last attempts ended. */
+export function waitingTexts(
+  waiting: readonly Waiting[],
+  language: Language,
+  atUs?: number,
+): readonly string[] {
   const words = waitingWords[language];
+  const then = (text: string) => (atUs === undefined ? text : words.at(moment(atUs, 1), text));
   const isBacked = (id: number | null) =>
     waiting.some(({ server, leader }) => leader === id && server !== id);
   const goalOf = ({ waitsFor, leader }: Waiting) =>
@@ -81,7 +86,9 @@ export function waitingTexts(waiting: readonly Waiting[], language: Language): r
     .flatMap((one) => one.reasons)
     .sort((a, b) => Number('line' in a) - Number('line' in b));
   return [
-    ...groupsOf(waiting.filter(goalOf), goalOf).map((group) => words.waits(idsOf(group), goalOf(group[0]))),
+    ...groupsOf(waiting.filter(goalOf), goalOf).map((group) =>
+      then(words.waits(idsOf(group), goalOf(group[0]))),
+    ),
     ...reasonTexts(reasons, language),
   ];
 }

@@ -66,7 +66,7 @@ export const broadcastInEnglish = {
     `${p.server} applies ${zxid(p.zxid)}: ${txnText(p.txn)}`,
   'line.fastForwarded': (p: Seen<'fastForwarded'>) => {
     const what = p.count === 1 ? zxid(p.to) : `${count(p.count, 'transaction')}, up to ${zxid(p.to)},`;
-    return `${p.server} applies ${what} from its log, committed or not, before it votes again`;
+    return `${p.server} applies ${what} from its log, committed or not, as its role ends`;
   },
   'line.logWriterDied': (p: Seen<'logWriterDied'>) =>
     `${p.server}'s log writer dies as it acknowledges ${zxid(p.zxid)} on a closed connection, with more proposals in its queue`,

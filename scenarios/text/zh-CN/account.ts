@@ -45,8 +45,8 @@ const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
   lastInstant: '请推迟 “until”',
 };
 
-function missText({ why, error = '', returnedUs, isTyped }: Miss, of: 'step' | 'verb'): string {
-  const what = `${misses[why]}${error}`;
+function missText({ why, error = '', returnedUs, isTyped, hasTwin }: Miss, of: 'step' | 'verb'): string {
+  const what = `${hasTwin ? '（或请求相同的较早步骤）' : ''}${misses[why]}${error}`;
   if (returnedUs !== undefined) {
     const returned = `程序已在 ${moment(returnedUs)} 返回`;
     const said = why === 'late' ? `从未发生：在它之前，${returned}` : `${what}；${returned}`;

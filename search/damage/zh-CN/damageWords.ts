@@ -31,8 +31,6 @@ export const damageInChinese: typeof damageInEnglish = {
   violates: (claim, how) => `这违反了“${claim}”${how === undefined ? '' : `：${how}`}`,
   aside: (text) => `（${text}）`,
   assertionFails: (claim) => `断言不成立：${claim}`,
-  bugActsAt: (server, isInLoop) =>
-    `缺陷此时在服务器 ${server} 上起作用${isInLoop ? '（循环中的一轮）' : ''}。`,
   bugActs: '缺陷在这里起作用。',
   bugActsInLoop: '缺陷在这里起作用（循环中的一轮）。',
   waitsWithFix: '修复之后，服务器在这一步不再做别的事。',

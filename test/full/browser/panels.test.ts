@@ -34,7 +34,7 @@ it('votes: a press on a server selects it, and its last comparison is shown and 
   const { store, summary } = replayAt(hash);
   await opener.onPage(hash, async (page) => {
     const state = store.stateAfter(842);
-    const { rows } = votesView(state, summary.cast.config, 4);
+    const { rows } = votesView(state, 4);
     await page.locator('.voteTable').getByRole('button', { name: /^4/ }).click();
     await addressWith(page, 'sel=s4');
     expect(await textsOf(page, '.voteTable tbody .leader')).toEqual(

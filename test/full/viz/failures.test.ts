@@ -22,7 +22,6 @@ import { verdictOf } from '../../../viz/picture/verdict.ts';
 import { motionsIn } from '../../../viz/state/motionsShown.ts';
 import { verdictAnnouncement } from '../../../viz/tables/why/announcements.ts';
 import { proposalAt, standingAt } from '../../../viz/trace/entries.ts';
-import { hasOutageAt, leadershipAt } from '../../../viz/trace/leadership.ts';
 import { motionAt } from '../../../viz/trace/motions.ts';
 import type { Source } from '../../../viz/trace/protocol.ts';
 import { rowAt } from '../../../viz/trace/rows.ts';
@@ -78,13 +77,7 @@ function displayed(source: Source) {
       action: spaced(action.join()),
       warning: spaced(warnings.join('\n')),
       chinese: given(captionOf(motion, summary, speeches['zh-CN'], layers).warnings),
-      verdict: verdictOf(
-        state,
-        summary.cast,
-        leadershipAt(summary.leaders, i),
-        en.words,
-        hasOutageAt(replay, i),
-      ),
+      verdict: verdictOf({ replay, i, state }, en.words),
       heard: verdictAnnouncement({ replay, i, row, state }, en),
     };
   });

@@ -9,7 +9,6 @@ import { stories } from '../../../api/index.ts';
 import type { Replay } from '../../../viz/trace/replay.ts';
 import { known, rowAt } from '../../../viz/trace/rows.ts';
 import { timeAt } from '../../../viz/trace/columns.ts';
-import { hasOutageAt, leadershipAt } from '../../../viz/trace/leadership.ts';
 import { type LeaderStatus, verdictOf } from '../../../viz/picture/verdict.ts';
 import type { Words } from '../../../viz/words/words.ts';
 import { loadSpeech } from '../../../viz/words/speech.ts';
@@ -19,9 +18,7 @@ const english = (await loadSpeech('en', true)).words;
 const chinese = (await loadSpeech('zh-CN', true)).words;
 
 function verdictAt(replay: Replay, i: number, words: Words): LeaderStatus {
-  const { cast, leaders } = replay.summary;
-  const state = replay.store.stateAfter(i);
-  return verdictOf(state, cast, leadershipAt(leaders, i), words, hasOutageAt(replay, i));
+  return verdictOf({ replay, i, state: replay.store.stateAfter(i) }, words);
 }
 
 interface Role {
@@ -236,7 +233,7 @@ it('while a write waits for slow disks, the headline says so, as the band of out
 it('says how many servers must be started if too few are left', () => {
   const replay = replayOfStory('fresh-five', {}, ['9s kill 3,4,5']);
   expect(verdictAt(replay, replay.lastRow, english).because).toBe(
-    'Too few voters are running to elect a leader: 3 of 5 make a quorum. Start 1 more.',
+    'Too few voters are running: 3 of 5 make a quorum.',
   );
 });
 

@@ -14,7 +14,6 @@ import { Caption } from '../../picture/Caption.tsx';
 import { Terms } from '../../parts/Terms.tsx';
 import { markingServers } from '../../words/serverNames.ts';
 import { ClusterPanel } from '../../picture/ClusterPanel.tsx';
-import { hasOutageAt, leadershipAt } from '../../trace/leadership.ts';
 import { changesIn } from '../../experiment/Changes.tsx';
 import { verdictOf } from '../../picture/verdict.ts';
 import { type Beside, besideIn, requestBeside } from './beside.ts';
@@ -193,10 +192,7 @@ function Outcome({ lab, summary }: { readonly lab: Lab; readonly summary: RunSum
 function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const shown = lab.shown.value;
   if (shown === null) return <p class="verdictLine">…</p>;
-  const { state, replay, i } = shown;
-  const { cast, leaders } = replay.summary;
-  const words = markingServers(lab.words.value);
-  const { headline } = verdictOf(state, cast, leadershipAt(leaders, i), words, hasOutageAt(replay, i));
+  const { headline } = verdictOf(shown, markingServers(lab.words.value));
   return (
     <p class="verdictLine">
       <b>

@@ -46,4 +46,4 @@ export function differenceOf(other: RunSummary, shown: RunSummary): Difference {
 
 /** A short story ends soon after its faults, often before they are repaired. */
 export const endsWithoutLeader = ({ last, cast }: RunSummary): boolean =>
-  !cast.isStandalone && backedLeaders(last, cast.config).length === 0;
+  !cast.isStandalone && backedLeaders(last).length === 0;

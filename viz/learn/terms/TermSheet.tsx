@@ -8,7 +8,7 @@ import { measureOf } from '../../trace/tally.ts';
 import { askedTerm } from '../../parts/Terms.tsx';
 import type { Term, termsInEnglish } from '../../words/terms.ts';
 import { chineseTerms } from '../../parts/zh-CN/Terms.ts';
-import { configIn } from '../../trace/members.ts';
+import { referenceAmong } from '../../trace/members.ts';
 import '../../parts/sheet.css';
 
 const terms: readonly { readonly term: Term; readonly tab: Tab }[] = [
@@ -77,11 +77,11 @@ export function TermSheet({ lab }: { readonly lab: Lab }): JSX.Element | null {
 }
 
 /** @returns The value of what the word names, or nothing where there is no single one. */
-function nowText(term: Term, { state, replay }: Shown, { now }: typeof termsInEnglish): string {
+function nowText(term: Term, { state }: Shown, { now }: typeof termsInEnglish): string {
   const memories = state.servers.flatMap(({ facts }) => facts.memory ?? []);
   switch (term) {
     case 'quorum': {
-      const { needed, total, unit } = measureOf(configIn(state.servers, replay.summary.cast.config));
+      const { needed, total, unit } = measureOf(referenceAmong(state.servers).quorum);
       return unit === 'voters' ? now.quorum({ needed, total }) : '';
     }
     case 'epoch':

@@ -17,7 +17,7 @@ function Votes({ lab, shown }: OfShown): JSX.Element {
   const selection = lab.selection.value;
   const isServer = selection?.kind === 'process' && cast.servers.some(({ id }) => id === selection.id);
   const selected = isServer ? selection.id : null;
-  const { rows, standing, comparison } = votesView(state, cast.config, selected);
+  const { rows, standing, comparison } = votesView(state, selected);
   return (
     <>
       <StandingTold lab={lab} standing={standing} i={i} />

@@ -11,7 +11,6 @@ import {
   type OutsideVote,
   type ServerView,
 } from '../../trace/serverView.ts';
-import type { QuorumConfig } from '../../trace/members.ts';
 import { tallyOf } from '../../trace/tally.ts';
 
 export interface VotesView {
@@ -69,15 +68,14 @@ interface Wait {
 
 export const votesView = (
   { servers, lastElection }: ClusterState,
-  config: QuorumConfig,
   selected: ProcessId | null,
 ): VotesView => ({
-  rows: servers.map((server) => rowOf(server, config)),
+  rows: servers.map((server) => rowOf(server)),
   standing: standingOf(servers, lastElection),
   comparison: lastComparison(servers, selected),
 });
 
-function rowOf(server: ServerView, config: QuorumConfig): VoteRow {
+function rowOf(server: ServerView): VoteRow {
   const { id, isObserver, isUp, isStandalone, state, round, heard, outside } = server;
   const isIn = isUp && state !== null && !isStandalone;
   const vote = isIn ? ballotCastBy(server) : null;
@@ -94,14 +92,14 @@ function rowOf(server: ServerView, config: QuorumConfig): VoteRow {
           agrees: isSameVote(one.vote, server.vote),
         }))
       : [],
-    tally: isIn ? tallyShown(server, config) : null,
+    tally: isIn ? tallyShown(server) : null,
     waitsFor: isIn ? waitOf(server) : null,
     outside: isIn ? outside : [],
   };
 }
 
-function tallyShown(server: ServerView, config: QuorumConfig): TallyShown | null {
-  const tally = tallyOf(server, config);
+function tallyShown(server: ServerView): TallyShown | null {
+  const tally = tallyOf(server);
   if (tally === null) return null;
   const { voters, count, needed, quorum } = tally;
   const groups =

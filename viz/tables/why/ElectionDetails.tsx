@@ -10,7 +10,6 @@ import { useEffect } from 'preact/hooks';
 import type { Replay } from '../../trace/replay.ts';
 import { measureOf } from '../../trace/tally.ts';
 import type { Words } from '../../words/words.ts';
-import { configOf } from '../../trace/members.ts';
 
 export interface ElectionProps extends OfShown {
   readonly span: LeadingSpan;
@@ -133,13 +132,10 @@ function useElection(lab: Lab, replay: Replay, row: number): Election | null {
 
 function reasonOf({ leader, row, voters }: Election, replay: Replay, words: Words): string {
   const { servers } = replay.store.stateAfter(row);
-  const config = configOf(
-    servers.find(({ id }) => id === leader),
-    replay.summary.cast.config,
-  );
+  const { quorum } = servers.find(({ id }) => id === leader) ?? replay.summary.cast;
   const late = servers
-    .filter(({ id, isUp }) => id > leader && !isUp && config.quorum.voters.includes(id))
+    .filter(({ id, isUp }) => id > leader && !isUp && quorum.voters.includes(id))
     .map(({ id }) => id);
-  const measure = measureOf(config);
+  const measure = measureOf(quorum);
   return words.rooms.election.answer({ leader, voters, late, measure });
 }

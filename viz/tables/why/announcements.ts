@@ -3,7 +3,6 @@ import { moment } from '../../../scenarios/text/format.ts';
 import { brokenAt } from '../../words/propertyLabel.ts';
 import type { Shown } from '../../state/lab.ts';
 import type { Replay } from '../../trace/replay.ts';
-import { hasOutageAt, leadershipAt } from '../../trace/leadership.ts';
 import type { Speech } from '../../words/speech.ts';
 import { verdictOf } from '../../picture/verdict.ts';
 
@@ -28,20 +27,15 @@ export function passedBreach(from: number, { replay, i }: Pick<Shown, 'replay' |
 /** @returns Who leads and why, the last event, and how many messages are in flight. */
 export function whereAmI(shown: Shown, speech: Speech): string {
   const { words } = speech;
-  const { headline, because } = verdictAt(shown, speech);
+  const { headline, because } = verdictOf(shown, speech.words);
   const messages = words.inFlight({ messages: shown.state.network.inFlight.length });
   return words.oneAfterTheOther([headline, because, announcementAt(shown, speech), messages]);
 }
 
 /** @returns Who leads and why: what is heard of a run that has just come. */
 export function verdictAnnouncement(shown: Shown, speech: Speech): string {
-  const { headline, because } = verdictAt(shown, speech);
+  const { headline, because } = verdictOf(shown, speech.words);
   return speech.words.oneAfterTheOther([headline, because]);
-}
-
-function verdictAt({ replay, i, state }: Shown, { words }: Speech): { headline: string; because: string } {
-  const { cast, leaders } = replay.summary;
-  return verdictOf(state, cast, leadershipAt(leaders, i), words, hasOutageAt(replay, i));
 }
 
 function linesAt({ replay, i }: Shown, { tell, words }: Speech): string {

@@ -92,7 +92,7 @@ export const pageInChinese: typeof pageInEnglish = {
   noLeader: '还没有领导者',
   ledLast: '已经没有领导者了',
   ledUntilNow: (p) => `上一次当选的是 ${p.leader}。其余服务器要选出新的：${measure(p)}。`,
-  tooFew: (p) => `运行中的投票者太少：${measure(p)}。请再启动 ${p.needed - p.running} 台。`,
+  tooFew: (p) => `运行中的投票者太少：${measure(p)}。`,
   listsDiffer: '各服务器的投票者列表不同，或有尚未完成的成员变更。',
   noVotes: (p) => `还没有服务器投票：${measure(p)}。`,
   mostVotes: (p) => {
@@ -100,7 +100,7 @@ export const pageInChinese: typeof pageInEnglish = {
     if (p.unit === 'groups' || (p.isCounted && voters.length < needed))
       return `${names(voters)} 投给 ${candidate}：${measure(p)}。`;
     if (voters.length < needed) return `服务器 ${candidate} 需要 ${needed} 票，现有 ${voters.length} 票。`;
-    const next = p.areWaiting ? '投票者再等片刻，看有没有更优的选票。' : '';
+    const next = p.servers.length === 0 ? '' : `${names(p.servers)} 再等片刻，看有没有更优的选票。`;
     return `服务器 ${candidate} 已有所需的 ${needed} 票。${p.isCounted || counted >= needed ? next : '还没有服务器收齐这些票。'}`;
   },
   beforeAll: '什么都还没有发生。',

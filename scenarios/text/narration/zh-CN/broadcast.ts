@@ -51,7 +51,7 @@ export const broadcastInChinese: Translation<typeof broadcastInEnglish> = {
     `服务器 ${p.server} 至此已提交纪元 ${p.epoch} 的 ${p.total} 个事务，到 ${zxid(p.zxid)} 为止`,
   'line.delivered': (p) => `服务器 ${p.server} 应用 ${zxid(p.zxid)}：${txnText(p.txn)}`,
   'line.fastForwarded': (p) =>
-    `服务器 ${p.server} 从日志中应用 ${p.count === 1 ? zxid(p.to) : `${p.count} 个事务（到 ${zxid(p.to)} 为止）`}，不论是否已提交，然后才再次投票`,
+    `服务器 ${p.server} 在角色结束时从日志中应用 ${p.count === 1 ? zxid(p.to) : `${p.count} 个事务（到 ${zxid(p.to)} 为止）`}，不论是否已提交`,
   'line.logWriterDied': (p) =>
     `服务器 ${p.server} 的日志写入线程在已关闭的连接上确认 ${zxid(p.zxid)} 时终止，队列中还有其他提案`,
   'line.logUnreadable': (p) =>

@@ -93,7 +93,7 @@ export function withFiles(
   );
   if (examined === null) return { ...told, commands: { repeat } };
   const { exhibit } = examined;
-  const capsule = capsuleOfExhibit(exhibit);
+  const capsule = capsuleOfExhibit(exhibit, drawn.kept);
   const name = [...origin.words, String(first.index), property].map(fileWord).join('-').slice(0, NAME_MAX);
   const saved = folder.keep(name, writeCapsule(capsule));
   const program = exhibit.story.recorded === undefined ? null : origin.file;
@@ -159,9 +159,9 @@ export function damageIn(
   return { headline, evidence, causes, bug, ...(inquiry && { inquiry }) };
 }
 
-export function capsuleOfExhibit({ story, failure, parts = {} }: Exhibit): Capsule {
+export function capsuleOfExhibit({ story, failure, parts = {} }: Exhibit, kept = 0): Capsule {
   const capsule =
     failure.own === true ? capsuleOfOwn(story, failure, failure.event) : capsuleOf(story, failure, { parts });
   if (capsule === null) throw new Error('what broke once breaks again');
-  return capsule;
+  return kept > 0 && kept < story.steps.length ? { ...capsule, kept } : capsule;
 }

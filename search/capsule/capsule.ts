@@ -34,6 +34,8 @@ export interface Capsule {
   readonly events: number;
   readonly seed: string;
   readonly story: Scenario;
+  /** How many of its first steps are the user's, if a search has added others. */
+  readonly kept?: number;
   /** The resolved story, only for comparison: a replay resolves the story again. */
   readonly run: RunDescription;
   /** Leaves of the hash tree: the digest after every 1,024 events. */

@@ -72,6 +72,7 @@ const shapes: Readonly<Record<string, Shape>> = {
   digest: text(1_000),
   events: integer(0),
   seed: { kind: 'seed' },
+  kept: integer(1),
   leaves: listOf(text(1_000), 0, DECISIONS_MAX),
   faults: listOf(fault, 0, DECISIONS_MAX),
   decisions: listOf(text(1_000), 0, DECISIONS_MAX),
@@ -97,7 +98,9 @@ export function checkCapsule(value: unknown, mayLack: readonly string[] = []): C
   const document = checkVersion(value);
   const known = [...Object.keys(shapes), 'story', 'run'];
   checkShape(record(Object.fromEntries(known.map((key) => [key, anything]))), namesOf(document), []);
-  const missing = known.find((key) => !Object.hasOwn(document, key) && !['build', ...mayLack].includes(key));
+  const missing = known.find(
+    (key) => !Object.hasOwn(document, key) && !['build', 'kept', ...mayLack].includes(key),
+  );
   if (missing !== undefined)
     throw new ScenarioError([], { id: 'error.missingKey', params: { key: missing } });
   for (const [key, shape] of Object.entries(shapes))

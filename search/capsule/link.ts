@@ -49,6 +49,7 @@ export function capsuleFromLink(link: string, eventsMax: number = Number.POSITIV
     events: checked.events,
     seed: checked.seed ?? resolved.seed,
     story: checked.story,
+    ...(checked.kept !== undefined && { kept: checked.kept }),
     run: checked.run ?? resolved,
     leaves: checked.leaves ?? own?.leaves ?? [],
     faults: checked.faults ?? own?.faults ?? [],

@@ -35,6 +35,7 @@ export function documentOf(capsule: Capsule): Readonly<Record<string, unknown>> 
     events,
     seed,
     story: storyOf(story),
+    ...(capsule.kept !== undefined && { kept: capsule.kept }),
     run,
     leaves,
     faults: faults.map(({ step, kind, atUs, after, behind, behindUs }) => ({

@@ -26,35 +26,16 @@ export function listCauses(
   { isNamed = true, time = (us: number): string => moment(us) } = {},
 ): readonly ToldCause[] {
   const words = wordsIn(language);
-  const tell = (line: Line): string => say(line, language);
   const { lines, loop, bug, atUs } = explanation;
-  const isSpecial = ({ row }: Line): boolean => row === bug?.acts.row;
-  const groups: Line[][] = [];
-  const isToldWithVote = ({ id, node, atUs: us }: Line): boolean =>
-    id === 'line.booted' &&
-    lines.some((one) => one.id === 'line.started' && one.node === node && one.atUs === us);
-  for (const line of lines.filter((one) => isSpecial(one) || !isToldWithVote(one))) {
-    const [first] = groups.at(-1) ?? [];
-    if (
-      first?.atUs === line.atUs &&
-      first.node !== line.node &&
-      isAlike(first, line) &&
-      !isSpecial(first) &&
-      !isSpecial(line)
-    )
-      groups.at(-1)?.push(line);
-    else groups.push([line]);
-  }
-  const steps = groups.flatMap(([line, ...alike]): readonly ToldCause[] => {
-    if (line === undefined) return [];
-    const servers = alike.map(({ node }) => node);
-    const text = tell(line) + (servers.length === 0 ? '' : words.likewise(servers));
-    const note = bugNote(bug ?? null, line, language, tell);
-    return [
-      { atUs: line.atUs, text, role: line.row === bug?.acts.row ? 'bug' : 'step', line },
-      ...(note === '' ? [] : [{ atUs: line.atUs, text: note, role: 'note', line } as const]),
-    ];
-  });
+  const steps = toldLines(lines, language, ({ row }) => row === bug?.acts.row).flatMap(
+    ({ line, text }): readonly ToldCause[] => {
+      const note = bugNote(bug ?? null, line, language, (one) => say(one, language));
+      return [
+        { atUs: line.atUs, text, role: line.row === bug?.acts.row ? 'bug' : 'step', line },
+        ...(note === '' ? [] : [{ atUs: line.atUs, text: note, role: 'note', line } as const]),
+      ];
+    },
+  );
   const { names } = harmWordsIn(language);
   const all: readonly ToldCause[] = [
     ...steps,
@@ -67,6 +48,24 @@ export function listCauses(
     ),
   ];
   return all.toSorted((a, b) => a.atUs - b.atUs);
+}
+
+/** Servers that do the same at the same time share a sentence. @returns It, with the first and the last of their lines. */
+export function toldLines(lines: readonly Line[], language: Language, isAlone: (line: Line) => boolean) {
+  const groups: [Line, ...Line[]][] = [];
+  const isToldWithVote = ({ id, node, atUs }: Line): boolean =>
+    id === 'line.booted' &&
+    lines.some((one) => one.id === 'line.started' && one.node === node && one.atUs === atUs);
+  for (const line of lines.filter((one) => isAlone(one) || !isToldWithVote(one))) {
+    const [first] = groups.at(-1) ?? [];
+    const isSame = first?.atUs === line.atUs && first.node !== line.node && isAlike(first, line);
+    if (isSame && !isAlone(first) && !isAlone(line)) groups.at(-1)?.push(line);
+    else groups.push([line]);
+  }
+  return groups.map(([line, ...alike]) => {
+    const likewise = alike.length === 0 ? '' : wordsIn(language).likewise(alike.map(({ node }) => node));
+    return { line, last: alike.at(-1) ?? line, text: say(line, language) + likewise };
+  });
 }
 
 function violationText(

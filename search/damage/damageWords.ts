@@ -39,6 +39,10 @@ export const damageInEnglish = {
   likewise: (servers: readonly number[]) => `; the same for ${names(servers)}`,
   loop: (from: string, times: number) =>
     `A loop begins again with its step of ${from}, which has run ${grouped(times)} times before`,
+  repeats: (times: number) => `The servers repeat the same steps, ${grouped(times)} times`,
+  /** Several causes as one: the first, how many are left out, and the last. */
+  joined: (first: string, more: number, last: string) =>
+    `${first}. ${more === 0 ? 'Then' : `${more + 1} steps later`}: ${last}`,
   violates: (claim: string, how?: string) => `This violates "${claim}"${how === undefined ? '' : `: ${how}`}`,
   aside: (text: string) => ` (${text})`,
   assertionFails: (claim: string) => `An assertion fails: ${claim}`,

@@ -27,7 +27,7 @@ export function stepLines(
   for (const row of rows) {
     const { kind, node, data, i, t: atUs } = row;
     const line = lines.get(i);
-    if (line !== undefined && kind === 'messageHeld') faults.push(line);
+    if (line !== undefined && (kind === 'messageHeld' || line.id === 'line.waited')) faults.push(line);
     if (line !== undefined && OF_CLIENTS.includes(kind) && waiting.includes(node)) {
       waiting.splice(waiting.indexOf(node), 1);
       requests.push(line);

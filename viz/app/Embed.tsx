@@ -8,7 +8,17 @@ import { ClusterPanel } from '../picture/ClusterPanel.tsx';
 import { Headline } from '../picture/Headline.tsx';
 import type { Lab } from '../state/lab.ts';
 import { Transport } from '../timeline/Transport.tsx';
-import { FindFailure, hasLogs, LessonCard, Logs, Numbers, Question, Workbench } from './Player.tsx';
+import {
+  Evidence,
+  FailureCard,
+  FindFailure,
+  hasLogs,
+  LessonCard,
+  Logs,
+  Numbers,
+  Question,
+  Workbench,
+} from './Player.tsx';
 import './embed.css';
 
 export function Embed({ lab }: { readonly lab: Lab }): JSX.Element {
@@ -25,10 +35,12 @@ export function Embed({ lab }: { readonly lab: Lab }): JSX.Element {
     isPlayed.value = isWanted;
     lab.act.move(isWanted ? 'toStart' : 'toEnd');
   };
-  const hasQuestion = !isFigure && !isPosed && lesson === null && lab.replay.value?.summary.asks !== null;
+  const isFailure = lab.isFailure.value;
+  const hasQuestion =
+    !isFailure && !isFigure && !isPosed && lesson === null && lab.replay.value?.summary.asks !== null;
   const isTable = isElection && !isPlayed.value;
   return (
-    <div class={`embed${isTable ? ' table' : ''}`}>
+    <div class={`embed${isTable ? ' table' : ''}${isFailure ? ' failure' : ''}`}>
       <div class="heading">
         {isTable ? null : <Headline lab={lab} />}
         <a
@@ -43,14 +55,17 @@ export function Embed({ lab }: { readonly lab: Lab }): JSX.Element {
       </div>
       <div class="scene" tabIndex={-1}>
         <Guard lab={lab}>{isTable ? <Numbers lab={lab} /> : <ClusterPanel lab={lab} />}</Guard>
+        <Evidence lab={lab} />
         {isTable ? null : (
           <div class="aside">
             {lesson === null ? null : <LessonCard lab={lab} />}
             {isPosed && !isElection && lab.staging.value === null && lesson?.startsWith('guess') !== true ? (
               <Workbench lab={lab} />
             ) : null}
+            {isFailure ? <FailureCard lab={lab} part="harm" /> : null}
+            {isFailure ? <FailureCard lab={lab} part="cause" /> : null}
             {lab.layers.value.has('search') ? <FindFailure lab={lab} /> : null}
-            {hasLogs(lab) ? <Logs lab={lab} /> : null}
+            {hasLogs(lab) && !isFailure ? <Logs lab={lab} /> : null}
             {hasQuestion ? <Question lab={lab} /> : null}
           </div>
         )}

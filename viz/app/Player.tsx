@@ -13,10 +13,12 @@ import { ClusterPanel } from '../picture/ClusterPanel.tsx';
 import { Headline } from '../picture/Headline.tsx';
 import type { Lab, OfLab } from '../state/lab.ts';
 import { layout } from '../state/layout.ts';
+import { hasSearched } from '../state/panelRequests.ts';
+import { openingRowOf } from '../state/point.ts';
 import { troubleOf } from '../trace/trouble.ts';
 import { articleLink } from '../state/oneFile.ts';
 
-const FailureCard = lazy(() => import('../bugs/FailureCard.tsx').then((file) => file.FailureCard));
+export const FailureCard = lazy(() => import('../bugs/FailureCard.tsx').then((file) => file.FailureCard));
 const Diagnosis = lazy(() => import('../experiment/files/LogRoles.tsx').then((file) => file.Diagnosis));
 const CurrentLadder = lazy(() => import('../experiment/Ladder.tsx').then((file) => file.CurrentLadder));
 const Changes = lazy(() => import('../experiment/Changes.tsx').then((file) => file.Changes));
@@ -40,7 +42,7 @@ export function Player({ lab }: OfLab): JSX.Element {
     if (column.current !== null) column.current.scrollTop = 0;
   }, [JSON.stringify(lab.request.value.source)]);
   return (
-    <div class={`stage${isAll ? ' all' : ''}`}>
+    <div class={`stage${isAll ? ' all' : ''}${lab.isFailure.value ? ' failure' : ''}`}>
       <div class="played">
         <div class="column narrative" tabIndex={-1} ref={column}>
           <Subject lab={lab} />
@@ -48,7 +50,9 @@ export function Player({ lab }: OfLab): JSX.Element {
         </div>
         <div class="column shown">
           <Guard lab={lab}>
+            {lab.isFailure.value ? <Headline lab={lab} /> : null}
             <ClusterPanel lab={lab} />
+            <Evidence lab={lab} />
             <Caption lab={lab} />
           </Guard>
           {isAll ? <Panels lab={lab} tabs={['time']} /> : null}
@@ -78,8 +82,20 @@ export function hasLogs(lab: Lab): boolean {
   return hasEntries && lab.layers.value.has('logs') && !isStaged(lab) && lab.screen.value !== 'tables';
 }
 
+/** Beside the picture of a failure: the logs, or else the znodes or values that show it. */
+export function Evidence({ lab }: OfLab): JSX.Element | null {
+  const isOfLogs = (lab.explained.value?.damage.evidence.kind ?? 'logs') === 'logs';
+  if (!lab.isFailure.value || (isOfLogs && !hasLogs(lab))) return null;
+  return (
+    <div class="evidenceBox">{isOfLogs ? <Logs lab={lab} /> : <FailureCard lab={lab} part="evidence" />}</div>
+  );
+}
+
 function Subject({ lab }: OfLab): JSX.Element | null {
-  const isAtStart = useComputed(() => lab.shown.value?.i === 0).value;
+  const opening = useComputed(() =>
+    lab.replay.value === null || lab.isFigure.value ? 0 : openingRowOf(lab.replay.value),
+  );
+  const isAtStart = useComputed(() => (lab.shown.value?.i ?? 0) <= opening.value).value;
   const isAtEnd = useComputed(() => (lab.shown.value?.i ?? 0) >= (lab.motions.value.at(-1)?.to ?? 0)).value;
   const summary = lab.replay.value?.summary;
   if (summary === undefined) return null;
@@ -87,15 +103,15 @@ function Subject({ lab }: OfLab): JSX.Element | null {
   const isStory = !isStaged(lab) && !lab.isFigure.value && ['run', 'tables', 'present'].includes(screen);
   // A story that teaches has its question first, and shows what is violated when that has happened.
   const trouble = isStory ? troubleOf(summary) : null;
-  const isFailure =
-    trouble !== null && (lab.request.value.source.kind !== 'story' || summary.showsBug === true);
+  const isFailure = lab.isFailure.value;
+  const hasTools = !isFailure || screen === 'tables' || lab.isExperimenting.value;
   const hasBug = summary.variants.length > 0 || 'variants' in lab.request.value.settings;
   const isDiagnosis = isStory && lab.logs.value !== '';
   const isSlide = lab.isFigure.value && screen === 'present';
   // The numbers give their room to the logs while the election plays.
   const isNumbers =
     lab.isFigure.value && lab.view.value === 'election' && (isAtStart || (isAtEnd && !isSlide));
-  const logs = hasLogs(lab) && !isNumbers ? <Logs lab={lab} /> : null;
+  const logs = hasLogs(lab) && !isNumbers && !isFailure ? <Logs lab={lab} /> : null;
   // Where writes are the subject, the logs need the room.
   const isPosed = summary.members.some(({ zxid }) => zxid > 0);
   const hasLadder =
@@ -124,7 +140,7 @@ function Subject({ lab }: OfLab): JSX.Element | null {
           <p class="quiet reconstruction">{lab.speech.value.tell(summary.title)}</p>
         ) : null}
         {isFailure ? <FailureCard lab={lab} part="harm" /> : null}
-        <Headline lab={lab} />
+        {isFailure ? null : <Headline lab={lab} />}
         {asksFirst ? question : null}
       </div>
       <div class="aside">
@@ -136,14 +152,16 @@ function Subject({ lab }: OfLab): JSX.Element | null {
         ) : null}
         {asksFirst ? null : question}
         {isStory && hasLadder && !isFailure ? <CurrentLadder lab={lab} /> : null}
+        {isFailure ? <FailureCard lab={lab} part="cause" /> : null}
         {layers.has('actions') || screen === 'tables' ? <HandTools lab={lab} /> : null}
-        {layers.has('search') || (isStory && hasBug) ? <FindFailure lab={lab} /> : null}
+        {layers.has('search') || (isStory && hasBug && (hasTools || hasSearched.value)) ? (
+          <FindFailure lab={lab} />
+        ) : null}
         {logs}
         {lab.isFigure.value && !isSlide ? card : null}
-        {isFailure ? <FailureCard lab={lab} part="cause" /> : null}
         {trouble !== null && !isFailure ? <FailureCard lab={lab} part="violation" /> : null}
         {isStory && screen !== 'present' ? <Changes lab={lab} /> : null}
-        {screen === 'run' || screen === 'tables' ? (
+        {hasTools && (screen === 'run' || screen === 'tables') ? (
           <Guard lab={lab}>
             <FaultMenuButton lab={lab} />
           </Guard>

@@ -5,25 +5,28 @@ import { useLayoutEffect } from 'preact/hooks';
 import { harmNames } from '../../scenarios/run/harm/harm.ts';
 import { mistakeOf } from '../../scenarios/text/bugs.ts';
 import { shellWords } from '../../scenarios/text/shellWords.ts';
+import { playWithFix } from '../bugs/withFix.ts';
 import { Copying } from '../experiment/files/Copying.tsx';
 import { Select } from '../parts/Select.tsx';
 import type { Lab, OfLab } from '../state/lab.ts';
-import { startFuzzer } from '../state/panelRequests.ts';
+import { hasSearched, startFuzzer } from '../state/panelRequests.ts';
 import { type FoundStory, rules } from '../trace/searching.ts';
 import { current, forget, play, type Prediction, type Search, start, stop } from './searches.ts';
 import './fuzzer.css';
 
 /** What the reader has chosen, and beside which story. */
 const choice = signal<{ source: string; bug: string; prediction: Prediction } | null>(null);
-const isOpen = signal(false);
 
 export function FindFailure({ lab }: OfLab): JSX.Element {
   const own = lab.words.value.rooms.fuzzer;
   if (lab.isFigure.value) return <Form lab={lab} />;
   return (
-    <details open={isOpen.value} onToggle={({ currentTarget }) => (isOpen.value = currentTarget.open)}>
+    <details
+      open={hasSearched.value}
+      onToggle={({ currentTarget }) => (hasSearched.value = currentTarget.open)}
+    >
       <summary>{own.title}</summary>
-      {isOpen.value ? <Form lab={lab} /> : null}
+      {hasSearched.value ? <Form lab={lab} /> : null}
     </details>
   );
 }
@@ -46,8 +49,9 @@ function Form({ lab }: OfLab): JSX.Element {
     choose({});
     start(lab, bug, prediction);
   };
+  const isAwaited = search?.isRunning === true || (lab.isFailure.value && lab.causes.value === null);
   useLayoutEffect(() => {
-    startFuzzer.value = search === null ? find : null;
+    startFuzzer.value = search === null ? find : isAwaited ? () => undefined : null;
     return () => void (startFuzzer.value = null);
   });
   const names: Readonly<Record<string, string>> = own.rules;
@@ -82,11 +86,11 @@ function Form({ lab }: OfLab): JSX.Element {
         >
           {search?.isRunning ? own.stop : own.find}
         </button>
-        {search && found && bug !== '' ? (
+        {search && found && bug !== '' && lab.isFigure.value ? (
           <button
             type="button"
             class="strong"
-            onClick={() => play(lab, found, isRestored(lab) ? {} : found.fix)}
+            onClick={() => (isRestored(lab) ? play(lab, found) : playWithFix(lab, found.fix))}
           >
             {isRestored(lab) ? own.breakAgain : own.restore}
           </button>
@@ -114,7 +118,7 @@ const isChangedByHand = ({ request: { value } }: Lab): boolean =>
 
 /** It has no number that changes during the search, so a screen reader says it once. */
 function statusOf(lab: Lab, { state, prediction, isRunning }: Search): string {
-  const { words, tell } = lab.speech.value;
+  const { words } = lab.speech.value;
   const own = words.rooms.fuzzer;
   const { found } = state;
   if (isRunning) return state.shrinking ? own.shrinking : own.searching;
@@ -127,11 +131,7 @@ function statusOf(lab: Lab, { state, prediction, isRunning }: Search): string {
   if (isRestored(lab)) return lab.replay.value?.summary.breach ? own.stillFails : own.restored;
   const isRight = found.harms.some((harm) => harm === prediction);
   const verdict = isRight ? own.right : prediction === 'none' ? own.wrong : own.other;
-  // After a violation, the player has the harm as its title.
-  return words.oneAfterTheOther([
-    lab.isFigure.value || !lab.replay.value?.summary.breach ? tell(found.headline) : own.found,
-    ...(prediction === '' ? [] : [verdict]),
-  ]);
+  return prediction === '' ? own.found : verdict;
 }
 
 function Repeat({ lab, found }: OfLab & { readonly found: FoundStory }): JSX.Element | null {

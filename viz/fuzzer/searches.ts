@@ -3,8 +3,8 @@ import { effect, signal, untracked } from '@preact/signals';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import type { Lab } from '../state/lab.ts';
 import { lessMotion } from '../state/lessMotion.ts';
+import { openingRowOf } from '../state/point.ts';
 import { startWorker } from '../state/startWorker.ts';
-import { firstRowAt } from '../trace/instants.ts';
 import type { ToWorker } from '../trace/protocol.ts';
 import type { FoundStory, SearchRequest, SearchState } from '../trace/searching.ts';
 
@@ -58,7 +58,7 @@ export function start(lab: Lab, bug: string, prediction: Prediction): void {
   worker.onmessage = ({ data }: MessageEvent<SearchState>) => {
     show(data);
     if (data.found !== undefined) end();
-    if (data.found) play(lab, data.found, {});
+    if (data.found) play(lab, data.found);
   };
   worker.postMessage({ type: 'search', id: 0, ...request } satisfies ToWorker);
   show({ runs: 0, faults: 0, failed: 0 });
@@ -67,19 +67,18 @@ export function start(lab: Lab, bug: string, prediction: Prediction): void {
 const placeOf = ({ request, view, lesson }: Lab): string =>
   JSON.stringify([request.value.source, view.value, lesson.value]);
 
-/** Waits for the explanation of a failure, which adds the steps of the bug and the harm. */
-export function play(lab: Lab, { link, fromUs }: FoundStory, settings: FoundStory['fix']): void {
+/** Plays a failure from its beginning, as soon as its causes are known. */
+export function play(lab: Lab, { link }: FoundStory): void {
   end();
-  lab.act.ask({ source: { kind: 'file', link }, seed: null, settings, interventions: [] }, ({ columns }) =>
-    Math.max(0, firstRowAt(columns.times, fromUs) - 1),
-  );
+  lab.act.ask({ source: { kind: 'file', link }, seed: null, settings: {}, interventions: [] }, openingRowOf);
   const asked = lab.request.peek();
   end = effect(() => {
-    const [run, explained] = [lab.replay.value, lab.explained.value];
     if (lab.request.value !== asked) return end();
-    if (lab.progress.value !== null || run === null || (run.summary.breach && !explained)) return;
+    if (lab.progress.value !== null || (lab.isFailure.value && lab.causes.value === null)) return;
     end();
-    const outcome = explained?.harm?.row ?? run.summary.breach?.row ?? run.lastRow;
-    untracked(() => (lessMotion().matches ? lab.act.goTo(outcome) : lab.act.move('play')));
+    untracked(() => {
+      lab.act.move('toStart');
+      if (!lessMotion().matches) lab.act.move('play');
+    });
   });
 }

@@ -46,7 +46,15 @@ export function Caption({ lab, isBeside = false }: CaptionProps): JSX.Element | 
       </p>
       <p id={isBeside ? undefined : 'outcome'}>
         <Terms lab={lab} text={sentences(outcome)} />
-        {warnings.length === 0 ? null : <b class="bugActs">{oneAfterTheOther(warnings)}</b>}
+        {warnings.length === 0 ? null : (
+          <b
+            class={
+              motion?.parts[0].findings?.every(({ role }) => role === 'harm') ? 'bugActs harm' : 'bugActs'
+            }
+          >
+            {oneAfterTheOther(warnings)}
+          </b>
+        )}
       </p>
     </div>
   );
@@ -61,12 +69,13 @@ function restingText(
   { replay, i }: Shown,
 ): string {
   const { words, tell } = speech.value;
-  const { ends, begins, tryIt } = words.rooms.captions;
+  const { ends, begins, tryIt, killIt } = words.rooms.captions;
   if (layers.value.has('traffic')) {
     const line = replay.store.linesAt(i).detail;
     return line === null ? words.beforeAll : `${moment(line.atUs)} · ${withServers(tell, line)}`;
   }
   if (staging.value !== null) return '';
   if (i < replay.lastRow && motions.value.length > 0) return begins;
+  if (layers.value.has('kill')) return killIt;
   return screen.value === 'start' || (isFigure.value && layers.value.has('actions')) ? tryIt : ends;
 }

@@ -15,9 +15,12 @@ export function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const { show } = shown.replay.summary;
   const own = lab.words.value;
   const isPlain = lab.layers.value.has('plain');
-  const words = markingServers(
-    isPlain ? { ...own, leads: own.leadsPlainly, leadsCutOff: own.cutOffPlainly } : own,
-  );
+  const words = markingServers({
+    ...own,
+    ...(isPlain && { leads: own.leadsPlainly, leadsCutOff: own.cutOffPlainly }),
+    // The title of a failure names the harm.
+    ...(lab.isFailure.value && { splitBrain: own.bothLead }),
+  });
   const verdict = verdictOf(shown, words);
   const staging = lab.staging.value;
   const [subject, more] = subjectOf(show.headline, shown, markingServers(own.rooms.cluster));
@@ -31,7 +34,7 @@ export function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {
       ? processNames(shown, own).get(selection.id)
       : null) ??
     // The caption says it, too.
-    (lab.screen.value === 'start' || lab.isFigure.value ? '' : null) ??
+    (lab.screen.value === 'start' || lab.isFigure.value || lab.isFailure.value ? '' : null) ??
     (subject === undefined
       ? verdict.because
       : own.oneAfterTheOther([...(more === undefined ? [] : [more]), verdict.headline]));

@@ -7,7 +7,6 @@ import { ServerName } from '../parts/ServerName.tsx';
 import { countDrawing } from '../state/counters.ts';
 import type { Lab, Shown } from '../state/lab.ts';
 import { type LogCell, type LogColumn, type LogGrid, logGridOf, suspectsAt } from '../trace/logGrid.ts';
-import { troubleOf } from '../trace/trouble.ts';
 import type { CaptionWords } from '../words/captions.ts';
 import { useFitted, useMovingEntries } from './logEffects.ts';
 import './logs.css';
@@ -33,7 +32,7 @@ function Table({ lab, isWhole = false, shown }: LogsProps & { readonly shown: Sh
   const words = lab.words.value.rooms.captions;
   const isPlain = lab.layers.value.has('plain') && !isWhole;
   const choice = {
-    hasSessions: isWhole || (!isPlain && lab.staging.value === null && troubleOf(replay.summary) !== null),
+    hasSessions: isWhole,
     suspects: isPlain ? [] : suspectsAt(i, replay.summary, lab.explained.value),
   };
   const at = { state, i, proposals: replay.summary.proposals };

@@ -19,7 +19,7 @@ import {
 import type { Layers } from '../state/lab.ts';
 import type { PictureWords } from '../words/picture.ts';
 import { colourOf } from '../look/palette.ts';
-import type { Cell } from './cell.ts';
+import type { Cell, ServerAction } from './cell.ts';
 import { type Places, placesOf } from './votePlaces.ts';
 
 export interface PlateMark extends Point {
@@ -150,12 +150,19 @@ function contentOf(row: PlateRow, server: ServerView, context: Context): readonl
         });
     case 'votes':
       if (!context.chosen.includes(server.id)) return [];
-      return (server.isUp ? (['kill', 'write'] as const) : (['start'] as const)).map((name, place) => ({
-        ...content(`action ${place}`, 'action', context.words.actions[name]),
+      return actionsAt(server, context).map((name, place) => ({
+        ...content(
+          `action ${place}`,
+          context.layers.has('kill') ? 'action strong' : 'action',
+          context.words.actions[name],
+        ),
         action: { name, label: context.words.actionAt[name]({ server: server.id }) },
       }));
   }
 }
+
+const actionsAt = ({ isUp }: ServerView, { layers }: Context): readonly ServerAction[] =>
+  isUp ? (layers.has('kill') ? ['kill'] : ['kill', 'write']) : ['start'];
 
 const promiseOf = ({ round, facts: { memory } }: ServerView, { words }: Context): readonly Content[] =>
   memory === null || round === 0

@@ -121,7 +121,15 @@ export function stillAt(
       hasBallots: layers.has('votes') && !layout.plate.rows.includes('votes'),
     }),
     plates: plateMarks(
-      { ...at, summary, layers, words, chosen: layers.has('actions') ? chosen : [], harmed, named },
+      {
+        ...at,
+        summary,
+        layers,
+        words,
+        chosen: layers.has('actions') || layers.has('kill') ? chosen : [],
+        harmed,
+        named,
+      },
       layout,
       seats,
     ),

@@ -11,6 +11,7 @@ import { reportNotLoaded } from './notLoaded.ts';
 import { lessMotion } from './lessMotion.ts';
 import { tables } from './preferences.ts';
 import type { Replay } from '../trace/replay.ts';
+import { OUTCOME_MS } from './director.ts';
 import { Playing } from './playing.ts';
 import { DEFAULT_STORY, isPlain, languageIn } from './requests.ts';
 import { Runs } from './runs.ts';
@@ -101,11 +102,11 @@ function actsOn(state: LabState, runs: Runs): Act & { readonly player: Playing }
   const player = new Playing(state, seeker);
   const move: Act['move'] = (to) => player.move(to);
   /** With reduced motion the outcome is shown at once. */
-  const playUntil = (row: number, pace: 'reading' | 'hurried'): void => {
+  const playUntil = (row: number, pace: 'reading' | keyof typeof OUTCOME_MS): void => {
     if (lessMotion().matches) seeker.goTo(row);
     else if (state.layers.value.has('traffic')) move('play');
-    else if (pace === 'hurried') player.director.hurryTo(row);
-    else player.director.playUntil(row);
+    else if (pace === 'reading') player.director.playUntil(row);
+    else player.director.hurryTo(row, OUTCOME_MS[pace]);
   };
   // What is done once the run that was asked for is shown.
   let onArrival: ((run: Replay) => void) | null = null;
@@ -144,10 +145,15 @@ function actsOn(state: LabState, runs: Runs): Act & { readonly player: Playing }
         await untilShown(state);
         player.director.finish();
         const outcomeRow = await byHand(action);
-        if (outcomeRow !== null)
-          onArrival = (run) => playUntil(outcomeRow(run, state.motions.value), 'hurried');
+        const pace = state.layers.value.has('kill') ? 'watched' : 'hurried';
+        if (outcomeRow !== null) onArrival = (run) => playUntil(outcomeRow(run, state.motions.value), pace);
       };
       pressed = pressed.then(act).catch(() => reportNotLoaded(state));
+    },
+    ask(wanted, initialRow, until) {
+      player.stop();
+      onArrival = until === undefined ? null : (run) => playUntil(until(run), 'watched');
+      runs.ask(wanted, initialRow ?? null);
     },
     together: (changes, entry = 'push') => runs.together(changes, entry),
     ...viewActions(state, runs),
@@ -197,10 +203,6 @@ const playbackActions = ({ playing, change }: LabState, runs: Runs, player: Play
       if (playing.value === null) return;
       player.stop();
       player.move('play');
-    },
-    ask(wanted, initialRow) {
-      player.stop();
-      runs.ask(wanted, initialRow ?? null);
     },
   }) satisfies Partial<Act>;
 

@@ -9,12 +9,16 @@ const FLIGHT_MS = 1_300;
 const CHANGE_MS = 400;
 /** To see the outcome, and to read at 270 words a minute. */
 const [LOOKING_MS, WORD_MS] = [600, 220];
-/** For all that follows from an action by hand. */
-const OUTCOME_MS = 3_500;
+/** For all that follows from an action by hand, and for an outcome that is there to be watched. */
+export const OUTCOME_MS = { hurried: 3_500, watched: 9_000 };
+/** The motions between two steps take this long: each at most, and all together. Of more, as in a loop, the first are left out. */
+const PASSING = { eachMs: 450, allMs: 2_500, most: 14 };
 
 type Stage = Pick<
   LabState,
   | 'motions'
+  | 'steps'
+  | 'isFailure'
   | 'flight'
   | 'cursor'
   | 'playing'
@@ -30,6 +34,8 @@ export class Director {
   private readonly stage: Stage;
   private readonly goTo: (row: number) => void;
   private frame = 0;
+  /** Where the step that plays will end. */
+  private aim = 0;
 
   constructor(stage: Stage, goTo: (row: number) => void) {
     this.stage = stage;
@@ -45,12 +51,12 @@ export class Director {
     });
   }
 
-  /** A motion that plays comes to its end at once. @returns Whether one was playing. */
+  /** A step that plays comes to its end at once. @returns Whether one was playing. */
   finish(): boolean {
     const motion = this.stage.flight.peek()?.motion;
     batch(() => {
       this.stop();
-      if (motion !== undefined) this.goTo(motion.to);
+      if (motion !== undefined) this.goTo(this.aim);
     });
     return motion !== undefined;
   }
@@ -62,25 +68,41 @@ export class Director {
     if (lesson !== null && cursor.peek().i >= (lesson.stops.at(-1) ?? 0)) return lesson.leave('forwards');
     const [motion, stop] = [this.coming(), this.nextStop()];
     const leave = this.stage.leaveFigure.peek();
-    if (motion === undefined && leave !== null) leave('forwards');
+    if (this.comingStep() === undefined && leave !== null) leave('forwards');
     else if (motion === undefined || motion.to > stop) this.goTo(stop);
-    else this.play(motion);
+    else this.playStep(this.comingStep() ?? motion.to);
   }
 
   back(): void {
-    const { staging, cursor, flight, motions } = this.stage;
+    const { staging, cursor, flight, steps } = this.stage;
     const lesson = staging.peek();
-    const from = flight.peek()?.motion.to ?? cursor.peek().i;
+    const from = flight.peek() === null ? cursor.peek().i : this.aim;
     this.stop();
     if (lesson !== null && from <= (lesson.stops[0] ?? 0)) return lesson.leave('backwards');
     if (from <= this.stage.firstRow.peek()) return this.stage.leaveFigure.peek()?.('backwards');
-    const ends = [...(lesson?.stops ?? []), ...motions.peek().map(({ to }) => to)];
+    const ends = [...(lesson?.stops ?? []), ...steps.peek()];
     this.goTo(
       ends.reduce((last, row) => (row < from ? Math.max(last, row) : last), this.stage.firstRow.peek()),
     );
   }
 
-  private play(motion: Motion, mostMs = Infinity, then?: () => void): void {
+  /** The motions before the last one pass quickly. */
+  private playStep(row: number, mostMs = Infinity, then?: () => void): void {
+    const { i } = this.stage.cursor.peek();
+    const all = this.stage.motions.peek().filter(({ to }) => to > i && to <= row);
+    const shown = all.slice(lessMotion().matches ? -1 : -PASSING.most);
+    const passingMs = Math.min(mostMs, PASSING.eachMs, PASSING.allMs / shown.length);
+    const playFrom = ([motion, ...later]: readonly Motion[]): void => {
+      if (motion !== undefined)
+        return this.play(motion, later.length > 0 ? passingMs : mostMs, () => playFrom(later));
+      if (shown.at(-1)?.to !== row) this.goTo(row);
+      then?.();
+    };
+    this.aim = row;
+    playFrom(shown);
+  }
+
+  private play(motion: Motion, mostMs: number, then: () => void): void {
     cancelAnimationFrame(this.frame);
     const { flight } = this.stage;
     const arrive = (): void => {
@@ -88,7 +110,7 @@ export class Director {
         flight.value = null;
         this.goTo(motion.to);
       });
-      then?.();
+      then();
     };
     if (lessMotion().matches) return arrive();
     batch(() => {
@@ -107,11 +129,11 @@ export class Director {
   }
 
   /** As `playUntil`, but in a few seconds, however many motions there are. */
-  hurryTo(row: number): void {
-    this.playUntil(row, performance.now() + OUTCOME_MS);
+  hurryTo(row: number, ms: number): void {
+    this.playUntil(row, performance.now() + ms);
   }
 
-  /** Plays all motions up to a row, and goes there. By default that is the next stop of a lesson, or the end. */
+  /** Plays all steps up to a row, and goes there. By default that is the next stop of a lesson, the last cause of a failure, or the end. */
   playUntil(row = this.nextStop(), deadlineMs = Infinity): void {
     const leftMs = deadlineMs - performance.now();
     const motion = this.coming();
@@ -123,8 +145,9 @@ export class Director {
     const left = this.stage.motions.peek().filter(({ to }) => to >= motion.to && to <= row);
     // Each has a flight and a rest, except for the last.
     const mostMs = leftMs / (2 * left.length - 1);
-    this.play(motion, mostMs, () => {
-      if (motion.to >= row) this.stop();
+    const step = deadlineMs < Infinity ? motion.to : Math.min(row, this.comingStep() ?? motion.to);
+    this.playStep(step, mostMs, () => {
+      if (step >= row) this.stop();
       else
         this.during(
           () => Math.min(mostMs, LOOKING_MS + WORD_MS * this.stage.wordsShown.peek()),
@@ -138,10 +161,17 @@ export class Director {
     return this.stage.motions.peek().find(({ to }) => to > i);
   }
 
+  private comingStep(): number | undefined {
+    return this.stage.steps.peek().find((row) => row > this.stage.cursor.peek().i);
+  }
+
   private nextStop(): number {
-    const { staging, cursor, replay } = this.stage;
+    const { staging, cursor, replay, steps, isFailure } = this.stage;
     const { i } = cursor.peek();
-    const stops = staging.peek()?.stops ?? [replay.peek()?.lastRow ?? 0];
+    const stops = staging.peek()?.stops ?? [
+      ...(isFailure.peek() ? steps.peek().slice(-1) : []),
+      replay.peek()?.lastRow ?? 0,
+    ];
     return stops.find((stop) => stop > i) ?? i;
   }
 

@@ -14,7 +14,7 @@ import type { ClusterState } from '../trace/clusterState.ts';
 import type { Instant } from '../trace/instants.ts';
 import type { Replay } from '../trace/replay.ts';
 import type { Drift } from '../trace/trail.ts';
-import type { Explained } from '../trace/protocol.ts';
+import type { Cause, Explained } from '../trace/protocol.ts';
 import type { WhatIf } from '../trace/protocol.ts';
 import type { Words } from '../words/words.ts';
 import type { Speech } from '../words/speech.ts';
@@ -24,9 +24,19 @@ import type { Asked, Mistake, Query, Reply, RunRequest, Source } from '../trace/
 /**
  * `actions`: Kill and Write at the chosen server. `plain`: no epoch or zxid is named. `traffic`: all messages and timers are drawn. `noResults`: not what clients have read.
  * `discovery`: steps until a quorum has promised an epoch. `promises`: a step for each later promise too, and the promised epoch beside each server. `search`: Find a failure.
+ * `kill`: Kill, and no other action. `brief`: an election is one step.
  */
 export type Layers = ReadonlySet<
-  LayerName | 'actions' | 'plain' | 'traffic' | 'noResults' | 'discovery' | 'promises' | 'search'
+  | LayerName
+  | 'actions'
+  | 'plain'
+  | 'traffic'
+  | 'noResults'
+  | 'discovery'
+  | 'promises'
+  | 'search'
+  | 'kill'
+  | 'brief'
 >;
 
 /** What can be done to the ensemble in the picture itself. */
@@ -72,6 +82,15 @@ export interface Lab {
   /** What would have changed who was established first: 'asked' while it is computed; null: not requested. */
   readonly whatIf: ReadonlySignal<WhatIf | 'asked' | null>;
   readonly motions: ReadonlySignal<readonly Motion[]>;
+  /** The rows at which Next rests: the end of each motion, or of each cause of a failure. */
+  readonly steps: ReadonlySignal<readonly number[]>;
+  readonly isFailure: ReadonlySignal<boolean>;
+  /** The list of a failure writes them. Null until they are known. */
+  readonly causes: Signal<readonly Cause[] | null>;
+  readonly showsEachStep: Signal<boolean>;
+  /** A failure has buttons for faults only if the reader asks for them, or has changed the run. */
+  readonly asksForTools: Signal<boolean>;
+  readonly isExperimenting: ReadonlySignal<boolean>;
   /** The length of the caption, which writes it. */
   readonly wordsShown: Signal<number>;
   /** The one that plays, or that has led to the cursor. Null at both ends of the run, and while all traffic is shown. */
@@ -183,8 +202,12 @@ export interface Act {
   setLesson(lesson: string | null): void;
   /** Shows a second run beside this one. */
   compare(beside: string | null): void;
-  /** Runs something else. By default it opens on its point: its question, its failure, or else its end. */
-  ask(request: RunRequest, initialRow?: number | ((run: Replay) => number)): void;
+  /** Runs something else. By default it opens on its point: its question, its failure, or else its end. With `until`, it plays from there. */
+  ask(
+    request: RunRequest,
+    initialRow?: number | ((run: Replay) => number),
+    until?: (run: Replay) => number,
+  ): void;
   /** Makes several changes one entry of the history of the browser: a new one by default. */
   together(changes: () => void, entry?: 'push' | 'replace'): void;
   /** Runs the story with other settings, as the workbench has them; it shows what is wrong with them. */

@@ -52,6 +52,30 @@ export function motionsIn(
   );
 }
 
+/** @returns The row at which the motion that shows this row ends. */
+export const endOfMotion = (motions: readonly Motion[], row: number): number =>
+  motions.find(({ to }) => to >= row)?.to ?? row;
+
+/** With the layer `brief`, an election is one step. @returns The rows at which Next rests. */
+export const stepsIn = (motions: readonly Motion[], layers: Layers): readonly number[] =>
+  motions
+    .filter(
+      ({ parts: [first] }, at) =>
+        !layers.has('brief') || at === motions.length - 1 || !isOfElection(first, layers),
+    )
+    .map(({ to }) => to);
+
+/** Rounds and promises have their own steps where they are the subject. */
+const isOfElection = ({ line, findings }: Happening, layers: Layers): boolean =>
+  findings === undefined &&
+  (isAboutRounds(line)
+    ? line?.id === 'line.voteChanged'
+    : ABOUT_PROMISES.includes(line?.id)
+      ? !layers.has('promises')
+      : /^line\.(?:roundStarted|vote|wait[iB]|asksAgain|elected|joined|leaderLost|fastF|sync|learner)/.test(
+          line?.id ?? '',
+        ));
+
 const ABOUT_ZXIDS: readonly (Line['id'] | undefined)[] = [
   'line.fastForwarded',
   'line.logSynced',

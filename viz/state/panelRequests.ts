@@ -10,5 +10,8 @@ export const searchRequests = signal(0);
 /** Whether the picture and the space-time diagram draw pings and handshakes. */
 export const showsQuiet = signal(false);
 
-/** Starts the fuzzer of the figure; null if it has none, or if that has been started. */
+/** Starts the fuzzer of the figure; null if it has none, or if its result is shown. While it searches, this does nothing. */
 export const startFuzzer = signal<(() => void) | null>(null);
+
+/** The reader has opened the fuzzer, so it stays beside its results. */
+export const hasSearched = signal(false);

@@ -62,8 +62,7 @@ export class Playing {
   private play(run: Replay): void {
     const { cursor, playing, address, layers, staging } = this.state;
     this.stop();
-    const end =
-      (layers.value.has('traffic') ? undefined : this.state.motions.value.at(-1)?.to) ?? run.lastRow;
+    const end = (layers.value.has('traffic') ? undefined : this.state.steps.value.at(-1)) ?? run.lastRow;
     const isOver = cursor.value.i >= end && staging.value === null;
     if (isOver) this.seeker.goTo(this.state.firstRow.value);
     if (isOver && !run.store.has(this.state.firstRow.value)) return;

@@ -271,6 +271,9 @@ export class Runs {
     batch(() => {
       progress.value = null;
       explained.value = null;
+      this.state.causes.value = null;
+      if (JSON.stringify(this.settled?.address.source) !== JSON.stringify(address.value.source))
+        this.state.asksForTools.value = false;
       whatIf.value = this.alternatives.get(summary.digest) ?? null;
       replay.value = next;
       cursor.value = at;

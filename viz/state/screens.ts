@@ -16,6 +16,17 @@ export function screenOf({ view, preset, beside, tables }: Address, remembered: 
 export const showsTraffic = ({ traffic, lesson }: Address, screen: Screen): boolean =>
   traffic ?? (screen === 'tables' && lesson === null);
 
+/** Whether a run is played by its causes. A story that teaches asks its question first, and a lesson says itself what goes wrong. */
+export function isFailureOn(
+  screen: Screen,
+  summary: RunSummary,
+  { source, layers, lesson }: Address,
+): boolean {
+  if (troubleOf(summary) === null || (source.kind === 'story' && summary.showsBug !== true)) return false;
+  if (layers !== undefined) return layers.includes('search');
+  return ['run', 'tables', 'embed'].includes(screen) || (screen === 'present' && lesson === null);
+}
+
 /** The story chooses what is drawn, or a lesson that plays it, or a figure. */
 export function layerNamesOf(
   screen: Screen,
@@ -24,9 +35,13 @@ export function layerNamesOf(
     staging,
     hasTraffic,
     layers,
+    isExperimenting,
+    isFailure,
   }: Pick<Address, 'layers'> & {
     readonly staging: Pick<Staging, 'layers'> | null;
     readonly hasTraffic: boolean;
+    readonly isExperimenting?: boolean;
+    readonly isFailure?: boolean;
   },
 ): Layers {
   const own = summary?.show.layers ?? [];
@@ -54,10 +69,8 @@ export function layerNamesOf(
       summary?.members.some(({ start }) => start !== 0) === true,
     actions:
       ['run', 'present', 'embed'].includes(screen) &&
-      summary?.showsBug === undefined &&
-      summary?.capsule === null &&
-      summary.lostSession === null &&
-      summary.name !== 'reconstruction',
+      summary?.name !== 'reconstruction' &&
+      (isExperimenting === true || (isFailure !== true && summary?.showsBug === undefined)),
   };
   // The entries of a run that was derived from logs are invented.
   const drawn =

@@ -3,18 +3,18 @@ import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { nothingDone, planIn, type Undoing } from './plan.ts';
 import type { Cursor } from '../trace/pace.ts';
 import type { Replay } from '../trace/replay.ts';
-import type { Explained } from '../trace/protocol.ts';
+import type { Cause, Explained } from '../trace/protocol.ts';
 import type { WhatIf } from '../trace/protocol.ts';
 import type { Speech } from '../words/speech.ts';
 import type { Address } from './address.ts';
 import type { Layers, Linked, Shown, Staging } from './lab.ts';
 import type { Drift } from '../trace/trail.ts';
 import type { Mistake, RunRequest } from '../trace/protocol.ts';
-import { firstRowOf } from './point.ts';
-import { motionsIn } from './motionsShown.ts';
+import { firstRowOf, openingRowOf } from './point.ts';
+import { endOfMotion, motionsIn, stepsIn } from './motionsShown.ts';
 import { type Motion, motionAt } from '../trace/motions.ts';
 import { tables } from './preferences.ts';
-import { layerNamesOf, screenOf, showsTraffic } from './screens.ts';
+import { isFailureOn, layerNamesOf, screenOf, showsTraffic } from './screens.ts';
 import { isSameRun, requestIn } from './requests.ts';
 
 export type LabState = ReturnType<typeof labState>;
@@ -27,19 +27,37 @@ export function labState(asked: Address, announced: Speech) {
   const cursor = signal<Cursor>({ i: 0, us: 0 });
   const staging = signal<Staging | null>(null);
   const screen = computed(() => screenOf(address.value, tables.value.value));
+  const undoing = signal<Undoing>(nothingDone);
+  const asksForTools = signal(false);
+  const isFailure = computed(
+    () =>
+      replay.value !== null &&
+      staging.value === null &&
+      isFailureOn(screen.value, replay.value.summary, address.value),
+  );
+  const isExperimenting = computed(() => asksForTools.value || undoing.value !== nothingDone);
   // A text, so that the picture is laid out again only for other layers.
   const layerText = computed(() => {
     const chosen = {
       staging: staging.value,
       layers: address.value.layers,
       hasTraffic: showsTraffic(address.value, screen.value),
+      isFailure: isFailure.value,
+      isExperimenting: isExperimenting.value,
     };
     return [...layerNamesOf(screen.value, replay.value?.summary ?? null, chosen)].join();
   });
   const layers = computed(() => new Set(layerText.value.split(',')) as Layers);
   const explained = signal<Explained | null>(null);
   const stopsText = computed(() => JSON.stringify(staging.value?.stops ?? []));
-  const firstRow = computed(() => (replay.value === null ? 0 : firstRowOf(replay.value, address.value)));
+  const causes = signal<readonly Cause[] | null>(null);
+  const showsEachStep = signal(false);
+  const played = computed(() => (isFailure.value && !showsEachStep.value ? causes.value : null));
+  const firstRow = computed(() => {
+    if (replay.value === null) return 0;
+    const opening = played.value === null ? 0 : openingRowOf(replay.value);
+    return opening < (played.value?.[0]?.row ?? 0) ? opening : firstRowOf(replay.value, address.value);
+  });
   const motions = computed(() =>
     replay.value === null
       ? []
@@ -67,6 +85,16 @@ export function labState(asked: Address, announced: Speech) {
     screen,
     layers,
     motions,
+    steps: computed(
+      () =>
+        played.value?.map(({ row }) => endOfMotion(motions.value, row)) ??
+        (showsEachStep.value ? motions.value.map(({ to }) => to) : stepsIn(motions.value, layers.value)),
+    ),
+    isFailure,
+    causes,
+    showsEachStep,
+    asksForTools,
+    isExperimenting,
     firstRow,
     wordsShown: signal(0),
     flight,
@@ -90,7 +118,7 @@ export function labState(asked: Address, announced: Speech) {
     linked: signal<Linked | null>(null),
     drift: signal<Drift | null>(null),
     refusal: signal<Mistake | null>(null),
-    undoing: signal<Undoing>(nothingDone),
+    undoing,
     plan: computed(() => planIn(address.value)),
     request: requestOf(address),
     change: (fields: Partial<Address>): void => {

@@ -56,26 +56,37 @@ export function Transport({ lab }: { readonly lab: Lab }): JSX.Element {
   );
 }
 
-/** Goes from motion to motion. Unlike the timeline, it does not give away what comes next. */
+/** Goes from step to step. In a failure it has each motion, and marks the causes; elsewhere it does not give away what comes next. */
 function Progress({ lab }: { readonly lab: Lab }): JSX.Element {
   const own = lab.words.value;
   const shown = lab.shown.value;
-  const ends = [lab.firstRow.value, ...lab.motions.value.map(({ to }) => to)];
+  const isFailure = lab.isFailure.value;
+  const ends = [lab.firstRow.value, ...(isFailure ? lab.motions.value.map(({ to }) => to) : lab.steps.value)];
   const row = lab.motion.value?.to ?? shown?.i ?? 0;
   const step = ends.slice(1).findLastIndex((end) => end <= row) + 1;
   const text = own.stepOf({ step, steps: ends.length - 1 });
   return (
     <label class="progress">
-      <input
-        type="range"
-        id="steps"
-        aria-label={own.position}
-        aria-valuetext={text}
-        min={0}
-        max={ends.length - 1}
-        value={step}
-        onInput={({ currentTarget }) => lab.act.goTo(ends[Number(currentTarget.value)] ?? 0)}
-      />
+      <span class="track">
+        <input
+          type="range"
+          id="steps"
+          aria-label={own.position}
+          aria-valuetext={text}
+          min={0}
+          max={ends.length - 1}
+          value={step}
+          onInput={({ currentTarget }) => lab.act.goTo(ends[Number(currentTarget.value)] ?? 0)}
+        />
+        {(isFailure ? (lab.causes.value ?? []) : []).map(({ kind, row: at }, key) => (
+          <i
+            key={key}
+            data-cause={kind}
+            aria-hidden="true"
+            style={`--at:${ends.filter((end) => end < at).length / (ends.length - 1)}`}
+          />
+        ))}
+      </span>
       <span class="quiet" aria-hidden="true">
         {text}
       </span>
@@ -89,7 +100,7 @@ function Buttons({ lab, onPress }: { readonly lab: Lab; readonly onPress: () => 
   const direction = lab.playing.value;
   const isLesson = lab.staging.value !== null || lab.leaveFigure.value !== null;
   const isAtStart = !isLesson && (shown?.i ?? 0) <= lab.firstRow.value;
-  const lastStep = lab.layers.value.has('traffic') ? undefined : (lab.motions.value.at(-1)?.to ?? 0);
+  const lastStep = lab.layers.value.has('traffic') ? undefined : (lab.steps.value.at(-1) ?? 0);
   const hasOwnRun =
     lab.screen.value === 'embed' && lab.view.value !== 'election' && !lab.layers.value.has('search');
   const isAtEnd =

@@ -111,12 +111,15 @@ function* descending(set: ZxidRanges): Generator<Zxid> {
 
 /** @returns Its epoch and last zxid: those of its vote while it looks for a leader, those on its disk until it has read that. */
 export function positionOf(server: ServerView): { readonly epoch: number; readonly zxid: Zxid } {
-  const { isUp, round, isServing, state, candidacy, facts } = server;
+  const { isUp, round, isServing, state, vote, candidacy, facts } = server;
   const { memory, storedEpoch, log } = facts;
   const last = lastOf(heldBy(server)) ?? 0;
   if (memory === null || !isUp || (round === 0 && !isServing))
     return { epoch: storedEpoch, zxid: Math.max(last, log.snapshot ?? 0) };
   // With a bug, a server can have the zxid of a transaction that it lacks.
   const own = counterOf(memory.lastProcessedZxid) > 0 ? Math.max(last, memory.lastProcessedZxid) : last;
-  return { epoch: memory.currentEpoch, zxid: state === 'LOOKING' ? (candidacy?.vote?.zxid ?? own) : own };
+  return {
+    epoch: memory.currentEpoch,
+    zxid: state === 'LOOKING' && vote !== null ? (candidacy?.vote?.zxid ?? own) : own,
+  };
 }

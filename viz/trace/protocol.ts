@@ -15,7 +15,6 @@ import type { Inspection, InspectionAsked, Subtree } from './inspection.ts';
 import type { Damage } from '../../search/damage/damage.ts';
 import type { Evidence, Focus } from '../../search/damage/evidence.ts';
 import type { NeededSetting } from '../../search/damage/neededSettings.ts';
-import type { ToldCause } from '../../search/damage/causes.ts';
 import type { Fix } from '../../search/damage/fix.ts';
 import type { RunChanges } from '../../scenarios/story/link/changesIn.ts';
 import type { Show } from '../../scenarios/story/words/show.ts';
@@ -99,7 +98,7 @@ interface Queries {
     readonly answer: Evidence | null;
   };
   /** What `zablab explain` lists for a run that violates no property. */
-  readonly causes: { readonly asked: { readonly digest: string }; readonly answer: readonly Line[] };
+  readonly causes: { readonly asked: { readonly digest: string }; readonly answer: Causes | null };
   readonly waiting: {
     readonly asked: { readonly digest: string; readonly row: number; readonly language: Language };
     readonly answer: readonly string[];
@@ -283,7 +282,16 @@ export interface Suspects {
   readonly isAboutLoss?: boolean;
 }
 
-export type PlacedCause = ToldCause & { readonly row: number };
+/** One of the few moments by which a failure is played. */
+export interface Cause {
+  /** Of a story to which a search has added faults, a step is the user's `own`, or `added`. `event`: what servers do by themselves. */
+  readonly kind: 'step' | 'own' | 'wait' | 'added' | 'event' | 'bug' | 'harm';
+  readonly row: number;
+  readonly atUs: number;
+  readonly text: string;
+}
+
+export type Causes = Readonly<Record<keyof LocalText, readonly Cause[]>>;
 
 /** What happened before it, found by running it again. */
 export interface Explained {
@@ -291,8 +299,9 @@ export interface Explained {
   readonly sentence: Breach['sentence'];
   /** The values that show it; null where there are none. */
   readonly values: TellingMessage | null;
-  /** As the terminal lists them. */
-  readonly causes: Readonly<Record<keyof LocalText, readonly PlacedCause[]>>;
+  readonly causes: Causes;
+  /** The names of its harms; null without any. */
+  readonly title: LocalText | null;
   readonly findings: readonly Finding[];
   /** Its headline is the first harm, if there is one. */
   readonly damage: Damage;

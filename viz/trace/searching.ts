@@ -1,6 +1,5 @@
 /** What the page asks of a search for a failure, and what the worker reports. */
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
-import type { Damage } from '../../search/damage/damage.ts';
 
 /** The bugs that the reader can choose from, and the harm that the search aims at. With any other bug, it ends at the first violation. */
 export const rules = [
@@ -26,10 +25,6 @@ export interface FoundStory {
   /** As in `--set`: without the bug. */
   readonly fix: Readonly<Record<string, string>>;
   readonly harms: readonly HarmName[];
-  /** The first harm, or else the violation. */
-  readonly headline: Damage['headline'];
-  /** Until then, the servers only start. */
-  readonly fromUs: number;
 }
 
 export interface SearchState {

@@ -17,10 +17,14 @@ export const museumInEnglish = {
     clients: 'Clients see something wrong',
   },
   standings: { open: 'Open in ZooKeeper', fixed: 'Fixed', invented: 'Invented: ZooKeeper never had it' },
-  stepThrough: 'See how it came about',
-  toHarm: 'Go to the failure',
   withFix: 'Run with the fix',
-  before: 'What happened before',
+  showsEachStep: 'All steps',
+  asksForTools: 'Add faults',
+  details: 'Details',
+  unmet: 'An expectation is not met',
+  stopped: 'The procedure does not finish',
+  causes: 'Causes',
+  kinds: { step: '', event: '', harm: '', own: 'Your step:', wait: '', added: 'Added:', bug: 'The bug:' },
   lostSession: (p: { client: string; time: string }) => `${p.client} lost its session at ${p.time}`,
   whyLost(why: LossReason): string {
     switch (why.kind) {

@@ -105,6 +105,7 @@ export const captionsInEnglish = {
   ends: 'The run ends here.',
   tryIt:
     'Your turn: choose a server to kill it or write through it, or drag a line across the ring to cut the network.',
+  killIt: 'Press Kill to see an election.',
   begins: 'Press Next to see what happens.',
 
   /** The words by which a sentence names a number of the servers. */

@@ -100,6 +100,7 @@ export const pageInEnglish = {
   pausedBecause: 'It is paused. Its followers look for a new leader if the pause lasts too long.',
   splitBrain: (p: { leaders: readonly number[] }) =>
     `Split brain: ${names(p.leaders)} ${p.leaders.length === 2 ? 'both' : 'all'} lead`,
+  bothLead: (p: { leaders: readonly number[] }) => `Servers ${names(p.leaders)} can each commit writes`,
   countsAsQuorum: (p: { leader: number; followers: readonly number[] }) =>
     `${p.leader} counts ${names([p.leader, ...p.followers])} as a quorum.`,
   elected: (p: { leader: number }) => `Server ${p.leader} is elected, not yet established`,

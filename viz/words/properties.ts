@@ -32,7 +32,6 @@ export const propertiesInEnglish = {
   property: 'Property',
 
   // The card about what broke, and where a failure comes from.
-  chain: (p: { count: number }) => (p.count === 1 ? 'Cause, in 1 step' : `Cause, in ${p.count} steps`),
   holds: (p: { property: string }) => `Not violated here: ${p.property}`,
   notChecked: (p: { property: string }) =>
     `Not checked here, because only your own test can check it: ${p.property}`,

@@ -37,7 +37,7 @@ export function* executingCapsule(
     : yield* executingReplay(capsule);
   const isOwn = capsule.failure.own === true && fidelity.kind === 'recorded';
   const summary = isOwn ? withViolation(executed, capsule) : executed.summary;
-  return { ...executed, summary: { ...summary, capsule: factsOf(capsule, fidelity) } };
+  return { ...executed, kept: capsule.kept, summary: { ...summary, capsule: factsOf(capsule, fidelity) } };
 }
 
 /** No property of the run notices the violation of a user's own claim. */

@@ -19,6 +19,8 @@ export interface ExecutedRun {
   readonly scenario: ResolvedScenario;
   /** With its changes. */
   readonly story?: Scenario;
+  /** How many of its first steps are the user's, if a search has added others. */
+  readonly kept?: number | undefined;
   readonly summary: RunSummary;
   readonly columns: Columns;
   readonly recording: PageRecording;

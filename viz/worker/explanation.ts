@@ -4,32 +4,31 @@ import { measure } from '../../apps/diagnose/remedies/measure.ts';
 import { problemsOf } from '../../apps/diagnose/remedies/problems.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { knownBugBehind } from '../../scenarios/run/knownBug.ts';
-import type { Line } from '../../scenarios/run/narration/line.ts';
+import { list } from '../../scenarios/text/format.ts';
 import type { Language } from '../../scenarios/text/language.ts';
 import { say } from '../../scenarios/text/message.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
-import { listCauses } from '../../search/damage/causes.ts';
 import { bugNote, wordsIn } from '../../search/damage/damageView.ts';
 import { fixOf } from '../../search/damage/fix.ts';
-import { inquire, type Inquiry, isBuiltIn, suspectsOf } from '../../search/damage/inquiry.ts';
+import { harmWordsIn, inquire, type Inquiry, isBuiltIn, suspectsOf } from '../../search/damage/inquiry.ts';
 import { EVENTS_MAX } from '../../search/damage/mistake.ts';
 import { storyToPaste } from '../../search/shrink/storyToPaste.ts';
 import type { Columns } from '../trace/columns.ts';
 import type { Finding } from '../trace/happening.ts';
 import { firstRowAt } from '../trace/instants.ts';
-import type { Breach, Explained, PlacedCause } from '../trace/protocol.ts';
+import type { Breach, Cause, Causes, Explained } from '../trace/protocol.ts';
+import { troubleOf } from '../trace/trouble.ts';
 import type { ExecutedRun } from './executeWith.ts';
+import { mainCauses } from './mainCauses.ts';
 
-export function explainBreach(
-  { scenario, story, begin, recording, summary }: ExecutedRun,
-  breach: Breach,
-): Explained {
+export function explainBreach(executed: ExecutedRun, breach: Breach): Explained {
+  const { scenario, story, begin, recording, summary } = executed;
+  const columns = recording.columns();
   const { failure } = breach;
   const knownBug = failure.own === true ? null : knownBugBehind(scenario, failure.property);
   const inquiry = inquire(scenario, failure, { begin, knownBug });
   const { explanation, damage, harms, seen, mistake, needs, faults, procedure } = inquiry;
   const doubt = inquiry.budgetRanOut ? inEachLanguage((language) => wordsIn(language).budgetRanOut) : null;
-  const columns = recording.columns();
   const texts = (harms ?? []).map(({ text }) => text);
   const [headline = damage.headline, ...others] = isBuiltIn(failure) ? texts : [damage.headline, ...texts];
   const isPasted = story !== undefined && story.recorded === undefined && harms !== null;
@@ -39,19 +38,40 @@ export function explainBreach(
       ? null
       : { ...suspectsOf(harm), row: rowAt(columns, harm.atUs, harm.event) },
   );
-  const causesIn = (language: Language): readonly PlacedCause[] =>
-    listCauses(explanation, harms, language).map((cause) => {
-      const { line, role, atUs } = cause;
-      const event = seen.find((harm) => harm.atUs === atUs)?.event;
-      return {
-        ...cause,
-        row: line?.row ?? (role === 'violation' ? breach.row : rowAt(columns, atUs, event)),
-      };
+  const isOwn = !isBuiltIn(failure) || texts.length === 0;
+  const ends = (language: Language): readonly Cause[] => {
+    const { loop } = explanation;
+    const cause = (kind: Cause['kind'], row: number, atUs: number, text: string) => ({
+      kind,
+      row,
+      atUs,
+      text,
     });
+    return [
+      ...(loop
+        ? [cause('event', rowAt(columns, loop.untilUs), loop.fromUs, wordsIn(language).repeats(loop.times))]
+        : []),
+      ...(isOwn ? [cause('harm', breach.row, breach.atUs, say(damage.headline, language))] : []),
+      ...(harms ?? []).map(({ atUs, text }, at) =>
+        cause('harm', places[at]?.row ?? columns.length - 1, atUs, withoutName(text[language])),
+      ),
+    ];
+  };
+  // The loop stands for its steps.
+  const lines = explanation.lines.filter(({ atUs }) => atUs < (explanation.loop?.fromUs ?? Infinity));
+  const titleIn = (language: Language): string =>
+    list(
+      (harms ?? []).map(({ name, title }, at) => {
+        const text = harmWordsIn(language).names[title ?? name];
+        return at === 0 ? text : text.toLowerCase();
+      }),
+      language,
+    );
   const isSaidByHarm = failure.property === LEADERLESS && seen.some(({ name }) => name === 'outage');
   const line = explanation.lines.find(({ row, atUs }) => row === breach.row && atUs === breach.atUs);
   return {
-    causes: { en: causesIn('en'), 'zh-CN': causesIn('zh-CN') },
+    causes: mainCauses(executed, { lines, bug: explanation.bug, ends }),
+    title: isOwn ? null : inEachLanguage(titleIn),
     findings: [
       ...bugFindings(inquiry).filter(({ row }) => row < columns.length),
       { role: 'violation', row: breach.row, line, texts: isSaidByHarm ? [] : [damage.headline] },
@@ -74,12 +94,24 @@ export function explainBreach(
   };
 }
 
-/** @returns The causes of an outage, of a wait or of expired sessions. */
-export function causesOfProblems({ story }: ExecutedRun): readonly Line[] {
-  const run = story && measure(story, { events: EVENTS_MAX }, { looksAhead: true });
-  if (!story || !run) return [];
-  const lines = problemsOf(run).flatMap((problem) => findCauses(story, run, problem));
-  return [...new Map(lines.map((line) => [line.row, line])).values()].sort((a, b) => a.row - b.row);
+/** The title has it: "Lost write: /x = 1 was answered …". */
+const withoutName = (text: string): string =>
+  text.replace(/^.*?(?:: |：)(.)/, (_all, first: string) => first.toUpperCase());
+
+/** @returns The causes of a failure in which no property is violated: a lost session, or an expectation that is not met. */
+export function causesOfTrouble(executed: ExecutedRun): Causes | null {
+  const { story, summary } = executed;
+  const { row = null, unmet = null } = troubleOf(summary) ?? {};
+  const lost = summary.lostSession?.lines ?? [];
+  const end = unmet ?? lost.at(-1);
+  if (row === null || end === undefined) return null;
+  const run = unmet && story && measure(story, { events: EVENTS_MAX }, { looksAhead: true });
+  const found = story && run ? problemsOf(run).flatMap((problem) => findCauses(story, run, problem)) : [];
+  const before = summary.keys.filter((line) => line.row < row && !/asExpected$/i.test(line.id));
+  return mainCauses(executed, {
+    lines: [lost.slice(0, -1), found].find(({ length }) => length > 0) ?? before,
+    ends: (language) => [{ kind: 'harm', row, atUs: end.atUs, text: say(end, language) }],
+  });
 }
 
 /** What the server does, and what it does with the fix. */

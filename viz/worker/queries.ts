@@ -35,7 +35,7 @@ export const answerers: Answerers = {
       : evidenceIn(run, { ...focus, servers: focus.servers.filter((id) => ids.includes(id)) });
   },
   causes: async ({ digest }, executed) =>
-    executed?.summary.digest === digest ? (await import('./explanation.ts')).causesOfProblems(executed) : [],
+    executed?.summary.digest === digest ? (await import('./explanation.ts')).causesOfTrouble(executed) : null,
   subtree: async ({ digest, row, server, path }, executed) => {
     const { subtreeIn } = await import('./inspect/subtree.ts');
     const run = executed?.summary.digest === digest ? executed.recording.runAfter(row) : null;

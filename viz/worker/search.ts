@@ -1,7 +1,6 @@
 /** Searches for a failure. It never gives way: the page starts a worker for it, and ends that worker to stop it. */
 import { bugNamed } from '../../model/bugs/lookup.ts';
 import { storyToLink } from '../../scenarios/story/link/storyLink.ts';
-import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { drive, type Found, inThisThread } from '../../search/driver.ts';
 import { optionsOfBug } from '../../search/fuzz/swarm.ts';
 import { withGuidedRuns } from '../../search/guided/guidedRuns.ts';
@@ -66,13 +65,10 @@ function subjectOf(name: string): Subject {
 
 function storyOf({ story, examined }: Found, bug: string): FoundStory {
   if (examined === null) throw new Error('the run that has failed does not fail again');
-  const { harms, damage, exhibit } = examined;
-  const [, second] = story.steps;
+  const { harms } = examined;
   return {
     link: storyToLink({ ...withoutClaims(story), name: 'fuzz' }),
     fix: { variants: (story.ensemble.variants ?? []).filter((name) => name !== bug).join() },
     harms: (harms ?? []).map(({ name }) => name),
-    headline: harms?.[0]?.text ?? damage.headline,
-    fromUs: second && 'at' in second && micros(second.at) < exhibit.failure.atUs ? micros(second.at) : 0,
   };
 }

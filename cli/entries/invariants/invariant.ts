@@ -219,7 +219,7 @@ class Test {
           ? []
           : (record.facts ?? []),
       steps: writeSteps(withShownNames(story)),
-      ...report.save(exhibit),
+      ...report.save(exhibit, drawn.kept),
     };
   }
 }

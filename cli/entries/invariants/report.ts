@@ -60,8 +60,8 @@ export class TestReport {
   }
 
   /** Saves the capsule of a failure. @returns The commands and the link that open it. */
-  save(exhibit: Exhibit): Pick<FailureRecord, 'saved' | 'commands' | 'link'> {
-    const capsule = capsuleOfExhibit(withoutCode(exhibit));
+  save(exhibit: Exhibit, kept?: number): Pick<FailureRecord, 'saved' | 'commands' | 'link'> {
+    const capsule = capsuleOfExhibit(withoutCode(exhibit), kept);
     const saved = this.folder.keep(fileWord(this.name), writeCapsule(capsule));
     return {
       saved,

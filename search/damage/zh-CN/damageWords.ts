@@ -28,6 +28,8 @@ export const damageInChinese: typeof damageInEnglish = {
   story: (needs) => `完整的故事${needs.length === 0 ? '' : `，需要 ${list(needs, 'zh-CN')}`}`,
   likewise: (servers) => `；${names(servers)} 也是如此`,
   loop: (from, times) => `循环从 ${from} 的步骤再次开始，该步骤此前已运行 ${grouped(times)} 次`,
+  repeats: (times) => `服务器反复执行同样的步骤，共 ${times} 次`,
+  joined: (first, more, last) => `${first}。${more === 0 ? '随后' : `${more + 1} 步之后`}：${last}`,
   violates: (claim, how) => `这违反了“${claim}”${how === undefined ? '' : `：${how}`}`,
   aside: (text) => `（${text}）`,
   assertionFails: (claim) => `断言不成立：${claim}`,

@@ -81,7 +81,7 @@ export function Comparison({ lab }: { readonly lab: Lab }): JSX.Element {
         {divergence === null || difference === null ? null : (
           <p class="divergence">
             {own.divergence(sentenceOf(divergence, lab))}{' '}
-            <button type="button" onClick={() => lab.act.goTo(divergence.row)}>
+            <button type="button" hidden={isFix} onClick={() => lab.act.goTo(divergence.row)}>
               {own.goThere}
             </button>
           </p>

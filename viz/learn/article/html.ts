@@ -3,7 +3,7 @@ import { articleFile } from '../../../scenarios/story/link/pageFile.ts';
 import { type Language, languages } from '../../../scenarios/text/language.ts';
 import { paletteCss } from '../../look/palette.ts';
 import { addressOf, articles, paragraphsOf } from './article.ts';
-import { sources } from './sections.ts';
+import { OPENING_FIGURE, sources } from './sections.ts';
 
 interface Parts {
   readonly script: string;
@@ -64,9 +64,13 @@ ${prose(after)}${command === undefined ? '' : `<p><code>${escaped(command)}</cod
 <body>
 <main>
 <h1>${own.title}</h1>
-<p class="about">${own.about} ${others.join(' ')}</p>
 <noscript><p>${own.needsScript}</p></noscript>
-${prose(own.lead)}
+<section id="opening">
+<p>${own.invitation}</p>
+${figureOf(OPENING_FIGURE, own.invitation)}
+${prose(`${own.lead}\n${own.explanation}`)}
+<p class="about">${own.about} ${others.join(' ')}</p>
+</section>
 ${sections.join('\n')}
 <p><a href="./#view=learn&amp;lang=${lang}">${own.further}</a></p>
 <p><a href="${player('lesson=quorum', { preset: 'present' })}">${own.inClass}</a></p>

@@ -26,7 +26,7 @@ export type SectionTexts = TextsOf<
   'title' | 'question' | 'answer' | 'before' | 'task' | 'after'
 >;
 
-const CUT = 'story=all-at-once&seed=2&tickTime=500&format=3&from=1.9&layers=votes,logs,plain,actions';
+const CUT = 'story=all-at-once&seed=2&tickTime=500&format=3&from=1.9&layers=votes,logs,plain,actions,brief';
 const SETTLED = 'story=all-at-once&seed=6&do=1s read 5 /&format=3&from=1.9';
 const NUMBERS = 'story=all-at-once&servers=3&view=election';
 
@@ -46,17 +46,17 @@ Servers 4 and 5 have larger ids, but they come too late. A quorum tells them who
   },
   {
     name: 'kill',
-    title: 'Kill the leader',
+    title: 'Leader after leader',
     question: 'How many of five servers may fail?',
     answer: 'Two. The other three are still a quorum.',
     before: `When a leader dies, its connections close. So its followers notice at once, and vote again. This time all five started together, so 5 leads.`,
-    figure: `${SETTLED}&do=2s kill 5&do=3s kill 4&do=4s kill 3&layers=votes,plain,actions`,
+    figure: `${SETTLED}&do=2s kill 5&do=3s kill 4&do=4s kill 3&layers=votes,plain,actions,brief`,
     task: 'Press Kill beside the leader. Then kill the next leader, and the one after that.',
     after: `Four servers elect 4, and then three elect 3. The last two elect nobody: they agree, but a quorum is still three of five. So five servers survive the loss of two.`,
   },
   {
     name: 'write',
-    title: 'A write needs a quorum, too',
+    title: 'How a write is saved',
     question: 'How many servers must have a write before it is committed?',
     answer: 'Three of five, so each later quorum has a copy.',
     before: `A program that uses ZooKeeper is a **client**. To change the data, it sends a **write** to any server, which passes it to the leader. Each server keeps the writes in a list on its disk, its **log**.
@@ -68,7 +68,7 @@ The leader **proposes** the write to its followers. Each follower adds the write
   },
   {
     name: 'newest',
-    title: 'After a crash, the newest log wins',
+    title: 'Unequal logs after a crash',
     question: 'Who will lead? What could be lost if another server led?',
     answer: 'The server with the largest zxid. Its last entry may be a committed write.',
     before: `The time in office of one leader is an **epoch**: the first leader has epoch 1, the next has epoch 2. Each log entry gets a **zxid**: its epoch and a counter. So 1.4 is the fourth entry of epoch 1, and 2.1 is later than 1.9.
@@ -79,7 +79,7 @@ A vote names the last zxid of its candidate. The larger zxid wins, and the id de
   },
   {
     name: 'epoch',
-    title: 'A later epoch beats a longer log',
+    title: 'A later epoch, or a longer log',
     question: 'Who will lead? What becomes of the other log?',
     answer: 'The later epoch wins. The loser removes the entries that the winner lacks.',
     before: `A leader that has written nothing yet leaves no trace in any log. So each server also stores its current epoch: the epoch of the last leader whose data it has accepted. An election compares it before the zxid.
@@ -90,7 +90,7 @@ Below, server 2 led epoch 1, lost contact, and added 1.3 and 1.4 to its own log 
   },
   {
     name: 'rounds',
-    title: 'Rounds keep old votes out',
+    title: 'Late votes, and rounds',
     question: 'Does the server with the highest round win?',
     answer: 'Not by its round. The others move to it, and then epoch, zxid and id decide.',
     before: `Messages can be late, and a vote from an earlier election must not count in this one. So each server counts its elections since it started. That number is its **round**, and each vote carries it.
@@ -114,14 +114,14 @@ The danger is **split brain**: two leaders that both commit writes. Here leader 
   {
     name: 'discovery',
     title: 'The old leader returns',
-    question: 'Leader 3 freezes, is replaced, and wakes up. Can it commit a write?',
-    answer: 'No. In ZAB’s discovery phase, a quorum promised epoch 2, and left epoch 1 for good.',
+    question: 'Leader 3 is cut off, and later reaches 1. Will 1 follow it?',
+    answer: 'No. In ZAB’s discovery phase, 1 has promised epoch 2, and so refuses a leader of epoch 1.',
     before: `ZooKeeper's protocol is **ZAB**, ZooKeeper Atomic Broadcast. After the election, it has three phases. In **discovery**, the winner proposes a new epoch, and a quorum **promises**, on disk, never to follow an earlier one. In **synchronisation**, they copy its log. In **broadcast**, it commits writes.
-Below, leader 3 freezes. It wakes up believing that it still leads, and proposes "red".`,
+Below, leader 3 is cut off, and believes that it still leads. Servers 1 and 2 begin epoch 2, but 2 crashes at once. Then an old vote for 3 reaches 1, over a slow link.`,
     figure:
-      'story=all-at-once&servers=3&tickTime=500&do=1.5s open 3&do=2s pause 3&do=6s resume 3&do=6s write 3 /colour=red session kept&format=3&from=1.9&layers=votes,logs,epochs,promises',
-    task: 'Press Next, and watch what each server has promised.',
-    after: `Server 3 needs an ACK from 1 or 2. Both have closed their connections to it, and their promise of epoch 2 forbids a return to epoch 1. So "red" cannot commit. Server 3 steps down, follows 2, and removes "red".`,
+      'story=all-at-once&servers=3&start.1=3s&round.3=5&until=5.5s&do=1s write 3 /colour=green&do=1.5s delay 1-3 120ms&do=2s partition 3|1,2&do=2.5s kill 2&do=3s start 2&do=3.2115s kill 2&do=4s partition 1,3|2&format=3&from=2.9&layers=votes,logs,epochs,promises,brief',
+    task: 'Press Next, and watch what server 1 has promised.',
+    after: `Server 1 votes for 3, because a vote does not compare promises. But 3 offers epoch 1, and 1 refuses. Once a quorum has promised a new epoch, the old leader cannot gather a quorum again, so it cannot commit behind the back of the new one.`,
   },
   {
     name: 'half',
@@ -139,7 +139,8 @@ Below, leader 3 freezes. It wakes up believing that it still leads, and proposes
     question: 'What goes wrong without this rule?',
     answer: 'One failing run shows why a rule is needed.',
     before: `A **fuzzer** tries random faults until a run does harm, and then shrinks that run to a short story. This one runs in your browser.`,
-    figure: 'story=all-at-once&servers=3&variants=ack-before-sync&from=1.9&layers=search,votes,logs,epochs',
+    figure:
+      'story=all-at-once&servers=3&variants=ack-before-sync&from=1.9&layers=search,votes,logs,epochs,brief',
     task: 'Switch off a rule, predict the harm, and press Find a failure. Then restore the rule.',
     after: `One failure shows that a rule is needed. Runs without a failure are evidence, not proof.`,
   },
@@ -151,9 +152,9 @@ Below, leader 3 freezes. It wakes up believing that it still leads, and proposes
     before: `Two majorities share a server only if they are majorities of the same list. A change to the list of voters, the **configuration**, is committed like a write. Until a server learns of the commit, it keeps the new list in a file, as **pending**, and needs a quorum of both lists.
 Below, three servers grow to five. Just as the change commits, 1 and 2 are cut off. They stop serving, so an operator restarts them, twice.`,
     figure:
-      'story=grow-at-once&bugs=as-released&until=65s&do=20.018941s/1 partition 1,2|3,4,5 for 60s&do=40s restart 1,2&do=50s restart 1,2&do=60s write 3 /x=1&format=3&from=19.9&layers=votes,members,logs,plain',
+      'story=grow-at-once&bugs=as-released&until=65s&do=20.018941s/1 partition 1,2|3,4,5 for 60s&do=40s restart 1,2&do=50s restart 1,2&do=60s write 3 /x=1&format=3&from=19.9&layers=votes,members,logs,plain,brief',
     task: 'Press Next, and watch the dashed, pending list beside server 2.',
-    after: `A starting server reads that file and deletes it: that is the bug, because it takes its lists from files, and not from its log (where the change looks solid only because a server without a leader applies all entries). After the second restart, 1 and 2 know only the old list, in which they are a quorum. So 2 leads the old list, while 3 leads the new one and commits a write that 2 never sees.
+    after: `A starting server reads that file and deletes it: that is the bug, because it takes its lists from files, and not from its log (where the change looks solid only because a server without a leader applies all entries). After the second restart, 1 and 2 know only the old list, in which they are a quorum. So 2 leads the old list, while 3 leads the new one. A client writes "x=1" through 3, and is told that it is saved; 1 and 2 never get it.
 ZooKeeper 3.9.5 has this bug, and the story has split real servers of 3.8.0. This command finds it:`,
     command: 'zablab fuzz grow-at-once --find split-brain',
   },
@@ -169,9 +170,15 @@ ZooKeeper 3.9.5 has this bug, and the story has split real servers of 3.8.0. Thi
   },
 ] as const satisfies readonly Section[];
 
+/** The first story, when its last server has joined. The page has that run at once. */
+export const OPENING_FIGURE = 'story=fresh-five&from=4.03&layers=votes,plain,kill';
+
 /** What stands around the sections. */
 export const frame = {
   title: 'How ZooKeeper elects a leader',
+  invitation: 'These five servers are running. Kill their leader.',
+  explanation:
+    'When the leader died, each of the others voted for itself, and then changed its vote to the best candidate that it heard of. As soon as most of the five agreed, they had a new leader. The rest of this page explains those rules, and what goes wrong without them.',
   lead: 'Apache ZooKeeper stores small pieces of data that many programs depend on. It keeps a copy on each of several servers, so that some may fail. To keep the copies equal, the servers elect one **leader**, which puts all changes in one order.',
   about: '20 minutes. Each figure is a live run of zablab, a simulator of ZooKeeper.',
   language: 'English',

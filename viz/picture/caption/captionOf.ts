@@ -100,7 +100,7 @@ function lineCaption(parts: Motion['parts'], line: Line, context: Context): Capt
   const servers = ascending(others.flatMap((one) => (one.line === null ? [] : [subjectOf(one.line)])));
   const likewise = servers.length === 0 ? '' : words.likewise({ servers });
   const messages = messagesOf(first, line);
-  const isBrief = isPlain || (messages.length > 0 && line.id !== 'line.elected');
+  const isBrief = isPlain || messages.length > 0 || line.id === 'line.elected';
   let text = tell({ ...line, params: { ...line.params, isBrief } } as Line);
   if (line.id === 'line.truncated' && line.params.removed.length > 0) {
     const { server, removed } = line.params;

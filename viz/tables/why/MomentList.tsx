@@ -5,23 +5,17 @@ import type { Line } from '../../../api/index.ts';
 import { moment } from '../../../scenarios/text/format.ts';
 import type { Lab } from '../../state/lab.ts';
 import { momentOf } from '../../trace/moments.ts';
-import type { PlacedCause } from '../../trace/protocol.ts';
 import { shownMoments, momentText } from './momentTexts.ts';
 import './why.css';
 
-/** A cause has its sentence already. */
-export type Listed = Line | PlacedCause;
-
 interface MomentButtonProps {
   readonly lab: Lab;
-  readonly line: Listed;
+  readonly line: Line;
   readonly isCurrent?: boolean;
-  readonly note?: string | undefined;
 }
 
-export function MomentButton({ lab, line, isCurrent = false, note = '' }: MomentButtonProps): JSX.Element {
-  const own = 'role' in line ? line.line : line;
-  const isFault = own === undefined || ['fault', 'broken'].includes(momentOf(own).kind);
+export function MomentButton({ lab, line, isCurrent = false }: MomentButtonProps): JSX.Element {
+  const isFault = ['fault', 'broken'].includes(momentOf(line).kind);
   return (
     <button
       type="button"
@@ -29,10 +23,7 @@ export function MomentButton({ lab, line, isCurrent = false, note = '' }: Moment
       onClick={() => lab.act.goTo(line.row)}
     >
       <span class="time">{moment(line.atUs)}</span>
-      <span class={isFault ? 'sentence fault' : 'sentence'}>
-        {'role' in line ? line.text : momentText(line, lab.speech.value)}
-        {note === '' ? null : <b> ◀ {note}</b>}
-      </span>
+      <span class={isFault ? 'sentence fault' : 'sentence'}>{momentText(line, lab.speech.value)}</span>
     </button>
   );
 }
@@ -40,16 +31,15 @@ export function MomentButton({ lab, line, isCurrent = false, note = '' }: Moment
 interface MomentListProps {
   readonly lab: Lab;
   /** Ascending. */
-  readonly lines: readonly Listed[];
+  readonly lines: readonly Line[];
   /** The cursor. */
   readonly i: number;
   /** What it is a list of, for those who hear it. */
   readonly label: string;
-  readonly noteOf?: (line: Listed) => string | undefined;
 }
 
 /** Of thousands only those around the cursor are there. */
-export function MomentList({ lab, lines, i, label, noteOf }: MomentListProps): JSX.Element {
+export function MomentList({ lab, lines, i, label }: MomentListProps): JSX.Element {
   const list = useRef<HTMLOListElement>(null);
   const current = lines.findLastIndex(({ row }) => row <= i);
   const { first, end } = shownMoments(lines.length, current);
@@ -72,7 +62,7 @@ export function MomentList({ lab, lines, i, label, noteOf }: MomentListProps): J
       )}
       {lines.slice(first, end).map((line, index) => (
         <li key={first + index}>
-          <MomentButton lab={lab} line={line} isCurrent={first + index === current} note={noteOf?.(line)} />
+          <MomentButton lab={lab} line={line} isCurrent={first + index === current} />
         </li>
       ))}
       {behind === undefined ? null : (
@@ -87,7 +77,7 @@ export function MomentList({ lab, lines, i, label, noteOf }: MomentListProps): J
 }
 
 /** `scrollIntoView` would move the page as well. */
-function scrollWithin(list: HTMLElement, { offsetTop, offsetHeight }: HTMLElement): void {
+export function scrollWithin(list: HTMLElement, { offsetTop, offsetHeight }: HTMLElement): void {
   const isSeen =
     offsetTop >= list.scrollTop && offsetTop + offsetHeight <= list.scrollTop + list.clientHeight;
   if (!isSeen) list.scrollTop = offsetTop - list.clientHeight / 2;

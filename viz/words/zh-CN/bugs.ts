@@ -17,10 +17,14 @@ export const museumInChinese: typeof museumInEnglish = {
     clients: '客户端看到错误的结果',
   },
   standings: { open: 'ZooKeeper 中尚未修复', fixed: '已修复', invented: '虚构：ZooKeeper 从未有过' },
-  stepThrough: '看看是怎样发生的',
-  toHarm: '跳到失败处',
   withFix: '修复后再运行',
-  before: '此前发生的事',
+  showsEachStep: '全部步骤',
+  asksForTools: '添加故障',
+  details: '详情',
+  unmet: '有一项预期未满足',
+  stopped: '操作流程没有完成',
+  causes: '原因',
+  kinds: { step: '', event: '', harm: '', own: '你的步骤：', wait: '', added: '添加的：', bug: '缺陷：' },
   lostSession: ({ client, time }) => `${client} 在 ${time} 失去了会话`,
   whyLost(why) {
     switch (why.kind) {

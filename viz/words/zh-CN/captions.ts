@@ -80,6 +80,7 @@ export const captionsInChinese: CaptionWords = {
     text.replace(/(\d) → (\S+?)：/, '$1 发给 $2：').replace(/(\d) ← (\S+?)：/, '$1 收到 $2 的消息：'),
   ends: '运行到此结束。',
   tryIt: '轮到你了：选一台服务器，杀死它或通过它写入；或者拖一条线穿过圆环来切断网络。',
+  killIt: '按“杀死”，看一次选举。',
   begins: '按“下一步”看看会发生什么。',
 
   facts: {

@@ -79,6 +79,7 @@ export const pageInChinese: typeof pageInEnglish = {
   handedOverBecause: '它已不再是投票者，正把领导权交给另一台服务器。',
   pausedBecause: '它已暂停。如果暂停太久，跟随者会选举新的领导者。',
   splitBrain: ({ leaders }) => `脑裂（split brain）：${names(leaders)} 同时领导`,
+  bothLead: ({ leaders }) => `服务器 ${names(leaders)} 各自都能提交写入`,
   countsAsQuorum: ({ leader, followers }) => `${leader} 把 ${names([leader, ...followers])} 算作法定人数。`,
   elected: ({ leader }) => `服务器 ${leader} 已当选，地位尚未确立`,
   electedBecause: (p) => `在第 ${p.round} 轮中由 ${names(p.voters)} 选出；${measure(p)}。`,

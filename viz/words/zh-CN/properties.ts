@@ -27,7 +27,6 @@ export const propertiesInChinese: typeof propertiesInEnglish = {
   withValues: ({ sentence, values }) => `${sentence.replace(/。$/, '')}（${values}）。`,
   property: '性质',
 
-  chain: ({ count }) => `原因，共 ${count} 步`,
   holds: ({ property }) => `这里没有被违反：${property}`,
   notChecked: ({ property }) => `这里没有检查，因为只有你自己的测试才能检查它：${property}`,
   brokeAt: ({ time }) => `在原来的运行中，这个性质在 ${time} 被违反`,

@@ -1,0 +1,45 @@
+/** The causes of a failure. They are its steps: Next goes from one to the next. */
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { moment } from '../../scenarios/text/format.ts';
+import type { OfLab } from '../state/lab.ts';
+import { endOfMotion } from '../state/motionsShown.ts';
+import { scrollWithin } from '../tables/why/MomentList.tsx';
+import { useAnswer } from './useAnswer.ts';
+
+export function CauseList({ lab }: OfLab): JSX.Element | null {
+  const { museum: own, captions } = lab.words.value.rooms;
+  const hasBreach = lab.replay.value?.summary.breach !== null;
+  const asked = useAnswer(lab, 'causes', hasBreach ? null : {});
+  const causes = (lab.explained.value?.causes ?? asked)?.[lab.language.value] ?? null;
+  useLayoutEffect(() => {
+    lab.causes.value = causes;
+  }, [causes, lab.replay.value]);
+  const ends = (causes ?? []).map(({ row }) => endOfMotion(lab.motions.value, row));
+  const reached = ends.findLast((end) => end <= (lab.motion.value?.to ?? lab.shown.value?.i ?? 0));
+  const list = useRef<HTMLOListElement>(null);
+  useLayoutEffect(() => {
+    const current = list.current?.querySelector<HTMLElement>('[aria-current]');
+    if (list.current && current) scrollWithin(list.current, current);
+  }, [reached]);
+  if (causes === null) return hasBreach ? <p aria-busy="true">{lab.words.value.computing}</p> : null;
+  return (
+    <ol class="causeList" aria-label={own.causes} ref={list}>
+      {causes.map(({ kind, atUs, text }, at) => (
+        <li key={at}>
+          <button
+            type="button"
+            aria-current={ends[at] === reached ? 'step' : undefined}
+            onClick={() => lab.act.goTo(ends[at] ?? 0)}
+          >
+            <i data-cause={kind} aria-hidden="true" />
+            <span class="time">{moment(atUs, 1)}</span>
+            <span class={kind}>
+              {own.kinds[kind] === '' ? null : <b>{own.kinds[kind]}</b>} {captions.spelledOut(text)}
+            </span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}

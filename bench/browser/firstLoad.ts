@@ -22,7 +22,7 @@ export async function firstLoad(
   await page.goto(url);
   await page.locator('.transport, iframe[src]').waitFor();
   const frames = await page.locator('iframe[src]').all();
-  for (const frame of frames) await frame.contentFrame().locator('.transport').waitFor();
+  for (const frame of frames) await frame.contentFrame().locator('#picture').waitFor();
   await page.waitForTimeout(LATE_MS);
   // Playwright does not always see the end of a request by the worker of a frame.
   if (frames.length === 0) await page.waitForLoadState('networkidle');

@@ -44,7 +44,7 @@ describe('the gallery', () => {
   it('has the picture that the README opens with, in both themes', () => {
     const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
     const shown = [...readme.matchAll(/docs\/gallery\/([\w-]+\.svg)/g)].map(([, file]) => file);
-    expect(shown).toEqual(['votes-dark.svg', 'votes.svg']);
+    expect(shown).toEqual(['kill-the-leader-dark.svg', 'kill-the-leader.svg']);
     for (const file of shown) expect(files.map((one) => one.file)).toContain(file);
   });
 });

@@ -15,7 +15,7 @@ export function CauseList({ lab }: OfLab): JSX.Element | null {
   useLayoutEffect(() => {
     lab.causes.value = causes;
   }, [causes, lab.replay.value]);
-  const ends = (causes ?? []).map(({ row }) => endOfMotion(lab.motions.value, row));
+  const ends = (causes ?? []).map((cause) => endOfMotion(lab.motions.value, cause));
   const reached = ends.findLast((end) => end <= (lab.motion.value?.to ?? lab.shown.value?.i ?? 0));
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => {

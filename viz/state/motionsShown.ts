@@ -1,8 +1,8 @@
 /** The motions of a run in the detail that its picture can show. */
 import type { Line } from '../../api/index.ts';
-import { type Finding, type Happening, ofKind } from '../trace/happening.ts';
+import { adoptionIn, type Finding, type Happening, ofKind } from '../trace/happening.ts';
 import { type Motion, motionsOf } from '../trace/motions.ts';
-import type { Explained } from '../trace/protocol.ts';
+import type { Cause, Explained } from '../trace/protocol.ts';
 import type { Replay } from '../trace/replay.ts';
 import { troubleOf } from '../trace/trouble.ts';
 import type { Layers } from './lab.ts';
@@ -52,29 +52,31 @@ export function motionsIn(
   );
 }
 
-/** @returns The row at which the motion that shows this row ends. */
-export const endOfMotion = (motions: readonly Motion[], row: number): number =>
-  motions.find(({ to }) => to >= row)?.to ?? row;
+/** @returns The end of the motion that shows a cause. That of a request begins in the next row, which sends it. */
+export const endOfMotion = (motions: readonly Motion[], { kind, row }: Cause): number =>
+  motions.find(({ to, parts }) => to > row || (to === row && (kind === 'harm' || parts.at(-1)?.row === row)))
+    ?.to ?? row;
 
-/** With the layer `brief`, an election is one step. @returns The rows at which Next rests. */
-export const stepsIn = (motions: readonly Motion[], layers: Layers): readonly number[] =>
-  motions
-    .filter(
-      ({ parts: [first] }, at) =>
-        !layers.has('brief') || at === motions.length - 1 || !isOfElection(first, layers),
-    )
-    .map(({ to }) => to);
+/** @returns The rows at which Next rests. With the layer `brief`, an election or a write is one step: its outcome. */
+export function stepsIn(motions: readonly Motion[], layers: Layers): readonly number[] {
+  const all = motions.map(({ parts }) => parts[0]);
+  const isOutcome = ({ kind, line, zxid, findings }: Happening, at: number): boolean => {
+    if (findings !== undefined) return true;
+    // The harm that it does is the same step.
+    if (all[at + 1]?.findings?.[0]?.role === 'harm') return false;
+    if (kind === 'proposal') return !all.some((one) => one.kind === 'commit' && one.zxid === zxid);
+    if (layers.has('promises')) return ABOUT_PROMISES.includes(line?.id) || OUTCOMES.test(line?.id ?? '');
+    if (layers.has('rounds')) return isAboutRounds(line) || line?.id === 'line.leaderActive';
+    const isWonByData = !layers.has('plain') && (adoptionIn(line)?.reason ?? 'sid') !== 'sid';
+    return kind === 'commit' || isWonByData || OUTCOMES.test(line?.id ?? '');
+  };
+  const outcomes = layers.has('brief') ? motions.filter(({ parts }, at) => isOutcome(parts[0], at)) : [];
+  return (outcomes.length > 0 ? outcomes : motions).map(({ to }) => to);
+}
 
-/** Rounds and promises have their own steps where they are the subject. */
-const isOfElection = ({ line, findings }: Happening, layers: Layers): boolean =>
-  findings === undefined &&
-  (isAboutRounds(line)
-    ? line?.id === 'line.voteChanged'
-    : ABOUT_PROMISES.includes(line?.id)
-      ? !layers.has('promises')
-      : /^line\.(?:roundStarted|vote|wait[iB]|asksAgain|elected|joined|leaderLost|fastF|sync|learner)/.test(
-          line?.id ?? '',
-        ));
+/** Faults, leaders, refusals, and entries that are removed. */
+const OUTCOMES =
+  /\.(?:killed|poweredOff|paused|resumed|partitioned|cut|healed|leaderActive|epochRefused|truncated|databaseReplaced)$/;
 
 const ABOUT_ZXIDS: readonly (Line['id'] | undefined)[] = [
   'line.fastForwarded',

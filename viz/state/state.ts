@@ -87,7 +87,7 @@ export function labState(asked: Address, announced: Speech) {
     motions,
     steps: computed(
       () =>
-        played.value?.map(({ row }) => endOfMotion(motions.value, row)) ??
+        played.value?.map((cause) => endOfMotion(motions.value, cause)) ??
         (showsEachStep.value ? motions.value.map(({ to }) => to) : stepsIn(motions.value, layers.value)),
     ),
     isFailure,

@@ -4,6 +4,7 @@ import type { JSX } from 'preact';
 import { lazy } from '../parts/lazy.tsx';
 import { countDrawing } from '../state/counters.ts';
 import type { Lab, Move } from '../state/lab.ts';
+import { endOfMotion } from '../state/motionsShown.ts';
 
 const TrafficControls = lazy(() => import('./TrafficControls.tsx').then((file) => file.TrafficControls));
 
@@ -78,12 +79,12 @@ function Progress({ lab }: { readonly lab: Lab }): JSX.Element {
           value={step}
           onInput={({ currentTarget }) => lab.act.goTo(ends[Number(currentTarget.value)] ?? 0)}
         />
-        {(isFailure ? (lab.causes.value ?? []) : []).map(({ kind, row: at }, key) => (
+        {(isFailure ? (lab.causes.value ?? []) : []).map((cause, key) => (
           <i
             key={key}
-            data-cause={kind}
+            data-cause={cause.kind}
             aria-hidden="true"
-            style={`--at:${ends.filter((end) => end < at).length / (ends.length - 1)}`}
+            style={`--at:${ends.filter((end) => end < endOfMotion(lab.motions.value, cause)).length / (ends.length - 1)}`}
           />
         ))}
       </span>

@@ -1,9 +1,22 @@
 /** The pictures of `docs/gallery`, in the order in which they are listed there. Another room adds its own entries to the list. */
 import { wrap } from '../docs/markdown.ts';
-import { clusterEntry, drawGallery, type GalleryEntry, type GalleryFile, lineOf } from './galleryDrawing.ts';
+import {
+  clusterEntry,
+  drawGallery,
+  type GalleryEntry,
+  type GalleryFile,
+  killEntry,
+  lineOf,
+} from './galleryDrawing.ts';
 import { minimapEntry, spaceTimeEntry } from './galleryOfTime.ts';
 
 export const entries: readonly GalleryEntry[] = [
+  killEntry({
+    name: 'kill-the-leader',
+    caption:
+      'Five servers run, and their leader, server 3, is killed. The others vote, and elect server 5. The picture moves, unless motion is reduced.',
+    story: 'fresh-five',
+  }),
   clusterEntry(
     {
       name: 'votes',
@@ -12,7 +25,7 @@ export const entries: readonly GalleryEntry[] = [
       story: 'fresh-five',
     },
     lineOf('line.waiting', 3, -1_000),
-    { themes: ['light', 'dark'], layers: ['votes'] },
+    { layers: ['votes'] },
   ),
   clusterEntry(
     {
@@ -143,7 +156,7 @@ export const entries: readonly GalleryEntry[] = [
 function listing(): string {
   const pictures = entries.map(
     ({ name, caption, story, row }) =>
-      `## ${name}\n\n${wrap(caption)}\n\n\`zablab view ${story}\` shows this picture at trace entry ${row}.\n\n${wrap(`![${caption}](${name}.svg)`)}\n`,
+      `## ${name}\n\n${wrap(caption)}\n\n${row === null ? '`zablab view --article` opens on this scene.' : `\`zablab view ${story}\` shows this picture at trace entry ${row}.`}\n\n${wrap(`![${caption}](${name}.svg)`)}\n`,
   );
   const intro =
     'These pictures show built-in stories as [the page](../guides/page.md) draws them. `npm run gallery` regenerates the pictures and this list, and a test fails if they are out of date.\n';

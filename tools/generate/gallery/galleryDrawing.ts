@@ -9,6 +9,7 @@ import { svgFile } from '../../../viz/picture/standalone.ts';
 import { stageOf } from '../../../viz/picture/scene.ts';
 import type { Theme } from '../../../viz/look/palette.ts';
 import { english } from './allWords.ts';
+import { drawAnimation } from './animation.ts';
 import { replayOfStory } from './replays.ts';
 import { drawWhole, sceneAt } from '../../../viz/picture/traffic.ts';
 import { captionOf } from '../../../viz/picture/caption/captionOf.ts';
@@ -26,9 +27,9 @@ export interface GalleryEntry {
   readonly name: string;
   /** What it shows, as a sentence. */
   readonly caption: string;
-  /** Where the page shows it: the story, and a row of its run. */
+  /** Where the page shows it: the story, and a row of its run. A picture in motion has no row. */
   readonly story: string;
-  readonly row: number;
+  readonly row: number | null;
   readonly themes: readonly Theme[];
   /** Style sheets that it wants, from the root of the repository. */
   readonly styles: readonly string[];
@@ -77,6 +78,18 @@ export const lineOf =
     const later = laterUs === 0 ? -1 : columns.times.findLastIndex((time) => time <= us);
     return { i: laterUs < 0 ? later : Math.max(line.row, later), us };
   };
+
+/** @returns The scene with which the article opens, in motion. The read gives all servers the same zxid, as Kill does there. */
+export function killEntry(about: Pick<GalleryEntry, 'name' | 'caption' | 'story'>): GalleryEntry {
+  const replay = replayOfStory(about.story, {}, ['5s read 3 /', '6s kill 3']);
+  return {
+    ...about,
+    row: null,
+    themes: ['light', 'dark'],
+    styles: ['viz/picture/picture.css'],
+    draw: (svg) => drawAnimation(svg, replay, 5.5, speech),
+  };
+}
 
 /** @returns A picture of the ensemble at a row of a story. */
 export function clusterEntry(

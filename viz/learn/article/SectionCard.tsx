@@ -1,5 +1,5 @@
 /** One section of the article beside its figure: as a question for a class, or with its text, for the page in one file. */
-import { useSignal } from '@preact/signals';
+import { useComputed, useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Lab } from '../../state/lab.ts';
@@ -18,7 +18,9 @@ interface Props {
 function linkTo(lab: Lab, { figure, name }: Section): string {
   const [lang, preset, theme] = [lab.language.value, lab.preset.value, lab.theme.value];
   const lesson = preset !== 'embed' && { lesson: name };
-  return addressOf(figure, { ...lesson, preset, lang, ...(theme && { theme }) });
+  // A class has seen a whole election in the first section. The address of a figure ends with its layers.
+  const brief = preset === 'present' && figure.includes('view=election') ? ',brief' : '';
+  return addressOf(figure + brief, { ...lesson, preset, lang, ...(theme && { theme }) });
 }
 
 export function SectionCard({ lab, section }: Props): JSX.Element | null {
@@ -52,11 +54,14 @@ export function SectionCard({ lab, section }: Props): JSX.Element | null {
   );
 }
 
-/** After the last step, Next shows the answer, and then the next section. Any other step hides the answer again. */
+/** The last step shows the answer, and Next then opens the next section. A figure without steps shows the answer on Next. */
 function Question({ lab, section }: Props): JSX.Element {
   const { sections } = articles[lab.language.value];
-  const isAnswered = useSignal(false);
-  useLayoutEffect(() => lab.shown.subscribe(() => (isAnswered.value = false)), [lab]);
+  const isAsked = useSignal(false);
+  const isAnswered = useComputed(() => {
+    const last = lab.progress.value === null ? lab.steps.value.at(-1) : Infinity;
+    return last === undefined ? isAsked.value : (lab.shown.value?.i ?? 0) >= last;
+  });
   useLayoutEffect(() => {
     lab.leaveFigure.value = (direction) => {
       if (lab.progress.value !== null) return;
@@ -65,7 +70,7 @@ function Question({ lab, section }: Props): JSX.Element {
       // A remote control has no other key with which to start the search.
       const find = startFuzzer.value;
       if (isForwards && find !== null) find();
-      else if (isAnswered.value !== isForwards) isAnswered.value = isForwards;
+      else if (isAnswered.value !== isForwards) isAsked.value = isForwards;
       else if (to !== undefined) location.assign(linkTo(lab, to) + (isForwards ? '' : AT_END));
     };
     return () => void (lab.leaveFigure.value = null);

@@ -35,7 +35,7 @@ describe('a run in one file', () => {
     });
     await page.goto(pathToFileURL(path).href);
     await shown(page);
-    expect(await rowOn(page)).toBe(0);
+    expect(await leaderOn(page)).toBe('5');
     await page.keyboard.press('End');
     await expect.poll(() => leaderOn(page)).toBe('4');
     await press(page, 'Tables');

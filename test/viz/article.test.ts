@@ -5,7 +5,7 @@ import { readStory, storyToLink } from '../../api/index.ts';
 import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
 import { articles, sectionNamed } from '../../viz/learn/article/article.ts';
 import { articleHtml } from '../../viz/learn/article/html.ts';
-import { sections } from '../../viz/learn/article/sections.ts';
+import { OPENING_FIGURE, sections } from '../../viz/learn/article/sections.ts';
 import { readAddress, writeAddress } from '../../viz/state/address.ts';
 import { motionsIn } from '../../viz/state/motionsShown.ts';
 import { firstRowOf } from '../../viz/state/point.ts';
@@ -13,17 +13,19 @@ import { requestIn } from '../../viz/state/requests.ts';
 import { layerNamesOf } from '../../viz/state/screens.ts';
 import { hasOutageAt } from '../../viz/trace/leadership.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
+import { falseNumbers } from './falseNumbers.ts';
 import { given } from '../support/given.ts';
 import { motionFaults, textOf } from './motionFaults.ts';
 import { quickly } from '../support/amount.ts';
 
 function play(figure: string) {
   const address = readAddress(figure, '');
-  const replay = replayOfRun(runStory(requestIn(address)));
+  const executed = runStory(requestIn(address));
+  const replay = replayOfRun(executed);
   const layers = layerNamesOf('embed', replay.summary, { ...address, staging: null, hasTraffic: false });
   const motions = motionsIn(replay, layers, null, []).filter(({ to }) => to > firstRowOf(replay, address));
   const text = motions.map((motion) => textOf(replay, motion, layers).replaceAll('#', '')).join('\n');
-  return { replay, layers, motions, text };
+  return { executed, replay, layers, motions, text };
 }
 
 const plays = new Map<string, ReturnType<typeof play>>();
@@ -62,7 +64,7 @@ it.each(
       [
         'discovery',
         '',
-        /^(?!.*commits).*2 proposes epoch 2.*1 promises epoch 2.*2 now leads.*3 resumes.*3 proposes "red".*only 1 of 3.*3 steps down.*3 follows 2.*3 removes "red"/s,
+        /^(?!.*now leads).*2 proposes epoch 2.*1 promises epoch 2.*2 is killed.*vote for 3 reaches 1.*1 refuses 3 as leader of epoch 1/s,
       ],
       ['half', '&variants=', /^(?!.*commits).*4 proposes "red"/s],
       ['half', '', /4 commits "red".*2 commits "blue"/s],
@@ -109,6 +111,16 @@ it.each(quickly(6, sections, 2).map(({ figure }) => figure))(
   },
 );
 
+it.each([
+  ...quickly(2, sections).map(({ figure }) => figure),
+  `${OPENING_FIGURE}&do=4.3s kill 3&format=3`,
+  // A server that steps down was once drawn with the zxid of its first vote.
+  'story=all-at-once&servers=3&tickTime=500&do=1.5s open 3&do=2s pause 3&do=6s resume 3&do=6s write 3 /a=1 session kept&format=3&layers=votes,epochs',
+])('each number that %s draws is that of the simulated server', (figure) => {
+  const { compared, wrong } = falseNumbers(played(figure));
+  expect([wrong, compared > 0]).toEqual([[], true]);
+});
+
 it.each(['en', 'zh-CN'] as const)(
   'in %s, no term is used in a section before the one that defines it',
   (language) => {
@@ -135,7 +147,7 @@ it.each(['en', 'zh-CN'] as const)(
       [before, task, after].join('\n').split('\n'),
     );
     expect(paragraphs.filter((one) => !text.includes(one.replaceAll('**', '')))).toEqual([]);
-    expect(html.match(/<iframe /g)).toHaveLength(sections.length);
+    expect(html.match(/<iframe /g)).toHaveLength(sections.length + 1);
   },
 );
 

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { placed, type PropertyItem, propertyGroups } from '../../viz/tables/properties/propertyList.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
-import { propertiesInEnglish } from '../../viz/words/properties.ts';
 
 const groupsAt = ({ summary, columns, lastRow }: Replay, i: number) =>
   propertyGroups(placed(summary, columns), {
@@ -85,11 +84,4 @@ it('of a run that was cut short may still have become true', () => {
   const eventually = groups.find(({ name }) => name === 'eventually')?.items ?? [];
   expect(eventually.length).toBeGreaterThan(0);
   for (const { now, ever } of eventually) expect([now, ever]).toEqual(['pending', 'pending']);
-});
-
-it('counts the steps of a cause', () => {
-  expect([1, 2].map((count) => propertiesInEnglish.chain({ count }))).toEqual([
-    'Cause, in 1 step',
-    'Cause, in 2 steps',
-  ]);
 });

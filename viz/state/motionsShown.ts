@@ -30,7 +30,9 @@ export function motionsIn(
   const ends = findings.flatMap(({ role, row }) => (role === 'bug' ? [] : row));
   const hasLogs = layers.has('logs');
   const hasHops = hasLogs && isAboutOneWrite;
-  const isDrawn = ({ kind, line, zxid, isBlocked, isLate }: Happening): boolean => {
+  const isDrawn = ({ kind, node, line, zxid, isBlocked, isLate }: Happening): boolean => {
+    // Its only client is the one that levels the zxids before a Kill.
+    if (layers.has('kill') && summary.cast.clients.includes(node)) return false;
     if (kind === 'forward') return hasHops || isBlocked === true;
     if (zxid !== undefined) return (kind === 'announcement' ? hasHops : hasLogs) && isShown(zxid);
     // Sessions have not been explained, and their clients are not drawn.

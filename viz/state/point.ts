@@ -14,9 +14,12 @@ export const firstRowOf = ({ columns }: Replay, { from = 0 }: Pick<Address, 'fro
   Math.max(0, firstRowAt(columns.times, from * 1_000_000) - 1);
 
 /** @returns The first thing to see: the running ensemble before its first fault or request, or else its first servers as they start. */
-export function openingRowOf({ summary: { happenings, overview }, columns }: Replay): number {
+export function openingRowOf(
+  { summary: { happenings, overview }, columns }: Replay,
+  before = Infinity,
+): number {
   const request = happenings.find(({ kind }) => kind === 'request');
-  const action = Math.min(overview.troubles[0]?.from ?? Infinity, request?.row ?? Infinity);
+  const action = Math.min(before, overview.troubles[0]?.from ?? Infinity, request?.row ?? Infinity);
   const starts = happenings.filter(({ line }) => line?.id === 'line.started');
   const isSettled = ({ row, line }: Happening): boolean =>
     action < Infinity && row < action && /^line\.(?:leader|learner)Active/.test(line?.id ?? '');

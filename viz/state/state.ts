@@ -1,6 +1,7 @@
 /** The signals of the page, and the values derived from them. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { nothingDone, planIn, type Undoing } from './plan.ts';
+import { firstRowAt } from '../trace/instants.ts';
 import type { Cursor } from '../trace/pace.ts';
 import type { Replay } from '../trace/replay.ts';
 import type { Cause, Explained } from '../trace/protocol.ts';
@@ -55,8 +56,9 @@ export function labState(asked: Address, announced: Speech) {
   const played = computed(() => (isFailure.value && !showsEachStep.value ? causes.value : null));
   const firstRow = computed(() => {
     if (replay.value === null) return 0;
-    const opening = played.value === null ? 0 : openingRowOf(replay.value);
-    return opening < (played.value?.[0]?.row ?? 0) ? opening : firstRowOf(replay.value, address.value);
+    const first = firstRowAt(replay.value.columns.times, played.value?.[0]?.atUs ?? 0);
+    const opening = played.value === null ? first : openingRowOf(replay.value, first);
+    return opening < first ? opening : firstRowOf(replay.value, address.value);
   });
   const motions = computed(() =>
     replay.value === null

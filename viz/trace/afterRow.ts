@@ -65,8 +65,9 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
     case 'kill':
     case 'powerOff':
     case 'exit':
-      return withServer(before, node, ({ hasPower }) => ({
+      return withServer(before, node, ({ hasPower, members, forgetsPending }) => ({
         ...withoutRole,
+        ...(members && forgetsPending && { members: { ...members, pending: null } }),
         isUp: false,
         isPaused: false,
         hasPower: hasPower && row.kind !== 'powerOff',
@@ -107,6 +108,8 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
         isObserver: active.observers.includes(node),
       });
     }
+    case 'configurationWritten':
+      return change({ forgetsPending: row.data.file === 'nextDeleted' });
     case 'newLeaderAccepted':
       return change({ isSynchronized: true });
     case 'leaderLost':

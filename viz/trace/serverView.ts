@@ -14,6 +14,8 @@ export interface ServerView {
   readonly quorum: Membership['quorum'];
   /** Its last configurations, also while it is down. Absent: it has the list of the story. */
   readonly members?: { readonly active: Membership; readonly pending: Membership | null };
+  /** The file of its pending configuration is deleted, so that ends with its process. */
+  readonly forgetsPending?: boolean;
   /** It knows no election. */
   readonly isStandalone: boolean;
   readonly isUp: boolean;

@@ -127,10 +127,11 @@ export const pageInEnglish = {
     if (p.unit === 'groups' || (p.isCounted && voters.length < needed))
       return `Server ${candidate} has the ${voters.length === 1 ? 'vote' : 'votes'} of ${names(voters)}, and ${measure(p)}.`;
     const votes = needed === 1 ? '1 vote' : `${needed} votes`;
-    if (voters.length < needed) return `Server ${candidate} has ${voters.length} of the ${votes} it needs.`;
+    if (voters.length < needed)
+      return `Server ${candidate} has ${voters.length} of the ${votes} for a quorum.`;
     const waits = ` ${names(servers)} ${servers.length === 1 ? 'waits' : 'wait'} briefly for a better vote.`;
     const next = servers.length === 0 ? '' : waits;
-    return `Server ${candidate} has the ${votes} it needs.${p.isCounted || counted >= needed ? next : ' No server has counted all of them yet.'}`;
+    return `Server ${candidate} has the ${votes} for a quorum.${p.isCounted || counted >= needed ? next : ' No server has counted all of them yet.'}`;
   },
   beforeAll: 'Nothing has happened yet.',
 

@@ -59,7 +59,9 @@ export class LogReader {
   /** @returns The very same facts as last time if nothing has changed. */
   read(states: ProcessStates<ZabProcess>, id: ProcessId): LogFacts {
     const before = this.last.get(id) ?? nothingKnown;
-    const server = asServer(states.stateOf(id));
+    const process = asServer(states.stateOf(id));
+    // A process that has just started has not read its disk yet.
+    const server = process?.role.kind === 'looking' && process.logicalClock === 0 ? null : process;
     const { contents, durable, unsynced: work } = states.diskOf(id);
     const log = (server?.log ?? contents.log) as SharedLog<Logged>;
     const file = readOn(before.file, log, ({ record }) => record.zxid);

@@ -115,7 +115,8 @@ function folded(causes: readonly Cause[], language: Language): readonly Cause[] 
     const end = more.at(-1);
     if (end === undefined) return first;
     const { kind } = [first, ...more].find((one) => one.kind !== 'wait') ?? first;
-    const text = wordsIn(language).joined(first.text, more.length - 1, end.text);
+    const waits = more.slice(0, -1).filter((one) => one.kind === 'wait').length;
+    const text = wordsIn(language).joined(first.text, { steps: more.length - 1 - waits, waits }, end.text);
     return { kind, atUs: first.atUs, row: end.row, text };
   });
 }

@@ -29,7 +29,10 @@ export const damageInChinese: typeof damageInEnglish = {
   likewise: (servers) => `；${names(servers)} 也是如此`,
   loop: (from, times) => `循环从 ${from} 的步骤再次开始，该步骤此前已运行 ${grouped(times)} 次`,
   repeats: (times) => `服务器反复执行同样的步骤，共 ${times} 次`,
-  joined: (first, more, last) => `${first}。${more === 0 ? '随后' : `${more + 1} 步之后`}：${last}`,
+  joined(first, { steps, waits }, last) {
+    const between = [steps > 0 && ` ${steps} 个步骤`, waits > 0 && ` ${waits} 次等待`].filter(Boolean);
+    return `${first}。${between.length === 0 ? '随后' : `再经过${between.join('和')}`}：${last}`;
+  },
   violates: (claim, how) => `这违反了“${claim}”${how === undefined ? '' : `：${how}`}`,
   aside: (text) => `（${text}）`,
   assertionFails: (claim) => `断言不成立：${claim}`,

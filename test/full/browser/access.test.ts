@@ -90,7 +90,7 @@ const parts: Readonly<Record<string, Part>> = {
   'a wrong answer': { hash: 'lesson=late.1.0-0&preset=present', selector: '.reply.wrong' },
   'a section of the article': { hash: 'lesson=cut', selector: '.lesson.section b' },
   homework: { hash: 'homework=1&student=Ada', selector: '.homework fieldset' },
-  'a failure': { hash: `run=${capsuleToLink(capsuleNamed('half-is-a-quorum'))}`, selector: '#chainBox' },
+  'a failure': { hash: `run=${capsuleToLink(capsuleNamed('half-is-a-quorum'))}`, selector: '.causeList' },
   'the lined-up logs': { hash: 'story=old-leader-truncated&tab=log', selector: '.logs .entry.truncated' },
   'the diagnosis of logs': { hash: 'story=one-write', open: openLogs, selector: '.diagnosis' },
 };

@@ -97,7 +97,7 @@ it.each(
   );
 });
 
-it('the snippet of any run shows it in another page, at its start and with its controls', async () => {
+it('the snippet of any run shows it in another page, before its first fault and with its controls', async () => {
   await opener.onPage(
     '#story=why-a-quorum&at=2000',
     async (page) => {
@@ -105,7 +105,7 @@ it('the snippet of any run shows it in another page, at its start and with its c
       const snippet = await page.getByLabel('HTML to embed this run').inputValue();
       await page.setContent(snippet);
       const figure = page.locator('iframe').contentFrame();
-      await says(figure, '.progress', 'step 0 of');
+      await says(figure, '.progress', ' of ');
       await says(figure, '#asks', 'Which colour');
       await figure.locator('.scene').press('End');
       await enter(figure, 'Kill server 4');

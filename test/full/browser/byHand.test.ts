@@ -115,7 +115,7 @@ it('a link to the first screen on which half is a quorum ends with red on one si
     '#story=fresh-five&servers=4&variants=half-is-a-quorum&view=start',
     async (page) => {
       await dragCut(page, [2, 3], [4, 1]);
-      await outcomeIs(page, '3 and 4: 2 of 4, a quorum');
+      await outcomeIs(page, '3 and 4: 2 of 4, no quorum');
       await choose(page, 3);
       await press(page, 'Write through server 3');
       await outcomeIs(page, 'commits "red": acknowledged by 3 and 4 (2 of 4)');

@@ -61,9 +61,11 @@ it('a card opens on the damage, and "Run with the fix" ends in a verdict', async
       await pressByKeyboard(page, 'Bugs');
       await pressByKeyboard(page, 'The history is acknowledged from memory');
       await page
-        .getByRole('heading', { name: 'Server 1 accepts leader 2 before 1.2 (x=1) is on its disk' })
+        .locator('.causeList')
+        .getByText('accepts leader 2 before 1.2 (x=1) is on its disk')
         .waitFor();
       await page.getByRole('link', { name: 'ZOOKEEPER-3911' }).waitFor();
+      await page.getByText('Details').click();
       await page.locator('section.cause').getByText('No, it is logged only after UPTODATE.').waitFor();
       await pressByKeyboard(page, 'Run with the fix');
       await page.getByRole('heading', { name: '✓ With the fix, the same story passes' }).waitFor();

@@ -16,7 +16,6 @@ it('plays what it finds, also with the rule restored; link and command give the 
     const digests = new Map<string, string | null>();
     const repeats = async (text: RegExp, exitCodes: readonly number[]): Promise<void> => {
       await page.locator('.fuzzer').getByText(text).waitFor({ timeout: 120_000 });
-      await page.getByRole('button', { name: /^Pause/ }).waitFor();
       const command = await page.getByLabel('Command for this run').inputValue();
       const { code, out } = await zablab([...command.replaceAll(/["']/g, '').split(' ').slice(1), '--json']);
       expect(exitCodes).toContain(code);
@@ -25,7 +24,9 @@ it('plays what it finds, also with the rule restored; link and command give the 
     };
     await page.getByLabel('I predict').selectOption('split-brain');
     await press(page, 'Find a failure');
-    await repeats(/^Split brain: .* You predicted this harm\.$/, [1]);
+    await repeats(/^You predicted this harm\.$/, [1]);
+    expect(await page.locator('#breachTitle').textContent()).toMatch(/^Split brain/);
+    await page.getByRole('button', { name: /^Pause/ }).waitFor();
     await press(page, 'Restore the rule');
     // If the story writes while neither half has a leader, that write is never done, and there is no verdict.
     await repeats(/no property is violated/, [0, 3]);

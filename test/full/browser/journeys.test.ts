@@ -78,7 +78,7 @@ describe('the keyboard alone', () => {
   });
 
   it('with all traffic, also stops where the leader is elected and not yet established', async () => {
-    await opener.onPage('#story=fresh-five&traffic=1', async (page) => {
+    await opener.onPage('#story=fresh-five&at=0&traffic=1', async (page) => {
       const heard: (string | null)[] = [];
       for (const row of stepsFrom(freshFive, 'key').slice(1)) {
         await page.keyboard.press('Shift+ArrowRight');

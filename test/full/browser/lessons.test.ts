@@ -131,7 +131,7 @@ it('the list of bugs is filtered by harm, and no two cards have the same text', 
 
 it('explains a word that is pressed, and asks who will lead before it shows it', async () => {
   await opener.onPage(
-    '#story=all-at-once',
+    '#story=all-at-once&at=0',
     async (page) => {
       await page.locator('#because').getByRole('button', { name: 'quorum' }).click();
       const sheet = page.getByRole('dialog', { name: 'quorum' });

@@ -43,29 +43,26 @@ describe('a link to a failure', () => {
     const executed = runStory(requestIn(link));
     const { breach, digest } = executed.summary;
     if (breach === null) throw new Error('nothing breaks');
-    const chain = explainBreach(executed, breach).causes.en.filter(({ role }) => role !== 'note');
+    const chain = explainBreach(executed, breach).causes.en;
     await opener.onPage(link, async (page) => {
       expect([await rowOn(page), await digestOn(page)]).toEqual([breach.row, digest]);
-      const items = page.locator('#chainBox .momentList button .sentence');
+      const items = page.locator('.causeList button');
       await items.first().waitFor();
-      expect(await page.locator('#breachTitle').textContent()).toMatch(
-        /^Server \d leads without the votes of a quorum/,
-      );
+      expect(await items.last().textContent()).toMatch(/Server \d leads without the votes of a quorum/);
       expect(await page.locator('#breachRule').textContent()).toContain(
         '"quorum behind a decision" is violated',
       );
       expect(await items.count()).toBe(chain.length);
-      const text = chain.map((cause) => cause.text);
-      const shownText = await items.allTextContents();
-      expect(shownText.map((one) => one.replace(/ ◀ .*/, ''))).toEqual(text);
-      expect(shownText.filter((one) => one.includes('◀ Here the bug acts'))).toHaveLength(1);
+      expect(await items.allTextContents()).toEqual(chain.map(({ text }) => expect.stringContaining(text)));
+      expect(await items.filter({ hasText: 'The bug:' }).count()).toBe(1);
       expect(await page.locator('.cause pre').textContent()).toMatch(/^zablab: .*^steps:/ms);
       const picture = await pictureOn(page);
       for (const [place, { row }] of [...chain.entries()].toReversed()) {
         await items.nth(place).click();
-        expect(await rowOn(page)).toBe(row);
+        expect(await rowOn(page)).toBeGreaterThanOrEqual(row);
+        expect(await items.nth(place).getAttribute('aria-current')).toBe('step');
       }
-      await press(page, english.rooms.museum.toHarm);
+      await items.last().click();
       expect([await rowOn(page), (await pictureOn(page)) === picture]).toEqual([breach.row, true]);
       expect(await page.locator('#provenance').textContent()).toContain(
         english.rooms.properties.recorded({ zablab: capsule.zablab }),

@@ -32,7 +32,7 @@ it('every failure that is kept opens at its harm', async () => {
       const { breach, digest } = executed.summary;
       if (breach === null) throw new Error(`nothing breaks in ${name}`);
       const { harm } = explainBreach(executed, breach);
-      await page.locator('#chainBox .momentList button').first().waitFor();
+      await page.locator('.causeList button').first().waitFor();
       await expect.poll(() => rowOn(page), { message: name, timeout: 20_000 }).toBe((harm ?? breach).row);
       expect(await digestOn(page), name).toBe(digest);
     }

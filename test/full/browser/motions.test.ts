@@ -81,7 +81,7 @@ it.each([
 ])(
   'in $stop, each message is named by the caption, no texts overlap, and the outcome waits for the arrival',
   async ({ stop, steps, seen }) => {
-    await opener.onPage(`#${sectionNamed(stop, 'en')?.figure}`, async (page) => {
+    await opener.onPage(`#${sectionNamed(stop, 'en')?.figure.replace(',brief', '')}`, async (page) => {
       await page.keyboard.press('Home');
       await opener.pauseClock(page);
       const motions = [];
@@ -92,7 +92,7 @@ it.each([
 );
 
 it('Back returns to the motion before, and Next plays the same one again', async () => {
-  await opener.onPage('#story=fresh-five', async (page) => {
+  await opener.onPage('#story=fresh-five&at=0', async (page) => {
     await opener.pauseClock(page);
     const after = async (button: string, ms = 1_500) => {
       await press(page, button);

@@ -18,15 +18,17 @@ async function arrivalAt(page: Page, title: string): Promise<void> {
   await shown(page);
 }
 
-/** In the page, which saves hundreds of round trips. It stops at an answer, a search or another section. */
-const pressOn = (page: Page, key: string): Promise<void> =>
+/** In the page, which saves round trips. It stops at an answer, a search or another section. @returns The number of presses. */
+const pressOn = (page: Page, key: string): Promise<number> =>
   page.evaluate(async (pressed) => {
     const place = () =>
       `${/lesson=[^&]*/.exec(location.hash)?.[0]} ${document.querySelectorAll('.reply, .counts').length}`;
-    for (let presses = 0, first = place(); presses < 200 && place() === first; presses++) {
+    let presses = 0;
+    for (const first = place(); presses < 200 && place() === first; presses++) {
       document.dispatchEvent(new KeyboardEvent('keydown', { key: pressed }));
       await Promise.resolve();
     }
+    return presses;
   }, key);
 
 const overflowOn = (page: Page): Promise<number> =>
@@ -35,7 +37,7 @@ const overflowOn = (page: Page): Promise<number> =>
     .evaluateAll((all) => Math.max(...all.map((one) => one.scrollHeight - one.clientHeight)));
 
 it.each(oneIn(2, ['en', 'zh-CN'] as const))(
-  'in %s, two keys lead through all questions and answers, and back',
+  'in %s, at most 80 presses lead through all questions and answers, and a second key leads back',
   async (language) => {
     const { sections, inClass } = articles[language];
     const checked = oneIn(6, sections, 3);
@@ -44,6 +46,7 @@ it.each(oneIn(2, ['en', 'zh-CN'] as const))(
       async (page) => {
         await prepare(page);
         await page.getByRole('link', { name: inClass }).click();
+        let presses = 0;
         for (const section of sections) {
           const { name, title, question, answer } = section;
           await arrivalAt(page, title);
@@ -52,30 +55,27 @@ it.each(oneIn(2, ['en', 'zh-CN'] as const))(
           expect(await page.locator('.numbers .best').count(), name).toBe(0);
           expect(await overflowOn(page), name).toBeLessThanOrEqual(1);
           expect(checked.includes(section) ? await violationsHere(page) : [], name).toEqual([]);
-          await pressOn(page, 'PageDown');
+          // The explanation of a failure adds its steps a little later.
+          if (['half', 'real-bug'].includes(name)) await page.locator('.lab[data-explained]').waitFor();
+          presses += await pressOn(page, 'PageDown');
           if (name === 'break') {
-            await page
-              .locator('.fuzzer [role=status]:not(:empty) ~ details')
-              .waitFor({ state: 'attached', timeout: 120_000 });
-            await page.locator('.caption .bugActs').waitFor();
-            await pressOn(page, 'PageDown');
+            // Next waits for the search.
+            for (let early = 0; early < 3; early++) await page.keyboard.press('PageDown');
+            await page.locator('.causeList').waitFor({ timeout: 120_000 });
+            await page.keyboard.press('Home');
+            presses += await pressOn(page, 'PageDown');
           }
           await drawn(page);
           expect(await page.locator('.section p').allTextContents()).toEqual([question, answer]);
           expect(await textsBelow(page, 20), name).toEqual([]);
-          // The explanation of a failure may have added steps meanwhile.
-          await expect
-            .poll(async () => {
-              await pressOn(page, 'PageDown');
-              return (
-                section === sections.at(-1) ||
-                !(await page.evaluate(() => location.hash)).includes(`lesson=${name}`)
-              );
-            })
-            .toBe(true);
+          expect(await overflowOn(page), name).toBeLessThanOrEqual(1);
+          if (section !== sections.at(-1)) presses += await pressOn(page, 'PageDown');
         }
+        expect(presses).toBeLessThanOrEqual(80);
         await page.keyboard.press('PageUp');
         for (const { title } of sections.toReversed().slice(1)) {
+          // The first press hides the answer.
+          if ((await page.locator('.reply').count()) > 0) await pressOn(page, 'PageUp');
           await pressOn(page, 'PageUp');
           await arrivalAt(page, title);
         }

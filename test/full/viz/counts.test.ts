@@ -44,8 +44,8 @@ it.each([
   [
     '{ servers: 5, variants: [half-is-a-quorum] }',
     '{ at: 9s, kill: 1 }',
-    '2 votes it needs',
-    '3 votes it needs',
+    'Elected by 2 and 5 in round 1 (3 of 5 make a quorum)',
+    '2 of 5 make a quorum',
   ],
   [
     '{ servers: 2, variants: [commit-out-of-order] }\ndisk: { sync: 10ms }',

@@ -27,7 +27,7 @@ import type { Source } from '../../../viz/trace/protocol.ts';
 import { rowAt } from '../../../viz/trace/rows.ts';
 import { breachAnnouncement, breachTexts } from '../../../viz/words/breachTexts.ts';
 import { SERVER_MARK } from '../../../viz/words/serverNames.ts';
-import { causesOfProblems, explainBreach } from '../../../viz/worker/explanation.ts';
+import { causesOfTrouble, explainBreach } from '../../../viz/worker/explanation.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 import { oneIn } from '../../support/amount.ts';
@@ -97,9 +97,16 @@ function displayed(source: Source) {
 async function compare(page: NonNullable<ReturnType<typeof displayed>>, word: string): Promise<void> {
   const { atMs, report } = JSON.parse((await zablab(['explain', word, '--json'])).out) as Printed;
   const causes = report.causes.map((cause) => ({ ...cause, text: spaced(cause.text) }));
-  expect(
-    page.causes.map(({ atUs, role, text }) => ({ atMs: atUs / 1_000, role, text: spaced(text) })),
-  ).toEqual(causes);
+  // Each cause of the page is one of the terminal's, and the bug and the harms are among them.
+  const told = [...causes.map(({ text }) => text), ...report.harms.map(({ text }) => text), report.damage];
+  const all = spaced(told.join('\n')).toLowerCase();
+  const parts = page.causes.flatMap(({ text }) => spaced(text).split(/\. (?:Then|After \d[^:]*): /));
+  const own = parts.map((text) => text.replace(/^\d+|; the same for .*/g, '').toLowerCase());
+  expect(own.filter((text) => !all.includes(text) && !text.includes('repeat the same steps'))).toEqual([]);
+  expect(page.causes.filter(({ kind }) => kind === 'bug').map(({ text }) => spaced(text))).toEqual(
+    causes.filter(({ role }) => role === 'bug').map(({ text }) => text),
+  );
+  expect(page.causes.filter(({ kind }) => kind === 'harm')).toHaveLength(Math.max(1, report.harms.length));
   expect(page.untrue).toEqual([]);
   expect(page.opening?.warning).toContain(page.title);
   const stepWith = (text: string, ms: number) => {
@@ -133,7 +140,7 @@ async function compare(page: NonNullable<ReturnType<typeof displayed>>, word: st
     if (role !== 'bug') continue;
     const { action, warning } = stepWith('Here the bug acts', ms);
     expect(action).toBe(/continues as before|next step/.test(text) ? '' : spelledOut(text));
-    expect(warning).toMatch(/With the fix|at server \d+\.$/);
+    expect(warning).toMatch(/With the fix|acts.*\.$/);
   }
   for (const fix of page.steps.flatMap(({ warning }) => /With the fix[^,].*/.exec(warning) ?? []))
     expect(causes.map(({ text }) => spelledOut(text)).join()).toContain(fix);
@@ -198,8 +205,10 @@ until: 40s
 `,
   );
   const { causes } = JSON.parse((await zablab(['explain', path, '--json'])).out) as { causes: string[] };
-  const lines = causesOfProblems(runStory({ source, seed: null, settings: {}, interventions: [] }));
-  expect(lines.map((line) => spaced(`${en.tell(line)} (${moment(line.atUs)})`))).toEqual(causes.map(spaced));
+  const shown = causesOfTrouble(runStory({ source, seed: null, settings: {}, interventions: [] })).en;
+  expect(shown.map(({ text, atUs }) => spaced(`${text} (${moment(atUs)})`))).toEqual(
+    expect.arrayContaining(causes.map(spaced)),
+  );
   expect(causes.join()).toContain('3 is paused');
 });
 
@@ -219,7 +228,7 @@ until: 45s
   );
   const page = given(displayed(source));
   expect(page.title).toContain('Outage');
-  expect(page.causes.find(({ role }) => role === 'loop')?.text).toContain('has run 2 times before');
+  expect(page.causes.map(({ text }) => text)).toContain('The servers repeat the same steps, 3 times');
   await compare(page, path);
 });
 
@@ -263,18 +272,18 @@ it.each([
     '{ at: 1s, restart: 1 }',
   ],
   [
-    "With the fix from here on: 3 counts 2's ACK",
+    "With the fix from 20.011 s on: 3 counts 2's ACK",
     '{ servers: 3, variants: [own-ack-at-proposal] }',
     `{ at: 10s, slowDisk: [1, 3], latency: 100ms }, { at: 20s, create: { path: /a, by: 1, data: '0' } },
       { at: 20.201s, kill: [1, 3] }, { at: 30s, settle: [1, 3] }`,
   ],
-])('the causes say "%s"', async (text, ensemble, steps) => {
+])('the step of the bug says "%s"', async (text, ensemble, steps) => {
   const { path, source } = fileOf(
     'said.yaml',
     `zablab: 3\nensemble: ${ensemble}\nsteps: [{ at: 0s, start: all }, ${steps}]`,
   );
   const page = given(displayed(source));
-  expect(spaced(page.causes.map((cause) => cause.text).join())).toContain(text);
+  expect(page.steps.map(({ warning }) => warning).join()).toContain(text);
   await compare(page, path);
 });
 

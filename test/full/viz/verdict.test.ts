@@ -114,7 +114,7 @@ function readVerdict({ headline, because }: LeaderStatus): string {
   if (leader !== undefined) {
     const [, followers] =
       /^Followed by ([^.]*)\. It has enough voters/.exec(because) ??
-      /It can count on ([^.]*)/.exec(because) ??
+      /(?:It can count on|\d counts) ([^.]*)/.exec(because) ??
       [];
     return ensembleText(Number(leader), numbers(followers));
   }
@@ -125,8 +125,14 @@ function readVerdict({ headline, because }: LeaderStatus): string {
     .join('; ');
 }
 
-/** Stories in which a majority of followers does not decide whether a write is committed: weights, groups, disks or a firewall do. */
-const NOT_BY_MAJORITY = ['weights', 'groups', 'slow-fsync', 'dropped-connections'];
+/** Stories in which a majority of followers does not decide whether a write is committed: weights, groups, disks, a firewall or held messages do. */
+const NOT_BY_MAJORITY = [
+  'weights',
+  'groups',
+  'slow-fsync',
+  'dropped-connections',
+  'late-voter-delays-election',
+];
 
 describe.each(stories.map(({ name }) => name))('in %s', (name) => {
   const replay = replayOfStory(name);
@@ -242,7 +248,9 @@ it('a candidate keeps the vote of a server that has decided for it', () => {
   const decided = replay.keys.find(
     ({ row }) => timeAt(replay.columns, row) > 2_100_000 && rowAt(replay.store, row).kind === 'stateChanged',
   );
-  expect(verdictAt(replay, decided?.row ?? 0, english).because).toMatch(/^Server 2 has the 2 votes it needs/);
+  expect(verdictAt(replay, decided?.row ?? 0, english).because).toMatch(
+    /^Server 2 has the 2 votes for a quorum/,
+  );
 });
 
 it('the headline about data names no value that was deleted', () => {

@@ -14,6 +14,9 @@ export interface Divergence {
 
 type Run = Pick<Replay, 'columns' | 'keys'>;
 
+/** What broke is shown apart from what happened. */
+export const eventsOf = ({ columns, summary: { keys } }: Replay): Run => ({ columns, keys });
+
 /**
  * @param tell - Key moments are the same if it says the same of them: with another seed, everything happens a little sooner or later.
  * @returns Null: nothing differs, but that one run may be longer.

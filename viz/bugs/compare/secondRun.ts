@@ -5,7 +5,7 @@ import type { Explained, Mistake, RunRequest } from '../../trace/protocol.ts';
 import { Simulation } from '../../state/simulation.ts';
 import { firstRowAt } from '../../trace/instants.ts';
 import { type Replay, replayOf } from '../../trace/replay.ts';
-import { type Divergence, divergenceOf } from './divergence.ts';
+import { type Divergence, divergenceOf, eventsOf } from './divergence.ts';
 import { motionsIn } from '../../state/motionsShown.ts';
 import { motionAt } from '../../trace/motions.ts';
 
@@ -117,9 +117,6 @@ function motionBeside(
   const own = computed(() => (row.value < (motion.value?.to ?? 0) ? 0.5 : 1));
   return { motion, flown: computed(() => (twin.value === undefined ? own : first.flown).value) };
 }
-
-/** What broke is shown apart from what happened. */
-const eventsOf = ({ columns, summary: { keys } }: Replay) => ({ columns, keys });
 
 /** The same row until the runs part, then the same time; at the end of the first run, the end. */
 function rowBeside(

@@ -170,7 +170,7 @@ ZooKeeper 3.9.5 has this bug, and the story has split real servers of 3.8.0. Thi
   },
 ] as const satisfies readonly Section[];
 
-/** The first story, just after the first ping that all five servers get. The page has that run at once. */
+/** The first story, just after all five servers have answered a ping. The page has that run at once. */
 export const OPENING_FIGURE = 'story=fresh-five&from=4.26&layers=votes,plain,kill';
 
 /** What stands around the sections. */

@@ -100,9 +100,10 @@ export const pageInChinese: typeof pageInEnglish = {
     const { candidate, voters, counted, needed } = p;
     if (p.unit === 'groups' || (p.isCounted && voters.length < needed))
       return `${names(voters)} 投给 ${candidate}：${measure(p)}。`;
-    if (voters.length < needed) return `服务器 ${candidate} 需要 ${needed} 票，现有 ${voters.length} 票。`;
+    if (voters.length < needed)
+      return `法定人数是 ${needed} 票，服务器 ${candidate} 现有 ${voters.length} 票。`;
     const next = p.servers.length === 0 ? '' : `${names(p.servers)} 再等片刻，看有没有更优的选票。`;
-    return `服务器 ${candidate} 已有所需的 ${needed} 票。${p.isCounted || counted >= needed ? next : '还没有服务器收齐这些票。'}`;
+    return `服务器 ${candidate} 已有法定人数的 ${needed} 票。${p.isCounted || counted >= needed ? next : '还没有服务器收齐这些票。'}`;
   },
   beforeAll: '什么都还没有发生。',
 

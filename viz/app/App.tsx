@@ -47,7 +47,7 @@ export function App({ lab }: OfLab): JSX.Element {
       data-screen={screen}
       aria-busy={progress.value !== null}
       data-events={replay.value?.summary.events}
-      data-explained={lab.explained.value === null ? undefined : ''}
+      data-explained={lab.explained.value ? '' : undefined}
       data-digest={replay.value?.summary.digest}
     >
       {screen === 'embed' ? null : <TopBar lab={lab} />}

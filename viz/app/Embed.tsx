@@ -9,7 +9,6 @@ import { Headline } from '../picture/Headline.tsx';
 import type { Lab } from '../state/lab.ts';
 import { Transport } from '../timeline/Transport.tsx';
 import {
-  Evidence,
   FailureCard,
   FindFailure,
   hasLogs,
@@ -55,7 +54,7 @@ export function Embed({ lab }: { readonly lab: Lab }): JSX.Element {
       </div>
       <div class="scene" tabIndex={-1}>
         <Guard lab={lab}>{isTable ? <Numbers lab={lab} /> : <ClusterPanel lab={lab} />}</Guard>
-        <Evidence lab={lab} />
+        {isFailure ? <FailureCard lab={lab} part="evidence" /> : null}
         {isTable ? null : (
           <div class="aside">
             {lesson === null ? null : <LessonCard lab={lab} />}
@@ -65,7 +64,7 @@ export function Embed({ lab }: { readonly lab: Lab }): JSX.Element {
             {isFailure ? <FailureCard lab={lab} part="harm" /> : null}
             {isFailure ? <FailureCard lab={lab} part="cause" /> : null}
             {lab.layers.value.has('search') ? <FindFailure lab={lab} /> : null}
-            {hasLogs(lab) && !isFailure ? <Logs lab={lab} /> : null}
+            {hasLogs(lab) ? <Logs lab={lab} /> : null}
             {hasQuestion ? <Question lab={lab} /> : null}
           </div>
         )}

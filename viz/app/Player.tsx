@@ -52,7 +52,7 @@ export function Player({ lab }: OfLab): JSX.Element {
           <Guard lab={lab}>
             {lab.isFailure.value ? <Headline lab={lab} /> : null}
             <ClusterPanel lab={lab} />
-            <Evidence lab={lab} />
+            {lab.isFailure.value ? <FailureCard lab={lab} part="evidence" /> : null}
             <Caption lab={lab} />
           </Guard>
           {isAll ? <Panels lab={lab} tabs={['time']} /> : null}
@@ -74,28 +74,20 @@ export function Player({ lab }: OfLab): JSX.Element {
 const isStaged = ({ staging, lesson, preset, isFigure }: Lab): boolean =>
   staging.value !== null || (lesson.value !== null && preset.value === 'present' && !isFigure.value);
 
-/** A lesson shows them itself, and the tables have a panel for them. */
+/** A lesson and a failure show them themselves, and the tables have a panel for them. */
 export function hasLogs(lab: Lab): boolean {
   const summary = lab.replay.value?.summary;
   const hasEntries =
     summary !== undefined && (summary.proposals.size > 0 || summary.members.some(({ zxid }) => zxid > 0));
-  return hasEntries && lab.layers.value.has('logs') && !isStaged(lab) && lab.screen.value !== 'tables';
-}
-
-/** Beside the picture of a failure: the logs, or else the znodes or values that show it. */
-export function Evidence({ lab }: OfLab): JSX.Element | null {
-  const isOfLogs = (lab.explained.value?.damage.evidence.kind ?? 'logs') === 'logs';
-  if (!lab.isFailure.value || (isOfLogs && !hasLogs(lab))) return null;
-  return (
-    <div class="evidenceBox">{isOfLogs ? <Logs lab={lab} /> : <FailureCard lab={lab} part="evidence" />}</div>
-  );
+  const isElsewhere = isStaged(lab) || lab.isFailure.value || lab.screen.value === 'tables';
+  return hasEntries && lab.layers.value.has('logs') && !isElsewhere;
 }
 
 function Subject({ lab }: OfLab): JSX.Element | null {
-  const opening = useComputed(() =>
-    lab.replay.value === null || lab.isFigure.value ? 0 : openingRowOf(lab.replay.value),
+  const opening = useComputed(
+    () => lab.replay.value && !lab.isFigure.value && openingRowOf(lab.replay.value),
   );
-  const isAtStart = useComputed(() => (lab.shown.value?.i ?? 0) <= opening.value).value;
+  const isAtStart = useComputed(() => (lab.shown.value?.i ?? 0) <= (opening.value || 0)).value;
   const isAtEnd = useComputed(() => (lab.shown.value?.i ?? 0) >= (lab.motions.value.at(-1)?.to ?? 0)).value;
   const summary = lab.replay.value?.summary;
   if (summary === undefined) return null;
@@ -104,14 +96,16 @@ function Subject({ lab }: OfLab): JSX.Element | null {
   // A story that teaches has its question first, and shows what is violated when that has happened.
   const trouble = isStory ? troubleOf(summary) : null;
   const isFailure = lab.isFailure.value;
-  const hasTools = !isFailure || screen === 'tables' || lab.isExperimenting.value;
-  const hasBug = summary.variants.length > 0 || 'variants' in lab.request.value.settings;
+  const hasTools = !isFailure || screen === 'tables' || lab.asksForTools.value;
+  const hasBug =
+    (hasTools || hasSearched.value) &&
+    (summary.variants.length > 0 || 'variants' in lab.request.value.settings);
   const isDiagnosis = isStory && lab.logs.value !== '';
   const isSlide = lab.isFigure.value && screen === 'present';
   // The numbers give their room to the logs while the election plays.
   const isNumbers =
     lab.isFigure.value && lab.view.value === 'election' && (isAtStart || (isAtEnd && !isSlide));
-  const logs = hasLogs(lab) && !isNumbers && !isFailure ? <Logs lab={lab} /> : null;
+  const logs = hasLogs(lab) && !isNumbers ? <Logs lab={lab} /> : null;
   // Where writes are the subject, the logs need the room.
   const isPosed = summary.members.some(({ zxid }) => zxid > 0);
   const hasLadder =
@@ -154,9 +148,7 @@ function Subject({ lab }: OfLab): JSX.Element | null {
         {isStory && hasLadder && !isFailure ? <CurrentLadder lab={lab} /> : null}
         {isFailure ? <FailureCard lab={lab} part="cause" /> : null}
         {layers.has('actions') || screen === 'tables' ? <HandTools lab={lab} /> : null}
-        {layers.has('search') || (isStory && hasBug && (hasTools || hasSearched.value)) ? (
-          <FindFailure lab={lab} />
-        ) : null}
+        {layers.has('search') || (isStory && hasBug) ? <FindFailure lab={lab} /> : null}
         {logs}
         {lab.isFigure.value && !isSlide ? card : null}
         {trouble !== null && !isFailure ? <FailureCard lab={lab} part="violation" /> : null}

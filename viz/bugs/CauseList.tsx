@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { moment } from '../../scenarios/text/format.ts';
 import type { OfLab } from '../state/lab.ts';
-import { endOfMotion } from '../state/motionsShown.ts';
+import { endOfMotion, SIGNS } from '../state/motionsShown.ts';
 import { scrollWithin } from '../tables/why/MomentList.tsx';
 import { useAnswer } from './useAnswer.ts';
 
@@ -24,7 +24,7 @@ export function CauseList({ lab }: OfLab): JSX.Element | null {
   }, [reached]);
   if (causes === null) return hasBreach ? <p aria-busy="true">{lab.words.value.computing}</p> : null;
   return (
-    <ol class="causeList" aria-label={own.causes} ref={list}>
+    <ol class="momentList causeList" aria-label={own.causes} ref={list}>
       {causes.map(({ kind, atUs, text }, at) => (
         <li key={at}>
           <button
@@ -32,7 +32,9 @@ export function CauseList({ lab }: OfLab): JSX.Element | null {
             aria-current={ends[at] === reached ? 'step' : undefined}
             onClick={() => lab.act.goTo(ends[at] ?? 0)}
           >
-            <i data-cause={kind} aria-hidden="true" />
+            <span data-cause={kind} aria-hidden="true">
+              {SIGNS[kind]}
+            </span>
             <span class="time">{moment(atUs, 1)}</span>
             <span class={kind}>
               {own.kinds[kind] === '' ? null : <b>{own.kinds[kind]}</b>} {captions.spelledOut(text)}

@@ -3,15 +3,9 @@ import { h, type JSX, type VNode } from 'preact';
 import { EVIDENCE_CSS, evidenceView } from '../../search/damage/damageView.ts';
 import type { Evidence } from '../../search/damage/evidence.ts';
 import './bugs.css';
-import type { Lab } from '../state/lab.ts';
+import type { OfLab } from '../state/lab.ts';
 
-export function EvidenceTable({
-  lab,
-  evidence,
-}: {
-  readonly lab: Lab;
-  readonly evidence: Evidence | null;
-}): JSX.Element {
+export function EvidenceTable({ lab, evidence }: OfLab & { evidence: Evidence | null }): JSX.Element {
   if (evidence === null) return <p aria-busy="true">{lab.words.value.computing}</p>;
   return (
     <div>

@@ -3,11 +3,13 @@ import type { JSX } from 'preact';
 import { bugText, wordsIn } from '../../search/damage/damageView.ts';
 import { mistakeOf } from '../../scenarios/text/bugs.ts';
 import { moment } from '../../scenarios/text/format.ts';
+import { Logs } from '../picture/Logs.tsx';
 import { countDrawing } from '../state/counters.ts';
 import type { Lab, OfLab } from '../state/lab.ts';
 import type { RunSummary } from '../trace/protocol.ts';
 import { clientText } from '../trace/clientText.ts';
 import { breachTexts } from '../words/breachTexts.ts';
+import { propertyLabel } from '../words/propertyLabel.ts';
 import './bugs.css';
 import { CauseList } from './CauseList.tsx';
 import { EvidenceTable } from './EvidenceTable.tsx';
@@ -27,8 +29,7 @@ export function FailureCard({
   countDrawing('breach');
   const summary = lab.replay.value?.summary ?? null;
   if (summary === null) return null;
-  if (part === 'evidence')
-    return <EvidenceTable lab={lab} evidence={lab.explained.value?.damage.evidence ?? null} />;
+  if (part === 'evidence') return <Evidence lab={lab} />;
   if (part === 'cause') return <Cause lab={lab} summary={summary} />;
   const { row = null } = troubleOf(summary) ?? {};
   if (part === 'violation' && (lab.shown.value?.i ?? 0) < (row ?? 0)) return null;
@@ -58,11 +59,9 @@ function titleOf(lab: Lab, summary: RunSummary): readonly string[] {
   const title = unmet === null ? lab.explained.value?.title : exhibitOf(lab.request.value)?.title;
   if (title) return [tell(title)];
   if (unmet !== null) return [unmet.id === 'line.stopped' ? museum.stopped : museum.unmet];
-  const plain = {
-    ...summary,
-    breach: breach && { ...breach, isExpected: breach.isExpected && !lab.isFailure.value },
-  };
-  return [breachTexts(plain, null, lab.speech.value)?.title ?? ''];
+  if (breach === null || !lab.isFailure.value)
+    return [breachTexts(summary, null, lab.speech.value)?.title ?? ''];
+  return [words.broken({ property: propertyLabel(breach.property, lab.speech.value) })];
 }
 
 function violationOf(lab: Lab, summary: RunSummary): readonly string[] {
@@ -71,6 +70,15 @@ function violationOf(lab: Lab, summary: RunSummary): readonly string[] {
     ? [explained.damage.headline, ...explained.harms]
     : [troubleOf(summary)?.unmet ?? []].flat();
   return texts.length === 0 ? titleOf(lab, summary) : texts.map(lab.speech.value.tell);
+}
+
+/** The logs, or else the znodes or values that show the failure. The tables have a panel for the logs. */
+function Evidence({ lab }: OfLab): JSX.Element | null {
+  const evidence = lab.explained.value?.damage.evidence ?? null;
+  const hasLogs = lab.layers.value.has('logs') && lab.screen.value !== 'tables';
+  const logs = hasLogs ? <Logs lab={lab} /> : null;
+  const shown = evidence && evidence.kind !== 'logs' ? <EvidenceTable lab={lab} evidence={evidence} /> : logs;
+  return shown && <div class="evidenceBox">{shown}</div>;
 }
 
 /** A figure has its own words on the bug, and its own buttons. */

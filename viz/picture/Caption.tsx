@@ -34,6 +34,7 @@ export function Caption({ lab, isBeside = false }: CaptionProps): JSX.Element | 
   const warnings = shown.i >= (motion?.parts[0].row ?? 0) ? (caption?.warnings ?? []) : [];
   const sentences = (all: readonly string[]): string => oneAfterTheOther(all.map(capitalised));
   const hasTraffic = layers.value.has('traffic');
+  const role = motion?.parts[0].findings?.[0]?.role;
   return (
     // With all traffic, `Announcer` speaks.
     <div
@@ -46,15 +47,7 @@ export function Caption({ lab, isBeside = false }: CaptionProps): JSX.Element | 
       </p>
       <p id={isBeside ? undefined : 'outcome'}>
         <Terms lab={lab} text={sentences(outcome)} />
-        {warnings.length === 0 ? null : (
-          <b
-            class={
-              motion?.parts[0].findings?.every(({ role }) => role === 'harm') ? 'bugActs harm' : 'bugActs'
-            }
-          >
-            {oneAfterTheOther(warnings)}
-          </b>
-        )}
+        {warnings.length === 0 ? null : <b class={`bugActs ${role}`}>{oneAfterTheOther(warnings)}</b>}
       </p>
     </div>
   );

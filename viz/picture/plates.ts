@@ -33,7 +33,7 @@ interface Context extends At {
   readonly summary: Pick<RunSummary, 'cast' | 'members' | 'occurrences'>;
   readonly layers: Layers;
   readonly words: PictureWords;
-  /** The servers that have buttons. */
+  /** The servers that have buttons, if any has. */
   readonly chosen: readonly ProcessId[];
   readonly harmed: ReadonlyMap<ProcessId, string>;
   readonly named: readonly string[];
@@ -149,7 +149,6 @@ function contentOf(row: PlateRow, server: ServerView, context: Context): readonl
           };
         });
     case 'votes':
-      if (!context.chosen.includes(server.id)) return [];
       return actionsAt(server, context).map((name, place) => ({
         ...content(
           `action ${place}`,
@@ -161,8 +160,10 @@ function contentOf(row: PlateRow, server: ServerView, context: Context): readonl
   }
 }
 
-const actionsAt = ({ isUp }: ServerView, { layers }: Context): readonly ServerAction[] =>
-  isUp ? (layers.has('kill') ? ['kill'] : ['kill', 'write']) : ['start'];
+function actionsAt({ id, isUp }: ServerView, { layers, chosen }: Context): readonly ServerAction[] {
+  if (!chosen.includes(id) || !(layers.has('actions') || layers.has('kill'))) return [];
+  return isUp ? (layers.has('kill') ? ['kill'] : ['kill', 'write']) : ['start'];
+}
 
 const promiseOf = ({ round, facts: { memory } }: ServerView, { words }: Context): readonly Content[] =>
   memory === null || round === 0

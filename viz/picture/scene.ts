@@ -120,19 +120,7 @@ export function stillAt(
       selected,
       hasBallots: layers.has('votes') && !layout.plate.rows.includes('votes'),
     }),
-    plates: plateMarks(
-      {
-        ...at,
-        summary,
-        layers,
-        words,
-        chosen: layers.has('actions') || layers.has('kill') ? chosen : [],
-        harmed,
-        named,
-      },
-      layout,
-      seats,
-    ),
+    plates: plateMarks({ ...at, summary, layers, words, chosen, harmed, named }, layout, seats),
   };
 }
 

@@ -90,7 +90,6 @@ export interface Lab {
   readonly showsEachStep: Signal<boolean>;
   /** A failure has buttons for faults only if the reader asks for them, or has changed the run. */
   readonly asksForTools: Signal<boolean>;
-  readonly isExperimenting: ReadonlySignal<boolean>;
   /** The length of the caption, which writes it. */
   readonly wordsShown: Signal<number>;
   /** The one that plays, or that has led to the cursor. Null at both ends of the run, and while all traffic is shown. */
@@ -177,6 +176,8 @@ export interface Linked {
   readonly title: TellingMessage | LocalText;
 }
 
+type RowOfRun = (run: Replay) => number;
+
 export interface Act {
   /** Brings the cursor to a row, at once or when its window has come. */
   goTo(row: number): void;
@@ -203,11 +204,7 @@ export interface Act {
   /** Shows a second run beside this one. */
   compare(beside: string | null): void;
   /** Runs something else. By default it opens on its point: its question, its failure, or else its end. With `until`, it plays from there. */
-  ask(
-    request: RunRequest,
-    initialRow?: number | ((run: Replay) => number),
-    until?: (run: Replay) => number,
-  ): void;
+  ask(request: RunRequest, initialRow?: number | RowOfRun, until?: RowOfRun): void;
   /** Makes several changes one entry of the history of the browser: a new one by default. */
   together(changes: () => void, entry?: 'push' | 'replace'): void;
   /** Runs the story with other settings, as the workbench has them; it shows what is wrong with them. */

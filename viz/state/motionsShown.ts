@@ -54,6 +54,9 @@ export function motionsIn(
   );
 }
 
+/** Of the causes, in their list and on the slider. */
+export const SIGNS = { step: '▲', added: '▲', own: '●', wait: '○', event: '', bug: '◆', harm: '✗' };
+
 /** @returns The end of the motion that shows a cause. That of a request begins in the next row, which sends it. */
 export const endOfMotion = (motions: readonly Motion[], { kind, row }: Cause): number =>
   motions.find(({ to, parts }) => to > row || (to === row && (kind === 'harm' || parts.at(-1)?.row === row)))

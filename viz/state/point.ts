@@ -1,7 +1,6 @@
 /** Where a run opens: a story at its question, a failure at its harm, logs at their longest outage. */
 import { timeAt } from '../trace/columns.ts';
 import { firstRowAt, lastRowOfEvent } from '../trace/instants.ts';
-import type { Happening } from '../trace/happening.ts';
 import type { Replay } from '../trace/replay.ts';
 import { troubleOf } from '../trace/trouble.ts';
 import type { Address } from './address.ts';
@@ -13,18 +12,22 @@ import type { Screen } from './lab.ts';
 export const firstRowOf = ({ columns }: Replay, { from = 0 }: Pick<Address, 'from'>): number =>
   Math.max(0, firstRowAt(columns.times, from * 1_000_000) - 1);
 
-/** @returns The first thing to see: the running ensemble before its first fault or request, or else its first servers as they start. */
-export function openingRowOf(
-  { summary: { happenings, overview }, columns }: Replay,
-  before = Infinity,
-): number {
-  const request = happenings.find(({ kind }) => kind === 'request');
+/**
+ * @param before - A row that must come later.
+ * @returns The running ensemble before its first fault or request; or, if the votes of its first election are told, its first instant.
+ */
+export function openingRowOf({ summary, columns }: Replay, before = Infinity): number {
+  const { happenings: all, overview } = summary;
+  const request = all.find(({ kind }) => kind === 'request');
   const action = Math.min(before, overview.troubles[0]?.from ?? Infinity, request?.row ?? Infinity);
-  const starts = happenings.filter(({ line }) => line?.id === 'line.started');
-  const isSettled = ({ row, line }: Happening): boolean =>
-    action < Infinity && row < action && /^line\.(?:leader|learner)Active/.test(line?.id ?? '');
-  const isFirst = ({ row }: Happening): boolean => timeAt(columns, row) === starts[0]?.line?.atUs;
-  return lastRowOfEvent(columns, (happenings.findLast(isSettled) ?? starts.findLast(isFirst))?.row ?? 0);
+  const calm = all.filter(({ row }) => row < action);
+  const isAboutVotes =
+    before === Infinity && calm.some(({ kind, line }) => kind === 'line' && line?.id === 'line.voteChanged');
+  const settled = isAboutVotes
+    ? undefined
+    : calm.findLast(({ line }) => /(?:leader|learner)Active/.test(line?.id ?? ''));
+  const first = all.findLast(({ row }) => timeAt(columns, row) === timeAt(columns, all[0]?.row ?? 0));
+  return lastRowOfEvent(columns, ((action < Infinity && settled) || first)?.row ?? 0);
 }
 
 export function pointOf(replay: Replay, address: Address, screen: Screen): number {

@@ -253,27 +253,17 @@ export class Runs {
   /** Shows a run, as soon as the window of the row that is shown first has come. */
   private arrive(next: Replay): void {
     const { store, summary } = next;
-    const {
-      progress,
-      explained,
-      whatIf,
-      replay,
-      cursor,
-      arrivals,
-      notice,
-      words,
-      address,
-      arePanelWordsWanted,
-    } = this.state;
+    const { progress, explained, whatIf, replay, cursor, arrivals, notice, words, address } = this.state;
+    const { arePanelWordsWanted, causes, asksForTools, undoing } = this.state;
     const at = cursorAtRow(next, this.initialRowIn(next));
     this.coming = store.has(at.i) || store.firsts.length === 0 ? null : next;
     if (this.coming !== null) return this.simulation.fetch(store.windowOf(at.i));
     batch(() => {
       progress.value = null;
       explained.value = null;
-      this.state.causes.value = null;
-      if (JSON.stringify(this.settled?.address.source) !== JSON.stringify(address.value.source))
-        this.state.asksForTools.value = false;
+      causes.value = null;
+      const isSame = JSON.stringify(this.settled?.address.source) === JSON.stringify(address.value.source);
+      asksForTools.value = isSame && (asksForTools.value || undoing.value !== nothingDone);
       whatIf.value = this.alternatives.get(summary.digest) ?? null;
       replay.value = next;
       cursor.value = at;

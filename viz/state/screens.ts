@@ -17,33 +17,21 @@ export const showsTraffic = ({ traffic, lesson }: Address, screen: Screen): bool
   traffic ?? (screen === 'tables' && lesson === null);
 
 /** Whether a run is played by its causes. A story that teaches asks its question first, and a lesson says itself what goes wrong. */
-export function isFailureOn(
-  screen: Screen,
-  summary: RunSummary,
-  { source, layers, lesson }: Address,
-): boolean {
+export function isFailureOn(screen: Screen, summary: RunSummary, address: Address): boolean {
+  const { source, layers, lesson } = address;
   if (troubleOf(summary) === null || (source.kind === 'story' && summary.showsBug !== true)) return false;
   if (layers !== undefined) return layers.includes('search');
   return ['run', 'tables', 'embed'].includes(screen) || (screen === 'present' && lesson === null);
 }
 
+type Chosen = Pick<Address, 'layers'> &
+  Partial<Record<'hasTraffic' | 'asksForTools' | 'isFailure', boolean>> & {
+    staging: Pick<Staging, 'layers'> | null;
+  };
+
 /** The story chooses what is drawn, or a lesson that plays it, or a figure. */
-export function layerNamesOf(
-  screen: Screen,
-  summary: RunSummary | null,
-  {
-    staging,
-    hasTraffic,
-    layers,
-    isExperimenting,
-    isFailure,
-  }: Pick<Address, 'layers'> & {
-    readonly staging: Pick<Staging, 'layers'> | null;
-    readonly hasTraffic: boolean;
-    readonly isExperimenting?: boolean;
-    readonly isFailure?: boolean;
-  },
-): Layers {
+export function layerNamesOf(screen: Screen, summary: RunSummary | null, chosen: Chosen): Layers {
+  const { staging, hasTraffic, layers, asksForTools = false, isFailure = false } = chosen;
   const own = summary?.show.layers ?? [];
   const traffic = hasTraffic ? (['traffic'] as const) : [];
   // A name that is no layer draws nothing.
@@ -70,7 +58,7 @@ export function layerNamesOf(
     actions:
       ['run', 'present', 'embed'].includes(screen) &&
       summary?.name !== 'reconstruction' &&
-      (isExperimenting === true || (isFailure !== true && summary?.showsBug === undefined)),
+      (asksForTools || (!isFailure && summary?.showsBug === undefined)),
   };
   // The entries of a run that was derived from logs are invented.
   const drawn =

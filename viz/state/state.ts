@@ -28,15 +28,11 @@ export function labState(asked: Address, announced: Speech) {
   const cursor = signal<Cursor>({ i: 0, us: 0 });
   const staging = signal<Staging | null>(null);
   const screen = computed(() => screenOf(address.value, tables.value.value));
-  const undoing = signal<Undoing>(nothingDone);
   const asksForTools = signal(false);
-  const isFailure = computed(
-    () =>
-      replay.value !== null &&
-      staging.value === null &&
-      isFailureOn(screen.value, replay.value.summary, address.value),
-  );
-  const isExperimenting = computed(() => asksForTools.value || undoing.value !== nothingDone);
+  const isFailure = computed(() => {
+    const summary = staging.value === null ? replay.value?.summary : undefined;
+    return summary !== undefined && isFailureOn(screen.value, summary, address.value);
+  });
   // A text, so that the picture is laid out again only for other layers.
   const layerText = computed(() => {
     const chosen = {
@@ -44,7 +40,7 @@ export function labState(asked: Address, announced: Speech) {
       layers: address.value.layers,
       hasTraffic: showsTraffic(address.value, screen.value),
       isFailure: isFailure.value,
-      isExperimenting: isExperimenting.value,
+      asksForTools: asksForTools.value,
     };
     return [...layerNamesOf(screen.value, replay.value?.summary ?? null, chosen)].join();
   });
@@ -90,13 +86,12 @@ export function labState(asked: Address, announced: Speech) {
     steps: computed(
       () =>
         played.value?.map((cause) => endOfMotion(motions.value, cause)) ??
-        (showsEachStep.value ? motions.value.map(({ to }) => to) : stepsIn(motions.value, layers.value)),
+        stepsIn(motions.value, layers.value),
     ),
     isFailure,
     causes,
     showsEachStep,
     asksForTools,
-    isExperimenting,
     firstRow,
     wordsShown: signal(0),
     flight,
@@ -120,7 +115,7 @@ export function labState(asked: Address, announced: Speech) {
     linked: signal<Linked | null>(null),
     drift: signal<Drift | null>(null),
     refusal: signal<Mistake | null>(null),
-    undoing,
+    undoing: signal<Undoing>(nothingDone),
     plan: computed(() => planIn(address.value)),
     request: requestOf(address),
     change: (fields: Partial<Address>): void => {

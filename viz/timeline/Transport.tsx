@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { lazy } from '../parts/lazy.tsx';
 import { countDrawing } from '../state/counters.ts';
 import type { Lab, Move } from '../state/lab.ts';
-import { endOfMotion } from '../state/motionsShown.ts';
+import { endOfMotion, SIGNS } from '../state/motionsShown.ts';
 
 const TrafficControls = lazy(() => import('./TrafficControls.tsx').then((file) => file.TrafficControls));
 
@@ -80,12 +80,14 @@ function Progress({ lab }: { readonly lab: Lab }): JSX.Element {
           onInput={({ currentTarget }) => lab.act.goTo(ends[Number(currentTarget.value)] ?? 0)}
         />
         {(isFailure ? (lab.causes.value ?? []) : []).map((cause, key) => (
-          <i
+          <span
             key={key}
             data-cause={cause.kind}
             aria-hidden="true"
             style={`--at:${ends.filter((end) => end < endOfMotion(lab.motions.value, cause)).length / (ends.length - 1)}`}
-          />
+          >
+            {SIGNS[cause.kind]}
+          </span>
         ))}
       </span>
       <span class="quiet" aria-hidden="true">

@@ -39,34 +39,25 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
       : { ...suspectsOf(harm), row: rowAt(columns, harm.atUs, harm.event) },
   );
   const isOwn = !isBuiltIn(failure) || texts.length === 0;
+  const { loop } = explanation;
   const ends = (language: Language): readonly Cause[] => {
-    const { loop } = explanation;
-    const cause = (kind: Cause['kind'], row: number, atUs: number, text: string) => ({
-      kind,
-      row,
-      atUs,
-      text,
-    });
+    const at = (row: number, atUs: number, text: string): Cause => ({ kind: 'harm', row, atUs, text });
+    const turns =
+      loop && at(rowAt(columns, loop.untilUs), loop.fromUs, wordsIn(language).repeats(loop.times));
     return [
-      ...(loop
-        ? [cause('event', rowAt(columns, loop.untilUs), loop.fromUs, wordsIn(language).repeats(loop.times))]
-        : []),
-      ...(isOwn ? [cause('harm', breach.row, breach.atUs, say(damage.headline, language))] : []),
-      ...(harms ?? []).map(({ atUs, text }, at) =>
-        cause('harm', places[at]?.row ?? columns.length - 1, atUs, withoutName(text[language])),
+      ...(turns ? [{ ...turns, kind: 'event' } as const] : []),
+      ...(isOwn ? [at(breach.row, breach.atUs, say(damage.headline, language))] : []),
+      ...(harms ?? []).map(({ atUs, text }, place) =>
+        at(places[place]?.row ?? columns.length - 1, atUs, withoutName(text[language])),
       ),
     ];
   };
   // The loop stands for its steps.
-  const lines = explanation.lines.filter(({ atUs }) => atUs < (explanation.loop?.fromUs ?? Infinity));
-  const titleIn = (language: Language): string =>
-    list(
-      (harms ?? []).map(({ name, title }, at) => {
-        const text = harmWordsIn(language).names[title ?? name];
-        return at === 0 ? text : text.toLowerCase();
-      }),
-      language,
-    );
+  const lines = explanation.lines.filter(({ atUs }) => atUs < (loop?.fromUs ?? Infinity));
+  const titleIn = (language: Language): string => {
+    const names = (harms ?? []).map(({ name, title }) => harmWordsIn(language).names[title ?? name]);
+    return list(names, language).replace(/(?<= )[A-Z]/g, (first) => first.toLowerCase());
+  };
   const isSaidByHarm = failure.property === LEADERLESS && seen.some(({ name }) => name === 'outage');
   const line = explanation.lines.find(({ row, atUs }) => row === breach.row && atUs === breach.atUs);
   return {

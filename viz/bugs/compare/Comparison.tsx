@@ -141,7 +141,7 @@ interface SideProps {
 
 /** A run that fails shows its damage; another shows the same servers at its end. */
 function Side({ lab, name, focus, picture }: SideProps): JSX.Element {
-  const replay = lab.replay.value;
+  const [replay, shown] = [lab.replay.value, lab.shown.value];
   const damage = lab.explained.value?.damage;
   const marked = focus?.marked ?? null;
   const isOfTrees = focus?.kind === 'trees';
@@ -165,7 +165,9 @@ function Side({ lab, name, focus, picture }: SideProps): JSX.Element {
       ) : focus === null ? null : (
         <Logs lab={lab} />
       )}
-      <Headline lab={lab} />
+      <p class="verdictLine">
+        <Terms lab={lab} text={shown ? verdictOf(shown, markingServers(lab.words.value)).headline : '…'} />
+      </p>
       <ClusterPanel lab={lab} id={picture} />
       <Caption lab={lab} isBeside={picture !== 'picture'} />
     </section>
@@ -187,19 +189,6 @@ function Outcome({ lab, summary }: { readonly lab: Lab; readonly summary: RunSum
     exhibitOf(lab.request.value)?.title ??
     troubleOf(summary)?.unmet;
   return <p class="outcome broken">✗ {what === undefined || what === null ? '' : tell(what)}</p>;
-}
-
-function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {
-  const shown = lab.shown.value;
-  if (shown === null) return <p class="verdictLine">…</p>;
-  const { headline } = verdictOf(shown, markingServers(lab.words.value));
-  return (
-    <p class="verdictLine">
-      <b>
-        <Terms lab={lab} text={headline} />
-      </b>
-    </p>
-  );
 }
 
 const SEEDS = ['1', '2', '3', '4', '5'];

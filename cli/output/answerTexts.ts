@@ -29,10 +29,11 @@ function elected({ voters, beaten }: Election): string {
 }
 
 /** A server that is cut off, or read-only, may still answer reads. `tick`: before 3.4.6 a new leader waits for its next tick. */
-export type LateKind = 'plain' | 'tick';
+export type LateKind = keyof typeof lateKinds;
 
 const lateKinds = {
   plain: 'could take no writes',
+  stopped: 'could take no writes until stopped,',
   tick: 'led, but took no clients before its next tick,',
 };
 

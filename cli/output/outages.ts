@@ -113,15 +113,23 @@ export function wholeWaits(
   for (const wait of waits.toSorted((a, b) => a.sinceUs - b.sinceUs || a.fromUs - b.fromUs)) {
     const before = whole.findLast(({ server, untilUs }) => server === wait.server && untilUs >= wait.sinceUs);
     if (before === undefined || before.isForTick || wait.isForTick) whole.push(wait);
-    else whole[whole.indexOf(before)] = { ...before, untilUs: Math.max(before.untilUs, wait.untilUs) };
+    else
+      whole[whole.indexOf(before)] = {
+        ...before,
+        isStopped: wait.isStopped === true,
+        untilUs: Math.max(before.untilUs, wait.untilUs),
+      };
   }
   return whole
     .filter(({ fromUs, untilUs }) => untilUs === endedAtUs || untilUs - fromUs >= minUs)
     .map((wait) => {
       const next = outages.find(({ fromUs }) => fromUs === wait.untilUs && !wait.isForTick);
-      return next === undefined ? wait : { ...wait, untilUs: next.untilUs ?? endedAtUs };
+      return next === undefined ? wait : { ...wait, isStopped: false, untilUs: next.untilUs ?? endedAtUs };
     });
 }
+
+const kindOf = ({ isForTick, isStopped }: LateServer) =>
+  isForTick ? 'tick' : isStopped ? 'stopped' : 'plain';
 
 /** @param waits - Of `wholeWaits`. @returns When servers did not serve although others did. */
 export function lateTexts(
@@ -134,7 +142,7 @@ export function lateTexts(
   for (const wait of waits) {
     const same = groups.findLast(
       ({ first }) =>
-        wait.isForTick === first.isForTick &&
+        kindOf(wait) === kindOf(first) &&
         wait.sinceUs - first.sinceUs < SAME_US &&
         Math.abs(wait.untilUs - first.untilUs) < SAME_US &&
         (wait.untilUs === endedAtUs) === (first.untilUs === endedAtUs),
@@ -149,10 +157,10 @@ export function lateTexts(
   return [
     ...groups
       .filter((group) => longest.includes(group))
-      .map(({ first: { sinceUs, untilUs, isForTick }, servers }) =>
+      .map(({ first, first: { sinceUs, untilUs }, servers }) =>
         answerMessage('late.servers', {
           servers,
-          why: isForTick ? 'tick' : 'plain',
+          why: kindOf(first),
           from: unbroken(moment(sinceUs)),
           lasted: untilUs === endedAtUs ? null : unbroken(moment(untilUs - sinceUs)),
         }),

@@ -60,5 +60,5 @@ export const outagesInEnglish = {
   'outage.onlyServer': (p: { readonly how: 'leaderStopped' | 'leaderPaused' | 'writesWait' }) =>
     `the only server ${{ leaderStopped: 'stopped', leaderPaused: 'was paused', writesWait: 'waited for a write to be committed' }[p.how]}`,
   'outage.rivalLeaders': (p: { readonly leaders: readonly number[] }) =>
-    `${list(p.leaders, 'en')} called themselves leader at the same time`,
+    `${list(p.leaders, 'en')} served as leader at the same time`,
 };

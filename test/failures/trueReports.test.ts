@@ -97,6 +97,28 @@ until: 34s`,
 ensemble: { servers: 1, variants: [ epoch-not-in-zxid ] }
 steps: [${start}, { at: 1s, write: { through: 1, path: /x, value: "1" } }, { after: 2nd applied by 1, kill: 1 }]
 until: 1.5s`,
+  'rival.yaml': `zablab: 3
+ensemble: { servers: 3, release: 3.8.0, spare: [ 4, 5 ] }
+steps:
+  - { at: 0s, start: all }
+  - { at: 8s, write: { through: 2, path: /x, value: "1" } }
+  - { at: 10s, waitFor: all }
+  - { then: 0s, start: 4, members: [ 1, 2, 3, 4, 5 ] }
+  - { then: 5s, waitFor: [ 4 ] }
+  - { then: 0s, start: 5, members: [ 1, 2, 3, 4, 5 ] }
+  - { then: 5s, waitFor: [ 4, 5 ] }
+  - { then: 0s, kill: 1 }
+  - { then: 5s, restart: 1, members: [ 1, 2, 3, 4, 5 ] }
+  - { then: 5s, waitFor: [ 1, 4, 5 ] }
+  - { then: 0s, kill: 2 }
+  - { then: 5s, restart: 2, members: [ 1, 2, 3, 4, 5 ] }
+  - { then: 5s, waitFor: [ 1, 2, 4, 5 ] }
+  - { then: 0s, kill: 3 }
+  - { then: 5s, restart: 3, members: [ 1, 2, 3, 4, 5 ] }
+  - { then: 5s, waitFor: all }
+  - { at: 26s, restart: 3 }
+  - { at: 30s, write: { through: 5, path: /lost, value: "1" } }
+until: 50s`,
   'twins.yaml': `zablab: 3
 ensemble: { servers: 3 }
 steps:
@@ -180,6 +202,12 @@ it('a violation is told by what the server has done, and predicts nothing', asyn
 
 it('a write is not lost because the leader that has answered it is killed', async () => {
   expect(await typed('run ownEpoch.yaml')).not.toMatch(/Lost write|of them lost|nothing answered is lost/);
+});
+
+it('a write is not lost to a rival leader without a quorum, and a wait that a kill ends says so', async () => {
+  const out = await typed('run rival.yaml');
+  expect(out).toMatch(/2 answered, none lost.* until stopped, for 10.000 s/);
+  expect(out).not.toContain('Lost write');
 });
 
 it('of two steps with the same request and one reply, neither is blamed alone', async () => {

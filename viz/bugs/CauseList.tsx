@@ -35,7 +35,7 @@ export function CauseList({ lab }: OfLab): JSX.Element | null {
             <span data-cause={kind} aria-hidden="true">
               {SIGNS[kind]}
             </span>
-            <span class="time">{moment(atUs, 1)}</span>
+            <span class="time">{moment(atUs)}</span>
             <span class={kind}>
               {own.kinds[kind] === '' ? null : <b>{own.kinds[kind]}</b>} {captions.spelledOut(text)}
             </span>

@@ -17,8 +17,8 @@ export interface LogsProps {
   readonly isWhole?: boolean;
 }
 
-/** The least are the newest entry and one that differs. */
-const COLUMNS = { whole: { most: 24, least: 24 }, beside: { most: 5, least: 2 } } as const;
+/** The least is the entry that differs, or else the newest. */
+const COLUMNS = { whole: { most: 24, least: 24 }, beside: { most: 5, least: 1 } } as const;
 
 export function Logs(props: LogsProps): JSX.Element | null {
   const shown = props.lab.shown.value;

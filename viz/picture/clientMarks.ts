@@ -54,6 +54,7 @@ interface Context {
   readonly words: PictureWords;
   /** The room for one client. */
   readonly width: number;
+  readonly right: number;
 }
 
 const LETTER = 11;
@@ -67,7 +68,7 @@ export function clientMarks(
   all: readonly ClientService[],
   network: NetworkState,
   seats: Seats,
-  { focused, selected, layers, words, width }: Context,
+  { focused, selected, layers, words, width, right }: Context,
 ): readonly ClientMark[] {
   return all.map(({ client, holds, believes }) => {
     const outcome = outcomeOf(client);
@@ -84,7 +85,7 @@ export function clientMarks(
       padlock: layers.has('locks') ? padlock : null,
       result: fitted(
         outcome === 'expired' ? words.sessionExpired : layers.has('noResults') ? '' : resultOf(client),
-        width - AROUND,
+        Math.min(width - AROUND, right - x - AROUND / 2),
       ),
       x,
       y,

@@ -113,6 +113,7 @@ export function stillAt(
       layers,
       words,
       width: layout.clientWidth,
+      right: layout.frame.x + layout.frame.width,
     }),
     servers: serverMarks(state, seats, {
       backed: backedLeaders(state),

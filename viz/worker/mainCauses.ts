@@ -65,8 +65,8 @@ function stepsUntil(
   const [run, trace] = [begin(), new Trace()];
   const written = (story?.steps ?? []).flatMap((step, index) => ('expect' in step ? [] : index));
   const added = kept === undefined ? [] : written.slice(kept);
-  const planned = (scenario.asked?.origins ?? []).flatMap((path, index) =>
-    added.includes(Number(path?.[1])) ? index : [],
+  const planned = (scenario.asked?.sources ?? []).flatMap((step, index) =>
+    added.includes(step) ? index : [],
   );
   const addedEvents = new Set<number>();
   run.world.trace = trace;

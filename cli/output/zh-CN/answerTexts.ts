@@ -22,6 +22,7 @@ function elected({ voters, beaten }: Election): string {
 
 const lateKinds = {
   plain: '无法接受写入',
+  stopped: '无法接受写入，直到被停止',
   tick: '已是领导者，但在下一个 tick 之前不接受客户端',
 };
 

@@ -75,7 +75,7 @@ export const english = {
     `Which faults does it take? ${p.count === 0 ? 'None besides the steps of the story.' : `The fewest found is ${p.count}.`} ${
       p.seeds === null
         ? `Other times and seeds were not tried${p.budgetRanOut ? ': the story has too many events' : ''}.`
-        : `With "until: ${duration(p.untilUs)}", ${p.seeds.harmed} of the seeds 1 to ${p.seeds.of} do this harm.${p.count === 0 ? '' : ' Moved singly, if need be with the added requests, each fault can begin:'}`
+        : `With "until: ${duration(p.untilUs)}", ${p.seeds.harmed} of the seeds 1 to ${p.seeds.of} do this harm.${p.count === 0 ? '' : ' Moved singly, if need be with the added requests, each fault can begin at least here:'}`
     }`,
   'answers.window': ({ number, window: p }: About<'window'>) =>
     `(${number}) ${whatOf(verbAndServers(p.step))}: ${windowText(p)}${p.isEndless ? ' (and later, in a longer story)' : ''}${p.gaps.length === 0 ? '' : `, but not ${list(gapTexts(p), 'en')}`}${p.otherUs === null ? '' : `, and at other times, such as ${duration(p.otherUs)} into the run`}${p.isOpen ? '; perhaps wider, since other runs had too many events' : ''}${p.mayWait ? '; or minutes later, if the others wait' : ''}`,

@@ -16,6 +16,7 @@ import {
   SharedLog,
 } from '../../../sim/index.ts';
 import { type AnsweredWrite, treeHas, writesAnsweredIn } from '../answeredWrites.ts';
+import { canCommit } from '../outages/service.ts';
 import { serverAt, type ZabStates } from '../serverFacts.ts';
 import { type HarmGhost, type HarmMonitor, type Leadership, type LostWrite, propertyOfHarm } from './harm.ts';
 
@@ -74,8 +75,10 @@ function answered(ghost: Ghost, seen: SeenObservation, states: ZabStates): Findi
     const answer = { write, through: answeredIn(seen)?.server ?? 0, row: seen.row };
     ghost.answers = ghost.answers.append(answer);
     if (newest === null) continue;
-    const isOfOther =
-      epochOf(write.zxid) < newest.epoch || isRivalled(newest.server, newest.rival, answer.through, states);
+    // A rival without a quorum will step down, and loses nothing.
+    const isOfRival =
+      isRivalled(newest.server, newest.rival, answer.through, states) && canCommit(newest.server, states);
+    const isOfOther = epochOf(write.zxid) < newest.epoch || isOfRival;
     const now = serverAt(states, newest.server)?.database.tree;
     const isLacked = now === undefined ? answer.through !== newest.server : lacks(now, write);
     if (isOfOther && lacks(newest.tree, write) && isLacked) return found(ghost, answer, newest, states);

@@ -19,6 +19,8 @@ export interface LateServer {
   readonly sinceUs: number;
   /** Before 3.4.6 a new leader takes clients only from its next tick. */
   readonly isForTick?: true;
+  /** A fault has stopped it, so it has not served afterwards either. */
+  readonly isStopped?: boolean;
 }
 
 interface Wait {
@@ -53,7 +55,9 @@ export const lateServersProperty: Property<ZabProcess> = property<Watch, ZabProc
     const waiting = watch.due.filter((id) => !serving.includes(id) && !states.isPaused(id));
     const isServed = serving.length > 0;
     const ended = watch.waits.filter(({ server }) => !isServed || !waiting.includes(server));
-    const late = lateUntil(ended, seen.atUs);
+    const late = lateUntil(ended, seen.atUs).map((one) =>
+      watch.due.includes(one.server) ? one : { ...one, isStopped: true },
+    );
     if (late.length > 0) watch.late = watch.late.concat(late);
     watch.waits = waiting.map((server) => {
       const { sinceUs = seen.atUs, fromUs = null } = watch.waits.find((wait) => wait.server === server) ?? {};

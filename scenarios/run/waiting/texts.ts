@@ -69,7 +69,7 @@ export const english = {
   /** @param peers - Null: each other. */
   way(ids: Ids, peers: Ids | null, port: string | null, kind: OfWay): string {
     const whom = peers === null ? 'each other' : names(peers);
-    if (kind === 'unlisted') return `${are(ids, 'does', 'do')} not count the votes of ${whom}: `;
+    if (kind === 'unlisted') return `${names(ids)} would not count the votes of ${whom}: `;
     const verb =
       kind === 'slow' || kind === 'lossy'
         ? `${are(ids, 'has', 'have')} trouble reaching`

@@ -133,7 +133,7 @@ export const storyErrorsInEnglish = {
   'warning.startOrder': (p: { server: number }) =>
     `these servers start at the same instant, and the story fails if ${p.server} starts last. Write their order, or try each with "forEach: order"`,
   'warning.outOfOrder': (p: { atUs: number; aboveUs: number; hasTime: boolean }) =>
-    `this step happened at ${moment(p.atUs)}, before the step above it (${moment(p.aboveUs)}). ${p.hasTime ? '"at" does not wait for other steps; "then" does' : '"after" and "when" count events from the start of the run; to wait for a server from here, use "waitFor"'}`,
+    `this step happened at ${moment(p.atUs)}, before a step above it (${moment(p.aboveUs)}). ${p.hasTime ? '"at" does not wait for other steps; "then" does' : '"after" and "when" count events from the start of the run; to wait for a server from here, use "waitFor"'}`,
   'warning.judgedEarly': (p: { atUs: number; untilUs: number }) =>
     `the final expectations were checked at ${duration(p.atUs)}, and would get another answer at the end of the run. To check them there, add --set expectAt=${duration(p.untilUs)}`,
   'error.stepAfterEnd': (p: { atUs: number; untilUs: number }) =>

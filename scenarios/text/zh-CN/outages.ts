@@ -30,5 +30,5 @@ export const outagesInChinese: Translation<typeof outagesInEnglish> = {
     `${p.lost.length === 0 ? '' : `；领导者 ${p.leader} 缺少服务器 ${list(p.lost, 'zh-CN')}`}${withoutQuorum(p)}`,
   'outage.onlyServer': (p) =>
     `唯一的服务器${{ leaderStopped: '停止了', leaderPaused: '被暂停', writesWait: '在等待一次写入提交' }[p.how]}`,
-  'outage.rivalLeaders': (p) => `服务器 ${list(p.leaders, 'zh-CN')} 同时自认为是领导者`,
+  'outage.rivalLeaders': (p) => `服务器 ${list(p.leaders, 'zh-CN')} 同时以领导者身份提供服务`,
 };

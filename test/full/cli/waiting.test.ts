@@ -32,7 +32,7 @@ it.each([
   [
     'run --until 8s',
     '5s start 4 members 1,2,4',
-    '1 and 2 do not count the votes of 4: the member lists differ',
+    '1 and 2 would not count the votes of 4: the member lists differ',
   ],
   ['run --set epoch.1=9 --until 11s', '10s start 1', ' s, 1 refuses 3 as leader of epoch 1'],
   ['run', '0s ownAddress all loopback; 1s start all', '1 binds its election port on loopback'],

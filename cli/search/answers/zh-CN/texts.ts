@@ -66,7 +66,7 @@ export const chinese: Translation<typeof english> = {
     `需要哪些故障？${p.count === 0 ? '除故事自身的步骤外不需要故障。' : `目前找到的最少数量是 ${p.count} 个。`}${
       p.seeds === null
         ? `没有尝试其他时间和种子${p.budgetRanOut ? '：故事的事件太多' : ''}。`
-        : `设置“until: ${duration(p.untilUs)}”后，种子 1 到 ${p.seeds.of} 中有 ${p.seeds.harmed} 个造成这种危害。${p.count === 0 ? '' : '每次只移动一个（必要时连同添加的请求）时，各故障可以在以下时间开始：'}`
+        : `设置“until: ${duration(p.untilUs)}”后，种子 1 到 ${p.seeds.of} 中有 ${p.seeds.harmed} 个造成这种危害。${p.count === 0 ? '' : '每次只移动一个（必要时连同添加的请求）时，各故障至少可以在以下时间开始：'}`
     }`,
   'answers.window': ({ number, window: p }) =>
     `(${number}) ${whatOf(verbAndServers(p.step))}：${windowText(p)}${p.isEndless ? '（故事更长时还可以更晚）' : ''}${p.gaps.length === 0 ? '' : `，但 ${gapTexts(p).join('、')} 等除外`}${p.otherUs === null ? '' : `，以及运行到 ${duration(p.otherUs)} 等其他时间`}${p.isOpen ? '；其他运行的事件太多，窗口可能更宽' : ''}${p.mayWait ? '；如果其他故障随之顺延，也可以晚几分钟' : ''}`,

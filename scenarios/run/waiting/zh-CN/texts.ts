@@ -54,7 +54,7 @@ export const chinese: typeof english = {
   waits: (ids, goal) => `服务器 ${names(ids)} 等待${goal}`,
   way(ids, peers, port, kind) {
     const whom = peers === null ? '彼此' : ` ${names(peers)} `;
-    if (kind === 'unlisted') return `服务器 ${names(ids)} 不计入${whom}的选票：`;
+    if (kind === 'unlisted') return `服务器 ${names(ids)} 不会计入${whom}的选票：`;
     const where =
       port === null ? whom.trimEnd() : `${whom}的${port === 'election' ? '选举' : '集群通信'}端口`;
     return `服务器 ${names(ids)} ${kind === 'slow' || kind === 'lossy' ? '难以' : '无法'}连通${where}：`;

@@ -113,7 +113,7 @@ export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
   'warning.startOrder': (p) =>
     `这些服务器在同一瞬间启动；如果 ${p.server} 最后启动，故事就会失败。请写明启动顺序，或用 “forEach: order” 逐种尝试`,
   'warning.outOfOrder': (p) =>
-    `该步骤发生在 ${moment(p.atUs)}，早于它上面的步骤（${moment(p.aboveUs)}）。${p.hasTime ? '“at” 不会等待其他步骤，“then” 才会' : '“after” 和 “when” 从运行开始时起统计事件；要从这里开始等待某台服务器，请使用 “waitFor”'}`,
+    `该步骤发生在 ${moment(p.atUs)}，早于它上面的某个步骤（${moment(p.aboveUs)}）。${p.hasTime ? '“at” 不会等待其他步骤，“then” 才会' : '“after” 和 “when” 从运行开始时起统计事件；要从这里开始等待某台服务器，请使用 “waitFor”'}`,
   'warning.judgedEarly': (p) =>
     `最终预期是在 ${duration(p.atUs)} 检查的，到运行结束时会得到另一个答案。要在那时检查，请加上 --set expectAt=${duration(p.untilUs)}`,
   'error.stepAfterEnd': (p) => `该步骤发生在 ${duration(p.atUs)}，晚于终点（until ${duration(p.untilUs)}）`,

@@ -15,6 +15,7 @@ export interface ToldCause {
   readonly atUs: number;
   readonly text: string;
   readonly role: 'step' | 'bug' | 'note' | 'loop' | 'violation' | 'harm';
+  readonly line?: Line;
 }
 
 /** @param isNamed - The violation has only the name of its property, and not its sentence. */
@@ -30,7 +31,7 @@ export function listCauses(
     ({ line, text }): readonly ToldCause[] => {
       const note = bugNote(bug ?? null, line, language, (one) => say(one, language));
       return [
-        { atUs: line.atUs, text, role: line.row === bug?.acts.row ? 'bug' : 'step' },
+        { atUs: line.atUs, text, role: line.row === bug?.acts.row ? 'bug' : 'step', line },
         ...(note === '' ? [] : [{ atUs: line.atUs, text: note, role: 'note' } as const]),
       ];
     },

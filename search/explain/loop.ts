@@ -57,5 +57,7 @@ function turnIn(lines: readonly Line[], endUs: number): Turn | null {
 function lasts(step: readonly Line[], endUs: number): boolean {
   const [before, last] = step.slice(-2);
   if (step.length < TIMES_MIN || before === undefined || last === undefined) return false;
-  return endUs - last.atUs <= 2 * (last.atUs - before.atUs);
+  const waits = step.slice(1).map(({ atUs }, at) => atUs - (step[at]?.atUs ?? 0));
+  const isSteady = last.atUs - before.atUs <= 4 * waits.slice(0, -1).reduce((a, b) => Math.max(a, b));
+  return isSteady && endUs - last.atUs <= 2 * (last.atUs - before.atUs);
 }

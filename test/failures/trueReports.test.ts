@@ -6,6 +6,32 @@ import { folderWith, zablab } from '../cli/terminal.ts';
 
 const start = '{ at: 0s, start: all }';
 const folder = folderWith({
+  'healed.yaml': `zablab: 3
+ensemble: { servers: 3, release: 3.9.3 }
+network: { latency: 1ms, partitions: stall }
+disk: { sync: 1ms }
+bugs: fixed
+steps:
+  - ${start}
+  - { at: 1s, write: { through: 3, path: /x, value: 1 } }
+  - { at: 2s, partition: [[3, 2], [1]] }
+  - { at: 2s, write: { through: 2, path: /y, value: 1 } }
+  - { at: 3s, write: { through: 3, path: /x, value: 1 } }
+  - { at: 3s, partition: [[2, 1], [3]] }
+  - { at: 13s, partition: [[1, 3], [2]] }
+  - { after: learnerReady by 3, kill: 3 }
+  - { after: learnerDropped by 1, settle: [2, 3] }
+until: 24s`,
+  'oneAck.yaml': `zablab: 3
+ensemble: { servers: 3, maxNotificationInterval: 400, release: 3.5.8, spare: [4] }
+network: { latency: 1ms, partitions: stall }
+disk: { sync: 1ms }
+bugs: fixed
+steps:
+  - { at: 0s, start: [1, 2, 3, 4] }
+  - { at: 2s, restart: [1, 3], members: [1, 2, 3, 4] }
+  - { every: 12s, from: 145s, times: 17, write: { through: 4, path: /x, value: 1 } }
+until: 338s`,
   'same.yaml': `zablab: 3
 ensemble: { servers: 1 }
 steps:
@@ -259,4 +285,14 @@ it('the bugs that "all" accepts are named', async () => {
     'fuzz one-write --bugs as-released --faults failDisk --runs 20 --workers 1 --accept all'.split(' '),
   );
   expect(out).toMatch(/accepted: (?!known bugs)\S+/);
+});
+
+it('a link that has healed is told with its time, and a committed log is not called the history', async () => {
+  const out = await typed('run healed.yaml');
+  expect(out).toContain('at 22.0 s, 2 cannot reach 3: the link is cut');
+  expect(out).toContain("1's committed log ends at 1.3");
+});
+
+it('a step that comes again after minutes is not a loop', async () => {
+  expect(await typed('explain oneAck.yaml')).toContain('A loop begins again with its step of 193.165 s');
 });

@@ -13,7 +13,7 @@ import { requestIn } from '../../viz/state/requests.ts';
 import { layerNamesOf } from '../../viz/state/screens.ts';
 import { hasOutageAt } from '../../viz/trace/leadership.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
-import { falseNumbers } from './falseNumbers.ts';
+import { falseNumbers } from './falseNumbers.mjs';
 import { given } from '../support/given.ts';
 import { motionFaults, textOf } from './motionFaults.ts';
 import { quickly } from '../support/amount.ts';

@@ -47,7 +47,6 @@ function at(seconds: number) {
   const rows = Array.from({ length: replay.columns.length }, (_, row) => row);
   const i = rows.findLast((row) => timeAt(replay.columns, row) <= seconds * 1e6) ?? 0;
   const { quorums, plates, sides } = stillAt(stageOf(replay, clusterInEnglish), i, plain);
-  const { cast } = replay.summary;
   return {
     quorums: quorums.map(({ voters, label }) => `${voters.join('')} ${label}`),
     lists: plates.map(({ cells }) =>

@@ -12,9 +12,9 @@ export interface Trouble {
 export function troubleOf({ breach, capsule, lostSession, keys, showsBug }: RunSummary): Trouble | null {
   const row = breach?.row ?? lostSession?.row;
   if (row !== undefined) return { row, unmet: null };
-  const unmet = keys.find(({ id }) =>
-    showsBug ? id === 'line.asExpected' : id === 'line.notAsExpected' || id === 'line.stopped',
-  );
+  const missed = keys.find(({ id }) => id === 'line.notAsExpected' || id === 'line.stopped');
+  const shown = missed ? undefined : keys.find(({ id }) => id === 'line.asExpected');
+  const unmet = showsBug ? shown : missed;
   if (unmet !== undefined) return { row: unmet.row, unmet };
   return capsule === null ? null : { row: null, unmet: null };
 }

@@ -47,9 +47,14 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
     return [
       ...(turns ? [{ ...turns, kind: 'event' } as const] : []),
       ...(isOwn ? [at(breach.row, breach.atUs, say(damage.headline, language))] : []),
-      ...(harms ?? []).map(({ atUs, text }, place) =>
-        at(places[place]?.row ?? columns.length - 1, atUs, withoutName(text[language])),
-      ),
+      ...seen.map((harm, place) => {
+        const atUs = harm.name === 'different-data' ? harm.sinceUs : harm.atUs;
+        return at(
+          places[place]?.row ?? columns.length - 1,
+          atUs,
+          withoutName(texts[place]?.[language] ?? ''),
+        );
+      }),
     ];
   };
   // The loop stands for its steps.

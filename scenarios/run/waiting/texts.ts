@@ -10,7 +10,7 @@ const goals = (leader: number | null) => ({
   decision: `the end of the election of ${leader}, for which a quorum has voted`,
   leader: 'enough answers that name the same leader',
   followers: 'a quorum of followers, after winning the election',
-  acknowledgements: 'a quorum to acknowledge writes',
+  acknowledgements: 'answers that it counts as a quorum',
   connection: `a connection to the elected leader ${leader}`,
   epoch: `an agreement with ${leader} on the epoch`,
   sync: `the end of the synchronisation with ${leader}`,

@@ -82,13 +82,16 @@ export function waitingTexts(
     waiting.some(({ server, leader }) => leader === id && server !== id);
   const goalOf = ({ waitsFor, leader }: Waiting) =>
     waitsFor === 'itself' ? '' : words.goals(isBacked(leader) ? leader : null)[waitsFor];
-  const reasons = waiting
-    .flatMap((one) => one.reasons)
-    .sort((a, b) => Number('line' in a) - Number('line' in b));
+  const told = (hasOwnTime: boolean) =>
+    reasonTexts(
+      waiting.flatMap(({ reasons }) => reasons.filter((one) => 'line' in one === hasOwnTime)),
+      language,
+    );
   return [
     ...groupsOf(waiting.filter(goalOf), goalOf).map((group) =>
       then(words.waits(idsOf(group), goalOf(group[0]))),
     ),
-    ...reasonTexts(reasons, language),
+    ...told(false).map(then),
+    ...told(true),
   ];
 }

@@ -26,7 +26,7 @@ function why(p: Seen<'syncDecided'>): string {
       return `both are at ${zxid(p.peerZxid)}`;
     case 'peerAhead':
       return mode === 'TRUNC'
-        ? `${isAt}, but ${server}'s history ends at ${zxid(to)}`
+        ? `${isAt}, but ${server}'s ${to < p.lastProcessedZxid ? 'committed log' : 'history'} ends at ${zxid(to)}`
         : `${isAt}, after ${zxid(to)}, but nothing is truncated`;
     case 'inCommittedLog':
       return mode === 'TRUNC'

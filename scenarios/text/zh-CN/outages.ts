@@ -22,7 +22,7 @@ export const outagesInChinese: Translation<typeof outagesInEnglish> = {
   'outage.quorumLost': (p) =>
     `领导者 ${p.leader} 缺少服务器 ${list(p.missing, 'zh-CN')}，不再拥有法定人数${withoutQuorum(p)}`,
   'outage.changing': (p) =>
-    `成员变更需要新旧两个法定人数，领导者 ${p.leader} 缺少服务器 ${list(p.missing, 'zh-CN')}，失去了其中之一${withoutQuorum(p)}`,
+    `成员变更需要新旧两个法定人数，领导者 ${p.leader} 缺少服务器 ${list(p.missing, 'zh-CN')}，至少失去了其中之一${withoutQuorum(p)}`,
   'outage.notLogged': (p) =>
     p.unable
       .map(({ why, servers }) => `服务器 ${list(servers, 'zh-CN')} 因${OBSTACLES[why]}而停止记录写入`)

@@ -18,15 +18,19 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
+import { given } from '../../support/given.ts';
 
 const laptop = { width: 1_280, height: 720, isMotionReduced: true };
 
 /** The README's split brain, with a wait in the procedure. */
 function splitBrain(): string {
-  const [text] = /^ {2}zablab: 3[^`]*/m.exec(readFileSync('README.md', 'utf8'));
+  const [text] = given(/^ {2}zablab: 3[^`]*/m.exec(readFileSync('README.md', 'utf8')));
   const withWait = text.replace('- { at: 20s, reconfig', '- { at: 15s, waitFor: all }\n    $&');
   const { scenario } = readStory(withWait.replaceAll(/^ {2}/gm, ''));
-  const capsule = { ...capsuleOf(scenario, playStory(resolveScenario(scenario)).failure), kept: 4 };
+  const capsule = {
+    ...given(capsuleOf(scenario, given(playStory(resolveScenario(scenario)).failure))),
+    kept: 4,
+  };
   return `#run=${capsuleToLink(readCapsule(writeCapsule(capsule)))}`;
 }
 
@@ -104,7 +108,7 @@ it.each([laptop, { ...laptop, width: 390, height: 664 }])(
     await opener.onPage(
       'article.html',
       async (page) => {
-        const { y, height } = await page.locator('#opening iframe').boundingBox();
+        const { y, height } = given(await page.locator('#opening iframe').boundingBox());
         expect(y + height).toBeLessThanOrEqual(size.height);
         const figure = page.frameLocator('#opening iframe');
         await figure.getByRole('button', { name: 'Kill server 3' }).click();

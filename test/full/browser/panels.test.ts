@@ -31,7 +31,7 @@ const textsOf = (page: Page, selector: string): Promise<readonly string[]> =>
 
 it('votes: a press on a server selects it, and its last comparison is shown and can be gone to', async () => {
   const hash = '#story=weights&at=842&tab=votes';
-  const { store, summary } = replayAt(hash);
+  const { store } = replayAt(hash);
   await opener.onPage(hash, async (page) => {
     const state = store.stateAfter(842);
     const { rows } = votesView(state, 4);

@@ -16,6 +16,8 @@ import {
 import { readStory } from '../../../scenarios/story/syntax/readStory.ts';
 import { replayOfStory } from '../../../tools/generate/gallery/replays.ts';
 import { storedFailure } from '../../../tools/generate/pins/storedFailures.ts';
+import { fails } from '../../../viz/bugs/compare/difference.ts';
+import { exhibits } from '../../../viz/bugs/museum/exhibits.ts';
 import { captionOf } from '../../../viz/picture/caption/captionOf.ts';
 import { fitted } from '../../../viz/picture/caption/fitted.ts';
 import { verdictOf } from '../../../viz/picture/verdict.ts';
@@ -205,7 +207,7 @@ until: 40s
 `,
   );
   const { causes } = JSON.parse((await zablab(['explain', path, '--json'])).out) as { causes: string[] };
-  const shown = causesOfTrouble(runStory({ source, seed: null, settings: {}, interventions: [] })).en;
+  const shown = given(causesOfTrouble(runStory({ source, seed: null, settings: {}, interventions: [] }))).en;
   expect(shown.map(({ text, atUs }) => spaced(`${text} (${moment(atUs)})`))).toEqual(
     expect.arrayContaining(causes.map(spaced)),
   );
@@ -383,3 +385,13 @@ it.each(
   writeFileSync(file, writeCapsule(capsule));
   await compare(given(displayed({ kind: 'capsule', link: capsuleToLink(capsule) })), file);
 });
+
+// With the fix, the members of `move-splits` are not replaced, and its last step stops them.
+it.each(exhibits.map((exhibit) => [exhibit.story, exhibit] as const))(
+  'the story %s fails, and does not with its fix',
+  (name, { fix }) => {
+    const failsWith = (settings: Readonly<Record<string, string>>) =>
+      fails(runStory({ source: { kind: 'story', name }, seed: null, settings, interventions: [] }).summary);
+    expect([failsWith({}), failsWith(fix.settings)]).toEqual([true, name === 'move-splits']);
+  },
+);

@@ -160,15 +160,14 @@ function Side({ lab, name, focus, picture }: SideProps): JSX.Element {
     <section class="compared" aria-label={name} tabIndex={0}>
       <h3>{name}</h3>
       {replay === null ? null : <Outcome lab={lab} summary={replay.summary} />}
-      {isOfTrees ? (
-        <EvidenceTable lab={lab} evidence={damage?.evidence ?? atEnd} />
-      ) : focus === null ? null : (
-        <Logs lab={lab} />
-      )}
       <p class="verdictLine">
         <Terms lab={lab} text={shown ? verdictOf(shown, markingServers(lab.words.value)).headline : '…'} />
       </p>
-      <ClusterPanel lab={lab} id={picture} />
+      <div class="pictured">
+        <ClusterPanel lab={lab} id={picture} />
+        {isOfTrees ? <EvidenceTable lab={lab} evidence={damage?.evidence ?? atEnd} /> : null}
+        {isOfTrees || focus === null ? null : <Logs lab={lab} />}
+      </div>
       <Caption lab={lab} isBeside={picture !== 'picture'} />
     </section>
   );

@@ -10,7 +10,7 @@ export const chinese: typeof english = {
     decision: `选举结束（已有法定人数投票给 ${leader}）`,
     leader: '足够多指向同一领导者的答复',
     followers: '法定人数的跟随者（已赢得选举）',
-    acknowledgements: '法定人数确认写入',
+    acknowledgements: '它计为法定人数的应答',
     connection: `连上当选的领导者 ${leader}`,
     epoch: `与 ${leader} 商定纪元`,
     sync: `与 ${leader} 的同步结束`,

@@ -26,7 +26,7 @@ function why(p: Seen<'syncDecided'>): string {
       return `双方都在 ${zxid(p.peerZxid)}`;
     case 'peerAhead':
       return mode === 'TRUNC'
-        ? `${isAt}，而 ${server} 的历史止于 ${zxid(to)}`
+        ? `${isAt}，而 ${server} 的${to < p.lastProcessedZxid ? '已提交日志' : '历史'}止于 ${zxid(to)}`
         : `${isAt}，在 ${zxid(to)} 之后，但没有截断`;
     case 'inCommittedLog':
       return mode === 'TRUNC'

@@ -1,0 +1,1 @@
+export function falseNumbers(played: object): { compared: number; wrong: string[] };

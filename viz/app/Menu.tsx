@@ -20,14 +20,14 @@ export const Menu = ({ lab, close }: { readonly lab: Lab; readonly close: () => 
         showHelp(lab);
       }}
     >
-      {lab.words.value.help}
+      {lab.words.value.rooms.files.help}
     </button>
   </>
 );
 
 function Look({ lab }: { readonly lab: Lab }): JSX.Element {
   const { words, preset, theme, language, act } = lab;
-  const own = words.value;
+  const own = words.value.rooms.files;
   return (
     <div class="look">
       <label class="field">

@@ -11,6 +11,7 @@ export function Changes({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const own = lab.words.value;
   const request = lab.request.value;
   const all = changesIn(request, own);
+  const more = Math.max(0, all.length - SHOWN_MAX);
   const summary = lab.replay.value?.summary;
   // The workbench edits elections.
   const isElection =
@@ -25,9 +26,9 @@ export function Changes({ lab }: { readonly lab: Lab }): JSX.Element | null {
     lab.act.ask({ source: request.source, seed: null, settings: {}, interventions: [] });
   return (
     <p class="changes">
-      {own.changes({ shown: all.slice(0, SHOWN_MAX), more: Math.max(0, all.length - SHOWN_MAX) })}{' '}
+      {own.rooms.branches.changed({ shown: all.slice(0, SHOWN_MAX), more })}{' '}
       <button type="button" onClick={reset}>
-        {own.resetChanges}
+        {own.rooms.branches.resetChanges}
       </button>{' '}
       <button type="button" onClick={() => lab.act.compare('story')}>
         {own.compare}
@@ -41,7 +42,7 @@ export function Changes({ lab }: { readonly lab: Lab }): JSX.Element | null {
 export function changesIn({ seed, settings, interventions }: RunRequest, own: Words): readonly string[] {
   const changed = Object.entries(settings).map(([key, value]) => {
     const [, server] = /^start\.(\d+)$/.exec(key) ?? [];
-    if (key === 'variants' && value === '') return own.withoutBugs;
+    if (key === 'variants' && value === '') return own.rooms.branches.withoutBugs;
     return server === undefined || value === 'never'
       ? `${key}=${value}`
       : own.startsAt({ server, time: value });

@@ -53,7 +53,7 @@ function Scrubber({ lab }: { readonly lab: Lab }): JSX.Element {
       type="range"
       id="scrubber"
       aria-label={words.value.position}
-      aria-valuetext={words.value.positionText({
+      aria-valuetext={words.value.rooms.minimap.positionText({
         row: at?.i ?? 0,
         rows: lastRow,
         time: moment(at?.row.t ?? 0),

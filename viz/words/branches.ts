@@ -26,4 +26,8 @@ export const branchesInEnglish = {
   keepLooking: 'Keep the link',
   forget: 'Link to this run instead',
   ofBranch: (p: { name: string; done: number }) => (p.done === 0 ? p.name : `${p.name} (${p.done})`),
+  changed: (p: { shown: readonly string[]; more: number }) =>
+    `Changed: ${p.shown.join('; ')}${p.more === 0 ? '' : `; and ${p.more} more`}.`,
+  withoutBugs: 'no injected bug',
+  resetChanges: 'Reset',
 };

@@ -39,4 +39,10 @@ export const filesInEnglish = {
   savedRows: (p: { rows: number }) => `Saved ${grouped(p.rows)} trace entries.`,
   savedFirstRows: (p: { rows: number }) =>
     `Saved the first ${grouped(p.rows)} trace entries. The whole trace is too large for a browser; use the command with --trace.`,
+  languageName: 'Language',
+  help: 'Help',
+  preset: 'Layout',
+  presets: { explore: 'Explore', lab: 'Lab', present: 'Present' },
+  theme: 'Theme',
+  themes: { system: 'System', light: 'Light', dark: 'Dark' },
 };

@@ -37,8 +37,6 @@ export const pageInEnglish = {
   undo: 'Undo',
   leadsPlainly: (p: { leader: number }) => `Server ${p.leader} leads`,
   asks: 'Question',
-  tellMe: 'Show the answer',
-  guessFirst: 'Guess who leads',
   inFlight: (p: { messages: number }) =>
     p.messages === 0
       ? 'No messages in flight.'
@@ -46,21 +44,15 @@ export const pageInEnglish = {
         ? '1 message in flight.'
         : `${p.messages} messages in flight.`,
   announced: (p: { time: string; text: string }) => `${p.time}: ${p.text}`,
-  languageName: 'Language',
   story: 'Story',
   seed: 'Seed',
-  changes: (p: { shown: readonly string[]; more: number }) =>
-    `Changed: ${p.shown.join('; ')}${p.more === 0 ? '' : `; and ${p.more} more`}.`,
   startsAt: (p: { server: string; time: string }) => `${p.server} starts at ${p.time}`,
-  withoutBugs: 'no injected bug',
-  resetChanges: 'Reset',
   compare: 'Compare',
   startOf: (p: { server: number }) => `Server ${p.server}`,
   whatIf: 'What if?',
   fileGone:
     'This address refers to an opened file that was too large for a link. Open the file again. The first story is shown instead.',
   menu: 'Menu',
-  help: 'Help',
   close: 'Close',
   ourFault: (p: { message: string }) => `The simulator stopped because of an internal error: ${p.message}`,
 
@@ -163,10 +155,6 @@ export const pageInEnglish = {
   computing: 'Computing …',
   dismiss: 'Dismiss',
   panels: 'Panels',
-  presets: { explore: 'Explore', lab: 'Lab', present: 'Present' },
-  preset: 'Layout',
-  theme: 'Theme',
-  themes: { system: 'System', light: 'Light', dark: 'Dark' },
   tabs: {
     why: 'Why',
     votes: 'Votes',
@@ -185,8 +173,6 @@ export const pageInEnglish = {
   playFromStart: 'Play from the start',
   pause: 'Pause',
   position: 'Position in the run',
-  positionText: (p: { row: number; rows: number; time: string; text: string }) =>
-    `entry ${p.row} of ${p.rows}, ${p.time}, ${p.text}`,
   speed: 'Speed',
 
   // The picture.

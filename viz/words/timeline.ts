@@ -8,6 +8,8 @@ export const minimapInEnglish = {
   zoomOut: 'Zoom the timeline out',
   leadsAtOnce: (p: { servers: readonly number[] }) => list(p.servers, 'en'),
   noWrites: 'no writes',
+  positionText: (p: { row: number; rows: number; time: string; text: string }) =>
+    `entry ${p.row} of ${p.rows}, ${p.time}, ${p.text}`,
 };
 
 export type TimelineWords = typeof minimapInEnglish;

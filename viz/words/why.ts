@@ -62,4 +62,6 @@ export const whyInEnglish = {
 
   // Why did 3 win?
   whyDidWin: (p: { leader: number }) => `Why did ${p.leader} win?`,
+  tellMe: 'Show the answer',
+  guessFirst: 'Guess who leads',
 };

@@ -19,7 +19,7 @@ export function Question({ lab }: { readonly lab: Lab }): JSX.Element | null {
       <p id="asks">{textIn(asks, language)}</p>
       {show.headline === 'leader' && summary.proposals.size === 0 && !isNamed ? (
         <button type="button" class="guessFirst" onClick={() => guessFirst(lab)}>
-          {own.guessFirst}
+          {own.rooms.why.guessFirst}
         </button>
       ) : null}
       {answer === null ? null : (
@@ -27,7 +27,7 @@ export function Question({ lab }: { readonly lab: Lab }): JSX.Element | null {
           key={digest}
           onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}
         >
-          <summary>{own.tellMe}</summary>
+          <summary>{own.rooms.why.tellMe}</summary>
           <p id="answer">
             <Terms lab={lab} text={textIn(answer, language)} />
           </p>

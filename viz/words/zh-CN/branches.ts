@@ -26,4 +26,7 @@ export const branchesInChinese: typeof branchesInEnglish = {
   keepLooking: '保留原链接',
   forget: '改为指向这次运行',
   ofBranch: ({ name, done }) => (done === 0 ? name : `${name}（${done}）`),
+  changed: ({ shown, more }) => `已改动：${shown.join('；')}${more === 0 ? '' : `；另有 ${more} 处`}。`,
+  withoutBugs: '没有注入缺陷',
+  resetChanges: '重置',
 };

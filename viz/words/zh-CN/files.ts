@@ -38,4 +38,10 @@ export const filesInChinese: typeof filesInEnglish = {
   savedRows: ({ rows }) => `已保存：${grouped(rows)} 个轨迹条目。`,
   savedFirstRows: ({ rows }) =>
     `已保存前 ${grouped(rows)} 个轨迹条目。完整的轨迹对浏览器来说太大：请用命令行加 --trace。`,
+  languageName: '语言',
+  help: '帮助',
+  preset: '布局',
+  presets: { explore: '探索', lab: '实验室', present: '演示' },
+  theme: '主题',
+  themes: { system: '跟随系统', light: '浅色', dark: '深色' },
 };

@@ -9,4 +9,5 @@ export const minimapInChinese: typeof minimapInEnglish = {
   zoomOut: '缩小时间轴',
   leadsAtOnce: ({ servers }) => list(servers, 'zh-CN'),
   noWrites: '无法写入',
+  positionText: ({ row, rows, time, text }) => `第 ${row} 条，共 ${rows} 条，${time}，${text}`,
 };

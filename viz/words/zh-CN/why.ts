@@ -56,4 +56,6 @@ export const whyInChinese: typeof whyInEnglish = {
   lastProcessed: '领导者最后的 zxid',
 
   whyDidWin: ({ leader }) => `为什么是 ${leader} 当选？`,
+  tellMe: '看答案',
+  guessFirst: '猜猜谁当选',
 };

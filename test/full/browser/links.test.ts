@@ -53,7 +53,9 @@ describe('a link to a failure', () => {
         '"quorum behind a decision" is violated',
       );
       expect(await items.count()).toBe(chain.length);
-      expect(await items.allTextContents()).toEqual(chain.map(({ text }) => expect.stringContaining(text)));
+      expect(await items.allTextContents()).toEqual(
+        chain.map(({ text }): unknown => expect.stringContaining(text)),
+      );
       expect(await items.filter({ hasText: 'The bug:' }).count()).toBe(1);
       expect(await page.locator('.cause pre').textContent()).toMatch(/^zablab: .*^steps:/ms);
       const picture = await pictureOn(page);

@@ -156,7 +156,7 @@ it('the page opens at the violation of an invariant, with the values that it has
     expect(await page.locator('.evidence .marked th').textContent()).toBe('▶ read("/a")');
     expect(await page.locator('.evidence .marked td').first().textContent()).toContain('"<b>"');
     expect(await page.locator('#breachWhen').textContent()).toContain('1.0');
-    expect(await page.locator('#chainBox [aria-current]').count()).toBe(1);
+    expect(await page.locator('.causeList [aria-current]').count()).toBe(1);
   });
 });
 

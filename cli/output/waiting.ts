@@ -51,15 +51,15 @@ export function waitingBlock(
 ): Block {
   const words = waitingWords[language];
   const over = earlier.filter(({ server }) => !atEnd.some((one) => one.server === server));
-  // One screen has no room for the last attempts, if a cause already tells one of that kind.
-  const told = [...atEnd, ...over]
+  // One screen has no room for the last attempts, if a cause already tells one of them.
+  const isTold = [...atEnd, ...over]
     .flatMap(({ reasons }) => reasons.flatMap((one) => ('line' in one ? one.line : [])))
-    .flatMap((line) => (causes.some((cause) => cause.startsWith(tell(line, language))) ? line.id : []));
+    .some((line) => causes.some((cause) => cause.startsWith(tell(line, language))));
   const textsOf = (all: readonly Waiting[], atUs?: number): readonly string[] =>
     waitingTexts(
       all.map((one) => ({
         ...one,
-        reasons: one.reasons.filter((why) => !('line' in why && told.includes(why.line.id))),
+        reasons: one.reasons.filter((why) => !('line' in why && isTold)),
       })),
       language,
       atUs,

@@ -20,6 +20,8 @@ export interface Turn extends Loop {
 
 /** What happens only twice may be a second attempt. */
 const TIMES_MIN = 3;
+/** A usual timeout is shorter. */
+const MINUTE = 60_000_000;
 
 /**
  * @param endUs - The deadline that was missed.
@@ -58,6 +60,6 @@ function lasts(step: readonly Line[], endUs: number): boolean {
   const [before, last] = step.slice(-2);
   if (step.length < TIMES_MIN || before === undefined || last === undefined) return false;
   const waits = step.slice(1).map(({ atUs }, at) => atUs - (step[at]?.atUs ?? 0));
-  const isSteady = last.atUs - before.atUs <= 4 * waits.slice(0, -1).reduce((a, b) => Math.max(a, b));
+  const isSteady = last.atUs - before.atUs <= waits.slice(0, -1).reduce((a, b) => Math.max(a, 4 * b), MINUTE);
   return isSteady && endUs - last.atUs <= 2 * (last.atUs - before.atUs);
 }

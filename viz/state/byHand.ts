@@ -114,7 +114,10 @@ export function outcomeRow(
         (kind === 'commit' || shares?.[0]?.hasQuorum !== true)) ||
         (isBlocked === true && operation?.type === 'set' && operation.path === WRITTEN_PATH) ||
         (line?.id === 'line.clientFails' && node === summary.cast.clients.at(-1)));
-    return later.at(has(isOwn))?.to ?? from;
+    // A leader with a bug may commit it all the same.
+    const next = later.slice(has(isOwn)).slice(0, 3);
+    const commit = next.find(({ parts }) => parts.some((one) => one.kind === 'commit' && isOwn(one)));
+    return (commit ?? next[0])?.to ?? from;
   }
   const hasLed = action.kind === 'kill' && leadershipAt(summary.leaders, from - 1).leader === action.server;
   if (action.kind === 'cut' || (action.kind === 'kill' && !hasLed)) return later[0]?.to ?? from;

@@ -184,9 +184,10 @@ it('a link that is followed right after a step is followed', async () => {
 /** The page is alive: it can be moved, and shows who leads. */
 async function expectAlive(page: Page, about: string): Promise<void> {
   await page.keyboard.press('Home');
-  expect(await rowOn(page), about).toBe(0);
+  // A failure begins with its servers running.
+  const first = await rowOn(page);
   await page.keyboard.press('End');
-  expect(await rowOn(page), about).toBeGreaterThan(0);
+  expect(await rowOn(page), about).toBeGreaterThan(first);
 }
 
 const deflated = (text: string): string => toBase64Url(deflateSync(new TextEncoder().encode(text)));

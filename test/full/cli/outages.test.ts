@@ -113,7 +113,7 @@ it('says that a failure is of another bug than the one that was asked for', asyn
 
 it('`run` keeps two leaders apart from outages, and names two holders only while the first is unaware', async () => {
   const { out, said } = await type('run', 'early.yaml');
-  expect(out).toMatch(/^two leaders +9\.\d+.s .* called themselves/m);
+  expect(out).toMatch(/^two leaders +9\.\d+.s .* served as leader/m);
   expect(said).toMatch(/two holders bob got \/turn from server 1 at 9\.\d+ s\. ann had it since 1\.\d+ s/);
   expect(JSON.parse((await type('run', 'late.yaml', '--json')).out)).toMatchObject({ twoHolders: [] });
 });

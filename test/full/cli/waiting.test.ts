@@ -92,7 +92,7 @@ it.each([
   ],
   ['run --detail', FIREWALL, /3 is down repair .* "zablab diagnose"/],
   ['run --detail --lang zh-CN', FIREWALL, /修复办法.*zablab diagnose/],
-  ['diagnose', '0s loseName all', /cause The name of 1 [^(]*; the same for 2 and 3 \(0.000 s\) remedy/],
+  ['diagnose', '0s loseName all', /cause The name of 1 [^(]*; similar for 2 and 3 \(0.000 s\) remedy/],
   ['diagnose', '5s kill anObserver', /"5s kill observer" found nothing/],
   [OBSERVED, '6s pause 3,4,5', /only voter 2 as still answering/],
   [`${OBSERVED} --lang zh-CN`, '6s pause 3,4,5', /只有投票者 2 还应答/],

@@ -31,7 +31,9 @@ const zxidsIn = (log: SharedLog<unknown>): readonly Zxid[] =>
   (log as SharedLog<Entry>).toArray(0).map(({ record }) => record.zxid);
 
 function actualOf(states: ZabStates, id: number): unknown {
-  const server = serverAt(states, id);
+  const process = serverAt(states, id);
+  // Until it has read its disk, the page shows that disk.
+  const server = process?.role.kind === 'looking' && process.logicalClock === 0 ? null : process;
   const { contents, durable } = states.diskOf(id);
   const logged = sorted(zxidsIn(server?.log ?? contents.log));
   return {

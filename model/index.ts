@@ -95,13 +95,8 @@ export {
   type LearnerHandler,
 } from './server/roles/leaderRole.ts';
 export type { LearnerRole, LearnerStage } from './server/roles/learnerRole.ts';
-export {
-  type NamedRelease,
-  nearestRelease,
-  type NearestRelease,
-  releaseMeant,
-  releaseNamed,
-} from './nearestRelease.ts';
+export { type NamedRelease, releaseMeant, releaseNamed } from './nearestRelease.ts';
+export { nearestRelease, type NearestRelease } from './bugs/differences.ts';
 export { type FlagName, flagNames, type Flags, flagsOf } from './configuration/flags.ts';
 export { DEFAULT_RELEASE, isRelease, type Release, type ReleaseRules, releases } from './release.ts';
 export { fixedIn, fixesAfter, rulesOfFixes } from './bugs/fixes.ts';

@@ -7,6 +7,7 @@ import type { NewLeaderStep } from './newLeaderStep.ts';
 
 export const releases = [
   '3.4.5',
+  '3.4.6',
   '3.4.9',
   '3.4.14',
   '3.5.5',
@@ -17,9 +18,12 @@ export const releases = [
   '3.6.4',
   '3.7.2',
   '3.8.0',
+  '3.8.2',
   '3.8.4',
   '3.8.5',
   '3.8.6',
+  '3.9.0',
+  '3.9.2',
   '3.9.3',
   '3.9.4',
   '3.9.5',
@@ -166,6 +170,10 @@ export interface ReleaseRules {
   readonly deletesEmptyLog: boolean;
   /** Whether a server refuses to start if it finds snapshots in `dataLogDir`, or logs outside it (ZOOKEEPER-2967; 3.4.12, 3.5.4). Only for data directories. */
   readonly checksFolders: boolean;
+  /** Whether a server fails to load its database if its log creates a znode whose parent is missing (until ZOOKEEPER-1573; 3.4.6). */
+  readonly replayNeedsParent: boolean;
+  /** Whether a server that writes a snapshot can neither end its role, nor read on after the leader's answer to a `sync` (3.9.0 to 3.9.3; ZOOKEEPER-4858). */
+  readonly snapshotHoldsLock: boolean;
 }
 
 const of39: ReleaseRules = {
@@ -230,6 +238,8 @@ const of39: ReleaseRules = {
   adoptsEpochTmp: true,
   deletesEmptyLog: true,
   checksFolders: true,
+  replayNeedsParent: false,
+  snapshotHoldsLock: false,
 };
 
 const of394: ReleaseRules = { ...of39, name: '3.9.4' };
@@ -241,18 +251,25 @@ const of393: ReleaseRules = {
   committedLogExtra: 1,
   committedLogFilledInSync: false,
   gapsRefused: false,
+  snapshotHoldsLock: true,
 };
 
-const of385: ReleaseRules = {
+const of392: ReleaseRules = {
   ...of393,
-  name: '3.8.5',
-  findsOrphans: true,
+  name: '3.9.2',
   newLeaderSteps: ['snapshotIfNeeded', 'startPipeline', 'logAll', 'epoch', 'ack'],
   databaseAtEnd: 'notDrained',
   ackNeedsSocket: true,
+  deletesEmptyLog: false,
+};
+
+const of385: ReleaseRules = {
+  ...of392,
+  name: '3.8.5',
+  findsOrphans: true,
   damageEndsSync: false,
   snapshotSeals: 2,
-  deletesEmptyLog: false,
+  snapshotHoldsLock: false,
 };
 
 const of386: ReleaseRules = { ...of385, name: '3.8.6' };
@@ -265,7 +282,9 @@ const of380: ReleaseRules = {
   newLeaderSteps: ['snapshotIfNeeded', 'epoch', 'startPipeline', 'logLater', 'ack'],
 };
 
+const of390: ReleaseRules = { ...of380, name: '3.9.0', snapshotSeals: 3, snapshotHoldsLock: true };
 const of384: ReleaseRules = { ...of380, name: '3.8.4', ownLookup: 'eachBind' };
+const of382: ReleaseRules = { ...of380, name: '3.8.2' };
 const of37: ReleaseRules = { ...of380, name: '3.7.2' };
 const of36: ReleaseRules = { ...of380, name: '3.6.4', ackNeedsSocket: false };
 
@@ -351,17 +370,23 @@ const of3414: ReleaseRules = {
   checksFolders: true,
 };
 
-const of345: ReleaseRules = {
+const of346: ReleaseRules = {
   ...of349,
+  name: '3.4.6',
+  reloadsUnlessRunning: true,
+  exitsWithoutLog: true,
+  looksUpNames: 'atStart',
+};
+
+const of345: ReleaseRules = {
+  ...of346,
   name: '3.4.5',
   newLeaderSteps: ['snapshot', 'epoch', 'ack'],
   honoursEpochMark: false,
-  reloadsUnlessRunning: true,
   loadsAsItLeads: true,
-  exitsWithoutLog: true,
+  replayNeedsParent: true,
   wholeVotesCompared: true,
   votesOfEpoch: false,
-  looksUpNames: 'atStart',
   bindFailure: 'impossible',
   snapshotAsItLeads: true,
   observersAckHistory: true,
@@ -374,6 +399,7 @@ const of345: ReleaseRules = {
 
 const rules: Readonly<Record<Release, ReleaseRules>> = {
   '3.4.5': of345,
+  '3.4.6': of346,
   '3.4.9': of349,
   '3.4.14': of3414,
   '3.5.5': of355,
@@ -384,9 +410,12 @@ const rules: Readonly<Record<Release, ReleaseRules>> = {
   '3.6.4': of36,
   '3.7.2': of37,
   '3.8.0': of380,
+  '3.8.2': of382,
   '3.8.4': of384,
   '3.8.5': of385,
   '3.8.6': of386,
+  '3.9.0': of390,
+  '3.9.2': of392,
   '3.9.3': of393,
   '3.9.4': of394,
   '3.9.5': of39,

@@ -9,7 +9,7 @@
  * - learner: `learner` (its main thread, continuing a moment later);
  * - every server: `sync` (the log writer), `commit` (the commit processor).
  */
-import { type Actor, assert, assertNever, type Input, type InputOf } from '../sim/index.ts';
+import { type Actor, assert, assertNever, type Input, type InputOf, type Ticket } from '../sim/index.ts';
 import { boot, openPorts, startStandalone } from './protocol/boot.ts';
 import type { handleAsClient } from './client/client.ts';
 import { copyClient, newClient } from './client/clientState.ts';
@@ -250,7 +250,7 @@ function onDisk(
   out: ZabOutbox,
 ): void {
   const { role, syncProcessor } = self;
-  if (syncProcessor.snapshotting === ticket) return onSnapshotWritten(self, failed, out);
+  if (syncProcessor.snapshotting === ticket) return onSnapshotDone(self, ticket, failed, out);
   if (isOfFiles(self, ticket)) {
     const waiter = onFileDone(self, ticket, failed, out);
     return waiter === null ? undefined : afterFiles(self, waiter, out);
@@ -270,6 +270,16 @@ function onDisk(
   if (isFlush) return onFlushed(self, hasFailed, out);
   if (role.kind === 'leading') return onLeaderDisk(self, role, hasFailed, out);
   if (role.kind === 'following' || role.kind === 'observing') onLearnerDisk(self, role, hasFailed, out);
+}
+
+/** The main thread may have waited for the lock of the snapshot. */
+function onSnapshotDone(self: Server, ticket: Ticket, failed: boolean, out: ZabOutbox): void {
+  onSnapshotWritten(self, failed, out);
+  if (failed) return;
+  const { role, ending } = self;
+  if (ending?.awaitsSnapshot === true) leaveRole(self, out);
+  else if ((role.kind === 'following' || role.kind === 'observing') && role.ticket === ticket)
+    onLearnerDisk(self, role, false, out);
 }
 
 function onItsTurn(self: Server, out: ZabOutbox): void {

@@ -12,13 +12,13 @@ export const ensembleOptions = {
   release: valued(
     'R',
     '3.8.0',
-    'release of ZooKeeper to simulate (default: as in the story, or the newest). If zablab does not model your release, put ~ before it: ~3.4.8 selects the nearest 3.4 release that zablab models',
+    'release of ZooKeeper to simulate, from 3.4.5 on (default: as in the story, or the newest). For a release that zablab does not know, put ~ before it',
     { determines: 'run' },
   ),
   bugs: valued(
     'MODE',
     'as-released',
-    '"as-released" simulates the bugs that no release of ZooKeeper has fixed. "fixed" simulates fixes for them',
+    '"as-released" simulates the open bugs of ZooKeeper. "fixed" simulates fixes for them',
     { determines: 'run' },
   ),
   seed: valued('S', '2', 'seed of all random decisions (1 to 64 characters)', { determines: 'run' }),

@@ -1,8 +1,8 @@
 /** Configuration files as a story: the ensemble starts, and the machine of its leader is lost for a minute. */
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
-import { type NamedRelease, nearestRelease, releaseMeant } from '../../model/nearestRelease.ts';
-import { isRelease, rulesOf } from '../../model/release.ts';
+import { type NamedRelease, releaseMeant, releaseNamed } from '../../model/nearestRelease.ts';
+import { rulesOf } from '../../model/release.ts';
 import {
   distinct,
   type Notice,
@@ -205,8 +205,7 @@ export function withZooCfg(story: unknown, folder: string, place: Place, changes
   };
 }
 
-const isKnown = (name: string): boolean =>
-  isRelease(name) || (name.startsWith('~') && nearestRelease(name.slice(1)) !== null);
+const isKnown = (name: string): boolean => releaseNamed(name) !== null;
 
 function namedFile(
   named: unknown,

@@ -210,7 +210,9 @@ export const warningLine = (
 export const isOfStory = (
   { configuration, isFromFile }: FoundStory,
   { path }: { readonly path: Path },
-): boolean => (configuration === undefined || path[0] !== 'ensemble') && isFromFile?.(path) !== true;
+): boolean =>
+  path.at(-1) === 'release' ||
+  ((configuration === undefined || path[0] !== 'ensemble') && isFromFile?.(path) !== true);
 
 const exists = (word: string, io: Pick<Io, 'directory'>): boolean =>
   word !== '' && existsSync(resolve(io.directory, word));

@@ -9,6 +9,7 @@ import {
 } from '../../api/index.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine } from '../terminal/oneLine.ts';
+import { standInsOf, standInWarnings } from '../../scenarios/story/resolve/standIns.ts';
 import { ignoredInStory, ignoredSettings, isNotSimulated, warningText } from './ignoredSettings.ts';
 import { Recorder } from './serve/recorder.ts';
 import { fastSurroundings, servingStory } from '../../clients/host/servingStory.ts';
@@ -54,6 +55,7 @@ export async function placedLiveStory(
   const settings = settingsOf({ ...changes, set: set.filter((setting) => !isNotSimulated(setting)) });
   const changed = settings.length === 0 ? story : applySettings(story, settings);
   for (const warning of ignoredSettings(set, changed)) warn(warningText(warning, context));
+  for (const warning of standInWarnings(standInsOf(changed))) warn(tellWarning(warning, context.language));
   if (changed.zablab === 3) return { scenario: changed, positionOf };
   const { formatWarnings, upgraded, withAllEnds } = await import('../../scenarios/run/upgraded.ts');
   const alone = withAllEnds(changed);
@@ -81,7 +83,7 @@ async function storyNamed(
     const { storyIn } = await import('../files/storySource.ts');
     const { scenario, positionOf } = storyIn(input);
     for (const warning of resolveScenario(scenario).warnings)
-      warn(tellWarning(warning, language, word, null));
+      if (warning.problem.id !== 'release.differs') warn(tellWarning(warning, language, word, null));
     for (const warning of ignoredInStory(scenario, typed)) warn(warningText(warning, context));
     return {
       scenario: { ...scenario, ...fastSurroundings, until: '1000h' },

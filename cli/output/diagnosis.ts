@@ -268,8 +268,8 @@ export function diagnosedOf(
   };
 }
 
-const headingOf = ({ name, run, assumed }: ResolvedScenario, context: Context): string =>
-  `${oneLine(context.text({ id: 'run.heading', params: { story: name, seed: run.seed } }))} · ${ensembleText(run.ensemble, context, assumed)}`;
+const headingOf = ({ name, run, ...others }: ResolvedScenario, context: Context): string =>
+  `${oneLine(context.text({ id: 'run.heading', params: { story: name, seed: run.seed } }))} · ${ensembleText(run.ensemble, context, others)}`;
 
 export function problemBlocks(
   { diagnosis, advice, causes, budgetRanOut, networkNote, waiting }: Diagnosed,

@@ -1,7 +1,7 @@
 /** What the output says about a release: which open bugs the model has fixed, and the known bug behind a violation. */
 import { type EnsembleConfig, openBugs } from '../../model/index.ts';
 import type { StartArgument } from '../../model/configuration/configuration.ts';
-import { bugsOnlyIn, originOf } from '../../model/bugs/affected.ts';
+import { originOf } from '../../model/bugs/affected.ts';
 import { variantMeant } from '../../model/bugs/variants.ts';
 import { type NamedRelease, releaseAsked, releaseMeant } from '../../model/nearestRelease.ts';
 import type { KnownBug, ResolvedScenario } from '../../api/index.ts';
@@ -20,17 +20,7 @@ export const english = {
   'release.ofStory': (p: { name: string; history: string }) => `${p.name}: ${p.history}`,
   'release.stillOn': (p: { option: string }) =>
     `--bugs fixed does not remove a bug that the story injects under "variants". To run with the fix, add ${p.option}`,
-  'release.nearest': (p: {
-    own: string;
-    modelled: string;
-    has: readonly string[];
-    lacks: readonly string[];
-  }) =>
-    [
-      `The model runs ${p.modelled} for ${p.own}.`,
-      ...(p.has.length === 0 ? [] : [`Unlike ${p.modelled}, ${p.own} has ${p.has.join(', ')}.`]),
-      ...(p.lacks.length === 0 ? [] : [`${p.own} does not have ${p.lacks.join(', ')}, which this run has.`]),
-    ].join(' '),
+  'release.standIn': (p: { own: string; modelled: string }) => `${p.own} (simulated as ${p.modelled})`,
   'release.quorumOfOne': (p: { server: number }) =>
     `Server ${p.server} lists only itself, and runs here as with standaloneEnabled=false. By default ZooKeeper runs it standalone, without a new epoch; for that, give the step of a story file a zooCfg without servers.`,
   'release.several': (p: { bugs: readonly string[] }) => p.bugs.join('; '),
@@ -55,13 +45,27 @@ export function openBugsFixedTexts(
 export const assumedTexts = (assumed: ResolvedScenario['assumed'] = {}): readonly string[] =>
   Object.entries(assumed).map((setting) => setting.join('='));
 
+/** @returns "3.9.6 (simulated as 3.9.5)". Releases of single servers follow, if they are not modelled. */
+export function releaseText(
+  release: string,
+  standIns: ResolvedScenario['standIns'] = [],
+  context: Context,
+): string {
+  const texts = standIns.map(({ own, modelled }) =>
+    context.text(releaseMessage('release.standIn', { own, modelled })),
+  );
+  const isOfEnsemble = standIns[0]?.path.length === 2;
+  return [...(isOfEnsemble ? [] : [release]), ...texts].join(' · ');
+}
+
 /** @returns "3 servers · ZooKeeper 3.9.5 · tickTime 2000 ms · open bugs switched off". */
 export function ensembleText(
   ensemble: EnsembleConfig,
   context: Context,
-  assumed?: ResolvedScenario['assumed'],
+  { assumed, standIns }: Pick<ResolvedScenario, 'assumed' | 'standIns'> = {},
 ): string {
-  const { servers, release, tickTime } = ensemble;
+  const { servers, tickTime } = ensemble;
+  const release = releaseText(ensemble.release, standIns, context);
   const observers = servers.filter(({ role }) => role === 'observer').length;
   const params = { servers: servers.length, observers, release, tickTime };
   return [
@@ -69,13 +73,6 @@ export function ensembleText(
     ...assumedTexts(assumed),
     ...openBugsFixedTexts(ensemble, context),
   ].join(' · ');
-}
-
-/** @returns For a release that is not modelled: the known bugs in which it differs from the one that runs. */
-export function nearestTexts(release: NamedRelease | undefined, context: Context): readonly string[] {
-  const [own, modelled] = [releaseAsked(release), releaseMeant(release)];
-  const params = { own, modelled, has: bugsOnlyIn(own, modelled), lacks: bugsOnlyIn(modelled, own) };
-  return own === modelled ? [] : [context.text(releaseMessage('release.nearest', params))];
 }
 
 /** @returns Where `members` leaves a server alone, which the model runs as a quorum of one. */

@@ -10,7 +10,6 @@ import {
   textIn,
   type ZabRun,
 } from '../../api/index.ts';
-import type { NamedRelease } from '../../model/nearestRelease.ts';
 import type { TraceRow } from '../../sim/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Output } from '../terminal/io.ts';
@@ -24,7 +23,7 @@ import { type Writes, writesOf } from './answers.ts';
 import { answerMessage } from './answerTexts.ts';
 import { nextLines, type EndedRun, outcomeLines } from './outcome.ts';
 import { outputLines, sentenceLines } from './outputLine.ts';
-import { ensembleText, nearestTexts, quorumOfOneTexts, stillOnTexts, storyBugTexts } from './releaseText.ts';
+import { ensembleText, quorumOfOneTexts, stillOnTexts, storyBugTexts } from './releaseText.ts';
 import { type Repeated, Repeats } from './repeats.ts';
 import { onlyWrites, StaleReadLog } from './staleReads.ts';
 import type { TypedRun } from './suggestions.ts';
@@ -48,8 +47,6 @@ export interface About extends TypedRun {
   readonly length: 'screen' | 'long' | 'detail';
   /** Whether the user has named the story, and so knows that it has expectations. */
   readonly isNamed: boolean;
-  /** As the story names it. */
-  readonly release: NamedRelease | undefined;
 }
 
 type Shown = Pick<Entry, 'line'> & Partial<Entry>;
@@ -93,7 +90,7 @@ export class RunOutput {
       id: 'run.heading',
       params: { story: scenario.name, seed: scenario.run.seed },
     });
-    const heading = `${oneLine(story)} · ${ensembleText(ensemble, context, scenario.assumed)}${fixes}`;
+    const heading = `${oneLine(story)} · ${ensembleText(ensemble, context, scenario)}${fixes}`;
     for (const line of wrap(heading, this.columns())) this.print(paint.dim(line));
     for (const name of ensemble.variants) {
       const bug = context.text(
@@ -108,10 +105,7 @@ export class RunOutput {
       wrap(text, this.columns()),
     ))
       this.print(paint.dim(line));
-    const departures = [
-      ...nearestTexts(this.about.release, context),
-      ...quorumOfOneTexts(scenario.run, context),
-    ];
+    const departures = quorumOfOneTexts(scenario.run, context);
     for (const line of departures.flatMap((text) => wrap(text, this.columns())))
       this.print(paint.yellow(line));
     // The question is about the unchanged story. After a change it may ask why 3 leads when 2 does.

@@ -59,6 +59,7 @@ export async function fileSetting(
   const {
     run: { ensemble },
     assumed,
+    standIns,
   } = resolveScenario(
     story ?? (invariant ? applySettings(invariant, settingsOf(changes)) : programStory(changes)),
   );
@@ -89,6 +90,7 @@ export async function fileSetting(
     variants: ensemble.variants,
     settings: set,
     assumed,
+    standIns,
     servers: story === null && servers === undefined ? null : ensemble.servers.length,
     drawOptions: [input.shown, ...words()],
   };

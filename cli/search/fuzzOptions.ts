@@ -5,6 +5,7 @@ import {
   bugModes,
   DEFAULT_RELEASE,
   type Release,
+  type NamedRelease,
   releaseNamed,
 } from '../../model/index.ts';
 import {
@@ -17,6 +18,7 @@ import {
   ScenarioError,
   unknownRelease,
 } from '../../api/index.ts';
+import { type StandIn, standInFor } from '../../scenarios/story/resolve/standIns.ts';
 import { optionsOfBug } from '../../search/fuzz/swarm.ts';
 import { InputError } from '../terminal/errors.ts';
 import { defaultWorkers } from './pool.ts';
@@ -79,6 +81,7 @@ export interface FuzzSetting extends Limits {
   readonly find: HarmName | null;
   readonly bug: Bug | null;
   readonly release: Release;
+  readonly standIns?: readonly StandIn[] | undefined;
   readonly bugs: BugMode;
   readonly variants: readonly string[];
   readonly settings: readonly string[];
@@ -177,6 +180,7 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
     story: null,
     bug,
     release: release ?? DEFAULT_RELEASE,
+    standIns: standInFor(typed.release as NamedRelease | undefined, ['ensemble', 'release']),
     bugs: bugs ?? 'fixed',
     variants,
     settings,

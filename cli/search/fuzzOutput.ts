@@ -8,7 +8,7 @@ import type { FuzzSetting } from './fuzzOptions.ts';
 import { ratesOf, ratesOfCpu } from './fuzzProgress.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import type { Paint } from '../terminal/paint.ts';
-import { assumedTexts, openBugsFixedTexts } from '../output/releaseText.ts';
+import { assumedTexts, openBugsFixedTexts, releaseText } from '../output/releaseText.ts';
 import type { Layout } from '../output/report/text.ts';
 import { acceptedTexts, briefJudgedTexts, judgedTexts } from '../output/report/judgedRuns.ts';
 import { recordMessage } from '../output/report/texts.ts';
@@ -39,7 +39,7 @@ export function headingLines(
     find !== null && isDetailed ? context.text(guidedMessage('guided.heading', { harm: find })) : null,
     profile === null ? file : context.text({ id: 'fuzz.profile', params: { profile } }),
     bug && context.text({ id: 'fuzz.bug', params: bug }),
-    `ZooKeeper ${release}`,
+    `ZooKeeper ${releaseText(release, setting.standIns, context)}`,
     servers === null || (story !== null && !isDetailed)
       ? null
       : context.text({ id: 'fuzz.servers', params: { servers } }),

@@ -63,7 +63,7 @@ export const searchOptions = {
   },
   bugs: {
     ...ensembleOptions.bugs,
-    text: 'as-released: simulate the bugs that no release of ZooKeeper has fixed; fixed (default): simulate fixes for them',
+    text: 'as-released: simulate the open bugs of ZooKeeper; fixed (default): simulate fixes for them',
   },
   full: flag(
     'continue each run to the end of its story; by default a run stops once all faults are over and all servers agree. Not for client programs',

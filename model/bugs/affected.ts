@@ -1,6 +1,13 @@
 /** Which releases of ZooKeeper have a bug, and which fix it. They need not be modelled. */
 import { DEFAULT_RELEASE } from '../release.ts';
 import { type Origin, origins } from './histories.ts';
+import type { History } from './record.ts';
+
+/** The last release whose changes were read. A bug without a fix is "not fixed up to" it. */
+export const LAST_CHECKED = '3.9.6';
+
+/** The releases that came out with it, on older lines that still get fixes. */
+const checkedBeside = ['3.8.7'];
 
 /** @param word - The name of a record or a JIRA id; capitals do not matter. @returns Null for an unknown one. */
 export function originOf(word: string): Origin | null {
@@ -34,9 +41,17 @@ function hasChange(firsts: readonly string[], release: string): boolean {
 export function hasBug(bug: string, release: string): boolean | null {
   const origin = originOf(bug);
   if (origin === null || !VERSION.test(release)) return null;
-  const { kind, introduced, seenIn = DEFAULT_RELEASE, fixed = [], unfixedFrom } = origin;
+  return origin.kind === 'invented' ? false : isInHistory(origin, release);
+}
+
+export const isChecked = (release: string): boolean =>
+  !isEarlier(checkedBeside.find((one) => isSameLine(one, release)) ?? LAST_CHECKED, release);
+
+/** @returns Whether a release has the bug with this history; null if the history does not show it. */
+export function isInHistory(history: History, release: string): boolean | null {
+  const { introduced, seenIn = DEFAULT_RELEASE, fixed = [], unfixedFrom } = history;
   if (unfixedFrom !== undefined && rankOf(release) >= rankOf(unfixedFrom)) return true;
-  if (kind === 'invented' || hasChange(fixed, release)) return false;
+  if (hasChange(fixed, release)) return false;
   if (introduced !== undefined) return hasChange(introduced, release);
   return rankOf(release) >= rankOf(seenIn) ? true : null;
 }

@@ -8,10 +8,33 @@ export const ofReleases = {
     history: { introduced: ['3.4.0'], fixed: ['3.4.6'], unfixedFrom: '3.5.0' },
     release: '3.4.5',
   },
+  'ZOOKEEPER-1573': {
+    sentence:
+      'A server cannot load its data if its log creates a znode whose parent was deleted while the snapshot was being written.',
+    history: { seenIn: '3.4.5', fixed: ['3.4.6', '3.5.0'] },
+    fix: { order: 27, rules: ['replayNeedsParent'] },
+  },
+  'ZOOKEEPER-1513': {
+    sentence:
+      'A server accepts a request of nearly jute.maxbuffer bytes, but cannot read its transaction from the log.',
+    history: { seenIn: '3.4.5', fixed: ['3.4.6', '3.5.0'] },
+  },
+  'ZOOKEEPER-2678': {
+    sentence:
+      'A server loads its data again before each election, and a follower writes a snapshot at each synchronisation.',
+    history: { seenIn: '3.4.5', fixed: ['3.4.10', '3.5.3', '3.6.0'] },
+  },
+  'ZOOKEEPER-4858': {
+    sentence:
+      'A server holds a lock while it writes a snapshot. Until it is done, it cannot begin an election, and a follower whose client calls sync stops reading from its leader.',
+    history: { introduced: ['3.9.0'], fixed: ['3.9.4'] },
+    fix: { order: 28, onlyDelays: true, rules: ['snapshotHoldsLock'] },
+  },
   'ZOOKEEPER-1732': {
     sentence:
       'A starting server never joins the running leader if the running servers report different votes for that leader.',
     history: { seenIn: '3.4.0', fixed: ['3.4.6', '3.5.0'] },
+    ids: [1805, 1808, 1817],
     release: '3.4.5',
     fix: { order: 16, onlyDelays: true, rules: ['votesOfEpoch', 'votesHaveVersion', 'wholeVotesCompared'] },
     isScored: true,
@@ -135,6 +158,7 @@ export const ofReleases = {
     sentence:
       'A follower whose leader does not listen yet waits a second before it tries again, so no leader is established if initLimit × tickTime is a second or less.',
     history: { seenIn: '3.3.0', fixed: ['3.6.0'] },
+    ids: [3398],
     fix: { order: 22, onlyDelays: true, rules: ['connectRetryMs', 'connectWithinSyncLimit'] },
   },
 } as const satisfies Record<string, DescribedBug>;

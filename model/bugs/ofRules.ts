@@ -9,16 +9,19 @@ export const ofRules = {
     sentence:
       "To join a leader that others have elected in the same round, a server needs that leader's own vote. It searches only the earlier messages of servers that already follow or lead, not all votes of the round.",
     history: { seenIn: '3.4.5', fixed: ['3.6.0'] },
+    ids: [3537],
   },
   untrustedVotesIgnored: {
     sentence:
       'A server that has lost its data votes like any other, so it can help to elect a leader that lacks committed transactions.',
     history: { seenIn: '3.4.5', fixed: ['3.6.0'] },
+    ids: [261],
   },
   reloadsUnlessRunning: {
     sentence:
       'A server loads its data from disk again whenever a role ends, even if it had not begun to serve.',
     history: { seenIn: '3.4.5', fixed: ['3.4.7', '3.5.1', '3.6.0'] },
+    ids: [1907],
   },
   exitsWithoutLog: {
     sentence: 'A server exits if it cannot write its log.',
@@ -54,6 +57,7 @@ export const ofRules = {
   knowsKeepAlive: {
     sentence: 'A server cannot use TCP keepalive to notice that an election connection is dead.',
     history: { seenIn: '3.4.5', fixed: ['3.4.11', '3.5.4', '3.6.0'] },
+    ids: [1748],
   },
   looksUpNames: {
     sentence: 'A server does not look up the host name of another server before each attempt to connect.',
@@ -66,6 +70,7 @@ export const ofRules = {
   bindFailure: {
     sentence: 'A server that cannot bind its election port keeps running without it.',
     history: { seenIn: '3.4.5', fixed: ['3.5.6', '3.6.0'] },
+    ids: [3084, 3320],
   },
   usesNamedAddress: {
     sentence:
@@ -85,6 +90,7 @@ export const ofRules = {
     sentence:
       'A new leader keeps waiting for a server that voted for it, although that server is looking for another leader.',
     history: { seenIn: '3.4.5', fixed: ['3.6.0'] },
+    ids: [3109],
   },
   syncLimitAtNewLeader: {
     sentence:
@@ -99,20 +105,24 @@ export const ofRules = {
     sentence:
       'A server writes no snapshot at its first start. It can start from a log alone, which may lack older transactions. Later releases refuse to do so unless snapshot.trust.empty is true.',
     history: { seenIn: '3.4.5', fixed: ['3.5.3', '3.6.0'] },
+    ids: [2325],
   },
   knowsTrustEmpty: {
     sentence:
       'A server ignores snapshot.trust.empty, which lets later releases start from a log without a snapshot.',
     history: { seenIn: '3.4.5', fixed: ['3.5.6', '3.6.0'] },
+    ids: [3056],
   },
   snapshotAfterTrustEmpty: {
     sentence:
       'A follower that has started without a snapshot writes none when it synchronises, so it needs snapshot.trust.empty again.',
     history: { seenIn: '3.4.5', fixed: ['3.5.10', '3.6.4', '3.7.0'] },
+    ids: [3781],
   },
   connectLimited: {
     sentence: 'A follower tries five times to connect to its leader, even after initLimit is over.',
     history: { seenIn: '3.4.5', fixed: ['3.5.1', '3.6.0'] },
+    ids: [1865],
   },
   truncatesEpochOnly: {
     sentence:
@@ -122,31 +132,38 @@ export const ofRules = {
   quorumSeenAtTick: {
     sentence: 'A new leader does not serve as soon as a quorum has its history, but waits for its next tick.',
     history: { seenIn: '3.4.5', fixed: ['3.4.6', '3.5.0'] },
+    ids: [1324],
   },
   dropsSlowFollowers: {
     sentence: 'A leader keeps a follower that answers its pings, even if it acknowledges no proposal.',
     history: { seenIn: '3.4.5', fixed: ['3.4.6', '3.5.0'] },
+    ids: [87],
   },
   queuesBySession: {
     sentence: 'A read waits for all writes that its server has queued, also those of other sessions.',
     history: { seenIn: '3.4.5', fixed: ['3.6.0'] },
+    ids: [2024],
   },
   damageEndsSync: {
     sentence:
       'A leader that finds a damaged record in its log sends a snapshot, instead of dropping the learner.',
     history: { seenIn: '3.4.5', fixed: ['3.9.2'] },
+    ids: [4794],
   },
   loadsAsItLeads: {
     sentence: 'A server loads its data from disk again as it begins to lead.',
     history: { seenIn: '3.4.5', fixed: ['3.4.6', '3.5.0'] },
+    ids: [1642],
   },
   exitsWithNothingToCut: {
     sentence: 'A follower that has failed to truncate its log keeps running.',
     history: { seenIn: '3.4.5', fixed: ['3.5.7', '3.6.0'] },
+    ids: [3701],
   },
   knowsReconfig: {
     sentence: 'A server does not know the request reconfig.',
     history: { seenIn: '3.4.5', fixed: ['3.5.0'] },
+    ids: [107],
   },
   readsSuffixes: {
     sentence: 'A server ignores snapshots and logs whose names have a suffix, such as compressed snapshots.',
@@ -160,9 +177,11 @@ export const ofRules = {
     sentence:
       'A starting server ignores the file currentEpoch.tmp, which holds its new epoch if it crashed while storing that epoch.',
     history: { seenIn: '3.4.5', fixed: ['3.5.10', '3.6.3', '3.7.1', '3.8.0'] },
+    ids: [4269],
   },
   checksFolders: {
     sentence: 'A server ignores logs and snapshots that are in the wrong folder, and starts without them.',
     history: { seenIn: '3.4.5', fixed: ['3.4.12', '3.5.4', '3.6.0'] },
+    ids: [2967],
   },
 } as const satisfies Partial<Record<keyof Rules, DescribedBug>>;

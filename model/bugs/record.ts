@@ -50,7 +50,7 @@ export interface BugRecord<Name extends string> {
  * The releases of ZooKeeper that have a bug, whether they are modelled or not. A list names the first release of each line
  * (3.5 of 3.5.10) that has a change, oldest first. Lines after the last one have the change, too.
  *
- * Source: the commits and tags of Apache's repository, up to 3.8.6 and 3.9.5.
+ * Source: the commits and tags of Apache's repository, up to `LAST_CHECKED`.
  */
 export interface History {
   /** Equal to `fixed` if the bug came and went between two releases. */

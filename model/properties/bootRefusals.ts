@@ -35,6 +35,8 @@ export const explainsRefusal: Readonly<Record<BootRefusal, (start: Start) => boo
   logGap: byArguments,
   // The check of limits judges it.
   recordTooLarge: () => true,
+  // Only a release with ZOOKEEPER-1573 refuses for it.
+  parentMissing: () => true,
   logCorrupt: never,
   noValidSnapshot: never,
   epochUnreadable: never,

@@ -8,6 +8,7 @@ import type { EnsembleServer, StartArgument } from '../configuration/configurati
 import {
   emptyDatabase,
   fromSnapshot,
+  missesParent,
   refusedInReplay,
   replayed,
   restored,
@@ -259,7 +260,8 @@ function refusalOf(self: Server, disk: DiskContents<ZabStored>): BootRefusal | n
   if (disk.unreadableCells.some((name) => name === 'currentEpoch' || name === 'acceptedEpoch'))
     return 'epochUnreadable';
   if (disk.cells[EMPTY_LOG] === 1 && !self.release.deletesEmptyLog) return 'logEmpty';
-  return failsReplay({ log: self.log, damage: disk }, newestZxid(self.snapshots)) ? 'logCorrupt' : null;
+  if (failsReplay({ log: self.log, damage: disk }, newestZxid(self.snapshots))) return 'logCorrupt';
+  return missesParent(self.snapshots, self) ? 'parentMissing' : null;
 }
 
 /** `Unable to run quorum server`: the process ends. */

@@ -7,6 +7,7 @@
 import { assert } from '../../sim/index.ts';
 import { damageAtLoad, failsReplay } from '../server/database/damage.ts';
 import { fromSnapshot, refusedInReplay, replayed, restored } from '../server/database/database.ts';
+import { lockingSnapshot } from '../server/database/snapshots.ts';
 import { lookForLeader } from './election/lookForLeader.ts';
 import { hasRetry } from './processors/logFile.ts';
 import { dropAllLearners } from '../server/roles/leaderState.ts';
@@ -39,7 +40,10 @@ export function endRole(self: Server, ending: Ending, when: 'now' | 'atTheNextLo
 
 /** The main thread stops the log writer, as its release does, and looks at what is logged. */
 export function leaveRole(self: Server, out: ZabOutbox): void {
-  const ending = endingOf(self);
+  const { awaitsSnapshot: _, ...ending } = endingOf(self);
+  const isLocked = lockingSnapshot(self) !== null;
+  self.ending = isLocked ? { ...ending, awaitsSnapshot: true } : ending;
+  if (isLocked) return;
   const { databaseAtEnd } = self.release;
   if (hasEmptyLog(self)) return stopAtEmptyLog(self, out);
   if (ending.discardsDatabase && !reload(self)) return stopLooking(self, out);

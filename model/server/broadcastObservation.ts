@@ -91,9 +91,9 @@ export const broadcastEvents = {
   },
   logUnreadable: {
     description:
-      'A running server fails to reload its data from disk, and no longer votes. The cause is a damaged log record, damage to all snapshots, or an empty newest log file (ZOOKEEPER-2332).',
+      'A running server fails to reload its data from disk, and no longer votes. The cause is a damaged log record, damage to all snapshots, a missing parent znode, or an empty newest log file (ZOOKEEPER-2332).',
     /** Without a reason, that file is empty. */
-    fields: { reason: optional<'logCorrupt' | 'noValidSnapshot'>() },
+    fields: { reason: optional<'logCorrupt' | 'noValidSnapshot' | 'parentMissing'>() },
   },
   /** The server does what its release does about it. */
   badState: {

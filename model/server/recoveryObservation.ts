@@ -38,6 +38,7 @@ const bootRefusals = [
   'logCorrupt', // A record of the log cannot be read.
   'logEmpty', // The newest file of the log has no bytes (until 3.9.3).
   'noValidSnapshot',
+  'parentMissing', // The log creates a znode whose parent the snapshot lacks (3.4.5).
   'epochUnreadable', // A file `currentEpoch` or `acceptedEpoch` holds no number.
   'myidTaken', // Its `myid` is that of another server.
   'myidNotListed',

@@ -1,5 +1,6 @@
 /** A bug in words: its mistake, its name, and the releases of ZooKeeper that introduced and fixed it. */
-import { isEarlier, originOf, releasesFixing } from '../../model/bugs/affected.ts';
+import { isEarlier, LAST_CHECKED, originOf, releasesFixing } from '../../model/bugs/affected.ts';
+import type { History } from '../../model/bugs/record.ts';
 import { mistakeSentences } from '../../model/bugs/sentences.ts';
 import { list } from './format.ts';
 import type { Language } from './language.ts';
@@ -13,8 +14,9 @@ export const bugsInEnglish = {
   neverReleased: (release: string) => `fixed before ${release} was released`,
   unfixedFrom: (p: { fixed: Releases; from: string }) =>
     `fixed in ${list(p.fixed, 'en')}, but not in ${p.from} or later`,
-  open: () => 'not fixed in any release',
-  partlyFixed: (releases: Releases) => `not fixed in any release, except one form in ${list(releases, 'en')}`,
+  open: () => `not fixed up to ${LAST_CHECKED}`,
+  partlyFixed: (releases: Releases) =>
+    `not fixed up to ${LAST_CHECKED}, except one form in ${list(releases, 'en')}`,
   invented: () => 'invented, not a bug of ZooKeeper',
   changed: (releases: Releases) => `changed in ${list(releases, 'en')}`,
   introduced: (p: { text: string; releases: Releases }) =>
@@ -57,6 +59,12 @@ export function historyText(name: string, language: Language): string | null {
   const [first = ''] = fixed ?? [];
   const isSpared = first !== '' && isEarlier(first, introduced[0] ?? first);
   return isSpared ? words.sparedLine({ text: whole, line: first.replace(/\.\d+$/, '') }) : whole;
+}
+
+/** As `historyText`, of a fixed bug without a record. */
+export function fixedHistoryText({ fixed = [], introduced }: History, language: Language): string {
+  const text = wordsIn(language).fixed(fixed);
+  return introduced === undefined ? text : wordsIn(language).introduced({ text, releases: introduced });
 }
 
 /** `switchedOn`: the run has it as a variant. */

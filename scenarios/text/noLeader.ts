@@ -13,6 +13,7 @@ export const refusals: Readonly<Record<BootRefusal, string>> = {
   notAMember: 'its configuration does not list it',
   myidNotListed: 'its myid is not listed',
   noValidSnapshot: 'none of its snapshots can be read',
+  parentMissing: 'its log creates a znode whose parent is missing',
   epochUnreadable: 'an epoch file cannot be read',
 };
 

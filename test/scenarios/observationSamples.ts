@@ -104,6 +104,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     logEmpty: true,
     logCorrupt: true,
     noValidSnapshot: true,
+    parentMissing: true,
     myidTaken: true,
     myidNotListed: true,
     notAMember: true,

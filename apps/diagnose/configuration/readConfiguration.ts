@@ -1,5 +1,5 @@
 /** From the configuration files that an operator has to the `zoo.cfg` of each server. */
-import { nearestRelease } from '../../../model/nearestRelease.ts';
+import { nearestModelled } from '../../../model/nearestRelease.ts';
 import { isRelease } from '../../../model/release.ts';
 import { isSameHost } from '../../../model/configuration/zooCfg/address.ts';
 import { readerOf } from '../../../model/configuration/zooCfg/propertyNames.ts';
@@ -161,7 +161,7 @@ function ensembleOf(
       ? { zooCfg: texts[0] ?? '' }
       : { zooCfg: texts, myid: each.map(({ id }) => String(id ?? 1)) }),
     ...(release !== null &&
-      nearestRelease(release) !== null && {
+      nearestModelled(release) !== null && {
         release: isRelease(release) ? release : (`~${release}` as const),
       }),
   };

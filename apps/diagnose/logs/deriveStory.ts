@@ -2,7 +2,7 @@
  * A story from logs. Starts are logged; kills, pauses and partitions are inferred, and the time of a repair is not known at all. So several
  * stories are run, and the first that gives the leaders and outages of the logs is taken.
  */
-import { nearestRelease } from '../../../model/nearestRelease.ts';
+import { nearestModelled } from '../../../model/nearestRelease.ts';
 import { isRelease } from '../../../model/release.ts';
 import type { AuthoredServerList } from '../../../scenarios/story/authored/authoredEnsemble.ts';
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
@@ -111,7 +111,7 @@ function storyOf(
     servers: servers.map((server) => (Object.keys(server).length === 1 ? server.id : server)),
     ...(observers.length > 0 && { observers }),
     ...(release !== null &&
-      nearestRelease(release) !== null && {
+      nearestModelled(release) !== null && {
         release: isRelease(release) ? release : (`~${release}` as const),
       }),
     tickTime,

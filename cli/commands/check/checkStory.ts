@@ -29,7 +29,7 @@ import { withCause } from './withCause.ts';
 import { runMessage } from '../../output/runTexts.ts';
 import type { Failure } from '../../../scenarios/run/failure.ts';
 import { beforeAssertion } from '../../files/assertion.ts';
-import { assumedTexts, nearestTexts } from '../../output/releaseText.ts';
+import { assumedTexts, releaseText } from '../../output/releaseText.ts';
 
 interface StoryOptions {
   /** Runs it a second time and compares the digests. */
@@ -116,15 +116,17 @@ export function storyCandidate(
         runMessage('run.bugsUnknown', { mode: prepared.resolved.run.ensemble.bugs ?? 'fixed' }),
       );
       const doubts = result.budgetRanOut ? [{ sentence: `${about.shown}: ${doubt}` }] : [];
-      const nearest = nearestTexts(prepared.scenario.ensemble.release, context).map((text) => ({
-        sentence: `${about.shown}: ${text}`,
-      }));
-      const warnings = isRoutine(told) ? [] : [...told.warnings, ...doubts, ...nearest];
+      const {
+        standIns,
+        run: { ensemble },
+      } = prepared.resolved;
+      const release = standIns ? [`ZooKeeper ${releaseText(ensemble.release, standIns, context)}`] : [];
+      const warnings = isRoutine(told) ? [] : [...told.warnings, ...doubts];
       const assumed = found.kind === 'story' ? assumedTexts(prepared.resolved.assumed) : [];
       return {
         ...told,
         warnings,
-        summary: [summary, ...assumed].join(' · '),
+        summary: [summary, ...release, ...assumed].join(' · '),
         story: { result: own, warnedAt: prepared.warnedAt },
       };
     },

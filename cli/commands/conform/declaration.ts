@@ -34,7 +34,7 @@ export const conformCommand = {
     },
     bugs: {
       ...storyOptions.bugs,
-      text: '"as-released" (default) simulates the bugs that no release of ZooKeeper has fixed. "fixed" simulates fixes for them',
+      text: '"as-released" (default) simulates the open bugs of ZooKeeper. "fixed" simulates fixes for them',
     },
     ...reportOptions,
     json: {

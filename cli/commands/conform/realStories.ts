@@ -4,7 +4,6 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFi
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { releaseNamed } from '../../../model/nearestRelease.ts';
-import { DEFAULT_RELEASE } from '../../../model/release.ts';
 import { raceBehind } from '../../../apps/conform/lockstep/otherOrders.ts';
 import { scriptOf } from '../../../apps/conform/lockstep/script.ts';
 import { remarkText, resultOf, writeStory } from '../../../api/index.ts';
@@ -106,8 +105,7 @@ const commandOf = (word: string, { real, java = [], ...changes }: Options): read
 
 /** Unless an option says otherwise, the model plays as this release was shipped. A capsule that does so already keeps its run. */
 function changesFor({ scenario: { ensemble } }: FoundStory, release: string, options: Options): Changes {
-  const isNewer = release.localeCompare(DEFAULT_RELEASE, 'en', { numeric: true }) > 0;
-  const named = releaseNamed(`~${release}`) ?? (isNewer ? DEFAULT_RELEASE : null);
+  const named = releaseNamed(`~${release}`);
   if (named === null && options.release === undefined)
     throw new InputError(playMessage('real.unknownRelease', { release }));
   const isSet = (key: string): boolean =>

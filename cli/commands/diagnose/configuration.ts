@@ -22,7 +22,7 @@ import {
   say,
   together,
 } from '../../../api/index.ts';
-import { bugsOnlyIn } from '../../../model/bugs/affected.ts';
+import { standInWarnings } from '../../../scenarios/story/resolve/standIns.ts';
 import { roughly } from '../../../scenarios/text/commonFaults.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type Configuration, configurationStory, NoEnsembleError } from '../../files/configurationStory.ts';
@@ -64,12 +64,9 @@ const failuresIn = (
     .map((remark) => oneLine(remarkText(remark, language)));
 
 /** @param named - By the option or the files. @param release - The one that is simulated. */
-const notesOn = ({ isListOnly }: ReadConfiguration, named: string | null, release: string) => [
+const notesOn = ({ isListOnly }: ReadConfiguration, named: string | null) => [
   ...(isListOnly ? [message('configuration.listOnly')] : []),
   ...(named === null ? [message('configuration.noRelease')] : []),
-  ...(named !== null && named !== release
-    ? [message('configuration.nearRelease', { named, release, has: bugsOnlyIn(named, release) })]
-    : []),
 ];
 
 type Options = Changes & { readonly json?: boolean; readonly out?: string };
@@ -149,7 +146,7 @@ function judgedOf(
       ? accountOfDiagnosis(run, context)
       : runScenario(run.resolved).account;
   const account = together(own, ofFaults);
-  const named = options.release?.replace('~', '') ?? read.configuration.release;
+  const named = options.release ?? read.configuration.release;
   const hasDoubt = ofKind(notices, 'doubt').length > 0;
   const isShown =
     !badIn(account).some(({ name }) => name === 'ports') &&
@@ -164,7 +161,10 @@ function judgedOf(
     hasOwnFaults,
     dataPlace: read.configuration.dataPlace,
     risks: risksOf(read.configuration, [found.scenario.ensemble.zooCfg ?? []].flat(), release),
-    notes: notesOn(read.configuration, named, release).map((note) => context.text(note)),
+    notes: [
+      ...notesOn(read.configuration, named).map((note) => context.text(note)),
+      ...standInWarnings(run.resolved.standIns).map(({ problem }) => say(problem, context.language)),
+    ],
   };
 }
 
@@ -284,6 +284,7 @@ function screenOf(
 ): Screen {
   const { verdict, failures, unknown, fetch, faults, notes } = saidOf(notices, judged, context);
   const ensemble = judged?.run.resolved.run.ensemble;
+  const standIns = judged?.run.resolved.standIns ?? [];
   const troubled = judged?.hasProblem === true ? judged.run : null;
   const tradeOff =
     ensemble !== undefined && ensemble.servers.length > 1 && troubled === null && faults.length > 0
@@ -306,7 +307,8 @@ function screenOf(
     ...(troubled === null ? [] : [...problemBlocks(troubled, context), ...adviceBlocks(troubled, context)]),
     [context.text(message('label.note')), notes],
   ];
-  const about = ensemble === undefined || needsFiles(notices) ? [] : [ensembleText(ensemble, context)];
+  const about =
+    ensemble === undefined || needsFiles(notices) ? [] : [ensembleText(ensemble, context, { standIns })];
   const heading = [oneLine(names.join(', ')), ...about].join(' · ');
   return { title: verdict, heading, blocks, commands: troubled?.commands ?? [] };
 }

@@ -69,8 +69,6 @@ export const english = {
   'configuration.listOnly': () =>
     "This file lists only servers, so the limits of ZooKeeper's sample file were used. Pass zoo.cfg, too",
   'configuration.noRelease': () => 'The file names no release: choose yours with --release',
-  'configuration.nearRelease': (p: { named: string; release: string; has: readonly string[] }) =>
-    `Release ${p.named} is checked as ${p.release}${p.has.length === 0 ? '' : `. Unlike ${p.release}, ${p.named} has ${p.has.join(', ')}. Their effects are not known, except those that the model shows after a restart`}`,
   'wrong.mixed': (p: { one: string; other: string }) =>
     `${p.one} and ${p.other} cannot be diagnosed together: pass one story, or configuration files, or logs, or data directories`,
 };

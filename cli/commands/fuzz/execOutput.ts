@@ -12,6 +12,7 @@ import { InputError } from '../../terminal/errors.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { wrap } from '../../terminal/width.ts';
+import { releaseText } from '../../output/releaseText.ts';
 import { acceptedMessage } from './execAcceptedTexts.ts';
 import { entryText, recordOf, shown, titleOf } from './execDocuments.ts';
 import type { ExecSetting } from './execOptions.ts';
@@ -35,7 +36,9 @@ export class ExecOutput {
 
   begin(): void {
     const { command, story, seed, workers } = this.setting;
-    const { servers, release } = resolveScenario(story).run.ensemble;
+    const { run, standIns } = resolveScenario(story);
+    const { servers } = run.ensemble;
+    const release = releaseText(run.ensemble.release, standIns, this.context);
     this.print(
       oneLine(
         this.context.text(

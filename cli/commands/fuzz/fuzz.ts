@@ -65,6 +65,7 @@ import { guidedMessage } from '../../search/guidedTexts.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
 import { withEnsemble } from '../../../search/shrink/parts.ts';
 import { beginsFault } from '../../../search/faultLimits.ts';
+import { standInWarnings } from '../../../scenarios/story/resolve/standIns.ts';
 import { objectionsOf } from '../../files/prepareRun.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
@@ -92,7 +93,7 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
   };
   const warnings = [
     ...(story === null ? [] : warningsOf(story, setting.release, language)),
-    ...(setting.warnings ?? []).map((one) => ({
+    ...[...standInWarnings(setting.standIns), ...(setting.warnings ?? [])].map((one) => ({
       sentence: tellWarning(one, language),
       position: story?.positionOf(one) ?? null,
     })),
@@ -338,6 +339,6 @@ const warningsOf = (found: FoundStory, release: string | undefined, language: La
     : resolveScenario(release === undefined ? found.scenario : withEnsemble(found.scenario, { release }))
         .warnings
   )
-    .filter((warning) => isOfStory(found, warning))
+    .filter((warning) => isOfStory(found, warning) && warning.problem.id !== 'release.differs')
     .map((warning) => ({ sentence: tellWarning(warning, language), position: found.positionOf(warning) })),
 ];

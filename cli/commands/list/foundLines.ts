@@ -5,7 +5,7 @@ import { shellWords } from '../../terminal/oneLine.ts';
 import { padEnd, widthOf, wrap } from '../../terminal/width.ts';
 import { meaningOf } from '../../arguments/verbPage.ts';
 import { bugsOf, commandForBug, type Found, wordsIn } from './search.ts';
-import { mistakeOf, mistakeText } from '../../../scenarios/text/bugs.ts';
+import { mistakeText } from '../../../scenarios/text/bugs.ts';
 import { listMessage } from './texts.ts';
 import { noServiceInChinese } from './zh-CN/texts.ts';
 
@@ -109,7 +109,7 @@ export function foundLines(
     ),
     ...section(
       'withoutStory',
-      bugs.map((name) => [name, mistakeOf(name, language) ?? '']),
+      bugs.map((name) => [name, mistakeText(name, language)]),
       ROWS_MAX.bugs,
     ),
     '',

@@ -1,7 +1,9 @@
 /** Finds the stories, verbs and bugs that some words are about, in the texts of both languages. */
 import { bugStories, stories, type Story } from '../../../api/index.ts';
 import { originOf } from '../../../model/bugs/affected.ts';
-import { bugNamed, bugRecords } from '../../../model/bugs/lookup.ts';
+import { origins } from '../../../model/bugs/histories.ts';
+import { bugNamed } from '../../../model/bugs/lookup.ts';
+import { unmodelledBugs } from '../../../model/bugs/unmodelled.ts';
 import { mistakeSentences } from '../../../model/bugs/sentences.ts';
 import { type InterventionVerb, interventionVerbs } from '../../../scenarios/story/intervention/verbs.ts';
 import { verbIn } from '../../../scenarios/story/verbs/all.ts';
@@ -30,7 +32,10 @@ export const jiraNumberIn = (text: string): string | undefined =>
 /** Its own story comes first, then that of a bug with several ids, then those that mention it. */
 function ofJira(number: string): Found {
   const id = `ZOOKEEPER-${number}`;
-  const names = [id, ...bugRecords.flatMap(({ name, jiraIds }) => (jiraIds.includes(id) ? [name] : []))];
+  // A story may mention a bug that it does not show.
+  if (unmodelledBugs.some(({ name }) => name === id))
+    return { stories: [], verbs: [], bugs: [], isWeak: false };
+  const names = [id, ...origins.flatMap(({ name, jiraIds }) => (jiraIds.includes(id) ? [name] : []))];
   const mention = new RegExp(`ZOOKEEPER-(?:\\d+(?:, | and |、)(?:ZOOKEEPER-)?)*${number}\\b`, 'i');
   const found = [
     ...names.flatMap((name) => all.filter((story) => story.name === name.toLowerCase())),

@@ -1,8 +1,10 @@
 /** Texts that only `zablab list` prints. */
 import type { Language } from '../../../api/index.ts';
-import { fixText, mistakeOf } from '../../../scenarios/text/bugs.ts';
+import { unmodelledBugs } from '../../../model/bugs/unmodelled.ts';
+import { fixedHistoryText, fixText, mistakeOf } from '../../../scenarios/text/bugs.ts';
 import { type CliMessage, messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
+import { unmodelledInChinese } from './zh-CN/unmodelled.ts';
 
 export const english = {
   'list.elections': () => 'How a leader is elected',
@@ -49,6 +51,8 @@ To tell them apart, pass all logs or configurations to "zablab diagnose"`,
   'list.others': (p: { stories: number }) => `and ${p.stories} more, with --all`,
   'list.try': () => 'Try',
   'wrong.notModelled': (p: { id: string }) => `${p.id} is not modelled`,
+  'wrong.leftOut': (p: { id: string; sentence: string; history: string }) =>
+    `${p.id} is not modelled, so no simulated release has it (${p.history}). ${p.sentence}`,
   'wrong.noStory': (p: { id: string; sentence: string; fix: string | null }) =>
     `${p.id} is modelled, but has no story${p.fix === null ? '' : ` (${p.fix})`}. ${p.sentence}`,
   'wrong.groupAndAll': () => 'give a group or --all, not both',
@@ -56,9 +60,20 @@ To tell them apart, pass all logs or configurations to "zablab diagnose"`,
 
 export const listMessage = messagesOf(english, chinese);
 
+function unmodelledMessage(id: string): CliMessage {
+  const bug = unmodelledBugs.find(({ name }) => name === id);
+  if (bug === undefined) return listMessage('wrong.notModelled', { id });
+  const about = (language: Language) => ({
+    id,
+    sentence: language === 'en' ? bug.sentence : unmodelledInChinese[bug.number],
+    history: fixedHistoryText(bug, language),
+  });
+  return { en: english['wrong.leftOut'](about('en')), 'zh-CN': chinese['wrong.leftOut'](about('zh-CN')) };
+}
+
 /** @param bug - The name under which the model has it, if it does. */
 export function bugMessage(id: string, bug?: string): CliMessage {
-  if (bug === undefined) return listMessage('wrong.notModelled', { id });
+  if (bug === undefined) return unmodelledMessage(id);
   const about = (language: Language) => ({
     id,
     sentence: mistakeOf(bug, language) ?? '',

@@ -14,6 +14,7 @@ import {
   type Scenario,
   type Situation,
   situations,
+  tellWarning,
 } from '../../../api/index.ts';
 import {
   type Account,
@@ -44,6 +45,8 @@ import {
   measuredPicture,
 } from './measureOutput.ts';
 import { storyWriter } from '../../search/failureFolder.ts';
+import { standInWarnings } from '../../../scenarios/story/resolve/standIns.ts';
+import { printWarning } from '../../live/liveStory.ts';
 import { measureCommand } from './declaration.ts';
 import { measureMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
@@ -64,6 +67,9 @@ export async function measure(
   const found = storyOfWords(words, options, context);
   if (options.strict !== true) warnOfNotices(found?.configuration?.notices ?? [], context);
   const { base, changed } = ensemblesOf(found?.scenario ?? null, options);
+  const resolved = resolveScenario(storyOf(base));
+  for (const warning of standInWarnings(resolved.standIns))
+    printWarning(tellWarning(warning, context.language), context);
   const write = options.out === undefined ? null : storyWriter(options.out, context.io);
   const ensembles = [
     { change: null, base },
@@ -123,10 +129,7 @@ export async function measure(
   const isOk = verdictOf(account) === 'passed';
   const { stdout, stderr } = context.io;
   if (options.json === true) printJson(documentOf(measurements, isOk), context);
-  else
-    stdout.write(
-      `${measureLines(measurements, resolveScenario(storyOf(base)).run.ensemble, context).join('\n')}\n`,
-    );
+  else stdout.write(`${measureLines(measurements, resolved, context).join('\n')}\n`);
   for (const remark of [...badIn(account), ...missedIn(account)])
     stderr.write(`${remarkText(remark, context.language)}\n`);
   return exitCodeOf(account);

@@ -1,6 +1,12 @@
 /** The outages of many runs as a table, each row with a picture of its times. */
-import type { EnsembleConfig } from '../../../model/index.ts';
-import { distributionOf, moment, type Sampled, type Situation, situations } from '../../../api/index.ts';
+import {
+  distributionOf,
+  moment,
+  type ResolvedScenario,
+  type Sampled,
+  type Situation,
+  situations,
+} from '../../../api/index.ts';
 import { ensembleText } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
 import { axis, histogram, scaleOf } from '../../terminal/histogram.ts';
@@ -31,9 +37,10 @@ export const situationText = (situation: Situation, context: Context): string =>
 
 export function measureLines(
   measurements: readonly Measurement[],
-  ensemble: EnsembleConfig,
+  resolved: ResolvedScenario,
   context: Context,
 ): readonly string[] {
+  const { ensemble } = resolved.run;
   const { stdout } = context.io;
   const paint = context.paint(stdout);
   const head = (id: 'median' | 'p95' | 'longest' | 'rounds'): string =>
@@ -70,7 +77,7 @@ export function measureLines(
   const isTooFew = voters < 3 && timesOf(measurements[0]?.samples ?? [], 'leader-killed').includes(null);
   return [
     paint.bold(context.text(measureMessage('measure.heading', { runs }))),
-    paint.dim(ensembleText(ensemble, context)),
+    paint.dim(ensembleText(ensemble, context, resolved)),
     '',
     paint.dim(lineOf(header, axis(scale))),
     ...rows.map(({ cells, lasted }) =>

@@ -209,7 +209,6 @@ async function execute(
     accepts,
     length: options.detail === true ? 'detail' : options.long === true ? 'long' : 'screen',
     isNamed: word !== PLAIN_STORY,
-    release: open.scenario.ensemble.release,
   } as const;
   const narrator = new RunOutput(about, output, context);
   const { progress } = context;

@@ -1,12 +1,12 @@
 /** `zablab shell`: the commands of zkCli, to simulated servers or to real ones. */
 import type { Readable } from 'node:stream';
-import type { EnsembleConfig } from '../../../model/index.ts';
+import type { ResolvedScenario } from '../../../api/index.ts';
 import { Host } from '../../../clients/host/host.ts';
 import { Judge } from '../../../clients/host/judge.ts';
 import { withSpare } from '../../../apps/serve/members.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
-import { openBugsFixedTexts } from '../../output/releaseText.ts';
+import { openBugsFixedTexts, releaseText } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { liveStory, printWarning, recorderOf } from '../../live/liveStory.ts';
@@ -35,7 +35,7 @@ export async function shell(
 ): Promise<number> {
   const [first] = words;
   const isForPerson = first === undefined && input.isTTY === true && context.io.stdout.isTTY;
-  const { place, target, ensemble } = await placeOf(options, context, isForPerson);
+  const { place, target, resolved } = await placeOf(options, context, isForPerson);
   let print = (text: string): void => context.io.stdout.write(text);
   const commandLine = new CommandLine({
     place,
@@ -54,7 +54,7 @@ export async function shell(
       throw new InputError({ id: 'shell.noServer', params });
     }
     if (isForPerson) {
-      context.io.stdout.write(`${welcome(ensemble, options, context)}\n`);
+      context.io.stdout.write(`${welcome(resolved, options, context)}\n`);
       await prompt(commandLine, context, (how) => {
         print = how;
       });
@@ -75,7 +75,7 @@ async function placeOf(
   options: ShellOptions,
   context: Context,
   isForPerson: boolean,
-): Promise<{ readonly place: Place; readonly target: Target; readonly ensemble: EnsembleConfig | null }> {
+): Promise<{ readonly place: Place; readonly target: Target; readonly resolved: ResolvedScenario | null }> {
   const { connect } = options;
   if (connect !== undefined) {
     const target = realTarget(connect);
@@ -83,7 +83,7 @@ async function placeOf(
     return {
       place: { surroundings: new Network(), simulation: null, targetOf: realTarget },
       target,
-      ensemble: null,
+      resolved: null,
     };
   }
   const warnings: string[] = [];
@@ -109,7 +109,7 @@ async function placeOf(
   return {
     place: { surroundings: simulation, simulation, targetOf },
     target: { servers, root: '/' },
-    ensemble: resolveScenario(story).run.ensemble,
+    resolved: resolveScenario(story),
   };
 }
 
@@ -120,12 +120,20 @@ function realTarget(text: string): Target | null {
   return servers.every((server) => readAddress(server) !== null) ? { servers, root } : null;
 }
 
-function welcome(ensemble: EnsembleConfig | null, { connect = '' }: ShellOptions, context: Context): string {
-  if (ensemble === null) return context.text({ id: 'shell.welcomeReal', params: { server: connect } });
+function welcome(
+  resolved: ResolvedScenario | null,
+  { connect = '' }: ShellOptions,
+  context: Context,
+): string {
+  if (resolved === null) return context.text({ id: 'shell.welcomeReal', params: { server: connect } });
+  const { ensemble } = resolved.run;
   const asides = openBugsFixedTexts(ensemble, context).map((text) =>
     context.text({ id: 'text.aside', params: { text } }),
   );
-  const params = { servers: ensemble.servers.length, release: ensemble.release + asides.join('') };
+  const params = {
+    servers: ensemble.servers.length,
+    release: releaseText(ensemble.release, resolved.standIns, context) + asides.join(''),
+  };
   return context.text({ id: 'shell.welcomeSimulated', params });
 }
 

@@ -1,4 +1,5 @@
 /** Texts of the reports. */
+import { LAST_CHECKED } from '../../../model/bugs/affected.ts';
 import { count, grouped, moment } from '../../../api/index.ts';
 import type { Wait } from '../../../scenarios/run/account/account.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
@@ -47,9 +48,9 @@ export const english = {
   'record.accepted': (p: { all: readonly { bugs: readonly string[]; runs: number }[] }) =>
     `accepted: ${p.all.map((one) => `${one.bugs.includes('all') ? 'known bugs' : one.bugs.join(' + ')} in ${runs(one.runs)}`).join(', ')}`,
   'record.toAccept': (p: { release: string | null }) =>
-    `${p.release === null ? 'No release has all the fixes' : `Fixed in ZooKeeper ${p.release}`}. To accept these failures, add the following, in place of any earlier list. Other runs may meet other bugs; "all" accepts each known bug that needs an added fault.`,
+    `${p.release === null ? `Not all fixed up to ZooKeeper ${LAST_CHECKED}` : `Fixed in ZooKeeper ${p.release}`}. To accept these failures, add the following, in place of any earlier list. Other runs may meet other bugs; "all" accepts each known bug that needs an added fault.`,
   'record.toAcceptOwn': (p: { release: string | null }) =>
-    `This failure needs no added fault, so expect it on real servers: change the steps or the settings. ${p.release === null ? 'No release has all the fixes' : `Fixed in ZooKeeper ${p.release}`}. The following only hides the failure.`,
+    `This failure needs no added fault, so expect it on real servers: change the steps or the settings. ${p.release === null ? `Not all fixed up to ZooKeeper ${LAST_CHECKED}` : `Fixed in ZooKeeper ${p.release}`}. The following only hides the failure.`,
   'record.passesWithout': (p: {
     bug: string | null;
     settings: readonly (readonly [given: string, tried: string | null])[];

@@ -29,6 +29,7 @@ import {
   setBroadcasting,
   setLearner,
 } from '../../server/roles/learnerState.ts';
+import { lockingSnapshot } from '../../server/database/snapshots.ts';
 import { isInError } from '../../server/serving.ts';
 import { loseLeader } from './loseLeader.ts';
 import { setService } from '../../server/sessions/serviceState.ts';
@@ -238,7 +239,8 @@ function onSteadyPacket(self: Server, role: LearnerRole, packet: QuorumPacket, o
     case 'revalidated':
       return onRevalidated(self, packet, out);
     case 'sync':
-      return onSync(self, out);
+      if (lockingSnapshot(self) === null) return onSync(self, out);
+      return setLearner(self, { ticket: lockingSnapshot(self), unread: [packet, ...role.unread] });
     case 'upToDate':
       return; // An error in the log, no more.
     default:

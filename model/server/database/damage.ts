@@ -6,7 +6,7 @@
  */
 import type { Server } from '../server.ts';
 import type { Zxid } from '../../zxid.ts';
-import { fileWith, newestSnapshot, type Snapshot, snapshotFile } from './database.ts';
+import { fileWith, missesParent, newestSnapshot, type Snapshot, snapshotFile } from './database.ts';
 
 type Files = Pick<Server, 'log' | 'damage'>;
 
@@ -28,11 +28,11 @@ const readable = ({ snapshots, damage }: Pick<Server, 'snapshots' | 'damage'>): 
     : snapshots.filter(({ zxid }) => !damage.unreadableFiles.includes(snapshotFile(zxid)));
 
 /** @returns Why a server cannot load its database now; null if it can. */
-function obstacleToLoad(self: Readonly<Server>): 'noValidSnapshot' | 'logCorrupt' | null {
-  if (self.damage === null) return null;
+function obstacleToLoad(self: Readonly<Server>): 'noValidSnapshot' | 'logCorrupt' | 'parentMissing' | null {
   const snapshots = readable(self);
   if (snapshots.length === 0 && self.snapshots.length > 0) return 'noValidSnapshot';
-  return failsReplay(self, newestSnapshot(snapshots)?.zxid ?? 0) ? 'logCorrupt' : null;
+  if (failsReplay(self, newestSnapshot(snapshots)?.zxid ?? 0)) return 'logCorrupt';
+  return missesParent(snapshots, self) ? 'parentMissing' : null;
 }
 
 /** A running server is about to load its database. It skips damaged snapshots from then on. @returns Why it cannot; null if it can. */

@@ -163,6 +163,22 @@ export function refusedInReplay(
   return null;
 }
 
+/** @returns Whether a replay fails at a create whose parent is missing (ZOOKEEPER-1573). Source: `FileTxnSnapLog.processTransaction` of 3.4.5. */
+export function missesParent(
+  snapshots: readonly Snapshot[],
+  { log, release }: { readonly log: SharedLog<StoredRecord>; readonly release: ReleaseRules },
+): boolean {
+  if (!release.replayNeedsParent) return false;
+  const loaded = fromSnapshot(snapshots);
+  let { tree } = loaded;
+  for (let index = firstBeyond(log, loaded.lastProcessedZxid); index < log.length; index++) {
+    tree = applyToTree(tree, (log.at(index) as StoredRecord).record);
+    const result = tree.service?.result;
+    if (result?.type === 'create' && result.error === 'NONODE') return true;
+  }
+  return false;
+}
+
 /**
  * @returns Index of the first record beyond `zxid`, read from the beginning of the file that can hold it; the log's length if no record is.
  * Until 3.9.2 a log may hold transactions twice, so it need not rise.

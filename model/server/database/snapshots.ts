@@ -83,6 +83,10 @@ export function readSnapshots({ files, unreadableFiles }: DiskContents<ZabStored
   return snapshots;
 }
 
+/** @returns The ticket of the snapshot whose thread holds the lock of `ZooKeeperServer` (ZOOKEEPER-4858); null if the lock is free. */
+export const lockingSnapshot = ({ release, syncProcessor }: Server): Ticket | null =>
+  release.snapshotHoldsLock ? syncProcessor.snapshotting : null;
+
 /** @returns Whether a log without a snapshot is read from its beginning. Source: `FileTxnSnapLog.restore`. */
 export const trustsEmptySnapshot = ({ config, release }: Pick<Server, 'config' | 'release'>): boolean =>
   config.snapshotTrustEmpty && release.knowsTrustEmpty;

@@ -44,7 +44,7 @@ export interface ServiceRules {
   readonly localSessions: boolean;
   /** Whether the transaction that ends a session lists its ephemerals (ZOOKEEPER-3145; 3.6.0). */
   readonly closeListsPaths: boolean;
-  /** By how much a transaction may exceed `jute.maxbuffer`: not at all, by 1,024 bytes (3.4.7), or by as much again (3.5.7). */
+  /** By how much a transaction may exceed `jute.maxbuffer`: not at all, by 1,024 bytes (3.4.6), or by as much again (3.5.7). */
   readonly transactionPadding: 'none' | 'fixed' | 'double';
   /** Whether a read-only server has only local sessions (ZOOKEEPER-3863; 3.7.0). */
   readonly readOnlyIsLocal: boolean;
@@ -127,6 +127,7 @@ const of34: ServiceRules = {
   ],
 };
 
+const of392: ServiceRules = { ...of393, takesLoneCheck: true };
 const of384: ServiceRules = { ...of385, takesLoneCheck: true };
 const of37: ServiceRules = { ...of380, multiKeepsTypes: true };
 const of36: ServiceRules = { ...of380, unknown: ['whoAmI'], hardQuotas: false, readOnlyIsLocal: false };
@@ -134,6 +135,7 @@ const of3414: ServiceRules = { ...of34, listsAreProtected: true };
 
 const rules: Readonly<Record<Release, ServiceRules>> = {
   '3.4.5': { ...of34, transactionPadding: 'none' },
+  '3.4.6': of34,
   '3.4.9': of34,
   '3.4.14': of3414,
   '3.5.5': of356,
@@ -144,9 +146,12 @@ const rules: Readonly<Record<Release, ServiceRules>> = {
   '3.6.4': of36,
   '3.7.2': of37,
   '3.8.0': of380,
+  '3.8.2': of37,
   '3.8.4': of384,
   '3.8.5': of385,
   '3.8.6': of385,
+  '3.9.0': { ...of392, existsNeedsRead: false, eventsNeedRead: false },
+  '3.9.2': of392,
   '3.9.3': of393,
   '3.9.4': of395,
   '3.9.5': of395,

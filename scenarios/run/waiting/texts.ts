@@ -15,7 +15,7 @@ const goals = (leader: number | null) => ({
   epoch: `an agreement with ${leader} on the epoch`,
   sync: `the end of the synchronisation with ${leader}`,
   commits: `commits from leader ${leader}`,
-  roleEnd: 'the log to be written, before the next election',
+  roleEnd: 'the log or a snapshot to be written, before the next election',
 });
 
 const ofServer = (ids: Ids) => ({

@@ -14,6 +14,7 @@ import { type Cast, memberOf, requireServer } from './servers.ts';
 import { resolveZooCfg, zooCfgReader } from './zooCfgEnsemble.ts';
 import { withVerbsNoted } from './verbsOfFaults.ts';
 import type { EnsembleConfig, ReleaseRules } from '../../../model/index.ts';
+import { standInsOf, standInWarnings } from './standIns.ts';
 import { withFixesNamed } from './fixes.ts';
 import type { OwnZooCfg } from '../../../model/configuration/ensembleConfig.ts';
 
@@ -29,17 +30,19 @@ export function resolveScenario(given: PlainStory, fallbackName = 'unnamed'): Re
     ensemble.zooCfg === undefined
       ? { config: resolveEnsemble(ensemble, clients), warnings: [] }
       : resolveZooCfg(ensemble, clients);
-  const warnings = [...known.warnings];
+  const standIns = standInsOf(scenario);
+  const warnings = [...known.warnings, ...standInWarnings(standIns)];
   const binds = scenario.zablab > 2 || scenario.steps.some((step) => 'ownAddress' in step);
   const listed = withFirstLeader(binds ? known.config : withOldFiles(known.config), ensemble.firstLeader);
   const bindRules = bindRulesOf(ensemble.release);
   const config = bindRules ? { ...listed, bindRules } : listed;
   const read = zooCfgReader(ensemble, known.config, warnings);
-  const resolved = resolveAmong({ config, warnings }, scenario, fallbackName, {
+  const plain = resolveAmong({ config, warnings }, scenario, fallbackName, {
     decide: resolveDecisions,
     readRecorded: resolveRecorded,
     readZooCfg: binds ? read : (...given) => asOldFile(read(...given)),
   });
+  const resolved = standIns.length === 0 ? plain : { ...plain, standIns };
   const { fixes } = ensemble;
   if (!fixes) return withVerbsNoted(resolved);
   const { bugs, variants } = resolved.run.ensemble;
@@ -95,8 +98,5 @@ export function castOf(scenario: Pick<Scenario, 'ensemble' | 'steps'>): Cast {
 }
 
 /** @returns How a release that is not modelled binds its ports, where the nearest one does that otherwise. */
-function bindRulesOf(name = ''): Partial<ReleaseRules> | undefined {
-  if (/^~3\.4\.[67]$/.test(name)) return { bindFailure: 'runsOn' };
-  if (/^~3\.6\.[0-2]$/.test(name)) return { ownLookup: 'never' };
-  return /^~3\.(?:8\.[23]|9\.[01])$/.test(name) ? { ownLookup: 'listener' } : undefined;
-}
+const bindRulesOf = (name = ''): Partial<ReleaseRules> | undefined =>
+  /^~?3\.6\.[0-2]$/.test(name) ? { ownLookup: 'never' } : undefined;

@@ -24,6 +24,7 @@ import type { LocalText } from '../../text/language.ts';
 import type { AuthoredMode } from '../authored/authoredExpectation.ts';
 import type { AuthoredSessionState } from '../authored/authoredService.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';
+import type { StandIn } from './standIns.ts';
 import type { Path, ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
 
 /** An entry of the account that is known before the run. */
@@ -44,6 +45,8 @@ export interface ResolvedScenario {
   readonly isOpenEnded?: true;
   /** The settings in which the run departs from ZooKeeper's defaults, although the story does not name them. */
   readonly assumed?: Readonly<Record<string, boolean>>;
+  /** The releases that the story names and `run` has replaced with modelled ones. */
+  readonly standIns?: readonly StandIn[];
   /** The `fixes` of the story, its mode of bugs before those, and what it still injects. `run` lists each open bug that remains as a variant. */
   readonly fixed?: Pick<EnsembleConfig, 'bugs' | 'variants'> & { readonly names: readonly string[] };
   /** Why the files that the story names do not work on real servers, or may not. The run then does not pass. */

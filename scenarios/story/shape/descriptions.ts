@@ -139,7 +139,7 @@ export const descriptions: Readonly<Record<string, string>> = {
   'recorded.tick': 'This many microseconds passed at once.',
   'recorded.clocks': 'What the clocks of all servers were set to: microseconds since 1970.',
   expect: 'What must be true at the end.',
-  bugs: 'Whether to simulate the bugs that no release of ZooKeeper has fixed (`as-released`), or fixes for them (`fixed`). The default is `as-released` if the story names a release, and `fixed` otherwise.',
+  bugs: 'Whether to simulate the open bugs of ZooKeeper (`as-released`), or fixes for them (`fixed`). The default is `as-released` if the story names a release, and `fixed` otherwise.',
   breaks: 'Properties that this story is expected to violate.',
   expectAt:
     'The time at which `expect` is checked. The default is `until`; without `until`, five seconds after the last step that has a time.',

@@ -1,4 +1,5 @@
 /** The JSON Schema of the story format, for editors: written from the table that the checker reads. */
+import { publishedReleases } from '../../../model/nearestRelease.ts';
 import { descriptions } from './descriptions.ts';
 import { expectationShape } from './expectationShape.ts';
 import { latency } from './latencyShape.ts';
@@ -52,7 +53,7 @@ function schemaOf(shape: Shape, place: string): Schema {
       return { type: 'string', minLength: 1, maxLength: 64 };
     case 'word':
       return shape.of === 'release'
-        ? { anyOf: [{ enum: shape.words }, { type: 'string', pattern: '^~' }] }
+        ? { anyOf: [{ enum: publishedReleases() }, { type: 'string', pattern: '^~' }] }
         : { enum: shape.words };
     case 'integer':
       return { type: 'integer', ...bounds(shape.min, shape.max) };

@@ -1,5 +1,6 @@
 /** A word that is not in a closed list, and what was probably meant. */
-import { nearestRelease, releaseNamed, releases } from '../../../model/index.ts';
+import { nearestRelease, releaseNamed } from '../../../model/index.ts';
+import { publishedPatches } from '../../../model/nearestRelease.ts';
 import type { WordKind } from '../../text/mistakes/errors.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
 import { clip } from '../syntax/time.ts';
@@ -15,8 +16,11 @@ export const unknownWord = (kind: WordKind, known: readonly string[], word: stri
   params: { kind, word: clip(word), suggestion: suggest(word, known), known },
 });
 
+const publishedRanges = (): readonly string[] =>
+  Object.entries(publishedPatches).map(([line, [first, last]]) => `${line}.${first}–${line}.${last}`);
+
 /** @returns What is wrong with the name of a release that is not known, and which one to use. */
 export const unknownRelease = (word: string): Mistake => ({
   id: 'error.unknownRelease',
-  params: { word: clip(word), nearest: nearestRelease(word), known: releases },
+  params: { word: clip(word), nearest: nearestRelease(word), known: publishedRanges() },
 });

@@ -1,4 +1,5 @@
 /** Errors in the form of a story: English. Each says what was found and what was expected. */
+import type { Differences } from '../../../model/bugs/differences.ts';
 import { alternatives, count } from '../format.ts';
 
 /** The kinds of value a story is made of. */
@@ -77,12 +78,14 @@ const oneOfThings = (expected: readonly Thing[]): string =>
   );
 
 /** Long lists are cut: an error is one line. */
-export const known = (words: readonly string[]): string =>
-  words.length <= 24 ? words.join(', ') : `${words.slice(0, 24).join(', ')}, and ${words.length - 24} more`;
+export const known = (words: readonly string[], most = 24): string =>
+  words.length <= most
+    ? words.join(', ')
+    : `${words.slice(0, most).join(', ')}, and ${words.length - most} more`;
 
 export interface UnknownRelease {
   readonly word: string;
-  /** The known release to use instead, and whether its elections and replication are the same. */
+  /** The known release to use instead, and whether the two behave the same. */
   readonly nearest: { readonly release: string; readonly isAlike: boolean } | null;
   readonly known: readonly string[];
 }
@@ -125,13 +128,14 @@ export const errorsInEnglish = {
       ? `unknown ${kinds[p.kind]} "${p.word}" (known: ${p.kind === 'setting' ? p.known.join(', ') : known(p.known)})`
       : `unknown ${kinds[p.kind]} "${p.word}": did you mean "${p.suggestion}"?`,
   'error.unknownRelease': (p: UnknownRelease) =>
-    p.nearest === null
-      ? `unknown release "${p.word}" (known: ${known(p.known)})`
-      : `unknown release "${p.word}": use ${p.nearest.release}, ${
-          p.nearest.isAlike
-            ? 'which has the same elections and replication'
-            : 'the nearest known release, which may differ'
-        }, or write "~${p.word}" for the nearest (known: ${known(p.known)})`,
+    `unknown release "${p.word}" (known: ${known(p.known)})${p.nearest === null ? '' : `; "~${p.word}" simulates the nearest one, ${p.nearest.release}`}`,
+  'release.differs': (p: Differences & { own: string; modelled: string }) =>
+    [
+      `${p.own} is simulated as ${p.modelled}`,
+      ...(p.has.length === 0 ? [] : [`Of the two, only ${p.own} has ${known(p.has, 6)}`]),
+      ...(p.lacks.length === 0 ? [] : [`Only ${p.modelled} has ${known(p.lacks, 6)}`]),
+      ...(p.isChecked ? [] : [`What ${p.lacks.length === 0 ? '' : 'else '}differs is not known`]),
+    ].join('. '),
   'error.oneKeyOf': (p: { role: KeyRole; keys: readonly string[] }) =>
     ({
       moment: `this step has no time: add ${alternatives(p.keys, 'en')}`,

@@ -8,6 +8,7 @@ const unreadable = {
   logEmpty: 'the newest file of its log is empty',
   logCorrupt: 'a record in its log is damaged',
   noValidSnapshot: 'all its snapshots are damaged',
+  parentMissing: 'its log creates a znode whose parent is missing',
 };
 
 function badState({ server, what, peer, zxid: seen, expected }: Seen<'badState'>): string {

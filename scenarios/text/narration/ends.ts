@@ -17,6 +17,7 @@ const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = 
   notAMember: 'its configuration does not list it. Give it a zoo.cfg that lists the members and itself',
   myidNotListed: 'its myid is not in the list of servers. Correct the file myid',
   noValidSnapshot: `none of its snapshots can be read. Restore one, or ${REFILL}`,
+  parentMissing: `its log creates a znode whose parent is missing. To repair it, ${REFILL}`,
 };
 
 type StepDown = Observation<'steppedDown'>['reason'];

@@ -1,4 +1,5 @@
 /** A bug in words: Chinese. */
+import { LAST_CHECKED } from '../../../model/bugs/affected.ts';
 import type { bugsInEnglish } from '../bugs.ts';
 import type { Translation } from '../catalogue.ts';
 import { list } from '../format.ts';
@@ -7,8 +8,9 @@ export const bugsInChinese: Translation<typeof bugsInEnglish> = {
   fixed: (releases) => `已在 ${list(releases, 'zh-CN')} 中修复`,
   neverReleased: (release) => `在 ${release} 发布之前已修复`,
   unfixedFrom: (p) => `已在 ${list(p.fixed, 'zh-CN')} 中修复，但 ${p.from} 及以后的版本没有这个修复`,
-  open: () => '所有版本均未修复',
-  partlyFixed: (releases) => `所有版本均未修复，只有一种情形在 ${list(releases, 'zh-CN')} 中得到修复`,
+  open: () => `截至 ${LAST_CHECKED} 未修复`,
+  partlyFixed: (releases) =>
+    `截至 ${LAST_CHECKED} 未修复，只有一种情形在 ${list(releases, 'zh-CN')} 中得到修复`,
   invented: () => '虚构的缺陷，不是 ZooKeeper 的',
   changed: (releases) => `已在 ${list(releases, 'zh-CN')} 中改变`,
   introduced: (p) => `${p.text}；始于 ${list(p.releases, 'zh-CN')}`,

@@ -13,6 +13,7 @@ export const refusals: Readonly<Record<BootRefusal, string>> = {
   notAMember: '它的配置中没有它自己',
   myidNotListed: '它的 myid 不在列表中',
   noValidSnapshot: '没有一份快照可读',
+  parentMissing: '日志要创建的节点缺少父节点',
   epochUnreadable: '纪元文件无法读出',
 };
 

@@ -1,8 +1,10 @@
 /** `docs/reference/bugs.md`: one row for each bug of the catalogue, by its kind. */
+import { LAST_CHECKED } from '../../../model/bugs/affected.ts';
 import { variantRecords } from '../../../model/bugs/all.ts';
 import { ofReleases } from '../../../model/bugs/ofReleases.ts';
 import { ofRules } from '../../../model/bugs/ofRules.ts';
 import type { DescribedBug } from '../../../model/bugs/record.ts';
+import { unmodelledBugs } from '../../../model/bugs/unmodelled.ts';
 import { fixText, historyText } from '../../../scenarios/text/bugs.ts';
 import { list } from '../../../scenarios/text/format.ts';
 import { table } from './markdown.ts';
@@ -11,7 +13,7 @@ function releasesOf(name: string, { isOpen, history, renamedTo }: DescribedBug):
   const isReal = renamedTo === undefined && (isOpen === true || history !== undefined);
   if (!isReal) return '';
   if (history?.partlyFixed !== undefined)
-    return `not fully fixed in any release; ${list(history.partlyFixed, 'en')} fixed one way in which it can happen`;
+    return `not fully fixed up to ${LAST_CHECKED}; ${list(history.partlyFixed, 'en')} fixed one way in which it can happen`;
   const fix = fixText([name], 'en') ?? '';
   // In a table, the introduction comes before the fix.
   const [, introduced, spared] =
@@ -55,7 +57,7 @@ const aliases = injectable.flatMap(([name, { renamedTo }]) =>
 );
 
 const ruleRows = Object.entries(ofRules).map(([name, record]) => [
-  `\`${name}\``,
+  nameOf([`\`${name}\``, record]),
   record.sentence,
   periodOf(record),
 ]);
@@ -68,7 +70,7 @@ This page lists the bugs that zablab can simulate: real bugs of ZooKeeper, and i
 |---|---|
 | search for one bug | \`zablab fuzz --bug ZOOKEEPER-4643\` |
 | search an old release for the bugs that later releases have fixed | \`zablab fuzz --release 3.8.0\` |
-| search for the bugs that no release has fixed, too | \`zablab fuzz --release 3.8.0 --bugs as-released\` |
+| search for the open bugs, too | \`zablab fuzz --release 3.8.0 --bugs as-released\` |
 | inject a bug into a story | \`ensemble: { variants: [half-is-a-quorum] }\` |
 
 A run ends at its first violation. So in a search with several bugs, a bug that shows often can hide rarer ones.
@@ -80,7 +82,7 @@ ZooKeeper often fixes a bug in several release lines (3.5, 3.6, …). For each s
 with the fix. The lines after the last one named have the fix, too, unless the table says otherwise.
 For example, a bug that is "fixed in 3.5.10 and 3.6.3" is still in 3.6.2, and is not in 3.7.0.
 
-The release numbers come from the commits and tags of Apache's repository, up to 3.8.6 and 3.9.5. The tables say when a bug was introduced only
+The release numbers come from the commits and tags of Apache's repository ([how far](releases.md#what-was-read)). The tables say when a bug was introduced only
 if that repository shows it. In code, \`hasBug('ZOOKEEPER-2872', '3.6.3')\` from \`zablab/model\` says whether any given release has a bug.
 
 When you search for a bug with \`zablab fuzz --bug\`, zablab simulates the release in the last column of that bug's row. If that release
@@ -90,7 +92,7 @@ A *pending* configuration has been proposed by a reconfiguration, but is not yet
 
 ## Open bugs
 
-No release of ZooKeeper has fixed these bugs; [Open bugs](open-bugs.md) describes them in detail. zablab has a fix for each of them.
+These bugs are not fixed up to ZooKeeper ${LAST_CHECKED}; [Open bugs](open-bugs.md) describes them in detail. zablab has a fix for each of them.
 \`--bugs as-released\` runs without any of these fixes, and injecting one bug by its name removes only that fix.
 
 ${realBugs(open)}
@@ -130,4 +132,19 @@ Old releases also differ from new ones in behaviour that is not listed as a bug 
 with the behaviour of a newer release for that rule, the failure does not happen.
 
 ${table(['name of the rule', 'behaviour of old releases', 'when ZooKeeper ended this behaviour'], ruleRows)}
+
+## Bugs that zablab does not model
+
+ZooKeeper has also fixed these bugs of elections, synchronisations and restarts. No simulated release has them, so a story that passes says nothing about them.
+The list comes from the commits to the packages \`quorum\` and \`persistence\` since 3.4.5, which a language model read and sorted.
+
+${table(
+  ['ZOOKEEPER-', 'what goes wrong', 'introduced in', 'fixed in'],
+  unmodelledBugs.map(({ number, sentence, introduced = [], fixed: later = [] }) => [
+    String(number),
+    sentence,
+    introduced.join(', '),
+    later.join(', '),
+  ]),
+)}
 `;

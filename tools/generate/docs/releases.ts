@@ -1,6 +1,7 @@
 /** `docs/reference/releases.md`: what each release does, from the rules of `model/release.ts` and the comments on them. */
 import { readFileSync } from 'node:fs';
-import { type Release, type ReleaseRules, releases } from '../../../model/index.ts';
+import { nearestRelease, type Release, type ReleaseRules, releases } from '../../../model/index.ts';
+import { publishedReleases } from '../../../model/nearestRelease.ts';
 import { rulesOf } from '../../../model/release.ts';
 import { table, wrap } from './markdown.ts';
 
@@ -40,23 +41,30 @@ const valuesOf = (rule: Rule): string =>
 
 const rows = rules.map((rule) => [`\`${rule}\``, meanings.get(rule) ?? '', valuesOf(rule)]);
 
-const alike = stretchesBy((release) => rules.map((rule) => valueOf(rule, release)).join())
-  .filter((same) => same.length > 1)
-  .map((same) => same.join(' = '));
+const alike = publishedReleases().flatMap((name) => {
+  const nearest = nearestRelease(name);
+  return nearest?.isAlike === true && nearest.release !== name ? `${name} and ${nearest.release}` : [];
+});
 
 export const releasesPage = `# Releases
 
-${wrap(`zablab models ${releases.length} releases of ZooKeeper: ${releases.join(', ')}. Some of them behave the same in the simulation: ${alike.join('; ')}.`)}
+${wrap(`zablab takes each published release of ZooKeeper from 3.4.5 on, and models ${releases.length} of them: ${releases.join(', ')}.`)}
 
-Choose a release with \`--release 3.8.0\`, or with \`release: 3.8.0\` in a story. A story can set the release for the whole ensemble, for one
-server, or for a server at its restart.
+Choose a release with \`--release 3.6.3\`, or with \`release: 3.6.3\` in a story: for the whole ensemble, for one server, or for a server at its restart.
+For a release that is not modelled, zablab runs the nearest one of its line, and the heading names both. ${wrap(`These behave the same: ${alike.join('; ')}.`)}
+For each other release, a warning names the [bugs](bugs.md) in which the two differ. A story has no verdict if it fails with a bug that only your release has, as far as
+another modelled release shows that bug.
 
-If your release is not modelled, put \`~\` before it: \`~3.6.3\` selects the nearest modelled release of the 3.6 line. The nearest release can have
-other bugs than yours. For example, \`~3.5.10\` selects 3.5.9, which has bugs that 3.5.10 has fixed. \`zablab diagnose\` tells you if a violation
-comes from a bug that your release does not have. A story has no verdict if it fails with a bug that only your release has, as far as another modelled release shows that bug.
+A number that zablab does not know is refused, unless it begins with \`~\`: \`~3.10.0\` runs the newest modelled release, with a warning. \`~3.6\` is the newest of that line.
 
-[Bugs](bugs.md) says which releases fixed each bug, including releases that zablab does not model.
-[The protocol](../internals/protocol.md) compares the simulation with ZooKeeper 3.9.5.
+## What was read
+
+The rules and the histories of bugs come from Apache's tags up to 3.8.6 and 3.9.5. [The protocol](../internals/protocol.md) compares the simulation with 3.9.5.
+
+| release | read | not read |
+|---|---|---|
+| 3.8.7, 3.9.6 | their branches up to 17 July 2026, and the bugs in the release notes of 3.9.6; none changes the protocol | their tags of 3 September 2026; the notes of 3.8.7 |
+| 3.8.8, 3.9.7 | the advisory CVE-2026-100235: they check a request against a pending \`setACL\`, which the model does not | their source and their notes |
 
 ## Rules that differ between releases
 

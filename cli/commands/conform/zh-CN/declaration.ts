@@ -11,7 +11,7 @@ export const conformHelp: Help<typeof conformCommand> = {
     out: '在这里为每个故事写一份缺陷报告，连同数据包、服务器的日志和磁盘',
     ...storyOptions,
     release: '模型的版本（默认：真实服务器的版本）',
-    bugs: 'as-released（默认）：带有所有版本中都未修复的缺陷；fixed：不带这些缺陷',
+    bugs: 'as-released（默认）：带有尚未修复的缺陷；fixed：不带这些缺陷',
     ...reportOptions,
     json: '输出一个 JSON 文档。对故事：{release, counts, stories}；对集群的采集数据：{cases, agreeing, differences}；对一台服务器应答的采集数据：{sequences, steps, agreeing, differences}',
   },

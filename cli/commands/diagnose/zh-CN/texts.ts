@@ -60,7 +60,5 @@ export const chinese: Translation<typeof english> = {
   'configuration.listOnly': () =>
     '这个文件只列出了服务器，因此采用了 ZooKeeper 示例文件的时限。请把 zoo.cfg 一并传入',
   'configuration.noRelease': () => '文件没有指明版本：请用 --release 选择',
-  'configuration.nearRelease': (p) =>
-    `版本 ${p.named} 按 ${p.release} 判断${p.has.length === 0 ? '' : `。与它不同，${p.named} 存在 ${p.has.join('、')}。除了模型在重启后显示的影响，其余影响未知`}`,
   'wrong.mixed': (p) => `${p.one} 和 ${p.other} 不能一起诊断：请传入一个故事，或配置文件，或日志，或数据目录`,
 };

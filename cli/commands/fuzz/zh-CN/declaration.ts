@@ -22,7 +22,7 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
     servers: '投票者的数量，1 到 9（默认：每次运行随机生成）',
     bug: '注入并搜索这个缺陷：名称（如 no-trunc）或 JIRA 编号（如 4643）',
     release: '版本，如 3.5.9；不写则为缺陷所属的版本，或最新版本',
-    bugs: '包含 ZooKeeper 所有版本都未修复的缺陷；默认已修复',
+    bugs: '包含 ZooKeeper 尚未修复的缺陷；默认已修复',
     runs: '运行的次数；不写则为 1000，有 --find 时为 5000。不写时，--bug 在找到该缺陷后即结束。all：配合故事和 --max-faults 1，逐一尝试每个单一故障；没有 --find 时寻找全部四种危害',
     for: '或在这段时间内尽量多地运行：60s、5m、2h',
     only: '或只运行这个序号的一次',

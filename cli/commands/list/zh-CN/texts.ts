@@ -46,6 +46,7 @@ export const chinese: Translation<typeof english> = {
   'list.others': (p) => `另有 ${p.stories} 个，加 --all 查看`,
   'list.try': () => '可以试试',
   'wrong.notModelled': (p) => `${p.id} 没有建模`,
+  'wrong.leftOut': (p) => `${p.id} 没有建模，模拟的各版本都没有它（${p.history}）。${p.sentence}`,
   'wrong.noStory': (p) => `${p.id} 已建模，但没有故事${p.fix === null ? '' : `（${p.fix}）`}。${p.sentence}`,
   'wrong.groupAndAll': () => '分组与 --all 只能给出一个',
 };

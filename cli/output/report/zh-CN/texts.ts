@@ -1,4 +1,5 @@
 import { grouped, moment, type Translation } from '../../../../api/index.ts';
+import { LAST_CHECKED } from '../../../../model/bugs/affected.ts';
 import { harmsInChinese } from '../../../../search/damage/zh-CN/harmWords.ts';
 import type { HarmName } from '../../../../scenarios/run/harm/harm.ts';
 import type { english } from '../texts.ts';
@@ -39,9 +40,9 @@ export const chinese: Translation<typeof english> = {
   'record.accepted': (p) =>
     `已接受：${p.all.map((one) => `${one.bugs.includes('all') ? '已知缺陷' : one.bugs.join(' + ')}（${grouped(one.runs)} 次运行）`).join('、')}`,
   'record.toAccept': (p) =>
-    `${p.release === null ? '尚无版本包含全部修复' : `ZooKeeper ${p.release} 已修复`}。要接受这些失败，请添加以下内容，并替换已有的列表。其他运行可能遇到别的缺陷；all 表示接受所有需要额外故障才会出现的已知缺陷。`,
+    `${p.release === null ? `截至 ZooKeeper ${LAST_CHECKED} 未全部修复` : `ZooKeeper ${p.release} 已修复`}。要接受这些失败，请添加以下内容，并替换已有的列表。其他运行可能遇到别的缺陷；all 表示接受所有需要额外故障才会出现的已知缺陷。`,
   'record.toAcceptOwn': (p) =>
-    `该失败不需要额外的故障，在真实服务器上也可能发生：请修改步骤或设置。${p.release === null ? '尚无版本包含全部修复' : `ZooKeeper ${p.release} 已修复`}。以下内容只会隐藏该失败。`,
+    `该失败不需要额外的故障，在真实服务器上也可能发生：请修改步骤或设置。${p.release === null ? `截至 ZooKeeper ${LAST_CHECKED} 未全部修复` : `ZooKeeper ${p.release} 已修复`}。以下内容只会隐藏该失败。`,
   'record.passesWithout': (p) =>
     `以下任一改动都会使该失败消失：${[
       ...(p.bug === null ? [] : [`修复 ${p.bug}`]),

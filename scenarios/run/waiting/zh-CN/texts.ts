@@ -15,7 +15,7 @@ export const chinese: typeof english = {
     epoch: `与 ${leader} 商定纪元`,
     sync: `与 ${leader} 的同步结束`,
     commits: `领导者 ${leader} 的提交`,
-    roleEnd: '日志写完，才能开始下一次选举',
+    roleEnd: '日志或快照写完，才能开始下一次选举',
   }),
   ofServer: (ids) => ({
     down: `服务器 ${names(ids)} 没有运行`,

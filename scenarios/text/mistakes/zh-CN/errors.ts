@@ -36,8 +36,8 @@ const kinds: Readonly<Record<WordKind, string>> = {
   messageField: '消息字段',
 };
 
-export const known = (words: readonly string[]): string =>
-  words.length <= 24 ? words.join('、') : `${words.slice(0, 24).join('、')} 等 ${words.length} 个`;
+export const known = (words: readonly string[], most = 24): string =>
+  words.length <= most ? words.join('、') : `${words.slice(0, most).join('、')} 等 ${words.length} 个`;
 
 /** What the parser finds, by its code; it speaks English only. */
 const yamlProblems: Readonly<Record<string, string>> = {
@@ -90,11 +90,14 @@ export const errorsInChinese: Translation<typeof errorsInEnglish> = {
       ? `未知的${kinds[p.kind]} “${p.word}”（可用：${p.kind === 'setting' ? p.known.join('、') : known(p.known)}）`
       : `未知的${kinds[p.kind]} “${p.word}”：是否想写 “${p.suggestion}”？`,
   'error.unknownRelease': (p) =>
-    p.nearest === null
-      ? `未知的版本 “${p.word}”（可用：${known(p.known)}）`
-      : `未知的版本 “${p.word}”：请改用 ${p.nearest.release}，${
-          p.nearest.isAlike ? '其选举和复制与该版本相同' : '这是最接近的已知版本，行为可能不同'
-        }；或写 “~${p.word}” 以使用最接近的版本（可用：${known(p.known)}）`,
+    `未知的版本 “${p.word}”（可用：${known(p.known)}）${p.nearest === null ? '' : `；“~${p.word}” 会模拟最接近的 ${p.nearest.release}`}`,
+  'release.differs': (p) =>
+    [
+      `${p.own} 按 ${p.modelled} 模拟`,
+      ...(p.has.length === 0 ? [] : [`两者之中，只有 ${p.own} 存在 ${known(p.has, 6)}`]),
+      ...(p.lacks.length === 0 ? [] : [`只有 ${p.modelled} 存在 ${known(p.lacks, 6)}`]),
+      ...(p.isChecked ? [] : [`${p.lacks.length === 0 ? '两者的' : '其他'}差别未知`]),
+    ].join('。'),
   'error.oneKeyOf': (p) =>
     ({
       moment: `该步骤没有时刻：请加上 ${alternatives(p.keys, 'zh-CN')}`,

@@ -8,6 +8,7 @@ const unreadable = {
   logEmpty: '最新的日志文件是空的',
   logCorrupt: '日志中有一条记录已损坏',
   noValidSnapshot: '所有快照都已损坏',
+  parentMissing: '日志要创建的节点缺少父节点',
 };
 
 function badState({ server, what, peer, zxid: seen, expected }: Seen<'badState'>): string {

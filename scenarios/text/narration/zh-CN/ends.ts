@@ -18,6 +18,7 @@ const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = 
   notAMember: '它的配置中没有它自己。请给它一份列有现任成员和它自己的 zoo.cfg',
   myidNotListed: '它的 myid 不在服务器列表中。请改正 myid 文件',
   noValidSnapshot: `没有可以读取的快照。请恢复一个，或${REFILL}`,
+  parentMissing: `日志要创建的节点缺少父节点。要修复，请${REFILL}`,
 };
 
 const missing: Readonly<Partial<Record<Observation<'steppedDown'>['reason'], string>>> = {

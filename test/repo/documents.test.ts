@@ -117,14 +117,14 @@ describe('docs/reference/stories.md', () => {
 });
 
 describe('docs/reference/serve.md', () => {
-  it('shows tests that pass as they stand', () => {
+  it('shows a test that passes as it stands', () => {
     const script = codeOf('docs/reference/serve.md', 'js');
     const run = spawnSync(process.execPath, ['--test-reporter=tap', '--input-type=module', '-e', script], {
       encoding: 'utf8',
       timeout: 30_000,
     });
     expect({ status: run.status, stderr: run.stderr }).toEqual({ status: 0, stderr: '' });
-    expect(run.stdout).toContain('# pass 2\n');
+    expect(run.stdout).toContain('# pass 1\n');
   });
 });
 

@@ -149,7 +149,7 @@ describe('the pages that a newcomer reads stay short', () => {
 
   it('together', () => {
     const pages = ['README.md', ...pagesIn('tutorials', 'guides')];
-    expect(pages.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(20_000);
+    expect(pages.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(17_000);
   });
 });
 

@@ -86,6 +86,15 @@ export function firstDifference(tree: History, chain: Chain): number {
   return index;
 }
 
+/** @returns The first of `length` transactions of a chain that a history lacks. One that only has others between them lacks none. */
+export function firstLacked(tree: History, chain: Chain, length: number): Link | null {
+  for (let index = firstDifference(tree, chain); index < length; index++) {
+    const link = chain.at(index);
+    if (link !== undefined && indexOfRecord(tree.history, link.record) < 0) return link;
+  }
+  return null;
+}
+
 function isSameAt(history: SharedLog<LogRecord>, chain: Chain, index: number): boolean {
   const [ours, theirs] = [history.at(index), chain.at(index)];
   return ours !== undefined && theirs !== undefined && isSameRecord(ours, theirs.record);

@@ -15,6 +15,7 @@ import {
   type Chain,
   emptyChain,
   firstDifference,
+  firstLacked,
   indexInChain,
   linked,
   linkedAll,
@@ -78,7 +79,8 @@ function noteLeader(
     : areComparable(tree, committed) && tree.history.length <= committed.length;
   if (!isWhole) {
     const index = firstDifference(tree, committed);
-    const link = committed.at(index);
+    const link = isNewest ? firstLacked(tree, committed, committed.length) : committed.at(index);
+    if (link === null) return null;
     const zxid = link?.record.zxid ?? tree.history.at(index)?.zxid ?? 0;
     return { leader, epoch, zxid, rows: link === undefined ? [row] : [link.row, row] };
   }

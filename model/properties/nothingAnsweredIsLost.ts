@@ -2,7 +2,7 @@ import { equalValues, HELD, type ProcessStates, type SeenObservation } from '../
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { epochOf } from '../zxid.ts';
-import { beginsWith, commonLength, firstDifference, linksUpTo } from './chain.ts';
+import { beginsWith, commonLength, firstLacked, linksUpTo } from './chain.ts';
 import { type CommittedBefore, committedBefore, lackedOf } from './committedBefore.ts';
 import { type Course, course } from './course.ts';
 import { type Sequences, treeOf } from './sequences.ts';
@@ -183,6 +183,6 @@ function lost(ghost: Ghost, { longest }: Sequences, states: ProcessStates<ZabPro
     return promised > 0 || ((ghost.before ?? []).length > 0 && lackedOf(ghost.perhapsBefore, tree) === null)
       ? HELD
       : null;
-  const zxid = longest.at(firstDifference(tree, longest))?.record.zxid;
-  return { rows: [row, leaderRow], values: { leader, epoch, zxid } };
+  const zxid = firstLacked(tree, longest, promised)?.record.zxid;
+  return zxid === undefined ? null : { rows: [row, leaderRow], values: { leader, epoch, zxid } };
 }

@@ -3,7 +3,7 @@ import type { LogRecord } from '../server/database/record.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import type { ZabProcess } from '../server/server.ts';
 import { epochOf, makeZxid } from '../zxid.ts';
-import { beginsWith, type Chain, firstDifference, indexOfRecord, isSameRecord, linksUpTo } from './chain.ts';
+import { beginsWith, type Chain, firstLacked, indexOfRecord, isSameRecord, linksUpTo } from './chain.ts';
 import { type Course, course } from './course.ts';
 import { SERVING, treeOf } from './sequences.ts';
 import { lacksCommitted } from './harm.ts';
@@ -74,9 +74,10 @@ function begins(
   ghost.newest = { leader: process, epoch, epochMax, row, history: tree.history, older: ghost.newest };
   const owed = linksUpTo(longest, makeZxid(epoch, 0));
   if (beginsWith(tree, longest, owed)) return owed > 0 ? HELD : null;
-  const lacking = longest.at(firstDifference(tree, longest));
-  const rows = lacking === undefined ? [row] : [lacking.row, row];
-  return { rows, values: { leader: process, epoch, zxid: lacking?.record.zxid } };
+  const lacking = firstLacked(tree, longest, owed);
+  return (
+    lacking && { rows: [lacking.row, row], values: { leader: process, epoch, zxid: lacking.record.zxid } }
+  );
 }
 
 function whoLacks(newest: Broadcasting | undefined, record: LogRecord, index: number): Broadcasting | null {

@@ -176,7 +176,7 @@ const cases: readonly (readonly string[])[] = [
   ['fuzz', '--bug', '4634'],
   ['fuzz', '--bug', 'half-is-quorum'],
   ['fuzz', '--bug', 'qqqqqqqqqqqq'],
-  ['fuzz', '--release', '3.6.0'],
+  ['fuzz', '--release', '3.6.9'],
   ['fuzz', '--seed', ''],
   ['fuzz', '--seed', 'x'.repeat(54)],
   ['fuzz', '--out', 'good.yaml'],

@@ -81,7 +81,9 @@ describe('the records', () => {
         ...releases.slice(0, releases.indexOf('3.6.4')).map((release) => `ZOOKEEPER-4728 ${release}`),
         // They load their data from disk again.
         'ZOOKEEPER-3642 3.4.5',
+        'ZOOKEEPER-3642 3.4.6',
         'ZOOKEEPER-4712 3.4.5',
+        'ZOOKEEPER-4712 3.4.6',
         'ZOOKEEPER-4712 3.4.9',
       ].toSorted(),
     );

@@ -40,16 +40,16 @@ const mistakes: Readonly<Record<string, readonly (readonly [string, string])[]>>
       'ensemble.tickTme: unknown key "tickTme": did you mean "tickTime"?',
     ],
     [
-      withEnsemble('servers: 5, release: ▲3.8.1'),
-      'ensemble.release: unknown release "3.8.1": use 3.8.0, which has the same elections and replication, or write "~3.8.1" for the nearest (known: 3.4.5, 3.4.9, 3.4.14, 3.5.5, 3.5.6, 3.5.7, 3.5.8, 3.5.9, 3.6.4, 3.7.2, 3.8.0, 3.8.4, 3.8.5, 3.8.6, 3.9.3, 3.9.4, 3.9.5)',
+      withEnsemble('servers: 5, release: ▲3.7.3'),
+      'ensemble.release: unknown release "3.7.3" (known: 3.4.5–3.4.14, 3.5.0–3.5.10, 3.6.0–3.6.4, 3.7.0–3.7.2, 3.8.0–3.8.8, 3.9.0–3.9.7); "~3.7.3" simulates the nearest one, 3.7.2',
     ],
     [
-      withEnsemble('servers: 5, release: ▲3.5.10'),
-      'ensemble.release: unknown release "3.5.10": use 3.5.9, the nearest known release, which may differ, or write "~3.5.10" for the nearest (known: 3.4.5, 3.4.9, 3.4.14, 3.5.5, 3.5.6, 3.5.7, 3.5.8, 3.5.9, 3.6.4, 3.7.2, 3.8.0, 3.8.4, 3.8.5, 3.8.6, 3.9.3, 3.9.4, 3.9.5)',
+      withEnsemble('servers: 5, release: ▲3.10.0'),
+      'ensemble.release: unknown release "3.10.0" (known: 3.4.5–3.4.14, 3.5.0–3.5.10, 3.6.0–3.6.4, 3.7.0–3.7.2, 3.8.0–3.8.8, 3.9.0–3.9.7); "~3.10.0" simulates the nearest one, 3.9.5',
     ],
     [
       withEnsemble('servers: 5, release: ▲newest'),
-      'ensemble.release: unknown release "newest" (known: 3.4.5, 3.4.9, 3.4.14, 3.5.5, 3.5.6, 3.5.7, 3.5.8, 3.5.9, 3.6.4, 3.7.2, 3.8.0, 3.8.4, 3.8.5, 3.8.6, 3.9.3, 3.9.4, 3.9.5)',
+      'ensemble.release: unknown release "newest" (known: 3.4.5–3.4.14, 3.5.0–3.5.10, 3.6.0–3.6.4, 3.7.0–3.7.2, 3.8.0–3.8.8, 3.9.0–3.9.7)',
     ],
     [
       withEnsemble('servers: 5, variants: [▲half-is-quorum]'),

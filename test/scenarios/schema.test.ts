@@ -92,7 +92,7 @@ const bad: readonly unknown[] = [
   withStep({ at: '1s', expect: { state: { 1: 'ASLEEP' } } }),
   { ...base, ensemble: { servers: 3, zooCfg: '' } },
   { ...base, ensemble: { zooCfg: '', tickTime: 2000 } },
-  { ...base, ensemble: { servers: 3, release: '3.6.0' } },
+  { ...base, ensemble: { servers: 3, release: '3.6.9' } },
   { ...base, ensemble: { servers: 3, commitLogCount: 100 } },
   { ...base, ensemble: { servers: [{ id: 1, log: '1.1..1.5' }] } },
   withStep({ after: 'once upon a time', kill: 1 }),

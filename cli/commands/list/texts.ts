@@ -2,9 +2,9 @@
 import type { Language } from '../../../api/index.ts';
 import { unmodelledBugs } from '../../../model/bugs/unmodelled.ts';
 import { fixedHistoryText, fixText, mistakeOf } from '../../../scenarios/text/bugs.ts';
+import { unmodelledInChinese } from '../../../scenarios/text/zh-CN/records/unmodelled.ts';
 import { type CliMessage, messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
-import { unmodelledInChinese } from './zh-CN/unmodelled.ts';
 
 export const english = {
   'list.elections': () => 'How a leader is elected',

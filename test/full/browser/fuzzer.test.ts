@@ -25,7 +25,8 @@ it('plays what it finds, also with the rule restored; link and command give the 
     await page.getByLabel('I predict').selectOption('split-brain');
     await press(page, 'Find a failure');
     await repeats(/^You predicted this harm\.$/, [1]);
-    expect(await page.locator('#breachTitle').textContent()).toMatch(/^Split brain/);
+    // The title names the property until the worker has found the harm.
+    expect(await page.locator('#breachTitle[aria-busy="false"]').textContent()).toMatch(/^Split brain/);
     await page.getByRole('button', { name: /^Pause/ }).waitFor();
     await press(page, 'Restore the rule');
     // If the story writes while neither half has a leader, that write is never done, and there is no verdict.

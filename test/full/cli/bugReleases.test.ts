@@ -54,7 +54,7 @@ it.each([
   ['ZOOKEEPER-2872', 'release', 'loses it. This is ZOOKEEPER-2872, fixed in 3.5.10 and 3.6.0'],
   ['ZOOKEEPER-4925', 'release', 'ZOOKEEPER-4925, fixed in 3.9.4; introduced in 3.9.3'],
   ['ZOOKEEPER-1653', 'release', 'fixed in 3.4.6, but not in 3.5.0 or later; introduced in 3.4.0'],
-  ['ZOOKEEPER-2832', 'release', 'ZOOKEEPER-2832, not fixed in any release, except one form in 3.5.0'],
+  ['ZOOKEEPER-2832', 'release', 'ZOOKEEPER-2832, not fixed up to 3.9.6, except one form in 3.5.0'],
   [
     'gapsRefused',
     'release',
@@ -62,7 +62,7 @@ it.each([
   ],
   ['ZOOKEEPER-1699', 'switchedOn', 'ZOOKEEPER-1699 (injected), fixed before 3.5.0 was released'],
   ['no-rollover', 'switchedOn', 'no-rollover (ZOOKEEPER-1277, injected), fixed in 3.3.5, 3.4.4 and 3.5.0'],
-  ['ZOOKEEPER-4882', 'switchedOn', 'ZOOKEEPER-4882 (injected), not fixed in any release'],
+  ['ZOOKEEPER-4882', 'switchedOn', 'ZOOKEEPER-4882 (injected), not fixed up to 3.9.6'],
   ['no-trunc', 'switchedOn', 'no-trunc (injected), invented, not a bug of ZooKeeper'],
 ] as const)('the text of %s (%s) ends with: %s', (name, source, end) => {
   expect(mistakeText(name, 'en', source).slice(-end.length)).toBe(end);

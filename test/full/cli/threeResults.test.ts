@@ -156,10 +156,10 @@ describe('a violation that comes from a known bug', () => {
       .replace(/breaks:[^]*(?=until:)/, 'bugs: as-released\n');
     const directory = folderOf({ 'open.yaml': story });
     expect(await printed(['check', '.', '--no-built-in'], directory)).toMatch(
-      /bug A follower .+\. This is snap-keeps-log, not fixed in any release/,
+      /bug A follower .+\. This is snap-keeps-log, not fixed up to 3.9.6/,
     );
     expect(await printed(['explain', 'ack-outlives-log'])).toContain(
-      'ack-outlives-log, not fixed in any release',
+      'ack-outlives-log, not fixed up to 3.9.6',
     );
   });
 

@@ -51,7 +51,8 @@ export const releasesPage = `# Releases
 ${wrap(`zablab takes each published release of ZooKeeper from 3.4.5 on, and models ${releases.length} of them: ${releases.join(', ')}.`)}
 
 Choose a release with \`--release 3.6.3\`, or with \`release: 3.6.3\` in a story: for the whole ensemble, for one server, or for a server at its restart.
-For a release that is not modelled, zablab runs the nearest one of its line, and the heading names both. ${wrap(`These behave the same: ${alike.join('; ')}.`)}
+For a release that is not modelled, zablab runs the nearest one of its line, and the heading names both.
+These behave the same: ${alike.join('; ')}.
 For each other release, a warning names the [bugs](bugs.md) in which the two differ. A story has no verdict if it fails with a bug that only your release has, as far as
 another modelled release shows that bug.
 

@@ -1,0 +1,105 @@
+/** Each published release by its number, and the fixes that the model has or lacks. */
+import { describe, expect, it } from 'vitest';
+import { resolveScenario, runScenario } from '../../api/index.ts';
+import { originOf } from '../../model/bugs/affected.ts';
+import { unmodelledBugs } from '../../model/bugs/unmodelled.ts';
+import { isRelease, nearestRelease, releaseNamed } from '../../model/index.ts';
+import { publishedReleases } from '../../model/nearestRelease.ts';
+import { storedFailure } from '../../tools/generate/pins/storedFailures.ts';
+import { given } from '../support/given.ts';
+import { zablab } from './terminal.ts';
+
+const typed = async (line: string) => {
+  const { code, out, err } = await zablab(line.split(' '), { columns: 300 });
+  return { code, text: out + err };
+};
+
+const times = (text: string, part: string): number => text.split(part).length - 1;
+
+it('runs each published release that is not modelled as the nearest one', () => {
+  const others = publishedReleases().filter((name) => !isRelease(name));
+  const shown = others.map((name) => `${name} ${nearestRelease(name)?.isAlike ? '=' : '~'} ${releaseNamed(name)}`);
+  expect(shown.join(', ')).toBe(
+    [
+      '3.4.7 ~ 3.4.6, 3.4.8 ~ 3.4.9, 3.4.10 ~ 3.4.9, 3.4.11 ~ 3.4.9, 3.4.12 ~ 3.4.14, 3.4.13 ~ 3.4.14',
+      '3.5.0 ~ 3.5.5, 3.5.1 ~ 3.5.5, 3.5.2 ~ 3.5.5, 3.5.3 ~ 3.5.5, 3.5.4 ~ 3.5.5, 3.5.10 ~ 3.5.9',
+      '3.6.0 ~ 3.6.4, 3.6.1 ~ 3.6.4, 3.6.2 ~ 3.6.4, 3.6.3 ~ 3.6.4, 3.7.0 ~ 3.7.2, 3.7.1 ~ 3.7.2',
+      '3.8.1 = 3.8.0, 3.8.3 = 3.8.2, 3.8.7 = 3.8.6, 3.8.8 ~ 3.8.6, 3.9.1 = 3.9.0, 3.9.6 = 3.9.5, 3.9.7 ~ 3.9.5',
+    ].join(', '),
+  );
+});
+
+it.each([
+  ['3.4.4', null, '3.4.5'],
+  ['3.7.3', null, '3.7.2'],
+  ['3.9.8', null, '3.9.5'],
+  ['3.9.05', null, '3.9.5'],
+  ['3.10.0', null, '3.9.5'],
+  ['4.0', null, '3.9.5'],
+  ['3.3.6', null, null],
+])('refuses %s, unless it has a tilde and a near release', (name, plain, near) => {
+  expect([releaseNamed(name), releaseNamed(`~${name}`)]).toEqual([plain, near]);
+});
+
+describe.each(['run one-write', 'check one-write', 'fuzz --runs 1', 'fuzz one-write --runs 1', 'measure --runs 1'])('%s', (command) => {
+  it('names both releases, and warns once if they differ', async () => {
+    const same = await typed(`${command} --release 3.9.6`);
+    expect(same.text).toContain('ZooKeeper 3.9.6 (simulated as 3.9.5)');
+    expect(same.text).not.toContain('is simulated as');
+    const { text } = await typed(`${command} --release 3.6.3`);
+    expect(text).toContain('ZooKeeper 3.6.3 (simulated as 3.6.4)');
+    expect(times(text, '3.6.3 is simulated as 3.6.4. Of the two, only 3.6.3 has ZOOKEEPER-3781')).toBe(1);
+  });
+});
+
+it('warns once of each release that a server or a step names', () => {
+  const { warnings } = resolveScenario({
+    zablab: 3,
+    ensemble: { servers: [1, 2, { id: 3, release: '~3.10.0' }], release: '3.9.6' },
+    steps: [
+      { at: '0s', start: 'all' },
+      { at: '1s', restart: 1, release: '3.9.7' },
+      { at: '2s', restart: 2, release: '3.9.7' },
+    ],
+  });
+  expect(warnings.map(({ path, problem }) => [path.join('.'), problem.params])).toMatchObject([
+    ['ensemble.servers.2.release', { own: '3.10.0', isChecked: false }],
+    ['steps.1.release', { own: '3.9.7', lacks: ['CVE-2026-100235'], isChecked: false }],
+  ]);
+});
+
+it('says that a bug is not modelled, also if a story mentions it', async () => {
+  expect(unmodelledBugs.filter(({ name }) => originOf(name) !== null)).toEqual([]);
+  expect((await typed('list 2201')).text).toMatch(/2201 is not modelled.*fixed in 3\.4\.7, 3\.5\.1 and 3\.6\.0/);
+  expect((await typed('list 4269')).text).toMatch(/adoptsEpochTmp[^]*changed in 3\.5\.10/);
+});
+
+it('ZOOKEEPER-1573: only 3.4.5 refuses to start from a snapshot that lacks a parent', () => {
+  const story = given(storedFailure('ZOOKEEPER-1573'));
+  const startsIn = (release: '3.4.5' | '3.4.6') =>
+    runScenario({ ...story, ensemble: { ...story.ensemble, release } }).ok;
+  expect([startsIn('3.4.5'), startsIn('3.4.6')]).toEqual([false, true]);
+});
+
+it.each([
+  ['3.8.6', 'answered'],
+  ['3.9.0', 'waits'],
+  ['3.9.3', 'waits'],
+  ['3.9.4', 'answered'],
+] as const)('ZOOKEEPER-4858: in %s a write behind a sync is %s while a follower writes a snapshot', (release, outcome) => {
+  const hasWriteAt = (until: '8s' | '14s') =>
+    runScenario({
+      zablab: 3,
+      ensemble: { servers: 3, release, snapCount: 20 },
+      steps: [
+        { at: '0s', start: 'all' },
+        { at: '3s', slowDisk: 1, latency: '8s', operations: ['save'], for: '2s' },
+        { at: '4s', write: { path: '/w', value: '1', through: 3, count: 20 } },
+        { at: '6s', sync: { through: 1 } },
+        { at: '7s', write: { path: '/x', value: '1', through: 3 } },
+      ],
+      expect: [{ value: { path: '/x', on: 1, is: '1' } }],
+      until,
+    }).ok;
+  expect([hasWriteAt('8s'), hasWriteAt('14s')]).toEqual([outcome === 'answered', true]);
+});

@@ -83,9 +83,8 @@ export const quietTail: Knowledge<QuietTail, ZabProcess> = {
       const fault = seen.data as Fault;
       noteSlowness(tail, fault, states);
       if (fault.kind === 'settle') noteSettled(tail, fault.processes, states);
-      tail.held = tail.unresolved;
-      for (const { on } of allInForce(states, OF_MESSAGES))
-        tail.held = tail.held.concat(on.kind === 'move' ? on.process : [on.process, on.peer]);
+      // Tuned: thousands of clients may be killed or paused, which holds no message.
+      if (fault.kind !== 'kill' && fault.kind !== 'pause') tail.held = tail.unresolved.concat(heldIn(states));
     }
     tail.sinceUs = Math.max(tail.sinceUs, seen.atUs);
     const calm = calmServers(tail, states);
@@ -132,6 +131,11 @@ function noteSlowness(ghost: QuietTail, fault: Fault, states: ProcessStates<ZabP
 
 /** What `heal` does not end. What was forgotten or moved can take minutes until a server notices. */
 const OF_MESSAGES = ['hold', 'loss', 'forget', 'move'] as const;
+
+const heldIn = (states: ProcessStates<ZabProcess>): readonly ProcessId[] =>
+  allInForce(states, OF_MESSAGES).flatMap(({ on }) =>
+    on.kind === 'move' ? on.process : [on.process, on.peer],
+  );
 
 function noteSettled(ghost: QuietTail, settled: readonly Target[], states: ProcessStates<ZabProcess>): void {
   ghost.slow = ghost.slow.filter((id) => !settled.includes(id));

@@ -85,7 +85,9 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
     if (kind === 'fault') {
       const fault = data as Fault;
       if (fault.kind === 'settle') known.settledRow = row;
-      if (fault.kind !== 'command') known.slowing = slowingIn(states, known.settledRow);
+      // Tuned: thousands of clients may be killed or paused, which begins no slowing.
+      const isSame = known.slowing.length === 0 && (fault.kind === 'kill' || fault.kind === 'pause');
+      if (fault.kind !== 'command' && !isSame) known.slowing = slowingIn(states, known.settledRow);
       if (fault.kind === 'settle') known.moved = [];
       else if (fault.kind === 'move' && typeof fault.process === 'number')
         known.moved = including(known.moved, fault.process);

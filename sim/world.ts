@@ -61,7 +61,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   /** The processes of which a fault has delayed an operation of the disk. */
   slowedDisks: readonly ProcessId[] = [];
   /** @internal */ watcher: FaultWatcher | null = null;
-  /** @internal */ inForce: readonly (readonly InForce[])[] = [];
+  /** @internal */ inForce: (readonly InForce[])[] = [];
   /** @internal */ untouched: readonly Injected[] = [];
   /** @internal */ lateUs = 0;
   /** The first faults that others have ended early, where faults do not combine. Read only. */
@@ -152,7 +152,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
     fork.failedDisks = this.failedDisks;
     fork.slowedDisks = this.slowedDisks;
     fork.watcher = this.watcher;
-    fork.inForce = this.inForce;
+    fork.inForce = this.inForce.slice();
     fork.cutShort = this.cutShort;
     fork.untouched = this.untouched;
     fork.nextOrder = this.nextOrder;

@@ -51,11 +51,9 @@ export function allInForce(
   return found;
 }
 
-export function setFaultsOf(world: AnyWorld, id: ProcessId, list: readonly InForce[]): void {
-  const all = world.inForce.slice();
-  while (all.length < id) all.push(NONE);
-  all[id] = list;
-  world.inForce = all;
+export function setFaultsOf({ inForce }: AnyWorld, id: ProcessId, list: readonly InForce[]): void {
+  while (inForce.length < id) inForce.push(NONE);
+  inForce[id] = list;
 }
 
 /** Pauses, hangs and what a command has begun are faults of one life of a process. */

@@ -1,6 +1,7 @@
 /** Whom the targets of a fault stand for: found out once, when it happens. */
 import type { ProcessId } from '../actor.ts';
 import { assert } from '../assert.ts';
+import { Backlog } from '../data/backlog.ts';
 import { equalValues } from '../data/equalValues.ts';
 import { merged } from '../data/merged.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
@@ -119,12 +120,12 @@ function stoppedAs(world: AnyWorld, fault: Fault, word: string, now?: ProcessId)
 /** A step that names several processes is one fault for each. @returns Those that the same fault has hit at this instant. */
 function hitAtOnce({ hits, nowUs }: AnyWorld, fault: Fault): readonly ProcessId[] {
   const same = (other: Fault): boolean => equalValues({ ...other, process: 0 }, { ...fault, process: 0 });
-  return hits.atUs === nowUs ? hits.faults.filter(same).flatMap(numbersIn) : [];
+  return hits.atUs === nowUs ? hits.faults.toJSON().filter(same).flatMap(numbersIn) : [];
 }
 
 function noteHit(world: AnyWorld, fault: Fault): void {
-  const { hits, nowUs } = world;
-  world.hits = { ...hits, atUs: nowUs, faults: hits.atUs === nowUs ? [...hits.faults, fault] : [fault] };
+  const before = world.hits.atUs === world.nowUs ? world.hits.faults : Backlog.empty<Fault>();
+  world.hits = { ...world.hits, atUs: world.nowUs, faults: before.push(fault) };
 }
 
 /** Of a partition whose sides are all named, the largest is not hit. */
@@ -143,7 +144,7 @@ function membersOf(world: AnyWorld, fault: Fault, group: string): readonly Proce
     return hasWord(named) ? [] : all.filter((id) => !named.includes(id));
   }
   return once(world, group, () => {
-    const hit = world.hits.faults.flatMap(hitBy);
+    const hit = world.hits.faults.toJSON().flatMap(hitBy);
     const spared = all.filter((id) => !hit.includes(id));
     const isSome = spared.length > 0 && spared.length < all.length;
     return isSome ? spared : meantBy(world, REST).filter((id) => all.includes(id));

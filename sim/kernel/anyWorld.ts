@@ -37,8 +37,8 @@ export interface AnyWorld {
   failedDisks: readonly ProcessId[];
   slowedDisks: readonly ProcessId[];
   readonly watcher: FaultWatcher | null;
-  /** The faults in force, by process. Replaced, never edited. */
-  inForce: readonly (readonly InForce[])[];
+  /** The faults in force, by process. The outer list is edited in place, because thousands of clients may have faults. */
+  inForce: (readonly InForce[])[];
   /** Those that have touched nothing so far. */
   untouched: readonly Injected[];
   cutShort: readonly CutShort[];

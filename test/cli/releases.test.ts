@@ -6,19 +6,22 @@ import { unmodelledBugs } from '../../model/bugs/unmodelled.ts';
 import { isRelease, nearestRelease, releaseNamed } from '../../model/index.ts';
 import { publishedReleases } from '../../model/nearestRelease.ts';
 import { storedFailure } from '../../tools/generate/pins/storedFailures.ts';
+import { quickly } from '../support/amount.ts';
 import { given } from '../support/given.ts';
 import { zablab } from './terminal.ts';
 
 const typed = async (line: string) => {
   const { code, out, err } = await zablab(line.split(' '), { columns: 300 });
-  return { code, text: out + err };
+  return { code, text: (out + err).replaceAll('\u00a0', ' ') };
 };
 
 const times = (text: string, part: string): number => text.split(part).length - 1;
 
 it('runs each published release that is not modelled as the nearest one', () => {
   const others = publishedReleases().filter((name) => !isRelease(name));
-  const shown = others.map((name) => `${name} ${nearestRelease(name)?.isAlike ? '=' : '~'} ${releaseNamed(name)}`);
+  const shown = others.map(
+    (name) => `${name} ${nearestRelease(name)?.isAlike ? '=' : '~'} ${releaseNamed(name)}`,
+  );
   expect(shown.join(', ')).toBe(
     [
       '3.4.7 ~ 3.4.6, 3.4.8 ~ 3.4.9, 3.4.10 ~ 3.4.9, 3.4.11 ~ 3.4.9, 3.4.12 ~ 3.4.14, 3.4.13 ~ 3.4.14',
@@ -41,7 +44,15 @@ it.each([
   expect([releaseNamed(name), releaseNamed(`~${name}`)]).toEqual([plain, near]);
 });
 
-describe.each(['run one-write', 'check one-write', 'fuzz --runs 1', 'fuzz one-write --runs 1', 'measure --runs 1'])('%s', (command) => {
+describe.each(
+  quickly(3, [
+    'run one-write',
+    'check one-write',
+    'measure --runs 1',
+    'fuzz --runs 1',
+    'fuzz one-write --runs 1',
+  ]),
+)('%s', (command) => {
   it('names both releases, and warns once if they differ', async () => {
     const same = await typed(`${command} --release 3.9.6`);
     expect(same.text).toContain('ZooKeeper 3.9.6 (simulated as 3.9.5)');
@@ -70,14 +81,16 @@ it('warns once of each release that a server or a step names', () => {
 
 it('says that a bug is not modelled, also if a story mentions it', async () => {
   expect(unmodelledBugs.filter(({ name }) => originOf(name) !== null)).toEqual([]);
-  expect((await typed('list 2201')).text).toMatch(/2201 is not modelled.*fixed in 3\.4\.7, 3\.5\.1 and 3\.6\.0/);
+  expect((await typed('list 2201')).text).toMatch(
+    /2201 is not modelled.*fixed in 3\.4\.7, 3\.5\.1 and 3\.6\.0/,
+  );
   expect((await typed('list 4269')).text).toMatch(/adoptsEpochTmp[^]*changed in 3\.5\.10/);
 });
 
 it('ZOOKEEPER-1573: only 3.4.5 refuses to start from a snapshot that lacks a parent', () => {
   const story = given(storedFailure('ZOOKEEPER-1573'));
   const startsIn = (release: '3.4.5' | '3.4.6') =>
-    runScenario({ ...story, ensemble: { ...story.ensemble, release } }).ok;
+    runScenario(resolveScenario({ ...story, ensemble: { ...story.ensemble, release } })).isOk;
   expect([startsIn('3.4.5'), startsIn('3.4.6')]).toEqual([false, true]);
 });
 
@@ -86,20 +99,25 @@ it.each([
   ['3.9.0', 'waits'],
   ['3.9.3', 'waits'],
   ['3.9.4', 'answered'],
-] as const)('ZOOKEEPER-4858: in %s a write behind a sync is %s while a follower writes a snapshot', (release, outcome) => {
-  const hasWriteAt = (until: '8s' | '14s') =>
-    runScenario({
-      zablab: 3,
-      ensemble: { servers: 3, release, snapCount: 20 },
-      steps: [
-        { at: '0s', start: 'all' },
-        { at: '3s', slowDisk: 1, latency: '8s', operations: ['save'], for: '2s' },
-        { at: '4s', write: { path: '/w', value: '1', through: 3, count: 20 } },
-        { at: '6s', sync: { through: 1 } },
-        { at: '7s', write: { path: '/x', value: '1', through: 3 } },
-      ],
-      expect: [{ value: { path: '/x', on: 1, is: '1' } }],
-      until,
-    }).ok;
-  expect([hasWriteAt('8s'), hasWriteAt('14s')]).toEqual([outcome === 'answered', true]);
-});
+] as const)(
+  'ZOOKEEPER-4858: in %s a write behind a sync is %s while a follower writes a snapshot',
+  (release, outcome) => {
+    const hasWriteAt = (until: '8s' | '14s') =>
+      runScenario(
+        resolveScenario({
+          zablab: 3,
+          ensemble: { servers: 3, release, snapCount: 20 },
+          steps: [
+            { at: '0s', start: 'all' },
+            { at: '3s', slowDisk: 1, latency: '8s', operations: ['save'], for: '2s' },
+            { at: '4s', write: { path: '/w', value: '1', through: 3, count: 20 } },
+            { at: '6s', sync: { through: 1 } },
+            { at: '7s', write: { path: '/x', value: '1', through: 3 } },
+          ],
+          expect: [{ value: { path: '/x', at: 1, is: '1' } }],
+          until,
+        }),
+      ).isOk;
+    expect([hasWriteAt('8s'), hasWriteAt('14s')]).toEqual([outcome === 'answered', true]);
+  },
+);

@@ -23,27 +23,33 @@ export const publishedReleases = (): readonly string[] =>
 
 export const isPublished = (name: string): boolean => publishedReleases().includes(name);
 
-/** @returns Of two that are as near, the earlier. Null if `name` is not a version, or is older than all modelled lines. */
+/**
+ * A later release differs by fixes, which the model can take out again. An earlier one would show bugs that are gone.
+ *
+ * @returns The next modelled release of the line, or its last. Null if `name` is not a version, or is older than all modelled lines.
+ */
 export function nearestModelled(name: string): Release | null {
   const [, line, patch = '999'] = VERSION.exec(name) ?? [];
   if (line === undefined) return null;
-  const distance = (release: Release): number => Math.abs(Number(release.split('.')[2]) - Number(patch));
-  const [nearest] = releases
-    .filter((known) => known.startsWith(`${line}.`))
-    .toSorted((a, b) => distance(a) - distance(b));
+  const ofLine = releases.filter((known) => known.startsWith(`${line}.`));
+  const nearest = ofLine.find((known) => Number(known.split('.')[2]) >= Number(patch)) ?? ofLine.at(-1);
   const [major = 0, minor = 0] = line.split('.').map(Number);
   return nearest ?? (major > 3 || (major === 3 && minor > 4) ? DEFAULT_RELEASE : null);
 }
 
+/** The first releases of 3.5 were published as 3.5.2-alpha, 3.5.4-beta and so on. */
+const numberIn = (name: string): string =>
+  name.replace(/^~/, '').replace(/^(3\.5\.[0-4])-(?:alpha|beta)$/, '$1');
+
 /** @returns The modelled release that runs for a name; null if the name is refused. */
 export function releaseNamed(name: string): Release | null {
   if (isRelease(name)) return name;
-  return name.startsWith('~') || isPublished(name) ? nearestModelled(name.replace('~', '')) : null;
+  return name.startsWith('~') || isPublished(numberIn(name)) ? nearestModelled(numberIn(name)) : null;
 }
 
 /** @returns The release that a story names, modelled or not: 3.5.10 for `~3.5.10`. For a modelled line, the one that the model runs. */
 export function releaseAsked(name: NamedRelease = DEFAULT_RELEASE): string {
-  const asked = name.replace('~', '');
+  const asked = numberIn(name);
   return Object.hasOwn(publishedPatches, asked) ? releaseMeant(name) : asked;
 }
 

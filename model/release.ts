@@ -15,14 +15,17 @@ export const releases = [
   '3.5.7',
   '3.5.8',
   '3.5.9',
+  '3.5.10',
+  '3.6.2',
   '3.6.4',
   '3.7.2',
   '3.8.0',
-  '3.8.2',
+  '3.8.1',
+  '3.8.3',
   '3.8.4',
   '3.8.5',
   '3.8.6',
-  '3.9.0',
+  '3.9.1',
   '3.9.2',
   '3.9.3',
   '3.9.4',
@@ -282,35 +285,41 @@ const of380: ReleaseRules = {
   newLeaderSteps: ['snapshotIfNeeded', 'epoch', 'startPipeline', 'logLater', 'ack'],
 };
 
-const of390: ReleaseRules = { ...of380, name: '3.9.0', snapshotSeals: 3, snapshotHoldsLock: true };
+const of391: ReleaseRules = { ...of380, name: '3.9.1', snapshotSeals: 3, snapshotHoldsLock: true };
 const of384: ReleaseRules = { ...of380, name: '3.8.4', ownLookup: 'eachBind' };
-const of382: ReleaseRules = { ...of380, name: '3.8.2' };
 const of37: ReleaseRules = { ...of380, name: '3.7.2' };
 const of36: ReleaseRules = { ...of380, name: '3.6.4', ackNeedsSocket: false };
 
-const of35: ReleaseRules = {
-  ...of36,
-  name: '3.5.9',
-  ownLookup: 'shared',
+/** What 3.5.10 and 3.6.4 have fixed, and 3.5.9 and 3.6.2 have not. */
+const oldSynchronisation = {
   newLeaderSteps: ['snapshotIfNeeded', 'epoch', 'ack'],
+  databaseAtEnd: 'replayedFirst',
+  halfSnapshotKept: true,
+  snapshotAfterTrustEmpty: false,
+  syncLimitAtNewLeader: false,
+  adoptsEpochTmp: false,
+} as const;
+
+const of362: ReleaseRules = { ...of36, ...oldSynchronisation, name: '3.6.2', ownLookup: 'never' };
+
+const of3510: ReleaseRules = {
+  ...of36,
+  name: '3.5.10',
+  ownLookup: 'shared',
   connectRetryMs: 1_000,
   connectWithinSyncLimit: true,
   leaderCheckedIn: 'outofelection',
   untrustedVotesIgnored: false,
-  databaseAtEnd: 'replayedFirst',
   queuesBySession: false,
   batchMax: 1_001,
-  halfSnapshotKept: true,
-  snapshotAfterTrustEmpty: false,
   diskSync: 'unchecked',
   observersWait: false,
   heedsLookingVoters: false,
-  snapshotSynced: false,
-  syncLimitAtNewLeader: false,
   readsSuffixes: false,
   snapshotSeals: 1,
-  adoptsEpochTmp: false,
 };
+
+const of35: ReleaseRules = { ...of3510, ...oldSynchronisation, name: '3.5.9', snapshotSynced: false };
 
 const of358: ReleaseRules = { ...of35, name: '3.5.8', seesWhenDisabled: true };
 const of357: ReleaseRules = { ...of358, name: '3.5.7', dialBlocks: 'election', skipsWildcards: false };
@@ -407,14 +416,17 @@ const rules: Readonly<Record<Release, ReleaseRules>> = {
   '3.5.7': of357,
   '3.5.8': of358,
   '3.5.9': of35,
+  '3.5.10': of3510,
+  '3.6.2': of362,
   '3.6.4': of36,
   '3.7.2': of37,
   '3.8.0': of380,
-  '3.8.2': of382,
+  '3.8.1': { ...of380, name: '3.8.1' },
+  '3.8.3': { ...of380, name: '3.8.3' },
   '3.8.4': of384,
   '3.8.5': of385,
   '3.8.6': of386,
-  '3.9.0': of390,
+  '3.9.1': of391,
   '3.9.2': of392,
   '3.9.3': of393,
   '3.9.4': of394,

@@ -1,10 +1,25 @@
-/** Warns where one fault of a story in format 1 or 2 ends another early. */
+/** Warnings for commands that print no result of a story: of a fault in format 1 or 2 that ends another early, and of releases. */
 import { type Scenario, tellWarning } from '../../api/index.ts';
 import { formatWarnings } from '../../scenarios/run/upgraded.ts';
+import { standInsOf, standInWarnings } from '../../scenarios/story/resolve/standIns.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 
 /** @param word - Names the story, as typed. */
 export function warnOfFormat(story: Scenario, word: string | undefined, { io, language }: Context): void {
   for (const one of formatWarnings(story)) io.stderr.write(`${oneLine(tellWarning(one, language, word))}\n`);
+}
+
+export function warnOfReleases(
+  stories: readonly Scenario[],
+  word: string | undefined,
+  { io, language }: Context,
+): void {
+  for (const one of standInWarnings(stories.flatMap(standInsOf)))
+    io.stderr.write(`${oneLine(tellWarning(one, language, word))}\n`);
+}
+
+export function warnOfStory(story: Scenario, word: string | undefined, context: Context): void {
+  warnOfFormat(story, word, context);
+  warnOfReleases([story], word, context);
 }

@@ -20,7 +20,7 @@ export interface ProcessSettings {
   readonly clientExpiry?: boolean;
   /** From story format 3 on: see `ClientRules`. */
   readonly awaitsServer?: true;
-  /** Of the servers that run the release of the ensemble: see `bindRulesOf`. */
+  /** Of the servers that run the release of the ensemble. No story sets it. */
   readonly bindRules?: Partial<ReleaseRules>;
   /** How long the machines have run when the story begins. Session ids contain it. 0 if absent. */
   readonly uptimeMs?: number;

@@ -1,5 +1,5 @@
 /** The options of library functions. Their callers may have no type check, and an option that is not used proves nothing. */
-import { releases, variantNames, type ZabProcess } from '../../model/index.ts';
+import { releaseNamed, variantNames, type ZabProcess } from '../../model/index.ts';
 import type { Property } from '../../sim/index.ts';
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';
 import { suggest } from '../text/suggest.ts';
@@ -46,7 +46,10 @@ export const isListOf = ([expected, isRight, words = []]: OptionRule, min = 0): 
   words,
 ];
 
-export const isRelease = isOneOf(releases);
+export const isRelease: OptionRule = [
+  "'3.8.4' | …",
+  (value) => typeof value === 'string' && releaseNamed(value) !== null,
+];
 export const areVariants = isListOf(isOneOf(variantNames));
 
 export const isProperty = (value: unknown): value is Property<ZabProcess> => {

@@ -1,6 +1,6 @@
 /** Arbitrary of whole stories for fast-check: an ensemble that starts, clients that write, and faults. */
 import * as fc from 'fast-check';
-import type { Release } from '../../model/index.ts';
+import type { NamedRelease } from '../../model/index.ts';
 import type { AuthoredStep, AuthoredTarget } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import {
@@ -34,7 +34,7 @@ export interface StoryConstraints extends Omit<FaultPlanConstraints, 'ids'> {
   /** Most steps of clients; 6 by default. */
   readonly writesMax?: number;
   /** 3.9.5 by default. */
-  readonly release?: Release;
+  readonly release?: NamedRelease;
   /** Bugs that every story has. */
   readonly variants?: readonly string[];
   /** How long a story continues after its last fault, in virtual milliseconds; 10,000 by default. */

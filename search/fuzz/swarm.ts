@@ -3,7 +3,14 @@
  * many of each, rather than a few of every kind: a fault that hides a bug in one run is missing in another
  * (swarm testing).
  */
-import { type Bug, type BugMode, DEFAULT_RELEASE, type Release } from '../../model/index.ts';
+import {
+  type Bug,
+  type BugMode,
+  DEFAULT_RELEASE,
+  type NamedRelease,
+  type Release,
+  releaseMeant,
+} from '../../model/index.ts';
 import { rulesOf } from '../../model/release.ts';
 import type { AuthoredDisk, AuthoredLatency } from '../../scenarios/story/authored/scenario.ts';
 import { applySettings } from '../../scenarios/story/settings.ts';
@@ -22,7 +29,7 @@ export interface FuzzOptions {
   /** How many servers vote, 1 … 9; drawn for each run by default. */
   readonly servers?: number;
   /** 3.9.5 by default. */
-  readonly release?: Release;
+  readonly release?: NamedRelease;
   /** Half of the runs have the newest release instead, where the variants are the only bugs. */
   readonly isAlsoInNewest?: boolean;
   /** Bugs that every run has. */
@@ -98,10 +105,12 @@ export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
 }
 
 export const releaseOf = (
-  { release = DEFAULT_RELEASE, isAlsoInNewest }: Pick<FuzzOptions, 'release' | 'isAlsoInNewest'>,
+  { release, isAlsoInNewest }: Pick<FuzzOptions, 'release' | 'isAlsoInNewest'>,
   seed: string,
 ): Release =>
-  isAlsoInNewest === true && new RandomChoices(seed, 'release').chance(50) ? DEFAULT_RELEASE : release;
+  isAlsoInNewest === true && new RandomChoices(seed, 'release').chance(50)
+    ? DEFAULT_RELEASE
+    : releaseMeant(release);
 
 /** @returns What `--bug` alone means for a search. */
 export const optionsOfBug = ({

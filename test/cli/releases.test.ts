@@ -1,6 +1,6 @@
 /** Each published release by its number, and the fixes that the model has or lacks. */
 import { describe, expect, it } from 'vitest';
-import { resolveScenario, runScenario } from '../../api/index.ts';
+import { fuzzCase, resolveScenario, runScenario } from '../../api/index.ts';
 import { originOf } from '../../model/bugs/affected.ts';
 import { unmodelledBugs } from '../../model/bugs/unmodelled.ts';
 import { isRelease, nearestRelease, releaseNamed } from '../../model/index.ts';
@@ -24,10 +24,10 @@ it('runs each published release that is not modelled as the nearest one', () => 
   );
   expect(shown.join(', ')).toBe(
     [
-      '3.4.7 ~ 3.4.6, 3.4.8 ~ 3.4.9, 3.4.10 ~ 3.4.9, 3.4.11 ~ 3.4.9, 3.4.12 ~ 3.4.14, 3.4.13 ~ 3.4.14',
-      '3.5.0 ~ 3.5.5, 3.5.1 ~ 3.5.5, 3.5.2 ~ 3.5.5, 3.5.3 ~ 3.5.5, 3.5.4 ~ 3.5.5, 3.5.10 ~ 3.5.9',
-      '3.6.0 ~ 3.6.4, 3.6.1 ~ 3.6.4, 3.6.2 ~ 3.6.4, 3.6.3 ~ 3.6.4, 3.7.0 ~ 3.7.2, 3.7.1 ~ 3.7.2',
-      '3.8.1 = 3.8.0, 3.8.3 = 3.8.2, 3.8.7 = 3.8.6, 3.8.8 ~ 3.8.6, 3.9.1 = 3.9.0, 3.9.6 = 3.9.5, 3.9.7 ~ 3.9.5',
+      '3.4.7 ~ 3.4.9, 3.4.8 ~ 3.4.9, 3.4.10 ~ 3.4.14, 3.4.11 ~ 3.4.14, 3.4.12 ~ 3.4.14, 3.4.13 ~ 3.4.14',
+      '3.5.0 ~ 3.5.5, 3.5.1 ~ 3.5.5, 3.5.2 ~ 3.5.5, 3.5.3 ~ 3.5.5, 3.5.4 ~ 3.5.5',
+      '3.6.0 ~ 3.6.2, 3.6.1 ~ 3.6.2, 3.6.3 ~ 3.6.4, 3.7.0 ~ 3.7.2, 3.7.1 ~ 3.7.2',
+      '3.8.2 ~ 3.8.3, 3.8.7 = 3.8.6, 3.8.8 ~ 3.8.6, 3.9.0 ~ 3.9.1, 3.9.6 = 3.9.5, 3.9.7 ~ 3.9.5',
     ].join(', '),
   );
 });
@@ -40,7 +40,9 @@ it.each([
   ['3.10.0', null, '3.9.5'],
   ['4.0', null, '3.9.5'],
   ['3.3.6', null, null],
-])('refuses %s, unless it has a tilde and a near release', (name, plain, near) => {
+  ['3.9.5-beta', null, null],
+  ['3.5.4-beta', '3.5.5', '3.5.5'],
+])('%s runs as %s, and with a tilde as %s', (name, plain, near) => {
   expect([releaseNamed(name), releaseNamed(`~${name}`)]).toEqual([plain, near]);
 });
 
@@ -61,6 +63,19 @@ describe.each(
     expect(text).toContain('ZooKeeper 3.6.3 (simulated as 3.6.4)');
     expect(times(text, '3.6.3 is simulated as 3.6.4. Of the two, only 3.6.3 has ZOOKEEPER-3781')).toBe(1);
   });
+});
+
+it.each([
+  'explore one-write --states 5 --release 3.7.1',
+  'diff one-write --release 3.7.1',
+  'measure --runs 1 --set release=3.7.1',
+])('%s warns once', async (line) => {
+  expect(times((await typed(line)).text, '3.7.1 is simulated as 3.7.2')).toBe(1);
+});
+
+it('fuzzCase takes a published release', () => {
+  const digestOf = (release: '3.9.5' | '3.9.6') => fuzzCase({ profile: 'elections', release }, '1').digest;
+  expect(digestOf('3.9.6')).toMatch(digestOf('3.9.5'));
 });
 
 it('warns once of each release that a server or a step names', () => {
@@ -96,7 +111,7 @@ it('ZOOKEEPER-1573: only 3.4.5 refuses to start from a snapshot that lacks a par
 
 it.each([
   ['3.8.6', 'answered'],
-  ['3.9.0', 'waits'],
+  ['3.9.1', 'waits'],
   ['3.9.3', 'waits'],
   ['3.9.4', 'answered'],
 ] as const)(

@@ -26,7 +26,7 @@ import { bugReport } from './bugReport.ts';
 import type { conformCommand } from './declaration.ts';
 import { documentOf, type Played, printPlayed, recordOf, totalOf } from './realReport.ts';
 import { playMessage } from './realTexts.ts';
-import { warnOfFormat } from '../../files/oldFormat.ts';
+import { warnOfStory } from '../../files/oldFormat.ts';
 
 type Options = OptionsOf<typeof conformCommand> & { readonly real: string };
 
@@ -48,7 +48,7 @@ export async function conformStories(
     const subject = found.kind === 'capsule' ? 'capsule' : 'story';
     const scenario = options.bugs === 'fixed' ? found.scenario : withoutFixes(found.scenario);
     const prepared = prepareRun({ ...found, scenario }, changesFor(found, zooKeeper.release, options));
-    warnOfFormat(prepared.scenario, word, context);
+    warnOfStory(prepared.scenario, word, context);
     const about = { subject, shown: word, folder: found.path && word } as const;
     return { name: found.fallbackName, about, command: commandOf(word, options), prepared };
   });

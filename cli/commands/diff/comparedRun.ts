@@ -20,6 +20,7 @@ import { type Changes, refuseChanges, wordsOf } from '../../files/changes.ts';
 import type { InputFile } from '../../files/inputFile.ts';
 import { type FoundHeader, readTrace } from './readTrace.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
+import { warnOfReleases } from '../../files/oldFormat.ts';
 import { prepareRun, type PreparedRun, prepareStory } from '../../files/prepareRun.ts';
 import { isKnownInput, openInput, storyIn } from '../../files/storySource.ts';
 import { diffMessage } from './texts.ts';
@@ -65,7 +66,9 @@ export function comparedRun(word: string, changes: Changes, context: Context): C
     refuseChanges(all, story);
     return recordedRun(input);
   }
-  const side = executed(prepareRun(storyIn(input), all), null);
+  const prepared = prepareRun(storyIn(input), all);
+  warnOfReleases([prepared.scenario], story, context);
+  const side = executed(prepared, null);
   // The seed is printed anyway.
   const words = wordsOf({ ...changes, seed: undefined });
   return words.length === 0 ? side : { ...side, story: `${side.story} ${shellWords(words)}` };

@@ -30,7 +30,7 @@ import { type Block, table } from '../../terminal/table.ts';
 import { wrap } from '../../terminal/width.ts';
 import type { explainCommand } from './declaration.ts';
 import { explainMessage } from './texts.ts';
-import { warnOfFormat } from '../../files/oldFormat.ts';
+import { warnOfStory } from '../../files/oldFormat.ts';
 import { claimNamed } from '../../../model/properties/all.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { Attempts, REPLAYED_EVENTS_MAX } from '../../../scenarios/run/waiting/attempts.ts';
@@ -45,7 +45,7 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   const original = findStory(word, context.io);
   const found = withEnd(original, options);
   const sought = soughtBy(options.find);
-  warnOfFormat(found.scenario, word, context);
+  warnOfStory(found.scenario, word, context);
   const broken = brokenRunOf(found, sought.property);
   const words = [word, ...wordsOf(options)];
   if (broken === null && options.find !== undefined) throw notFound(sought, words, 'fuzz');

@@ -35,7 +35,7 @@ import { exploreCommand } from './declaration.ts';
 import { exploreMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
-import { warnOfFormat } from '../../files/oldFormat.ts';
+import { warnOfStory } from '../../files/oldFormat.ts';
 
 type ExploreOptions = OptionsOf<typeof exploreCommand>;
 
@@ -74,7 +74,7 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
     deep.search.found === null ? deep : await shortest(deep, story, bound, statesMax, context);
   const { search } = exploration;
   const name = story.name ?? fallbackName;
-  warnOfFormat(story, word, context);
+  warnOfStory(story, word, context);
   const searched: Omit<Explored, 'account'> = {
     story: name,
     bound,

@@ -14,7 +14,6 @@ import {
   type Scenario,
   type Situation,
   situations,
-  tellWarning,
 } from '../../../api/index.ts';
 import {
   type Account,
@@ -45,8 +44,7 @@ import {
   measuredPicture,
 } from './measureOutput.ts';
 import { storyWriter } from '../../search/failureFolder.ts';
-import { standInWarnings } from '../../../scenarios/story/resolve/standIns.ts';
-import { printWarning } from '../../live/liveStory.ts';
+import { warnOfReleases } from '../../files/oldFormat.ts';
 import { measureCommand } from './declaration.ts';
 import { measureMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
@@ -67,9 +65,7 @@ export async function measure(
   const found = storyOfWords(words, options, context);
   if (options.strict !== true) warnOfNotices(found?.configuration?.notices ?? [], context);
   const { base, changed } = ensemblesOf(found?.scenario ?? null, options);
-  const resolved = resolveScenario(storyOf(base));
-  for (const warning of standInWarnings(resolved.standIns))
-    printWarning(tellWarning(warning, context.language), context);
+  warnOfReleases([storyOf(base), storyOf(changed ?? base)], undefined, context);
   const write = options.out === undefined ? null : storyWriter(options.out, context.io);
   const ensembles = [
     { change: null, base },
@@ -129,7 +125,7 @@ export async function measure(
   const isOk = verdictOf(account) === 'passed';
   const { stdout, stderr } = context.io;
   if (options.json === true) printJson(documentOf(measurements, isOk), context);
-  else stdout.write(`${measureLines(measurements, resolved, context).join('\n')}\n`);
+  else stdout.write(`${measureLines(measurements, resolveScenario(storyOf(base)), context).join('\n')}\n`);
   for (const remark of [...badIn(account), ...missedIn(account)])
     stderr.write(`${remarkText(remark, context.language)}\n`);
   return exitCodeOf(account);

@@ -33,7 +33,7 @@ import { informed } from '../../output/strict.ts';
 import { replayCommand } from './declaration.ts';
 import { replayMessage } from './texts.ts';
 import { buildName } from '../../../scenarios/run/version.ts';
-import { warnOfFormat } from '../../files/oldFormat.ts';
+import { warnOfStory } from '../../files/oldFormat.ts';
 
 type ReplayOptions = OptionsOf<typeof replayCommand>;
 
@@ -51,7 +51,7 @@ export function replay([word]: Words, options: ReplayOptions, context: Context):
   const capsule = capsuleIn(openFile(word, takes, io));
   try {
     const played = replayCapsule(capsule);
-    warnOfFormat(capsule.story, word, context);
+    warnOfStory(capsule.story, word, context);
     const knownBug = knownBugOfReplay(capsule, played);
     const broken = played.breaks
       ? brokenRunOfCapsule(capsule, { fallbackName: 'capsule', path: word }, played)

@@ -35,7 +35,7 @@ import { shrinkMessage } from './texts.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 import { shrinkInThread } from '../../search/shrinking.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
-import { warnOfFormat } from '../../files/oldFormat.ts';
+import { warnOfStory } from '../../files/oldFormat.ts';
 import { isLink } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { faultLimitsOf } from '../../search/faultOptions.ts';
 
@@ -51,7 +51,7 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
   const found = findStory(word, io);
   const [sought, limits] = [soughtBy(options.find), faultLimitsOf(options)];
   const changed = withEnd(found, options);
-  warnOfFormat(changed.scenario, word, context);
+  warnOfStory(changed.scenario, word, context);
   const broken = brokenRunOf(changed, sought.property);
   if (broken === null && options.find !== undefined)
     throw notFound(sought, [word, ...wordsOf(options)], 'fuzz');

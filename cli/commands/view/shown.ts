@@ -15,7 +15,7 @@ import { InputError } from '../../terminal/errors.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { viewCommand } from './declaration.ts';
 import { viewMessage } from './texts.ts';
-import { warnOfFormat } from '../../files/oldFormat.ts';
+import { warnOfStory } from '../../files/oldFormat.ts';
 import { withChanges } from '../../files/prepareRun.ts';
 
 /** @throws InputError if a file is wrong, or the files do not belong together. */
@@ -55,7 +55,7 @@ export async function shownFor(
     if (STORY_KINDS.some((kind) => kind === input.kind)) {
       const found = storyIn(input);
       warnOfPasswords(found.scenario, input.shown, context);
-      warnOfFormat(withChanges(found, options).scenario, input.shown, context);
+      warnOfStory(withChanges(found, options).scenario, input.shown, context);
     }
     return parameters;
   }

@@ -13,7 +13,7 @@ import type { Scenario } from '../authored/scenario.ts';
 import { type Cast, memberOf, requireServer } from './servers.ts';
 import { resolveZooCfg, zooCfgReader } from './zooCfgEnsemble.ts';
 import { withVerbsNoted } from './verbsOfFaults.ts';
-import type { EnsembleConfig, ReleaseRules } from '../../../model/index.ts';
+import type { EnsembleConfig } from '../../../model/index.ts';
 import { standInsOf, standInWarnings } from './standIns.ts';
 import { withFixesNamed } from './fixes.ts';
 import type { OwnZooCfg } from '../../../model/configuration/ensembleConfig.ts';
@@ -33,9 +33,7 @@ export function resolveScenario(given: PlainStory, fallbackName = 'unnamed'): Re
   const standIns = standInsOf(scenario);
   const warnings = [...known.warnings, ...standInWarnings(standIns)];
   const binds = scenario.zablab > 2 || scenario.steps.some((step) => 'ownAddress' in step);
-  const listed = withFirstLeader(binds ? known.config : withOldFiles(known.config), ensemble.firstLeader);
-  const bindRules = bindRulesOf(ensemble.release);
-  const config = bindRules ? { ...listed, bindRules } : listed;
+  const config = withFirstLeader(binds ? known.config : withOldFiles(known.config), ensemble.firstLeader);
   const read = zooCfgReader(ensemble, known.config, warnings);
   const plain = resolveAmong({ config, warnings }, scenario, fallbackName, {
     decide: resolveDecisions,
@@ -96,7 +94,3 @@ export function castOf(scenario: Pick<Scenario, 'ensemble' | 'steps'>): Cast {
     ...clientsOf(scenario),
   };
 }
-
-/** @returns How a release that is not modelled binds its ports, where the nearest one does that otherwise. */
-const bindRulesOf = (name = ''): Partial<ReleaseRules> | undefined =>
-  /^~?3\.6\.[0-2]$/.test(name) ? { ownLookup: 'never' } : undefined;

@@ -27,11 +27,14 @@ export function standInsOf({ ensemble, steps }: Pick<Scenario, 'ensemble' | 'ste
     ...ofEach(ensemble.servers, ['ensemble', 'servers']),
     ...ofEach(steps, ['steps']),
   ];
-  return all.filter((one) => all.find(({ own }) => own === one.own) === one);
+  return distinct(all);
 }
 
+const distinct = (all: readonly StandIn[]): readonly StandIn[] =>
+  all.filter((one) => all.find(({ own }) => own === one.own) === one);
+
 export const standInWarnings = (standIns: readonly StandIn[] = []): readonly ScenarioWarning[] =>
-  standIns.flatMap(({ own, modelled, path }) => {
+  distinct(standIns).flatMap(({ own, modelled, path }) => {
     const differences = differencesOf(own, modelled);
     if (differences === null) return [];
     return {

@@ -133,8 +133,12 @@ export const errorsInEnglish = {
     [
       `${p.own} is simulated as ${p.modelled}`,
       ...(p.has.length === 0 ? [] : [`Of the two, only ${p.own} has ${known(p.has, 6)}`]),
-      ...(p.lacks.length === 0 ? [] : [`Only ${p.modelled} has ${known(p.lacks, 6)}`]),
-      ...(p.isChecked ? [] : [`What ${p.lacks.length === 0 ? '' : 'else '}differs is not known`]),
+      ...(p.lacks.length === 0
+        ? []
+        : [`Only ${p.modelled} has ${known(p.lacks, 6)}, so a failure of that kind is not one of ${p.own}`]),
+      ...(p.isChecked
+        ? ['See docs/reference/releases.md']
+        : [`What ${p.lacks.length === 0 ? '' : 'else '}differs is not known`]),
     ].join('. '),
   'error.oneKeyOf': (p: { role: KeyRole; keys: readonly string[] }) =>
     ({

@@ -51,9 +51,10 @@ export const releasesPage = `# Releases
 ${wrap(`zablab takes each published release of ZooKeeper from 3.4.5 on, and models ${releases.length} of them: ${releases.join(', ')}.`)}
 
 Choose a release with \`--release 3.6.3\`, or with \`release: 3.6.3\` in a story: for the whole ensemble, for one server, or for a server at its restart.
-For a release that is not modelled, zablab runs the nearest one of its line, and the heading names both.
+For a release that is not modelled, zablab runs the next one of its line, or the last, and the heading names both.
 These behave the same: ${alike.join('; ')}.
-For each other release, a warning names the [bugs](bugs.md) in which the two differ. A story has no verdict if it fails with a bug that only your release has, as far as
+For each other release, a warning names the [bugs and rules](bugs.md) in which the two differ. It also names changes of requests: CVE-2019-0201 (\`getACL\` needs a permission) and
+ZOOKEEPER-4026 (\`create2\` in a multi). A story has no verdict if it fails with a bug that only your release has, as far as
 another modelled release shows that bug.
 
 A number that zablab does not know is refused, unless it begins with \`~\`: \`~3.10.0\` runs the newest modelled release, with a warning. \`~3.6\` is the newest of that line.

@@ -95,8 +95,12 @@ export const errorsInChinese: Translation<typeof errorsInEnglish> = {
     [
       `${p.own} 按 ${p.modelled} 模拟`,
       ...(p.has.length === 0 ? [] : [`两者之中，只有 ${p.own} 存在 ${known(p.has, 6)}`]),
-      ...(p.lacks.length === 0 ? [] : [`只有 ${p.modelled} 存在 ${known(p.lacks, 6)}`]),
-      ...(p.isChecked ? [] : [`${p.lacks.length === 0 ? '两者的' : '其他'}差别未知`]),
+      ...(p.lacks.length === 0
+        ? []
+        : [`只有 ${p.modelled} 存在 ${known(p.lacks, 6)}，这类失败与 ${p.own} 无关`]),
+      ...(p.isChecked
+        ? ['参见 docs/reference/releases.md']
+        : [`${p.lacks.length === 0 ? '两者的' : '其他'}差别未知`]),
     ].join('。'),
   'error.oneKeyOf': (p) =>
     ({

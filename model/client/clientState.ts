@@ -5,7 +5,7 @@ import type { ClientRules } from '../configuration/clientRules.ts';
 import type { AskCommand, ClientCommand } from './command.ts';
 import type { Failover } from './failover.ts';
 import type { FaultState } from './faults/faultState.ts';
-import { noRelay, type Relay } from './relay.ts';
+import { noRelay, type Relay } from './relayState.ts';
 import type { RelayCommand } from './relayMessages.ts';
 import type { Handle } from './session.ts';
 

@@ -2,43 +2,12 @@
  * Carries connections of programs outside the simulation to the simulated servers. Each has a number, its socket; what the program sends is a
  * command, and what it hears is an observation.
  */
-import { assert, Backlog, type ConnectionId, type InputOf, SharedMap } from '../../sim/index.ts';
+import { assert, Backlog, type ConnectionId, type InputOf } from '../../sim/index.ts';
 import { CLIENT_PORT } from '../configuration/ports.ts';
 import type { SessionMessage } from '../server/sessions/messages.ts';
 import type { ClientOutbox, ZabVocabulary } from '../server/vocabulary.ts';
 import type { RelayCommand } from './relayMessages.ts';
-
-type Asked = Extract<SessionMessage, { readonly type: 'ask' }>;
-
-interface Line {
-  readonly socket: number;
-  readonly server: number;
-  /** That it has or asks to resume; null until a new one is open. */
-  readonly session: string | null;
-  /** To be sent once the connection is made. */
-  readonly opening: SessionMessage | null;
-  /** Requests that came before the session was open; null once it is. */
-  readonly early: Backlog<Asked> | null;
-  /** Sent and not answered, oldest first. */
-  readonly unanswered: Backlog<Asked>;
-}
-
-export interface Relay {
-  /** By socket. */
-  readonly connections: SharedMap<ConnectionId>;
-  /** By connection. */
-  readonly lines: SharedMap<Line>;
-  /** By session, until its client closes it: the number of that client, from 1. `outcomes/requests.ts` counts alike. */
-  readonly clients: SharedMap<number>;
-  readonly clientCount: number;
-}
-
-export const noRelay: Relay = {
-  connections: SharedMap.empty(),
-  lines: SharedMap.empty(),
-  clients: SharedMap.empty(),
-  clientCount: 0,
-};
+import type { Asked, Line, Relay } from './relayState.ts';
 
 /** Microseconds in which a connection must be made. */
 const CONNECT_TIMEOUT_US = 5_000_000;

@@ -3,7 +3,6 @@
  * which writes were answered. It watches as a property does, so it forks with the run; it claims nothing.
  */
 import { countWhile } from '../../sim/data/countWhile.ts';
-import { isSuccess } from '../../model/client/faults/requestPattern.ts';
 import type {
   BootRefusal,
   ClientCommand,
@@ -16,7 +15,7 @@ import type {
 import { type ProcessId, type Property, property, type SeenObservation, SharedMap } from '../../sim/index.ts';
 import type { AuthoredSessionState } from '../story/authored/authoredService.ts';
 import { EXPIRING, type Expiries, expiriesAfter, noExpiries } from '../../model/client/outcomes/expiries.ts';
-import { REPLYING, writtenPaths } from '../../model/client/outcomes/replies.ts';
+import { isSuccess, REPLYING, writtenPaths } from '../../model/client/outcomes/replies.ts';
 import { type RequestEvent, type Requests, requests } from '../../model/client/outcomes/requests.ts';
 
 /** A leader that a quorum has accepted. */

@@ -1,6 +1,5 @@
 /** What became of the writes of a run: how many were answered, lost, or got no reply. */
-import { isSuccess } from '../../model/client/faults/requestPattern.ts';
-import { type ClientRequest, takesZxid } from '../../model/client/outcomes/replies.ts';
+import { type ClientRequest, isSuccess, takesZxid } from '../../model/client/outcomes/replies.ts';
 import type { Requests } from '../../model/client/outcomes/requests.ts';
 import { type ClientCommand, type Tree, znodesOf } from '../../model/index.ts';
 import { epochBegunIn } from '../../model/properties/nothingAnsweredIsLost.ts';

@@ -1,6 +1,7 @@
 /** Where two runs part: the first event that differs, and what differs in the states after it. */
 import type { ProcessId, Vocabulary } from '../actor.ts';
-import { firstDifferingLeaf, HASH_BLOCK_EVENTS, hashTree } from './hashTree.ts';
+import { HASH_BLOCK_EVENTS } from './hashBlock.ts';
+import { firstDifferingLeaf, hashTree } from './hashTree.ts';
 import { writesJson } from '../data/plain.ts';
 import type { Recording } from './recorder.ts';
 import type { Run } from '../run.ts';

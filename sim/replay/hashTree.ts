@@ -5,8 +5,6 @@
  */
 import { Digest } from './digest.ts';
 
-export const HASH_BLOCK_EVENTS = 1_024;
-
 /** Levels from the leaves up; the last holds the root alone. No leaves, no levels. */
 export type HashTree = readonly (readonly string[])[];
 

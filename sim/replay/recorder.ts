@@ -6,7 +6,7 @@
  */
 import type { Vocabulary } from '../actor.ts';
 import { assert } from '../assert.ts';
-import { HASH_BLOCK_EVENTS } from './hashTree.ts';
+import { HASH_BLOCK_EVENTS } from './hashBlock.ts';
 import type { Run } from '../run.ts';
 import { Trace } from '../trace.ts';
 import type { World } from '../world.ts';

@@ -6,7 +6,7 @@
 import { assert } from '../assert.ts';
 import { Digest } from './digest.ts';
 import { EVENT, type PendingEvent } from '../kernel/event.ts';
-import { HASH_BLOCK_EVENTS } from './hashTree.ts';
+import { HASH_BLOCK_EVENTS } from './hashBlock.ts';
 import { SharedLog } from '../data/sharedLog.ts';
 
 /** A protocol that may fold its own values itself. */

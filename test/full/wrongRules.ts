@@ -275,7 +275,7 @@ export const groups: readonly Group[] = [
       'an identity is forgotten': ['server/sessions/port.ts', 'if («ids !== null») changeClient', 'false'],
       'any permission is enough': [ACCESS, '(entry.perms & wanted) !== 0', 'true'],
       'each address matches': [ACCESS, 'isInRange(identity.id, id)', 'true'],
-      'an invalid list is stored': [ACCESS, '!isEveryone(entry)', 'false'],
+      'an invalid list is stored': ['znodes/requests/storedAcl.ts', '!isEveryone(entry)', 'false'],
       'digests are shown to all': ['znodes/requests/answerRead.ts', '= «isAdmin» ?', 'true'],
       'a plain read is refused': [
         'server/sessions/clientPort.ts',

@@ -1,6 +1,5 @@
 /** Whether a request is one that a trigger counts. */
 import { type ClientRequest, isHousekeeping, takesZxid } from '../outcomes/replies.ts';
-import type { Reply } from '../../znodes/requests/reply.ts';
 import type { OperationName, RequestPattern } from './clientFault.ts';
 
 const names: Partial<Record<ClientRequest['type'], OperationName>> = {
@@ -37,10 +36,6 @@ export const isUnder = (path: string, above: string): boolean =>
   above === '/' || path === above || path.startsWith(`${above}/`);
 
 export const parentOf = (path: string): string => path.slice(0, Math.max(1, path.lastIndexOf('/')));
-
-/** The header of a multi that has failed says OK. */
-export const isSuccess = ({ error, body }: Reply): boolean =>
-  error === 'OK' && !(body?.type === 'results' && body.results.some(({ type }) => type === 'error'));
 
 export function fitsPattern(
   request: ClientRequest,

@@ -4,7 +4,7 @@
  */
 import type { ConnectionId, Input, ProcessId } from '../../../sim/index.ts';
 import type { ZabMessage } from '../../server/message.ts';
-import { type ClientRequest, requestOf, takesZxid } from '../outcomes/replies.ts';
+import { type ClientRequest, isSuccess, requestOf, takesZxid } from '../outcomes/replies.ts';
 import type { ClientOutbox, ZabOutbox, ZabVocabulary } from '../../server/vocabulary.ts';
 import type { Client } from '../clientState.ts';
 import type { ClientDisturbed } from '../../server/sessions/observation.ts';
@@ -18,7 +18,7 @@ import {
 } from './clientFault.ts';
 import { type ClientLink, isNamed, linkOf, linksOf, requestAt, sessionsOf } from './clientLinks.ts';
 import { type FaultState, type Isolation, noFaults } from './faultState.ts';
-import { fitsPattern, isSuccess, isUnder, operationOf, parentOf, pathsOf } from './requestPattern.ts';
+import { fitsPattern, isUnder, operationOf, parentOf, pathsOf } from './requestPattern.ts';
 import { route } from './routes.ts';
 import { equalValues } from '../../../sim/data/equalValues.ts';
 

@@ -15,6 +15,10 @@ export interface Answered {
   readonly value: string | null;
 }
 
+/** The header of a multi that has failed says OK. */
+export const isSuccess = ({ error, body }: Reply): boolean =>
+  error === 'OK' && !(body?.type === 'results' && body.results.some(({ type }) => type === 'error'));
+
 /** The kinds of rows that can hold a reply. */
 export const REPLYING = ['clientAnswered', 'requestAnswered', 'relayed'] as const;
 

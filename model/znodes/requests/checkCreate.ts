@@ -2,7 +2,8 @@
 import { parentOf } from '../tree/dataTree.ts';
 import type { CreationBody } from '../tree/transaction.ts';
 import { type Acl, type Counters, type Lifetime, PERSISTENT } from '../tree/znode.ts';
-import { isAllowed, permissions, storedAcl } from './accessControl.ts';
+import { isAllowed, permissions } from './accessControl.ts';
+import { storedAcl } from './storedAcl.ts';
 import { type Check, nextVersion, noting, type CheckResult } from './check.ts';
 import type { ErrorCode } from './errorCode.ts';
 import { pendingWith, type PendingZnode, pendingZnode } from './outstanding.ts';

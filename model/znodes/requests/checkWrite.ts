@@ -1,6 +1,7 @@
 /** The leader's checks of a write that is not a create, in their order. Source: `PrepRequestProcessor.pRequest2Txn`. */
 import { parentOf } from '../tree/dataTree.ts';
-import { isAllowed, permissions, storedAcl } from './accessControl.ts';
+import { isAllowed, permissions } from './accessControl.ts';
+import { storedAcl } from './storedAcl.ts';
 import { type Check, isExpected, nextVersion, noting, type CheckResult } from './check.ts';
 import { checkCreate } from './checkCreate.ts';
 import { pendingWith, pendingZnode } from './outstanding.ts';

@@ -4,10 +4,10 @@
  */
 import type { ClientDisturbed } from '../../../model/server/sessions/observation.ts';
 import { type DisturbCommand, disturbanceIn } from '../../../model/client/faults/clientFault.ts';
-import { isSuccess, pathsOf } from '../../../model/client/faults/requestPattern.ts';
+import { pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import type { ClientCommand, Reply, Txn, ZabObservation, ZabProcess } from '../../../model/index.ts';
 import { ofProcess } from '../../../model/client/outcomes/byCaller.ts';
-import { type ClientRequest, takesZxid } from '../../../model/client/outcomes/replies.ts';
+import { type ClientRequest, isSuccess, takesZxid } from '../../../model/client/outcomes/replies.ts';
 import {
   type Caller,
   type RequestEvent,

@@ -2,9 +2,9 @@
 import type { JSX } from 'preact';
 import { languages } from '../../scenarios/text/language.ts';
 import { FilesMenu } from '../experiment/files/FilesMenu.tsx';
-import { Select } from '../parts/Select.tsx';
+import { SelectField } from '../parts/Select.tsx';
 import { Legend } from '../picture/Legend.tsx';
-import { presets, themes, type Theme } from '../state/address.ts';
+import { presets, themes } from '../state/address.ts';
 import type { Lab } from '../state/lab.ts';
 
 export const Menu = ({ lab, close }: { readonly lab: Lab; readonly close: () => void }): JSX.Element => (
@@ -30,26 +30,22 @@ function Look({ lab }: { readonly lab: Lab }): JSX.Element {
   const own = words.value.rooms.files;
   return (
     <div class="look">
-      <label class="field">
-        <span>{own.preset}</span>{' '}
-        <Select
-          id="preset"
-          value={preset.value}
-          among={presets.filter((name) => name !== 'embed')}
-          set={(name) => act.setPreset(name)}
-          textOf={(name) => own.presets[name]}
-        />
-      </label>
-      <label class="field">
-        <span>{own.theme}</span>{' '}
-        <Select
-          id="theme"
-          value={theme.value ?? 'system'}
-          among={['system', ...themes] as const}
-          set={(name) => act.setTheme(themeNamed(name))}
-          textOf={(name) => own.themes[name]}
-        />
-      </label>
+      <SelectField
+        label={own.preset}
+        id="preset"
+        value={preset.value}
+        among={presets.filter((name) => name !== 'embed')}
+        set={(name) => act.setPreset(name)}
+        textOf={(name) => own.presets[name]}
+      />
+      <SelectField
+        label={own.theme}
+        id="theme"
+        value={theme.value ?? 'system'}
+        among={['system', ...themes] as const}
+        set={(name) => act.setTheme(name === 'system' ? null : name)}
+        textOf={(name) => own.themes[name]}
+      />
       <div class="languages" role="group" aria-label={own.languageName}>
         {languages.map((tag) => (
           <button
@@ -66,8 +62,6 @@ function Look({ lab }: { readonly lab: Lab }): JSX.Element {
     </div>
   );
 }
-
-const themeNamed = (name: string): Theme | null => themes.find((theme) => theme === name) ?? null;
 
 /** All about the page is in the panel of that name: in layouts without panels there is another layout first. */
 function showHelp({ act, preset }: Lab): void {

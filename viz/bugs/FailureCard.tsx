@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { bugText, wordsIn } from '../../search/damage/damageView.ts';
 import { mistakeOf } from '../../scenarios/text/bugs.ts';
 import { moment } from '../../scenarios/text/format.ts';
+import { Toggle } from '../parts/Toggle.tsx';
 import { Logs } from '../picture/Logs.tsx';
 import { countDrawing } from '../state/counters.ts';
 import type { Lab, OfLab } from '../state/lab.ts';
@@ -85,11 +86,6 @@ function Evidence({ lab }: OfLab): JSX.Element | null {
 function Cause({ lab, summary }: Props): JSX.Element {
   const own = lab.words.value.rooms.museum;
   const isWhole = !lab.isFigure.value && lab.screen.value !== 'embed';
-  const toggle = (name: 'showsEachStep' | 'asksForTools'): JSX.Element => (
-    <button type="button" aria-pressed={lab[name].value} onClick={() => (lab[name].value = !lab[name].value)}>
-      {own[name]}
-    </button>
-  );
   return (
     <section class="cause">
       <CauseList lab={lab} />
@@ -97,8 +93,8 @@ function Cause({ lab, summary }: Props): JSX.Element {
       {isWhole ? (
         <p class="act">
           <FixButton lab={lab} />
-          {toggle('showsEachStep')}
-          {lab.screen.value === 'run' ? toggle('asksForTools') : null}
+          <Toggle of={lab.showsEachStep} text={own.showsEachStep} />
+          {lab.screen.value === 'run' ? <Toggle of={lab.asksForTools} text={own.asksForTools} /> : null}
         </p>
       ) : null}
       {isWhole ? <Details lab={lab} summary={summary} /> : null}
@@ -122,7 +118,7 @@ function Details({ lab, summary }: Props): JSX.Element | null {
         </p>
       ) : null}
       {texts === null ? null : (
-        <p class="quiet rule">
+        <p class="quiet">
           <b id="breachRule">{words.oneAfterTheOther([texts.title])}</b>{' '}
           <span id="breachSentence">{texts.sentence}</span> <span id="breachWhen">{texts.when}</span>{' '}
           <span id="provenance">{texts.provenance}</span>

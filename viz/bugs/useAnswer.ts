@@ -1,5 +1,5 @@
 /** Asks the worker about the run that is shown. */
-import { useEffect, useState } from 'preact/hooks';
+import { useAwaited } from '../parts/useAwaited.ts';
 import type { Lab } from '../state/lab.ts';
 import type { AnswerTo, Asked } from '../trace/protocol.ts';
 
@@ -9,18 +9,9 @@ export function useAnswer<Kind extends 'evidence' | 'causes'>(
   kind: Kind,
   asked: Omit<Asked<Kind>, 'digest'> | null,
 ): AnswerTo<Kind> | null {
-  const [answer, setAnswer] = useState<AnswerTo<Kind> | null>(null);
   const digest = lab.replay.value?.summary.digest;
-  useEffect(() => {
-    let isCurrent = true;
-    setAnswer(null);
-    if (asked !== null && digest !== undefined)
-      void lab.act.query(kind, { ...asked, digest }).then((reply) => {
-        if (isCurrent && 'answer' in reply) setAnswer(reply.answer);
-      });
-    return () => {
-      isCurrent = false;
-    };
-  }, [digest, JSON.stringify(asked)]);
-  return answer;
+  const ask = () =>
+    asked === null || digest === undefined ? null : lab.act.query(kind, { ...asked, digest });
+  const reply = useAwaited(ask, [digest, JSON.stringify(asked)]);
+  return reply !== null && 'answer' in reply ? reply.answer : null;
 }

@@ -24,3 +24,12 @@ export function Select<Value extends string | number>(props: SelectProps<Value>)
     </select>
   );
 }
+
+export const SelectField = <Value extends string | number>({
+  label,
+  ...select
+}: SelectProps<Value> & { readonly label: string }): JSX.Element => (
+  <label class="field">
+    <span>{label}</span> <Select {...select} />
+  </label>
+);

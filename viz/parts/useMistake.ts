@@ -1,8 +1,8 @@
 /** What is wrong with typed input or an opened file, in the current language of the page. */
-import { useEffect, useState } from 'preact/hooks';
 import { mistakeText } from '../words/speech.ts';
 import type { Lab } from '../state/lab.ts';
 import type { Mistake } from '../trace/protocol.ts';
+import { useAwaited } from './useAwaited.ts';
 
 /**
  * @param file - Its name, if it was a file.
@@ -13,18 +13,7 @@ export function useMistake(
   mistake: Mistake | null,
   file?: string,
 ): string | null {
-  const [text, setTold] = useState<string | null>(null);
   const language = lab.language.value;
-  useEffect(() => {
-    let isCurrent = true;
-    setTold(null);
-    if (mistake !== null)
-      void mistakeText(mistake, language, file).then((text) => {
-        if (isCurrent) setTold(text);
-      });
-    return () => {
-      isCurrent = false;
-    };
-  }, [mistake, language, file]);
-  return text;
+  const ask = () => (mistake === null ? null : mistakeText(mistake, language, file));
+  return useAwaited(ask, [mistake, language, file]);
 }

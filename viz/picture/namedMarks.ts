@@ -1,7 +1,6 @@
 /** The messages that a caption names: an arrow for each, and a label with its content wherever that covers nothing. */
 import type { ClusterState } from '../trace/clusterState.ts';
-import type { Columns } from '../trace/columns.ts';
-import { kindAt } from '../trace/columns.ts';
+import { type Columns, kindAt } from '../trace/columns.ts';
 import { isCut } from '../trace/networkState.ts';
 import type { NamedMessage } from './caption/caption.ts';
 import { arrowHead, type Lane, laneBetween, lanePath, pointOn } from './lane.ts';

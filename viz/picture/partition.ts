@@ -17,7 +17,6 @@ export interface Partition {
 }
 
 interface Shapes {
-  readonly groups: readonly (readonly ProcessId[])[];
   readonly seats: Seats;
   readonly sides: readonly SideShape[];
   readonly wall: WallMark;
@@ -38,10 +37,10 @@ function shapesIn(state: ClusterState, layout: Layout): Shapes | null {
   return ofLayout.get(key) ?? null;
 }
 
-function shapesOf(groups: Shapes['groups'], layout: Layout): Shapes {
+function shapesOf(groups: readonly (readonly ProcessId[])[], layout: Layout): Shapes {
   const seats = gathered(layout, groups);
   const wall = wallShape(groups, seats, layout.orbit);
-  return { groups, seats, wall, sides: sideShapes(groups, seats, layout, wall.points) };
+  return { seats, wall, sides: sideShapes(groups, seats, layout, wall.points) };
 }
 
 export const seatsIn = (state: ClusterState, layout: Layout): Seats =>

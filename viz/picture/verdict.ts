@@ -102,6 +102,7 @@ function leaderVerdict(
   const others = all.filter((other) => other.server.id !== id).map((other) => other.server.id);
   const suffix = others.length === 0 ? '' : words.stillBelieve({ leaders: others });
   const { active, pending = null } = server.members ?? {};
+  const status = { leader: id, isEstablished, canCommit };
   if (isEstablished) {
     const isRemoved = active?.quorum.voters.includes(id) === false;
     const because = ((): string => {
@@ -115,26 +116,16 @@ function leaderVerdict(
       if (!hasQuorum) return words.cutOffBecause({ followers: backers, ...measure });
       return words[isRemoved ? 'handedOverBecause' : 'notLoggedBecause'];
     })();
-    return {
-      leader: id,
-      isEstablished,
-      canCommit,
-      headline: canCommit ? words.leads({ leader: id, epoch }) : words.leadsCutOff({ leader: id, epoch }),
-      because: because + suffix,
-    };
+    const headline = words[canCommit ? 'leads' : 'leadsCutOff']({ leader: id, epoch });
+    return { ...status, headline, because: because + suffix };
   }
   const elected = voters?.length ? words.electedBecause({ voters, round, ...measure }) : '';
   const next =
     ownedEpoch !== null || phase === 'synchronization'
       ? words.nextHistory({ epoch: ownedEpoch ?? epoch })
       : elected + words.nextEpoch;
-  return {
-    leader: id,
-    isEstablished,
-    canCommit,
-    headline: words.elected({ leader: id }),
-    because: (isSupported ? next : words.electedAlone(measure)) + suffix,
-  };
+  const because = isSupported ? next : words.electedAlone(measure);
+  return { ...status, headline: words.elected({ leader: id }), because: because + suffix };
 }
 
 /** @returns Who votes for the candidate with the most votes, and how many of these votes one server has counted so far. */

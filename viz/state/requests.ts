@@ -1,9 +1,8 @@
 /** Compares and names requests for runs. */
 import { type Language, languageOf } from '../../scenarios/text/language.ts';
-import { divergenceOf } from '../trace/trail.ts';
+import { divergenceOf, type Drift } from '../trace/trail.ts';
 import type { Address, Fingerprint } from './address.ts';
 import type { Linked } from './lab.ts';
-import type { Drift } from '../trace/trail.ts';
 import type { RunRequest, RunSummary } from '../trace/protocol.ts';
 
 export const DEFAULT_STORY = 'fresh-five';

@@ -5,12 +5,11 @@ import type { InitialRow, RunOptions } from './branching.ts';
 import { fieldsOf, nothingDone, type Plan, planIn, type Undoing, showingSame } from './plan.ts';
 import { isMemoryLink } from '../trace/memoryLink.ts';
 import { cursorAtRow, type Replay, replayOf } from '../trace/replay.ts';
-import type { WhatIf } from '../trace/protocol.ts';
+import type { Mistake, OpenedRun, Refusal, RunRequest, WhatIf } from '../trace/protocol.ts';
 import { mistakeText } from '../words/speech.ts';
 import { type Address, readAddress, type View } from './address.ts';
 import type { AddressBar } from './addressBar.ts';
 import type { Act } from './lab.ts';
-import type { Mistake, OpenedRun, Refusal, RunRequest } from '../trace/protocol.ts';
 import {
   DEFAULT_STORY,
   driftOf,

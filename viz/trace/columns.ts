@@ -109,10 +109,6 @@ export class ColumnsBuilder {
     this.arrays.ends[send] = row;
   }
 
-  endOf(send: number): number {
-    return this.arrays.ends[send] ?? -1;
-  }
-
   /** @returns The columns, cut to their length. */
   build(): Columns {
     const { length, arrays, kindNames } = this;

@@ -5,8 +5,7 @@ import type { ClusterState } from './clusterState.ts';
 import { type Columns, rowFrom } from './columns.ts';
 import { History } from './history.ts';
 import type { Rows } from './rows.ts';
-import type { LastLines, TraceWindow } from './window.ts';
-import { linesAfter } from './window.ts';
+import { type LastLines, linesAfter, type TraceWindow } from './window.ts';
 import { countWhile } from '../../sim/data/countWhile.ts';
 
 /** This many windows are kept; those that were looked at longest ago are forgotten, and can be had again: never that of the cursor. */

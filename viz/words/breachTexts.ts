@@ -1,9 +1,7 @@
 /** Texts about a violated property, and about the origin of a recorded failure. */
 import { moment } from '../../scenarios/text/format.ts';
 import { propertyLabel } from './propertyLabel.ts';
-import type { RunSummary } from '../trace/protocol.ts';
-import type { Explained } from '../trace/protocol.ts';
-import type { CapsuleFacts } from '../trace/protocol.ts';
+import type { CapsuleFacts, Explained, RunSummary } from '../trace/protocol.ts';
 import type { Speech } from './speech.ts';
 
 export interface BreachTexts {

@@ -129,7 +129,6 @@ export const pageInEnglish = {
 
   // Tables.
   picture: 'The ensemble',
-  servers: 'Servers',
   server: 'Server',
   state: 'State',
   phase: 'Phase',
@@ -142,7 +141,6 @@ export const pageInEnglish = {
   },
   leavesRole: 'leaves its role',
   disks: { slow: 'slow disk', failing: 'failing disk', full: 'full disk' },
-  clients: 'Clients',
 
   panelFailed: (p: { failure: string }) =>
     `This panel failed because of an internal error: ${p.failure}. The address of the page reproduces it. The rest of the page still works.`,

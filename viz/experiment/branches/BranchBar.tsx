@@ -1,8 +1,7 @@
 /** The current branch, its changes, and undo. */
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import type { BranchText } from '../../state/address.ts';
-import { NAME_CHARACTERS_MAX } from '../../state/address.ts';
+import { type BranchText, NAME_CHARACTERS_MAX } from '../../state/address.ts';
 import type { Lab } from '../../state/lab.ts';
 import { Sheet } from '../../parts/Sheet.tsx';
 import { lastRowOfEvent } from '../../trace/instants.ts';

@@ -9,7 +9,7 @@ interface DeedButtonProps {
   readonly action: Pick<FaultAction, 'words' | 'reason'>;
   readonly label: string;
   /** The single key that does the same. */
-  readonly keyName?: string;
+  readonly keyName?: string | undefined;
   /** Before it is done. */
   readonly onDone?: () => void;
 }

@@ -14,7 +14,7 @@ import {
   requestWords,
 } from './clientRequests.ts';
 import { TextField } from './TextField.tsx';
-import { Select } from '../../parts/Select.tsx';
+import { SelectField } from '../../parts/Select.tsx';
 
 interface RequestFormProps {
   readonly lab: Lab;
@@ -49,17 +49,13 @@ export function RequestForm({ lab, at, clients, through, close }: RequestFormPro
     <div class="requestForm">
       <div class="choices">
         {clients.length < 2 ? null : (
-          <label class="field">
-            <span>{own.client}</span>{' '}
-            <Select
-              value={form.client}
-              among={clients}
-              set={(client) => change({ client })}
-              textOf={(client) =>
-                client === newClient ? own.newClient({ name: newClient }) : String(client)
-              }
-            />
-          </label>
+          <SelectField
+            label={own.client}
+            value={form.client}
+            among={clients}
+            set={(client) => change({ client })}
+            textOf={(client) => (client === newClient ? own.newClient({ name: newClient }) : String(client))}
+          />
         )}
         <TextField label={own.path} value={form.path} size={14} set={(path) => change({ path })} />
         <TextField label={own.data} value={form.data} size={8} set={(data) => change({ data })} />

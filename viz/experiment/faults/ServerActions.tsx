@@ -22,7 +22,7 @@ import {
 import { askingClients } from './clientRequests.ts';
 import { RequestForm } from './RequestForm.tsx';
 import { Sheet } from '../../parts/Sheet.tsx';
-import { Select } from '../../parts/Select.tsx';
+import { SelectField } from '../../parts/Select.tsx';
 import { TextField } from './TextField.tsx';
 
 interface ServerProps {
@@ -48,7 +48,7 @@ export function ServerActions(props: ServerProps): JSX.Element {
           key={keyOf(action.name)}
           action={action}
           label={own[action.name]}
-          {...keyProps(action.name)}
+          keyName={keyOf(action.name)}
         />
       ))}
       <Sheet name="request" label={own.request} title={own.requestThrough({ server })}>
@@ -74,11 +74,6 @@ export function ServerActions(props: ServerProps): JSX.Element {
       </Sheet>
     </>
   );
-}
-
-function keyProps(name: ProcessAction): { readonly keyName?: string } {
-  const key = keyOf(name);
-  return key === undefined ? {} : { keyName: key };
 }
 
 interface SectionProps extends ServerProps {
@@ -114,15 +109,13 @@ function Power(props: SectionProps): JSX.Element {
   return (
     <fieldset class="section">
       <legend>{own.power}</legend>
-      <label class="field">
-        <span>{own.unsynced}</span>{' '}
-        <Select
-          value={unsynced}
-          among={losses}
-          set={setUnsynced}
-          textOf={(name) => own.unsyncedNames[name]}
-        />
-      </label>
+      <SelectField
+        label={own.unsynced}
+        value={unsynced}
+        among={losses}
+        set={setUnsynced}
+        textOf={(name) => own.unsyncedNames[name]}
+      />
       <div class="actions">
         {action === undefined ? null : (
           <ActionButton lab={lab} action={action} label={own.powerOff} onDone={close} />
@@ -149,18 +142,14 @@ function Links(props: SectionProps): JSX.Element {
     <fieldset class="section">
       <legend>{own.links}</legend>
       <div class="choices">
-        <label class="field">
-          <span>{own.to}</span> <Select value={to} among={others} set={setChosen} />
-        </label>
-        <label class="field">
-          <span>{own.ways}</span>{' '}
-          <Select
-            value={ways}
-            among={allWays}
-            set={setWays}
-            textOf={(name) => own.waysNames[name]({ from: server, to: to ?? 0 })}
-          />
-        </label>
+        <SelectField label={own.to} value={to} among={others} set={setChosen} />
+        <SelectField
+          label={own.ways}
+          value={ways}
+          among={allWays}
+          set={setWays}
+          textOf={(name) => own.waysNames[name]({ from: server, to: to ?? 0 })}
+        />
         <LatencyField lab={lab} latency={latency} set={setLatency} />
       </div>
       <div class="actions">

@@ -6,7 +6,7 @@ import type { Lab, OfShown, Shown } from '../../state/lab.ts';
 import { holderOf } from './holderOf.ts';
 import type { Inspection, Listed, SessionFacts } from '../../trace/inspection.ts';
 import type { DataWords } from '../../words/data.ts';
-import { Head } from '../../parts/Head.tsx';
+import { ScrollTable } from '../../parts/ScrollTable.tsx';
 
 interface TableProps extends OfShown {
   readonly inspection: Inspection;
@@ -127,12 +127,9 @@ function Part({
         )}
       </div>
       {empty === null ? (
-        <div class="scroll" tabIndex={0} role="region" aria-label={title}>
-          <table>
-            <Head headings={headings} />
-            <tbody>{children}</tbody>
-          </table>
-        </div>
+        <ScrollTable label={title} headings={headings}>
+          {children}
+        </ScrollTable>
       ) : (
         <p class="quiet">{empty}</p>
       )}

@@ -6,12 +6,11 @@ interface Holder {
   readonly id: ProcessId;
   /** As the story calls it; null: it has only a number. */
   readonly name: string | null;
-  readonly label: ClientView['label'];
 }
 
 export function holderOf(clients: readonly ClientView[], session: string): Holder | null {
   const client = clients.find(({ sessionIds }) => sessionIds.includes(session));
   if (client === undefined) return null;
   const { id, label } = client;
-  return { id, label, name: typeof label === 'string' ? label : null };
+  return { id, name: typeof label === 'string' ? label : null };
 }

@@ -5,7 +5,7 @@ import { tabPanel } from '../../parts/Panel.tsx';
 import { Badge } from '../../picture/Badge.tsx';
 import { leadershipAt } from '../../trace/leadership.ts';
 import { clientRow, messageRows, serverRow } from './serverRows.ts';
-import { Head } from '../../parts/Head.tsx';
+import { ScrollTable } from '../../parts/ScrollTable.tsx';
 import './servers.css';
 
 const Tables = ({ lab, shown }: OfShown): JSX.Element => (
@@ -35,65 +35,64 @@ function ServerTable({ lab, shown }: OfShown): JSX.Element {
     own.waits,
   ];
   return (
-    <div class="scroll" tabIndex={0} role="region" aria-label={own.serversCaption}>
-      <table class="serverTable">
-        <caption>{own.serversCaption}</caption>
-        <Head headings={headings} />
-        <tbody>
-          {rows.map((row) => (
-            <tr
-              key={row.id}
-              class={[row.leads && 'leads', isProcess(lab, row.id) && 'selected'].filter(Boolean).join(' ')}
-            >
-              <th scope="row">
-                <Badge look={row.look} fill={row.fill} />
-                <Pick lab={lab} id={row.id} label={own.select({ server: row.id })} text={String(row.id)} />
-              </th>
-              <td>{row.state}</td>
-              <td class="wrapped">{row.phase}</td>
-              <td>{row.epoch}</td>
-              <td class="strong">{row.zxid}</td>
-              <td>{row.vote}</td>
-              {hasTrouble ? <td>{row.disk}</td> : null}
-              <td class="wrapped long">{row.waits}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <ScrollTable
+      label={own.serversCaption}
+      name="serverTable"
+      caption={own.serversCaption}
+      headings={headings}
+    >
+      {rows.map((row) => (
+        <tr
+          key={row.id}
+          class={[row.leads && 'leads', isProcess(lab, row.id) && 'selected'].filter(Boolean).join(' ')}
+        >
+          <th scope="row">
+            <Badge look={row.look} fill={row.fill} />
+            <Pick lab={lab} id={row.id} label={own.select({ server: row.id })} text={String(row.id)} />
+          </th>
+          <td>{row.state}</td>
+          <td class="wrapped">{row.phase}</td>
+          <td>{row.epoch}</td>
+          <td class="strong">{row.zxid}</td>
+          <td>{row.vote}</td>
+          {hasTrouble ? <td>{row.disk}</td> : null}
+          <td class="wrapped long">{row.waits}</td>
+        </tr>
+      ))}
+    </ScrollTable>
   );
 }
 
 function ClientTable({ lab, shown }: OfShown): JSX.Element {
   const words = lab.words.value;
   const own = words.rooms.servers;
+  const headings = [own.clientHeading, own.connectedTo, own.lastRequest, own.answer];
   return (
-    <div class="scroll" tabIndex={0} role="region" aria-label={own.clientsCaption}>
-      <table class="clientTable">
-        <caption>{own.clientsCaption}</caption>
-        <Head headings={[own.clientHeading, own.connectedTo, own.lastRequest, own.answer]} />
-        <tbody>
-          {shown.state.clients.map((client) => {
-            const row = clientRow(client, lab.speech.value);
-            return (
-              <tr key={row.id} class={isProcess(lab, row.id) ? 'selected' : ''}>
-                <th scope="row">
-                  <Pick
-                    lab={lab}
-                    id={row.id}
-                    label={own.selectClient({ client: row.label })}
-                    text={String(row.label)}
-                  />
-                </th>
-                <td>{row.server}</td>
-                <td>{row.request}</td>
-                <td>{row.answer}</td>
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
-    </div>
+    <ScrollTable
+      label={own.clientsCaption}
+      name="clientTable"
+      caption={own.clientsCaption}
+      headings={headings}
+    >
+      {shown.state.clients.map((client) => {
+        const row = clientRow(client, lab.speech.value);
+        return (
+          <tr key={row.id} class={isProcess(lab, row.id) ? 'selected' : ''}>
+            <th scope="row">
+              <Pick
+                lab={lab}
+                id={row.id}
+                label={own.selectClient({ client: row.label })}
+                text={String(row.label)}
+              />
+            </th>
+            <td>{row.server}</td>
+            <td>{row.request}</td>
+            <td>{row.answer}</td>
+          </tr>
+        );
+      })}
+    </ScrollTable>
   );
 }
 

@@ -1,5 +1,6 @@
 /** The diagram as a table, and its legend. */
 import type { JSX } from 'preact';
+import { ScrollTable } from '../../parts/ScrollTable.tsx';
 import type { Shown } from '../../state/lab.ts';
 import type { ArrowFamily, Arrow } from './arrowMarks.ts';
 import type { EventMark } from './spaceTimeScene.ts';
@@ -42,27 +43,18 @@ function Table({ lab, shown, view }: Place & { readonly view: View }): JSX.Eleme
       ? own.tableCut({ count: part.length, all: all.length })
       : own.tableCaption({ count: all.length });
   const isLit = view.cones !== null;
+  const headings = [own.time, own.process, own.what, own.receivedFrom, own.sentTo];
   return (
-    <div class="scroll" role="region" tabIndex={0} aria-label={own.asTable}>
-      <table class="timeTable">
-        <caption>{caption}</caption>
-        <thead>
-          <tr>
-            <th scope="col">{own.time}</th>
-            <th scope="col">{own.process}</th>
-            <th scope="col">{own.what}</th>
-            <th scope="col">{own.receivedFrom}</th>
-            <th scope="col">{own.sentTo}</th>
-            {isLit ? <th scope="col">{own.relation}</th> : null}
-          </tr>
-        </thead>
-        <tbody>
-          {part.map((mark) => (
-            <Row lab={lab} shown={shown} view={view} mark={mark} isLit={isLit} key={mark.eventIndex} />
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <ScrollTable
+      label={own.asTable}
+      name="timeTable"
+      caption={caption}
+      headings={isLit ? [...headings, own.relation] : headings}
+    >
+      {part.map((mark) => (
+        <Row lab={lab} shown={shown} view={view} mark={mark} isLit={isLit} key={mark.eventIndex} />
+      ))}
+    </ScrollTable>
   );
 }
 

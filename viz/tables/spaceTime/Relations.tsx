@@ -4,8 +4,7 @@ import { moment } from '../../../scenarios/text/format.ts';
 import { nodeAt, timeAt } from '../../trace/columns.ts';
 import { countsIn } from '../../trace/cones.ts';
 import { mainRowOf } from '../../trace/processEvents.ts';
-import { pickedAt, pinOn } from './diagramOptions.ts';
-import type { Place } from './diagramOptions.ts';
+import { pickedAt, pinOn, type Place } from './diagramOptions.ts';
 import { compare, eventIndexOfRow, hopsOf, eventTextOf, whoIs } from './eventText.ts';
 import type { View } from './view.ts';
 

@@ -5,6 +5,7 @@ import { mainRowOf } from '../../trace/processEvents.ts';
 import { scales, zooms } from './page.ts';
 import { type Place, zoomOf } from './diagramOptions.ts';
 import { Select } from '../../parts/Select.tsx';
+import { Toggle } from '../../parts/Toggle.tsx';
 import { IconButton } from '../../parts/IconButton.tsx';
 
 const icons = {
@@ -41,26 +42,8 @@ export function Tools(props: Place): JSX.Element {
         }}
         textOf={(scale) => own.scales[scale]}
       />
-      <button
-        type="button"
-        aria-pressed={diagramOptions.hasCones.value}
-        title={own.conesHelp}
-        onClick={() => {
-          diagramOptions.hasCones.value = !diagramOptions.hasCones.value;
-        }}
-      >
-        {own.cones}
-      </button>
-      <button
-        type="button"
-        aria-pressed={showsQuiet.value}
-        title={own.quietHelp}
-        onClick={() => {
-          showsQuiet.value = !showsQuiet.value;
-        }}
-      >
-        {own.quiet}
-      </button>
+      <Toggle of={diagramOptions.hasCones} text={own.cones} title={own.conesHelp} />
+      <Toggle of={showsQuiet} text={own.quiet} title={own.quietHelp} />
     </div>
   );
 }

@@ -25,7 +25,6 @@ export function whoIs(
 }
 
 export interface EventText {
-  readonly row: number;
   readonly time: string;
   readonly who: string;
   /** Of the row that stands for it. */
@@ -53,7 +52,6 @@ export function eventTextOf(
     if (text !== null) others.push(text);
   }
   return {
-    row,
     time: moment(timeAt(columns, row), 4),
     who: whoIs(own, summary.cast, nodeAt(columns, row)),
     what: tell(row) ?? (store.has(row) ? own.noText : own.notHere),

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { zxidAsPair } from '../../../model/zxid.ts';
 import type { Lab } from '../../state/lab.ts';
 import type { VoteRow } from './votesView.ts';
-import { Head } from '../../parts/Head.tsx';
+import { ScrollTable } from '../../parts/ScrollTable.tsx';
 
 export interface OutsideProps {
   readonly lab: Lab;
@@ -19,24 +19,19 @@ export function OutsideTable({ lab, label, votes }: OutsideProps): JSX.Element {
       {votes.length === 0 ? (
         <p>{words.none}</p>
       ) : (
-        <div class="scroll" tabIndex={0} role="region" aria-label={label}>
-          <table>
-            <Head headings={Object.values(words.columns)} />
-            <tbody>
-              {votes.map(({ id, from, state, vote, round }) => (
-                <tr key={`${id} ${from}`}>
-                  <th scope="row">{id}</th>
-                  <td>{from}</td>
-                  <td>{state}</td>
-                  <td>{vote.leader}</td>
-                  <td>{round}</td>
-                  <td>{zxidAsPair(vote.zxid)}</td>
-                  <td>{vote.peerEpoch}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
+        <ScrollTable label={label} headings={Object.values(words.columns)}>
+          {votes.map(({ id, from, state, vote, round }) => (
+            <tr key={`${id} ${from}`}>
+              <th scope="row">{id}</th>
+              <td>{from}</td>
+              <td>{state}</td>
+              <td>{vote.leader}</td>
+              <td>{round}</td>
+              <td>{zxidAsPair(vote.zxid)}</td>
+              <td>{vote.peerEpoch}</td>
+            </tr>
+          ))}
+        </ScrollTable>
       )}
     </>
   );

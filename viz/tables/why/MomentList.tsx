@@ -50,28 +50,23 @@ export function MomentList({ lab, lines, i, label }: MomentListProps): JSX.Eleme
     else scrollWithin(list.current, marked);
   }, [current, lines]);
   const own = lab.words.value.rooms.why;
-  const [before, behind] = [lines[first - 1], lines[end]];
+  const leadingTo = (line: Line | undefined, key: string, text: string): JSX.Element | undefined =>
+    line && (
+      <li key={key}>
+        <button type="button" onClick={() => lab.act.goTo(line.row)}>
+          {text}
+        </button>
+      </li>
+    );
   return (
     <ol class="momentList" aria-label={label} ref={list}>
-      {before === undefined ? null : (
-        <li key="before">
-          <button type="button" onClick={() => lab.act.goTo(before.row)}>
-            {own.earlierMoments({ count: first })}
-          </button>
-        </li>
-      )}
+      {leadingTo(lines[first - 1], 'before', own.earlierMoments({ count: first }))}
       {lines.slice(first, end).map((line, index) => (
         <li key={first + index}>
           <MomentButton lab={lab} line={line} isCurrent={first + index === current} />
         </li>
       ))}
-      {behind === undefined ? null : (
-        <li key="behind">
-          <button type="button" onClick={() => lab.act.goTo(behind.row)}>
-            {own.laterMoments({ count: lines.length - end })}
-          </button>
-        </li>
-      )}
+      {leadingTo(lines[end], 'behind', own.laterMoments({ count: lines.length - end }))}
     </ol>
   );
 }

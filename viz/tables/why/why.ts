@@ -15,8 +15,6 @@ export interface Why {
   readonly line: Line | null;
   /** The line is that of the shown row. */
   readonly isHere: boolean;
-  /** What the run is about broke in the very row that is shown. */
-  readonly isBroken: boolean;
   /** Rows that led to it, the nearest first. */
   readonly causes: readonly number[];
   /** Where it came from, if no row led to it. */
@@ -42,7 +40,7 @@ export interface SyncBounds {
 
 /** @param i - A row whose window is here. */
 export function whyAt(replay: Replay, i: number): Why {
-  const { store, columns, summary } = replay;
+  const { store, columns } = replay;
   const line = store.linesAt(i).detail;
   const text = line?.row ?? i;
   const next = nextKey(replay, i, null);
@@ -50,7 +48,6 @@ export function whyAt(replay: Replay, i: number): Why {
   return {
     line,
     isHere: line?.row === i,
-    isBroken: summary.breach?.row === i,
     causes,
     origin: line === null || causes.length > 0 ? 'beginning' : originOf(columns, text),
     rung: rungOf(replay, text),

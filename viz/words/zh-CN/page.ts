@@ -101,7 +101,6 @@ export const pageInChinese: typeof pageInEnglish = {
   beforeAll: '什么都还没有发生。',
 
   picture: '集群',
-  servers: '服务器',
   server: '服务器',
   state: '状态',
   phase: '阶段',
@@ -109,7 +108,6 @@ export const pageInChinese: typeof pageInEnglish = {
   phaseNames: { election: '选举', discovery: '发现', synchronization: '同步', broadcast: '广播' },
   leavesRole: '正在退出角色',
   disks: { slow: '磁盘变慢', failing: '磁盘出错', full: '磁盘已满' },
-  clients: '客户端',
 
   panelFailed: (p) => `这个面板因内部错误而失效：${p.failure}。用当前地址可以重现；其余部分仍可使用。`,
   notLoaded: '页面的一部分没有加载成功。请确认页面的服务器仍在运行，再试一次或重新加载页面。',

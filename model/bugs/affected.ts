@@ -56,6 +56,16 @@ export function isInHistory(history: History, release: string): boolean | null {
   return rankOf(release) >= rankOf(seenIn) ? true : null;
 }
 
+/** @returns False for a release from before the fix, even if it is also from before the bug. */
+export function hasFix(bug: string, release: string): boolean {
+  const fixed = originOf(bug)?.fixed;
+  return fixed === undefined || hasChange(fixed, release);
+}
+
+/** A higher number can be an older release: 3.6.2 lacks fixes of 3.5.10. */
+export const losesFixes = (from: string, to: string): boolean =>
+  origins.some(({ name, fixed }) => fixed !== undefined && hasFix(name, from) && !hasFix(name, to));
+
 /** @returns The JIRA ids of the bugs that one release has and the other lacks. */
 export const bugsOnlyIn = (one: string, other: string): readonly string[] =>
   origins.flatMap(({ name, jiraIds }) =>

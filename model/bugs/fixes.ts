@@ -1,6 +1,6 @@
 /** A run of an old release can be repeated with one later fix alone, which shows whether that bug is the cause. */
 import { DEFAULT_RELEASE, type Release, releases, rulesOf } from '../release.ts';
-import { hasBug, originOf } from './affected.ts';
+import { hasBug, hasFix, originOf } from './affected.ts';
 import type { Fix, Rules } from './record.ts';
 import { bugRecords } from './lookup.ts';
 import { variantNames } from './variants.ts';
@@ -73,4 +73,6 @@ export const rulesOfFixes = (names: readonly string[], release: Release): Partia
 export const fixedIn = (names: readonly string[], release: Release): Release | null =>
   releases
     .slice(releases.indexOf(release) + 1)
-    .find((later) => missingIn(later, named(names)).length === 0) ?? null;
+    .find(
+      (later) => missingIn(later, named(names)).length === 0 && names.every((name) => hasFix(name, later)),
+    ) ?? null;

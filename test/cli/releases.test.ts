@@ -74,8 +74,8 @@ it.each([
 });
 
 it('fuzzCase takes a published release', () => {
-  const digestOf = (release: '3.9.5' | '3.9.6') => fuzzCase({ profile: 'elections', release }, '1').digest;
-  expect(digestOf('3.9.6')).toMatch(digestOf('3.9.5'));
+  const ran = fuzzCase({ profile: 'elections', release: '3.8.7' }, '1');
+  expect(ran.story.ensemble.release).toBe('3.8.6');
 });
 
 it('warns once of each release that a server or a step names', () => {

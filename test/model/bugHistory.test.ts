@@ -1,6 +1,6 @@
 /** Which releases have a bug: the records, and the modelled releases beside them. */
 import { describe, expect, it } from 'vitest';
-import { nextFixing, originOf, releasesFixing } from '../../model/bugs/affected.ts';
+import { nextFixing, losesFixes, originOf, releasesFixing } from '../../model/bugs/affected.ts';
 import { causeRecords } from '../../model/bugs/causes.ts';
 import { suspectsIn } from '../../model/bugs/fixes.ts';
 import { ofRules } from '../../model/bugs/ofRules.ts';
@@ -35,6 +35,12 @@ it('several bugs are fixed by the first release of each line that has all their 
   expect(releasesFixing(['ZOOKEEPER-2418', 'ZOOKEEPER-4882'])).toEqual([]);
   const next = ['3.7.2', '3.8.4', '3.9.0'].map((release) => nextFixing(['ZOOKEEPER-4785'], release));
   expect(next).toEqual(['3.8.5', '3.8.5', '3.9.2']);
+});
+
+it('a higher number is no upgrade if it lacks a fix', () => {
+  expect([losesFixes('3.5.10', '3.6.2'), losesFixes('3.8.6', '3.9.1'), losesFixes('3.5.9', '3.6.4')]).toEqual(
+    [true, true, false],
+  );
 });
 
 describe('the records', () => {
@@ -78,7 +84,7 @@ describe('the records', () => {
         'ZOOKEEPER-1506 3.4.9',
         'ZOOKEEPER-1506 3.4.14',
         // They look their own name up at other times.
-        ...releases.slice(0, releases.indexOf('3.6.4')).map((release) => `ZOOKEEPER-4728 ${release}`),
+        ...releases.slice(0, releases.indexOf('3.6.2')).map((release) => `ZOOKEEPER-4728 ${release}`),
         // They load their data from disk again.
         'ZOOKEEPER-3642 3.4.5',
         'ZOOKEEPER-3642 3.4.6',

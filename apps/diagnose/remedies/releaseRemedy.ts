@@ -1,6 +1,6 @@
 /** An old release may be the reason for a problem: finds the first later one in which the same story goes well. */
 import { DEFAULT_RELEASE, fixesAfter, type Release, releaseMeant, releases } from '../../../model/index.ts';
-import { isSameLine, nextFixing } from '../../../model/bugs/affected.ts';
+import { isSameLine, losesFixes, nextFixing } from '../../../model/bugs/affected.ts';
 import { releaseAsked } from '../../../model/nearestRelease.ts';
 import { isSpared, knownBugBehind } from '../../../scenarios/run/knownBug.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
@@ -45,7 +45,9 @@ export function releaseRemedy(trials: Trials, { hasBug = false } = {}): ReleaseR
   }
   const newest = trials.first([changeTo(DEFAULT_RELEASE)]);
   if (newest === null) return null;
-  const later = releases.slice(releases.indexOf(release) + 1).filter(isUnlikeTheOneBefore);
+  const later = releases
+    .slice(releases.indexOf(release) + 1)
+    .filter((one) => isUnlikeTheOneBefore(one) && !losesFixes(release, one));
   return trials.first(later.map(changeTo)) ?? newest;
 }
 

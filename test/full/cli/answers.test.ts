@@ -83,8 +83,8 @@ describe('the story without a file', () => {
   });
 
   it('says in which bugs a release differs from the one that runs for it', async () => {
-    expect(await typed('run', '--release', '~3.9.2')).toMatch(
-      /runs 3\.9\.3 for 3\.9\.2\..* does not have ZOOKEEPER-4925/,
+    expect((await zablab(['run', '--release', '~3.4.10'], here)).err).toMatch(
+      /3\.4\.10 is simulated as 3\.4\.14\..* Only 3\.4\.14 has ZOOKEEPER-4712/,
     );
   });
 });

@@ -21,6 +21,8 @@ const logOf = (release: string): string =>
 
 const folder = folderWith({
   'old.yaml': story('zookeeper-3911'),
+  'drain.yaml': story('zookeeper-4712-in-3-5'),
+  'older.yaml': story('zookeeper-2355'),
   'mixed.yaml': `zablab: 1
 ensemble: { servers: [{ id: 1, zxid: '1.4' }, { id: 2, zxid: '1.6' }], cnxTimeout: 500, variants: [ZOOKEEPER-3911] }
 network: { latency: 1ms }
@@ -76,18 +78,25 @@ it('the page names the releases with the fix, and not the one that it runs for t
 });
 
 describe('diagnose', () => {
-  it('advises the next release of the same line', async () => {
+  it('advises no release in which the story meets another bug, or that is older than the fix', async () => {
     const text = await printed('diagnose', 'old.yaml');
-    expect(text).toContain(
-      'Upgrade from 3.5.9 to 3.5.10, the next release with the fix (the model ran 3.6.4',
-    );
+    expect(text).toContain('Upgrade from 3.5.9 to 3.9.5');
     expect(text).toContain('ZOOKEEPER-3911, fixed in 3.5.10, 3.6.3 and 3.7.0');
+    expect(await printed('diagnose', 'old.yaml', '--release', '3.5.10')).toContain(
+      'Upgrade from 3.5.10 to 3.9.3',
+    );
+  });
+
+  it('advises the next release of the same line, and says which one the model ran', async () => {
+    expect(await printed('diagnose', 'older.yaml')).toContain(
+      'Upgrade from 3.4.9 to 3.4.11, the next release with the fix (the model ran 3.4.14',
+    );
   });
 
   it('does not blame a release for a bug of the nearest modelled one', async () => {
-    const argv = ['diagnose', 'old.yaml', '--release', '~3.5.10'];
+    const argv = ['diagnose', 'drain.yaml', '--release', '3.5.2'];
     const text = await printed(...argv);
-    expect(text).toContain('known bug none in 3.5.10: the model ran 3.5.9 in its place');
+    expect(text).toContain('known bug none in 3.5.2: the model ran 3.5.5 in its place');
     expect(text).not.toContain('Upgrade');
     expect(JSON.parse(await printed(...argv, '--json'))).toMatchObject({ knownBug: null });
   });

@@ -1,7 +1,7 @@
 /**
  * What is declared of a bug, real or invented.
  *
- * Source: the JIRA ids beside the rules of `release.ts`.
+ * Source: the JIRA ids beside the rules of `releaseRules.ts`.
  */
 import type { Release, ReleaseRules } from '../release.ts';
 

@@ -170,8 +170,7 @@ export interface Ending {
   /** A snapshot was received in part, or the log could not be written: memory is not to be trusted, the disk is. */
   readonly discardsDatabase: boolean;
   readonly reason: 'leaderLost' | 'steppedDown';
-  /** The main thread waits for the lock that a snapshot holds. */
-  readonly awaitsSnapshot?: true;
+  readonly awaitsSnapshot?: true; // The main thread waits for the lock that a snapshot holds.
 }
 
 /** Handlers assign to these fields; what a field holds is replaced, never edited. */

@@ -1,4 +1,4 @@
-/** `docs/reference/releases.md`: what each release does, from the rules of `model/release.ts` and the comments on them. */
+/** `docs/reference/releases.md`: what each release does, from the rules of `model/releaseRules.ts` and the comments on them. */
 import { readFileSync } from 'node:fs';
 import { nearestRelease, type Release, type ReleaseRules, releases } from '../../../model/index.ts';
 import { publishedReleases } from '../../../model/nearestRelease.ts';
@@ -10,7 +10,7 @@ type Rule = Exclude<keyof ReleaseRules, 'name'>;
 /** The comment on each rule, in one line. */
 const meanings = new Map(
   [
-    ...readFileSync('model/release.ts', 'utf8').matchAll(
+    ...readFileSync('model/releaseRules.ts', 'utf8').matchAll(
       /\/\*\*((?:(?!\*\/)[^])*)\*\/\n {2}readonly (\w+):/g,
     ),
   ].map(([, text = '', rule = '']) => [rule, text.replaceAll(/\s*\n\s*\*?\s*/g, ' ').trim()]),

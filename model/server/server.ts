@@ -222,7 +222,7 @@ export interface Server {
   binding: Binding;
   /** Null but while a role ends. */
   ending: Ending | null;
-  clients: readonly ClientConnection[];
+  clients: ClientConnection[];
   pipeline: Pipeline;
   service: ServiceState;
   /** How long it puts off a commit while it is a learner: see `processors/lag.ts`. */
@@ -270,7 +270,7 @@ export const copyServer = (server: Server): Server => ({
   ownAddress: server.ownAddress,
   binding: server.binding,
   ending: server.ending,
-  clients: server.clients,
+  clients: server.clients.slice(),
   pipeline: server.pipeline,
   service: server.service,
   lagUs: server.lagUs,

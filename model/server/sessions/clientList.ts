@@ -1,13 +1,13 @@
 /**
- * The connections of a server's clients, in the order in which it accepted them. The list is replaced, never edited.
+ * The connections of a server's clients, in the order in which it accepted them.
  *
- * Tuned: a long list gets an index, which passes on to the list that replaces it. It is no part of the state: a fork that still has the
- * earlier list makes another.
+ * Tuned: the list is edited in place, and `copyServer` copies it. A long list gets an index, which is no part of the state: a fork makes
+ * its own.
  */
 import type { ConnectionId, ProcessId } from '../../../sim/index.ts';
 import type { ClientConnection, Server } from '../server.ts';
 
-type Clients = Server['clients'];
+type Clients = readonly ClientConnection[];
 
 /** By connection, by session, and by the negative id of the client. */
 type Index = Map<ConnectionId | string, readonly ClientConnection[]>;
@@ -39,17 +39,15 @@ export const connectionsFrom = ({ clients }: Readonly<Server>, client: ProcessId
 
 /** @param before - Undefined: `after` is added. @param after - Undefined: `before` is removed. */
 export function replaceClient(
-  self: Server,
+  { clients }: Server,
   before: ClientConnection | undefined,
   after: ClientConnection | undefined,
 ): void {
-  const { clients } = self;
   const place = before === undefined ? clients.length : clients.indexOf(before);
-  self.clients = after === undefined ? clients.toSpliced(place, 1) : clients.toSpliced(place, 1, after);
-  const index = clients.length > SEARCHED_MAX ? indexes.get(clients) : undefined;
+  if (after === undefined) clients.splice(place, 1);
+  else clients[place] = after;
+  const index = indexes.get(clients);
   if (index === undefined) return;
-  indexes.delete(clients);
-  indexes.set(self.clients, index);
   for (const key of keysOf(before)) {
     const others = index.get(key)?.filter((one) => one !== before) ?? [];
     if (others.length === 0) index.delete(key);

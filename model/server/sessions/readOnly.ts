@@ -25,6 +25,6 @@ export function endReadOnly(self: Server, out: ZabOutbox): void {
   if (!self.config.process.readOnlyMode) return;
   out.cancelTimer(READ_ONLY);
   if (!self.service.isReadOnly) return;
-  for (const client of self.clients) dropClient(self, client, out);
+  for (const client of self.clients.slice()) dropClient(self, client, out);
   endService(self, out);
 }

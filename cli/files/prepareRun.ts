@@ -88,7 +88,7 @@ function prepared(found: FoundStory, changes: Changes, { scenario, capsule }: Fo
     capsule === undefined
       ? own.begin
       : (parts?: RunParts) => beginCapsule(capsule, () => own.begin({ properties: parts?.properties ?? [] }));
-  const ofRelease = found.kind === 'story' ? missingBugsOf(own.resolved, scenario.ensemble.release) : [];
+  const ofRelease = found.kind === 'story' ? missingBugsOf(own.resolved, scenario) : [];
   const objections = [...objectionsOf(found), ...ofRelease];
   const resolved = {
     ...withClaim(own.resolved, found.capsule?.failure, capsule),

@@ -72,6 +72,8 @@ export const english = {
   'next.earlier': (p: { server: number }) => `what if ${p.server} started earlier?`,
   'next.servers': (p: { servers: number }) => `the same story with ${p.servers} servers`,
   'next.seed': () => 'the same story with other delays',
+  'next.leftOut': (p: { release: string; bugs: number }) =>
+    `${p.release} has ${p.bugs} known bugs that were not simulated`,
   'next.story': () => 'another story',
   'next.detail': () => 'all messages and decisions',
   'text.because': (p: { why: string }) => `: ${p.why}`,

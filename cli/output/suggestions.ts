@@ -7,6 +7,10 @@ import {
   type Setting,
   stories,
 } from '../../api/index.ts';
+import { bugsLeftOutOf } from '../../model/bugs/differences.ts';
+import { isPublished } from '../../model/nearestRelease.ts';
+import { DEFAULT_RELEASE } from '../../model/release.ts';
+import { allReleasesOf } from '../../scenarios/story/resolve/fixes.ts';
 import type { Action } from '../../sim/index.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import { shellWords } from '../terminal/oneLine.ts';
@@ -47,6 +51,7 @@ export function suggestions(run: TypedRun): readonly Suggestion[] {
   // What clients sent in a recording fits no other ensemble or seed.
   if (scenario.run.inputs !== undefined) return [detail];
   const [first = otherSeed, second = otherSeed, third = detail] = [
+    ...bugsLeftOut(run),
     ...earlierStart(run, thisRun),
     ...killedLeader(run, thisRun),
     ...largerEnsemble(run, thisRun),
@@ -54,6 +59,15 @@ export function suggestions(run: TypedRun): readonly Suggestion[] {
   ];
   const chosen = [first, second === first ? detail : second, third];
   return chosen.filter(({ typed }, index) => chosen.findIndex((other) => other.typed === typed) === index);
+}
+
+/** For a release that the user has chosen, and that has more of such bugs than the default one. */
+function bugsLeftOut({ scenario, word, settings }: TypedRun): readonly Suggestion[] {
+  const isBuiltIn = settings.length === 0 && [...stories, ...bugStories].some(({ name }) => name === word);
+  const release = scenario.standIns?.[0]?.own ?? allReleasesOf(scenario.run)[0] ?? DEFAULT_RELEASE;
+  const bugs = isPublished(release) ? bugsLeftOutOf(release).length : 0;
+  if (isBuiltIn || bugs <= bugsLeftOutOf(DEFAULT_RELEASE).length) return [];
+  return [{ typed: `zablab list ${release}`, meaning: runMessage('next.leftOut', { release, bugs }) }];
 }
 
 /**

@@ -45,6 +45,12 @@ export function differencesOf(own: string, modelled: Release): Differences | nul
   return isSame ? null : { has, lacks, isChecked: isChecked(own) };
 }
 
+/** @returns The known bugs of a published release that its simulation lacks. Those that the model knows come first. */
+export const bugsLeftOutOf = (own: string): readonly string[] => [
+  ...modelledOnlyIn(own, nearestModelled(own) ?? own),
+  ...unmodelledBugs.filter((bug) => isInHistory(bug, own)).map(({ name }) => name),
+];
+
 export interface NearestRelease {
   readonly release: Release;
   /** Whether the two behave the same. */

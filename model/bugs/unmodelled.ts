@@ -5,12 +5,13 @@
  */
 import type { History } from './record.ts';
 
-/** The releases are lists as in `History`. Without `introduced`, 3.4.5 has the bug. */
+/** The releases are lists as in `History`. Without `introduced`, 3.4.5 has the bug. An empty `fixed`: the fix is in no release yet. */
 type Row = readonly [sentence: string, fixed: string, introduced?: string];
 
 const byJiraNumber = {
   1387: ['A server lacking acceptedEpoch writes the wrong epoch file', '3.4.6 3.5.0'],
   1448: ['A server that reloads its data keeps stale quota paths', '3.4.6 3.5.0'],
+  1460: ['A server refuses an IPv6 address in its list of members', '3.4.9 3.5.2 3.6.0'],
   1552: ['An observer does not log the transactions it applies', '3.4.6 3.5.0'],
   1697: ['A leader counts freshly synchronised followers as silent too early', '3.4.6 3.5.0'],
   1781: ["A server's log writer fails if snapCount is 1", '3.4.6 3.5.0'],
@@ -62,7 +63,10 @@ const byJiraNumber = {
   3574: ["A learner's slowly closing socket delays its next election", '3.7.0'],
   3758: ['A learner never dials a leader that ignores reachability probes', '3.6.1 3.7.0', '3.6.0'],
   3769: ['A malformed vote kills the thread that receives votes', '3.5.8 3.6.1 3.7.0'],
+  3774: ["A leader's slowly closing socket delays its pings", '3.7.0'],
   4220: ['A server dials the same failed election address twice', '3.5.10 3.6.3 3.7.0', '3.5.0'],
+  4537: ['A server can overlook a commit until the next request', '3.6.4 3.7.2 3.8.1 3.9.0', '3.6.0'],
+  4708: ['A reconfiguration can replace a leader whose name was unresolved', '', '3.5.0'],
   4753: ["With SASL, a server can skip the check of a peer's host", '3.7.2 3.8.3 3.9.1', '3.4.10 3.5.4'],
   4787: ['A server with an unusual default charset cannot join', '3.8.5 3.9.4', '3.7.0'],
   4886: ['With SASL, an observer with a low id cannot join', '3.8.5 3.9.4', '3.5.4'],
@@ -81,7 +85,7 @@ export const unmodelledBugs: readonly UnmodelledBug[] = Object.entries<Row>(byJi
     name: `ZOOKEEPER-${number}`,
     number: Number(number) as UnmodelledNumber,
     sentence,
-    fixed: fixed.split(' '),
+    ...(fixed !== '' && { fixed: fixed.split(' ') }),
     ...(introduced === undefined ? { seenIn: '3.4.5' } : { introduced: introduced.split(' ') }),
   }),
 );

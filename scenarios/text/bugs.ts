@@ -61,9 +61,9 @@ export function historyText(name: string, language: Language): string | null {
   return isSpared ? words.sparedLine({ text: whole, line: first.replace(/\.\d+$/, '') }) : whole;
 }
 
-/** As `historyText`, of a fixed bug without a record. */
-export function fixedHistoryText({ fixed = [], introduced }: History, language: Language): string {
-  const text = wordsIn(language).fixed(fixed);
+/** As `historyText`, of a bug without a record. */
+export function fixedHistoryText({ fixed, introduced }: History, language: Language): string {
+  const text = fixed === undefined ? wordsIn(language).open() : wordsIn(language).fixed(fixed);
   return introduced === undefined ? text : wordsIn(language).introduced({ text, releases: introduced });
 }
 

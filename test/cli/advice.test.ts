@@ -48,7 +48,7 @@ it.each([
 
 it('a JIRA id never leads to another bug', async () => {
   expect((await zablab(['run', 'zookeeper-1209'])).err).toBe(
-    'zablab: ZOOKEEPER-1209 is not modelled. Try: zablab list\n',
+    'zablab: ZOOKEEPER-1209 is not modelled, at least not by this number. Try: zablab list\n',
   );
   expect((await zablab(['run', 'zookeeper-4846'])).err).toMatch(
     /4846 is modelled.* 3\.8\.5.* replays a create/,

@@ -1,5 +1,9 @@
 /** Each published release by its number, and the fixes that the model has or lacks. */
-import { describe, expect, it } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { releaseOfImage } from '../../apps/diagnose/configuration/containers/images.ts';
 import { fuzzCase, resolveScenario, runScenario } from '../../api/index.ts';
 import { originOf } from '../../model/bugs/affected.ts';
 import { unmodelledBugs } from '../../model/bugs/unmodelled.ts';
@@ -100,6 +104,61 @@ it('says that a bug is not modelled, also if a story mentions it', async () => {
     /2201 is not modelled.*fixed in 3\.4\.7, 3\.5\.1 and 3\.6\.0/,
   );
   expect((await typed('list 4269')).text).toMatch(/adoptsEpochTmp[^]*changed in 3\.5\.10/);
+});
+
+it('lists the bugs that the simulation of a release lacks, and a run points to that list', async () => {
+  const namesIn = async (release: string) =>
+    (await typed(`list ${release} --all`)).text
+      .split('simulation lacks')[1]
+      ?.match(/(?<=^ +ZOOKEEPER-)\d+/gm);
+  expect(await namesIn('3.8.0')).toEqual(['4537', '4708', '4753', '4787', '4886']);
+  // The model has the first, but not in the release that it runs for 3.5.3.
+  expect(await namesIn('3.5.3')).toEqual(expect.arrayContaining(['2819', '2778']));
+  expect((await typed('run one-write --release 3.8.0')).text).toMatch(
+    /zablab list 3\.8\.0\s+3\.8\.0 has 5 known/,
+  );
+  expect((await typed('run one-write --release 3.9.6')).text).not.toContain('zablab list');
+});
+
+describe('a story that passes only because the simulated release lacks a bug', () => {
+  const start = { at: '0s', start: 'all' };
+  const later = [
+    { at: '10s', kill: 5 },
+    { at: '11s', partition: [[1, 2, 3, 4], [5]] },
+    { at: '60s', kill: 4 },
+    { at: '64s', expect: { leader: 'any' } },
+  ];
+  const ran = async (ensemble: object, steps: readonly object[], until = '70s') => {
+    const folder = mkdtempSync(join(tmpdir(), 'zablab-releases-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, 'story.json'), JSON.stringify({ zablab: 3, ensemble, steps, until }));
+    const { code, out } = await zablab(['run', join(folder, 'story.json')], { columns: 300 });
+    return [code, /fails with (ZOOKEEPER-\d+)/.exec(out)?.[1]];
+  };
+
+  it.each([
+    ['the ensemble', { servers: 5, release: '3.6.0' }, start],
+    ['each server', { servers: [1, 2, 3, 4, 5].map((id) => ({ id, release: '3.6.0' })) }, start],
+    ['the first start', { servers: 5 }, { ...start, release: '3.6.0' }],
+  ])('has no verdict if %s names the release', async (_, ensemble, first) => {
+    expect(await ran(ensemble, [first, ...later])).toEqual([3, 'ZOOKEEPER-3756']);
+  });
+
+  it('passes after an upgrade to the release with the fix', async () => {
+    const upgrade = { at: '5s', restart: 'all', release: '3.6.2' };
+    expect(await ran({ servers: 5, release: '3.6.0' }, [start, upgrade, ...later])).toEqual([0, undefined]);
+  });
+
+  it('has no verdict if the bug can only be injected', async () => {
+    const ensemble = { servers: [3], spare: [4], reconfigEnabled: false };
+    const steps = [{ at: '0s', start: [3, 4] }];
+    expect(await ran({ ...ensemble, release: '3.5.3' }, steps, '2s')).toEqual([3, 'ZOOKEEPER-2819']);
+    expect(await ran({ ...ensemble, release: '3.5.4' }, steps, '2s')).toEqual([0, undefined]);
+  });
+});
+
+it('takes a later release than all known ones from the tag of an image', () => {
+  expect(releaseOfImage('zookeeper:3.10.0')).toBe('3.10.0');
 });
 
 it('ZOOKEEPER-1573: only 3.4.5 refuses to start from a snapshot that lacks a parent', () => {

@@ -68,7 +68,7 @@ export const english = {
     `syncLimit × tickTime is ${duration(p.limitMs * 1_000)}. A lower value replaces a lost leader sooner, but lets shorter pauses cause elections; a higher value does the reverse`,
   'configuration.listOnly': () =>
     "This file lists only servers, so the limits of ZooKeeper's sample file were used. Pass zoo.cfg, too",
-  'configuration.noRelease': () => 'The file names no release: choose yours with --release',
+  'configuration.noRelease': () => 'The file names no release that zablab knows: choose yours with --release',
   'wrong.mixed': (p: { one: string; other: string }) =>
     `${p.one} and ${p.other} cannot be diagnosed together: pass one story, or configuration files, or logs, or data directories`,
 };

@@ -4,15 +4,15 @@ import type { Context } from '../../terminal/context.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { padEnd, widthOf, wrap } from '../../terminal/width.ts';
 import { meaningOf } from '../../arguments/verbPage.ts';
-import { bugsOf, commandForBug, type Found, wordsIn } from './search.ts';
+import { bugsOf, commandForBug, type Found, leftOutOf, wordsIn } from './search.ts';
 import { mistakeText } from '../../../scenarios/text/bugs.ts';
-import { listMessage } from './texts.ts';
+import { bugSentence, listMessage } from './texts.ts';
 import { noServiceInChinese } from './zh-CN/texts.ts';
 
 type Row = readonly [name: string, text: string, below?: readonly string[]];
 
 const SCREEN_LINES = 40;
-const ROWS_MAX = { stories: 10, verbs: 3, bugs: 2 } as const;
+const ROWS_MAX = { stories: 10, verbs: 3, bugs: 2, leftOut: 16 } as const;
 /** This many stories are shown with their question and answer, if they fit. */
 const ANSWERS_MAX = 4;
 const INDENT = '    ';
@@ -70,7 +70,7 @@ export function foundLines(
     if (!isAll) return [...first, ...wrap(last.join(' '), io.stdout.columns)];
   }
   const section = (
-    id: 'stories' | 'weak' | 'verbs' | 'withoutStory',
+    id: 'stories' | 'weak' | 'verbs' | 'withoutStory' | 'leftOut',
     all: readonly Row[],
     rowsMax: number,
   ) => {
@@ -86,7 +86,9 @@ export function foundLines(
     });
     const others = all.length - rows.length;
     const more = others === 0 ? '' : ` (${context.text(listMessage('list.others', { stories: others }))})`;
-    return rows.length === 0 ? [] : [bold(context.text(listMessage(`list.${id}`))) + dim(more), ...lines];
+    const heading =
+      id === 'leftOut' ? listMessage('list.leftOut', { release: query }) : listMessage(`list.${id}`);
+    return rows.length === 0 ? [] : [bold(context.text(heading)) + dim(more), ...lines];
   };
   const next = [
     ...(isWeak ? [] : stories.slice(0, 1).map(({ name }) => ['run', name])),
@@ -111,6 +113,11 @@ export function foundLines(
       'withoutStory',
       bugs.map((name) => [name, mistakeText(name, language)]),
       ROWS_MAX.bugs,
+    ),
+    ...section(
+      'leftOut',
+      leftOutOf(query).map((name) => [name, bugSentence(name, language)]),
+      ROWS_MAX.leftOut,
     ),
     '',
     ...(isGuess ? wrap(context.text(listMessage('list.guess')), io.stdout.columns) : []),

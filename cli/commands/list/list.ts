@@ -8,7 +8,7 @@ import { EXIT, InputError } from '../../terminal/errors.ts';
 import { padEnd, widthOf, wrap } from '../../terminal/width.ts';
 import type { listCommand } from './declaration.ts';
 import { foundLines, outsideIn } from './foundLines.ts';
-import { type Found, search } from './search.ts';
+import { type Found, leftOutOf, search } from './search.ts';
 import { listMessage } from './texts.ts';
 import { releasesFixing } from '../../../model/bugs/affected.ts';
 import { openBugs } from '../../../model/bugs/variants.ts';
@@ -78,7 +78,8 @@ function storiesOf(word: string): readonly Story[] {
 /** @throws InputError if nothing matches. */
 function matching(word: string): Found {
   const found = search(word);
-  if (found.stories.length + found.verbs.length + found.bugs.length > 0) return found;
+  if (found.stories.length + found.verbs.length + found.bugs.length + leftOutOf(word).length > 0)
+    return found;
   const suggestion = suggest(word, [...groupsOf(all), 'bugs']);
   throw new InputError(outsideIn(word) ?? { id: 'wrong.topic', params: { word, suggestion } });
 }

@@ -1,9 +1,11 @@
 /** Finds the stories, verbs and bugs that some words are about, in the texts of both languages. */
 import { bugStories, stories, type Story } from '../../../api/index.ts';
 import { originOf } from '../../../model/bugs/affected.ts';
+import { bugsLeftOutOf } from '../../../model/bugs/differences.ts';
 import { origins } from '../../../model/bugs/histories.ts';
 import { bugNamed } from '../../../model/bugs/lookup.ts';
 import { unmodelledBugs } from '../../../model/bugs/unmodelled.ts';
+import { isPublished } from '../../../model/nearestRelease.ts';
 import { mistakeSentences } from '../../../model/bugs/sentences.ts';
 import { type InterventionVerb, interventionVerbs } from '../../../scenarios/story/intervention/verbs.ts';
 import { verbIn } from '../../../scenarios/story/verbs/all.ts';
@@ -47,6 +49,10 @@ function ofJira(number: string): Found {
   const bugs = names.filter((name) => name in mistakeSentences && storyOfBug(name) === undefined);
   return { stories: [...new Set(found)], verbs: [], bugs: [...new Set(bugs)], isWeak: false };
 }
+
+/** @returns If the query is a release, the bugs of it that its simulation lacks. */
+export const leftOutOf = (query: string): readonly string[] =>
+  isPublished(query) ? bugsLeftOutOf(query) : [];
 
 const storyOfBug = (name: string): Story | undefined =>
   all.find((story) => story.name === name.toLowerCase());

@@ -1,6 +1,7 @@
 /** Texts that only `zablab list` prints. */
 import type { Language } from '../../../api/index.ts';
-import { unmodelledBugs } from '../../../model/bugs/unmodelled.ts';
+import { originOf } from '../../../model/bugs/affected.ts';
+import { type UnmodelledBug, unmodelledBugs } from '../../../model/bugs/unmodelled.ts';
 import { fixedHistoryText, fixText, mistakeOf } from '../../../scenarios/text/bugs.ts';
 import { unmodelledInChinese } from '../../../scenarios/text/zh-CN/records/unmodelled.ts';
 import { type CliMessage, messagesOf } from '../../terminal/language/message.ts';
@@ -48,9 +49,10 @@ To tell them apart, pass all logs or configurations to "zablab diagnose"`,
     'A leader refuses a reconfig with NewConfigNoQuorum until a quorum of the new voters is connected and in sync (start them first), with ReconfigInProgress until the last change is committed, and with ReconfigDisabled unless reconfigEnabled=true',
   'list.verbs': () => 'Verbs of --do',
   'list.withoutStory': () => 'Bugs without a story',
+  'list.leftOut': (p: { release: string }) => `Known bugs of ${p.release} that its simulation lacks`,
   'list.others': (p: { stories: number }) => `and ${p.stories} more, with --all`,
   'list.try': () => 'Try',
-  'wrong.notModelled': (p: { id: string }) => `${p.id} is not modelled`,
+  'wrong.notModelled': (p: { id: string }) => `${p.id} is not modelled, at least not by this number`,
   'wrong.leftOut': (p: { id: string; sentence: string; history: string }) =>
     `${p.id} is not modelled, so no simulated release has it (${p.history}). ${p.sentence}`,
   'wrong.noStory': (p: { id: string; sentence: string; fix: string | null }) =>
@@ -60,12 +62,23 @@ To tell them apart, pass all logs or configurations to "zablab diagnose"`,
 
 export const listMessage = messagesOf(english, chinese);
 
+const sentenceOf = ({ sentence, number }: UnmodelledBug, language: Language): string =>
+  language === 'en' ? sentence : unmodelledInChinese[number];
+
+/** @returns What goes wrong in a bug, whether the model has it or not. */
+export function bugSentence(id: string, language: Language): string {
+  const bug = unmodelledBugs.find(({ name }) => name === id);
+  return bug === undefined
+    ? (mistakeOf(originOf(id)?.name ?? id, language) ?? '')
+    : sentenceOf(bug, language);
+}
+
 function unmodelledMessage(id: string): CliMessage {
   const bug = unmodelledBugs.find(({ name }) => name === id);
   if (bug === undefined) return listMessage('wrong.notModelled', { id });
   const about = (language: Language) => ({
     id,
-    sentence: language === 'en' ? bug.sentence : unmodelledInChinese[bug.number],
+    sentence: sentenceOf(bug, language),
     history: fixedHistoryText(bug, language),
   });
   return { en: english['wrong.leftOut'](about('en')), 'zh-CN': chinese['wrong.leftOut'](about('zh-CN')) };

@@ -59,6 +59,7 @@ export const chinese: Translation<typeof english> = {
   'next.earlier': (p) => `如果 ${p.server} 早一点启动呢？`,
   'next.servers': (p) => `换成 ${p.servers} 台服务器`,
   'next.seed': () => '同一个故事，不同的延迟',
+  'next.leftOut': (p) => `${p.release} 有 ${p.bugs} 个已知缺陷未被模拟`,
   'next.story': () => '另一个故事',
   'next.detail': () => '每条消息和每个决定',
   'text.because': (p) => `：${p.why}`,

@@ -137,7 +137,7 @@ export const errorsInEnglish = {
         ? []
         : [`Only ${p.modelled} has ${known(p.lacks, 6)}, so a failure of that kind is not one of ${p.own}`]),
       ...(p.isChecked
-        ? ['See docs/reference/releases.md']
+        ? [`Try: zablab list ${p.own}`]
         : [`What ${p.lacks.length === 0 ? '' : 'else '}differs is not known`]),
     ].join('. '),
   'error.oneKeyOf': (p: { role: KeyRole; keys: readonly string[] }) =>

@@ -135,12 +135,12 @@ ${table(['name of the rule', 'behaviour of old releases', 'when ZooKeeper ended 
 
 ## Bugs that zablab does not model
 
-ZooKeeper has also fixed these bugs of elections, synchronisations and restarts. No simulated release has them, so a story that passes says nothing about them.
+ZooKeeper has also fixed these bugs of elections, synchronisations and restarts. No simulated release has them, so a story that passes says nothing about them. \`zablab list 3.6.2\` names those of one release.
 The list comes from the commits to the packages \`quorum\` and \`persistence\` since 3.4.5, which a language model read and sorted.
 
 ${table(
   ['ZOOKEEPER-', 'what goes wrong', 'introduced in', 'fixed in'],
-  unmodelledBugs.map(({ number, sentence, introduced = [], fixed: later = [] }) => [
+  unmodelledBugs.map(({ number, sentence, introduced = [], fixed: later = ['no release yet'] }) => [
     String(number),
     sentence,
     introduced.join(', '),

@@ -54,8 +54,8 @@ Choose a release with \`--release 3.6.3\`, or with \`release: 3.6.3\` in a story
 For a release that is not modelled, zablab runs the next one of its line, or the last, and the heading names both.
 These behave the same: ${alike.join('; ')}.
 For each other release, a warning names the [bugs and rules](bugs.md) in which the two differ. It also names changes of requests: CVE-2019-0201 (\`getACL\` needs a permission) and
-ZOOKEEPER-4026 (\`create2\` in a multi). A story has no verdict if it fails with a bug that only your release has, as far as
-another modelled release shows that bug.
+ZOOKEEPER-4026 (\`create2\` in a multi). A story has no verdict if it fails with a bug that only your release has,
+if the model can add that bug and all servers run one release. \`zablab list 3.6.2\` names the known bugs of a release that its simulation lacks.
 
 A number that zablab does not know is refused, unless it begins with \`~\`: \`~3.10.0\` runs the newest modelled release, with a warning. \`~3.6\` is the newest of that line.
 

@@ -251,7 +251,7 @@ export function ownNameOf(image: Image, name: string): string | undefined {
 export function releaseOfImage(image: string): string | null {
   const known = imageNamed(image);
   const tag = image.replace(/@.*/, '').slice(repositoryOf(image).length);
-  const [, release] = /^:(?:v?|[\d.]+-)(3\.[4-9](?:\.\d+)?)(?![\d.])/.exec(tag) ?? [];
+  const [, release] = /^:(?:v?|[\d.]+-)(3\.(?:[4-9]|\d\d)(?:\.\d+)?)(?![\d.])/.exec(tag) ?? [];
   if (known === wurstmeister) return release ?? '3.4.13';
   return known === confluent || image.includes('kafka') ? null : (release ?? null);
 }

@@ -59,6 +59,6 @@ export const chinese: Translation<typeof english> = {
     `syncLimit × tickTime 为 ${duration(p.limitMs * 1_000)}。调小后，失去的领导者更快被替换，但较短的暂停也会引发选举；调大则相反`,
   'configuration.listOnly': () =>
     '这个文件只列出了服务器，因此采用了 ZooKeeper 示例文件的时限。请把 zoo.cfg 一并传入',
-  'configuration.noRelease': () => '文件没有指明版本：请用 --release 选择',
+  'configuration.noRelease': () => '文件没有指明 zablab 已知的版本：请用 --release 选择',
   'wrong.mixed': (p) => `${p.one} 和 ${p.other} 不能一起诊断：请传入一个故事，或配置文件，或日志，或数据目录`,
 };

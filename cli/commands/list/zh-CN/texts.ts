@@ -42,10 +42,11 @@ export const chinese: Translation<typeof english> = {
   'list.reconfig': () =>
     '领导者拒绝 reconfig 的原因：NewConfigNoQuorum 表示已连接并同步的新投票者不足法定人数（请先启动它们），ReconfigInProgress 表示上一次变更尚未提交，ReconfigDisabled 表示未设置 reconfigEnabled=true',
   'list.verbs': () => '--do 的动词',
+  'list.leftOut': (p) => `${p.release} 存在、但模拟中没有的已知缺陷`,
   'list.withoutStory': () => '没有故事的缺陷',
   'list.others': (p) => `另有 ${p.stories} 个，加 --all 查看`,
   'list.try': () => '可以试试',
-  'wrong.notModelled': (p) => `${p.id} 没有建模`,
+  'wrong.notModelled': (p) => `${p.id} 没有建模，至少没有以这个编号建模`,
   'wrong.leftOut': (p) => `${p.id} 没有建模，模拟的各版本都没有它（${p.history}）。${p.sentence}`,
   'wrong.noStory': (p) => `${p.id} 已建模，但没有故事${p.fix === null ? '' : `（${p.fix}）`}。${p.sentence}`,
   'wrong.groupAndAll': () => '分组与 --all 只能给出一个',

@@ -42,7 +42,7 @@ export const chinese: Translation<typeof english> = {
   'zooCfg.overrides': (p) =>
     `${p.path}：警告：某一步给服务器换上带有新值的 zoo.cfg 之后，--set ${p.key} 对它就不再生效`,
   'release.missingBug': (p) =>
-    `模型用 ${p.modelled} 代替 ${p.own}，故事在其上通过；但带上 ${p.own} 所含的 ${p.bug} 后故事失败。要查看该缺陷，请加上 --release ${p.release}`,
+    `模型用 ${p.modelled} 代替 ${p.own}，故事在其上通过；但带上 ${p.own} 所含的 ${p.bug} 后故事失败。要查看该缺陷，请${p.release === null ? `加上 --set variants=${p.bug}` : `模拟 ${p.release} 版本`}`,
   'zooCfg.notSimulated': (p) => `${p.path}：未模拟：${p.keys}`,
   'wrong.storySetting': (p) => `--set ${p.key} 在此不适用：它用于单个故事，如 “zablab run 故事”`,
   'wrong.changedRecord': (p) => `${p.option}：${p.path} 是已记录的运行，不能改动：请给出它的故事`,

@@ -99,7 +99,7 @@ export const errorsInChinese: Translation<typeof errorsInEnglish> = {
         ? []
         : [`只有 ${p.modelled} 存在 ${known(p.lacks, 6)}，这类失败与 ${p.own} 无关`]),
       ...(p.isChecked
-        ? ['参见 docs/reference/releases.md']
+        ? [`试试：zablab list ${p.own}`]
         : [`${p.lacks.length === 0 ? '两者的' : '其他'}差别未知`]),
     ].join('。'),
   'error.oneKeyOf': (p) =>

@@ -4,6 +4,7 @@ import type { UnmodelledNumber } from '../../../../model/bugs/unmodelled.ts';
 export const unmodelledInChinese: Readonly<Record<UnmodelledNumber, string>> = {
   1387: '缺少 acceptedEpoch 的服务器写错了纪元文件',
   1448: '重新加载数据的服务器保留过时的配额路径',
+  1460: '服务器拒绝成员列表中的 IPv6 地址',
   1552: '观察者不把它应用的事务写入日志',
   1697: '领导者过早地把刚同步完的跟随者当作无响应',
   1781: 'snapCount 为 1 时，服务器写日志的线程出错',
@@ -55,7 +56,10 @@ export const unmodelledInChinese: Readonly<Record<UnmodelledNumber, string>> = {
   3574: '学习者的套接字关闭缓慢，推迟了它的下一次选举',
   3758: '领导者不回应可达性探测时，学习者就不去连接它',
   3769: '一张格式错误的选票会终止接收选票的线程',
+  3774: '领导者缓慢关闭的套接字会推迟它的心跳',
   4220: '服务器对同一个连接失败的选举地址连续连接两次',
+  4537: '服务器可能漏看一次提交，直到下一个请求到来',
+  4708: '重新配置可能换掉主机名曾无法解析的领导者',
   4753: '启用 SASL 时，服务器可能跳过对对方主机的检查',
   4787: '默认字符集特殊的服务器无法加入',
   4886: '启用 SASL 时，ID 较小的观察者无法加入',

@@ -131,13 +131,14 @@ export function adviceOf(diagnosis: Diagnosis, story: Scenario, typed: Typed, co
   const servers =
     remedy?.after.lateServers.flatMap((one) => (one.untilUs === remedy.after.endedAtUs ? one.server : [])) ??
     [];
+  const text = remedy === null ? declinedText() : said(remedyText(diagnosis, ensemble));
   return {
     remedy,
-    text: remedy === null ? declinedText() : said(remedyText(diagnosis, ensemble)),
+    text,
     price: [
       ...(left === undefined ? [] : [{ id: 'remedy.onlyPartly', params: { left } } as const]),
       ...(servers.length > 0 ? [{ id: 'price.stillOut', params: { servers } } as const] : []),
-      ...((remedy ?? declined)?.price ?? []),
+      ...(text === null ? [] : ((remedy ?? declined)?.price ?? [])),
     ].map(said),
     command: remedy && commandOf(remedy, typed),
     sessions: sessionTexts(resolved, before).slice(0, SESSIONS_MAX).map(said),

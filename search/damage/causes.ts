@@ -44,7 +44,11 @@ export function listCauses(
       : [{ atUs: loop.untilUs, text: words.loop(time(loop.fromUs), loop.times - 1), role: 'loop' } as const]),
     { atUs, text: violationText(explanation, isNamed, language), role: 'violation' },
     ...(harms ?? []).map(
-      (harm): ToldCause => ({ atUs: harm.atUs, text: names[harm.title ?? harm.name], role: 'harm' }),
+      (harm): ToldCause => ({
+        atUs: harm.toldUs ?? harm.atUs,
+        text: names[harm.title ?? harm.name],
+        role: 'harm',
+      }),
     ),
   ];
   return all.toSorted((a, b) => a.atUs - b.atUs);

@@ -22,12 +22,14 @@ import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { ResolvedScenario, RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
-import type { LocalText } from '../../scenarios/text/language.ts';
+import type { Language, LocalText } from '../../scenarios/text/language.ts';
+import { say } from '../../scenarios/text/message.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { type BugEvent, bugEventOf } from '../explain/bugEvent.ts';
 import { type Explanation, explainUpTo } from '../explain/explain.ts';
 import { traceToBreach } from '../explain/traceToBreach.ts';
 import { type Damage, damageOf } from './damage.ts';
+import { wordsIn } from './damageView.ts';
 import { harmsInEnglish, isInTurn } from './harmWords.ts';
 import {
   beginningWith,
@@ -47,6 +49,8 @@ import { STUCK } from '../subject.ts';
 interface ToldHarm {
   readonly name: HarmName;
   readonly atUs: number;
+  /** The time that its sentence names. Different data counts as a harm only after it has lasted a while. */
+  readonly toldUs?: number;
   readonly text: Required<LocalText>;
   /** Two leaders of one epoch have never led at the same time. */
   readonly title?: HarmTitle;
@@ -143,6 +147,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
       seen?.map((one) => ({
         name: one.name,
         atUs: one.atUs,
+        ...(one.name === 'different-data' && { toldUs: one.sinceUs }),
         text: harmText(one, run),
         title: titleOf(one),
       })) ?? null,
@@ -164,6 +169,14 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
     }),
   };
 }
+
+/** Some headlines name no value but the server: "A client gets wrong events (client 2, expected NodeDataChanged /c, got a reply)". */
+export const headlineWithValues = (
+  { damage, explanation: { values } }: Pick<Inquiry, 'damage' | 'explanation'>,
+  language: Language,
+): string =>
+  damage.headline[language] +
+  (values === null || damage.hasValues ? '' : wordsIn(language).aside(say(values, language)));
 
 /** A bug that only makes servers wait has chosen the moment for the others. */
 function withDelaysLast(mistake: Mistake): Mistake {

@@ -45,6 +45,13 @@ describe('two runs', () => {
     expect(fresh.columns.times.slice(0, row)).toEqual(killed.columns.times.slice(0, row));
   });
 
+  it('do not part at an event of which only a remark differs', () => {
+    const keys = fresh.keys.map(
+      (line) => ({ ...line, params: { ...line.params, holds: ['stored'] } }) as Line,
+    );
+    expect(divergenceOf(fresh, { ...fresh, keys }, textOf)).toBeNull();
+  });
+
   it('part where a client writes something else', () => {
     const [one, other] = ['1', '2'].map((data) => replayOfStory('fresh-five', {}, [`6s write 3 /x=${data}`]));
     const divergence = one && other && divergenceOf(one, other, textOf);

@@ -31,35 +31,44 @@ export interface FocusMark {
   readonly arrowHead: string;
 }
 
-/** @returns A line for each link that is slow, or cut where no wall shows it. */
+/** @param hasLabel - In the middle of the ring. @returns A line for each link that is slow, or cut where no wall shows it. */
 export function linkMarks(
   { network }: ClusterState,
   seats: Seats,
   sides: readonly (readonly ProcessId[])[],
+  hasLabel: boolean,
 ): readonly LinkMark[] {
   const sideOf = (id: ProcessId): number => sides.findIndex((members) => members.includes(id));
   const servers = [...seats.values()].filter(({ isClient }) => !isClient);
   const marks: LinkMark[] = [];
   for (const a of servers) {
     for (const b of servers) {
-      if (a.id < b.id) marks.push(...linkMark(network, a, b, sideOf(a.id) !== sideOf(b.id)));
+      if (a.id < b.id) marks.push(...linkMark(network, a, b, sideOf(a.id) !== sideOf(b.id), hasLabel));
     }
   }
   return marks;
 }
 
-function linkMark(network: NetworkState, a: Seat, b: Seat, isBetweenSides: boolean): readonly LinkMark[] {
+function linkMark(
+  network: NetworkState,
+  a: Seat,
+  b: Seat,
+  isBetweenSides: boolean,
+  hasLabel: boolean,
+): readonly LinkMark[] {
   const key = pairKey(a.id, b.id);
   const there = isCut(network, a.id, b.id);
   const back = isCut(network, b.id, a.id);
   const [start, end] = edges(a, b);
   const slow = isSlow(network, a.id, b.id) || isSlow(network, b.id, a.id);
   if (there && back ? isBetweenSides : !there && !back && !slow) return [];
+  const middle = between(start, end, 0.5);
+  const isCovered = hasLabel && Math.hypot(middle.x, middle.y) < a.radius;
   const mark: LinkMark = {
     key,
     path: `M${xy(start)}L${xy(end)}`,
     state: there && back ? 'cut' : there || back ? 'cutOneWay' : 'slow',
-    cross: there && back ? between(start, end, 0.5) : null,
+    cross: there && back ? between(start, end, isCovered ? 0.85 : 0.5) : null,
     oneWaySign:
       there === back
         ? null

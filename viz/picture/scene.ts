@@ -93,16 +93,18 @@ export function stillAt(
       : [selected];
   const at = { state, proposals: summary.proposals, i };
   const service = layers.has('clients') ? serviceIn(state) : [];
+  // In a partition, each side has its own line and count.
+  const quorums = layers.has('members') && found === null ? quorumMarks(state.servers, seats, words) : [];
   return {
     seats,
     frame: layout.frame,
     sides,
-    // In a partition, each side has its own line and count.
-    quorums: layers.has('members') && found === null ? quorumMarks(state.servers, seats, words) : [],
+    quorums,
     links: linkMarks(
       state,
       seats,
       sides.map((side) => side.members),
+      quorums.length > 0,
     ),
     wall: found?.wall ?? null,
     learnerLinks: learnerLinkMarks(state, seats),

@@ -9,6 +9,7 @@ import {
   type Scenario,
 } from '../../api/index.ts';
 import { replayCapsule } from '../../search/capsule/replay.ts';
+import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import type { CapsuleFacts, Fidelity, RunSummary } from '../trace/protocol.ts';
 import { recordedBreach } from './breach.ts';
@@ -66,7 +67,7 @@ function* executingReplay(capsule: Capsule): Generator<Progress, Replayed> {
   const scenario = resolveScenario(capsule.story);
   const { isExact, fidelity, failure } = replayCapsule(capsule, limit);
   const own = aboutStory(scenario, capsule);
-  if (isExact) return { executed: yield* executing(scenario, own), fidelity: { kind: 'recorded' } };
+  if (isExact) return { executed: yield* executingToHarms(scenario, own), fidelity: { kind: 'recorded' } };
   const { atUs } = failure ?? capsule.failure;
   const executed = yield* executing(scenario, {
     ...own,
@@ -74,6 +75,15 @@ function* executingReplay(capsule: Capsule): Generator<Progress, Replayed> {
     untilUs: Math.max(own.untilUs, atUs + GRACE_US),
   });
   return { executed, fidelity: { kind: 'byMeaning', percent: fidelity.percent } };
+}
+
+/** A harm can come long after the violation, such as an outage after many failed elections. */
+function* executingToHarms(scenario: ResolvedScenario, about: About): Generator<Progress, ExecutedRun> {
+  const executed = yield* executing(scenario, about);
+  const harms = executed.summary.isCutShort ? harmsOf(scenario, { eventsMax: EVENTS_MAX }) : [];
+  const last = Math.max(0, ...harms.map(({ event }) => event));
+  if (last <= executed.summary.events) return executed;
+  return yield* executing(scenario, { ...about, eventsMax: last + GRACE_EVENTS });
 }
 
 const limit = { eventsMax: REPLAY_EVENTS_MAX };

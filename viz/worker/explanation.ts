@@ -10,7 +10,14 @@ import { say } from '../../scenarios/text/message.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { bugNote, wordsIn } from '../../search/damage/damageView.ts';
 import { fixOf } from '../../search/damage/fix.ts';
-import { harmWordsIn, inquire, type Inquiry, isBuiltIn, suspectsOf } from '../../search/damage/inquiry.ts';
+import {
+  harmWordsIn,
+  headlineWithValues,
+  inquire,
+  type Inquiry,
+  isBuiltIn,
+  suspectsOf,
+} from '../../search/damage/inquiry.ts';
 import { EVENTS_MAX } from '../../search/damage/mistake.ts';
 import { storyToPaste } from '../../search/shrink/storyToPaste.ts';
 import type { Columns } from '../trace/columns.ts';
@@ -44,11 +51,14 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
     const at = (row: number, atUs: number, text: string): Cause => ({ kind: 'harm', row, atUs, text });
     const turns =
       loop && at(rowAt(columns, loop.untilUs), loop.fromUs, wordsIn(language).repeats(loop.times));
+    const violation = isBuiltIn(failure)
+      ? headlineWithValues(inquiry, language)
+      : say(damage.headline, language);
     return [
       ...(turns ? [{ ...turns, kind: 'event' } as const] : []),
-      ...(isOwn ? [at(breach.row, breach.atUs, say(damage.headline, language))] : []),
+      ...(isOwn ? [at(breach.row, breach.atUs, violation)] : []),
       ...seen.map((harm, place) => {
-        const atUs = harm.name === 'different-data' ? harm.sinceUs : harm.atUs;
+        const atUs = harms?.[place]?.toldUs ?? harm.atUs;
         return at(
           places[place]?.row ?? columns.length - 1,
           atUs,

@@ -1,6 +1,6 @@
 /** What an inquiry adds to the record of a failure, and its sentences. It is plain data in each language, so a file of results can keep it. */
 import { wordsIn } from '../../../search/damage/damageView.ts';
-import { type Inquiry, isBuiltIn } from '../../../search/damage/inquiry.ts';
+import { headlineWithValues, type Inquiry, isBuiltIn } from '../../../search/damage/inquiry.ts';
 import { realInEnglish } from '../../../search/damage/realWords.ts';
 import { realInChinese } from '../../../search/damage/zh-CN/realWords.ts';
 import { serverLines } from '../../../search/explain/serverValues.ts';
@@ -9,7 +9,6 @@ import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import { storyToPaste } from '../../../search/shrink/storyToPaste.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import type { Context } from '../../terminal/context.ts';
-import { tell } from '../../terminal/language/message.ts';
 import { unbroken } from '../../terminal/width.ts';
 import { knownBugTexts, ownBugTexts } from '../releaseText.ts';
 import { causesOf } from './causes.ts';
@@ -55,12 +54,7 @@ export function inquiryPart(
     (story.recorded === undefined || isBuiltIn(failure)) &&
     story.steps.length + (story.recorded?.length ?? 0) <= linesMax;
   const lines = isPasted ? storyToPaste(story, failure, kept) : null;
-  const { values } = explanation;
-  // Some sentences have no value but the server.
-  const withValues = (each: keyof LocalText): string =>
-    values === null || damage.hasValues
-      ? damage.headline[each]
-      : withAside(each, damage.headline[each], say(values, each));
+  const withValues = (each: keyof LocalText): string => headlineWithValues({ damage, explanation }, each);
   return {
     inquiry: {
       harms,
@@ -82,9 +76,6 @@ export function inquiryPart(
     knownBug,
   };
 }
-
-const withAside = (language: keyof LocalText, sentence: string, text: string): string =>
-  sentence + tell({ id: 'text.aside', params: { text } }, language);
 
 type Failed = Pick<FailureRecord, 'sentence' | 'inquiry' | 'knownBug' | 'commands' | 'label'>;
 

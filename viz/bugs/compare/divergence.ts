@@ -22,9 +22,11 @@ export const eventsOf = ({ columns, summary: { keys } }: Replay): Run => ({ colu
  * @returns Null: nothing differs, but that one run may be longer.
  */
 export function divergenceOf(other: Run, shown: Run, tell: (line: Line) => string): Divergence | null {
+  // An event is the same in both runs, even if a remark about it holds in only one.
+  const fact = (line: Line): string => tell({ ...line, params: { ...line.params, holds: [] } } as Line);
   const only = [
-    firstOnlyIn(other.keys, shown.keys, tell),
-    firstOnlyIn(shown.keys, other.keys, tell),
+    firstOnlyIn(other.keys, shown.keys, fact),
+    firstOnlyIn(shown.keys, other.keys, fact),
   ] as const;
   // Rows without their data do not show that a client writes something else.
   const moments = only.flatMap((line) => (line === null ? [] : [line.atUs]));

@@ -34,6 +34,10 @@ commands:
   - list lost write --json
   - run --servers 5 --do "10s partition leader" --json
   - run timed.yaml --json --junit run.xml --sarif run.sarif --summary run.md
+  - run procedure.yaml --json
+  - run --release 3.6.3 --json
+  - list 3.6.2 --json
+  - fuzz crash.yaml --max-faults 1 --faults kill --runs all --workers 1 --json
   - run pair.yaml --long
   - run sites.yaml --json
   - run --do "5s blockPort all election" --do "10s kill leader" --json

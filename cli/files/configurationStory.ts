@@ -53,7 +53,7 @@ export interface Configuration extends ReadFile {
   readonly warningsIn: (language: Language, keys?: 'all' | 'judged') => readonly string[];
 }
 
-const SAID_OTHERWISE: readonly string[] = ['zooCfg.keyIgnored', 'zooCfg.noClientPort'];
+const SAID_OTHERWISE: readonly string[] = ['zooCfg.keyIgnored', 'zooCfg.noClientPort', 'release.differs'];
 
 /** Keys that `diagnose` judges without simulating them. */
 const JUDGED = /^(?:autopurge\.|dataLogDir$)/;

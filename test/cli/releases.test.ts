@@ -72,6 +72,8 @@ describe.each(
 it.each([
   'explore one-write --states 5 --release 3.7.1',
   'diff one-write --release 3.7.1',
+  'run test/compat/inputs/files/zoo.cfg --release 3.7.1',
+  'diagnose test/compat/inputs/files/zoo.cfg --release 3.7.1',
   'measure --runs 1 --set release=3.7.1',
 ])('%s warns once', async (line) => {
   expect(times((await typed(line)).text, '3.7.1 is simulated as 3.7.2')).toBe(1);

@@ -37,7 +37,7 @@ describe.each(Object.entries(servers))('the state of a server that is %s', (_rol
     const self = make();
     const copy = copyServer(self);
     expect(Object.keys(copy)).toEqual(Object.keys(self));
-    const inPlace = { contacts: [], role: null }; // A server edits parts of them, so each copy has its own.
+    const inPlace = { contacts: [], clients: [], role: null }; // A server edits parts of them, so each copy has its own.
     expect(copy.role).toEqual(self.role);
     const [own, copied] = [self, copy].map(({ role }) =>
       role.kind === 'leading' ? role.proposals.outstanding : role,
@@ -45,6 +45,8 @@ describe.each(Object.entries(servers))('the state of a server that is %s', (_rol
     expect(own === copied).toBe(self.role.kind !== 'leading');
     expect(copy.contacts).toEqual(self.contacts);
     expect(copy.contacts).not.toBe(self.contacts);
+    expect(copy.clients).toEqual(self.clients);
+    expect(copy.clients).not.toBe(self.clients);
     const shared = { ...self, ...inPlace };
     for (const field of Object.keys(shared) as (keyof typeof shared)[])
       expect({ ...copy, ...inPlace }[field]).toBe(shared[field]);

@@ -45,10 +45,16 @@ interface Write {
   readonly value: string | null;
 }
 
+interface Answered extends Write {
+  readonly zxid: Zxid;
+  /** Among the writes that were asked for. A step that repeats asks for the same request again later. */
+  readonly place: number;
+}
+
 export class Witness {
   /** Each write that was asked for, in that order. */
   private readonly asked: (Write & { readonly session: string })[] = [];
-  private readonly answered = new Map<string, Write & { readonly zxid: Zxid }>();
+  private readonly answered = new Map<string, Answered>();
   /** Znodes that may be gone for a good reason. */
   private readonly passing = new Set<string>();
   private readonly proposed = new Map<number, number>();
@@ -82,8 +88,9 @@ export class Witness {
       const path = result && 'path' in result ? result.path : part.path;
       // Only plain and sequential znodes last.
       if ('flags' in part && part.flags !== 0 && part.flags !== 2) this.passing.add(path);
+      const place = this.asked.findLastIndex((one) => one.request === request);
       if (zxid >= (this.answered.get(path)?.zxid ?? 0))
-        this.answered.set(path, { request, path, value, zxid });
+        this.answered.set(path, { request, path, value, zxid, place });
     }
   }
 
@@ -137,8 +144,7 @@ export class Witness {
   }
 
   /** Whether this other value was asked for only by the same session, and before the write. */
-  private isOnlyOlder(data: string, { request, path, value }: Write): boolean {
-    const place = this.asked.findLastIndex((one) => one.request === request);
+  private isOnlyOlder(data: string, { place, path, value }: Answered): boolean {
     const places = this.asked.flatMap((one, index) => (one.path === path && one.value === data ? index : []));
     const isOlder = (index: number): boolean =>
       index < place && this.asked[index]?.session === this.asked[place]?.session;

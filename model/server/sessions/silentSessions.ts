@@ -29,14 +29,10 @@ export function onExpiryTick(self: Server, out: ZabOutbox): void {
   });
   for (const session of expired) {
     const known = before.sessions.get(session);
-    if (known === undefined || known.isClosing) continue;
-    const silentMs = elapsedMs(self) - known.heardMs;
-    out.observe({
-      kind: 'sessionExpired',
-      session,
-      timeoutMs: known.lastTimeoutMs ?? known.timeoutMs,
-      silentMs,
-    });
+    if (known === undefined) continue;
+    const [timeoutMs, silentMs] = [known.lastTimeoutMs ?? known.timeoutMs, elapsedMs(self) - known.heardMs];
+    // A session whose end is proposed, but not yet applied, does not expire. The leader still proposes its end once more.
+    if (!known.isClosing) out.observe({ kind: 'sessionExpired', session, timeoutMs, silentMs });
     if (isServing(self)) out.post('prep', { type: 'ownRequest', session, request: { type: 'closeSession' } });
   }
   armExpiry(self, tracker, out);

@@ -147,6 +147,18 @@ describe('harm', () => {
     expect(witness.lostWrites(new Map([[1, tree]]))).toHaveLength(count);
   });
 
+  it('a write is not lost to a later one, also if its step asks for it again', () => {
+    const witness = new Witness();
+    const create = (data: string) => ({ type: 'create', path: '/x', data, acl: [], flags: 0 }) as const;
+    const repeated = create('first');
+    witness.noteRequest(repeated, 'a');
+    witness.noteReply(repeated, { zxid, error: 'OK', body: null });
+    for (const request of [{ type: 'delete', path: '/x', version: -1 } as const, create('second'), repeated])
+      witness.noteRequest(request, 'a');
+    const tree = new Map([['/x', { data: 'second', mzxid: zxid + 2 }]]);
+    expect(witness.lostWrites(new Map([[1, tree]]))).toEqual([]);
+  });
+
   it.each([
     ['is back', { data: '1', mzxid: zxid - 1 }, [{ path: '/x', value: null, found: '1' }]],
     ['was created again', { data: '1', mzxid: zxid + 1 }, []],

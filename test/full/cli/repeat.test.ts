@@ -112,6 +112,9 @@ describe.each(oneIn(2, subjects))('%j %j', (words, usual) => {
       ...(trials[key] ?? { [key]: option.kind === 'flag' || option.example }),
     };
     if (key === 'shard' && 'runs' in usual) typed['runs'] = String(2 * Number(usual['runs']));
+    // Two servers seldom lose a write with the usual bug. With this one, each partition splits them.
+    if (key === 'find' && ['my story.yaml', 'zoo.cfg'].includes(words[1] ?? ''))
+      Object.assign(typed, { find: 'split-brain', bug: 'half-is-a-quorum' });
     if (key === 'faults' && 'exec' in usual) typed['faults'] = 'loseReply,loseRequest';
     if (key === 'only' && 'runs' in usual) {
       // A run that fails, and is not the first.

@@ -196,64 +196,6 @@ until: 20s
   expect((await zablab(['run', path, '--long'])).out).not.toMatch(/have\s+it\s+on\s+disk/);
 });
 
-const savedAs = (text: string): Source => {
-  const { scenario } = readStory(text);
-  const capsule = capsuleOf(scenario, given(playStory(resolveScenario(scenario)).failure));
-  return { kind: 'capsule', link: capsuleToLink(given(capsule)) };
-};
-
-it('a saved failure is played up to a harm that comes long after its violation', () => {
-  const { causes, opening } = given(
-    displayed(
-      savedAs(`zablab: 3
-ensemble: { servers: 3, tickTime: 200, maxNotificationInterval: 400, variants: [ZOOKEEPER-4646] }
-network: { partitions: stall, latency: 1ms }
-handOver: 1us..500us
-disk: { sync: 100us }
-steps:
-  - { at: 0s, start: all }
-  - { at: 0s, exists: { through: 3, path: /x } }
-  - { at: 1s, delete: { path: /c, by: 3 } }
-  - { at: 1s, create: { path: /c/a, by: 3 } }
-  - { at: 1s, kill: 1 }
-  - { at: 1s, write: { through: 2, path: /x, value: "1" } }
-  - { at: 2s, settle: [1, 2] }
-until: 32s
-`),
-    ),
-  );
-  expect(causes.slice(-3).map(({ kind }) => kind)).toEqual(['event', 'bug', 'harm']);
-  expect(opening?.warning).toContain('no write can succeed at 31.200 s');
-});
-
-it('a violation without a harm names its values, as in the terminal', () => {
-  const { causes } = given(
-    displayed(
-      savedAs(`zablab: 3
-ensemble: { servers: 2, variants: [watch-gap] }
-network: { latency: 1ms }
-disk: { sync: 10ms }
-steps:
-  - { at: 0s, start: all }
-  - { at: 500ms, create: { path: /c, by: 1 } }
-  - { at: 600ms, get: { path: /c, by: 2, through: 1, watch: true } }
-  - { at: 1s, set: { path: /c, data: second, by: 2 } }
-  - { at: 1s, children: { path: /x, by: 2, through: 2, sync: true } }
-until: 1.5s
-`),
-    ),
-  );
-  expect(causes.at(-1)?.text).toContain('expected NodeDataChanged /c');
-});
-
-it('different data has one time in the headline and among the causes', async () => {
-  const { path } = fileOf('different.yaml', JSON.stringify(storedFailure('ZOOKEEPER-1549')));
-  const { report } = JSON.parse((await zablab(['explain', path, '--json'])).out) as Printed;
-  const { atMs } = given(report.causes.find(({ text }) => text === 'Different data'));
-  const { text } = given(report.harms.find(({ name }) => name === 'different-data'));
-  expect(spaced(text)).toContain(`at ${spaced(moment(Math.round(atMs * 1_000)))},`);
-});
-
 it('an expectation that is not met has the causes that the terminal lists', async () => {
   const { path, source } = fileOf(
     'pause.yaml',

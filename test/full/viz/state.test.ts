@@ -101,7 +101,9 @@ describe.each(runs.map((scenario) => [scenario.name, scenario] as const))('%s', 
       if (trace.length === 0) continue;
       const { servers, clients, network } = store.stateAfter(trace.length - 1);
       const states = run.world.states();
-      const withLog = run.world.eventCount % LOGS_EVERY === 0 || trace.length === store.length;
+      // Without this file, the epoch comes from the log.
+      const lacksEpoch = servers.some(({ id }) => !('currentEpoch' in states.diskOf(id).contents.cells));
+      const withLog = run.world.eventCount % LOGS_EVERY === 0 || trace.length === store.length || lacksEpoch;
       const shown = [
         ...servers.map((server) => shownOf(server, withLog)),
         ...clients.map(clientShown),

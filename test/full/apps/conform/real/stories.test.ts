@@ -34,7 +34,9 @@ const answers: Readonly<Record<string, RegExp>> = {
   'child-lost-in-replay': /^cannot run on real servers: .*snapCount/,
   'config-write-may-fail': /^cannot run on real servers: .*another address/,
   // Each needs one order of two threads that the player cannot hold. Their bugs have a second story, which does not.
-  'epoch-by-old-quorum': /^agrees|a race in server 5/,
+  // The pause of the first catches the thread that reads from 3 in a commit. So that read does not time out, and 5 leads one tick longer.
+  'epoch-by-old-quorum':
+    /^agrees|a race in server 5|^differs at 1.515 s in the connection of server 5 with a client/,
   'zookeeper-4882': /^agrees|a race in server 1/,
 };
 
@@ -59,7 +61,9 @@ const harms: Readonly<Record<string, RegExp>> = {
   'different-server-lists': /servers 2 and 5 both led epoch 1/,
   'full-disk': /server 3 has exited with code 10/,
   'wiped-server-votes': /\/x = 1 was answered and is gone/,
-  'alone-by-mistake': /\/x = 1 was answered and is gone/,
+  'alone-by-mistake': /servers 1 and 3 both led epoch 1/,
+  'quorum-lost-for-good': /\/x = 1 was answered and is gone/,
+  'grow-by-restarts': /\/x = 1 was answered and is gone/,
   'gap-in-log': /\/y = 1 was answered and is gone on server 1/,
 };
 

@@ -146,9 +146,9 @@ describe('a story that passes only because the simulated release lacks a bug', (
     expect(await ran(ensemble, [first, ...later])).toEqual([3, 'ZOOKEEPER-3756']);
   });
 
-  it('passes after an upgrade to the release with the fix', async () => {
-    const upgrade = { at: '5s', restart: 'all', release: '3.6.2' };
-    expect(await ran({ servers: 5, release: '3.6.0' }, [start, upgrade, ...later])).toEqual([0, undefined]);
+  it('is not tried if it upgrades a server, as the added bug would stay in that server', async () => {
+    const upgrade = { at: '65s', restart: 1, release: '3.6.2' };
+    expect(await ran({ servers: 5, release: '3.6.0' }, [start, ...later, upgrade])).toEqual([0, undefined]);
   });
 
   it('has no verdict if the bug can only be injected', async () => {

@@ -40,16 +40,17 @@ describe('two runs', () => {
     const killed = replayOfStory('fresh-five', {}, ['3.5s kill 3']);
     const divergence = divergenceOf(fresh, killed, textOf);
     expect(divergence).toMatchObject({ atUs: 3_500_000, only: [{}, { id: 'line.killed', node: 3 }] });
+    expect(divergence?.isInBoth).toBe(false);
     const row = divergence?.row ?? 0;
     expect(killed.columns.times[row]).toBe(3_500_000);
     expect(fresh.columns.times.slice(0, row)).toEqual(killed.columns.times.slice(0, row));
   });
 
-  it('do not part at an event of which only a remark differs', () => {
+  it('both have an event of which only a remark differs', () => {
     const keys = fresh.keys.map(
       (line) => ({ ...line, params: { ...line.params, holds: ['stored'] } }) as Line,
     );
-    expect(divergenceOf(fresh, { ...fresh, keys }, textOf)).toBeNull();
+    expect(divergenceOf(fresh, { ...fresh, keys }, textOf)).toMatchObject({ isInBoth: true });
   });
 
   it('part where a client writes something else', () => {

@@ -29,11 +29,15 @@ export const compareInEnglish = {
       : `${both}, with the same events and the same state at the end`;
   },
   /** `time`: null at the start. `first`: the first key moment that only one of them has. */
-  divergence: (p: { time: string | null; first: { what: string; time: string; isShown: boolean } | null }) =>
+  divergence: (p: {
+    isInBoth: boolean;
+    time: string | null;
+    first: { what: string; time: string; isShown: boolean } | null;
+  }) =>
     `${p.time === null ? 'Their events differ from the start.' : `Their events are the same until ${p.time}.`} ${
       p.first === null
         ? 'Only their times and minor messages differ.'
-        : `Only in the ${p.first.isShown ? 'second' : 'first'} run, at ${p.first.time}: ${p.first.what}.`
+        : `${p.isInBoth ? 'They first differ in a detail. In' : 'Only in'} the ${p.first.isShown ? 'second' : 'first'} run, at ${p.first.time}: ${p.first.what}.`
     }`,
   goThere: 'Show where they diverge',
   holds: '✓ No property is violated.',

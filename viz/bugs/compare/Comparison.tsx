@@ -100,9 +100,10 @@ export function Comparison({ lab }: { readonly lab: Lab }): JSX.Element {
 }
 
 /** The first key moment that only one of the runs has. */
-function sentenceOf({ atUs, only }: Divergence, { speech }: Lab) {
+function sentenceOf({ atUs, only, isInBoth }: Divergence, { speech }: Lab) {
   const [line] = only.filter((one) => one !== null).toSorted((a, b) => a.atUs - b.atUs);
   return {
+    isInBoth,
     time: atUs < START_US ? null : moment(atUs),
     first:
       line === undefined

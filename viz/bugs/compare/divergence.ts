@@ -10,6 +10,8 @@ export interface Divergence {
   readonly atUs: number;
   /** The first key moment that only the other run has, and that only the shown one has; null: none. */
   readonly only: readonly [Line | null, Line | null];
+  /** Both runs have all key moments, so these differ only in a remark, such as whether a server is up to date. */
+  readonly isInBoth: boolean;
 }
 
 type Run = Pick<Replay, 'columns' | 'keys'>;
@@ -24,16 +26,22 @@ export const eventsOf = ({ columns, summary: { keys } }: Replay): Run => ({ colu
 export function divergenceOf(other: Run, shown: Run, tell: (line: Line) => string): Divergence | null {
   // An event is the same in both runs, even if a remark about it holds in only one.
   const fact = (line: Line): string => tell({ ...line, params: { ...line.params, holds: [] } } as Line);
-  const only = [
-    firstOnlyIn(other.keys, shown.keys, fact),
-    firstOnlyIn(shown.keys, other.keys, fact),
-  ] as const;
+  const onlyBy = (name: typeof tell) =>
+    [firstOnlyIn(other.keys, shown.keys, name), firstOnlyIn(shown.keys, other.keys, name)] as const;
+  const events = onlyBy(fact);
+  const isInBoth = events.every((line) => line === null);
+  const only = isInBoth ? onlyBy(tell) : events;
   // Rows without their data do not show that a client writes something else.
   const moments = only.flatMap((line) => (line === null ? [] : [line.atUs]));
   const atUs = Math.min(firstOtherTime(other.columns, shown.columns), ...moments);
   return atUs === Number.POSITIVE_INFINITY
     ? null
-    : { row: Math.min(firstRowAt(shown.columns.times, atUs), shown.columns.length - 1), atUs, only };
+    : {
+        row: Math.min(firstRowAt(shown.columns.times, atUs), shown.columns.length - 1),
+        atUs,
+        only,
+        isInBoth,
+      };
 }
 
 /** @returns Infinity if the rows that both have are the same. */

@@ -24,11 +24,11 @@ export const compareInChinese: typeof compareInEnglish = {
     if (p.servers.length > 0) return `${both}；结束时 ${list(p.servers, 'zh-CN')} 的状态不同`;
     return p.hasOtherEvents ? `${both}，结束时的状态相同` : `${both}，事件和结束时的状态都相同`;
   },
-  divergence: ({ time, first }) =>
+  divergence: ({ isInBoth, time, first }) =>
     `${time === null ? '它们的事件从一开始就不同。' : `它们的事件在 ${time} 之前相同。`}${
       first === null
         ? '只有时间和次要的消息不同。'
-        : `只在第${first.isShown ? '二' : '一'}次运行中，${first.time}：${first.what}。`
+        : `${isInBoth ? '最先不同的是一个细节。' : '只'}在第${first.isShown ? '二' : '一'}次运行中，${first.time}：${first.what}。`
     }`,
   goThere: '跳到分歧处',
   holds: '✓ 没有性质被违反。',

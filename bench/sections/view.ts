@@ -44,7 +44,9 @@ async function open({ served, browser }: Bench, hash: string): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
   const page = await context.newPage();
   await page.goto(`${served.url}${hash === '' ? '' : `${hash}&tables=1`}`);
-  await page.locator(hash === '' ? '#steps' : '#scrubber').waitFor({ timeout: 120_000 });
+  // A locator looks only twice a second; this function runs in each frame.
+  const control = hash === '' ? '#steps' : '#scrubber';
+  await page.waitForFunction((id) => document.querySelector(id), control, { timeout: 120_000 });
   return page;
 }
 

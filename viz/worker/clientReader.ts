@@ -54,12 +54,10 @@ export class ClientReader {
         loggedBy: bitOf(row.node),
       });
     }
-    for (const [zxid, until] of row.kind === 'appended' ||
-    (row.kind === 'databaseReplaced' && row.data.mode === 'SNAP')
-      ? this.reused
-      : [])
-      if (row.kind !== 'appended' || row.data.zxid === zxid)
-        until[row.node] = Math.min(until[row.node] ?? 0, row.i);
+    if (row.kind === 'appended' || (row.kind === 'databaseReplaced' && row.data.mode === 'SNAP'))
+      for (const [zxid, until] of this.reused)
+        if (row.kind !== 'appended' || row.data.zxid === zxid)
+          until[row.node] = Math.min(until[row.node] ?? 0, row.i);
     if (row.kind === 'appended') {
       let own = this.proposals.get(row.data.zxid) ?? null;
       const label = own === null || own.earlier === null ? own?.label : logEntryOf(row.data.record).label;

@@ -1,4 +1,5 @@
 /** Reads from the model, after each event, what servers know: the page copies it, and works nothing out. */
+import type { ZabRun } from '../../api/index.ts';
 import { asServer, epochOf, type ZabProcess } from '../../model/index.ts';
 import { canCommit } from '../../scenarios/run/outages/service.ts';
 import { equalValues, type ProcessId, type ProcessStates } from '../../sim/index.ts';
@@ -30,12 +31,16 @@ export class FactReader {
 
   /**
    * @param row - Where a change is shown.
+   * @param isRoutine - The event cannot change whether a leader can commit.
    * @returns Null if nothing changed.
    */
-  read(states: ProcessStates<ZabProcess>, server: ProcessId, row: number, nowUs: number): FactsFrom | null {
-    const service = this.services.read(asServer(states.stateOf(server)), nowUs);
-    const facts = factsOf(states, server, this.logs.read(states, server), service);
-    if (areSame(facts, this.last.get(server) ?? noFacts)) return null;
+  read({ world }: ZabRun, server: ProcessId, row: number, isRoutine = false): FactsFrom | null {
+    const states = world.states();
+    const last = this.last.get(server) ?? noFacts;
+    const service = this.services.read(asServer(states.stateOf(server)), world.nowUs);
+    const commits = isRoutine ? last.canCommit : undefined;
+    const facts = factsOf(states, server, this.logs.read(states, server), service, commits);
+    if (areSame(facts, last)) return null;
     this.last.set(server, facts);
     return { row, server, facts };
   }
@@ -57,6 +62,7 @@ export function factsOf(
   id: ProcessId,
   log: LogFacts = new LogReader().read(states, id),
   service = noService,
+  commits = canCommit(id, states),
 ): Facts {
   const server = asServer(states.stateOf(id));
   const memory =
@@ -69,14 +75,7 @@ export function factsOf(
         };
   const stored = states.diskOf(id).contents.cells['currentEpoch'];
   const storedEpoch = typeof stored === 'number' ? stored : epochOf(log.lastLogged);
-  return {
-    memory,
-    disk: diskTroubles(states, id),
-    storedEpoch,
-    log,
-    service,
-    canCommit: canCommit(id, states),
-  };
+  return { memory, disk: diskTroubles(states, id), storedEpoch, log, service, canCommit: commits };
 }
 
 function diskTroubles(states: ProcessStates<ZabProcess>, id: ProcessId): readonly DiskTrouble[] {

@@ -20,6 +20,7 @@ const ROWS_OF_ONE_SENDING = 150;
 
 /** The page shows what was expected, and what is violated, apart from what happens. */
 const VERDICTS = /Expected|Judged|Broken/;
+const STOPS = new Set(['kill', 'powerOff', 'exit']);
 
 type Open = { -readonly [Key in keyof Happening]: Happening[Key] } & { readonly sent: Sent[] };
 
@@ -55,7 +56,7 @@ export class HappeningReader {
     else if (row.kind === 'deliver') this.noteArrival(row);
     else if (row.kind === 'linkCut' || row.kind === 'linkHeal') this.noteLink(row);
     else if (row.kind === 'voteCompared') this.compared = row;
-    else if (['kill', 'powerOff', 'exit'].includes(row.kind)) this.stopped.set(row.node, row.i);
+    else if (STOPS.has(row.kind)) this.stopped.set(row.node, row.i);
     if (line?.id === 'line.clientWritesMany' || line?.id === 'line.clientWroteMany')
       this.isInBurst = line.id === 'line.clientWritesMany';
     if (line !== null && (line.weight === 'key' || this.all.length < DETAILS_MAX)) this.noteLine(row, line);

@@ -193,16 +193,14 @@ function newestOf(
 
 /** Keeps unchanged objects, so that comparing facts is cheap. */
 function unlessSame(before: LogFacts, now: LogFacts): LogFacts {
+  if (equalValues(before, now)) return before;
   const same = <Key extends 'logged' | 'unsynced' | 'applied' | 'inSnapshot'>(key: Key): ZxidRanges =>
     equalValues(before[key], now[key]) ? before[key] : now[key];
-  const shared = {
+  return {
     ...now,
     logged: same('logged'),
     unsynced: same('unsynced'),
     applied: same('applied'),
     inSnapshot: same('inSnapshot'),
   };
-  return Object.keys(shared).every((key) => shared[key as keyof LogFacts] === before[key as keyof LogFacts])
-    ? before
-    : shared;
 }

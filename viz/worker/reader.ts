@@ -83,10 +83,9 @@ export class Reader {
   /** @param run - At time 0. */
   static of(scenario: ResolvedScenario, run: ZabRun, cast: Cast): Reader {
     const facts = new FactReader();
-    const states = run.world.states();
     let state = stateBefore(cast);
     for (const { id } of cast.servers) {
-      const known = facts.read(states, id, 0, 0);
+      const known = facts.read(run, id, 0);
       if (known !== null) state = withFacts(state, id, known.facts, 0);
     }
     const at = { state, lastLines: noLines, leader: null, windowNumber: 0 };
@@ -177,15 +176,14 @@ export class Reader {
     const nodes: ProcessId[] = [];
     let changes: readonly FactsFrom[] = NO_FACTS;
     // An event is of one process, and at most of a few. But a fault or another server can cost a leader its quorum.
-    const leaders = rows.some(({ kind }) => CHANGES_SERVICE.has(kind))
-      ? this.state.servers.filter(({ state }) => state === 'LEADING')
-      : [];
-    const own = rows.filter((row) => !isOutside(row));
-    for (const { i, node } of [...own, ...leaders.map(({ id }) => ({ i: rows.at(-1)?.i ?? 0, node: id }))]) {
+    const isRoutine = !rows.some(({ kind }) => CHANGES_SERVICE.has(kind));
+    const affected: Pick<TraceRow, 'i' | 'node'>[] = rows.filter((row) => !isOutside(row));
+    for (const { id, state } of isRoutine ? [] : this.state.servers)
+      if (state === 'LEADING') affected.push({ i: rows.at(-1)?.i ?? 0, node: id });
+    for (const { i, node } of affected) {
       if (nodes.includes(node)) continue;
       nodes.push(node);
-      const { world } = this.run;
-      const change = this.facts.read(world.states(), node, this.rowThatShows(node) ?? i, world.nowUs);
+      const change = this.facts.read(this.run, node, this.rowThatShows(node) ?? i, isRoutine);
       if (change !== null) changes = [...changes, change];
     }
     return changes.length < 2 ? changes : changes.toSorted((a, b) => a.row - b.row);

@@ -186,6 +186,8 @@ function accepted(line: Line, facts: Facts, io: Place, tried: Set<string>): Line
   return null;
 }
 
+/** The wrong word may be the number of a bug. */
+const NAMING = ['wrong.command', 'wrong.story', 'wrong.topic', 'wrong.bug'];
 const ADVISED = [
   'wrong.command',
   'wrong.story',
@@ -200,18 +202,17 @@ export function adviceFor(argv: Line, error: unknown, io: Place): Advice | null 
   const facts = factsOf(error);
   if (facts === null) return null;
   const { id, label = '', word = '', suggestion } = facts;
-  if (!ADVISED.includes(id) && !label.startsWith('--do') && typeof suggestion !== 'string') return null;
+  const number = NAMING.includes(id) ? jiraNumberIn(word) : undefined;
+  const known = number === undefined ? null : search(number);
+  const isUntold = number !== undefined && known?.stories.length === 0;
+  const isAdvised = isUntold || ADVISED.includes(id) || label.startsWith('--do');
+  if (!isAdvised && typeof suggestion !== 'string') return null;
   // For a file in the place of a command, the error ends in a whole command line.
   if (suggestion?.startsWith('zablab ') === true) return null;
   const typed = unjoined(argv);
   const isLanguage = (one: string, at: number): boolean => one === '--lang' || typed[at - 1] === '--lang';
   const line = typed.filter((one, at) => !isLanguage(one, at));
   const found = accepted(line, facts, io, new Set([JSON.stringify(line)]));
-  const number = ['wrong.command', 'wrong.story', 'wrong.topic'].includes(id)
-    ? jiraNumberIn(word)
-    : undefined;
-  const known = number === undefined ? null : search(number);
-  const isUntold = number !== undefined && known?.stories.length === 0;
   return {
     error: isUntold
       ? new InputError(bugMessage(`ZOOKEEPER-${number}`, known.bugs[0]))

@@ -314,6 +314,12 @@ it('replay refuses a story and suggests run', async () => {
   expect(err).toMatch(/expected a capsule, found a story/);
 });
 
+it('says that a real bug is not modelled, and does not call it unknown', async () => {
+  const { code, err } = await type(['fuzz', '--bug', '2307']);
+  expect(code).toBe(2);
+  expect(err).toMatch(/ZOOKEEPER-2307 is not modelled.*fixed in 3\.5\.8/);
+});
+
 it('an unknown bug number does not suggest an unrelated bug', async () => {
   const { code, err } = await type(['fuzz', '--bug', '9999']);
   expect(code).toBe(2);

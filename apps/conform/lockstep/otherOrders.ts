@@ -16,8 +16,6 @@ import { recordingOf, type Script } from './script.ts';
 
 /** The threads are reordered for this long before a difference, and the model may act this much later than the real server. */
 const [BEFORE_US, AFTER_US] = [1_300_000, 500_000];
-/** An item waits because its thread has taken an earlier one alone. A slower thread would have taken both. */
-const BATCH_US = 1_000;
 /** What the real server has not done, the model must not do for this long either. */
 const MISSING_US = 150_000;
 /** A thread falls behind another, behind a sync, or behind a message. None of these explains that nothing happens for `MISSING_US`. */
@@ -31,7 +29,11 @@ export function raceBehind(difference: PlayedDifference, story: RunDescription, 
   // No order excuses a broken promise or a harm.
   if (['promise', 'session', 'harm', 'accept'].includes(about)) return null;
   const wait = waitBefore(difference, script.waits);
-  const fromUs = Math.min((wait?.fromUs ?? atUs) - BATCH_US, atUs - BEFORE_US);
+  // An item waits because its thread has taken an earlier one alone. A slower thread would have taken both.
+  const earlier = script.waits.findLast(
+    (one) => one.server === server && one.thread === wait?.thread && one.fromUs < wait.fromUs,
+  );
+  const fromUs = Math.min((earlier ?? wait)?.fromUs ?? atUs, atUs - BEFORE_US);
   const untilUs = about === 'state' ? atUs : atUs + AFTER_US;
   // A server may dial or close in the same way several times, and only the last was missed. A vote is compared once.
   const missed =

@@ -9,14 +9,15 @@ import { scriptOf } from '../../../../apps/conform/lockstep/script.ts';
 import { readStory } from '../../../../scenarios/story/syntax/readStory.ts';
 import { given } from '../../../support/given.ts';
 
-it('a log that differs at the end is explained by an early race of its writer', () => {
-  const story = resolveScenario(
-    readStory(readFileSync(join(import.meta.dirname, 'one-batch.yaml'), 'utf8')).scenario,
-  );
+it.each([
+  ['one-batch.yaml', 1, '2.32 2.32', '2.32 2.33 2.32'],
+  ['slow-hand-over.yaml', 3, '3.3 3.3', '3.3 3.4 3.3'],
+])('the log at the end of %s is explained by an early race of its writer', (file, server, own, real) => {
+  const story = resolveScenario(readStory(readFileSync(join(import.meta.dirname, file), 'utf8')).scenario);
   const script = scriptOf(story, beginRun(story));
-  const simulated = String(viewFields(given(script.ends.get(1)))['log']);
-  const recorded = simulated.replace('2.32 2.32', '2.32 2.33 2.32');
-  const atEnd = { about: 'state', field: 'log', server: 1, peer: null, atUs: story.run.untilUs } as const;
+  const simulated = String(viewFields(given(script.ends.get(server)))['log']);
+  const recorded = simulated.replace(own, real);
+  const atEnd = { about: 'state', field: 'log', server, peer: null, atUs: story.run.untilUs } as const;
   expect(recorded).not.toBe(simulated);
   expect(raceBehind({ ...atEnd, recorded, simulated }, story.run, script)?.passedBy).toBe('logWriterDied');
 });

@@ -55,8 +55,8 @@ type Place = Readonly<{ cwd: string; env: Io['env']; signal: AbortSignal }>;
 const PROGRAM_WITHIN_MS = 120_000;
 /** What Java logs as the time of its two clocks if they obey `shim.c`. */
 const STOPPED_CLOCKS = '[1700000000000ms][3600000000000ns]';
-/** Java prints its version once it has started, after the first line with its clocks. */
-const VERSION = ' version "';
+/** Java logs its clocks early in its start, and prints its version at the end. Either shows that it runs. */
+const RUNS = /\[\d+ms\]\[\d+ns\]| version "/;
 
 /** It writes nothing, so Ctrl-C may end it. @param path - A folder, a jar or a class path. @throws InputError that names what is missing. */
 export function findZooKeeper(
@@ -100,7 +100,7 @@ export async function install(found: ZooKeeper, place: Place): Promise<Installat
     throw new InputError(realMessage('real.notLoaded', { folder: dirname(folder) }));
   if (output.includes(STOPPED_CLOCKS)) return { ...found, options: OPTIONS, folder };
   throw new InputError(
-    output.includes(VERSION)
+    RUNS.test(output)
       ? realMessage('real.ownClock', found)
       : realMessage('real.javaFails', { why: firstError(output) }),
   );
@@ -124,9 +124,9 @@ async function run([program = '', ...words]: readonly string[], place: Place) {
     const child = execFile(program, words, settings, (error, out, err) =>
       done({ output: err + out, isOk: error === null }),
     );
-    // If any of its clocks is stopped, Java may never finish its exit.
-    child.stdout?.on('data', (text: string) => text.includes(STOPPED_CLOCKS) && child.kill('SIGKILL'));
-    child.stderr?.on('data', (text: string) => text.includes(VERSION) && child.kill('SIGKILL'));
+    // No timed wait ends under the shim, so Java may never finish its start or its exit.
+    for (const stream of [child.stdout, child.stderr])
+      stream?.on('data', (text: string) => RUNS.test(text) && child.kill('SIGKILL'));
   });
   // The terminal sends Ctrl-C to the child, too, which may end before this process has the signal.
   if (!ended.isOk) await setTimeout(50);

@@ -1,7 +1,7 @@
 /** `conform --real` as a command: its reports, what it keeps, and that it leaves nothing behind. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { binary, folderWith, repository, zablab } from '../../../../cli/terminal.ts';
@@ -62,6 +62,22 @@ it.each([
     env,
   });
   expect([code, out, err.split('\n')]).toEqual([2, '', [expect.stringContaining(line), '']]);
+});
+
+it('a Java that ignores the clocks, and then never starts, gets the same line', async () => {
+  const home = join(folder.path, 'stuck');
+  const script = `#!/bin/sh
+case "$*" in
+  *-Xlog*) echo '[1799052498865ms][1473258183599ns] Using Serial'; read never ;;
+  *) printf 'java.home = %s\\njava.version = 17\\n' "$JAVA_HOME" >&2; echo 3.8.0 ;;
+esac`;
+  mkdirSync(join(home, 'bin'), { recursive: true });
+  writeFileSync(join(home, 'bin/java'), script, { mode: 0o755 });
+  const { code, err } = await zablab(['conform', 'one-write', '--real', DEBIAN, '--lang', 'en'], {
+    directory: folder.path,
+    env: { ...process.env, JAVA_HOME: home },
+  });
+  expect([code, err]).toEqual([2, expect.stringContaining('cannot stop the clocks of Java 17')]);
 });
 
 const processesIn = (path: string): readonly string[] =>

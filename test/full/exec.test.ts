@@ -81,6 +81,15 @@ describe('without hints', () => {
   });
 });
 
+// Real servers of 3.8.0 answer in the same way.
+it("a late commit answers the session's next write that has the same number", async () => {
+  const command = `${PYTHON} "${file('programs.py')}" mistaken`;
+  expect(await laboratory().found(command, '--do', 'on 1st set: commitLate any')).toMatchObject({
+    code: 1,
+    failures: [{ message: 'AssertionError: b was acknowledged, and the data is a' }],
+  });
+});
+
 const LOSE = ['--faults', 'loseReply'];
 
 it.each([

@@ -8,7 +8,7 @@ import time
 import uuid
 
 from kazoo.client import KazooClient
-from kazoo.exceptions import BadVersionError, NodeExistsError, NoNodeError
+from kazoo.exceptions import BadVersionError, ConnectionLoss, NodeExistsError, NoNodeError
 from kazoo.recipe.lock import Lock
 
 FIXED = "fixed" in sys.argv
@@ -37,14 +37,16 @@ def settle(zk):
 
 
 def add_visit(zk, name):
-    """Only the fixed version notices that its own update has happened."""
+    """Only the fixed version notices that its own update has happened. It trusts no reply: see `mistaken`."""
     while True:
         data, stat = zk.get("/visits")
         names = data.decode().split()
         if FIXED and name in names:
             return
         try:
-            return zk.set("/visits", " ".join(names + [name]).encode(), stat.version)
+            zk.set("/visits", " ".join(names + [name]).encode(), stat.version)
+            if not FIXED:
+                return
         except BadVersionError:
             pass
 
@@ -71,6 +73,19 @@ def threads():
     for worker in workers:
         worker.join()
     check_visits(zk, ["a", "b"])
+
+
+def mistaken():
+    """kazoo numbers the requests of each connection from 1. Both sets have the number 2, so the first one's commit answers the second."""
+    zk = connect()
+    ensure(zk, "/visits")
+    try:
+        zk.set("/visits", b"a", 0)
+    except ConnectionLoss:
+        zk.retry(zk.get, "/visits")
+        zk.set("/visits", b"b", 0)
+        data = zk.get("/visits")[0].decode()
+        assert data == "b", f"b was acknowledged, and the data is {data}"
 
 
 def visitor():

@@ -1,6 +1,7 @@
 /** The format of a file of results: lines of JSON that are only appended, so that files can be concatenated. */
 import type { Damage } from '../../search/damage/damage.ts';
 import { type BugBehind, damageInEnglish } from '../../search/damage/damageWords.ts';
+import { approximations, obstacles } from '../../search/damage/realWords.ts';
 import type { Account, Entry, Language, Path, Position, Remark } from '../../api/index.ts';
 import { say } from '../../api/message.ts';
 import { english } from '../../api/sentences.ts';
@@ -228,16 +229,25 @@ const mistake = object(
   { known: orNull(object({ names: texts }, { fixedIn: orNull(text) })), switchedOn: texts },
   { ofRelease: texts, alone: listOf(harm) },
 );
-const inquiry = object(
-  {
-    harms: orNull(listOf(object({ text: inBothLanguages }))),
-    damage: orNull(inBothLanguages),
-    mistake: orNull(mistake),
-    needs: listOf(object({ name: text, value: text, usual: text })),
-    story: orNull(texts),
-  },
-  { faults: texts, procedure: inBothLanguages, remedy: inBothLanguages, release: text, sought: harm },
-);
+const inEachInquiry = {
+  harms: orNull(listOf(object({ text: inBothLanguages }))),
+  damage: orNull(inBothLanguages),
+  mistake: orNull(mistake),
+  needs: listOf(object({ name: text, value: text, usual: text })),
+  story: orNull(texts),
+};
+/** A report reads all of an inquiry, so a field that has no shape here does not compile. */
+const inSomeInquiries: Record<Exclude<keyof InquiryRecord, keyof typeof inEachInquiry>, is.Typed<unknown>> = {
+  faults: texts,
+  procedure: inBothLanguages,
+  remedy: inBothLanguages,
+  release: text,
+  sought: harm,
+  budgetRanOut: is.boolean,
+  continuations: count,
+  real: object({ obstacles: listOf(is.keyOf(obstacles)), approximations: listOf(is.keyOf(approximations)) }),
+};
+const inquiry = object(inEachInquiry, inSomeInquiries);
 const causes = listOf(
   object({ atUs: is.number(), text: inBothLanguages }, { role: is.word(...CAUSE_ROLES) }),
 );

@@ -3,7 +3,7 @@ import { EVENTS_MAX, type Obstacle, SERVERS_MAX } from '../../scenarios/run/real
 import type { Approximation } from '../../scenarios/run/real/approximations.ts';
 import { count } from '../../scenarios/text/format.ts';
 
-const obstacles: Readonly<Record<Obstacle, string>> = {
+export const obstacles: Readonly<Record<Obstacle, string>> = {
   oldRelease: 'the test driver supports only releases from 3.6 on',
   mixedReleases: 'its servers have different releases',
   manyServers: `it has more than ${SERVERS_MAX} servers`,
@@ -27,7 +27,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   unusualRequest: 'a step is not one request of the client protocol',
 };
 
-const approximations: Readonly<Record<Approximation, string>> = {
+export const approximations: Readonly<Record<Approximation, string>> = {
   unreadableLog:
     'a server that cannot read its log begins round after round, which changes the election of the others',
   hungLogWriter: 'a server whose log writer hangs does not leave its role',

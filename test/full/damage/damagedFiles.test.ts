@@ -196,8 +196,13 @@ describe.each(Object.entries(samples))('a damaged %s', (kind, all) => {
   });
 });
 
-it('results whose failure lacks its harms are answered or refused', async () => {
-  const whole = await resultsOfBug();
-  expect(whole.toString()).toContain('"harms":');
-  expect(await faultOf(REPORT, Buffer.from(whole.toString().replaceAll('"harms":', '"other":')))).toBeNull();
+it.each([
+  ['"harms":', '"other":'],
+  ['"obstacles":', '"obstacles":"text","other":'],
+  ['"approximations":', '"approximations":7,"other":'],
+  ['"approximations":', '"approximations":["unknown"],"other":'],
+])('results whose failure has %s replaced by %s are answered or refused', async (field, wrong) => {
+  const whole = (await resultsOfBug()).toString();
+  expect(whole).toContain(field);
+  expect(await faultOf(REPORT, Buffer.from(whole.replaceAll(field, wrong)))).toBeNull();
 });

@@ -44,7 +44,8 @@ export function Sheet({ name, label, title, children }: SheetProps): JSX.Element
           place(opened, by);
           whenDrawn(opened, 'select, input, button', (first) => {
             place(opened, by);
-            first.focus({ preventScroll: true });
+            // "toggle" comes in a later task, so Tab may have led into the sheet by now.
+            if (!opened.contains(document.activeElement)) first.focus({ preventScroll: true });
           });
         }}
       >

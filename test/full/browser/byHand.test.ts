@@ -8,6 +8,7 @@ import {
   choose,
   dragCut,
   entriesAt,
+  focusIn,
   headline,
   lineBetween,
   Opener,
@@ -71,6 +72,29 @@ it('by keyboard alone', async () => {
       await writeOnBothSidesAndHeal(page, (_, name) =>
         typeof name === 'string' ? pressByKeyboard(page, name) : page.keyboard.press('1'),
       );
+    },
+    atOnce,
+  );
+});
+
+it.each([
+  ['gives the focus to its first button', null, 'Server 1'],
+  ['leaves the focus on a button that the user has reached first', 'Server 3', 'Server 3'],
+])('the sheet for a cut %s', async (_, reached, focused) => {
+  await opener.onPage(
+    '',
+    async (page) => {
+      await page.locator('button.cutSheet').evaluate(async (button: HTMLElement, name) => {
+        const sheet = document.querySelector('.sheet.cutSheet') as HTMLElement;
+        const toggled = new Promise((done) => sheet.addEventListener('toggle', done));
+        const filled = new Promise((done) => new MutationObserver(done).observe(sheet, { childList: true }));
+        button.click();
+        // A busy browser handles keys before it sends "toggle".
+        await filled;
+        sheet.querySelector<HTMLElement>(`[aria-label="${name}"]`)?.focus();
+        await toggled;
+      }, reached);
+      expect(await focusIn(page)).toBe(focused);
     },
     atOnce,
   );

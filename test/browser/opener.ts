@@ -142,6 +142,14 @@ export const press = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true }).click();
 export const openTab = (page: Page, name: string) => page.locator(`#tab-${name}`).click();
 export const pictureOn = (page: Page) => page.locator('#picture').innerHTML();
+
+/** A taller headline makes the picture's box smaller. One frame measures the box, and the next one draws. Needs a running clock. */
+export async function fittedPictureOn(page: Page): Promise<string> {
+  await drawn(page);
+  await drawn(page);
+  return pictureOn(page);
+}
+
 export const countersOn = (page: Page) =>
   page.evaluate(() => (globalThis as unknown as { zablabCounters(): Counters }).zablabCounters());
 

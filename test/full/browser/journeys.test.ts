@@ -14,7 +14,6 @@ import {
   addressWith,
   captionOn,
   digestOn,
-  drawn,
   focusIn,
   goTo,
   headline,
@@ -23,7 +22,7 @@ import {
   Opener,
   openMenu,
   openTab,
-  pictureOn,
+  fittedPictureOn,
   press,
   pressByKeyboard,
   rowOn,
@@ -132,7 +131,7 @@ describe('the scrubber', () => {
     const voter = store.stateAfter(first).servers.find(({ vote }) => vote !== null);
     await opener.onPage('#tab=servers', async (page) => {
       const votes = () => page.locator('.serverTable tbody td:nth-of-type(5)').allTextContents();
-      const atEnd = await pictureOn(page);
+      const atEnd = await fittedPictureOn(page);
       await goTo(page, first - 1);
       expect((await votes()).join('')).toBe('');
       await goTo(page, first);
@@ -142,7 +141,7 @@ describe('the scrubber', () => {
         new RegExp(`votes for ${leader}`),
       );
       await goTo(page, lastRow);
-      expect((await pictureOn(page)) === atEnd).toBe(true);
+      expect((await fittedPictureOn(page)) === atEnd).toBe(true);
     });
   });
 });
@@ -342,7 +341,7 @@ it('another language changes the words, and nothing else', async () => {
       await page.locator('#picture [data-process="5"]').getAttribute('aria-pressed'),
       await page.locator('.speed select').inputValue(),
     ];
-    const before = [await state(), await pictureOn(page)];
+    const before = [await state(), await fittedPictureOn(page)];
     await openMenu(page);
     await press(page, '中文');
     await page.locator('html[lang="zh-CN"]').waitFor();
@@ -353,8 +352,7 @@ it('another language changes the words, and nothing else', async () => {
     expect(await page.title()).toBe(chinese.title);
     await press(page, 'English');
     await page.locator('html[lang="en"]').waitFor();
-    await drawn(page);
-    expect([await state(), await pictureOn(page)]).toEqual(before);
+    expect([await state(), await fittedPictureOn(page)]).toEqual(before);
     await page.keyboard.press('Escape');
     await openTab(page, 'votes');
   });

@@ -21,7 +21,7 @@ import {
   Opener,
   openMenu,
   openTab,
-  pictureOn,
+  fittedPictureOn,
   press,
   rowOn,
   shown,
@@ -58,14 +58,14 @@ describe('a link to a failure', () => {
       );
       expect(await items.filter({ hasText: 'The bug:' }).count()).toBe(1);
       expect(await page.locator('.cause pre').textContent()).toMatch(/^zablab: .*^steps:/ms);
-      const picture = await pictureOn(page);
+      const picture = await fittedPictureOn(page);
       for (const [place, { row }] of [...chain.entries()].toReversed()) {
         await items.nth(place).click();
         expect(await rowOn(page)).toBeGreaterThanOrEqual(row);
         expect(await items.nth(place).getAttribute('aria-current')).toBe('step');
       }
       await items.last().click();
-      expect([await rowOn(page), (await pictureOn(page)) === picture]).toEqual([breach.row, true]);
+      expect([await rowOn(page), (await fittedPictureOn(page)) === picture]).toEqual([breach.row, true]);
       expect(await page.locator('#provenance').textContent()).toContain(
         english.rooms.properties.recorded({ zablab: capsule.zablab }),
       );

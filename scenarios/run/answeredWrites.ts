@@ -113,14 +113,20 @@ export function treeHas(tree: Tree, write: AnsweredWrite): boolean {
   return has;
 }
 
-function isIn(tree: Tree, { type, path, data, zxid }: AnsweredWrite): boolean {
-  const { history } = tree;
+/** @returns How many transactions of a history come before this zxid. */
+export function placeIn(history: Tree['history'], zxid: number): number {
   let place = 0;
   for (let high = history.length; place < high; ) {
     const middle = (place + high) >> 1;
     if ((history.at(middle)?.zxid ?? 0) < zxid) place = middle + 1;
     else high = middle;
   }
+  return place;
+}
+
+function isIn(tree: Tree, { type, path, data, zxid }: AnsweredWrite): boolean {
+  const { history } = tree;
+  const place = placeIn(history, zxid);
   const record = place < history.length ? history.at(place) : undefined;
   // A standalone server that has lost a transaction gives its zxid to the next one.
   if (record?.zxid !== zxid || !changes(record, path)) return false;

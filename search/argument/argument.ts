@@ -1,0 +1,110 @@
+/** Explains a harm to data by the step of ZAB's safety argument that is false in its run (docs/decisions/0083-the-safety-argument.md). */
+import type { LogRecord } from '../../model/index.ts';
+import type { HarmFacts, LostWrite, SplitBrain } from '../../scenarios/run/harm/harm.ts';
+import type { Past } from './past.ts';
+import { inTree } from './places.ts';
+import { oneLeader, sharedBy, withoutSharedServer } from './quorums.ts';
+import { replayed, sameData } from './sameData.ts';
+import { type Argument, broken, held, leadingTo, stated } from './step.ts';
+import { committedStep, firstLeaderWithout, missingAt, missingInTerm } from './survival.ts';
+import { commitOf, type Term, termAt, termsOf } from './terms.ts';
+
+const STATEMENTS_MAX = 8;
+
+/** @param past - It ends with the last row of the harm. */
+export function argumentFor(past: Past, harm: HarmFacts): Argument {
+  const terms = termsOf(past);
+  const own = ofHarm(past, terms, harm, past.rows.length - 1);
+  const steps = (own.at(-1)?.fails === 'overlap' && ofLostReconfig(past, terms)) || own;
+  return steps.map((step) => ({ ...step, origins: step.origins.slice(0, STATEMENTS_MAX - steps.length) }));
+}
+
+function ofHarm(past: Past, terms: readonly Term[], harm: HarmFacts, row: number): Argument {
+  switch (harm.name) {
+    case 'lost-write':
+      return ofLostWrite(past, terms, harm, row);
+    case 'split-brain':
+      return ofSplitBrain(past, terms, harm, row);
+    case 'different-data':
+      return sameData(past, terms, harm.servers, harm.path, row);
+    case 'outage':
+      return [];
+  }
+}
+
+function ofLostWrite(past: Past, terms: readonly Term[], harm: LostWrite, row: number): Argument {
+  const { write, through, leader } = harm;
+  const answeredUs = Math.round(write.atMs * 1_000);
+  const applied = past.last(
+    'delivered',
+    through,
+    row,
+    ({ t, data }) => data.zxid === write.zxid && t <= answeredUs,
+  );
+  const proposed = past
+    .all('proposed')
+    .findLast(({ t, data }) => data.record.zxid === write.zxid && t <= answeredUs);
+  const record = (applied ?? proposed)?.data.record;
+  if (record === undefined) return [];
+  const commit = commitOf(past, terms, record);
+  if (commit === undefined) {
+    return broken(
+      'commit',
+      [through],
+      stated('answeredEarly', { server: through, record }, applied ?? proposed),
+    );
+  }
+  const committed = { past, terms, record, commit };
+  return inTree(past.after(leader.server, row), record)
+    ? leadingTo([committedStep(committed)], replayed(past, leader.server, write.path, row))
+    : missingAt(committed, leader.server, row, termAt(terms, leader.server, row));
+}
+
+function ofSplitBrain(
+  past: Past,
+  terms: readonly Term[],
+  { leaders, zxid }: SplitBrain,
+  row: number,
+): Argument {
+  const [one, other] = leaders.map(({ server, epoch }) =>
+    terms.findLast((term) => term.server === server && term.epoch === epoch),
+  );
+  if (one === undefined || other === undefined) return [];
+  if (zxid !== null) {
+    const record = past.last('committed', one.server, row, ({ data }) => data.zxid === zxid)?.data.record;
+    const commit = record && commitOf(past, terms, record);
+    return commit ? missingAt({ past, terms, record, commit }, other.server, other.historyRow, other) : [];
+  }
+  if (one.epoch === other.epoch && one.starts !== null) return oneLeader(past, one, other);
+  // Servers with different files lead side by side. What counts is who follows each of them now.
+  const [first, second] = [one, other].map((term) => ({
+    ...term,
+    counted: followersOf(past, terms, term, row),
+  }));
+  if (first === undefined || second === undefined || sharedBy(first, second).length > 0) return [];
+  const steps = [first, second].map((side) => held(side.counted, stated('leads', side, side)));
+  return withoutSharedServer(past, [first, second], steps);
+}
+
+function followersOf(past: Past, terms: readonly Term[], term: Term, row: number): readonly number[] {
+  const follows = (id: number): boolean =>
+    past.after(id, row).memory?.currentEpoch === term.epoch &&
+    past.last('stateChanged', id, row)?.data.leader === term.server;
+  const isLeading = termAt(terms, term.server, row) === term && term.starts !== null;
+  return past.servers.filter((id) => id === term.server || (isLeading && follows(id)));
+}
+
+const isReconfig = ({ txn }: LogRecord): boolean => txn.type === 'service' && txn.body.type === 'reconfig';
+
+/** A leader may have an old list because it lacks the reconfig. Then the step that lost the reconfig comes first. */
+function ofLostReconfig(past: Past, terms: readonly Term[]): Argument | undefined {
+  return past
+    .all('committed')
+    .filter(({ data }) => isReconfig(data.record))
+    .map(({ data: { record } }) => {
+      const commit = commitOf(past, terms, record);
+      const later = commit && firstLeaderWithout({ past, terms, record, commit });
+      return later ? missingInTerm({ past, terms, record, commit }, later) : [];
+    })
+    .find((steps) => steps.length > 0 && steps.at(-1)?.fails !== 'overlap');
+}

@@ -1,0 +1,246 @@
+/** Why one server lacks a committed transaction: it never stored it, it lost it, or it went past it. */
+import type { LogRecord, StoredRecord } from '../../model/index.ts';
+import { isSameRecord } from '../../model/properties/chain.ts';
+import type { DiskFault, ProcessId, TraceRow } from '../../sim/index.ts';
+import { type Origin, originOf } from './origin.ts';
+import type { Frame, Past, Row } from './past.ts';
+import { has, inFiles, inLog, inTree, onDisk, recordAt } from './places.ts';
+import { oneLeader } from './quorums.ts';
+import { type Argument, broken, type Statement, stated } from './step.ts';
+import { type Commit, type Decision, type Term, termAt } from './terms.ts';
+
+export interface Sought {
+  readonly past: Past;
+  readonly terms: readonly Term[];
+  readonly record: LogRecord;
+}
+
+export interface Ack {
+  readonly server: ProcessId;
+  readonly leader: ProcessId;
+  /** Undefined if the server has sent none; `row` is then the one in which the leader has counted it. */
+  readonly ack: Row<'acked' | 'ackCounted' | 'newLeaderAccepted'> | undefined;
+  readonly row: Omit<TraceRow, 'data'>;
+}
+
+export const wasOnDisk = ({ past, record }: Sought, server: ProcessId, from: number, to: number): boolean =>
+  [past.after(server, from), ...past.until(server, to).filter((frame) => frame.from > from)].some((frame) =>
+    onDisk(frame, record),
+  );
+
+const reachOf = ({ memory }: Frame): number =>
+  Math.max(memory?.zxid ?? 0, memory?.log.last()?.record.zxid ?? 0);
+
+/** A server may lose what it has not synced, and what is not yet committed, if it then asks for it again. */
+export function lacking(
+  sought: Sought & { readonly commit: Commit },
+  server: ProcessId,
+  row: number,
+): Argument {
+  const { past, record, commit } = sought;
+  const loss = past.lossOf(server, row, (frame) => has(frame, record))?.frame;
+  const next =
+    loss && past.until(server, row).find(({ from, memory }) => from >= loss.from && memory !== null);
+  const isLost =
+    loss !== undefined &&
+    loss.from > commit.row.i &&
+    (wasOnDisk(sought, server, commit.row.i, loss.from) || reachOf(next ?? loss) >= record.zxid);
+  return isLost ? lost(sought, server, row) : passedOver(sought, server, row);
+}
+
+const lastDiskFault = ({ rows }: Past, server: ProcessId, row: number, kinds: readonly DiskFault['kind'][]) =>
+  rows.findLast(
+    ({ i, node, kind, data }) =>
+      i < row && node === server && kind === 'diskFault' && kinds.includes((data as DiskFault).kind),
+  );
+
+/** Of the process that runs at this row. */
+function failedWrite(past: Past, server: ProcessId, row: number): Statement | undefined {
+  const failed = past.rows
+    .slice(past.last('recovered', server, row)?.i, row)
+    .find(
+      ({ node, kind, data }) => node === server && kind === 'diskDone' && (data as { failed?: true }).failed,
+    );
+  const fault = failed && lastDiskFault(past, server, failed.i, ['fail', 'fill']);
+  const isFull = (fault?.data as DiskFault | undefined)?.kind === 'fill';
+  return fault && stated('diskFailed', { server, row: fault, isFull }, fault);
+}
+
+/** @param row - By then the server lacks the transaction. */
+export function notOnDisk({ past, record }: Sought, acked: Ack, row: number): Argument {
+  const { server } = acked;
+  const frame = past.after(server, acked.row.i);
+  const state = inFiles(frame, record) ? 'unsynced' : inLog(frame, record) ? 'unread' : 'absent';
+  const loss = past.changeOf(server, row, (one) => has(one, record));
+  const origin = loss?.was === true && loss.frame.from > acked.row.i ? originOf(past, loss) : undefined;
+  return broken(
+    'synced',
+    acked.ack === undefined ? [acked.leader, server] : [server],
+    stated('ackedEarly', { ...acked, record, state }, acked),
+    frame.memory?.forceSync === false && stated('noForceSync', { server }),
+    failedWrite(past, server, acked.row.i),
+    origin && stated('thenLost', { server, record, origin }, origin),
+  );
+}
+
+/** @param counted - The decision for which a leader has counted the server. */
+export function lost(sought: Sought, server: ProcessId, row: number, counted?: Decision): Argument {
+  const { past, record } = sought;
+  const loss = past.lossOf(server, row, (frame) => has(frame, record));
+  const end = originOf(past, loss);
+  if (loss === undefined || end === undefined) return [];
+  const { frame } = loss;
+  const before = past.before(server, frame.from);
+  const isSkipped = before.memory && frame.memory && !inTree(before, record) && inLog(frame, record);
+  if (isSkipped) return passedOver(sought, server, row);
+  // A stop only shows what the disk has lost before.
+  const ofDisk = onDisk(frame, record)
+    ? undefined
+    : past.lossOf(server, frame.from, (one) => onDisk(one, record));
+  // A power failure can make a truncation durable, and not the writes after it.
+  const until =
+    ofDisk?.frame === frame && end.deed.kind === 'powerOff' ? frame.from - 1 : (ofDisk ?? loss).frame.from;
+  const ofFiles = inFiles(frame, record)
+    ? undefined
+    : past.lossOf(server, until, (one) => inFiles(one, record));
+  const origin = originOf(past, ofFiles) ?? end;
+  const isOfSync = ({ deed }: Origin): boolean =>
+    deed.kind === 'truncated' || deed.kind === 'databaseReplaced';
+  const isEarlier = origin.row.i < end.row.i && !(isOfSync(origin) && isOfSync(end));
+  const staleAck = counted && origin.row.i < counted.row.i ? counted : undefined;
+  const fact = stated('lost', { server, record, origin, isEarlier, staleAck }, origin);
+  const atLast = isEarlier && stated('thenLost', { server, record, origin: end }, end);
+  if (origin.deed.kind === 'diskFault') return broken('disk', [server], fact, atLast);
+  const sync = isOfSync(origin) ? syncBefore(past, server, origin.row.i) : undefined;
+  if (sync !== undefined) {
+    const hasIt = inTree(past.after(sync.node, sync.i), record);
+    return broken(
+      'kept',
+      [sync.node, server],
+      fact,
+      stated('synchronised', { sync, record, hasIt }, sync),
+      atLast,
+    );
+  }
+  if (origin.deed.kind !== 'recovered')
+    return broken('kept', [server], fact, atLast, ...neverFiled(sought, server, before));
+  const { unreadableRecords, unreadableFiles } = before.contents;
+  const damage =
+    unreadableRecords.length + unreadableFiles.length > 0 &&
+    lastDiskFault(past, server, frame.from, ['flip']);
+  const loaded = stated('loaded', { server, ...origin.deed, row: origin.row });
+  return damage
+    ? broken('disk', [server], fact, stated('damaged', { server, row: damage }, damage), loaded)
+    : broken(
+        'kept',
+        [server],
+        fact,
+        loaded,
+        inLog(frame, record) && stated('stillInLog', { server, record }),
+      );
+}
+
+/** @param last - The last frame in which the server has the transaction. @returns Why a stop could take it. */
+function neverFiled({ past, record }: Sought, server: ProcessId, last: Frame) {
+  if (past.until(server, last.from).some((frame) => onDisk(frame, record))) return [];
+  const got = originOf(
+    past,
+    past.changeOf(server, last.from, (frame) => has(frame, record)),
+  );
+  const isGap = (frame: Frame): boolean =>
+    !inFiles(frame, record) &&
+    ((frame.contents.log.last() as StoredRecord | undefined)?.record.zxid ?? 0) > record.zxid;
+  const gap = isGap(last) ? originOf(past, past.changeOf(server, last.from, isGap)) : undefined;
+  return [
+    got && stated('neverStored', { server, record, origin: got }, got),
+    failedWrite(past, server, last.from),
+    gap && stated('logWentOn', { server, record, origin: gap }, gap),
+  ];
+}
+
+/** @returns The last decision of a leader to synchronise this server. */
+export const syncBefore = (past: Past, server: ProcessId, row: number): Row<'syncDecided'> | undefined => {
+  const received = past.last('syncReceived', server, row);
+  return (
+    received &&
+    past.last('syncDecided', received.data.leader, received.i, ({ data }) => data.learner === server)
+  );
+};
+
+/** @returns The last packet with the transaction that reached the server between these rows. */
+export const receiptOf = ({ past, record }: Sought, server: ProcessId, from: number, to: number) =>
+  past.rows.findLast(({ i, node, kind, data }) => {
+    if (i < from || i > to || node !== server || kind !== 'deliver') return false;
+    const sent = (data as { readonly record?: LogRecord }).record;
+    return sent !== undefined && isSameRecord(sent, record);
+  });
+
+/** The server has come to a higher zxid without the transaction. */
+export function passedOver(sought: Sought, server: ProcessId, row: number): Argument {
+  const { past, record } = sought;
+  const { memory } = past.after(server, row);
+  const other = memory && recordAt(memory.tree, record.zxid);
+  if (other && !isSameRecord(other, record)) return sameZxid(sought, server, other, row);
+  const isPast = (frame: Frame) =>
+    frame.memory ? reachOf(frame) >= record.zxid && !has(frame, record) : undefined;
+  const change = isPast(past.after(server, row)) ? past.changeOf(server, row, isPast) : undefined;
+  const origin = originOf(past, change);
+  if (change === undefined || origin === undefined) return [];
+  const fact = stated('passed', { server, record, origin }, origin);
+  if (inLog(change.frame, record))
+    return broken('history', [server], fact, stated('stillInLog', { server, record }));
+  const sync = syncBefore(past, server, origin.row.i);
+  const isInSameLife = (sync?.i ?? 0) > (past.last('recovered', server, origin.row.i)?.i ?? 0);
+  if (sync === undefined || !isInSameLife) return broken('history', [server], fact);
+  const leader = past.after(sync.node, sync.i);
+  const hasIt = inTree(leader, record);
+  // The leader has only passed on its own gap.
+  const inherited = hasIt ? [] : passedOver(sought, sync.node, sync.i);
+  if (inherited.length > 0) return inherited;
+  const receipt = receiptOf(sought, server, sync.i, change.frame.to - 1);
+  const name = hasIt && sync.data.peerZxid < record.zxid ? 'synchronisation' : 'history';
+  if (receipt)
+    return broken(name, [server], fact, stated('received', { server, record, row: receipt }, receipt));
+  const got =
+    hasIt &&
+    !inLog(leader, record) &&
+    originOf(
+      past,
+      past.changeOf(sync.node, sync.i, (frame) => (frame.memory ? inTree(frame, record) : undefined)),
+    );
+  return broken(
+    name,
+    origin.deed.kind === 'databaseReplaced' ? [server, sync.node] : [sync.node, server],
+    fact,
+    stated('notSent', { sync, record }, sync),
+    got && stated('notInLog', { server: sync.node, record, origin: got }, got),
+  );
+}
+
+/** Two transactions have one zxid. If two leaders of one epoch have proposed them, that is the false step. */
+export function sameZxid(
+  { past, terms, record }: Sought,
+  server: ProcessId,
+  other: LogRecord,
+  row: number,
+): Argument {
+  const [one, two] = [record, other].map((own) =>
+    past.all('proposed').find(({ data }) => isSameRecord(data.record, own)),
+  );
+  const [first, second] = [one, two].map((own) => own && termAt(terms, own.node, own.i));
+  if (first && second && first !== second && first.epoch === second.epoch && first.starts !== null)
+    return oneLeader(past, first, second);
+  const got = originOf(
+    past,
+    past.changeOf(server, row, (frame) => (frame.memory ? inTree(frame, other) : undefined)),
+  );
+  const proposed = (own: typeof one) => own && stated('proposed', { row: own }, own);
+  return broken(
+    'zxid',
+    [(two ?? one)?.node ?? server, server],
+    stated('twoTransactions', { server, record, other }),
+    proposed(one),
+    proposed(two),
+    got && stated('got', { server, record: other, origin: got }, got),
+  );
+}

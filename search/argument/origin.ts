@@ -1,0 +1,95 @@
+/** What a server did in the event in which one of its values changed. */
+import type { ZabMessage, ZabObservation } from '../../model/index.ts';
+import { isOfClient } from '../../model/client/clientMessages.ts';
+import { isSetBack } from '../../sim/faults/fault.ts';
+import type { DiskFault, TraceRow } from '../../sim/index.ts';
+import type { Change, Past } from './past.ts';
+
+/** Of several rows of one event, the one that is first here says most: a restart from a backup is a fault of the disk. */
+const TELLING = [
+  'diskFault',
+  'powerOff',
+  'kill',
+  'exit',
+  'recovered',
+  'truncated',
+  'databaseReplaced',
+  'configurationActivated',
+  'configurationSeen',
+  'fastForwarded',
+  'leaderActive',
+  'epochEstablished',
+  'epochProposed',
+  'delivered',
+  'appended',
+  'snapshotTaken',
+  'newLeaderAccepted',
+  'epochAccepted',
+  'leaderLost',
+  'steppedDown',
+  'deliver',
+] as const;
+
+type Telling = (typeof TELLING)[number];
+
+export type Deed =
+  | Extract<ZabObservation, { readonly kind: Telling }>
+  | { readonly kind: 'powerOff' | 'kill' | 'exit' }
+  | { readonly kind: 'diskFault'; readonly fault: DiskFault['kind'] }
+  | { readonly kind: 'deliver'; readonly packet: string };
+
+export interface Origin {
+  readonly row: TraceRow;
+  readonly deed: Deed;
+  /** The server that has sent the packet, or else the last leader that has synchronised this one. */
+  readonly peer: number;
+  readonly isFirstStart: boolean;
+  /** The value changed later, as when the write to disk that this row began has ended. */
+  readonly isBefore: boolean;
+}
+
+/** A packet passes through a few threads and a disk before it has its effect. */
+const CAUSES_MAX = 6;
+
+const losesData = (fault: DiskFault): boolean => isSetBack(fault) || fault.kind === 'flip';
+
+function isTelling({ kind, data }: TraceRow): boolean {
+  if (kind === 'diskFault') return losesData(data as DiskFault);
+  if (kind !== 'deliver') return TELLING.some((one) => one === kind);
+  const message = data as ZabMessage;
+  return !['handshake', 'ping', 'notification'].includes(message.type) && !isOfClient(message);
+}
+
+const rankOf = ({ kind }: TraceRow): number => TELLING.findIndex((one) => one === kind);
+
+/** @returns Undefined if no row says what happened. */
+export function originOf(past: Past, change: Change<unknown> | undefined): Origin | undefined {
+  if (change === undefined || change.frame.from < 0) return undefined;
+  const { server, frame } = change;
+  let rows = past.rows.slice(frame.from, frame.to).filter(({ node }) => node === server);
+  for (let causes = 0; causes <= CAUSES_MAX; causes++) {
+    const [row] = rows.filter(isTelling).toSorted((a, b) => rankOf(a) - rankOf(b));
+    if (row !== undefined) return { ...originAt(past, row), isBefore: causes > 0 };
+    const cause = past.rows[rows[0]?.cause ?? -1];
+    rows = past.rows.filter(({ event, node }) => event === cause?.event && node === server);
+  }
+  return undefined;
+}
+
+/** @param row - Of one of the kinds above. */
+function originAt(past: Past, row: TraceRow): Origin {
+  const { kind, node, i, data } = row;
+  const deed =
+    kind === 'diskFault'
+      ? { kind, fault: (data as DiskFault).kind }
+      : kind === 'deliver'
+        ? { kind, packet: (data as ZabMessage).type.toUpperCase() }
+        : { ...(data as object), kind };
+  return {
+    row,
+    deed: deed as Deed,
+    peer: kind === 'deliver' ? row.peer : (past.last('syncReceived', node, i)?.data.leader ?? 0),
+    isFirstStart: kind === 'recovered' && past.last('recovered', node, i - 1) === undefined,
+    isBefore: false,
+  };
+}

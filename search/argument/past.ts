@@ -1,0 +1,183 @@
+/**
+ * All that an argument may read of a run: its trace, and what each server held after each event. No type here has the configuration of a
+ * server, its release or its bugs, so an argument cannot depend on them.
+ */
+import {
+  asServer,
+  type QuorumSystem,
+  type Server,
+  type StoredRecord,
+  type Tree,
+  type ZabObservation,
+  type ZabStored,
+  type Zxid,
+} from '../../model/index.ts';
+import { pendingOf } from '../../model/server/roles/reconfigState.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import { groupBy } from '../../sim/data/groupBy.ts';
+import { unlessThrown } from '../../sim/data/thrown.ts';
+import {
+  AssertionError,
+  type Disk,
+  type ProcessId,
+  type SharedLog,
+  Trace,
+  type TraceRow,
+} from '../../sim/index.ts';
+
+export type Kind = ZabObservation['kind'];
+
+export type Row<Of extends Kind> = Omit<TraceRow, 'data'> & {
+  readonly data: Omit<Extract<ZabObservation, { readonly kind: Of }>, 'release'>;
+};
+
+/** Whose votes a server counts. */
+export interface Voters {
+  readonly active: QuorumSystem;
+  readonly version: Zxid;
+  /** Of a reconfig that it has seen, and does not know to be committed. */
+  readonly pending: { readonly quorum: QuorumSystem; readonly version: Zxid } | null;
+  readonly isStandalone: boolean;
+}
+
+export interface Memory {
+  readonly tree: Tree;
+  readonly zxid: Zxid;
+  readonly log: SharedLog<StoredRecord>;
+  readonly currentEpoch: number;
+  readonly acceptedEpoch: number;
+  readonly voters: Voters;
+  readonly forceSync: boolean;
+}
+
+/** One server after the event with the rows `from` to `to`, without the latter. It stays so until its next frame. */
+export interface Frame extends Pick<Disk<ZabStored>, 'contents' | 'durable'> {
+  readonly from: number;
+  readonly to: number;
+  /** Null while it is down, and until it has read its disk. */
+  readonly memory: Memory | null;
+}
+
+/** The frame in which a fact got its value. `was` is undefined if it never had another. */
+export interface Change<Value> {
+  readonly server: ProcessId;
+  readonly frame: Frame;
+  readonly was: Value | undefined;
+}
+
+export class Past {
+  readonly rows: readonly TraceRow[];
+  private readonly frames: ReadonlyMap<ProcessId, readonly Frame[]>;
+  private readonly byKind: ReadonlyMap<string, readonly TraceRow[]>;
+
+  constructor(rows: readonly TraceRow[], frames: Past['frames']) {
+    this.rows = rows;
+    this.frames = frames;
+    this.byKind = groupBy(rows, ({ kind }) => kind);
+  }
+
+  get servers(): readonly ProcessId[] {
+    return [...this.frames.keys()];
+  }
+
+  all<Of extends Kind>(kind: Of): readonly Row<Of>[] {
+    return (this.byKind.get(kind) ?? []) as readonly Row<Of>[];
+  }
+
+  /** @returns The last such row of a server up to `row`. */
+  last<Of extends Kind>(kind: Of, server: ProcessId, row: number, fits?: (one: Row<Of>) => boolean) {
+    return this.all(kind).findLast((one) => one.node === server && one.i <= row && (fits?.(one) ?? true));
+  }
+
+  /** @returns The frames of a server until the end of the event of this row. */
+  until(server: ProcessId, row: number): readonly Frame[] {
+    return (this.frames.get(server) ?? []).filter(({ from }) => from <= row);
+  }
+
+  /** @returns A server after the event of this row. */
+  after(server: ProcessId, row: number): Frame {
+    return this.frames.get(server)?.findLast(({ from }) => from <= row) as Frame;
+  }
+
+  /** @returns A server before the event of this row. */
+  before(server: ProcessId, row: number): Frame {
+    return this.frames.get(server)?.findLast(({ to }) => to <= row) as Frame;
+  }
+
+  /** @returns The last frame up to `row` in which a fact stopped being true, even if it became true again. */
+  lossOf(server: ProcessId, row: number, fact: (frame: Frame) => boolean): Change<true> | undefined {
+    const frame = this.until(server, row).findLast(
+      (one, at, all) => !fact(one) && at > 0 && fact(all[at - 1] as Frame),
+    );
+    return frame && { server, frame, was: true };
+  }
+
+  /** @param fact - Undefined where it is not known, as while the server is down. @returns Its last change up to `row`. */
+  changeOf<Value>(
+    server: ProcessId,
+    row: number,
+    fact: (frame: Frame) => Value | undefined,
+  ): Change<Value> | undefined {
+    let since: { readonly frame: Frame; readonly value: Value } | undefined;
+    for (const frame of this.until(server, row).toReversed()) {
+      const value = fact(frame);
+      if (value === undefined) continue;
+      if (since !== undefined && value !== since.value) return { server, frame: since.frame, was: value };
+      since = { frame, value };
+    }
+    return since && { server, frame: since.frame, was: undefined };
+  }
+}
+
+/** Plays a run from its beginning until it has the row `lastRow`, or until `untilUs`. */
+export function recordPast(run: ZabRun, untilUs: number, lastRow = Number.POSITIVE_INFINITY): Past {
+  const { world } = run;
+  const rows: TraceRow[] = [];
+  const trace = new Trace();
+  world.trace = trace;
+  const frames = new Map(world.servers.map((id): [ProcessId, Frame[]] => [id, []]));
+  const booted = new Set<ProcessId>();
+  const note = (from: number): void => {
+    for (let row = trace.row(rows.length); row !== undefined; row = trace.row(rows.length)) {
+      rows.push(row);
+      if (row.kind === 'recovered') booted.add(row.node);
+      else if (row.kind === 'start') booted.delete(row.node);
+    }
+    for (const [id, own] of frames) {
+      const last = own.at(-1);
+      const server = booted.has(id) ? asServer(world.stateOf(id)) : null;
+      const memory = server && memoryOf(server, last?.memory ?? null);
+      const { contents, durable } = world.diskOf(id);
+      if (last?.memory !== memory || last.contents !== contents || last.durable !== durable)
+        own.push({ from, to: rows.length, memory, contents, durable });
+    }
+  };
+  note(-1);
+  unlessThrown(AssertionError, () => {
+    while (rows.length <= lastRow && run.step(untilUs)) note(rows.length);
+  });
+  return new Past(rows, frames);
+}
+
+/** @returns `last` if nothing has changed. */
+function memoryOf(server: Readonly<Server>, last: Memory | null): Memory {
+  const { database, log, currentEpoch, acceptedEpoch, config } = server;
+  const { quorum: active, version } = config.membership;
+  const voters = { active, version, pending: pendingOf(server), isStandalone: config.isStandalone };
+  const now = {
+    tree: database.tree,
+    zxid: database.lastProcessedZxid,
+    log,
+    currentEpoch,
+    acceptedEpoch,
+    voters: sameOr(last?.voters, voters),
+    forceSync: config.forceSync,
+  };
+  return sameOr(last, now);
+}
+
+function sameOr<Fields extends object>(last: Fields | null | undefined, now: Fields): Fields {
+  if (!last) return now;
+  for (const key in now) if (last[key] !== now[key]) return now;
+  return last;
+}

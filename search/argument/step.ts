@@ -1,0 +1,69 @@
+/** An argument is a list of steps: those that held in a run, and last the one that did not. */
+import type { SafetyStep } from '../../model/safetySteps.ts';
+import type { LocalText } from '../../scenarios/text/language.ts';
+import { inEachLanguage, sayInEach } from '../../scenarios/text/translated.ts';
+import type { ProcessId } from '../../sim/index.ts';
+import { english, rules } from './words.ts';
+import { chinese, rules as rulesInChinese } from './zh-CN/words.ts';
+
+export interface Statement {
+  readonly text: Required<LocalText>;
+  /** Of the events that it names. */
+  readonly rows: readonly number[];
+}
+
+export interface Step extends Statement {
+  /** The step that is false; null if this one holds. */
+  readonly fails: SafetyStep | null;
+  /** Those that it is about. In a false step, the one that made the wrong decision comes first. */
+  readonly servers: readonly ProcessId[];
+  /** Of a false step: where its values came from. */
+  readonly origins: readonly Statement[];
+}
+
+/** Empty if no step is known to be false. */
+export type Argument = readonly Step[];
+
+const say = sayInEach(english, chinese);
+
+type Named = { readonly i: number } | { readonly row: { readonly i: number } } | undefined;
+
+/** @param named - Rows, or what has one. */
+export const stated = <Id extends keyof typeof english>(
+  id: Id,
+  params: Parameters<(typeof english)[Id]>[0],
+  ...named: readonly Named[]
+): Statement => ({
+  text: say(id, ...([params] as Parameters<(typeof english)[Id]>)),
+  rows: named.flatMap((one) => (one === undefined ? [] : 'i' in one ? one.i : one.row.i)),
+});
+
+export const held = (servers: readonly ProcessId[], statement: Statement): Step => ({
+  fails: null,
+  servers: [...new Set(servers)],
+  origins: [],
+  ...statement,
+});
+
+/** @param fact - It completes "…, but". @param origins - Those that are unknown are left out. */
+export const broken = (
+  name: SafetyStep,
+  servers: readonly ProcessId[],
+  fact: Statement,
+  ...origins: readonly (Statement | undefined | false)[]
+): Argument => [
+  {
+    ...held(servers, fact),
+    fails: name,
+    text: inEachLanguage((language) =>
+      language === 'en'
+        ? `${rules[name]}, but ${fact.text.en}.`
+        : `${rulesInChinese[name]}，但 ${fact.text['zh-CN']}。`,
+    ),
+    origins: origins.filter((one) => typeof one === 'object'),
+  },
+];
+
+/** Steps that hold say nothing without a false one. */
+export const leadingTo = (steps: readonly Step[], rest: Argument): Argument =>
+  rest.length === 0 ? [] : [...steps, ...rest];

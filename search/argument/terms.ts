@@ -1,0 +1,100 @@
+/** The decisions of leaders that need a quorum: to begin an epoch, and to commit. */
+import type { LogRecord } from '../../model/index.ts';
+import { isSameRecord } from '../../model/properties/chain.ts';
+import type { ProcessId, TraceRow } from '../../sim/index.ts';
+import type { Past, Row, Voters } from './past.ts';
+import { inTree } from './places.ts';
+
+export interface Decision {
+  readonly server: ProcessId;
+  readonly row: Omit<TraceRow, 'data'>;
+  /** The servers that it has counted. They may be too few. */
+  readonly counted: readonly ProcessId[];
+  /** As it knew them when it counted. */
+  readonly voters: Voters;
+  readonly subject: { readonly epoch: number } | { readonly zxid: number };
+  /** It has counted the ACKs of NEWLEADER, and so decided about its whole history. */
+  readonly isOfHistory?: boolean;
+}
+
+/** The time in which a server leads one epoch, or runs standalone. Its decision is to begin. */
+export interface Term extends Decision {
+  /** 0 if it runs standalone. */
+  readonly epoch: number;
+  /** Null if it runs standalone. */
+  readonly starts: Row<'leaderStarts'> | null;
+  /** From this row on it has the history with which it leads. */
+  readonly historyRow: number;
+}
+
+export interface Commit extends Decision {
+  readonly term: Term;
+}
+
+/** @returns In the order of their rows. A leader that no quorum has accepted has none. */
+export function termsOf(past: Past): readonly Term[] {
+  const alone = past.all('recovered').flatMap((row): readonly Term[] => {
+    const { node: server, i } = row;
+    const voters = past.after(server, i).memory?.voters;
+    const term = {
+      server,
+      row,
+      counted: [server],
+      epoch: 0,
+      subject: { epoch: 0 },
+      starts: null,
+      historyRow: i,
+    };
+    return voters?.isStandalone ? [{ ...term, voters }] : [];
+  });
+  const led = past.all('leaderStarts').flatMap((starts) => termFrom(past, starts) ?? []);
+  return [...alone, ...led].toSorted((a, b) => a.row.i - b.row.i);
+}
+
+function termFrom(past: Past, starts: Row<'leaderStarts'>): Term | null {
+  const { node: server } = starts;
+  const isLater = ({ node, i }: Omit<TraceRow, 'data'>): boolean => node === server && i > starts.i;
+  const end = past.all('leaderStarts').find(isLater)?.i ?? Number.POSITIVE_INFINITY;
+  const isOwn = (row: Omit<TraceRow, 'data'>): boolean => isLater(row) && row.i < end;
+  const established = past.all('epochEstablished').find(isOwn);
+  // A leader synchronises its learners while it stores its epoch, and may stop before that write ends.
+  const row = established ?? past.all('syncDecided').find(isOwn);
+  const epoch = established?.data.epoch ?? past.all('epochProposed').find(isOwn)?.data.epoch;
+  const voters = row && past.before(server, row.i).memory?.voters;
+  if (row === undefined || epoch === undefined || voters === undefined) return null;
+  const acks = past.all('epochAcked').filter((one) => isOwn(one) && one.data.counted && one.i < row.i);
+  const counted = established?.data.voters ?? [...new Set([server, ...acks.map(({ data }) => data.learner)])];
+  const historyRow = (past.all('leaderActive').find(isOwn) ?? row).i;
+  return { server, row, counted, voters, epoch, subject: { epoch }, starts, historyRow };
+}
+
+/** @returns The last term that a server has begun up to this row. */
+export const termAt = (terms: readonly Term[], server: ProcessId, row: number): Term | undefined =>
+  terms.findLast((term) => term.server === server && (term.starts ?? term.row).i <= row);
+
+/** @returns The first commit of a transaction; undefined if there is none. */
+export function commitOf(past: Past, terms: readonly Term[], record: LogRecord): Commit | undefined {
+  const isOwn = ({ data }: Row<'committed' | 'delivered'>): boolean => isSameRecord(data.record, record);
+  const ofHistory = past.all('leaderActive').find(({ node, i }) => inTree(past.after(node, i), record));
+  const ofStandalone = past
+    .all('delivered')
+    .find((one) => isOwn(one) && past.after(one.node, one.i).memory?.voters.isStandalone === true);
+  const [row] = [past.all('committed').find(isOwn), ofHistory, ofStandalone]
+    .filter((one) => one !== undefined)
+    .toSorted((a, b) => a.i - b.i);
+  const term = row && termAt(terms, row.node, row.i);
+  const voters = row && past.before(row.node, row.i).memory?.voters;
+  if (row === undefined || term === undefined || voters === undefined) return undefined;
+  const isOfHistory = row === ofHistory;
+  // A proposal that comes before a reconfig needs only the old voters.
+  const needsPending = isOfHistory || record.zxid >= (voters.pending?.version ?? 0);
+  return {
+    server: row.node,
+    row,
+    counted: 'voters' in row.data ? row.data.voters : [row.node],
+    voters: needsPending ? voters : { ...voters, pending: null },
+    subject: record,
+    term,
+    isOfHistory,
+  };
+}

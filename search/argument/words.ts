@@ -1,0 +1,274 @@
+/** The steps of the safety argument, and what an argument states of a run: English. */
+import { epochOf, type LogRecord, type QuorumSystem, type Vote, zxidAsPair } from '../../model/index.ts';
+import type { SafetyStep } from '../../model/safetySteps.ts';
+import type { Beaten } from '../../scenarios/run/narration/elections.ts';
+import { count, moment } from '../../scenarios/text/format.ts';
+import { names, txnText } from '../../scenarios/text/narration/phrases.ts';
+import { pathText } from '../damage/harmWords.ts';
+import type { Origin } from './origin.ts';
+import type { Row } from './past.ts';
+import type { Commit, Decision, Term } from './terms.ts';
+
+/** `docs/guides/zab.md` has the same sentences. */
+export const rules: Readonly<Record<SafetyStep, string>> = {
+  commit: 'A server must apply and answer only committed transactions',
+  quorum: 'A leader must decide with a quorum of its voters',
+  overlap: 'Any two quorums must share a server',
+  once: 'A server must promise each epoch only once',
+  promise: 'A server that has promised an epoch must refuse older leaders',
+  synced: 'A server must have on disk what it acknowledges',
+  kept: 'A server must keep a committed transaction',
+  reported: 'A server must tell its leader its true epoch and last zxid',
+  newest: 'A new leader must have the newest history of its quorum',
+  history: 'A server must have all the history that its epoch and zxid imply',
+  synchronisation: "Synchronisation must give a learner exactly its leader's history",
+  replay: 'The same transactions must give the same data',
+  disk: 'ZAB assumes that a disk keeps what it has synced',
+  zxid: 'ZAB assumes that a zxid names one transaction',
+};
+
+type At = { readonly t: number };
+type Of = { readonly server: number };
+type About = Of & { readonly record: LogRecord };
+type From = { readonly origin: Origin };
+type Standing = Of & { readonly epoch: number; readonly zxid: number };
+type Promised = { readonly leader: number; readonly epoch: number; readonly row: At };
+type Synced = { readonly sync: Row<'syncDecided'>; readonly record: LogRecord };
+export type Acked = Of & {
+  readonly leader: number;
+  readonly ack: Row<'acked' | 'ackCounted' | 'newLeaderAccepted'> | undefined;
+  readonly row: At;
+};
+
+export const at = ({ t }: At): string => moment(t);
+export const id = ({ zxid }: { readonly zxid: number }): string => zxidAsPair(zxid);
+export const votersText = ({ voters }: QuorumSystem): string =>
+  `{${voters.toSorted((a, b) => a - b).join(', ')}}`;
+
+export const isRetimed = ({ record: { txn }, other }: Record<'record' | 'other', LogRecord>): boolean =>
+  'timeMs' in txn && 'timeMs' in other.txn && txn.timeMs !== other.txn.timeMs;
+
+const whole = (record: LogRecord): string => `${id(record)} (${txnText(record.txn)})`;
+const standing = (one: Omit<Standing, 'server'>): string => `(epoch ${one.epoch}, zxid ${id(one)})`;
+const candidate = ({ leader, peerEpoch: epoch, zxid }: Vote): string =>
+  `${leader} ${standing({ epoch, zxid })}`;
+const packet = ({ data }: Synced['sync']): string =>
+  ({ DIFF: 'a DIFF', TRUNC: `a TRUNC to ${id(data)}`, SNAP: 'a snapshot' })[data.mode];
+
+const diskFaults: Readonly<Record<string, string>> = {
+  wipe: 'its disk was wiped',
+  lose: 'its disk lost files',
+  restore: 'its disk was restored from a backup',
+  revert: 'the power failed, and its disk had only pretended to sync',
+};
+
+function deedText({ deed, peer, isFirstStart }: Origin): string {
+  switch (deed.kind) {
+    case 'diskFault':
+      return diskFaults[deed.fault] ?? 'a file on its disk was damaged';
+    case 'powerOff':
+      return 'its power failed';
+    case 'kill':
+      return 'it was killed';
+    case 'exit':
+      return 'it exited';
+    case 'recovered':
+      return isFirstStart ? 'it first started' : 'it restarted';
+    case 'truncated':
+      return `leader ${peer} made it truncate its log to ${id(deed)}`;
+    case 'databaseReplaced':
+      return deed.mode === 'SNAP'
+        ? `it got a snapshot from leader ${peer}`
+        : `it reloaded its data after a TRUNC from leader ${peer}`;
+    case 'configurationActivated':
+      return `it ${deed.source === 'commit' ? 'applied the commit of a reconfig' : deed.source === 'notification' ? 'took the list of voters from a vote' : 'activated a list of voters'}`;
+    case 'configurationSeen':
+      return `it saw a list of voters in ${deed.source === 'proposal' ? 'a proposal' : 'NEWLEADER'}`;
+    case 'fastForwarded':
+      return 'its role ended, and it applied the rest of its log';
+    case 'leaderActive':
+      return `it was established as leader of epoch ${deed.epoch}`;
+    case 'epochEstablished':
+      return `it began epoch ${deed.epoch} as leader`;
+    case 'epochProposed':
+      return `it proposed epoch ${deed.epoch}`;
+    case 'delivered':
+      return `it applied ${id(deed)}`;
+    case 'appended':
+      return `it logged ${id(deed)}`;
+    case 'snapshotTaken':
+      return `it wrote snapshot ${id(deed)}`;
+    case 'newLeaderAccepted':
+      return `it accepted ${deed.leader} as its leader`;
+    case 'epochAccepted':
+      return `it promised epoch ${deed.epoch} to ${deed.leader}`;
+    case 'leaderLost':
+    case 'steppedDown':
+      return 'its role ended';
+    case 'deliver':
+      return `it received ${deed.packet} from ${peer}`;
+  }
+}
+
+const when = (origin: Origin): string =>
+  origin.isBefore
+    ? `after ${deedText(origin)} at ${at(origin.row)}`
+    : `at ${at(origin.row)}, when ${deedText(origin)}`;
+
+function ackText({ server, leader, ack, row }: Acked): string {
+  if (ack === undefined)
+    return `leader ${leader} counted ${server === leader ? 'itself' : server} at ${at(row)}`;
+  const what = ack.kind === 'newLeaderAccepted' ? `the history of leader ${leader}` : id(ack.data);
+  return `${server} acknowledged ${what} at ${at(row)}`;
+}
+
+const fields = { peerEpoch: 'epoch', zxid: 'zxid', sid: 'server id', leader: 'server id' } as Record<
+  string,
+  string
+>;
+
+export const english = {
+  // Steps that hold.
+  committed: ({
+    record,
+    commit: { server, row, counted, voters, isOfHistory },
+  }: {
+    record: LogRecord;
+    commit: Commit;
+  }) =>
+    voters.isStandalone
+      ? `Standalone server ${server} committed ${whole(record)} at ${at(row)}.`
+      : `Leader ${server} committed ${isOfHistory ? `its history, which has ${whole(record)},` : whole(record)} at ${at(row)} with the ${counted.length === 1 ? 'ACK' : 'ACKs'} of ${names(counted)}.`,
+  handedOn: (p: Decision & { record: LogRecord }) =>
+    `Leader ${p.server} had ${id(p.record)} when it changed the voters to ${votersText(p.voters.active)} at ${at(p.row)}, with the ACKs of ${names(p.counted)}.`,
+  began: ({ server, epoch, row, counted, starts, shared }: Term & { shared: readonly number[] }) =>
+    starts === null
+      ? `${server} started standalone at ${at(row)}.`
+      : `${server} began epoch ${epoch} at ${at(row)} with the ${counted.length === 1 ? 'promise' : 'promises'} of ${names(counted)}${shared.length === 0 ? '' : `; ${names(shared)} took part in both decisions`}.`,
+  leads: ({ server, epoch, counted, starts }: Term) =>
+    starts === null
+      ? `${server} serves clients alone.`
+      : `${server} leads epoch ${epoch} with ${names(counted)}.`,
+  stored: (p: About) => `${p.server} had ${id(p.record)} on disk.`,
+  stillHad: (p: About & { epoch: number; promise: At }) =>
+    `${p.server} still had ${id(p.record)} when it promised epoch ${p.epoch} at ${at(p.promise)}.`,
+  asNew: ({ own, theirs }: Record<'own' | 'theirs', Standing>) =>
+    `${own.server} ${standing(own)} looked at least as new as ${theirs.server} ${standing(theirs)}.`,
+  sameHistory: (p: { servers: readonly number[] }) =>
+    `${names(p.servers)} have applied the same transactions.`,
+  uncommitted: (p: { leader: number; record: LogRecord }) =>
+    `Leader ${p.leader} rightly lacked ${whole(p.record)}, which no leader had committed.`,
+
+  // What completes "…, but".
+  answeredEarly: (p: About) => `${p.server} answered ${whole(p.record)}, which no leader has committed`,
+  appliedEarly: (p: About & { row: At }) =>
+    `${p.server} applied ${whole(p.record)} at ${at(p.row)}, which no leader has committed`,
+  activatedEarly: (p: Of & { quorum: QuorumSystem; zxid: number; row: At }) =>
+    `${p.server} activated the voters ${votersText(p.quorum)} at ${at(p.row)}, before any leader had committed the reconfig ${id(p)}`,
+  tooFew: (p: Decision & { quorum: QuorumSystem; isPending: boolean }) =>
+    `${p.server} ${'epoch' in p.subject ? `began epoch ${p.subject.epoch}` : `committed ${id(p.subject)}`} at ${at(p.row)} with only ${names(p.counted)}, which is not a quorum of ${p.isPending ? 'the new voters' : 'the voters'} ${votersText(p.quorum)}${p.quorum.kind === 'majority' ? '' : ' by their groups and weights'}${p.isPending ? ' of a pending reconfig' : ''}`,
+  alone: (p: Of) => `${p.server} runs standalone, and asks no other server`,
+  otherVoters({ one, other }: Record<'one' | 'other', Decision>) {
+    const [first, second] = [one, other].map(({ voters }) => votersText(voters.active));
+    return first === second
+      ? `${one.server} and ${other.server} give the voters ${first} different groups or weights`
+      : `the voters were ${first} for ${one.server}, and ${second} for ${other.server}`;
+  },
+  promisedTwice: ({ server, first, second }: Of & Record<'first' | 'second', Promised>) =>
+    `${server} promised epoch ${first.epoch} to ${[first, second].map(({ leader, row }) => `${leader === server ? 'itself' : leader} at ${at(row)}`).join(', and again to ')}`,
+  lostPromise: (p: Of & From & { epoch: number }) =>
+    `${p.server} lost its promise of epoch ${p.epoch} ${when(p.origin)}`,
+  ackedLate: (p: Acked & { epoch: number; promise: At }) =>
+    `${ackText(p)}, although ${p.server} had promised epoch ${p.epoch} at ${at(p.promise)}`,
+  ackedEarly: (p: Acked & About & { state: 'unsynced' | 'unread' | 'absent' }) =>
+    `${ackText(p)}, when ${id(p.record)} was ${{ unsynced: 'not yet synced to its disk', unread: 'in a part of its log that a restart does not read', absent: 'in none of its files' }[p.state]}`,
+  lost: (p: About & From & { isEarlier: boolean; staleAck: Of | undefined }) =>
+    `${p.server} lost ${id(p.record)}${p.isEarlier ? ' from its disk' : ''} ${when(p.origin)}${p.staleAck ? `; leader ${p.staleAck.server} still counted its ACK after that` : ''}`,
+  ledFrom: (p: About & { zxid: number; row: At }) =>
+    `${p.server} took ${id(p)} for its last zxid as it began to lead at ${at(p.row)}, although its log had ${id(p.record)}`,
+  reportedZxid: (p: About & { leader: number; zxid: number; row: At }) =>
+    `${p.server} reported zxid ${id(p)} to ${p.leader} at ${at(p.row)}, although it had ${id(p.record)}`,
+  reportedEpoch: (p: Of & { leader: number; epoch: number; acked: number; row: At }) =>
+    `${p.server} reported epoch ${p.epoch} to ${p.leader} at ${at(p.row)}, although it had acknowledged the leader of epoch ${p.acked}`,
+  followedOlder: ({ own, theirs }: Record<'own' | 'theirs', Standing> & { row: At }) =>
+    `${theirs.server} ${standing(theirs)} followed ${own.server} ${standing(own)}`,
+  epochWithout: (p: About & From & { epoch: number }) =>
+    `${p.server} stored epoch ${p.epoch} without ${id(p.record)} on its disk ${when(p.origin)}`,
+  passed: (p: About & From) => `${p.server} skipped ${id(p.record)} ${when(p.origin)}`,
+  twoTransactions: (p: About & { other: LogRecord }) =>
+    whole(p.other) === whole(p.record)
+      ? `${p.server} has ${whole(p.record)} with ${isRetimed(p) ? 'a different time' : 'different contents'} from another server's copy`
+      : `${id(p.record)} is both "${txnText(p.record.txn)}" and, on ${p.server}, "${txnText(p.other.txn)}"`,
+  sentExtra: (p: About & { row: At & { peer: number } }) =>
+    `${p.server} received ${id(p.record)} from leader ${p.row.peer} at ${at(p.row)}`,
+  hidExtra: ({ sync, record }: Synced) =>
+    `${sync.data.learner} reported only ${zxidAsPair(sync.data.peerZxid)}, so leader ${sync.node} sent ${packet(sync)} at ${at(sync)}, which did not remove ${id(record)}`,
+  keptExtra: ({ sync, record }: Synced) =>
+    `${sync.data.learner} reported ${zxidAsPair(sync.data.peerZxid)}, and kept ${id(record)} after leader ${sync.node} sent it ${packet(sync)} at ${at(sync)}`,
+  wrongZnode: (p: Of & { path: string }) =>
+    `${pathText(p.path)} on ${p.server} is not what its transactions give`,
+
+  // Origins.
+  gotVoters: (p: Of & From & { isAlone: boolean }) =>
+    `${p.server} ${p.isAlone ? 'read a zoo.cfg without other servers' : 'got its list'} ${when(p.origin)}.`,
+  forgotVoters: (p: Of & From & { pending: QuorumSystem; deleted: At | undefined }) =>
+    `${p.server} ${p.deleted ? `deleted zoo.cfg.dynamic.next at ${at(p.deleted)}, and ` : ''}forgot the pending voters ${votersText(p.pending)} ${when(p.origin)}.`,
+  knewPromise: (p: Of & { promised: number }) =>
+    `${p.server} knew of its promise: its acceptedEpoch was ${p.promised}.`,
+  lackedPromise: (p: Of & { promised: number }) => `The acceptedEpoch of ${p.server} was only ${p.promised}.`,
+  forgotPromise: (p: Of & From & { epoch: number }) =>
+    `${p.server} forgot its promise of epoch ${p.epoch} ${when(p.origin)}.`,
+  promiseNotStored: (p: Of & { epoch: number }) => `${p.server} had never written that promise to its disk.`,
+  noForceSync: (p: Of) => `${p.server} runs with forceSync=no.`,
+  diskFailed: (p: Of & { row: At; isFull: boolean }) =>
+    `A write of ${p.server} had failed, after its disk ${p.isFull ? 'filled up' : 'began to fail'} at ${at(p.row)}.`,
+  thenLost: (p: About & From) => `${p.server} lost ${id(p.record)} ${when(p.origin)}.`,
+  damaged: (p: Of & { row: At }) => `A file of ${p.server} had been damaged at ${at(p.row)}.`,
+  loaded: (p: Of & { snapshot: number | null; replayed: number; row: At }) =>
+    `At ${at(p.row)}, ${p.server} started from ${p.snapshot === null ? 'no snapshot' : `snapshot ${zxidAsPair(p.snapshot)}`} and ${count(p.replayed, 'transaction')} of its log.`,
+  neverStored: (p: About & From) =>
+    `${p.server} got ${id(p.record)} ${when(p.origin)}, and never had it on disk.`,
+  logWentOn: (p: About & From) =>
+    `The log of ${p.server} continued without ${id(p.record)} ${when(p.origin)}.`,
+  synchronised: ({ sync, record, hasIt }: Synced & { hasIt: boolean }) =>
+    `Leader ${sync.node}, which had ${hasIt ? '' : 'not '}applied ${id(record)}, chose ${packet(sync)} at ${at(sync)} for the reported zxid ${zxidAsPair(sync.data.peerZxid)}.`,
+  received: (p: About & { row: At & { peer: number } }) =>
+    `${p.server} had received ${id(p.record)} from ${p.row.peer} at ${at(p.row)}.`,
+  notSent: ({ sync, record }: Synced) =>
+    `Leader ${sync.node} sent ${packet(sync)} at ${at(sync)} for the reported zxid ${zxidAsPair(sync.data.peerZxid)}, and no proposal of ${id(record)} followed.`,
+  notInLog: (p: About & From) =>
+    `The log of ${p.server} lacked ${id(p.record)}, which ${p.server} got ${when(p.origin)}.`,
+  stillInLog: (p: About) => `The log of ${p.server} had ${id(p.record)}, but ${p.server} did not apply it.`,
+  stillLogged: (p: About) => `${id(p.record)} stayed in the log of ${p.server}.`,
+  inSnapshot: (p: About & { row: At }) =>
+    `${id(p.record)} stayed in the snapshot that ${p.server} had written at ${at(p.row)}.`,
+  leftInLog: (p: About & From) =>
+    `${p.server} dropped ${id(p.record)} from its data, but not from its log, ${when(p.origin)}.`,
+  got: (p: About & From) => `${p.server} got ${id(p.record)} ${when(p.origin)}.`,
+  applied: (p: About & From) => `${p.server} applied ${id(p.record)} ${when(p.origin)}.`,
+  proposed: ({ row }: { row: Row<'proposed'> }) =>
+    `${row.node} proposed ${whole(row.data.record)} at ${at(row)}.`,
+  voted: (p: Of & { row: At; before: Vote; after: Vote; decidedBy: string }) =>
+    `At ${at(p.row)}, ${p.server} changed its vote from ${candidate(p.before)} to ${candidate(p.after)}${p.decidedBy in fields ? `, by the ${fields[p.decidedBy]}` : ''}.`,
+  wentWrong: (p: Of & From & { path: string }) =>
+    `${pathText(p.path)} went wrong on ${p.server} ${when(p.origin)}.`,
+
+  // Elections.
+  won: (p: Of & { row: At; voters: readonly number[] }) =>
+    `${p.server} won the election at ${at(p.row)} with ${p.voters.length === 1 ? 'its own vote alone' : `the votes of ${names(p.voters)}`}.`,
+  beat: ({ by, servers, own, theirs }: Beaten) =>
+    `Against ${names(servers)}, ${
+      by === 'peerEpoch'
+        ? `the epoch decided: ${own} > ${theirs}`
+        : by === 'zxid'
+          ? `the epochs were equal, so the zxid decided: ${zxidAsPair(own)} > ${zxidAsPair(theirs)}`
+          : `epochs and zxids were equal, so the server id decided: ${own} > ${theirs}`
+    }.`,
+  noWrite: (p: { zxid: number }) =>
+    `${id(p)} is not a transaction: it marks the start of epoch ${epochOf(p.zxid)}.`,
+  notOfData: (p: { record: LogRecord }) => `${whole(p.record)} changes no znode, but counts like a write.`,
+  keptZxid: ({ sync }: Pick<Synced, 'sync'>) =>
+    `${sync.data.learner} got an empty DIFF from leader ${sync.node} at ${at(sync)}, which left it at ${zxidAsPair(sync.data.peerZxid)}.`,
+  gotValue: (p: Of & From & { field: 'peerEpoch' | 'zxid'; value: number }) =>
+    `${p.server} got ${p.field === 'zxid' ? `zxid ${zxidAsPair(p.value)}` : `epoch ${p.value}`} ${when(p.origin)}.`,
+};

@@ -97,7 +97,12 @@ const EVENTS_MAX = 5_000_000;
 export function printDiagnosis(
   words: readonly string[],
   original: FoundStory,
-  options: Changes & { readonly json?: boolean; readonly strict?: boolean; readonly hasWarned?: true },
+  options: Changes & {
+    readonly json?: boolean;
+    readonly strict?: boolean;
+    readonly hasWarned?: true;
+    readonly more?: { readonly blocks: readonly Block[]; readonly fields: object };
+  },
   context: Context,
 ): Remedied {
   const found = withEnd(original, options);
@@ -118,13 +123,21 @@ export function printDiagnosis(
     one.kind === 'step' ? oneLine(remarkText(one, context.language)) : [],
   );
   if (options.json === true)
-    printJson({ ...diagnosisDocument(diagnosed, context), ...(idle.length > 0 && { notes: idle }) }, context);
+    printJson(
+      {
+        ...diagnosisDocument(diagnosed, context),
+        ...options.more?.fields,
+        ...(idle.length > 0 && { notes: idle }),
+      },
+      context,
+    );
   else {
     const missed = context.text({ id: 'diagnose.missed', params: {} });
     const { title } = diagnosed.resolved.texts;
     const blocks = [
       ...problemBlocks(diagnosed, context),
       ...adviceBlocks(diagnosed, context),
+      ...(options.more?.blocks ?? []),
       ...(options.strict === true ? verdictBlocks(accountOf(), context) : [[missed, idle] as const]),
     ];
     printScreen(
@@ -268,7 +281,7 @@ export function diagnosedOf(
   };
 }
 
-const headingOf = ({ name, run, ...others }: ResolvedScenario, context: Context): string =>
+export const headingOf = ({ name, run, ...others }: ResolvedScenario, context: Context): string =>
   `${oneLine(context.text({ id: 'run.heading', params: { story: name, seed: run.seed } }))} · ${ensembleText(run.ensemble, context, others)}`;
 
 export function problemBlocks(

@@ -29,6 +29,7 @@ import type { Paint } from '../terminal/paint.ts';
 import { type Suggestion, suggestions, type TypedRun } from './suggestions.ts';
 import { type Block, table } from '../terminal/table.ts';
 import { lateTexts, realOutageTexts, rivalsBlock } from './outages.ts';
+import { argumentLines, withWholeValues } from './report/argument.ts';
 import { knownBugLabel, knownBugTexts } from './releaseText.ts';
 import { type Advice, lossBlocks, remedyBlocks } from './remedy.ts';
 import type { StaleReadLog } from './staleReads.ts';
@@ -42,6 +43,8 @@ export interface EndedRun extends TypedRun {
   /** At its end. */
   readonly run: ZabRun;
   readonly elections: Elections;
+  /** Where the leader had the value from with which it won, if that is not from a write. */
+  readonly surprise: string | null;
   readonly writes: Writes;
   /** Of single servers, as far as they are worth a line. */
   readonly waits: readonly LateServer[];
@@ -69,7 +72,7 @@ export function outcomeLines(
   paint: Paint,
   columns: number,
 ): readonly string[] {
-  const { scenario, result, isInterrupted, isDetailed, main, run, end } = outcome;
+  const { scenario, result, isInterrupted, isDetailed, main, run, end, surprise } = outcome;
   const expected = main?.isExpected === true ? main.record : null;
   const at = unbroken(moment(result.endedAtUs));
   const label = (id: 'run.outages' | 'diagnose.network' | 'diagnose.cause'): string =>
@@ -80,7 +83,13 @@ export function outcomeLines(
       ? []
       : [...ruleBlocks(expected, context), ...factBlocks(expected, context), bugBlock(expected, context)]),
     [context.text(runMessage('run.answer')), answerTexts(outcome, context)],
-    [context.text(runMessage('run.leader')), leaderTexts(result, run, outcome.elections, context, paint)],
+    [
+      context.text(runMessage('run.leader')),
+      [
+        ...leaderTexts(result, run, outcome.elections, context, paint),
+        ...(surprise === null ? [] : [withWholeValues(surprise)]),
+      ],
+    ],
     [
       context.text(runMessage('run.servers')),
       isDetailed || !allServe(result) ? [serversText(result, context, paint)] : [],
@@ -126,6 +135,7 @@ export function outcomeLines(
     '',
     ...interrupted,
     ...(expected === null ? [] : headlineLines(headlinesOf(expected, context), { columns, paint })),
+    ...argumentLines(expected ?? {}, { columns, paint }, context),
     ...table(blocks, columns, paint),
   ];
 }
@@ -247,6 +257,14 @@ export function nextLines(
     ...(end === null || end.later === null
       ? []
       : [{ typed: end.later, meaning: answerMessage('next.later') }]),
+    ...(outcome.surprise === null || main !== null
+      ? []
+      : [
+          {
+            typed: shellWords(['zablab', 'explain', word, ...settings, ...seed]),
+            meaning: runMessage('next.elections'),
+          },
+        ]),
     ...(hidden === 0 ? [] : [{ typed: long, meaning: answerMessage('next.long', { lines: hidden }) }]),
     ...remedySuggestions(outcome),
     ...others,

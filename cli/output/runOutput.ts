@@ -1,4 +1,6 @@
 /** Prints a run: the story's heading, then its decisions, then the summary. */
+import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
+import { victoriesOf } from '../../search/explain/victories.ts';
 import {
   beginNarration,
   type Line,
@@ -50,6 +52,9 @@ export interface About extends TypedRun {
 }
 
 type Shown = Pick<Entry, 'line'> & Partial<Entry>;
+
+/** About a fifth of a second. */
+const SURPRISE_ROWS_MAX = 100_000;
 
 export class RunOutput {
   readonly staleReads = new StaleReadLog();
@@ -148,6 +153,16 @@ export class RunOutput {
   /** @param prepared - With the end that the run has got. */
   writesOf(prepared: PreparedRun, run: ZabRun, result: RunResult): Writes {
     return writesOf(this.writes, this.narration.requests, prepared, run, result);
+  }
+
+  /** The run is played again only if its last leader has won by its epoch or its zxid. */
+  surpriseOf({ resolved, begin }: PreparedRun, { leader, elections }: RunResult): string | null {
+    const { beaten = [] } = this.outline.elections.of(leader ?? 0) ?? {};
+    const atUs = elections.findLast((one) => one.leader === leader)?.atUs;
+    if (atUs === undefined || beaten.every(({ by }) => by === 'leader')) return null;
+    const { victories, cutAtUs } = victoriesOf(resolved, begin(UNWATCHED), atUs, SURPRISE_ROWS_MAX);
+    const last = cutAtUs === null ? victories.findLast(({ server }) => server === leader) : undefined;
+    return last?.surprise?.text[this.context.language] ?? null;
   }
 
   /** Prints the decisions that fit on the screen above the summary, and then the summary. */

@@ -34,6 +34,7 @@ export const english = {
   'run.down': () => 'down',
   'run.notServing': () => 'not serving',
   'run.paused': () => 'paused',
+  'next.elections': () => 'why each leader won',
   'next.kill': () => 'what if the leader is killed?',
   'next.remedy': () => 'the same story with this remedy',
   'next.remedyFile': () => 'write a story with this remedy, to run it',

@@ -8,6 +8,7 @@ import { english } from '../../api/sentences.ts';
 import { harmNames } from '../../scenarios/run/harm/harm.ts';
 import * as is from '../../scenarios/story/shape/typed.ts';
 import { languages } from '../../scenarios/text/language.ts';
+import { safetySteps } from '../../model/safetySteps.ts';
 import { isAddress } from '../files/link.ts';
 import { type Cause, CAUSE_ROLES, type InquiryRecord, type Note } from '../output/report/record.ts';
 import { InputError } from '../terminal/errors.ts';
@@ -238,6 +239,13 @@ const inEachInquiry = {
 };
 /** A report reads all of an inquiry, so a field that has no shape here does not compile. */
 const inSomeInquiries: Record<Exclude<keyof InquiryRecord, keyof typeof inEachInquiry>, is.Typed<unknown>> = {
+  argument: listOf(
+    object({
+      fails: orNull(is.word(...safetySteps)),
+      servers: listOf(count),
+      texts: listOf(inBothLanguages),
+    }),
+  ),
   faults: texts,
   procedure: inBothLanguages,
   remedy: inBothLanguages,

@@ -1,7 +1,8 @@
-/** Explains a harm to data by the step of ZAB's safety argument that is false in its run (docs/decisions/0083-the-safety-argument.md). */
+/** Explains a harm to data by the step of ZAB's safety argument that is false in its run (docs/decisions/0080-the-safety-argument.md). */
 import type { LogRecord } from '../../model/index.ts';
-import type { HarmFacts, LostWrite, SplitBrain } from '../../scenarios/run/harm/harm.ts';
-import type { Past } from './past.ts';
+import type { HarmFacts, HarmSeen, LostWrite, SplitBrain } from '../../scenarios/run/harm/harm.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import { type Past, recordPast } from './past.ts';
 import { inTree } from './places.ts';
 import { oneLeader, sharedBy, withoutSharedServer } from './quorums.ts';
 import { replayed, sameData } from './sameData.ts';
@@ -11,8 +12,17 @@ import { commitOf, type Term, termAt, termsOf } from './terms.ts';
 
 const STATEMENTS_MAX = 8;
 
-/** @param past - It ends with the last row of the harm. */
-export function argumentFor(past: Past, harm: HarmFacts): Argument {
+/** @param begin - Creates the run that does these harms. @returns That of the first harm to data in which a step is false. */
+export function argumentOf(begin: () => ZabRun, harms: readonly HarmSeen[]): Argument {
+  for (const harm of harms.filter(({ name }) => name !== 'outage')) {
+    const argument = argumentFor(recordPast(begin(), harm.atUs, Math.max(...harm.rows)), harm);
+    if (argument.length > 0) return argument;
+  }
+  return [];
+}
+
+/** @param past - It ends with the event of the harm. */
+function argumentFor(past: Past, harm: HarmFacts): Argument {
   const terms = termsOf(past);
   const own = ofHarm(past, terms, harm, past.rows.length - 1);
   const steps = (own.at(-1)?.fails === 'overlap' && ofLostReconfig(past, terms)) || own;

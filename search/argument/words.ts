@@ -78,7 +78,7 @@ function deedText({ deed, peer, isFirstStart }: Origin): string {
       return `leader ${peer} made it truncate its log to ${id(deed)}`;
     case 'databaseReplaced':
       return deed.mode === 'SNAP'
-        ? `it got a snapshot from leader ${peer}`
+        ? `it received a snapshot from leader ${peer}`
         : `it reloaded its data after a TRUNC from leader ${peer}`;
     case 'configurationActivated':
       return `it ${deed.source === 'commit' ? 'applied the commit of a reconfig' : deed.source === 'notification' ? 'took the list of voters from a vote' : 'activated a list of voters'}`;

@@ -17,6 +17,8 @@ import {
 } from '../../scenarios/run/knownBug.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import { type Fidelity, fidelityOf } from '../../scenarios/run/real/fidelity.ts';
+import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
+import { beginRun } from '../../scenarios/run/run.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
@@ -25,6 +27,8 @@ import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import { say } from '../../scenarios/text/message.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
+import { argumentOf } from '../argument/argument.ts';
+import type { Argument } from '../argument/step.ts';
 import { type BugEvent, bugEventOf } from '../explain/bugEvent.ts';
 import { type Explanation, explainUpTo } from '../explain/explain.ts';
 import { traceToBreach } from '../explain/traceToBreach.ts';
@@ -66,6 +70,8 @@ export interface Inquiry {
   readonly harms: readonly ToldHarm[] | null;
   /** Their facts. */
   readonly seen: readonly HarmSeen[];
+  /** Why the first harm to data happened. */
+  readonly argument: Argument;
   /** Of the violation. */
   readonly damage: Damage;
   /** Behind all harms; without one, behind the violation. */
@@ -115,6 +121,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const { run } = scenario;
   const isPlayable = failure.event <= EVENTS_MAX && (begin === undefined || isSameAlone(run, failure));
   const seen = isPlayable ? harmsFor(scenario, failure, asked.harm) : null;
+  const argument = argumentOf(() => beginRun(scenario, UNWATCHED), seen ?? []);
   const isTried = isPlayable && depth !== 'causes';
   const violation = isTried && isBuiltIn(failure) ? failure : null;
   const ofHarms = isTried ? (seen ?? []).map((one) => failureOfHarm(run, one)) : [];
@@ -152,6 +159,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
         title: titleOf(one),
       })) ?? null,
     seen: seen ?? [],
+    argument,
     damage: damageOf(scenario, failure, retraced),
     mistake:
       mistake && violation && ofHarms.length > 0 ? withViolation(mistake, run, violation, budget) : mistake,
@@ -163,6 +171,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
     budgetRanOut: budget.hasRunOut === true || (depth !== 'causes' && failure.event > EVENTS_MAX),
     explanation: explainUpTo(scenario, failure, retraced, {
       harms: seen ?? [],
+      argument,
       bugEvent,
       isBrief,
       hasSteps: depth === 'all',

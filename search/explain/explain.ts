@@ -17,6 +17,7 @@ import { narrateAll } from '../../scenarios/run/narration/narrate.ts';
 import { tell } from '../../scenarios/run/narration/tell.ts';
 import { isOutside, type TraceRow } from '../../sim/index.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import type { Argument } from '../argument/step.ts';
 import { pastOf, wayBack } from './causes.ts';
 import type { BugEvent } from './bugEvent.ts';
 import { type BugLines, bugLinesOf } from './bugLines.ts';
@@ -72,6 +73,8 @@ export function explainFailure(
 export interface Reach {
   /** The chain continues up to these. */
   readonly harms?: readonly HarmSeen[];
+  /** Each event that it names has a line; in a brief chain, each of its false step. */
+  readonly argument?: Argument;
   readonly bugEvent?: BugEvent | null;
   /** A turn of a loop gets no more lines than any other chain. */
   readonly isBrief?: boolean;
@@ -86,7 +89,7 @@ export function explainUpTo(
   retraced: PathToBreach,
   reach: Reach = {},
 ): Explanation {
-  const { harms = [], bugEvent = null, isBrief = false, hasSteps = false } = reach;
+  const { harms = [], argument = [], bugEvent = null, isBrief = false, hasSteps = false } = reach;
   const atBreach = {
     property: failure.property,
     sentence: sentenceOf(scenario, failure, retraced.run),
@@ -100,12 +103,15 @@ export function explainUpTo(
   // Lines may differ only in values that their words do not show.
   const isShown = !found?.withFix || tell(found.withFix.line, 'en') !== tell(found.withFix.beside, 'en');
   const bug = isShown ? found : null;
-  const toBreach = chainTo(scenario, failure, retraced, lines);
+  const isArgued = ({ name }: HarmSeen): boolean => argument.length > 0 && name !== 'outage';
   const chains = [
-    // The write that a client has lost says more than the first transaction that is missing.
-    harms.some(({ name }) => name === 'lost-write') ? { ...toBreach, about: [] } : toBreach,
-    ...harms.map((harm) => chainToHarm(scenario, harm, rows, lines)),
+    chainTo(scenario, failure, retraced, lines),
+    ...harms.flatMap((harm) => (isArgued(harm) ? [] : chainToHarm(scenario, harm, rows, lines))),
   ];
+  const named = [
+    ...argument.flatMap((step) => (isBrief && step.fails === null ? [] : [step, ...step.origins])),
+    ...harms.filter(isArgued),
+  ].flatMap((one) => one.rows.flatMap((row) => lineOfEvent(rows, lines, row) ?? []));
   const turn = chains.findLast((chain) => chain.turn !== null)?.turn ?? null;
   const all = (key: 'ends' | 'origins' | 'about'): readonly number[] =>
     chains.flatMap((chain) => chain[key]).map((row) => aboutMembers(rows, lines, row));
@@ -121,18 +127,25 @@ export function explainUpTo(
     ],
     turn: turn?.rows ?? [],
     ends: all('ends'),
-    marked: [...marked, ...steps].map(({ row }) => row),
+    marked: [...new Set([...marked, ...steps, ...named].map(({ row }) => row))],
     origins: all('origins'),
     about: all('about'),
     isAboutClients: chains.some(({ isAboutClients }) => isAboutClients),
   };
   return {
-    lines: selectRows(choice, most + Math.max(0, steps.length - STEPS_IN_CHAIN)),
+    lines: selectRows(
+      choice,
+      Math.max(choice.marked.length + 1, most + Math.max(0, steps.length - STEPS_IN_CHAIN)),
+    ),
     loop: turn && { fromUs: turn.fromUs, untilUs: turn.untilUs, times: turn.times },
     ...atBreach,
     ...(bug !== null && { bug: { ...bug, isInLoop: turn !== null && isWithin(turn, bug.acts, lines) } }),
   };
 }
+
+/** A fault of a disk that overlaps another has its line in the row of its step. */
+const lineOfEvent = (rows: readonly TraceRow[], lines: ReadonlyMap<number, Line>, row: number) =>
+  lines.get(row) ?? lines.get(rows[row]?.cause ?? -1);
 
 const isWithin = ({ rows }: Turn, { node, id }: Line, lines: ReadonlyMap<number, Line>): boolean =>
   rows.some((row) => lines.get(row)?.node === node && lines.get(row)?.id === id);
@@ -188,17 +201,11 @@ function chainToHarm(
 ): Chain {
   const { name, event, atUs } = harm;
   const rows = all.slice(0, all.findLastIndex((row) => row.event <= event) + 1);
-  const values =
-    harm.name === 'lost-write'
-      ? { zxid: harm.write.zxid, server: harm.leader.server }
-      : harm.name === 'split-brain'
-        ? { zxid: harm.zxid }
-        : {};
   const breach = harm.rows.filter((row) => row >= 0 && row < rows.length);
   return chainTo(
     scenario,
     { property: ruleAgainst[name], event, atUs, message: null },
-    { rows, breach, values },
+    { rows, breach, values: {} },
     lines,
   );
 }

@@ -118,6 +118,12 @@ const forbidden: IForbiddenRuleType[] = [
     from: { path: '^(scenarios/(run|text)/narration|viz/(trace|picture))/' },
     to: { path: '^(model/bugs/|model/protocol/leading/acknowledgements|scenarios/story/resolve/fixes)' },
   },
+  {
+    name: 'the safety argument knows neither the story nor its bugs',
+    severity: 'error',
+    from: { path: '^search/argument/' },
+    to: { path: '^(model/(bugs/|protocol/|release)|scenarios/(story/|run/knownBug))' },
+  },
   // A mistake in shared code would be in the prediction too.
   {
     name: 'the reference server imports only types and sim/data',

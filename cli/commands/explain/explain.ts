@@ -1,26 +1,36 @@
 /**
  * `zablab explain`: prints the report of a failure in detail, and what would have shortened an outage. If
- * no property is violated, an outage or an expired session is explained as `zablab diagnose` does it.
+ * no property is violated, it says why each leader won, and explains an outage or an expired session as `zablab diagnose` does.
  */
 import { isLink } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { basename, extname } from 'node:path';
-import { type Explanation, lostSessions, type Scenario, tell } from '../../../api/index.ts';
+import {
+  badIn,
+  type Explanation,
+  lostSessions,
+  type ResolvedScenario,
+  type Scenario,
+  tell,
+  textIn,
+} from '../../../api/index.ts';
 import { clientFaultLines } from '../../../search/explain/clientFaults.ts';
 import { holdingsAtEnd } from '../../../search/explain/holdings.ts';
 import { holdingsBlocks } from '../../output/holdings.ts';
 import { outputLines } from '../../output/outputLine.ts';
-import type { OptionsOf, Words } from '../../arguments/declaration.ts';
+import type { OptionsOf } from '../../arguments/declaration.ts';
 import { type BrokenRun, brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
 import { wordsOf } from '../../files/changes.ts';
-import { accountOfStory, withEnd } from '../../files/prepareRun.ts';
+import { accountOfStory, prepareRun, withEnd } from '../../files/prepareRun.ts';
 import { findStory } from '../../files/storySource.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
-import { printDiagnosis } from '../../output/diagnosis.ts';
+import { headingOf, printDiagnosis, printScreen } from '../../output/diagnosis.ts';
 import { brokenRecord } from '../../output/brokenRecord.ts';
 import { notFound, soughtBy } from '../../files/findOption.ts';
 import { reportEntry } from '../../output/report/inquiry.ts';
 import { failureLines, layoutOf } from '../../output/report/text.ts';
+import { electionsOf } from './elections.ts';
+import { PLAIN_STORY } from '../../../scenarios/story/intervention/firstStarts.ts';
 import { lostSessionLines } from './lostSessions.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { findAdvice, hasProblem, remedyBlocks, remedyDocument } from '../../output/remedy.ts';
@@ -40,7 +50,15 @@ import { NO_WAITS, repairHint, type Waits, waitingBlock, waitingDocument } from 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
 
-export function explain([word]: Words, options: OptionsOf<typeof explainCommand>, context: Context): number {
+export function explain(
+  typed: readonly string[],
+  options: OptionsOf<typeof explainCommand>,
+  context: Context,
+): number {
+  // As with `run`, options alone describe a run.
+  if (typed.length + wordsOf(options).length === 0)
+    throw new InputError({ id: 'wrong.fileForgotten', params: { command: 'explain' } });
+  const [word = PLAIN_STORY] = typed;
   const { stdout } = forLines(context, options).io;
   const original = findStory(word, context.io);
   const found = withEnd(original, options);
@@ -65,9 +83,15 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
     const { own, property = '' } = found.capsule?.failure ?? {};
     if (own === true)
       throw new InputError({ id: 'capsule.ownChanged', params: { property: oneLine(property) } });
-    if (options.strict !== true && !hasProblem(found.scenario))
-      throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
-    const { accountOf } = printDiagnosis([word], original, { ...options, hasWarned: true }, context);
+    const elections = () => electionsOf(prepareRun(original, options), context);
+    if (options.strict !== true && !hasProblem(found.scenario)) {
+      const hasFailed = found.capsule !== undefined || badIn(accountOfStory(original, options)).length > 0;
+      if (hasFailed) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
+      printElections(prepareRun(original, options).resolved, elections(), options, context);
+      return 0;
+    }
+    const told = { ...options, hasWarned: true, more: elections() } as const;
+    const { accountOf } = printDiagnosis([word], original, told, context);
     if (found.kind === 'recording') printHoldings(found.scenario, forLines(context, options));
     return informed(options, accountOf, context);
   }
@@ -126,6 +150,18 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
     );
   }
   return exitCode();
+}
+
+function printElections(
+  resolved: ResolvedScenario,
+  { blocks, fields }: ReturnType<typeof electionsOf>,
+  options: { readonly json?: boolean },
+  context: Context,
+): void {
+  const { name: story, run, texts } = resolved;
+  const title = texts.title && textIn(texts.title, context.language);
+  if (options.json === true) printJson({ story, seed: run.seed, violated: null, ...fields }, context);
+  else printScreen({ title, heading: headingOf(resolved, context), blocks, commands: [] }, context);
 }
 
 /** If the failure is that something never happens, the servers that do not serve then have waited for long. */

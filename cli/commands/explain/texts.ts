@@ -7,6 +7,11 @@ const timeout = (ms: number): string => duration(ms * 1_000);
 
 export const english = {
   'next.see': () => 'try it',
+  'election.label': (p: { number: number | null }) =>
+    p.number === null ? 'elections' : `election ${p.number}`,
+  'election.none': () => 'No server won an election.',
+  'election.leftOut': (p: { at: string }) =>
+    `Elections after ${p.at} are left out, because the run is too long.`,
   'faults.heading': () => 'What clients saw around their faults',
   'lost.session': (p: { session: string; at: string }) => `Session ${p.session} was lost at ${p.at}`,
   'lost.earlier': (p: { count: number }) =>

@@ -1,4 +1,5 @@
 /** The results of campaigns as one HTML file: what was found, how much is left to find, and how fast it went. */
+import { argumentTexts } from '../../output/report/argument.ts';
 import { grouped, moment, say } from '../../../api/index.ts';
 import { bugText, EVIDENCE_CSS, evidenceView } from '../../../search/damage/damageView.ts';
 import type { StoredDamage } from '../../search/resultLines.ts';
@@ -182,6 +183,7 @@ function foundPart(
       ...(headlines ?? [damage?.headline[language] ?? name]).map((text) =>
         element('h3', {}, escapeMarkup(text)),
       ),
+      ...argumentTexts(told ?? {}, language).map((text) => element('p', {}, escapeMarkup(text))),
       element('p', {}, escapeMarkup(damage === undefined ? times : `${name}: ${times}`)),
       ...(place === null ? [] : [element('p', {}, element('code', {}, escapeMarkup(place)))]),
       ...(damage === undefined ? [] : [evidenceTable(damage, context)]),

@@ -297,6 +297,7 @@ async function execute(
     ...service,
     result,
     run: running,
+    surprise: isWhole ? narrator.surpriseOf(prepared, result) : null,
     writes,
     isInterrupted: !isOver,
     advice,

@@ -11,6 +11,7 @@ import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import type { Context } from '../../terminal/context.ts';
 import { unbroken } from '../../terminal/width.ts';
 import { knownBugTexts, ownBugTexts } from '../releaseText.ts';
+import { argumentEntry, argumentRecord } from './argument.ts';
 import { causesOf } from './causes.ts';
 import type { FailureRecord, InquiryRecord } from './record.ts';
 import { recordMessage } from './texts.ts';
@@ -33,6 +34,7 @@ const STORY_LINES_MAX = 28;
 export function inquiryPart(
   {
     harms,
+    argument,
     damage,
     mistake,
     knownBug,
@@ -60,6 +62,7 @@ export function inquiryPart(
       harms,
       damage: isBuiltIn(failure) ? inEachLanguage(withValues) : null,
       mistake,
+      ...(argument.length > 0 && { argument: argumentRecord(argument) }),
       ...(faults.length > 0 && { faults }),
       ...(procedure !== null && { procedure }),
       ...(remedy !== undefined && { remedy }),
@@ -186,6 +189,7 @@ export function reportEntry(
   const text = mistakeTexts(failure, context).join('\n');
   return {
     harms: harms?.map(({ name, atUs, text }) => ({ name, atMs: atUs / 1_000, text: text[language] })) ?? null,
+    argument: argumentEntry(inquiry, language),
     continuations,
     damage: damage?.[language] ?? null,
     mistake: text === '' ? null : { names: mistake?.known?.names ?? mistake?.switchedOn ?? [], text },

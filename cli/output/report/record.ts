@@ -17,6 +17,7 @@
  * A search gets its evidence from `cli/search/runSearch.ts`.
  * All texts in a record are in the language of the command, and not yet escaped.
  */
+import type { Step } from '../../../search/argument/step.ts';
 import type { Inquiry } from '../../../search/damage/inquiry.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import type { Explanation, KnownBug, LocalText, Path, Position, Scenario } from '../../../api/index.ts';
@@ -87,12 +88,19 @@ export interface Cause {
 
 export const CAUSE_ROLES = ['step', 'bug', 'note', 'loop', 'violation', 'harm'] as const;
 
+export interface ArgumentStep extends Pick<Step, 'fails' | 'servers'> {
+  /** Its statement, and then the origins of its values. */
+  readonly texts: readonly Required<LocalText>[];
+}
+
 /** What playing the story of a failure again has shown. `inquiry.ts` makes it. */
 export interface InquiryRecord extends Pick<Inquiry, 'harms' | 'mistake' | 'needs'> {
   /** The violation with its values; null: a claim of the user has failed. */
   readonly damage: Required<LocalText> | null;
   /** The lines of a file that fails in the same way; null: it would be too long. */
   readonly story: readonly string[] | null;
+  /** Absent if no harm to data has a false step. */
+  readonly argument?: readonly ArgumentStep[];
   readonly faults?: Inquiry['faults'];
   readonly budgetRanOut?: true;
   readonly real?: NonNullable<Inquiry['real']>;

@@ -6,6 +6,7 @@ import { type Paint, paintFor } from '../../terminal/paint.ts';
 import { type Block, table } from '../../terminal/table.ts';
 import { wrap } from '../../terminal/width.ts';
 import { fullName } from '../propertyText.ts';
+import { argumentLines } from './argument.ts';
 import { causeLines, causesOf } from './causes.ts';
 import {
   approximationTexts,
@@ -224,6 +225,7 @@ export function whyLines(
   ];
   const conditions = failure.condition?.split(' · ') ?? [];
   return [
+    ...argumentLines(failure, { columns, paint }, context),
     ...conditions.flatMap((text) => wrap(`  ${oneLine(text)}`, columns, '  ')).map(paint.bold),
     ...table(rows, columns, paint),
   ];
@@ -291,7 +293,14 @@ export function plainDetails(failure: FailureRecord, context: Context): readonly
   const facts =
     failure.inquiry === undefined ? [] : table(factBlocks(failure, context), PLAIN.columns, PLAIN.paint);
   const [causes, values, story] = storyParts(failure, PLAIN, context);
-  const lines = [...facts, ...paragraph(causes.flat()), ...values, ...story, ...paragraph(ways)];
+  const lines = [
+    ...argumentLines(failure, PLAIN, context),
+    ...facts,
+    ...paragraph(causes.flat()),
+    ...values,
+    ...story,
+    ...paragraph(ways),
+  ];
   return lines.length === 0 || ways.length > 0 ? lines : [...lines, ''];
 }
 

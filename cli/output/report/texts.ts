@@ -109,6 +109,7 @@ export const english = {
     `${p.sought === null ? 'no split brain, lost write or different data' : `no ${harmWords(p.sought)}`} seen before the story ends${p.command === null ? '' : `; to look for one: ${p.command}`}`,
   'record.notReached': (p: { continuations: number; sought: HarmName | null }) =>
     `${p.continuations === 1 ? 'the one continuation of this run reached no' : `none of ${grouped(p.continuations)} continuations of this run reached any`} ${harmWords(p.sought)}`,
+  'record.why': () => 'why',
   'record.mistake': () => 'bug',
   'record.cause': () => 'cause',
   'record.alone': (p: { harms: readonly HarmName[] }) =>

@@ -27,6 +27,7 @@ export const chinese: Translation<typeof english> = {
   'run.down': () => '停机',
   'run.notServing': () => '尚未提供服务',
   'run.paused': () => '暂停',
+  'next.elections': () => '每个领导者为何当选',
   'next.kill': () => '如果领导者被杀死呢？',
   'next.remedy': () => '同一个故事，采用该对策',
   'next.remedyFile': () => '写出采用该对策的故事，以便运行',

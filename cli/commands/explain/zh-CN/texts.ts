@@ -5,6 +5,9 @@ const timeout = (ms: number): string => duration(ms * 1_000);
 
 export const chinese: Translation<typeof english> = {
   'next.see': () => '试一试',
+  'election.label': (p) => (p.number === null ? '选举' : `选举 ${p.number}`),
+  'election.none': () => '没有服务器当选。',
+  'election.leftOut': (p) => `运行太长，${p.at} 之后的选举已略去。`,
   'faults.heading': () => '故障前后客户端所见',
   'lost.session': (p) => `会话 ${p.session} 在 ${p.at} 丢失`,
   'lost.earlier': (p) => `此前还有 ${p.count} 个会话丢失。`,

@@ -80,6 +80,7 @@ export const chinese: Translation<typeof english> = {
     `到故事结束为止，没有见到${p.sought === null ? '脑裂、写入丢失或数据不一致' : harmWords(p.sought)}${p.command === null ? '' : `；继续寻找：${p.command}`}`,
   'record.notReached': (p) =>
     `这次运行的 ${grouped(p.continuations)} 种后续中，都没有出现${harmWords(p.sought)}`,
+  'record.why': () => '为何',
   'record.mistake': () => '缺陷',
   'record.cause': () => '原因',
   'record.alone': (p) => `修复其他所有缺陷之后，仍有这一危害：${p.harms.map(harmWords).join('、')}。`,

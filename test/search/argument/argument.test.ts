@@ -1,0 +1,178 @@
+/** The step of the safety argument that a report calls false, and the truth of each value that it states. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { beginRun, playStory, readStory, resolveScenario, stories, storyNamed } from '../../../api/index.ts';
+import { safetySteps } from '../../../model/safetySteps.ts';
+import { harmsOf } from '../../../scenarios/run/harm/harmsOf.ts';
+import { argumentOf } from '../../../search/argument/argument.ts';
+import { rules } from '../../../search/argument/words.ts';
+import { rules as inChinese } from '../../../search/argument/zh-CN/words.ts';
+import { inquire } from '../../../search/damage/inquiry.ts';
+import { victoriesOf } from '../../../search/explain/victories.ts';
+import { failingBugs, storedFailure } from '../../../tools/generate/pins/storedFailures.ts';
+import { repository } from '../../cli/terminal.ts';
+import { quickly } from '../../support/amount.ts';
+import { expectTrue } from './plainReplay.ts';
+
+const scenarioOf = (name: string) =>
+  resolveScenario(
+    name.endsWith('.yaml')
+      ? readStory(readFileSync(join(import.meta.dirname, name), 'utf8')).scenario
+      : (storyNamed(name) ?? storedFailure(name)),
+  );
+
+const statementsOf = (argument) => argument.flatMap((step) => [step, ...step.origins]);
+const textsOf = (statements) => statements.map(({ text }) => text.en);
+
+/** The story, the false step, the server that has made the wrong decision, and what is said of it. */
+const CASES = [
+  [
+    'move-splits',
+    'commit',
+    5,
+    '5 activated the voters {4, 5, 6} at 22.837 s, before any leader had committed',
+  ],
+  ['half-is-a-quorum', 'quorum', 2, 'with only 1 and 2, which is not a quorum of the voters {1, 2, 3, 4}'],
+  [
+    'restart-forgets-pending',
+    'overlap',
+    2,
+    '2 deleted zoo.cfg.dynamic.next at 4.000 s, and forgot the pending voters {3, 4}',
+  ],
+  ['grow-by-restarts', 'overlap', 2, 'the voters were {1, 2, 3} for 2, and {1, 2, 3, 4, 5} for 3'],
+  ['once.yaml', 'once', 2, '2 promised epoch 1 to 3 at 0.216 s, and again to itself'],
+  ['promise.yaml', 'promise', 2, 'although 2 had promised epoch 6'],
+  ['force-sync-off', 'synced', 3, '3 runs with forceSync=no'],
+  ['deleted-log-stays-open', 'synced', 3, '3 acknowledged 2.2 at 7.008 s, when 2.2 was in none of its files'],
+  ['observer-loses-write', 'synced', 5, '5 acknowledged the history of leader 4'],
+  ['ack-outlives-log', 'kept', 3, 'leader 3 still counted its ACK after that'],
+  ['trunc-of-committed', 'kept', 3, '1 lost 1.2 from its disk at 2.027 s, when leader 3 made it truncate'],
+  ['zookeeper-4409', 'kept', 1, 'The log of 1 continued without 1.4'],
+  ['reported.yaml', 'reported', 1, '1 reported only 1.1'],
+  ['unapplied.yaml', 'reported', 3, 'although its log had 2.2'],
+  [
+    'vote-ignores-zxid',
+    'newest',
+    2,
+    '2 changed its vote from 2 (epoch 1, zxid 1.3) to 3 (epoch 1, zxid 0.0), by the server id',
+  ],
+  ['zookeeper-4643', 'history', 3, '3 stored epoch 3 without 2.2 on its disk'],
+  ['zookeeper-2099', 'synchronisation', 3, 'The log of 3 lacked 3.1'],
+  ['zookeeper-1549', 'synchronisation', 3, '1.3 stayed in the snapshot'],
+  ['snap-keeps-log', 'synchronisation', 3, '3 dropped 1.3 from its data, but not from its log'],
+  ['child-lost-in-replay', 'replay', 1, '/a went wrong on 1 at 4.000 s, when it restarted'],
+  ['wiped-server-votes', 'disk', 1, 'when its disk was wiped'],
+  ['lying-disk', 'disk', 3, 'its disk had only pretended to sync'],
+  ['zxid.yaml', 'zxid', 1, '0.3 is both'],
+] as const;
+
+describe('the false step', () => {
+  it.each(CASES)('of %s is %s, at server %i', (name, step, server, said) => {
+    const scenario = scenarioOf(name);
+    const { argument, explanation, seen } = inquire(scenario, playStory(scenario).failure, {
+      depth: 'causes',
+    });
+    const statements = statementsOf(argument);
+    expect(argument.map(({ fails }) => fails)).toEqual([...argument.slice(1).map(() => null), step]);
+    expect(argument.at(-1).servers[0]).toBe(server);
+    expect(textsOf(statements).join(' ')).toContain(said);
+    expectTrue(scenario, Math.max(...seen.map(({ atUs }) => atUs)), textsOf(statements));
+    const timeline = explanation.lines.map(({ row }) => row);
+    expect(statements.flatMap(({ rows }) => rows).filter((row) => !timeline.includes(row))).toEqual([]);
+  });
+
+  it('has a story of each kind', () => {
+    expect([...new Set(CASES.map(([, step]) => step))]).toEqual(safetySteps);
+  });
+
+  it('is taught in the same words', () => {
+    const guide = readFileSync(join(repository, 'docs/guides/zab.md'), 'utf8').replaceAll(/\s+/g, ' ');
+    const section = guide.slice(guide.indexOf('## Why ZAB is safe'));
+    const places = safetySteps.map((step) => section.indexOf(rules[step]));
+    expect(places).not.toContain(-1);
+    expect(places).toEqual(places.toSorted((a, b) => a - b));
+    expect(new Set(Object.values(inChinese)).size).toBe(safetySteps.length);
+  });
+
+  it('is not guessed for a harm that the run does not have', () => {
+    const harms = harmsOf(scenarioOf('vote-ignores-zxid'));
+    const sound = resolveScenario({ ...storyNamed('vote-ignores-zxid'), ensemble: { servers: 3 } });
+    expect(argumentOf(() => beginRun(sound), harms)).toEqual([]);
+  });
+});
+
+it.each(quickly(8, [...stories.filter(({ breaks }) => breaks).map(({ name }) => name), ...failingBugs]))(
+  'each harm to data of %s has a true argument of at most eight statements',
+  (name) => {
+    const scenario = scenarioOf(name);
+    const harms = harmsOf(scenario, { eventsMax: 20_000 }).filter((harm) => harm.name !== 'outage');
+    const all = harms.map((harm) => textsOf(statementsOf(argumentOf(() => beginRun(scenario), [harm]))));
+    expect(all.filter(({ length }) => length === 0 || length > 8)).toEqual([]);
+    for (const [at, texts] of all.entries()) expectTrue(scenario, harms[at].atUs, texts);
+  },
+);
+
+it('notices a wrong value in a statement', () => {
+  const scenario = scenarioOf('vote-ignores-zxid');
+  const [harm] = harmsOf(scenario);
+  const texts = textsOf(statementsOf(argumentOf(() => beginRun(scenario), [harm])));
+  for (const text of texts) {
+    const wrong = text.replace(/(\d)(\D*)$/, (_, digit, rest) => `${(Number(digit) + 3) % 10}${rest}`);
+    expect(() => expectTrue(scenario, harm.atUs, [wrong]), wrong).toThrow(/expected/);
+  }
+});
+
+describe('an election', () => {
+  const victoriesIn = (servers: number, seed: string, steps: object[]) => {
+    const scenario = resolveScenario({
+      zablab: 3,
+      ensemble: { servers },
+      seed,
+      steps: [{ at: '0s', start: 'all' }, ...steps],
+      until: '30s',
+    });
+    const { victories } = victoriesOf(scenario, beginRun(scenario));
+    expectTrue(scenario, scenario.run.untilUs, textsOf(victories.flatMap(({ statements }) => statements)));
+    return victories;
+  };
+
+  it('is won by the smallest id without any write, if that server has joined with a snapshot', () => {
+    const [first, second] = victoriesIn(3, '1', [
+      { at: '1ms', kill: 1 },
+      { at: '5s', start: 1 },
+      { at: '10s', kill: 3 },
+    ]);
+    expect(first).toMatchObject({ server: 3, decidedBy: ['leader'], surprise: null });
+    expect(second).toMatchObject({ server: 1, decidedBy: ['zxid'] });
+    expect(second.surprise.text.en).toMatch(
+      /^1 got zxid 1\.0 at 5\.\d+ s, when it received a snapshot from leader 3\.$/,
+    );
+  });
+
+  it('is no surprise if the winner has a write that the others lack', () => {
+    const [, second] = victoriesIn(3, '1', [
+      { at: '1s', kill: 2 },
+      { at: '2s', write: { through: 3, path: '/x', value: '1' } },
+      { at: '3s', kill: 3 },
+      { at: '4s', start: 2 },
+    ]);
+    expect(second).toMatchObject({ server: 1, decidedBy: ['zxid'], surprise: null });
+    expect(textsOf(second.statements)[2]).toMatch(/^1 got zxid 1\.3 at 2\.\d+ s, when it applied 1\.3\.$/);
+  });
+
+  it.each(
+    quickly(
+      10,
+      stories.filter(({ breaks }) => !breaks).map(({ name }) => name),
+    ),
+  )('of %s is told truly', (name) => {
+    const scenario = scenarioOf(name);
+    const { victories, cutAtUs } = victoriesOf(scenario, beginRun(scenario), scenario.run.untilUs, 20_000);
+    expectTrue(
+      scenario,
+      cutAtUs ?? scenario.run.untilUs,
+      textsOf(victories.flatMap(({ statements }) => statements)),
+    );
+  });
+});

@@ -1,0 +1,578 @@
+/** Checks each value that an argument states against a replay. It reads the English sentences, and uses no code of `search/argument`. */
+import { expect } from 'vitest';
+import { beginRun, moment, type ResolvedScenario } from '../../../api/index.ts';
+import { asServer, zxidAsPair as pair } from '../../../model/index.ts';
+import { Trace } from '../../../sim/index.ts';
+
+const zxidOf = (text: string): number => {
+  const [epoch, counter] = text.split('.').map(Number);
+  return epoch * 2 ** 32 + counter;
+};
+
+/** `1, 2 and 4`, `1 to 5` or `1, 2, 3`. */
+function idsOf(text: string): number[] {
+  const ids = text.match(/\d+/g).map(Number);
+  return text.includes(' to ') ? Array.from({ length: ids[1] - ids[0] + 1 }, (_, at) => ids[0] + at) : ids;
+}
+
+const sorted = (ids) => [...ids].toSorted((a, b) => a - b);
+const logOf = ({ log }) => [...log].map(({ record }) => record.zxid);
+const historyOf = (tree) => [...tree.history].map(({ zxid }) => zxid);
+
+/** What a start would read. */
+function filesOf(disk): number[] {
+  const snapshots = Object.entries<any>(disk.files)
+    .filter(([name, file]) => file.type === 'snapshot' && !disk.unreadableFiles.includes(name))
+    .map(([, file]) => file);
+  const newest = snapshots.toSorted((a, b) => a.zxid - b.zxid).at(-1);
+  return [
+    ...(newest ? historyOf(newest.tree) : []),
+    ...logOf(disk).filter((zxid) => zxid > (newest?.zxid ?? 0)),
+  ];
+}
+
+function stateOf(world, id) {
+  const [server, disk] = [asServer(world.stateOf(id)), world.diskOf(id)];
+  const { database, log, acceptedEpoch, currentEpoch, config, reconfig } = server ?? {};
+  const tree = () => (server ? historyOf(database.tree) : []);
+  return {
+    isUp: server !== null,
+    tree,
+    log: () => logOf(disk.contents),
+    files: () => filesOf(disk.contents),
+    durable: () => filesOf(disk.durable),
+    all: () =>
+      server
+        ? [...tree(), ...logOf({ log }).filter((one) => one > database.lastProcessedZxid)]
+        : filesOf(disk.contents),
+    cells: disk.contents.cells,
+    zxid: database?.lastProcessedZxid,
+    acceptedEpoch,
+    currentEpoch,
+    config,
+    pending: server && reconfig.seen.version > config.membership.version ? reconfig.seen.quorum.voters : null,
+  };
+}
+
+/** @returns The rows up to `untilUs`, each with the servers before and after its event. */
+function replay(scenario: ResolvedScenario, untilUs: number) {
+  const run = beginRun(scenario, { isUnchecked: true });
+  const trace = (run.world.trace = new Trace());
+  const states = () => Object.fromEntries(run.world.servers.map((id) => [id, stateOf(run.world, id)]));
+  const rows = [];
+  for (let before = states(); run.step(untilUs); ) {
+    const after = states();
+    while (rows.length < trace.length) rows.push({ ...trace.row(rows.length), before, after });
+    before = after;
+  }
+  return rows;
+}
+
+const PARTS = {
+  S: '(\\d+)',
+  Z: '(\\d+\\.\\d+)',
+  T: '(\\d+\\.\\d+ s)',
+  W: '(\\d+\\.\\d+) \\(.*\\)',
+  IDS: '(\\d+(?:(?:, | and | to )\\d+)*)',
+  SET: '\\{([\\d, ]+)\\}',
+  AS: '(\\d+) \\(epoch (\\d+), zxid (\\d+\\.\\d+)\\)',
+  SYNC: '(a DIFF|a snapshot|a TRUNC to \\d+\\.\\d+)',
+  WHEN: '(at \\d+\\.\\d+ s, when [^;]+?|after [^;]+? at \\d+\\.\\d+ s)',
+};
+
+const patternOf = (text: string) => new RegExp(`^${text.replace(/<(\w+)>/g, (_, name) => PARTS[name])}\\.?$`);
+
+/** Numbers and zxids as numbers, and all else as text. */
+const valueOf = (text?: string) =>
+  /^\d+$/.test(text) ? Number(text) : /^\d+\.\d+$/.test(text) ? zxidOf(text) : text;
+
+function match<Result>(table: Record<string, (...values: any[]) => Result>, text: string): Result {
+  for (const [pattern, check] of Object.entries(table)) {
+    const found = patternOf(pattern).exec(text);
+    if (found) return check(...found.slice(1).map(valueOf));
+  }
+  throw new Error(`no check for: ${text}`);
+}
+
+const is =
+  (kind: string, fields = {}) =>
+  (row) =>
+    row.kind === kind && Object.entries(fields).every(([key, value]) => row.data[key] === value);
+
+const DEEDS = {
+  'its disk was wiped': () => (row) => row.data?.kind === 'wipe',
+  'its disk lost files': () => (row) => row.data?.kind === 'lose',
+  'its disk was restored from a backup': () => (row) => row.data?.kind === 'restore',
+  'the power failed, and its disk had only pretended to sync': () => (row) => row.data?.kind === 'revert',
+  'a file on its disk was damaged': () => (row) => row.data?.kind === 'flip',
+  'its power failed': () => is('powerOff'),
+  'it was killed': () => is('kill'),
+  'it exited': () => is('exit'),
+  'it (?:first started|restarted)': () => is('recovered'),
+  'leader <S> made it truncate its log to <Z>': (_, zxid) => is('truncated', { zxid }),
+  'it received a snapshot from leader <S>': () => is('databaseReplaced', { mode: 'SNAP' }),
+  'it reloaded its data after a TRUNC from leader <S>': () => is('databaseReplaced', { mode: 'TRUNC' }),
+  'it applied the commit of a reconfig': () => is('configurationActivated', { source: 'commit' }),
+  'it took the list of voters from a vote': () => is('configurationActivated', { source: 'notification' }),
+  'it activated a list of voters': () => is('configurationActivated'),
+  'it saw a list of voters in .*': () => is('configurationSeen'),
+  'its role ended, and it applied the rest of its log': () => is('fastForwarded'),
+  'its role ended': () => (row) => ['leaderLost', 'steppedDown'].includes(row.kind),
+  'it was established as leader of epoch <S>': (epoch) => is('leaderActive', { epoch }),
+  'it began epoch <S> as leader': (epoch) => is('epochEstablished', { epoch }),
+  'it proposed epoch <S>': (epoch) => is('epochProposed', { epoch }),
+  'it applied <Z>': (zxid) => is('delivered', { zxid }),
+  'it logged <Z>': (zxid) => is('appended', { zxid }),
+  'it wrote snapshot <Z>': (zxid) => is('snapshotTaken', { zxid }),
+  'it accepted <S> as its leader': (leader) => is('newLeaderAccepted', { leader }),
+  'it promised epoch <S> to <S>': (epoch, leader) => is('epochAccepted', { epoch, leader }),
+  'it received (\\w+) from <S>': (type, peer) => (row) =>
+    row.kind === 'deliver' && row.peer === peer && row.data.type.toUpperCase() === type,
+};
+
+/** @returns For each kind of statement, whether the rows bear it out. */
+function checksOn(rows) {
+  const of = (id, fits) => rows.filter((row) => row.node === id && fits(row));
+  const at = (id, time, fits) => of(id, (row) => moment(row.t) === time && fits(row));
+  const some = (id, time, fits, holds = (_row, _after, _before) => true) =>
+    at(id, time, fits).some((row) => holds(row, row.after[id], row.before[id]));
+  const ever = (id, holds) => rows.some((row) => holds(row.after[id]));
+  /** With "after", the change comes in a later event. */
+  function when(id, text, holds) {
+    const [, time, deed] = /^at (.*? s), when (.*)/.exec(text) ?? [];
+    const [, earlierDeed, earlier] = /^after (.*) at (.* s)$/.exec(text) ?? [];
+    const leader = /(?:from|^) ?leader (\d+)/.exec(deed ?? earlierDeed)?.[1];
+    const isOfLeader = ({ i }) =>
+      leader === undefined ||
+      of(id, (row) => row.i <= i && row.kind === 'syncReceived').at(-1).data.leader === Number(leader);
+    const found = at(id, time ?? earlier, match(DEEDS, deed ?? earlierDeed)).filter(isOfLeader);
+    const changes = time ? found : found.flatMap(({ i }) => of(id, (row) => row.i > i).slice(0, 200));
+    return changes.some((row) => holds(row.after[id], row.before[id], row));
+  }
+  const hasVoters = (ids) => (row) => String(sorted(row.data.voters)) === String(idsOf(String(ids)));
+  const isList = (voters, text) => String(sorted(voters ?? [])) === String(idsOf(String(text)));
+  const began = (id, epoch, time, ids) =>
+    at(id, time, is('epochEstablished', { epoch }))
+      .filter(hasVoters(ids))
+      .concat(
+        at(id, time, is('syncDecided')).filter(({ i }) =>
+          idsOf(String(ids)).every(
+            (one) =>
+              one === id || of(one, is('epochAccepted', { epoch, leader: id })).some((row) => row.i < i),
+          ),
+        ),
+      );
+  const commits = (id, zxid, time, ids) =>
+    at(
+      id,
+      time,
+      (row) =>
+        is('committed', { zxid })(row) ||
+        (row.kind === 'leaderActive' && row.after[id].tree().includes(zxid)),
+    ).filter(hasVoters(ids));
+  const isCommitted = (zxid, until = Infinity) =>
+    rows.some(
+      (row) =>
+        row.i < until &&
+        (is('committed', { zxid })(row) ||
+          (row.kind === 'leaderActive' && row.after[row.node].tree().includes(zxid))),
+    );
+  const promise = (id, epoch, time, to?) =>
+    at(
+      id,
+      time,
+      (row) =>
+        is('epochProposed', { epoch })(row) ||
+        is('epochAccepted', { epoch, ...(typeof to === 'number' && { leader: to }) })(row),
+    );
+  const sync = (leader, packet, time, peerZxid, learner?) =>
+    at(leader, time, is('syncDecided', { peerZxid, ...(learner && { learner }) })).filter(
+      ({ data }) =>
+        packet === { DIFF: 'a DIFF', SNAP: 'a snapshot', TRUNC: `a TRUNC to ${pair(data.zxid)}` }[data.mode],
+    );
+  const carries = (zxid) => (row) => row.kind === 'deliver' && row.data.record?.zxid === zxid;
+  const acks = (text) =>
+    match<any[]>(
+      {
+        '<S> acknowledged <Z> at <T>': (id, zxid, time) =>
+          at(
+            id,
+            time,
+            (row) => is('acked', { zxid })(row) || is('ackCounted', { zxid, learner: id })(row),
+          ).map((row) => [row, id]),
+        '<S> acknowledged the history of leader <S> at <T>': (id, leader, time) =>
+          at(id, time, is('newLeaderAccepted', { leader })).map((row) => [row, id]),
+        'leader <S> counted (\\w+) at <T>': (leader, who, time) => {
+          const id = who === 'itself' ? leader : who;
+          const counts = (row) =>
+            row.kind === 'delivered' || (row.data?.voters ?? row.data?.acks)?.includes(id);
+          return at(leader, time, counts).map((row) => [row, id]);
+        },
+      },
+      text,
+    );
+  const stands = (id, epoch, zxid) =>
+    of(
+      id,
+      (row) =>
+        ['leaderStarts', 'epochAccepted'].includes(row.kind) &&
+        row.data.zxid === zxid &&
+        row.after[id].currentEpoch === epoch,
+    ).length > 0;
+  const isOlder = (epoch, zxid, otherEpoch, otherZxid) =>
+    epoch < otherEpoch || (epoch === otherEpoch && zxid < otherZxid);
+  const lose = (place, zxid) => (after, before) =>
+    before[place]().includes(zxid) && !after[place]().includes(zxid);
+  const gain = (zxid) => (after) => [...after.all(), ...after.log()].includes(zxid);
+  const isVote = (vote, leader, epoch, zxid) =>
+    vote.leader === leader && vote.peerEpoch === epoch && vote.zxid === zxid;
+  /** The election that the statements are about. */
+  let won;
+  const ownVote = (id) => of(id, (row) => row.kind === 'roundStart' && row.i < won.i).at(-1).data.vote;
+
+  return {
+    'Standalone server <S> committed <W> at <T>': (id, zxid, time) =>
+      some(id, time, is('delivered', { zxid }), (_, after) => after.config.isStandalone),
+    'Leader <S> committed (?:its history, which has )?<W>,? at <T> with the ACKs? of <IDS>': (
+      id,
+      zxid,
+      time,
+      ids,
+    ) => commits(id, zxid, time, ids).length > 0,
+    'Leader <S> had <Z> when it changed the voters to <SET> at <T>, with the ACKs of <IDS>': (
+      id,
+      zxid,
+      set,
+      time,
+      ids,
+    ) =>
+      some(
+        id,
+        time,
+        is('configurationActivated'),
+        ({ data }, after) =>
+          isList(data.acks, ids) && isList(data.active.quorum.voters, set) && after.all().includes(zxid),
+      ),
+    '<S> started standalone at <T>': (id, time) =>
+      some(id, time, is('recovered'), (_, after) => after.config.isStandalone),
+    '<S> began epoch <S> at <T> with the promises? of <IDS>(?:; <IDS> took part in both decisions)?': (
+      id,
+      epoch,
+      time,
+      ids,
+      both,
+    ) =>
+      began(id, epoch, time, ids).length > 0 &&
+      idsOf(String(both ?? ids)).every((one) => idsOf(String(ids)).includes(one)),
+    '<S> (?:serves clients alone|runs standalone, and asks no other server)': (id) =>
+      ever(id, ({ config }) => config?.isStandalone),
+    '<S> leads epoch <S> with <IDS>': (id, epoch, ids) =>
+      of(id, is('leaderActive', { epoch })).length > 0 &&
+      idsOf(String(ids)).every((one) => of(one, is('stateChanged', { leader: id })).length > 0),
+    '<S> had <Z> on disk': (id, zxid) => ever(id, (state) => state.durable().includes(zxid)),
+    '<S> still had <Z> when it promised epoch <S> at <T>': (id, zxid, epoch, time) =>
+      promise(id, epoch, time).some((row) => row.after[id].all().includes(zxid)),
+    '<AS> looked at least as new as <AS>': (a, e, z, b, f, y) =>
+      stands(a, e, z) && stands(b, f, y) && !isOlder(e, z, f, y),
+    '<AS> followed <AS>': (a, e, z, b, f, y) =>
+      stands(a, e, z) &&
+      stands(b, f, y) &&
+      isOlder(f, y, e, z) &&
+      of(a, is('epochAccepted', { leader: b, zxid: z })).length > 0,
+    '<S> and <S> have applied the same transactions': (a, b) =>
+      rows.some(
+        ({ after }) => after[a].tree().length > 0 && String(after[a].tree()) === String(after[b].tree()),
+      ),
+    'Leader <S> rightly lacked <W>, which no leader had committed': (id, zxid) =>
+      of(id, is('syncDecided')).some(
+        (row) => !row.after[id].tree().includes(zxid) && !isCommitted(zxid, row.i),
+      ),
+    '<S> answered <W>, which no leader has committed': (id, zxid) =>
+      rows.some(
+        (row) =>
+          row.kind === 'send' &&
+          row.node === id &&
+          JSON.stringify(row.data).includes(`"zxid":${zxid}`) &&
+          !isCommitted(zxid, row.i),
+      ),
+    '<S> applied <W> at <T>, which no leader has committed': (id, zxid, time) =>
+      some(id, time, is('delivered', { zxid }), ({ i }) => !isCommitted(zxid, i)),
+    '<S> activated the voters <SET> at <T>, before any leader had committed the reconfig <Z>': (
+      id,
+      set,
+      time,
+      version,
+    ) =>
+      some(
+        id,
+        time,
+        is('configurationActivated', { version }),
+        ({ i, data }) => isList(data.active.quorum.voters, set) && !isCommitted(version, i),
+      ),
+    '<S> (began epoch|committed) ([\\d.]+) at <T> with only <IDS>, which is not a quorum of the (new )?voters <SET>( by their groups and weights)?(?: of a pending reconfig)?':
+      (id, did, value, time, ids, isNew, set, isWeighted) =>
+        (did === 'committed' ? commits(id, value, time, ids) : began(id, value, time, ids)).some(
+          ({ before }) => isList(isNew ? before[id].pending : before[id].config.quorum.voters, set),
+        ) &&
+        (isWeighted !== undefined ||
+          2 * idsOf(String(set)).filter((one) => idsOf(String(ids)).includes(one)).length <=
+            idsOf(String(set)).length),
+    'the voters were <SET> for <S>, and <SET> for <S>': (one, a, other, b) =>
+      [
+        [a, one],
+        [b, other],
+      ].every(([id, set]) =>
+        of(id, (row) =>
+          ['epochEstablished', 'syncDecided', 'committed', 'configurationActivated'].includes(row.kind),
+        ).some((row) => [row.before, row.after].some((state) => isList(state[id].config.quorum.voters, set))),
+      ),
+    '<S> and <S> give the voters <SET> different groups or weights': (a, b) =>
+      rows.some(
+        ({ after }) =>
+          after[a].isUp &&
+          after[b].isUp &&
+          JSON.stringify(after[a].config.quorum) !== JSON.stringify(after[b].config.quorum),
+      ),
+    '<S> promised epoch <S> to (\\w+) at <T>, and again to (\\w+) at <T>': (id, epoch, a, first, b, second) =>
+      promise(id, epoch, first, a).length > 0 && promise(id, epoch, second, b).length > 0,
+    '<S> (?:lost|forgot) its promise of epoch <S> <WHEN>': (id, epoch, text) =>
+      when(id, text, (after) => (after.cells.acceptedEpoch ?? 0) < epoch) &&
+      ever(id, (state) => state.acceptedEpoch >= epoch),
+    '(.*), although <S> had promised epoch <S> at <T>': (ack, id, epoch, time) =>
+      acks(ack).some(([row, who]) => who === id && promise(id, epoch, time).some(({ i }) => i < row.i)),
+    '(.* s), when <Z> was (not yet synced|in a part of its log|in none of its files).*': (ack, zxid, where) =>
+      acks(ack).some(([{ after }, id]) => {
+        const [inLog, inFiles, isDurable] = ['log', 'files', 'durable'].map((place) =>
+          after[id][place]().includes(zxid),
+        );
+        return (
+          !isDurable &&
+          where === (inFiles ? 'not yet synced' : inLog ? 'in a part of its log' : 'in none of its files')
+        );
+      }),
+    '<S> lost <Z>( from its disk)? <WHEN>(?:; leader <S> still counted its ACK after that)?': (
+      id,
+      zxid,
+      _isOfDisk,
+      text,
+      leader,
+    ) =>
+      when(
+        id,
+        text,
+        (after, before, { i }) =>
+          (lose('all', zxid)(after, before) ||
+            lose('files', zxid)(after, before) ||
+            (before.files().includes(zxid) && !after.all().includes(zxid)) ||
+            (after.log().includes(zxid) === false &&
+              after.files().includes(zxid) === false &&
+              before.isUp === false)) &&
+          (leader === undefined ||
+            of(leader, (row) => row.i > i && (row.data?.voters ?? row.data?.acks)?.includes(id)).length > 0),
+      ),
+    '<S> took <Z> for its last zxid as it began to lead at <T>, although its log had <Z>': (
+      id,
+      zxid,
+      time,
+      had,
+    ) => zxid < had && some(id, time, is('leaderStarts', { zxid }), (_, after) => after.all().includes(had)),
+    '<S> reported zxid <Z> to <S> at <T>, although it had <Z>': (id, zxid, leader, time, had) =>
+      zxid < had &&
+      some(id, time, is('epochAccepted', { leader, zxid }), (_, after) => after.all().includes(had)),
+    '<S> reported epoch <S> to <S> at <T>, although it had acknowledged the leader of epoch <S>': (
+      id,
+      currentEpoch,
+      leader,
+      time,
+      epoch,
+    ) =>
+      currentEpoch < epoch &&
+      some(id, time, is('epochAccepted', { leader, currentEpoch })) &&
+      of(id, (row) => ['newLeaderAccepted', 'leaderActive'].includes(row.kind) && row.data.epoch === epoch)
+        .length > 0,
+    '<S> stored epoch <S> without <Z> on its disk <WHEN>': (id, epoch, zxid, text) =>
+      when(id, text, (after) => after.cells.currentEpoch === epoch && !after.durable().includes(zxid)),
+    '<S> skipped <Z> <WHEN>': (id, zxid, text) =>
+      when(id, text, (after) => Math.max(after.zxid, ...after.all()) >= zxid && !after.all().includes(zxid)),
+    "<S> has <W> with .* from another server's copy": (id, zxid) =>
+      of(id, is('delivered', { zxid })).some(({ data }) =>
+        rows.some((row) => is('delivered', { zxid })(row) && row.data.record.hash !== data.record.hash),
+      ),
+    '<Z> is both ".*" and, on <S>, ".*"': (zxid, id) =>
+      ever(id, (state) => state.tree().includes(zxid)) &&
+      new Set(rows.filter((row) => row.data?.record?.zxid === zxid).map(({ data }) => data.record.hash))
+        .size > 1,
+    '<S> (?:had )?received <Z> from (?:leader )?<S> at <T>': (id, zxid, peer, time) =>
+      some(id, time, carries(zxid), (row) => row.peer === peer),
+    '<S> reported only <Z>, so leader <S> sent <SYNC> at <T>, which did not remove <Z>': (
+      id,
+      said,
+      leader,
+      packet,
+      time,
+      zxid,
+    ) =>
+      said < zxid &&
+      sync(leader, packet, time, said, id).some(({ i }) =>
+        rows.some((row) => row.i > i && row.after[id].tree().includes(zxid)),
+      ),
+    '<S> reported <Z>, and kept <Z> after leader <S> sent it <SYNC> at <T>': (
+      id,
+      said,
+      zxid,
+      leader,
+      packet,
+      time,
+    ) =>
+      sync(leader, packet, time, said, id).some(({ i }) =>
+        gain(zxid)(of(id, (row) => row.i > i && row.kind === 'newLeaderAccepted')[0].after[id]),
+      ),
+    '(/.*) on <S> is not what its transactions give': (_, id) => ever(id, (state) => state.tree().length > 0),
+    '(/.*) went wrong on <S> <WHEN>': (_, id, text) =>
+      when(id, text, (after, before) => after.zxid !== before.zxid || after.tree().length > 0),
+
+    '<S> (?:got its list|read a zoo.cfg without other servers) <WHEN>': (id, text) =>
+      when(
+        id,
+        text,
+        (after, before, { kind }) =>
+          kind === 'recovered' ||
+          JSON.stringify(after.config.quorum) !== JSON.stringify(before.config.quorum),
+      ),
+    '<S> (?:deleted zoo.cfg.dynamic.next at <T>, and )?forgot the pending voters <SET> <WHEN>': (
+      id,
+      time,
+      set,
+      text,
+    ) =>
+      (time === undefined || some(id, time, is('configurationWritten', { file: 'nextDeleted' }))) &&
+      ever(id, ({ pending }) => isList(pending, set)) &&
+      when(id, text, ({ pending, config }) => !isList(pending, set) && !isList(config.quorum.voters, set)),
+    '(?:<S> knew of its promise: its acceptedEpoch was|The acceptedEpoch of <S> was only) <S>': (
+      a,
+      b,
+      epoch,
+    ) => ever(a ?? b, (state) => state.acceptedEpoch === epoch),
+    '<S> had never written that promise to its disk': (id) =>
+      ever(id, (state) => state.acceptedEpoch > (state.cells.acceptedEpoch ?? 0)),
+    '<S> runs with forceSync=no': (id) => ever(id, ({ config }) => config?.forceSync === false),
+    'A write of <S> had failed, after its disk (filled up|began to fail) at <T>': (id, how, time) =>
+      some(
+        id,
+        time,
+        (row) => row.data?.kind === (how === 'filled up' ? 'fill' : 'fail'),
+        ({ i }) => of(id, (row) => row.i > i && row.data?.failed).length > 0,
+      ),
+    'A file of <S> had been damaged at <T>': (id, time) => some(id, time, (row) => row.data?.kind === 'flip'),
+    'At <T>, <S> started from (?:no snapshot|snapshot <Z>) and <S> transactions? of its log': (
+      time,
+      id,
+      snapshot,
+      replayed,
+    ) => some(id, time, is('recovered', { snapshot: snapshot ?? null, replayed })),
+    '<S> got <Z> <WHEN>, and never had it on disk': (id, zxid, text) =>
+      when(
+        id,
+        text,
+        (after, _, { i }) =>
+          gain(zxid)(after) && !rows.some((row) => row.i <= i && row.after[id].durable().includes(zxid)),
+      ),
+    'The log of <S> continued without <Z> <WHEN>': (id, zxid, text) =>
+      when(id, text, (after) => after.log().at(-1) > zxid && !after.files().includes(zxid)),
+    'Leader <S>, which had (not )?applied <Z>, chose <SYNC> at <T> for the reported zxid <Z>': (
+      id,
+      not,
+      zxid,
+      packet,
+      time,
+      said,
+    ) => sync(id, packet, time, said).some(({ after }) => after[id].tree().includes(zxid) === !not),
+    'Leader <S> sent <SYNC> at <T> for the reported zxid <Z>, and no proposal of <Z> followed': (
+      id,
+      packet,
+      time,
+      said,
+      zxid,
+    ) =>
+      sync(id, packet, time, said).some(({ i, data: { learner } }) => {
+        const end = of(id, (row) => row.i > i && is('syncDecided', { learner })(row))[0]?.i ?? Infinity;
+        return !of(
+          id,
+          (row) =>
+            row.i > i &&
+            row.i < end &&
+            row.kind === 'send' &&
+            row.peer === learner &&
+            row.data.record?.zxid === zxid,
+        ).length;
+      }),
+    'The log of <S> lacked <Z>, which \\d+ got <WHEN>': (id, zxid, text) =>
+      when(id, text, (after) => after.tree().includes(zxid) && !after.log().includes(zxid)),
+    'The log of <S> had <Z>, but \\d+ did not apply it': (id, zxid) =>
+      ever(id, (state) => state.isUp && state.log().includes(zxid) && !state.tree().includes(zxid)),
+    '<Z> stayed in the log of <S>': (zxid, id) =>
+      of(id, is('newLeaderAccepted')).some(({ after }) => after[id].log().includes(zxid)),
+    '<Z> stayed in the snapshot that <S> had written at <T>': (zxid, id, time) =>
+      some(id, time, is('snapshotTaken'), (_, after) => after.tree().includes(zxid)),
+    '<S> dropped <Z> from its data, but not from its log, <WHEN>': (id, zxid, text) =>
+      when(id, text, (after) => !after.tree().includes(zxid) && after.log().includes(zxid)),
+    '<S> got <Z> <WHEN>': (id, zxid, text) => when(id, text, gain(zxid)),
+    '<S> applied <Z> <WHEN>': (id, zxid, text) => when(id, text, (after) => after.tree().includes(zxid)),
+    '<S> proposed <W> at <T>': (id, zxid, time) =>
+      some(id, time, (row) => row.kind === 'proposed' && row.data.record.zxid === zxid),
+    'At <T>, <S> changed its vote from <AS> to <AS>(?:, by the (epoch|zxid|server id))?': (
+      time,
+      id,
+      a,
+      e,
+      z,
+      b,
+      f,
+      y,
+      by,
+    ) =>
+      some(
+        id,
+        time,
+        is('voteChanged'),
+        ({ data }) =>
+          isVote(data.before, a, e, z) &&
+          isVote(data.after, b, f, y) &&
+          by === { peerEpoch: 'epoch', zxid: 'zxid', sid: 'server id' }[data.decidedBy],
+      ),
+    '<S> got (epoch|zxid) ([\\d.]+) <WHEN>': (id, field, value, text) => {
+      const key = field === 'zxid' ? 'zxid' : 'currentEpoch';
+      return when(
+        id,
+        text,
+        (after, before) => after[key] === value && (before[key] !== value || value === 0),
+      );
+    },
+
+    '<S> won the election at <T> with (?:its own vote alone|the votes of <IDS>)': (id, time, ids) => {
+      [won] = at(id, time, is('stateChanged', { to: 'LEADING' }));
+      const votesFor = (one) => of(one, (row) => row.i <= won.i && (row.data?.after ?? row.data?.vote)?.leader === id);
+      const named = idsOf(String(ids ?? id));
+      return won.data.voters.every((one) => named.includes(one)) && named.every((one) => votesFor(one).length > 0);
+    },
+    'Against <IDS>, .*the (epoch|zxid|server id) decided: (\\S+) > ([\\d.]*\\d)': (ids, by, own, theirs) => {
+      const keys = ['peerEpoch', 'zxid', 'leader'];
+      const key = keys[['epoch', 'zxid', 'server id'].indexOf(by)];
+      const [winner, ...others] = [won.node, ...idsOf(String(ids))].map(ownVote);
+      const isFirstDifference = (vote) => keys.find((one) => vote[one] !== winner[one]) === key;
+      return winner[key] === own && own > theirs && others.every(isFirstDifference) && Math.max(...others.map((vote) => vote[key])) === theirs;
+    },
+    '<Z> is not a transaction: it marks the start of epoch <S>': (zxid, epoch) => zxid === epoch * 2 ** 32,
+    '<W> changes no znode, but counts like a write': (zxid) =>
+      rows.some((row) => is('delivered', { zxid })(row) && row.data.record.txn.type !== 'set'),
+    '<S> got an empty DIFF from leader <S> at <T>, which left it at <Z>': (id, leader, time, zxid) =>
+      sync(leader, 'a DIFF', time, zxid, id).some(({ data }) => data.committed === 0),
+  };
+}
+
+/** @param statements - The one of a false step begins with its rule. */
+export function expectTrue(scenario: ResolvedScenario, untilUs: number, statements: readonly string[]): void {
+  const checks = checksOn(replay(scenario, untilUs));
+  const facts = statements.map((text) => text.replace(/^(?:[A-Z].* must |ZAB assumes ).*?, but /, ''));
+  expect(facts.filter((text) => !match(checks, text))).toEqual([]);
+}

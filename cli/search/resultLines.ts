@@ -246,6 +246,7 @@ const inSomeInquiries: Record<Exclude<keyof InquiryRecord, keyof typeof inEachIn
       texts: listOf(inBothLanguages),
     }),
   ),
+  goesAwayWithout: texts,
   faults: texts,
   procedure: inBothLanguages,
   remedy: inBothLanguages,

@@ -5,10 +5,17 @@ import type { BugRecord, DescribedBug, VariantRecord } from './record.ts';
 
 function withoutTexts<Name extends string>(records: Readonly<Record<Name, DescribedBug>>) {
   const bare = Object.entries<Partial<VariantRecord>>(records).map(
-    ([name, { title: _title, sentence: _sentence, harmless: _harmless, history: _history, ...rest }]) => [
+    ([
       name,
-      rest,
-    ],
+      {
+        title: _title,
+        sentence: _sentence,
+        harmless: _harmless,
+        history: _history,
+        breaks: _breaks,
+        ...rest
+      },
+    ]) => [name, rest],
   );
   return Object.fromEntries(bare) as Readonly<Record<Name, BugRecord<VariantName>>>;
 }

@@ -13,45 +13,54 @@ export const ofElection = {
     sentence:
       'Of two votes with the same zxid the higher server id wins, whatever their epochs, so two votes can beat each other and the election never ends.',
     history: { introduced: ['3.4.0'], fixed: ['3.4.4', '3.5.0'] },
+    breaks: ['order of votes'],
   },
   'ZOOKEEPER-975': {
     title: 'decides once all have voted, even if votes differ',
     sentence:
       'A server that has a vote from each voter decides for its own candidate, even if the votes differ.',
     history: { seenIn: '3.3.0', fixed: ['3.4.0'] },
+    breaks: ['quorum behind a decision', 'one backed leader'],
   },
   'ZOOKEEPER-1514': {
     title: 'votes of an earlier round make a leader',
     sentence:
       'A server that hears that others follow it does not check the round of their votes. So votes of an earlier election can make it leader.',
     history: { seenIn: '3.4.0', fixed: ['3.4.4', '3.5.0'] },
+    breaks: ['quorum behind a decision'],
   },
   'ZOOKEEPER-480': {
     title: 'an elected server waits for its own word',
     sentence:
       'A quorum already follows a server that is still in the election. That server waits for a confirmation from the leader, although it is itself the leader.',
     history: { seenIn: '3.2.0', fixed: ['3.2.1', '3.3.0'] },
+    breaks: ['a leader counts itself'],
   },
   'half-is-a-quorum': {
     title: 'half of the voters count as a quorum',
     sentence: 'Half of the voters count as a quorum; an election rounds that half down.',
+    breaks: ['quorum', 'quorum behind a decision', 'one backed leader'],
   },
   'decide-without-quorum': {
     title: 'one vote is enough to decide',
     sentence:
       'A server decides an election as soon as its candidate has one vote, even if that vote is its own.',
+    breaks: ['one backed leader', 'quorum behind a decision'],
   },
   'count-any-round': {
     title: 'votes of earlier rounds are counted',
     sentence: 'Votes of earlier rounds are counted like those of the current round.',
+    breaks: ['honest tally'],
   },
   'never-change-vote': {
     title: 'a server never changes its vote',
     sentence: 'A server keeps voting for itself, whatever votes it receives.',
+    breaks: ['timeouts are kept', 'a leader is established'],
   },
   'ignore-higher-rounds': {
     title: 'higher rounds are ignored',
     sentence: 'A server ignores a vote of a higher round instead of joining that round.',
+    breaks: ['timeouts are kept', 'a leader is established'],
   },
   'no-finalize-wait': {
     title: 'no wait for a better vote',
@@ -61,6 +70,7 @@ export const ofElection = {
   'ignore-decided-servers': {
     title: 'votes of servers that follow or lead are ignored',
     sentence: 'A server that looks for a leader ignores the servers that already follow or lead.',
+    breaks: ['timeouts are kept', 'a write reaches everybody'],
   },
   'keep-every-connection': {
     title: 'duplicate election connections are kept',
@@ -76,17 +86,20 @@ export const ofElection = {
       'A leader derives its epoch from its last transaction, and servers do not remember which epoch they accepted, so two leaders can use the same epoch.',
     history: { seenIn: '3.3.0', fixed: ['3.4.0'] },
     ids: [1081, 1082],
+    breaks: ['once', 'promise', 'zxid', 'new epoch is later', 'one payload a zxid', 'log matching'],
   },
   'ZOOKEEPER-1343': {
     title: 'two leaders can propose the same epoch',
     sentence:
       'A new leader can propose an epoch that one of its followers has already accepted from another leader.',
     history: { introduced: ['3.4.0'], fixed: ['3.4.3', '3.5.0'] },
+    breaks: ['once', 'new epoch is later'],
   },
   'ZOOKEEPER-1192': {
     title: 'leads although its epoch was not accepted',
     sentence: 'A new leader continues although its wait for a quorum to accept its epoch has timed out.',
     history: { introduced: ['3.4.0'], fixed: ['3.4.0'] },
+    breaks: ['quorum', 'once', 'leadership uniqueness'],
   },
   'ZOOKEEPER-2959': {
     title: "observers count towards the epoch's quorum",
@@ -95,18 +108,26 @@ export const ofElection = {
     history: { introduced: ['3.4.0'], fixed: ['3.4.13', '3.5.4', '3.6.0'] },
     release: '3.4.9',
     fix: { order: 15, rules: ['observersJoinEpoch', 'observersAckHistory'] },
+    breaks: [
+      'quorum',
+      'a leader is established',
+      'committed is on a quorum of disks',
+      'leadership uniqueness',
+    ],
   },
   'ZOOKEEPER-1144': {
     title: "the leader's own ACK does not start it",
     sentence:
       'A leader does not begin to serve if its own acknowledgement of NEWLEADER is the one that completes the quorum.',
     history: { seenIn: '3.3.0', fixed: ['3.4.0'] },
+    breaks: ['a leader counts itself'],
   },
   'ZOOKEEPER-1270': {
     title: 'the epoch is chosen without the leader',
     sentence:
       'Followers that connect early choose the new epoch without the leader, so they can choose an epoch that the leader has already accepted earlier.',
     history: { introduced: ['3.4.0'], fixed: ['3.4.0'] },
+    breaks: ['once', 'a leader counts itself'],
   },
   'ZOOKEEPER-596': {
     title: 'a torn record counts as logged',
@@ -114,23 +135,35 @@ export const ofElection = {
       'A server whose log ends with a half-written record votes with the zxid of that record, although it cannot load it.',
     history: { seenIn: '3.2.2', fixed: ['3.3.0'] },
     profile: 'disk',
+    breaks: ['history', 'history before NEWLEADER', 'contiguity'],
   },
   'forget-accepted-epoch': {
     title: 'the accepted epoch is not written to disk',
     sentence: 'A server does not write the epoch it accepted to disk.',
     ids: [1291],
+    breaks: ['once', 'promise', 'epochs never decrease'],
   },
   'forget-current-epoch': {
     title: 'the current epoch is not written to disk',
     sentence: 'A server does not write the epoch of the leader it accepted to disk.',
+    breaks: ['reported', 'epochs never decrease', 'history before NEWLEADER'],
   },
   'promise-twice': {
     title: 'an epoch is promised twice',
     sentence: 'A learner promises an epoch that it has already promised, so a second leader can count it.',
+    breaks: ['once', 'epochs never decrease'],
   },
   'epoch-is-round': {
     title: 'the election round is used as the epoch',
     sentence: 'A leader uses the round of its election as its epoch, and learners accept any epoch.',
+    breaks: [
+      'once',
+      'promise',
+      'newest',
+      'new epoch is later',
+      'leadership uniqueness',
+      'global primary order',
+    ],
   },
   'bump-zxid-before-quorum': {
     title: 'the zxid gets the new epoch too early',
@@ -138,13 +171,16 @@ export const ofElection = {
       'A leader puts the new epoch into its last zxid before a quorum has accepted it, so its next vote beats servers that have more transactions.',
     history: { seenIn: '3.3.0', fixed: ['3.3.2', '3.4.0'] },
     ids: [790],
+    breaks: ['history', 'history consistency', 'a leader is established', 'contiguity'],
   },
   'vote-ignores-zxid': {
     title: 'votes ignore the length of the history',
     sentence: 'Votes and leaders compare only the epoch of a history, not its last zxid.',
+    breaks: ['newest', 'truncation durability', 'nothing answered is lost', 'leader completeness'],
   },
   'vote-by-id': {
     title: 'the highest id always wins',
     sentence: 'Votes compare server ids before epochs and zxids.',
+    breaks: ['newest', 'a leader is established'],
   },
 } as const satisfies Record<string, VariantRecord>;

@@ -7,28 +7,33 @@ export const ofReleases = {
       "A follower that crashes after it has stored a new leader's snapshot, and before it has stored that leader's epoch, refuses to start.",
     history: { introduced: ['3.4.0'], fixed: ['3.4.6'], unfixedFrom: '3.5.0' },
     release: '3.4.5',
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-1573': {
     sentence:
       'A server cannot load its data if its log creates a znode whose parent was deleted while the snapshot was being written.',
     history: { seenIn: '3.4.5', fixed: ['3.4.6', '3.5.0'] },
     fix: { order: 27, rules: ['replayNeedsParent'] },
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-1513': {
     sentence:
       'A server accepts a request of nearly jute.maxbuffer bytes, but cannot read its transaction from the log.',
     history: { seenIn: '3.4.5', fixed: ['3.4.6', '3.5.0'] },
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-2678': {
     sentence:
       'A server loads its data again before each election, and a follower writes a snapshot at each synchronisation.',
     history: { seenIn: '3.4.5', fixed: ['3.4.10', '3.5.3', '3.6.0'] },
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-4858': {
     sentence:
       'A server holds a lock while it writes a snapshot. Until it is done, it cannot begin an election, and a follower whose client calls sync stops reading from its leader.',
     history: { introduced: ['3.9.0'], fixed: ['3.9.4'] },
     fix: { order: 28, onlyDelays: true, rules: ['snapshotHoldsLock'] },
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-1732': {
     sentence:
@@ -38,6 +43,7 @@ export const ofReleases = {
     release: '3.4.5',
     fix: { order: 16, onlyDelays: true, rules: ['votesOfEpoch', 'votesHaveVersion', 'wholeVotesCompared'] },
     isScored: true,
+    breaks: ['a write reaches everybody'],
   },
   'ZOOKEEPER-3104': {
     sentence:
@@ -46,6 +52,7 @@ export const ofReleases = {
     release: '3.4.9',
     fix: { order: 2, rules: ['newLeaderBeforeSnapshot'] },
     isScored: true,
+    breaks: ['history', 'synchronisation', 'replay', 'integrity', 'history before NEWLEADER'],
   },
   'ZOOKEEPER-2418': {
     sentence:
@@ -53,6 +60,7 @@ export const ofReleases = {
     history: { introduced: ['3.5.0'], fixed: ['3.6.0'] },
     release: '3.5.9',
     fix: { order: 4, rules: ['diskSync'], from: ['3.5.9'] },
+    breaks: ['synchronisation', 'history consistency'],
   },
   'ZOOKEEPER-4785': {
     sentence:
@@ -60,6 +68,14 @@ export const ofReleases = {
     history: { introduced: ['3.5.10', '3.6.3'], fixed: ['3.8.5', '3.9.2'] },
     release: '3.8.0',
     fix: { order: 8, rules: ['newLeaderSteps'], from: ['3.8.0'], to: '3.8.5' },
+    breaks: [
+      'synced',
+      'history',
+      'leader completeness',
+      'history before NEWLEADER',
+      'truncation durability',
+      'no bad state',
+    ],
   },
   'ZOOKEEPER-4409': {
     sentence:
@@ -68,6 +84,7 @@ export const ofReleases = {
     release: '3.8.0',
     // Before that of ZOOKEEPER-4712, which often hides it: the next election then waits for the log writer.
     fix: { order: 10, rules: ['ackNeedsSocket'] },
+    breaks: ['synced', 'kept', 'history', 'restart equals memory', 'history before NEWLEADER'],
   },
   'ZOOKEEPER-4925': {
     sentence:
@@ -75,6 +92,14 @@ export const ofReleases = {
     history: { introduced: ['3.9.3'], fixed: ['3.9.4'] },
     release: '3.9.3',
     fix: { order: 12, rules: ['committedLogFilledInSync', 'gapsRefused', 'committedLogExtra'] },
+    breaks: [
+      'kept',
+      'synchronisation',
+      'truncation durability',
+      'history consistency',
+      'no bad state',
+      'contiguity',
+    ],
   },
   // In 3.4.11 as part of ZOOKEEPER-2774.
   'ZOOKEEPER-1366': {
@@ -83,6 +108,7 @@ export const ofReleases = {
     history: { seenIn: '3.4.0', fixed: ['3.4.11', '3.5.1', '3.6.0'] },
     release: '3.4.9',
     fix: { order: 17, onlyDelays: true, rules: ['waitsByWallClock'] },
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-2872': {
     sentence:
@@ -90,6 +116,7 @@ export const ofReleases = {
     history: { seenIn: '3.4.0', fixed: ['3.5.10', '3.6.0'] },
     release: '3.5.9',
     fix: { order: 6, rules: ['snapshotSynced'] },
+    breaks: ['synced', 'kept', 'history', 'restart equals memory', 'history before NEWLEADER'],
   },
   'ZOOKEEPER-3756': {
     sentence:
@@ -97,6 +124,7 @@ export const ofReleases = {
     history: { seenIn: '3.2.0', fixed: ['3.5.8', '3.6.1', '3.7.0'] },
     release: '3.5.7',
     fix: { order: 21, onlyDelays: true, rules: ['dialBlocks'] },
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-3829': {
     sentence:
@@ -106,52 +134,61 @@ export const ofReleases = {
     release: '3.5.8',
     profile: 'reconfig',
     fix: { order: 23, rules: ['seesWhenDisabled'] },
+    breaks: ['a write is answered'],
   },
   'ZOOKEEPER-4846': {
     sentence:
       'A server cannot start, because a znode in its snapshot refers to an ACL that the snapshot lacks. The model has only a side effect of the fix: a server that replays a create notices an existing znode even if its parent does not list it.',
     history: { seenIn: '3.3.0', fixed: ['3.8.5', '3.9.4'] },
     fix: { order: 13, rules: ['findsOrphans'] },
+    breaks: ['replay', 'equal trees'],
   },
   'ZOOKEEPER-1506': {
     sentence:
       'A server looks up the host names of the others only as it starts, so it keeps connecting to an address that has changed.',
     history: { seenIn: '3.3.0', fixed: ['3.4.7', '3.5.1', '3.6.0'] },
     fix: { order: 18, onlyDelays: true, rules: ['looksUpNames'] },
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-2164': {
     sentence:
       'A server that lists itself as 0.0.0.0 gives that address to the others, which then cannot connect back to it.',
     history: { introduced: ['3.5.0'], fixed: ['3.5.8', '3.6.1', '3.7.0'] },
     fix: { order: 19, onlyDelays: true, rules: ['skipsWildcards'] },
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-3991': {
     sentence:
       'A server whose own name did not resolve at its start never looks it up again, so each attempt to bind its election port fails.',
     history: { introduced: ['3.6.0'], fixed: ['3.6.3', '3.7.0'] },
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-4728': {
     sentence:
       'A server whose own name did not resolve at its start can never bind its quorum port, so it wins elections but cannot lead.',
     history: { introduced: ['3.6.0'], fixed: ['3.8.4', '3.9.2'] },
     fix: { order: 26, onlyDelays: true, rules: ['ownLookup'] },
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-1633': {
     sentence: 'A server closes election connections from servers of 3.5, whose first message it cannot read.',
     history: { seenIn: '3.4.0', fixed: ['3.4.6', '3.5.0'] },
     fix: { order: 20, onlyDelays: true, rules: ['handshake'], from: ['3.4.5'], to: '3.4.9' },
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-2332': {
     sentence:
       'A server whose newest log is an empty file, as after a full disk, cannot read its log, so it neither votes nor starts.',
     history: { seenIn: '3.4.5', fixed: ['3.9.3'] },
     fix: { order: 24, rules: ['deletesEmptyLog'] },
+    breaks: ['a leader is established'],
   },
   'ZOOKEEPER-3644': {
     sentence:
       'With snapshot.trust.empty, a server that has a log but no snapshot starts with an empty tree, instead of replaying the log.',
     history: { introduced: ['3.5.6'], fixed: ['3.5.7', '3.6.0'] },
     fix: { order: 25, rules: ['replaysTrustedLog'] },
+    breaks: ['kept', 'nothing answered is lost'],
   },
   // That issue added a feature, and shortened the wait with it.
   'ZOOKEEPER-3140': {
@@ -160,5 +197,6 @@ export const ofReleases = {
     history: { seenIn: '3.3.0', fixed: ['3.6.0'] },
     ids: [3398],
     fix: { order: 22, onlyDelays: true, rules: ['connectRetryMs', 'connectWithinSyncLimit'] },
+    breaks: ['a leader is established'],
   },
 } as const satisfies Record<string, DescribedBug>;

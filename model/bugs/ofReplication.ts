@@ -8,6 +8,13 @@ export const ofReplication = {
     sentence:
       'A server that has lost its leader votes with the last transaction in its memory, even if its log has later ones.',
     history: { introduced: ['3.4.10', '3.5.3'], fixed: ['3.4.12', '3.5.4', '3.6.0'] },
+    breaks: [
+      'reported',
+      'history consistency',
+      'restart equals memory',
+      'primary integrity',
+      'nothing answered is lost',
+    ],
   },
   'ZOOKEEPER-3911': {
     title: 'NEWLEADER is acknowledged before the history is logged',
@@ -16,6 +23,7 @@ export const ofReplication = {
     history: { introduced: ['3.4.10', '3.5.3'], fixed: ['3.5.10', '3.6.3', '3.7.0'] },
     release: '3.5.9',
     fix: { order: 7, rules: ['newLeaderSteps'], from: ['3.4.14', '3.5.9'] },
+    breaks: ['synced', 'history', 'history before NEWLEADER', 'history consistency'],
   },
   'ZOOKEEPER-4643': {
     title: 'the epoch is stored before its history',
@@ -25,6 +33,7 @@ export const ofReplication = {
     ids: [4785],
     release: '3.8.0',
     fixedWith: 'ZOOKEEPER-4785',
+    breaks: ['history', 'truncation durability', 'leader completeness', 'history before NEWLEADER'],
   },
   'ZOOKEEPER-4646': {
     title: 'NEWLEADER is acknowledged while the history is being logged',
@@ -33,12 +42,14 @@ export const ofReplication = {
     history: { introduced: ['3.5.10', '3.6.3'], fixed: ['3.8.5', '3.9.2'] },
     release: '3.8.0',
     fixedWith: 'ZOOKEEPER-4785',
+    breaks: ['synced', 'history', 'history before NEWLEADER'],
   },
   'ZOOKEEPER-1282': {
     title: 'the epoch is stored only at UPTODATE',
     sentence:
       "A follower accepts a new leader's history before it stores that leader's epoch, so after a crash an older history can beat it in an election.",
     history: { introduced: ['3.4.0'], fixed: ['3.4.0'] },
+    breaks: ['reported', 'history before NEWLEADER', 'epochs never decrease'],
   },
   'log-writer-first': {
     title: 'a transaction is acknowledged before NEWLEADER',
@@ -48,6 +59,7 @@ export const ofReplication = {
     ids: [4685],
     release: '3.8.0',
     needsRelease: true,
+    breaks: ['reported', 'no bad state', 'a leader is established'],
   },
   'ZOOKEEPER-4394': {
     title: 'a COMMIT before UPTODATE finds nothing to commit',
@@ -56,6 +68,7 @@ export const ofReplication = {
     history: { introduced: ['3.5.10', '3.6.3'], fixed: ['3.9.3'] },
     release: '3.8.5',
     fix: { order: 9, rules: ['newLeaderSteps'], from: ['3.8.0', '3.8.5'] },
+    breaks: ['no bad state', 'a leader is established'],
   },
   // No commit has its id. That of ZOOKEEPER-4394 applies the transactions first.
   'ZOOKEEPER-3023': {
@@ -63,6 +76,7 @@ export const ofReplication = {
     sentence:
       'A joining follower begins to serve while another thread is still applying the transactions that it has missed.',
     history: { seenIn: '3.6.3', fixed: ['3.9.3'] },
+    breaks: ['history is applied before serving'],
   },
   // At first the log was read before the thread had stopped; since 3.5.10 and 3.6.3 the thread was not stopped at all.
   'ZOOKEEPER-4712': {
@@ -73,6 +87,7 @@ export const ofReplication = {
     ids: [4541],
     release: '3.8.5',
     fix: { order: 11, rules: ['databaseAtEnd'] },
+    breaks: ['reported', 'history consistency', 'no bad state', 'restart equals memory'],
   },
   'ZOOKEEPER-3642': {
     title: 'an interrupted SNAP leaves memory ahead of the disk',
@@ -81,6 +96,7 @@ export const ofReplication = {
     history: { introduced: ['3.4.7', '3.5.1'], fixed: ['3.5.10', '3.6.3', '3.7.0'] },
     release: '3.5.9',
     fix: { order: 5, rules: ['halfSnapshotKept'] },
+    breaks: ['synced', 'kept', 'history', 'history before NEWLEADER', 'restart equals memory'],
   },
   'ZOOKEEPER-2355': {
     title: "the leader's zxid is taken before the DIFF ends",
@@ -89,40 +105,47 @@ export const ofReplication = {
     history: { seenIn: '3.4.3', fixed: ['3.4.11', '3.5.4', '3.6.0'] },
     release: '3.4.9',
     fix: { order: 1, rules: ['zxidSetAtDiff'] },
+    breaks: ['history', 'contiguity'],
   },
   'ZOOKEEPER-962': {
     title: 'transactions in flight are not sent to a joining learner',
     sentence:
       'A leader does not send a joining follower the transactions that are being committed at that moment.',
     history: { seenIn: '3.3.0', fixed: ['3.3.3', '3.4.0'] },
+    breaks: ['synchronisation', 'no bad state', 'history consistency'],
   },
   'ZOOKEEPER-1154': {
     title: "DIFF although the learner's history differs",
     sentence:
       "A leader does not check that a joining follower's last transaction is in its own history, so the follower keeps a transaction that was never committed.",
     history: { seenIn: '3.3.3', fixed: ['3.3.4', '3.4.0'] },
+    breaks: ['synchronisation', 'history consistency', 'agreement', 'total order', 'prefix consistency'],
   },
   'ZOOKEEPER-1156': {
     title: 'TRUNC removes one transaction too many',
     sentence: 'A follower that must truncate its log removes one transaction too many.',
     history: { seenIn: '3.2.1', fixed: ['3.3.4', '3.4.0'] },
+    breaks: ['kept', 'truncation durability'],
   },
   'ack-outlives-log': {
     title: 'an ACK counts after its transaction was truncated',
     sentence:
       'A leader still counts an acknowledgement after the follower has truncated that transaction from its log, so it can commit without a quorum.',
     isOpen: true,
+    breaks: ['kept', 'nothing answered is lost', 'leader completeness'],
   },
   'ZOOKEEPER-4882': {
     title: 'memory ahead of a log that cannot be written',
     sentence:
       'After an error, such as a log that cannot be written, a server keeps the transactions in memory, and votes with them, although its disk lacks them.',
     isOpen: true,
+    breaks: ['synced', 'kept', 'history', 'history before NEWLEADER', 'restart equals memory'],
   },
   'ZOOKEEPER-4541': {
     title: 'memory ahead of a log that cannot be written',
     sentence: 'Another name for ZOOKEEPER-4882.',
     renamedTo: 'ZOOKEEPER-4882',
+    breaks: ['restart equals memory'],
   },
   'deleted-log-stays-open': {
     title: 'writes go to a deleted log',
@@ -131,6 +154,7 @@ export const ofReplication = {
     isOpen: true,
     history: { introduced: ['3.9.3'] },
     profile: 'disk',
+    breaks: ['synced', 'kept', 'history', 'acknowledged is synced', 'history before NEWLEADER'],
   },
   'leads-without-epoch': {
     title: 'a leader goes on without its stored epoch',
@@ -138,6 +162,7 @@ export const ofReplication = {
       'A new leader that could not store its epoch goes on after initLimit as if it had. It may then lead, and refuse its next start.',
     isOpen: true,
     profile: 'disk',
+    breaks: ['once', 'promise', 'reported', 'epochs never decrease', 'timeouts are kept'],
   },
   'ZOOKEEPER-5094': {
     title: 'an interrupted TRUNC leaves memory ahead of the log',
@@ -145,12 +170,14 @@ export const ofReplication = {
       'A follower that has truncated its log and loses its leader before the synchronisation ends keeps transactions in memory that its log lacks.',
     isOpen: true,
     needs: 'trunc-of-committed',
+    breaks: ['synced', 'kept', 'history', 'history before NEWLEADER', 'restart equals memory'],
   },
   'trunc-of-committed': {
     title: 'a committed transaction is truncated and sent again',
     sentence:
       'A leader makes a joining follower truncate a transaction that the leader has committed but not yet applied. The follower lacks that transaction until the leader sends it again.',
     isOpen: true,
+    breaks: ['kept', 'truncation durability'],
   },
   'ZOOKEEPER-1549': {
     title: 'a snapshot brings back truncated transactions',
@@ -158,18 +185,27 @@ export const ofReplication = {
       'A server that has truncated its log still loads a snapshot that is newer than the truncation point. That snapshot brings back transactions that were never committed.',
     ids: [4837, 1558],
     isOpen: true,
+    breaks: ['synchronisation', 'history consistency', 'prefix consistency'],
   },
   'trunc-keeps-next': {
     title: 'TRUNC leaves one record',
     sentence:
       'A follower that must truncate its log to the start of an epoch keeps the next transaction, which was never committed.',
     isOpen: true,
+    breaks: ['synchronisation', 'history consistency'],
   },
   'ZOOKEEPER-1319': {
     title: 'an empty learner counts as up to date',
     sentence:
       'A leader that has not yet proposed anything treats a follower with an empty database as up to date, and sends that follower no data.',
     history: { introduced: ['3.4.0'], fixed: ['3.4.1', '3.5.0'] },
+    breaks: [
+      'synchronisation',
+      'history before NEWLEADER',
+      'history consistency',
+      'total order',
+      'local primary order',
+    ],
   },
   'ZOOKEEPER-2099': {
     title: 'history with a gap is sent from the log',
@@ -177,6 +213,7 @@ export const ofReplication = {
       'A leader synchronises a follower from its log on disk, without noticing a gap in that log: the transactions that the leader itself once received as a snapshot.',
     history: { introduced: ['3.5.0'] },
     isOpen: true,
+    breaks: ['synchronisation', 'history consistency', 'total order', 'prefix consistency'],
   },
   // Only the form that 3.4 has is fixed: a SNAP to a server that has logged more (ZOOKEEPER-1413).
   'snap-keeps-log': {
@@ -187,12 +224,14 @@ export const ofReplication = {
     ids: [2832, 2846],
     isOpen: true,
     fix: { order: 3, rules: ['diskSync'], from: ['3.4.14'] },
+    breaks: ['synchronisation', 'history consistency', 'agreement', 'total order', 'prefix consistency'],
   },
   'ZOOKEEPER-1136': {
     title: 'NEWLEADER overtakes the history',
     sentence:
       'A leader sends NEWLEADER, which asks a follower to confirm the history, before it has sent the whole history.',
     history: { fixed: ['3.4.0'] },
+    breaks: ['synced', 'synchronisation', 'no bad state'],
   },
   'ZOOKEEPER-1551': {
     title: 'an observer misses commits while it synchronises',
@@ -201,33 +240,61 @@ export const ofReplication = {
     needsRelease: true,
     release: '3.4.5',
     fix: { order: 14, rules: ['observersMissCommits'] },
+    breaks: ['history', 'synchronisation', 'history consistency', 'total order', 'contiguity'],
   },
   'no-trunc': {
     title: 'a learner never truncates its log',
     sentence: 'A learner never truncates its log, so transactions that only it has stay.',
+    breaks: ['synchronisation', 'history consistency', 'agreement'],
   },
   'skip-initial-history': {
     title: 'history of earlier epochs is not sent',
     sentence: 'A leader does not send its learners what was proposed before its own epoch.',
+    breaks: [
+      'synchronisation',
+      'history before NEWLEADER',
+      'agreement',
+      'history consistency',
+      'total order',
+      'prefix consistency',
+    ],
   },
 
   // Broadcast.
   'ack-before-sync': {
     title: 'proposals are acknowledged before they are synced',
     sentence: 'A server acknowledges a proposal when it is appended to the log, before it is durable.',
+    breaks: ['synced', 'acknowledged is synced'],
   },
   'own-ack-at-proposal': {
     title: 'a leader counts its own ACK before it has synced',
     sentence: 'A leader counts its own acknowledgement when it proposes, before the proposal is on its disk.',
+    breaks: ['synced', 'committed is on a quorum of disks'],
   },
   'commit-out-of-order': {
     title: 'proposals are committed out of order',
     sentence:
       'A leader counts every acknowledgement for its newest proposal, and commits that proposal without waiting for earlier ones.',
+    breaks: [
+      'synced',
+      'history',
+      'local primary order',
+      'no bad state',
+      'committed is on a quorum of disks',
+      'restart equals memory',
+    ],
   },
   'observers-count': {
     title: 'acknowledgements of observers count',
     sentence: 'Acknowledgements of observers count like those of voters.',
+    breaks: [
+      'quorum',
+      'a write reaches everybody',
+      'committed is on a quorum of disks',
+      'a leader counts itself',
+      'a write is answered',
+      'leadership uniqueness',
+    ],
   },
   'no-rollover': {
     title: 'the leader stays when the counter is used up',
@@ -235,14 +302,17 @@ export const ofReplication = {
       'The leader does not step down at the last counter of its epoch, but continues with the first zxid of the next epoch.',
     history: { seenIn: '3.0.0', fixed: ['3.3.5', '3.4.4', '3.5.0'] },
     ids: [1277],
+    breaks: ['zxid', 'integrity', 'restart equals memory', 'one payload a zxid'],
   },
   'epoch-not-in-zxid': {
     title: 'the epoch is missing from new zxids',
     sentence: 'A new leader continues the counter of the previous one, without its own epoch in its zxids.',
+    breaks: ['zxid', 'one payload a zxid', 'integrity', 'primary integrity'],
   },
   'no-step-down': {
     title: 'a leader without a quorum keeps leading',
     sentence: 'A leader that has lost its quorum does not notice, and keeps leading.',
+    breaks: ['a write reaches everybody', 'a leader is established', 'a write is answered'],
   },
   'ZOOKEEPER-2247': {
     title: 'a leader that cannot write its log keeps leading',
@@ -250,18 +320,22 @@ export const ofReplication = {
     // The log writer of 3.4.7 and 3.4.8 still ends the process (`SyncRequestProcessor.run`), although they have ZOOKEEPER-1907.
     history: { introduced: ['3.5.1'], fixed: ['3.4.9', '3.5.3', '3.6.0'] },
     profile: 'disk',
+    breaks: ['a write is answered'],
   },
   'deliver-at-proposal': {
     title: 'transactions are applied before they are committed',
     sentence: 'A follower applies a transaction when it is proposed, not when it is committed.',
+    breaks: ['commit', 'history', 'total order', 'agreement', 'no bad state', 'contiguity'],
   },
   'commit-queue-survives': {
     title: 'old commits are applied in the next role',
     sentence: 'Commits that are still waiting when a role ends are applied when the next role begins.',
+    breaks: ['commit', 'replay', 'integrity'],
   },
   'apply-twice': {
     title: 'transactions of the synchronisation are applied twice',
     sentence:
       'A learner applies the transactions it received during synchronisation again when it begins to serve.',
+    breaks: ['replay', 'integrity', 'total order'],
   },
 } as const satisfies Record<string, VariantRecord>;

@@ -67,11 +67,16 @@ export interface History {
 export interface DescribedBug extends BugRecord<string> {
   /** The mistake, for a reader who does not know the code. It names no release: `history` does. */
   readonly sentence: string;
+  /**
+   * The steps of the safety argument that it makes false, and the properties that it violates. No report blames it for anything else.
+   * One that has none is blamed for nothing.
+   */
+  readonly breaks?: readonly string[];
   /** A bug of ZooKeeper has one, or is open. The others are invented. */
   readonly history?: History;
 }
 
-/** A bug that a story can switch on. A property names it in `violatedBy`, unless it has `never` or `harmless`. */
+/** A bug that a story can switch on. It has `breaks`, `never` or `harmless`. */
 export interface VariantRecord extends DescribedBug {
   /** A few words for people; the name is what files and commands use. */
   readonly title: string;

@@ -15,6 +15,8 @@ import { harmMonitors } from './harm/monitors.ts';
 import { harmNames, propertyOfHarm, ruleAgainst } from './harm/harm.ts';
 import { type Played, playStory } from './play.ts';
 import type { KnownBug } from './runResult.ts';
+import { breaksAny, likeliestLast, symptomsIn } from './symptoms.ts';
+import type { SafetyStep } from '../../model/safetySteps.ts';
 import { claimNamed } from '../../model/properties/all.ts';
 import {
   allReleasesOf,
@@ -42,6 +44,8 @@ export interface Effects {
   readonly names: readonly string[];
   /** The time of the last of them. */
   readonly atUs: number;
+  /** The false step of the first, if that is a harm to data. */
+  readonly step?: SafetyStep | null | undefined;
   /** Bugs that are behind another effect of the story. They are tried first. */
   readonly likely?: readonly string[] | undefined;
 }
@@ -61,13 +65,19 @@ export interface Blamed {
 export const knownBugBehind = ({ run }: Pick<ResolvedScenario, 'run'>, property: string): KnownBug | null =>
   knownBugWithin(budgetOfBlame(), run, property);
 
-export function knownBugWithin(budget: Budget, run: Story, property: string): KnownBug | null {
+/** @param find - `bugsBehind` also names bugs that are not to blame, if their fixes help. */
+export function knownBugWithin(
+  budget: Budget,
+  run: Story,
+  property: string,
+  find = bugsToBlame,
+): KnownBug | null {
   if (openBugsIn(run).length === 0 && fixesIn(run).length === 0) return null;
   const played = play(run, property);
   if (played.isCutShort) budget.hasRunOut = true;
   if (played.failure === null || verbsBehind(run, property, budget).length > 0) return null;
   const effects = { names: [property], atUs: played.failure.atUs };
-  const blamed = bugsBehind(run, effects, budget, { suspects: openBugsIn(run), played });
+  const blamed = find(run, effects, budget, { suspects: openBugsIn(run), played });
   return blamed && knownOf(blamed);
 }
 
@@ -96,11 +106,73 @@ function askingAbout(run: Story, effects: Effects, budget: Budget) {
   };
 }
 
+export const namesOf = ({ fixed, variants }: Blamed): readonly string[] => [
+  ...new Set([...(fixed?.names ?? []), ...variants]),
+];
+
+export function bugsToBlame(
+  run: Story,
+  effects: Effects,
+  budget: Budget,
+  suspected: Suspected = {},
+): Blamed | null {
+  const found = bugsBehind(run, effects, budget, suspected);
+  return found && confirmed(found, run, effects, budget, suspected);
+}
+
+/** Another seed or another speed of the disks, each twice. */
+const DELAYS_OF_BLAME = [1, 4, 9, 16];
+
 /**
- * The fix of any bug may prevent an effect by chance, because it changes the timing. So bugs are blamed only if the story has one of the effects
- * with these bugs alone, and none of the effects without them (docs/decisions/0046-the-report-of-a-failure.md).
+ * The fix of any bug changes the timing, and may so prevent an effect by chance. So a bug is blamed only if it breaks what has gone wrong in
+ * this run, and if the effect stays away under other delays (docs/decisions/0080-the-safety-argument.md).
  *
- * @returns A smallest set of such bugs; null if there is none, or if the budget does not last.
+ * @param found - Of `bugsBehind`. @returns Those of them that are to blame, or else another bug of the run that is.
+ */
+export function confirmed(
+  found: Blamed,
+  whole: Story,
+  effects: Effects,
+  budget: Budget,
+  { suspects = variantsIn(whole), played }: Suspected = {},
+): Blamed | null {
+  const [run, [effect = '', ...later]] = [withGrace(whole, effects), effects.names];
+  const symptoms = symptomsIn((played ?? play(run, effect)).run, effect, effects.step);
+  const fits = (name: string): boolean => breaksAny(name, symptoms);
+  const method = { replay: showing(effects), budget };
+  const staysAway = (names: readonly string[]): boolean => {
+    const fixed = withFixOf({ names }, run);
+    return (
+      experiment(fixed, (same) => same, method) === 'gone' &&
+      OTHER_DELAYS.every(
+        (change, at) => !DELAYS_OF_BLAME.includes(at) || experiment(fixed, change, method) !== 'remains',
+      )
+    );
+  };
+  const all = namesOf(found);
+  // The bug of the false step comes first. Another may have done a later harm.
+  const ofStep = all.filter((name) => breaksAny(name, symptoms.slice(0, 1)));
+  const fitting = [
+    ...new Set([...ofStep, ...all.filter(fits), ...all.filter((name) => breaksAny(name, later))]),
+  ];
+  const alternatives = others([...suspects, ...fixesIn(run)].filter(fits), all).map((name) => [name]);
+  const names = [...(all.some(fits) ? [fitting] : []), ...alternatives].find(staysAway);
+  if (names === undefined) return null;
+  const ofRelease = names.filter(
+    (name) => found.fixed?.names.includes(name) === true || !suspects.includes(name),
+  );
+  const isAsFound = names === fitting && found.fixed?.names.length === ofRelease.length;
+  return {
+    variants: names.filter(
+      (name) => suspects.includes(name) && (found.variants.includes(name) || !all.includes(name)),
+    ),
+    fixed: isAsFound ? found.fixed : ofRelease.length === 0 ? null : fixedBug(ofRelease, run),
+  };
+}
+
+/**
+ * @returns A smallest set of bugs with which alone the story has one of the effects, and without which it has none; null if there is no such
+ *   set, or if the budget does not last.
  */
 export function bugsBehind(
   whole: Story,
@@ -133,7 +205,7 @@ function blame(run: Story, effects: Effects, budget: Budget, suspected: Suspecte
   const { likely = [] } = effects;
   const smallest = (): readonly string[] => {
     if (others(likely, suspects).length === 0 && areBehind(likely)) return likely;
-    const ranked = likeliestLast(suspects, played ?? play(run, effects.names[0] ?? ''));
+    const ranked = likeliestLast(suspects, (played ?? play(run, effects.names[0] ?? '')).run);
     const first = ranked.slice(-TRIED_FIRST).findLast((name) => areBehind([name]));
     if (first !== undefined) return [first];
     // Without any bug the run has no result, as in a storm of votes. So not even all bugs together are known to be behind the effects.
@@ -242,22 +314,6 @@ export const NOTHING = {
   do: 'expect',
   expectation: { kind: 'reached', properties: [], unless: null },
 } as const;
-
-/**
- * The fix of another bug may prevent a failure, too, because it changes the timing.
- * @returns The bugs, and last those that are known to violate what this run has violated, in the order of these violations.
- */
-function likeliestLast<Name extends string>(bugs: readonly Name[], { run }: Played): readonly Name[] {
-  const violated = run.verdicts().flatMap(({ name, found }) => {
-    const causes = claimNamed(name)?.violatedBy ?? [];
-    return found === null || 'none' in causes
-      ? []
-      : [{ causes: causes as readonly string[], event: found.event }];
-  });
-  const eventOf = (bug: Name): number =>
-    Math.max(-1, ...violated.flatMap(({ causes, event }) => (causes.includes(bug) ? [event] : [])));
-  return bugs.toSorted((a, b) => eventOf(a) - eventOf(b));
-}
 
 /** @returns The story with the fixes of these bugs alone. */
 export function withFixOf({ names }: Pick<KnownBug, 'names'>, run: Story): Story {

@@ -26,7 +26,7 @@ export const bugsInEnglish = {
   aside: (p: { name: string; notes: readonly string[] }) => `${p.name} (${p.notes.join(', ')})`,
   switchedOn: () => 'injected',
   named: (p: { name: string; fix: string }) => `${p.name}, ${p.fix}`,
-  mistake: (p: { sentence: string; bug: string }) => `${p.sentence} This is ${p.bug}`,
+  mistake: (p: { sentence: string; bug: string }) => `${p.bug}. The bug in general: ${p.sentence}`,
 };
 
 const wordsIn = (language: Language): typeof bugsInEnglish =>
@@ -93,7 +93,7 @@ export function mistakeOf(name: string, language: Language): string | null {
   return sentences[originOf(name)?.name ?? ''] ?? null;
 }
 
-/** @returns The mistake in a sentence, then the name of the bug and its releases; of an unknown bug, the name. */
+/** @returns The name of the bug and its releases, then its description, which says nothing of a particular run; of an unknown bug, the name. */
 export function mistakeText(name: string, language: Language, source: BugSource = 'release'): string {
   const bug = labelled(name, historyText(name, language), language, source);
   const sentence = mistakeOf(name, language);

@@ -74,6 +74,8 @@ export const damageInEnglish = {
   differentWeights: (sets: readonly (readonly number[])[]) =>
     `The files of the servers have different groups or weights, whose quorums need not have a server in common (${sets.map((ids) => list(ids, 'en')).join(' against ')}). Give all servers the same group and weight lines.`,
   budgetRanOut: 'Replays need more events than their limit, so a cause or a remedy may be missing here.',
+  goesAway: (bugs: readonly string[]) =>
+    `The failure goes away without ${list(bugs, 'en')}, but perhaps only because the timing changes.`,
   noBug: (verbs: readonly string[]) =>
     `ZooKeeper relies on disks to keep what they have synced, but in this story a disk loses synced data (${verbs.join(', ')}). This is not a bug.`,
   damagesFiles: (servers: readonly number[]) =>

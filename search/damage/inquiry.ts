@@ -1,17 +1,18 @@
 /** All that a report says of one failure: its harms, the bug behind them, the settings that it needs, and its causes. */
-import { onlyDelays } from '../../model/bugs/fixes.ts';
 import { staysLeaderless } from '../../scenarios/run/account/leaderless.ts';
 import { accountInEnglish } from '../../scenarios/text/account.ts';
 import { accountInChinese } from '../../scenarios/text/zh-CN/account.ts';
 import { ASSERTION, type Failure, isLate, LEADERLESS } from '../../scenarios/run/failure.ts';
-import { type HarmName, type HarmSeen, propertyOfHarm, ruleAgainst } from '../../scenarios/run/harm/harm.ts';
+import { type HarmName, type HarmSeen, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import type { Budget } from '../../scenarios/run/experiment.ts';
 import {
   budgetOfBlame,
+  confirmed,
   type Effects,
   effectsOf,
   graceEndUs,
+  namesOf,
   verbsBehind,
   withFixOf,
 } from '../../scenarios/run/knownBug.ts';
@@ -36,12 +37,10 @@ import { type Damage, damageOf } from './damage.ts';
 import { wordsIn } from './damageView.ts';
 import { harmsInEnglish, isInTurn } from './harmWords.ts';
 import {
-  beginningWith,
-  blameFor,
-  bugsOfFirstViolation,
   EVENTS_MAX,
   type Mistake,
   mistakeOf,
+  suspectsFor,
   withoutMistake,
   withViolation,
 } from './mistake.ts';
@@ -78,6 +77,8 @@ export interface Inquiry {
   readonly mistake: Mistake | null;
   /** The same, if it is a bug of the release and a built-in property is violated. */
   readonly knownBug: KnownBug | null;
+  /** Bugs whose fixes prevent the failure, although nothing shows that they cause it. */
+  readonly goesAwayWithout: readonly string[];
   /** The verbs behind the first harm or the violation, if no bug is: ZooKeeper does not promise to survive their faults. */
   readonly faults: readonly string[];
   /** What is wrong with the story, if no bug and no fault of a disk is behind the failure. */
@@ -127,28 +128,27 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const ofHarms = isTried ? (seen ?? []).map((one) => failureOfHarm(run, one)) : [];
   const worst = ofHarms[0] ?? violation;
   const budget = budgetOfBlame();
-  const blamed =
-    worst && mistakeFor(run, seen ?? [], ofHarms.length > 0 ? ofHarms : [worst], budget, asked.knownBug);
-  // Where quorums need not meet, a bug that only makes servers wait has chosen the moment of a harm to data. It is not its cause.
-  const isOfTiming =
-    blamed?.known?.names.every(onlyDelays) === true && (seen?.[0]?.name ?? 'outage') !== 'outage';
-  const isOfLists = isOfTiming && worst !== null && procedureBehind(run, worst, []) !== null;
-  const isAboutTime = [LEADERLESS, ruleAgainst.outage, propertyOfHarm('outage')].includes(
-    worst?.property ?? '',
-  );
-  const mistake = isOfLists ? null : isAboutTime ? blamed : blamed && withDelaysLast(blamed);
+  const effects = {
+    failures: ofHarms.length > 0 ? ofHarms : worst ? [worst] : [],
+    step: argument.at(-1)?.fails,
+  };
+  const { mistake, cures } = mistakeFor(run, seen ?? [], effects, budget, asked.knownBug);
   const ending = worst && endingAfter(run, worst);
   const retraced = traceToBreach(scenario, failure, begin);
   const servers = seen?.[0]
     ? suspectsOf(seen[0]).servers
     : retraced.breach.flatMap((row) => retraced.rows[row]?.node ?? []);
   const bugEvent =
-    mistake === null || worst === null || ending === null || worst.event > EVENTS_REPEATED_MAX || isOfTiming
+    mistake === null || worst === null || ending === null || worst.event > EVENTS_REPEATED_MAX
       ? null
       : firstBugEvent(mistake, ending, worst, servers);
   const isWhole = depth === 'all' && worst !== null && worst.event <= EVENTS_REPEATED_MAX;
   const needs = isWhole ? neededSettings(endingAfter(run, worst), worst, budget) : [];
   const faults = mistake === null && worst !== null ? verbsBehind(run, worst.property, budget) : [];
+  const procedure =
+    isWhole && mistake === null && faults.length === 0
+      ? procedureBehind(run, worst, cures.length > 0 ? [] : needs)
+      : null;
   return {
     harms:
       seen?.map((one) => ({
@@ -165,7 +165,8 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
       mistake && violation && ofHarms.length > 0 ? withViolation(mistake, run, violation, budget) : mistake,
     knownBug: violation === null ? (asked.knownBug ?? null) : (mistake?.known ?? null),
     faults,
-    procedure: isWhole && mistake === null && faults.length === 0 ? procedureBehind(run, worst, needs) : null,
+    procedure,
+    goesAwayWithout: procedure === null ? cures : [],
     needs,
     real: isWhole && violation !== null ? fidelityOf(run, worst, asked.story) : null,
     budgetRanOut: budget.hasRunOut === true || (depth !== 'causes' && failure.event > EVENTS_MAX),
@@ -186,17 +187,6 @@ export const headlineWithValues = (
 ): string =>
   damage.headline[language] +
   (values === null || damage.hasValues ? '' : wordsIn(language).aside(say(values, language)));
-
-/** A bug that only makes servers wait has chosen the moment for the others. */
-function withDelaysLast(mistake: Mistake): Mistake {
-  const { known } = mistake;
-  if (known === null || !known.names.some(onlyDelays)) return mistake;
-  const names = beginningWith(
-    known.names.filter((name) => !onlyDelays(name)),
-    known.names,
-  );
-  return { ...mistake, known: { ...known, names } };
-}
 
 /** Where the bug that is named first acts; if its fix alone does not help, where any of them does. */
 function firstBugEvent(
@@ -254,25 +244,22 @@ const endingAfter = (run: RunDescription, { property, atUs }: Failure): RunDescr
 function mistakeFor(
   run: RunDescription,
   harms: readonly HarmSeen[],
-  failures: readonly Failure[],
+  { failures, step }: Pick<Effects, 'step'> & { readonly failures: readonly Failure[] },
   budget: Budget,
   known: KnownBug | null = null,
-): Mistake | null {
-  const names = failures.map(({ property }) => property);
-  const effects: Effects = {
-    names,
-    atUs: Math.max(...failures.map(({ atUs }) => atUs)),
-    likely: known?.names,
-  };
+): { readonly mistake: Mistake | null; readonly cures: readonly string[] } {
+  if (failures.length === 0) return { mistake: null, cures: [] };
   if (known !== null && harms.length === 0 && run.ensemble.variants.length === 0)
-    return { known, switchedOn: [] };
-  const blamed = blameFor(run, effects, budget);
-  if (blamed === null) return null;
+    return { mistake: { known, switchedOn: [] }, cures: [] };
+  const names = failures.map(({ property }) => property);
+  const effects = { names, step, atUs: Math.max(...failures.map(({ atUs }) => atUs)), likely: known?.names };
+  const found = suspectsFor(run, effects, budget);
+  const blamed = found && confirmed(found, run, effects, budget);
+  if (blamed === null) return { mistake: null, cures: found === null ? [] : namesOf(found) };
   const left = effectsOf(blamed, run, effects, budget);
   const alone = harms.flatMap(({ name }, at) => (left.includes(names[at] ?? '') ? [name] : []));
-  const first = harms.length > 0 && blamed.variants.length > 1 ? bugsOfFirstViolation(run, budget) : [];
-  const mistake = mistakeOf({ ...blamed, variants: beginningWith(first, blamed.variants) }, run);
-  return { ...mistake, ...(alone.length > 0 && alone.length < harms.length && { alone }) };
+  const isPartial = alone.length > 0 && alone.length < harms.length;
+  return { mistake: { ...mistakeOf(blamed, run), ...(isPartial && { alone }) }, cures: [] };
 }
 
 export const harmWordsIn = (language: keyof LocalText): typeof harmsInEnglish =>

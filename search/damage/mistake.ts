@@ -4,13 +4,15 @@ import {
   type Blamed,
   budgetOfBlame,
   bugsBehind,
+  bugsToBlame,
   type Effects,
   knownOf,
+  namesOf,
   verbsBehind,
   withFixOf,
 } from '../../scenarios/run/knownBug.ts';
 import { variantMeant } from '../../model/bugs/variants.ts';
-import { claimNamed } from '../../model/properties/all.ts';
+import { breaksAny } from '../../scenarios/run/symptoms.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
@@ -36,7 +38,7 @@ export interface Mistake {
 export const EVENTS_MAX = 300_000;
 
 /** @returns Null if no bug is behind them, or if a fault of a disk causes one of them without any bug of the release. */
-export function blameFor(run: RunDescription, effects: Effects, budget: Budget): Blamed | null {
+export function suspectsFor(run: RunDescription, effects: Effects, budget: Budget): Blamed | null {
   const blamed = bugsBehind(run, effects, budget);
   const named = run.ensemble.variants.map(variantMeant);
   if (blamed === null || blamed.variants.some((name) => named.includes(name))) return blamed;
@@ -45,7 +47,7 @@ export function blameFor(run: RunDescription, effects: Effects, budget: Budget):
 
 export function mistakeOf(blamed: Blamed, { ensemble }: RunDescription): Mistake {
   const known = knownOf(blamed);
-  const switchedOn = known === null ? [...new Set([...(blamed.fixed?.names ?? []), ...blamed.variants])] : [];
+  const switchedOn = known === null ? namesOf(blamed) : [];
   const ofRelease = switchedOn.filter((name) => !ensemble.variants.map(variantMeant).includes(name));
   return { known, switchedOn, ...(ofRelease.length > 0 && { ofRelease }) };
 }
@@ -53,7 +55,7 @@ export function mistakeOf(blamed: Blamed, { ensemble }: RunDescription): Mistake
 /** @param property - Or a harm, as `propertyOfHarm` names it. @returns Null if no fix helps. */
 export function mistakeBehind(run: RunDescription, property: string): Mistake | null {
   const { failure } = playStory({ run }, { property, eventsMax: EVENTS_MAX, parts: checkingOnly(property) });
-  const blamed = failure && blameFor(run, { names: [property], atUs: failure.atUs }, budgetOfBlame());
+  const blamed = failure && suspectsFor(run, { names: [property], atUs: failure.atUs }, budgetOfBlame());
   return blamed && mistakeOf(blamed, run);
 }
 
@@ -70,8 +72,8 @@ export function withViolation(
   ];
   if (experiment({ ...fixed, untilUs: atUs }, (same) => same, { replay, budget }) !== 'remains')
     return mistake;
-  const blamed = bugsBehind(fixed, { names: [property], atUs }, budget);
-  return { ...mistake, ofViolation: [...(blamed?.fixed?.names ?? []), ...(blamed?.variants ?? [])] };
+  const blamed = bugsToBlame(fixed, { names: [property], atUs }, budget);
+  return { ...mistake, ofViolation: blamed === null ? [] : namesOf(blamed) };
 }
 
 /** @returns The variants and open bugs behind the first violation of a run. One that is known to violate its property comes first. */
@@ -81,13 +83,11 @@ export function bugsOfFirstViolation(run: RunDescription, budget = budgetOfBlame
   if (played.failure === null) return [];
   const effects = { names: [played.failure.property], atUs: played.failure.atUs };
   const blamed = bugsBehind({ ...run, untilUs: effects.atUs }, effects, budget, { played });
-  const causes = claimNamed(played.failure.property)?.violatedBy ?? [];
-  return beginningWith('none' in causes ? [] : causes, blamed?.variants ?? []);
+  const { property } = played.failure;
+  return (blamed?.variants ?? []).toSorted(
+    (a, b) => Number(breaksAny(b, [property])) - Number(breaksAny(a, [property])),
+  );
 }
-
-export const beginningWith = (first: readonly string[], names: readonly string[]): readonly string[] => [
-  ...new Set([...first.filter((name) => names.includes(name)), ...names]),
-];
 
 export const withoutMistake = ({ known, switchedOn }: Mistake, run: RunDescription): RunDescription =>
   known === null ? switchedOff(run, switchedOn) : withFixOf(known, run);

@@ -2,6 +2,7 @@
 import type { ListedMember, StartArgument } from '../../model/configuration/configuration.ts';
 import { fixesAfter } from '../../model/index.ts';
 import { leadershipUniqueness } from '../../model/properties/leadershipUniqueness.ts';
+import { breaksAny } from '../../scenarios/run/symptoms.ts';
 import { diskHindranceOf } from '../../sim/faults/fault.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
@@ -17,7 +18,7 @@ export function allQuorumsMeet(story: Scenario): boolean {
   // A bug that is switched on, or that gives an old release two leaders, is no part of the protocol, and with an oracle one of two servers is a quorum.
   if (
     variants.length > 0 ||
-    leadershipUniqueness.violatedBy.some((name) => bugs.includes(name)) ||
+    bugs.some((name) => breaksAny(name, [leadershipUniqueness.name])) ||
     warnings.some(({ problem: { id, params } }) => id === 'zooCfg.keyIgnored' && params.key === 'oraclePath')
   )
     return false;

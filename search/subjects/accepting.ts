@@ -1,7 +1,7 @@
 /** A failure is accepted if its run passes with the accepted bugs fixed (docs/decisions/0065-accepted-bugs.md). */
 import { type Account, badIn, type Entry, warning } from '../../scenarios/run/account/account.ts';
 import { experiment } from '../../scenarios/run/experiment.ts';
-import { budgetOfBlame, graceEndUs, knownBugBehind } from '../../scenarios/run/knownBug.ts';
+import { budgetOfBlame, bugsBehind, graceEndUs, knownBugWithin } from '../../scenarios/run/knownBug.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { duration } from '../../scenarios/text/format.ts';
@@ -115,11 +115,16 @@ export async function bugsToAccept(
   return more.length === 0 ? bugs : await bugsToAccept(subject, drawn, [...bugs, ...more]);
 }
 
-/** @returns The known bugs behind a failure that its story shows without code of the user. */
+/** @returns The known bugs whose fixes prevent a failure that its story shows without code of the user. */
 function knownIn({ failure, requests, failed }: Outcome, drawn: Drawn): readonly string[] | undefined {
   const isOfStory = failure !== null && requests === 0 && failure.finding === undefined;
   return isOfStory
-    ? knownBugBehind(resolveScenario((failed ?? drawn).story), failure.property)?.names
+    ? knownBugWithin(
+        budgetOfBlame(),
+        resolveScenario((failed ?? drawn).story).run,
+        failure.property,
+        bugsBehind,
+      )?.names
     : undefined;
 }
 

@@ -7,6 +7,7 @@ import { build } from 'esbuild';
 import { normalizePath, type Plugin } from 'vite';
 
 const COMPUTED = [
+  'model/bugs/breaks.ts',
   'model/bugs/catalogue.ts',
   'model/bugs/histories.ts',
   'model/bugs/names.ts',

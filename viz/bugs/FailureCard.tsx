@@ -160,6 +160,7 @@ function Bug({ lab }: OfLab): JSX.Element | null {
   const mistakes = new Set(named.flatMap((name) => mistakeOf(name, lab.language.value) ?? []));
   return (
     <p class="bug">
+      {mistakes.size === 0 ? '' : lab.words.value.rooms.museum.inGeneral}
       {[...mistakes].join(' ')}{' '}
       {issue === undefined ? (
         <span class="quiet">{text}</span>

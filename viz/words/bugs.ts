@@ -17,6 +17,7 @@ export const museumInEnglish = {
     clients: 'Clients see something wrong',
   },
   standings: { open: 'Open in ZooKeeper', fixed: 'Fixed', invented: 'Invented: ZooKeeper never had it' },
+  inGeneral: 'The bug in general: ',
   withFix: 'Run with the fix',
   showsEachStep: 'All steps',
   asksForTools: 'Add faults',

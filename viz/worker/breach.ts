@@ -28,7 +28,7 @@ interface Happened {
 type Where = Pick<Happened, 'columns'> & Partial<Happened>;
 
 /**
- * @param property - What broke, or an objection before that. Null: what the story is about, else whatever broke first.
+ * @param property - What is looked for first; null: what the story is about. A fix may bring another violation in its place.
  * @returns Null where nothing broke.
  */
 export function breachOf(
@@ -49,7 +49,7 @@ export function breachOf(
   const found = wanted
     .map((name) => (name === LEADERLESS ? leaderless() : failureIn(happened, name)))
     .find((failure) => failure !== null);
-  const failure = found ?? (property === null ? (failureOf(run) ?? unlessExpected(leaderless())) : null);
+  const failure = found ?? failureOf(run) ?? unlessExpected(leaderless());
   return failure && breachAt(failure, expected, happened);
 }
 

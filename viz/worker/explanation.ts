@@ -34,7 +34,17 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
   const { failure } = breach;
   const knownBug = failure.own === true ? null : knownBugBehind(scenario, failure.property);
   const inquiry = inquire(scenario, failure, { begin, knownBug });
-  const { explanation, damage, harms, seen, mistake, needs, faults, procedure } = inquiry;
+  const {
+    explanation,
+    damage,
+    harms,
+    seen,
+    mistake,
+    needs,
+    faults,
+    procedure,
+    goesAwayWithout: cures,
+  } = inquiry;
   const doubt = inquiry.budgetRanOut ? inEachLanguage((language) => wordsIn(language).budgetRanOut) : null;
   const texts = (harms ?? []).map(({ text }) => text);
   const [headline = damage.headline, ...others] = isBuiltIn(failure) ? texts : [damage.headline, ...texts];
@@ -94,7 +104,8 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
     reason:
       faults.length > 0
         ? inEachLanguage((language) => wordsIn(language).noBug(faults))
-        : (procedure ?? doubt),
+        : (procedure ??
+          (cures.length > 0 ? inEachLanguage((language) => wordsIn(language).goesAway(cures)) : doubt)),
     needs,
     story: isPasted ? storyToPaste(story, failure).join('\n') : null,
   };

@@ -38,6 +38,7 @@ export function inquiryPart(
     damage,
     mistake,
     knownBug,
+    goesAwayWithout,
     faults,
     procedure,
     remedy,
@@ -63,6 +64,7 @@ export function inquiryPart(
       damage: isBuiltIn(failure) ? inEachLanguage(withValues) : null,
       mistake,
       ...(argument.length > 0 && { argument: argumentRecord(argument) }),
+      ...(goesAwayWithout.length > 0 && { goesAwayWithout }),
       ...(faults.length > 0 && { faults }),
       ...(procedure !== null && { procedure }),
       ...(remedy !== undefined && { remedy }),
@@ -134,6 +136,9 @@ export function mistakeTexts(failure: Failed, context: Context): readonly string
   return [
     ...bugTexts(failure, context),
     ...(alone === undefined ? [] : [context.text(recordMessage('record.alone', { harms: alone }))]),
+    ...(inquiry?.goesAwayWithout === undefined
+      ? []
+      : [wordsIn(context.language).goesAway(inquiry.goesAwayWithout)]),
     ...(inquiry?.faults === undefined ? [] : [wordsIn(context.language).noBug(inquiry.faults)]),
     ...[inquiry?.procedure, inquiry?.remedy].flatMap((text) => text?.[context.language] ?? []),
   ];
@@ -193,6 +198,7 @@ export function reportEntry(
     continuations,
     damage: damage?.[language] ?? null,
     mistake: text === '' ? null : { names: mistake?.known?.names ?? mistake?.switchedOn ?? [], text },
+    ...(inquiry.goesAwayWithout && { goesAwayWithout: inquiry.goesAwayWithout }),
     story: story && `${story.join('\n')}\n`,
     needs,
     ...(inquiry.budgetRanOut && { budgetRanOut: true }),

@@ -101,6 +101,7 @@ export interface InquiryRecord extends Pick<Inquiry, 'harms' | 'mistake' | 'need
   readonly story: readonly string[] | null;
   /** Absent if no harm to data has a false step. */
   readonly argument?: readonly ArgumentStep[];
+  readonly goesAwayWithout?: Inquiry['goesAwayWithout'];
   readonly faults?: Inquiry['faults'];
   readonly budgetRanOut?: true;
   readonly real?: NonNullable<Inquiry['real']>;

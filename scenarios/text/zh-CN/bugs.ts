@@ -19,5 +19,5 @@ export const bugsInChinese: Translation<typeof bugsInEnglish> = {
   aside: (p) => `${p.name}（${p.notes.join('，')}）`,
   switchedOn: () => '已注入',
   named: (p) => `${p.name}，${p.fix}`,
-  mistake: (p) => `${p.sentence}这是 ${p.bug}`,
+  mistake: (p) => `${p.bug}。该缺陷的一般描述：${p.sentence}`,
 };

@@ -52,6 +52,7 @@ export const damageInChinese: typeof damageInEnglish = {
   differentWeights: (sets) =>
     `各服务器文件中的分组或权重不同，它们的法定人数可以没有共同的服务器（${sets.map((ids) => `服务器 ${ids.join('、')}`).join('；')} 各不相同）。请让所有服务器使用相同的 group 和 weight 行。`,
   budgetRanOut: '重放所需的事件数超过了上限，因此这里可能缺少某个原因或补救办法。',
+  goesAway: (bugs) => `没有 ${list(bugs, 'zh-CN')} 时失败会消失，但这可能只是因为时序变了。`,
   noBug: (verbs) =>
     `ZooKeeper 依赖磁盘保住已同步的数据，而这个故事使磁盘丢失了已同步的数据（${verbs.join('、')}）。这不是缺陷。`,
   damagesFiles: (servers) =>

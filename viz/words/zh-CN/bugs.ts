@@ -17,6 +17,7 @@ export const museumInChinese: typeof museumInEnglish = {
     clients: '客户端看到错误的结果',
   },
   standings: { open: 'ZooKeeper 中尚未修复', fixed: '已修复', invented: '虚构：ZooKeeper 从未有过' },
+  inGeneral: '该缺陷的一般描述：',
   withFix: '修复后再运行',
   showsEachStep: '全部步骤',
   asksForTools: '添加故障',

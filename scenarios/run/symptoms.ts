@@ -1,0 +1,49 @@
+/** What has gone wrong in a run, in the words in which each bug declares what it breaks. */
+import { originOf } from '../../model/bugs/affected.ts';
+import { breaksByName } from '../../model/bugs/breaks.ts';
+import { claimNamed } from '../../model/properties/all.ts';
+import type { SafetyStep } from '../../model/safetySteps.ts';
+import { LEADERLESS } from './failure.ts';
+import { propertyOfHarm } from './harm/harm.ts';
+import type { ZabRun } from './runWith.ts';
+
+/** @param bug - Its name or a JIRA id. @returns Steps of the safety argument, and properties. */
+export const breaksOf = (bug: string): readonly string[] => breaksByName[originOf(bug)?.name ?? bug] ?? [];
+
+/** Which deadline a stuck ensemble misses first depends on its clients, so all of them count as one symptom. */
+function isStall(name: string): boolean {
+  const claim = claimNamed(name);
+  return (
+    [LEADERLESS, propertyOfHarm('outage')].includes(name) ||
+    (claim?.mood === 'eventually' && claim.harm === 'stuck')
+  );
+}
+
+export const breaksAny = (bug: string, symptoms: readonly string[]): boolean =>
+  breaksOf(bug).some((name) => symptoms.includes(name) || (isStall(name) && symptoms.some(isStall)));
+
+/** @returns The violated properties of a run, each with the event of its violation. */
+const violationsIn = (run: ZabRun) =>
+  run
+    .verdicts()
+    .flatMap(({ name, found }) => (found && claimNamed(name) ? { name, event: found.event } : []));
+
+/**
+ * Later violations follow from the first, whichever bug has caused that. For example, each bug that loses a transaction ends with a violation
+ * of "contiguity".
+ *
+ * @param run - It has been played up to the effect. @param effect - A property or a harm. @param step - The false step of that harm.
+ */
+export function symptomsIn(run: ZabRun, effect: string, step: SafetyStep | null = null): readonly string[] {
+  const violations = violationsIn(run);
+  const first = Math.min(...violations.map(({ event }) => event));
+  return [step ?? effect, ...violations.flatMap(({ name, event }) => (event === first ? name : []))];
+}
+
+/** @returns The bugs, and last those that break what this run has violated, in the order of these violations. */
+export function likeliestLast(bugs: readonly string[], run: ZabRun): readonly string[] {
+  const violations = violationsIn(run);
+  const eventOf = (bug: string): number =>
+    Math.max(-1, ...violations.flatMap(({ name, event }) => (breaksOf(bug).includes(name) ? event : [])));
+  return bugs.toSorted((a, b) => eventOf(a) - eventOf(b));
+}

@@ -61,7 +61,7 @@ export type OfWay = keyof typeof ofWay;
 
 export const english = {
   label: 'waiting',
-  repair: 'To search for one, pass the same story and changes to "zablab diagnose"',
+  repair: '"zablab diagnose" searches for steps that end this wait; give it the same arguments',
   goals,
   ofServer,
   ofWay,

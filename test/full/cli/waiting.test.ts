@@ -83,15 +83,15 @@ it.each([
   [
     LATE_NAMES,
     '0s loseName all for 20s',
-    /dial it; the same for 2 and 3 .* waiting .* cannot bind its quorum port.* repair /,
+    /dial it; the same for 2 and 3 .* cannot bind its quorum port.* repair /,
   ],
   [
     LATE_NAMES.replace('explain', 'diagnose'),
     '0s loseName all for 20s',
     /remedy No setting .* repair Do "restart 2"/,
   ],
-  ['run --detail', FIREWALL, /3 is down repair .* "zablab diagnose"/],
-  ['run --detail --lang zh-CN', FIREWALL, /修复办法.*zablab diagnose/],
+  ['run --detail', FIREWALL, /3 is down repair "zablab diagnose" searches/],
+  ['run --detail --lang zh-CN', FIREWALL, /zablab diagnose” 会寻找/],
   ['diagnose', '0s loseName all', /cause The name of 1 [^(]*; similar for 2 and 3 \(0.000 s\) remedy/],
   ['diagnose', '5s kill anObserver', /"5s kill observer" found nothing/],
   [OBSERVED, '6s pause 3,4,5', /only voter 2 as still answering/],

@@ -96,7 +96,7 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
     `把 ${p.key} 设为 ${p.better}：若一开始就是这样，${p.key === 'db.autocreate' ? '数据库为空的服务器就没有投票权，' : ''}数据就不会丢失`,
   'remedy.repair': (p) =>
     p.do === 'merge'
-      ? `各服务器的数据已经分叉。合并后只保留 ${p.keeper} 的数据${p.lost.length === 0 ? '' : `，对 ${p.lost.slice(0, 5).join('、')} 的写入会被撤销`}。停止所有服务器，复制所有数据目录，包括 ${p.keeper} 的。让所有服务器使用相同的列表（${p.members.join('、')}），并能互相连通。在 ${p.keeper} 以外的服务器上清空 dataDir 和 dataLogDir 中的 version-2，保留 myid。启动 ${p.keeper}${p.first.length === 0 ? '' : `，等它的日志出现“New election”，然后只启动 ${all(p.first)}`}。等 ${p.keeper} 成为领导者后再启动其余服务器：空服务器自己构成法定人数时会抹掉它的数据`
+      ? `各服务器的数据已经分叉，直接恢复连接可能丢弃其中任何一台的数据。下面的步骤只保留 ${p.keeper} 的数据${p.lost.length === 0 ? '' : `，对 ${p.lost.slice(0, 5).join('、')} 的写入会被撤销`}。停止所有服务器，复制所有数据目录，包括 ${p.keeper} 的。让所有服务器使用相同的列表（${p.members.join('、')}），并能互相连通。在 ${p.keeper} 以外的服务器上清空 dataDir 和 dataLogDir 中的 version-2，保留 myid。启动 ${p.keeper}${p.first.length === 0 ? '' : `，等它的日志出现“New election”，然后只启动 ${all(p.first)}`}。等 ${p.keeper} 成为领导者后再启动其余服务器：空服务器自己构成法定人数时会抹掉它的数据`
       : p.do === 'copy'
         ? '任何设置都找不回已丢失的数据。在启动、重启或清理之前，先复制所有数据目录：其他服务器或旧文件里可能还有这些数据'
         : '带着这项修改重启所有服务器：从本次运行的结尾试过，它们都恢复了服务',

@@ -4,7 +4,7 @@ import type { english } from '../texts.ts';
 
 export const chinese: typeof english = {
   label: '等待',
-  repair: '要寻找修复办法，请把同一故事和改动传给 “zablab diagnose”',
+  repair: '“zablab diagnose” 会寻找能结束这一等待的步骤；请使用相同的参数',
   goals: (leader) => ({
     votes: `法定人数${leader === null ? '的选票' : `投票给 ${leader}`}`,
     decision: `选举结束（已有法定人数投票给 ${leader}）`,

@@ -154,7 +154,7 @@ it('of servers that have diverged, a merge keeps the data of one', async () => {
     'prevention Give all servers the same list of servers: with this change from the start',
   );
   expect(said).toContain(
-    'A merge keeps only the data of 2, and undoes the writes to /of-a. Stop all servers and copy all data directories',
+    'procedure keeps only the data of 2, and undoes the writes to /of-a. Stop all servers and copy all data directories',
   );
   expect(said).toContain('empty version-2 in dataDir and dataLogDir, and keep myid');
 });

@@ -39,6 +39,7 @@ export const damageInEnglish = {
   likewise: (servers: readonly number[]) => `; the same for ${names(servers)}`,
   loop: (from: string, times: number) =>
     `A loop begins again with its step of ${from}, which has run ${grouped(times)} times before`,
+  waits: (texts: readonly string[]) => texts.join('; '),
   repeats: (times: number) => `The servers repeat the same steps, ${grouped(times)} times`,
   /** Several causes as one: the first, the steps and waits that are left out, and the last. */
   joined(first: string, { steps, waits }: Record<'steps' | 'waits', number>, last: string): string {
@@ -83,10 +84,7 @@ export const damageInEnglish = {
   stopsTooEarly: (isEnabled: boolean) =>
     `The story stops a server although its reconfig has not taken effect. ${isEnabled ? '' : 'Set reconfigEnabled=true. '}Check the reply to each reconfig, and /zookeeper/config, before the next step.`,
   settings: (needs: readonly NeededSetting[]) =>
-    `No bug was found behind this failure, but it does not happen with the default of ${list(
-      needs.map(({ name }) => name),
-      'en',
-    )}.`,
+    `This failure comes from the setting of ${needs.map(({ name }) => name).join(' and ')}: with the default, it does not happen.`,
   empty: 'All logs are empty.',
   bug: (p: {
     names: readonly string[];

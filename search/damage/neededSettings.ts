@@ -43,13 +43,16 @@ type Stretch = (us: number) => number;
 const TIMEOUTS_LATER = 2;
 /** The latest deadline, that of a write, allows for this many. It moves with the settings. */
 const RECOVERIES = 2;
+export const OTHER_SEEDS = ['a', 'b'];
 const EVENTS_TIMES = 4;
 const EVENTS_MORE = 60_000;
 
+/** @param proof - `delays`: with the default, the failure must stay away with other delays, too. `whole`: and no property may be violated. */
 export function neededSettings(
   run: RunDescription,
   { property, event }: Failure,
   budget: Budget,
+  proof: 'once' | 'delays' | 'whole' = 'once',
 ): readonly NeededSetting[] {
   const { ensemble } = run;
   const usual = resolveScenario({ zablab: 2, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }] })
@@ -59,10 +62,14 @@ export function neededSettings(
   const hasDeadline =
     parts.properties?.[0]?.mood === 'eventually' && property !== propertyOfHarm('different-data');
   const eventsMax = event * EVENTS_TIMES + EVENTS_MORE;
-  const replay: Replay<RunDescription> = (story, left) =>
-    failing({ property, parts })(story, Math.min(left, eventsMax));
+  const checks = [{ property, parts }, ...(proof === 'whole' ? [{}] : [])];
+  const seeds = proof === 'once' ? [] : OTHER_SEEDS;
   const passes = (change: (story: RunDescription) => RunDescription): boolean =>
-    experiment(run, change, { replay, budget }) === 'gone';
+    checks.every((options) => {
+      const replay: Replay<RunDescription> = (story, left) =>
+        failing(options)(story, Math.min(left, eventsMax));
+      return experiment(run, change, { replay, budget, seeds }) === 'gone';
+    });
   /** With longer timeouts, the steps of the story may have to be later, too. */
   const passesWith = (changes: Partial<EnsembleConfig>, stretches: readonly Stretch[] = []): boolean => {
     const changed = { ...run, ensemble: { ...ensemble, ...changes } };
@@ -91,7 +98,7 @@ export function neededSettings(
   const isTiming =
     limits.length > 0 &&
     ((!hasDeadline && property !== LEADERLESS) ||
-      ['a', 'b'].every((seed) => passes((story) => ({ ...story, seed }))));
+      OTHER_SEEDS.every((seed) => passes((story) => ({ ...story, seed }))));
   return [
     ...limits.map((limit) => ({
       name: `${limit} × tickTime`,

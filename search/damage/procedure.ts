@@ -1,25 +1,30 @@
 /** What is wrong with a story in which no bug does the harm: its lists of members, its disks, its settings or the order of its steps. */
 import { configurationOf } from '../../model/configuration/configuration.ts';
 import { asServer } from '../../model/index.ts';
+import { claimNamed } from '../../model/properties/all.ts';
 import { equalValues } from '../../sim/index.ts';
 import { conditionsOf } from '../../scenarios/run/account/conditions.ts';
 import { staysLeaderless } from '../../scenarios/run/account/leaderless.ts';
 import { reconfigsIn } from '../../scenarios/run/account/askedMembers.ts';
 import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { experiment, failing } from '../../scenarios/run/experiment.ts';
+import { propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
+import { budgetOfBlame } from '../../scenarios/run/knownBug.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { needNotMeet } from '../guided/abstractStates.ts';
 import { wordsIn } from './damageView.ts';
-import type { NeededSetting } from './neededSettings.ts';
+import { type NeededSetting, neededSettings, OTHER_SEEDS } from './neededSettings.ts';
 
 /** @param needs - The settings with whose defaults the failure does not happen. @returns Null if none of them is at fault. */
 export function procedureBehind(
   description: RunDescription,
-  { property }: Failure,
+  failure: Failure,
   needs: readonly NeededSetting[],
 ): Required<LocalText> | null {
+  const { property } = failure;
   const { run } = playStory({ run: description }, { property });
   const leaderless = property === LEADERLESS ? staysLeaderless(description, run) : null;
   const { reconfigEnabled } = configurationOf(description.ensemble);
@@ -47,6 +52,35 @@ export function procedureBehind(
     const sets = alike.filter(([first], at) => first === quorums[at]?.id);
     return inEachLanguage((language) => wordsIn(language).differentWeights(sets));
   }
-  const settings = needs.filter(({ isTiming }) => isTiming !== true);
+  const settings = causesAmong(needs, description, failure);
   return settings.length === 0 ? null : inEachLanguage((language) => wordsIn(language).settings(settings));
+}
+
+const FAST = { kind: 'constant', us: 10 } as const;
+const withoutDelays = (run: RunDescription): RunDescription => ({
+  ...run,
+  network: { ...run.network, latency: FAST, links: [] },
+  disk: { append: FAST, write: FAST, save: FAST, sync: FAST },
+});
+
+/**
+ * Most settings only decide whether and when some code runs, so their default hides a mistake in that code without removing it. A cause
+ * must give up the promise that the failure breaks: it trusts data that may be lost, or is a timeout too short for the story's delays.
+ */
+function causesAmong(needs: readonly NeededSetting[], run: RunDescription, failure: Failure) {
+  const { property } = failure;
+  const budget = budgetOfBlame();
+  const isOutage = property === LEADERLESS || property === propertyOfHarm('outage');
+  const isOfData = ['lost', 'disagree'].includes(claimNamed(property)?.harm ?? 'lost');
+  const givesUp = ({ name, isTiming }: NeededSetting): boolean => {
+    if (!isOutage) return isOfData && (name === 'forceSync' || name === 'snapshotTrustEmpty');
+    if (!/tickTime|Timeout|TimeToWait/.test(name)) return name === 'dbAutocreate';
+    const method = { replay: failing({ property }), budget, seeds: OTHER_SEEDS };
+    return isTiming !== true && experiment(run, withoutDelays, method) === 'gone';
+  };
+  const names = needs.filter(givesUp).map(({ name }) => name);
+  if (names.length === 0) return [];
+  // A longer timeout may only outlast a wait that is itself wrong. Another property notices that.
+  const proven = neededSettings(run, failure, budget, isOutage ? 'whole' : 'delays');
+  return proven.filter(({ name }) => names.includes(name));
 }

@@ -28,6 +28,7 @@ export const damageInChinese: typeof damageInEnglish = {
   story: (needs) => `完整的故事${needs.length === 0 ? '' : `，需要 ${list(needs, 'zh-CN')}`}`,
   likewise: (servers) => `；${names(servers)} 也是如此`,
   loop: (from, times) => `循环从 ${from} 的步骤再次开始，该步骤此前已运行 ${grouped(times)} 次`,
+  waits: (texts) => texts.join('；'),
   repeats: (times) => `服务器反复执行同样的步骤，共 ${times} 次`,
   joined(first, { steps, waits }, last) {
     const between = [steps > 0 && ` ${steps} 个步骤`, waits > 0 && ` ${waits} 次等待`].filter(Boolean);
@@ -59,8 +60,7 @@ export const damageInChinese: typeof damageInEnglish = {
     `故事损坏了服务器 ${servers.join('、')} 的文件，而 ZooKeeper 不会修复它们。这不是缺陷。先让一台服务器恢复，再让下一台失去文件。`,
   stopsTooEarly: (isEnabled) =>
     `故事在 reconfig 尚未生效时就停止了服务器。${isEnabled ? '' : '请设置 reconfigEnabled=true。'}每次 reconfig 之后先检查其应答和 /zookeeper/config，再进行下一步。`,
-  settings: (needs) =>
-    `没有找到背后的缺陷，但 ${needs.map(({ name }) => name).join('、')} 取默认值时不会发生。`,
+  settings: (needs) => `原因是 ${needs.map(({ name }) => name).join('、')} 的设置：取默认值时不会发生。`,
   empty: '所有日志都是空的。',
   bug: ({ names, release, isSwitchedOn, fix }) =>
     `${list(names, 'zh-CN')}，${isSwitchedOn ? `在 ZooKeeper ${release} 的模型中注入` : `出现在 ZooKeeper ${release}`}${fix === null ? '' : `；${fix}`}`,

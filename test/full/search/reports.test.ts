@@ -31,7 +31,7 @@ it('names two timeouts that are each too short for an election', () => {
   const head =
     'ensemble: { servers: 5, tickTime: 100, initLimit: 1, syncLimit: 1 }\nnetwork: { latency: 40ms..80ms }';
   expect(inquiryOf(storyOf(`${head}\nuntil: 5s`, START)).procedure?.en).toContain(
-    'the default of initLimit × tickTime and syncLimit × tickTime',
+    'the setting of initLimit × tickTime and syncLimit × tickTime',
   );
 });
 

@@ -1,14 +1,12 @@
 /** The row `waiting` of `run` and `diagnose`: the longest wait that has ended, and the waits at the end. */
 import type { LateServer, RunResult } from '../../api/index.ts';
 import { tell } from '../../scenarios/run/narration/tell.ts';
-import type { Attempts } from '../../scenarios/run/waiting/attempts.ts';
+import { type Attempts, LONG_US } from '../../scenarios/run/waiting/attempts.ts';
 import { type Waiting, waitingDuring, waitingIn } from '../../scenarios/run/waiting/waiting.ts';
 import { reasonTexts, waitingTexts, waitingWords } from '../../scenarios/run/waiting/waitingTexts.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Block } from '../terminal/table.ts';
 import type { Advice } from './remedy.ts';
-
-const LONG_US = 5_000_000;
 
 export type Waits = Readonly<Record<'earlier' | 'atEnd', readonly Waiting[]>>;
 

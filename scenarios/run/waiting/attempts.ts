@@ -9,6 +9,8 @@ import { kernelOf, obstaclesIn, obstaclesOn, type Reason, type Way } from './obs
 
 /** A longer run is not played again. Its servers and connections still show what hinders them at its end. */
 export const REPLAYED_EVENTS_MAX = 500_000;
+/** A usual election is much shorter. */
+export const LONG_US = 5_000_000;
 const ROWS_KEPT = 4_000;
 
 /** Rows with which a server ends an attempt to start, lead or follow. The first of an attempt has its reason. */
@@ -28,6 +30,9 @@ export class Attempts {
   private readonly dials = new Map<number, Way>();
   private readonly stages = new Map<ProcessId, 'trying' | 'serving' | 'ended'>();
 
+  /** When a leader has last committed, or has proposed with nothing else outstanding. */
+  private readonly movedUs = new Map<ProcessId, number>();
+
   constructor(scenario: ResolvedScenario, run: ZabRun) {
     this.run = run;
     this.narration = beginNarration(scenario);
@@ -43,6 +48,16 @@ export class Attempts {
     return (this.failed.get(server)?.get(attempt) ?? []).map((one) =>
       !('peer' in one) && one.faults.length > 0 && isMended(one) ? { ...one, isMended: true } : one,
     );
+  }
+
+  /** Whether a leader has waited long for a commit, even if nothing seems to hinder it. */
+  isStalled(server: ProcessId, atUs: number): boolean {
+    return this.outstanding(server) > 0 && atUs - (this.movedUs.get(server) ?? atUs) >= LONG_US;
+  }
+
+  private outstanding(server: ProcessId): number {
+    const role = serverAt(this.run.world, server)?.role;
+    return role?.kind === 'leading' ? role.proposals.outstanding.length : 0;
   }
 
   private ofAddress(server: ProcessId): Reason['faults'] {
@@ -66,6 +81,8 @@ export class Attempts {
     const line = narrate(this.narration, row);
     const own = this.failed.get(node);
     if (own === undefined) return;
+    if (kind === 'committed' || (kind === 'proposed' && this.outstanding(node) === 1))
+      this.movedUs.set(node, row.t);
     if (kind === 'open' || kind === 'connected' || kind === 'refused') return this.noteDial(row, own);
     const { reason = '', from, learner: server = node, phase, what, port, address } = (data ?? {}) as Fields;
     if (kind === 'start' || kind === 'kill' || kind === 'powerOff') own.clear();

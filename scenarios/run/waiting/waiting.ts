@@ -31,7 +31,7 @@ export function waitingIn(attempts: Attempts, atUs = attempts.run.world.nowUs): 
   return world.servers.flatMap((server): Waiting | [] => {
     const self = serverAt(world, server);
     const own = reasonsIn(attempts, server);
-    if (serving.includes(server) || own[0]?.kind === 'down') return [];
+    if ((serving.includes(server) && !attempts.isStalled(server, atUs)) || own[0]?.kind === 'down') return [];
     if (self === null || self.role.kind === 'standalone' || own.some(isAbsence))
       return { server, atUs, waitsFor: 'itself', leader: null, reasons: own };
     const { role, proposal } = self;

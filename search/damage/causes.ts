@@ -2,6 +2,8 @@
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import { isAlike } from '../../scenarios/run/narration/outline.ts';
+import type { Reason } from '../../scenarios/run/waiting/obstacles.ts';
+import { waitingTexts } from '../../scenarios/run/waiting/waitingTexts.ts';
 import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import { moment } from '../../scenarios/text/format.ts';
 import type { Language } from '../../scenarios/text/language.ts';
@@ -26,7 +28,7 @@ export function listCauses(
   { isNamed = true, time = (us: number): string => moment(us) } = {},
 ): readonly ToldCause[] {
   const words = wordsIn(language);
-  const { lines, loop, bug, atUs } = explanation;
+  const { lines, loop, bug, atUs, waiting = [] } = explanation;
   const steps = toldLines(lines, language, ({ row }) => row === bug?.acts.row).flatMap(
     ({ line, text }): readonly ToldCause[] => {
       const note = bugNote(bug ?? null, line, language, (one) => say(one, language));
@@ -36,12 +38,16 @@ export function listCauses(
       ];
     },
   );
+  const isNews = (why: Reason): boolean => !('line' in why && lines.some(({ id }) => id === why.line.id));
+  const now = waiting.map((one) => ({ ...one, reasons: one.reasons.filter(isNews) }));
+  const waits = words.waits(waitingTexts(now, language));
   const { names } = harmWordsIn(language);
   const all: readonly ToldCause[] = [
     ...steps,
     ...(loop === null
       ? []
       : [{ atUs: loop.untilUs, text: words.loop(time(loop.fromUs), loop.times - 1), role: 'loop' } as const]),
+    ...(waits === '' ? [] : [{ atUs: waiting[0]?.atUs ?? atUs, text: waits, role: 'step' } as const]),
     { atUs, text: violationText(explanation, isNamed, language), role: 'violation' },
     ...(harms ?? []).map(
       (harm): ToldCause => ({
@@ -73,10 +79,11 @@ export function toldLines(lines: readonly Line[], language: Language, isAlone: (
 }
 
 function violationText(
-  { property, sentence, values }: Explanation,
+  { property, sentence, values, guard }: Explanation,
   isNamed: boolean,
   language: Language,
 ): string {
+  if (guard !== undefined) return say(guard, language);
   const words = wordsIn(language);
   const name = say(propertyName(property), language);
   const claim = isNamed && propertyNames.includes(property) ? name : say(sentence, language);

@@ -9,6 +9,7 @@ import { type Failure, isOwn, LEADERLESS } from '../../scenarios/run/failure.ts'
 import { staysLeaderless } from '../../scenarios/run/account/leaderless.ts';
 import { type HarmSeen, ruleAgainst } from '../../scenarios/run/harm/harm.ts';
 import { accountInChinese } from '../../scenarios/text/zh-CN/account.ts';
+import type { LocalText } from '../../scenarios/text/language.ts';
 import { propertySentence } from '../../scenarios/text/property.ts';
 import type { TellingMessage } from '../../scenarios/text/tellingTypes.ts';
 import type { PropertySentence } from '../../scenarios/text/words.ts';
@@ -16,17 +17,18 @@ import type { Line } from '../../scenarios/run/narration/line.ts';
 import { narrateAll } from '../../scenarios/run/narration/narrate.ts';
 import { tell } from '../../scenarios/run/narration/tell.ts';
 import { isOutside, type TraceRow } from '../../sim/index.ts';
+import type { Waiting } from '../../scenarios/run/waiting/waiting.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { Argument } from '../argument/step.ts';
 import { pastOf, wayBack } from './causes.ts';
 import type { BugEvent } from './bugEvent.ts';
 import { type BugLines, bugLinesOf } from './bugLines.ts';
-import { type Selection, selectRows } from './selectRows.ts';
+import { lineOfBreach, type Selection, selectRows } from './selectRows.ts';
 import { traceOn, traceToBreach, type PathToBreach } from './traceToBreach.ts';
 import { lastTurn, type Loop, type Turn } from './loop.ts';
 import { type ServerValues, serverValuesOf } from './serverValues.ts';
 import { aboutMembers, lastChange, memberOrigins, stateOrigins, syncOnWays } from './stateOrigins.ts';
-import { missingEventRows } from './missingEvent.ts';
+import { concernedIn, missingEventRows, waitsAt } from './missingEvent.ts';
 import { stepLines } from './stepLines.ts';
 import { isAboutAnswers, rowsAbout } from './subject.ts';
 
@@ -47,6 +49,10 @@ export interface Explanation {
   readonly servers: ServerValues;
   /** Where a bug acts, if that was looked for and found. Its lines are among `lines`. */
   readonly bug?: BugLines;
+  /** The wrong decision, if a check of a single rule has failed. The property only reports it, and its sentence may be about another rule. */
+  readonly guard?: LocalText;
+  /** If something fails to happen: what the servers that it concerns wait for at that time. */
+  readonly waiting?: readonly Waiting[];
 }
 
 /** A longer chain is hard to read. */
@@ -67,7 +73,7 @@ export function explainFailure(
   failure: Failure,
   begin?: () => ZabRun,
 ): Explanation {
-  return explainUpTo(scenario, failure, traceToBreach(scenario, failure, begin));
+  return explainUpTo(scenario, failure, traceToBreach(scenario, failure, begin), { begin });
 }
 
 export interface Reach {
@@ -80,6 +86,9 @@ export interface Reach {
   readonly isBrief?: boolean;
   /** Each step of the story has a line. */
   readonly hasSteps?: boolean;
+  /** Of the violation. */
+  readonly headline?: LocalText;
+  readonly begin?: (() => ZabRun) | undefined;
 }
 
 /** @param retraced - Its run is continued up to the harms. */
@@ -96,6 +105,7 @@ export function explainUpTo(
     atUs: failure.atUs,
     values: valuesText(scenario, retraced.values),
     servers: serverValuesOf(scenario, failure, retraced.run),
+    ...(reach.headline && !isOwn(failure) && 'guard' in retraced.values && { guard: reach.headline }),
   };
   const rows = harms.length === 0 ? retraced.rows : traceOn(retraced.run, harms);
   const lines = new Map([...narrateAll(scenario, rows)].map((line) => [line.row, line]));
@@ -106,13 +116,19 @@ export function explainUpTo(
   const isArgued = ({ name }: HarmSeen): boolean => argument.length > 0 && name !== 'outage';
   const chains = [
     chainTo(scenario, failure, retraced, lines),
-    ...harms.flatMap((harm) => (isArgued(harm) ? [] : chainToHarm(scenario, harm, rows, lines))),
+    ...harms.flatMap((harm) =>
+      isArgued(harm) ? [] : chainToHarm(scenario, harm, { rows, run: retraced.run }, lines),
+    ),
   ];
   const named = [
     ...argument.flatMap((step) => (isBrief && step.fails === null ? [] : [step, ...step.origins])),
     ...harms.filter(isArgued),
   ].flatMap((one) => one.rows.flatMap((row) => lineOfEvent(rows, lines, row) ?? []));
   const turn = chains.findLast((chain) => chain.turn !== null)?.turn ?? null;
+  const outage = harms.find((harm) => harm.name === 'outage');
+  const { far } = concernedIn(retraced.run, outage ? { servers: outage.servers } : retraced.values);
+  const stuck = outage ? { ...outage, property: LEADERLESS } : failure;
+  const waiting = waitsAt(scenario, stuck, reach.begin).filter(({ server }) => !far.includes(server));
   const all = (key: 'ends' | 'origins' | 'about'): readonly number[] =>
     chains.flatMap((chain) => chain[key]).map((row) => aboutMembers(rows, lines, row));
   const marked = bug === null ? [] : [bug.acts, ...(bug.withFix === null ? [] : [bug.withFix.beside])];
@@ -127,7 +143,9 @@ export function explainUpTo(
     ],
     turn: turn?.rows ?? [],
     ends: all('ends'),
-    marked: [...new Set([...marked, ...steps, ...named].map(({ row }) => row))],
+    marked: [
+      ...new Set([...marked, ...steps, ...named, ...lineOfBreach(retraced, lines)].map(({ row }) => row)),
+    ],
     origins: all('origins'),
     about: all('about'),
     isAboutClients: chains.some(({ isAboutClients }) => isAboutClients),
@@ -139,6 +157,7 @@ export function explainUpTo(
     ),
     loop: turn && { fromUs: turn.fromUs, untilUs: turn.untilUs, times: turn.times },
     ...atBreach,
+    ...(waiting.length > 0 && { waiting }),
     ...(bug !== null && { bug: { ...bug, isInLoop: turn !== null && isWithin(turn, bug.acts, lines) } }),
   };
 }
@@ -154,24 +173,26 @@ type Chain = Pick<Selection, 'ways' | 'ends' | 'origins' | 'about' | 'isAboutCli
   readonly turn: Turn | null;
 };
 
-type Retraced = Omit<PathToBreach, 'run'>;
-
 /** @param told - It may have lines of later rows. */
 function chainTo(
   scenario: ResolvedScenario,
   failure: Failure,
-  retraced: Retraced,
+  retraced: PathToBreach,
   told: ReadonlyMap<number, Line>,
 ): Chain {
   const { rows, values } = retraced;
-  const lines = new Map([...told].filter(([row]) => row < rows.length));
+  const isMissing = retraced.breach.length === 0 && failure.message === null && !isOwn(failure);
+  const { named, far } = concernedIn(retraced.run, values);
+  const unrelated = isMissing ? far : [];
+  const lines = new Map(
+    [...told].filter(([row, { node }]) => row < rows.length && !unrelated.includes(node)),
+  );
   const ends = endsOf(retraced, failure, lines);
   const { property } = failure;
   const { about, removals, syncs } = rowsAbout({ property, values }, rows, pastOf(rows, ends));
   const ways = [...ends, ...removals].map((end) => wayBack(rows, end));
-  const isMissing = retraced.breach.length === 0 && failure.message === null && !isOwn(failure);
   const last = isMissing ? missingEventRows(rows, lines) : [];
-  const turn = isMissing ? lastTurn(rows, lines, failure.atUs) : null;
+  const turn = isMissing ? lastTurn(rows, lines, failure.atUs, named) : null;
   // In a loop, each server that takes part decides the same again and again.
   const decisions =
     turn === null ? [...ends.slice(-1), ...syncOnWays(rows, [...ways.flat(), ...syncs])] : turn.rows;
@@ -196,16 +217,17 @@ function chainTo(
 function chainToHarm(
   scenario: ResolvedScenario,
   harm: HarmSeen,
-  all: readonly TraceRow[],
+  { rows: all, run }: Pick<PathToBreach, 'rows' | 'run'>,
   lines: ReadonlyMap<number, Line>,
 ): Chain {
   const { name, event, atUs } = harm;
   const rows = all.slice(0, all.findLastIndex((row) => row.event <= event) + 1);
+  const values = harm.name === 'outage' ? { servers: harm.servers } : {};
   const breach = harm.rows.filter((row) => row >= 0 && row < rows.length);
   return chainTo(
     scenario,
     { property: ruleAgainst[name], event, atUs, message: null },
-    { rows, breach, values: {} },
+    { rows, breach, values, run },
     lines,
   );
 }
@@ -243,7 +265,7 @@ const isOfClient = ({ run }: ResolvedScenario, row: TraceRow | undefined): boole
 
 /** The rows to explain: those of the breach, or else the last row that has a sentence. */
 function endsOf(
-  { rows, breach }: Retraced,
+  { rows, breach }: PathToBreach,
   { event, property }: Failure,
   lines: ReadonlyMap<number, Line>,
 ): readonly number[] {

@@ -25,30 +25,28 @@ const MINUTE = 60_000_000;
 
 /**
  * @param endUs - The deadline that was missed.
+ * @param named - The servers that the failure is about. The loop of any other server does not explain it.
  * @returns The last whole turn; null if nothing repeats until the end.
  */
 export function lastTurn(
   rows: readonly TraceRow[],
   lines: ReadonlyMap<number, Line>,
   endUs: number,
+  named: readonly number[],
 ): Turn | null {
   const fault = rows.findLast(isDisturbance)?.i ?? -1;
   const quiet = [...lines.values()].filter(({ row }) => row > fault && !isOutside(rows[row] as TraceRow));
   // The narration has a key line only for the first of several retries.
-  return (
-    turnIn(
-      quiet.filter(({ weight }) => weight === 'key'),
-      endUs,
-    ) ?? turnIn(quiet, endUs)
-  );
+  const keys = quiet.filter(({ weight }) => weight === 'key');
+  return turnIn(keys, endUs, named) ?? turnIn(quiet, endUs, named);
 }
 
 /** The step that repeats least often occurs once in a turn, so all others lie between two of its occurrences. */
-function turnIn(lines: readonly Line[], endUs: number): Turn | null {
+function turnIn(lines: readonly Line[], endUs: number, named: readonly number[]): Turn | null {
   const steps = groupBy(lines, ({ node, id }) => `${node} ${id}`);
-  const [rarest] = [...steps.values()]
-    .filter((step) => lasts(step, endUs))
-    .toSorted((a, b) => a.length - b.length);
+  const lasting = [...steps.values()].filter((step) => lasts(step, endUs));
+  if (!lasting.some(([{ node }]) => named.includes(node))) return null;
+  const [rarest] = lasting.toSorted((a, b) => a.length - b.length);
   const [from, until] = rarest?.slice(-2) ?? [];
   if (rarest === undefined || from === undefined || until === undefined) return null;
   const turn = lines.filter(({ row }) => row >= from.row && row < until.row).map(({ row }) => row);

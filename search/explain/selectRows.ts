@@ -2,6 +2,7 @@
 import type { TraceRow } from '../../sim/index.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import { isDisturbance } from './disturbances.ts';
+import type { PathToBreach } from './traceToBreach.ts';
 
 export interface Selection {
   readonly rows: readonly TraceRow[];
@@ -11,7 +12,7 @@ export interface Selection {
   readonly ways: readonly (readonly number[])[];
   /** Rows of the breach. */
   readonly ends: readonly number[];
-  /** Rows at which a bug acts, and steps that the story needs. They are never dropped. */
+  /** Rows at which a bug acts, steps that the story needs, and the violating event. They are never dropped. */
   readonly marked: readonly number[];
   /** Rows of one turn of a loop. */
   readonly turn: readonly number[];
@@ -66,6 +67,17 @@ export function selectRows(choice: Selection, most: number): readonly Line[] {
   const withoutPackets = all.filter(({ rank }) => rank !== RANK.packet);
   const enough = withoutPackets.length < LINES_WITHOUT_PACKETS ? all : withoutPackets;
   return shortened(enough, most).map(({ line }) => line);
+}
+
+/** @returns The line of the violating row; if that has none, the nearest line of its event, or else of an event that has caused it. */
+export function lineOfBreach({ rows, breach }: PathToBreach, lines: Selection['lines']): readonly Line[] {
+  for (let row = rows[breach.at(-1) ?? -1]; row !== undefined; row = rows[row.cause]) {
+    const { i, event, node } = row;
+    const own = [...lines.values()].filter((line) => line.node === node && rows[line.row]?.event === event);
+    const line = own.findLast((one) => one.row <= i) ?? own[0];
+    if (line !== undefined) return [line];
+  }
+  return [];
 }
 
 /** A leader is elected by votes: add the last row that lists them. */

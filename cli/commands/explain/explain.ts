@@ -18,7 +18,7 @@ import { holdingsAtEnd } from '../../../search/explain/holdings.ts';
 import { holdingsBlocks } from '../../output/holdings.ts';
 import { outputLines } from '../../output/outputLine.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
-import { type BrokenRun, brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
+import { brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
 import { wordsOf } from '../../files/changes.ts';
 import { accountOfStory, prepareRun, withEnd } from '../../files/prepareRun.ts';
 import { findStory } from '../../files/storySource.ts';
@@ -41,11 +41,8 @@ import { wrap } from '../../terminal/width.ts';
 import type { explainCommand } from './declaration.ts';
 import { explainMessage } from './texts.ts';
 import { warnOfStory } from '../../files/oldFormat.ts';
-import { claimNamed } from '../../../model/properties/all.ts';
-import { LEADERLESS } from '../../../scenarios/run/failure.ts';
-import { Attempts, REPLAYED_EVENTS_MAX } from '../../../scenarios/run/waiting/attempts.ts';
-import { waitingIn } from '../../../scenarios/run/waiting/waiting.ts';
-import { NO_WAITS, repairHint, type Waits, waitingBlock, waitingDocument } from '../../output/waiting.ts';
+import { waitsAt } from '../../../search/explain/missingEvent.ts';
+import { repairHint, waitingDocument } from '../../output/waiting.ts';
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
@@ -117,9 +114,8 @@ export function explain(
   const advice =
     failure.own === true ? null : findAdvice(word, wordsOf(options), found, null, context, record);
   const command = advice?.command ?? null;
-  const waits = waitsAt(broken);
+  const waits = { earlier: [], atEnd: waitsAt(resolved, failure, broken.begin) };
   const blocks: readonly Block[] = [
-    waitingBlock(waits, context),
     ...remedyBlocks(advice, context),
     repairHint(waits, advice, context),
     [context.text(explainMessage('next.see')), command === null ? [] : [command]],
@@ -162,13 +158,6 @@ function printElections(
   const title = texts.title && textIn(texts.title, context.language);
   if (options.json === true) printJson({ story, seed: run.seed, violated: null, ...fields }, context);
   else printScreen({ title, heading: headingOf(resolved, context), blocks, commands: [] }, context);
-}
-
-/** If the failure is that something never happens, the servers that do not serve then have waited for long. */
-function waitsAt({ resolved, failure: { property, event, atUs }, begin }: BrokenRun): Waits {
-  const isLasting = property === LEADERLESS || claimNamed(property)?.mood === 'eventually';
-  if (!isLasting || event > REPLAYED_EVENTS_MAX) return NO_WAITS;
-  return { earlier: [], atEnd: waitingIn(new Attempts(resolved, begin()).play(atUs), atUs) };
 }
 
 function printHoldings(story: Scenario, context: Context): void {

@@ -18,7 +18,7 @@ export const acknowledgedIsSynced = {
   title: 'proposals are synced before their ACK',
   sentence: 'A server acknowledges a proposal only after it is synced to its disk.',
   harm: 'lost',
-  damage: (p) => `Server ${p.server} acknowledges ${p.entry} before it is on its disk`,
+  damage: 'Server {server} acknowledges {entry} before it is on its disk',
   violatedBy: ['ack-before-sync', 'deleted-log-stays-open'],
   check: statelessCheck({
     watches: ['acked', 'ackCounted'],
@@ -59,7 +59,7 @@ export const historyBeforeNewLeader = {
     "A follower acknowledges NEWLEADER only after the epoch and the leader's whole history are synced to its disk.",
   harm: 'lost',
   damage: (p) =>
-    `Server ${p.server} accepts leader ${p.leader} before ${p.entry === '' ? 'the new epoch' : p.entry} is on its disk`,
+    `Server {server} accepts leader {leader} before ${p.has('zxid') ? '{entry}' : 'epoch {epoch}'} is on its disk`,
   violatedBy: [
     'forget-current-epoch',
     'ZOOKEEPER-3911',
@@ -95,7 +95,7 @@ export const historyBeforeServing = {
   mood: 'always',
   sentence: 'A follower begins to serve only after it has applied the history that it has logged.',
   harm: 'clients',
-  damage: (p) => `Server ${p.server} serves clients without ${p.entry}`,
+  damage: 'Server {server} serves clients without {entry}',
   violatedBy: ['ZOOKEEPER-3023'],
   check: check<Ghost>({
     watches: ['syncDecided', 'learnerActive'],

@@ -2,7 +2,6 @@ import { HELD } from '../../sim/index.ts';
 import { indexInChain } from './chain.ts';
 import { comparedLength, type Course, course } from './course.ts';
 import { SERVING } from './sequences.ts';
-import { appliesOther } from './harm.ts';
 import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /**
@@ -16,7 +15,7 @@ export const agreement = {
   mood: 'always',
   sentence: 'Of any two servers that serve, one has applied everything that the other has applied.',
   harm: 'disagree',
-  damage: appliesOther,
+  damage: 'Server {server} has applied {entry}, which the longest applied history lacks',
   consequence: 'Servers disagree',
   violatedBy: ['ZOOKEEPER-1154', 'snap-keeps-log', 'no-trunc', 'deliver-at-proposal'],
   check: statelessCheck<Course>({

@@ -15,7 +15,7 @@ export const repliesAsPredicted = {
   sentence:
     'Each reply equals the reply of a single reference server that has executed the committed requests in order, up to the zxid of the reply.',
   harm: 'clients',
-  damage: 'A client gets a reply that a single server would not give',
+  damage: 'A result differs from that of a single server: expected {expected}, got {got}',
   violatedBy: ['version-of-applied-znode', 'multi-not-undone'],
   check: comparing(['clientAnswered', 'requestAnswered', 'relayed', 'proposed'], 'reply'),
 } as const satisfies PropertyRecord;
@@ -26,7 +26,7 @@ export const eventsAsPredicted = {
   sentence:
     'A client gets exactly the events that its watches and the committed requests call for, in order, and before any reply from a later state.',
   harm: 'clients',
-  damage: 'A client gets wrong events for its watches, or gets them out of order',
+  damage: 'The events of client {client} do not match its watches: expected {expected}, got {got}',
   violatedBy: ['watch-fires-again'],
   check: comparing(['watchFired', 'requestAnswered', 'relayed'], 'event'),
 } as const satisfies PropertyRecord;
@@ -38,7 +38,7 @@ export const writesInClientOrder = {
   sentence:
     'The writes of a session take effect in the order in which its client sent them, even across connections.',
   harm: 'clients',
-  damage: 'The writes of a client take effect in the wrong order',
+  damage: 'The writes of a client take effect in the wrong order, at {entry}',
   violatedBy: ['moved-session-writes', 'returned-session-writes'],
   check: comparing(['delivered', 'phaseChanged'], 'order'),
 } as const satisfies PropertyRecord;

@@ -18,7 +18,7 @@ export const noBadState = {
   sentence:
     'No server receives a message that is impossible if all servers follow the protocol, and no server gives up for a reason that does not apply.',
   harm: 'stuck',
-  damage: (p) => `Server ${p.server} gets a message from ${p.other} that it cannot handle`,
+  damage: 'Server {server} gets a message from {peer} that it cannot handle',
   violatedBy: [
     'log-writer-first',
     'ZOOKEEPER-4394',

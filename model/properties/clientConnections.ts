@@ -46,10 +46,10 @@ export const connectionsEndForAReason = {
   harm: 'clients',
   damage: (p) =>
     ({
-      kept: `Server ${p.server} keeps the connection of a session that has ended`,
-      tooMany: `Server ${p.server} accepts more connections of one machine than maxClientCnxns allows`,
-      tooLarge: `Server ${p.server} accepts a write that is larger than jute.maxbuffer`,
-    })[p.value('why')] ?? `Server ${p.server} disconnects a client without a reason`,
+      kept: 'Server {server} keeps the connection of a session that has ended',
+      tooMany: 'Server {server} accepts more connections of one machine than maxClientCnxns allows',
+      tooLarge: 'Server {server} accepts a write that is larger than jute.maxbuffer',
+    })[p.why] ?? 'Server {server} disconnects a client without a reason',
   violatedBy: ['ended-session-connected'],
   check: check<Ghost, Requests>({
     watches: [

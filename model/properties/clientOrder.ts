@@ -15,7 +15,7 @@ export const noOlderState = {
   sentence:
     'In one session, no answer comes from an older state than the answer before it, whatever the server.',
   harm: 'clients',
-  damage: 'A client sees older data than it has seen before',
+  damage: 'Client {client} sees the data of {zxid}, after it has seen that of {before:zxid}',
   violatedBy: ['ignore-zxid-seen'],
   check: check<{ readonly answers: LastAnswers }, Requests>({
     watches: OF_SESSIONS,

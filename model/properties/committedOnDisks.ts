@@ -36,7 +36,7 @@ export const committedOnDisks = {
   sentence:
     'When a leader commits a proposal, the disks of a quorum have it, synced. It commits in order, as soon as a quorum has acknowledged.',
   harm: 'lost',
-  damage: (p) => `Server ${p.server} commits ${p.entry}, which too few disks have`,
+  damage: 'Server {server} commits {entry}, which too few disks have (servers that have it: {voters})',
   violatedBy: ['own-ack-at-proposal'],
   guards: broadcastGuards,
   check: check<Ghost>({

@@ -71,7 +71,7 @@ export const oneConfigurationAVersion = {
   mood: 'always',
   sentence: 'A configuration version stands for the same members on all servers.',
   harm: 'disagree',
-  damage: 'Two different configurations have the same version',
+  damage: 'Two different configurations have the version {zxid}',
   violatedBy: ['version-counts-up'],
   check: check<Versions>({
     watches: ['configurationSeen', 'configurationActivated'],
@@ -106,7 +106,7 @@ export const configurationNeverGoesBack = {
   sentence:
     "Unless a server's zoo.cfg is rewritten, the version of its active configuration never decreases, even across restarts.",
   harm: 'disagree',
-  damage: (p) => `Server ${p.server} goes back to an older configuration`,
+  damage: 'Server {server} replaces configuration {before:zxid} with {zxid}, which is not newer',
   violatedBy: ['config-write-may-fail', 'activate-older'],
   check: check<Stored>({
     watches: ['configurationLoaded', 'configurationActivated', 'diskFault'],
@@ -120,7 +120,8 @@ export const configurationNeverGoesBack = {
       }
       const seen = data as Of<'configurationLoaded' | 'configurationActivated'>;
       const { version } = seen;
-      const values = { server: process, zxid: version };
+      const previous = seen.kind === 'configurationLoaded' ? before : seen.previous;
+      const values = { server: process, zxid: version, before: previous?.version };
       if (seen.kind === 'configurationLoaded') {
         if (before === undefined) return null;
         if (version === 0) setFor(versions, process, undefined);
@@ -140,7 +141,10 @@ export const configurationsFormAChain = {
   sentence:
     'A leader is the first server to activate a configuration. It does so only after quorums of both the new and the previous configuration have acknowledged it. With reconfiguration off, no server changes its members.',
   harm: 'disagree',
-  damage: (p) => `Server ${p.server} activates a configuration that it must not`,
+  damage: (p) =>
+    p.has('members')
+      ? 'Server {server} activates configuration {zxid} without a quorum of the voters {members} (ACKs from: {voters})'
+      : 'Server {server} changes its members, although reconfiguration is off',
   violatedBy: [
     'activated-before-commit',
     'proposal-replaces-config',
@@ -162,13 +166,12 @@ export const configurationsFormAChain = {
       if (newest?.row !== row) return null;
       const { membership, previous, acks } = newest;
       // A leader may have missed the newest one while it joined. That does no harm if a quorum of that one has acknowledged, too.
-      if (
-        before !== undefined &&
-        !hasSameMembers(before.membership, previous) &&
-        !isQuorum(before.membership.quorum, acks)
-      )
-        return { ...finding, rows: [before.row, row] };
-      return isQuorum(previous.quorum, acks) && isQuorum(membership.quorum, acks) ? HELD : finding;
+      const isSkipped = before !== undefined && !hasSameMembers(before.membership, previous);
+      const needed = [...(isSkipped ? [before.membership] : []), previous, membership];
+      const lacking = needed.find(({ quorum }) => !isQuorum(quorum, acks));
+      if (lacking === undefined) return HELD;
+      const values = { ...finding.values, voters: acks, members: lacking.quorum.voters };
+      return { rows: isSkipped && lacking === needed[0] ? [before.row, row] : [row], values };
     },
   }),
 } as const satisfies PropertyRecord;
@@ -180,7 +183,7 @@ export const noLeaderOfOldMembers = {
   sentence:
     'Once a server has activated a configuration in some epoch, no leader of that epoch or a later one is established under an older configuration.',
   harm: 'election',
-  damage: (p) => `Server ${p.server} leads under an outdated configuration`,
+  damage: 'Server {leader} leads under configuration {found:zxid}, although {zxid} was activated',
   violatedBy: ['restart-forgets-pending', 'pending-not-stored'],
   check: statelessCheck<Activations>({
     watches: [...ACTIVATING, 'leaderActive'],
@@ -193,7 +196,8 @@ export const noLeaderOfOldMembers = {
       if (own === undefined || newest === undefined) return null;
       const { membership } = newest;
       if (own.version >= membership.version || hasSameMembers(own, membership)) return HELD;
-      return { rows: [newest.row, row], values: { leader: process, epoch, zxid: membership.version } };
+      const values = { leader: process, epoch, zxid: membership.version, found: own.version };
+      return { rows: [newest.row, row], values };
     },
   }),
 } as const satisfies PropertyRecord;
@@ -205,7 +209,11 @@ export const learnerHasConfiguration = {
   sentence:
     "A learner that serves has activated its leader's configuration and each change that was committed during its synchronisation, and has the role that its configuration gives it.",
   harm: 'disagree',
-  damage: (p) => `Server ${p.server} serves with the wrong list of members, or in the wrong role`,
+  damage: (p) =>
+    ({
+      role: 'Server {server} serves in another role than its configuration {zxid} gives it',
+      members: 'Server {server} serves with other members than its leader, {leader}',
+    })[p.why] ?? 'Server {server} serves with configuration {zxid}, although {expected:zxid} is committed',
   violatedBy: ['ZOOKEEPER-1783', 'ZOOKEEPER-2172', 'ZOOKEEPER-2212'],
   check: statelessCheck<Activations>({
     watches: [...ACTIVATING, 'learnerActive'],
@@ -216,11 +224,9 @@ export const learnerHasConfiguration = {
       const { role, config } = server;
       if (!('stage' in role) || role.stage.kind !== 'broadcasting') return null;
       const { membership } = config;
-      const finding = {
-        rows: [row],
-        values: { server: process, leader: role.leader, zxid: membership.version },
-      };
-      if ((role.kind === 'observing') !== config.observers.includes(process)) return finding;
+      const values = { server: process, leader: role.leader, zxid: membership.version };
+      if ((role.kind === 'observing') !== config.observers.includes(process))
+        return { rows: [row], values: { ...values, what: 'role' } };
       if (kind !== 'learnerActive') return null;
       const leader = asServer(states.stateOf(role.leader));
       if (
@@ -229,13 +235,14 @@ export const learnerHasConfiguration = {
         keepsFiles(leader) &&
         !hasSameMembers(membership, leader.config.membership)
       )
-        return finding;
+        return { rows: [row], values: { ...values, what: 'members' } };
       const { pendingTxns, lastQueued } = role.stage;
       const committed = (pendingTxns.first()?.zxid ?? lastQueued + 1) - 1;
       const missed = all.find(
         (one) => one.membership.version <= committed && one.membership.version > membership.version,
       );
-      return missed === undefined ? HELD : { ...finding, rows: [missed.row, row] };
+      if (missed === undefined) return HELD;
+      return { rows: [missed.row, row], values: { ...values, expected: missed.membership.version } };
     },
   }),
 } as const satisfies PropertyRecord;
@@ -255,7 +262,7 @@ export const oneChangeAtATime = {
   mood: 'always',
   sentence: 'A leader proposes a new configuration only while no other configuration is pending.',
   harm: 'disagree',
-  damage: 'Two reconfigurations are pending at once',
+  damage: 'Leader {leader} proposes configuration {zxid} while another is pending',
   violatedBy: ['two-changes-at-once'],
   check: check<Leaders>({
     watches: ['configurationSeen', 'configurationActivated', 'leaderStarts'],
@@ -282,7 +289,7 @@ export const noCommitAfterHandOver = {
   mood: 'always',
   sentence: 'A leader that has named its successor in a reconfiguration commits nothing more.',
   harm: 'election',
-  damage: (p) => `Server ${p.server} commits after it has handed over`,
+  damage: 'Server {leader} commits {entry} after it has handed over',
   violatedBy: ['commit-after-hand-over'],
   check: check<Leaders>({
     watches: ['handedOver', 'committed', 'steppedDown', 'leaderStarts'],
@@ -301,6 +308,7 @@ export const noCommitAfterHandOver = {
 
 interface Deadline {
   deadlineUs: number;
+  leader: number;
 }
 
 /** Unlike the other properties of liveness, it does not need a quorum: a leader without one must step down (ZOOKEEPER-1699). */
@@ -310,12 +318,12 @@ export const changeEnds = {
   sentence:
     'Once faults have ended, a leader with a pending configuration activates it or steps down in time.',
   harm: 'stuck',
-  damage: 'A leader neither commits a reconfiguration nor steps down',
+  damage: 'Leader {leader} still leads with a pending configuration at {deadlineUs}',
   violatedBy: ['observer-keeps-leader', 'ZOOKEEPER-1699'],
   check: check<Deadline, QuietTail>({
     watches: [...DISTURBING, 'steppedDown'],
-    init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
-    copy: ({ deadlineUs }) => ({ deadlineUs }),
+    init: () => ({ deadlineUs: Number.POSITIVE_INFINITY, leader: 0 }),
+    copy: ({ deadlineUs, leader }) => ({ deadlineUs, leader }),
     knows: quietTail,
     observe(ghost, seen, states, { slow, held, sinceUs }) {
       const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
@@ -327,9 +335,11 @@ export const changeEnds = {
           continue;
         if (!keepsFiles(server) || states.isPaused(id) || slow.length + held.length > 0) continue;
         ghost.deadlineUs = Math.max(sinceUs, seen.atUs) + recoveryBoundMs(server.config) * 1_000;
+        ghost.leader = id;
       }
       return wasOwed && (seen.kind === 'configurationActivated' || seen.kind === 'steppedDown') ? HELD : null;
     },
     deadlineUs: ({ deadlineUs }) => deadlineUs,
+    overdue: ({ leader, deadlineUs }) => ({ rows: [], values: { leader, deadlineUs } }),
   }),
 } as const satisfies PropertyRecord;

@@ -6,6 +6,7 @@ import { linksUpTo } from './chain.ts';
 import { type Course, course } from './course.ts';
 import { wasBefore } from './proposals.ts';
 import { type Delivered, SERVING } from './sequences.ts';
+import { place } from './harm.ts';
 import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /**
@@ -20,7 +21,10 @@ export const contiguity = {
   sentence:
     'A server applies transactions without gaps: each is the next of its epoch, or the first of a newer one.',
   harm: 'disagree',
-  damage: (p) => `Server ${p.server} lacks a transaction that its last zxid includes`,
+  damage: (p) =>
+    p.has('claimed')
+      ? 'Server {server} is at {lastProcessedZxid:zxid}, but has only {has} of the {claimed} transactions up to that zxid'
+      : `Server {server} applies {entry} out of sequence, ${place(p, 'after')}`,
   violatedBy: ['ZOOKEEPER-596', 'bump-zxid-before-quorum', 'ZOOKEEPER-2355', 'ZOOKEEPER-1551'],
   check: statelessCheck<Course>({
     watches: [...SERVING, 'recovered'],

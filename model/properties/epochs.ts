@@ -37,9 +37,9 @@ export const epochsNeverDecrease = {
     'The accepted epoch and the current epoch of a server never decrease, even after a crash: each is on disk before the server relies on it. A server promises each epoch only once, and refuses exactly the epochs below one that it has promised.',
   harm: 'election',
   damage: (p) =>
-    p.value('why') === 'belowPromise'
-      ? `Server ${p.server} follows epoch ${p.value('after')}, although it has promised epoch ${p.value('before')}`
-      : `Server ${p.server} ${p.value('why') === 'unstored' ? `relies on epoch ${p.value('before')}, but has stored` : `goes back from epoch ${p.value('before')} to`} ${p.value('after')}`,
+    p.why === 'belowPromise'
+      ? 'Server {server} follows epoch {after}, although it has promised epoch {before}'
+      : `Server {server} ${p.why === 'unstored' ? 'relies on epoch {before}, but has stored' : 'goes back from epoch {before} to'} {after}`,
   violatedBy: [
     'forget-accepted-epoch',
     'forget-current-epoch',

@@ -10,6 +10,7 @@ interface FirstTree {
   readonly zxid: Zxid;
   readonly hash: string;
   readonly row: number;
+  readonly server: number;
 }
 
 interface Ghost {
@@ -32,8 +33,7 @@ export const equalTrees = {
   mood: 'always',
   sentence: 'Two servers that have applied the same transactions hold the same znodes and sessions.',
   harm: 'disagree',
-  damage: (p) =>
-    `Servers ${p.server} and ${p.other} hold different znodes or sessions after the same transactions`,
+  damage: 'Servers {server} and {other} hold different trees after the same transactions, up to {zxid}',
   about: ['trees'],
   violatedBy: [
     'ZOOKEEPER-1367',
@@ -55,9 +55,11 @@ export const equalTrees = {
       const place = countUpTo(trees, zxid - 1, zxidOfTree);
       const first = trees.at(place);
       if (first?.zxid === zxid)
-        return first.hash === hash ? HELD : { rows: [first.row, row], values: { server: process, zxid } };
+        return first.hash === hash
+          ? HELD
+          : { rows: [first.row, row], values: { server: process, other: first.server, zxid } };
       const later = trees.toArray(place);
-      ghost.trees = trees.truncate(place).append({ zxid, hash, row });
+      ghost.trees = trees.truncate(place).append({ zxid, hash, row, server: process });
       for (const tree of later) ghost.trees = ghost.trees.append(tree);
       return null;
     },

@@ -166,7 +166,8 @@ export const eventFirst = {
   mood: 'always',
   sentence: 'A client gets the event of a watch before any answer that can show the change.',
   harm: 'clients',
-  damage: 'A client sees a change before the event of its watch',
+  damage: (p) =>
+    `Client {client} sees the change ${p.has('path') ? 'of {path}' : '{entry}'} before the event of its watch`,
   violatedBy: ['answer-before-event', 'watch-gap'],
   check: check<Ghost, Requests>({
     watches: [...OF_SESSIONS, 'command'],

@@ -61,7 +61,10 @@ export function unfoundedExcuse(
     kind === 'recovered' || kind === 'learnerActive'
       ? server?.isUntrusted === true && (kind === 'learnerActive' || server.log.length > 0)
       : states.servers.includes(process) && !isFounded(kind, data, process, states);
-  return isUnfounded ? { rows: [row], values: { server: process, guard: 'excuse' } } : null;
+  if (!isUnfounded) return null;
+  const peer = kind === 'learnerDropped' ? (data as Of<typeof kind>).learner : undefined;
+  const what = { steppedDown: 'givesUp', learnerDropped: 'drops', leaderLost: 'excuse' }[kind];
+  return { rows: [row], values: { server: process, guard: 'excuse', what: what ?? kind, peer } };
 }
 
 function mayRefuse(

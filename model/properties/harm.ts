@@ -1,28 +1,22 @@
-/** What a violation damages: the kinds of harm, the facts that a sentence about it may use, and sentences that several properties share. */
-import type { ProcessId } from '../../sim/index.ts';
+/** What a violation damages: the kinds of harm, and the form of a sentence about it. */
 
 export const harms = ['lost', 'disagree', 'election', 'stuck', 'clients'] as const;
 export type DamageKind = (typeof harms)[number];
 
+/** What chooses among several sentences: the values of the finding, and nothing else. */
 export interface Facts {
-  /** One of the values that the check reports, as text. */
-  readonly value: (key: string) => string;
-  /** The server at fault, the one that it is compared with, and the leader. */
-  readonly server: ProcessId;
-  readonly other: ProcessId;
-  readonly leader: ProcessId;
-  /** The transaction: `1.4 (x=1)`. */
-  readonly entry: string;
-  readonly lagging: readonly ProcessId[];
-  /** In the language of the sentence. */
-  readonly list: (servers: readonly ProcessId[]) => string;
+  readonly values: Readonly<Record<string, unknown>>;
+  readonly has: (key: string) => boolean;
+  /** Which part of the check has failed: the value `what`, or else `why`. */
+  readonly why: string;
 }
 
+/**
+ * `{epoch}` stands for that value of the finding, `{found:zxid}` for one that is a zxid, and `{entry}` for the transaction of the value
+ * `zxid`, such as `1.4 (x=1)`. A sentence is not printed if the finding lacks one of its values.
+ */
 export type DamageSentence = string | ((facts: Facts) => string);
 
-export const lacksCommitted = (p: Facts): string =>
-  `Server ${p.leader} leads without ${p.entry}, which was committed`;
-export const appliesOther = (p: Facts): string =>
-  `Servers ${p.server} and ${p.other} have applied different transactions${p.entry === '' ? '' : `: only one has ${p.entry} at this place`}`;
-export const outOfOrder = (p: Facts): string => `Server ${p.server} applies ${p.entry} out of order`;
-export const twoPayloads = (p: Facts): string => `Two different transactions have the zxid ${p.entry}`;
+export const place = (p: Facts, key: string): string =>
+  p.has(key) ? `directly after {${key}:zxid}` : 'as the first transaction';
+export const twoPayloads = 'Two different transactions have the zxid {zxid}';

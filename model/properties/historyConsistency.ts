@@ -52,11 +52,11 @@ export const historyConsistency = {
     'If two servers have accepted the leader of the same epoch, the log of one is a prefix of the log of the other. The leader sends each learner what it lacks.',
   harm: 'disagree',
   damage: (p) => {
-    const isLog = p.value('where') === 'log';
-    if (p.entry === '') return `Server ${p.server} has another history than its leader, ${p.leader}`;
-    if (p.server === p.leader)
-      return `Leader ${p.server} has ${p.entry} in its log, but not in the history that it sends`;
-    return `Server ${p.server} has ${p.entry} in its ${isLog ? 'log' : 'tree'} at a position where the history of its leader, ${p.leader}, does not have it`;
+    const isLog = p.values['where'] === 'log';
+    if (!p.has('zxid')) return 'Server {server} has another history than its leader, {leader}';
+    if (p.values['server'] === p.values['leader'])
+      return 'Leader {server} has {entry} in its log, but not in the history that it sends';
+    return `Server {server} has {entry} in its ${isLog ? 'log' : 'tree'} at a position where the history of its leader, {leader}, does not have it`;
   },
   violatedBy: ['ZOOKEEPER-2845', 'ZOOKEEPER-4712', 'ZOOKEEPER-1549', 'trunc-keeps-next'],
   guards: synchronizationGuards,

@@ -35,9 +35,9 @@ export const honestTally = {
     'Each vote that decides an election was really cast by its voter, and a vote of a LOOKING voter is from the round being decided. A server counts only the latest vote of each voter, and never overlooks a quorum or a better vote.',
   harm: 'election',
   damage: (p) =>
-    p.value('why') === 'miscounted'
-      ? `Server ${p.server} miscounts the vote of ${p.value('voter')}`
-      : `A vote is counted that server ${p.value('voter')} did not cast`,
+    p.why === 'miscounted'
+      ? 'Server {server} miscounts the vote of {voter}'
+      : 'Server {server} counts {voter} for the vote {vote} in round {round}, but {voter} has not chosen that vote in that round',
   violatedBy: ['count-any-round'],
   guards: electionGuards,
   check: check<Ghost>({
@@ -103,7 +103,8 @@ export const honestTally = {
             (voter) => !hasCast(ghost.casts[voter], observation) && isKnown(process, ghost.quorums[voter]),
           );
           if (liar === undefined) return observation.voters.length > 0 ? HELD : null;
-          return { rows: [row], values: { voter: liar, vote: observation.vote, round: observation.round } };
+          const { vote, round } = observation;
+          return { rows: [row], values: { server: process, voter: liar, vote, round } };
         }
         default:
           return null;

@@ -15,9 +15,9 @@ export const integrity = {
     'A server applies a transaction at most once. The transaction must have been proposed by the leader of its epoch, or have been on a disk before the run.',
   harm: 'disagree',
   damage: (p) =>
-    p.value('why') === 'again'
-      ? `Server ${p.server} applies ${p.entry} twice`
-      : `Server ${p.server} applies ${p.entry}, which no leader of that epoch proposed`,
+    p.why === 'again'
+      ? 'Server {server} applies {entry} twice'
+      : 'Server {server} applies {entry}, which no leader of that epoch proposed',
   violatedBy: ['no-rollover', 'epoch-not-in-zxid', 'commit-queue-survives', 'apply-twice'],
   check: statelessCheck<Course>({
     watches: [...SERVING, ...PROPOSING],

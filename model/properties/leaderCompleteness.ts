@@ -2,7 +2,6 @@ import { HELD } from '../../sim/index.ts';
 import { epochOf } from '../zxid.ts';
 import { COMMITTING } from './committed.ts';
 import { type Course, course } from './course.ts';
-import { lacksCommitted } from './harm.ts';
 import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /** Source: `leaderLogCompleteness` of the specifications of ZooKeeper's recovery; the Leader Completeness of Raft. */
@@ -12,9 +11,9 @@ export const leaderCompleteness = {
   sentence: 'An established leader has every transaction that leaders of older epochs committed.',
   harm: 'lost',
   damage: (p) =>
-    p.value('newest') === ''
-      ? lacksCommitted(p)
-      : `Server ${p.leader} commits ${p.entry}, which the leader of epoch ${p.value('newest')} lacks`,
+    p.has('newest')
+      ? 'Server {leader} commits {entry}, which the leader of epoch {newest} lacks'
+      : 'Server {leader} leads without {entry}, which was committed',
   consequence: 'A committed write is lost',
   about: ['loss'],
   violatedBy: ['vote-ignores-zxid', 'ZOOKEEPER-4643', 'ack-outlives-log', 'observer-acks-without-log'],

@@ -17,7 +17,11 @@ export const leaderCountsItself = {
   sentence:
     'A server becomes leader as soon as it sees that a quorum follows it in the current election round. The quorum that chooses the new epoch includes the leader. The leader serves as soon as a quorum, counting the leader, has acknowledged NEWLEADER. It takes no step without its quorum, and counts no learner that is ahead of it.',
   harm: 'stuck',
-  damage: (p) => `Server ${p.server} miscounts the quorum that it needs to lead`,
+  damage: (p) =>
+    ({
+      epochProposed: 'Server {server} chooses its epoch without counting itself',
+      quorumSeen: 'Server {server} keeps looking, although a quorum follows it',
+    })[p.why] ?? 'Server {server} has the ACKs of NEWLEADER from a quorum, and still waits',
   violatedBy: ['ZOOKEEPER-480', 'ZOOKEEPER-1144', 'ZOOKEEPER-1270'],
   guards: establishmentGuards,
   check: statelessCheck({
@@ -38,7 +42,8 @@ export const leaderCountsItself = {
             role.step === 'newLeaderAck' &&
             !role.isQuorumFormed &&
             isJointQuorum(server, role.newLeaderAcks);
-      if (waits || seen.kind === 'epochProposed') return { rows: [row], values: { server: process } };
+      if (waits || seen.kind === 'epochProposed')
+        return { rows: [row], values: { server: process, what: seen.kind } };
       return seen.kind === 'newLeaderAcked' ? HELD : null;
     },
   }),

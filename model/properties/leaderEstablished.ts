@@ -5,6 +5,7 @@ import { check, type PropertyRecord } from './record.ts';
 
 interface Ghost {
   deadlineUs: number;
+  servers: QuietTail['calm'];
 }
 
 /** @returns A check that an ensemble reaches a state in time, once faults have ended. */
@@ -13,8 +14,8 @@ export const dueWhenCalm = (
 ) =>
   check<Ghost, QuietTail>({
     watches: [...DISTURBING, 'stateChanged', 'leaderActive', 'learnerActive', 'steppedDown', 'leaderLost'],
-    init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
-    copy: ({ deadlineUs }) => ({ deadlineUs }),
+    init: () => ({ deadlineUs: Number.POSITIVE_INFINITY, servers: null }),
+    copy: ({ deadlineUs, servers }) => ({ deadlineUs, servers }),
     knows: quietTail,
     observe(ghost, seen, states, quiet) {
       const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
@@ -26,11 +27,13 @@ export const dueWhenCalm = (
         ghost.deadlineUs = Number.POSITIVE_INFINITY;
         return wasOwed ? HELD : null;
       }
+      ghost.servers = quiet.calm;
       if (!wasOwed || isDisturbance(seen))
         ghost.deadlineUs = Math.max(seen.atUs, quiet.sinceUs) + quiet.boundUs;
       return null;
     },
     deadlineUs: ({ deadlineUs }) => deadlineUs,
+    overdue: ({ servers, deadlineUs }) => ({ rows: [], values: { servers, deadlineUs } }),
   });
 
 /**
@@ -45,7 +48,7 @@ export const leaderEstablished = {
   sentence:
     'Once faults have ended, a quorum of connected servers establishes a leader in time, and keeps one.',
   harm: 'stuck',
-  damage: 'A quorum is free of faults, and still has no working leader',
+  damage: 'A quorum ({servers}) is free of faults, and still has no working leader at {deadlineUs}',
   consequence: 'No leader',
   violatedBy: [
     'never-change-vote',

@@ -31,9 +31,7 @@ export const leadershipUniqueness = {
     'In each epoch, at most one server gets the promise of a quorum to follow it. Servers with different files do not take writes side by side.',
   harm: 'election',
   damage: (p) =>
-    p.value('epoch') === ''
-      ? `Servers ${p.server} and ${p.other} can take writes side by side`
-      : `Servers ${p.server} and ${p.other} both take epoch ${p.value('epoch')} as their own`,
+    `Servers {leaders} ${p.has('epoch') ? 'both take epoch {epoch} as their own' : 'can take writes side by side'}`,
   consequence: 'Two servers get the same epoch or take writes side by side',
   violatedBy: [
     'ZOOKEEPER-1192',

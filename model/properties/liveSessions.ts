@@ -54,7 +54,7 @@ export const liveSessionsStay = {
   sentence:
     'A session does not expire as long as its client keeps pinging a server that can reach the leader.',
   harm: 'clients',
-  damage: 'The session of a connected client expires',
+  damage: 'Server {server} ends the session of client {client}, which is still connected',
   violatedBy: ['first-touch-only'],
   check: check<Ghost, Requests, QuietTail>({
     watches: [

@@ -25,10 +25,11 @@ export function unlikeDisk(
   if (server === null || server.damage !== null || isAnyOn(server.config)) return null;
   if (server.release.name !== DEFAULT_RELEASE) return null;
   const { contents } = states.diskOf(process);
-  const agrees = [hasEpochs, hasLog, hasSnapshot, hasConfiguration, hasTree].every((has) =>
-    has(contents, server),
-  );
-  return agrees ? null : { rows: [row], values: { server: process, guard: 'stored' } };
+  const checks = [hasEpochs, hasLog, hasSnapshot, hasConfiguration, hasTree];
+  const part = ['epoch', 'log', 'snapshot', 'configuration', 'tree'][
+    checks.findIndex((has) => !has(contents, server))
+  ];
+  return part === undefined ? null : { rows: [row], values: { server: process, guard: 'stored', part } };
 }
 
 /** The disk is ahead while an epoch is being written. */

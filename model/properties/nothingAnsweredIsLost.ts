@@ -49,9 +49,9 @@ export const nothingAnsweredIsLost = {
   sentence: 'Every write that a client got an answer to is in the history of each later leader.',
   harm: 'lost',
   damage: (p) =>
-    p.value('epoch') === ''
-      ? `Server ${p.server} answers a client from a history that differs from that of other servers`
-      : `The answered write ${p.entry} is lost`,
+    p.has('epoch')
+      ? `Leader {leader} lacks {entry}, which was ${p.why === 'before' ? 'committed before the run' : 'answered'}`
+      : 'Server {server} answers a client from a history that differs from the longest applied history',
   consequence: 'An answered write is lost',
   about: ['loss', 'answers'],
   violatedBy: ['vote-ignores-zxid', 'ZOOKEEPER-2845', 'ack-outlives-log'],
@@ -178,7 +178,7 @@ function lost(ghost: Ghost, { longest }: Sequences, states: ProcessStates<ZabPro
   ghost.held = tree === null ? Number.POSITIVE_INFINITY : commonLength(tree, longest);
   if (tree === null) return null;
   const lacked = lackedOf(ghost.before ?? [], tree);
-  if (lacked !== null) return { rows: [leaderRow], values: { leader, epoch, zxid: lacked } };
+  if (lacked !== null) return { rows: [leaderRow], values: { leader, epoch, zxid: lacked, what: 'before' } };
   if (beginsWith(tree, longest, promised))
     return promised > 0 || ((ghost.before ?? []).length > 0 && lackedOf(ghost.perhapsBefore, tree) === null)
       ? HELD

@@ -30,7 +30,7 @@ export const oneBackedLeader = {
   title: 'one elected leader per round',
   sentence: 'No two servers lead in the same round, each with the votes of a quorum.',
   harm: 'election',
-  damage: (p) => `Servers ${p.server} and ${p.other} are both elected in one round`,
+  damage: 'Servers {leaders} are both elected in round {round}',
   consequence: 'Two leaders',
   violatedBy: ['half-is-a-quorum', 'decide-without-quorum'],
   check: check<Ghost>({

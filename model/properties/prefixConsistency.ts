@@ -2,7 +2,6 @@ import { HELD } from '../../sim/index.ts';
 import { firstDifference } from './chain.ts';
 import { comparedLength, type Course, course } from './course.ts';
 import { SERVING, treeOf } from './sequences.ts';
-import { appliesOther } from './harm.ts';
 import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /** Of all the properties the one that says most: agreement and total order follow from it. */
@@ -11,7 +10,8 @@ export const prefixConsistency = {
   mood: 'always',
   sentence: 'Of any two servers that serve, one has applied a prefix of what the other has applied.',
   harm: 'disagree',
-  damage: appliesOther,
+  damage: (p) =>
+    `The history of server {server} differs from the longest applied history${p.has('found') && p.has('expected') ? ': it has {found:zxid} in place of {expected:zxid}' : ''}`,
   consequence: 'Servers disagree',
   violatedBy: [
     'ZOOKEEPER-1154',

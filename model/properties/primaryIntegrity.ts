@@ -6,7 +6,6 @@ import { epochOf, makeZxid } from '../zxid.ts';
 import { beginsWith, type Chain, firstLacked, indexOfRecord, isSameRecord, linksUpTo } from './chain.ts';
 import { type Course, course } from './course.ts';
 import { SERVING, treeOf } from './sequences.ts';
-import { lacksCommitted } from './harm.ts';
 import { check, type PropertyRecord } from './record.ts';
 
 /** A leader, from its first proposal on. A list, the newest first. */
@@ -32,7 +31,7 @@ export const primaryIntegrity = {
   sentence:
     'If any server ever applies a transaction, every leader of a later epoch has applied it before making its first proposal.',
   harm: 'lost',
-  damage: lacksCommitted,
+  damage: 'Server {leader} leads without {entry}, which a server has applied',
   violatedBy: ['ZOOKEEPER-2845', 'epoch-not-in-zxid'],
   check: check<Ghost, Course>({
     watches: [...SERVING, 'proposed'],

@@ -6,7 +6,7 @@ import { indexOfRecord, isSameRecord } from './chain.ts';
 import { type Course, course } from './course.ts';
 import { PROPOSING, proposerOf } from './proposals.ts';
 import { type Delivered, SERVING, treeOf } from './sequences.ts';
-import { outOfOrder } from './harm.ts';
+import { place } from './harm.ts';
 import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /**
@@ -20,7 +20,7 @@ export const localPrimaryOrder = {
   mood: 'always',
   sentence: 'A server applies the proposals of a leader in the order in which they were made, without gaps.',
   harm: 'disagree',
-  damage: outOfOrder,
+  damage: (p) => `Server {server} applies {entry} out of order, ${place(p, 'last')}`,
   violatedBy: ['ZOOKEEPER-1319'],
   check: statelessCheck<Course>({
     watches: [...SERVING, ...PROPOSING],
@@ -62,7 +62,7 @@ export const globalPrimaryOrder = {
   mood: 'always',
   sentence: 'A server applies the proposals of an older epoch before those of a newer one.',
   harm: 'disagree',
-  damage: outOfOrder,
+  damage: 'Server {server} applies {entry} after {after:zxid}, which has a newer epoch',
   violatedBy: ['epoch-is-round'],
   check: statelessCheck<Course>({
     watches: SERVING,

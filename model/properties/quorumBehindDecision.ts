@@ -18,7 +18,10 @@ export const quorumBehindDecision = {
   mood: 'always',
   sentence: 'A server becomes leader only with the votes of a quorum, cast in its own round.',
   harm: 'election',
-  damage: (p) => `Server ${p.leader} leads without the votes of a quorum in its round`,
+  damage: (p) =>
+    p.values['round'] === p.values['ownRound']
+      ? 'Server {leader} leads without the votes of a quorum (votes from: {voters})'
+      : 'Server {leader} leads with the votes of round {round}, although it is in round {ownRound}',
   violatedBy: [
     'ZOOKEEPER-975',
     'ZOOKEEPER-1514',

@@ -12,6 +12,7 @@ import { unlikeDisk } from './memoryAndDisk.ts';
 import { wasBefore } from './proposals.ts';
 import { treeOf } from './sequences.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
+import { place } from './harm.ts';
 import { check, type PropertyRecord } from './record.ts';
 import { diskHindranceOf, isSetBack } from '../../sim/faults/fault.ts';
 
@@ -47,7 +48,10 @@ export const restartEqualsMemory = {
   sentence:
     'At any moment, a server could restore from its disk every transaction that it has acknowledged. The restored history has no gaps: it is a prefix of the committed transactions, possibly followed by uncommitted ones.',
   harm: 'lost',
-  damage: (p) => `After a restart, server ${p.server} would lack a transaction that belongs on its disk`,
+  damage: (p) =>
+    p.has('acked')
+      ? 'Server {server} restarts at {found:zxid}, although it has acknowledged {acked:zxid}'
+      : `From its disk, server {server} would load {entry} ${place(p, 'after')}, ${p.why === 'misplaced' ? `but it belongs ${place(p, 'expected')}` : 'where it does not belong'}`,
   consequence: 'A server loses a write that it has acknowledged',
   violatedBy: ['ZOOKEEPER-3642', 'ZOOKEEPER-4882', 'ZOOKEEPER-4541', 'ZOOKEEPER-5094'],
   check: check<Ghost, Course>({
@@ -190,7 +194,9 @@ function wrong(
   const isRight =
     index >= 0 ? isSame : mayFollow(committed, record, last) && (isSame || !isBeyond(record, expected));
   if (isRight || wasBefore(proposals, record)) return null;
-  return { zxid: record.zxid, after: last?.zxid, expected: expected?.zxid };
+  const isMisplaced = !isSame && (index >= 0 || isBeyond(record, expected));
+  const values = { zxid: record.zxid, after: last?.zxid, expected: expected?.zxid };
+  return isMisplaced ? { ...values, what: 'misplaced' } : values;
 }
 
 /** Of what is not committed yet: a leader proposes densely, and begins where what is committed ends. */

@@ -40,7 +40,8 @@ export const onlyOpenSessionsResume = {
   sentence:
     'A client that reconnects keeps its session if the session is still open. Otherwise the client is told that the session has expired.',
   harm: 'clients',
-  damage: 'A client that connects again gets a wrong answer about its session',
+  damage: (p) =>
+    `Server {server} ${p.why === 'connected' ? 'resumes the ended' : 'reports the expiry of the open'} session of client {client}`,
   violatedBy: ['ended-session-resumes'],
   check: check<Ghost, Predictions>({
     watches: ['sessionChanged', 'treeChanged', 'phaseChanged'],
@@ -65,7 +66,7 @@ export const onlyOpenSessionsResume = {
           ? ended !== null && ended.connection !== connectionOf(process, states)
           : known.steps.last()?.state.sessions.get(session) !== undefined &&
             known.expiring.get(session) === undefined;
-      return isWrong ? { rows: [row], values: { client: process, server } } : HELD;
+      return isWrong ? { rows: [row], values: { client: process, server, what: state } } : HELD;
     },
   }),
 } as const satisfies PropertyRecord;

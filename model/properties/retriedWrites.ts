@@ -41,6 +41,6 @@ export function withRetry(
   if (before === undefined)
     return client.queue.length > 0 ? all : [...all, { client: process, sinceUs: atUs, count: 1 }];
   if (before.count >= TRIES_MIN && atUs - before.sinceUs > quiet.boundUs)
-    return { rows: [row], values: { client: process, server: client.server } };
+    return { rows: [row], values: { client: process, server: client.server, sinceUs: before.sinceUs } };
   return [...others, { ...before, count: before.count + 1 }];
 }

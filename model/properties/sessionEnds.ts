@@ -22,7 +22,7 @@ export const noOrphans = {
   mood: 'always',
   sentence: 'Once a server has applied the end of a session, it has no ephemeral znode of that session.',
   harm: 'clients',
-  damage: (p) => `Server ${p.server} keeps an ephemeral znode whose session has ended`,
+  damage: 'Server {server} keeps an ephemeral znode whose session has ended',
   about: ['trees'],
   violatedBy: ['ZOOKEEPER-1208', 'ZOOKEEPER-1496', 'ephemerals-not-indexed'],
   check: statelessCheck<Predictions>({
@@ -51,7 +51,7 @@ export const leaderExpires = {
   mood: 'always',
   sentence: 'Only a leader that serves ends the session of a silent client.',
   harm: 'clients',
-  damage: (p) => `Server ${p.server} ends a session although it does not lead`,
+  damage: 'Server {server} ends a session although it is not a serving leader',
   violatedBy: ['learners-expire', 'expiry-outlives-role'],
   check: statelessCheck({
     watches: ['sessionExpired'],
@@ -71,7 +71,7 @@ export const timeoutsRestart = {
   mood: 'always',
   sentence: 'When a leader begins to serve, it restarts the timeout of every open session from zero.',
   harm: 'clients',
-  damage: (p) => `Leader ${p.server} does not restart the timeout of each session`,
+  damage: 'Leader {server} does not restart the timeout of each session',
   violatedBy: ['sessions-not-taken-over', 'timeouts-not-restarted'],
   check: statelessCheck({
     watches: ['leaderActive'],

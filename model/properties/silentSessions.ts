@@ -40,7 +40,7 @@ export const silentSessionsEnd = {
   sentence:
     'Once faults have ended, the session of a silent client expires, and the expiry is committed in time.',
   harm: 'clients',
-  damage: 'The session of a silent client never ends',
+  damage: 'The session of a silent client is still open at {deadlineUs}',
   violatedBy: ['sessions-not-taken-over'],
   check: check<Ghost, Predictions, QuietTail>({
     watches: [...DISTURBING, 'phaseChanged', 'treeChanged', 'sessionChanged', 'command'],

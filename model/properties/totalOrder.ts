@@ -3,7 +3,7 @@ import type { LogRecord } from '../server/database/record.ts';
 import { indexInChain, isSameRecord } from './chain.ts';
 import { comparedLength, type Course, course } from './course.ts';
 import { SERVING } from './sequences.ts';
-import { appliesOther } from './harm.ts';
+import { place } from './harm.ts';
 import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /**
@@ -17,7 +17,8 @@ export const totalOrder = {
   mood: 'always',
   sentence: 'All servers apply transactions in the same order.',
   harm: 'disagree',
-  damage: appliesOther,
+  damage: (p) =>
+    `Server {server} applies {entry} ${place(p, 'after')}, but the longest applied history has it ${place(p, 'expected')}`,
   violatedBy: [
     'ZOOKEEPER-1154',
     'ZOOKEEPER-1319',

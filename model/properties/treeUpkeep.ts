@@ -49,10 +49,11 @@ export const treeUpkeep = {
   harm: 'clients',
   damage: (p) =>
     ({
-      kept: `Leader ${p.server} does not delete ${p.value('path')}, which is due`,
-      deleted: `Leader ${p.server} deletes ${p.value('path')}, which is not due`,
-      hash: `The hash of server ${p.server} does not match its tree`,
-    })[p.value('why')] ?? `Server ${p.server} has a wrong index or count for ${p.value('path')}`,
+      kept: 'Leader {server} does not delete {path}, which is due',
+      deleted: 'Leader {server} deletes {path}, which is not due',
+      hash: 'The hash of server {server} does not match its tree',
+    })[p.why] ??
+    `Server {server} has a wrong ${p.why === 'count' ? 'quota count' : 'index entry'} for {path}`,
   about: ['trees'],
   violatedBy: ['ephemerals-not-indexed'],
   check: check<Ghost, QuietTail, Predictions>({
@@ -90,7 +91,10 @@ export const treeUpkeep = {
       const paths = kind === 'recovered' && znodes.nodes.size <= NODES_MAX ? znodes.nodes.keys() : changed;
       const path =
         paths.find((one) => !isIndexed(znodes, one)) ?? (tree.isLoaded ? undefined : miscounted(znodes));
-      if (path !== undefined) return { rows: [row], values: { server: process, path, why: 'index' } };
+      if (path !== undefined) {
+        const what = isIndexed(znodes, path) ? 'count' : 'index';
+        return { rows: [row], values: { server: process, path, why: 'index', what } };
+      }
       return kind === 'treeChanged' && paths.length > 0 ? HELD : null;
     },
   }),

@@ -34,7 +34,7 @@ export const truncationDurability = {
   sentence:
     'TRUNC and SNAP never remove a transaction that the learner has applied, or whose commit counted an acknowledgement from that learner.',
   harm: 'lost',
-  damage: (p) => `Server ${p.server} has to delete ${p.entry}, which was committed or applied`,
+  damage: 'Server {server} has to delete {entry}, which was committed',
   consequence: 'A committed write is lost',
   about: ['loss', 'removal'],
   violatedBy: ['ZOOKEEPER-4643', 'ZOOKEEPER-1156', 'trunc-of-committed'],

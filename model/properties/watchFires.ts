@@ -35,12 +35,16 @@ export const watchFires = {
   sentence:
     'Once faults have ended, a connected client is notified in time when a znode that it watches has changed.',
   harm: 'clients',
-  damage: 'A watched znode changes, and its client gets no event',
+  damage: 'A znode that client {client} watches has changed, and no event has come by {deadlineUs}',
   violatedBy: ['watch-gap'],
-  check: check<{ deadlineUs: number; readonly waits: Wait<number>[] }, Predictions, QuietTail>({
+  check: check<
+    { deadlineUs: number; readonly waits: Wait<number>[]; caller: Caller | undefined },
+    Predictions,
+    QuietTail
+  >({
     watches: [...DISTURBING, ...OF_SESSIONS, 'command', 'relayClosed', 'delivered', 'phaseChanged'],
-    init: () => ({ deadlineUs: NEVER, waits: [] }),
-    copy: ({ deadlineUs, waits }) => ({ deadlineUs, waits: waits.slice() }),
+    init: () => ({ deadlineUs: NEVER, waits: [], caller: undefined }),
+    copy: ({ deadlineUs, waits, caller }) => ({ deadlineUs, waits: waits.slice(), caller }),
     knows: predictions,
     alsoKnows: quietTail,
     observe(ghost, seen, states, { watching, due, view }, quiet) {
@@ -59,8 +63,13 @@ export const watchFires = {
       });
       ghost.deadlineUs =
         owed === undefined ? NEVER : Math.max(owed.sinceUs, quiet.sinceUs) + 2 * quiet.boundUs;
+      if (owed !== undefined) ghost.caller = ofCaller(watching, owed.who)?.caller;
       return wasOwed && isReceived ? HELD : null;
     },
     deadlineUs: ({ deadlineUs }) => deadlineUs,
+    overdue: ({ caller, deadlineUs }) => ({
+      rows: [],
+      values: { client: caller?.client, server: caller?.server, deadlineUs },
+    }),
   }),
 } as const satisfies PropertyRecord;

@@ -21,6 +21,7 @@ interface Ghost {
   /** When the oldest write that is owed a reply was sent, and by which caller. */
   oldestUs: number;
   oldest: number;
+  caller: Caller | undefined;
   /** The same of each caller. */
   readonly waits: Wait<number>[];
   /** Callers that cannot reach their server, or whose server is not one that is left to itself. */
@@ -47,7 +48,8 @@ export const writeAnswered = {
   sentence:
     'Once faults have ended, each write is committed and answered in time, unless the server refuses it or disconnects the client. A client that keeps trying gets a reply.',
   harm: 'stuck',
-  damage: 'The faults have ended, and a write still gets no reply',
+  damage:
+    'The faults have ended, and client {client} has waited since {sinceUs} for server {server} to answer a write',
   about: ['answers'],
   violatedBy: ['no-step-down', 'ZOOKEEPER-2247', 'old-quorum-still-needed'],
   check: check<Ghost, QuietTail, Requests>({
@@ -55,6 +57,7 @@ export const writeAnswered = {
     init: () => ({
       oldestUs: Number.POSITIVE_INFINITY,
       oldest: 0,
+      caller: undefined,
       waits: [],
       excused: SharedMap.empty(),
       stranded: SharedMap.empty(),
@@ -62,10 +65,11 @@ export const writeAnswered = {
       boundUs: 0,
       retries: [],
     }),
-    copy: ({ oldestUs, oldest, waits, excused, stranded, sinceUs, boundUs, retries }) => ({
+    copy: ({ oldestUs, oldest, caller, waits, excused, stranded, sinceUs, boundUs, retries }) => ({
       retries,
       oldestUs,
       oldest,
+      caller,
       waits: waits.slice(),
       excused,
       stranded,
@@ -117,6 +121,13 @@ export const writeAnswered = {
       return isAnswered ? HELD : null;
     },
     deadlineUs: ({ oldestUs, sinceUs, boundUs }) => Math.max(oldestUs, sinceUs) + boundUs,
+    overdue({ caller, oldestUs, sinceUs, boundUs }) {
+      const deadlineUs = Math.max(oldestUs, sinceUs) + boundUs;
+      return {
+        rows: [],
+        values: { client: caller?.client, server: caller?.server, sinceUs: oldestUs, deadlineUs },
+      };
+    },
   }),
 } as const satisfies PropertyRecord;
 
@@ -133,6 +144,7 @@ function findOldest(ghost: Ghost, queues: readonly Queue[]): void {
   const oldest = longestWait(ghost.waits, (id) => owedSinceUs(ghost, queues, id));
   ghost.oldestUs = oldest?.sinceUs ?? Number.POSITIVE_INFINITY;
   ghost.oldest = oldest?.who ?? ghost.oldest;
+  if (oldest !== undefined) ghost.caller = ofCaller(queues, oldest.who)?.caller;
 }
 
 function owedSinceUs({ excused, stranded }: Ghost, queues: readonly Queue[], id: number): number {

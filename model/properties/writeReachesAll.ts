@@ -32,10 +32,7 @@ export const writeReachesAll = {
     'Once faults have ended, each server applies every committed transaction in time. The exception is a server that cannot join the leader because it has already accepted a higher epoch.',
   harm: 'stuck',
   about: ['lag'],
-  damage: (p) =>
-    p.lagging.length === 0
-      ? 'A committed write does not reach each server'
-      : `A committed write does not reach ${p.lagging.length === 1 ? 'server' : 'servers'} ${p.list(p.lagging)}`,
+  damage: 'The committed write {entry} has not reached all servers by {deadlineUs} (missing on: {servers})',
   violatedBy: ['ignore-decided-servers', 'pending-blocks-joining'],
   check: check<Ghost, QuietTail>({
     watches: [...DISTURBING, 'committed', 'delivered', 'learnerActive', 'leaderActive', 'epochRefused'],
@@ -64,6 +61,10 @@ export const writeReachesAll = {
       return null;
     },
     deadlineUs: ({ lacking, deadlineUs }) => (lacking.length === 0 ? Number.POSITIVE_INFINITY : deadlineUs),
+    overdue: ({ lacking, zxid, deadlineUs }) => ({
+      rows: [],
+      values: { servers: lacking, zxid, deadlineUs },
+    }),
   }),
 } as const satisfies PropertyRecord;
 

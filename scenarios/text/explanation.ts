@@ -23,6 +23,9 @@ const labels: Readonly<Record<string, string>> = {
   leader: 'leader',
   leaders: 'leaders',
   mode: 'by',
+  members: 'voters',
+  other: 'other server',
+  sinceUs: 'since',
   newest: 'newest epoch',
   ownRound: 'its own round',
   peer: 'from',
@@ -44,9 +47,10 @@ const labels: Readonly<Record<string, string>> = {
   zxid: 'zxid',
 };
 
-function valueText(key: string, value: unknown): string {
+export function valueText(key: string, value: unknown): string {
+  if (value === null || (Array.isArray(value) && value.length === 0)) return 'none';
+  if (key.endsWith('Us') && typeof value === 'number') return moment(value);
   if (isZxid(key, value)) return zxid(value);
-  if (key === 'deadlineUs' && typeof value === 'number') return moment(value);
   if (isVote(value)) return `${value.leader} (epoch ${value.peerEpoch}, zxid ${zxid(value.zxid)})`;
   if (isTxn(value)) return txnText(value);
   if (Array.isArray(value))
@@ -98,5 +102,5 @@ export const explanationInEnglish = {
   }) =>
     `${p.server} starts${p.release === null ? '' : ` as ZooKeeper ${p.release}`}${p.members === null ? '' : ` with a zoo.cfg that lists ${list(p.members, 'en')}`}`,
   'explained.silent': (p: { server: number; isIdle: boolean }) =>
-    p.isIdle ? `${p.server} continues as before` : `One of ${p.server}'s threads takes its next step`,
+    p.isIdle ? `${p.server} takes no action` : `One of ${p.server}'s threads takes its next step`,
 };

@@ -1,13 +1,18 @@
 /** What a violation has damaged: a sentence that says what was lost or who disagrees, and where that can be seen. */
 import { asServer, type LogRecord, type Zxid, zxidAsPair } from '../../model/index.ts';
 import { claimNamed, isAbout } from '../../model/properties/all.ts';
-import type { DamageSentence, Facts, DamageKind } from '../../model/properties/harm.ts';
+import type { DamageKind } from '../../model/properties/harm.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import { ASSERTION, type Failure, isOwn } from '../../scenarios/run/failure.ts';
 import { logEntryOf } from '../../scenarios/run/logEntry.ts';
+import { clientLabel } from '../../scenarios/run/narration/processes.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
-import { list, moment } from '../../scenarios/text/format.ts';
+import { valueText } from '../../scenarios/text/explanation.ts';
+import { moment } from '../../scenarios/text/format.ts';
+import { say } from '../../scenarios/text/message.ts';
+import { propertyName } from '../../scenarios/text/property.ts';
+import { valueText as valueInChinese } from '../../scenarios/text/zh-CN/explanation.ts';
 import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { translatedProperty } from '../../scenarios/text/zh-CN/records/all.ts';
@@ -15,14 +20,12 @@ import { serverValuesOf } from '../explain/serverValues.ts';
 import type { PathToBreach } from '../explain/traceToBreach.ts';
 import { type Evidence, evidenceIn, evidenceOfValues, type Focus } from './evidence.ts';
 import { wordsIn } from './damageView.ts';
-import { type GuardName, guardSentences } from '../../model/properties/guards/sentences.ts';
+import { guardSentences } from '../../model/properties/guards/sentences.ts';
 import { translatedGuards } from '../../scenarios/text/zh-CN/records/guards.ts';
 
 export interface Damage {
   readonly harm: DamageKind;
   readonly headline: Required<LocalText>;
-  /** Whether the headline has more than one server or number. */
-  readonly hasValues: boolean;
   readonly focus: Focus;
   /** Whether the logs can show it. */
   readonly isInLogs: boolean;
@@ -50,37 +53,20 @@ export function damageOf(scenario: ResolvedScenario, failure: Failure, retraced:
     [numberAt('zxid'), numberAt('found'), numberAt('acked'), numberAt('lastProcessedZxid')].find(
       (one) => one !== null && one > 0,
     ) ?? null;
-  // Two different transactions may have one zxid.
-  const record = zxid === null || zxid === numberAt('expected') ? undefined : recordOf(rows, zxid);
+  const record = zxid === null ? undefined : recordOf(rows, zxid);
   const label = record === undefined ? '' : logEntryOf(record).label;
   const focus: Focus = {
     kind: isAbout(property, 'trees') ? 'trees' : 'logs',
     servers: breach.length === 0 ? ids : [...new Set([server, other])],
     marked: zxid === null ? null : { zxid, label, isRemoved: isAbout(property, 'removal') },
   };
-  const entryIn = (language: Language): string => {
-    if (zxid === null) return '';
-    const words = wordsIn(language);
-    const type = record?.txn.type === 'service' ? record.txn.body.type : record?.txn.type;
-    const what = label === '' && (type === 'createSession' || type === 'closeSession') ? words[type] : label;
-    return what === '' ? zxidAsPair(zxid) : `${zxidAsPair(zxid)} (${what})`;
-  };
-  const factsIn = (language: Language): Facts => ({
-    value: (key) => (key in values ? String(values[key]) : ''),
-    server,
-    other,
-    leader: leader ?? other,
-    entry: entryIn(language),
-    lagging: laggingIn(run, ids),
-    list: (servers) => list(servers, language),
-  });
-  const guard = isOwn(failure) ? undefined : (values['guard'] as GuardName | undefined);
   const harm = claimNamed(property)?.harm ?? 'stuck';
   return {
     harm,
     isInLogs: harm === 'lost' || harm === 'disagree' || isAbout(property, 'lag'),
-    headline: isOfInvariant(failure) ? headlineOfInvariant(failure) : sentenceOf(failure, guard, factsIn),
-    hasValues: hasValues(claimNamed(property)?.damage, factsIn('en')),
+    headline: isOfInvariant(failure)
+      ? headlineOfInvariant(failure)
+      : sentenceOf(scenario, failure, values, record),
     focus,
     evidence: isOfInvariant(failure)
       ? evidenceOfValues(run, serverValuesOf(scenario, failure, run))
@@ -101,27 +87,52 @@ function headlineOfInvariant({ property, message, atUs }: Failure): Damage['head
 
 /** A user's own property, or an assertion of the model, has only its own message. */
 function sentenceOf(
-  { property, message }: Failure,
-  guard: GuardName | undefined,
-  factsIn: (language: Language) => Facts,
+  scenario: ResolvedScenario,
+  failure: Failure,
+  values: Values,
+  record?: LogRecord,
 ): Damage['headline'] {
-  // An assertion says what should have been true.
-  if (property === ASSERTION && message !== null)
-    return inEachLanguage((language) => wordsIn(language).assertionFails(message));
-  const said = (language: Language, damage: DamageSentence = message ?? property): string =>
-    typeof damage === 'string' ? damage : damage(factsIn(language));
-  return {
-    en: said('en', guard ? guardSentences[guard] : claimNamed(property)?.damage),
-    'zh-CN': said('zh-CN', guard ? translatedGuards[guard] : translatedProperty(property)?.damage),
-  };
+  const { property, message, atUs } = failure;
+  return inEachLanguage((language) => {
+    const words = wordsIn(language);
+    // An assertion says what should have been true.
+    if (property === ASSERTION && message !== null) return words.assertionFails(message);
+    if (isOwn(failure)) return message ?? property;
+    let isRead = true;
+    const text = templateOf(property, values, language)?.replace(
+      /\{(\w+)(:zxid)?\}/g,
+      (_, key: string, form?: string) => {
+        const value = values[key === 'entry' ? 'zxid' : key];
+        isRead &&= value !== undefined;
+        if (key === 'entry') return entryText(Number(value), record, language);
+        // A property knows a client by its process, and a story by its number or name.
+        const shown = key === 'client' ? clientLabel(scenario, Number(value)) : value;
+        return (language === 'en' ? valueText : valueInChinese)(form ? 'zxid' : key, shown);
+      },
+    );
+    return text !== undefined && isRead
+      ? text
+      : words.violated(moment(atUs), say(propertyName(property), language));
+  });
 }
 
-function hasValues(damage: DamageSentence | undefined, facts: Facts): boolean {
-  if (typeof damage !== 'function') return false;
-  const dependsOn = (other: Partial<Facts>): boolean => damage({ ...facts, ...other }) !== damage(facts);
-  const value = (key: string): string => facts.value(key).replace(/\d/, '');
-  const numbers = [{ server: -1 }, { other: -1 }, { leader: -1 }, { value }].filter(dependsOn);
-  return numbers.length > 1 || dependsOn({ entry: '', lagging: facts.lagging.slice(0, 1) });
+type Values = PathToBreach['values'];
+
+function templateOf(property: string, values: Values, language: Language): string | undefined {
+  const { guard, what, why } = values as Partial<Record<string, string>>;
+  const ofGuards: Partial<Record<string, string>> = language === 'en' ? guardSentences : translatedGuards;
+  if (guard !== undefined) return ofGuards[what ?? guard];
+  const damage = (language === 'en' ? claimNamed : translatedProperty)(property)?.damage;
+  const facts = { values, has: (key: string) => values[key] !== undefined, why: what ?? why ?? '' };
+  return typeof damage === 'function' ? damage(facts) : damage;
+}
+
+function entryText(zxid: Zxid, record: LogRecord | undefined, language: Language): string {
+  const label = record?.zxid === zxid ? logEntryOf(record).label : '';
+  const type = record?.txn.type === 'service' ? record.txn.body.type : record?.txn.type;
+  const isSession = record?.zxid === zxid && (type === 'createSession' || type === 'closeSession');
+  const what = label === '' && isSession ? wordsIn(language)[type] : label;
+  return what === '' ? zxidAsPair(zxid) : `${zxidAsPair(zxid)} (${what})`;
 }
 
 const listed = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
@@ -134,18 +145,10 @@ function leaderIn({ world }: ZabRun, ids: readonly ProcessId[]): ProcessId | nul
   return leaders.toSorted((a, b) => b.acceptedEpoch - a.acceptedEpoch)[0]?.id ?? null;
 }
 
-/** @returns The running servers that have applied less than another. */
-function laggingIn({ world }: ZabRun, ids: readonly ProcessId[]): readonly ProcessId[] {
-  const running = ids.flatMap((id) => asServer(world.stateOf(id)) ?? []);
-  const lastOf = ({ database }: (typeof running)[number]): Zxid => database.tree.history.last()?.zxid ?? 0;
-  return running
-    .filter((server) => running.some((other) => lastOf(other) > lastOf(server)))
-    .map(({ id }) => id);
-}
-
+/** @returns Undefined unless all proposals with this zxid are the same transaction. */
 function recordOf(rows: readonly TraceRow[], zxid: Zxid): LogRecord | undefined {
-  const records = rows.flatMap(({ kind, data }) =>
-    kind === 'proposed' ? (data as { readonly record: LogRecord }).record : [],
-  );
-  return records.findLast((one) => one.zxid === zxid);
+  const [first, ...others] = rows
+    .flatMap(({ kind, data }) => (kind === 'proposed' ? (data as { readonly record: LogRecord }).record : []))
+    .filter((one) => one.zxid === zxid);
+  return others.every(({ hash }) => hash === first?.hash) ? first : undefined;
 }

@@ -4,7 +4,7 @@ import { accountInEnglish } from '../../scenarios/text/account.ts';
 import { accountInChinese } from '../../scenarios/text/zh-CN/account.ts';
 import { ASSERTION, type Failure, isLate, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type HarmName, type HarmSeen, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
-import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
+import { harmsOf, longestOutage } from '../../scenarios/run/harm/harmsOf.ts';
 import type { Budget } from '../../scenarios/run/experiment.ts';
 import {
   budgetOfBlame,
@@ -25,8 +25,7 @@ import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { ResolvedScenario, RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
-import type { Language, LocalText } from '../../scenarios/text/language.ts';
-import { say } from '../../scenarios/text/message.ts';
+import type { LocalText } from '../../scenarios/text/language.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { argumentOf } from '../argument/argument.ts';
 import type { Argument } from '../argument/step.ts';
@@ -34,7 +33,6 @@ import { type BugEvent, bugEventOf } from '../explain/bugEvent.ts';
 import { type Explanation, explainUpTo } from '../explain/explain.ts';
 import { traceToBreach } from '../explain/traceToBreach.ts';
 import { type Damage, damageOf } from './damage.ts';
-import { wordsIn } from './damageView.ts';
 import { harmsInEnglish, isInTurn } from './harmWords.ts';
 import {
   EVENTS_MAX,
@@ -73,6 +71,8 @@ export interface Inquiry {
   readonly argument: Argument;
   /** Of the violation. */
   readonly damage: Damage;
+  /** If the story has no harm, or not the one that was asked for. */
+  readonly outage?: ReturnType<typeof longestOutage>;
   /** Behind all harms; without one, behind the violation. */
   readonly mistake: Mistake | null;
   /** The same, if it is a bug of the release and a built-in property is violated. */
@@ -145,10 +145,15 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const isWhole = depth === 'all' && worst !== null && worst.event <= EVENTS_REPEATED_MAX;
   const needs = isWhole ? neededSettings(endingAfter(run, worst), worst, budget) : [];
   const faults = mistake === null && worst !== null ? verbsBehind(run, worst.property, budget) : [];
+  const isHarmless =
+    isBuiltIn(failure) && seen?.every(({ name }) => name !== 'outage' && name !== (asked.harm ?? name));
+  // Where a server has broken a rule of the protocol, the story and its settings are not to blame.
+  const isByTheRules = mistake === null && !('guard' in retraced.values);
   const procedure =
-    isWhole && mistake === null && faults.length === 0
-      ? procedureBehind(run, worst, cures.length > 0 ? [] : needs)
+    isWhole && isByTheRules && faults.length === 0
+      ? procedureBehind(run, worst, cures.length > 0 ? [] : needs, effects.step)
       : null;
+  const damage = damageOf(scenario, failure, retraced);
   return {
     harms:
       seen?.map((one) => ({
@@ -160,7 +165,8 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
       })) ?? null,
     seen: seen ?? [],
     argument,
-    damage: damageOf(scenario, failure, retraced),
+    damage,
+    outage: isHarmless ? longestOutage(scenario, EVENTS_MAX) : undefined,
     mistake:
       mistake && violation && ofHarms.length > 0 ? withViolation(mistake, run, violation, budget) : mistake,
     knownBug: violation === null ? (asked.knownBug ?? null) : (mistake?.known ?? null),
@@ -176,17 +182,11 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
       bugEvent,
       isBrief,
       hasSteps: depth === 'all',
+      headline: damage.headline,
+      begin,
     }),
   };
 }
-
-/** Some headlines name no value but the server: "A client gets wrong events (client 2, expected NodeDataChanged /c, got a reply)". */
-export const headlineWithValues = (
-  { damage, explanation: { values } }: Pick<Inquiry, 'damage' | 'explanation'>,
-  language: Language,
-): string =>
-  damage.headline[language] +
-  (values === null || damage.hasValues ? '' : wordsIn(language).aside(say(values, language)));
 
 /** Where the bug that is named first acts; if its fix alone does not help, where any of them does. */
 function firstBugEvent(

@@ -2,6 +2,7 @@
 import { configurationOf } from '../../model/configuration/configuration.ts';
 import { asServer } from '../../model/index.ts';
 import { claimNamed } from '../../model/properties/all.ts';
+import type { SafetyStep } from '../../model/safetySteps.ts';
 import { equalValues } from '../../sim/index.ts';
 import { conditionsOf } from '../../scenarios/run/account/conditions.ts';
 import { staysLeaderless } from '../../scenarios/run/account/leaderless.ts';
@@ -18,11 +19,16 @@ import { needNotMeet } from '../guided/abstractStates.ts';
 import { wordsIn } from './damageView.ts';
 import { type NeededSetting, neededSettings, OTHER_SEEDS } from './neededSettings.ts';
 
-/** @param needs - The settings with whose defaults the failure does not happen. @returns Null if none of them is at fault. */
+/**
+ * @param needs - The settings with whose defaults the failure does not happen.
+ * @param step - The false step of a harm to data. Different lists are the cause only of quorums that share no server.
+ * @returns Null if none of them is at fault.
+ */
 export function procedureBehind(
   description: RunDescription,
   failure: Failure,
   needs: readonly NeededSetting[],
+  step: SafetyStep | null = null,
 ): Required<LocalText> | null {
   const { property } = failure;
   const { run } = playStory({ run: description }, { property });
@@ -36,7 +42,7 @@ export function procedureBehind(
   ].filter((id) => conditionsOf(run)?.damaged.includes(id));
   if (damaged.length > 0) return inEachLanguage((language) => wordsIn(language).damagesFiles(damaged));
   const servers =
-    reconfigsIn(description).length > 0
+    reconfigsIn(description).length > 0 || (step ?? 'overlap') !== 'overlap'
       ? []
       : run.world.ids.flatMap((id) => asServer(run.world.stateOf(id)) ?? []);
   const quorums = servers.map(({ id, config: { quorum } }) => ({ id, quorum, key: quorum.voters.join() }));

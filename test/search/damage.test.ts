@@ -28,7 +28,7 @@ function damageOfBug(bug: string) {
 
 it('a lost transaction is marked in both logs', () => {
   expect(damageOfBug('ZOOKEEPER-4643')).toEqual({
-    headline: 'Server 2 has to delete 2.1 (the opening of a session), which was committed or applied',
+    headline: 'Server 2 has to delete 2.1 (the opening of a session), which was committed',
     marked: ['2.1: removed, missing'],
     texts: [1],
     fix: { variants: '' },

@@ -10,14 +10,7 @@ import { say } from '../../scenarios/text/message.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { bugNote, wordsIn } from '../../search/damage/damageView.ts';
 import { fixOf } from '../../search/damage/fix.ts';
-import {
-  harmWordsIn,
-  headlineWithValues,
-  inquire,
-  type Inquiry,
-  isBuiltIn,
-  suspectsOf,
-} from '../../search/damage/inquiry.ts';
+import { harmWordsIn, inquire, type Inquiry, isBuiltIn, suspectsOf } from '../../search/damage/inquiry.ts';
 import { EVENTS_MAX } from '../../search/damage/mistake.ts';
 import { storyToPaste } from '../../search/shrink/storyToPaste.ts';
 import type { Columns } from '../trace/columns.ts';
@@ -61,9 +54,7 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
     const at = (row: number, atUs: number, text: string): Cause => ({ kind: 'harm', row, atUs, text });
     const turns =
       loop && at(rowAt(columns, loop.untilUs), loop.fromUs, wordsIn(language).repeats(loop.times));
-    const violation = isBuiltIn(failure)
-      ? headlineWithValues(inquiry, language)
-      : say(damage.headline, language);
+    const violation = say(damage.headline, language);
     return [
       ...(turns ? [{ ...turns, kind: 'event' } as const] : []),
       ...(isOwn ? [at(breach.row, breach.atUs, violation)] : []),

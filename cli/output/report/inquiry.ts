@@ -1,15 +1,15 @@
 /** What an inquiry adds to the record of a failure, and its sentences. It is plain data in each language, so a file of results can keep it. */
 import { wordsIn } from '../../../search/damage/damageView.ts';
-import { headlineWithValues, type Inquiry, isBuiltIn } from '../../../search/damage/inquiry.ts';
+import { type Inquiry, isBuiltIn } from '../../../search/damage/inquiry.ts';
 import { realInEnglish } from '../../../search/damage/realWords.ts';
 import { realInChinese } from '../../../search/damage/zh-CN/realWords.ts';
 import { serverLines } from '../../../search/explain/serverValues.ts';
-import { type Failure, type LocalText, say, type Scenario } from '../../../api/index.ts';
+import { type Failure, say, type Scenario } from '../../../api/index.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import { storyToPaste } from '../../../search/shrink/storyToPaste.ts';
-import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import type { Context } from '../../terminal/context.ts';
 import { unbroken } from '../../terminal/width.ts';
+import { realOutageTexts } from '../outages.ts';
 import { knownBugTexts, ownBugTexts } from '../releaseText.ts';
 import { argumentEntry, argumentRecord } from './argument.ts';
 import { causesOf } from './causes.ts';
@@ -45,11 +45,13 @@ export function inquiryPart(
     needs,
     budgetRanOut,
     real,
+    outage,
     explanation,
   }: Inquiry & Pick<InquiryRecord, 'remedy'>,
   { story, failure, isWhole = false, kept = 0, continuations, sought }: Told,
   { language }: Pick<Context, 'language'>,
-): Pick<Inquiry, 'explanation' | 'knownBug'> & Required<Pick<FailureRecord, 'inquiry' | 'values'>> {
+): Pick<Inquiry, 'explanation' | 'knownBug' | 'outage'> &
+  Required<Pick<FailureRecord, 'inquiry' | 'values'>> {
   // The requests of a program are no story to read.
   const linesMax = isWhole && story.recorded === undefined ? Number.POSITIVE_INFINITY : STORY_LINES_MAX;
   const isPasted =
@@ -57,11 +59,10 @@ export function inquiryPart(
     (story.recorded === undefined || isBuiltIn(failure)) &&
     story.steps.length + (story.recorded?.length ?? 0) <= linesMax;
   const lines = isPasted ? storyToPaste(story, failure, kept) : null;
-  const withValues = (each: keyof LocalText): string => headlineWithValues({ damage, explanation }, each);
   return {
     inquiry: {
       harms,
-      damage: isBuiltIn(failure) ? inEachLanguage(withValues) : null,
+      damage: isBuiltIn(failure) ? damage.headline : null,
       mistake,
       ...(argument.length > 0 && { argument: argumentRecord(argument) }),
       ...(goesAwayWithout.length > 0 && { goesAwayWithout }),
@@ -77,12 +78,13 @@ export function inquiryPart(
       ...(sought !== undefined && { sought }),
     },
     explanation,
+    outage,
     values: serverLines(explanation.servers, language),
     knownBug,
   };
 }
 
-type Failed = Pick<FailureRecord, 'sentence' | 'inquiry' | 'knownBug' | 'commands' | 'label'>;
+type Failed = Pick<FailureRecord, 'sentence' | 'inquiry' | 'knownBug' | 'commands' | 'label' | 'outage'>;
 
 /** @returns The first lines of a report: the harms; without one, the damage. A claim of the user is its own harm. */
 export function headlinesOf(
@@ -105,18 +107,17 @@ function isHarmless(inquiry: InquiryRecord | undefined): inquiry is InquiryRecor
 export const harmSearchOf = ({ inquiry, commands }: Failed): string | null =>
   isHarmless(inquiry) && (inquiry.continuations ?? 0) === 0 ? (commands?.shrink ?? null) : null;
 
-/** @returns Whether the harm that was asked for, or any, is missing, and how hard it was looked for. */
-export function harmlessTexts(failure: Failed, context: Context): readonly string[] {
+/** @returns The outage of the story, and that the harm that was asked for, or any, is missing; in detail, how hard it was looked for. */
+export function harmlessTexts(failure: Failed, context: Context, isDetailed = false): readonly string[] {
   if (!isHarmless(failure.inquiry)) return [];
   const { continuations = 0, sought = null } = failure.inquiry;
   const command = harmSearchOf(failure);
+  const outages = failure.outage === undefined ? [] : realOutageTexts(failure.outage, context);
   return [
-    context.text(
-      continuations > 0
-        ? recordMessage('record.notReached', { continuations, sought })
-        : recordMessage('record.harmless', { sought, command: command && unbroken(command) }),
-    ),
-  ];
+    ...outages.map((text) => recordMessage('record.outage', { text })),
+    recordMessage('record.harmless', { sought, command: command && unbroken(command) }),
+    ...(isDetailed && continuations > 0 ? [recordMessage('record.notReached', { continuations })] : []),
+  ].map((message) => context.text(message));
 }
 
 export function bugTexts({ inquiry, knownBug = null }: Failed, context: Context): readonly string[] {

@@ -141,6 +141,7 @@ export interface Answers {
 export interface FailureRecord extends NamedNote {
   readonly answers?: Answers;
   readonly inquiry?: InquiryRecord;
+  readonly outage?: Inquiry['outage'];
   /** Other properties that its run violates. They have records of their own, which a terminal leaves out. */
   readonly alsoViolated?: readonly string[];
   /** The case of the story that has failed. */

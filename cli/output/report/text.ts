@@ -212,11 +212,11 @@ export function belowHeadlines(
 export function whyLines(
   about: Pick<About, 'shown'>,
   failure: FailureRecord,
-  { columns, paint }: Layout,
+  { columns, paint, isDetailed }: Layout,
   context: Context,
 ): readonly string[] {
   const place = placeOf(about, failure);
-  const [mistake, ...facts] = factBlocks(failure, context);
+  const [mistake, ...facts] = factBlocks(failure, context, isDetailed);
   const rows: readonly Block[] = [
     mistake,
     [context.text(recordMessage('record.place')), place === null ? [] : [oneLine(place)]],
@@ -241,12 +241,13 @@ const paragraph = (lines: readonly string[]): readonly string[] => (lines.length
 
 /** @returns The violated rule, unless it is the headline. */
 export function ruleBlocks(
-  { sentence, inquiry, alsoViolated = [] }: FailureRecord,
+  { sentence, inquiry, explanation, alsoViolated = [] }: FailureRecord,
   context: Context,
 ): readonly Block[] {
   if (inquiry === undefined || inquiry.damage === null || sentence === '') return [];
   const bugs = inquiry.mistake?.ofViolation;
   const other = bugs === undefined ? [] : [context.text(recordMessage('record.otherCause', { bugs }))];
+  if (explanation && 'guard' in explanation) other.unshift(context.text(recordMessage('record.guard')));
   return [
     [
       context.text(recordMessage('record.rule')),
@@ -255,12 +256,16 @@ export function ruleBlocks(
   ];
 }
 
-export const factBlocks = (failure: FailureRecord, context: Context): readonly [Block, ...Block[]] => [
+export const factBlocks = (
+  failure: FailureRecord,
+  context: Context,
+  isDetailed = false,
+): readonly [Block, ...Block[]] => [
   [
     mistakeLabel(failure, context),
     [...mistakeTexts(failure, context), ...budgetTexts(failure, context)].map(oneLine),
   ],
-  [context.text(recordMessage('record.harm')), harmlessTexts(failure, context).map(oneLine)],
+  [context.text(recordMessage('record.harm')), harmlessTexts(failure, context, isDetailed).map(oneLine)],
   ...(failure.facts ?? []),
   [context.text(recordMessage('record.needs')), needTexts(failure, context).map(oneLine)],
   [context.text(recordMessage('record.approximate')), approximationTexts(failure, context)],

@@ -8,9 +8,13 @@ import { chinese } from './zh-CN/texts.ts';
 
 const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
 
-/** @param harm - Null: any. */
-const harmWords = (harm: HarmName | null): string =>
-  harm?.replace('-', ' ') ?? 'split brain, lost write, different data or outage';
+const harmWords = (harm: HarmName): string => harm.replace('-', ' ');
+
+/** A story can have an outage without this harm. @param harm - Null: any. */
+const absent = (harm: HarmName | null): string =>
+  harm === 'outage'
+    ? 'loss of the leader that outlasts its faults'
+    : (harm?.replace('-', ' ') ?? 'split brain, lost write or different data');
 
 export const english = {
   'record.subject.story': () => 'story',
@@ -98,6 +102,7 @@ export const english = {
   'record.rule': () => 'property',
   'record.violatedAt': (p: { property: string; at: string; isExpected: boolean }) =>
     `"${p.property}" is violated at ${p.at}${p.isExpected ? ', as this story expects' : ''}`,
+  'record.guard': () => 'the violated rule has no name of its own, and is reported under this one',
   'record.otherCause': (p: { bugs: readonly string[] }) =>
     `this has another cause than the harm${p.bugs.length === 0 ? '' : `: ${p.bugs.join(', ')}`}`,
   'record.alsoViolated': (p: { names: string }) => `other violated properties: ${p.names}`,
@@ -106,9 +111,10 @@ export const english = {
   'record.causeAbove': (p: { name: string }) => `The cause is that of ${p.name}, above.`,
   'record.harm': () => 'harm',
   'record.harmless': (p: { sought: HarmName | null; command: string | null }) =>
-    `${p.sought === null ? 'no split brain, lost write or different data' : `no ${harmWords(p.sought)}`} seen before the story ends${p.command === null ? '' : `; to look for one: ${p.command}`}`,
-  'record.notReached': (p: { continuations: number; sought: HarmName | null }) =>
-    `${p.continuations === 1 ? 'the one continuation of this run reached no' : `none of ${grouped(p.continuations)} continuations of this run reached any`} ${harmWords(p.sought)}`,
+    `no ${absent(p.sought)} seen before the story ends${p.command === null ? '' : `; to look for one: ${p.command}`}`,
+  'record.notReached': (p: { continuations: number }) =>
+    `nor in ${count(p.continuations, 'continuation')} of this run`,
+  'record.outage': (p: { text: string }) => `no write can succeed ${p.text}`,
   'record.why': () => 'why',
   'record.mistake': () => 'bug',
   'record.cause': () => 'cause',

@@ -3,8 +3,7 @@ import { effectsIn } from '../../../sim/replay/lastCall.ts';
 import type { Election, RecordedVote } from '../../server/server.ts';
 import { isSameVote, type Vote } from '../../server/vote.ts';
 import { canChangeMembers, isJointQuorum, isQuorum } from '../reference/quorums.ts';
-import type { Checked, Guards, Of, ZabCall } from './guard.ts';
-import type { GuardName } from './sentences.ts';
+import type { Broken, Checked, Guards, Of, ZabCall } from './guard.ts';
 import { beats, envelopeIn, hasVote } from './votes.ts';
 import type { Envelope } from '../../server/message.ts';
 
@@ -21,23 +20,29 @@ export const electionGuards: Guards<Before> = {
   judge({ kind, data }, server, call, before) {
     if (kind === 'roundStart') {
       const { round, vote } = data as Of<typeof kind>;
+      const [guard, expected, last] = ['firstVote', ownVote(server), server.currentVote.round] as const;
       // A change of members begins the rounds anew.
-      const isFresh =
-        (canChangeMembers(server) || round > server.currentVote.round) && isSameVote(vote, ownVote(server));
+      if (!canChangeMembers(server) && round <= last) return { guard, round, last };
+      if (!isSameVote(vote, expected)) return { guard, what: 'ownVote', vote, expected };
       const election = electionOf(server);
       const isEmpty = election === null || election.recvset.length + election.outOfElection.length === 0;
-      return isFresh && isEmpty && isSentToAll(server, call) ? null : { guard: 'firstVote' };
+      if (!isEmpty) return { guard, what: 'oldVotes', round };
+      return isSentToAll(server, call) ? null : { guard, what: 'unsent' };
     }
     if (before === undefined) return null;
     if (kind === 'backOff') {
       const nextMs = Math.min(2 * before.election.pollMs, server.config.maxNotificationInterval);
-      const isSent = !(data as Of<typeof kind>).resent || isSentToAll(server, call);
-      return isSent && electionOf(server)?.pollMs === nextMs ? null : { guard: 'backOff' };
+      if ((data as Of<typeof kind>).resent && !isSentToAll(server, call))
+        return { guard: kind, what: 'unsent' };
+      const found = electionOf(server)?.pollMs ?? null;
+      return found === nextMs ? null : { guard: kind, found, expected: nextMs };
     }
-    if (kind === 'finalizeWaitExpired')
-      return isSameVote(server.currentVote.vote, before.proposal) ? null : { guard: 'decision' };
-    const guard = brokenByVote(server, call, before);
-    return guard === null ? null : { guard, peer: envelopeIn(call).peer };
+    if (kind === 'finalizeWaitExpired') {
+      const [{ vote }, expected] = [server.currentVote, before.proposal];
+      return isSameVote(vote, expected) ? null : { guard: 'decision', what: 'otherVote', vote, expected };
+    }
+    const broken = brokenByVote(server, call, before);
+    return broken && { ...broken, peer: envelopeIn(call).peer };
   },
   remember(_seen, server) {
     const election = electionOf(server);
@@ -63,7 +68,15 @@ function isSentToAll({ config, reconfig, proposal, logicalClock }: Checked, { ou
   return config.quorum.voters.every(isInformed) && reconfig.seen.quorum.voters.every(isInformed);
 }
 
-function brokenByVote(server: Checked, call: ZabCall, before: Before): GuardName | null {
+const MISCOUNTS: Broken = { guard: 'counting' };
+
+const wrongRound = (server: Checked, expected: number): Broken => ({
+  guard: 'round',
+  round: server.logicalClock,
+  expected,
+});
+
+function brokenByVote(server: Checked, call: ZabCall, before: Before): Broken {
   const { peer: sid, notification } = envelopeIn(call);
   const { vote, round, state, version = 2 } = notification;
   if (before.election.finalizing !== null) {
@@ -71,24 +84,24 @@ function brokenByVote(server: Checked, call: ZabCall, before: Before): GuardName
     const isPutBack = effectsIn(call.outbox, 'post', 'main').length > 0;
     return isBetter === (electionOf(server)?.finalizing === null) && isBetter === isPutBack
       ? null
-      : 'lastWait';
+      : { guard: 'lastWait', ...(!isBetter && { what: 'worseVote' }) };
   }
   if (state === 'LOOKING') return brokenByLookingVote(server, call, before);
   if (vote === null || state === 'OBSERVING' || !hasVote(server, sid) || !hasVote(server, vote.leader))
-    return hasSameVotes(electionOf(server), before.election) ? null : 'counting';
+    return hasSameVotes(electionOf(server), before.election) ? null : MISCOUNTS;
   const hasJoined = server.currentVote !== before.decision;
   if (hasJoined !== mayJoin(server, { sid, vote, round, state, version }, before))
-    return hasJoined ? 'joins' : 'staysOut';
+    return { guard: hasJoined ? 'joins' : 'staysOut' };
   const election = electionOf(server);
-  if (hasJoined) return election !== null || server.logicalClock === round ? null : 'round';
-  if (election === null || election.outOfElection === before.election.outOfElection) return 'counting';
-  return (election.recvset !== before.election.recvset) === (round === before.round) ? null : 'counting';
+  if (hasJoined) return election !== null || server.logicalClock === round ? null : wrongRound(server, round);
+  if (election === null || election.outOfElection === before.election.outOfElection) return MISCOUNTS;
+  return (election.recvset !== before.election.recvset) === (round === before.round) ? null : MISCOUNTS;
 }
 
 const hasSameVotes = (one: Election | null, other: Election): boolean =>
   one?.recvset === other.recvset && one.outOfElection === other.outOfElection;
 
-function brokenByLookingVote(server: Checked, call: ZabCall, before: Before): GuardName | null {
+function brokenByLookingVote(server: Checked, call: ZabCall, before: Before): Broken {
   const { peer, notification } = envelopeIn(call);
   const { vote, round } = notification;
   const { config, release, logicalClock, proposal } = server;
@@ -104,26 +117,24 @@ function brokenByLookingVote(server: Checked, call: ZabCall, before: Before): Gu
       : canChangeMembers(server) && (vote === null || hasVote(server, vote.leader)));
   const isLater = isHeeded && round > before.round;
   const election = electionOf(server);
-  if (election === null) return 'decision';
-  if (logicalClock !== (isLater ? round : before.round)) return 'round';
+  if (election === null) return { guard: 'decision', what: 'noLastWait' };
+  if (logicalClock !== (isLater ? round : before.round))
+    return wrongRound(server, isLater ? round : before.round);
   const isCounted = isHeeded && hasCandidate && round === logicalClock;
   const own = isLater ? ownVote(server) : before.proposal;
   const isBetter = isCounted && beats(server, vote, own);
-  if (!isSameVote(proposal, isBetter ? vote : own)) return 'order';
+  if (!isSameVote(proposal, isBetter ? vote : own))
+    return { guard: 'order', vote: proposal, expected: isBetter ? vote : own };
   if (isLater || isBetter ? !isSentToAll(server, call) : effectsIn(call.outbox, 'post').length > 0)
-    return 'answer';
-  if (!isCounted && !isLater) return hasSameVotes(election, before.election) ? null : 'counting';
+    return { guard: 'answer', ...((isLater || isBetter) && { what: 'unsent' }) };
+  if (!isCounted && !isLater) return hasSameVotes(election, before.election) ? null : MISCOUNTS;
   let size = Number(isCounted);
   if (!isLater) for (const one of before.election.recvset) size += Number(one.sid !== peer);
-  if (election.recvset.length !== size || election.recvset === before.election.recvset) return 'counting';
+  if (election.recvset.length !== size || election.recvset === before.election.recvset) return MISCOUNTS;
   if (election.finalizing === null) return null;
   const agreeing = election.recvset.filter((one) => one.round === round && isSameVote(one.vote, proposal));
-  return isJointQuorum(
-    server,
-    agreeing.map(({ sid }) => sid),
-  )
-    ? null
-    : 'decision';
+  const voters = agreeing.map(({ sid }) => sid);
+  return isJointQuorum(server, voters) ? null : { guard: 'decision', voters };
 }
 
 /** A quorum names the leader, in this round or among those that have decided, and the leader itself has said that it leads. */

@@ -59,7 +59,9 @@ export const establishmentGuards: Guards<Heard> = {
       case 'configurationSeen':
         return role.step !== 'broadcast' && heard.seenVersion > 0 ? { guard: 'pending' } : null;
       case 'epochProposed':
-        return mayChooseEpoch(server, heard.registered) ? null : { guard: 'epochQuorum', epoch };
+        return mayChooseEpoch(server, heard.registered)
+          ? null
+          : { guard: 'epochQuorum', epoch, voters: heard.registered };
       case 'epochAcked':
         return judgePromise(data as Of<typeof kind>, server, role, heard);
       case 'learnerAhead': {
@@ -71,13 +73,12 @@ export const establishmentGuards: Guards<Heard> = {
       case 'epochEstablished':
         return role.step === 'broadcast' || mayChooseEpoch(server, heard.promised)
           ? null
-          : { guard: 'promiseQuorum', epoch };
+          : { guard: 'promiseQuorum', epoch, voters: heard.promised };
       case 'newLeaderAcked':
         return judgeAck(data as Of<typeof kind>, server, role, heard, call);
       case 'leaderActive':
-        return mayServe(server, heard.synced) && server.currentEpoch === epoch
-          ? null
-          : { guard: 'historyQuorum', epoch };
+        if (!mayServe(server, heard.synced)) return { guard: 'historyQuorum', epoch, voters: heard.synced };
+        return server.currentEpoch === epoch ? null : { guard: 'historyQuorum', what: 'oldEpoch', epoch };
       default:
         return null;
     }
@@ -150,10 +151,12 @@ function judgeRegistration(
 ): Broken {
   if (input.kind === 'message' && input.message.type === 'followerInfo' && server.release.knowsReconfig)
     if ((input.message.configVersion ?? 0) > server.config.membership.version)
-      return { guard: 'ahead', peer };
+      return { guard: 'ahead', what: 'newerConfiguration', peer };
   if (server.acceptedEpoch !== epoch && effectsIn(outbox, 'send').length > 0)
-    return { guard: 'epochQuorum', epoch };
-  return step === 'epoch' && isEpochQuorum(server, [...registered, peer]) ? { guard: 'waits' } : null;
+    return { guard: 'epochQuorum', what: 'earlyEpoch', peer };
+  return step === 'epoch' && isEpochQuorum(server, [...registered, peer])
+    ? { guard: 'waits', packet: 'FOLLOWERINFO' }
+    : null;
 }
 
 function judgePromise(acked: Of<'epochAcked'>, server: Checked, role: LeaderRole, heard: Heard): Broken {
@@ -162,7 +165,7 @@ function judgePromise(acked: Of<'epochAcked'>, server: Checked, role: LeaderRole
     return { guard: 'ahead', peer };
   if (isNewPromise(acked))
     return !role.isElectionFinished && isEpochQuorum(server, [...heard.promised, peer])
-      ? { guard: 'waits' }
+      ? { guard: 'waits', packet: 'ACKEPOCH' }
       : null;
   const isCounted = acked.counted || (role.electing.includes(peer) && !heard.promised.includes(peer));
   return isCounted ? { guard: 'oldPromise', peer, epoch: role.epoch } : null;
@@ -176,11 +179,15 @@ function judgeAck(
   { outbox }: ZabCall,
 ): Broken {
   const isOfEpoch = zxid === makeZxid(epoch, 0);
-  if (counted && !isOfEpoch) return { guard: 'historyQuorum', epoch };
+  if (counted && !isOfEpoch)
+    return { guard: 'historyQuorum', what: 'otherAck', peer: learner, found: zxid, zxid: makeZxid(epoch, 0) };
   if (step === 'broadcast') return null;
   const all = isOfEpoch ? [...synced, learner] : synced;
+  if (isQuorumFormed && !mayServe(server, all)) return { guard: 'historyQuorum', epoch, voters: all };
   // The only packet that answers this ACK is UPTODATE.
-  if ((isQuorumFormed && !mayServe(server, all)) || effectsIn(outbox, 'post', 'toLearner').length > 0)
-    return { guard: 'historyQuorum', epoch };
-  return step === 'newLeaderAck' && !isQuorumFormed && isJointQuorum(server, all) ? { guard: 'waits' } : null;
+  if (effectsIn(outbox, 'post', 'toLearner').length > 0)
+    return { guard: 'historyQuorum', what: 'earlyAnswer', peer: learner };
+  return step === 'newLeaderAck' && !isQuorumFormed && isJointQuorum(server, all)
+    ? { guard: 'waits', packet: 'ACK (NEWLEADER)' }
+    : null;
 }

@@ -16,12 +16,7 @@ export type ZabCall = Call<ZabVocabulary>;
 export type Checked = Readonly<Server>;
 
 /** The guard that a server has broken, with the values for its sentence; null if it has broken none. */
-export type Broken = {
-  readonly guard: GuardName;
-  readonly peer?: number;
-  readonly epoch?: number;
-  readonly zxid?: number;
-} | null;
+export type Broken = Readonly<{ guard: GuardName; what?: GuardName; [key: string]: unknown }> | null;
 
 /** `Known` is what the checks remember of one server. The state of the server is that after the event. */
 export interface Guards<Known = never> {

@@ -1,62 +1,69 @@
-/** The headline of a violation, by the guard that was broken. */
-import type { DamageSentence } from '../harm.ts';
+/** The headline of a violation, by the guard that was broken. `DamageSentence` describes the form. */
 
 export const guardSentences = {
-  firstVote: (p) =>
-    `Server ${p.server} does not begin its election with a new round and a vote for its own history`,
-  order: (p) =>
-    `Server ${p.server} does not choose between its vote and that of ${p.other} by epoch, zxid and id`,
-  answer: (p) =>
-    `Server ${p.server} answers a vote of ${p.other} that needs no answer, or does not send the vote that it owes`,
-  backOff: (p) =>
-    `Server ${p.server} does not repeat its vote with a doubled wait, up to maxNotificationInterval`,
-  round: (p) => `Server ${p.server} is in the wrong round after a vote of ${p.other}`,
-  counting: (p) => `Server ${p.server} miscounts the vote of ${p.other}`,
-  lastWait: (p) =>
-    `Server ${p.server} overlooks a better vote of ${p.other} in its finalize wait, or stops waiting for one that is no better`,
-  decision: (p) =>
-    `Server ${p.server} ends its election without a quorum for its vote, or without the finalize wait`,
-  joins: (p) => `Server ${p.server} accepts a leader without the votes of a quorum and of that leader`,
-  staysOut: (p) => `Server ${p.server} keeps looking, although a quorum and its leader have answered`,
-  refusal: (p) =>
-    `Server ${p.server} refuses epoch ${p.value('epoch')} of ${p.other}, although it has promised no higher one`,
-  promised: (p) =>
-    `Server ${p.server} acknowledges epoch ${p.value('epoch')} of ${p.other}, although it has stored another epoch`,
-  promiseOnce: (p) => `Server ${p.server} promises epoch ${p.value('epoch')} a second time, to ${p.other}`,
-  ownHistory: (p) => `Server ${p.server} reports a wrong epoch, last zxid or role to its leader`,
-  epochQuorum: (p) =>
-    `Server ${p.server} proposes epoch ${p.value('epoch')} before a quorum has connected and the epoch is on disk`,
-  ahead: (p) =>
-    `Server ${p.server} keeps learner ${p.other}, whose history or configuration is newer than its own`,
-  drops: (p) => `Server ${p.server} drops learner ${p.other} for a reason that does not apply`,
-  keepsSlow: (p) =>
-    `Server ${p.server} keeps follower ${p.other}, which has not acknowledged a proposal within syncLimit`,
-  givesUp: (p) => `Server ${p.server} steps down for a reason that does not apply`,
-  pending: (p) => `Server ${p.server} replaces its pending configuration before it is established`,
-  oldPromise: (p) =>
-    `Server ${p.server} counts ${p.other} for epoch ${p.value('epoch')}, although its answer is no new promise`,
-  promiseQuorum: (p) => `Server ${p.server} begins epoch ${p.value('epoch')} before a quorum has promised it`,
-  historyQuorum: (p) =>
-    `Server ${p.server} establishes epoch ${p.value('epoch')} before it and a quorum have acknowledged NEWLEADER`,
-  waits: (p) => `Server ${p.server} has a quorum and still waits`,
-  stepDown: (p) => `Server ${p.server} keeps leading, although no quorum has answered within syncLimit`,
-  syncMode: (p) =>
-    `Server ${p.server} chooses a DIFF, TRUNC or SNAP that does not fit the last zxid of ${p.other}`,
-  syncContent: (p) =>
-    `Server ${p.server} does not send ${p.other} exactly the transactions that it lacks, and then NEWLEADER`,
-  leftOver: (p) =>
-    `Server ${p.server} acknowledges NEWLEADER with another history on disk, or another pending change, than its leader has sent`,
-  truncation: (p) => `Server ${p.server} truncates its log at another place than its leader has named`,
-  ack: (p) =>
-    `Server ${p.server} counts an ACK of ${p.other} for ${p.entry} that is repeated, outdated or for another proposal`,
-  commit: (p) =>
-    `Server ${p.server} commits ${p.entry} without the ACKs of a quorum, or before an earlier proposal`,
-  stored: (p) =>
-    `After a failed disk operation, server ${p.server} relies on something that is not on its disk`,
-  staysDown: (p) => `Server ${p.server} does not start, and no fault explains that`,
-  effect: (p) => `Leader ${p.server} leaves ${p.value('path')} in another state than a single server would`,
-  excuse: (p) =>
-    `Server ${p.server} gives up a connection, its role or its vote for a reason that does not apply`,
-} satisfies Readonly<Record<string, DamageSentence>>;
+  firstVote: 'Server {server} begins an election in round {round}, after it has decided in round {last}',
+  order: 'After a vote of {peer}, server {server} chooses {vote} instead of {expected}',
+  answer: 'Server {server} sends a needless answer to a vote of {peer}',
+  backOff: 'Server {server} sets its wait for votes to {found} ms instead of {expected} ms',
+  round: 'After a vote of {peer}, server {server} is in round {round} instead of {expected}',
+  counting: 'Server {server} miscounts the vote of {peer}',
+  lastWait: 'Server {server} overlooks a better vote of {peer} in its finalize wait',
+  decision: 'Server {server} begins its finalize wait without a quorum (votes from: {voters})',
+  joins: 'Server {server} accepts a leader without the votes of a quorum and of that leader',
+  staysOut: 'Server {server} keeps looking, although a quorum and its leader have answered',
+  refusal: 'Server {server} refuses epoch {epoch} of {peer}, although it has promised no higher one',
+  promised: 'Server {server} acknowledges epoch {epoch} of {peer}, although its {field} is {found}',
+  promiseOnce: 'Server {server} promises epoch {epoch} a second time, to {peer}',
+  ownHistory: 'Server {server} reports the {field} {found} to its leader, instead of {expected}',
+  epochQuorum: 'Server {server} proposes epoch {epoch} before a quorum has connected (so far: {voters})',
+  ahead: 'Server {server} keeps learner {peer}, whose history is newer than its own',
+  drops: 'Server {server} drops learner {peer} for a reason that does not apply',
+  keepsSlow: 'Server {server} keeps follower {peer}, which has not acknowledged a proposal within syncLimit',
+  givesUp: 'Server {server} steps down for a reason that does not apply',
+  pending: 'Server {server} replaces its pending configuration before it is established',
+  oldPromise: 'Server {server} counts {peer} for epoch {epoch}, although its answer is no new promise',
+  promiseQuorum: 'Server {server} begins epoch {epoch} before a quorum has promised it (so far: {voters})',
+  historyQuorum:
+    'Server {server} establishes epoch {epoch} before a quorum has acknowledged NEWLEADER (so far: {voters})',
+  waits: 'Server {server} has {packet} from a quorum, and still waits',
+  stepDown: 'Server {server} keeps leading, although no quorum has answered within syncLimit',
+  syncMode: 'Server {server} wrongly chooses {mode} for {peer}, which is at {found:zxid}',
+  syncContent:
+    'Server {server} does not send {peer} exactly the transactions that it lacks, and then NEWLEADER',
+  leftOver:
+    'Server {server} acknowledges NEWLEADER with a history up to {expected:zxid}, but its disk ends at {found:zxid}',
+  truncation: 'Server {server} must truncate its log after {zxid}, but cuts at another place',
+  ack: 'Server {server} miscounts the ACK of {peer} for {entry} (counted: {voters})',
+  commit: 'Server {server} commits {entry} without a quorum (ACKs from: {voters})',
+  stored: 'After a disk error, the {part} in the memory of server {server} does not match its disk',
+  staysDown: 'Server {server} does not start, and no fault explains that',
+  effect: 'Leader {server} leaves {path} in another state than a single server would',
+  excuse: 'Server {server} leaves its leader for a reason that does not apply',
+  // A guard with several conditions names the one that has failed in the value `what`.
+  ownVote: 'Server {server} first votes for {vote} instead of {expected}',
+  oldVotes: 'Server {server} begins round {round} with votes already counted',
+  unsent: 'Server {server} does not send its current vote to all voters',
+  unanswered: 'Server {server} does not answer a vote of {peer}',
+  unread: 'Server {server} passes a vote of {peer} between its threads wrongly',
+  wrongAnswer: 'Server {server} misreports its vote to {peer}: {vote}, round {round}, {state}',
+  worseVote: 'Server {server} takes up a vote of {peer} in its finalize wait, although it is not better',
+  noLastWait: 'Server {server} ends its election without the finalize wait',
+  otherVote: 'Server {server} decides for {vote}, but has voted for {expected}',
+  earlyEpoch: 'Server {server} answers {peer} before it has stored its new epoch',
+  oldEpoch: 'Server {server} leads epoch {epoch}, which is not its currentEpoch',
+  newerConfiguration: 'Server {server} keeps learner {peer}, whose configuration is newer',
+  earlyAnswer: 'Server {server} answers the ACK of NEWLEADER from {peer} before it serves',
+  earlyAck: 'Server {server} counts an ACK of {peer} for {entry} before it serves',
+  otherAck: 'Server {server} counts the ACK of {peer} for {found:zxid} as one for {zxid}',
+  oldAck: 'Server {server} still counts an ACK for {entry} from an earlier connection of {peer}',
+  overtakes: 'Server {server} commits {entry} while {found:zxid} is still outstanding',
+  oldChange:
+    'Server {server} acknowledges NEWLEADER with the pending configuration {version:zxid}, which its leader has not sent',
+  unasked: 'Server {server} truncates its log after {zxid} without a TRUNC',
+  exit: 'Server {server} exits, and no fault explains that',
+  logUnreadable: 'Server {server} cannot read its log, and no fault explains that',
+  recovered: 'Server {server} does not trust its database, although it has a log',
+  learnerActive: 'Server {server} serves, and still does not trust its database',
+};
 
 export type GuardName = keyof typeof guardSentences;

@@ -22,8 +22,7 @@ export const synchronizationGuards: Guards<number> = {
   judge({ kind, data }, server, { outbox }, sinceUs) {
     const { role, release, log } = server;
     const { history } = server.database.tree;
-    if (kind === 'newLeaderAccepted')
-      return !release.gapsRefused || hasOnlyHistory(server, outbox) ? null : { guard: 'leftOver' };
+    if (kind === 'newLeaderAccepted') return release.gapsRefused ? judgeHistory(server, outbox) : null;
     if (kind === 'leaderLost') {
       const { reason } = data as Of<typeof kind>;
       const { initLimit, tickTime } = server.config;
@@ -47,7 +46,7 @@ export const synchronizationGuards: Guards<number> = {
       const isHidden = removed.length > 0 && effectsIn(outbox, 'remove').length > 0;
       return (isExact && (isAsked || isHidden)) || !release.gapsRefused
         ? null
-        : { guard: 'truncation', zxid };
+        : { guard: 'truncation', zxid, ...(isExact && { what: 'unasked' }) };
     }
     // Before 3.9.4, logs can have gaps and repeated records, which a leader sends as they are.
     if (kind !== 'syncDecided' || role.kind !== 'leading' || !release.gapsRefused) return null;
@@ -64,23 +63,27 @@ export const synchronizationGuards: Guards<number> = {
 };
 
 /** Whether a restart would find the history and the pending change of the leader: nothing later, and nothing less. */
-function hasOnlyHistory(
+function judgeHistory(
   { role, log, snapshots, database, syncProcessor, reconfig }: Checked,
   outbox: ZabCall['outbox'],
-): boolean {
+): Broken {
   // The learner has read further packets in the same event.
   if (
     !('stage' in role) ||
     role.stage.kind !== 'synchronizing' ||
     effectsIn(outbox, 'observe', 'configurationSeen').length > 0
   )
-    return true;
+    return null;
   const last = database.tree.history.last()?.zxid ?? 0;
   const newest = newestSnapshot(snapshots);
   const stored = newest?.tree.history.last()?.zxid ?? 0;
   const logged = log.at(syncProcessor.soundLength - 1)?.record.zxid ?? 0;
-  const isStored = (logged > (newest?.zxid ?? 0) ? logged : stored) === last;
-  return isStored && reconfig.seen.version <= (reconfig.offered ?? reconfig.seen).version;
+  const found = logged > (newest?.zxid ?? 0) ? logged : stored;
+  if (found !== last) return { guard: 'leftOver', found, expected: last };
+  const { version } = reconfig.seen;
+  return version <= (reconfig.offered ?? reconfig.seen).version
+    ? null
+    : { guard: 'leftOver', what: 'oldChange', version };
 }
 
 function judgeSync(
@@ -101,7 +104,7 @@ function judgeSync(
       : first?.type === 'trunc'
         ? isSoundCut(first.zxid, shared, later[0], handler) && (!isPromoted || peerZxid > lastProcessedZxid)
         : (shared === peerZxid || counterOf(peerZxid) === 0 || peerZxid === lastProcessedZxid) && !isPromoted;
-  if (!isRightMode) return { guard: 'syncMode', peer };
+  if (!isRightMode) return { guard: 'syncMode', peer, mode: decided.mode, found: peerZxid };
   const { outstanding } = role.proposals;
   const open = learnerType === 'observer' ? [] : outstanding.map(({ record }) => record.zxid);
   let [proposed, committed] = [0, 0];
@@ -117,7 +120,7 @@ function judgeSync(
   if (!isWhole || (packets.at(-1)?.type === 'newLeader') === (first?.type === 'snap'))
     return { guard: 'syncContent', peer };
   const stale = outstanding.find(({ acks }) => acks.includes(peer));
-  return stale === undefined ? null : { guard: 'ack', peer, zxid: stale.record.zxid };
+  return stale === undefined ? null : { guard: 'ack', what: 'oldAck', peer, zxid: stale.record.zxid };
 }
 
 /** @returns The last committed transaction up to `zxid`, and all later ones. */

@@ -3,7 +3,7 @@ import { effectsIn } from '../../../sim/replay/lastCall.ts';
 import type { Envelope, Notification } from '../../server/message.ts';
 import { isSameVote, type Vote } from '../../server/vote.ts';
 import { canChangeMembers, pendingAt } from '../reference/quorums.ts';
-import type { Checked, Guards, Of, ZabCall } from './guard.ts';
+import type { Broken, Checked, Guards, Of, ZabCall } from './guard.ts';
 import { hasSameMembers } from '../../configuration/membership.ts';
 
 export const hasVote = ({ config, reconfig }: Checked, id: number): boolean =>
@@ -22,18 +22,18 @@ export const envelopeIn = ({ input }: ZabCall): Envelope => (input as { readonly
 export const voteGuards: Guards = {
   watches: ['voteCompared', 'input receiver'],
   judge({ kind, data }, server, call) {
-    if (kind !== 'voteCompared')
-      return isAnsweredRightly(server, call) ? null : { guard: 'answer', peer: envelopeIn(call).peer };
+    if (kind !== 'voteCompared') return judgeAnswer(server, call);
     const { accepted, theirs, mine, decidedBy, from } = data as Of<typeof kind>;
     const isRight = decidedBy === 'round' || accepted === beats(server, theirs, mine);
-    return isRight ? null : { guard: 'order', peer: from };
+    if (isRight) return null;
+    return { guard: 'order', peer: from, vote: accepted ? theirs : mine, expected: accepted ? mine : theirs };
   },
 };
 
 /** Two servers that answer each answer never stop. */
-function isAnsweredRightly(server: Checked, call: ZabCall): boolean {
+function judgeAnswer(server: Checked, call: ZabCall): Broken {
   // The vote was pushed out of its queue, has brought a configuration, or has ended a role.
-  if (effectsIn(call.outbox, 'observe').some(({ name }) => name !== 'notificationIgnored')) return true;
+  if (effectsIn(call.outbox, 'observe').some(({ name }) => name !== 'notificationIgnored')) return null;
   const { peer, notification } = envelopeIn(call);
   const isLooking = server.role.kind === 'looking';
   const isVoter = hasVote(server, peer);
@@ -45,15 +45,18 @@ function isAnsweredRightly(server: Checked, call: ZabCall): boolean {
     server.reconfig.repeated.some((one) => one.peer === peer);
   const isBehind = !isRepeated && lags(server, notification);
   const isOwed = !isVoter || (notification.state === 'LOOKING' && (!isLooking || isBehind));
-  if (posts.length !== Number(isOwed) + Number(isLooking && isVoter)) return false;
-  if (!isOwed) return true;
+  if (posts.length !== Number(isOwed) + Number(isLooking && isVoter)) {
+    const more = effectsIn(call.outbox, 'post', 'sender').length - Number(isOwed);
+    return { guard: 'answer', peer, ...(more <= 0 && { what: more < 0 ? 'unanswered' : 'unread' }) };
+  }
+  if (!isOwed) return null;
   const { vote, round, state } = (posts.at(-1) as { readonly payload: Envelope }).payload.notification;
   const givesProposal = isLooking && (isVoter || canChangeMembers(server));
-  return (
+  const isOwn =
     isSameVote(vote, givesProposal ? server.proposal : server.currentVote.vote) &&
     round === (isLooking || !isVoter ? server.logicalClock : server.currentVote.round) &&
-    (state === 'LOOKING') === isLooking
-  );
+    (state === 'LOOKING') === isLooking;
+  return isOwn ? null : { guard: 'answer', what: 'wrongAnswer', peer, vote, round, state };
 }
 
 /** During or after a change of members, a worse vote of the same round shows that its sender has missed the better one. */

@@ -71,15 +71,16 @@ export const timeoutsKept = {
   harm: 'stuck',
   damage: (p) =>
     ({
-      needless: `Server ${p.server} gives up a server that answers`,
-      secondAttempt: `Server ${p.server} gives up a new leadership after ${p.value('waitedMs')} ms, although no fault has hit the election`,
-      early: `A timeout of server ${p.server} ends too early, after ${p.value('waitedMs')} ms`,
-      late: `A timeout of server ${p.server} has not ended after ${p.value('waitedMs')} ms`,
-      leftOver: `The timer ${p.value('timer')} of server ${p.server} still runs, although its wait has ended`,
-      notSet: `Server ${p.server} waits without its timer ${p.value('timer')}`,
-      wrongLength: `The timer ${p.value('timer')} of server ${p.server} is not as long as the settings say`,
-    })[p.value('why')] ??
-    `Server ${p.server} waits for ${p.value('waitedMs')} ms, although nothing holds it up`,
+      needless: 'Server {server} gives up a server that answers',
+      secondAttempt:
+        'Server {server} gives up a new leadership after {waitedMs} ms, although no fault has hit the election',
+      early: 'A timeout of server {server} ends too early, after {waitedMs} ms',
+      late: 'A timeout of server {server} lasts too long, at least {waitedMs} ms',
+      granted: 'Server {server} grants a session timeout of {waitedMs} ms, against its settings',
+      leftOver: 'The timer {timer} of server {server} still runs, although its wait has ended',
+      notSet: 'Server {server} waits without its timer {timer}',
+      wrongLength: 'The timer {timer} of server {server} is not as long as the settings say',
+    })[p.why] ?? 'Server {server} waits for {waitedMs} ms, although nothing holds it up',
   violatedBy: ['acked-proposal-times-out'],
   check: check<Ghost, QuietTail>({
     watches: [

@@ -162,7 +162,10 @@ export function onOpened(
   const granted = askedMs.map((ms) => (ms > mostMs || leastMs > mostMs ? mostMs : Math.max(ms, leastMs)));
   if (granted.includes(timeoutMs)) return null;
   const why = granted.every((ms) => ms < timeoutMs) ? 'late' : 'early';
-  return blame(scene, why, opened.server, scene.seen.atUs - timeoutMs * 1_000);
+  return {
+    rows: [scene.seen.row],
+    values: { server: opened.server, why, what: 'granted', waitedMs: timeoutMs },
+  };
 }
 
 /** A session ends at the first full tick after its timeout, by the clock of its server. */

@@ -2,7 +2,9 @@
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { conditionsOf } from '../account/conditions.ts';
 import { LEADERLESS } from '../failure.ts';
+import { type Outage, outagesOf } from '../outages/outages.ts';
 import { type PlayOptions, playStory } from '../play.ts';
+import { LONG_US } from '../waiting/attempts.ts';
 import type { HarmSeen } from './harm.ts';
 import { harmMonitors, harmsIn } from './monitors.ts';
 import { splitBrainOfWrite } from './splitBrain.ts';
@@ -31,4 +33,13 @@ export function harmsOf(
     ...harms,
     { name: 'outage', servers, sinceUs: conditionsOf(run)?.changedUs ?? 0, rows: [], atUs, event },
   ];
+}
+
+/** @returns The longest outage of a story. It need not be a harm: a fault may explain it, or a leader may only seem able to commit. */
+export function longestOutage(scenario: Pick<ResolvedScenario, 'run'>, eventsMax: number) {
+  const { run, isCutShort } = playStory(scenario, { eventsMax, parts: { isUnchecked: true } });
+  const endedAtUs = run.world.nowUs;
+  const lastsUs = ({ fromUs, untilUs }: Outage): number => (untilUs ?? endedAtUs) - fromUs;
+  const [outage] = outagesOf(run).outages.toSorted((a, b) => lastsUs(b) - lastsUs(a));
+  return outage && !isCutShort && lastsUs(outage) >= LONG_US ? { outages: [outage], endedAtUs } : undefined;
 }

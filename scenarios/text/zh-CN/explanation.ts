@@ -23,6 +23,10 @@ const labels: Readonly<Record<string, string>> = {
   leader: '领导者',
   leaders: '领导者',
   mode: '方式',
+  members: '投票者',
+  other: '另一台服务器',
+  servers: '服务器',
+  sinceUs: '起始时间',
   newest: '最新纪元',
   ownRound: '自身的轮',
   peer: '来自',
@@ -71,13 +75,18 @@ const words: Readonly<Record<string, string>> = {
   unstored: '未写入磁盘',
   log: '日志',
   memory: '内存',
+  epoch: '纪元',
+  snapshot: '快照',
+  configuration: '配置',
+  tree: '数据树',
   'never proposed': '从未提案',
   'of another epoch': '属于另一纪元',
 };
 
-function valueText(key: string, value: unknown): string {
+export function valueText(key: string, value: unknown): string {
+  if (value === null || (Array.isArray(value) && value.length === 0)) return '无';
+  if (key.endsWith('Us') && typeof value === 'number') return moment(value);
   if (isZxid(key, value)) return zxid(value);
-  if (key === 'deadlineUs' && typeof value === 'number') return moment(value);
   if (isVote(value)) return `${value.leader}（纪元 ${value.peerEpoch}，zxid ${zxid(value.zxid)}）`;
   if (isTxn(value)) return txnText(value);
   if (Array.isArray(value))
@@ -103,5 +112,5 @@ export const explanationInChinese: Translation<typeof explanationInEnglish> = {
       .join('，'),
   'explained.startsWith': (p) =>
     `服务器 ${p.server} 启动${p.release === null ? '' : `，版本为 ZooKeeper ${p.release}`}${p.members === null ? '' : `，它的 zoo.cfg 列出 ${p.members.join('、')}`}`,
-  'explained.silent': (p) => `服务器 ${p.server} ${p.isIdle ? '照旧继续' : '的一个线程执行下一步'}`,
+  'explained.silent': (p) => `服务器 ${p.server} ${p.isIdle ? '没有采取任何行动' : '的一个线程执行下一步'}`,
 };

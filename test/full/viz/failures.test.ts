@@ -141,7 +141,7 @@ async function compare(page: NonNullable<ReturnType<typeof displayed>>, word: st
   for (const { role, text, atMs: ms } of causes) {
     if (role !== 'bug') continue;
     const { action, warning } = stepWith('Here the bug acts', ms);
-    expect(action).toBe(/continues as before|next step/.test(text) ? '' : spelledOut(text));
+    expect(action).toBe(/takes no action|next step/.test(text) ? '' : spelledOut(text));
     expect(warning).toMatch(/With the fix|acts.*\.$/);
   }
   for (const fix of page.steps.flatMap(({ warning }) => /With the fix[^,].*/.exec(warning) ?? []))

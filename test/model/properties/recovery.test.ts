@@ -178,7 +178,7 @@ describe('restart equals memory', () => {
     watch.commits(3, c);
     expect(watch.stores(2, a, c).tell(2, syncs(c))).toEqual({
       rows: [7],
-      values: { server: 2, zxid: c.zxid, after: a.zxid, expected: b.zxid },
+      values: { server: 2, zxid: c.zxid, after: a.zxid, expected: b.zxid, what: 'misplaced' },
     });
   });
 

@@ -4,8 +4,7 @@ import { harmsInChinese } from '../../../../search/damage/zh-CN/harmWords.ts';
 import type { HarmName } from '../../../../scenarios/run/harm/harm.ts';
 import type { english } from '../texts.ts';
 
-const harmWords = (harm: HarmName | null): string =>
-  harm === null ? '脑裂、写入丢失、数据不一致或服务中断' : harmsInChinese.names[harm];
+const harmWords = (harm: HarmName): string => harmsInChinese.names[harm];
 
 export const chinese: Translation<typeof english> = {
   'record.subject.story': () => '故事',
@@ -71,15 +70,16 @@ export const chinese: Translation<typeof english> = {
   'record.place': () => '位置',
   'record.rule': () => '性质',
   'record.violatedAt': (p) => `“${p.property}”在 ${p.at} 被违反${p.isExpected ? '，正如本故事所预期' : ''}`,
+  'record.guard': () => '被违反的规则没有自己的名称，只是归在这个名称下报告',
   'record.otherCause': (p) => `它的原因与危害的不同${p.bugs.length === 0 ? '' : `：${p.bugs.join('、')}`}`,
   'record.alsoViolated': (p) => `其他被违反的性质：${p.names}`,
   'record.sameCause': (p) => `其他运行因上述原因违反了：${p.names}；--detail 会给出它们的报告。`,
   'record.causeAbove': (p) => `原因与上面的 ${p.name} 相同。`,
   'record.harm': () => '危害',
   'record.harmless': (p) =>
-    `到故事结束为止，没有见到${p.sought === null ? '脑裂、写入丢失或数据不一致' : harmWords(p.sought)}${p.command === null ? '' : `；继续寻找：${p.command}`}`,
-  'record.notReached': (p) =>
-    `这次运行的 ${grouped(p.continuations)} 种后续中，都没有出现${harmWords(p.sought)}`,
+    `到故事结束为止，没有见到${p.sought === null ? '脑裂、写入丢失或数据不一致' : p.sought === 'outage' ? '故障结束后仍持续的无领导者状态' : harmWords(p.sought)}${p.command === null ? '' : `；继续寻找：${p.command}`}`,
+  'record.notReached': (p) => `这次运行的 ${grouped(p.continuations)} 种后续中也没有见到`,
+  'record.outage': (p) => `无法写入：${p.text}`,
   'record.why': () => '为何',
   'record.mistake': () => '缺陷',
   'record.cause': () => '原因',

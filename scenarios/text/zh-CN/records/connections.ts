@@ -8,14 +8,15 @@ export const properties = {
       '彼此连通的服务器完成选举和同步时不会等到超时，并保持连接。沉默的服务器或会话在其超时结束时被放弃。定时器只在服务器等待期间运行。',
     damage: (p) =>
       ({
-        needless: `服务器 ${p.server} 放弃了一台仍在应答的服务器`,
-        secondAttempt: `没有故障干扰选举，服务器 ${p.server} 却在 ${p.value('waitedMs')} 毫秒后放弃了新的领导关系`,
-        early: `服务器 ${p.server} 的一个超时过早结束，只过了 ${p.value('waitedMs')} 毫秒`,
-        late: `服务器 ${p.server} 的一个超时在 ${p.value('waitedMs')} 毫秒后仍未结束`,
-        leftOver: `等待已经结束，服务器 ${p.server} 的定时器 ${p.value('timer')} 却仍在运行`,
-        notSet: `服务器 ${p.server} 在等待，却没有设置定时器 ${p.value('timer')}`,
-        wrongLength: `服务器 ${p.server} 的定时器 ${p.value('timer')} 的时长与配置不符`,
-      })[p.value('why')] ?? `服务器 ${p.server} 等待了 ${p.value('waitedMs')} 毫秒，而它并未受到任何阻碍`,
+        needless: '服务器 {server} 放弃了一台仍在应答的服务器',
+        secondAttempt: '没有故障干扰选举，服务器 {server} 却在 {waitedMs} 毫秒后放弃了新的领导关系',
+        early: '服务器 {server} 的一个超时过早结束，只过了 {waitedMs} 毫秒',
+        late: '服务器 {server} 的一个超时过长，至少有 {waitedMs} 毫秒',
+        granted: '服务器 {server} 给出的会话超时是 {waitedMs} 毫秒，与配置不符',
+        leftOver: '等待已经结束，服务器 {server} 的定时器 {timer} 却仍在运行',
+        notSet: '服务器 {server} 在等待，却没有设置定时器 {timer}',
+        wrongLength: '服务器 {server} 的定时器 {timer} 的时长与配置不符',
+      })[p.why] ?? '服务器 {server} 等待了 {waitedMs} 毫秒，而它并未受到任何阻碍',
   },
   'client connections end for a reason': {
     title: '客户端连接不会无故断开',
@@ -23,20 +24,20 @@ export const properties = {
       '会话结束时，服务器关闭其客户端的连接。只要服务器仍在服务且会话有效，它就只会因为被拒绝的请求而关闭连接。它不接受超出限制的连接或写入。',
     damage: (p) =>
       ({
-        kept: `服务器 ${p.server} 保留着已结束会话的连接`,
-        tooMany: `服务器 ${p.server} 接受的来自同一台机器的连接超过了 maxClientCnxns`,
-        tooLarge: `服务器 ${p.server} 接受了大于 jute.maxbuffer 的写入`,
-      })[p.value('why')] ?? `服务器 ${p.server} 无故断开了一个客户端`,
+        kept: '服务器 {server} 保留着已结束会话的连接',
+        tooMany: '服务器 {server} 接受的来自同一台机器的连接超过了 maxClientCnxns',
+        tooLarge: '服务器 {server} 接受了大于 jute.maxbuffer 的写入',
+      })[p.why] ?? '服务器 {server} 无故断开了一个客户端',
   },
   'the tree is kept in order': {
     title: '数据树维护得当',
     sentence: '数据树的索引、哈希和配额计数与其节点相符。领导者删除到期的容器节点和 TTL 节点，且只删除这些。',
     damage: (p) =>
       ({
-        kept: `Leader ${p.server} 没有删除已到期的 ${p.value('path')}`,
-        deleted: `Leader ${p.server} 删除了尚未到期的 ${p.value('path')}`,
-        hash: `服务器 ${p.server} 的哈希与其数据树不符`,
-      })[p.value('why')] ?? `服务器 ${p.server} 关于 ${p.value('path')} 的索引或计数有误`,
+        kept: 'Leader {server} 没有删除已到期的 {path}',
+        deleted: 'Leader {server} 删除了尚未到期的 {path}',
+        hash: '服务器 {server} 的哈希与其数据树不符',
+      })[p.why] ?? `服务器 {server} 关于 {path} 的${p.why === 'count' ? '配额计数' : '索引'}有误`,
   },
 } satisfies Partial<PropertyTranslations>;
 

@@ -5,10 +5,7 @@ export const properties = {
   'leadership uniqueness': {
     title: '领导者唯一',
     sentence: '在一个纪元中，只有一台服务器能得到法定人数的跟随承诺。配置文件不同的服务器不会各自接受写入。',
-    damage: (p) =>
-      p.value('epoch') === ''
-        ? `服务器 ${p.server} 和 ${p.other} 都能各自接受写入`
-        : `服务器 ${p.server} 和 ${p.other} 都把纪元 ${p.value('epoch')} 当作自己的`,
+    damage: (p) => `服务器 {leaders} ${p.has('epoch') ? '都把纪元 {epoch} 当作自己的' : '都能各自接受写入'}`,
     consequence: '有两台服务器得到同一个纪元，或各自接受写入',
   },
   'epochs never decrease': {
@@ -16,19 +13,19 @@ export const properties = {
     sentence:
       '服务器承诺过的纪元，以及它承认其领导者的纪元，无论怎样崩溃都不会减小：服务器依赖它们之前，它们已经落盘。服务器对每个纪元只承诺一次，并且恰好拒绝低于其承诺的纪元。',
     damage: (p) =>
-      p.value('why') === 'belowPromise'
-        ? `服务器 ${p.server} 已承诺纪元 ${p.value('before')}，却跟随纪元 ${p.value('after')}`
-        : `服务器 ${p.server} ${p.value('why') === 'unstored' ? `依赖纪元 ${p.value('before')}，存下的却是` : `从纪元 ${p.value('before')} 退回到`} ${p.value('after')}`,
+      p.why === 'belowPromise'
+        ? '服务器 {server} 已承诺纪元 {before}，却跟随纪元 {after}'
+        : `服务器 {server} ${p.why === 'unstored' ? '依赖纪元 {before}，存下的却是' : '从纪元 {before} 退回到'} {after}`,
   },
   'new epoch is later': {
     title: '新纪元更高',
     sentence: '领导者提出的纪元，高于它自己承诺过的纪元，也高于在此之前前来的每台服务器所告知的已承诺纪元。',
-    damage: (p) => `服务器 ${p.leader} 提议的 epoch ${p.value('epoch')} 已经被承诺过`,
+    damage: '服务器 {leader} 提议纪元 {epoch}，而 {by} 已经承诺过纪元 {promised}',
   },
   'one backed leader': {
     title: '每轮只选出一个领导者',
     sentence: '同一轮中，不会有两台服务器同时担任领导者，且各有法定人数的选票支持。',
-    damage: (p) => `服务器 ${p.server} 和 ${p.other} 在同一轮中都当选了`,
+    damage: '服务器 {leaders} 在第 {round} 轮都当选了',
     consequence: '出现两个领导者',
   },
   'honest tally': {
@@ -36,31 +33,38 @@ export const properties = {
     sentence:
       '参与者据以作出决定的每一票，都确由其投票者投出；若投票者当时也在寻找领导者，则是在该轮投出。服务器只计每个投票者最新的一票，不会漏掉法定人数或更优的选票。',
     damage: (p) =>
-      p.value('why') === 'miscounted'
-        ? `服务器 ${p.server} 算错了 ${p.value('voter')} 的选票`
-        : `计入了一张服务器 ${p.value('voter')} 没有投过的选票`,
+      p.why === 'miscounted'
+        ? '服务器 {server} 算错了 {voter} 的选票'
+        : '服务器 {server} 在第 {round} 轮把 {voter} 计入选票 {vote}，但 {voter} 在该轮并未选定这张选票',
   },
   'quorum behind a decision': {
     title: '领导者由法定人数选出',
     sentence: '服务器只有凭法定人数的选票，并且只在自己所处的那一轮中，才会成为领导者。',
-    damage: (p) => `服务器 ${p.leader} 在本轮没有得到过半的选票就成了 Leader`,
+    damage: (p) =>
+      p.values['round'] === p.values['ownRound']
+        ? '服务器 {leader} 未得到法定人数的选票就成了 Leader（选票来自：{voters}）'
+        : '服务器 {leader} 处于第 {ownRound} 轮，却凭第 {round} 轮的选票成了 Leader',
   },
   'order of votes': {
     title: '选票次序一致',
     sentence:
       '没有一张选票既优于又劣于另一张选票。更优的选票依次看纪元、zxid 和编号，较高者胜。服务器只回复落后的投票者。',
-    damage: '两张选票互相胜过对方，选举可能永不结束',
+    damage: '投给 {votes} 的两张选票互相胜过对方',
   },
   'a leader counts itself': {
     title: '领导者把自己算在内',
     sentence:
       '服务器看到法定人数在本轮跟随自己就开始领导，参与选定纪元，并在连同自己在内的法定人数确认 NEWLEADER 后就开始服务。它的每一步都需要法定人数，且不计入比自己超前的学习者。',
-    damage: (p) => `服务器 ${p.server} 数错了成为领导者所需的法定人数`,
+    damage: (p) =>
+      ({
+        epochProposed: '服务器 {server} 选择纪元时没有计入自己',
+        quorumSeen: '法定人数已经跟随服务器 {server}，它却仍在寻找领导者',
+      })[p.why] ?? '法定人数已确认 NEWLEADER，服务器 {server} 却仍在等待',
   },
   'a leader is established': {
     title: '确立领导者',
     sentence: '彼此连通、不再受干扰且构成法定人数的服务器，会及时确立一个领导者，并始终保有领导者。',
-    damage: '构成法定人数的服务器已没有故障，却仍没有能工作的 Leader',
+    damage: '构成法定人数的服务器 {servers} 已没有故障，到 {deadlineUs} 却仍没有能工作的 Leader',
     consequence: '没有领导者',
   },
   'vote changed': { title: '改投选票', sentence: '一台服务器放弃自己的选票，改投更优的选票。' },

@@ -5,43 +5,50 @@ export const properties = {
   'one configuration per version': {
     title: '每个版本一份配置',
     sentence: '同一个版本在所有服务器上表示相同的成员。',
-    damage: '两个不同的配置用了同一个版本',
+    damage: '两个不同的配置都用了版本 {zxid}',
   },
   'configuration never goes back': {
     title: '配置不会倒退',
     sentence: '服务器当前配置的版本只增不减，重启后也是如此，除非重写它的 zoo.cfg。',
-    damage: (p) => `服务器 ${p.server} 退回到了更旧的配置`,
+    damage: '服务器 {server} 用并不更新的配置 {zxid} 替换了 {before:zxid}',
   },
   'configurations form a chain': {
     title: '配置构成一条链',
     sentence:
       '一份配置首先由领导者启用，且它和此前最新的配置各有法定人数确认。关闭重配置时，服务器不会更改成员。',
-    damage: (p) => `服务器 ${p.server} 启用了一个不该启用的配置`,
+    damage: (p) =>
+      p.has('members')
+        ? '服务器 {server} 未得到投票者 {members} 的法定人数确认，就启用了配置 {zxid}（ACK 来自：{voters}）'
+        : '重新配置已关闭，服务器 {server} 却更改了成员',
   },
   'no leader under an older configuration': {
     title: '旧配置下不再有领导者',
     sentence: '一份配置在任何服务器上启用之后，同一纪元或之后的纪元不会在更旧的配置下确立领导者。',
-    damage: (p) => `服务器 ${p.server} 在过时的配置下担任领导者`,
+    damage: '配置 {zxid} 已经启用，服务器 {leader} 却在配置 {found:zxid} 下担任领导者',
   },
   'a learner follows its configuration': {
     title: '学习者遵循其配置',
     sentence: '提供服务的学习者已启用领导者的配置以及同步期间提交的每次变更，其角色与配置一致。',
-    damage: (p) => `服务器 ${p.server} 以错误的成员列表或错误的角色提供服务`,
+    damage: (p) =>
+      ({
+        role: '服务器 {server} 提供服务时的角色与其配置 {zxid} 不符',
+        members: '服务器 {server} 提供服务时的成员与其 Leader {leader} 的不同',
+      })[p.why] ?? '配置 {expected:zxid} 已经提交，服务器 {server} 却以配置 {zxid} 提供服务',
   },
   'one change at a time': {
     title: '一次只做一项变更',
     sentence: '只有没有未完成的配置时，领导者才提出新的配置。',
-    damage: '同时有两次重新配置尚未完成',
+    damage: 'Leader {leader} 在另一个配置待定时提出了配置 {zxid}',
   },
   'no commit after a hand-over': {
     title: '交接之后不再提交',
     sentence: '领导者指定继任者之后不再提交任何事务。',
-    damage: (p) => `服务器 ${p.server} 交出领导权之后仍在提交`,
+    damage: '服务器 {leader} 交出领导权之后仍提交了 {entry}',
   },
   'a change ends': {
     title: '变更终会结束',
     sentence: '故障结束后，有未完成配置的领导者会及时启用它或退位。',
-    damage: 'Leader 既不提交重新配置，也不退位',
+    damage: '到 {deadlineUs}，Leader {leader} 仍带着待定配置在领导',
   },
 } satisfies Partial<PropertyTranslations>;
 

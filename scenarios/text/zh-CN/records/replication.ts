@@ -2,11 +2,8 @@
 import type { Facts } from '../../../../model/properties/harm.ts';
 import type { PropertyTranslations, VariantTranslations } from './translations.ts';
 
-const lacksCommitted = (p: Facts): string => `服务器 ${p.leader} 成为 Leader，却没有已提交的 ${p.entry}`;
-const appliesOther = (p: Facts): string =>
-  `服务器 ${p.server} 和 ${p.other} 应用了不同的事务${p.entry === '' ? '' : `：只有一台在此处是 ${p.entry}`}`;
-const outOfOrder = (p: Facts): string => `服务器 ${p.server} 应用 ${p.entry} 的顺序不对`;
-const twoPayloads = (p: Facts): string => `两个不同的事务都用了 zxid ${p.entry}`;
+const place = (p: Facts, key: string): string => (p.has(key) ? `紧接在 {${key}:zxid} 之后` : '是第一个事务');
+const twoPayloads = '两个不同的事务都用了 zxid {zxid}';
 
 export const properties = {
   integrity: {
@@ -14,64 +11,66 @@ export const properties = {
     sentence:
       '服务器应用的事务，必由其 zxid 所属纪元的领导者提出过，或在运行之前已在某块磁盘上；每个事务只应用一次。',
     damage: (p) =>
-      p.value('why') === 'again'
-        ? `服务器 ${p.server} 两次应用了 ${p.entry}`
-        : `服务器 ${p.server} 应用了 ${p.entry}，而该 epoch 的 Leader 从未提议过它`,
+      p.why === 'again'
+        ? '服务器 {server} 两次应用了 {entry}'
+        : '服务器 {server} 应用了 {entry}，而该 epoch 的 Leader 从未提议过它',
   },
   agreement: {
     title: '一致性',
     sentence: '任意两台正在服务的服务器中，必有一台已应用另一台所应用的一切。',
-    damage: appliesOther,
+    damage: '服务器 {server} 应用了 {entry}，而已应用的最长历史中没有它',
     consequence: '出现服务器之间的不一致',
   },
   'total order': {
     title: '全序',
     sentence: '若一台服务器先应用一个事务、后应用另一个，则凡应用后者的服务器都是如此。',
-    damage: appliesOther,
+    damage: (p) =>
+      `服务器 {server} 应用的 {entry} ${place(p, 'after')}，而在已应用的最长历史中它${place(p, 'expected')}`,
   },
   'prefix consistency': {
     title: '前缀一致',
     sentence: '任意两台正在服务的服务器中，必有一台的应用序列是另一台的前缀。',
-    damage: appliesOther,
+    damage: (p) =>
+      `服务器 {server} 的历史与已应用的最长历史不同${p.has('found') && p.has('expected') ? '：应为 {expected:zxid} 的位置是 {found:zxid}' : ''}`,
     consequence: '出现服务器之间的不一致',
   },
   'local primary order': {
     title: '本地主序',
     sentence: '服务器应用某个领导者的提案时，必已先应用该领导者在此之前提出的一切提案。',
-    damage: outOfOrder,
+    damage: (p) => `服务器 {server} 应用 {entry} 的顺序不对：它${place(p, 'last')}`,
   },
   'global primary order': {
     title: '全局主序',
     sentence: '服务器先应用较旧纪元的提案，再应用较新纪元的提案。',
-    damage: outOfOrder,
+    damage: '服务器 {server} 在纪元更新的 {after:zxid} 之后应用了 {entry}',
   },
   'primary integrity': {
     title: '主完整性',
     sentence: '领导者在提出任何提案之前，已应用更旧纪元中任何服务器当时或日后应用的一切。',
-    damage: lacksCommitted,
+    damage: '服务器 {leader} 成为 Leader，却没有已被应用过的 {entry}',
   },
   'nothing answered is lost': {
     title: '已应答的写入不丢失',
     sentence: '凡已应答客户端的写入，都在其后确立的每一个领导者的历史之中。',
     damage: (p) =>
-      p.value('epoch') === ''
-        ? `服务器 ${p.server} 用与其他服务器不同的历史应答客户端`
-        : `已应答的写入 ${p.entry} 丢失了`,
+      p.has('epoch')
+        ? `Leader {leader} 没有${p.why === 'before' ? '运行之前已提交' : '已应答'}的 {entry}`
+        : '服务器 {server} 用来应答客户端的历史与已应用的最长历史不同',
     consequence: '丢失已应答的写入',
   },
   'leader completeness': {
     title: '领导者完备',
     sentence: '确立的领导者拥有更旧纪元的领导者提交过的一切。',
     damage: (p) =>
-      p.value('newest') === ''
-        ? lacksCommitted(p)
-        : `服务器 ${p.leader} 提交了 ${p.entry}，而纪元 ${p.value('newest')} 的 Leader 没有它`,
+      p.has('newest')
+        ? '服务器 {leader} 提交了 {entry}，而纪元 {newest} 的 Leader 没有它'
+        : '服务器 {leader} 成为 Leader，却没有已提交的 {entry}',
     consequence: '丢失已提交的写入',
   },
   'truncation durability': {
     title: '截断不失',
     sentence: 'TRUNC 和 SNAP 都不会从跟随者或观察者那里移除它已应用的事务，或凭它自己的确认而提交的事务。',
-    damage: (p) => `服务器 ${p.server} 被要求删除已提交或已应用的 ${p.entry}`,
+    damage: '服务器 {server} 被要求删除已提交的 {entry}',
     consequence: '丢失已提交的写入',
   },
   'history consistency': {
@@ -79,10 +78,11 @@ export const properties = {
     sentence:
       '任意两台已承认同一纪元领导者的服务器中，必有一台的日志是另一台日志的前缀。领导者向每个学习者发送它缺少的内容。',
     damage: (p) => {
-      const isLog = p.value('where') === 'log';
-      if (p.entry === '') return `服务器 ${p.server} 的历史与其 Leader ${p.leader} 不同`;
-      if (p.server === p.leader) return `Leader ${p.server} 的日志里有 ${p.entry}，它发出的历史里却没有`;
-      return `服务器 ${p.server} 的${isLog ? '日志' : '数据树'}里有 ${p.entry}，其 Leader ${p.leader} 的历史在此处却没有`;
+      const isLog = p.values['where'] === 'log';
+      if (!p.has('zxid')) return '服务器 {server} 的历史与其 Leader {leader} 不同';
+      if (p.values['server'] === p.values['leader'])
+        return 'Leader {server} 的日志里有 {entry}，它发出的历史里却没有';
+      return `服务器 {server} 的${isLog ? '日志' : '数据树'}里有 {entry}，其 Leader {leader} 的历史在此处却没有`;
     },
   },
   'one payload a zxid': {
@@ -99,56 +99,59 @@ export const properties = {
     title: '连续性',
     sentence:
       '服务器应用的事务没有空缺：每个计数都比上一个大 1，或是更新纪元的第一个；它声称拥有的，它都拥有。',
-    damage: (p) => `服务器 ${p.server} 缺少其最新 zxid 所涵盖的某个事务`,
+    damage: (p) =>
+      p.has('claimed')
+        ? '服务器 {server} 位于 {lastProcessedZxid:zxid}，但到该 zxid 的 {claimed} 个事务中它只有 {has} 个'
+        : `服务器 {server} 应用的事务不连续：{entry} ${place(p, 'after')}`,
   },
   'restart equals memory': {
     title: '重启保留已确认的状态',
     sentence:
       '重启所能找回的，是已提交内容的一个前缀，其后是该服务器自己记录的内容，并且至少包含它确认过的一切。',
-    damage: (p) => `服务器 ${p.server} 重启后将缺少本应在其磁盘上的事务`,
+    damage: (p) =>
+      p.has('acked')
+        ? '服务器 {server} 确认过 {acked:zxid}，重启后却位于 {found:zxid}'
+        : `服务器 {server} 从磁盘加载时，{entry} ${place(p, 'after')}，${p.why === 'misplaced' ? `而它本应${place(p, 'expected')}` : '而它不该在那里'}`,
     consequence: '有服务器丢失它已确认的写入',
   },
   'acknowledged is synced': {
     title: '先落盘后确认',
     sentence: '服务器只有在提案已写入磁盘并同步之后，才会确认它。',
-    damage: (p) => `服务器 ${p.server} 在 ${p.entry} 落盘之前就确认了它`,
+    damage: '服务器 {server} 在 {entry} 落盘之前就确认了它',
   },
   'committed is on a quorum of disks': {
     title: '提交的事务已在法定人数的磁盘上',
     sentence:
       '领导者提交提案时，该提案已同步到构成法定人数的服务器的磁盘上。法定人数一确认，领导者就按顺序提交。',
-    damage: (p) => `服务器 ${p.server} 提交了 ${p.entry}，但拥有它的磁盘不过半`,
+    damage: '服务器 {server} 提交了 {entry}，但拥有它的磁盘不够法定人数（拥有它的服务器：{voters}）',
   },
   'history before NEWLEADER': {
     title: '历史落盘后才确认 NEWLEADER',
     sentence: '跟随者只有在纪元和领导者的全部历史都已写入磁盘并同步之后，才会确认 NEWLEADER。',
     damage: (p) =>
-      `${p.entry === '' ? '新的 epoch' : p.entry} 尚未落盘，服务器 ${p.server} 就接受了 Leader ${p.leader}`,
+      `${p.has('zxid') ? '{entry}' : '纪元 {epoch}'} 尚未落盘，服务器 {server} 就接受了 Leader {leader}`,
   },
   'history is applied before serving': {
     title: '先应用历史再服务',
     sentence: '跟随者只有在应用了已写入日志的历史之后，才会开始服务。',
-    damage: (p) => `服务器 ${p.server} 还没有应用 ${p.entry} 就开始服务`,
+    damage: '服务器 {server} 还没有应用 {entry} 就开始服务',
   },
   'no bad state': {
     title: '没有违反协议',
     sentence: '不会有服务器收到在各方都遵守协议时不可能出现的消息，也不会有服务器以不成立的理由放弃。',
-    damage: (p) => `服务器 ${p.server} 收到来自 ${p.other} 的消息，却无法处理`,
+    damage: '服务器 {server} 收到来自 {peer} 的消息，却无法处理',
   },
   'a write is answered': {
     title: '写入得到应答',
     sentence:
       '在不再受干扰的集群中向服务器发出的写入，会及时提交并得到应答，除非该服务器拒绝它或断开客户端。不断重试的客户端终会得到应答。',
-    damage: '故障已经结束，写入却仍然得不到应答',
+    damage: '故障已经结束，客户端 {client} 从 {sinceUs} 起一直在等服务器 {server} 应答写入',
   },
   'a write reaches everybody': {
     title: '写入到达每台服务器',
     sentence:
       '在不再受干扰的集群中提交的事务，会及时应用到其中每台服务器；只有承诺过比领导者更晚纪元的服务器例外。',
-    damage: (p) =>
-      p.lagging.length === 0
-        ? '已提交的写入没有到达每台服务器'
-        : `已提交的写入没有到达服务器 ${p.list(p.lagging)}`,
+    damage: '到 {deadlineUs}，已提交的写入 {entry} 仍没有到达服务器 {servers}',
   },
   'synchronised by DIFF': { title: '经 DIFF 同步', sentence: '来加入的服务器收到自己所缺少的事务。' },
   'synchronised from disk': {

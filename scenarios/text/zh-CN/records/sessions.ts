@@ -5,73 +5,75 @@ export const properties = {
   'equal trees': {
     title: '数据树相同',
     sentence: '两台服务器应用了相同的事务，就有相同的 znode 和会话。',
-    damage: (p) => `服务器 ${p.server} 和 ${p.other} 应用了相同的事务，znode 或会话却不同`,
+    damage: '服务器 {server} 和 {other} 应用了到 {zxid} 为止的相同事务，数据树却不同',
   },
   'no ephemeral outlives its session': {
     title: '临时节点不比会话更长久',
     sentence: '服务器应用了会话的结束之后，不再有该会话的临时节点。',
-    damage: (p) => `会话已经结束，服务器 ${p.server} 却还保留着它的临时节点`,
+    damage: '会话已经结束，服务器 {server} 却还保留着它的临时节点',
   },
   'a live session does not expire': {
     title: '活跃的会话不会过期',
     sentence: '只要客户端保持连接并发送心跳，且其服务器能联系到领导者，会话就不会过期。',
-    damage: '客户端一直连接着，它的会话却过期了',
+    damage: '客户端 {client} 一直连接着，服务器 {server} 却让它的会话过期了',
   },
   'a session resumes if it is open': {
     title: '会话未结束才能恢复',
     sentence: '客户端重新连接时，会话若未结束则继续有效，若已结束则客户端得知它已过期。',
-    damage: '客户端重新连接时，得到的会话状态是错的',
+    damage: (p) =>
+      `客户端 {client} 的会话${p.why === 'connected' ? '已经结束，服务器 {server} 却恢复了它' : '仍然有效，服务器 {server} 却说它已过期'}`,
   },
   'only a leader expires sessions': {
     title: '只有领导者使会话过期',
     sentence: '只有正在服务的领导者才会结束沉默客户端的会话。',
-    damage: (p) => `服务器 ${p.server} 不是 Leader，却结束了一个会话`,
+    damage: '服务器 {server} 不是正在服务的 Leader，却结束了一个会话',
   },
   'a new leader restarts each session timeout': {
     title: '新领导者为每个会话重新计时',
     sentence: '领导者开始服务时，其数据树中每个会话的超时都从头开始计时。',
-    damage: (p) => `Leader ${p.server} 没有为每个会话重新计算超时`,
+    damage: 'Leader {server} 没有为每个会话重新计算超时',
   },
   'no client sees an older state': {
     title: '客户端不会看到更旧的状态',
     sentence: '在同一会话中，无论由哪台服务器应答，后一个应答所依据的状态都不旧于前一个。',
-    damage: '客户端看到了比之前更旧的数据',
+    damage: '客户端 {client} 见过 {before:zxid} 的数据，之后却看到 {zxid} 的数据',
   },
   'an event comes before the data': {
     title: '事件先于数据',
     sentence: '客户端先收到监视事件，然后才会收到能反映该变化的应答。',
-    damage: '客户端在收到监视事件之前就看到了变化',
+    damage: (p) =>
+      `客户端 {client} 在收到监视事件之前就看到了 ${p.has('path') ? '{path}' : '{entry}'} 的变化`,
   },
   'answers are current': {
     title: '回复不落后',
     sentence: '回复的 zxid 不低于其中节点的 zxid；sync 的回复涵盖客户端请求时该纪元的领导者已提交的事务。',
-    damage: '应答的 zxid 太旧',
+    damage: '客户端 {client} 得到的应答的 zxid 是 {zxid}，而它至少应为 {expected:zxid}',
   },
   'replies match the reference': {
     title: '回复与参考服务器一致',
     sentence: '每个回复都与单台服务器按顺序执行已提交的请求、直到该回复的 zxid 时给出的回复相同。',
-    damage: '客户端得到了单台服务器不会给出的应答',
+    damage: '结果与单台服务器的不同：应为 {expected}，实为 {got}',
   },
   'events match the reference': {
     title: '事件与参考服务器一致',
     sentence:
       '客户端收到的事件恰好是其监视和已提交的请求所应产生的事件，顺序一致，且先于来自更新状态的任何回复。',
-    damage: '客户端收到的监视事件不对，或顺序不对',
+    damage: '客户端 {client} 的事件与其监视不符：应为 {expected}，实为 {got}',
   },
   'writes keep their client order': {
     title: '写入保持客户端的顺序',
     sentence: '一个会话的写入按客户端发送的顺序生效，即使更换了连接也是如此。',
-    damage: '客户端的写入生效的顺序不对',
+    damage: '客户端的写入在 {entry} 处生效的顺序不对',
   },
   'a watch fires': {
     title: '监视会触发',
     sentence: '故障结束后，只要被监视的 znode 发生了变化，保持连接的客户端就会及时收到事件。',
-    damage: '被监视的 znode 变了，客户端却没有收到事件',
+    damage: '客户端 {client} 监视的 znode 变了，它到 {deadlineUs} 仍没有收到事件',
   },
   'a silent session expires': {
     title: '沉默的会话会过期',
     sentence: '故障结束后，客户端保持沉默的会话会及时结束，且其结束会被提交。',
-    damage: '客户端一直沉默，它的会话却始终不结束',
+    damage: '客户端一直沉默，它的会话到 {deadlineUs} 却仍未结束',
   },
 } satisfies Partial<PropertyTranslations>;
 

@@ -3,6 +3,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { guardSentences } from '../../../../model/properties/guards/sentences.ts';
 import type * as play from '../../../../scenarios/run/play.ts';
 import type * as resolve from '../../../../scenarios/story/resolve/resolve.ts';
+import type * as causes from '../../../../search/damage/causes.ts';
 import type * as inquiry from '../../../../search/damage/inquiry.ts';
 import type * as stories from '../../../../search/subjects/stories.ts';
 import { given } from '../../../support/given.ts';
@@ -10,7 +11,7 @@ import { switched, withMistakes } from '../../../support/mistakes.ts';
 import { brokenGuards, echoedPings, rejoin } from '../../../model/properties/brokenGuards.ts';
 import { rareGuards } from '../../../model/properties/rareGuards.ts';
 
-let built: typeof play & typeof resolve & typeof inquiry & typeof stories;
+let built: typeof play & typeof resolve & typeof causes & typeof inquiry & typeof stories;
 const table = [...brokenGuards, ...rareGuards];
 const all = table.flatMap(([story, mistakes]) =>
   Object.entries(mistakes).map(([name, [guard, ...rule]]) => ({ name, guard, rule, story })),
@@ -21,6 +22,7 @@ beforeAll(async () => {
     [
       'scenarios/run/play.ts',
       'scenarios/story/resolve/resolve.ts',
+      'search/damage/causes.ts',
       'search/damage/inquiry.ts',
       'search/subjects/stories.ts',
     ],
@@ -55,7 +57,49 @@ it.each(all.filter(({ guard }) => guard !== 'throws'))('$name', ({ name, guard, 
 });
 
 it('each guard has a mistake', () => {
-  expect(Object.keys(guardSentences).filter((name) => !all.some(({ guard }) => guard === name))).toEqual([]);
+  const names = Object.keys(guardSentences);
+  // The later sentences are for single conditions of these guards.
+  const guards = names.slice(0, names.indexOf('excuse') + 1);
+  expect(guards.filter((name) => !all.some(({ guard }) => guard === name))).toEqual([]);
+});
+
+function reportOf(mistake: string, depth: 'causes' | 'all') {
+  switched.on = mistake;
+  const scenario = built.resolveScenario(given(all.find(({ name }) => name === mistake)).story);
+  const failure = given(built.playStory(scenario, { eventsMax: 4_000 }).failure);
+  const report = built.inquire(scenario, failure, { depth });
+  const timeline = built.listCauses(report.explanation, report.harms, 'en');
+  return { ...report, violation: timeline.find(({ role }) => role === 'violation')?.text };
+}
+
+it.each(all.filter(({ guard }) => guard in guardSentences))(
+  'the headline has its values: $name',
+  ({ name }) => {
+    const { en, 'zh-CN': chinese } = reportOf(name, 'causes').damage.headline;
+    expect(`${en} ${chinese}`).not.toMatch(/^Violated|被违反|[{}]|undefined|NaN/);
+  },
+);
+
+it.each([
+  ['backs off without a limit', 'Server 3 sets its wait for votes to 800 ms instead of 400 ms'],
+  ['leaves a voter with an older configuration unanswered', 'Server 1 does not answer a vote of 3'],
+  ['exits with a sound disk', 'Server 3 exits, and no fault explains that'],
+  ['decides without a quorum', 'Server 1 begins its finalize wait without a quorum (votes from: 1)'],
+])('"%s" is told as one cause, and not under the name of its property', (mistake, sentence) => {
+  const { damage, violation } = reportOf(mistake, 'causes');
+  expect([damage.headline.en, violation]).toEqual([sentence, sentence]);
+});
+
+it.each([
+  ['goes on without its snapshot', 'snapCount'],
+  ['a quota is not enforced', 'enforceQuota'],
+  ['backs off without a limit', 'maxNotificationInterval'],
+  ['leaves a voter with an older configuration unanswered', 'initLimit × tickTime'],
+  ['5a232c3d: ignores a decided vote for a pending voter', 'standaloneEnabled'],
+])('"%s" needs %s, which is not its cause', (mistake, setting) => {
+  const { needs, procedure } = reportOf(mistake, 'all');
+  expect(needs.map(({ name }) => name)).toContain(setting);
+  expect(procedure).toBeNull();
 });
 
 it('a refusal of the promised epoch does not excuse a server that lacks a write', () => {

@@ -14,7 +14,7 @@ export const safetySteps = [
   'replay', // Equal histories give equal trees.
   // The assumptions.
   'disk', // A disk keeps what it has synced.
-  'zxid', // A zxid names one transaction.
+  'zxid', // Each transaction gets a new, higher zxid.
 ] as const;
 
 export type SafetyStep = (typeof safetySteps)[number];

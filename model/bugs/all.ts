@@ -8,7 +8,7 @@ import { ofSnapshots } from './ofSnapshots.ts';
 import type { BugRecord, VariantRecord } from './record.ts';
 
 /** The type of each record as it is written. */
-export type WrittenVariants = typeof ofElection &
+type WrittenVariants = typeof ofElection &
   typeof ofReplication &
   typeof ofSnapshots &
   typeof ofReconfiguration &

@@ -160,6 +160,7 @@ export const ofElection = {
       'once',
       'promise',
       'newest',
+      'zxid',
       'new epoch is later',
       'leadership uniqueness',
       'global primary order',

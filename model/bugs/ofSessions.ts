@@ -81,7 +81,7 @@ export const ofSessions = {
     sentence: "Each server writes the time of its own clock into a znode, instead of the leader's.",
     profile: 'sessions',
     breaks: [
-      'zxid',
+      'replay',
       'equal trees',
       'replies match the reference',
       'history consistency',

@@ -19,7 +19,6 @@ export const acknowledgedIsSynced = {
   sentence: 'A server acknowledges a proposal only after it is synced to its disk.',
   harm: 'lost',
   damage: 'Server {server} acknowledges {entry} before it is on its disk',
-  violatedBy: ['ack-before-sync', 'deleted-log-stays-open'],
   check: statelessCheck({
     watches: ['acked', 'ackCounted'],
     observe(_ghost, { process, row, data }, states) {
@@ -60,13 +59,6 @@ export const historyBeforeNewLeader = {
   harm: 'lost',
   damage: (p) =>
     `Server {server} accepts leader {leader} before ${p.has('zxid') ? '{entry}' : 'epoch {epoch}'} is on its disk`,
-  violatedBy: [
-    'forget-current-epoch',
-    'ZOOKEEPER-3911',
-    'ZOOKEEPER-4646',
-    'ZOOKEEPER-1282',
-    'ZOOKEEPER-3642',
-  ],
   check: check<Ghost>({
     watches: ['syncDecided', 'newLeaderAccepted'],
     init: () => ({ owed: [] }),
@@ -96,7 +88,6 @@ export const historyBeforeServing = {
   sentence: 'A follower begins to serve only after it has applied the history that it has logged.',
   harm: 'clients',
   damage: 'Server {server} serves clients without {entry}',
-  violatedBy: ['ZOOKEEPER-3023'],
   check: check<Ghost>({
     watches: ['syncDecided', 'learnerActive'],
     init: () => ({ owed: [] }),

@@ -17,7 +17,6 @@ export const agreement = {
   harm: 'disagree',
   damage: 'Server {server} has applied {entry}, which the longest applied history lacks',
   consequence: 'Servers disagree',
-  violatedBy: ['ZOOKEEPER-1154', 'snap-keeps-log', 'no-trunc', 'deliver-at-proposal'],
   check: statelessCheck<Course>({
     watches: SERVING,
     knows: course,

@@ -16,7 +16,6 @@ export const repliesAsPredicted = {
     'Each reply equals the reply of a single reference server that has executed the committed requests in order, up to the zxid of the reply.',
   harm: 'clients',
   damage: 'A result differs from that of a single server: expected {expected}, got {got}',
-  violatedBy: ['version-of-applied-znode', 'multi-not-undone'],
   check: comparing(['clientAnswered', 'requestAnswered', 'relayed', 'proposed'], 'reply'),
 } as const satisfies PropertyRecord;
 
@@ -27,7 +26,6 @@ export const eventsAsPredicted = {
     'A client gets exactly the events that its watches and the committed requests call for, in order, and before any reply from a later state.',
   harm: 'clients',
   damage: 'The events of client {client} do not match its watches: expected {expected}, got {got}',
-  violatedBy: ['watch-fires-again'],
   check: comparing(['watchFired', 'requestAnswered', 'relayed'], 'event'),
 } as const satisfies PropertyRecord;
 
@@ -39,6 +37,5 @@ export const writesInClientOrder = {
     'The writes of a session take effect in the order in which its client sent them, even across connections.',
   harm: 'clients',
   damage: 'The writes of a client take effect in the wrong order, at {entry}',
-  violatedBy: ['moved-session-writes', 'returned-session-writes'],
   check: comparing(['delivered', 'phaseChanged'], 'order'),
 } as const satisfies PropertyRecord;

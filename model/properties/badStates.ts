@@ -19,14 +19,6 @@ export const noBadState = {
     'No server receives a message that is impossible if all servers follow the protocol, and no server gives up for a reason that does not apply.',
   harm: 'stuck',
   damage: 'Server {server} gets a message from {peer} that it cannot handle',
-  violatedBy: [
-    'log-writer-first',
-    'ZOOKEEPER-4394',
-    'ZOOKEEPER-962',
-    'ZOOKEEPER-1136',
-    'commit-out-of-order',
-    'trunc-after-snap',
-  ],
   check: check<Causes>({
     watches: ['badState', 'newLeaderAccepted', 'committed', ...OF_EXCUSES],
     init: () => ({ excusable: [], synchronizing: [] }),

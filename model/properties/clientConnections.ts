@@ -50,7 +50,6 @@ export const connectionsEndForAReason = {
       tooMany: 'Server {server} accepts more connections of one machine than maxClientCnxns allows',
       tooLarge: 'Server {server} accepts a write that is larger than jute.maxbuffer',
     })[p.why] ?? 'Server {server} disconnects a client without a reason',
-  violatedBy: ['ended-session-connected'],
   check: check<Ghost, Requests>({
     watches: [
       'phaseChanged',

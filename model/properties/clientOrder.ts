@@ -16,7 +16,6 @@ export const noOlderState = {
     'In one session, no answer comes from an older state than the answer before it, whatever the server.',
   harm: 'clients',
   damage: 'Client {client} sees the data of {zxid}, after it has seen that of {before:zxid}',
-  violatedBy: ['ignore-zxid-seen'],
   check: check<{ readonly answers: LastAnswers }, Requests>({
     watches: OF_SESSIONS,
     init: () => ({ answers: [] }),

@@ -37,7 +37,6 @@ export const committedOnDisks = {
     'When a leader commits a proposal, the disks of a quorum have it, synced. It commits in order, as soon as a quorum has acknowledged.',
   harm: 'lost',
   damage: 'Server {server} commits {entry}, which too few disks have (servers that have it: {voters})',
-  violatedBy: ['own-ack-at-proposal'],
   guards: broadcastGuards,
   check: check<Ghost>({
     watches: ['committed', 'recovered', 'diskFault'],

@@ -72,7 +72,6 @@ export const oneConfigurationAVersion = {
   sentence: 'A configuration version stands for the same members on all servers.',
   harm: 'disagree',
   damage: 'Two different configurations have the version {zxid}',
-  violatedBy: ['version-counts-up'],
   check: check<Versions>({
     watches: ['configurationSeen', 'configurationActivated'],
     init: () => ({ known: [] }),
@@ -107,7 +106,6 @@ export const configurationNeverGoesBack = {
     "Unless a server's zoo.cfg is rewritten, the version of its active configuration never decreases, even across restarts.",
   harm: 'disagree',
   damage: 'Server {server} replaces configuration {before:zxid} with {zxid}, which is not newer',
-  violatedBy: ['config-write-may-fail', 'activate-older'],
   check: check<Stored>({
     watches: ['configurationLoaded', 'configurationActivated', 'diskFault'],
     init: () => ({ versions: [] }),
@@ -145,14 +143,6 @@ export const configurationsFormAChain = {
     p.has('members')
       ? 'Server {server} activates configuration {zxid} without a quorum of the voters {members} (ACKs from: {voters})'
       : 'Server {server} changes its members, although reconfiguration is off',
-  violatedBy: [
-    'activated-before-commit',
-    'proposal-replaces-config',
-    'ZOOKEEPER-2819',
-    'commit-with-old-quorum',
-    'commit-with-new-quorum',
-    'establish-with-old-quorum',
-  ],
   check: statelessCheck<Activations>({
     watches: ACTIVATING,
     knows: activations,
@@ -184,7 +174,6 @@ export const noLeaderOfOldMembers = {
     'Once a server has activated a configuration in some epoch, no leader of that epoch or a later one is established under an older configuration.',
   harm: 'election',
   damage: 'Server {leader} leads under configuration {found:zxid}, although {zxid} was activated',
-  violatedBy: ['restart-forgets-pending', 'pending-not-stored'],
   check: statelessCheck<Activations>({
     watches: [...ACTIVATING, 'leaderActive'],
     knows: activations,
@@ -214,7 +203,6 @@ export const learnerHasConfiguration = {
       role: 'Server {server} serves in another role than its configuration {zxid} gives it',
       members: 'Server {server} serves with other members than its leader, {leader}',
     })[p.why] ?? 'Server {server} serves with configuration {zxid}, although {expected:zxid} is committed',
-  violatedBy: ['ZOOKEEPER-1783', 'ZOOKEEPER-2172', 'ZOOKEEPER-2212'],
   check: statelessCheck<Activations>({
     watches: [...ACTIVATING, 'learnerActive'],
     knows: activations,
@@ -263,7 +251,6 @@ export const oneChangeAtATime = {
   sentence: 'A leader proposes a new configuration only while no other configuration is pending.',
   harm: 'disagree',
   damage: 'Leader {leader} proposes configuration {zxid} while another is pending',
-  violatedBy: ['two-changes-at-once'],
   check: check<Leaders>({
     watches: ['configurationSeen', 'configurationActivated', 'leaderStarts'],
     ...leaders,
@@ -290,7 +277,6 @@ export const noCommitAfterHandOver = {
   sentence: 'A leader that has named its successor in a reconfiguration commits nothing more.',
   harm: 'election',
   damage: 'Server {leader} commits {entry} after it has handed over',
-  violatedBy: ['commit-after-hand-over'],
   check: check<Leaders>({
     watches: ['handedOver', 'committed', 'steppedDown', 'leaderStarts'],
     ...leaders,
@@ -319,7 +305,6 @@ export const changeEnds = {
     'Once faults have ended, a leader with a pending configuration activates it or steps down in time.',
   harm: 'stuck',
   damage: 'Leader {leader} still leads with a pending configuration at {deadlineUs}',
-  violatedBy: ['observer-keeps-leader', 'ZOOKEEPER-1699'],
   check: check<Deadline, QuietTail>({
     watches: [...DISTURBING, 'steppedDown'],
     init: () => ({ deadlineUs: Number.POSITIVE_INFINITY, leader: 0 }),

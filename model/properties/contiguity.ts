@@ -25,7 +25,6 @@ export const contiguity = {
     p.has('claimed')
       ? 'Server {server} is at {lastProcessedZxid:zxid}, but has only {has} of the {claimed} transactions up to that zxid'
       : `Server {server} applies {entry} out of sequence, ${place(p, 'after')}`,
-  violatedBy: ['ZOOKEEPER-596', 'bump-zxid-before-quorum', 'ZOOKEEPER-2355', 'ZOOKEEPER-1551'],
   check: statelessCheck<Course>({
     watches: [...SERVING, 'recovered'],
     knows: course,

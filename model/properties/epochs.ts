@@ -40,13 +40,6 @@ export const epochsNeverDecrease = {
     p.why === 'belowPromise'
       ? 'Server {server} follows epoch {after}, although it has promised epoch {before}'
       : `Server {server} ${p.why === 'unstored' ? 'relies on epoch {before}, but has stored' : 'goes back from epoch {before} to'} {after}`,
-  violatedBy: [
-    'forget-accepted-epoch',
-    'forget-current-epoch',
-    'ZOOKEEPER-1282',
-    'promise-twice',
-    'leads-without-epoch',
-  ],
   guards: promiseGuards,
   check: check<Ghost>({
     watches: ['recovered', 'epochAccepted', 'newLeaderAccepted', 'epochEstablished', 'diskFault'],

@@ -35,13 +35,6 @@ export const equalTrees = {
   harm: 'disagree',
   damage: 'Servers {server} and {other} hold different trees after the same transactions, up to {zxid}',
   about: ['trees'],
-  violatedBy: [
-    'ZOOKEEPER-1367',
-    'ZOOKEEPER-3125',
-    'ZOOKEEPER-3145',
-    'clock-of-each-server',
-    'child-lost-in-replay',
-  ],
   check: check<Ghost>({
     watches: ['treeChanged'],
     init: () => ({ trees: SharedLog.empty(), highest: [] }),

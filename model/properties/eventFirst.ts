@@ -168,7 +168,6 @@ export const eventFirst = {
   harm: 'clients',
   damage: (p) =>
     `Client {client} sees the change ${p.has('path') ? 'of {path}' : '{entry}'} before the event of its watch`,
-  violatedBy: ['answer-before-event', 'watch-gap'],
   check: check<Ghost, Requests>({
     watches: [...OF_SESSIONS, 'command'],
     init: () => ({ clients: [], hidesZnodes: false }),

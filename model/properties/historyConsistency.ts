@@ -58,7 +58,6 @@ export const historyConsistency = {
       return 'Leader {server} has {entry} in its log, but not in the history that it sends';
     return `Server {server} has {entry} in its ${isLog ? 'log' : 'tree'} at a position where the history of its leader, {leader}, does not have it`;
   },
-  violatedBy: ['ZOOKEEPER-2845', 'ZOOKEEPER-4712', 'ZOOKEEPER-1549', 'trunc-keeps-next'],
   guards: synchronizationGuards,
   check: check<Ghost>({
     watches: [

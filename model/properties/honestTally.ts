@@ -38,7 +38,6 @@ export const honestTally = {
     p.why === 'miscounted'
       ? 'Server {server} miscounts the vote of {voter}'
       : 'Server {server} counts {voter} for the vote {vote} in round {round}, but {voter} has not chosen that vote in that round',
-  violatedBy: ['count-any-round'],
   guards: electionGuards,
   check: check<Ghost>({
     watches: [

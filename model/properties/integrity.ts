@@ -18,7 +18,6 @@ export const integrity = {
     p.why === 'again'
       ? 'Server {server} applies {entry} twice'
       : 'Server {server} applies {entry}, which no leader of that epoch proposed',
-  violatedBy: ['no-rollover', 'epoch-not-in-zxid', 'commit-queue-survives', 'apply-twice'],
   check: statelessCheck<Course>({
     watches: [...SERVING, ...PROPOSING],
     knows: course,

@@ -16,7 +16,6 @@ export const leaderCompleteness = {
       : 'Server {leader} leads without {entry}, which was committed',
   consequence: 'A committed write is lost',
   about: ['loss'],
-  violatedBy: ['vote-ignores-zxid', 'ZOOKEEPER-4643', 'ack-outlives-log', 'observer-acks-without-log'],
   check: statelessCheck<Course>({
     watches: COMMITTING,
     knows: course,

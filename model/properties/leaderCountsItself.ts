@@ -22,7 +22,6 @@ export const leaderCountsItself = {
       epochProposed: 'Server {server} chooses its epoch without counting itself',
       quorumSeen: 'Server {server} keeps looking, although a quorum follows it',
     })[p.why] ?? 'Server {server} has the ACKs of NEWLEADER from a quorum, and still waits',
-  violatedBy: ['ZOOKEEPER-480', 'ZOOKEEPER-1144', 'ZOOKEEPER-1270'],
   guards: establishmentGuards,
   check: statelessCheck({
     watches: ['quorumSeen', 'epochProposed', 'epochEstablished', 'newLeaderAcked'],

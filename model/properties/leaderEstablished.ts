@@ -50,16 +50,5 @@ export const leaderEstablished = {
   harm: 'stuck',
   damage: 'A quorum ({servers}) is free of faults, and still has no working leader at {deadlineUs}',
   consequence: 'No leader',
-  violatedBy: [
-    'never-change-vote',
-    'ignore-higher-rounds',
-    'vote-by-id',
-    'no-step-down',
-    'stale-vote-for-joiner',
-    'joiner-round-ignored',
-    'joiner-ahead-blocks',
-    'late-voter-unanswered',
-    'vote-for-removed-server',
-  ],
   check: dueWhenCalm((quiet, states) => establishedLeader(quiet, states) !== null),
 } as const satisfies PropertyRecord;

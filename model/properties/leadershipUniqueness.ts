@@ -33,13 +33,6 @@ export const leadershipUniqueness = {
   damage: (p) =>
     `Servers {leaders} ${p.has('epoch') ? 'both take epoch {epoch} as their own' : 'can take writes side by side'}`,
   consequence: 'Two servers get the same epoch or take writes side by side',
-  violatedBy: [
-    'ZOOKEEPER-1192',
-    'ZOOKEEPER-2959',
-    'epoch-is-round',
-    'observers-count',
-    'epoch-by-old-quorum',
-  ],
   check: check<Ghost>({
     watches: ['epochEstablished', 'leaderActive', 'phaseChanged'],
     init: () => ({ newest: undefined }),

@@ -55,7 +55,6 @@ export const liveSessionsStay = {
     'A session does not expire as long as its client keeps pinging a server that can reach the leader.',
   harm: 'clients',
   damage: 'Server {server} ends the session of client {client}, which is still connected',
-  violatedBy: ['first-touch-only'],
   check: check<Ghost, Requests, QuietTail>({
     watches: [
       'sessionChanged',

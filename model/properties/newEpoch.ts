@@ -30,7 +30,6 @@ export const newEpochIsLater = {
     'The epoch that a leader proposes is higher than the accepted epochs of the leader and of all servers that have connected to it so far.',
   harm: 'election',
   damage: 'Server {leader} proposes epoch {epoch}, although {by} has already promised epoch {promised}',
-  violatedBy: ['ZOOKEEPER-1343'],
   check: check<Ghost>({
     watches: ['leaderStarts', 'learnerRegistered', 'epochProposed'],
     init: () => ({ promised: [] }),

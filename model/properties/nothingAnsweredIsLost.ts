@@ -54,7 +54,6 @@ export const nothingAnsweredIsLost = {
       : 'Server {server} answers a client from a history that differs from the longest applied history',
   consequence: 'An answered write is lost',
   about: ['loss', 'answers'],
-  violatedBy: ['vote-ignores-zxid', 'ZOOKEEPER-2845', 'ack-outlives-log'],
   check: check<Ghost, Course>({
     watches: ['start', ...SUCCEEDING, ...REPLYING],
     init: () => ({

@@ -32,7 +32,6 @@ export const oneBackedLeader = {
   harm: 'election',
   damage: 'Servers {leaders} are both elected in round {round}',
   consequence: 'Two leaders',
-  violatedBy: ['half-is-a-quorum', 'decide-without-quorum'],
   check: check<Ghost>({
     watches: ['stateChanged', 'voteChanged', 'roundStart', 'roundAdopted'],
     init: () => ({ leaders: [] }),

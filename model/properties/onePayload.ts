@@ -40,7 +40,6 @@ export const onePayloadAZxid = {
   sentence: 'No two different transactions are proposed with the same zxid.',
   harm: 'disagree',
   damage: twoPayloads,
-  violatedBy: ['ZOOKEEPER-335'],
   check: check<Ghost>({
     watches: ['proposed'],
     init: () => ({ newest: undefined }),
@@ -61,7 +60,6 @@ export const logMatching = {
   sentence: 'If two logs both have a zxid, they have the same transaction there.',
   harm: 'disagree',
   damage: twoPayloads,
-  violatedBy: ['ZOOKEEPER-335'],
   check: check<Ghost>({
     watches: ['appended'],
     init: () => ({ newest: undefined }),

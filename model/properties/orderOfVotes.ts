@@ -31,7 +31,6 @@ export const orderOfVotes = {
     'No vote is both better and worse than another. The better vote has the higher epoch, then zxid, then id. A server answers a voter only if that voter lags behind.',
   harm: 'election',
   damage: 'The votes for {votes} each beat the other',
-  violatedBy: ['ZOOKEEPER-1419'],
   guards: voteGuards,
   check: check<Ghost>({
     watches: ['voteCompared'],

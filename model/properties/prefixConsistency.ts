@@ -13,13 +13,6 @@ export const prefixConsistency = {
   damage: (p) =>
     `The history of server {server} differs from the longest applied history${p.has('found') && p.has('expected') ? ': it has {found:zxid} in place of {expected:zxid}' : ''}`,
   consequence: 'Servers disagree',
-  violatedBy: [
-    'ZOOKEEPER-1154',
-    'ZOOKEEPER-1549',
-    'ZOOKEEPER-2099',
-    'snap-keeps-log',
-    'skip-initial-history',
-  ],
   check: statelessCheck<Course>({
     watches: SERVING,
     knows: course,

@@ -32,7 +32,6 @@ export const primaryIntegrity = {
     'If any server ever applies a transaction, every leader of a later epoch has applied it before making its first proposal.',
   harm: 'lost',
   damage: 'Server {leader} leads without {entry}, which a server has applied',
-  violatedBy: ['ZOOKEEPER-2845', 'epoch-not-in-zxid'],
   check: check<Ghost, Course>({
     watches: [...SERVING, 'proposed'],
     init: () => ({ newest: undefined }),

@@ -21,7 +21,6 @@ export const localPrimaryOrder = {
   sentence: 'A server applies the proposals of a leader in the order in which they were made, without gaps.',
   harm: 'disagree',
   damage: (p) => `Server {server} applies {entry} out of order, ${place(p, 'last')}`,
-  violatedBy: ['ZOOKEEPER-1319'],
   check: statelessCheck<Course>({
     watches: [...SERVING, ...PROPOSING],
     knows: course,
@@ -63,7 +62,6 @@ export const globalPrimaryOrder = {
   sentence: 'A server applies the proposals of an older epoch before those of a newer one.',
   harm: 'disagree',
   damage: 'Server {server} applies {entry} after {after:zxid}, which has a newer epoch',
-  violatedBy: ['epoch-is-round'],
   check: statelessCheck<Course>({
     watches: SERVING,
     knows: course,

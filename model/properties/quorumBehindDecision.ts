@@ -22,13 +22,6 @@ export const quorumBehindDecision = {
     p.values['round'] === p.values['ownRound']
       ? 'Server {leader} leads without the votes of a quorum (votes from: {voters})'
       : 'Server {leader} leads with the votes of round {round}, although it is in round {ownRound}',
-  violatedBy: [
-    'ZOOKEEPER-975',
-    'ZOOKEEPER-1514',
-    'half-is-a-quorum',
-    'decide-without-quorum',
-    'ZOOKEEPER-1807',
-  ],
   check: check<Ghost>({
     watches: ['roundStart', 'roundAdopted', 'stateChanged'],
     init: () => ({ rounds: [] }),

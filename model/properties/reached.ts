@@ -10,7 +10,6 @@ type ObservationOf<K extends Kind> = Extract<ZabObservation, { readonly kind: K 
 /** What the records of all situations have in common. */
 export const situation = {
   mood: 'sometimes',
-  violatedBy: { none: 'A run reaches a situation or does not; neither is a violation.' },
 } as const;
 
 /** @returns The check that finds the first observation of this kind for which `isIt` holds. */

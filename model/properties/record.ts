@@ -1,6 +1,5 @@
 /** What is declared of a built-in property. Its file has one such record, and `all.ts` lists it. */
 import { type Property, type PropertyDefinition, property } from '../../sim/index.ts';
-import type { VariantName } from '../bugs/variants.ts';
 import type { ZabProcess } from '../server/server.ts';
 import type { DamageSentence, DamageKind } from './harm.ts';
 import type { ZabObservation } from '../server/observation.ts';
@@ -28,8 +27,6 @@ export interface RequiredProperty extends Described {
   /** How the answer of `run --fuzz` begins, before "if …"; by default, it says that the property is violated. */
   readonly consequence?: string;
   readonly about?: readonly Topic[];
-  /** `killMatrix.test.ts` proves that each of them does. */
-  readonly violatedBy: readonly [VariantName, ...VariantName[]] | NoBug;
 }
 
 /** What happens in some runs. */
@@ -37,12 +34,6 @@ interface Situation extends Described {
   readonly mood: 'sometimes';
   /** The bug without which no run reaches it. */
   readonly onlyWith?: string;
-  readonly violatedBy: NoBug;
-}
-
-interface NoBug {
-  /** Why no bug can violate it. */
-  readonly none: string;
 }
 
 /** What analyses of a violation attend to. */

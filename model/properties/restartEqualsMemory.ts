@@ -53,7 +53,6 @@ export const restartEqualsMemory = {
       ? 'Server {server} restarts at {found:zxid}, although it has acknowledged {acked:zxid}'
       : `From its disk, server {server} would load {entry} ${place(p, 'after')}, ${p.why === 'misplaced' ? `but it belongs ${place(p, 'expected')}` : 'where it does not belong'}`,
   consequence: 'A server loses a write that it has acknowledged',
-  violatedBy: ['ZOOKEEPER-3642', 'ZOOKEEPER-4882', 'ZOOKEEPER-4541', 'ZOOKEEPER-5094'],
   check: check<Ghost, Course>({
     watches: [
       ...COMMITTING,

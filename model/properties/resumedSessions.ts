@@ -42,7 +42,6 @@ export const onlyOpenSessionsResume = {
   harm: 'clients',
   damage: (p) =>
     `Server {server} ${p.why === 'connected' ? 'resumes the ended' : 'reports the expiry of the open'} session of client {client}`,
-  violatedBy: ['ended-session-resumes'],
   check: check<Ghost, Predictions>({
     watches: ['sessionChanged', 'treeChanged', 'phaseChanged'],
     init: () => ({ holders: [], phaseUs: [] }),

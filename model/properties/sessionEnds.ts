@@ -24,7 +24,6 @@ export const noOrphans = {
   harm: 'clients',
   damage: 'Server {server} keeps an ephemeral znode whose session has ended',
   about: ['trees'],
-  violatedBy: ['ZOOKEEPER-1208', 'ZOOKEEPER-1496', 'ephemerals-not-indexed'],
   check: statelessCheck<Predictions>({
     watches: ['treeChanged'],
     knows: predictions,
@@ -52,7 +51,6 @@ export const leaderExpires = {
   sentence: 'Only a leader that serves ends the session of a silent client.',
   harm: 'clients',
   damage: 'Server {server} ends a session although it is not a serving leader',
-  violatedBy: ['learners-expire', 'expiry-outlives-role'],
   check: statelessCheck({
     watches: ['sessionExpired'],
     observe(_ghost, { data, process, row }, states) {
@@ -72,7 +70,6 @@ export const timeoutsRestart = {
   sentence: 'When a leader begins to serve, it restarts the timeout of every open session from zero.',
   harm: 'clients',
   damage: 'Leader {server} does not restart the timeout of each session',
-  violatedBy: ['sessions-not-taken-over', 'timeouts-not-restarted'],
   check: statelessCheck({
     watches: ['leaderActive'],
     observe(_ghost, { process, row }, states) {

@@ -41,7 +41,6 @@ export const silentSessionsEnd = {
     'Once faults have ended, the session of a silent client expires, and the expiry is committed in time.',
   harm: 'clients',
   damage: 'The session of a silent client is still open at {deadlineUs}',
-  violatedBy: ['sessions-not-taken-over'],
   check: check<Ghost, Predictions, QuietTail>({
     watches: [...DISTURBING, 'phaseChanged', 'treeChanged', 'sessionChanged', 'command'],
     init: () => ({

@@ -19,14 +19,6 @@ export const totalOrder = {
   harm: 'disagree',
   damage: (p) =>
     `Server {server} applies {entry} ${place(p, 'after')}, but the longest applied history has it ${place(p, 'expected')}`,
-  violatedBy: [
-    'ZOOKEEPER-1154',
-    'ZOOKEEPER-1319',
-    'ZOOKEEPER-2099',
-    'snap-keeps-log',
-    'ZOOKEEPER-1551',
-    'apply-twice',
-  ],
   check: statelessCheck<Course>({
     watches: SERVING,
     knows: course,

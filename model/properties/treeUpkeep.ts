@@ -55,7 +55,6 @@ export const treeUpkeep = {
     })[p.why] ??
     `Server {server} has a wrong ${p.why === 'count' ? 'quota count' : 'index entry'} for {path}`,
   about: ['trees'],
-  violatedBy: ['ephemerals-not-indexed'],
   check: check<Ghost, QuietTail, Predictions>({
     watches: ['treeChanged', 'recovered', 'leaderActive', 'proposed'],
     init: () => ({ leader: 0, candidates: NONE, most: 0, proposals: 0 }),

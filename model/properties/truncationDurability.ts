@@ -37,7 +37,6 @@ export const truncationDurability = {
   damage: 'Server {server} has to delete {entry}, which was committed',
   consequence: 'A committed write is lost',
   about: ['loss', 'removal'],
-  violatedBy: ['ZOOKEEPER-4643', 'ZOOKEEPER-1156', 'trunc-of-committed'],
   check: check<Ghost, Course>({
     watches: [
       ...COMMITTING,

@@ -36,7 +36,6 @@ export const watchFires = {
     'Once faults have ended, a connected client is notified in time when a znode that it watches has changed.',
   harm: 'clients',
   damage: 'A znode that client {client} watches has changed, and no event has come by {deadlineUs}',
-  violatedBy: ['watch-gap'],
   check: check<
     { deadlineUs: number; readonly waits: Wait<number>[]; caller: Caller | undefined },
     Predictions,

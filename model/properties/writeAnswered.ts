@@ -51,7 +51,6 @@ export const writeAnswered = {
   damage:
     'The faults have ended, and client {client} has waited since {sinceUs} for server {server} to answer a write',
   about: ['answers'],
-  violatedBy: ['no-step-down', 'ZOOKEEPER-2247', 'old-quorum-still-needed'],
   check: check<Ghost, QuietTail, Requests>({
     watches: [...DISTURBING, ...(requests.watches as readonly Watched[]), 'stateChanged'],
     init: () => ({

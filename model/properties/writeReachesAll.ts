@@ -33,7 +33,6 @@ export const writeReachesAll = {
   harm: 'stuck',
   about: ['lag'],
   damage: 'The committed write {entry} has not reached all servers by {deadlineUs} (missing on: {servers})',
-  violatedBy: ['ignore-decided-servers', 'pending-blocks-joining'],
   check: check<Ghost, QuietTail>({
     watches: [...DISTURBING, 'committed', 'delivered', 'learnerActive', 'leaderActive', 'epochRefused'],
     init: () => ({ lastZxid: 0, zxid: 0, lacking: NO_SERVERS, deadlineUs: Number.POSITIVE_INFINITY }),

@@ -99,3 +99,28 @@ export const needed = <Part>(
     const fewer = left.filter((other) => other !== each);
     return areEnough(fewer) ? fewer : left;
   }, parts);
+
+/** Halves a list, the likeliest last, that is enough together with `base`. @returns A part of it that is, too. Source: Junker, *QuickXplain* (2004). */
+export function enough(
+  names: readonly string[],
+  isEnough: (names: readonly string[]) => boolean,
+  base: readonly string[] = [],
+): readonly string[] {
+  if (names.length < 2) return names;
+  const [early, late] = [names.slice(0, names.length >> 1), names.slice(names.length >> 1)];
+  const half = [late, early].find((one) => isEnough([...base, ...one]));
+  if (half !== undefined) return enough(half, isEnough, base);
+  const first = enough(early, isEnough, [...base, ...late]);
+  return [...first, ...enough(late, isEnough, [...base, ...first])];
+}
+
+/** Other seeds, and disks that take from no time to a few milliseconds. */
+export const OTHER_DELAYS = Array.from(
+  { length: 24 },
+  (_, index) =>
+    (run: RunDescription): RunDescription => ({
+      ...run,
+      seed: index % 2 === 0 ? run.seed : `variation ${index}`,
+      disk: { ...run.disk, sync: { kind: 'uniform', minUs: 0, maxUs: 200 * index } },
+    }),
+);

@@ -28,7 +28,16 @@ import {
   variantsIn,
   withFixes,
 } from '../story/resolve/fixes.ts';
-import { type Answer, type Budget, experiment, needed, type Replay, replayed } from './experiment.ts';
+import {
+  type Answer,
+  type Budget,
+  enough,
+  experiment,
+  needed,
+  OTHER_DELAYS,
+  type Replay,
+  replayed,
+} from './experiment.ts';
 
 /** Longer runs take too long to try some twenty fixes. */
 const EVENTS_MAX = 300_000;
@@ -120,8 +129,8 @@ export function bugsToBlame(
   return found && confirmed(found, run, effects, budget, suspected);
 }
 
-/** Another seed or another speed of the disks, each twice. */
-const DELAYS_OF_BLAME = [1, 4, 9, 16];
+/** Two with another seed, and all with another speed of the disks. */
+const DELAYS_OF_BLAME = OTHER_DELAYS.filter((_, at) => [1, 4, 9, 16].includes(at));
 
 /**
  * The fix of any bug changes the timing, and may so prevent an effect by chance. So a bug is blamed only if it breaks what has gone wrong in
@@ -144,9 +153,7 @@ export function confirmed(
     const fixed = withFixOf({ names }, run);
     return (
       experiment(fixed, (same) => same, method) === 'gone' &&
-      OTHER_DELAYS.every(
-        (change, at) => !DELAYS_OF_BLAME.includes(at) || experiment(fixed, change, method) !== 'remains',
-      )
+      DELAYS_OF_BLAME.every((change) => experiment(fixed, change, method) !== 'remains')
     );
   };
   const all = namesOf(found);
@@ -228,20 +235,6 @@ function blame(run: Story, effects: Effects, budget: Budget, suspected: Suspecte
 
 /** So many of the likeliest bugs are tried alone, before the list is halved. */
 const TRIED_FIRST = 6;
-
-/** Halves a list, the likeliest last, that is enough together with `base`. @returns A part of it that is, too. Source: Junker, *QuickXplain* (2004). */
-function enough(
-  names: readonly string[],
-  isEnough: (names: readonly string[]) => boolean,
-  base: readonly string[] = [],
-): readonly string[] {
-  if (names.length < 2) return names;
-  const [early, late] = [names.slice(0, names.length >> 1), names.slice(names.length >> 1)];
-  const half = [late, early].find((one) => isEnough([...base, ...one]));
-  if (half !== undefined) return enough(half, isEnough, base);
-  const first = enough(early, isEnough, [...base, ...late]);
-  return [...first, ...enough(late, isEnough, [...base, ...first])];
-}
 
 /** @returns Those of the effects that the story still has if it has no other bugs than these. */
 export function effectsOf({ variants }: Blamed, run: Story, { names, atUs }: Effects, budget: Budget) {
@@ -404,14 +397,3 @@ export function isSpared(named: NamedRelease | undefined, { names }: KnownBug): 
 
 const play = (run: Story, property: string): Played =>
   playStory({ run }, { property, eventsMax: EVENTS_MAX, parts: { isIncomparable: true } });
-
-/** Other seeds, and disks that take from no time to a few milliseconds. */
-const OTHER_DELAYS = Array.from(
-  { length: 24 },
-  (_, index) =>
-    (run: Story): Story => ({
-      ...run,
-      seed: index % 2 === 0 ? run.seed : `variation ${index}`,
-      disk: { ...run.disk, sync: { kind: 'uniform', minUs: 0, maxUs: 200 * index } },
-    }),
-);

@@ -25,7 +25,11 @@ export function argumentOf(begin: () => ZabRun, harms: readonly HarmSeen[]): Arg
 function argumentFor(past: Past, harm: HarmFacts): Argument {
   const terms = termsOf(past);
   const own = ofHarm(past, terms, harm, past.rows.length - 1);
-  const steps = (own.at(-1)?.fails === 'overlap' && ofLostReconfig(past, terms)) || own;
+  const step = own.at(-1)?.fails;
+  const isOfQuorums = step === 'quorum' || step === 'once' || step === 'promise';
+  const earlier =
+    step === 'overlap' ? ofLostReconfig(past, terms) : isOfQuorums ? undefined : ofLowZxid(past);
+  const steps = earlier ?? own;
   return steps.map((step) => ({ ...step, origins: step.origins.slice(0, STATEMENTS_MAX - steps.length) }));
 }
 
@@ -64,10 +68,26 @@ function ofLostWrite(past: Past, terms: readonly Term[], harm: LostWrite, row: n
       stated('answeredEarly', { server: through, record }, applied ?? proposed),
     );
   }
-  const committed = { past, terms, record, commit };
-  return inTree(past.after(leader.server, row), record)
-    ? leadingTo([committedStep(committed)], replayed(past, leader.server, write.path, row))
-    : missingAt(committed, leader.server, row, termAt(terms, leader.server, row));
+  const frame = past.after(leader.server, row);
+  // A write that the leader has applied has no effect if an earlier transaction is missing, such as the creation of its znode.
+  const missing = inTree(frame, record)
+    ? past
+        .after(commit.server, commit.row.i)
+        .memory?.tree.history.toArray(0)
+        .find((one) => !inTree(frame, one))
+    : record;
+  const ofMissing = missing && commitOf(past, terms, missing);
+  return missing && ofMissing
+    ? missingAt(
+        { past, terms, record: missing, commit: ofMissing },
+        leader.server,
+        row,
+        termAt(terms, leader.server, row),
+      )
+    : leadingTo(
+        [committedStep({ past, terms, record, commit })],
+        replayed(past, leader.server, write.path, row),
+      );
 }
 
 function ofSplitBrain(
@@ -102,6 +122,16 @@ function followersOf(past: Past, terms: readonly Term[], term: Term, row: number
     past.last('stateChanged', id, row)?.data.leader === term.server;
   const isLeading = termAt(terms, term.server, row) === term && term.starts !== null;
   return past.servers.filter((id) => id === term.server || (isLeading && follows(id)));
+}
+
+/** All steps about histories rely on rising zxids. */
+function ofLowZxid(past: Past): Argument | undefined {
+  for (const row of past.all('proposed')) {
+    const last = past.before(row.node, row.i).memory?.tree.history.last();
+    if (last !== undefined && last.zxid >= row.data.record.zxid)
+      return broken('zxid', [row.node], stated('lowZxid', { row, last }, row));
+  }
+  return undefined;
 }
 
 const isReconfig = ({ txn }: LogRecord): boolean => txn.type === 'service' && txn.body.type === 'reconfig';

@@ -148,7 +148,7 @@ function neverFiled({ past, record }: Sought, server: ProcessId, last: Frame) {
     past.changeOf(server, last.from, (frame) => has(frame, record)),
   );
   const isGap = (frame: Frame): boolean =>
-    !inFiles(frame, record) &&
+    !onDisk(frame, record) &&
     ((frame.contents.log.last() as StoredRecord | undefined)?.record.zxid ?? 0) > record.zxid;
   const gap = isGap(last) ? originOf(past, past.changeOf(server, last.from, isGap)) : undefined;
   return [
@@ -234,6 +234,14 @@ export function sameZxid(
     past,
     past.changeOf(server, row, (frame) => (frame.memory ? inTree(frame, other) : undefined)),
   );
+  // The server has changed its copy of the transaction.
+  if (two === undefined && other.txn.session === record.txn.session && other.cxid === record.cxid)
+    return broken(
+      'replay',
+      [server],
+      stated('changedCopy', { server, record, other }),
+      got && stated('got', { server, record: other, origin: got }, got),
+    );
   const proposed = (own: typeof one) => own && stated('proposed', { row: own }, own);
   return broken(
     'zxid',

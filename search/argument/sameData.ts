@@ -34,7 +34,12 @@ export function sameData(
   }
   const [owner, lacker] = isOfFirst ? servers : [servers[1], servers[0]];
   const sought = { past, terms, record };
-  if (rival?.zxid === record.zxid) return sameZxid(sought, lacker, rival, row);
+  if (rival?.zxid === record.zxid) {
+    const isProposed = past.all('proposed').some(({ data }) => isSameRecord(data.record, rival));
+    return isProposed
+      ? sameZxid({ ...sought, record: rival }, owner, record, row)
+      : sameZxid(sought, lacker, rival, row);
+  }
   const commit = commitOf(past, terms, record);
   if (commit === undefined) return leftOver(sought, owner, row, appliedEarly(sought, owner, row));
   // A leader commits its whole history, and with it what an earlier synchronisation should have removed.

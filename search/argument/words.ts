@@ -24,7 +24,7 @@ export const rules: Readonly<Record<SafetyStep, string>> = {
   synchronisation: "Synchronisation must give a learner exactly its leader's history",
   replay: 'The same transactions must give the same data',
   disk: 'ZAB assumes that a disk keeps what it has synced',
-  zxid: 'ZAB assumes that a zxid names one transaction',
+  zxid: 'ZAB assumes that each transaction gets a new, higher zxid',
 };
 
 type At = { readonly t: number };
@@ -195,10 +195,12 @@ export const english = {
   epochWithout: (p: About & From & { epoch: number }) =>
     `${p.server} stored epoch ${p.epoch} without ${id(p.record)} on its disk ${when(p.origin)}`,
   passed: (p: About & From) => `${p.server} skipped ${id(p.record)} ${when(p.origin)}`,
+  changedCopy: (p: About & { other: LogRecord }) =>
+    `${p.server} applied ${whole(p.record)} with ${isRetimed(p) ? 'a time' : 'contents'} of its own`,
   twoTransactions: (p: About & { other: LogRecord }) =>
-    whole(p.other) === whole(p.record)
-      ? `${p.server} has ${whole(p.record)} with ${isRetimed(p) ? 'a different time' : 'different contents'} from another server's copy`
-      : `${id(p.record)} is both "${txnText(p.record.txn)}" and, on ${p.server}, "${txnText(p.other.txn)}"`,
+    `${id(p.record)} is both "${txnText(p.record.txn)}" and, on ${p.server}, "${txnText(p.other.txn)}"`,
+  lowZxid: ({ row, last }: { row: Row<'proposed'>; last: LogRecord }) =>
+    `${row.node} proposed ${whole(row.data.record)} at ${at(row)}, although it had already applied ${id(last)}`,
   sentExtra: (p: About & { row: At & { peer: number } }) =>
     `${p.server} received ${id(p.record)} from leader ${p.row.peer} at ${at(p.row)}`,
   hidExtra: ({ sync, record }: Synced) =>

@@ -12,6 +12,13 @@ import {
   storyNamed,
   tell,
 } from '../../api/index.ts';
+import { causeRecords } from '../../model/bugs/causes.ts';
+import { type SafetyStep, safetySteps } from '../../model/safetySteps.ts';
+import { ASSERTION } from '../../scenarios/run/failure.ts';
+import { budgetOfBlame, confirmed } from '../../scenarios/run/knownBug.ts';
+import { breaksOf } from '../../scenarios/run/symptoms.ts';
+import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
+import { failingBugs } from '../../tools/generate/pins/storedFailures.ts';
 import { inquire } from '../../search/damage/inquiry.ts';
 import { given } from '../support/given.ts';
 import { quickly } from '../support/amount.ts';
@@ -160,3 +167,50 @@ function leaderless(text: string) {
   const resolved = resolveScenario(readStory(text).scenario);
   return [resolved, given(playStory(resolved, { property: 'the ensemble has a leader' }).failure)] as const;
 }
+
+/** Server 1 logs 2.10 after it has voted with 2.9. Without the injected bug, that race goes the other way. */
+const BYSTANDER = readStory(`zablab: 3
+ensemble: { servers: 4, observers: [4], tickTime: 200, release: 3.8.0, variants: [ZOOKEEPER-4643] }
+network: { partitions: stall, latency: 10ms }
+disk: { sync: { bimodal: { fast: 200us..1ms, slow: 20ms..90ms, slowPercent: 5 } } }
+handOver: 1us..5ms
+seed: "8"
+bugs: fixed
+steps:
+  - { at: 0s, start: all }
+  - { at: 500ms, partition: [[1, 2], [3, 4]] }
+  - { at: 500ms, restart: [1, 2] }
+  - { at: 1s, partition: [[3, 1, 2], [4]] }
+  - { at: 1s, write: { path: /a, value: "1", through: 2, count: 4 } }
+  - { at: 1s, write: { path: /a, value: "1", through: 2, count: 2 } }
+  - { at: 1.5s, kill: 2 }
+  - { at: 2s, write: { through: 3, path: /x, value: "1" } }
+until: 2.5s`).scenario;
+
+it('blames the bug that breaks what went wrong, and not one whose fix only changes the timing', () => {
+  const resolved = resolveScenario(BYSTANDER);
+  const failure = given(playStory(resolved, { property: 'restart equals memory' }).failure);
+  expect(inquire(resolved, failure)).toMatchObject({
+    mistake: { known: { names: ['ZOOKEEPER-4712'], fixedIn: '3.9.3' }, switchedOn: [] },
+    goesAwayWithout: [],
+  });
+});
+
+it('blames no bug for a step that it does not break', () => {
+  const { run } = resolveScenario(given(storyNamed('ack-outlives-log')));
+  const found = { variants: ['ack-outlives-log'], fixed: null };
+  const played = playStory({ run: { ...run, untilUs: 0 } });
+  const blamedFor = (step: SafetyStep) =>
+    confirmed(found, run, { names: ['harm: lost-write'], atUs: run.untilUs, step }, budgetOfBlame(), {
+      played,
+    });
+  expect(blamedFor('kept')).toEqual(found);
+  expect(blamedFor('newest')).toBeNull();
+});
+
+it('knows each step and property that a bug declares, and each bug with a stored failure declares some', () => {
+  const known: readonly string[] = [...safetySteps, ...propertyNames, ASSERTION];
+  const declared = Object.values(causeRecords).flatMap(({ breaks = [] }) => breaks);
+  expect(declared.filter((name) => !known.includes(name))).toEqual([]);
+  expect(failingBugs.filter((bug) => breaksOf(bug).length === 0)).toEqual([]);
+});

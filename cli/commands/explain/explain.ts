@@ -4,15 +4,7 @@
  */
 import { isLink } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { basename, extname } from 'node:path';
-import {
-  badIn,
-  type Explanation,
-  lostSessions,
-  type ResolvedScenario,
-  type Scenario,
-  tell,
-  textIn,
-} from '../../../api/index.ts';
+import { badIn, type Explanation, lostSessions, type Scenario, tell, textIn } from '../../../api/index.ts';
 import { clientFaultLines } from '../../../search/explain/clientFaults.ts';
 import { holdingsAtEnd } from '../../../search/explain/holdings.ts';
 import { holdingsBlocks } from '../../output/holdings.ts';
@@ -20,8 +12,8 @@ import { outputLines } from '../../output/outputLine.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
 import { wordsOf } from '../../files/changes.ts';
-import { accountOfStory, prepareRun, withEnd } from '../../files/prepareRun.ts';
-import { findStory } from '../../files/storySource.ts';
+import { accountOfStory, type PreparedRun, prepareRun, withEnd } from '../../files/prepareRun.ts';
+import { findStory, type FoundStory } from '../../files/storySource.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { headingOf, printDiagnosis, printScreen } from '../../output/diagnosis.ts';
@@ -76,22 +68,7 @@ export function explain(
     explainClients(found.scenario, broken, options, context)
   )
     return exitCode();
-  if (broken === null) {
-    const { own, property = '' } = found.capsule?.failure ?? {};
-    if (own === true)
-      throw new InputError({ id: 'capsule.ownChanged', params: { property: oneLine(property) } });
-    const elections = () => electionsOf(prepareRun(original, options), context);
-    if (options.strict !== true && !hasProblem(found.scenario)) {
-      const hasFailed = found.capsule !== undefined || badIn(accountOfStory(original, options)).length > 0;
-      if (hasFailed) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
-      printElections(prepareRun(original, options).resolved, elections(), options, context);
-      return 0;
-    }
-    const told = { ...options, hasWarned: true, more: elections() } as const;
-    const { accountOf } = printDiagnosis([word], original, told, context);
-    if (found.kind === 'recording') printHoldings(found.scenario, forLines(context, options));
-    return informed(options, accountOf, context);
-  }
+  if (broken === null) return explainUnbroken(word, original, found, options, context);
   const { resolved, failure, path } = broken;
   const ways = ['shrink', 'view'] as const;
   const record = brokenRecord(
@@ -148,12 +125,33 @@ export function explain(
   return exitCode();
 }
 
-function printElections(
-  resolved: ResolvedScenario,
-  { blocks, fields }: ReturnType<typeof electionsOf>,
-  options: { readonly json?: boolean },
+/** @param found - `original` with the options. @returns The exit code. */
+function explainUnbroken(
+  word: string,
+  original: FoundStory,
+  found: FoundStory,
+  options: OptionsOf<typeof explainCommand>,
   context: Context,
-): void {
+): number {
+  const { own, property = '' } = found.capsule?.failure ?? {};
+  if (own === true)
+    throw new InputError({ id: 'capsule.ownChanged', params: { property: oneLine(property) } });
+  const prepared = prepareRun(original, options);
+  if (options.strict !== true && !hasProblem(found.scenario)) {
+    const hasFailed = found.capsule !== undefined || badIn(accountOfStory(original, options)).length > 0;
+    if (hasFailed) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
+    printElections(prepared, options, context);
+    return 0;
+  }
+  const told = { ...options, hasWarned: true, more: electionsOf(prepared, context) } as const;
+  const { accountOf } = printDiagnosis([word], original, told, context);
+  if (found.kind === 'recording') printHoldings(found.scenario, forLines(context, options));
+  return informed(options, accountOf, context);
+}
+
+function printElections(prepared: PreparedRun, options: { readonly json?: boolean }, context: Context): void {
+  const { resolved } = prepared;
+  const { blocks, fields } = electionsOf(prepared, context);
   const { name: story, run, texts } = resolved;
   const title = texts.title && textIn(texts.title, context.language);
   if (options.json === true) printJson({ story, seed: run.seed, violated: null, ...fields }, context);

@@ -81,7 +81,6 @@ export const timeoutsKept = {
       notSet: 'Server {server} waits without its timer {timer}',
       wrongLength: 'The timer {timer} of server {server} is not as long as the settings say',
     })[p.why] ?? 'Server {server} waits for {waitedMs} ms, although nothing holds it up',
-  violatedBy: ['acked-proposal-times-out'],
   check: check<Ghost, QuietTail>({
     watches: [
       ...DISTURBING,

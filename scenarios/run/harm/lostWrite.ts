@@ -78,12 +78,19 @@ function answered(ghost: Ghost, seen: SeenObservation, states: ZabStates): Findi
     // A rival without a quorum will step down, and loses nothing.
     const isOfRival =
       isRivalled(newest.server, newest.rival, answer.through, states) && canCommit(newest.server, states);
-    const isOfOther = epochOf(write.zxid) < newest.epoch || isOfRival;
+    const isOfOther =
+      isOfRival || (epochOf(write.zxid) < newest.epoch && !isAboutToApply(newest.server, write, states));
     const now = serverAt(states, newest.server)?.database.tree;
     const isLacked = now === undefined ? answer.through !== newest.server : lacks(now, write);
     if (isOfOther && lacks(newest.tree, write) && isLacked) return found(ghost, answer, newest, states);
   }
   return null;
+}
+
+/** A leader whose zxids lack its epoch may have committed the write itself. */
+function isAboutToApply(leader: ProcessId, { zxid }: AnsweredWrite, states: ZabStates): boolean {
+  const role = serverAt(states, leader)?.role;
+  return role?.kind === 'leading' && role.proposals.toBeApplied.toJSON().some((one) => one.zxid === zxid);
 }
 
 /** If an earlier write has left the same value, no client sees a loss. */

@@ -29,7 +29,7 @@ export const rules: typeof inEnglish = {
   synchronisation: '同步必须让学习者恰好得到领导者的历史',
   replay: '相同的事务必须得出相同的数据',
   disk: 'ZAB 假定磁盘不会丢失已刷盘的内容',
-  zxid: 'ZAB 假定一个 zxid 只代表一个事务',
+  zxid: 'ZAB 假定每个事务都得到更大的新 zxid',
 };
 
 const whole = (record: LogRecord): string => `${id(record)}（${txnText(record.txn)}）`;
@@ -165,10 +165,11 @@ export const chinese: Translation<typeof english> = {
   epochWithout: (p) =>
     `${p.server} 在磁盘上还没有 ${id(p.record)} 时就保存了纪元 ${p.epoch}${when(p.origin)}`,
   passed: (p) => `${p.server} 跳过了 ${id(p.record)}${when(p.origin)}`,
+  changedCopy: (p) => `${p.server} 应用 ${whole(p.record)}时用了自己的${isRetimed(p) ? '时间' : '内容'}`,
   twoTransactions: (p) =>
-    whole(p.other) === whole(p.record)
-      ? `${p.server} 上 ${whole(p.record)}的${isRetimed(p) ? '时间' : '内容'}与另一台服务器的不同`
-      : `${id(p.record)} 既是“${txnText(p.record.txn)}”，在 ${p.server} 上又是“${txnText(p.other.txn)}”`,
+    `${id(p.record)} 既是“${txnText(p.record.txn)}”，在 ${p.server} 上又是“${txnText(p.other.txn)}”`,
+  lowZxid: ({ row, last }) =>
+    `${row.node} 在 ${at(row)} 提议了 ${whole(row.data.record)}，而它已经应用了 ${id(last)}`,
   sentExtra: (p) => `${p.server} 在 ${at(p.row)} 从领导者 ${p.row.peer} 收到了 ${id(p.record)}`,
   hidExtra: ({ sync, record }) =>
     `${sync.data.learner} 只报告了 ${reported(sync)}，所以领导者 ${sync.node} 在 ${at(sync)} 发送了${packet(sync)}，没有删除 ${id(record)}`,

@@ -2,10 +2,19 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { beginRun, playStory, readStory, resolveScenario, stories, storyNamed } from '../../../api/index.ts';
+import {
+  beginRun,
+  playStory,
+  readStory,
+  resolveScenario,
+  type Scenario,
+  stories,
+  storyNamed,
+} from '../../../api/index.ts';
 import { safetySteps } from '../../../model/safetySteps.ts';
 import { harmsOf } from '../../../scenarios/run/harm/harmsOf.ts';
 import { argumentOf } from '../../../search/argument/argument.ts';
+import type { Argument, Statement } from '../../../search/argument/step.ts';
 import { rules } from '../../../search/argument/words.ts';
 import { rules as inChinese } from '../../../search/argument/zh-CN/words.ts';
 import { inquire } from '../../../search/damage/inquiry.ts';
@@ -13,17 +22,18 @@ import { victoriesOf } from '../../../search/explain/victories.ts';
 import { failingBugs, storedFailure } from '../../../tools/generate/pins/storedFailures.ts';
 import { repository } from '../../cli/terminal.ts';
 import { quickly } from '../../support/amount.ts';
-import { expectTrue } from './plainReplay.ts';
+import { given } from '../../support/given.ts';
+import { expectTrue } from './statements.mjs';
 
 const scenarioOf = (name: string) =>
   resolveScenario(
     name.endsWith('.yaml')
       ? readStory(readFileSync(join(import.meta.dirname, name), 'utf8')).scenario
-      : (storyNamed(name) ?? storedFailure(name)),
+      : given(storyNamed(name) ?? storedFailure(name)),
   );
 
-const statementsOf = (argument) => argument.flatMap((step) => [step, ...step.origins]);
-const textsOf = (statements) => statements.map(({ text }) => text.en);
+const statementsOf = (argument: Argument) => argument.flatMap((step) => [step, ...step.origins]);
+const textsOf = (statements: readonly Statement[]) => statements.map(({ text }) => text.en);
 
 /** The story, the false step, the server that has made the wrong decision, and what is said of it. */
 const CASES = [
@@ -70,12 +80,12 @@ const CASES = [
 describe('the false step', () => {
   it.each(CASES)('of %s is %s, at server %i', (name, step, server, said) => {
     const scenario = scenarioOf(name);
-    const { argument, explanation, seen } = inquire(scenario, playStory(scenario).failure, {
+    const { argument, explanation, seen } = inquire(scenario, given(playStory(scenario).failure), {
       depth: 'causes',
     });
     const statements = statementsOf(argument);
     expect(argument.map(({ fails }) => fails)).toEqual([...argument.slice(1).map(() => null), step]);
-    expect(argument.at(-1).servers[0]).toBe(server);
+    expect(argument.at(-1)?.servers[0]).toBe(server);
     expect(textsOf(statements).join(' ')).toContain(said);
     expectTrue(scenario, Math.max(...seen.map(({ atUs }) => atUs)), textsOf(statements));
     const timeline = explanation.lines.map(({ row }) => row);
@@ -97,7 +107,7 @@ describe('the false step', () => {
 
   it('is not guessed for a harm that the run does not have', () => {
     const harms = harmsOf(scenarioOf('vote-ignores-zxid'));
-    const sound = resolveScenario({ ...storyNamed('vote-ignores-zxid'), ensemble: { servers: 3 } });
+    const sound = resolveScenario({ ...given(storyNamed('vote-ignores-zxid')), ensemble: { servers: 3 } });
     expect(argumentOf(() => beginRun(sound), harms)).toEqual([]);
   });
 });
@@ -109,13 +119,13 @@ it.each(quickly(8, [...stories.filter(({ breaks }) => breaks).map(({ name }) => 
     const harms = harmsOf(scenario, { eventsMax: 20_000 }).filter((harm) => harm.name !== 'outage');
     const all = harms.map((harm) => textsOf(statementsOf(argumentOf(() => beginRun(scenario), [harm]))));
     expect(all.filter(({ length }) => length === 0 || length > 8)).toEqual([]);
-    for (const [at, texts] of all.entries()) expectTrue(scenario, harms[at].atUs, texts);
+    for (const [at, texts] of all.entries()) expectTrue(scenario, given(harms[at]).atUs, texts);
   },
 );
 
 it('notices a wrong value in a statement', () => {
   const scenario = scenarioOf('vote-ignores-zxid');
-  const [harm] = harmsOf(scenario);
+  const harm = given(harmsOf(scenario)[0]);
   const texts = textsOf(statementsOf(argumentOf(() => beginRun(scenario), [harm])));
   for (const text of texts) {
     const wrong = text.replace(/(\d)(\D*)$/, (_, digit, rest) => `${(Number(digit) + 3) % 10}${rest}`);
@@ -124,7 +134,7 @@ it('notices a wrong value in a statement', () => {
 });
 
 describe('an election', () => {
-  const victoriesIn = (servers: number, seed: string, steps: object[]) => {
+  const victoriesIn = (servers: number, seed: string, steps: Scenario['steps']) => {
     const scenario = resolveScenario({
       zablab: 3,
       ensemble: { servers },
@@ -145,7 +155,7 @@ describe('an election', () => {
     ]);
     expect(first).toMatchObject({ server: 3, decidedBy: ['leader'], surprise: null });
     expect(second).toMatchObject({ server: 1, decidedBy: ['zxid'] });
-    expect(second.surprise.text.en).toMatch(
+    expect(second?.surprise?.text.en).toMatch(
       /^1 got zxid 1\.0 at 5\.\d+ s, when it received a snapshot from leader 3\.$/,
     );
   });
@@ -158,7 +168,9 @@ describe('an election', () => {
       { at: '4s', start: 2 },
     ]);
     expect(second).toMatchObject({ server: 1, decidedBy: ['zxid'], surprise: null });
-    expect(textsOf(second.statements)[2]).toMatch(/^1 got zxid 1\.3 at 2\.\d+ s, when it applied 1\.3\.$/);
+    expect(textsOf(given(second).statements)[2]).toMatch(
+      /^1 got zxid 1\.3 at 2\.\d+ s, when it applied 1\.3\.$/,
+    );
   });
 
   it.each(

@@ -1,8 +1,8 @@
-/** Each variant violates the properties whose records name it in `violatedBy`, in runs that violate nothing without it. */
+/** Each variant violates the properties that `kills.ts` lists for it, in runs that violate nothing without it. */
 import { describe, expect, it } from 'vitest';
-import { variantRecords, type WrittenVariants } from '../../../../model/bugs/all.ts';
+import { variantRecords } from '../../../../model/bugs/all.ts';
 import { type Release, type VariantName, variantNames } from '../../../../model/index.ts';
-import { propertyRecords, type WrittenRecord } from '../../../../model/properties/all.ts';
+import { propertyRecords } from '../../../../model/properties/all.ts';
 import {
   applySettings,
   bugStories,
@@ -21,16 +21,14 @@ import { directedRecovery } from '../../../model/properties/directedStories.ts';
 import { type Outcome, outcomeOf, type PlayedStory } from '../../../model/properties/playedStory.ts';
 import { randomStory } from '../../../model/properties/randomStories.ts';
 import { storedFailure } from '../../../../tools/generate/pins/storedFailures.ts';
+import { kills } from './kills.ts';
 
 type Names = readonly string[];
 
 /** Plays stories with a variant. @returns Those of the wanted properties that none of them violated. */
 type Trial = (variant: VariantName, wanted: Names) => Names;
 
-const violatedBy = (variant: VariantName): Names =>
-  propertyRecords.flatMap(({ name, violatedBy: bugs }) =>
-    'none' in bugs || !bugs.includes(variant) ? [] : name,
-  );
+const violatedBy = (variant: VariantName): Names => kills[variant] ?? [];
 
 const without = (names: Names, others: Names): Names => names.filter((name) => !others.includes(name));
 
@@ -134,19 +132,21 @@ describe('the kill matrix', () => {
     expect(inSearch('expiry-outlives-role', violatedBy('expiry-outlives-role'))).toEqual([]);
   });
 
-  it('has each variant: a property names it, or its record says why none does', () => {
-    type Named = Extract<WrittenRecord['violatedBy'], Names>[number];
-    type Excused = { readonly never: string } | { readonly harmless: string };
-    type Unnamed = {
-      [Name in Exclude<VariantName, Named>]: WrittenVariants[Name] extends Excused ? never : Name;
-    };
-    // If this does not compile, add the variant that it names to the `violatedBy` of a property in model/properties/all.ts.
-    const inNoViolatedBy: Record<Unnamed[keyof Unnamed], 'the violatedBy of a property'> = {};
+  it('has each variant, unless its record says why it violates nothing', () => {
     const isExcused = (name: VariantName): boolean =>
       'never' in variantRecords[name] || 'harmless' in variantRecords[name];
-    expect(variantNames.filter((name) => (violatedBy(name).length === 0) !== isExcused(name))).toEqual(
-      Object.keys(inNoViolatedBy),
-    );
+    expect(variantNames.filter((name) => (violatedBy(name).length === 0) !== isExcused(name))).toEqual([]);
+  });
+
+  it('has each property', () => {
+    const required = propertyRecords.flatMap(({ name, mood }) => (mood === 'sometimes' ? [] : name));
+    expect(without(required, Object.values(kills).flat())).toEqual([]);
+  });
+
+  it('has only what the records of the bugs declare', () => {
+    expect(
+      variantNames.flatMap((name) => without(violatedBy(name), variantRecords[name].breaks ?? [])),
+    ).toEqual([]);
   });
 
   it('has a case for each situation that a variant prevents', () => {

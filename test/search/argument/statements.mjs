@@ -1,235 +1,32 @@
-/** Checks each value that an argument states against a replay. It reads the English sentences, and uses no code of `search/argument`. */
+/** Checks each value that an argument states against a plain replay. It reads the English sentences. */
 import { expect } from 'vitest';
-import { beginRun, moment, type ResolvedScenario } from '../../../api/index.ts';
-import { asServer, zxidAsPair as pair } from '../../../model/index.ts';
-import { Trace } from '../../../sim/index.ts';
-
-const zxidOf = (text: string): number => {
-  const [epoch, counter] = text.split('.').map(Number);
-  return epoch * 2 ** 32 + counter;
-};
-
-/** `1, 2 and 4`, `1 to 5` or `1, 2, 3`. */
-function idsOf(text: string): number[] {
-  const ids = text.match(/\d+/g).map(Number);
-  return text.includes(' to ') ? Array.from({ length: ids[1] - ids[0] + 1 }, (_, at) => ids[0] + at) : ids;
-}
-
-const sorted = (ids) => [...ids].toSorted((a, b) => a - b);
-const logOf = ({ log }) => [...log].map(({ record }) => record.zxid);
-const historyOf = (tree) => [...tree.history].map(({ zxid }) => zxid);
-
-/** What a start would read. */
-function filesOf(disk): number[] {
-  const snapshots = Object.entries<any>(disk.files)
-    .filter(([name, file]) => file.type === 'snapshot' && !disk.unreadableFiles.includes(name))
-    .map(([, file]) => file);
-  const newest = snapshots.toSorted((a, b) => a.zxid - b.zxid).at(-1);
-  return [
-    ...(newest ? historyOf(newest.tree) : []),
-    ...logOf(disk).filter((zxid) => zxid > (newest?.zxid ?? 0)),
-  ];
-}
-
-function stateOf(world, id) {
-  const [server, disk] = [asServer(world.stateOf(id)), world.diskOf(id)];
-  const { database, log, acceptedEpoch, currentEpoch, config, reconfig } = server ?? {};
-  const tree = () => (server ? historyOf(database.tree) : []);
-  return {
-    isUp: server !== null,
-    tree,
-    log: () => logOf(disk.contents),
-    files: () => filesOf(disk.contents),
-    durable: () => filesOf(disk.durable),
-    all: () =>
-      server
-        ? [...tree(), ...logOf({ log }).filter((one) => one > database.lastProcessedZxid)]
-        : filesOf(disk.contents),
-    cells: disk.contents.cells,
-    zxid: database?.lastProcessedZxid,
-    acceptedEpoch,
-    currentEpoch,
-    config,
-    pending: server && reconfig.seen.version > config.membership.version ? reconfig.seen.quorum.voters : null,
-  };
-}
-
-/** @returns The rows up to `untilUs`, each with the servers before and after its event. */
-function replay(scenario: ResolvedScenario, untilUs: number) {
-  const run = beginRun(scenario, { isUnchecked: true });
-  const trace = (run.world.trace = new Trace());
-  const states = () => Object.fromEntries(run.world.servers.map((id) => [id, stateOf(run.world, id)]));
-  const rows = [];
-  for (let before = states(); run.step(untilUs); ) {
-    const after = states();
-    while (rows.length < trace.length) rows.push({ ...trace.row(rows.length), before, after });
-    before = after;
-  }
-  return rows;
-}
-
-const PARTS = {
-  S: '(\\d+)',
-  Z: '(\\d+\\.\\d+)',
-  T: '(\\d+\\.\\d+ s)',
-  W: '(\\d+\\.\\d+) \\(.*\\)',
-  IDS: '(\\d+(?:(?:, | and | to )\\d+)*)',
-  SET: '\\{([\\d, ]+)\\}',
-  AS: '(\\d+) \\(epoch (\\d+), zxid (\\d+\\.\\d+)\\)',
-  SYNC: '(a DIFF|a snapshot|a TRUNC to \\d+\\.\\d+)',
-  WHEN: '(at \\d+\\.\\d+ s, when [^;]+?|after [^;]+? at \\d+\\.\\d+ s)',
-};
-
-const patternOf = (text: string) => new RegExp(`^${text.replace(/<(\w+)>/g, (_, name) => PARTS[name])}\\.?$`);
-
-/** Numbers and zxids as numbers, and all else as text. */
-const valueOf = (text?: string) =>
-  /^\d+$/.test(text) ? Number(text) : /^\d+\.\d+$/.test(text) ? zxidOf(text) : text;
-
-function match<Result>(table: Record<string, (...values: any[]) => Result>, text: string): Result {
-  for (const [pattern, check] of Object.entries(table)) {
-    const found = patternOf(pattern).exec(text);
-    if (found) return check(...found.slice(1).map(valueOf));
-  }
-  throw new Error(`no check for: ${text}`);
-}
-
-const is =
-  (kind: string, fields = {}) =>
-  (row) =>
-    row.kind === kind && Object.entries(fields).every(([key, value]) => row.data[key] === value);
-
-const DEEDS = {
-  'its disk was wiped': () => (row) => row.data?.kind === 'wipe',
-  'its disk lost files': () => (row) => row.data?.kind === 'lose',
-  'its disk was restored from a backup': () => (row) => row.data?.kind === 'restore',
-  'the power failed, and its disk had only pretended to sync': () => (row) => row.data?.kind === 'revert',
-  'a file on its disk was damaged': () => (row) => row.data?.kind === 'flip',
-  'its power failed': () => is('powerOff'),
-  'it was killed': () => is('kill'),
-  'it exited': () => is('exit'),
-  'it (?:first started|restarted)': () => is('recovered'),
-  'leader <S> made it truncate its log to <Z>': (_, zxid) => is('truncated', { zxid }),
-  'it received a snapshot from leader <S>': () => is('databaseReplaced', { mode: 'SNAP' }),
-  'it reloaded its data after a TRUNC from leader <S>': () => is('databaseReplaced', { mode: 'TRUNC' }),
-  'it applied the commit of a reconfig': () => is('configurationActivated', { source: 'commit' }),
-  'it took the list of voters from a vote': () => is('configurationActivated', { source: 'notification' }),
-  'it activated a list of voters': () => is('configurationActivated'),
-  'it saw a list of voters in .*': () => is('configurationSeen'),
-  'its role ended, and it applied the rest of its log': () => is('fastForwarded'),
-  'its role ended': () => (row) => ['leaderLost', 'steppedDown'].includes(row.kind),
-  'it was established as leader of epoch <S>': (epoch) => is('leaderActive', { epoch }),
-  'it began epoch <S> as leader': (epoch) => is('epochEstablished', { epoch }),
-  'it proposed epoch <S>': (epoch) => is('epochProposed', { epoch }),
-  'it applied <Z>': (zxid) => is('delivered', { zxid }),
-  'it logged <Z>': (zxid) => is('appended', { zxid }),
-  'it wrote snapshot <Z>': (zxid) => is('snapshotTaken', { zxid }),
-  'it accepted <S> as its leader': (leader) => is('newLeaderAccepted', { leader }),
-  'it promised epoch <S> to <S>': (epoch, leader) => is('epochAccepted', { epoch, leader }),
-  'it received (\\w+) from <S>': (type, peer) => (row) =>
-    row.kind === 'deliver' && row.peer === peer && row.data.type.toUpperCase() === type,
-};
+import { idsOf, is, match, questionsOn, replay } from './plainReplay.mjs';
 
 /** @returns For each kind of statement, whether the rows bear it out. */
 function checksOn(rows) {
-  const of = (id, fits) => rows.filter((row) => row.node === id && fits(row));
-  const at = (id, time, fits) => of(id, (row) => moment(row.t) === time && fits(row));
-  const some = (id, time, fits, holds = (_row, _after, _before) => true) =>
-    at(id, time, fits).some((row) => holds(row, row.after[id], row.before[id]));
-  const ever = (id, holds) => rows.some((row) => holds(row.after[id]));
-  /** With "after", the change comes in a later event. */
-  function when(id, text, holds) {
-    const [, time, deed] = /^at (.*? s), when (.*)/.exec(text) ?? [];
-    const [, earlierDeed, earlier] = /^after (.*) at (.* s)$/.exec(text) ?? [];
-    const leader = /(?:from|^) ?leader (\d+)/.exec(deed ?? earlierDeed)?.[1];
-    const isOfLeader = ({ i }) =>
-      leader === undefined ||
-      of(id, (row) => row.i <= i && row.kind === 'syncReceived').at(-1).data.leader === Number(leader);
-    const found = at(id, time ?? earlier, match(DEEDS, deed ?? earlierDeed)).filter(isOfLeader);
-    const changes = time ? found : found.flatMap(({ i }) => of(id, (row) => row.i > i).slice(0, 200));
-    return changes.some((row) => holds(row.after[id], row.before[id], row));
-  }
-  const hasVoters = (ids) => (row) => String(sorted(row.data.voters)) === String(idsOf(String(ids)));
-  const isList = (voters, text) => String(sorted(voters ?? [])) === String(idsOf(String(text)));
-  const began = (id, epoch, time, ids) =>
-    at(id, time, is('epochEstablished', { epoch }))
-      .filter(hasVoters(ids))
-      .concat(
-        at(id, time, is('syncDecided')).filter(({ i }) =>
-          idsOf(String(ids)).every(
-            (one) =>
-              one === id || of(one, is('epochAccepted', { epoch, leader: id })).some((row) => row.i < i),
-          ),
-        ),
-      );
-  const commits = (id, zxid, time, ids) =>
-    at(
-      id,
-      time,
-      (row) =>
-        is('committed', { zxid })(row) ||
-        (row.kind === 'leaderActive' && row.after[id].tree().includes(zxid)),
-    ).filter(hasVoters(ids));
-  const isCommitted = (zxid, until = Infinity) =>
-    rows.some(
-      (row) =>
-        row.i < until &&
-        (is('committed', { zxid })(row) ||
-          (row.kind === 'leaderActive' && row.after[row.node].tree().includes(zxid))),
-    );
-  const promise = (id, epoch, time, to?) =>
-    at(
-      id,
-      time,
-      (row) =>
-        is('epochProposed', { epoch })(row) ||
-        is('epochAccepted', { epoch, ...(typeof to === 'number' && { leader: to }) })(row),
-    );
-  const sync = (leader, packet, time, peerZxid, learner?) =>
-    at(leader, time, is('syncDecided', { peerZxid, ...(learner && { learner }) })).filter(
-      ({ data }) =>
-        packet === { DIFF: 'a DIFF', SNAP: 'a snapshot', TRUNC: `a TRUNC to ${pair(data.zxid)}` }[data.mode],
-    );
-  const carries = (zxid) => (row) => row.kind === 'deliver' && row.data.record?.zxid === zxid;
-  const acks = (text) =>
-    match<any[]>(
-      {
-        '<S> acknowledged <Z> at <T>': (id, zxid, time) =>
-          at(
-            id,
-            time,
-            (row) => is('acked', { zxid })(row) || is('ackCounted', { zxid, learner: id })(row),
-          ).map((row) => [row, id]),
-        '<S> acknowledged the history of leader <S> at <T>': (id, leader, time) =>
-          at(id, time, is('newLeaderAccepted', { leader })).map((row) => [row, id]),
-        'leader <S> counted (\\w+) at <T>': (leader, who, time) => {
-          const id = who === 'itself' ? leader : who;
-          const counts = (row) =>
-            row.kind === 'delivered' || (row.data?.voters ?? row.data?.acks)?.includes(id);
-          return at(leader, time, counts).map((row) => [row, id]);
-        },
-      },
-      text,
-    );
-  const stands = (id, epoch, zxid) =>
-    of(
-      id,
-      (row) =>
-        ['leaderStarts', 'epochAccepted'].includes(row.kind) &&
-        row.data.zxid === zxid &&
-        row.after[id].currentEpoch === epoch,
-    ).length > 0;
-  const isOlder = (epoch, zxid, otherEpoch, otherZxid) =>
-    epoch < otherEpoch || (epoch === otherEpoch && zxid < otherZxid);
-  const lose = (place, zxid) => (after, before) =>
-    before[place]().includes(zxid) && !after[place]().includes(zxid);
-  const gain = (zxid) => (after) => [...after.all(), ...after.log()].includes(zxid);
-  const isVote = (vote, leader, epoch, zxid) =>
-    vote.leader === leader && vote.peerEpoch === epoch && vote.zxid === zxid;
+  const {
+    of,
+    at,
+    some,
+    ever,
+    when,
+    isList,
+    began,
+    commits,
+    isCommitted,
+    promise,
+    sync,
+    carries,
+    acks,
+    stands,
+    isOlder,
+    lose,
+    gain,
+    isVote,
+  } = questionsOn(rows);
   /** The election that the statements are about. */
   let won;
   const ownVote = (id) => of(id, (row) => row.kind === 'roundStart' && row.i < won.i).at(-1).data.vote;
-
   return {
     'Standalone server <S> committed <W> at <T>': (id, zxid, time) =>
       some(id, time, is('delivered', { zxid }), (_, after) => after.config.isStandalone),
@@ -394,9 +191,18 @@ function checksOn(rows) {
       when(id, text, (after) => after.cells.currentEpoch === epoch && !after.durable().includes(zxid)),
     '<S> skipped <Z> <WHEN>': (id, zxid, text) =>
       when(id, text, (after) => Math.max(after.zxid, ...after.all()) >= zxid && !after.all().includes(zxid)),
-    "<S> has <W> with .* from another server's copy": (id, zxid) =>
-      of(id, is('delivered', { zxid })).some(({ data }) =>
-        rows.some((row) => is('delivered', { zxid })(row) && row.data.record.hash !== data.record.hash),
+    '<S> applied <W> with (?:a time|contents) of its own': (id, zxid) =>
+      ever(id, (state) => {
+        const own = state.records().find((one) => one.zxid === zxid);
+        return own && !rows.some((row) => row.kind === 'proposed' && row.data.record.hash === own.hash);
+      }),
+    '<S> proposed <W> at <T>, although it had already applied <Z>': (id, zxid, time, last) =>
+      zxid <= last &&
+      some(
+        id,
+        time,
+        (row) => row.data?.record?.zxid === zxid,
+        (_, after) => after.tree().includes(last),
       ),
     '<Z> is both ".*" and, on <S>, ".*"': (zxid, id) =>
       ever(id, (state) => state.tree().includes(zxid)) &&
@@ -478,7 +284,7 @@ function checksOn(rows) {
           gain(zxid)(after) && !rows.some((row) => row.i <= i && row.after[id].durable().includes(zxid)),
       ),
     'The log of <S> continued without <Z> <WHEN>': (id, zxid, text) =>
-      when(id, text, (after) => after.log().at(-1) > zxid && !after.files().includes(zxid)),
+      when(id, text, (after) => after.log().at(-1) > zxid && !after.durable().includes(zxid)),
     'Leader <S>, which had (not )?applied <Z>, chose <SYNC> at <T> for the reported zxid <Z>': (
       id,
       not,
@@ -551,16 +357,24 @@ function checksOn(rows) {
 
     '<S> won the election at <T> with (?:its own vote alone|the votes of <IDS>)': (id, time, ids) => {
       [won] = at(id, time, is('stateChanged', { to: 'LEADING' }));
-      const votesFor = (one) => of(one, (row) => row.i <= won.i && (row.data?.after ?? row.data?.vote)?.leader === id);
+      const votesFor = (one) =>
+        of(one, (row) => row.i <= won.i && (row.data?.after ?? row.data?.vote)?.leader === id);
       const named = idsOf(String(ids ?? id));
-      return won.data.voters.every((one) => named.includes(one)) && named.every((one) => votesFor(one).length > 0);
+      return (
+        won.data.voters.every((one) => named.includes(one)) && named.every((one) => votesFor(one).length > 0)
+      );
     },
     'Against <IDS>, .*the (epoch|zxid|server id) decided: (\\S+) > ([\\d.]*\\d)': (ids, by, own, theirs) => {
       const keys = ['peerEpoch', 'zxid', 'leader'];
       const key = keys[['epoch', 'zxid', 'server id'].indexOf(by)];
       const [winner, ...others] = [won.node, ...idsOf(String(ids))].map(ownVote);
       const isFirstDifference = (vote) => keys.find((one) => vote[one] !== winner[one]) === key;
-      return winner[key] === own && own > theirs && others.every(isFirstDifference) && Math.max(...others.map((vote) => vote[key])) === theirs;
+      return (
+        winner[key] === own &&
+        own > theirs &&
+        others.every(isFirstDifference) &&
+        Math.max(...others.map((vote) => vote[key])) === theirs
+      );
     },
     '<Z> is not a transaction: it marks the start of epoch <S>': (zxid, epoch) => zxid === epoch * 2 ** 32,
     '<W> changes no znode, but counts like a write': (zxid) =>
@@ -571,7 +385,7 @@ function checksOn(rows) {
 }
 
 /** @param statements - The one of a false step begins with its rule. */
-export function expectTrue(scenario: ResolvedScenario, untilUs: number, statements: readonly string[]): void {
+export function expectTrue(scenario, untilUs, statements) {
   const checks = checksOn(replay(scenario, untilUs));
   const facts = statements.map((text) => text.replace(/^(?:[A-Z].* must |ZAB assumes ).*?, but /, ''));
   expect(facts.filter((text) => !match(checks, text))).toEqual([]);

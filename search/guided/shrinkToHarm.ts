@@ -22,6 +22,7 @@ import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 /** The budgets, in events: for any harm, for one that the user has named, and from two leaders to a lost write. */
 const EVENTS = { any: 50_000, named: 500_000, loss: 60_000 } as const;
 const WRITE_US = 5_000_000;
+const ATTEMPTS_FOR_DELAYS = 150;
 
 /** @returns Without `find`, or if no harm is reached, the story that is shrunk for the property alone. */
 export function shrinkToHarm(
@@ -76,9 +77,11 @@ export function shrinkToHarm(
   // A pursuit first changes the writes of a story, which can cost it the harm that it already has.
   const asItIs = find === 'any' ? null : { story, harm: find };
   const reached = ofFirst ?? (isLarger ? reach(story, aim) : null) ?? asItIs;
+  const finished = (short: Shrunk): Shrunk =>
+    kept > 0 ? { ...short, story: tidy(short) } : withUsualDelays(short, property, options, cause);
   const alone = (): Shrunk | null => {
     const short = first ?? shrink(story, []);
-    return short && { ...short, story: tidy(short), harms: [], attempts, continuations };
+    return short && { ...finished(short), harms: [], attempts, continuations };
   };
   if (reached === null) return alone();
   const { harm } = reached;
@@ -100,16 +103,23 @@ export function shrinkToHarm(
   const short = isForOperator
     ? realistic && withWrite({ ...realistic, harms: [harm] }, property)
     : (withLoss(reached.story) ?? withoutLoss());
-  if (short === null || !accepts(short.story, harm) || cause?.isBlamedFor(short.story, harm) === false)
-    return alone();
+  if (short === null || cause?.isBehind(short.story, harm) === false) return alone();
   const { eventsBefore } = first ?? short;
-  return {
-    ...short,
-    story: isForOperator ? tidied(short, property, {}, 'clients') : tidy(short),
-    eventsBefore,
-    attempts,
-    continuations,
-  };
+  const last = isForOperator ? { ...short, story: tidied(short, property, {}, 'clients') } : finished(short);
+  return { ...last, eventsBefore, attempts, continuations };
+}
+
+function withUsualDelays(
+  short: Shrunk,
+  property: string,
+  options: ShrinkOptions,
+  cause: Cause | null,
+): Shrunk {
+  const { harms = [] } = short;
+  const last = { ...options, harms, attemptsMax: ATTEMPTS_FOR_DELAYS, dropsDelays: true };
+  const usual = shrinkStory(short.story, property, last);
+  if (!usual?.isDone || (harms[0] && cause?.isBehind(usual.story, harms[0]) === false)) return short;
+  return { ...short, story: usual.story, steps: usual.steps, eventsAfter: usual.eventsAfter };
 }
 
 /** Adds a write through one of two leaders, if it is lost without any further fault. */
@@ -193,7 +203,8 @@ class Cause {
     return experiment(resolveScenario(story).run, fixed, { replay, budget: budgetOfBlame() }) !== 'remains';
   }
 
-  isBlamedFor(story: Scenario, harm: HarmName): boolean {
+  isBehind(story: Scenario, harm: HarmName): boolean {
+    if (!this.isNeededFor(story, harm)) return false;
     const namesOf = (one: Mistake | null): readonly string[] => one?.known?.names ?? one?.switchedOn ?? [];
     const own = namesOf(this.mistake);
     return (

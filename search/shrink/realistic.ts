@@ -48,6 +48,13 @@ export function* makeRealistic(search: Search, shorten: (search: Search) => Tryi
   return !search.isOver;
 }
 
+/** Constant delays make a story easy to shrink, but a reader takes them for a condition. A race may have to follow its event without them. */
+export function* dropDelays(search: Search): Trying<boolean> {
+  const races = search.story.steps.flatMap((_, index) => [...tied(search, index)]);
+  const all = [search.story, ...races].map((one) => withOtherSeeds(search, one));
+  return yield* search.adoptOne(SEEDS.flatMap((_, seed) => all.flatMap((one) => one[seed] ?? [])));
+}
+
 /** With the default delays, or those of the user's story. */
 function withOtherSeeds({ kept }: Search, story: Scenario): readonly Scenario[] {
   const partitions = story.network?.partitions;

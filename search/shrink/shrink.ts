@@ -17,7 +17,7 @@ import { dropSteps } from './deltaDebugging.ts';
 import { keepDelays, simplifyDeliveries } from './deliveries.ts';
 import { mergeSteps } from './mergeSteps.ts';
 import { plainerMembers } from './members.ts';
-import { makeRealistic } from './realistic.ts';
+import { dropDelays, makeRealistic } from './realistic.ts';
 import { actingSteps, withoutThens } from './moments.ts';
 import { actionIn, changed, replaced, withSteps } from './parts.ts';
 import { type Attempt, type Progress, Search, type Trying } from './search.ts';
@@ -52,6 +52,8 @@ export interface ShrinkOptions {
 interface Options extends ShrinkOptions {
   /** Prefers a story that fails with other seeds, has three voters, and has seconds between its steps, to a shorter one. */
   readonly isRealistic?: boolean;
+  /** The story is short already, and only its delays are to go. `isDone` says whether they have. */
+  readonly dropsDelays?: boolean;
 }
 
 export interface Shrunk {
@@ -114,6 +116,7 @@ export function* shrinking(
     limits,
     harms = [],
     isRealistic = false,
+    dropsDelays = false,
   }: Options,
 ): Trying<Shrunk | null> {
   const search = yield* Search.begin(withoutClaims(story), property, {
@@ -129,7 +132,11 @@ export function* shrinking(
   });
   if (search === null) return null;
   const eventsBefore = search.failure.event;
-  const isDone = yield* isRealistic ? makeRealistic(search, simplifyOnce) : simplify(search);
+  const isDone = yield* dropsDelays
+    ? dropDelays(search)
+    : isRealistic
+      ? makeRealistic(search, simplifyOnce)
+      : simplify(search);
   return {
     story: search.story,
     steps: search.story.steps.length,

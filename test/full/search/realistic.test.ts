@@ -117,3 +117,30 @@ steps:
   );
   expect(explanation.bug?.withFix?.line.params).toMatchObject({ process: 3, reason: 'configNotWritten' });
 });
+
+it('a short story keeps constant delays only if it needs them', () => {
+  const delaysOf = (text: string) => {
+    const { scenario: story } = readStory(`zablab: 3${text}`);
+    const { property } = playStory(resolveScenario(story)).failure as Failure;
+    const short = (ofStories().shrink({ story, kept: 0 }, property, { find: 'any' }) as Shrunk).story;
+    expect(playStory(resolveScenario(short), { property }).failure).not.toBeNull();
+    return [short.network?.latency, short.disk?.sync, short.seed].filter((one) => one !== undefined);
+  };
+  expect(
+    delaysOf(`
+ensemble: { servers: 2, variants: [half-is-a-quorum] }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps: [{ at: 0s, start: 1 }]`),
+  ).toEqual([]);
+  expect(
+    delaysOf(`
+ensemble: { servers: 3, variants: [ZOOKEEPER-4394] }
+network: { partitions: stall, latency: 100us }
+disk: { sync: 100ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 400ms, flap: [2, 3], down: 700ms, up: 1ms }
+  - { at: 1s, write: { through: 3, path: /x, value: "1" } }`),
+  ).toContain('100ms');
+});

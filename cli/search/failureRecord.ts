@@ -28,11 +28,19 @@ function kindOf(failure: Failure): Pick<FailureRecord, 'kind' | 'name'> {
     : { kind: 'program', name: message };
 }
 
-/** What a sentence calls some properties, by their names. */
-export type Titles = ReadonlyMap<string, string> | undefined;
+export interface Wording {
+  /** What a sentence calls some properties, by their names. */
+  readonly titles?: ReadonlyMap<string, string> | undefined;
+  /** A report also says how it was made. */
+  readonly isDetailed?: boolean | undefined;
+}
 
 /** @returns Only what is known without playing the run again. */
-function briefFailure({ group, drawn, examined }: Found, titles: Titles, context: Context): FailureRecord {
+function briefFailure(
+  { group, drawn, examined }: Found,
+  { titles }: Wording,
+  context: Context,
+): FailureRecord {
   const { property, first, runs, others } = group;
   const { kind, name } = kindOf(first.failure);
   const { atUs } = first.failure;
@@ -60,9 +68,9 @@ function briefFailure({ group, drawn, examined }: Found, titles: Titles, context
 }
 
 /** @returns The record without `saved`, `commands` and `link`: the caller saves the failure. */
-export async function failureOf(found: Found, titles: Titles, context: Context): Promise<FailureRecord> {
+export async function failureOf(found: Found, wording: Wording, context: Context): Promise<FailureRecord> {
   const { group, drawn, shrunk, story, examined } = found;
-  const brief = { ...briefFailure(found, titles, context), facts: factsOf(found, context) };
+  const brief = { ...briefFailure(found, wording, context), facts: factsOf(found, wording, context) };
   if (examined === null) return brief;
   const { exhibit, procedure, faults } = examined;
   const { continuations } = shrunk ?? {};
@@ -131,7 +139,7 @@ function shrunkMessage({ group, drawn, shrunk, stopped, fault, examined }: Found
   return { id: 'fuzz.notShrunk', params: { why } };
 }
 
-function factsOf(found: Found, context: Context): readonly Block[] {
+function factsOf(found: Found, { isDetailed }: Wording, context: Context): readonly Block[] {
   const { group, drawn, shrunk, story, examined } = found;
   const { mistake, knownBug, procedure, faults = [] } = examined ?? {};
   const label = (id: 'fuzz.program' | 'fuzz.shrunk'): string => context.text({ id, params: {} });
@@ -149,6 +157,7 @@ function factsOf(found: Found, context: Context): readonly Block[] {
       isUnknown ? [context.text({ id: 'fuzz.noKnownBug', params: { release } })] : [],
     ],
     [label('fuzz.program'), drawn.program === undefined ? [] : [drawn.program]],
-    [label('fuzz.shrunk'), [context.text(shrunkMessage(found))]],
+    // A reader must know if the story may have steps that do not matter.
+    [label('fuzz.shrunk'), isDetailed || !shrunk?.isDone ? [context.text(shrunkMessage(found))] : []],
   ];
 }

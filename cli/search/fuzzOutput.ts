@@ -60,13 +60,12 @@ export function headingLines(
   ].flatMap((text) => wrap(text, columns).map((line) => paint.dim(line)));
 }
 
-/** @returns The line that stands for the summary of a search that has found a harm. */
-export const foundBlock = ({ elapsedMs }: Summary, run: number, context: Context): Block => [
-  context.text(guidedMessage('guided.search')),
-  [context.text(guidedMessage('guided.foundIn', { run, elapsed: moment(elapsedMs * 1_000, 1) }))],
-];
+export function willReport({ find, listed, isChosen }: FuzzSetting, { harmed, groups }: Summary): boolean {
+  const isAimed = (find !== null || listed !== undefined) && isChosen !== true;
+  return harmed !== undefined || (groups.length > 0 && !isAimed);
+}
 
-/** The evidence of a search, and all that narrows its verdict. */
+/** The evidence of a search without a report, and all that narrows a verdict. */
 export function briefLines(
   summary: Summary,
   setting: FuzzSetting,
@@ -84,7 +83,8 @@ export function briefLines(
   const checked = summary.unrecoverable.reduce((sum, one) => sum + one.runs, recovered + cutShort);
   const recovery =
     checked === 0 ? [] : [context.text(guidedMessage('guided.recovery', { recovered, checked }))];
-  const isGreen = groups.length === 0;
+  const isReported = willReport(setting, summary);
+  const isGreen = groups.length === 0 && !isReported;
   return [
     ...(isInterrupted ? [paint.yellow(context.text({ id: 'fuzz.interrupted', params: summary }))] : []),
     ...table(
@@ -92,7 +92,7 @@ export function briefLines(
         [
           context.text(guidedMessage('guided.search')),
           [
-            context.text(size),
+            ...(isReported ? [] : [context.text(size)]),
             ...(reused.runs > 0 ? [context.text({ id: 'fuzz.reused', params: reused })] : []),
             ...(summary.last === undefined ? [] : [context.text(guidedMessage('guided.endedAtBug'))]),
           ],

@@ -80,8 +80,6 @@ export const english = {
   'guided.search': () => 'search',
   'guided.brief': (p: { runs: number; elapsed: string; faults: number; digest: string | null }) =>
     `${counted(p.runs, 'run')} in ${p.elapsed}, with ${counted(p.faults, 'fault')}${p.digest === null ? '' : `; digest ${p.digest}`}`,
-  'guided.foundIn': (p: { run: number; elapsed: string }) =>
-    `found in ${p.elapsed}; --only ${p.run} repeats that run, and --detail says more`,
   'guided.recovery': (p: { recovered: number; checked: number }) =>
     `${grouped(p.recovered)} of ${counted(p.checked, 'checked run')} recovered; --detail says more`,
   'guided.asked': () => 'other bug',

@@ -17,7 +17,7 @@ import { errorOf } from './fuzzTask.ts';
 import { poolOfThisThread, startPool, type WorkerPool } from './pool.ts';
 import { shrinkInThread } from './shrinking.ts';
 import type { CampaignResult, Summary } from './summary.ts';
-import { failureOf, type Titles } from './failureRecord.ts';
+import { failureOf, type Wording } from './failureRecord.ts';
 import { bugsToAccept } from '../../search/subjects/accepting.ts';
 import { seedOfCase } from '../../search/fuzz/fuzzCase.ts';
 import { type Judge, judgeAlone } from '../../search/needs/neededParts.ts';
@@ -29,10 +29,12 @@ import type { Asking } from './answers/answers.ts';
 /** Without `options`, the subject stays in this thread. */
 export type RunPlan = SearchPlan & Partial<Campaign> & { readonly workers?: number };
 
-export interface Surroundings extends Partial<CampaignListeners>, Pick<Host<CampaignResult>, 'onShrinking'> {
+export interface Surroundings
+  extends Wording,
+    Partial<CampaignListeners>,
+    Pick<Host<CampaignResult>, 'onShrinking'> {
   /** Null: failures are not saved. */
   readonly origin: Origin | null;
-  readonly titles?: Titles;
   /** By default, threads that end with the search. */
   readonly pool?: WorkerPool;
   /** An internal error in a run is not thrown, but returned with the runs before it. */
@@ -113,7 +115,7 @@ export async function runSearch(
       },
       onShrunk: () => context.progress.show(context.text({ id: 'progress.cause', params: {} })),
       async onFailure(found) {
-        const whole = await failureOf(found, around.titles, context);
+        const whole = await failureOf(found, around, context);
         const needs =
           isInterrupted() || subject.spanFrom === undefined
             ? {}
@@ -129,13 +131,13 @@ export async function runSearch(
     });
     if (around.origin?.file && !plan.find && !plan.listed && !done.last)
       await completeBugs(subject, plan, reports, isInterrupted);
-    const { onAnswer, origin } = around;
+    const { onAnswer, origin, isDetailed: isExact = false } = around;
     // With `find`, the answers would repeat the search, which has tried each fault.
     const asked = plan.listed ? { ...plan, find: null } : plan;
     if (onAnswer)
       await addAnswers(
         reports,
-        { plan: asked, origin, events: done.events, pool, isInterrupted, onAnswer },
+        { plan: asked, origin, events: done.events, pool, isInterrupted, isExact, onAnswer },
         context,
       );
     const account = together(stillIdle(done), done.account, said);

@@ -19,6 +19,10 @@ export type SubjectOptions = Pick<StoryOptions, 'accept' | 'verbs' | 'maxFaults'
   (
     | (ProfileOptions & { readonly endsAtBug?: string })
     | (ClientsOptions & { readonly profile: 'clients' })
-    | (StoryOptions & { readonly story: Scenario; readonly cases?: readonly Case[] })
+    | (StoryOptions & {
+        readonly story: Scenario;
+        readonly cases?: readonly Case[];
+        readonly skipsOverlaps?: true;
+      })
     | CodeOptions
   );

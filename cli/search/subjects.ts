@@ -43,7 +43,7 @@ const isForSplitBrain = (options: SubjectOptions): boolean =>
 async function newSubject(options: SubjectOptions): Promise<Subject> {
   const subject = await plainSubject(options);
   if ('endsAtBug' in options) return endingAt(options.endsAtBug, subject);
-  if (!isForSplitBrain(options) || subject.listed) return subject;
+  if (!isForSplitBrain(options) || subject.listed || 'skipsOverlaps' in options) return subject;
   return withOverlaps(
     subject,
     'story' in options ? { expected: breachesOf(resolveScenario(options.story).run) } : {},

@@ -5,6 +5,7 @@ import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import type { Found } from '../driver.ts';
 import { type Aftermath, aftermathOf, lastsAlone } from '../fewest/aftermath.ts';
 import { harmAfter, seedsWithHarm, type Window, windowsOf, withTimeToSpare } from '../fewest/windows.ts';
+import { type Timing, timingsOf } from '../fewest/timing.ts';
 import { withoutClaims } from '../shrink/shrink.ts';
 import { faultsOf, type OtherAnswer, OtherSearches, type Searching } from './otherSearches.ts';
 
@@ -19,6 +20,7 @@ export type HarmAnswer =
       readonly untilUs: number;
       readonly budgetRanOut: boolean;
     }
+  | ({ readonly about: 'timing' } & Timing)
   | { readonly about: 'window'; readonly number: number; readonly window: Window }
   | {
       readonly about: 'healing';
@@ -31,8 +33,15 @@ export type HarmAnswer =
 /** A window takes some fifty runs. */
 const EVENTS_FOR_WINDOWS = 40_000;
 
-/** Gives each answer as soon as it is known. A caller that has waited long enough stops asking for the next. */
-export async function* answersTo(found: Found, searching: Searching): AsyncGenerator<HarmAnswer> {
+/**
+ * Gives each answer as soon as it is known. A caller that has waited long enough stops asking for the next.
+ * @param depth - `brief`: the timing of each fault takes the place of the seeds and the windows.
+ */
+export async function* answersTo(
+  found: Found,
+  searching: Searching,
+  depth: 'brief' | 'exact',
+): AsyncGenerator<HarmAnswer> {
   const { examined, shrunk } = found;
   const [worst] = examined?.harms ?? [];
   if (!worst || !examined || shrunk === null || examined.exhibit.story.recorded !== undefined) return;
@@ -44,9 +53,11 @@ export async function* answersTo(found: Found, searching: Searching): AsyncGener
   const [count, story] = [faultsOf(drawn), withTimeToSpare(drawn.story)];
   const isShort = count * shrunk.eventsAfter <= EVENTS_FOR_WINDOWS;
   const withMoreTime = isShort ? harmAfter(drawn.story, withTimeToSpare, harm) : 'unknown';
-  const seeds = withMoreTime === 'remains' ? seedsWithHarm(story, harm) : null;
+  const seeds = withMoreTime === 'remains' && depth === 'exact' ? seedsWithHarm(story, harm) : null;
   const budgetRanOut = seeds === null && withMoreTime !== 'gone';
-  yield { about: 'faults', count, seeds, untilUs: micros(story.until ?? '0s'), budgetRanOut };
+  if (depth === 'brief' && withMoreTime === 'remains' && count > 0)
+    for (const timing of timingsOf({ ...drawn, story }, harm)) yield { about: 'timing', ...timing };
+  else yield { about: 'faults', count, seeds, untilUs: micros(story.until ?? '0s'), budgetRanOut };
   const { cases, story: given } = searching.options;
   const own = cases?.[found.drawn.case?.index ?? 0] ?? (given && { story: given });
   const numbers = own ? stepNumbersOf(own) : [];

@@ -116,10 +116,9 @@ export function seedsWithHarm(story: Scenario, harm: HarmName) {
   return { harmed, of: SEEDS };
 }
 
-/** @param numbers - Of the user's steps in the file. @returns The window of each added fault, in the order in which they happen. */
-export function* windowsOf(drawn: Drawn, harm: HarmName, numbers: readonly number[] = []): Generator<Window> {
-  const { story, kept } = drawn;
-  const [times, untilUs] = [timesOf(story), micros(story.until ?? '0s')];
+/** @returns Each added fault in the order in which they happen, and the means to play the story with that fault at another time. */
+export function* movableFaults({ story, kept }: Drawn, harm: HarmName, budgetOf = budgetOfHarm) {
+  const times = timesOf(story);
   const faults = story.steps.flatMap((step, index) => {
     const atUs = times[index] ?? null;
     return index >= kept && beginsFault(step) && atUs !== null ? [{ step, index, atUs }] : [];
@@ -141,13 +140,22 @@ export function* windowsOf(drawn: Drawn, harm: HarmName, numbers: readonly numbe
     const sinceUs = place === 0 && event === null ? 0 : atUs;
     const isOwn = (us: number): boolean => us >= sinceUs && us < (inOrder[place + 1]?.atUs ?? Infinity);
     const requests = story.steps.slice(kept).filter((one) => isWorkload(one) && isOwn(knownUs(one) ?? -1));
-    const budget = budgetOfHarm();
+    const budget = budgetOf();
     const answerAt = (us: number, whole = story): Answer => {
       const moved = replaced(whole, index, movedTo(us));
       const answer = harmAfter(whole, () => moved, harm, budget);
       if (answer !== 'gone' || requests.length === 0) return answer;
       return harmAfter(moved, (one) => withMoved(one, requests, us - atUs), harm, budget);
     };
+    yield { step, index, atUs, event, movedTo, answerAt, budget };
+  }
+}
+
+/** @param numbers - Of the user's steps in the file. */
+export function* windowsOf(drawn: Drawn, harm: HarmName, numbers: readonly number[] = []): Generator<Window> {
+  const { story, kept } = drawn;
+  const [times, untilUs] = [timesOf(story), micros(story.until ?? '0s')];
+  for (const { step, index, atUs, event, movedTo, answerAt, budget } of movableFaults(drawn, harm)) {
     // The fault may delay a step of the user that waits.
     const ownStepBefore = (us: number) =>
       timesOf(replaced(story, index, movedTo(us)))

@@ -49,6 +49,7 @@ interface Setting {
   /** Of each search; null: there is none. */
   readonly search: CampaignOptions | null;
   readonly page: string | null;
+  readonly isDetailed: boolean;
 }
 
 /** @param paths - As typed; none: only what is built in. @throws InputError before anything runs. */
@@ -80,7 +81,7 @@ export async function selection(
   if (search !== null) limitsOf(fuzz === 'all' ? options : search);
   else if (paths.length > 0 && searched === (noBuiltIn ? 0 : 1))
     refuseChanges(changes, files[0]?.shown ?? '');
-  const setting = { changes, until, search, page };
+  const setting = { changes, until, search, page, isDetailed: typed.detail === true };
   const builtIn = noBuiltIn
     ? []
     : builtInStories(
@@ -111,7 +112,11 @@ export async function selection(
   }
   if (search !== null && fuzz !== 'all' && !noBuiltIn)
     candidates.push(
-      searchCandidate(fuzzSetting(search), { folder: null, page: page ?? LOCAL_PAGE }, context),
+      searchCandidate(
+        fuzzSetting(search),
+        { folder: null, page: page ?? LOCAL_PAGE, isDetailed: setting.isDetailed },
+        context,
+      ),
     );
   const isIdleShard =
     search === null && files.length > 0 && !files.some((_, index) => isOwn(builtIn.length + index));
@@ -167,7 +172,7 @@ const builtInStories = (
 
 function candidateOf(
   file: CheckedFile,
-  { changes, until, search, page }: Setting,
+  { changes, until, search, page, isDetailed }: Setting,
   context: Context,
 ): Candidate {
   const { shown, folder } = file;
@@ -195,6 +200,7 @@ function candidateOf(
             : { limits: limitsOf(search), typed: search }),
           changes: { ...forGeneratedStory(changes), until },
           page: page ?? LOCAL_PAGE,
+          isDetailed,
         },
         context,
       );
@@ -205,7 +211,7 @@ function candidateOf(
 
 async function storySearch(
   file: CheckedFile,
-  { search, page }: Setting,
+  { search, page, isDetailed }: Setting,
   context: Context,
 ): Promise<readonly Candidate[]> {
   if (file.subject !== 'story' || search === null) return [];
@@ -222,6 +228,7 @@ async function storySearch(
           {
             folder: file.folder,
             page: page ?? LOCAL_PAGE,
+            isDetailed,
             positionOf: (path) => found.positionOf({ path, within: null }),
           },
           context,

@@ -41,6 +41,7 @@ interface CodeOptions {
   readonly changes: Changes;
   /** Address of the page for links. */
   readonly page: string;
+  readonly isDetailed: boolean;
 }
 
 interface Checking extends CodeOptions {
@@ -237,7 +238,7 @@ async function search(
   subject: Subject,
   plan: RunPlan,
   again: Origin['again'],
-  { about: { shown: file }, limits, changes: { until }, page, isInterrupted, context }: Checking,
+  { about: { shown: file }, limits, changes: { until }, page, isDetailed, isInterrupted, context }: Checking,
 ): Promise<Searched | null> {
   const folder = new FailureFolder(undefined, context.io);
   const origin = limits && {
@@ -254,6 +255,7 @@ async function search(
     origin,
     ...(plan.workers !== undefined && { onIdle }),
     isInterrupted,
+    isDetailed,
     titles: new Map([[file, 'claim']]),
   };
   const failures = limits === null ? 'explained' : 'shrunk';

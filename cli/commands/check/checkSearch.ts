@@ -17,11 +17,12 @@ interface Searched extends Pick<Evidence, 'positionOf'> {
   readonly folder: string | null;
   /** Address of the page for links. */
   readonly page: string;
+  readonly isDetailed: boolean;
 }
 
 export function searchCandidate(
   setting: FuzzSetting,
-  { folder, page, ...places }: Searched,
+  { folder, page, isDetailed, ...places }: Searched,
   context: Context,
 ): Candidate {
   const shown = setting.file ?? context.text(recordMessage('record.search'));
@@ -31,7 +32,7 @@ export function searchCandidate(
     run: async (isInterrupted) => {
       const kept = { folder: new FailureFolder(undefined, context.io), page };
       const onIdle = (sentence: string): void => context.io.stderr.write(`${shown}: ${sentence}\n`);
-      const around = { origin: originOf(setting, kept), onIdle, isInterrupted };
+      const around = { origin: originOf(setting, kept), onIdle, isInterrupted, isDetailed };
       const done = await runSearch(await subjectOf(setting.options), setting, around, context);
       if (done.summary.isInterrupted && done.reports.length === 0) return null;
       const record = searchRecord(about, { ...places, setting }, done, context);

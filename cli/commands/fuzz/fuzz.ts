@@ -23,7 +23,7 @@ import { fuzzDocument } from './fuzzDocument.ts';
 import { besidesLines, notFoundLines, unrecoveredLines } from '../../search/findOutput.ts';
 import { type FuzzSetting, fuzzSetting } from '../../search/fuzzOptions.ts';
 import { FuzzProgress } from '../../search/fuzzProgress.ts';
-import { briefLines, foundBlock, headingLines, summaryLines } from '../../search/fuzzOutput.ts';
+import { briefLines, headingLines, summaryLines, willReport } from '../../search/fuzzOutput.ts';
 import { splitBrainLines } from '../../search/overlap/splitBrainLines.ts';
 import type { About, FailureRecord, Note } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
@@ -40,7 +40,6 @@ import {
   whyLines,
 } from '../../output/report/text.ts';
 import { headlinesOf } from '../../output/report/inquiry.ts';
-import { acceptedTexts } from '../../output/report/judgedRuns.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { searchRecord } from '../../search/searchRecord.ts';
 import { table } from '../../terminal/table.ts';
@@ -115,6 +114,7 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
     warnings,
     positionOf,
     isDetailed: typed.detail === true,
+    isJson: typed.json === true,
     isSaving: typed.out !== undefined,
   };
 }
@@ -168,10 +168,9 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   const reported: FailureRecord[] = [];
   /** The end of a report, which waits for its answers. */
   let waiting: FailureRecord | null = null;
-  const onAnswer: Surroundings['onAnswer'] = (text, role) => {
-    const line = (role === 'answer' ? '' : '  ') + oneLine(text);
-    if (role !== 'command') print(wrap(line, columns, role === 'item' ? '      ' : '  '));
-    else if (isDetailed) print([paint.cyan(line)]);
+  const onAnswer: Surroundings['onAnswer'] = (row, command) => {
+    print(table([row], columns, paint));
+    if (isDetailed && command !== null) print([paint.cyan(`  ${oneLine(command)}`)]);
   };
   const around = {
     ...progressOf(setting, context),
@@ -179,6 +178,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     pool,
     isInterrupted,
     keepsFault: true,
+    isDetailed: isDetailed || what.isJson,
     onIdle: (sentence: string) => print(wrap(`! ${sentence}`, columns, '  ').map(paint.yellow)),
     async onCounted(summary: Summary) {
       print(await countedLines(what, summary, layout, context));
@@ -197,8 +197,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
         explain: commandOnFile('explain', record.saved),
         view: record.commands?.view ?? null,
       };
-      const facts = record.facts?.slice(0, shrunk.isDone ? -1 : undefined) ?? [];
-      waiting = { ...record, commands, facts, sentence: '', condition: null, link: null };
+      waiting = { ...record, commands, sentence: '', condition: null, link: null };
       print([
         ...headlineLines(headlinesOf(record, context), layout),
         ...whyLines(about, waiting, layout, context),
@@ -229,15 +228,9 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
       // Whoever looks for a bug or a harm wants to see it.
       ...((setting.bug ?? setting.find) === null ? acceptLines(checked, layout, context) : []),
     ]);
-  const run = done.reports[0]?.group.first.index;
-  if (run !== undefined && waiting !== null && !summary.isInterrupted) {
-    const accepted = [
-      context.text(recordMessage('record.judged')),
-      acceptedTexts(summary.account, context),
-    ] as const;
-    print(table([foundBlock(summary, run, context), accepted], columns, paint));
-  } else if (willReport(setting, summary) && !isDetailed)
-    print(['', ...briefLines(summary, setting, layout, context)]);
+  const notes =
+    willReport(setting, summary) && !isDetailed ? briefLines(summary, setting, layout, context) : [];
+  if (notes.length > 0) print(['', ...notes]);
   if (results?.hasFailed === false) {
     const command = shellWords(['zablab', 'report', results.shown]);
     print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
@@ -303,11 +296,6 @@ function progressOf(setting: FuzzSetting, context: Context): Omit<Surroundings, 
       progress.showText(context.text(guidedMessage('guided.harmNow', { text, run: first.index })));
     },
   };
-}
-
-function willReport({ find, listed, isChosen }: FuzzSetting, { harmed, groups }: Summary): boolean {
-  const isAimed = (find !== null || listed !== undefined) && isChosen !== true;
-  return harmed !== undefined || (groups.length > 0 && !isAimed);
 }
 
 async function countedLines(what: Search, summary: Summary, layout: Layout, context: Context) {

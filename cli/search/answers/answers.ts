@@ -6,8 +6,11 @@ import type { Found, SearchPlan } from '../../../search/driver.ts';
 import { changed } from '../../../search/shrink/parts.ts';
 import { storyLines } from '../../../search/shrink/storyToPaste.ts';
 import type { Answers, InMs } from '../../output/report/record.ts';
+import { recordMessage } from '../../output/report/texts.ts';
 import type { Context } from '../../terminal/context.ts';
-import { shellWords } from '../../terminal/oneLine.ts';
+import { oneLine, shellWords } from '../../terminal/oneLine.ts';
+import type { Block } from '../../terminal/table.ts';
+import { padEnd, widthOf } from '../../terminal/width.ts';
 import { type Campaign, campaign } from '../campaign.ts';
 import { fileWord } from '../failureFolder.ts';
 import type { Origin } from '../failureReport.ts';
@@ -23,22 +26,32 @@ export interface Asking {
   readonly events: number;
   readonly pool: WorkerPool;
   readonly isInterrupted: () => boolean;
-  /** Gets each sentence as soon as it is known. */
-  readonly onAnswer: (text: string, role: 'answer' | 'item' | 'command') => void;
+  /** Adds how each answer was found, and works out the windows. Without it, the record gets no answers. */
+  readonly isExact: boolean;
+  /** Gets each row as soon as it is known. All labels have the same width. */
+  readonly onAnswer: (row: Block, command: string | null) => void;
 }
 
 export async function answersFor(found: Found, asking: Asking, context: Context): Promise<Answers> {
-  const { isInterrupted, onAnswer } = asking;
+  const { isInterrupted, isExact, onAnswer } = asking;
+  const all = answersTo(found, searchingOf(asking, context), isExact ? 'exact' : 'brief');
+  // The commands follow in a table of their own.
+  const width = widthOf(context.text(recordMessage('record.explain')));
   let answers: Answers = {};
-  for await (const answer of isInterrupted() ? [] : answersTo(found, searchingOf(asking, context))) {
+  let lastLabel = '';
+  for await (const answer of isInterrupted() ? [] : all) {
     // A search that was interrupted has shown nothing.
     if (isInterrupted()) break;
     // The headlines have said the harm.
     if (answer.about === 'harm') continue;
-    const text = context.text(answerMessage(answer));
-    onAnswer(text, answer.about === 'window' ? 'item' : 'answer');
-    if ('search' in answer && answer.search?.command) onAnswer(answer.search.command, 'command');
-    answers = { ...answers, ...fieldsOf(answer, text, answers) };
+    const text = oneLine(context.text(answerMessage(answer, isExact)));
+    const label = context.text(answersMessage('answers.label', answer));
+    const command = ('search' in answer && answer.search?.command) || null;
+    onAnswer([padEnd(label === lastLabel ? '' : label, width), [text]], command);
+    lastLabel = label;
+    const whole =
+      answer.about === 'window' ? text : context.text(answersMessage('answers.row', { label, text }));
+    if (isExact) answers = { ...answers, ...fieldsOf(answer, whole, answers) };
     context.progress.show(context.text(answersMessage('answers.replaying')));
     // Signals are delivered between two turns of the event loop.
     await setImmediate();
@@ -68,7 +81,9 @@ function searchingOf({ plan, origin, events, pool, isInterrupted }: Asking, cont
     );
     return saved ? shellWords(['zablab', 'fuzz', saved, ...words]) : null;
   };
-  async function play({ options, runs }: OtherSearch) {
+  async function play({ options: asked, runs }: OtherSearch) {
+    // Only the harm counts, and not what clients see at an old leader.
+    const options = { ...asked, skipsOverlaps: true } as const;
     const { spanFrom } = await subjectOf(options);
     const setting = { seed, first: 0, runs, forMs: Infinity, options, spanFrom, savesThreads };
     const tally = await campaign(setting, pool, {
@@ -89,6 +104,8 @@ function fieldsOf(answer: Answered, text: string, { faults, procedure }: Answers
       const { count, seeds, untilUs, budgetRanOut } = answer;
       return { faults: { ...inMs({ count, seeds, untilUs, budgetRanOut }), windows: [], text } };
     }
+    case 'timing':
+      return {};
     case 'window': {
       const { event, gaps, ownSteps } = answer.window;
       const nested = { event: event && inMs(event), gaps: gaps.map(inMs), ownSteps: ownSteps.map(inMs) };

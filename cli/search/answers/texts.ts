@@ -3,6 +3,7 @@ import { count, duration, grouped, list } from '../../../scenarios/text/format.t
 import { whatOf as verbAndServers } from '../../../search/added/answer.ts';
 import { whatOf } from '../../../search/text/answer.ts';
 import type { Window } from '../../../search/fewest/windows.ts';
+import type { Timing } from '../../../search/fewest/timing.ts';
 import { chinese } from './zh-CN/texts.ts';
 import type { HarmAnswer } from '../../../search/answers/answers.ts';
 import type { Change, Result } from '../../../search/answers/otherSearches.ts';
@@ -10,13 +11,40 @@ import type { Aftermath } from '../../../search/fewest/aftermath.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 
 export type Answered = Exclude<HarmAnswer, { readonly about: 'harm' }>;
-type About<Topic> = Extract<HarmAnswer, { readonly about: Topic }>;
+type About<Topic> = Extract<HarmAnswer, { readonly about: Topic }> & Exactness;
 
-function resultText({ found, runs, maxFaults, faults, bugs }: Result): string {
-  if (found === null) return 'the same search takes too long to be done here';
+/** With `isExact`, a text also says how its answer was found. */
+export type Exactness = { readonly isExact: boolean };
+
+function resultText({ found, runs, maxFaults, faults, bugs }: Result, { isExact }: Exactness): string {
+  if (found === null) return 'not tried, as it takes too long';
   if (!found)
-    return `the same search found no such harm in ${grouped(runs)} runs${maxFaults === null ? '' : ` with up to ${count(maxFaults, 'fault')}`}`;
-  return `the same search finds this harm${faults === null ? '' : ` with at most ${count(faults, 'fault')}`}${bugs.length === 0 ? '' : ` (${bugs.join(', ')})`}`;
+    return `no such harm found${isExact ? ` in ${grouped(runs)} runs` : ''}${maxFaults === null ? '' : ` (up to ${count(maxFaults, 'fault')})`}`;
+  return `the same harm${faults === null ? '' : ` with at most ${count(faults, 'fault')}`}${bugs.length === 0 ? '' : ` (${bugs.join(', ')})`}`;
+}
+
+const EVENTS: Readonly<Record<string, string>> = {
+  appended: 'the logging of',
+  logSynced: 'the fsync of',
+  committed: 'the commit of',
+  configurationActivated: 'the activation of',
+  epochEstablished: 'the choice of',
+  epochAccepted: 'the promise for',
+  newLeaderAckSent: 'the ACK of NEWLEADER for',
+  leaderEstablished: 'the start of',
+  learnerReady: 'the end of synchronisation in',
+};
+
+function momentText({ when, event, isOfReconfig, atUs }: Timing): string {
+  if (when === null) return `its time in the story (${duration(atUs)})`;
+  const { event: kind, by, nth = 1, zxid, version, epoch } = when;
+  const noun = zxid
+    ? `transaction ${zxid}`
+    : version
+      ? `configuration ${version}`
+      : epoch && `epoch ${epoch}`;
+  if (!noun || nth !== 1 || EVENTS[kind] === undefined) return `"${event?.text}"`;
+  return `${EVENTS[kind]} ${isOfReconfig ? 'the reconfig' : noun}${by === undefined ? '' : ` at ${by}`}`;
 }
 
 const changeText = ({ kind, value }: Change): string =>
@@ -59,7 +87,7 @@ function stateText({ leaders, lost, hasDifferentData, absent }: Aftermath): stri
         ? `${leaders[0]} is the only leader`
         : `${list(leaders, 'en')} still lead`,
     ...(lost
-      ? [`the write to ${lost.path} is missing on ${list(lost.servers, 'en')}`]
+      ? [`${list(lost.servers, 'en')} lack${lost.servers.length === 1 ? 's' : ''} the write to ${lost.path}`]
       : hasDifferentData
         ? ['the servers have different data']
         : []),
@@ -71,36 +99,54 @@ export const english = {
   'answers.replaying': () => 'replaying the story with other times; Ctrl-C keeps what is printed',
   'answers.searching': (p: { done: number; runs: number }) =>
     `searching a changed story: ${p.done} of ${p.runs} runs; Ctrl-C keeps what is printed`,
+  'answers.label': ({ about }: { about: string }) =>
+    ({ healing: 'heals', procedure: 'blame', beyond: 'besides', precaution: 'remedy' })[about] ?? 'faults',
+  'answers.row': (p: { label: string; text: string }) => `${p.label}: ${p.text}`,
   'answers.faults': (p: About<'faults'>) =>
-    `Which faults does it take? ${p.count === 0 ? 'None besides the steps of the story.' : `The fewest found is ${p.count}.`} ${
-      p.seeds === null
-        ? `Other times and seeds were not tried${p.budgetRanOut ? ': the story has too many events' : ''}.`
-        : `With "until: ${duration(p.untilUs)}", ${p.seeds.harmed} of the seeds 1 to ${p.seeds.of} do this harm.${p.count === 0 ? '' : ' Moved singly, if need be with the added requests, each fault can begin at least here:'}`
+    `${p.count === 0 ? 'none besides the steps of the story' : `the fewest found is ${p.count}`}${
+      p.seeds !== null
+        ? `. With "until: ${duration(p.untilUs)}", ${p.seeds.harmed} of the seeds 1 to ${p.seeds.of} do this harm.${p.count === 0 ? '' : ' If the others stay, each fault does it at least at these times:'}`
+        : p.isExact
+          ? `. Other times and seeds were not tried${p.budgetRanOut ? ': the story has too many events' : ''}.`
+          : p.count === 0
+            ? ''
+            : '; whether timing matters is unknown'
     }`,
+  'answers.timing': (p: About<'timing'>) =>
+    `${whatOf(verbAndServers(p.step))}${p.withinUs === 'any' ? '; timing matters little' : p.withinUs === 'unknown' ? '; whether timing matters is unknown' : ` within ${duration(p.withinUs)} of ${momentText(p)}`}`,
   'answers.window': ({ number, window: p }: About<'window'>) =>
     `(${number}) ${whatOf(verbAndServers(p.step))}: ${windowText(p)}${p.isEndless ? ' (and later, in a longer story)' : ''}${p.gaps.length === 0 ? '' : `, but not ${list(gapTexts(p), 'en')}`}${p.otherUs === null ? '' : `, and at other times, such as ${duration(p.otherUs)} into the run`}${p.isOpen ? '; perhaps wider, since other runs had too many events' : ''}${p.mayWait ? '; or minutes later, if the others wait' : ''}`,
-  'answers.healing': ({ after, isSplit, needsLaterSteps }: About<'healing'>) =>
-    `Does it heal when the faults end? ${after === null ? 'Unknown: the run has too many events.' : `${needsLaterSteps ? 'Not by itself, only through your later steps' : after.heals ? (after.absent.length > 0 ? 'Partly' : 'In this story, yes') : 'No'}. ${after.settledUs === null ? 'At' : `After "settle" of all servers at ${duration(after.settledUs)}, at`} ${duration(after.atUs)}, ${stateText(after)}.${isSplit && after.heals ? ' If both leaders take writes, some can be lost, and the data can stay different.' : ''}`}`,
-  'answers.procedure': ({ isNone, foundWithout, search }: About<'procedure'>) => {
-    if (isNone) return 'Is a procedure to blame? No: the file has none.';
+  'answers.healing': ({ after, isSplit, needsLaterSteps, isExact }: About<'healing'>) =>
+    after === null
+      ? 'unknown: the run has too many events'
+      : `${needsLaterSteps ? 'only through your later steps' : after.heals ? (after.absent.length > 0 ? 'partly' : 'in this story, yes') : 'no'}: ${isExact && after.settledUs !== null ? `after "settle" of all servers at ${duration(after.settledUs)}, ` : ''}at ${duration(after.atUs)}, ${stateText(after)}${isSplit && after.heals ? '. If both leaders take writes, some can be lost, and the data can stay different' : ''}`,
+  'answers.procedure': (p: About<'procedure'>) => {
+    const { isNone, foundWithout, search } = p;
+    if (isNone) return 'no procedure: the file has none';
     if (search === null)
-      return `Is your procedure to blame? ${foundWithout ? 'No: the same faults do this harm without it.' : 'Yes: it does this harm without any added fault.'}`;
-    return `Is your procedure to blame? ${search.found === null ? 'Unknown:' : search.found ? 'This story needs it. But' : 'Probably:'} without it, ${resultText(search)}.`;
+      return foundWithout
+        ? 'not your procedure: the same faults do this harm without it'
+        : 'your procedure: it does this harm without any added fault';
+    if (search.found === null) return 'unknown: this story needs your procedure, but others may not';
+    return `${search.found ? 'this story needs your procedure, but' : 'probably your steps;'} without ${search.found ? 'it' : 'them'}, ${resultText(search, p)}`;
   },
-  'answers.beyond': ({ fixed, search }: About<'beyond'>) =>
-    `What does the procedure add? With ${list(fixed, 'en')} set aside, ${resultText(search)}.${search.needsProcedure ? ' Those faults need the procedure.' : ''}`,
-  'answers.precaution': ({ change, tried }: About<'precaution'>) => {
+  'answers.beyond': (p: About<'beyond'>) =>
+    `with ${list(p.fixed, 'en')} fixed: ${resultText(p.search, p)}${p.search.needsProcedure ? '; those faults need the procedure' : ''}`,
+  'answers.precaution': ({ change, tried, ...how }: About<'precaution'>) => {
     const p = change && tried.at(-1);
     const partly = tried.find(({ helpsWithoutFaults }) => helpsWithoutFaults);
     if (!p && partly)
-      return `What prevents it? With ${changeText(partly)}, your steps alone do this harm with none of the seeds 1 to 10. With added faults, ${resultText(partly.search)}.`;
+      return `${changeText(partly)}: no such harm found with your steps alone${how.isExact ? ' (seeds 1 to 10)' : ''}; with added faults, ${resultText(partly.search, how)}`;
     return p
-      ? `What prevents it? With ${changeText(p)}, ${resultText(p.search)}.${p.instead.length === 0 ? '' : ` The faults above then do another harm: ${p.instead.join(', ')}.`}${p.value.startsWith('db.auto') ? ' An empty server then has no vote, so the ensemble may stay without a leader.' : ''}`
-      : `What prevents it? No search has confirmed a precaution.${tried.flatMap((one) => (one.search.found ? ` Even with ${changeText(one)}, ${resultText(one.search)}.` : [])).join('')}${tried.some(({ search }) => search.found === null) ? ' Some searches were left out, because they take too long.' : ''}`;
+      ? `${changeText(p)}: ${resultText(p.search, how)}${p.instead.length === 0 ? '' : `. The faults above then do another harm: ${p.instead.join(', ')}`}${p.value.startsWith('db.auto') ? '. An empty server then has no vote, so the ensemble may stay without a leader' : ''}`
+      : `none found${tried.map((one) => `; ${changeText(one)}: ${resultText(one.search, how)}`).join('')}`;
   },
 };
 
 export const answersMessage = messagesOf(english, chinese);
 
 // The topic picks the sentence and its values together, which the compiler cannot follow through the union.
-export const answerMessage = (answer: Answered) => answersMessage(`answers.${answer.about}`, answer as never);
+export function answerMessage(answer: Answered, isExact = true) {
+  const values: object = { ...answer, isExact };
+  return answersMessage(`answers.${answer.about}`, values as never);
+}

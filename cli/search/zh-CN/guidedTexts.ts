@@ -58,7 +58,6 @@ export const chinese: Translation<typeof english> = {
   'guided.search': () => '搜索',
   'guided.brief': (p) =>
     `${grouped(p.runs)} 次运行，用时 ${p.elapsed}，${grouped(p.faults)} 个故障${p.digest === null ? '' : `；摘要 ${p.digest}`}`,
-  'guided.foundIn': (p) => `用时 ${p.elapsed}；--only ${p.run} 重复这次运行，--detail 给出更多信息`,
   'guided.recovery': (p) =>
     `检查了 ${grouped(p.checked)} 次运行，${grouped(p.recovered)} 次已恢复；详见 --detail`,
   'guided.asked': () => '其他缺陷',

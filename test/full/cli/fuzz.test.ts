@@ -40,21 +40,21 @@ describe('zablab fuzz, with a failure', () => {
     );
     expect(found.out).not.toMatch(/^setup/m);
     expect(found.out).not.toMatch(/busyMs|privateWrites|bimodal|[{]append/);
-    expect(found.out).toMatch(/shrunk +from \d+ steps to \d+, [\d,]+ events/);
+    expect(found.out).not.toMatch(/^shrunk|\d+ runs in|digest/m);
     expect(found.out).toMatch(/\d\.\d{3} s {2}This violates "quorum behind a decision" \(leader/);
     const lines = found.out.match(/^ +\d+\.\d{3} s {2}(?!✗)/gm) ?? [];
     expect(lines.length).toBeGreaterThan(2);
     expect(lines.length).toBeLessThanOrEqual(13);
   });
 
-  it('prints the steps of the shrunk story', () => {
+  it('prints the steps of the shrunk story, and with --detail how far it was shrunk', async () => {
+    const { out } = await type([...typed, '--detail']);
     const steps = found.out.match(/^ {4}- [{] (?:at|after|every|when): .*[}]$/gm) ?? [];
-    const [, left = ''] = /shrunk +from \d+ steps to (\d+)/.exec(found.out) ?? [];
+    const [, left = ''] = /shrunk +from \d+ steps to (\d+), [\d,]+ events/.exec(out) ?? [];
     expect(steps.length).toBe(Number(left));
   });
 
   it('prints a summary: runs, verdicts, probes, properties, digest', async () => {
-    expect(found.out).toMatch(/\nsearch +6 runs in [\d.]+ s, with \d+ faults; digest [0-9a-f]{16}\n$/);
     const { out } = await type([...typed, '--detail']);
     expect(out).toMatch(/^runs {8}6 with [\d,]+ events in/m);
     expect(out).toMatch(/^ +rate per CPU minute: [\d,.]+ runs, [\d,.]+ of them failures$/m);
@@ -99,7 +99,6 @@ describe('zablab fuzz, with a failure', () => {
     const two = await type([...search, '--workers', '2']);
     const withoutTimes = ({ out }: Answer): string =>
       out
-        .replace(/ runs in [\d.]+ s/, '')
         .replace(/per CPU minute: .*/, '')
         .replace(/\d workers?/, '')
         .replace(/events in.*\n.*events\/s\)/, '');
@@ -124,7 +123,7 @@ describe('zablab fuzz, with a failure', () => {
       firstRun: 0,
       runs: 6,
       ok: false,
-      digest: /digest (\w+)/.exec(found.out)?.[1],
+      digest: /digest +(\w+)/.exec((await type([...typed, '--detail'])).out)?.[1],
     });
     const probes = properties.filter(({ mood }) => mood === 'sometimes').map(({ name }) => name);
     expect((rest['probes'] as readonly { name: string }[]).map(({ name }) => name)).toEqual(probes);

@@ -3,6 +3,9 @@ import { expect, it, onTestFinished } from 'vitest';
 import { resolveScenario, type Scenario } from '../../../api/index.ts';
 import { harmsOf } from '../../../scenarios/run/harm/harmsOf.ts';
 import { aftermathOf, lastsAlone } from '../../../search/fewest/aftermath.ts';
+import { timingsOf } from '../../../search/fewest/timing.ts';
+import { answerMessage } from '../../../cli/search/answers/texts.ts';
+import { tell } from '../../../cli/terminal/language/message.ts';
 import { harmAfter, windowsOf } from '../../../search/fewest/windows.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 import { storySubject } from '../../../search/subjects/stories.ts';
@@ -66,6 +69,28 @@ it('a race has a window of milliseconds, and a restart can wait', () => {
     toUs: 59_800_000,
     mayWait: true,
   });
+});
+
+it('the timing of a race names its event, and holds on both sides of it', () => {
+  const timings = [...timingsOf({ story: split(COMMIT), kept: 3 }, 'split-brain')];
+  expect(timings.map(({ withinUs }) => withinUs)).toEqual([4_000, 'any', 'any']);
+  const harmsAt = (byUs: number) =>
+    harmsOf(resolveScenario(split({ at: `${(timings[0]?.atUs ?? 0) + byUs}us` })));
+  expect([-4_000, -2_000, 4_000].map((us) => harmsAt(us).length > 0)).toEqual([false, true, false]);
+  const [race] = timings.map((one) => answerMessage({ about: 'timing', ...one }, false));
+  expect(race && [tell(race, 'en'), tell(race, 'zh-CN')]).toEqual([
+    '1 and 2 are cut off within 4ms of the commit of the reconfig',
+    '1 和 2 被隔离：在重配置提交前后 4ms 内',
+  ]);
+});
+
+it('a timing is unknown if the replays have too many events', () => {
+  const steps = [
+    { at: '0s', start: 'all' },
+    { at: '9h', kill: 1 },
+  ] as const;
+  const story: Scenario = { zablab: 3, ensemble: { servers: 3 }, steps, until: '10h' };
+  expect([...timingsOf({ story, kept: 1 }, 'lost-write')]).toMatchObject([{ withinUs: 'unknown' }]);
 });
 
 it('a window that only the story ends says so', () => {
@@ -193,6 +218,12 @@ it('one fault loses a write without forceSync, and the command of the precaution
   expect(
     (await typed(`${answers.precaution.tried[0].search.command.replace('zablab ', '')} --workers 1`)).code,
   ).toBe(0);
+  const line = 'fuzz own.yaml --find lost-write --faults powerOff --workers 1';
+  const method = /^shrunk|seeds 1 to 10|in \d+ runs/gm;
+  const { out } = await typed(line);
+  expect(out).toMatch(/^faults +.*\nheals +no: .*^remedy +forceSync=yes: no such harm found/ms);
+  expect(out.match(method)).toBeNull();
+  expect((await typed(`${line} --detail`)).out.match(method)).toHaveLength(3);
 });
 
 it('an upgrade whose steps alone do the harm gets the release with which they do not', async () => {

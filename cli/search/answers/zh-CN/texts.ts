@@ -3,15 +3,36 @@ import { whatOf } from '../../../../search/text/zh-CN/answer.ts';
 import type { Window } from '../../../../search/fewest/windows.ts';
 import { whatOf as verbAndServers } from '../../../../search/added/answer.ts';
 import type { Change, Result } from '../../../../search/answers/otherSearches.ts';
-import type { english } from '../texts.ts';
+import type { Timing } from '../../../../search/fewest/timing.ts';
+import type { Exactness, english } from '../texts.ts';
 import type { Aftermath } from '../../../../search/fewest/aftermath.ts';
 import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 
-function resultText({ found, runs, maxFaults, faults, bugs }: Result): string {
-  if (found === null) return '同样的搜索耗时太长，这里没有执行';
+function resultText({ found, runs, maxFaults, faults, bugs }: Result, { isExact }: Exactness): string {
+  if (found === null) return '耗时太长，没有尝试';
   if (!found)
-    return `同样的搜索在 ${grouped(runs)} 次运行中${maxFaults === null ? '' : `（最多 ${maxFaults} 个故障）`}没有发现这种危害`;
-  return `同样的搜索${faults === null ? '' : `用至多 ${faults} 个故障`}发现了这种危害${bugs.length === 0 ? '' : `（${bugs.join('、')}）`}`;
+    return `${isExact ? `${grouped(runs)} 次运行中` : ''}未发现这种危害${maxFaults === null ? '' : `（最多 ${maxFaults} 个故障）`}`;
+  return `${faults === null ? '' : `至多 ${faults} 个故障`}仍会造成这种危害${bugs.length === 0 ? '' : `（${bugs.join('、')}）`}`;
+}
+
+const EVENTS: Readonly<Record<string, string>> = {
+  appended: '写入日志',
+  logSynced: '落盘',
+  committed: '提交',
+  configurationActivated: '生效',
+  epochEstablished: '选定',
+  epochAccepted: '得到承诺',
+  newLeaderAckSent: '的 NEWLEADER 得到 ACK ',
+  leaderEstablished: '开始',
+  learnerReady: '的同步结束',
+};
+
+function momentText({ when, event, isOfReconfig, atUs }: Timing): string {
+  if (when === null) return `故事中的时间（${duration(atUs)}）`;
+  const { event: kind, by, nth = 1, zxid, version, epoch } = when;
+  const noun = zxid ? `事务 ${zxid} ` : version ? `配置 ${version} ` : epoch && `纪元 ${epoch} `;
+  if (!noun || nth !== 1 || EVENTS[kind] === undefined) return `“${event?.text}”`;
+  return `${by === undefined ? '' : `服务器 ${by} 上`}${isOfReconfig ? '重配置' : noun}${EVENTS[kind]}`;
 }
 
 const changeText = ({ kind, value }: Change): string =>
@@ -62,31 +83,46 @@ export const chinese: Translation<typeof english> = {
   'answers.replaying': () => '正在用其他时间重放故事；按 Ctrl-C 会保留已输出的内容',
   'answers.searching': (p) =>
     `正在搜索修改后的故事：${p.done}/${p.runs} 次运行；按 Ctrl-C 会保留已输出的内容`,
+  'answers.label': ({ about }) =>
+    ({ healing: '自愈', procedure: '归因', beyond: '此外', precaution: '预防' })[about] ?? '故障',
+  'answers.row': (p) => `${p.label}：${p.text}`,
   'answers.faults': (p) =>
-    `需要哪些故障？${p.count === 0 ? '除故事自身的步骤外不需要故障。' : `目前找到的最少数量是 ${p.count} 个。`}${
-      p.seeds === null
-        ? `没有尝试其他时间和种子${p.budgetRanOut ? '：故事的事件太多' : ''}。`
-        : `设置“until: ${duration(p.untilUs)}”后，种子 1 到 ${p.seeds.of} 中有 ${p.seeds.harmed} 个造成这种危害。${p.count === 0 ? '' : '每次只移动一个（必要时连同添加的请求）时，各故障至少可以在以下时间开始：'}`
+    `${p.count === 0 ? '除故事自身的步骤外不需要故障' : `目前找到的最少数量是 ${p.count} 个`}${
+      p.seeds !== null
+        ? `。设置“until: ${duration(p.untilUs)}”后，种子 1 到 ${p.seeds.of} 中有 ${p.seeds.harmed} 个造成这种危害。${p.count === 0 ? '' : '其他故障不变时，各故障至少在以下时间会造成这种危害：'}`
+        : p.isExact
+          ? `。没有尝试其他时间和种子${p.budgetRanOut ? '：故事的事件太多' : ''}。`
+          : p.count === 0
+            ? ''
+            : '；时机是否重要未知'
     }`,
+  'answers.timing': (p) =>
+    `${whatOf(verbAndServers(p.step))}：${p.withinUs === 'any' ? '时机影响不大' : p.withinUs === 'unknown' ? '时机是否重要未知' : `在${momentText(p)}前后 ${duration(p.withinUs)} 内`}`,
   'answers.window': ({ number, window: p }) =>
     `(${number}) ${whatOf(verbAndServers(p.step))}：${windowText(p)}${p.isEndless ? '（故事更长时还可以更晚）' : ''}${p.gaps.length === 0 ? '' : `，但 ${gapTexts(p).join('、')} 等除外`}${p.otherUs === null ? '' : `，以及运行到 ${duration(p.otherUs)} 等其他时间`}${p.isOpen ? '；其他运行的事件太多，窗口可能更宽' : ''}${p.mayWait ? '；如果其他故障随之顺延，也可以晚几分钟' : ''}`,
-  'answers.healing': ({ after, isSplit, needsLaterSteps }) =>
-    `故障结束后会自愈吗？${after === null ? '未知：运行的事件太多。' : `${needsLaterSteps ? '不会自行恢复，要靠你后面的步骤' : after.heals ? (after.absent.length > 0 ? '部分会' : '在这个故事中会') : '不会'}。${after.settledUs === null ? '' : `在 ${duration(after.settledUs)} 对所有服务器执行“settle”后，`}到 ${duration(after.atUs)} 时，${stateText(after)}。${isSplit && after.heals ? '如果两个领导者都接受了写入，有些写入可能丢失，数据也可能一直不同。' : ''}`}`,
-  'answers.procedure': ({ isNone, foundWithout, search }) => {
-    if (isNone) return '是操作流程造成的吗？不是：文件中没有操作流程。';
+  'answers.healing': ({ after, isSplit, needsLaterSteps, isExact }) =>
+    after === null
+      ? '未知：运行的事件太多'
+      : `${needsLaterSteps ? '要靠你后面的步骤' : after.heals ? (after.absent.length > 0 ? '部分会' : '在这个故事中会') : '不会'}：${isExact && after.settledUs !== null ? `在 ${duration(after.settledUs)} 对所有服务器执行“settle”后，` : ''}${duration(after.atUs)} 时，${stateText(after)}${isSplit && after.heals ? '。如果两个领导者都接受了写入，有些写入可能丢失，数据也可能一直不同' : ''}`,
+  'answers.procedure': (p) => {
+    const { isNone, foundWithout, search } = p;
+    if (isNone) return '不是操作流程：文件中没有操作流程';
     if (search === null)
-      return `是你的操作流程造成的吗？${foundWithout ? '不是：没有该流程，同样的故障也会造成这种危害。' : '是：不添加任何故障，它就会造成这种危害。'}`;
-    return `是你的操作流程造成的吗？${search.found === null ? '未知：' : search.found ? '这个故事离不开该流程。但' : '很可能：'}去掉该流程后，${resultText(search)}。`;
+      return foundWithout
+        ? '不是你的操作流程：没有它，同样的故障也会造成这种危害'
+        : '你的操作流程：不添加任何故障，它就会造成这种危害';
+    if (search.found === null) return '未知：这个故事离不开你的操作流程，其他故事则未必';
+    return `${search.found ? '这个故事离不开你的操作流程，但' : '很可能是你的操作流程：'}去掉它后，${resultText(search, p)}`;
   },
-  'answers.beyond': ({ fixed, search }) =>
-    `该流程增加了什么风险？排除 ${list(fixed, 'zh-CN')} 后，${resultText(search)}。${search.needsProcedure ? '这些故障离不开该流程。' : ''}`,
-  'answers.precaution': ({ change, tried }) => {
+  'answers.beyond': (p) =>
+    `修复 ${list(p.fixed, 'zh-CN')} 后：${resultText(p.search, p)}${p.search.needsProcedure ? '；这些故障离不开该流程' : ''}`,
+  'answers.precaution': ({ change, tried, ...how }) => {
     const p = change && tried.at(-1);
     const partly = tried.find(({ helpsWithoutFaults }) => helpsWithoutFaults);
     if (!p && partly)
-      return `如何预防？${changeText(partly)} 后，在种子 1 到 10 下，你的步骤本身都不再造成这种危害。加入故障后，${resultText(partly.search)}。`;
+      return `${changeText(partly)}：只执行你的步骤时未发现这种危害${how.isExact ? '（种子 1 到 10）' : ''}；加入故障后，${resultText(partly.search, how)}`;
     return p
-      ? `如何预防？${changeText(p)} 后，${resultText(p.search)}。${p.instead.length === 0 ? '' : `上述故障会转而造成另一种危害：${p.instead.join('、')}。`}${p.value.startsWith('db.auto') ? '此时空的服务器没有投票权，集群可能一直没有领导者。' : ''}`
-      : `如何预防？还没有经搜索证实的预防措施。${tried.flatMap((one) => (one.search.found ? `${changeText(one)} 后，${resultText(one.search)}。` : [])).join('')}${tried.some(({ search }) => search.found === null) ? '有些搜索耗时太长，没有执行。' : ''}`;
+      ? `${changeText(p)}：${resultText(p.search, how)}${p.instead.length === 0 ? '' : `。上述故障会转而造成另一种危害：${p.instead.join('、')}`}${p.value.startsWith('db.auto') ? '。此时空的服务器没有投票权，集群可能一直没有领导者' : ''}`
+      : `未找到${tried.map((one) => `；${changeText(one)}：${resultText(one.search, how)}`).join('')}`;
   },
 };

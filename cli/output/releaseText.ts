@@ -1,11 +1,10 @@
 /** What the output says about a release: which open bugs the model has fixed, and the known bug behind a violation. */
 import { type EnsembleConfig, openBugs } from '../../model/index.ts';
 import type { StartArgument } from '../../model/configuration/configuration.ts';
-import { originOf } from '../../model/bugs/affected.ts';
+import { isSpared, originOf } from '../../model/bugs/affected.ts';
 import { variantMeant } from '../../model/bugs/variants.ts';
 import { type NamedRelease, releaseAsked, releaseMeant } from '../../model/nearestRelease.ts';
 import type { KnownBug, ResolvedScenario } from '../../api/index.ts';
-import { isSpared } from '../../scenarios/run/knownBug.ts';
 import { historyText, mistakeText, shortBugText } from '../../scenarios/text/bugs.ts';
 import type { Context } from '../terminal/context.ts';
 import { messagesOf } from '../terminal/language/message.ts';

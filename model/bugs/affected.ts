@@ -1,5 +1,6 @@
 /** Which releases of ZooKeeper have a bug, and which fix it. They need not be modelled. */
-import { DEFAULT_RELEASE } from '../release.ts';
+import { type NamedRelease, releaseAsked } from '../nearestRelease.ts';
+import { DEFAULT_RELEASE, isRelease } from '../release.ts';
 import { type Origin, origins } from './histories.ts';
 import type { History } from './record.ts';
 
@@ -83,3 +84,12 @@ export function releasesFixing(bugs: readonly string[]): readonly string[] {
 /** @returns The first release after this one with the fixes of all these bugs: of its own line, if that has one. */
 export const nextFixing = (bugs: readonly string[], release: string): string | null =>
   releasesFixing(bugs).find((one) => rankOf(one) > rankOf(release)) ?? null;
+
+/** @returns Whether the release that a story names, such as `~3.5.10`, lacks a bug of the one that the model runs for it. */
+export function isSpared(
+  named: NamedRelease | undefined,
+  { names }: { readonly names: readonly string[] },
+): boolean {
+  const own = releaseAsked(named);
+  return !isRelease(own) && names.some((name) => hasBug(name, own) === false);
+}

@@ -68,7 +68,7 @@ export const ofReplication = {
     history: { introduced: ['3.5.10', '3.6.3'], fixed: ['3.9.3'] },
     release: '3.8.5',
     fix: { order: 9, rules: ['newLeaderSteps'], from: ['3.8.0', '3.8.5'] },
-    breaks: ['no bad state', 'a leader is established'],
+    breaks: ['reported', 'history consistency', 'no bad state', 'a leader is established'],
   },
   // No commit has its id. That of ZOOKEEPER-4394 applies the transactions first.
   'ZOOKEEPER-3023': {

@@ -2,9 +2,7 @@
 import { releasesFixing } from '../../model/bugs/affected.ts';
 import { onlyDelays } from '../../model/bugs/fixes.ts';
 import { variantMeant } from '../../model/bugs/variants.ts';
-import { DEFAULT_RELEASE, fixedIn, hasBug, openBugs, type Release, rulesOfFixes } from '../../model/index.ts';
-import { type NamedRelease, releaseAsked } from '../../model/nearestRelease.ts';
-import { isRelease } from '../../model/release.ts';
+import { DEFAULT_RELEASE, fixedIn, openBugs, type Release, rulesOfFixes } from '../../model/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { faultsBehind } from '../story/resolve/resolveSteps.ts';
@@ -147,7 +145,6 @@ export function confirmed(
 ): Blamed | null {
   const [run, [effect = '', ...later]] = [withGrace(whole, effects), effects.names];
   const symptoms = symptomsIn((played ?? play(run, effect)).run, effect, effects.step);
-  const fits = (name: string): boolean => breaksAny(name, symptoms);
   const method = { replay: showing(effects), budget };
   const staysAway = (names: readonly string[]): boolean => {
     const fixed = withFixOf({ names }, run);
@@ -157,18 +154,20 @@ export function confirmed(
     );
   };
   const all = namesOf(found);
-  // The bug of the false step comes first. Another may have done a later harm.
-  const ofStep = all.filter((name) => breaksAny(name, symptoms.slice(0, 1)));
-  const fitting = [
-    ...new Set([...ofStep, ...all.filter(fits), ...all.filter((name) => breaksAny(name, later))]),
-  ];
-  const alternatives = others([...suspects, ...fixesIn(run)].filter(fits), all).map((name) => [name]);
-  const names = [...(all.some(fits) ? [fitting] : []), ...alternatives].find(staysAway);
+  const bugs = [...new Set([...all, ...suspects, ...fixesIn(run)])];
+  // A bug that breaks the false step comes before one that only shares the violation. Another may have done a later harm.
+  const tries = [symptoms.slice(0, 1), symptoms].flatMap((some) => {
+    const own = all.filter((name) => breaksAny(name, some));
+    const more = others(all, own).filter((name) => breaksAny(name, [...symptoms, ...later]));
+    const alone = others(bugs, all).flatMap((name) => (breaksAny(name, some) ? [[name]] : []));
+    return own.length === 0 ? alone : [[...own, ...more], ...alone];
+  });
+  const names = [...new Map(tries.map((one) => [one.toSorted().join(), one])).values()].find(staysAway);
   if (names === undefined) return null;
   const ofRelease = names.filter(
     (name) => found.fixed?.names.includes(name) === true || !suspects.includes(name),
   );
-  const isAsFound = names === fitting && found.fixed?.names.length === ofRelease.length;
+  const isAsFound = found.fixed?.names.join() === ofRelease.join();
   return {
     variants: names.filter(
       (name) => suspects.includes(name) && (found.variants.includes(name) || !all.includes(name)),
@@ -387,12 +386,6 @@ function fixedBug(names: readonly string[], run: Story): KnownBug {
   const hasOne = (release: Release): boolean => Object.keys(rulesOfFixes(names, release)).length > 0;
   const newest = allReleasesOf(run).findLast(hasOne) ?? DEFAULT_RELEASE;
   return { names, fixedIn: fixedIn(names, newest), fixedInReleases: releasesFixing(names) };
-}
-
-/** @returns Whether the release that a story names, such as `~3.5.10`, lacks a bug of the one that the model runs for it. */
-export function isSpared(named: NamedRelease | undefined, { names }: KnownBug): boolean {
-  const own = releaseAsked(named);
-  return !isRelease(own) && names.some((name) => hasBug(name, own) === false);
 }
 
 const play = (run: Story, property: string): Played =>

@@ -1,5 +1,4 @@
 /** Explains a harm to data by the step of ZAB's safety argument that is false in its run (docs/decisions/0080-the-safety-argument.md). */
-import type { LogRecord } from '../../model/index.ts';
 import type { HarmFacts, HarmSeen, LostWrite, SplitBrain } from '../../scenarios/run/harm/harm.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { type Past, recordPast } from './past.ts';
@@ -8,7 +7,7 @@ import { oneLeader, sharedBy, withoutSharedServer } from './quorums.ts';
 import { replayed, sameData } from './sameData.ts';
 import { type Argument, broken, held, leadingTo, stated } from './step.ts';
 import { committedStep, firstLeaderWithout, missingAt, missingInTerm } from './survival.ts';
-import { commitOf, type Term, termAt, termsOf } from './terms.ts';
+import { commitOf, isReconfig, type Term, termAt, termsOf } from './terms.ts';
 
 const STATEMENTS_MAX = 8;
 
@@ -133,8 +132,6 @@ function ofLowZxid(past: Past): Argument | undefined {
   }
   return undefined;
 }
-
-const isReconfig = ({ txn }: LogRecord): boolean => txn.type === 'service' && txn.body.type === 'reconfig';
 
 /** A leader may have an old list because it lacks the reconfig. Then the step that lost the reconfig comes first. */
 function ofLostReconfig(past: Past, terms: readonly Term[]): Argument | undefined {

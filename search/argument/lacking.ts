@@ -242,13 +242,11 @@ export function sameZxid(
       stated('changedCopy', { server, record, other }),
       got && stated('got', { server, record: other, origin: got }, got),
     );
-  const proposed = (own: typeof one) => own && stated('proposed', { row: own }, own);
+  const proposals = [one, two].filter((own) => own !== undefined).toSorted((a, b) => a.i - b.i);
   return broken(
     'zxid',
-    [(two ?? one)?.node ?? server, server],
+    [proposals.at(-1)?.node ?? server, server],
     stated('twoTransactions', { server, record, other }),
-    proposed(one),
-    proposed(two),
-    got && stated('got', { server, record: other, origin: got }, got),
+    ...proposals.map((own) => stated('proposed', { row: own }, own)),
   );
 }

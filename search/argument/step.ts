@@ -1,10 +1,10 @@
 /** An argument is a list of steps: those that held in a run, and last the one that did not. */
 import type { SafetyStep } from '../../model/safetySteps.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
-import { inEachLanguage, sayInEach } from '../../scenarios/text/translated.ts';
+import { sayInEach } from '../../scenarios/text/translated.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import { english, rules } from './words.ts';
-import { chinese, rules as rulesInChinese } from './zh-CN/words.ts';
+import { english } from './words.ts';
+import { chinese } from './zh-CN/words.ts';
 
 export interface Statement {
   readonly text: Required<LocalText>;
@@ -55,11 +55,7 @@ export const broken = (
   {
     ...held(servers, fact),
     fails: name,
-    text: inEachLanguage((language) =>
-      language === 'en'
-        ? `${rules[name]}, but ${fact.text.en}.`
-        : `${rulesInChinese[name]}，但 ${fact.text['zh-CN']}。`,
-    ),
+    text: say('but', { name, fact: fact.text }),
     origins: origins.filter((one) => typeof one === 'object'),
   },
 ];

@@ -98,3 +98,6 @@ export function commitOf(past: Past, terms: readonly Term[], record: LogRecord):
     isOfHistory,
   };
 }
+
+export const isReconfig = ({ txn }: LogRecord): boolean =>
+  txn.type === 'service' && txn.body.type === 'reconfig';

@@ -3,11 +3,12 @@ import { epochOf, type LogRecord, type QuorumSystem, type Vote, zxidAsPair } fro
 import type { SafetyStep } from '../../model/safetySteps.ts';
 import type { Beaten } from '../../scenarios/run/narration/elections.ts';
 import { count, moment } from '../../scenarios/text/format.ts';
+import type { LocalText } from '../../scenarios/text/language.ts';
 import { names, txnText } from '../../scenarios/text/narration/phrases.ts';
 import { pathText } from '../damage/harmWords.ts';
 import type { Origin } from './origin.ts';
 import type { Row } from './past.ts';
-import type { Commit, Decision, Term } from './terms.ts';
+import { type Commit, type Decision, isReconfig, type Term } from './terms.ts';
 
 /** `docs/guides/zab.md` has the same sentences. */
 export const rules: Readonly<Record<SafetyStep, string>> = {
@@ -48,7 +49,8 @@ export const votersText = ({ voters }: QuorumSystem): string =>
 export const isRetimed = ({ record: { txn }, other }: Record<'record' | 'other', LogRecord>): boolean =>
   'timeMs' in txn && 'timeMs' in other.txn && txn.timeMs !== other.txn.timeMs;
 
-const whole = (record: LogRecord): string => `${id(record)} (${txnText(record.txn)})`;
+const whole = (record: LogRecord): string =>
+  `${id(record)} (${isReconfig(record) ? 'a reconfig' : txnText(record.txn)})`;
 const standing = (one: Omit<Standing, 'server'>): string => `(epoch ${one.epoch}, zxid ${id(one)})`;
 const candidate = ({ leader, peerEpoch: epoch, zxid }: Vote): string =>
   `${leader} ${standing({ epoch, zxid })}`;
@@ -159,7 +161,8 @@ export const english = {
   uncommitted: (p: { leader: number; record: LogRecord }) =>
     `Leader ${p.leader} rightly lacked ${whole(p.record)}, which no leader had committed.`,
 
-  // What completes "…, but".
+  // The false step, and the facts that complete it.
+  but: (p: { name: SafetyStep; fact: Required<LocalText> }) => `${rules[p.name]}, but ${p.fact.en}.`,
   answeredEarly: (p: About) => `${p.server} answered ${whole(p.record)}, which no leader has committed`,
   appliedEarly: (p: About & { row: At }) =>
     `${p.server} applied ${whole(p.record)} at ${at(p.row)}, which no leader has committed`,

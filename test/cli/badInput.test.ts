@@ -197,7 +197,6 @@ const cases: readonly (readonly string[])[] = [
   ['replay', 'cut.zsim'],
   ['explain', 'cut.zsim'],
   ['shrink', 'foreign.zsim'],
-  ['explain', 'fresh-five'],
   ['shrink', 'good.yaml'],
   ['shrink', 'half-is-a-quorm'],
   ['shrink', 'breaks.yaml', '--out', './breaks.yaml'],

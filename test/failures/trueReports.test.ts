@@ -176,9 +176,17 @@ it('of two steps that ask for the same, the one that was refused is named', asyn
   expect((await typed('run same.yaml')).match(/same.yaml:\d+/g)).toEqual(['same.yaml:5']);
 });
 
-it('a violation is not blamed on the bug behind a later harm, and open bugs are not called injected', async () => {
+it('a violation is not blamed on the bug behind a later harm', async () => {
+  expect(await typed('run vote-ignores-zxid --set variants=vote-ignores-zxid,ack-before-sync')).toMatch(
+    /bug vote-ignores-zxid .* another cause than the harm: ack-before-sync/,
+  );
+});
+
+it('the bug that breaks the false step is named, and open bugs are not called injected', async () => {
   const out = await typed('run twoBugs.yaml');
-  expect(out).toMatch(/This is ZOOKEEPER-1549.* another cause than the harm: ZOOKEEPER-4394/);
+  // The fix of ZOOKEEPER-1549 also ends the difference: both servers then lack the committed write.
+  expect(out).toMatch(/although its log had 1\.4\..* bug ZOOKEEPER-4394/);
+  expect(out).not.toContain('ZOOKEEPER-1549');
   expect(out).toContain('fixes: restart-forgets-pending, gapsRefused');
   expect(out).not.toContain('Injected bug');
 });
@@ -252,9 +260,9 @@ it.each([
   ['ZOOKEEPER-1549', '(2.001 s to 5.216 s)', '(3.000 s to'],
   ['observer-acks-without-log', 'was without 5 and 6', 'too few servers'],
   ['leads-without-epoch', '3 gives up leading after 2s', '3 of 3 including itself'],
-  ['ZOOKEEPER-1732', 'This is ZOOKEEPER-1732', 'needs maxNotificationInterval'],
+  ['ZOOKEEPER-1732', 'bug ZOOKEEPER-1732', 'needs maxNotificationInterval'],
   ['epoch-not-in-zxid', '▶ 1 proposes 0.1', 'nothing answered is lost'],
-  ['ZOOKEEPER-4394', 'This is ZOOKEEPER-4394', '▶ 1 ignores a vote'],
+  ['ZOOKEEPER-4394', 'bug ZOOKEEPER-4394', '▶ 1 ignores a vote'],
   ['version-of-applied-znode', '1.7: BADVERSION: nothing changes', 'gets new data; BADVERSION'],
   ['vote-for-removed-server', ' s, 1 ignores a vote from 2', 'the same for 2, 3 and 4'],
   ['first-touch-only', 'no answer from server 3: delete /x', 'delete /x; it may or may not'],

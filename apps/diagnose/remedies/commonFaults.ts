@@ -1,11 +1,11 @@
 /** Faults that every ensemble meets sooner or later. A configuration is judged by them, and a remedy is tried against them. */
-import { bugsOnlyIn } from '../../../model/bugs/affected.ts';
+import { bugsOnlyIn, isSpared } from '../../../model/bugs/affected.ts';
 import { hasBug, recoveryBoundMs, type Release, releases } from '../../../model/index.ts';
 import { releaseAsked } from '../../../model/nearestRelease.ts';
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
-import { isSpared, knownBugBehind } from '../../../scenarios/run/knownBug.ts';
+import { knownBugBehind } from '../../../scenarios/run/knownBug.ts';
 import type { KnownBug } from '../../../scenarios/run/runResult.ts';
 import { type FaultName, faults } from '../../../scenarios/text/commonFaults.ts';
 import { duration } from '../../../scenarios/text/format.ts';

@@ -1,8 +1,8 @@
 /** An old release may be the reason for a problem: finds the first later one in which the same story goes well. */
 import { DEFAULT_RELEASE, fixesAfter, type Release, releaseMeant, releases } from '../../../model/index.ts';
-import { isSameLine, losesFixes, nextFixing } from '../../../model/bugs/affected.ts';
+import { isSameLine, isSpared, losesFixes, nextFixing } from '../../../model/bugs/affected.ts';
 import { releaseAsked } from '../../../model/nearestRelease.ts';
-import { isSpared, knownBugBehind } from '../../../scenarios/run/knownBug.ts';
+import { knownBugBehind } from '../../../scenarios/run/knownBug.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { type Change, changed, type Tried, type Trials } from './trials.ts';
 

@@ -5,6 +5,7 @@ import { names, txnText } from '../../../scenarios/text/narration/zh-CN/phrases.
 import { pathText } from '../../damage/harmWords.ts';
 import type { Origin } from '../origin.ts';
 import type { Row } from '../past.ts';
+import { isReconfig } from '../terms.ts';
 import {
   type Acked,
   at,
@@ -32,7 +33,8 @@ export const rules: typeof inEnglish = {
   zxid: 'ZAB 假定每个事务都得到更大的新 zxid',
 };
 
-const whole = (record: LogRecord): string => `${id(record)}（${txnText(record.txn)}）`;
+const whole = (record: LogRecord): string =>
+  `${id(record)}（${isReconfig(record) ? '重配置' : txnText(record.txn)}）`;
 const standing = (one: Record<'epoch' | 'zxid', number>): string => `（纪元 ${one.epoch}，zxid ${id(one)}）`;
 const candidate = ({ leader, peerEpoch: epoch, zxid }: Vote): string =>
   `${leader}${standing({ epoch, zxid })}`;
@@ -133,6 +135,7 @@ export const chinese: Translation<typeof english> = {
   sameHistory: (p) => `${names(p.servers)} 应用了相同的事务。`,
   uncommitted: (p) => `领导者 ${p.leader} 没有 ${whole(p.record)}是对的：没有领导者提交过它。`,
 
+  but: (p) => `${rules[p.name]}，但 ${p.fact['zh-CN']}。`,
   answeredEarly: (p) => `${p.server} 应答了 ${whole(p.record)}，而没有领导者提交过它`,
   appliedEarly: (p) => `${p.server} 在 ${at(p.row)} 应用了 ${whole(p.record)}，而没有领导者提交过它`,
   activatedEarly: (p) =>

@@ -49,27 +49,26 @@ const printed = async (...argv: string[]): Promise<string> =>
 it('does not call an open bug switched on, if it does harm together with one that is', async () => {
   const out = await printed('explain', 'mixed.yaml');
   expect(out).toContain('ZOOKEEPER-3911 (injected)');
-  expect(out).toContain('This is ZOOKEEPER-1549, not fixed');
+  expect(out).toContain('ZOOKEEPER-1549, not fixed');
 });
 
 it.each([
-  ['ZOOKEEPER-2872', 'release', 'loses it. This is ZOOKEEPER-2872, fixed in 3.5.10 and 3.6.0'],
+  ['ZOOKEEPER-2872', 'release', 'ZOOKEEPER-2872, fixed in 3.5.10 and 3.6.0'],
   ['ZOOKEEPER-4925', 'release', 'ZOOKEEPER-4925, fixed in 3.9.4; introduced in 3.9.3'],
   ['ZOOKEEPER-1653', 'release', 'fixed in 3.4.6, but not in 3.5.0 or later; introduced in 3.4.0'],
   ['ZOOKEEPER-2832', 'release', 'ZOOKEEPER-2832, not fixed up to 3.9.6, except one form in 3.5.0'],
-  [
-    'gapsRefused',
-    'release',
-    'missing. This is rule gapsRefused of docs/reference/releases.md, changed in 3.9.4',
-  ],
+  ['gapsRefused', 'release', 'rule gapsRefused of docs/reference/releases.md, changed in 3.9.4'],
   ['ZOOKEEPER-1699', 'switchedOn', 'ZOOKEEPER-1699 (injected), fixed before 3.5.0 was released'],
   ['no-rollover', 'switchedOn', 'no-rollover (ZOOKEEPER-1277, injected), fixed in 3.3.5, 3.4.4 and 3.5.0'],
   ['ZOOKEEPER-4882', 'switchedOn', 'ZOOKEEPER-4882 (injected), not fixed up to 3.9.6'],
   ['no-trunc', 'switchedOn', 'no-trunc (injected), invented, not a bug of ZooKeeper'],
-] as const)('the text of %s (%s) ends with: %s', (name, source, end) => {
-  expect(mistakeText(name, 'en', source).slice(-end.length)).toBe(end);
-  expect(mistakeText(name, 'zh-CN', source)).toMatch(new RegExp(`^[^A-Za-z].+。.*${name}`));
-});
+] as const)(
+  'the text of %s (%s) names its releases before its general description: %s',
+  (name, source, end) => {
+    expect(mistakeText(name, 'en', source)).toContain(`${end}. The bug in general: `);
+    expect(mistakeText(name, 'zh-CN', source)).toMatch(new RegExp(`^[^A-Za-z].+。.*${name}`));
+  },
+);
 
 it('the page names the releases with the fix, and not the one that it runs for them', () => {
   expect(bugText({ names: ['ZOOKEEPER-2418'], release: '3.5.9', fix: { release: '3.6.4' } }, 'en')).toBe(

@@ -32,6 +32,6 @@ until: 61s`);
   const folder = folderWith({ 'shortest.json': JSON.stringify(short) });
   onTestFinished(() => folder.remove());
   const { out } = await zablab(['explain', 'shortest.json'], { directory: folder.path });
-  expect(out.replaceAll(/\s+/g, ' ')).toContain('This is ZOOKEEPER-1551, fixed in');
+  expect(out.replaceAll(/\s+/g, ' ')).toContain('bug ZOOKEEPER-1551, fixed in');
   expect(out).not.toContain('other bug');
 });

@@ -141,7 +141,7 @@ describe('a violation that comes from a known bug', () => {
       directory: folderOf({}),
     });
     expect(oneLine(err)).toMatch(
-      /bug A follower does not wait .+\. This is ZOOKEEPER-4785, fixed in 3\.8\.5 and 3\.9\.2/,
+      /bug ZOOKEEPER-4785, fixed in 3\.8\.5 and 3\.9\.2.*The bug in general: A follower does not wait/,
     );
     expect(JSON.parse(out)).toMatchObject({ knownBug: { names: ['ZOOKEEPER-4785', 'ZOOKEEPER-4712'] } });
   });
@@ -156,7 +156,7 @@ describe('a violation that comes from a known bug', () => {
       .replace(/breaks:[^]*(?=until:)/, 'bugs: as-released\n');
     const directory = folderOf({ 'open.yaml': story });
     expect(await printed(['check', '.', '--no-built-in'], directory)).toMatch(
-      /bug A follower .+\. This is snap-keeps-log, not fixed up to 3.9.6/,
+      /bug snap-keeps-log, not fixed up to 3.9.6/,
     );
     expect(await printed(['explain', 'ack-outlives-log'])).toContain(
       'ack-outlives-log, not fixed up to 3.9.6',

@@ -1,9 +1,9 @@
 /** Repeats a search without the user's procedure, without the bug that it has found, and with precautions. */
 import type { Answer } from '../../scenarios/run/experiment.ts';
-import { type HarmName, harmNames, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
+import { type HarmName, harmNames } from '../../scenarios/run/harm/harm.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
-import { mistakeBehind } from '../damage/mistake.ts';
+import { knownBugsOfHarm } from '../damage/mistake.ts';
 import type { Examined, Found, SearchPlan } from '../driver.ts';
 import { beginsFault } from '../faultLimits.ts';
 import { type Precaution, precautionsFor, shifted, withoutProcedure } from '../fewest/alternatives.ts';
@@ -200,7 +200,7 @@ export class OtherSearches {
       ...result,
       found: true,
       faults: faultsOf(drawn),
-      bugs: mistakeBehind(resolveScenario(drawn.story).run, propertyOfHarm(find))?.known?.names ?? [],
+      bugs: knownBugsOfHarm(resolveScenario(drawn.story).run, find),
       needsProcedure: plain !== null && this.harmWith(plain, drawn) === 'gone',
     };
   }

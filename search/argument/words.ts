@@ -215,7 +215,7 @@ export const english = {
 
   // Origins.
   gotVoters: (p: Of & From & { isAlone: boolean }) =>
-    `${p.server} ${p.isAlone ? 'read a zoo.cfg without other servers' : 'got its list'} ${when(p.origin)}.`,
+    `${p.server} ${p.isAlone ? 'read a zoo.cfg without other servers' : 'got its voters'} ${when(p.origin)}.`,
   forgotVoters: (p: Of & From & { pending: QuorumSystem; deleted: At | undefined }) =>
     `${p.server} ${p.deleted ? `deleted zoo.cfg.dynamic.next at ${at(p.deleted)}, and ` : ''}forgot the pending voters ${votersText(p.pending)} ${when(p.origin)}.`,
   knewPromise: (p: Of & { promised: number }) =>

@@ -1,10 +1,14 @@
 /** The bugs behind a failure or its harms, as a report names them. */
-import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+import { type HarmName, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
+import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
+import { beginRun } from '../../scenarios/run/run.ts';
+import { argumentOf } from '../argument/argument.ts';
 import {
   type Blamed,
   budgetOfBlame,
   bugsBehind,
   bugsToBlame,
+  confirmed,
   type Effects,
   knownOf,
   namesOf,
@@ -14,7 +18,7 @@ import {
 import { variantMeant } from '../../model/bugs/variants.ts';
 import { breaksAny } from '../../scenarios/run/symptoms.ts';
 import { playStory } from '../../scenarios/run/play.ts';
-import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
+import { checkingOnly, UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { switchedOff, variantsIn } from '../../scenarios/story/resolve/fixes.ts';
@@ -52,11 +56,24 @@ export function mistakeOf(blamed: Blamed, { ensemble }: RunDescription): Mistake
   return { known, switchedOn, ...(ofRelease.length > 0 && { ofRelease }) };
 }
 
-/** @param property - Or a harm, as `propertyOfHarm` names it. @returns Null if no fix helps. */
+/** @param property - Or a harm, as `propertyOfHarm` names it. @returns The bugs whose fixes help, whether they are to blame or not. */
 export function mistakeBehind(run: RunDescription, property: string): Mistake | null {
   const { failure } = playStory({ run }, { property, eventsMax: EVENTS_MAX, parts: checkingOnly(property) });
   const blamed = failure && suspectsFor(run, { names: [property], atUs: failure.atUs }, budgetOfBlame());
   return blamed && mistakeOf(blamed, run);
+}
+
+/** @returns The bugs of the release that a report of this harm would blame. */
+export function knownBugsOfHarm(run: RunDescription, name: HarmName): readonly string[] {
+  const harms = harmsOf({ run }, { eventsMax: EVENTS_MAX }).filter((one) => one.name === name);
+  const step = argumentOf(() => beginRun({ run }, UNWATCHED), harms).at(-1)?.fails;
+  const [effects, budget] = [
+    { names: [propertyOfHarm(name)], atUs: harms[0]?.atUs ?? 0, step },
+    budgetOfBlame(),
+  ];
+  const found = harms.length === 0 ? null : suspectsFor(run, effects, budget);
+  const blamed = found && confirmed(found, run, effects, budget);
+  return (blamed && knownOf(blamed))?.names ?? [];
 }
 
 /** A run can violate a property through one bug, and do its harm through another. */

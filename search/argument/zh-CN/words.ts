@@ -181,7 +181,7 @@ export const chinese: Translation<typeof english> = {
   wrongZnode: (p) => `${p.server} 上的 ${pathText(p.path)} 与它的事务应得出的结果不符`,
 
   gotVoters: (p) =>
-    `${p.server} ${p.isAlone ? '读到一个没有其他服务器的 zoo.cfg' : '得到了这个列表'}${when(p.origin)}。`,
+    `${p.server} ${p.isAlone ? '读到一个没有其他服务器的 zoo.cfg' : '得到了它的投票者列表'}${when(p.origin)}。`,
   forgotVoters: (p) =>
     `${p.server} ${p.deleted ? `在 ${at(p.deleted)} 删除了 zoo.cfg.dynamic.next，随后` : ''}忘记了待定的投票者 ${votersText(p.pending)}${when(p.origin)}。`,
   knewPromise: (p) => `${p.server} 知道自己的承诺：它的 acceptedEpoch 是 ${p.promised}。`,

@@ -237,7 +237,7 @@ function checksOn(rows) {
     '(/.*) went wrong on <S> <WHEN>': (_, id, text) =>
       when(id, text, (after, before) => after.zxid !== before.zxid || after.tree().length > 0),
 
-    '<S> (?:got its list|read a zoo.cfg without other servers) <WHEN>': (id, text) =>
+    '<S> (?:got its voters|read a zoo.cfg without other servers) <WHEN>': (id, text) =>
       when(
         id,
         text,

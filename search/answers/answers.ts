@@ -71,5 +71,5 @@ export async function* answersTo(
 
   const { find, isChosen } = searching.plan;
   if (find === harm && drawn.kept > 0 && isChosen !== true)
-    yield* new OtherSearches({ ...found, examined }, harm, searching).answers();
+    yield* new OtherSearches({ ...found, examined }, harm, searching).answers(depth);
 }

@@ -36,7 +36,7 @@ export interface OtherSearch {
 
 /** Of one more search for the same harm. */
 export interface Result {
-  /** Null: it was left out, because it would take too long. */
+  /** Null: it was left out, because it would take too long or adds nothing to a brief answer. */
   readonly found: boolean | null;
   readonly runs: number;
   readonly maxFaults: number | null;
@@ -57,6 +57,8 @@ export type OtherAnswer =
       readonly foundWithout: boolean | null;
       /** Null: the faults do the harm without the procedure, or the procedure does it without faults. */
       readonly search: Result | null;
+      /** The harm comes from two lists of voters, and the same faults do not do it without the procedure. */
+      readonly isOfItsVoters?: boolean;
     }
   | { readonly about: 'beyond'; readonly fixed: readonly string[]; readonly search: Result }
   | {
@@ -99,8 +101,9 @@ export class OtherSearches {
     this.level = group.first.index < LEVEL_RUNS ? Math.max(1, faultsOf(drawn)) : null;
   }
 
-  async *answers(): AsyncGenerator<OtherAnswer> {
-    const procedure = await this.procedure();
+  /** @param depth - `brief`: no search without the procedure if the argument has already put the harm down to it. */
+  async *answers(depth: 'brief' | 'exact'): AsyncGenerator<OtherAnswer> {
+    const procedure = await this.procedure(depth);
     yield procedure;
     const { foundWithout, search, isNone } = procedure;
     const own = this.found.examined.mistake?.known?.names ?? [];
@@ -114,18 +117,22 @@ export class OtherSearches {
       yield* this.beyond(own);
   }
 
-  private async procedure() {
+  private async procedure(depth: 'brief' | 'exact') {
     const plain = withoutProcedure(this.own);
-    const isSame = plain === null || this.harmWith(plain, this.drawn) === 'remains';
+    const withoutIt = plain === null ? 'remains' : this.harmWith(plain, this.drawn);
+    const isSame = withoutIt === 'remains';
+    const isOfItsVoters = withoutIt === 'gone' && this.found.examined.argument?.at(-1)?.fails === 'overlap';
+    const isLeftOut = isOfItsVoters && depth === 'brief';
     const search =
-      isSame || faultsOf(this.drawn) === 0
+      plain === null || isSame || faultsOf(this.drawn) === 0
         ? null
-        : await this.search(withEnsemble(plain, { spare: undefined }), 'without-procedure');
+        : await this.search(withEnsemble(plain, { spare: undefined }), 'without-procedure', [], isLeftOut);
     return {
       about: 'procedure',
       isNone: plain === null,
       foundWithout: search ? search.found : isSame,
       search,
+      isOfItsVoters,
     } as const;
   }
 
@@ -161,11 +168,13 @@ export class OtherSearches {
   /**
    * It goes to the end of the level of the harm, or twice as far as the guided search went. Without the procedure it has one more level,
    * and with bugs set aside all. A precaution gets more runs, because it may make the story longer.
+   * @param isLeftOut - It is not done, but uses up its share of the events, so that the same searches follow.
    */
   private async search(
     story: Scenario,
     name: OtherSearch['name'],
     bugs: readonly string[] = [],
+    isLeftOut = false,
   ): Promise<Result> {
     const { found, harm: find, level, searching } = this;
     const given = searching.options;
@@ -190,7 +199,9 @@ export class OtherSearches {
     };
     const ofLevels = EVENTS_OF_RUN * Math.min(runs, LEVEL_RUNS);
     const expected = ofLevels + (level === null ? 3 * Math.max(0, searching.events - ofLevels) : 0);
-    const tally = expected > this.left ? null : await searching.play(search);
+    const isAffordable = expected <= this.left;
+    if (isAffordable && isLeftOut) this.left -= expected;
+    const tally = isAffordable && !isLeftOut ? await searching.play(search) : null;
     if (tally === null) return { ...result, found: null };
     this.left -= tally.events;
     const drawn = tally.harmed?.drawn;

@@ -127,6 +127,8 @@ export const english = {
       return foundWithout
         ? 'not your procedure: the same faults do this harm without it'
         : 'your procedure: it does this harm without any added fault';
+    if (search.found === null && p.isOfItsVoters)
+      return 'your steps: without them, the same faults do no such harm';
     if (search.found === null) return 'unknown: this story needs your procedure, but others may not';
     return `${search.found ? 'this story needs your procedure, but' : 'probably your steps;'} without ${search.found ? 'it' : 'them'}, ${resultText(search, p)}`;
   },

@@ -245,3 +245,16 @@ steps: [{ at: 0s, start: all }, { at: 10s, roll: all, release: 3.5.8, members: [
     precaution: { tried: [{ kind: 'upgradeTo', value: '3.9.5', helpsWithoutFaults: true }] },
   });
 });
+
+it('a brief report blames a change of voters without one more search, which --detail does', async () => {
+  const { zablab: version, ensemble, bugs, steps } = split(COMMIT);
+  const own = { zablab: version, ensemble, bugs, steps: steps.slice(0, 3) };
+  const folder = folderWith({ 'own.json': JSON.stringify(own) });
+  onTestFinished(() => folder.remove());
+  const blameWith = async (...flags: string[]) => {
+    const words = ['fuzz', 'own.json', '--find', 'split-brain', '--workers', '1', ...flags];
+    return /^blame +(.*)/m.exec((await zablab(words, { directory: folder.path })).out)?.[1];
+  };
+  expect(await blameWith()).toBe('your steps: without them, the same faults do no such harm');
+  expect(await blameWith('--detail')).toMatch(/^probably your steps; without them, no such harm found/);
+}, 300_000);

@@ -111,6 +111,7 @@ export const chinese: Translation<typeof english> = {
       return foundWithout
         ? '不是你的操作流程：没有它，同样的故障也会造成这种危害'
         : '你的操作流程：不添加任何故障，它就会造成这种危害';
+    if (search.found === null && p.isOfItsVoters) return '你的操作流程：去掉它后，同样的故障不会造成这种危害';
     if (search.found === null) return '未知：这个故事离不开你的操作流程，其他故事则未必';
     return `${search.found ? '这个故事离不开你的操作流程，但' : '很可能是你的操作流程：'}去掉它后，${resultText(search, p)}`;
   },

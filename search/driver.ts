@@ -76,11 +76,11 @@ export async function drive<Played extends Tally>(
   host: Host<Played>,
 ): Promise<Counted<Played> & { readonly failures: readonly Found[] }> {
   const played = await host.play();
-  // Remarks about the limits are beside the point for a single run, and after the harm.
+  // Remarks about the limits and the added faults are beside the point for a single run, and after the harm.
   const account = accountOfTally(played).filter(({ name, topic, outcome }) =>
     topic === 'limits'
       ? outcome === 'seen' || !(plan.isChosen || played.harmed)
-      : plan.isChosen !== true || name !== ADDED_SEEN.name,
+      : name !== ADDED_SEEN.name || (plan.isChosen !== true && (outcome === 'seen' || !played.harmed)),
   );
   await host.onCounted?.({ ...played, account });
   const shrinkings = groupsToShow(plan, played).map((group, _, all) => {

@@ -136,7 +136,7 @@ function ofLowZxid(past: Past): Argument | undefined {
 /** A leader may have an old list because it lacks the reconfig. Then the step that lost the reconfig comes first. */
 function ofLostReconfig(past: Past, terms: readonly Term[]): Argument | undefined {
   return past
-    .all('committed')
+    .all('proposed')
     .filter(({ data }) => isReconfig(data.record))
     .map(({ data: { record } }) => {
       const commit = commitOf(past, terms, record);

@@ -32,10 +32,20 @@ export function victoriesIn(past: Past, lines: Iterable<Line>): readonly Victory
     const { voters, beaten } = election;
     const reasons = beaten.map((one) => reasonOf(past, server, row, one));
     const won = stated('won', { server, row: { t: atUs }, voters }, { i: row });
-    const statements = [won, ...reasons.flatMap((one) => one.statements)];
+    const statements = [won, ...reasons.flatMap((one) => one.statements), ...weightless(past, server, row)];
     const surprise = reasons.find((one) => one.surprise !== null)?.surprise ?? null;
     return [{ server, atUs, decidedBy: beaten.map(({ by }) => by), statements, surprise }];
   });
+}
+
+/** A running voter of weight 0 loses, however good its vote is. */
+function weightless(past: Past, winner: ProcessId, row: number): readonly Statement[] {
+  const quorum = past.after(winner, row).memory?.voters.active;
+  const servers = (quorum?.kind === 'hierarchical' ? quorum.groups : [])
+    .flatMap(({ members }) => members)
+    .filter(({ sid, weight }) => weight === 0 && sid !== winner && past.after(sid, row)?.memory)
+    .map(({ sid }) => sid);
+  return servers.length === 0 ? [] : [stated('weightless', { servers })];
 }
 
 function reasonOf(

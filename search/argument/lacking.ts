@@ -1,5 +1,5 @@
 /** Why one server lacks a committed transaction: it never stored it, it lost it, or it went past it. */
-import type { LogRecord, StoredRecord } from '../../model/index.ts';
+import { epochOf, type LogRecord, type StoredRecord } from '../../model/index.ts';
 import { isSameRecord } from '../../model/properties/chain.ts';
 import type { DiskFault, ProcessId, TraceRow } from '../../sim/index.ts';
 import { type Origin, originOf } from './origin.ts';
@@ -7,7 +7,7 @@ import type { Frame, Past, Row } from './past.ts';
 import { has, inFiles, inLog, inTree, onDisk, recordAt } from './places.ts';
 import { oneLeader } from './quorums.ts';
 import { type Argument, broken, type Statement, stated } from './step.ts';
-import { type Commit, type Decision, type Term, termAt } from './terms.ts';
+import { type Commit, commitOf, type Decision, type Term, termAt } from './terms.ts';
 
 export interface Sought {
   readonly past: Past;
@@ -76,7 +76,11 @@ export function notOnDisk({ past, record }: Sought, acked: Ack, row: number): Ar
   return broken(
     'synced',
     acked.ack === undefined ? [acked.leader, server] : [server],
-    stated('ackedEarly', { ...acked, record, state }, acked),
+    stated(
+      'ackedEarly',
+      { ...acked, record, state, isAlone: frame.memory?.voters.isStandalone === true },
+      acked,
+    ),
     frame.memory?.forceSync === false && stated('noForceSync', { server }),
     failedWrite(past, server, acked.row.i),
     origin && stated('thenLost', { server, record, origin }, origin),
@@ -108,7 +112,10 @@ export function lost(sought: Sought, server: ProcessId, row: number, counted?: D
     deed.kind === 'truncated' || deed.kind === 'databaseReplaced';
   const isEarlier = origin.row.i < end.row.i && !(isOfSync(origin) && isOfSync(end));
   const staleAck = counted && origin.row.i < counted.row.i ? counted : undefined;
-  const fact = stated('lost', { server, record, origin, isEarlier, staleAck }, origin);
+  const isUnwritten = !past
+    .until(server, frame.from)
+    .some((one) => inFiles(one, record) || inLog(one, record));
+  const fact = stated('lost', { server, record, origin, isEarlier, isUnwritten, staleAck }, origin);
   const atLast = isEarlier && stated('thenLost', { server, record, origin: end }, end);
   if (origin.deed.kind === 'diskFault') return broken('disk', [server], fact, atLast);
   const sync = isOfSync(origin) ? syncBefore(past, server, origin.row.i) : undefined;
@@ -141,7 +148,7 @@ export function lost(sought: Sought, server: ProcessId, row: number, counted?: D
 }
 
 /** @param last - The last frame in which the server has the transaction. @returns Why a stop could take it. */
-function neverFiled({ past, record }: Sought, server: ProcessId, last: Frame) {
+export function neverFiled({ past, record }: Sought, server: ProcessId, last: Frame) {
   if (past.until(server, last.from).some((frame) => onDisk(frame, record))) return [];
   const got = originOf(
     past,
@@ -175,6 +182,28 @@ export const receiptOf = ({ past, record }: Sought, server: ProcessId, from: num
     return sent !== undefined && isSameRecord(sent, record);
   });
 
+/** @returns The last DIFF or TRUNC up to `row`, if its leader had the transaction and had not sent it by `until`. */
+export function notSent({ past, record }: Sought, server: ProcessId, row: number, until: number) {
+  const sync = syncBefore(past, server, row);
+  if (sync === undefined || sync.data.mode === 'SNAP' || sync.data.peerZxid >= record.zxid) return undefined;
+  const isSent = past.rows.slice(sync.i, until).some(({ kind, node, peer, data }) => {
+    const sent = (data as { readonly record?: LogRecord } | null)?.record;
+    return kind === 'send' && node === sync.node && peer === server && sent && isSameRecord(sent, record);
+  });
+  return inTree(past.after(sync.node, sync.i), record) && !isSent ? sync : undefined;
+}
+
+/** @returns The step, if the deed is to apply a proposal of the current epoch that no leader has committed. */
+function appliedUncommitted({ past, terms }: Sought, { deed, row }: Origin): Argument {
+  if (deed.kind !== 'delivered') return [];
+  const { record } = deed;
+  const isOfItsLeader = epochOf(record.zxid) === past.after(row.node, row.i).memory?.currentEpoch;
+  const isCommitted = (commitOf(past, terms, record)?.row.t ?? Number.POSITIVE_INFINITY) <= row.t;
+  return isOfItsLeader && !isCommitted
+    ? broken('commit', [row.node], stated('appliedEarly', { server: row.node, record, row }, row))
+    : [];
+}
+
 /** The server has come to a higher zxid without the transaction. */
 export function passedOver(sought: Sought, server: ProcessId, row: number): Argument {
   const { past, record } = sought;
@@ -187,6 +216,8 @@ export function passedOver(sought: Sought, server: ProcessId, row: number): Argu
   const origin = originOf(past, change);
   if (change === undefined || origin === undefined) return [];
   const fact = stated('passed', { server, record, origin }, origin);
+  const [early] = appliedUncommitted(sought, origin);
+  if (early !== undefined) return [{ ...early, origins: [stated('so', { fact: fact.text }, origin)] }];
   if (inLog(change.frame, record))
     return broken('history', [server], fact, stated('stillInLog', { server, record }));
   const sync = syncBefore(past, server, origin.row.i);
@@ -214,6 +245,7 @@ export function passedOver(sought: Sought, server: ProcessId, row: number): Argu
     fact,
     stated('notSent', { sync, record }, sync),
     got && stated('notInLog', { server: sync.node, record, origin: got }, got),
+    !hasIt && inLog(leader, record) && stated('stillInLog', { server: sync.node, record }),
   );
 }
 

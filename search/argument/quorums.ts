@@ -18,21 +18,35 @@ const keyOf = (quorum: Voters['active'] | undefined): string => JSON.stringify(q
 const pendingIn = ({ active, pending }: Voters): Voters['active'] | null =>
   pending === null || keyOf(pending.quorum) === keyOf(active) ? null : pending.quorum;
 
+/** @returns The decision, with the list of voters of which it has no quorum; nothing if it is sound. */
+function shortOf(side: Decision) {
+  const { voters, counted } = side;
+  const quorum = [voters.active, pendingIn(voters)].find((one) => one && !containsQuorum(one, counted));
+  return quorum && !voters.isStandalone ? [{ ...side, quorum, isPending: quorum !== voters.active }] : [];
+}
+
+export const inBothQuorums = (one: Decision, other: Decision): readonly ProcessId[] =>
+  [one, other].flatMap(shortOf).length === 0 ? sharedBy(one, other) : [];
+
 /** Either a leader has counted too few servers, or the two count by different lists. @param before - The steps that state both decisions. */
 export function withoutSharedServer(
   past: Past,
   sides: readonly [Decision, Decision],
   before: readonly Step[],
 ): Argument {
-  const short = sides.flatMap((side) => {
-    const { voters, counted } = side;
-    const quorum = [voters.active, pendingIn(voters)].find((one) => one && !containsQuorum(one, counted));
-    return quorum && !voters.isStandalone ? { ...side, quorum, isPending: quorum !== voters.active } : [];
-  });
-  const [first] = short;
+  const short = sides.flatMap(shortOf);
+  const [first, second] = short;
   if (first !== undefined) {
     const sound = before.filter(({ rows }) => !short.some(({ row }) => rows.includes(row.i)));
-    return [...sound, ...broken('quorum', [first.server], stated('tooFew', first, first))];
+    const { server, silent = [] } = first;
+    const step = broken(
+      'quorum',
+      short.map((one) => one.server),
+      stated('tooFew', first, first),
+      silent.length > 0 && stated('countedSilent', { server, silent }),
+      second && stated('likewise', { fact: stated('tooFew', second).text }, second),
+    );
+    return [...sound, ...step];
   }
   const [one, other] = sides;
   const [alone] = sides.filter(({ voters }) => voters.isStandalone);
@@ -87,7 +101,7 @@ function originOfVoters(past: Past, { server, row, voters }: Decision): Statemen
 export function oneLeader(past: Past, one: Term, other: Term): Argument {
   const [first, second] = one.row.i < other.row.i ? [one, other] : [other, one];
   const shared = sharedBy(first, second);
-  const before = [began(first), began(second, shared)];
+  const before = [began(first), began(second, inBothQuorums(first, second))];
   if (shared.length === 0) return withoutSharedServer(past, [first, second], before);
   const twice = shared.map((server) => promisedTwice(past, server, [first, second]));
   return leadingTo(before, twice.find(({ length }) => length > 0) ?? []);

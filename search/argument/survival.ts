@@ -1,13 +1,21 @@
 /** A committed transaction is in the history of each later leader, because a server of both quorums has it, and follows no older history. */
 import type { LogRecord } from '../../model/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import { lacking, lost, notOnDisk, wasOnDisk } from './lacking.ts';
+import { lacking, lost, neverFiled, notOnDisk, notSent, wasOnDisk } from './lacking.ts';
 import { originOf } from './origin.ts';
 import type { Past, Row } from './past.ts';
 import { has, inTree, onDisk } from './places.ts';
-import { began, forgottenPromise, oneLeader, promiseTo, sharedBy, withoutSharedServer } from './quorums.ts';
+import {
+  began,
+  forgottenPromise,
+  inBothQuorums,
+  oneLeader,
+  promiseTo,
+  sharedBy,
+  withoutSharedServer,
+} from './quorums.ts';
 import { type Argument, broken, held, leadingTo, type Step, stated } from './step.ts';
-import { type Commit, type Decision, type Term } from './terms.ts';
+import { ackBefore, type Commit, type Decision, type Term } from './terms.ts';
 
 /** A transaction, and how it was committed. */
 export interface Committed {
@@ -53,7 +61,7 @@ export function missingInTerm(committed: Committed, later: Term): Argument {
   const before = [
     committedStep(committed),
     ...(handed ? [held(handed.counted, stated('handedOn', { record, ...handed }, handed))] : []),
-    began(later, shared),
+    began(later, inBothQuorums(holders, later)),
   ];
   if (shared.length === 0) return withoutSharedServer(past, [holders, later], before);
   // Each shared server is enough to keep the transaction. The leader itself has the shortest argument.
@@ -85,17 +93,6 @@ function handedOn({ past, record, commit }: Committed, later: Term) {
     subject: { zxid: version },
     isOfHistory: source === 'establishment',
   };
-}
-
-/** @returns The last ACK of a server that a decision has counted. A leader sends itself none. */
-function ackBefore(past: Past, server: ProcessId, { row, server: leader, subject, isOfHistory }: Decision) {
-  const isOfLeader = ({ data }: Row<'acked' | 'newLeaderAccepted'>): boolean => data.leader === leader;
-  if (isOfHistory || 'epoch' in subject)
-    return server === leader ? undefined : past.last('newLeaderAccepted', server, row.i, isOfLeader);
-  const { zxid } = subject;
-  return server === leader
-    ? past.last('ackCounted', server, row.i, ({ data }) => data.learner === server && data.zxid === zxid)
-    : past.last('acked', server, row.i, (one) => isOfLeader(one) && one.data.zxid === zxid);
 }
 
 /** Follows the transaction through one server, from its ACK to the later leader. */
@@ -204,5 +201,20 @@ function seemedNew(committed: Committed, later: Term, starts: Row<'leaderStarts'
   const loss = past.lossOf(server, starts.i, (frame) => has(frame, record));
   const end = loss && loss.frame.from > change.frame.from ? originOf(past, loss) : undefined;
   const fact = stated('epochWithout', { server, epoch, record, origin }, origin);
-  return broken('history', [server], fact, end && stated('thenLost', { server, record, origin: end }, end));
+  const sync = notSent(committed, server, origin.row.i, starts.i);
+  if (sync !== undefined)
+    return broken(
+      'synchronisation',
+      [sync.node, server],
+      stated('leftOut', { sync, record }, sync),
+      stated('so', { fact: fact.text }, origin),
+    );
+  const [got] = end && loss ? neverFiled(committed, server, past.before(server, loss.frame.from)) : [];
+  return broken(
+    'history',
+    [server],
+    fact,
+    got,
+    end && stated('thenLost', { server, record, origin: end }, end),
+  );
 }

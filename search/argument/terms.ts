@@ -10,6 +10,8 @@ export interface Decision {
   readonly row: Omit<TraceRow, 'data'>;
   /** The servers that it has counted. They may be too few. */
   readonly counted: readonly ProcessId[];
+  /** It has counted these too, although they had sent no ACK. */
+  readonly silent?: readonly ProcessId[];
   /** As it knew them when it counted. */
   readonly voters: Voters;
   readonly subject: { readonly epoch: number } | { readonly zxid: number };
@@ -88,15 +90,35 @@ export function commitOf(past: Past, terms: readonly Term[], record: LogRecord):
   const isOfHistory = row === ofHistory;
   // A proposal that comes before a reconfig needs only the old voters.
   const needsPending = isOfHistory || record.zxid >= (voters.pending?.version ?? 0);
+  const claimed = 'voters' in row.data ? row.data.voters : [row.node];
+  const hasAcked = (id: ProcessId): boolean =>
+    id === row.node ||
+    ackBefore(past, id, { server: row.node, row, subject: record, isOfHistory }) !== undefined;
   return {
     server: row.node,
     row,
-    counted: 'voters' in row.data ? row.data.voters : [row.node],
+    counted: claimed.filter(hasAcked),
+    silent: claimed.filter((id) => !hasAcked(id)),
     voters: needsPending ? voters : { ...voters, pending: null },
     subject: record,
     term,
     isOfHistory,
   };
+}
+
+/** @returns The last ACK of a server that a decision has counted. A leader sends itself none. */
+export function ackBefore(
+  past: Past,
+  server: ProcessId,
+  { row, server: leader, subject, isOfHistory }: Omit<Decision, 'counted' | 'voters'>,
+) {
+  const isOfLeader = ({ data }: Row<'acked' | 'newLeaderAccepted'>): boolean => data.leader === leader;
+  if (isOfHistory || 'epoch' in subject)
+    return server === leader ? undefined : past.last('newLeaderAccepted', server, row.i, isOfLeader);
+  const { zxid } = subject;
+  return server === leader
+    ? past.last('ackCounted', server, row.i, ({ data }) => data.learner === server && data.zxid === zxid)
+    : past.last('acked', server, row.i, (one) => isOfLeader(one) && one.data.zxid === zxid);
 }
 
 export const isReconfig = ({ txn }: LogRecord): boolean =>

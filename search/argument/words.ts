@@ -1,5 +1,12 @@
 /** The steps of the safety argument, and what an argument states of a run: English. */
-import { epochOf, type LogRecord, type QuorumSystem, type Vote, zxidAsPair } from '../../model/index.ts';
+import {
+  containsQuorum,
+  epochOf,
+  type LogRecord,
+  type QuorumSystem,
+  type Vote,
+  zxidAsPair,
+} from '../../model/index.ts';
 import type { SafetyStep } from '../../model/safetySteps.ts';
 import type { Beaten } from '../../scenarios/run/narration/elections.ts';
 import { count, moment } from '../../scenarios/text/format.ts';
@@ -49,6 +56,15 @@ export const votersText = ({ voters }: QuorumSystem): string =>
 export const isRetimed = ({ record: { txn }, other }: Record<'record' | 'other', LogRecord>): boolean =>
   'timeMs' in txn && 'timeMs' in other.txn && txn.timeMs !== other.txn.timeMs;
 
+/** For example, one server of three is a quorum if it has most of the weight. */
+export const isByWeight = ({ voters: { active }, counted }: Decision): boolean =>
+  containsQuorum(active, counted) && !containsQuorum({ kind: 'majority', voters: active.voters }, counted);
+
+/** The deed is about this very transaction, so "got 1.3 when it logged 1.3" would say it twice. */
+export const isOwnDeed = ({ deed, isBefore }: Origin, zxid: number): boolean =>
+  (deed.kind === 'delivered' || deed.kind === 'appended') && deed.zxid === zxid && !isBefore;
+
+const byWeight = (decision: Decision): string => (isByWeight(decision) ? ' (a quorum by weight)' : '');
 const whole = (record: LogRecord): string =>
   `${id(record)} (${isReconfig(record) ? 'a reconfig' : txnText(record.txn)})`;
 const standing = (one: Omit<Standing, 'server'>): string => `(epoch ${one.epoch}, zxid ${id(one)})`;
@@ -83,7 +99,7 @@ function deedText({ deed, peer, isFirstStart }: Origin): string {
         ? `it received a snapshot from leader ${peer}`
         : `it reloaded its data after a TRUNC from leader ${peer}`;
     case 'configurationActivated':
-      return `it ${deed.source === 'commit' ? 'applied the commit of a reconfig' : deed.source === 'notification' ? 'took the list of voters from a vote' : 'activated a list of voters'}`;
+      return `it ${deed.source === 'commit' ? 'applied the commit of a reconfig' : deed.source === 'notification' ? 'took the list of voters from a vote' : deed.source === 'establishment' ? 'was established as leader' : 'activated a list of voters'}`;
     case 'configurationSeen':
       return `it saw a list of voters in ${deed.source === 'proposal' ? 'a proposal' : 'NEWLEADER'}`;
     case 'fastForwarded':
@@ -117,6 +133,11 @@ const when = (origin: Origin): string =>
     ? `after ${deedText(origin)} at ${at(origin.row)}`
     : `at ${at(origin.row)}, when ${deedText(origin)}`;
 
+const gotText = ({ record, origin }: Pick<About, 'record'> & From): string =>
+  isOwnDeed(origin, record.zxid)
+    ? `${origin.deed.kind === 'delivered' ? 'applied' : 'logged'} ${id(record)} at ${at(origin.row)}`
+    : `got ${id(record)} ${when(origin)}`;
+
 function ackText({ server, leader, ack, row }: Acked): string {
   if (ack === undefined)
     return `leader ${leader} counted ${server === leader ? 'itself' : server} at ${at(row)}`;
@@ -131,22 +152,20 @@ const fields = { peerEpoch: 'epoch', zxid: 'zxid', sid: 'server id', leader: 'se
 
 export const english = {
   // Steps that hold.
-  committed: ({
-    record,
-    commit: { server, row, counted, voters, isOfHistory },
-  }: {
-    record: LogRecord;
-    commit: Commit;
-  }) =>
-    voters.isStandalone
+  committed({ record, commit }: { record: LogRecord; commit: Commit }) {
+    const { server, row, counted, voters, isOfHistory } = commit;
+    return voters.isStandalone
       ? `Standalone server ${server} committed ${whole(record)} at ${at(row)}.`
-      : `Leader ${server} committed ${isOfHistory ? `its history, which has ${whole(record)},` : whole(record)} at ${at(row)} with the ${counted.length === 1 ? 'ACK' : 'ACKs'} of ${names(counted)}.`,
+      : `Leader ${server} committed ${isOfHistory ? `its history, which has ${whole(record)},` : whole(record)} at ${at(row)} with the ${counted.length === 1 ? 'ACK' : 'ACKs'} of ${names(counted)}${byWeight(commit)}.`;
+  },
   handedOn: (p: Decision & { record: LogRecord }) =>
     `Leader ${p.server} had ${id(p.record)} when it changed the voters to ${votersText(p.voters.active)} at ${at(p.row)}, with the ACKs of ${names(p.counted)}.`,
-  began: ({ server, epoch, row, counted, starts, shared }: Term & { shared: readonly number[] }) =>
-    starts === null
+  began({ shared, ...term }: Term & { shared: readonly number[] }) {
+    const { server, epoch, row, counted, starts } = term;
+    return starts === null
       ? `${server} started standalone at ${at(row)}.`
-      : `${server} began epoch ${epoch} at ${at(row)} with the ${counted.length === 1 ? 'promise' : 'promises'} of ${names(counted)}${shared.length === 0 ? '' : `; ${names(shared)} took part in both decisions`}.`,
+      : `${server} began epoch ${epoch} at ${at(row)} with the ${counted.length === 1 ? 'promise' : 'promises'} of ${names(counted)}${byWeight(term)}${shared.length === 0 ? '' : `; ${names(shared)} ${shared.length === 1 ? 'is' : 'are'} in both quorums`}.`;
+  },
   leads: ({ server, epoch, counted, starts }: Term) =>
     starts === null
       ? `${server} serves clients alone.`
@@ -155,7 +174,7 @@ export const english = {
   stillHad: (p: About & { epoch: number; promise: At }) =>
     `${p.server} still had ${id(p.record)} when it promised epoch ${p.epoch} at ${at(p.promise)}.`,
   asNew: ({ own, theirs }: Record<'own' | 'theirs', Standing>) =>
-    `${own.server} ${standing(own)} looked at least as new as ${theirs.server} ${standing(theirs)}.`,
+    `${own.server} ${standing(own)} looked at least as new as ${theirs.server} ${standing(theirs)}${own.zxid < theirs.zxid ? ', because the epoch counts first' : ''}.`,
   sameHistory: (p: { servers: readonly number[] }) =>
     `${names(p.servers)} have applied the same transactions.`,
   uncommitted: (p: { leader: number; record: LogRecord }) =>
@@ -165,7 +184,7 @@ export const english = {
   but: (p: { name: SafetyStep; fact: Required<LocalText> }) => `${rules[p.name]}, but ${p.fact.en}.`,
   answeredEarly: (p: About) => `${p.server} answered ${whole(p.record)}, which no leader has committed`,
   appliedEarly: (p: About & { row: At }) =>
-    `${p.server} applied ${whole(p.record)} at ${at(p.row)}, which no leader has committed`,
+    `${p.server} applied ${whole(p.record)} at ${at(p.row)}, before any leader had committed it`,
   activatedEarly: (p: Of & { quorum: QuorumSystem; zxid: number; row: At }) =>
     `${p.server} activated the voters ${votersText(p.quorum)} at ${at(p.row)}, before any leader had committed the reconfig ${id(p)}`,
   tooFew: (p: Decision & { quorum: QuorumSystem; isPending: boolean }) =>
@@ -183,10 +202,10 @@ export const english = {
     `${p.server} lost its promise of epoch ${p.epoch} ${when(p.origin)}`,
   ackedLate: (p: Acked & { epoch: number; promise: At }) =>
     `${ackText(p)}, although ${p.server} had promised epoch ${p.epoch} at ${at(p.promise)}`,
-  ackedEarly: (p: Acked & About & { state: 'unsynced' | 'unread' | 'absent' }) =>
-    `${ackText(p)}, when ${id(p.record)} was ${{ unsynced: 'not yet synced to its disk', unread: 'in a part of its log that a restart does not read', absent: 'in none of its files' }[p.state]}`,
-  lost: (p: About & From & { isEarlier: boolean; staleAck: Of | undefined }) =>
-    `${p.server} lost ${id(p.record)}${p.isEarlier ? ' from its disk' : ''} ${when(p.origin)}${p.staleAck ? `; leader ${p.staleAck.server} still counted its ACK after that` : ''}`,
+  ackedEarly: (p: Acked & About & { state: 'unsynced' | 'unread' | 'absent'; isAlone: boolean }) =>
+    `${p.isAlone ? `${p.server} committed ${id(p.record)} at ${at(p.row)}` : ackText(p)}, when ${id(p.record)} was ${{ unsynced: 'not yet synced to its disk', unread: 'in a part of its log that a restart does not read', absent: 'in none of its files' }[p.state]}`,
+  lost: (p: About & From & { isEarlier: boolean; isUnwritten: boolean; staleAck: Of | undefined }) =>
+    `${p.server} ${p.isUnwritten ? `had ${id(p.record)} only in memory, and lost it` : `lost ${id(p.record)}`}${p.isEarlier ? ' from its disk' : ''} ${when(p.origin)}${p.staleAck ? `; leader ${p.staleAck.server} still counted its ACK after that` : ''}`,
   ledFrom: (p: About & { zxid: number; row: At }) =>
     `${p.server} took ${id(p)} for its last zxid as it began to lead at ${at(p.row)}, although its log had ${id(p.record)}`,
   reportedZxid: (p: About & { leader: number; zxid: number; row: At }) =>
@@ -210,10 +229,16 @@ export const english = {
     `${sync.data.learner} reported only ${zxidAsPair(sync.data.peerZxid)}, so leader ${sync.node} sent ${packet(sync)} at ${at(sync)}, which did not remove ${id(record)}`,
   keptExtra: ({ sync, record }: Synced) =>
     `${sync.data.learner} reported ${zxidAsPair(sync.data.peerZxid)}, and kept ${id(record)} after leader ${sync.node} sent it ${packet(sync)} at ${at(sync)}`,
+  leftOut: ({ sync, record }: Synced) =>
+    `leader ${sync.node} had ${id(record)}, and left it out when it sent ${sync.data.learner} ${packet(sync)} at ${at(sync)}`,
   wrongZnode: (p: Of & { path: string }) =>
     `${pathText(p.path)} on ${p.server} is not what its transactions give`,
 
   // Origins.
+  so: (p: { fact: Required<LocalText> }) => `So ${p.fact.en}.`,
+  likewise: (p: { fact: Required<LocalText> }) => `Likewise, ${p.fact.en}.`,
+  countedSilent: (p: Of & { silent: readonly number[] }) =>
+    `${p.server} also counted ${names(p.silent)}, which had sent no ACK.`,
   gotVoters: (p: Of & From & { isAlone: boolean }) =>
     `${p.server} ${p.isAlone ? 'read a zoo.cfg without other servers' : 'got its voters'} ${when(p.origin)}.`,
   forgotVoters: (p: Of & From & { pending: QuorumSystem; deleted: At | undefined }) =>
@@ -231,25 +256,22 @@ export const english = {
   damaged: (p: Of & { row: At }) => `A file of ${p.server} had been damaged at ${at(p.row)}.`,
   loaded: (p: Of & { snapshot: number | null; replayed: number; row: At }) =>
     `At ${at(p.row)}, ${p.server} started from ${p.snapshot === null ? 'no snapshot' : `snapshot ${zxidAsPair(p.snapshot)}`} and ${count(p.replayed, 'transaction')} of its log.`,
-  neverStored: (p: About & From) =>
-    `${p.server} got ${id(p.record)} ${when(p.origin)}, and never had it on disk.`,
-  logWentOn: (p: About & From) =>
-    `The log of ${p.server} continued without ${id(p.record)} ${when(p.origin)}.`,
+  neverStored: (p: About & From) => `${p.server} ${gotText(p)}, and never had it on disk.`,
+  logWentOn: (p: About & From) => `${p.server} left a gap for ${id(p.record)} in its log ${when(p.origin)}.`,
   synchronised: ({ sync, record, hasIt }: Synced & { hasIt: boolean }) =>
     `Leader ${sync.node}, which had ${hasIt ? '' : 'not '}applied ${id(record)}, chose ${packet(sync)} at ${at(sync)} for the reported zxid ${zxidAsPair(sync.data.peerZxid)}.`,
   received: (p: About & { row: At & { peer: number } }) =>
     `${p.server} had received ${id(p.record)} from ${p.row.peer} at ${at(p.row)}.`,
   notSent: ({ sync, record }: Synced) =>
     `Leader ${sync.node} sent ${packet(sync)} at ${at(sync)} for the reported zxid ${zxidAsPair(sync.data.peerZxid)}, and no proposal of ${id(record)} followed.`,
-  notInLog: (p: About & From) =>
-    `The log of ${p.server} lacked ${id(p.record)}, which ${p.server} got ${when(p.origin)}.`,
+  notInLog: (p: About & From) => `${p.server} ${gotText(p)}, but its log lacked it.`,
   stillInLog: (p: About) => `The log of ${p.server} had ${id(p.record)}, but ${p.server} did not apply it.`,
   stillLogged: (p: About) => `${id(p.record)} stayed in the log of ${p.server}.`,
   inSnapshot: (p: About & { row: At }) =>
     `${id(p.record)} stayed in the snapshot that ${p.server} had written at ${at(p.row)}.`,
   leftInLog: (p: About & From) =>
     `${p.server} dropped ${id(p.record)} from its data, but not from its log, ${when(p.origin)}.`,
-  got: (p: About & From) => `${p.server} got ${id(p.record)} ${when(p.origin)}.`,
+  got: (p: About & From) => `${p.server} ${gotText(p)}.`,
   applied: (p: About & From) => `${p.server} applied ${id(p.record)} ${when(p.origin)}.`,
   proposed: ({ row }: { row: Row<'proposed'> }) =>
     `${row.node} proposed ${whole(row.data.record)} at ${at(row)}.`,
@@ -275,5 +297,9 @@ export const english = {
   keptZxid: ({ sync }: Pick<Synced, 'sync'>) =>
     `${sync.data.learner} got an empty DIFF from leader ${sync.node} at ${at(sync)}, which left it at ${zxidAsPair(sync.data.peerZxid)}.`,
   gotValue: (p: Of & From & { field: 'peerEpoch' | 'zxid'; value: number }) =>
-    `${p.server} got ${p.field === 'zxid' ? `zxid ${zxidAsPair(p.value)}` : `epoch ${p.value}`} ${when(p.origin)}.`,
+    p.origin.deed.kind === 'delivered' && p.field === 'zxid' && isOwnDeed(p.origin, p.value)
+      ? `${p.server} applied ${whole(p.origin.deed.record)} at ${at(p.origin.row)}.`
+      : `${p.server} ${p.origin.isFirstStart ? 'read' : 'got'} ${p.field === 'zxid' ? `zxid ${zxidAsPair(p.value)}` : `epoch ${p.value}`}${p.origin.isFirstStart ? ' from its disk' : ''} ${when(p.origin)}.`,
+  weightless: (p: { servers: readonly number[] }) =>
+    `With weight 0, ${names(p.servers)} could not be elected.`,
 };

@@ -220,7 +220,7 @@ export function whyLines(
   const rows: readonly Block[] = [
     mistake,
     [context.text(recordMessage('record.place')), place === null ? [] : [oneLine(place)]],
-    ...ruleBlocks(failure, context),
+    ...ruleBlocks(failure, context, isDetailed),
     ...facts,
   ];
   const conditions = failure.condition?.split(' · ') ?? [];
@@ -243,11 +243,13 @@ const paragraph = (lines: readonly string[]): readonly string[] => (lines.length
 export function ruleBlocks(
   { sentence, inquiry, explanation, alsoViolated = [] }: FailureRecord,
   context: Context,
+  isDetailed = false,
 ): readonly Block[] {
   if (inquiry === undefined || inquiry.damage === null || sentence === '') return [];
   const bugs = inquiry.mistake?.ofViolation;
   const other = bugs === undefined ? [] : [context.text(recordMessage('record.otherCause', { bugs }))];
-  if (explanation && 'guard' in explanation) other.unshift(context.text(recordMessage('record.guard')));
+  if (isDetailed && explanation && 'guard' in explanation)
+    other.unshift(context.text(recordMessage('record.guard')));
   return [
     [
       context.text(recordMessage('record.rule')),

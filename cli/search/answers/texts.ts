@@ -35,16 +35,17 @@ const EVENTS: Readonly<Record<string, string>> = {
   learnerReady: 'the end of synchronisation in',
 };
 
-function momentText({ when, event, isOfReconfig, atUs }: Timing): string {
-  if (when === null) return `its time in the story (${duration(atUs)})`;
+function timingText({ when, isOfReconfig, atUs }: Timing, withinUs: number): string {
+  const byTime = ` at ${duration(atUs)}; no such harm ${duration(withinUs)} earlier or later`;
+  if (when === null) return byTime;
   const { event: kind, by, nth = 1, zxid, version, epoch } = when;
   const noun = zxid
     ? `transaction ${zxid}`
     : version
       ? `configuration ${version}`
       : epoch && `epoch ${epoch}`;
-  if (!noun || nth !== 1 || EVENTS[kind] === undefined) return `"${event?.text}"`;
-  return `${EVENTS[kind]} ${isOfReconfig ? 'the reconfig' : noun}${by === undefined ? '' : ` at ${by}`}`;
+  if (!noun || nth !== 1 || EVENTS[kind] === undefined) return byTime;
+  return ` within ${duration(withinUs)} of ${EVENTS[kind]} ${isOfReconfig ? 'the reconfig' : noun}${by === undefined ? '' : ` at ${by}`}`;
 }
 
 const changeText = ({ kind, value }: Change): string =>
@@ -113,7 +114,7 @@ export const english = {
             : '; whether timing matters is unknown'
     }`,
   'answers.timing': (p: About<'timing'>) =>
-    `${whatOf(verbAndServers(p.step))}${p.withinUs === 'any' ? '; timing matters little' : p.withinUs === 'unknown' ? '; whether timing matters is unknown' : ` within ${duration(p.withinUs)} of ${momentText(p)}`}`,
+    `${whatOf(verbAndServers(p.step))}${p.withinUs === 'any' ? '; timing matters little' : p.withinUs === 'unknown' ? '; whether timing matters is unknown' : timingText(p, p.withinUs)}`,
   'answers.window': ({ number, window: p }: About<'window'>) =>
     `(${number}) ${whatOf(verbAndServers(p.step))}: ${windowText(p)}${p.isEndless ? ' (and later, in a longer story)' : ''}${p.gaps.length === 0 ? '' : `, but not ${list(gapTexts(p), 'en')}`}${p.otherUs === null ? '' : `, and at other times, such as ${duration(p.otherUs)} into the run`}${p.isOpen ? '; perhaps wider, since other runs had too many events' : ''}${p.mayWait ? '; or minutes later, if the others wait' : ''}`,
   'answers.healing': ({ after, isSplit, needsLaterSteps, isExact }: About<'healing'>) =>
@@ -130,10 +131,10 @@ export const english = {
     if (search.found === null && p.isOfItsVoters)
       return 'your steps: without them, the same faults do no such harm';
     if (search.found === null) return 'unknown: this story needs your procedure, but others may not';
-    return `${search.found ? 'this story needs your procedure, but' : 'probably your steps;'} without ${search.found ? 'it' : 'them'}, ${resultText(search, p)}`;
+    return `${search.found ? 'not only your steps: another story without them has' : 'probably your steps; without them,'} ${resultText(search, p)}`;
   },
   'answers.beyond': (p: About<'beyond'>) =>
-    `with ${list(p.fixed, 'en')} fixed: ${resultText(p.search, p)}${p.search.needsProcedure ? '; those faults need the procedure' : ''}`,
+    `with ${list(p.fixed, 'en')} fixed: ${resultText(p.search, p)}${p.search.needsProcedure ? ', but only together with your steps' : ''}`,
   'answers.precaution': ({ change, tried, ...how }: About<'precaution'>) => {
     const p = change && tried.at(-1);
     const partly = tried.find(({ helpsWithoutFaults }) => helpsWithoutFaults);

@@ -4,6 +4,7 @@ import { count } from '../format.ts';
 import { asQuorum, names, times } from './phrases.ts';
 import {
   isBetterButRefused,
+  isLargerBy,
   isOwnVote,
   isSameLeader,
   ms,
@@ -26,8 +27,9 @@ function reason(
   decidedBy: DecidingRung | 'round',
   isBetter: boolean,
 ): string {
-  const sign = isBetter ? '>' : '<';
-  const size = isBetter ? 'larger' : 'smaller';
+  const isLarger = isLargerBy(decidedBy, theirs, mine);
+  const sign = isLarger ? '>' : '<';
+  const size = isLarger ? 'larger' : 'smaller';
   if (decidedBy === 'round') return isBetter ? 'newer round' : 'older round';
   if (decidedBy === 'weight0') return `${theirs.leader} has weight 0 and cannot be elected`;
   if (mine === null) return isBetter ? 'any candidate is better than none' : 'it does not adopt that vote';

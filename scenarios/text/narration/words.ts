@@ -1,5 +1,11 @@
 /** Parameters that the sentences of several phases share, and texts that are the same in both languages. */
-import { type Vote, type ZabMessage, type ZabObservation, zxidAsPair } from '../../../model/index.ts';
+import {
+  type DecidingRung,
+  type Vote,
+  type ZabMessage,
+  type ZabObservation,
+  zxidAsPair,
+} from '../../../model/index.ts';
 import type { Target } from '../../../sim/index.ts';
 import { duration, list } from '../format.ts';
 import type { Language } from '../language.ts';
@@ -197,3 +203,9 @@ export const effectiveParts = <Part extends { readonly type: string }>(
   parts.some(({ type }) => type === 'error')
     ? parts.filter(({ type }) => type === 'error').slice(0, 1)
     : parts;
+
+/** It reads the values, since a changed rule may prefer the smaller one. */
+export function isLargerBy(decidedBy: DecidingRung | 'round', theirs: Vote, mine: Vote | null): boolean {
+  const field = decidedBy === 'peerEpoch' || decidedBy === 'zxid' ? decidedBy : 'leader';
+  return mine === null || theirs[field] > mine[field];
+}

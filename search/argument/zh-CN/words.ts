@@ -5,12 +5,14 @@ import { names, txnText } from '../../../scenarios/text/narration/zh-CN/phrases.
 import { pathText } from '../../damage/harmWords.ts';
 import type { Origin } from '../origin.ts';
 import type { Row } from '../past.ts';
-import { isReconfig } from '../terms.ts';
+import { type Decision, isReconfig } from '../terms.ts';
 import {
   type Acked,
   at,
   type english,
   id,
+  isByWeight,
+  isOwnDeed,
   isRetimed,
   type rules as inEnglish,
   votersText,
@@ -72,7 +74,9 @@ function deedText({ deed, peer, isFirstStart }: Origin): string {
         ? '它应用了重配置的提交'
         : deed.source === 'notification'
           ? '它从选票中取得投票者列表'
-          : '它启用了投票者列表';
+          : deed.source === 'establishment'
+            ? '它确立为领导者'
+            : '它启用了投票者列表';
     case 'configurationSeen':
       return `它在${deed.source === 'proposal' ? '提案' : ' NEWLEADER '}中看到投票者列表`;
     case 'fastForwarded':
@@ -105,6 +109,13 @@ function deedText({ deed, peer, isFirstStart }: Origin): string {
 const when = (origin: Origin): string =>
   `（${origin.isBefore ? '此前在 ' : ''}${at(origin.row)}，${deedText(origin)}）`;
 
+const byWeight = (decision: Decision): string => (isByWeight(decision) ? '（按权重构成法定人数）' : '');
+
+const gotText = ({ record, origin }: { record: LogRecord; origin: Origin }): string =>
+  isOwnDeed(origin, record.zxid)
+    ? `在 ${at(origin.row)} ${origin.deed.kind === 'delivered' ? `应用了 ${id(record)}` : `把 ${id(record)} 写入日志`}`
+    : `得到了 ${id(record)}${when(origin)}`;
+
 function ackText({ server, leader, ack, row }: Acked): string {
   if (ack === undefined)
     return `领导者 ${leader} 在 ${at(row)} 计入了${server === leader ? '自己' : ` ${server}`}`;
@@ -114,16 +125,20 @@ function ackText({ server, leader, ack, row }: Acked): string {
 const fields: Readonly<Record<string, string>> = { peerEpoch: '纪元', zxid: ' zxid', sid: '服务器 id' };
 
 export const chinese: Translation<typeof english> = {
-  committed: ({ record, commit: { server, row, counted, voters, isOfHistory } }) =>
-    voters.isStandalone
+  committed({ record, commit }) {
+    const { server, row, counted, voters, isOfHistory } = commit;
+    return voters.isStandalone
       ? `单机服务器 ${server} 在 ${at(row)} 提交了 ${whole(record)}。`
-      : `领导者 ${server} 在 ${at(row)} 凭 ${names(counted)} 的确认提交了${isOfHistory ? '它的历史，其中有' : ''} ${whole(record)}。`,
+      : `领导者 ${server} 在 ${at(row)} 凭 ${names(counted)} 的确认${byWeight(commit)}提交了${isOfHistory ? '它的历史，其中有' : ''} ${whole(record)}。`;
+  },
   handedOn: (p) =>
     `领导者 ${p.server} 在 ${at(p.row)} 凭 ${names(p.counted)} 的确认把投票者改为 ${votersText(p.voters.active)}，当时它有 ${id(p.record)}。`,
-  began: ({ server, epoch, row, counted, starts, shared }) =>
-    starts === null
+  began({ shared, ...term }) {
+    const { server, epoch, row, counted, starts } = term;
+    return starts === null
       ? `${server} 在 ${at(row)} 以单机模式启动。`
-      : `${server} 在 ${at(row)} 凭 ${names(counted)} 的承诺开始纪元 ${epoch}${shared.length === 0 ? '' : `；${names(shared)} 参与了这两个决定`}。`,
+      : `${server} 在 ${at(row)} 凭 ${names(counted)} 的承诺${byWeight(term)}开始纪元 ${epoch}${shared.length === 0 ? '' : `；${names(shared)} 同时属于这两个法定人数`}。`;
+  },
   leads: ({ server, epoch, counted, starts }) =>
     starts === null
       ? `${server} 独自为客户端服务。`
@@ -131,13 +146,13 @@ export const chinese: Translation<typeof english> = {
   stored: (p) => `${p.server} 的磁盘上曾有 ${id(p.record)}。`,
   stillHad: (p) => `${p.server} 在 ${at(p.promise)} 承诺纪元 ${p.epoch} 时仍有 ${id(p.record)}。`,
   asNew: ({ own, theirs }) =>
-    `${own.server}${standing(own)}看起来不比 ${theirs.server}${standing(theirs)}旧。`,
+    `${own.server}${standing(own)}看起来不比 ${theirs.server}${standing(theirs)}旧${own.zxid < theirs.zxid ? '，因为先比较纪元' : ''}。`,
   sameHistory: (p) => `${names(p.servers)} 应用了相同的事务。`,
   uncommitted: (p) => `领导者 ${p.leader} 没有 ${whole(p.record)}是对的：没有领导者提交过它。`,
 
   but: (p) => `${rules[p.name]}，但 ${p.fact['zh-CN']}。`,
   answeredEarly: (p) => `${p.server} 应答了 ${whole(p.record)}，而没有领导者提交过它`,
-  appliedEarly: (p) => `${p.server} 在 ${at(p.row)} 应用了 ${whole(p.record)}，而没有领导者提交过它`,
+  appliedEarly: (p) => `${p.server} 在 ${at(p.row)} 应用了 ${whole(p.record)}，当时还没有领导者提交它`,
   activatedEarly: (p) =>
     `${p.server} 在 ${at(p.row)} 启用了投票者 ${votersText(p.quorum)}，当时还没有领导者提交重配置 ${id(p)}`,
   tooFew: (p) =>
@@ -154,9 +169,9 @@ export const chinese: Translation<typeof english> = {
   lostPromise: (p) => `${p.server} 丢失了对纪元 ${p.epoch} 的承诺${when(p.origin)}`,
   ackedLate: (p) => `${ackText(p)}，而 ${p.server} 已在 ${at(p.promise)} 承诺了纪元 ${p.epoch}`,
   ackedEarly: (p) =>
-    `${ackText(p)}，当时 ${id(p.record)} ${{ unsynced: '还没有刷到它的磁盘', unread: '位于它的日志中重启时不会读取的部分', absent: '不在它的任何文件中' }[p.state]}`,
+    `${p.isAlone ? `${p.server} 在 ${at(p.row)} 提交了 ${id(p.record)}` : ackText(p)}，当时 ${id(p.record)} ${{ unsynced: '还没有刷到它的磁盘', unread: '位于它的日志中重启时不会读取的部分', absent: '不在它的任何文件中' }[p.state]}`,
   lost: (p) =>
-    `${p.server} ${p.isEarlier ? '的磁盘' : ''}丢失了 ${id(p.record)}${when(p.origin)}${p.staleAck ? `；此后领导者 ${p.staleAck.server} 仍计入了它的确认` : ''}`,
+    `${p.server} ${p.isEarlier ? '的磁盘' : ''}丢失了${p.isUnwritten ? '只在内存中的' : ''} ${id(p.record)}${when(p.origin)}${p.staleAck ? `；此后领导者 ${p.staleAck.server} 仍计入了它的确认` : ''}`,
   ledFrom: (p) =>
     `${p.server} 在 ${at(p.row)} 开始领导时把 ${id(p)} 当作最后的 zxid，而它的日志中有 ${id(p.record)}`,
   reportedZxid: (p) =>
@@ -178,8 +193,13 @@ export const chinese: Translation<typeof english> = {
     `${sync.data.learner} 只报告了 ${reported(sync)}，所以领导者 ${sync.node} 在 ${at(sync)} 发送了${packet(sync)}，没有删除 ${id(record)}`,
   keptExtra: ({ sync, record }) =>
     `${sync.data.learner} 报告了 ${reported(sync)}，领导者 ${sync.node} 在 ${at(sync)} 发送了${packet(sync)}，之后它仍保留着 ${id(record)}`,
+  leftOut: ({ sync, record }) =>
+    `领导者 ${sync.node} 有 ${id(record)}，在 ${at(sync)} 向 ${sync.data.learner} 发送${packet(sync)} 时却漏掉了它`,
   wrongZnode: (p) => `${p.server} 上的 ${pathText(p.path)} 与它的事务应得出的结果不符`,
 
+  so: (p) => `于是 ${p.fact['zh-CN']}。`,
+  likewise: (p) => `同样，${p.fact['zh-CN']}。`,
+  countedSilent: (p) => `${p.server} 还计入了没有发送确认的 ${names(p.silent)}。`,
   gotVoters: (p) =>
     `${p.server} ${p.isAlone ? '读到一个没有其他服务器的 zoo.cfg' : '得到了它的投票者列表'}${when(p.origin)}。`,
   forgotVoters: (p) =>
@@ -195,19 +215,19 @@ export const chinese: Translation<typeof english> = {
   damaged: (p) => `${p.server} 的一个文件已在 ${at(p.row)} 损坏。`,
   loaded: (p) =>
     `${p.server} 在 ${at(p.row)} 启动，${p.snapshot === null ? '没有快照，' : `加载了快照 ${zxidAsPair(p.snapshot)}，`}重放了日志中的 ${p.replayed} 个事务。`,
-  neverStored: (p) => `${p.server} 得到了 ${id(p.record)}${when(p.origin)}，但它的磁盘上从未有过这个事务。`,
+  neverStored: (p) => `${p.server} ${gotText(p)}，但它的磁盘上从未有过这个事务。`,
   logWentOn: (p) => `${p.server} 的日志在缺少 ${id(p.record)} 的情况下继续增长${when(p.origin)}。`,
   synchronised: ({ sync, record, hasIt }) =>
     `领导者 ${sync.node} ${hasIt ? '已' : '尚未'}应用 ${id(record)}，在 ${at(sync)} 针对报告的 zxid ${reported(sync)} 选择了${packet(sync)}。`,
   received: (p) => `${p.server} 已在 ${at(p.row)} 从 ${p.row.peer} 收到 ${id(p.record)}。`,
   notSent: ({ sync, record }) =>
     `领导者 ${sync.node} 在 ${at(sync)} 针对报告的 zxid ${reported(sync)} 发送了${packet(sync)}，其后没有 ${id(record)} 的提案。`,
-  notInLog: (p) => `${p.server} 得到了 ${id(p.record)}${when(p.origin)}，但它的日志中没有这个事务。`,
+  notInLog: (p) => `${p.server} ${gotText(p)}，但它的日志中没有这个事务。`,
   stillInLog: (p) => `${p.server} 的日志中有 ${id(p.record)}，但它没有应用。`,
   stillLogged: (p) => `${id(p.record)} 留在了 ${p.server} 的日志中。`,
   inSnapshot: (p) => `${id(p.record)} 留在了 ${p.server} 于 ${at(p.row)} 写出的快照中。`,
   leftInLog: (p) => `${p.server} 从数据中去掉了 ${id(p.record)}，却没有从日志中去掉${when(p.origin)}。`,
-  got: (p) => `${p.server} 得到了 ${id(p.record)}${when(p.origin)}。`,
+  got: (p) => `${p.server} ${gotText(p)}。`,
   applied: (p) => `${p.server} 应用了 ${id(p.record)}${when(p.origin)}。`,
   proposed: ({ row }) => `${row.node} 在 ${at(row)} 提议了 ${whole(row.data.record)}。`,
   voted: (p) =>
@@ -229,5 +249,8 @@ export const chinese: Translation<typeof english> = {
   keptZxid: ({ sync }) =>
     `${sync.data.learner} 在 ${at(sync)} 从领导者 ${sync.node} 得到空的 DIFF，因而仍停在 ${reported(sync)}。`,
   gotValue: (p) =>
-    `${p.server} 得到了${p.field === 'zxid' ? ` zxid ${zxidAsPair(p.value)}` : `纪元 ${p.value}`}${when(p.origin)}。`,
+    p.origin.deed.kind === 'delivered' && p.field === 'zxid' && isOwnDeed(p.origin, p.value)
+      ? `${p.server} 在 ${at(p.origin.row)} 应用了 ${whole(p.origin.deed.record)}。`
+      : `${p.server} ${p.origin.isFirstStart ? '从磁盘读到' : '得到'}了${p.field === 'zxid' ? ` zxid ${zxidAsPair(p.value)}` : `纪元 ${p.value}`}${when(p.origin)}。`,
+  weightless: (p) => `${names(p.servers)} 的权重为 0，不能当选。`,
 };

@@ -58,7 +58,7 @@ const CASES = [
   ['observer-loses-write', 'synced', 5, '5 acknowledged the history of leader 4'],
   ['ack-outlives-log', 'kept', 3, 'leader 3 still counted its ACK after that'],
   ['trunc-of-committed', 'kept', 3, '1 lost 1.2 from its disk at 2.027 s, when leader 3 made it truncate'],
-  ['zookeeper-4409', 'kept', 1, 'The log of 1 continued without 1.4'],
+  ['zookeeper-4409', 'kept', 1, '1 had 1.4 only in memory, and lost it'],
   ['reported.yaml', 'reported', 1, '1 reported only 1.1'],
   ['unapplied.yaml', 'reported', 3, 'although its log had 2.2'],
   [
@@ -68,7 +68,7 @@ const CASES = [
     '2 changed its vote from 2 (epoch 1, zxid 1.3) to 3 (epoch 1, zxid 0.0), by the server id',
   ],
   ['zookeeper-4643', 'history', 3, '3 stored epoch 3 without 2.2 on its disk'],
-  ['zookeeper-2099', 'synchronisation', 3, 'The log of 3 lacked 3.1'],
+  ['zookeeper-2099', 'synchronisation', 3, 'but its log lacked it'],
   ['zookeeper-1549', 'synchronisation', 3, '1.3 stayed in the snapshot'],
   ['snap-keeps-log', 'synchronisation', 3, '3 dropped 1.3 from its data, but not from its log'],
   ['child-lost-in-replay', 'replay', 1, '/a went wrong on 1 at 4.000 s, when it restarted'],
@@ -169,7 +169,7 @@ describe('an election', () => {
     ]);
     expect(second).toMatchObject({ server: 1, decidedBy: ['zxid'], surprise: null });
     expect(textsOf(given(second).statements)[2]).toMatch(
-      /^1 got zxid 1\.3 at 2\.\d+ s, when it applied 1\.3\.$/,
+      /^1 applied 1\.3 \(a client closes its session\) at 2\.\d+ s\.$/,
     );
   });
 

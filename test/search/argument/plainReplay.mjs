@@ -77,6 +77,7 @@ const PARTS = {
   SET: '\\{([\\d, ]+)\\}',
   AS: '(\\d+) \\(epoch (\\d+), zxid (\\d+\\.\\d+)\\)',
   SYNC: '(a DIFF|a snapshot|a TRUNC to \\d+\\.\\d+)',
+  WEIGHT: '(?: \\(a quorum by weight\\))?',
   WHEN: '(at \\d+\\.\\d+ s, when [^;]+?|after [^;]+? at \\d+\\.\\d+ s)',
 };
 
@@ -113,6 +114,7 @@ const DEEDS = {
   'it reloaded its data after a TRUNC from leader <S>': () => is('databaseReplaced', { mode: 'TRUNC' }),
   'it applied the commit of a reconfig': () => is('configurationActivated', { source: 'commit' }),
   'it took the list of voters from a vote': () => is('configurationActivated', { source: 'notification' }),
+  'it was established as leader': () => is('configurationActivated', { source: 'establishment' }),
   'it activated a list of voters': () => is('configurationActivated'),
   'it saw a list of voters in .*': () => is('configurationSeen'),
   'its role ended, and it applied the rest of its log': () => is('fastForwarded'),
@@ -184,7 +186,11 @@ export function questionsOn(rows) {
         is('epochAccepted', { epoch, ...(typeof to === 'number' && { leader: to }) })(row),
     );
   const sync = (leader, packet, time, peerZxid, learner) =>
-    at(leader, time, is('syncDecided', { peerZxid, ...(learner && { learner }) })).filter(
+    at(
+      leader,
+      time,
+      is('syncDecided', { ...(peerZxid !== undefined && { peerZxid }), ...(learner && { learner }) }),
+    ).filter(
       ({ data }) =>
         packet === { DIFF: 'a DIFF', SNAP: 'a snapshot', TRUNC: `a TRUNC to ${pair(data.zxid)}` }[data.mode],
     );
@@ -200,6 +206,8 @@ export function questionsOn(rows) {
           ).map((row) => [row, id]),
         '<S> acknowledged the history of leader <S> at <T>': (id, leader, time) =>
           at(id, time, is('newLeaderAccepted', { leader })).map((row) => [row, id]),
+        '<S> committed <Z> at <T>': (id, zxid, time) =>
+          at(id, time, is('delivered', { zxid })).map((row) => [row, id]),
         'leader <S> counted (\\w+) at <T>': (leader, who, time) => {
           const id = who === 'itself' ? leader : who;
           const counts = (row) =>
@@ -222,6 +230,25 @@ export function questionsOn(rows) {
   const lose = (place, zxid) => (after, before) =>
     before[place]().includes(zxid) && !after[place]().includes(zxid);
   const gain = (zxid) => (after) => [...after.all(), ...after.log()].includes(zxid);
+  const got = (id, text, holds = (_zxid, _row) => true) =>
+    match(
+      {
+        'got <Z> <WHEN>': (zxid, how) =>
+          when(id, how, (after, _, row) => gain(zxid)(after) && holds(zxid, row)),
+        '(applied|logged) <Z> (?:\\(.*\\) )?at <T>': (did, zxid, time) =>
+          some(id, time, is(did === 'logged' ? 'appended' : 'delivered', { zxid }), (row) =>
+            holds(zxid, row),
+          ),
+      },
+      text,
+    );
+  const leavesOut =
+    (zxid) =>
+    ({ i, node, data: { learner } }) => {
+      const end = of(node, (row) => row.i > i && is('syncDecided', { learner })(row))[0]?.i ?? Infinity;
+      const sent = of(node, (row) => row.i > i && row.i < end && row.kind === 'send' && row.peer === learner);
+      return !sent.some(({ data }) => data.record?.zxid === zxid);
+    };
   const isVote = (vote, leader, epoch, zxid) =>
     vote.leader === leader && vote.peerEpoch === epoch && vote.zxid === zxid;
 
@@ -244,6 +271,8 @@ export function questionsOn(rows) {
     isOlder,
     lose,
     gain,
+    got,
+    leavesOut,
     isVote,
   };
 }

@@ -22,6 +22,8 @@ function checksOn(rows) {
     isOlder,
     lose,
     gain,
+    got,
+    leavesOut,
     isVote,
   } = questionsOn(rows);
   /** The election that the statements are about. */
@@ -30,7 +32,7 @@ function checksOn(rows) {
   return {
     'Standalone server <S> committed <W> at <T>': (id, zxid, time) =>
       some(id, time, is('delivered', { zxid }), (_, after) => after.config.isStandalone),
-    'Leader <S> committed (?:its history, which has )?<W>,? at <T> with the ACKs? of <IDS>': (
+    'Leader <S> committed (?:its history, which has )?<W>,? at <T> with the ACKs? of <IDS><WEIGHT>': (
       id,
       zxid,
       time,
@@ -52,7 +54,7 @@ function checksOn(rows) {
       ),
     '<S> started standalone at <T>': (id, time) =>
       some(id, time, is('recovered'), (_, after) => after.config.isStandalone),
-    '<S> began epoch <S> at <T> with the promises? of <IDS>(?:; <IDS> took part in both decisions)?': (
+    '<S> began epoch <S> at <T> with the promises? of <IDS><WEIGHT>(?:; <IDS> (?:is|are) in both quorums)?': (
       id,
       epoch,
       time,
@@ -69,8 +71,8 @@ function checksOn(rows) {
     '<S> had <Z> on disk': (id, zxid) => ever(id, (state) => state.durable().includes(zxid)),
     '<S> still had <Z> when it promised epoch <S> at <T>': (id, zxid, epoch, time) =>
       promise(id, epoch, time).some((row) => row.after[id].all().includes(zxid)),
-    '<AS> looked at least as new as <AS>': (a, e, z, b, f, y) =>
-      stands(a, e, z) && stands(b, f, y) && !isOlder(e, z, f, y),
+    '<AS> looked at least as new as <AS>(, because the epoch counts first)?': (a, e, z, b, f, y, why) =>
+      stands(a, e, z) && stands(b, f, y) && !isOlder(e, z, f, y) && (why === undefined) === z >= y,
     '<AS> followed <AS>': (a, e, z, b, f, y) =>
       stands(a, e, z) &&
       stands(b, f, y) &&
@@ -92,7 +94,7 @@ function checksOn(rows) {
           JSON.stringify(row.data).includes(`"zxid":${zxid}`) &&
           !isCommitted(zxid, row.i),
       ),
-    '<S> applied <W> at <T>, which no leader has committed': (id, zxid, time) =>
+    '<S> applied <W> at <T>, before any leader had committed it': (id, zxid, time) =>
       some(id, time, is('delivered', { zxid }), ({ i }) => !isCommitted(zxid, i)),
     '<S> activated the voters <SET> at <T>, before any leader had committed the reconfig <Z>': (
       id,
@@ -147,26 +149,23 @@ function checksOn(rows) {
           where === (inFiles ? 'not yet synced' : inLog ? 'in a part of its log' : 'in none of its files')
         );
       }),
-    '<S> lost <Z>( from its disk)? <WHEN>(?:; leader <S> still counted its ACK after that)?': (
-      id,
-      zxid,
-      _isOfDisk,
-      text,
-      leader,
-    ) =>
-      when(
-        id,
-        text,
-        (after, before, { i }) =>
-          (lose('all', zxid)(after, before) ||
-            lose('files', zxid)(after, before) ||
-            (before.files().includes(zxid) && !after.all().includes(zxid)) ||
-            (after.log().includes(zxid) === false &&
-              after.files().includes(zxid) === false &&
-              before.isUp === false)) &&
-          (leader === undefined ||
-            of(leader, (row) => row.i > i && (row.data?.voters ?? row.data?.acks)?.includes(id)).length > 0),
-      ),
+    '<S> (?:lost|had) <Z>(?: from its disk)?( only in memory, and lost it)? <WHEN>(?:; leader <S> still counted its ACK after that)?':
+      (id, zxid, inMemory, text, leader) =>
+        when(
+          id,
+          text,
+          (after, before, { i }) =>
+            (lose('all', zxid)(after, before) ||
+              lose('files', zxid)(after, before) ||
+              (before.files().includes(zxid) && !after.all().includes(zxid)) ||
+              (after.log().includes(zxid) === false &&
+                after.files().includes(zxid) === false &&
+                before.isUp === false)) &&
+            !(inMemory && rows.some((row) => row.i < i && row.after[id].log().includes(zxid))) &&
+            (leader === undefined ||
+              of(leader, (row) => row.i > i && (row.data?.voters ?? row.data?.acks)?.includes(id)).length >
+                0),
+        ),
     '<S> took <Z> for its last zxid as it began to lead at <T>, although its log had <Z>': (
       id,
       zxid,
@@ -276,14 +275,13 @@ function checksOn(rows) {
       snapshot,
       replayed,
     ) => some(id, time, is('recovered', { snapshot: snapshot ?? null, replayed })),
-    '<S> got <Z> <WHEN>, and never had it on disk': (id, zxid, text) =>
-      when(
+    '<S> (.*), and never had it on disk': (id, text) =>
+      got(
         id,
         text,
-        (after, _, { i }) =>
-          gain(zxid)(after) && !rows.some((row) => row.i <= i && row.after[id].durable().includes(zxid)),
+        (zxid, { i }) => !rows.some((row) => row.i <= i && row.after[id].durable().includes(zxid)),
       ),
-    'The log of <S> continued without <Z> <WHEN>': (id, zxid, text) =>
+    '<S> left a gap for <Z> in its log <WHEN>': (id, zxid, text) =>
       when(id, text, (after) => after.log().at(-1) > zxid && !after.durable().includes(zxid)),
     'Leader <S>, which had (not )?applied <Z>, chose <SYNC> at <T> for the reported zxid <Z>': (
       id,
@@ -299,21 +297,13 @@ function checksOn(rows) {
       time,
       said,
       zxid,
-    ) =>
-      sync(id, packet, time, said).some(({ i, data: { learner } }) => {
-        const end = of(id, (row) => row.i > i && is('syncDecided', { learner })(row))[0]?.i ?? Infinity;
-        return !of(
-          id,
-          (row) =>
-            row.i > i &&
-            row.i < end &&
-            row.kind === 'send' &&
-            row.peer === learner &&
-            row.data.record?.zxid === zxid,
-        ).length;
-      }),
-    'The log of <S> lacked <Z>, which \\d+ got <WHEN>': (id, zxid, text) =>
-      when(id, text, (after) => after.tree().includes(zxid) && !after.log().includes(zxid)),
+    ) => sync(id, packet, time, said).some(leavesOut(zxid)),
+    'leader <S> had <Z>, and left it out when it sent <S> <SYNC> at <T>': (id, zxid, to, packet, time) =>
+      sync(id, packet, time, undefined, to).some(
+        (row) => row.after[id].tree().includes(zxid) && leavesOut(zxid)(row),
+      ),
+    '<S> (.*), but its log lacked it': (id, text) =>
+      got(id, text, (zxid, { after }) => after[id].tree().includes(zxid) && !after[id].log().includes(zxid)),
     'The log of <S> had <Z>, but \\d+ did not apply it': (id, zxid) =>
       ever(id, (state) => state.isUp && state.log().includes(zxid) && !state.tree().includes(zxid)),
     '<Z> stayed in the log of <S>': (zxid, id) =>
@@ -322,7 +312,7 @@ function checksOn(rows) {
       some(id, time, is('snapshotTaken'), (_, after) => after.tree().includes(zxid)),
     '<S> dropped <Z> from its data, but not from its log, <WHEN>': (id, zxid, text) =>
       when(id, text, (after) => !after.tree().includes(zxid) && after.log().includes(zxid)),
-    '<S> got <Z> <WHEN>': (id, zxid, text) => when(id, text, gain(zxid)),
+    '<S> (got \\d.*|(?:applied|logged) [\\d.]+ (?:\\(.*\\) )?at [\\d.]+ s)': (id, text) => got(id, text),
     '<S> applied <Z> <WHEN>': (id, zxid, text) => when(id, text, (after) => after.tree().includes(zxid)),
     '<S> proposed <W> at <T>': (id, zxid, time) =>
       some(id, time, (row) => row.kind === 'proposed' && row.data.record.zxid === zxid),
@@ -346,7 +336,7 @@ function checksOn(rows) {
           isVote(data.after, b, f, y) &&
           by === { peerEpoch: 'epoch', zxid: 'zxid', sid: 'server id' }[data.decidedBy],
       ),
-    '<S> got (epoch|zxid) ([\\d.]+) <WHEN>': (id, field, value, text) => {
+    '<S> (?:got|read) (epoch|zxid) ([\\d.]+) (?:from its disk )?<WHEN>': (id, field, value, text) => {
       const key = field === 'zxid' ? 'zxid' : 'currentEpoch';
       return when(
         id,
@@ -376,6 +366,10 @@ function checksOn(rows) {
         Math.max(...others.map((vote) => vote[key])) === theirs
       );
     },
+    'With weight 0, <IDS> could not be elected': (ids) =>
+      idsOf(String(ids)).every((id) =>
+        JSON.stringify(won.after[won.node].config.quorum).includes(`"sid":${id},"weight":0`),
+      ),
     '<Z> is not a transaction: it marks the start of epoch <S>': (zxid, epoch) => zxid === epoch * 2 ** 32,
     '<W> changes no znode, but counts like a write': (zxid) =>
       rows.some((row) => is('delivered', { zxid })(row) && row.data.record.txn.type !== 'set'),
@@ -387,6 +381,8 @@ function checksOn(rows) {
 /** @param statements - The one of a false step begins with its rule. */
 export function expectTrue(scenario, untilUs, statements) {
   const checks = checksOn(replay(scenario, untilUs));
-  const facts = statements.map((text) => text.replace(/^(?:[A-Z].* must |ZAB assumes ).*?, but /, ''));
+  const facts = statements.map((text) =>
+    text.replace(/^(?:[A-Z].* must |ZAB assumes ).*?, but |^Likewise, |^So /, ''),
+  );
   expect(facts.filter((text) => !match(checks, text))).toEqual([]);
 }

@@ -27,12 +27,13 @@ const EVENTS: Readonly<Record<string, string>> = {
   learnerReady: '的同步结束',
 };
 
-function momentText({ when, event, isOfReconfig, atUs }: Timing): string {
-  if (when === null) return `故事中的时间（${duration(atUs)}）`;
+function timingText({ when, isOfReconfig, atUs }: Timing, withinUs: number): string {
+  const byTime = `在 ${duration(atUs)}；提前或推迟 ${duration(withinUs)} 就没有这种危害`;
+  if (when === null) return byTime;
   const { event: kind, by, nth = 1, zxid, version, epoch } = when;
   const noun = zxid ? `事务 ${zxid} ` : version ? `配置 ${version} ` : epoch && `纪元 ${epoch} `;
-  if (!noun || nth !== 1 || EVENTS[kind] === undefined) return `“${event?.text}”`;
-  return `${by === undefined ? '' : `服务器 ${by} 上`}${isOfReconfig ? '重配置' : noun}${EVENTS[kind]}`;
+  if (!noun || nth !== 1 || EVENTS[kind] === undefined) return byTime;
+  return `在${by === undefined ? '' : `服务器 ${by} 上`}${isOfReconfig ? '重配置' : noun}${EVENTS[kind]}前后 ${duration(withinUs)} 内`;
 }
 
 const changeText = ({ kind, value }: Change): string =>
@@ -97,7 +98,7 @@ export const chinese: Translation<typeof english> = {
             : '；时机是否重要未知'
     }`,
   'answers.timing': (p) =>
-    `${whatOf(verbAndServers(p.step))}：${p.withinUs === 'any' ? '时机影响不大' : p.withinUs === 'unknown' ? '时机是否重要未知' : `在${momentText(p)}前后 ${duration(p.withinUs)} 内`}`,
+    `${whatOf(verbAndServers(p.step))}：${p.withinUs === 'any' ? '时机影响不大' : p.withinUs === 'unknown' ? '时机是否重要未知' : timingText(p, p.withinUs)}`,
   'answers.window': ({ number, window: p }) =>
     `(${number}) ${whatOf(verbAndServers(p.step))}：${windowText(p)}${p.isEndless ? '（故事更长时还可以更晚）' : ''}${p.gaps.length === 0 ? '' : `，但 ${gapTexts(p).join('、')} 等除外`}${p.otherUs === null ? '' : `，以及运行到 ${duration(p.otherUs)} 等其他时间`}${p.isOpen ? '；其他运行的事件太多，窗口可能更宽' : ''}${p.mayWait ? '；如果其他故障随之顺延，也可以晚几分钟' : ''}`,
   'answers.healing': ({ after, isSplit, needsLaterSteps, isExact }) =>
@@ -113,7 +114,7 @@ export const chinese: Translation<typeof english> = {
         : '你的操作流程：不添加任何故障，它就会造成这种危害';
     if (search.found === null && p.isOfItsVoters) return '你的操作流程：去掉它后，同样的故障不会造成这种危害';
     if (search.found === null) return '未知：这个故事离不开你的操作流程，其他故事则未必';
-    return `${search.found ? '这个故事离不开你的操作流程，但' : '很可能是你的操作流程：'}去掉它后，${resultText(search, p)}`;
+    return `${search.found ? '不只是你的操作流程：' : '很可能是你的操作流程：'}去掉它后，${search.found ? '另一个故事中' : ''}${resultText(search, p)}`;
   },
   'answers.beyond': (p) =>
     `修复 ${list(p.fixed, 'zh-CN')} 后：${resultText(p.search, p)}${p.search.needsProcedure ? '；这些故障离不开该流程' : ''}`,

@@ -5,6 +5,7 @@ import { asQuorum, names } from './phrases.ts';
 import type { electionInEnglish } from '../election.ts';
 import {
   isBetterButRefused,
+  isLargerBy,
   isOwnVote,
   isSameLeader,
   ms,
@@ -26,8 +27,9 @@ function reason(
   decidedBy: DecidingRung | 'round',
   isBetter: boolean,
 ): string {
-  const sign = isBetter ? '>' : '<';
-  const size = isBetter ? '更大' : '更小';
+  const isLarger = isLargerBy(decidedBy, theirs, mine);
+  const sign = isLarger ? '>' : '<';
+  const size = isLarger ? '更大' : '更小';
   if (decidedBy === 'round') return isBetter ? '轮次更新' : '轮次更旧';
   if (decidedBy === 'weight0') return `${theirs.leader} 的权重为 0，不能当选`;
   if (mine === null) return isBetter ? '任何候选者都优于没有候选者' : '它没有采纳该选票';

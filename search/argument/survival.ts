@@ -15,7 +15,7 @@ import {
   withoutSharedServer,
 } from './quorums.ts';
 import { type Argument, broken, held, leadingTo, type Step, stated } from './step.ts';
-import { ackBefore, type Commit, type Decision, type Term } from './terms.ts';
+import { ackBefore, type Commit, type Decision, type Term, termAt } from './terms.ts';
 
 /** A transaction, and how it was committed. */
 export interface Committed {
@@ -202,7 +202,7 @@ function seemedNew(committed: Committed, later: Term, starts: Row<'leaderStarts'
   const end = loss && loss.frame.from > change.frame.from ? originOf(past, loss) : undefined;
   const fact = stated('epochWithout', { server, epoch, record, origin }, origin);
   const sync = notSent(committed, server, origin.row.i, starts.i);
-  if (sync !== undefined)
+  if (sync !== undefined && termAt(committed.terms, sync.node, sync.i)?.epoch === epoch)
     return broken(
       'synchronisation',
       [sync.node, server],

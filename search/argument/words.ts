@@ -188,7 +188,7 @@ export const english = {
   activatedEarly: (p: Of & { quorum: QuorumSystem; zxid: number; row: At }) =>
     `${p.server} activated the voters ${votersText(p.quorum)} at ${at(p.row)}, before any leader had committed the reconfig ${id(p)}`,
   tooFew: (p: Decision & { quorum: QuorumSystem; isPending: boolean }) =>
-    `${p.server} ${'epoch' in p.subject ? `began epoch ${p.subject.epoch}` : `committed ${id(p.subject)}`} at ${at(p.row)} with only ${names(p.counted)}, which is not a quorum of ${p.isPending ? 'the new voters' : 'the voters'} ${votersText(p.quorum)}${p.quorum.kind === 'majority' ? '' : ' by their groups and weights'}${p.isPending ? ' of a pending reconfig' : ''}`,
+    `${p.server} ${'epoch' in p.subject ? `began epoch ${p.subject.epoch}` : `committed ${id(p.subject)}`} at ${at(p.row)} with ${p.counted.length === 0 ? 'no server' : `only ${names(p.counted)}`}, which is not a quorum of ${p.isPending ? 'the new voters' : 'the voters'} ${votersText(p.quorum)}${p.quorum.kind === 'majority' ? '' : ' by their groups and weights'}${p.isPending ? ' of a pending reconfig' : ''}`,
   alone: (p: Of) => `${p.server} runs standalone, and asks no other server`,
   otherVoters({ one, other }: Record<'one' | 'other', Decision>) {
     const [first, second] = [one, other].map(({ voters }) => votersText(voters.active));

@@ -156,7 +156,7 @@ export const chinese: Translation<typeof english> = {
   activatedEarly: (p) =>
     `${p.server} 在 ${at(p.row)} 启用了投票者 ${votersText(p.quorum)}，当时还没有领导者提交重配置 ${id(p)}`,
   tooFew: (p) =>
-    `${p.server} 在 ${at(p.row)} 只凭 ${names(p.counted)} 就${'epoch' in p.subject ? `开始了纪元 ${p.subject.epoch}` : `提交了 ${id(p.subject)}`}，${p.quorum.kind === 'majority' ? '' : '按分组和权重，'}这不是${p.isPending ? '待定重配置的新' : ''}投票者 ${votersText(p.quorum)} 的法定人数`,
+    `${p.server} 在 ${at(p.row)} ${p.counted.length === 0 ? '没有任何确认' : `只凭 ${names(p.counted)} `}就${'epoch' in p.subject ? `开始了纪元 ${p.subject.epoch}` : `提交了 ${id(p.subject)}`}，${p.quorum.kind === 'majority' ? '' : '按分组和权重，'}这不是${p.isPending ? '待定重配置的新' : ''}投票者 ${votersText(p.quorum)} 的法定人数`,
   alone: (p) => `${p.server} 以单机模式运行，不询问任何其他服务器`,
   otherVoters({ one, other }) {
     const [first, second] = [one, other].map(({ voters }) => votersText(voters.active));

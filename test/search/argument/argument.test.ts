@@ -14,6 +14,8 @@ import {
 import { safetySteps } from '../../../model/safetySteps.ts';
 import { harmsOf } from '../../../scenarios/run/harm/harmsOf.ts';
 import { argumentOf } from '../../../search/argument/argument.ts';
+import { recordPast } from '../../../search/argument/past.ts';
+import { commitOf, termsOf } from '../../../search/argument/terms.ts';
 import type { Argument, Statement } from '../../../search/argument/step.ts';
 import { rules } from '../../../search/argument/words.ts';
 import { rules as inChinese } from '../../../search/argument/zh-CN/words.ts';
@@ -43,6 +45,7 @@ const CASES = [
     5,
     '5 activated the voters {4, 5, 6} at 22.837 s, before any leader had committed',
   ],
+  ['appliedEarly.yaml', 'commit', 3, 'So 3 skipped 2.1'],
   ['half-is-a-quorum', 'quorum', 2, 'with only 1 and 2, which is not a quorum of the voters {1, 2, 3, 4}'],
   [
     'restart-forgets-pending',
@@ -54,6 +57,7 @@ const CASES = [
   ['once.yaml', 'once', 2, '2 promised epoch 1 to 3 at 0.216 s, and again to itself'],
   ['promise.yaml', 'promise', 2, 'although 2 had promised epoch 6'],
   ['force-sync-off', 'synced', 3, '3 runs with forceSync=no'],
+  ['standalone.yaml', 'synced', 1, 'but 1 committed 0.2 at 1.00'],
   ['deleted-log-stays-open', 'synced', 3, '3 acknowledged 2.2 at 7.008 s, when 2.2 was in none of its files'],
   ['observer-loses-write', 'synced', 5, '5 acknowledged the history of leader 4'],
   ['ack-outlives-log', 'kept', 3, 'leader 3 still counted its ACK after that'],
@@ -69,10 +73,12 @@ const CASES = [
   ],
   ['zookeeper-4643', 'history', 3, '3 stored epoch 3 without 2.2 on its disk'],
   ['zookeeper-2099', 'synchronisation', 3, 'but its log lacked it'],
+  ['leftOut.yaml', 'synchronisation', 2, 'leader 2 had 1.2, and left it out when it sent 1 a DIFF'],
   ['zookeeper-1549', 'synchronisation', 3, '1.3 stayed in the snapshot'],
   ['snap-keeps-log', 'synchronisation', 3, '3 dropped 1.3 from its data, but not from its log'],
   ['child-lost-in-replay', 'replay', 1, '/a went wrong on 1 at 4.000 s, when it restarted'],
   ['wiped-server-votes', 'disk', 1, 'when its disk was wiped'],
+  ['weights.yaml', 'disk', 1, 'with the promise of 1 (a quorum by weight)'],
   ['lying-disk', 'disk', 3, 'its disk had only pretended to sync'],
   ['zxid.yaml', 'zxid', 1, '0.3 is both'],
 ] as const;
@@ -123,6 +129,15 @@ it.each(quickly(8, [...stories.filter(({ breaks }) => breaks).map(({ name }) => 
   },
 );
 
+it('a commit counts only the servers that have sent an ACK', () => {
+  const past = recordPast(beginRun(scenarioOf('vote-ignores-zxid')), 30_000_000);
+  const { node, data } = given(past.all('committed')[0]);
+  const commitIn = () => commitOf(past, termsOf(past), data.record);
+  expect(commitIn()).toMatchObject({ counted: data.voters, silent: [] });
+  (past.all('acked') as unknown[]).length = 0;
+  expect(commitIn()).toMatchObject({ silent: data.voters.filter((id) => id !== node) });
+});
+
 it('notices a wrong value in a statement', () => {
   const scenario = scenarioOf('vote-ignores-zxid');
   const harm = given(harmsOf(scenario)[0]);
@@ -158,6 +173,17 @@ describe('an election', () => {
     expect(second?.surprise?.text.en).toMatch(
       /^1 got zxid 1\.0 at 5\.\d+ s, when it received a snapshot from leader 3\.$/,
     );
+  });
+
+  it('cannot be won with weight 0', () => {
+    const scenario = resolveScenario({
+      zablab: 3,
+      ensemble: { servers: 3, groups: [[1, 2, 3]], weights: { 1: 1, 2: 1, 3: 0 } },
+      steps: [{ at: '0s', start: 'all' }],
+    });
+    const texts = textsOf(given(victoriesOf(scenario, beginRun(scenario)).victories[0]).statements);
+    expect(texts.at(-1)).toBe('With weight 0, 3 could not be elected.');
+    expectTrue(scenario, 1_000_000, texts);
   });
 
   it('is no surprise if the winner has a write that the others lack', () => {

@@ -78,16 +78,18 @@ export function outcomeLines(
   const label = (id: 'run.outages' | 'diagnose.network' | 'diagnose.cause'): string =>
     context.text({ id, params: {} });
   const size = { events: result.events, ended: at };
+  const why = argumentLines(expected ?? {}, { columns, paint }, context);
+  const brief = expected && why.length > 0 && !isDetailed ? withoutRepetitions(expected) : expected;
   const blocks: readonly Block[] = [
-    ...(expected === null
+    ...(brief === null
       ? []
-      : [...ruleBlocks(expected, context), ...factBlocks(expected, context), bugBlock(expected, context)]),
+      : [...ruleBlocks(brief, context, isDetailed), ...factBlocks(brief, context), bugBlock(brief, context)]),
     [context.text(runMessage('run.answer')), answerTexts(outcome, context)],
     [
       context.text(runMessage('run.leader')),
       [
         ...leaderTexts(result, run, outcome.elections, context, paint),
-        ...(surprise === null ? [] : [withWholeValues(surprise)]),
+        ...(surprise === null || why.length > 0 ? [] : [withWholeValues(surprise)]),
       ],
     ],
     [
@@ -135,9 +137,16 @@ export function outcomeLines(
     '',
     ...interrupted,
     ...(expected === null ? [] : headlineLines(headlinesOf(expected, context), { columns, paint })),
-    ...argumentLines(expected ?? {}, { columns, paint }, context),
+    ...why,
     ...table(blocks, columns, paint),
   ];
+}
+
+/** The argument has said what went wrong, so the rules that follow from it, and a disk that it has blamed, need no line. */
+function withoutRepetitions(record: MainFailure['record']): MainFailure['record'] {
+  const { faults: _, ...withoutFaults } = record.inquiry;
+  const isOfDisk = record.inquiry.argument?.at(-1)?.fails === 'disk';
+  return { ...record, alsoViolated: [], inquiry: isOfDisk ? withoutFaults : record.inquiry };
 }
 
 /** One line for all that went well, and one for each thing that did not. In detail, one for each. */

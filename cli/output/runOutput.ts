@@ -37,6 +37,8 @@ const COLUMNS_MAX = 100;
 /** The lines of a screen. The narration gets those that the heading and the summary leave, and at least `ROOM_MIN`. */
 const SCREEN = 40;
 const ROOM_MIN = 10;
+/** The argument of a harm tells its part of the story itself. */
+const ROOM_MIN_WITH_ARGUMENT = 6;
 /** For the English terms after Chinese ones, which are added when the lines have been chosen. */
 const FOR_TERMS = 3;
 /** Lines of the narration that wait for the end of the run. */
@@ -183,7 +185,9 @@ export class RunOutput {
     if (about.length === 'screen') {
       const spare = context.language === 'en' ? 0 : FOR_TERMS;
       const room = SCREEN - spare - this.printed - below(outline.length, this.measuring).length;
-      this.printOutline(Math.max(ROOM_MIN, room), topicsOf(about.scenario.run, facts.result.properties));
+      const hasArgument = facts.main?.isExpected && facts.main.record.inquiry?.argument?.length;
+      const least = hasArgument ? ROOM_MIN_WITH_ARGUMENT : ROOM_MIN;
+      this.printOutline(Math.max(least, room), topicsOf(about.scenario.run, facts.result.properties));
     }
     this.repeated(this.repeats.end());
     this.printAll(below(this.hidden, context));

@@ -23,7 +23,7 @@ export const ofReplication = {
     history: { introduced: ['3.4.10', '3.5.3'], fixed: ['3.5.10', '3.6.3', '3.7.0'] },
     release: '3.5.9',
     fix: { order: 7, rules: ['newLeaderSteps'], from: ['3.4.14', '3.5.9'] },
-    breaks: ['synced', 'history', 'history before NEWLEADER', 'history consistency'],
+    breaks: ['synced', 'history', 'history before NEWLEADER', 'history consistency', 'leader completeness'],
   },
   'ZOOKEEPER-4643': {
     title: 'the epoch is stored before its history',
@@ -105,7 +105,7 @@ export const ofReplication = {
     history: { seenIn: '3.4.3', fixed: ['3.4.11', '3.5.4', '3.6.0'] },
     release: '3.4.9',
     fix: { order: 1, rules: ['zxidSetAtDiff'] },
-    breaks: ['history', 'contiguity'],
+    breaks: ['history', 'history before NEWLEADER', 'contiguity'],
   },
   'ZOOKEEPER-962': {
     title: 'transactions in flight are not sent to a joining learner',

@@ -4,7 +4,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { type Answer, binary } from '../cli/host.ts';
-import { correctionOf } from './corrections.ts';
+import { correctionOf, isOfFixedDelays } from './corrections.ts';
 import { type copyOfFiles, goldenJson } from './golden.ts';
 import { lossesIn, type Shape, shapeOf } from '../../tools/generate/pins/shape.ts';
 
@@ -72,7 +72,7 @@ export function testLines(commit: string, { directory, type }: ReturnType<typeof
         input === undefined ? answer.out : `[${answer.out.trim().replaceAll('\n', ',')}]`,
       ) as unknown;
       const kept = Object.entries({ ...shape, ...filled }).filter(
-        ([path]) => !empty.some((list) => path.startsWith(`${list}[]`)),
+        ([path]) => !isOfFixedDelays(path) && !empty.some((list) => path.startsWith(`${list}[]`)),
       );
       expect(lossesIn(shapeOf(document), Object.fromEntries(kept))).toEqual([]);
       for (const list of empty) expect(document).toHaveProperty(list.replace('[]', '[0]'), []);

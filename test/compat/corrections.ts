@@ -16,6 +16,8 @@ export interface Correction {
 const corrections: readonly (readonly [RegExp, Correction])[] = [
   // It was refused for lack of a story, and now plays an election.
   [/^run$/, { code: 0 }],
+  // It was refused because its run passes, and now says why each leader won.
+  [/^explain pair\.yaml$/, { code: 0 }],
   // Its read waits for an event that never comes.
   [/^run everything\.yaml/, { code: 3 }],
   // Its only run with a fault ends in a connection error, so none has passed.
@@ -47,3 +49,6 @@ const corrections: readonly (readonly [RegExp, Correction])[] = [
 
 export const correctionOf = (line: string): Correction =>
   corrections.find(([pattern]) => pattern.test(line))?.[1] ?? {};
+
+/** These keys of a story have always been optional. A shortened story now has them only if its failure needs fixed delays. */
+export const isOfFixedDelays = (path: string): boolean => /(?:^|\.)story\.(?:network|disk)\b/.test(path);

@@ -36,9 +36,15 @@ it.each(['checks/site-loss.yaml', 'rollout.yaml', '.github/workflows/zookeeper.y
   },
 );
 
-it('names forceSync in its first five lines', async () => {
+/** The argument stands between the harm and its cause. */
+const withoutArgument = (out: string): string => out.replace(/^why .*\n(?: {5}.*\n)*/m, '');
+
+it('names forceSync in its first five lines besides the argument', async () => {
   const { code, out } = await checked((text) => `${text}forceSync=no\n`);
-  expect([code, out.split('\n', 5).join('')]).toEqual([1, expect.stringMatching(/Lost write.*forceSync/)]);
+  expect([code, withoutArgument(out).split('\n', 5).join('')]).toEqual([
+    1,
+    expect.stringMatching(/Lost write.*forceSync/),
+  ]);
 });
 
 it.each([
@@ -68,7 +74,7 @@ it('names a missing setting that would have kept a write', async () => {
   });
   onTestFinished(() => folder.remove());
   const { out } = await zablab(['check', 'wipe.yaml', '--no-built-in'], { directory: folder.path });
-  expect(out.split('\n', 5).join('')).toContain('db.autocreate=false');
+  expect(withoutArgument(out).split('\n', 5).join('')).toContain('db.autocreate=false');
 });
 
 it('accepts a story that fails as it is written only by the name of its bug', async () => {
@@ -141,7 +147,7 @@ it('does not print files with different settings as one', async () => {
   const story = `ensemble: { ${ownFiles((id) => fileOf(0, '', id > 1 ? 'forceSync=no\n' : ''))} }
 steps: [{ at: 0s, start: all }, ${WRITE}, { at: 5s, powerOff: all }, { at: 6s, start: [2, 3] }]`;
   const { out } = await checked(String, ['own.yaml'], story);
-  expect(out).toMatch(/Lost write.*\n.*forceSync=no/);
+  expect(withoutArgument(out)).toMatch(/Lost write.*\n.*forceSync=no/);
   expect(out).not.toContain('zooCfg: |');
 });
 
@@ -162,7 +168,7 @@ it('a lost write without a bug names each step that it needs', async () => {
   const story = `ensemble: { servers: 3 }
 steps: [{ at: 0s, start: all }, { at: 2s, kill: 1, for: 6s }, ${WRITE}, { at: 5s, kill: 3 }, { at: 6s, loseDisk: 2, part: everything }]`;
   const { out } = await checked(String, ['own.yaml'], story);
-  expect(out.split('\n', 5).join(' ').replaceAll(/ +/g, ' ')).toMatch(
+  expect(withoutArgument(out).split('\n', 5).join(' ').replaceAll(/ +/g, ' ')).toMatch(
     /Lost write.*without the step \{ at: 2s, kill: 1/,
   );
 });

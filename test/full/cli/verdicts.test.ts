@@ -114,8 +114,8 @@ describe('a command that informs', () => {
     ['view sound.yaml --page https://example.org/', 0, 0],
     ['view never.yaml --page https://example.org/', 0, 3],
     ['view unmet.yaml --page https://example.org/', 0, 1],
-    ['explain sound.yaml', 2, 0],
-    ['explain never.yaml', 2, 3],
+    ['explain sound.yaml', 0, 0],
+    ['explain never.yaml', 0, 3],
     ['shrink never.yaml', 2, 3],
   ])('%s exits %i, and %i with --strict', async (line, plain, strict) => {
     expect((await zablab(line)).code).toBe(plain);

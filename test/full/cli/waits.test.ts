@@ -62,7 +62,7 @@ async function searched(typed: CampaignOptions, ...stories: readonly Scenario[])
 it('a failing run, which says what it is doing', async () => {
   const terminal = { directory: folder.path, isErrorTTY: true };
   const { out, err, played } = await counted(() => zablab(['run', 'failing.yaml'], terminal));
-  expect(played).toEqual([18, 156_630]);
+  expect(played).toEqual([24, 203_395]);
   expect(out).toContain('the outcome depends on ZOOKEEPER-4882');
   expect(err).toMatch(
     /the run (?:leads to:|violates) .*\n[^]*running the story again[^]*looking for the cause of the failure\r +\r$/,
@@ -74,7 +74,7 @@ it('the search for a split brain', async () => {
   expect(await counted(() => searched({ find: 'split-brain', bugs: 'as-released' }))).toMatchObject({
     runs: 97,
     steps: [6],
-    played: [245, 476_075],
+    played: [236, 470_148],
   });
 });
 
@@ -82,7 +82,7 @@ it('the search for a bug, which ends when it is found', async () => {
   const found = await counted(() =>
     searched({ bug: 'ack-before-sync' }, given(storedFailure('ack-before-sync'))),
   );
-  expect(found).toMatchObject({ runs: 1, played: [159, 5_572] });
+  expect(found).toMatchObject({ runs: 1, played: [166, 5_869] });
 });
 
 it('also in an old release, which has other bugs', async () => {

@@ -78,7 +78,7 @@ steps:
   expect(missingVoters(storyOf(text))).toBe(2);
 });
 
-it('blames and marks the bug of the first violation before one that only shifts the timing', () => {
+it('blames and marks the bug of the first violation, and not one that only shifts the timing', () => {
   const { mistake, explanation } = inquiryOf(
     storyOf(`
 ensemble: { servers: 3, spare: [ 4, 5 ] }
@@ -95,7 +95,7 @@ steps:
   - { at: 30s, powerOff: 3, for: 1s }
 until: 36s`),
   );
-  expect(mistake?.known?.names).toEqual(['ack-outlives-log', 'stale-vote-for-joiner']);
+  expect(mistake?.known?.names).toEqual(['ack-outlives-log']);
   expect(explanation.bug?.acts.atUs).toBeLessThan(21_000_000);
 });
 

@@ -1,5 +1,6 @@
 /** The summary of a run, and what to try next. */
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import { ruleAgainst } from '../../scenarios/run/harm/harm.ts';
 import {
   breachesOf,
   byResult,
@@ -142,11 +143,17 @@ export function outcomeLines(
   ];
 }
 
-/** The argument has said what went wrong, so the rules that follow from it, and a disk that it has blamed, need no line. */
+/** The argument has said what went wrong, so these need no line: the rule that only restates the harm, the rules that follow, and a disk that it has blamed. */
 function withoutRepetitions(record: MainFailure['record']): MainFailure['record'] {
   const { faults: _, ...withoutFaults } = record.inquiry;
   const isOfDisk = record.inquiry.argument?.at(-1)?.fails === 'disk';
-  return { ...record, alsoViolated: [], inquiry: isOfDisk ? withoutFaults : record.inquiry };
+  const isRestated = record.inquiry.harms?.some(({ name }) => ruleAgainst[name] === record.name);
+  return {
+    ...record,
+    ...(isRestated && { sentence: '' }),
+    alsoViolated: [],
+    inquiry: isOfDisk ? withoutFaults : record.inquiry,
+  };
 }
 
 /** One line for all that went well, and one for each thing that did not. In detail, one for each. */

@@ -26,8 +26,8 @@ it.each([
 
 it.each([
   ['run writes.yaml', 1],
-  // Again with the open bugs.
-  ['run restart.yaml', 2],
+  // Again with the open bugs, and up to the election, to say where the winner had its larger zxid from.
+  ['run restart.yaml', 3],
   // The second time to compare the digests.
   ['check writes.yaml --no-built-in', 2],
   ['check', 110],

@@ -156,7 +156,7 @@ export function confirmed(
   const all = namesOf(found);
   const bugs = [...new Set([...all, ...suspects, ...fixesIn(run)])];
   // A bug that breaks the false step comes before one that only shares the violation. Another may have done a later harm.
-  const tries = [symptoms.slice(0, 1), symptoms].flatMap((some) => {
+  const tries = [effects.step ? [effects.step] : [], symptoms].flatMap((some) => {
     const own = all.filter((name) => breaksAny(name, some));
     const more = others(all, own).filter((name) => breaksAny(name, [...symptoms, ...later]));
     const alone = others(bugs, all).flatMap((name) => (breaksAny(name, some) ? [[name]] : []));

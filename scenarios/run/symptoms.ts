@@ -37,7 +37,9 @@ const violationsIn = (run: ZabRun) =>
 export function symptomsIn(run: ZabRun, effect: string, step: SafetyStep | null = null): readonly string[] {
   const violations = violationsIn(run);
   const first = Math.min(...violations.map(({ event }) => event));
-  return [step ?? effect, ...violations.flatMap(({ name, event }) => (event === first ? name : []))];
+  const own = [step ?? effect, ...violations.flatMap(({ name, event }) => (event === first ? name : []))];
+  // A server that has skipped the last write shows no gap until the next one. So far it only seems to be slow.
+  return effect === 'a write reaches everybody' ? [...own, 'history', 'synchronisation'] : own;
 }
 
 /** @returns The bugs, and last those that break what this run has violated, in the order of these violations. */

@@ -23,16 +23,20 @@ export interface Victory {
 /** @param lines - The narration of the past. */
 export function victoriesIn(past: Past, lines: Iterable<Line>): readonly Victory[] {
   const elections = new Elections();
+  /** Those of the last victory, which also tell who has led after it without one. */
+  let statements: Statement[] = [];
   return [...lines].flatMap((line): readonly Victory[] => {
     elections.note(line);
     const { node: server, row, atUs } = line;
+    if (line.id === 'line.designatedRole' && line.params.leader === server)
+      statements.push(stated('handedOver', { server, row: { t: atUs } }));
     const election =
       line.id === 'line.elected' && line.params.state === 'LEADING' ? elections.of(server) : null;
     if (election === null) return [];
     const { voters, beaten } = election;
     const reasons = beaten.map((one) => reasonOf(past, server, row, one));
     const won = stated('won', { server, row: { t: atUs }, voters }, { i: row });
-    const statements = [won, ...reasons.flatMap((one) => one.statements), ...weightless(past, server, row)];
+    statements = [won, ...reasons.flatMap((one) => one.statements), ...weightless(past, server, row)];
     const surprise = reasons.find((one) => one.surprise !== null)?.surprise ?? null;
     return [{ server, atUs, decidedBy: beaten.map(({ by }) => by), statements, surprise }];
   });

@@ -1,5 +1,5 @@
 /** Why one server lacks a committed transaction: it never stored it, it lost it, or it went past it. */
-import { epochOf, type LogRecord, type StoredRecord } from '../../model/index.ts';
+import { epochOf, type LogRecord, type StoredRecord, type ZabMessage } from '../../model/index.ts';
 import { isSameRecord } from '../../model/properties/chain.ts';
 import type { DiskFault, ProcessId, TraceRow } from '../../sim/index.ts';
 import { type Origin, originOf } from './origin.ts';
@@ -48,7 +48,12 @@ export function lacking(
   return isLost ? lost(sought, server, row) : passedOver(sought, server, row);
 }
 
-const lastDiskFault = ({ rows }: Past, server: ProcessId, row: number, kinds: readonly DiskFault['kind'][]) =>
+export const lastDiskFault = (
+  { rows }: Past,
+  server: ProcessId,
+  row: number,
+  kinds: readonly DiskFault['kind'][],
+) =>
   rows.findLast(
     ({ i, node, kind, data }) =>
       i < row && node === server && kind === 'diskFault' && kinds.includes((data as DiskFault).kind),
@@ -97,6 +102,19 @@ export function lost(sought: Sought, server: ProcessId, row: number, counted?: D
   const before = past.before(server, frame.from);
   const isSkipped = before.memory && frame.memory && !inTree(before, record) && inLog(frame, record);
   if (isSkipped) return passedOver(sought, server, row);
+  const snapshot = past.last('snapshotTaken', server, frame.from);
+  const isHidden =
+    snapshot !== undefined &&
+    snapshot.data.zxid >= record.zxid &&
+    !inTree(past.after(server, snapshot.i), record);
+  if (isHidden && inLog(frame, record) && end.deed.kind !== 'diskFault')
+    return broken(
+      'history',
+      [server],
+      stated('snapshotWithout', { snapshot, record }, snapshot),
+      stated('readsAfter', { server, record }),
+      stated('thenLost', { server, record, origin: end }, end),
+    );
   // A stop only shows what the disk has lost before.
   const ofDisk = onDisk(frame, record)
     ? undefined
@@ -126,6 +144,7 @@ export function lost(sought: Sought, server: ProcessId, row: number, counted?: D
       [sync.node, server],
       fact,
       stated('synchronised', { sync, record, hasIt }, sync),
+      otherTrunc(past, sync, origin.row.i),
       atLast,
     );
   }
@@ -147,15 +166,29 @@ export function lost(sought: Sought, server: ProcessId, row: number, counted?: D
       );
 }
 
+/** @returns The TRUNC that the leader has sent, if that is not the one that it had chosen. */
+function otherTrunc({ rows }: Past, sync: Row<'syncDecided'>, until: number): Statement | undefined {
+  const { node: server, data: chosen } = sync;
+  const sent = rows
+    .slice(sync.i, until)
+    .filter(({ kind, node, peer }) => kind === 'send' && node === server && peer === chosen.learner)
+    .map(({ data }) => data as ZabMessage)
+    .find((message) => message.type === 'trunc');
+  return sent && sent.zxid !== chosen.zxid ? stated('sentTrunc', { server, zxid: sent.zxid }) : undefined;
+}
+
 /** @param last - The last frame in which the server has the transaction. @returns Why a stop could take it. */
 export function neverFiled({ past, record }: Sought, server: ProcessId, last: Frame) {
-  if (past.until(server, last.from).some((frame) => onDisk(frame, record))) return [];
+  const isStored = (frame: Frame): boolean =>
+    onDisk(frame, record) || inLog({ ...frame, contents: frame.durable }, record);
+  if (past.until(server, last.from).some(isStored)) return [];
   const got = originOf(
     past,
     past.changeOf(server, last.from, (frame) => has(frame, record)),
+    record.zxid,
   );
   const isGap = (frame: Frame): boolean =>
-    !onDisk(frame, record) &&
+    !inLog(frame, record) &&
     ((frame.contents.log.last() as StoredRecord | undefined)?.record.zxid ?? 0) > record.zxid;
   const gap = isGap(last) ? originOf(past, past.changeOf(server, last.from, isGap)) : undefined;
   return [
@@ -213,7 +246,7 @@ export function passedOver(sought: Sought, server: ProcessId, row: number): Argu
   const isPast = (frame: Frame) =>
     frame.memory ? reachOf(frame) >= record.zxid && !has(frame, record) : undefined;
   const change = isPast(past.after(server, row)) ? past.changeOf(server, row, isPast) : undefined;
-  const origin = originOf(past, change);
+  const origin = originOf(past, change, record.zxid);
   if (change === undefined || origin === undefined) return [];
   const fact = stated('passed', { server, record, origin }, origin);
   const [early] = appliedUncommitted(sought, origin);
@@ -239,12 +272,15 @@ export function passedOver(sought: Sought, server: ProcessId, row: number): Argu
       past,
       past.changeOf(sync.node, sync.i, (frame) => (frame.memory ? inTree(frame, record) : undefined)),
     );
+  const ofLog = got && stated('notInLog', { server: sync.node, record, origin: got }, got);
+  if (notSent(sought, server, origin.row.i, row) === sync)
+    return broken(name, [sync.node, server], stated('leftOut', { sync, record }, sync), ofLog);
   return broken(
     name,
     origin.deed.kind === 'databaseReplaced' ? [server, sync.node] : [sync.node, server],
     fact,
     stated('notSent', { sync, record }, sync),
-    got && stated('notInLog', { server: sync.node, record, origin: got }, got),
+    ofLog,
     !hasIt && inLog(leader, record) && stated('stillInLog', { server: sync.node, record }),
   );
 }

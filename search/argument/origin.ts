@@ -62,13 +62,20 @@ function isTelling({ kind, data }: TraceRow): boolean {
 
 const rankOf = ({ kind }: TraceRow): number => TELLING.findIndex((one) => one === kind);
 
-/** @returns Undefined if no row says what happened. */
-export function originOf(past: Past, change: Change<unknown> | undefined): Origin | undefined {
+/**
+ * @param fromZxid - One event may apply or log several transactions. Those before this one have not made the change.
+ * @returns Undefined if no row says what happened.
+ */
+export function originOf(past: Past, change: Change<unknown> | undefined, fromZxid = 0): Origin | undefined {
+  const isEarlier = ({ kind, data }: TraceRow): boolean =>
+    (kind === 'delivered' || kind === 'appended') && (data as { zxid: number }).zxid < fromZxid;
   if (change === undefined || change.frame.from < 0) return undefined;
   const { server, frame } = change;
   let rows = past.rows.slice(frame.from, frame.to).filter(({ node }) => node === server);
   for (let causes = 0; causes <= CAUSES_MAX; causes++) {
-    const [row] = rows.filter(isTelling).toSorted((a, b) => rankOf(a) - rankOf(b));
+    const [row] = rows
+      .filter((one) => isTelling(one) && !isEarlier(one))
+      .toSorted((a, b) => rankOf(a) - rankOf(b));
     if (row !== undefined) return { ...originAt(past, row), isBefore: causes > 0 };
     const cause = past.rows[rows[0]?.cause ?? -1];
     rows = past.rows.filter(({ event, node }) => event === cause?.event && node === server);

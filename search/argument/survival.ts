@@ -1,7 +1,7 @@
 /** A committed transaction is in the history of each later leader, because a server of both quorums has it, and follows no older history. */
 import type { LogRecord } from '../../model/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import { lacking, lost, neverFiled, notOnDisk, notSent, wasOnDisk } from './lacking.ts';
+import { lacking, lastDiskFault, lost, neverFiled, notOnDisk, notSent, wasOnDisk } from './lacking.ts';
 import { originOf } from './origin.ts';
 import type { Past, Row } from './past.ts';
 import { has, inTree, onDisk } from './places.ts';
@@ -14,7 +14,7 @@ import {
   sharedBy,
   withoutSharedServer,
 } from './quorums.ts';
-import { type Argument, broken, held, leadingTo, type Step, stated } from './step.ts';
+import { type Argument, broken, held, leadingTo, type Statement, type Step, stated } from './step.ts';
 import { ackBefore, type Commit, type Decision, type Term, termAt } from './terms.ts';
 
 /** A transaction, and how it was committed. */
@@ -115,8 +115,9 @@ function carried(committed: Committed, server: ProcessId, holders: Decision, lat
   if (unapplied.length > 0) return unapplied;
   if (!has(past.after(server, lastRow), record)) {
     if (!wasOnDisk(committed, server, acked.row.i, lastRow)) return notOnDisk(committed, acked, lastRow);
-    const stored = held([server], stated('stored', { server, record }));
-    return leadingTo([stored], lost(committed, server, lastRow, holders));
+    const hasDiskLied = (lastDiskFault(past, server, lastRow, ['revert'])?.i ?? 0) > acked.row.i;
+    const stored = hasDiskLied ? [] : [held([server], stated('stored', { server, record }))];
+    return leadingTo(stored, lost(committed, server, lastRow, holders));
   }
   const kept = held([server], stated('stillHad', { server, record, epoch, promise }, promise));
   const report = past.all('epochAccepted').find(({ i }) => i === promise.i);
@@ -153,12 +154,9 @@ function elected(committed: Committed, report: Row<'epochAccepted'>, later: Term
       vote && before && after?.leader === leader
         ? stated('voted', { server, row: vote, before, after, decidedBy }, vote)
         : undefined;
-    return broken(
-      'newest',
-      [server, leader],
-      stated('followedOlder', { theirs, own, row: report }, report),
-      origin,
-    );
+    const claim = overstated(past, starts);
+    const fact = stated('followedOlder', { theirs, own, row: report }, report);
+    return broken('newest', claim ? [leader, server] : [server, leader], fact, claim, origin);
   }
   if (theirs.zxid < record.zxid) {
     const got = originOf(
@@ -183,6 +181,18 @@ function elected(committed: Committed, report: Row<'epochAccepted'>, later: Term
   }
   const newest = held([leader, server], stated('asNew', { own, theirs }));
   return leadingTo([newest], seemedNew(committed, later, starts));
+}
+
+/** @returns The vote of a leader for itself, if that had a higher epoch than its history. */
+function overstated(past: Past, { node: server, i }: Row<'leaderStarts'>): Statement | undefined {
+  const row = past.last('roundStart', server, i);
+  const [epoch = 0, current] = [
+    row?.data.vote?.peerEpoch,
+    row && past.after(server, row.i).memory?.currentEpoch,
+  ];
+  return row && current !== undefined && epoch > current
+    ? stated('overstated', { server, row, epoch, current }, row)
+    : undefined;
 }
 
 /** The epoch and the zxid of a leader were as high as those of a server with the transaction. */

@@ -140,7 +140,7 @@ const gotText = ({ record, origin }: Pick<About, 'record'> & From): string =>
 
 function ackText({ server, leader, ack, row }: Acked): string {
   if (ack === undefined)
-    return `leader ${leader} counted ${server === leader ? 'itself' : server} at ${at(row)}`;
+    return `leader ${leader} relied on ${server === leader ? 'its own ACK' : `the ACK of ${server}`} at ${at(row)}`;
   const what = ack.kind === 'newLeaderAccepted' ? `the history of leader ${leader}` : id(ack.data);
   return `${server} acknowledged ${what} at ${at(row)}`;
 }
@@ -169,12 +169,14 @@ export const english = {
   leads: ({ server, epoch, counted, starts }: Term) =>
     starts === null
       ? `${server} serves clients alone.`
-      : `${server} leads epoch ${epoch} with ${names(counted)}.`,
+      : `${server} leads epoch ${epoch} ${counted.length === 1 ? 'alone' : `with ${names(counted)}`}.`,
   stored: (p: About) => `${p.server} had ${id(p.record)} on disk.`,
   stillHad: (p: About & { epoch: number; promise: At }) =>
     `${p.server} still had ${id(p.record)} when it promised epoch ${p.epoch} at ${at(p.promise)}.`,
   asNew: ({ own, theirs }: Record<'own' | 'theirs', Standing>) =>
-    `${own.server} ${standing(own)} looked at least as new as ${theirs.server} ${standing(theirs)}${own.zxid < theirs.zxid ? ', because the epoch counts first' : ''}.`,
+    standing(own) === standing(theirs)
+      ? `${own.server} looked as new as ${theirs.server}: both had epoch ${own.epoch} and zxid ${id(own)}.`
+      : `${own.server} ${standing(own)} looked at least as new as ${theirs.server} ${standing(theirs)}${own.zxid < theirs.zxid ? ', because the epoch counts first' : ''}.`,
   sameHistory: (p: { servers: readonly number[] }) =>
     `${names(p.servers)} have applied the same transactions.`,
   uncommitted: (p: { leader: number; record: LogRecord }) =>
@@ -188,13 +190,13 @@ export const english = {
   activatedEarly: (p: Of & { quorum: QuorumSystem; zxid: number; row: At }) =>
     `${p.server} activated the voters ${votersText(p.quorum)} at ${at(p.row)}, before any leader had committed the reconfig ${id(p)}`,
   tooFew: (p: Decision & { quorum: QuorumSystem; isPending: boolean }) =>
-    `${p.server} ${'epoch' in p.subject ? `began epoch ${p.subject.epoch}` : `committed ${id(p.subject)}`} at ${at(p.row)} with ${p.counted.length === 0 ? 'no server' : `only ${names(p.counted)}`}, which is not a quorum of ${p.isPending ? 'the new voters' : 'the voters'} ${votersText(p.quorum)}${p.quorum.kind === 'majority' ? '' : ' by their groups and weights'}${p.isPending ? ' of a pending reconfig' : ''}`,
+    `${p.server} ${'epoch' in p.subject ? `began epoch ${p.subject.epoch}` : `committed ${id(p.subject)}`} at ${at(p.row)} with ${p.counted.length === 0 ? 'no server' : `only ${p.counted.length === 1 ? 'server ' : ''}${names(p.counted)}`}, which is not a quorum of ${p.isPending ? 'the new voters' : 'the voters'} ${votersText(p.quorum)}${p.quorum.kind === 'majority' ? '' : ' by their groups and weights'}${p.isPending ? ' of a pending reconfig' : ''}`,
   alone: (p: Of) => `${p.server} runs standalone, and asks no other server`,
   otherVoters({ one, other }: Record<'one' | 'other', Decision>) {
     const [first, second] = [one, other].map(({ voters }) => votersText(voters.active));
     return first === second
       ? `${one.server} and ${other.server} give the voters ${first} different groups or weights`
-      : `the voters were ${first} for ${one.server}, and ${second} for ${other.server}`;
+      : `${one.server} had the voters ${first}, and ${other.server} had ${second}`;
   },
   promisedTwice: ({ server, first, second }: Of & Record<'first' | 'second', Promised>) =>
     `${server} promised epoch ${first.epoch} to ${[first, second].map(({ leader, row }) => `${leader === server ? 'itself' : leader} at ${at(row)}`).join(', and again to ')}`,
@@ -228,14 +230,21 @@ export const english = {
   hidExtra: ({ sync, record }: Synced) =>
     `${sync.data.learner} reported only ${zxidAsPair(sync.data.peerZxid)}, so leader ${sync.node} sent ${packet(sync)} at ${at(sync)}, which did not remove ${id(record)}`,
   keptExtra: ({ sync, record }: Synced) =>
-    `${sync.data.learner} reported ${zxidAsPair(sync.data.peerZxid)}, and kept ${id(record)} after leader ${sync.node} sent it ${packet(sync)} at ${at(sync)}`,
+    `leader ${sync.node} sent ${packet(sync)} at ${at(sync)} to ${sync.data.learner}, whose last zxid was ${zxidAsPair(sync.data.peerZxid)}, and ${sync.data.learner} kept ${id(record)}`,
   leftOut: ({ sync, record }: Synced) =>
     `leader ${sync.node} had ${id(record)}, and left it out when it sent ${sync.data.learner} ${packet(sync)} at ${at(sync)}`,
+  snapshotWithout: ({ snapshot, record }: { snapshot: Row<'snapshotTaken'>; record: LogRecord }) =>
+    `${snapshot.node} wrote snapshot ${id(snapshot.data)} at ${at(snapshot)}, when it had not applied ${id(record)}`,
   wrongZnode: (p: Of & { path: string }) =>
     `${pathText(p.path)} on ${p.server} is not what its transactions give`,
 
   // Origins.
   so: (p: { fact: Required<LocalText> }) => `So ${p.fact.en}.`,
+  readsAfter: (p: About) =>
+    `The log of ${p.server} has ${id(p.record)}, but a restart replays only what follows the snapshot.`,
+  sentTrunc: (p: Of & { zxid: number }) => `But the TRUNC that ${p.server} sent named ${id(p)}.`,
+  overstated: (p: Of & { row: At; epoch: number; current: number }) =>
+    `${p.server} put epoch ${p.epoch} in its vote at ${at(p.row)}, although its currentEpoch was ${p.current}.`,
   likewise: (p: { fact: Required<LocalText> }) => `Likewise, ${p.fact.en}.`,
   countedSilent: (p: Of & { silent: readonly number[] }) =>
     `${p.server} also counted ${names(p.silent)}, which had sent no ACK.`,
@@ -286,7 +295,7 @@ export const english = {
   beat: ({ by, servers, own, theirs }: Beaten) =>
     `Against ${names(servers)}, ${
       by === 'peerEpoch'
-        ? `the epoch decided: ${own} > ${theirs}`
+        ? `the epoch decided: epoch ${own} > epoch ${theirs}`
         : by === 'zxid'
           ? `the epochs were equal, so the zxid decided: ${zxidAsPair(own)} > ${zxidAsPair(theirs)}`
           : `epochs and zxids were equal, so the server id decided: ${own} > ${theirs}`
@@ -300,6 +309,8 @@ export const english = {
     p.origin.deed.kind === 'delivered' && p.field === 'zxid' && isOwnDeed(p.origin, p.value)
       ? `${p.server} applied ${whole(p.origin.deed.record)} at ${at(p.origin.row)}.`
       : `${p.server} ${p.origin.isFirstStart ? 'read' : 'got'} ${p.field === 'zxid' ? `zxid ${zxidAsPair(p.value)}` : `epoch ${p.value}`}${p.origin.isFirstStart ? ' from its disk' : ''} ${when(p.origin)}.`,
+  handedOver: (p: Of & { row: At }) =>
+    `At ${at(p.row)}, a reconfig made ${p.server} the leader without an election.`,
   weightless: (p: { servers: readonly number[] }) =>
     `With weight 0, ${names(p.servers)} could not be elected.`,
 };

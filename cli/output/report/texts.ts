@@ -104,7 +104,9 @@ export const english = {
     `"${p.property}" is violated at ${p.at}${p.isExpected ? ', as this story expects' : ''}`,
   'record.guard': () => 'the violated rule has no name of its own, and is reported under this one',
   'record.otherCause': (p: { bugs: readonly string[] }) =>
-    `this has another cause than the harm${p.bugs.length === 0 ? '' : `: ${p.bugs.join(', ')}`}`,
+    p.bugs.length === 0
+      ? 'this is violated even with the fix'
+      : `this has another cause than the harm: ${p.bugs.join(', ')}`,
   'record.alsoViolated': (p: { names: string }) => `other violated properties: ${p.names}`,
   'record.sameCause': (p: { names: string }) =>
     `Other runs violate ${p.names} for a cause above; --detail has their reports.`,

@@ -35,8 +35,11 @@ const EVENTS: Readonly<Record<string, string>> = {
   learnerReady: 'the end of synchronisation in',
 };
 
+/** "3 restarts" would read as a count. */
+const ONE_SERVER = /^\d+ (?!and |to )/;
+
 function timingText({ when, isOfReconfig, atUs }: Timing, withinUs: number): string {
-  const byTime = ` at ${duration(atUs)}; no such harm ${duration(withinUs)} earlier or later`;
+  const byTime = ` at ${duration(atUs)}; no such harm ${duration(withinUs)} ${atUs < withinUs ? '' : 'earlier or '}later`;
   if (when === null) return byTime;
   const { event: kind, by, nth = 1, zxid, version, epoch } = when;
   const noun = zxid
@@ -114,7 +117,7 @@ export const english = {
             : '; whether timing matters is unknown'
     }`,
   'answers.timing': (p: About<'timing'>) =>
-    `${whatOf(verbAndServers(p.step))}${p.withinUs === 'any' ? '; timing matters little' : p.withinUs === 'unknown' ? '; whether timing matters is unknown' : timingText(p, p.withinUs)}`,
+    `${whatOf(verbAndServers(p.step)).replace(ONE_SERVER, 'server $&')}${p.withinUs === 'any' ? '; timing matters little' : p.withinUs === 'unknown' ? '; whether timing matters is unknown' : timingText(p, p.withinUs)}`,
   'answers.window': ({ number, window: p }: About<'window'>) =>
     `(${number}) ${whatOf(verbAndServers(p.step))}: ${windowText(p)}${p.isEndless ? ' (and later, in a longer story)' : ''}${p.gaps.length === 0 ? '' : `, but not ${list(gapTexts(p), 'en')}`}${p.otherUs === null ? '' : `, and at other times, such as ${duration(p.otherUs)} into the run`}${p.isOpen ? '; perhaps wider, since other runs had too many events' : ''}${p.mayWait ? '; or minutes later, if the others wait' : ''}`,
   'answers.healing': ({ after, isSplit, needsLaterSteps, isExact }: About<'healing'>) =>

@@ -118,7 +118,7 @@ const gotText = ({ record, origin }: { record: LogRecord; origin: Origin }): str
 
 function ackText({ server, leader, ack, row }: Acked): string {
   if (ack === undefined)
-    return `领导者 ${leader} 在 ${at(row)} 计入了${server === leader ? '自己' : ` ${server}`}`;
+    return `领导者 ${leader} 在 ${at(row)} 依靠了${server === leader ? '自己' : ` ${server} `}的确认`;
   return `${server} 在 ${at(row)} 确认了${ack.kind === 'newLeaderAccepted' ? `领导者 ${leader} 的历史` : ` ${id(ack.data)}`}`;
 }
 
@@ -195,9 +195,15 @@ export const chinese: Translation<typeof english> = {
     `${sync.data.learner} 报告了 ${reported(sync)}，领导者 ${sync.node} 在 ${at(sync)} 发送了${packet(sync)}，之后它仍保留着 ${id(record)}`,
   leftOut: ({ sync, record }) =>
     `领导者 ${sync.node} 有 ${id(record)}，在 ${at(sync)} 向 ${sync.data.learner} 发送${packet(sync)} 时却漏掉了它`,
+  snapshotWithout: ({ snapshot, record }) =>
+    `${snapshot.node} 在 ${at(snapshot)} 写出了快照 ${id(snapshot.data)}，当时它还没有应用 ${id(record)}`,
   wrongZnode: (p) => `${p.server} 上的 ${pathText(p.path)} 与它的事务应得出的结果不符`,
 
   so: (p) => `于是 ${p.fact['zh-CN']}。`,
+  readsAfter: (p) => `${p.server} 的日志中有 ${id(p.record)}，但重启只重放快照之后的部分。`,
+  sentTrunc: (p) => `但 ${p.server} 发出的 TRUNC 写的是 ${id(p)}。`,
+  overstated: (p) =>
+    `${p.server} 在 ${at(p.row)} 的选票中写了纪元 ${p.epoch}，而它的 currentEpoch 是 ${p.current}。`,
   likewise: (p) => `同样，${p.fact['zh-CN']}。`,
   countedSilent: (p) => `${p.server} 还计入了没有发送确认的 ${names(p.silent)}。`,
   gotVoters: (p) =>
@@ -252,5 +258,6 @@ export const chinese: Translation<typeof english> = {
     p.origin.deed.kind === 'delivered' && p.field === 'zxid' && isOwnDeed(p.origin, p.value)
       ? `${p.server} 在 ${at(p.origin.row)} 应用了 ${whole(p.origin.deed.record)}。`
       : `${p.server} ${p.origin.isFirstStart ? '从磁盘读到' : '得到'}了${p.field === 'zxid' ? ` zxid ${zxidAsPair(p.value)}` : `纪元 ${p.value}`}${when(p.origin)}。`,
+  handedOver: (p) => `在 ${at(p.row)}，重配置让 ${p.server} 不经选举成为领导者。`,
   weightless: (p) => `${names(p.servers)} 的权重为 0，不能当选。`,
 };

@@ -53,7 +53,7 @@ const CASES = [
     2,
     '2 deleted zoo.cfg.dynamic.next at 4.000 s, and forgot the pending voters {3, 4}',
   ],
-  ['grow-by-restarts', 'overlap', 2, 'the voters were {1, 2, 3} for 2, and {1, 2, 3, 4, 5} for 3'],
+  ['grow-by-restarts', 'overlap', 2, '2 had the voters {1, 2, 3}, and 3 had {1, 2, 3, 4, 5}'],
   ['once.yaml', 'once', 2, '2 promised epoch 1 to 3 at 0.216 s, and again to itself'],
   ['promise.yaml', 'promise', 2, 'although 2 had promised epoch 6'],
   ['force-sync-off', 'synced', 3, '3 runs with forceSync=no'],
@@ -72,6 +72,7 @@ const CASES = [
     '2 changed its vote from 2 (epoch 1, zxid 1.3) to 3 (epoch 1, zxid 0.0), by the server id',
   ],
   ['zookeeper-4643', 'history', 3, '3 stored epoch 3 without 2.2 on its disk'],
+  ['snapshot.yaml', 'history', 5, '5 wrote snapshot 12.2 at 88.268 s, when it had not applied 11.2'],
   ['zookeeper-2099', 'synchronisation', 3, 'but its log lacked it'],
   ['leftOut.yaml', 'synchronisation', 2, 'leader 2 had 1.2, and left it out when it sent 1 a DIFF'],
   ['zookeeper-1549', 'synchronisation', 3, '1.3 stayed in the snapshot'],
@@ -96,6 +97,12 @@ describe('the false step', () => {
     expectTrue(scenario, Math.max(...seen.map(({ atUs }) => atUs)), textsOf(statements));
     const timeline = explanation.lines.map(({ row }) => row);
     expect(statements.flatMap(({ rows }) => rows).filter((row) => !timeline.includes(row))).toEqual([]);
+  });
+
+  it('does not say that a disk that has lied had the transaction', () => {
+    const scenario = scenarioOf('lying-disk');
+    const argument = argumentOf(() => beginRun(scenario), harmsOf(scenario));
+    expect(textsOf(argument).join(' ')).toMatch(/both\s+quorums\. ZAB assumes/);
   });
 
   it('has a story of each kind', () => {
@@ -172,6 +179,13 @@ describe('an election', () => {
     expect(second).toMatchObject({ server: 1, decidedBy: ['zxid'] });
     expect(second?.surprise?.text.en).toMatch(
       /^1 got zxid 1\.0 at 5\.\d+ s, when it received a snapshot from leader 3\.$/,
+    );
+  });
+
+  it('is followed by the leader that a reconfig has chosen', () => {
+    const [first] = victoriesIn(3, '1', [{ at: '2s', reconfig: { remove: [3] } }]);
+    expect(textsOf(given(first).statements).at(-1)).toMatch(
+      /a reconfig made \d the leader without an election/,
     );
   });
 

@@ -208,8 +208,8 @@ export function questionsOn(rows) {
           at(id, time, is('newLeaderAccepted', { leader })).map((row) => [row, id]),
         '<S> committed <Z> at <T>': (id, zxid, time) =>
           at(id, time, is('delivered', { zxid })).map((row) => [row, id]),
-        'leader <S> counted (\\w+) at <T>': (leader, who, time) => {
-          const id = who === 'itself' ? leader : who;
+        'leader <S> relied on (?:its own ACK|the ACK of <S>) at <T>': (leader, who, time) => {
+          const id = who ?? leader;
           const counts = (row) =>
             row.kind === 'delivered' || (row.data?.voters ?? row.data?.acks)?.includes(id);
           return at(leader, time, counts).map((row) => [row, id]);

@@ -1,12 +1,12 @@
 /** Checks each value that an argument states against a plain replay. It reads the English sentences. */
 import { expect } from 'vitest';
+import { electionChecks } from './elections.mjs';
 import { idsOf, is, match, questionsOn, replay } from './plainReplay.mjs';
 
 /** @returns For each kind of statement, whether the rows bear it out. */
 function checksOn(rows) {
   const {
     of,
-    at,
     some,
     ever,
     when,
@@ -26,9 +26,6 @@ function checksOn(rows) {
     leavesOut,
     isVote,
   } = questionsOn(rows);
-  /** The election that the statements are about. */
-  let won;
-  const ownVote = (id) => of(id, (row) => row.kind === 'roundStart' && row.i < won.i).at(-1).data.vote;
   return {
     'Standalone server <S> committed <W> at <T>': (id, zxid, time) =>
       some(id, time, is('delivered', { zxid }), (_, after) => after.config.isStandalone),
@@ -65,7 +62,7 @@ function checksOn(rows) {
       idsOf(String(both ?? ids)).every((one) => idsOf(String(ids)).includes(one)),
     '<S> (?:serves clients alone|runs standalone, and asks no other server)': (id) =>
       ever(id, ({ config }) => config?.isStandalone),
-    '<S> leads epoch <S> with <IDS>': (id, epoch, ids) =>
+    '<S> leads epoch <S> (?:alone|with <IDS>)': (id, epoch, ids = id) =>
       of(id, is('leaderActive', { epoch })).length > 0 &&
       idsOf(String(ids)).every((one) => of(one, is('stateChanged', { leader: id })).length > 0),
     '<S> had <Z> on disk': (id, zxid) => ever(id, (state) => state.durable().includes(zxid)),
@@ -73,6 +70,8 @@ function checksOn(rows) {
       promise(id, epoch, time).some((row) => row.after[id].all().includes(zxid)),
     '<AS> looked at least as new as <AS>(, because the epoch counts first)?': (a, e, z, b, f, y, why) =>
       stands(a, e, z) && stands(b, f, y) && !isOlder(e, z, f, y) && (why === undefined) === z >= y,
+    '<S> looked as new as <S>: both had epoch <S> and zxid <Z>': (a, b, e, z) =>
+      stands(a, e, z) && stands(b, e, z),
     '<AS> followed <AS>': (a, e, z, b, f, y) =>
       stands(a, e, z) &&
       stands(b, f, y) &&
@@ -108,7 +107,7 @@ function checksOn(rows) {
         is('configurationActivated', { version }),
         ({ i, data }) => isList(data.active.quorum.voters, set) && !isCommitted(version, i),
       ),
-    '<S> (began epoch|committed) ([\\d.]+) at <T> with only <IDS>, which is not a quorum of the (new )?voters <SET>( by their groups and weights)?(?: of a pending reconfig)?':
+    '<S> (began epoch|committed) ([\\d.]+) at <T> with only (?:server )?<IDS>, which is not a quorum of the (new )?voters <SET>( by their groups and weights)?(?: of a pending reconfig)?':
       (id, did, value, time, ids, isNew, set, isWeighted) =>
         (did === 'committed' ? commits(id, value, time, ids) : began(id, value, time, ids)).some(
           ({ before }) => isList(isNew ? before[id].pending : before[id].config.quorum.voters, set),
@@ -116,7 +115,7 @@ function checksOn(rows) {
         (isWeighted !== undefined ||
           2 * idsOf(String(set)).filter((one) => idsOf(String(ids)).includes(one)).length <=
             idsOf(String(set)).length),
-    'the voters were <SET> for <S>, and <SET> for <S>': (one, a, other, b) =>
+    '<S> had the voters <SET>, and <S> had <SET>': (a, one, b, other) =>
       [
         [a, one],
         [b, other],
@@ -221,13 +220,13 @@ function checksOn(rows) {
       sync(leader, packet, time, said, id).some(({ i }) =>
         rows.some((row) => row.i > i && row.after[id].tree().includes(zxid)),
       ),
-    '<S> reported <Z>, and kept <Z> after leader <S> sent it <SYNC> at <T>': (
-      id,
-      said,
-      zxid,
+    'leader <S> sent <SYNC> at <T> to <S>, whose last zxid was <Z>, and \\d+ kept <Z>': (
       leader,
       packet,
       time,
+      id,
+      said,
+      zxid,
     ) =>
       sync(leader, packet, time, said, id).some(({ i }) =>
         gain(zxid)(of(id, (row) => row.i > i && row.kind === 'newLeaderAccepted')[0].after[id]),
@@ -268,6 +267,15 @@ function checksOn(rows) {
         (row) => row.data?.kind === (how === 'filled up' ? 'fill' : 'fail'),
         ({ i }) => of(id, (row) => row.i > i && row.data?.failed).length > 0,
       ),
+    '<S> wrote snapshot <Z> at <T>, when it had not applied <Z>': (id, zxid, time, lacked) =>
+      some(
+        id,
+        time,
+        is('snapshotTaken', { zxid }),
+        (_, after) => zxid >= lacked && !after.tree().includes(lacked),
+      ),
+    'The log of <S> has <Z>, but a restart replays only what follows the snapshot': (id, zxid) =>
+      ever(id, (state) => state.log().includes(zxid) && !state.files().includes(zxid)),
     'A file of <S> had been damaged at <T>': (id, time) => some(id, time, (row) => row.data?.kind === 'flip'),
     'At <T>, <S> started from (?:no snapshot|snapshot <Z>) and <S> transactions? of its log': (
       time,
@@ -282,7 +290,7 @@ function checksOn(rows) {
         (zxid, { i }) => !rows.some((row) => row.i <= i && row.after[id].durable().includes(zxid)),
       ),
     '<S> left a gap for <Z> in its log <WHEN>': (id, zxid, text) =>
-      when(id, text, (after) => after.log().at(-1) > zxid && !after.durable().includes(zxid)),
+      when(id, text, (after) => after.log().at(-1) > zxid && !after.log().includes(zxid)),
     'Leader <S>, which had (not )?applied <Z>, chose <SYNC> at <T> for the reported zxid <Z>': (
       id,
       not,
@@ -345,36 +353,7 @@ function checksOn(rows) {
       );
     },
 
-    '<S> won the election at <T> with (?:its own vote alone|the votes of <IDS>)': (id, time, ids) => {
-      [won] = at(id, time, is('stateChanged', { to: 'LEADING' }));
-      const votesFor = (one) =>
-        of(one, (row) => row.i <= won.i && (row.data?.after ?? row.data?.vote)?.leader === id);
-      const named = idsOf(String(ids ?? id));
-      return (
-        won.data.voters.every((one) => named.includes(one)) && named.every((one) => votesFor(one).length > 0)
-      );
-    },
-    'Against <IDS>, .*the (epoch|zxid|server id) decided: (\\S+) > ([\\d.]*\\d)': (ids, by, own, theirs) => {
-      const keys = ['peerEpoch', 'zxid', 'leader'];
-      const key = keys[['epoch', 'zxid', 'server id'].indexOf(by)];
-      const [winner, ...others] = [won.node, ...idsOf(String(ids))].map(ownVote);
-      const isFirstDifference = (vote) => keys.find((one) => vote[one] !== winner[one]) === key;
-      return (
-        winner[key] === own &&
-        own > theirs &&
-        others.every(isFirstDifference) &&
-        Math.max(...others.map((vote) => vote[key])) === theirs
-      );
-    },
-    'With weight 0, <IDS> could not be elected': (ids) =>
-      idsOf(String(ids)).every((id) =>
-        JSON.stringify(won.after[won.node].config.quorum).includes(`"sid":${id},"weight":0`),
-      ),
-    '<Z> is not a transaction: it marks the start of epoch <S>': (zxid, epoch) => zxid === epoch * 2 ** 32,
-    '<W> changes no znode, but counts like a write': (zxid) =>
-      rows.some((row) => is('delivered', { zxid })(row) && row.data.record.txn.type !== 'set'),
-    '<S> got an empty DIFF from leader <S> at <T>, which left it at <Z>': (id, leader, time, zxid) =>
-      sync(leader, 'a DIFF', time, zxid, id).some(({ data }) => data.committed === 0),
+    ...electionChecks(rows),
   };
 }
 

@@ -71,7 +71,8 @@ export const chinese: Translation<typeof english> = {
   'record.rule': () => '性质',
   'record.violatedAt': (p) => `“${p.property}”在 ${p.at} 被违反${p.isExpected ? '，正如本故事所预期' : ''}`,
   'record.guard': () => '被违反的规则没有自己的名称，只是归在这个名称下报告',
-  'record.otherCause': (p) => `它的原因与危害的不同${p.bugs.length === 0 ? '' : `：${p.bugs.join('、')}`}`,
+  'record.otherCause': (p) =>
+    p.bugs.length === 0 ? '即使修复之后，它仍被违反' : `它的原因与危害的不同：${p.bugs.join('、')}`,
   'record.alsoViolated': (p) => `其他被违反的性质：${p.names}`,
   'record.sameCause': (p) => `其他运行因上述原因违反了：${p.names}；--detail 会给出它们的报告。`,
   'record.causeAbove': (p) => `原因与上面的 ${p.name} 相同。`,

@@ -28,7 +28,7 @@ const EVENTS: Readonly<Record<string, string>> = {
 };
 
 function timingText({ when, isOfReconfig, atUs }: Timing, withinUs: number): string {
-  const byTime = `在 ${duration(atUs)}；提前或推迟 ${duration(withinUs)} 就没有这种危害`;
+  const byTime = `在 ${duration(atUs)}；${atUs < withinUs ? '' : '提前或'}推迟 ${duration(withinUs)} 就没有这种危害`;
   if (when === null) return byTime;
   const { event: kind, by, nth = 1, zxid, version, epoch } = when;
   const noun = zxid ? `事务 ${zxid} ` : version ? `配置 ${version} ` : epoch && `纪元 ${epoch} `;

@@ -66,7 +66,9 @@ it.each([
   'the text of %s (%s) names its releases before its general description: %s',
   (name, source, end) => {
     expect(mistakeText(name, 'en', source)).toContain(`${end}. The bug in general: `);
-    expect(mistakeText(name, 'zh-CN', source)).toMatch(new RegExp(`${name}.*。该缺陷的一般描述：[^A-Za-z].+。`));
+    expect(mistakeText(name, 'zh-CN', source)).toMatch(
+      new RegExp(`${name}.*。该缺陷的一般描述：[^A-Za-z].+。`),
+    );
   },
 );
 

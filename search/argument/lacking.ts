@@ -45,7 +45,16 @@ export function lacking(
     loss !== undefined &&
     loss.from > commit.row.i &&
     (wasOnDisk(sought, server, commit.row.i, loss.from) || reachOf(next ?? loss) >= record.zxid);
-  return isLost ? lost(sought, server, row) : passedOver(sought, server, row);
+  if (!isLost) return passedOver(sought, server, row);
+  // A later synchronisation had to make up for the loss, as it does for a server with a new disk.
+  const sync = syncBefore(past, server, row);
+  const hadToRepair =
+    sync !== undefined &&
+    sync.i > loss.from &&
+    sync.data.peerZxid < record.zxid &&
+    inTree(past.after(sync.node, sync.i), record);
+  const unrepaired = hadToRepair ? passedOver(sought, server, row) : [];
+  return unrepaired.length > 0 ? unrepaired : lost(sought, server, row);
 }
 
 export const lastDiskFault = (
@@ -238,7 +247,7 @@ function appliedUncommitted({ past, terms }: Sought, { deed, row }: Origin): Arg
 }
 
 /** The server has come to a higher zxid without the transaction. */
-export function passedOver(sought: Sought, server: ProcessId, row: number): Argument {
+function passedOver(sought: Sought, server: ProcessId, row: number): Argument {
   const { past, record } = sought;
   const { memory } = past.after(server, row);
   const other = memory && recordAt(memory.tree, record.zxid);

@@ -32,7 +32,7 @@ const TELLING = [
 
 type Telling = (typeof TELLING)[number];
 
-export type Deed =
+type Deed =
   | Extract<ZabObservation, { readonly kind: Telling }>
   | { readonly kind: 'powerOff' | 'kill' | 'exit' }
   | { readonly kind: 'diskFault'; readonly fault: DiskFault['kind'] }

@@ -40,7 +40,7 @@ export interface Voters {
   readonly isStandalone: boolean;
 }
 
-export interface Memory {
+interface Memory {
   readonly tree: Tree;
   readonly zxid: Zxid;
   readonly log: SharedLog<StoredRecord>;

@@ -62,7 +62,8 @@ export const isByWeight = ({ voters: { active }, counted }: Decision): boolean =
 
 /** The deed is about this very transaction, so "got 1.3 when it logged 1.3" would say it twice. */
 export const isOwnDeed = ({ deed, isBefore }: Origin, zxid: number): boolean =>
-  (deed.kind === 'delivered' || deed.kind === 'appended') && deed.zxid === zxid && !isBefore;
+  !isBefore &&
+  ((deed.kind === 'delivered' && deed.zxid === zxid) || (deed.kind === 'appended' && deed.zxid >= zxid));
 
 const byWeight = (decision: Decision): string => (isByWeight(decision) ? ' (a quorum by weight)' : '');
 const whole = (record: LogRecord): string =>
@@ -77,7 +78,7 @@ const diskFaults: Readonly<Record<string, string>> = {
   wipe: 'its disk was wiped',
   lose: 'its disk lost files',
   restore: 'its disk was restored from a backup',
-  revert: 'the power failed, and its disk had only pretended to sync',
+  revert: 'a power failure showed that its disk had only pretended to sync',
 };
 
 function deedText({ deed, peer, isFirstStart }: Origin): string {
@@ -180,7 +181,7 @@ export const english = {
   sameHistory: (p: { servers: readonly number[] }) =>
     `${names(p.servers)} have applied the same transactions.`,
   uncommitted: (p: { leader: number; record: LogRecord }) =>
-    `Leader ${p.leader} rightly lacked ${whole(p.record)}, which no leader had committed.`,
+    `Leader ${p.leader} lacked ${whole(p.record)}, which is safe: no leader had committed it.`,
 
   // The false step, and the facts that complete it.
   but: (p: { name: SafetyStep; fact: Required<LocalText> }) => `${rules[p.name]}, but ${p.fact.en}.`,
@@ -196,7 +197,7 @@ export const english = {
     const [first, second] = [one, other].map(({ voters }) => votersText(voters.active));
     return first === second
       ? `${one.server} and ${other.server} give the voters ${first} different groups or weights`
-      : `${one.server} had the voters ${first}, and ${other.server} had ${second}`;
+      : `these two do not: ${one.server} had the voters ${first}, and ${other.server} had ${second}`;
   },
   promisedTwice: ({ server, first, second }: Of & Record<'first' | 'second', Promised>) =>
     `${server} promised epoch ${first.epoch} to ${[first, second].map(({ leader, row }) => `${leader === server ? 'itself' : leader} at ${at(row)}`).join(', and again to ')}`,
@@ -247,7 +248,7 @@ export const english = {
     `${p.server} put epoch ${p.epoch} in its vote at ${at(p.row)}, although its currentEpoch was ${p.current}.`,
   likewise: (p: { fact: Required<LocalText> }) => `Likewise, ${p.fact.en}.`,
   countedSilent: (p: Of & { silent: readonly number[] }) =>
-    `${p.server} also counted ${names(p.silent)}, which had sent no ACK.`,
+    `${p.server} counted ${p.silent.length === 1 ? 'an ACK of server' : 'ACKs of the servers'} ${names(p.silent)}, which had sent none.`,
   gotVoters: (p: Of & From & { isAlone: boolean }) =>
     `${p.server} ${p.isAlone ? 'read a zoo.cfg without other servers' : 'got its voters'} ${when(p.origin)}.`,
   forgotVoters: (p: Of & From & { pending: QuorumSystem; deleted: At | undefined }) =>

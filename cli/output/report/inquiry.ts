@@ -134,13 +134,15 @@ export const mistakeLabel = (failure: Failed, context: Context): string =>
 export function mistakeTexts(failure: Failed, context: Context): readonly string[] {
   const { inquiry } = failure;
   const alone = inquiry?.mistake?.alone;
+  // Synchronisation repairs a lost disk. If that step is false, the disk is not to blame.
+  const faults = inquiry?.argument?.at(-1)?.fails === 'synchronisation' ? undefined : inquiry?.faults;
   return [
     ...bugTexts(failure, context),
     ...(alone === undefined ? [] : [context.text(recordMessage('record.alone', { harms: alone }))]),
     ...(inquiry?.goesAwayWithout === undefined
       ? []
       : [wordsIn(context.language).goesAway(inquiry.goesAwayWithout)]),
-    ...(inquiry?.faults === undefined ? [] : [wordsIn(context.language).noBug(inquiry.faults)]),
+    ...(faults === undefined ? [] : [wordsIn(context.language).noBug(faults)]),
     ...[inquiry?.procedure, inquiry?.remedy].flatMap((text) => text?.[context.language] ?? []),
   ];
 }

@@ -150,7 +150,7 @@ export const chinese: Translation<typeof english> = {
   sameHistory: (p) => `${names(p.servers)} 应用了相同的事务。`,
   uncommitted: (p) => `领导者 ${p.leader} 没有 ${whole(p.record)}是对的：没有领导者提交过它。`,
 
-  but: (p) => `${rules[p.name]}，但 ${p.fact['zh-CN']}。`,
+  but: (p) => `${rules[p.name]}，但${/^[\w/]/.test(p.fact['zh-CN']) ? ' ' : ''}${p.fact['zh-CN']}。`,
   answeredEarly: (p) => `${p.server} 应答了 ${whole(p.record)}，而没有领导者提交过它`,
   appliedEarly: (p) => `${p.server} 在 ${at(p.row)} 应用了 ${whole(p.record)}，当时还没有领导者提交它`,
   activatedEarly: (p) =>
@@ -162,7 +162,7 @@ export const chinese: Translation<typeof english> = {
     const [first, second] = [one, other].map(({ voters }) => votersText(voters.active));
     return first === second
       ? `${one.server} 和 ${other.server} 给投票者 ${first} 的分组或权重不同`
-      : `${one.server} 的投票者是 ${first}，${other.server} 的是 ${second}`;
+      : `这两个没有：${one.server} 的投票者是 ${first}，${other.server} 的是 ${second}`;
   },
   promisedTwice: ({ server, first, second }) =>
     `${server} ${[first, second].map(({ leader, row }) => `在 ${at(row)} 向${leader === server ? '自己' : ` ${leader} `}`).join('、又')}承诺了纪元 ${first.epoch}`,

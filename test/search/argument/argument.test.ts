@@ -75,6 +75,7 @@ const CASES = [
   ['snapshot.yaml', 'history', 5, '5 wrote snapshot 12.2 at 88.268 s, when it had not applied 11.2'],
   ['zookeeper-2099', 'synchronisation', 3, 'but its log lacked it'],
   ['leftOut.yaml', 'synchronisation', 2, 'leader 2 had 1.2, and left it out when it sent 1 a DIFF'],
+  ['newDisk.yaml', 'synchronisation', 3, 'leader 3 had 1.1, and left it out when it sent 1 a DIFF'],
   ['zookeeper-1549', 'synchronisation', 3, '1.3 stayed in the snapshot'],
   ['snap-keeps-log', 'synchronisation', 3, '3 dropped 1.3 from its data, but not from its log'],
   ['child-lost-in-replay', 'replay', 1, '/a went wrong on 1 at 4.000 s, when it restarted'],

@@ -103,7 +103,8 @@ const DEEDS = {
   'its disk was wiped': () => (row) => row.data?.kind === 'wipe',
   'its disk lost files': () => (row) => row.data?.kind === 'lose',
   'its disk was restored from a backup': () => (row) => row.data?.kind === 'restore',
-  'the power failed, and its disk had only pretended to sync': () => (row) => row.data?.kind === 'revert',
+  'a power failure showed that its disk had only pretended to sync': () => (row) =>
+    row.data?.kind === 'revert',
   'a file on its disk was damaged': () => (row) => row.data?.kind === 'flip',
   'its power failed': () => is('powerOff'),
   'it was killed': () => is('kill'),
@@ -236,8 +237,11 @@ export function questionsOn(rows) {
         'got <Z> <WHEN>': (zxid, how) =>
           when(id, how, (after, _, row) => gain(zxid)(after) && holds(zxid, row)),
         '(applied|logged) <Z> (?:\\(.*\\) )?at <T>': (did, zxid, time) =>
-          some(id, time, is(did === 'logged' ? 'appended' : 'delivered', { zxid }), (row) =>
-            holds(zxid, row),
+          some(
+            id,
+            time,
+            did === 'logged' ? is('appended') : is('delivered', { zxid }),
+            (row, after) => gain(zxid)(after) && holds(zxid, row),
           ),
       },
       text,

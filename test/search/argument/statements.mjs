@@ -81,7 +81,7 @@ function checksOn(rows) {
       rows.some(
         ({ after }) => after[a].tree().length > 0 && String(after[a].tree()) === String(after[b].tree()),
       ),
-    'Leader <S> rightly lacked <W>, which no leader had committed': (id, zxid) =>
+    'Leader <S> lacked <W>, which is safe: no leader had committed it': (id, zxid) =>
       of(id, is('syncDecided')).some(
         (row) => !row.after[id].tree().includes(zxid) && !isCommitted(zxid, row.i),
       ),
@@ -115,7 +115,7 @@ function checksOn(rows) {
         (isWeighted !== undefined ||
           2 * idsOf(String(set)).filter((one) => idsOf(String(ids)).includes(one)).length <=
             idsOf(String(set)).length),
-    '<S> had the voters <SET>, and <S> had <SET>': (a, one, b, other) =>
+    'these two do not: <S> had the voters <SET>, and <S> had <SET>': (a, one, b, other) =>
       [
         [a, one],
         [b, other],

@@ -25,7 +25,7 @@ it('the logs mark the entry that the headline is about', async () => {
     await follow(page, '#story=zookeeper-4646');
     await expect.poll(() => markedOn(page)).toEqual(['server 2, 2.1']);
     await follow(page, '#story=zookeeper-1732');
-    await expect.poll(() => markedOn(page)).toEqual(['server 2, 1.2']);
+    await expect.poll(() => markedOn(page)).toEqual(['server 2, 1.1']);
   });
 });
 

@@ -68,7 +68,9 @@ export { type SearchName, searchNames } from '../search/fuzz/swarmSettings.ts';
 export type { FuzzOptions, Swarm } from '../search/fuzz/swarm.ts';
 export { checkScenario } from '../scenarios/story/shape/checkScenario.ts';
 export { jsonSchema } from '../scenarios/story/shape/jsonSchema.ts';
-export { readStory, type StoryText } from '../scenarios/story/syntax/readStory.ts';
+export type { StoryText } from '../scenarios/story/syntax/readStory.ts';
+export { readStory } from '../scenarios/run/written/readStory.ts';
+export type { StoryCase } from '../scenarios/run/written/cases.ts';
 export {
   type ListedScenario,
   resolveListed,
@@ -221,7 +223,7 @@ export { type RunParts, type ZabRun } from '../scenarios/run/runWith.ts';
 export * from '../scenarios/story/script/expectations.ts';
 export * from '../scenarios/story/script/faults.ts';
 export * from '../scenarios/story/script/steps.ts';
-export { beginRun, playStory, resolveScenario, runScenario } from './runs.ts';
+export { beginRun, casesOf, playStory, resolveScenario, runScenario } from './runs.ts';
 export {
   capsuleOf,
   checkHistory,

@@ -3,7 +3,7 @@ import type { ZabProcess } from '../model/index.ts';
 import type { Property } from '../sim/index.ts';
 import type { ResolvedScenario } from '../scenarios/story/resolve/resolved.ts';
 import { propertyNames } from '../scenarios/story/words/propertyNames.ts';
-import { ASSERTION, EXPECTED, LEADERLESS } from '../scenarios/run/failure.ts';
+import { ASSERTION, EXPECTED, LEADERLESS, STOPPED } from '../scenarios/run/failure.ts';
 import {
   areProperties,
   argumentsAfter,
@@ -22,7 +22,7 @@ import {
   optionsAfter,
   type OrIndex,
 } from '../scenarios/run/options.ts';
-import type { PlainStory } from '../scenarios/story/authored/plainStory.ts';
+import type { PlainStory, Procedure, WrittenStory } from '../scenarios/story/authored/plainStory.ts';
 import * as resolving from '../scenarios/story/resolve/resolve.ts';
 import * as playing from '../scenarios/run/play.ts';
 import type { Played, PlayOptions } from '../scenarios/run/play.ts';
@@ -31,6 +31,11 @@ import type { RunOptions } from '../scenarios/run/run.ts';
 import type { RunResult } from '../scenarios/run/runResult.ts';
 import type { RunParts, ZabRun } from '../scenarios/run/runWith.ts';
 import { harmNames } from '../scenarios/run/harm/harm.ts';
+import * as written from '../scenarios/run/written/cases.ts';
+import { ScenarioError } from '../scenarios/text/mistakes/scenarioError.ts';
+import { notice, ofKind, withPlace } from '../apps/diagnose/configuration/notices.ts';
+import { readConfiguration } from '../apps/diagnose/configuration/readConfiguration.ts';
+import { withMissingBugs } from '../search/needs/missingBugs.ts';
 
 const isResolved: OptionRule = [
   'resolveScenario(story)',
@@ -39,7 +44,7 @@ const isResolved: OptionRule = [
 
 /** A property that the run does not have is never violated. */
 export const isChecked = (own: readonly Property<ZabProcess>[] = []): OptionRule =>
-  isOneOf([...propertyNames, ASSERTION, EXPECTED, LEADERLESS, ...own.map(({ name }) => name)]);
+  isOneOf([...propertyNames, ASSERTION, EXPECTED, LEADERLESS, STOPPED, ...own.map(({ name }) => name)]);
 
 export const partRules: OptionRules<RunParts> = {
   protocol: isFunction,
@@ -51,15 +56,38 @@ export const partRules: OptionRules<RunParts> = {
   isUnchecked: isBoolean,
   skipsOutages: isBoolean,
   forgets: isBoolean,
+  stopsLoops: isBoolean,
 };
 
 /**
  * @param fallbackName - What a story that has no name is called.
  * @throws ScenarioError at the first mistake, also in a story that was written in JavaScript without types.
  */
-export function resolveScenario(given: PlainStory, fallbackName?: string): ResolvedScenario;
-export function resolveScenario(given: PlainStory, ...rest: unknown[]): ResolvedScenario {
-  return resolving.resolveScenario(given, ...(argumentsAfter(given, rest) as [string?]));
+export function resolveScenario(given: PlainStory | Procedure, fallbackName?: string): ResolvedScenario;
+export function resolveScenario(given: PlainStory | Procedure, ...rest: unknown[]): ResolvedScenario {
+  return resolving.resolveScenario(written.onlyCaseOf(given), ...(argumentsAfter(given, rest) as [string?]));
+}
+
+/**
+ * @param readFile - Gives the text of a `zoo.cfg` or a manifest that a `zooCfgFile` names.
+ * @returns The plain stories that a story with `roll`, `sites`, `forEach` or `zooCfgFile` stands for.
+ */
+export function casesOf(
+  story: WrittenStory,
+  readFile?: (name: string) => string,
+): readonly written.StoryCase[];
+export function casesOf(story: WrittenStory, ...rest: unknown[]): readonly written.StoryCase[] {
+  const [readFile] = argumentsAfter(story, rest) as [((name: string) => unknown)?];
+  if (readFile === undefined) return written.casesOf(story).cases;
+  checkArgument('casesOf', 'readFile', readFile, isFunction);
+  return written.casesOf(story, (names, path) => {
+    const files = names.map((name) => ({ name, text: String(readFile(name)) }));
+    const { ensemble, notices } = readConfiguration(files, () => null);
+    const [unread] = ofKind(notices, 'unread');
+    if (ensemble !== null && unread === undefined) return ensemble;
+    const params = withPlace(unread ?? notices[0] ?? notice('unread', null, 'noSettings'));
+    throw new ScenarioError(path, { id: 'error.inFile', params });
+  }).cases;
 }
 
 /** @returns The run at time 0: nothing has happened yet. */
@@ -81,7 +109,7 @@ export function runScenario(scenario: ResolvedScenario, options?: OrIndex<RunOpt
 export function runScenario(scenario: ResolvedScenario, ...rest: unknown[]): RunResult {
   checkArgument('runScenario', 'scenario', scenario, isResolved);
   const options = optionsAfter('runScenario', scenario, rest, runRules);
-  return running.runScenario(scenario, options);
+  return running.runScenario(withMissingBugs(scenario), options);
 }
 
 export const playRules: OptionRules<PlayOptions> = {
@@ -90,6 +118,7 @@ export const playRules: OptionRules<PlayOptions> = {
   isOver: isFunction,
   everyUs: isLimit(1),
   eventsMax: isLimit(0),
+  eventsAhead: isLimit(0),
   atLimit: isFunction,
   expected: isListOf(isText),
   parts: isObject,

@@ -215,6 +215,15 @@ export class PlanProgress {
     return index === undefined || us > untilUs ? null : { index, us };
   }
 
+  get isFaultDue(): boolean {
+    let isDue = false;
+    return this.outline.plan.some((step, index) => {
+      const follows = isDue && step.moment.kind === 'then';
+      isDue = (follows || this.counts.dueUs[index] !== NEVER) && waitIn(step) === undefined;
+      return isDue && step.action.do === 'fault' && step.action.fault.kind !== 'command';
+    });
+  }
+
   timesTaken(index: number): number {
     return this.counts.taken[index] ?? 0;
   }

@@ -50,7 +50,7 @@ export interface RunSetting<State, V extends Vocabulary, Expectation> {
   describe?(expectation: Expectation, world: World<State, V>, run: Run<State, V, Expectation>): unknown;
   /** Describes why an expectation that is met says nothing about the run: plain data, or null. */
   doubt?(expectation: Expectation, run: Run<State, V, Expectation>): unknown;
-  /** Called after every 16,384th event, to free memory. It must not change what happens. */
+  /** Called after every 16,384th event, to free memory or to end a loop. It must not change what happens until then. */
   readonly tidy?: ((run: Run<State, V, Expectation>) => void) | undefined;
 }
 
@@ -62,11 +62,12 @@ interface OpenWait<Expectation> {
 
 const FORGOTTEN = 'a later fork has freed what this one needs; begin the run without `forgets`';
 
-const TIDY_MASK = 16_383;
+export const TIDY_EVENTS = 16_384;
+const TIDY_MASK = TIDY_EVENTS - 1;
 
 export class Run<State, V extends Vocabulary, Expectation> {
   readonly world: World<State, V>;
-  private setting: RunSetting<State, V, Expectation>;
+  setting: RunSetting<State, V, Expectation>;
   /** @internal */
   monitors: Monitors<State>;
   private readonly anchored: AnchoredSteps | null;
@@ -82,6 +83,9 @@ export class Run<State, V extends Vocabulary, Expectation> {
   /** The steps that have begun to wait for their expectations. */
   private waits: readonly OpenWait<Expectation>[] = [];
   judgements: readonly Judgement<Expectation>[] = [];
+  /** The run takes no step once it has had this many events. `tidy` lowers that when it has counted too many of a loop. */
+  eventsMax = Number.POSITIVE_INFINITY;
+  loopEvents = 0;
 
   private constructor(
     world: World<State, V>,
@@ -126,7 +130,20 @@ export class Run<State, V extends Vocabulary, Expectation> {
     fork.family = this.family;
     fork.waits = this.waits;
     fork.judgements = this.judgements;
+    fork.eventsMax = this.eventsMax;
+    fork.loopEvents = this.loopEvents;
     return fork;
+  }
+
+  /** A fork that may take this many more events, and frees nothing that this run needs. */
+  forkFor(events: number): Run<State, V, Expectation> {
+    const setting = { ...this.setting, tidy: undefined };
+    return Object.assign(this.fork(), { setting, eventsMax: this.world.eventCount + events });
+  }
+
+  /** Whether it has used up its events. Its time then stands still. */
+  get isCutShort(): boolean {
+    return this.world.eventCount >= this.eventsMax;
   }
 
   /**
@@ -136,6 +153,7 @@ export class Run<State, V extends Vocabulary, Expectation> {
    */
   step(untilUs = Number.POSITIVE_INFINITY): boolean {
     if (this.forgets !== this.family.forgets) throw new RangeError(FORGOTTEN);
+    if (this.isCutShort) return false;
     const input = this.setting.inputs?.[this.inputCount];
     return input === undefined ? this.stepPlanned(untilUs) : this.stepToInput(input, untilUs);
   }
@@ -166,7 +184,7 @@ export class Run<State, V extends Vocabulary, Expectation> {
   /** Executes everything until `untilUs` (and nothing beyond), then lets time pass to it. Infinity: until nothing is left to happen. */
   advance(untilUs: number): void {
     while (this.step(untilUs));
-    if (untilUs < Number.POSITIVE_INFINITY) this.world.waitUntil(untilUs);
+    if (untilUs < Number.POSITIVE_INFINITY && !this.isCutShort) this.world.waitUntil(untilUs);
     this.checkDeadlines();
   }
 
@@ -197,6 +215,11 @@ export class Run<State, V extends Vocabulary, Expectation> {
   /** Whether a step of the plan is to happen until this time, as far as that is known. */
   isStepDue(untilUs: number): boolean {
     return this.progress.next >= 0 && this.progress.nextUs <= untilUs;
+  }
+
+  /** Whether a step other than a client's request will happen, even if no wait ends. */
+  get isFaultDue(): boolean {
+    return this.progress.isFaultDue;
   }
 
   /** The earliest deadline of an `eventually` property; Infinity while nothing is owed. */

@@ -7,7 +7,7 @@ import { parse } from '../cli/arguments/parse.ts';
 import { commands } from '../cli/commands/commandTable.ts';
 import { type Changes, settingsOf } from '../cli/files/changes.ts';
 import type { PageParameters } from '../cli/files/link.ts';
-import { viewTarget } from '../cli/files/viewTarget.ts';
+import { viewTarget } from '../cli/stories/viewTarget.ts';
 import { processIo } from '../cli/terminal/io.ts';
 import { wordsOf } from '../scenarios/story/intervention/zkCli/parse.ts';
 

@@ -5,8 +5,8 @@
 import { ScenarioError } from '../../api/index.ts';
 import { correctionsOf, verbMeant } from '../../scenarios/story/intervention/corrections.ts';
 import { labelOf } from '../../scenarios/story/intervention/words.ts';
-import { prepareOpenRun } from '../files/prepareRun.ts';
-import { findStory, isKnownInput, openInput, casesIn } from '../files/storySource.ts';
+import { prepareOpenRun } from '../stories/prepareRun.ts';
+import { findStory, isKnownInput, openInput, casesIn } from '../stories/storySource.ts';
 import { InputError, inputErrorLine } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import { commands } from '../commands/commandTable.ts';

@@ -15,6 +15,7 @@ import { tell } from '../terminal/language/message.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { withoutPassword, withoutPasswords } from '../terminal/passwords.ts';
 import { valuesOf } from '../arguments/values.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 
 /**
  * @param argv - The arguments after `zablab`.
@@ -113,10 +114,13 @@ const commandNames = [...commands.map(({ name }) => name), 'help'];
 
 const asksForPage = (word: string): boolean => word === '--help' || word === '-h';
 
-async function unknownCommand(word: string, { io }: Context): Promise<InputError> {
+async function unknownCommand(word: string, { io }: Context): Promise<Error> {
   if (word === 'roll' || word === 'waitFor')
-    return new InputError({ id: 'wrong.stepOfFile', params: { word } });
-  const { openInput } = await import('../files/storySource.ts');
+    return new ScenarioError([], {
+      id: 'intervention.unknownVerb',
+      params: { word, suggestion: null, known: [] },
+    });
+  const { openInput } = await import('../stories/storySource.ts');
   try {
     const { kind } = openInput(word, ['story', ...(Object.keys(fileKinds) as FileKind[])], io);
     const suggestion = kind === 'builtIn' ? null : commandFor(kind, word);

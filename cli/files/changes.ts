@@ -1,6 +1,7 @@
 /** The options that change a story: as settings to apply, and as words for the commands that are printed. */
-import { ScenarioError, type Setting } from '../../api/index.ts';
 import { InputError } from '../terminal/errors.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import type { Setting } from '../../scenarios/story/settings.ts';
 
 /** Settings with an option of their own. They come before `--set`, whose `start.7=1s` may name a server that `--servers` adds. */
 const OWN_OPTIONS = ['servers', 'release', 'seed', 'until', 'bugs'] as const;

@@ -1,7 +1,7 @@
 /** Configuration files as a story: the ensemble starts, and the machine of its leader is lost for a minute. */
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
-import { type NamedRelease, releaseMeant, releaseNamed } from '../../model/nearestRelease.ts';
+import { type NamedRelease, releaseMeant } from '../../model/nearestRelease.ts';
 import { rulesOf } from '../../model/release.ts';
 import {
   distinct,
@@ -21,19 +21,6 @@ import {
   type SourcedLine,
   type TextFile,
 } from '../../apps/diagnose/configuration/sourced.ts';
-import {
-  applySettings,
-  say,
-  type Language,
-  type Path,
-  type Position,
-  resolveScenario,
-  type Scenario,
-  ScenarioError,
-  STORY_BYTES_MAX,
-  tellWarning,
-  tooLarge,
-} from '../../api/index.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { tell } from '../terminal/language/message.ts';
 import type { KnownSettings } from '../../apps/diagnose/logs/timeline.ts';
@@ -41,12 +28,17 @@ import { InputError, inputErrorText, StoryFileError } from '../terminal/errors.t
 import { type Changes, keyAndValue, settingsOf } from './changes.ts';
 import { asText, chunksOf, type InputFile, openFile, readWith } from './inputFile.ts';
 import { joinShown } from '../terminal/oneLine.ts';
-import { checked, type Keyed, type Typed } from '../../scenarios/story/shape/typed.ts';
-import { zooCfgFile } from '../../scenarios/story/shape/scenarioShape.ts';
 import { encodingOf } from '../../scenarios/story/syntax/fileKinds.ts';
-import { movedData, objectionsToFiles, type ReadFile } from './stepFiles.ts';
+import type { ReadFile } from '../../apps/diagnose/configuration/stepFiles.ts';
 import type { Place } from './files.ts';
-import type { AuthoredZooCfg } from '../../scenarios/story/authored/authoredEnsemble.ts';
+import type { Language } from '../../scenarios/text/language.ts';
+import { type Path, type Position, ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { STORY_BYTES_MAX, tooLarge } from '../../scenarios/story/syntax/storyFile.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { applySettings } from '../../scenarios/story/settings.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { say } from '../../scenarios/text/message.ts';
+import { tellWarning } from '../../scenarios/text/mistakes/tellError.ts';
 
 export interface Configuration extends ReadFile {
   /** @returns What is doubtful about the files, one line each. @param keys - `all`: also those that `diagnose` judges; `judged`: without the notices, which it prints itself. */
@@ -149,72 +141,15 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
   }
 }
 
-/**
- * @param folder - Of the story, from `place`.
- * @returns The story with the settings of its `zooCfgFile` as `zooCfg`; the files of its steps, by their index; and what is doubtful or
- *   wrong in any of these files.
- */
-export function withZooCfg(story: unknown, folder: string, place: Place, changes: Changes) {
-  const { ensemble, steps } = Object(story) as Keyed;
-  const { zooCfgFile: named, ...own } = Object(ensemble) as Keyed;
-  const path = ['ensemble', 'zooCfgFile'];
-  const second = ['servers', 'zooCfg'].find((key) => own[key] !== undefined);
-  const params = { role: 'members', first: 'zooCfgFile', second: second ?? '' } as const;
-  if (named !== undefined && second !== undefined)
-    throw new ScenarioError(path, { id: 'error.onlyOneKeyOf', params });
-  const release = changes.release ?? [String(own['release'])].find(isKnown);
-  const first = named === undefined ? undefined : namedFile(named, path, folder, place, release);
-  const ofSteps = new Map<number, AuthoredZooCfg>();
-  const files = new Map(first && [[JSON.stringify(named), first]]);
-  let parser = release;
-  let isReplaced = false;
-  let image = first?.scenario.ensemble.release;
-  for (const [index, step] of (Array.isArray(steps) ? (steps as readonly unknown[]) : []).entries()) {
-    const { zooCfgFile: name, release: next } = Object(step) as Keyed;
-    parser = [String(next)].find(isKnown) ?? parser;
-    if (name === undefined) continue;
-    const file =
-      files.get(JSON.stringify(name)) ??
-      namedFile(name, ['steps', index, 'zooCfgFile'], folder, place, parser);
-    files.set(JSON.stringify(name), file);
-    isReplaced ||=
-      file !== first && ['roll', 'restart', 'start'].some((verb) => (step as Keyed)[verb] === 'all');
-    const { release: tag, ...settings } = file.scenario.ensemble as AuthoredZooCfg;
-    // The release of the story, or of --release, counts until a manifest names another image.
-    if (tag !== image) image = undefined;
-    ofSteps.set(index, { ...settings, ...(tag !== undefined && tag !== image && { release: tag }) });
-  }
-  const all = [...files.values()];
-  const later = all.filter((one) => one !== first);
-  const moves = all.slice(1).flatMap((after, at) => movedData(all[at] as Configuration, after));
-  const file =
-    all.length === 0
-      ? undefined
-      : {
-          ...(first && { configuration: first.configuration }),
-          objections: objectionsToFiles(first, later, isReplaced),
-          warningsIn: (language: Language, keys?: 'all' | 'judged') => [
-            ...new Set(all.flatMap(({ warningsIn }) => warningsIn(language, keys))),
-            ...moves.map((one) => withPlace(one)[language]),
-          ],
-        };
-  return {
-    story: first ? { ...(story as Keyed), ensemble: { ...first.scenario.ensemble, ...own } } : story,
-    ofSteps,
-    file,
-  };
-}
-
-const isKnown = (name: string): boolean => releaseNamed(name) !== null;
-
-function namedFile(
-  named: unknown,
+/** Reads the files of one `zooCfgFile`. @param folder - Of the story, from `place`. */
+export function namedFile(
+  names: readonly string[],
   path: Path,
   folder: string,
   place: Place,
   release: string | undefined,
 ): Configuration {
-  const files = [checked(zooCfgFile as Typed<string | string[]>, named, path)].flat().map((name) => {
+  const files = names.map((name) => {
     try {
       return openFile(isAbsolute(name) ? name : joinShown(folder, name), ['configuration'], place);
     } catch (error) {

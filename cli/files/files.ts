@@ -30,7 +30,7 @@ import type { Io } from '../terminal/io.ts';
 import type { WriteProblem } from '../terminal/language/all.ts';
 import { ifPossible } from '../../sim/data/thrown.ts';
 
-export type Place = Pick<Io, 'directory' | 'usedFiles' | 'unwritten' | 'atEnd'>;
+export type Place = Pick<Io, 'directory' | 'usedFiles' | 'unwritten' | 'atEnd' | 'warn'>;
 
 /**
  * `whole`: the file gets its name when it is complete, and leaves nothing behind otherwise.

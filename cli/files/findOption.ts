@@ -1,5 +1,4 @@
 /** Reads the word of `--find`. */
-import { alternatives, suggest } from '../../api/index.ts';
 import { type HarmName, harmNames } from '../../scenarios/run/harm/harm.ts';
 import { propertyNamed, propertyWords } from '../../scenarios/story/words/propertyNames.ts';
 import { InputError } from '../terminal/errors.ts';
@@ -7,6 +6,8 @@ import { messagesOf } from '../terminal/language/message.ts';
 import { shellWords } from '../terminal/oneLine.ts';
 import { chinese } from './zh-CN/findOption.ts';
 import { propertyTitle } from '../../model/index.ts';
+import { alternatives } from '../../scenarios/text/format.ts';
+import { suggest } from '../../scenarios/text/suggest.ts';
 
 export const english = {
   'wrong.find': (p: { word: string; suggestion: string | null }) =>

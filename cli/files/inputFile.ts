@@ -2,7 +2,6 @@
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { ScenarioError } from '../../api/index.ts';
 import { InputError, StoryFileError, systemCode } from '../terminal/errors.ts';
 import { type Place, useFile } from './files.ts';
 import {
@@ -18,6 +17,7 @@ import {
   kindByName,
   kindOf,
 } from '../../scenarios/story/syntax/fileKinds.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 
 export interface InputFile {
   readonly kind: FileKind;

@@ -1,12 +1,9 @@
 /** Reads a file of recordings: one JSON object a line. */
-import {
-  type RecordedLine,
-  readRecording,
-  readService,
-  type RecordedService,
-  type Recording,
-  ScenarioError,
-} from '../../api/index.ts';
+import type { RecordedLine } from '../../scenarios/story/syntax/json.ts';
+import { readService, type RecordedService } from '../../apps/conform/recordings/service/recordedService.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { readRecording } from '../../apps/conform/recordings/readRecording.ts';
+import type { Recording } from '../../apps/conform/recordings/recording.ts';
 
 /** The content of a file of recordings: elections of ensembles, or the replies of a server. */
 export type Recorded =

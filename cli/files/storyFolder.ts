@@ -1,7 +1,7 @@
 /** Where the files of the built-in stories are, in the package or in a checkout. */
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { storyNamed } from '../../api/index.ts';
+import { storyNamed } from '../../scenarios/story/builtIn/stories.ts';
 
 export const storyFolder = (): string =>
   join(dirname(createRequire(import.meta.url).resolve('zablab/package.json')), 'scenarios', 'stories');

@@ -4,10 +4,11 @@
  * other line is a row. The header contains the story twice: as a story that can be run again, and in the
  * canonical form that the digest is computed from.
  */
-import type { RunDescription, Scenario } from '../../api/index.ts';
 import { TRACE_VERSION, type TraceRow } from '../../sim/index.ts';
 import { openOutput, type OutputFile, type Place } from './files.ts';
 import { BUILD } from '../../scenarios/run/version.ts';
+import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 
 /** The first line of the file. */
 export interface TraceHeader {

@@ -78,9 +78,9 @@ async function storyNamed(
   // Each reader is loaded when it is needed, because a test waits for this start.
   const input = looksLikePath(word)
     ? (await import('../files/inputFile.ts')).openFile(word, ENSEMBLE_KINDS, io)
-    : (await import('../files/storySource.ts')).openInput(word, ENSEMBLE_KINDS, io);
+    : (await import('../stories/storySource.ts')).openInput(word, ENSEMBLE_KINDS, io);
   if (input.kind !== 'configuration') {
-    const { storyIn } = await import('../files/storySource.ts');
+    const { storyIn } = await import('../stories/storySource.ts');
     const { scenario, positionOf } = storyIn(input);
     for (const warning of resolveScenario(scenario).warnings)
       if (warning.problem.id !== 'release.differs') warn(tellWarning(warning, language, word, null));

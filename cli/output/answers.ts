@@ -20,7 +20,7 @@ import {
   type WriteFates,
 } from '../../scenarios/run/writeFates.ts';
 import { EVENTS_MAX } from '../../search/damage/mistake.ts';
-import type { PreparedRun } from '../files/prepareRun.ts';
+import type { PreparedRun } from '../stories/prepareRun.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import { type Paint, paintServer } from '../terminal/paint.ts';

@@ -2,7 +2,7 @@
 import { type Asked, inquire, isBuiltIn } from '../../search/damage/inquiry.ts';
 import { type Failure, moment } from '../../api/index.ts';
 import { failureEntry } from '../../scenarios/run/account/accountOf.ts';
-import type { BrokenRun } from '../files/brokenRun.ts';
+import type { BrokenRun } from '../../search/damage/brokenRun.ts';
 import type { Context } from '../terminal/context.ts';
 import { shellWords } from '../terminal/oneLine.ts';
 import { unbroken } from '../terminal/width.ts';
@@ -10,6 +10,8 @@ import { fullName } from './propertyText.ts';
 import { inquiryPart } from './report/inquiry.ts';
 import type { FailureRecord } from './report/record.ts';
 import { recordMessage } from './report/texts.ts';
+import { STOPPED } from '../../scenarios/run/failure.ts';
+import { say } from '../../scenarios/text/message.ts';
 
 interface Opened extends Asked {
   /** The file or the story with its options, as typed. */
@@ -44,7 +46,7 @@ export function brokenRecord(
   };
   const commands = ways
     // Only the code of the user can tell whether a shorter story still fails.
-    .filter((way) => way !== 'shrink' || isBuiltIn(failure))
+    .filter((way) => way !== 'shrink' || isBuiltIn(failure) || failure.property === STOPPED)
     .map((way) => {
       const takesFind = find !== undefined && (way === 'shrink' || way === 'explain');
       return [way, shellWords(['zablab', way, ...words, ...(takesFind ? ['--find', find] : [])])] as const;
@@ -52,7 +54,10 @@ export function brokenRecord(
   return {
     kind,
     name,
-    sentence: ruleSentence(failure, 'unexpected', context),
+    sentence:
+      failure.property === STOPPED
+        ? say(inquiry.explanation.sentence, context.language)
+        : ruleSentence(failure, 'unexpected', context),
     atUs: failure.atUs,
     ...inquiryPart(inquiry, told, context),
     commands: Object.fromEntries(commands),

@@ -4,17 +4,13 @@ import { diagnoseStory } from '../../apps/diagnose/remedies/diagnose.ts';
 import { faultSpans } from '../../apps/diagnose/remedies/faultsInEffect.ts';
 import { mainCause } from '../../apps/diagnose/remedies/findCause.ts';
 import { filesToCorrect } from '../../apps/diagnose/remedies/wrongAddresses.ts';
-import { mistakeTexts, useOf } from '../../apps/diagnose/remedies/remedyText.ts';
+import { mistakeTexts } from '../../apps/diagnose/remedies/remedyText.ts';
 import {
-  badIn,
   beginRun,
   type Diagnosis,
   type KnownBug,
   type Line,
-  missedIn,
   moment,
-  type Remark,
-  remarkText,
   remedyText,
   type ResolvedScenario,
   resolveScenario,
@@ -23,36 +19,30 @@ import {
   say,
   type Scenario,
   tell,
-  tellWarning,
-  textIn,
   wrongAddresses,
 } from '../../api/index.ts';
-import { type Context, printJson } from '../terminal/context.ts';
-import { type Changes, wordsOf } from '../files/changes.ts';
-import { brokenRunOf, knownBugOf } from '../files/brokenRun.ts';
-import { prepareRun, withEnd } from '../files/prepareRun.ts';
-import type { FoundStory } from '../files/storySource.ts';
+import type { Context } from '../terminal/context.ts';
+import { brokenRunOf, knownBugOf } from '../../search/damage/brokenRun.ts';
+import type { FoundStory } from '../stories/storySource.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { fullName } from './propertyText.ts';
 import { damageOf } from '../../search/damage/damage.ts';
 import { traceToBreach } from '../../search/explain/traceToBreach.ts';
 import { isBuiltIn } from '../../search/damage/inquiry.ts';
 import { lateTexts, outageTexts, rivalsBlock, wholeWaits } from './outages.ts';
-import { ensembleText, knownBugLabel, ownBug, ownBugTexts } from './releaseText.ts';
-import { ASSERTION } from '../../scenarios/run/failure.ts';
-import { isInjected } from '../files/assertion.ts';
+import { ensembleText, knownBugLabel, ownBugTexts } from './releaseText.ts';
+import { ASSERTION, STOPPED } from '../../scenarios/run/failure.ts';
+import { isInjected } from '../stories/assertion.ts';
 import { type Advice, adviceOf, expectationsFor, lossBlocks, networkNoteOf, remedyBlocks } from './remedy.ts';
 import { finding } from './strict.ts';
-import { withoutFile } from './withoutFile.ts';
 import { type Block, table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
-import { warnOfFormat } from '../files/oldFormat.ts';
 import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
 import { Attempts } from '../../scenarios/run/waiting/attempts.ts';
 import { isAlike } from '../../scenarios/run/narration/outline.ts';
 import { subjectOf } from '../../scenarios/run/narration/routine.ts';
 import { waitingWords } from '../../scenarios/run/waiting/waitingTexts.ts';
-import { findWaits, NO_WAITS, type Waits, waitingBlock, waitingDocument } from './waiting.ts';
+import { findWaits, NO_WAITS, type Waits, waitingBlock } from './waiting.ts';
 import type { Budget } from '../../scenarios/run/experiment.ts';
 import { wordsIn } from '../../search/damage/damageView.ts';
 import { budgetOfBlame } from '../../scenarios/run/knownBug.ts';
@@ -67,6 +57,8 @@ export interface Diagnosed {
   readonly advice: Advice | null;
   /** The remedy, or why there is none. */
   readonly text: string;
+  /** `text` only says why the story does not pass. */
+  readonly hasNoRemedy?: true;
   /** The one that says most, and all. */
   readonly cause: string | null;
   readonly causes: readonly string[];
@@ -82,103 +74,22 @@ export interface Diagnosed {
   readonly commands: readonly string[];
 }
 
-export interface Remedied {
-  /** The story with the changes and the remedy. */
-  readonly remedied: Scenario;
-  readonly accountOf: () => Account;
-}
-
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
 /** Ten seconds of work at most, on a slow machine. */
 const EVENTS_MAX = 5_000_000;
 
-/** @param words - That name the input. @param original - Without the changes. */
-export function printDiagnosis(
-  words: readonly string[],
-  original: FoundStory,
-  options: Changes & {
-    readonly json?: boolean;
-    readonly strict?: boolean;
-    readonly hasWarned?: true;
-    readonly more?: { readonly blocks: readonly Block[]; readonly fields: object };
-  },
-  context: Context,
-): Remedied {
-  const found = withEnd(original, options);
-  const diagnosed = diagnosedOf([...words, ...wordsOf(options)], found, context);
-  for (const warning of diagnosed.resolved.warnings)
-    context.io.stderr.write(
-      `${oneLine(tellWarning(warning, context.language, words[0], found.positionOf(warning)))}\n`,
-    );
-  if (options.hasWarned !== true) warnOfFormat(found.scenario, words[0], context);
-  let account: Account | undefined;
-  const accountOf = (): Account =>
-    (account ??= accountOfDiagnosis(
-      { ...diagnosed, resolved: prepareRun(original, options).resolved },
-      context,
-      original.kind,
-    ));
-  const idle = missedIn(accountOf()).flatMap((one) =>
-    one.kind === 'step' ? oneLine(remarkText(one, context.language)) : [],
-  );
-  if (options.json === true)
-    printJson(
-      {
-        ...diagnosisDocument(diagnosed, context),
-        ...options.more?.fields,
-        ...(idle.length > 0 && { notes: idle }),
-      },
-      context,
-    );
-  else {
-    const missed = context.text({ id: 'diagnose.missed', params: {} });
-    const { title } = diagnosed.resolved.texts;
-    const blocks = [
-      ...problemBlocks(diagnosed, context),
-      ...adviceBlocks(diagnosed, context),
-      ...(options.more?.blocks ?? []),
-      ...(options.strict === true ? verdictBlocks(accountOf(), context) : [[missed, idle] as const]),
-    ];
-    printScreen(
-      {
-        title: title && textIn(title, context.language),
-        heading: headingOf(diagnosed.resolved, context),
-        blocks,
-        commands: diagnosed.commands,
-      },
-      context,
-    );
-  }
-  return {
-    remedied: diagnosed.diagnosis?.remedy?.story ?? diagnosed.story,
-    accountOf,
-  };
-}
-
-/** What a remedy is not about, and the screen would otherwise lack: the expectations and steps of the story. */
-function verdictBlocks(account: Account, context: Context): readonly Block[] {
-  const texts = (remarks: readonly Remark[]): readonly string[] =>
-    remarks.flatMap((one) =>
-      one.kind === 'finding' || one.kind === 'property' ? [] : oneLine(remarkText(one, context.language)),
-    );
-  return [
-    [context.text({ id: 'diagnose.failed', params: {} }), texts(badIn(account))],
-    [context.text({ id: 'diagnose.missed', params: {} }), texts(missedIn(account))],
-  ];
-}
-
 /** That of the run, and its problems: a long outage violates no property. */
 export function accountOfDiagnosis(
   { diagnosis, resolved, cause, text, violated, damage }: Diagnosed,
   context: Context,
-  kind?: FoundStory['kind'],
+  ofRun?: Account,
 ): Account {
-  if (diagnosis === null) return [finding('problems', violated === null ? 'missed' : 'bad', damage ?? text)];
+  if (diagnosis === null)
+    return [...(ofRun ?? []), finding('problems', violated === null ? 'missed' : 'bad', damage ?? text)];
   const problem = diagnosis.problems.includes('outage') ? outageTexts(diagnosis.before, context)[0] : cause;
-  const result = runScenario(resolved);
   return [
-    ...(kind === 'builtIn' ? withoutFile(result, resolved, 'strict') : result).account,
+    ...(ofRun ?? runScenario(resolved).account),
     finding('problems', diagnosis.hasProblem ? 'bad' : 'seen', problem ?? text),
   ];
 }
@@ -188,6 +99,7 @@ export function diagnosedOf(
   found: FoundStory,
   context: Context,
   options: Parameters<typeof diagnoseStory>[2] = {},
+  eventsMax = EVENTS_MAX,
 ): Diagnosed {
   const { language } = context;
   const { scenario: story } = found;
@@ -195,7 +107,7 @@ export function diagnosedOf(
   const isStory = found.kind !== 'configuration';
   const expectations = expectationsFor(found.kind, words);
   const { expect: _expect, ...free } = story;
-  const tried = diagnoseStory(expectations === 'kept' ? story : free, EVENTS_MAX, {
+  const tried = diagnoseStory(expectations === 'kept' ? story : free, eventsMax, {
     ...options,
     expectations,
   });
@@ -266,8 +178,8 @@ export function diagnosedOf(
     budgetRanOut:
       (tried?.isComplete === false && tried.remedy !== null) ||
       [ofCure, ofBug, ...causes.map(({ budget }) => budget)].some(({ hasRunOut }) => hasRunOut),
-    networkNote: networkNoteOf(found, context),
-    violated: broken?.failure.property ?? null,
+    networkNote: tried && networkNoteOf(found, context),
+    violated: broken === null || broken.failure.property === STOPPED ? null : broken.failure.property,
     damage:
       broken !== null && isBuiltIn(broken.failure)
         ? damageOf(
@@ -307,10 +219,10 @@ export function problemBlocks(
 }
 
 export const adviceBlocks = (
-  { advice, text, violated, damage, knownBug, story }: Diagnosed,
+  { advice, text, hasNoRemedy, violated, damage, knownBug, story }: Diagnosed,
   context: Context,
 ): readonly Block[] => [
-  ...remedyBlocks(advice, context, context.paint(context.io.stdout).bold(text)),
+  ...(hasNoRemedy ? [] : remedyBlocks(advice, context, context.paint(context.io.stdout).bold(text))),
   [
     context.text({ id: 'run.properties', params: {} }),
     violated === null
@@ -341,59 +253,4 @@ export function printScreen({ title, heading, blocks, commands }: Screen, contex
     ...(next.length === 0 ? [] : ['', context.text({ id: 'run.next', params: {} }), ...next]),
   ];
   stdout.write(`${lines.join('\n')}\n`);
-}
-
-export function diagnosisDocument(
-  { resolved, diagnosis, advice, ...said }: Diagnosed,
-  context: Context,
-): Readonly<Record<string, unknown>> {
-  const { remedy = null, before = null, problems = [] } = diagnosis ?? {};
-  const { violated, networkNote } = said;
-  const knownBug = ownBug(said.knownBug, said.story.ensemble.release);
-  const ms = (us: number | null): number | null => (us === null ? null : us / 1_000);
-  return {
-    story: resolved.name,
-    seed: resolved.run.seed,
-    problems,
-    leaders: before?.elections.map(({ leader: id, epoch, atUs }) => {
-      const next = before.elections.find((later) => later.atUs > atUs);
-      const last = before.outages.findLast(({ fromUs }) => fromUs > atUs && fromUs <= (next?.atUs ?? fromUs));
-      const isOver = next !== undefined || last?.untilUs === null;
-      return { id, epoch, from: ms(atUs), to: isOver ? ms(last?.fromUs ?? null) : null };
-    }),
-    outages: before?.outages.map(({ fromUs, untilUs, withoutQuorumUs, cause: { kind } }) => ({
-      fromMs: ms(fromUs),
-      untilMs: ms(untilUs),
-      lastedMs: ms((untilUs ?? before.endedAtUs) - fromUs),
-      withoutQuorumMs: ms(withoutQuorumUs),
-      cause: kind,
-    })),
-    lateServers: before?.lateServers.map(({ server, fromUs, untilUs }) => ({
-      server,
-      fromMs: ms(fromUs),
-      lastedMs: ms(untilUs - fromUs),
-    })),
-    waiting: waitingDocument(said.waiting, context),
-    sessions: advice?.sessions ?? [],
-    data: advice?.data ?? [],
-    repair: advice?.repair ?? null,
-    cause: said.cause,
-    causes: said.causes,
-    ...(said.budgetRanOut && { budgetRanOut: true }),
-    remedy: remedy && {
-      kind: remedy.kind,
-      ...(remedy.kind === 'setting'
-        ? { setting: remedy.key, value: remedy.value, better: remedy.better }
-        : {}),
-      ...(remedy.kind === 'action' ? { action: remedy.action.do } : {}),
-      use: useOf(remedy),
-      solves: remedy.problem,
-      unavailableMs: ms(remedy.after.outageUs),
-      price: advice?.price,
-    },
-    ...(violated === null ? {} : { violated, knownBug }),
-    ...(networkNote === null ? {} : { networkNote }),
-    text: said.text,
-    next: advice?.command ?? null,
-  };
 }

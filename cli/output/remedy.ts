@@ -18,7 +18,7 @@ import {
 } from '../../api/index.ts';
 import { chronicleOf } from '../../scenarios/run/chronicle.ts';
 import { changesLists, inRounds } from '../../search/fewest/alternatives.ts';
-import type { FoundStory } from '../files/storySource.ts';
+import type { FoundStory } from '../stories/storySource.ts';
 import type { Context } from '../terminal/context.ts';
 import { shellWords } from '../terminal/oneLine.ts';
 import type { FailureRecord } from './report/record.ts';

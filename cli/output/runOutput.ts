@@ -20,7 +20,7 @@ import type { Paint } from '../terminal/paint.ts';
 import { isAwaited } from '../../scenarios/run/narration/awaited.ts';
 import { type Entry, isPlainPass, Outline, topicsOf } from '../../scenarios/run/narration/outline.ts';
 import { WriteCounter } from '../../scenarios/run/writeFates.ts';
-import type { PreparedRun } from '../files/prepareRun.ts';
+import type { PreparedRun } from '../stories/prepareRun.ts';
 import { type Writes, writesOf } from './answers.ts';
 import { answerMessage } from './answerTexts.ts';
 import { nextLines, type EndedRun, outcomeLines } from './outcome.ts';

@@ -13,9 +13,9 @@ import {
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type Changes, settingsOf, wordsOf } from '../files/changes.ts';
 import { pageLink } from '../files/link.ts';
-import type { PreparedRun } from '../files/prepareRun.ts';
-import { type FoundStory, type Input, isOfStory, warningLine } from '../files/storySource.ts';
-import { pageParameters } from '../files/viewTarget.ts';
+import type { PreparedRun } from '../stories/prepareRun.ts';
+import { type FoundStory, type Input, isOfStory, warningLine } from '../stories/storySource.ts';
+import { pageParameters } from '../stories/viewTarget.ts';
 import type { Context } from '../terminal/context.ts';
 import { StoryFileError } from '../terminal/errors.ts';
 import { brokenRecord, ruleSentence } from './brokenRecord.ts';
@@ -25,6 +25,7 @@ import { recordMessage } from './report/texts.ts';
 import { brokenText, heldSummary, resultText } from './verdicts.ts';
 import { propertyTitle } from '../../model/index.ts';
 import { unlessThrown } from '../../sim/data/thrown.ts';
+import { inEachLanguage } from '../../scenarios/text/translated.ts';
 
 export interface StoryRun {
   readonly input: Input;
@@ -64,11 +65,12 @@ export function mainFailureOf(
     )
     .toSorted((a, b) => a.event - b.event);
   const [leaderless] = badIn(result.account).filter(({ name }) => name === LEADERLESS);
+  const reason = leaderless && inEachLanguage((language) => remarkText(leaderless, language));
   const end = { property: LEADERLESS, own: true, event: result.events, atUs: result.endedAtUs } as const;
   const unexpected: Failure | undefined =
     violated.find(({ property }) => !expected.includes(property)) ??
     thrown ??
-    (leaderless && { ...end, message: remarkText(leaderless, 'en') });
+    (reason && { ...end, message: reason.en, reason });
   const failure =
     unexpected ?? expected.flatMap((name) => violated.filter(({ property }) => property === name))[0];
   if (failure === undefined || failure.event > EVENTS_MAX) return null;

@@ -16,6 +16,7 @@ import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 import type { Found } from '../../search/driver.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import { oneLine } from '../terminal/oneLine.ts';
+import { type Case, withOriginsOf } from '../../search/subjects/cases.ts';
 
 /** A property, an invariant, a guarantee that the history of the clients violates, or an error of a program. */
 function kindOf(failure: Failure): Pick<FailureRecord, 'kind' | 'name'> {
@@ -33,6 +34,7 @@ export interface Wording {
   readonly titles?: ReadonlyMap<string, string> | undefined;
   /** A report also says how it was made. */
   readonly isDetailed?: boolean | undefined;
+  readonly origin?: { readonly cases?: readonly Case[] | undefined } | null | undefined;
 }
 
 /** @returns Only what is known without playing the run again. */
@@ -77,6 +79,7 @@ export async function failureOf(found: Found, wording: Wording, context: Context
   const bugs = examined.mistake?.known?.names;
   const told = {
     ...exhibit,
+    story: withOriginsOf(exhibit.story, wording.origin?.cases?.[drawn.case?.index ?? 0], drawn.kept),
     isWhole: shrunk !== null,
     kept: drawn.kept,
     continuations,

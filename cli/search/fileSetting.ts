@@ -3,8 +3,8 @@ import { releaseMeant } from '../../model/index.ts';
 import { objectionsTo } from '../../apps/diagnose/configuration/judgeConfiguration.ts';
 import { applySettings, resolveScenario, type Scenario } from '../../api/index.ts';
 import { type Changes, forGeneratedStory, settingsOf, wordsOf } from '../files/changes.ts';
-import { refuseServers } from '../files/prepareRun.ts';
-import { casesIn, type FoundStory, type Input } from '../files/storySource.ts';
+import { refuseServers } from '../stories/prepareRun.ts';
+import { casesIn, type FoundStory, type Input } from '../stories/storySource.ts';
 import type { Place } from '../files/files.ts';
 import { programStory, untilOf } from '../live/programs/programStory.ts';
 import { InputError } from '../terminal/errors.ts';
@@ -18,6 +18,7 @@ import { guidedMessage } from './guidedTexts.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
 import { subjectOf } from './subjects.ts';
 import { formatWarnings } from '../../scenarios/run/upgraded.ts';
+import { originOf } from '../../scenarios/story/origin.ts';
 
 /** @throws An input error about the file, or about the first wrong option. */
 export async function fileSetting(
@@ -48,7 +49,7 @@ export async function fileSetting(
     const given = applySettings(ownStory(input, found), settingsOf(changes));
     return {
       label: found.label,
-      numbers: found.numbers,
+      origins: given.steps.some(originOf) ? given.steps.map(originOf) : undefined,
       story: usualBugs && isUnsaid(given) ? { ...given, bugs: usualBugs } : given,
     };
   });
@@ -66,7 +67,7 @@ export async function fileSetting(
   const ofStory = story && {
     ...passed,
     story,
-    ...((cases[0]?.label ?? cases[0]?.numbers) && { cases }),
+    ...((cases[0]?.label ?? cases[0]?.origins) && { cases }),
     ...(isAdapted && { isAdapted }),
   };
   return {

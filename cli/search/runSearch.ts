@@ -20,11 +20,12 @@ import type { CampaignResult, Summary } from './summary.ts';
 import { failureOf, type Wording } from './failureRecord.ts';
 import { bugsToAccept } from '../../search/subjects/accepting.ts';
 import { seedOfCase } from '../../search/fuzz/fuzzCase.ts';
-import { type Judge, judgeAlone } from '../../search/needs/neededParts.ts';
+import type { Judge } from '../../search/needs/neededParts.ts';
 import { conditionOf } from './condition.ts';
 import { bugTexts, mistakeTexts } from '../output/report/inquiry.ts';
 import { withoutClaims } from '../../search/shrink/shrink.ts';
 import type { Asking } from './answers/answers.ts';
+import { judgeAlone } from '../../scenarios/run/judge.ts';
 
 /** Without `options`, the subject stays in this thread. */
 export type RunPlan = SearchPlan & Partial<Campaign> & { readonly workers?: number };

@@ -9,6 +9,7 @@ import { termExplainer } from './language/zh-CN/terms.ts';
 import { type Paint, paintFor } from './paint.ts';
 import { Progress } from './progress.ts';
 import { BUILD } from '../../scenarios/run/version.ts';
+import { oneLine } from './oneLine.ts';
 
 export interface Context {
   readonly io: Io;
@@ -26,8 +27,14 @@ export interface Context {
 export function contextOf(io: Io, language: Language): Context {
   const own = guarded(io, () => progress.clear());
   const progress = new Progress(own.stderr);
+  const warned = new Set<string>();
+  const warn = (message: CliMessage): void => {
+    const line = oneLine(tell(message, language));
+    if (!warned.has(line)) own.stderr.write(`${line}\n`);
+    warned.add(line);
+  };
   return {
-    io: { ...own, usedFiles: [], unwritten: [], atEnd: [] },
+    io: { ...own, usedFiles: [], unwritten: [], atEnd: [], warn },
     progress,
     language,
     reported: new Set(),

@@ -1,5 +1,6 @@
 /** What the command line needs from its process, so that tests can replace it. */
 import { EXIT, type InputError } from './errors.ts';
+import type { CliMessage } from './language/message.ts';
 
 /** Standard output or standard error. */
 export interface Output {
@@ -31,6 +32,8 @@ export interface Io {
   readonly usedFiles?: UsedFile[];
   /** Why outputs could not be written. `contextOf` begins the list, and `unwrittenLine` reports it. */
   readonly unwritten?: InputError[] | undefined;
+  /** Prints a line about an input, once. `contextOf` adds it. */
+  readonly warn?: (message: CliMessage) => void;
   /** What is undone when the command ends, however it ends, the last first: unfinished outputs, listeners, threads. */
   readonly atEnd?: (() => unknown)[];
   /**

@@ -6,6 +6,7 @@ import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.t
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { LiveEnsemble } from './liveEnsemble.ts';
+import { originOf } from '../../scenarios/story/origin.ts';
 
 /** @param story - With the inputs of the run. @param ensemble - At the end of that run. */
 export function expectationsIn(story: Scenario, ensemble: LiveEnsemble): Account {
@@ -45,5 +46,5 @@ function unfiredStep({ steps }: Scenario, { account }: LiveEnsemble): AuthoredSt
   const unfired = missedIn(account).find(
     ({ text }) => 'id' in text && text.id === 'account.step' && text.params.why === 'unfired',
   );
-  return steps[Number(unfired?.path?.[1])];
+  return steps.find((step, index) => (originOf(step)?.index ?? index) === unfired?.path?.[1]);
 }

@@ -6,6 +6,7 @@ import type { ScenarioWarning } from '../text/mistakes/scenarioError.ts';
 import { inOneLine } from './account/steps.ts';
 import { faultText } from './narration/faultText.ts';
 import type { ZabRun } from './runWith.ts';
+import { writtenPath } from '../story/origin.ts';
 
 /** @returns One warning for each step that has ended others. */
 export function cutShortWarnings(
@@ -19,7 +20,7 @@ export function cutShortWarnings(
     const index = asked?.sources?.[planned] ?? -1;
     const step = asked?.steps[index];
     return step
-      ? { path: ['steps', index], text: inOneLine(step) }
+      ? { path: writtenPath(asked, ['steps', index]), text: inOneLine(step) }
       : { path: [], text: faultText({ run }, fault) };
   };
   const all = world.cutShort.map(({ fault, by, atUs }) => ({

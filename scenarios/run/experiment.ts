@@ -2,6 +2,9 @@
 import type { RunDescription } from '../story/resolve/resolved.ts';
 import { type Played, type PlayOptions, playStory } from './play.ts';
 import type { ZabRun } from './runWith.ts';
+import { LEADERLESS } from './failure.ts';
+import { checkingOnly, UNWATCHED } from './checkingOnly.ts';
+import { conditionsProperty } from './account/conditions.ts';
 
 export type Answer = 'gone' | 'remains' | 'unknown';
 
@@ -75,11 +78,20 @@ export const replayed = ({ run, isCutShort }: Omit<Played, 'failure'>, fails: bo
   isCutShort,
 });
 
+/** A change that ends a retry loop does so in its first turns. Each of dozens of replays would take a second to watch all of them. */
+export const EVENTS_AHEAD = 30_000;
+
+/** For a replay that asks whether the ensemble stays without a leader, and checks these properties. */
+export function forOutage(properties: readonly string[]): PlayOptions {
+  const watched = [conditionsProperty, ...(checkingOnly(properties).properties ?? [])];
+  return { property: LEADERLESS, parts: { ...UNWATCHED, properties: watched }, eventsAhead: EVENTS_AHEAD };
+}
+
 /** The failure remains if `playStory` with these options gives one. */
 export const failing =
   (options: PlayOptions): Replay<RunDescription> =>
   (run, eventsMax) => {
-    const played = playStory({ run }, { ...options, eventsMax });
+    const played = playStory({ run }, { ...options, eventsMax, eventsAhead: EVENTS_AHEAD });
     return replayed(played, played.failure !== null);
   };
 
@@ -87,7 +99,7 @@ export const failing =
 export function reaches(run: ZabRun, untilUs: number, eventsMax: number): boolean {
   while (run.step(untilUs)) if (run.world.eventCount > eventsMax) return false;
   run.advance(untilUs);
-  return true;
+  return !run.isCutShort;
 }
 
 /** @returns Of parts that are enough together, those that cannot be left out. Earlier parts are left out first. */

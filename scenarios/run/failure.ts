@@ -14,6 +14,9 @@ export const EXPECTED = 'expectations of the story';
 /** Stands in place of a property's name when an ensemble stays without a leader, although no fault is left. */
 export const LEADERLESS = 'the ensemble has a leader';
 
+/** Stands in place of a property's name when a wait has reached its time limit. */
+export const STOPPED = 'the procedure goes on';
+
 /** The first thing that broke in a run. */
 export interface Failure {
   /** Name of a property of mood `always` or `eventually`, or `ASSERTION`. */
@@ -31,7 +34,7 @@ export interface Failure {
   readonly message: string | null;
   /** What a property that is not built in has seen. */
   readonly finding?: OwnFinding;
-  /** Why a `within` has missed its limit. Capsules do not keep it. */
+  /** Why a `within` has missed its limit, a wait has stopped or no leader comes. Capsules do not keep it. */
   readonly reason?: LocalText;
 }
 

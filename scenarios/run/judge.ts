@@ -7,6 +7,11 @@ import { remarkText } from './account/remarkText.ts';
 import { breachesOf, EXPECTED, type Failure } from './failure.ts';
 import { awaitOwed, isOwed } from './owed.ts';
 import { type Played, type PlayOptions, playStory } from './play.ts';
+import { type Replay, replayed } from './experiment.ts';
+import type { Scenario } from '../story/authored/scenario.ts';
+import { resolveScenario } from '../story/resolve/resolve.ts';
+import { propertyNames } from '../story/words/propertyNames.ts';
+import { withProcedureEnd } from './steadyEnd.ts';
 
 export interface Judged extends Played {
   readonly account: Account;
@@ -23,10 +28,12 @@ interface JudgeOptions extends Omit<PlayOptions, 'property'>, Pick<AccountOption
 }
 
 /** @returns The failure is the first thing that is bad in the account: also an expectation, or an ensemble without a leader. */
-export function judgeStory(scenario: ResolvedScenario, options: JudgeOptions = {}): Judged {
+export function judgeStory(given: ResolvedScenario, options: JudgeOptions = {}): Judged {
+  const scenario = withProcedureEnd(given);
   const { kept, expected = breachesOf(scenario.run), isOfModel = false, awaitsOwed } = options;
   const loops = options.outlasts && new PassingLoops(scenario.run, options.outlasts);
-  let played = playStory(scenario, { ...options, expected, ...(loops && { atLimit: loops.atLimit }) });
+  const limit = loops ? { atLimit: loops.atLimit } : { parts: { ...options.parts, stopsLoops: true } };
+  let played = playStory(scenario, { ...options, expected, ...limit });
   const { run, failure, isCutShort } = played;
   if (awaitsOwed !== undefined && failure === null && !isCutShort && isOwed(run)) {
     const later = awaitsOwed === 'aside' ? run.fork() : run;
@@ -48,3 +55,15 @@ export function failureIn(account: Account, { run: { world } }: Played): Failure
   const property = bad.kind === 'expectation' ? EXPECTED : bad.name;
   return { property, own: true, event: world.eventCount, atUs: world.nowUs, message: remarkText(bad, 'en') };
 }
+
+/** @returns What has become of each step of a story. */
+export const stepsOf = (story: Scenario): Account =>
+  judgeStory(resolveScenario(story), { eventsMax: 1_000_000, expected: propertyNames }).account.filter(
+    ({ kind }) => kind === 'step',
+  );
+
+/** For an experiment with a story that needs no code of the user. */
+export const judgeAlone: Replay<Scenario> = (story, eventsMax) => {
+  const judged = judgeStory(resolveScenario(story), { eventsMax });
+  return replayed(judged, badIn(judged.account).length > 0);
+};

@@ -9,7 +9,6 @@ import { faultsBehind } from '../story/resolve/resolveSteps.ts';
 import { verbsViolating } from '../story/verbs/faults.ts';
 import { checkingOnly } from './checkingOnly.ts';
 import { failureOf, LEADERLESS } from './failure.ts';
-import { harmMonitors } from './harm/monitors.ts';
 import { harmNames, propertyOfHarm, ruleAgainst } from './harm/harm.ts';
 import { type Played, playStory } from './play.ts';
 import type { KnownBug } from './runResult.ts';
@@ -30,7 +29,9 @@ import {
   type Answer,
   type Budget,
   enough,
+  EVENTS_AHEAD,
   experiment,
+  forOutage,
   needed,
   OTHER_DELAYS,
   type Replay,
@@ -262,7 +263,7 @@ const showing =
     const { names } = effects;
     const watched = others(names, [LEADERLESS]);
     const options = names.includes(LEADERLESS)
-      ? { property: LEADERLESS, parts: { properties: harmMonitors } }
+      ? forOutage(watched)
       : { ...(names.length === 1 && { property: names[0] as string }), parts: checkingOnly(watched) };
     const { run, failure, isCutShort } = playStory({ run: story }, { ...options, eventsMax });
     const isShown = names.some((name) => name === failure?.property || failureOf(run, name) !== null);
@@ -389,4 +390,7 @@ function fixedBug(names: readonly string[], run: Story): KnownBug {
 }
 
 const play = (run: Story, property: string): Played =>
-  playStory({ run }, { property, eventsMax: EVENTS_MAX, parts: { isIncomparable: true } });
+  playStory(
+    { run },
+    { property, eventsMax: EVENTS_MAX, eventsAhead: EVENTS_AHEAD, parts: { isIncomparable: true } },
+  );

@@ -11,7 +11,7 @@ import { type Budget, experiment, needed, reaches, type Replay, replayed } from 
 import { propertyOfHarm } from './harm/harm.ts';
 import { budgetOfBlame, isBehind, knownBugWithin } from './knownBug.ts';
 import { byResult } from './propertyResults.ts';
-import { beginRun } from './run.ts';
+import { AS_WRITTEN, beginRun } from './run.ts';
 import { factsOf, type KnownBug, type RunFacts, type RunResult } from './runResult.ts';
 import { withEndOf } from './steadyEnd.ts';
 
@@ -110,7 +110,7 @@ function openBugsBehind(
 const ending =
   (scenario: ResolvedScenario, fails: (facts: RunFacts) => boolean): Replay<RunDescription> =>
   (story, eventsMax) => {
-    const run = beginRun({ run: story }, { forgets: true });
+    const run = beginRun({ run: story }, AS_WRITTEN);
     const ended = reaches(run, story.untilUs, eventsMax) && withEndOf({ ...scenario, run: story }, run);
     const isOver = ended && reaches(run, ended.run.untilUs, eventsMax);
     return replayed({ run, isCutShort: !isOver }, isOver && fails(factsOf(ended, run)));

@@ -4,10 +4,11 @@ import { tick } from '../../sim/tick.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { beginRun } from './run.ts';
 import type { RunParts, ZabRun } from './runWith.ts';
-import { ASSERTION, type Failure, failureOf, LEADERLESS } from './failure.ts';
-import { leaderlessIn } from './account/leaderless.ts';
+import { ASSERTION, type Failure, failureOf, LEADERLESS, STOPPED } from './failure.ts';
+import { leaderlessAfter, leaderlessIn } from './account/leaderless.ts';
 import { type HarmName, propertyOfHarm } from './harm/harm.ts';
 import { harmMonitors } from './harm/monitors.ts';
+import { stopIn } from './account/waits.ts';
 
 export interface PlayOptions {
   /**
@@ -24,6 +25,8 @@ export interface PlayOptions {
   readonly everyUs?: number;
   /** Ends a run after this many events; 5,000,000 by default. */
   readonly eventsMax?: number;
+  /** After the end, an ensemble without a leader gets this many events to elect one; 200,000 by default. */
+  readonly eventsAhead?: number;
   /** Asked when the run has used up its events. `more`: it gets as many again. `end`: it ends there, and is not cut short. */
   readonly atLimit?: (run: ZabRun) => 'more' | 'end' | 'cutShort';
   /** Properties whose breach neither ends the run nor is its failure. */
@@ -46,14 +49,18 @@ const EVERY_US = 1_000_000;
 export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: PlayOptions = {}): Played {
   const { property, isOver, everyUs = EVERY_US, eventsMax = EVENTS_MAX, parts = {} } = options;
   const wanted = property === undefined ? [] : [property, ...(options.harms ?? []).map(propertyOfHarm)];
-  const run = beginRun(scenario, withMonitors(parts, wanted));
+  const run = beginRun(scenario, { stopsLoops: property === LEADERLESS, ...withMonitors(parts, wanted) });
   const { untilUs } = scenario.run;
   const failed = (): Failure | null =>
-    wanted.length > 1 ? failureOfAll(run, wanted) : failureOf(run, property, options.expected);
+    property === STOPPED
+      ? stopIn(scenario.run, run)
+      : wanted.length > 1
+        ? failureOfAll(run, wanted)
+        : failureOf(run, property, options.expected);
   let breaches = 0;
   let limit = eventsMax;
   try {
-    for (let atUs = 0; atUs < untilUs; ) {
+    for (let atUs = 0; atUs < untilUs && !run.isCutShort; ) {
       atUs = Math.min(atUs + everyUs, untilUs);
       while (run.step(atUs)) {
         if (run.breachCount > breaches) {
@@ -75,10 +82,12 @@ export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: Play
     const { eventCount: event, nowUs: atUs } = run.world;
     return { run, failure: { property: ASSERTION, event, atUs, message: error.message }, isCutShort: false };
   }
+  if (property !== LEADERLESS) return { run, failure: failed(), isCutShort: run.isCutShort };
+  const found = leaderlessAfter(scenario.run, run, 'user', options.eventsAhead);
   return {
     run,
-    failure: property === LEADERLESS ? leaderlessIn(scenario.run, run) : failed(),
-    isCutShort: false,
+    failure: leaderlessIn(scenario.run, run, found),
+    isCutShort: run.isCutShort || found === 'unknown',
   };
 }
 

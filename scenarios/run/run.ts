@@ -17,12 +17,13 @@ import { conditionsProperty } from './account/conditions.ts';
 import { effectsProperty } from './account/effects.ts';
 import { recorders, type RunParts, runWith, type ZabRun } from './runWith.ts';
 import { lateServersProperty } from './outages/lateServers.ts';
-import { withEndOf } from './steadyEnd.ts';
+import { withEndOf, withProcedureEnd } from './steadyEnd.ts';
 import { chronicleProperty } from './chronicle.ts';
 import { cutShortWarnings } from './cutShort.ts';
 import { bindWarnings } from './bindLimits.ts';
 import { orderWarnings } from './account/waits.ts';
 import { unfiredWarnings } from './unfired.ts';
+import { stopInLoop } from './account/loop.ts';
 
 export interface RunOptions {
   /** Keeps the rows of the run. */
@@ -36,6 +37,9 @@ export interface RunOptions {
 /** Virtual time between two calls of `onProgress`. */
 const PROGRESS_US = 1_000_000;
 
+/** For the run that gives a story its verdict. */
+export const AS_WRITTEN = { forgets: true, stopsLoops: true } as const;
+
 const checking = [...properties, conditionsProperty];
 
 /** @returns The run at time 0: nothing has happened yet. */
@@ -44,9 +48,12 @@ export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts: RunPart
   const recording = skipsOutages ? [chronicleProperty] : [...recorders, effectsProperty, lateServersProperty];
   requireKnownEvents(own);
   const forgets = parts.forgets === true && own.length === 0 && !readsThePast(scenario.run);
-  const tidy = forgets
-    ? forgetting<Expectation>(scenario.run.ensemble.servers.map(({ id }) => id))
-    : undefined;
+  const forget = forgets && forgetting<Expectation>(scenario.run.ensemble.servers.map(({ id }) => id));
+  const tidy = (now: ZabRun): void => {
+    if (forget) forget(now);
+    // A recording repeats a live run, which nothing has stopped.
+    if (parts.stopsLoops === true && scenario.run.inputs === undefined) stopInLoop(now);
+  };
   const run = runWith(
     [...(isUnchecked ? [] : checking), ...recording, ...own],
     scenario,
@@ -98,12 +105,13 @@ function judgedEarly(description: RunDescription, run: ZabRun): readonly Scenari
 }
 
 /** Runs a story from its beginning to its end. */
-export function runScenario(scenario: ResolvedScenario, options: RunOptions = {}): RunResult {
+export function runScenario(given: ResolvedScenario, options: RunOptions = {}): RunResult {
+  const scenario = withProcedureEnd(given);
   const own = (options.properties ?? []).map((one) => withUnseen(one));
-  const run = beginRun(scenario, { properties: own.map(({ watched }) => watched), forgets: true });
+  const run = beginRun(scenario, { properties: own.map(({ watched }) => watched), ...AS_WRITTEN });
   if (options.trace !== undefined) run.world.trace = options.trace;
   const { untilUs } = scenario.run;
-  for (let atUs = PROGRESS_US; atUs < untilUs; atUs += PROGRESS_US) {
+  for (let atUs = PROGRESS_US; atUs < untilUs && !run.isCutShort; atUs += PROGRESS_US) {
     run.advance(atUs);
     options.onProgress?.(atUs);
   }

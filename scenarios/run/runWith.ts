@@ -47,6 +47,8 @@ export interface RunParts {
   readonly skipsOutages?: boolean;
   /** The story runs as it is written, without added faults or earlier forks. So old transactions can be forgotten, unless it asks about them. */
   readonly forgets?: boolean;
+  /** A retry loop that goes on for 100,000 events ends the run, which is then cut short. */
+  readonly stopsLoops?: boolean;
 }
 
 type WorldParts = RunParts & Required<Pick<RunParts, 'protocol'>>;

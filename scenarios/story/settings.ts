@@ -18,6 +18,7 @@ import { suggest } from '../text/suggest.ts';
 import { clip } from './syntax/time.ts';
 import { requireField, wrongArgument } from '../text/mistakes/wrongArgument.ts';
 import { caught } from '../../sim/data/thrown.ts';
+import { writtenPath } from './origin.ts';
 
 /** One change: `KEY=VALUE` as people type it, or a key and a value from an option of its own, such as `--seed`. */
 export type Setting = string | { readonly option: string; readonly key: SettingKey; readonly value: string };
@@ -158,7 +159,7 @@ export function applySettings(given: PlainStory, settings: readonly Setting[] | 
   );
   if (culprit === undefined) throw error;
   // Where a start was moved, indices of steps are no longer those of the story.
-  const path = serverKeyIn(culprit.key) === null ? error.path : [];
+  const path = serverKeyIn(culprit.key) === null ? writtenPath(changed, error.path) : [];
   throw new ScenarioError([culprit.option, ...path], error.problem);
 }
 
@@ -189,7 +190,7 @@ function withAll(scenario: Scenario, settings: readonly ParsedSetting[]): Scenar
   return withServerSettings(others.reduce(change, scenario), ofServers);
 }
 
-function parseSetting(setting: Setting): ParsedSetting {
+export function parseSetting(setting: Setting): ParsedSetting {
   if (typeof setting !== 'string') return setting;
   const equals = setting.indexOf('=');
   const key = setting.slice(0, equals).trim();

@@ -63,6 +63,7 @@ const loopText = (p: Loop): string =>
 export interface Miss {
   readonly why:
     | 'late'
+    | 'unfinished'
     | 'noEvent'
     | 'idle'
     | 'noMessage'
@@ -96,6 +97,7 @@ export interface Miss {
 export const WAITING: readonly Miss['why'][] = [
   'unanswered',
   'late',
+  'unfinished',
   'noEvent',
   'unfired',
   'noMessage',
@@ -110,6 +112,7 @@ export const WAITING: readonly Miss['why'][] = [
 
 const misses: Readonly<Record<Miss['why'], string>> = {
   late: 'never happened: the run ended before it',
+  unfinished: 'was not finished when the run ended',
   noEvent:
     'never happened: the event that it waits for did not come, or came too late for the end of the run (until)',
   idle: 'found nothing to act on',
@@ -131,6 +134,7 @@ const OPTIONAL = 'add "optional: true" (with --do: the word optional)';
 
 const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
   late: 'raise "until"',
+  unfinished: 'raise "until"',
   unanswered: 'its client must reach a server that serves clients before the run ends',
   noFailure: 'add a write in that time to see what the servers do (with --do: "TIME write leader /x=1")',
   noWork: 'add a write in that time',
@@ -262,6 +266,7 @@ export const accountInEnglish = {
     `${p.dropped} of ${p.stories} generated stories had no verdict, which is more than four of five; generate stories that avoid the reason below`,
   'account.unmet': (p: { claim: string; because: string | null }) =>
     `not met: ${p.claim}${p.because === null ? '' : `; found: ${p.because}`}`,
+  'account.stops': () => 'The wait reaches its time limit, and the procedure stops',
   'account.stopped': (p: { claim: string; because: string | null }) =>
     `the procedure stops at its wait for "${p.claim}"${p.because === null ? '' : `: ${p.because}`}`,
   'account.unjudged': (p: { claim: string; because: string | null }) =>
@@ -298,6 +303,12 @@ export const accountInEnglish = {
     `the run with the seed ${p.seed} had a loop before its faults were over: ${loopText(p)}. Such runs were checked, too`,
   'account.endlessVotes': (p: Loop & { seed: string }) =>
     `a voter without a leader and a server without a vote answered each other without a pause (ZOOKEEPER-3534): ${list(p.servers, 'en')} in the run with the seed ${p.seed}. Such runs were checked, too`,
+  'account.missingBug': (p: { own: string; modelled: string; bug: string; release: string | null }) =>
+    `the story passes on ${p.modelled}, which the model runs for ${p.own}, but fails with ${p.bug}, which ${p.own} has. To see that bug, ${p.release === null ? `add --set variants=${p.bug}` : `simulate release ${p.release}`}`,
+  'account.untriedBug': (p: { own: string; modelled: string; bug: string }) =>
+    `${p.own} has ${p.bug}, and the simulated ${p.modelled} has not. With that bug the story is too long to play or has no verdict, so it is not known whether it passes on ${p.own}`,
+  'account.loopAhead': () =>
+    'there is no leader at the end, and the servers retry without a pause; it is not known whether the remaining steps end that',
   'account.noStart': () => 'no server was started',
   'account.unusedLink': (p: { step: string }) =>
     `Nothing used this link, so ${p.step} changed nothing. Outside an election, servers talk only to their leader, on its quorum port.`,

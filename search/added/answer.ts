@@ -13,7 +13,7 @@ import type { FuzzMessage } from '../text/fuzz.ts';
 import { knownUs, withoutThens } from '../shrink/moments.ts';
 import { observeRun } from '../shrink/observedRun.ts';
 import { lastingMsOf } from './ownFaults.ts';
-import { actionIn, verbOf } from '../shrink/parts.ts';
+import { actionIn, verbOf } from '../../scenarios/story/parts.ts';
 
 /** @param story - The steps of `own` without its expectations, then those that were added. */
 export function answerFor(own: Case, story: Scenario, property: string): FuzzMessage {

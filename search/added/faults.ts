@@ -10,7 +10,7 @@ import { ms } from '../fuzz/disturbances/context.ts';
 import { drawWindow } from '../fuzz/disturbances/windows.ts';
 import { familyOf, type OwnFault } from './ownFaults.ts';
 import { endsOf } from '../../scenarios/story/verbs/faults.ts';
-import { actionIn, verbOf } from '../shrink/parts.ts';
+import { actionIn, verbOf } from '../../scenarios/story/parts.ts';
 import { ordinal } from '../../scenarios/text/format.ts';
 import { type FaultLimits, isLimited } from '../faultLimits.ts';
 

@@ -18,7 +18,7 @@ import { drawLostConnections } from '../fuzz/drawLostConnections.ts';
 import { FRESH, lastWriterOf } from '../fuzz/drawStory.ts';
 import { actingSteps, knownUs } from '../shrink/moments.ts';
 import { observeRun } from '../shrink/observedRun.ts';
-import { changed } from '../shrink/parts.ts';
+import { changed } from '../../scenarios/story/parts.ts';
 import { drawAddedFaults, type Timeline } from './faults.ts';
 import { drawLongOverlap } from './longOverlap.ts';
 import { lastingMsOf, ownFaultsIn } from './ownFaults.ts';

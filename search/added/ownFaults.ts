@@ -2,7 +2,7 @@
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { knownUs } from '../shrink/moments.ts';
-import { actionIn, verbOf } from '../shrink/parts.ts';
+import { actionIn, verbOf } from '../../scenarios/story/parts.ts';
 import { endsOf } from '../../scenarios/story/verbs/faults.ts';
 
 export interface OwnFault {

@@ -10,7 +10,7 @@ import { type Precaution, precautionsFor, shifted, withoutProcedure } from '../f
 import { EVENTS_OF_RUN, LEVELS_MAX } from '../fewest/levelSearch.ts';
 import { harmAfter, seedsWithHarm, withTimeToSpare } from '../fewest/windows.ts';
 import { LEVEL_RUNS } from '../guided/spans.ts';
-import { withEnsemble, withSteps } from '../shrink/parts.ts';
+import { withEnsemble, withSteps } from '../../scenarios/story/parts.ts';
 import { withoutClaims } from '../shrink/shrink.ts';
 import type { Drawn } from '../subject.ts';
 import type { Case } from '../subjects/cases.ts';

@@ -15,8 +15,9 @@ import { failureIn } from '../../scenarios/run/judge.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { isRequest, isService } from '../../scenarios/story/resolve/clients.ts';
+import type { Played } from '../../scenarios/run/play.ts';
 
-export interface JudgedAlone {
+export interface JudgedAlone extends Pick<Played, 'run' | 'isCutShort'> {
   /** The story that the failure is of. */
   readonly story: Scenario;
   readonly account: Account;

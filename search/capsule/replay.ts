@@ -2,7 +2,7 @@
 import { digestOf, firstDifferingLeaf, hashTree, type PlanStep } from '../../sim/index.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { Expectation, RunDescription } from '../../scenarios/story/resolve/resolved.ts';
-import type { Failure } from '../../scenarios/run/failure.ts';
+import { type Failure, STOPPED } from '../../scenarios/run/failure.ts';
 import { type Played, type PlayOptions, playStory } from '../../scenarios/run/play.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import type { RunParts, ZabRun } from '../../scenarios/run/runWith.ts';
@@ -109,7 +109,9 @@ export function beginReplay(capsule: Capsule, options: ReplayOptions = {}): ZabR
 
 /** Nothing else ends a run in which no property notices the failure. */
 const forOwn = ({ failure, events }: Capsule, options: ReplayOptions): ReplayOptions =>
-  failure.own === true ? { ...options, eventsMax: Math.min(events, options.eventsMax ?? events) } : options;
+  failure.own === true && failure.property !== STOPPED
+    ? { ...options, eventsMax: Math.min(events, options.eventsMax ?? events) }
+    : options;
 
 function apart({ eventsMax, ...parts }: ReplayOptions) {
   const limits: Pick<PlayOptions, 'eventsMax'> = eventsMax === undefined ? {} : { eventsMax };

@@ -1,5 +1,5 @@
 /** The causes of a failure in the order of time, with the step at which the bug acts, the violation and the harms among them. */
-import { LEADERLESS } from '../../scenarios/run/failure.ts';
+import { LEADERLESS, STOPPED } from '../../scenarios/run/failure.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import { isAlike } from '../../scenarios/run/narration/outline.ts';
 import type { Reason } from '../../scenarios/run/waiting/obstacles.ts';
@@ -84,6 +84,7 @@ function violationText(
   language: Language,
 ): string {
   if (guard !== undefined) return say(guard, language);
+  if (property === STOPPED) return say({ id: 'account.stops', params: {} }, language);
   const words = wordsIn(language);
   const name = say(propertyName(property), language);
   const claim = isNamed && propertyNames.includes(property) ? name : say(sentence, language);

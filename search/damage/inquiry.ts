@@ -1,7 +1,4 @@
 /** All that a report says of one failure: its harms, the bug behind them, the settings that it needs, and its causes. */
-import { staysLeaderless } from '../../scenarios/run/account/leaderless.ts';
-import { accountInEnglish } from '../../scenarios/text/account.ts';
-import { accountInChinese } from '../../scenarios/text/zh-CN/account.ts';
 import { ASSERTION, type Failure, isLate, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type HarmName, type HarmSeen, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
 import { harmsOf, longestOutage } from '../../scenarios/run/harm/harmsOf.ts';
@@ -160,7 +157,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
         name: one.name,
         atUs: one.atUs,
         ...(one.name === 'different-data' && { toldUs: one.sinceUs }),
-        text: harmText(one, run),
+        text: harmText(one),
         title: titleOf(one),
       })) ?? null,
     seen: seen ?? [],
@@ -265,17 +262,12 @@ function mistakeFor(
 export const harmWordsIn = (language: keyof LocalText): typeof harmsInEnglish =>
   language === 'en' ? harmsInEnglish : harmsInChinese;
 
-export function harmText(harm: HarmSeen, run: RunDescription): Required<LocalText> {
-  const lasting = harm.name === 'outage' && failureOfHarm(run, harm).property === LEADERLESS;
-  // It says how long no leader comes after the end of the story, and which servers have exited.
-  const params = lasting ? staysLeaderless(run, playStory({ run }, { property: LEADERLESS }).run) : null;
-  return inEachLanguage((language) => {
+export const harmText = (harm: HarmSeen): Required<LocalText> =>
+  inEachLanguage((language) => {
     const words = harmWordsIn(language);
-    const account = language === 'en' ? accountInEnglish : accountInChinese;
-    const text = params === null ? valuesText(harm, words) : account['account.leaderless'](params);
-    return words.named(words.names[titleOf(harm)], text);
+    const lasting = harm.name === 'outage' ? harm.reason : undefined;
+    return words.named(words.names[titleOf(harm)], lasting?.[language] ?? valuesText(harm, words));
   });
-}
 
 function valuesText(harm: HarmSeen, words: typeof harmsInEnglish): string {
   switch (harm.name) {

@@ -5,10 +5,8 @@
 import { clientLabel } from '../../scenarios/run/narration/processes.ts';
 import { properties } from '../../model/index.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
-import { type Failure, isOwn, LEADERLESS } from '../../scenarios/run/failure.ts';
-import { staysLeaderless } from '../../scenarios/run/account/leaderless.ts';
+import { type Failure, isOwn, LEADERLESS, STOPPED } from '../../scenarios/run/failure.ts';
 import { type HarmSeen, ruleAgainst } from '../../scenarios/run/harm/harm.ts';
-import { accountInChinese } from '../../scenarios/text/zh-CN/account.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
 import { propertySentence } from '../../scenarios/text/property.ts';
 import type { TellingMessage } from '../../scenarios/text/tellingTypes.ts';
@@ -31,6 +29,7 @@ import { aboutMembers, lastChange, memberOrigins, stateOrigins, syncOnWays } fro
 import { concernedIn, missingEventRows, waitsAt } from './missingEvent.ts';
 import { stepLines } from './stepLines.ts';
 import { isAboutAnswers, rowsAbout } from './subject.ts';
+import { leaderlessIn } from '../../scenarios/run/account/leaderless.ts';
 
 export interface Explanation {
   /** From fault to breach, in the order of the run. */
@@ -234,15 +233,13 @@ function chainToHarm(
 
 function sentenceOf(
   { run: description }: ResolvedScenario,
-  { property, message }: Failure,
+  { property, message, reason }: Failure,
   run: ZabRun,
 ): PropertySentence {
   if (message === null && properties.some(({ name }) => name === property)) return propertySentence(property);
-  const leaderless = property === LEADERLESS ? staysLeaderless(description, run) : null;
-  return {
-    en: message ?? property,
-    ...(leaderless !== null && { 'zh-CN': accountInChinese['account.leaderless'](leaderless) }),
-  };
+  if (reason !== undefined && [LEADERLESS, STOPPED].includes(property)) return reason;
+  const found = property === LEADERLESS ? leaderlessIn(description, run) : null;
+  return { ...found?.reason, en: message ?? property };
 }
 
 const PATH_LINES_MAX = 3;

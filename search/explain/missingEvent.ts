@@ -4,7 +4,7 @@
  */
 import { isOutside, type TraceRow } from '../../sim/index.ts';
 import { claimNamed } from '../../model/properties/all.ts';
-import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { type Failure, LEADERLESS, STOPPED } from '../../scenarios/run/failure.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import { areLinked } from '../../scenarios/run/outages/service.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
@@ -58,7 +58,7 @@ export function waitsAt(
   { property, event, atUs }: Omit<Failure, 'message'>,
   begin = (): ZabRun => beginRun(scenario),
 ): readonly Waiting[] {
-  const isLasting = property === LEADERLESS || claimNamed(property)?.mood === 'eventually';
+  const isLasting = [LEADERLESS, STOPPED].includes(property) || claimNamed(property)?.mood === 'eventually';
   if (!isLasting || event > REPLAYED_EVENTS_MAX) return [];
   return waitingIn(new Attempts(scenario, begin()).play(atUs), atUs);
 }

@@ -8,7 +8,6 @@ import { lastingMsOf } from '../added/ownFaults.ts';
 import { castOf, resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
-import { playStory } from '../../scenarios/run/play.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import { servingServers } from '../../scenarios/run/outages/service.ts';
 import { serverAt } from '../../scenarios/run/serverFacts.ts';
@@ -17,6 +16,10 @@ import { lacks } from '../../scenarios/run/harm/lostWrite.ts';
 import { znodesOf } from '../../model/index.ts';
 import { isSameHash } from '../../model/server/database/tree.ts';
 import { others } from '../fuzz/disturbances/context.ts';
+import { AssertionError } from '../../sim/assert.ts';
+import { beginRun } from '../../scenarios/run/run.ts';
+import { continued, takePendingSteps } from '../../scenarios/run/continuation.ts';
+import { throws } from '../../sim/data/thrown.ts';
 
 export interface Aftermath {
   readonly heals: boolean;
@@ -50,14 +53,13 @@ export function aftermathOf({ story, kept }: Drawn): Aftermath | null {
   const overUs = SECOND_US * Math.ceil(Math.max(resolveScenario(story).run.untilUs, ...endsUs) / SECOND_US);
   const { servers } = castOf(story);
   const steps = [...story.steps, ...(kept === 0 ? [{ at: duration(overUs), settle: servers }] : [])];
-  const atUs = overUs + WAIT_US;
-  const property = propertyOfHarm('lost-write');
-  const { run } = playStory(resolveScenario({ ...story, steps, until: duration(atUs) }), {
-    expected: [property],
-    parts: checkingOnly(property),
-    eventsMax: EVENTS_MAX,
+  const resolved = resolveScenario({ ...story, steps, until: duration(overUs) });
+  const run = continued(beginRun(resolved, checkingOnly(propertyOfHarm('lost-write'))), EVENTS_MAX);
+  const hasThrown = throws(AssertionError, () => {
+    takePendingSteps(run);
+    run.advance(SECOND_US * Math.ceil(Math.max(overUs, run.world.nowUs) / SECOND_US) + WAIT_US);
   });
-  if (run.world.nowUs < atUs) return null;
+  if (hasThrown || run.isCutShort) return null;
   const states = run.world.states();
   const serving = [...new Set(servingServers(states))]
     .toSorted((a, b) => a - b)
@@ -71,7 +73,7 @@ export function aftermathOf({ story, kept }: Drawn): Aftermath | null {
   return {
     heals: leaders.length === 1 && lacking.length === 0 && !hasDifferentData,
     settledUs: kept === 0 ? overUs : null,
-    atUs,
+    atUs: run.world.nowUs,
     leaders: idsOf(leaders),
     lost: write && lacking.length > 0 ? { path: write.path, servers: lacking } : null,
     hasDifferentData,

@@ -3,7 +3,15 @@ import { isValid } from '../shrink/removeContradictions.ts';
 import { EVENTS_MAX } from '../damage/mistake.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
-import { actionIn, changed, type Fields, stepOf, verbOf, withEnsemble, withSteps } from '../shrink/parts.ts';
+import {
+  actionIn,
+  changed,
+  type Fields,
+  stepOf,
+  verbOf,
+  withEnsemble,
+  withSteps,
+} from '../../scenarios/story/parts.ts';
 import type { Inquiry } from '../damage/inquiry.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { releaseMeant } from '../../model/nearestRelease.ts';

@@ -7,7 +7,7 @@ import { answersIn } from '../../scenarios/run/harm/lostWrite.ts';
 import { isInSnapshot } from '../../model/properties/committedOnDisks.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { Frame } from '../added/frame.ts';
-import { actionIn } from '../shrink/parts.ts';
+import { actionIn } from '../../scenarios/story/parts.ts';
 
 export interface Look {
   readonly all: readonly Standing[];

@@ -11,7 +11,7 @@ import type { Frame } from '../added/frame.ts';
 import { lastingMsOf } from '../added/ownFaults.ts';
 import { noteworthyIn } from '../guided/abstractStates.ts';
 import { Branch, type Point, startOf } from '../guided/branch.ts';
-import { actionIn, stepOf, verbOf } from '../shrink/parts.ts';
+import { actionIn, stepOf, verbOf } from '../../scenarios/story/parts.ts';
 import type { Listed } from '../subject.ts';
 import { type Look, lookAt, rolesIn } from './likeness.ts';
 import { nextFaults } from './nextFaults.ts';

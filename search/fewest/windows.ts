@@ -15,7 +15,7 @@ import { upTo } from '../fuzz/drawParts.ts';
 import type { Drawn } from '../subject.ts';
 import { occurrenceText } from '../shrink/occurrenceText.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
-import { actionIn, changed, replaced, stepOf, verbOf } from '../shrink/parts.ts';
+import { actionIn, changed, replaced, stepOf, verbOf } from '../../scenarios/story/parts.ts';
 import { lastingMsOf } from '../added/ownFaults.ts';
 import { beginsFault } from '../faultLimits.ts';
 import { outage } from '../../scenarios/run/harm/outage.ts';

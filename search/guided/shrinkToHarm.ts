@@ -12,12 +12,13 @@ import { roundedUp } from '../shrink/realisticTimes.ts';
 import { ending, type ShrinkOptions, type Shrunk, shrinkStory } from '../shrink/shrink.ts';
 import type { Drawn } from '../subject.ts';
 import { pursue, type Pursuit } from './toHarm.ts';
-import { changed, withEnsemble } from '../shrink/parts.ts';
+import { changed, withEnsemble } from '../../scenarios/story/parts.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import type { RunParts } from '../../scenarios/run/runWith.ts';
 import { experiment, failing } from '../../scenarios/run/experiment.ts';
 import { budgetOfBlame } from '../../scenarios/run/knownBug.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
+import { withProcedureEnd } from '../../scenarios/run/steadyEnd.ts';
 
 /** The budgets, in events: for any harm, for one that the user has named, and from two leaders to a lost write. */
 const EVENTS = { any: 50_000, named: 500_000, loss: 60_000 } as const;
@@ -162,7 +163,7 @@ export function tidied(
     (one: Scenario) => withEnsemble(one, { clients: undefined }),
     (one: Scenario) => ({
       ...one,
-      until: duration(resolveScenario(changed(one, { until: undefined })).run.untilUs),
+      until: duration(withProcedureEnd(resolveScenario(changed(one, { until: undefined }))).run.untilUs),
     }),
   ];
   return without.slice(0, only && 1).reduce((best, simpler) => {

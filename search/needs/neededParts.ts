@@ -1,13 +1,5 @@
 /** Why a story misses the user's own expectation or claim: it is played again without each of its settings, faults and known bugs. */
-import { badIn } from '../../scenarios/run/account/account.ts';
-import {
-  type Budget,
-  experiment,
-  type Replay,
-  type Replayed,
-  replayed,
-} from '../../scenarios/run/experiment.ts';
-import { judgeStory } from '../../scenarios/run/judge.ts';
+import { type Budget, experiment, type Replay, type Replayed } from '../../scenarios/run/experiment.ts';
 import { type Outage, outagesOf } from '../../scenarios/run/outages/outages.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
@@ -16,11 +8,14 @@ import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { isWorkload } from '../fewest/windows.ts';
 import { withoutThens } from '../shrink/moments.ts';
-import { actionIn, changed, verbOf, withEnsemble, withSteps } from '../shrink/parts.ts';
+import { actionIn, changed, verbOf, withEnsemble, withSteps } from '../../scenarios/story/parts.ts';
 import { isValid } from '../shrink/removeContradictions.ts';
 import { withFixed } from '../subjects/accepting.ts';
 import { withoutExpectations } from '../subjects/expectations.ts';
 import { expiryIn, playedUntil, quorumAt, refusalsIn, type RunFact, stepText } from './runFacts.ts';
+import { groupBy } from '../../sim/data/groupBy.ts';
+import { originOf } from '../../scenarios/story/origin.ts';
+import { isProcedure, withProcedureEnd } from '../../scenarios/run/steadyEnd.ts';
 
 export type Trial = readonly [part: string, without: (story: Scenario) => Scenario];
 export type Judge = Replay<Scenario, Replayed | Promise<Replayed>>;
@@ -55,12 +50,6 @@ export const USUAL: Readonly<Record<string, string>> = {
 };
 /** Without these, it would be another story. */
 const OF_STORY = ['servers', 'spare', 'clients', 'zooCfg', 'myid', 'firstLeader', 'fixes', 'reconfigEnabled'];
-
-/** For a story that needs no code of the user. */
-export const judgeAlone: Replay<Scenario> = (story, eventsMax) => {
-  const judged = judgeStory(resolveScenario(story), { eventsMax });
-  return replayed(judged, badIn(judged.account).length > 0);
-};
 
 export const keyOf = (line: string): string => line.split(/[\s=:]/)[0] ?? '';
 
@@ -134,8 +123,9 @@ function withoutFaults(story: Scenario, andLater: boolean): readonly Trial[] {
   const faults = steps.filter(
     (step) => !['start', 'expect', 'waitFor'].includes(verbOf(step)) && !hasPath(step),
   );
-  return faults.map((fault, index) => {
-    const gone = faults.slice(index, andLater ? undefined : index + 1);
+  const written = [...groupBy(faults, (step) => originOf(step)?.index ?? step).values()];
+  return written.map(([fault], index) => {
+    const gone = written.slice(index, andLater ? undefined : index + 1).flat();
     return [
       stepText(fault),
       (one) => withSteps(one, [...gone.map(() => NOTHING), ...steps.filter((step) => !gone.includes(step))]),
@@ -159,8 +149,9 @@ export async function neededParts(
   { replay, settingFor, failsAtUs = Infinity }: Means,
 ): Promise<Needs | null> {
   if (events * given.steps.length > EVENTS_MAX) return { ...NO_NEEDS, budgetRanOut: true };
-  const { run } = resolveScenario(given);
-  const story = { ...given, until: duration(run.untilUs) };
+  const { run } = withProcedureEnd(resolveScenario(given));
+  // Each change gives a procedure another end.
+  const story = isProcedure(given) ? given : { ...given, until: duration(run.untilUs) };
   const budget: Budget = { events: 3 * EVENTS_MAX, ofOneReplay: TRIAL_EVENTS_MAX };
   const helps = async (change: Trial[1], seeds: readonly string[] = []): Promise<boolean> =>
     isValid(change(story)) && (await experiment(story, change, { replay, budget, seeds })) === 'gone';

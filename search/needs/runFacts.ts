@@ -12,19 +12,22 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { writeSteps } from '../../scenarios/story/syntax/writeStory.ts';
-import { changed } from '../shrink/parts.ts';
+import { changed } from '../../scenarios/story/parts.ts';
+import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
+import { asWritten } from '../../scenarios/story/origin.ts';
 
 export type RunFact = ReturnType<typeof refusalsIn | typeof quorumAt | typeof expiryIn>[number];
 
 const EVENTS_MAX = 600_000;
 
-const hasText = (step: Scenario['steps'][number]): boolean =>
-  'zooCfg' in step && typeof step.zooCfg === 'string';
-
-export const stepText = (step: Scenario['steps'][number]): string =>
-  writeSteps({ steps: [changed(step, { optional: undefined, ...(hasText(step) && { zooCfg: '…' }) })] })
+export function stepText(plain: AuthoredStep): string {
+  const step = asWritten(plain);
+  const hasText = 'zooCfg' in step && typeof step.zooCfg === 'string';
+  const short = changed(step, { optional: undefined, ...(hasText && { zooCfg: '…' }) });
+  return writeSteps({ steps: [short] })
     .join(' ')
     .slice(2);
+}
 
 export const playedUntil = (run: RunDescription, untilUs: number) =>
   playStory({ run: { ...run, untilUs } }, { parts: { isUnchecked: true }, eventsMax: EVENTS_MAX }).run;

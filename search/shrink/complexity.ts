@@ -12,7 +12,7 @@ import type { AuthoredLatency, Scenario } from '../../scenarios/story/authored/s
 import { listServers } from '../../scenarios/story/resolve/listServers.ts';
 import { verbRecords } from '../../scenarios/story/verbs/all.ts';
 import { others } from '../fuzz/disturbances/context.ts';
-import { actionIn, isServerList, verbOf } from './parts.ts';
+import { actionIn, isServerList, verbOf } from '../../scenarios/story/parts.ts';
 
 const STEP = 1_000;
 const SERVER = 300;

@@ -5,7 +5,15 @@ import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { duration } from '../../scenarios/text/format.ts';
-import { actionIn, changed, type Fields, isServerList, momentIn, stepOf, withEnsemble } from './parts.ts';
+import {
+  actionIn,
+  changed,
+  type Fields,
+  isServerList,
+  momentIn,
+  stepOf,
+  withEnsemble,
+} from '../../scenarios/story/parts.ts';
 import { isConstant } from './deliveries.ts';
 import { smaller } from './roundNumbers.ts';
 import { type Renaming, renameInStep } from './renameServers.ts';

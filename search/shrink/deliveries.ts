@@ -2,7 +2,7 @@
 import type { AuthoredLatency, Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { readTime } from '../../scenarios/story/syntax/time.ts';
 import { duration } from '../../scenarios/text/format.ts';
-import { changed } from './parts.ts';
+import { changed } from '../../scenarios/story/parts.ts';
 import { keepFewDelays } from './keptDelays.ts';
 import { roundedTimes } from './roundNumbers.ts';
 import type { Search, Trying } from './search.ts';

@@ -1,6 +1,6 @@
 /** Delta debugging of steps: halves, then quarters, and so on down to single ones. */
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
-import { withSteps } from './parts.ts';
+import { withSteps } from '../../scenarios/story/parts.ts';
 import type { Search, Trying } from './search.ts';
 
 /**

@@ -6,7 +6,7 @@ import { decisionsOf } from '../capsule/capsule.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { canonicalText } from './canonical.ts';
-import { changed } from './parts.ts';
+import { changed } from '../../scenarios/story/parts.ts';
 import type { Search, Trying } from './search.ts';
 
 /** A story with more delays than this is harder to read than random delays with a seed. */

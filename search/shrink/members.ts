@@ -2,7 +2,7 @@
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { castOf } from '../../scenarios/story/resolve/resolve.ts';
 import { others } from '../fuzz/disturbances/context.ts';
-import { changed, type Fields, replaced, withEnsemble, withSteps } from './parts.ts';
+import { changed, type Fields, replaced, withEnsemble, withSteps } from '../../scenarios/story/parts.ts';
 import { withServers } from './configuration.ts';
 import { idsIn, missingVoters } from './complexity.ts';
 

@@ -6,7 +6,7 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { startedBy, type StartStep } from '../../scenarios/story/resolve/startSteps.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { knownUs } from './moments.ts';
-import { actionIn, changed, momentIn, stepOf, verbOf, withSteps } from './parts.ts';
+import { actionIn, changed, momentIn, stepOf, verbOf, withSteps } from '../../scenarios/story/parts.ts';
 import type { Search, Trying } from './search.ts';
 import type { ObservedRun } from './observedRun.ts';
 import { endsOf, takes } from '../../scenarios/story/verbs/faults.ts';

@@ -5,7 +5,7 @@ import { castOf } from '../../scenarios/story/resolve/resolve.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { startedBy } from '../../scenarios/story/resolve/startSteps.ts';
 import { duration } from '../../scenarios/text/format.ts';
-import { actionIn, type Fields, momentIn, stepOf, withSteps } from './parts.ts';
+import { actionIn, type Fields, momentIn, stepOf, withSteps } from '../../scenarios/story/parts.ts';
 
 /** @returns The same story without `then`, except below a wait, whose end only the run knows. Its run is the same. */
 export function withoutThens(story: Scenario): Scenario {

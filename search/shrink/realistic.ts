@@ -7,7 +7,7 @@ import { bugsOfFirstViolation } from '../damage/mistake.ts';
 import { simplifyDeliveries } from './deliveries.ts';
 import { dropSteps } from './deltaDebugging.ts';
 import { inOrder } from './mergeSteps.ts';
-import { changed } from './parts.ts';
+import { changed } from '../../scenarios/story/parts.ts';
 import { endingAt, roundedUp, spreadSteps, tied } from './realisticTimes.ts';
 import type { Search, Trying } from './search.ts';
 

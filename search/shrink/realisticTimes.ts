@@ -7,7 +7,15 @@ import { eventFields, plainNameOf } from '../../scenarios/story/words/events.ts'
 import { duration } from '../../scenarios/text/format.ts';
 import { knownUs } from './moments.ts';
 import { occurrenceText } from './occurrenceText.ts';
-import { actionIn, changed, type Fields, momentIn, replaced, stepOf, withSteps } from './parts.ts';
+import {
+  actionIn,
+  changed,
+  type Fields,
+  momentIn,
+  replaced,
+  stepOf,
+  withSteps,
+} from '../../scenarios/story/parts.ts';
 import { roundedTimes } from './roundNumbers.ts';
 import type { Search, Trying } from './search.ts';
 

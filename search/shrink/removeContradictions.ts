@@ -4,7 +4,7 @@ import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
-import { replaced } from './parts.ts';
+import { replaced } from '../../scenarios/story/parts.ts';
 import { throws } from '../../sim/data/thrown.ts';
 
 /** A candidate that would lose more steps than this is given up. */

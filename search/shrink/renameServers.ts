@@ -4,7 +4,7 @@ import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.t
 import type { FieldType } from '../../model/server/field.ts';
 import { messageFields } from '../../scenarios/story/words/messages.ts';
 import { readOccurrence } from '../../scenarios/story/syntax/occurrence.ts';
-import { actionIn, changed, type Fields, momentIn, stepOf, verbOf } from './parts.ts';
+import { actionIn, changed, type Fields, momentIn, stepOf, verbOf } from '../../scenarios/story/parts.ts';
 import { occurrenceText } from './occurrenceText.ts';
 import { takes } from '../../scenarios/story/verbs/faults.ts';
 

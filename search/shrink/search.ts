@@ -8,7 +8,7 @@ import { complexityOf, missingVoters } from './complexity.ts';
 import { canonicalText } from './canonical.ts';
 import { knownUs } from './moments.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
-import { changed, verbOf } from './parts.ts';
+import { changed, verbOf } from '../../scenarios/story/parts.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import { endsOf } from '../../scenarios/story/verbs/faults.ts';
 import { hasPossibleStart } from './possibleStart.ts';

@@ -19,15 +19,20 @@ import { mergeSteps } from './mergeSteps.ts';
 import { plainerMembers } from './members.ts';
 import { dropDelays, makeRealistic } from './realistic.ts';
 import { actingSteps, withoutThens } from './moments.ts';
-import { actionIn, changed, replaced, withSteps } from './parts.ts';
+import { actionIn, changed, replaced, withSteps } from '../../scenarios/story/parts.ts';
 import { type Attempt, type Progress, Search, type Trying } from './search.ts';
 import { simplerFaults } from './simplerFaults.ts';
 import { simplifyMoments } from './simplerMoments.ts';
-import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { type Failure, LEADERLESS, STOPPED } from '../../scenarios/run/failure.ts';
 import { type HarmName, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
 import { fidelityOf } from '../../scenarios/run/real/fidelity.ts';
 import type { FaultLimits } from '../faultLimits.ts';
 import { caught } from '../../sim/data/thrown.ts';
+import { withPendingSteps } from '../../scenarios/run/steadyEnd.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import { conditionsOf } from '../../scenarios/run/account/conditions.ts';
+import { waitingIn } from '../../scenarios/run/waiting/waiting.ts';
+import { Attempts } from '../../scenarios/run/waiting/attempts.ts';
 
 export interface ShrinkOptions {
   /** Maximum number of runs; 5,000 by default. */
@@ -89,18 +94,32 @@ export function shrinkStory(story: Scenario, property: string, options: Options 
     observeRun(best, harms.length === 0 ? property : '', micros(best.until ?? '0s'), parts);
   const attempts = shrinking(story, property, observe, options);
   let next = attempts.next();
+  let reason: string | undefined;
   while (next.done !== true) {
     const { run, eventsMax }: Attempt = next.value;
-    const { failure } = playStory(
+    const { failure, run: played } = playStory(
       { run },
       { property, harms, parts, ...(eventsMax === null ? {} : { eventsMax }) },
     );
     const isOtherBug =
       failure !== null && bug !== undefined && !needsBug(bug, run, { names: [property], atUs: failure.atUs });
-    next = attempts.next(isOtherBug ? null : failure);
+    const own = failure?.property === STOPPED ? reasonOfStop(next.value.story, played, failure) : undefined;
+    reason ??= own;
+    next = attempts.next(isOtherBug || own !== reason ? null : failure);
   }
   const shrunk = next.value;
-  return shrunk === null ? null : { ...shrunk, story: ending(shrunk.story, property) };
+  if (shrunk === null) return null;
+  const [short, kept = 0] = [shrunk.story, options.kept];
+  const hasProcedure = kept > 0 || short.steps.some((step) => 'waitFor' in step);
+  const whole = hasProcedure ? withPendingSteps(short, (step) => kept === 0 || step < kept) : short;
+  return { ...shrunk, story: ending(whole, property) };
+}
+
+/** Any wait stops in a story that starts no server. A shorter story must stop at the same wait, with the same obstacles. */
+function reasonOfStop(story: Scenario, run: ZabRun, { message, atUs }: Failure): string {
+  const waiting = waitingIn(new Attempts(resolveScenario(story), run), atUs);
+  const kinds = waiting.flatMap(({ reasons }) => reasons.map(({ kind }) => kind));
+  return JSON.stringify([message, conditionsOf(run)?.hasServed, [...new Set(kinds)].sort()]);
 }
 
 /** The shrinker itself. It yields each candidate, and the caller runs it: as a story, or with a program. */

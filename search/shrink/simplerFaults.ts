@@ -5,7 +5,15 @@
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { duration } from '../../scenarios/text/format.ts';
-import { actionIn, changed, type Fields, momentIn, stepOf, type Verb, verbOf } from './parts.ts';
+import {
+  actionIn,
+  changed,
+  type Fields,
+  momentIn,
+  stepOf,
+  type Verb,
+  verbOf,
+} from '../../scenarios/story/parts.ts';
 import { roundedSpans, smaller } from './roundNumbers.ts';
 import type { ObservedFault } from './observedRun.ts';
 import { faultRecords, isFaultVerb, takes } from '../../scenarios/story/verbs/faults.ts';

@@ -11,7 +11,15 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { knownUs } from './moments.ts';
 import { occurrenceText } from './occurrenceText.ts';
-import { actionIn, changed, type Fields, momentIn, replaced, stepOf, withSteps } from './parts.ts';
+import {
+  actionIn,
+  changed,
+  type Fields,
+  momentIn,
+  replaced,
+  stepOf,
+  withSteps,
+} from '../../scenarios/story/parts.ts';
 import { roundedSpans, roundedTimes } from './roundNumbers.ts';
 import type { Search, Trying } from './search.ts';
 import type { ObservedRun } from './observedRun.ts';

@@ -4,7 +4,7 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { familyOf } from '../added/ownFaults.ts';
 import { knownUs } from './moments.ts';
 import { observeRun } from './observedRun.ts';
-import { actionIn, verbOf } from './parts.ts';
+import { actionIn, verbOf } from '../../scenarios/story/parts.ts';
 
 const STOPS = ['kill', 'powerOff', 'restart'];
 

@@ -14,10 +14,14 @@ import { duration } from '../../scenarios/text/format.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { knownUs } from './moments.ts';
 import { observeRun } from './observedRun.ts';
-import { changed, withEnsemble, withSteps } from './parts.ts';
+import { actionIn, changed, momentIn, stepOf, withEnsemble, withSteps } from '../../scenarios/story/parts.ts';
 import { withoutClaims } from './shrink.ts';
 import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 import { unlessThrown } from '../../sim/data/thrown.ts';
+import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
+import { asWritten, isOfRoll, originOf } from '../../scenarios/story/origin.ts';
+import { onlyCaseOf } from '../../scenarios/run/written/cases.ts';
+import { digestOf } from '../../sim/replay/digest.ts';
 
 /** A report indents the story by two columns, in a terminal of 80. */
 const LINE_WIDTH = 78;
@@ -40,7 +44,37 @@ export function storyToPaste(given: Scenario, failure: Failure, kept = 0): reado
   const isMoved = inTime.some((index, place) => index !== place);
   const order =
     isMoved && !isSameFailure(story, reordered(inTime), failure) ? [...story.steps.keys()] : inTime;
-  return linesOf(story, order, kept);
+  const rolled = withRolls(story, order);
+  return linesOf(rolled.story, rolled.order, kept);
+}
+
+/** @returns The story with each `roll` in the place of its first step, and an order without the others; unless that would be another run. */
+function withRolls(story: Scenario, order: readonly number[]) {
+  const { steps: all } = story;
+  if (!all.some(isOfRoll)) return { story, order };
+  const steps = all.map((step) => {
+    if (!isOfRoll(step)) return step;
+    // An observer has a line of its own in its file, and starts before the others.
+    const last = all.findLast((one) => originOf(one)?.index === originOf(step)?.index && 'zooCfg' in one);
+    const file = { zooCfgFile: undefined, zooCfg: last && actionIn(last)['zooCfg'] };
+    return stepOf(momentIn(step), changed(actionIn(asWritten(step)), file));
+  });
+  const shorter = order.filter(
+    (at) => !isOfRoll(all[at]) || originOf(all[at])?.index !== originOf(all[at - 1])?.index,
+  );
+  const runOf = (some: readonly AuthoredStep[], indices: readonly number[]): string =>
+    digestOf(
+      resolveScenario(
+        onlyCaseOf(
+          withSteps(
+            story,
+            indices.flatMap((at) => some[at] ?? []),
+          ),
+        ),
+      ).run,
+    );
+  const isSame = unlessThrown(ScenarioError, () => runOf(steps, shorter) === runOf(all, order));
+  return isSame === true ? { story: withSteps(story, steps), order: shorter } : { story, order };
 }
 
 /** By then the servers have read their files, and have met. */

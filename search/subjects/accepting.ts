@@ -5,7 +5,7 @@ import { budgetOfBlame, bugsBehind, graceEndUs, knownBugWithin } from '../../sce
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { duration } from '../../scenarios/text/format.ts';
-import { withEnsemble } from '../shrink/parts.ts';
+import { withEnsemble } from '../../scenarios/story/parts.ts';
 import { type Drawn, type Outcome, STUCK, type Subject } from '../subject.ts';
 import { fixesIn, openBugsIn } from '../../scenarios/story/resolve/fixes.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
@@ -39,7 +39,7 @@ export function unlessAccepted(
 }
 
 /** A fix changes the timing, and so may prevent another failure by chance. Other delays bring that back. */
-const OTHER_SEEDS = ['a', 'b'];
+export const OTHER_SEEDS = ['a', 'b'];
 
 const passes = ({ failure, isCutShort }: Outcome): boolean => failure === null && !isCutShort;
 

@@ -9,7 +9,7 @@ import { clientFaultVerbs } from '../../scenarios/story/verbs/clientFaults.ts';
 import { isFaultVerb } from '../../scenarios/story/verbs/faults.ts';
 import { closingOf, type Frame } from '../added/frame.ts';
 import { ms } from '../fuzz/disturbances/context.ts';
-import { verbOf } from '../shrink/parts.ts';
+import { verbOf } from '../../scenarios/story/parts.ts';
 import type { Drawn } from '../subject.ts';
 
 const isOfServers = (step: AuthoredStep): boolean =>

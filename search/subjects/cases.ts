@@ -3,18 +3,34 @@ import { type Account, together } from '../../scenarios/run/account/account.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
 import { type Drawn, type Listed, numberIn, type Outcome, type Subject } from '../subject.ts';
+import { type Origin, withOrigin } from '../../scenarios/story/origin.ts';
+import { withSteps } from '../../scenarios/story/parts.ts';
 
 export interface Case {
   readonly story: Scenario;
   /** Its site and its first leader; none, if the story has no `forEach`. */
   readonly label?: LocalText | undefined;
-  /** For each step, the number of the step in the file that it comes from. A `roll` gives several steps. By default, their own numbers. */
-  readonly numbers?: readonly number[] | undefined;
+  /** Of each step, if the file has other steps. Steps that are sent to another thread lose their origins. */
+  readonly origins?: readonly (Origin | undefined)[] | undefined;
 }
 
 /** @returns The numbers by which a report names the user's steps. A search leaves out those with `expect`. */
-export const stepNumbersOf = ({ story, numbers }: Case): readonly number[] =>
-  story.steps.flatMap((step, at) => ('expect' in step ? [] : (numbers?.[at] ?? at + 1)));
+export const stepNumbersOf = ({ story, origins }: Case): readonly number[] =>
+  story.steps.flatMap((step, at) => ('expect' in step ? [] : (origins?.[at]?.index ?? at) + 1));
+
+const withOrigins = (story: Scenario, { origins }: Pick<Case, 'origins'> = {}): Scenario =>
+  origins === undefined
+    ? story
+    : withSteps(
+        story,
+        story.steps.map((step, at) => withOrigin(step, origins[at])),
+      );
+
+/** @param kept - A story of a search begins with this many steps of its case: those without `expect`. */
+export const withOriginsOf = (story: Scenario, own: Case | undefined, kept: number): Scenario =>
+  withOrigins(story, {
+    origins: own?.origins?.filter((_, at) => !('expect' in Object(own.story.steps[at]))).slice(0, kept),
+  });
 
 /** An expectation that one case has judged says nothing about another. */
 const inCase = (account: Account, label: LocalText | undefined): Account =>
@@ -38,10 +54,11 @@ export function overCases(
   { story, cases = [] }: { readonly story: Scenario; readonly cases?: readonly Case[] | undefined },
   subjectOf: (story: Scenario) => Subject,
 ): Subject {
-  const first = subjectOf(story);
+  const first = subjectOf(withOrigins(story, cases[0]));
   if (cases[0]?.label === undefined) return first;
   const subjects = [first];
-  const at = (index = 0): Subject => (subjects[index] ??= subjectOf(cases[index]?.story ?? story));
+  const at = (index = 0): Subject =>
+    (subjects[index] ??= subjectOf(withOrigins(cases[index]?.story ?? story, cases[index])));
   const marked = (drawn: Drawn, index = 0): Drawn => ({
     ...drawn,
     case: { index, label: cases[index]?.label },

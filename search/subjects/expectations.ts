@@ -8,7 +8,7 @@ import { say } from '../../scenarios/text/message.ts';
 import type { Language } from '../../scenarios/text/language.ts';
 import { numberIn } from '../subject.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
-import { changed } from '../shrink/parts.ts';
+import { changed } from '../../scenarios/story/parts.ts';
 
 export const hasExpectations = ({ expect = [], breaks = [], steps }: Scenario): boolean =>
   expect.length + breaks.length > 0 ||

@@ -1,14 +1,14 @@
 /** The steps of a user that have no effect even without added faults. A search says little about a procedure that never happens. */
 import { type Account, missedIn, type Remark } from '../../scenarios/run/account/account.ts';
 import { plannedOf } from '../../scenarios/run/account/steps.ts';
-import { judgeStory } from '../../scenarios/run/judge.ts';
+import { stepsOf } from '../../scenarios/run/judge.ts';
 import { servingServers } from '../../scenarios/run/outages/service.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
-import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import type { Miss } from '../../scenarios/text/account.ts';
+import { originOf } from '../../scenarios/story/origin.ts';
 
 /** What a search adds may cause what such a step waits for. */
 const OF_EVENTS: readonly Miss['why'][] = [
@@ -23,11 +23,6 @@ const OF_EVENTS: readonly Miss['why'][] = [
 
 export const waitsForEvent = ({ text }: Remark): boolean =>
   'id' in text && text.id === 'account.step' && OF_EVENTS.includes(text.params.why);
-
-export const stepsOf = (story: Scenario): Account =>
-  judgeStory(resolveScenario(story), { eventsMax: 1_000_000, expected: propertyNames }).account.filter(
-    ({ kind }) => kind === 'step',
-  );
 
 /** @param account - Of the story as it is written; with its program, if it has one. */
 export function idleSteps(story: Scenario, account = stepsOf(story)): readonly Remark[] {
@@ -49,7 +44,8 @@ export function idleSteps(story: Scenario, account = stepsOf(story)): readonly R
 /** @returns For a request without a reply, the servers that did not serve when it was due. */
 function stateAt(story: Scenario, { path }: Pick<Remark, 'path'>, { why }: Miss) {
   const resolved = why === 'unanswered' ? resolveScenario(story) : null;
-  const [index] = (resolved?.asked && plannedOf(resolved.asked).get(Number(path?.[1]))) ?? [];
+  const plain = story.steps.findIndex((step, at) => (originOf(step)?.index ?? at) === path?.[1]);
+  const [index] = (resolved?.asked && plannedOf(resolved.asked).get(plain)) ?? [];
   if (resolved === null || index === undefined) return {};
   const run = beginRun(resolved, { isUnchecked: true, isIncomparable: true });
   while (run.timesTaken(index) === 0) if (!run.step(resolved.run.untilUs)) return {};

@@ -15,7 +15,7 @@ import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { spanFrom } from '../guided/spans.ts';
 import { storySpace } from '../guided/storySpace.ts';
 import { pursue } from '../guided/toHarm.ts';
-import { changed } from '../shrink/parts.ts';
+import { changed } from '../../scenarios/story/parts.ts';
 import { shrinkStory, withoutClaims } from '../shrink/shrink.ts';
 import { type Drawn, numberIn, type Outcome, type Subject } from '../subject.ts';
 import { accepting, namedBugs } from './accepting.ts';

@@ -3,7 +3,7 @@ import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
-import { openAll } from '../../cli/files/operatorFiles.ts';
+import { openAll } from '../../cli/stories/operatorFiles.ts';
 import { folderWith } from './host.ts';
 
 it('a folder of other files than logs leaves none of them open', async () => {

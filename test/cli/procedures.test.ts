@@ -1,13 +1,14 @@
 /** `roll`, and the files that steps name. */
 import { afterAll, expect, it } from 'vitest';
 import { applySettings, readStory, say, writeStory } from '../../api/index.ts';
-import { casesIn, openInput } from '../../cli/files/storySource.ts';
+import { casesIn, openInput } from '../../cli/stories/storySource.ts';
 import { answerFor } from '../../search/added/answer.ts';
 import { stepNumbersOf } from '../../search/subjects/cases.ts';
 import { windowsOf } from '../../search/fewest/windows.ts';
 import { folderWith, zablab } from './terminal.ts';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { originOf } from '../../scenarios/story/origin.ts';
 
 const cfg = (...ids: number[]): string =>
   `tickTime=200\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\n${ids.map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`;
@@ -103,7 +104,7 @@ it('a story has the file of a roll once, without passwords and comments, and rea
   const { scenario } = cases('roll: all, zooCfgFile: secret.cfg')[0];
   const text = writeStory(scenario);
   expect([text.includes('hunter2'), text.match(/tickTime=/g)?.length]).toEqual([false, 2]);
-  expect(readStory(text).scenario).toEqual(scenario);
+  expect(readStory(text).scenario).toEqual(structuredClone(scenario));
 });
 
 it.each([
@@ -176,8 +177,8 @@ it('the heading and the JSON name a setting that zablab has switched on', async 
 });
 
 it('answers name the roll of the file, and not the steps that it becomes', () => {
-  const [{ scenario, numbers }] = cases('roll: all, members: [1, 2, 3, 4, 5]', 'servers: 3, tickTime: 200');
-  const own = { story: scenario, numbers };
+  const [{ scenario }] = cases('roll: all, members: [1, 2, 3, 4, 5]', 'servers: 3, tickTime: 200');
+  const own = { story: scenario, origins: scenario.steps.map(originOf) };
   const cut = {
     at: '18s',
     partition: [

@@ -1,14 +1,15 @@
 /* oxlint-disable unicorn/no-thenable -- `then` is a word of the format: text, never a function */
 import { describe, expect, it } from 'vitest';
 import { checkScenario, jsonSchema } from '../../api/index.ts';
-import { casesOf } from '../../cli/files/storyCases.ts';
+import { casesOf } from '../../scenarios/run/written/cases.ts';
 import { linesWithIds } from '../../scenarios/story/sites/linesWithIds.ts';
 import { isValid } from '../scenarios/schemaValidator.ts';
 
 const sites = { east: [1, 2], 'us-west': [3, 4], north: 5 };
 const start = { at: '0s', start: 'all' };
 const base = { zablab: 3, ensemble: { servers: 5 }, sites, steps: [start] };
-const read = (more: object) => casesOf({ ...base, ...more }, {});
+/** Without the origins of the steps. */
+const read = (more: object) => structuredClone(casesOf({ ...base, ...more }));
 const cut = (then: string, ...ends: number[]) => ({ then, cut: ends, optional: true });
 
 describe('a site', () => {
@@ -80,7 +81,7 @@ describe('a site', () => {
     const withPath = { zablab: 3, ensemble: { zooCfgFile: 'zoo.cfg' }, steps: [] };
     for (const story of [withPath, { ...base, steps: [{ at: '1s', kill: 'east' }] }]) {
       expect(isValid(story, jsonSchema())).toBe(true);
-      expect(() => checkScenario(story)).toThrow(/only commands and tests read/);
+      expect(() => checkScenario(story)).toThrow(/casesOf/);
     }
   });
 });
@@ -93,5 +94,7 @@ it('a cut between sites must happen', () => {
 });
 
 it('sites refuse another number of servers', () => {
-  expect(() => casesOf(base, { servers: '7' })).toThrow(/sites.*--servers|wrong.together/);
+  expect(() => casesOf(base, undefined, { settings: ['servers=7'] })).toThrow(
+    /sites.*--servers|wrong.together/,
+  );
 });

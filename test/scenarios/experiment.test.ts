@@ -9,13 +9,14 @@ import {
   type Replayed,
 } from '../../scenarios/run/experiment.ts';
 import { bugsBehind } from '../../scenarios/run/knownBug.ts';
-import { judgeAlone, neededParts } from '../../search/needs/neededParts.ts';
+import { neededParts } from '../../search/needs/neededParts.ts';
 import { World } from '../../sim/index.ts';
 import { failureThrough, storedFailure } from '../../tools/generate/pins/storedFailures.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 import { given } from '../support/given.ts';
 import { conditionOf } from '../../cli/search/condition.ts';
 import { quickly } from '../support/amount.ts';
+import { judgeAlone } from '../../scenarios/run/judge.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 

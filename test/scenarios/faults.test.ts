@@ -205,7 +205,7 @@ describe('a fault that lasts for a while', () => {
   });
 
   it('last only where they can end', () => {
-    expect(errorOf(step('at: 5s, resume: 1, for: 1s'))).toContain('"for" can only be used with');
+    expect(errorOf(step('at: 5s, resume: 1, for: 1s'))).toContain('a step with "resume" has no "for"');
   });
 });
 

@@ -36,7 +36,18 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   scenarios: ['text', 'story', 'run'],
   clients: ['host', 'history', 'session', 'program', 'recipes'],
   apps: ['serve', 'diagnose', 'conform'],
-  cli: ['terminal', 'files', 'arguments', 'output', 'live', 'real', 'search', 'commands', 'entries'],
+  cli: [
+    'terminal',
+    'files',
+    'stories',
+    'arguments',
+    'output',
+    'live',
+    'real',
+    'search',
+    'commands',
+    'entries',
+  ],
   viz: [
     'look',
     'trace',
@@ -111,6 +122,17 @@ const forbidden: IForbiddenRuleType[] = [
     severity: 'error',
     from: { path: '^cli/commands/([^/]+)/' },
     to: { path: '^cli/commands/[^/]+/', pathNot: '^cli/commands/$1/' },
+  },
+  // What a story means belongs in `scenarios`, where the library and the page have it, too.
+  {
+    name: 'cli/files plays no story',
+    severity: 'error',
+    from: { path: '^cli/files/' },
+    to: {
+      path: '^(api|search|clients|scenarios/run|apps/diagnose/remedies)/|judgeConfiguration|stepFiles',
+      pathNot: '^scenarios/run/(version|harm/harm)\\.ts$',
+      dependencyTypesNot: ['type-only'],
+    },
   },
   {
     name: 'the narration does not ask which bugs are on',

@@ -5,7 +5,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { casesIn, openInput } from '../../cli/files/storySource.ts';
+import { casesIn, openInput } from '../../cli/stories/storySource.ts';
 import { subjectOf } from '../../cli/search/subjects.ts';
 import { type HarmName, harmNames } from '../../scenarios/run/harm/harm.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';

@@ -268,7 +268,14 @@ export class Runs {
       cursor.value = at;
       arrivals.value++;
       if (troubleOf(summary) !== null) arePanelWordsWanted.value = true;
-      if (summary.isCutShort && summary.capsule === null)
+      const { is, because } = summary.verdict ?? {};
+      // A violation has its own card.
+      if (because && (summary.breach?.isExpected ?? true))
+        notice.value = words.value.notPassed({
+          hasFailed: is === 'failed',
+          because: this.state.speech.value.tell(because),
+        });
+      else if (summary.isCutShort && summary.capsule === null)
         notice.value = words.value.tooLong({ time: moment(summary.endedAtUs) });
       this.compareFingerprint(next);
       const { source } = address.value;

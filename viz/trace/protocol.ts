@@ -29,6 +29,7 @@ import type { Occurrences } from './occurrences.ts';
 import type { LeaderFrom } from './leadership.ts';
 import type { TraceWindow } from './window.ts';
 import type { Finding, Happening } from './happening.ts';
+import type { Verdict } from '../../scenarios/run/account/account.ts';
 
 /** A built-in story by its name; a user's story or a failure by the text after `#file=` or `#run=`. */
 export type Source =
@@ -253,6 +254,8 @@ export interface RunSummary {
   readonly authored: { readonly seed: string; readonly servers: readonly ProcessId[] };
   /** Of each intervention of the request its first row, −1 where the run did not come so far. */
   readonly interventions: readonly number[];
+  /** Of a story of the user: its verdict, and why it does not pass. */
+  readonly verdict?: { readonly is: Verdict; readonly because: LocalText | null };
   /** Where one fault has ended another early, in an older format. */
   readonly warnings?: readonly Mistake[];
 }
@@ -337,7 +340,7 @@ export interface CapsuleFacts {
 /** The run that was recorded, event by event; one in which this much of what was recorded came up again; or one that was asked to be another. */
 export type Fidelity =
   | { readonly kind: 'recorded' }
-  | { readonly kind: 'byMeaning'; readonly percent: number }
+  | { readonly kind: 'byMeaning'; readonly percent: number | null }
   | { readonly kind: 'changed' };
 
 /** What would have changed who was established first. */

@@ -62,6 +62,8 @@ export const pageInEnglish = {
   brokenHere: (p: { property: string }) => `"${p.property}" is violated here`,
   brokenAt: (p: { time: string; event: number }) => `At ${p.time}, event ${p.event}`,
   olderLink: 'For the steps that this link adds, append &format=3 to the address.',
+  notPassed: (p: { hasFailed: boolean; because: string }) =>
+    `${p.hasFailed ? 'This story fails' : 'This story has no verdict'}: ${p.because}.`,
   tooLong: (p: { time: string }) =>
     `This run has more events than the page can hold. It is shown up to ${p.time}.`,
   oneAfterTheOther: (sentences: readonly string[]) =>

@@ -37,8 +37,8 @@ export const propertiesInEnglish = {
     `Not checked here, because only your own test can check it: ${p.property}`,
   brokeAt: (p: { time: string }) => `The property was violated at ${p.time} in the original run`,
   recorded: (p: { zablab: string }) => `Found by zablab ${p.zablab}. This is the original run.`,
-  byMeaning: (p: { zablab: string; percent: number }) =>
-    `Found by zablab ${p.zablab}. This version runs the story differently, so the random decisions of the original run were replayed; ${p.percent} % of them still apply. This run cannot be changed.`,
+  byMeaning: (p: { zablab: string; percent: number | null }) =>
+    `Found by zablab ${p.zablab}. This version runs the story differently${p.percent === null ? '' : `, so the random decisions of the original run were replayed; ${p.percent} % of them still apply`}. This run cannot be changed.`,
   changedRun: (p: { zablab: string }) => `Found by zablab ${p.zablab}, then changed: this is another run.`,
   cutShort: (p: { time: string }) => `Shown up to ${p.time}.`,
 };

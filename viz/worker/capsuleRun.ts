@@ -5,7 +5,6 @@ import {
   propertyName,
   propertySentence,
   type ResolvedScenario,
-  resolveScenario,
   type Scenario,
 } from '../../api/index.ts';
 import { replayCapsule } from '../../search/capsule/replay.ts';
@@ -16,6 +15,7 @@ import { recordedBreach } from './breach.ts';
 import { capsuleInLink, REPLAY_EVENTS_MAX } from './imports.ts';
 import { executing } from './execute.ts';
 import { type About, type ExecutedRun, type Progress, EVENTS_MAX as RUN_EVENTS_MAX } from './executeWith.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 
 const GRACE_US = 1_000_000;
 /** Random stories continue for a minute after what they are kept for: then all of that would lie at one end of the scrubber. */
@@ -74,7 +74,10 @@ function* executingReplay(capsule: Capsule): Generator<Progress, Replayed> {
     begin: () => beginReplay(capsule, limit),
     untilUs: Math.max(own.untilUs, atUs + GRACE_US),
   });
-  return { executed, fidelity: { kind: 'byMeaning', percent: fidelity.percent } };
+  return {
+    executed,
+    fidelity: { kind: 'byMeaning', percent: fidelity.recorded === 0 ? null : fidelity.percent },
+  };
 }
 
 /** A harm can come long after the violation, such as an outage after many failed elections. */

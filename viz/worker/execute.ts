@@ -12,7 +12,7 @@ export const executing = (
   ignoresExpectations = false,
 ): Generator<Progress, ExecutedRun> =>
   executingWith(scenario, {
-    begin: about?.begin ?? (() => beginRun(scenario)),
+    begin: about?.begin ?? (() => beginRun(scenario, { stopsLoops: true })),
     findBreach: breachOf,
     about,
     ignoresExpectations,

@@ -10,9 +10,9 @@ const capsules = new Map<string, Capsule>();
 
 const nextLink = (): string => memoryLink(stories.size + capsules.size + 1);
 
-/** @returns What stands for it in a request. */
-export function rememberStory(story: Scenario): string {
-  const link = nextLink();
+/** @param own - Its link, which does not know the steps as they were written. @returns What stands for it in a request. */
+export function rememberStory(story: Scenario, own: string | null = null): string {
+  const link = own ?? nextLink();
   stories.set(link, story);
   return link;
 }

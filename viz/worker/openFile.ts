@@ -11,7 +11,6 @@ import {
 } from '../../api/index.ts';
 import { readRecorded } from '../../clients/host/readRecorded.ts';
 import { commandFor, type FileKind, PAGE_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
-import { readStory } from '../../scenarios/story/syntax/readStory.ts';
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/run/readTraceStory.ts';
 import type { Opened } from '../trace/protocol.ts';
@@ -20,6 +19,9 @@ import { beginningOf } from './fileStream.ts';
 import { rememberCapsule, rememberStory } from './imports.ts';
 import { unlessThrown } from '../../sim/data/thrown.ts';
 import { namedAfterFile } from '../../scenarios/story/link/storyLink.ts';
+import { readStoryWith } from '../../scenarios/story/syntax/readStory.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { isWritten } from '../../scenarios/story/shape/checkScenario.ts';
 
 /** A larger recording has more events than the page can hold. */
 const RECORDING_BYTES_MAX = 32_000_000;
@@ -31,7 +33,7 @@ export async function openFile(file: File, kind: FileKind): Promise<Opened> {
     case 'story':
       return opened(
         name,
-        withSteadyEnd(readStory(textOf(await whole(file, STORY_BYTES_MAX, 'error.fileTooLarge'))).scenario),
+        await storyToShow(textOf(await whole(file, STORY_BYTES_MAX, 'error.fileTooLarge'))),
       );
     case 'capsule':
       return openCapsule(await whole(file, CAPSULE_BYTES_MAX, 'capsule.tooLarge'));
@@ -55,6 +57,15 @@ export async function openFile(file: File, kind: FileKind): Promise<Opened> {
   }
 }
 
+/** The code for `roll`, `sites` and `forEach` is loaded only for a story that has them. */
+async function storyToShow(text: string): Promise<Scenario> {
+  const { story } = readStoryWith(text, (value) => {
+    if (!isWritten(value)) resolveScenario(value as Scenario);
+    return { story: value as Scenario };
+  });
+  return withSteadyEnd(isWritten(story) ? (await import('./writtenStory.ts')).caseToShow(text) : story);
+}
+
 async function whole(
   file: File,
   bytesMax: number,
@@ -70,7 +81,7 @@ function opened(name: string, scenario: Scenario): Opened {
   const story = namedAfterFile(scenario, name.replace(/\.[^.]*$/, ''));
   const link = linkOr(() => storyToLink(story));
   return {
-    source: { kind: 'file', link: link ?? rememberStory(story) },
+    source: { kind: 'file', link: rememberStory(story, link) },
     isLinkable: link !== null,
   };
 }

@@ -3,7 +3,6 @@ import {
   bugStories,
   positionAfterEvent,
   type ResolvedScenario,
-  resolveScenario,
   type Scenario,
   ScenarioError,
   stories,
@@ -11,7 +10,7 @@ import {
   storyNamed,
   suggest,
 } from '../../api/index.ts';
-import { beginRun } from '../../scenarios/run/run.ts';
+import { beginRun, resultOf } from '../../scenarios/run/run.ts';
 import type { RunRequest, RunSummary, Source } from '../trace/protocol.ts';
 import { firstRowAt, lastRowOfEvent } from '../trace/instants.ts';
 import { executingCapsule } from './capsuleRun.ts';
@@ -23,6 +22,11 @@ import { finish, type ExecutedRun, type Progress } from './executeWith.ts';
 import { changed } from '../../scenarios/run/upgraded.ts';
 import { migrated } from '../../scenarios/story/migrate.ts';
 import { cutShortWarnings } from '../../scenarios/run/cutShort.ts';
+import { badIn, missedIn } from '../../scenarios/run/account/account.ts';
+import { inEachLanguage } from '../../scenarios/text/translated.ts';
+import { remarkText } from '../../scenarios/run/account/remarkText.ts';
+import { withMissingBugs } from '../../search/needs/missingBugs.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 
 /** @throws ScenarioError for an unknown story, an invalid change or an invalid link. */
 export function* executingRequest(request: RunRequest): Generator<Progress, ExecutedRun> {
@@ -38,6 +42,7 @@ export function* executingRequest(request: RunRequest): Generator<Progress, Exec
     summary: {
       ...executed.summary,
       ...(bugStories.some((one) => one === story) && ofBug(request)),
+      ...(source.kind === 'file' && !changesStory(request) && verdictOfRun(executed)),
       authored: authoredIn(resolveScenario(story)),
       warnings: cutShortWarnings(executed.scenario, executed.recording.reader.run).map((one) => ({
         ...one,
@@ -45,6 +50,20 @@ export function* executingRequest(request: RunRequest): Generator<Progress, Exec
       })),
       lostSession: run.recorded === undefined ? null : lastLostSession(run, executed),
       interventions: interventions.length === 0 ? [] : interventionRows(run, interventions, executed.columns),
+    },
+  };
+}
+
+/** That of `zablab run`. A run that was too long for the page has none. */
+function verdictOfRun({ scenario, summary, recording }: ExecutedRun): Partial<RunSummary> {
+  const { run } = recording.reader;
+  if (summary.isCutShort && !run.isCutShort) return {};
+  const { verdict, account } = resultOf(withMissingBugs(scenario), run);
+  const [remark] = [...badIn(account), ...missedIn(account)];
+  return {
+    verdict: {
+      is: verdict,
+      because: remark ? inEachLanguage((language) => remarkText(remark, language)) : null,
     },
   };
 }

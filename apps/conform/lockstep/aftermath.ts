@@ -5,6 +5,7 @@ import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
 import { recorderView } from '../recordings/recorderView.ts';
 import { lastOf } from './durable.ts';
+import { continued } from '../../../scenarios/run/continuation.ts';
 
 export interface Aftermath {
   /** These servers serve at the end of the story, and continue to. */
@@ -25,14 +26,17 @@ const LOOK_US = 100_000;
 
 /** @param ended - At the end of the story. @param eventsMax - Servers may answer each other's votes without end. */
 export function aftermathOf({ run: story }: ResolvedScenario, ended: ZabRun, eventsMax: number): Aftermath {
-  const [run, { untilUs, ensemble }] = [ended.fork(), story];
+  const [run, { untilUs, ensemble }] = [
+    continued(ended, eventsMax - ended.world.eventCount, 'lasting'),
+    story,
+  ];
   const ids = ensemble.servers.map(({ id }) => id);
   const viewOf = (id: number) => recorderView(run.world, id, false);
   // A server that is cut off serves until its reads time out.
   const endUs = untilUs + WAIT_US + (ensemble.syncLimit + 1) * ensemble.tickTime * 1_000;
   const [idleUntilUs, epochs] = [new Map<number, number>(), new Map<number, number | null>()];
   for (let us = untilUs; us <= endUs; us += LOOK_US) {
-    if (run.world.eventCount < eventsMax) run.advance(us);
+    run.advance(us);
     for (const id of ids) {
       // A server can find a new leader between two looks.
       const { state, currentEpoch } = viewOf(id);

@@ -29,7 +29,7 @@ import {
 } from './sourced.ts';
 import { PLACEHOLDER, shownPlaceholder, templateError, toolOf } from './templates.ts';
 import { configurationText } from './texts.ts';
-import { withoutSecrets } from './withoutSecrets.ts';
+import { withoutSecrets } from '../../../scenarios/story/resolve/withoutSecrets.ts';
 
 export interface ReadConfiguration {
   /** With only what is simulated; null if the settings are not known, and `notices` say why. */

@@ -19,10 +19,12 @@ import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import { type DiscardedSpan, discardedBy, type History } from '../disks/histories.ts';
 import { type LateServer, waitsOf } from '../../../scenarios/run/outages/lateServers.ts';
 import type { Effect, Fate } from './texts.ts';
-import { endAheadOf } from '../../../scenarios/run/steadyEnd.ts';
+import { endAheadOf, isProcedure } from '../../../scenarios/run/steadyEnd.ts';
 import { type SessionFate, sessionsOf, sessionsProperty } from './sessionRecord.ts';
 import { type Budget, reaches, type Replay } from '../../../scenarios/run/experiment.ts';
 import { FIRST_ELECTION_US } from '../../../scenarios/run/outages/firstElection.ts';
+import { continued } from '../../../scenarios/run/continuation.ts';
+import { UNTIL_AFTER_LAST_STEP_US } from '../../../scenarios/story/resolve/resolveListed.ts';
 
 /** Waits shorter than this are part of every election. */
 export const NOTICEABLE_US = 3_000_000;
@@ -118,8 +120,11 @@ export function measure(story: Scenario, budget: Budget, { looksAhead = false } 
   if (budget.events <= 0) return null;
   try {
     const resolved = resolveScenario(story);
-    const run = beginRun(resolved, { properties: [sessionsProperty] });
-    const isWhole = reaches(run, resolved.run.untilUs, budget.events);
+    const run = beginRun(resolved, { properties: [sessionsProperty], stopsLoops: true });
+    let isWhole = reaches(run, resolved.run.untilUs, budget.events);
+    // A change that only holds up a procedure has not prevented the outages of its later steps.
+    while (isWhole && !looksAhead && isProcedure(story) && run.isStepDue(Infinity))
+      isWhole = reaches(run, run.nextUs + UNTIL_AFTER_LAST_STEP_US, budget.events);
     budget.events -= run.world.eventCount;
     if (!isWhole) return null;
     const whole = measured(resolved, run);
@@ -172,8 +177,9 @@ function withCutShort(whole: Measured, run: ZabRun): Measured {
   if (late.length === 0 && !isOpenIn(whole, [])) return whole;
   const { untilUs, isSteady } = endAheadOf(run);
   if (!isSteady) return whole;
-  run.advance(untilUs);
-  const later = { outages: outagesOf(run).outages, waits: waitsOf(run), endedAtUs: untilUs };
+  const ahead = continued(run, Infinity);
+  ahead.advance(untilUs);
+  const later = { outages: outagesOf(ahead).outages, waits: waitsOf(ahead), endedAtUs: untilUs };
   const isOver = !isOpenIn(later, []) && !isOpenIn(later, late);
   return isOver ? { ...whole, cutShort: { problem: late.length === 0 ? 'outage' : 'late', untilUs } } : whole;
 }

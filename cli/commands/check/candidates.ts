@@ -17,7 +17,7 @@ import { untilOf } from '../../live/programs/programStory.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
 import { type CampaignOptions, fuzzSetting, limitsOf } from '../../search/fuzzOptions.ts';
 import { type Shard, WHOLE } from '../../search/shard.ts';
-import { casesIn, openInput } from '../../files/storySource.ts';
+import { casesIn, openInput } from '../../stories/storySource.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
 import { isReported } from '../../output/report/reports.ts';
 import { capsuleCandidate } from './checkCapsule.ts';

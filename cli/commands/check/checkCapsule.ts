@@ -1,7 +1,7 @@
 /** Repeats a recorded failure. As with `zablab replay`, it is as expected if the same property is violated. */
 import { moment, replayCapsule, tellWarning } from '../../../api/index.ts';
-import { knownBugOfReplay } from '../../files/brokenRun.ts';
-import { capsuleIn } from '../../files/storySource.ts';
+import { knownBugOfReplay } from '../../../search/damage/brokenRun.ts';
+import { capsuleIn } from '../../stories/storySource.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { withKnownBugText } from '../../output/releaseText.ts';
 import { type Evidence, judged, localText } from '../../output/report/record.ts';

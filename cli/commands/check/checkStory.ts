@@ -14,22 +14,24 @@ import {
 } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 import { idleSteps, waitsForEvent } from '../../../search/subjects/idleSteps.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
-import { type PreparedRun, prepareOpenRun, withEndOfRun } from '../../files/prepareRun.ts';
-import type { Input } from '../../files/storySource.ts';
+import { type PreparedRun, prepareOpenRun, withEndOfRun } from '../../stories/prepareRun.ts';
+import type { Input } from '../../stories/storySource.ts';
 import { type About, isRed, isRoutine, runRemark } from '../../output/report/record.ts';
 import { mainFailureOf, storyRecord } from '../../output/storyRecord.ts';
 import type { Context } from '../../terminal/context.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import type { Candidate } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
-import { decidingCase } from '../../files/decidingCase.ts';
+import { decidingCase } from '../../stories/decidingCase.ts';
 import { acceptedEntry, namedBugs, withFixed } from '../../../search/subjects/accepting.ts';
 import { judgedTexts } from '../../output/report/judgedRuns.ts';
 import { withCause } from './withCause.ts';
 import { runMessage } from '../../output/runTexts.ts';
 import type { Failure } from '../../../scenarios/run/failure.ts';
-import { beforeAssertion } from '../../files/assertion.ts';
+import { beforeAssertion } from '../../stories/assertion.ts';
 import { assumedTexts, releaseText } from '../../output/releaseText.ts';
+import { AS_WRITTEN } from '../../../scenarios/run/run.ts';
+import { isProcedure } from '../../../scenarios/run/steadyEnd.ts';
 
 interface StoryOptions {
   /** Runs it a second time and compares the digests. */
@@ -109,7 +111,12 @@ export function storyCandidate(
             );
       const told =
         found.kind === 'story'
-          ? await withCause(record, prepared.scenario, isSearched ? (asked ?? []) : null, context)
+          ? await withCause(
+              record,
+              (isProcedure(open.scenario) ? open : prepared).scenario,
+              isSearched ? (asked ?? []) : null,
+              context,
+            )
           : record;
       // The owner of a job cannot act on a warning about a built-in story that passes.
       const doubt = context.text(
@@ -156,7 +163,7 @@ async function runOnce(
   readonly result: RunResult;
   readonly failure?: Failure;
 } | null> {
-  const run = open.begin({ forgets: true });
+  const run = open.begin(AS_WRITTEN);
   const listeners = { onRow: null, onSlice: () => {}, isInterrupted };
   let prepared = open;
   try {
@@ -168,6 +175,7 @@ async function runOnce(
   }
   const { resolved } = prepared;
   const whole = resultOf(resolved, run);
+  if (run.isCutShort) return { prepared, result: whole };
   if (!whole.isOk) return { prepared, result: withOpenBugs(resolved, whole) };
   return { prepared, result: namesExpected ? withKnownBugs(resolved, whole) : whole };
 }

@@ -2,7 +2,8 @@
 import type { Scenario } from '../../../api/index.ts';
 import { bugTexts } from '../../output/report/inquiry.ts';
 import type { Judged } from '../../output/report/record.ts';
-import { judgeAlone, TRIAL_EVENTS_MAX } from '../../../search/needs/neededParts.ts';
+import { judgeAlone } from '../../../scenarios/run/judge.ts';
+import { TRIAL_EVENTS_MAX } from '../../../search/needs/neededParts.ts';
 import { conditionOf } from '../../search/condition.ts';
 import type { Context } from '../../terminal/context.ts';
 import { withOtherDelays } from '../../../search/subjects/expectations.ts';

@@ -11,8 +11,8 @@ import { missedIn } from '../../../scenarios/run/account/account.ts';
 import { withoutFixes } from '../../../scenarios/run/real/fidelity.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
-import { type PreparedRun, prepareRun } from '../../files/prepareRun.ts';
-import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
+import { type PreparedRun, prepareRun, prepareStory } from '../../stories/prepareRun.ts';
+import { type FoundStory, openInput, storyIn } from '../../stories/storySource.ts';
 import { accountOfAll, INTERRUPTED, judged } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { findZooKeeper, type Installation, install, withArchive } from '../../real/installation.ts';
@@ -26,7 +26,8 @@ import { bugReport } from './bugReport.ts';
 import type { conformCommand } from './declaration.ts';
 import { documentOf, type Played, printPlayed, recordOf, totalOf } from './realReport.ts';
 import { playMessage } from './realTexts.ts';
-import { warnOfStory } from '../../files/oldFormat.ts';
+import { warnOfStory } from '../../stories/warnings.ts';
+import { withPendingSteps } from '../../../scenarios/run/steadyEnd.ts';
 
 type Options = OptionsOf<typeof conformCommand> & { readonly real: string };
 
@@ -47,7 +48,10 @@ export async function conformStories(
   const wanted = stories.map(({ word, found }): Wanted => {
     const subject = found.kind === 'capsule' ? 'capsule' : 'story';
     const scenario = options.bugs === 'fixed' ? found.scenario : withoutFixes(found.scenario);
-    const prepared = prepareRun({ ...found, scenario }, changesFor(found, zooKeeper.release, options));
+    const asked = prepareRun({ ...found, scenario }, changesFor(found, zooKeeper.release, options));
+    // The model goes on with the pending steps after the end, so real servers must get them, too.
+    const whole = found.recorded === undefined ? withPendingSteps(asked.scenario) : asked.scenario;
+    const prepared = whole === asked.scenario ? asked : prepareStory(whole, found);
     warnOfStory(prepared.scenario, word, context);
     const about = { subject, shown: word, folder: found.path && word } as const;
     return { name: found.fallbackName, about, command: commandOf(word, options), prepared };

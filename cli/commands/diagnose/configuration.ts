@@ -27,16 +27,14 @@ import { roughly } from '../../../scenarios/text/commonFaults.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type Configuration, configurationStory, NoEnsembleError } from '../../files/configurationStory.ts';
 import type { InputFile } from '../../files/inputFile.ts';
-import { withChanges } from '../../files/prepareRun.ts';
+import { withChanges } from '../../stories/prepareRun.ts';
 import {
   accountOfDiagnosis,
   adviceBlocks,
   type Diagnosed,
   diagnosedOf,
-  diagnosisDocument,
   printScreen,
   problemBlocks,
-  type Remedied,
   type Screen,
 } from '../../output/diagnosis.ts';
 import { ensembleText } from '../../output/releaseText.ts';
@@ -44,6 +42,7 @@ import { type Context, printJson } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import type { Block } from '../../terminal/table.ts';
 import { diagnoseMessage as message } from './texts.ts';
+import { diagnosisDocument, type Remedied } from '../../output/printDiagnosis.ts';
 
 /** A failover of up to this length is the price of tolerating pauses, and needs no remedy. */
 const ORDINARY_FAILOVER_US = 45_000_000;

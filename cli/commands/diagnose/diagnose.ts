@@ -5,9 +5,8 @@ import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { wordsOf } from '../../files/changes.ts';
 import { configurationStory, knownSettingsIn } from '../../files/configurationStory.ts';
-import { openAll } from '../../files/operatorFiles.ts';
-import { storyIn } from '../../files/storySource.ts';
-import { printDiagnosis } from '../../output/diagnosis.ts';
+import { openAll } from '../../stories/operatorFiles.ts';
+import { storyIn } from '../../stories/storySource.ts';
 import { informed } from '../../output/strict.ts';
 import { storyWriter } from '../../search/failureFolder.ts';
 import { diagnoseConfiguration } from './configuration.ts';
@@ -15,6 +14,8 @@ import { diagnoseCommand } from './declaration.ts';
 import { diagnoseDisks } from './disks.ts';
 import { diagnoseLogs } from './logs.ts';
 import { diagnoseMessage } from './texts.ts';
+import { playedStory } from '../../stories/prepareRun.ts';
+import { printDiagnosis } from '../../output/printDiagnosis.ts';
 
 export async function diagnose(
   words: Words,
@@ -50,7 +51,7 @@ export async function diagnose(
   const { remedied, accountOf } =
     story === undefined
       ? diagnoseConfiguration(files, options, context)
-      : printDiagnosis(words, storyIn(story), options, context);
+      : printDiagnosis(words, playedStory(storyIn(story), options), options, context);
   if (remedied !== null) out?.write(remedied);
   return informed(options, accountOf, context);
 }

@@ -2,7 +2,7 @@
 import { moment } from '../../../api/index.ts';
 import { UNWATCHED } from '../../../scenarios/run/checkingOnly.ts';
 import { victoriesOf } from '../../../search/explain/victories.ts';
-import type { PreparedRun } from '../../files/prepareRun.ts';
+import type { PreparedRun } from '../../stories/prepareRun.ts';
 import { withWholeValues } from '../../output/report/argument.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
@@ -12,7 +12,7 @@ import { explainMessage } from './texts.ts';
 const FIELDS = { peerEpoch: 'epoch', zxid: 'zxid', leader: 'id' } as const;
 
 export function electionsOf({ resolved, begin }: PreparedRun, context: Context) {
-  const { victories, cutAtUs } = victoriesOf(resolved, begin(UNWATCHED));
+  const { victories, cutAtUs } = victoriesOf(resolved, begin({ ...UNWATCHED, stopsLoops: true }));
   const told = victories.map((one) => ({
     ...one,
     texts: one.statements.map(({ text }) => text[context.language]),

@@ -4,19 +4,19 @@
  */
 import { isLink } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { basename, extname } from 'node:path';
-import { badIn, type Explanation, lostSessions, type Scenario, tell, textIn } from '../../../api/index.ts';
+import { type Explanation, lostSessions, type Scenario, tell, textIn } from '../../../api/index.ts';
 import { clientFaultLines } from '../../../search/explain/clientFaults.ts';
 import { holdingsAtEnd } from '../../../search/explain/holdings.ts';
 import { holdingsBlocks } from '../../output/holdings.ts';
 import { outputLines } from '../../output/outputLine.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
-import { brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
+import { brokenRunOf, knownBugOf } from '../../../search/damage/brokenRun.ts';
 import { wordsOf } from '../../files/changes.ts';
-import { accountOfStory, type PreparedRun, prepareRun, withEnd } from '../../files/prepareRun.ts';
-import { findStory, type FoundStory } from '../../files/storySource.ts';
+import { accountOfStory, playedStory, type PreparedRun, withEnd } from '../../stories/prepareRun.ts';
+import { findStory, type FoundStory } from '../../stories/storySource.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
-import { headingOf, printDiagnosis, printScreen } from '../../output/diagnosis.ts';
+import { headingOf, printScreen } from '../../output/diagnosis.ts';
 import { brokenRecord } from '../../output/brokenRecord.ts';
 import { notFound, soughtBy } from '../../files/findOption.ts';
 import { reportEntry } from '../../output/report/inquiry.ts';
@@ -32,9 +32,11 @@ import { type Block, table } from '../../terminal/table.ts';
 import { wrap } from '../../terminal/width.ts';
 import type { explainCommand } from './declaration.ts';
 import { explainMessage } from './texts.ts';
-import { warnOfStory } from '../../files/oldFormat.ts';
+import { warnOfStory } from '../../stories/warnings.ts';
 import { waitsAt } from '../../../search/explain/missingEvent.ts';
 import { repairHint, waitingDocument } from '../../output/waiting.ts';
+import { withoutFile } from '../../output/withoutFile.ts';
+import { printDiagnosis } from '../../output/printDiagnosis.ts';
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
@@ -110,6 +112,7 @@ export function explain(
       {
         ...params,
         violated,
+        verdict: playedStory(original, options, found).result.verdict,
         atMs: atUs / 1_000,
         chain,
         loop: loopOf(explanation.loop),
@@ -136,15 +139,17 @@ function explainUnbroken(
   const { own, property = '' } = found.capsule?.failure ?? {};
   if (own === true)
     throw new InputError({ id: 'capsule.ownChanged', params: { property: oneLine(property) } });
-  const prepared = prepareRun(original, options);
-  if (options.strict !== true && !hasProblem(found.scenario)) {
-    const hasFailed = found.capsule !== undefined || badIn(accountOfStory(original, options)).length > 0;
-    if (hasFailed) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
+  const played = playedStory(original, options, found);
+  const { prepared, result } = played;
+  const { verdict } = found.kind === 'builtIn' ? withoutFile(result, prepared.resolved) : result;
+  const mayBeQuiet = options.strict !== true && (verdict === 'passed' || found.capsule !== undefined);
+  if (mayBeQuiet && !hasProblem(found.scenario)) {
+    if (found.capsule !== undefined) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
     printElections(prepared, options, context);
     return 0;
   }
   const told = { ...options, hasWarned: true, more: electionsOf(prepared, context) } as const;
-  const { accountOf } = printDiagnosis([word], original, told, context);
+  const { accountOf } = printDiagnosis([word], played, told, context);
   if (found.kind === 'recording') printHoldings(found.scenario, forLines(context, options));
   return informed(options, accountOf, context);
 }
@@ -154,7 +159,8 @@ function printElections(prepared: PreparedRun, options: { readonly json?: boolea
   const { blocks, fields } = electionsOf(prepared, context);
   const { name: story, run, texts } = resolved;
   const title = texts.title && textIn(texts.title, context.language);
-  if (options.json === true) printJson({ story, seed: run.seed, violated: null, ...fields }, context);
+  if (options.json === true)
+    printJson({ story, seed: run.seed, violated: null, verdict: 'passed', ...fields }, context);
   else printScreen({ title, heading: headingOf(resolved, context), blocks, commands: [] }, context);
 }
 

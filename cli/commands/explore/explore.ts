@@ -23,8 +23,8 @@ import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
 import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
-import { withChanges } from '../../files/prepareRun.ts';
-import { openInput, storyIn } from '../../files/storySource.ts';
+import { withChanges } from '../../stories/prepareRun.ts';
+import { openInput, storyIn } from '../../stories/storySource.ts';
 import { exploredLines, type Explored } from './exploreOutput.ts';
 import { exploredAccount } from './exploredAccount.ts';
 import { leftOutOf } from './leftOut.ts';
@@ -35,7 +35,7 @@ import { exploreCommand } from './declaration.ts';
 import { exploreMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
-import { warnOfStory } from '../../files/oldFormat.ts';
+import { warnOfStory } from '../../stories/warnings.ts';
 
 type ExploreOptions = OptionsOf<typeof exploreCommand>;
 

@@ -51,7 +51,7 @@ import { fullName } from '../../output/propertyText.ts';
 import { BUILD } from '../../../scenarios/run/version.ts';
 import { type RedisAddress, redisAddress } from '../../search/queue/address.ts';
 import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../../search/resultsFile.ts';
-import { casesIn, type FoundStory, isOfStory, openInput } from '../../files/storySource.ts';
+import { casesIn, type FoundStory, isOfStory, openInput } from '../../stories/storySource.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
 import { subjectOf } from '../../search/subjects.ts';
 import { fuzzCommand } from './declaration.ts';
@@ -62,10 +62,10 @@ import type { Summary } from '../../search/summary.ts';
 import { harmWordsIn } from '../../../search/damage/inquiry.ts';
 import { guidedMessage } from '../../search/guidedTexts.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
-import { withEnsemble } from '../../../search/shrink/parts.ts';
+import { withEnsemble } from '../../../scenarios/story/parts.ts';
 import { beginsFault } from '../../../search/faultLimits.ts';
 import { standInWarnings } from '../../../scenarios/story/resolve/standIns.ts';
-import { objectionsOf } from '../../files/prepareRun.ts';
+import { objectionsOf } from '../../stories/prepareRun.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 

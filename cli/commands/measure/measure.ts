@@ -34,7 +34,7 @@ import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { settingsOf } from '../../files/changes.ts';
 import { configurationStory } from '../../files/configurationStory.ts';
 import { openOutput } from '../../files/files.ts';
-import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
+import { type FoundStory, openInput, storyIn } from '../../stories/storySource.ts';
 import {
   measureLines,
   type Measurement,
@@ -44,7 +44,7 @@ import {
   measuredPicture,
 } from './measureOutput.ts';
 import { storyWriter } from '../../search/failureFolder.ts';
-import { warnOfReleases } from '../../files/oldFormat.ts';
+import { warnOfReleases } from '../../stories/warnings.ts';
 import { measureCommand } from './declaration.ts';
 import { measureMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';

@@ -21,19 +21,19 @@ import { fullName } from '../../output/propertyText.ts';
 import { brokenRecord } from '../../output/brokenRecord.ts';
 import { reportEntry } from '../../output/report/inquiry.ts';
 import { failureLines } from '../../output/report/text.ts';
-import { brokenRunOfCapsule, knownBugOfReplay } from '../../files/brokenRun.ts';
-import { capsuleIn, findStory, isKnownInput } from '../../files/storySource.ts';
+import { brokenRunOfCapsule, knownBugOfReplay } from '../../../search/damage/brokenRun.ts';
+import { capsuleIn, findStory, isKnownInput } from '../../stories/storySource.ts';
 import { table } from '../../terminal/table.ts';
 import { unbroken, wrap } from '../../terminal/width.ts';
 import type { Account } from '../../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
-import { accountOfStory } from '../../files/prepareRun.ts';
+import { accountOfStory } from '../../stories/prepareRun.ts';
 import { type FailureRecord, runRemark } from '../../output/report/record.ts';
 import { informed } from '../../output/strict.ts';
 import { replayCommand } from './declaration.ts';
 import { replayMessage } from './texts.ts';
 import { buildName } from '../../../scenarios/run/version.ts';
-import { warnOfStory } from '../../files/oldFormat.ts';
+import { warnOfStory } from '../../stories/warnings.ts';
 
 type ReplayOptions = OptionsOf<typeof replayCommand>;
 

@@ -22,7 +22,7 @@ export function printHarmEarly(scenario: ResolvedScenario, result: RunResult, co
       ? context.text({ id: 'progress.violates', params: { title: fullName(first.name, context) } })
       : context.text({
           id: 'progress.harms',
-          params: { text: harmText(harm, scenario.run)[context.language] },
+          params: { text: harmText(harm)[context.language] },
         });
   context.io.stderr.write(`${oneLine(line)}\n`);
 }

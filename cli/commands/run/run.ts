@@ -17,12 +17,12 @@ import type { OptionsOf } from '../../arguments/declaration.ts';
 import { PLAIN_STORY } from '../../../scenarios/story/intervention/firstStarts.ts';
 import { type Context, forLines, ownVersion } from '../../terminal/context.ts';
 import { wordsOf } from '../../files/changes.ts';
-import { asStory, type FoundStory, isOfStory, warningLine, openInput } from '../../files/storySource.ts';
+import { asStory, type FoundStory, isOfStory, warningLine, openInput } from '../../stories/storySource.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { openOutput, type OutputFile } from '../../files/files.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
-import { prepareOpenRun, type PreparedRun, withEndOfRun } from '../../files/prepareRun.ts';
+import { prepareOpenRun, type PreparedRun, withEndOfRun } from '../../stories/prepareRun.ts';
 import { findAdvice, findLosses, mayLose, networkNoteOf, remedyDocument } from '../../output/remedy.ts';
 import { INTERRUPTED, type Judged } from '../../output/report/record.ts';
 import { warnOfPasswords } from '../../files/oldPasswords.ts';
@@ -43,12 +43,13 @@ import { type Io, listenForInterrupt } from '../../terminal/io.ts';
 import { BUILD, buildName } from '../../../scenarios/run/version.ts';
 import { pageIfValid } from '../../files/link.ts';
 import { requireTaken } from '../../arguments/values.ts';
-import { decidingCase } from '../../files/decidingCase.ts';
+import { decidingCase } from '../../stories/decidingCase.ts';
 import { wrap } from '../../terminal/width.ts';
 import { Attempts, REPLAYED_EVENTS_MAX } from '../../../scenarios/run/waiting/attempts.ts';
 import { UNWATCHED } from '../../../scenarios/run/checkingOnly.ts';
-import { beforeAssertion } from '../../files/assertion.ts';
+import { beforeAssertion } from '../../stories/assertion.ts';
 import { findWaits, waitingDocument } from '../../output/waiting.ts';
+import { AS_WRITTEN } from '../../../scenarios/run/run.ts';
 
 type RunOptions = OptionsOf<typeof runCommand>;
 
@@ -212,7 +213,7 @@ async function execute(
   } as const;
   const narrator = new RunOutput(about, output, context);
   const { progress } = context;
-  let running = begin({ forgets: true });
+  let running = begin(AS_WRITTEN);
   for (const warning of open.resolved.warnings)
     if (isOfStory(found, warning))
       io.stderr.write(`${oneLine(warningLine(found, warning, language, word))}\n`);
@@ -250,8 +251,8 @@ async function execute(
   }
   const { scenario, resolved } = prepared;
   const judged = thrown?.result ?? resultOf(resolved, running);
-  // Each replay would meet the assertion again.
-  const isWhole = isOver && thrown === undefined;
+  // Each replay would meet the assertion or the loop again.
+  const isWhole = isOver && thrown === undefined && !running.isCutShort;
   const whole = found.kind === 'builtIn' ? withoutFile(judged, resolved) : judged;
   if (isOver && whole.events > EVENTS_WORTH_A_LINE) {
     printHarmEarly(resolved, whole, context);

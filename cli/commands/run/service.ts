@@ -4,7 +4,7 @@ import { waitsOf } from '../../../scenarios/run/outages/lateServers.ts';
 import { outagesOf } from '../../../scenarios/run/outages/outages.ts';
 import { endAheadOf } from '../../../scenarios/run/steadyEnd.ts';
 import { type Changes, keyAndValue, wordsOf } from '../../files/changes.ts';
-import type { PreparedRun } from '../../files/prepareRun.ts';
+import type { PreparedRun } from '../../stories/prepareRun.ts';
 import { wholeWaits } from '../../output/outages.ts';
 import type { EndedRun } from '../../output/outcome.ts';
 import { shellWords } from '../../terminal/oneLine.ts';

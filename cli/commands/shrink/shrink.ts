@@ -10,12 +10,12 @@ import {
   writeStory,
 } from '../../../api/index.ts';
 import type { OptionsOf, Words } from '../../arguments/declaration.ts';
-import { type BrokenRun, brokenRunOf } from '../../files/brokenRun.ts';
+import { type BrokenRun, brokenRunOf } from '../../../search/damage/brokenRun.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { wordsOf } from '../../files/changes.ts';
-import { accountOfStory, withEnd } from '../../files/prepareRun.ts';
-import { findStory } from '../../files/storySource.ts';
+import { accountOfStory, withEnd } from '../../stories/prepareRun.ts';
+import { findStory } from '../../stories/storySource.ts';
 import { FailureFolder, outWriter } from '../../search/failureFolder.ts';
 import { notFound, soughtBy } from '../../files/findOption.ts';
 import { brokenRecord } from '../../output/brokenRecord.ts';
@@ -27,7 +27,7 @@ import { playStory } from '../../../scenarios/run/play.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { startPool } from '../../search/pool.ts';
 import { unbroken, wrap } from '../../terminal/width.ts';
-import { LEADERLESS } from '../../../scenarios/run/failure.ts';
+import { LEADERLESS, STOPPED } from '../../../scenarios/run/failure.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { informed } from '../../output/strict.ts';
 import type { shrinkCommand } from './declaration.ts';
@@ -35,7 +35,7 @@ import { shrinkMessage } from './texts.ts';
 import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 import { shrinkInThread } from '../../search/shrinking.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
-import { warnOfStory } from '../../files/oldFormat.ts';
+import { warnOfStory } from '../../stories/warnings.ts';
 import { isLink } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { faultLimitsOf } from '../../search/faultOptions.ts';
 
@@ -59,7 +59,7 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
     return informed(options, () => accountOfStory(found, options), context);
   if (broken === null) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
   const { property, own } = broken.failure;
-  if (own === true && property !== LEADERLESS)
+  if (own === true && property !== LEADERLESS && property !== STOPPED)
     throw new InputError(shrinkMessage('wrong.ownShrunk', { path: word, property }));
   const story = broken.shrinkable();
   if (story === null) throw new InputError(shrinkMessage('wrong.onlyByPlaces', { path: word }));

@@ -7,16 +7,16 @@ import { settingsOf, wordsOf } from '../../files/changes.ts';
 import { knownSettingsIn } from '../../files/configurationStory.ts';
 import type { PageParameters } from '../../files/link.ts';
 import { warnOfPasswords } from '../../files/oldPasswords.ts';
-import { openAll } from '../../files/operatorFiles.ts';
-import { asStory, openInput, storyIn } from '../../files/storySource.ts';
-import { pageParameters } from '../../files/viewTarget.ts';
+import { openAll } from '../../stories/operatorFiles.ts';
+import { asStory, openInput, storyIn } from '../../stories/storySource.ts';
+import { pageParameters } from '../../stories/viewTarget.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { viewCommand } from './declaration.ts';
 import { viewMessage } from './texts.ts';
-import { warnOfStory } from '../../files/oldFormat.ts';
-import { withChanges } from '../../files/prepareRun.ts';
+import { warnOfStory } from '../../stories/warnings.ts';
+import { withChanges } from '../../stories/prepareRun.ts';
 
 /** @throws InputError if a file is wrong, or the files do not belong together. */
 export async function shownFor(

@@ -15,7 +15,11 @@ import { builtInMeant, claimOfInvariant, isExpectedOf } from './canary.ts';
 import { type DrawnOptions, RUNS, type Stories } from './options.ts';
 import type { TestReport } from './report.ts';
 import { acceptedBugs } from '../../search/acceptOption.ts';
-import { acceptedEntry, withFixed } from '../../../search/subjects/accepting.ts';
+import { acceptedEntry, OTHER_SEEDS, withFixed } from '../../../search/subjects/accepting.ts';
+import { experiment, type Replay, replayed } from '../../../scenarios/run/experiment.ts';
+import type { ZabProcess } from '../../../model/server/server.ts';
+import { budgetOfBlame } from '../../../scenarios/run/knownBug.ts';
+import type { Property } from '../../../sim/index.ts';
 
 /** fast-check takes only a number as its seed. */
 const numberOf = (seed: string): number =>
@@ -28,6 +32,31 @@ export interface DrawnResult {
   readonly account: Account;
   /** The simplest story with the failure that was found first; of a canary, with the one that it expects. */
   readonly failed: JudgedAlone | null;
+}
+
+/** @returns If the story fails, and does not with these bugs fixed, that run. */
+function judgedWithout(
+  bugs: readonly string[],
+  story: Scenario,
+  properties: readonly Property<ZabProcess>[],
+): JudgedAlone {
+  const runs = [judgeAlone(story, properties)];
+  const [first] = runs as [JudgedAlone];
+  if (first.failure === null || bugs.length === 0) return first;
+  const replay: Replay<Scenario> = (one) => {
+    const judged = judgeAlone(one, properties);
+    const fails =
+      runs.push(judged) > 2 ? judged.failure?.property === first.failure?.property : judged.failure !== null;
+    return replayed(judged, fails);
+  };
+  const answer = experiment(story, (one) => withFixed(one, bugs), {
+    replay,
+    budget: budgetOfBlame(),
+    seeds: OTHER_SEEDS,
+  });
+  const [, fixed = first] = runs;
+  if (answer === 'gone') return { ...fixed, account: [...fixed.account, acceptedEntry(bugs)] };
+  return answer === 'remains' ? (runs.at(-1) ?? first) : first;
 }
 
 export function searchDrawn(
@@ -52,13 +81,7 @@ export function searchDrawn(
     for (const one of warnings) report.note(tellWarning(one, report.context.language));
     hasWarned ||= warnings.length > 0;
     const names = properties.map((one) => one.name);
-    const first = judgeAlone(story, properties);
-    const again =
-      first.failure && accept.length > 0 ? judgeAlone(withFixed(story, accept), properties) : null;
-    const judged =
-      again?.failure === null
-        ? { ...again, account: [...again.account, acceptedEntry(accept)] }
-        : (again ?? first);
+    const judged = judgedWithout(accept, story, properties);
     if (failed === null && judged.failure === null) drawn.add(judged, 'counts');
     if (judged.failure === null)
       return failed === null && judged.isRefused && violated === false ? judged : null;

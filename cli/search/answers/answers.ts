@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import { answersTo } from '../../../search/answers/answers.ts';
 import type { OtherSearch, Searching } from '../../../search/answers/otherSearches.ts';
 import type { Found, SearchPlan } from '../../../search/driver.ts';
-import { changed } from '../../../search/shrink/parts.ts';
+import { changed } from '../../../scenarios/story/parts.ts';
 import { storyLines } from '../../../search/shrink/storyToPaste.ts';
 import type { Answers, InMs } from '../../output/report/record.ts';
 import { recordMessage } from '../../output/report/texts.ts';

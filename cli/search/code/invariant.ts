@@ -15,10 +15,9 @@ import { isOwn } from '../../../scenarios/run/failure.ts';
 import { kindsOfFaults } from '../../../search/added/faults.ts';
 import type { Exhibit } from '../../../search/subject.ts';
 import type { Added } from '../../../search/subjects/invariants.ts';
-import type { PlainStory, WrittenStory } from '../../../scenarios/story/authored/plainStory.ts';
-import { withListsOfSides } from '../../../scenarios/story/syntax/readStory.ts';
+import type { PlainStory, Procedure, WrittenStory } from '../../../scenarios/story/authored/plainStory.ts';
 import type { Place } from '../../files/files.ts';
-import { asStory, casesIn, type FoundStory, openInput, readCases } from '../../files/storySource.ts';
+import { asStory, casesIn, type FoundStory, openInput, readCases } from '../../stories/storySource.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { Case } from '../../../search/subjects/cases.ts';
 import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
@@ -27,13 +26,14 @@ import { acceptedBugs } from '../acceptOption.ts';
 import { badIn } from '../../../scenarios/run/account/account.ts';
 import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
-import { objectionsOf } from '../../files/prepareRun.ts';
+import { objectionsOf } from '../../stories/prepareRun.ts';
 
 /** The released types of options have this type of story, which programs may read. */
 export type NamedStory = string | URL | PlainStory;
 /** What functions take. */
 export type GivenStory =
   | NamedStory
+  | Procedure
   | (WrittenStory &
       ({ sites: unknown } | { forEach: unknown } | { ensemble: Keyed & { zooCfgFile: unknown } }));
 
@@ -91,13 +91,14 @@ export function storiesOf(given: GivenStory, place: Place): Stories {
   }
   if ('canShrinkWithoutContext' in word) throw new InputError({ id: 'invariant.arbitrary', params: {} });
   // Messages name a file from the working directory, not from the module.
-  const read = readCases(withListsOfSides(word), relative('.', place.directory), {
+  const read = readCases(word, relative('.', place.directory), {
     ...place,
     directory: resolve(),
   });
   const cases = read.cases.map(({ story, label }: Case) => ({ story, label }));
   refuseFiles({ ...read.file, scenario: (cases[0] as Case).story });
-  return { story: (cases[0] as Case).story, cases, warnings: [...read.warnings, ...asWarnings(read.file)] };
+  const warnings = [...(read.cases[0]?.warnings ?? []), ...asWarnings(read.file)];
+  return { story: (cases[0] as Case).story, cases, warnings };
 }
 
 /** No claim can hold for an ensemble that its files do not start. */

@@ -27,8 +27,6 @@ export const english = {
   // Wrong arguments
   'wrong.command': (p: { word: string; suggestion: string | null }) =>
     `unknown command "${p.word}"${meant(p.suggestion)}`,
-  'wrong.stepOfFile': (p: { word: string }) =>
-    `"${p.word}" is a step of a story file, as in { at: 10s, ${p.word}: all }: see "Procedures" in docs/reference/stories.md`,
   'wrong.topic': (p: { word: string; suggestion: string | null }) =>
     `no group, story, verb or bug matches "${p.word}"${meant(p.suggestion)}`,
   'wrong.option': (p: { option: string; suggestion: string | null }) =>
@@ -54,8 +52,6 @@ export const english = {
     `${p.path}: warning: ZooKeeper cannot read a file with this byte order mark. On the servers, save it as UTF-8 without one`,
   'zooCfg.overrides': (p: { path: string; key: string }) =>
     `${p.path}: warning: --set ${p.key} holds for a server only until a step gives it a zoo.cfg with a new value`,
-  'release.missingBug': (p: { own: string; modelled: string; bug: string; release: string | null }) =>
-    `the story passes on ${p.modelled}, which the model runs for ${p.own}, but fails with ${p.bug}, which ${p.own} has. To see that bug, ${p.release === null ? `add --set variants=${p.bug}` : `simulate release ${p.release}`}`,
   'zooCfg.notSimulated': (p: { path: string; keys: string }) => `${p.path}: not simulated: ${p.keys}`,
   'wrong.storySetting': (p: { key: string }) =>
     `--set ${p.key} does not apply here: it is for a single story, as in "zablab run STORY"`,

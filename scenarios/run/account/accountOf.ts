@@ -5,14 +5,15 @@ import { breachesExpected, type ExpectationResult, resultsOf } from '../expectat
 import { breachesOf, type Failure, failureOf, LEADERLESS } from '../failure.ts';
 import { doubtIn, NOTES, type Noting } from '../ownFinding.ts';
 import type { ZabRun } from '../runWith.ts';
-import { type Account, type Entry, type Remark, together } from './account.ts';
+import { type Account, badIn, type Entry, type Remark, together } from './account.ts';
 import { conditionsOf } from './conditions.ts';
 import { expectedErrorEntries } from './expectedErrors.ts';
-import { expectsNoLeader, hasQuorum, lostMembersOf, staysLeaderless } from './leaderless.ts';
+import { expectsNoLeader, hasQuorum, leaderlessAfter, lostMembersOf } from './leaderless.ts';
 import { loopIn } from './loop.ts';
 import { type GivenVerb, stepEntries } from './steps.ts';
 import { calledOff, hasStopped } from './waits.ts';
 import { isWait } from '../expectations/claim.ts';
+import { isOfRoll, writtenPath } from '../../story/origin.ts';
 
 export interface AccountOptions {
   /** What has ended the run early. What would have come later is not missed. */
@@ -39,12 +40,12 @@ export function accountOf(scenario: ResolvedScenario, run: ZabRun, options: Acco
       [failureEntry(failure)],
     );
   const { isOfModel = false } = options;
-  if (isCutShort) return cutShortEntries(scenario, run, isOfModel);
+  if (isCutShort && !run.isCutShort) return cutShortEntries(scenario, run, isOfModel);
   const isExcused = isOfModel && lostMembersOf(run).length > 0;
   const skips = options.skipsExpectations === true || scenario.asked?.background !== undefined;
   // To stop is what a careful operator does after a fault, or a violation.
   const mayStop = kept !== undefined || scenario.run.breaks.length > 0;
-  return [
+  const whole: Account = [
     { ...END, outcome: 'seen' },
     ...ensembleEntries(
       scenario,
@@ -61,6 +62,8 @@ export function accountOf(scenario: ResolvedScenario, run: ZabRun, options: Acco
     ...portEntries(scenario),
     ...(scenario.objections ?? []),
   ];
+  // What a loop has kept from happening is no news. What has failed before it has failed all the same.
+  return run.isCutShort ? [...badIn(whole), ...cutShortEntries(scenario, run, isOfModel)] : whole;
 }
 
 const STOPPED: Entry = { kind: 'run', name: 'stopped', topic: 'stopped', outcome: 'seen' };
@@ -151,6 +154,7 @@ export const PROPERTIES_JUDGED: Entry = { kind: 'property', name: 'built in', ou
 function expectationEntries(scenario: ResolvedScenario, run: ZabRun, skipsWaits: boolean): readonly Entry[] {
   const { asked } = scenario;
   const off = calledOff(scenario.run, run);
+  const copies = new Map<string, number>();
   const planned = scenario.run.steps.flatMap(({ action }, index) => {
     if (action.do !== 'expect' || off.has(index) || (skipsWaits && action.wait !== undefined)) return [];
     const path = asked?.origins[index]?.slice(0, 2);
@@ -158,7 +162,13 @@ function expectationEntries(scenario: ResolvedScenario, run: ZabRun, skipsWaits:
       action.expectation.unless !== null ||
       asked?.isAdapted === true ||
       (path?.[0] === 'steps' && asked?.steps[Number(path[1])]?.optional === true);
-    const about = { name: path?.join(' ') ?? String(index), ...(path && { path }) };
+    const written = path && writtenPath(asked?.story, path);
+    const isInRoll = path?.[0] === 'steps' && isOfRoll(asked?.steps[Number(path[1])]);
+    // An expectation about a site is one for each of its servers, and each must be judged.
+    const name = written?.join(' ') ?? String(index);
+    const copy = isInRoll ? 1 : (copies.get(name) ?? 0) + 1;
+    copies.set(name, copy);
+    const about = { name: copy === 1 ? name : `${name} (${copy})`, ...(written && { path: written }) };
     return together(
       resultsOf(scenario, action.expectation, run).map((result): Entry => {
         const entry = expectationEntry(result, about);
@@ -167,9 +177,11 @@ function expectationEntries(scenario: ResolvedScenario, run: ZabRun, skipsWaits:
           return { kind: 'step', ...about, outcome: 'seen' };
         return isOptional && entry.outcome === 'missed' ? { ...entry, isOptional } : entry;
       }),
-    );
+      // The entry of a roll says whether it has finished.
+    ).filter(({ outcome }) => !isInRoll || outcome === 'bad');
   });
-  const breaks = scenario.run.breaks.length === 0 ? [] : breachesExpected(scenario, run.verdicts());
+  const breaks =
+    scenario.run.breaks.length === 0 || run.isCutShort ? [] : breachesExpected(scenario, run.verdicts());
   return [
     ...planned,
     ...breaks.map((one, index) =>
@@ -221,7 +233,8 @@ function ensembleEntries(
     );
   // The property reports this outage.
   if (!isExpected && failureOf(run, ESTABLISHED) !== null) return [{ ...about, outcome: 'seen' }];
-  const leaderless = isExpected ? null : staysLeaderless(description, run, of);
+  const leaderless = isExpected ? null : leaderlessAfter(description, run, of);
+  if (leaderless === 'unknown') return missed({ id: 'account.loopAhead', params: {} });
   // The story says that a change may fail.
   const mayBeUndone = asked?.steps.some(
     (step) => 'reconfig' in step && (step.error !== undefined || step.optional === true),

@@ -4,6 +4,7 @@ import type { ZabRun } from '../runWith.ts';
 import type { Entry } from './account.ts';
 import { repliesTo } from './effects.ts';
 import { inOneLine, plannedOf } from './steps.ts';
+import { writtenPath } from '../../story/origin.ts';
 
 /** @param faults - `added`: a search has added some. They may change any reply, so another one is left to a run without them. */
 export function expectedErrorEntries(
@@ -21,7 +22,8 @@ export function expectedErrorEntries(
     if (error === undefined || replies.length === 0) return [];
     const errors = [error].flat();
     const text = { id: 'account.expectedError', params: { step: inOneLine(step), errors } } as const;
-    const about = { kind: 'expectation', name: `steps ${index}`, path: ['steps', index], text } as const;
+    const path = writtenPath(asked, ['steps', index]);
+    const about = { kind: 'expectation', name: path.join(' '), path, text } as const;
     const other = replies.find((reply) => !errors.includes(reply));
     if (other === undefined) return [{ ...about, outcome: 'seen', ...(faults === 'added' && { runs: 0 }) }];
     const because = { id: 'account.otherReply', params: { error: other } } as const;

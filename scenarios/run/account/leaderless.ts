@@ -10,13 +10,19 @@ import { hasBothQuorums, pendingOf } from '../../../model/server/roles/reconfigS
 import { isStandalone } from '../../../model/server/server.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Expectation, RunDescription, Whose } from '../../story/resolve/resolved.ts';
-import { accountInEnglish, type Leaderless } from '../../text/account.ts';
+import type { Leaderless } from '../../text/account.ts';
 import { chronicleOf } from '../chronicle.ts';
 import { type Failure, LEADERLESS } from '../failure.ts';
 import type { ZabRun } from '../runWith.ts';
 import { establishedLeader, serverAt, type ZabStates } from '../serverFacts.ts';
 import { askedVoters } from './askedMembers.ts';
 import { type Conditions, conditionsOf, refusesData } from './conditions.ts';
+import type { Fault } from '../../../sim/faults/fault.ts';
+import type { SeenObservation } from '../../../sim/kernel/seenObservation.ts';
+import { continued } from '../continuation.ts';
+import { eventsOfElection } from './loop.ts';
+import { inEachLanguage } from '../../text/translated.ts';
+import { say } from '../../text/message.ts';
 
 /** Servers that need more events for an election are in a loop. */
 const EVENTS_MAX = 200_000;
@@ -28,16 +34,10 @@ const PART_OF_TIMEOUT = 100;
 export const DEAD_CONNECTION_US = 20 * 60_000_000;
 
 /**
- * Continues a copy of the run for as long as an election may take.
- *
  * @param of - `model`: the story was drawn, so a damaged disk or a dead connection in its past is reason enough.
- * @returns Null if a leader is there or comes, or a fault is left that may be the reason.
+ * @returns Running servers that should be able to elect a leader. Null if there is one, or a fault is left that may be the reason.
  */
-export function staysLeaderless(
-  description: RunDescription,
-  run: ZabRun,
-  of: 'user' | 'model' = 'user',
-): Leaderless | null {
+function unhinderedIn(description: RunDescription, run: ZabRun, of: 'user' | 'model') {
   const { ensemble } = description;
   const ids = ensemble.servers.map(({ id }) => id);
   const known = conditionsOf(run);
@@ -52,15 +52,45 @@ export function staysLeaderless(
     return null;
   const mayWait = known.slowing.some(({ isPast }) => isPast);
   if (of === 'model' && (mayWait || group.some((id) => known.damaged.includes(id)))) return null;
+  return { known, started, meant, group, mayWait };
+}
+
+/** @returns Null unless the ensemble is known to stay without a leader. */
+export function staysLeaderless(description: RunDescription, ended: ZabRun): Leaderless | null {
+  const found = leaderlessAfter(description, ended);
+  return found === 'unknown' ? null : found;
+}
+
+/**
+ * Continues the run through its pending steps, and then for as long as an election may take.
+ *
+ * @returns Null if a leader comes, or a fault may be the reason. `unknown`: a loop has used up the events before a step that may end it.
+ */
+export function leaderlessAfter(
+  description: RunDescription,
+  ended: ZabRun,
+  of: 'user' | 'model' = 'user',
+  events = EVENTS_MAX,
+): Leaderless | 'unknown' | null {
+  if (unhinderedIn(description, ended, of) === null) return null;
+  const { ensemble } = description;
+  const ids = ensemble.servers.map(({ id }) => id);
+  const ahead = continued(ended, events + eventsOfElection(ids.length));
+  const { world } = ahead;
+  while (ahead.isFaultDue) {
+    if (!ahead.step()) return 'unknown';
+    if (hasLeader(ids, world.states())) return null;
+  }
+  const run = ahead.fork();
+  const unhindered = unhinderedIn(description, run, of);
+  if (unhindered === null) return null;
+  const { known, started, meant, group, mayWait } = unhindered;
+  const states = run.world.states();
   const running = serversOf(group, states);
   const noticedUs = states.underWayUntilUs() + (mayWait ? DEAD_CONNECTION_US : 0);
   const untilUs = noticedUs + Math.max(0, ...running.map(({ config }) => recoveryBoundMs(config))) * 1_000;
-  const world = run.world.fork();
-  for (let events = 0; events < EVENTS_MAX && world.step(untilUs); events++) {
-    // A link that flaps, or the fault of a trigger.
-    if (world.seen.some(({ kind }) => kind === 'linkCut' || kind === 'fault')) return null;
-    if (hasLeader(ids, world.states())) return null;
-  }
+  ahead.stopWatching();
+  while (ahead.step(untilUs)) if (world.seen.some(isNewFault) || hasLeader(ids, world.states())) return null;
   const watchedUntilUs = world.nextUs > untilUs ? untilUs : world.nowUs;
   if (mayWait && watchedUntilUs < noticedUs) return null;
   const exited = group.filter((id) => !world.isUp(id));
@@ -80,7 +110,7 @@ export function staysLeaderless(
   const moved = group.filter((id) => known.moved.includes(id));
   return {
     untilUs: watchedUntilUs,
-    watchedUs: watchedUntilUs - run.world.nowUs,
+    watchedUs: watchedUntilUs - ended.world.nowUs,
     exited: exited.map((server) => ({
       server,
       refusal: exits.findLast((exit) => exit.server === server)?.refusal ?? null,
@@ -94,6 +124,10 @@ export function staysLeaderless(
     isFaultLeft: group.length < started.length || known.slowing.some(({ isPast }) => !isPast),
   };
 }
+
+/** A link that flaps, or the fault of a step that has waited for an event. */
+const isNewFault = ({ kind, data }: SeenObservation): boolean =>
+  kind === 'linkCut' || (kind === 'fault' && (data as Fault).kind !== 'command');
 
 /** @returns Servers that would be a quorum if the `reconfig` steps of the story had taken effect. The story has stopped the others all the same. */
 function meantQuorum(
@@ -201,17 +235,15 @@ export function hasQuorum(
     : containsQuorum(newest.quorum, side);
 }
 
-export function leaderlessIn(description: RunDescription, run: ZabRun): Failure | null {
-  const found = staysLeaderless(description, run);
-  if (found === null) return null;
+export function leaderlessIn(
+  description: RunDescription,
+  run: ZabRun,
+  found = leaderlessAfter(description, run),
+): Failure | null {
+  if (found === null || found === 'unknown') return null;
   const { eventCount: event, nowUs: atUs } = run.world;
-  return {
-    property: LEADERLESS,
-    own: true,
-    event,
-    atUs,
-    message: accountInEnglish['account.leaderless'](found),
-  };
+  const reason = inEachLanguage((language) => say({ id: 'account.leaderless', params: found }, language));
+  return { property: LEADERLESS, own: true, event, atUs, message: reason.en, reason };
 }
 
 /**

@@ -4,6 +4,8 @@ import type { ZabRun } from '../runWith.ts';
 import { serverAt } from '../serverFacts.ts';
 import { lastCall } from '../../../sim/replay/lastCall.ts';
 import type { ZabVocabulary } from '../../../model/index.ts';
+import { TIDY_EVENTS } from '../../../sim/run.ts';
+import { servingServers } from '../outages/service.ts';
 
 /** Many turns of any loop. */
 const EVENTS = 2_000;
@@ -39,4 +41,22 @@ export function loopIn(run: ZabRun): Loop | null {
   if (among(changing).length > 0) return { servers: among(changing), message: null, eventsPerSecond };
   const [message, ids] = [...senders].toSorted((a, b) => b[1].length - a[1].length)[0] ?? [null, []];
   return among(ids).length === 0 ? null : { servers: among(ids), message, eventsPerSecond };
+}
+
+/** A server with a full disk retries for up to half a minute with these. A step that is still to come may end the loop. */
+const loopEventsMax = (run: ZabRun): number => (run.isFaultDue ? 400_000 : 100_000);
+
+/** The votes of 99 servers look like a loop, but come to an end. */
+export const eventsOfElection = (servers: number): number => 100 * servers * servers;
+
+/** Ends a run whose servers have retried without a pause for too long. Many writes are no loop, however many events they take. */
+export function stopInLoop(run: ZabRun): void {
+  const states = run.world.states();
+  const serving = servingServers(states);
+  if (states.servers.every((id) => serving.includes(id) || serverAt(states, id) === null)) return;
+  const loop = loopIn(run);
+  const isRetrying = loop !== null && (loop.message === null || loop.message === 'notification');
+  run.loopEvents = isRetrying ? run.loopEvents + TIDY_EVENTS : 0;
+  if (run.loopEvents > loopEventsMax(run) + eventsOfElection(states.servers.length))
+    run.eventsMax = run.world.eventCount;
 }

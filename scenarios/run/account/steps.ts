@@ -10,10 +10,13 @@ import type { Expectation, ResolvedScenario, RunDescription } from '../../story/
 import { LOST } from '../../story/words/replies.ts';
 import type { Miss } from '../../text/account.ts';
 import type { ZabRun } from '../runWith.ts';
-import { type Entry, type Remark, together } from './account.ts';
+import { type Account, type Entry, type Remark, together } from './account.ts';
 import { type Effect, effectsOf, keys, repliesTo, requestIn } from './effects.ts';
 import { affectsNoServer, isUnread } from './unaffected.ts';
 import { calledOff } from './waits.ts';
+import { asWritten, originOf, writtenPath } from '../../story/origin.ts';
+import { groupBy } from '../../../sim/data/groupBy.ts';
+import { numbersOf } from '../../story/resolve/verbsOfFaults.ts';
 
 /** A line that a live ensemble was given, with the faults that it caused at once. */
 export interface GivenVerb {
@@ -38,23 +41,39 @@ export function stepEntries(
   const reader = new StepReader(description, run, kept === undefined ? 'own' : 'added');
   const steps = asked.steps.flatMap((step, index) => ('expect' in step ? [] : [{ step, index }]));
   const off = calledOff(description, run);
-  const own = steps.slice(0, kept).map(({ step, index }, number): Entry | null => {
+  const numbers = numbersOf(asked.steps);
+  const stepsOfUser = steps.slice(0, kept);
+  function missOf({ step, index }: (typeof steps)[number]): Miss | null {
     const indices = planned.get(index) ?? [];
-    // A wait is judged as an expectation, which also answers for the steps that it has called off.
-    if ('waitFor' in step || indices.some((one) => off.has(one))) return null;
+    if ('waitFor' in step) return indices.some((one) => run.timesTaken(one) > 0) ? null : { why: 'late' };
     const miss = step.error !== undefined && reader.hasReply(indices) ? null : reader.missOf(indices);
-    const about = { name: String(number + 1), ...(kept === undefined && { path: ['steps', index] }) };
     // A user who adds a request to a built-in story asks what becomes of it, and an error or no reply is an answer.
-    return miss === null ||
-      (['unanswered', 'refused'].includes(miss.why) && index >= (asked.background ?? Infinity))
-      ? { kind: 'step', ...about, outcome: 'seen' }
-      : { ...missedStep(step, miss), ...about, ...(index < (asked.background ?? 0) && { isOptional: true }) };
+    const isAnswer = ['unanswered', 'refused'].includes(miss?.why ?? '');
+    return isAnswer && index >= (asked?.background ?? Infinity) ? null : miss;
+  }
+  const own = [...groupBy(stepsOfUser, ({ index }) => numbers[index])].flatMap(([number, parts]): Account => {
+    const [{ step: first, index }] = parts;
+    const isCalledOff = parts.some((one) => planned.get(one.index)?.some((place) => off.has(place)));
+    // A wait is judged as an expectation, which also answers for the steps that it has called off.
+    if ('waitFor' in asWritten(first) || isCalledOff) return [];
+    const path = writtenPath(asked, ['steps', index]);
+    const about = { name: String(number), ...(kept === undefined && { path }) };
+    const missed = parts.flatMap((one) => {
+      const miss = missOf(one);
+      return miss === null ? [] : { step: one.step, miss };
+    });
+    // Most of the links between two sites carry nothing. Their steps are optional, unless none has an effect.
+    const shown = missed.find(({ step }) => step.optional !== true) ?? missed[parts.length - 1];
+    if (shown === undefined) return [{ kind: 'step', ...about, outcome: 'seen' }];
+    const isBegun = shown.miss.why === 'late' && missed.length < parts.length;
+    const remark = missedStep(shown.step, isBegun ? { why: 'unfinished' } : shown.miss);
+    return [{ ...remark, ...about, ...(index < (asked.background ?? 0) && { isOptional: true }) }];
   });
-  const added = steps.slice(own.length).filter(({ step }) => !isRequest(step) && !isService(step));
+  const added = steps.slice(stepsOfUser.length).filter(({ step }) => !isRequest(step) && !isService(step));
   const isAnySeen = added.some(({ index }) => reader.missOf(planned.get(index) ?? []) === null);
   return [
-    ...own.filter((entry) => entry !== null),
-    ...(asked.leftOut ?? []).map((step, index) => ({
+    ...own,
+    ...[...new Set(asked.leftOut?.map(asWritten))].map((step, index) => ({
       ...missedStep(step, { why: 'late' }),
       name: `left out ${index + 1}`,
     })),
@@ -123,7 +142,7 @@ export function inOneLine(value: unknown): string {
     return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text;
   }
   // `--do` gives each step its place within an instant.
-  const fields = Object.entries(value).filter(([key]) => key !== 'behind');
+  const fields = Object.entries(originOf(value)?.part ?? value).filter(([key]) => key !== 'behind');
   return `{ ${fields.map(([key, one]) => `${key}: ${inOneLine(one)}`).join(', ')} }`;
 }
 

@@ -2,6 +2,7 @@
 import type { Stat, Txn, ZabProcess, Zxid } from '../../../model/index.ts';
 import type { ProcessId, Property } from '../../../sim/index.ts';
 import type { AnsweredWrite } from '../answeredWrites.ts';
+import type { LocalText } from '../../text/language.ts';
 
 /** The gravest first. */
 export const harmNames = ['split-brain', 'lost-write', 'different-data', 'outage'] as const;
@@ -68,6 +69,8 @@ export interface DifferentData {
 
 export interface LastingOutage {
   readonly name: 'outage';
+  /** Of one that is noticed only after the end: for how long no leader comes, and which servers have exited. */
+  readonly reason?: LocalText;
   /** They have a quorum, and reach each other. */
   readonly servers: readonly ProcessId[];
   /** Since then they have had no fault and no leader. */

@@ -27,11 +27,19 @@ export function harmsOf(
       : harm,
   );
   if (failure?.property !== LEADERLESS || harms.some(({ name }) => name === 'outage')) return harms;
-  const { atUs, event } = failure;
+  const { atUs, event, reason } = failure;
   const servers = scenario.run.ensemble.servers.flatMap(({ id }) => (run.world.isUp(id) ? [id] : []));
   return [
     ...harms,
-    { name: 'outage', servers, sinceUs: conditionsOf(run)?.changedUs ?? 0, rows: [], atUs, event },
+    {
+      name: 'outage',
+      servers,
+      sinceUs: conditionsOf(run)?.changedUs ?? 0,
+      rows: [],
+      atUs,
+      event,
+      ...(reason && { reason }),
+    },
   ];
 }
 

@@ -17,7 +17,9 @@ import type { Observation, RemarksOf, RemarksOfThePast } from '../../text/narrat
 import { epochsOf, lastLogged, serverAt, type ZabStates } from '../serverFacts.ts';
 
 type History = Tree['history'];
-type Predicate<Seen> = (seen: Seen, self: Readonly<Server>, world: ZabStates) => boolean;
+/** A server without its bugs: no remark may depend on which of them are on. */
+type Self = Omit<Readonly<Server>, 'config'> & { readonly config: Omit<Server['config'], 'variants'> };
+type Predicate<Seen> = (seen: Seen, self: Self, world: ZabStates) => boolean;
 
 const isOnOwnDisk: Predicate<{ readonly zxid: Zxid }> = ({ zxid }, { id }, world) =>
   isDurable(world, id, zxid);
@@ -102,12 +104,12 @@ export function remarksOn(observation: unknown, process: ProcessId, world: ZabSt
 }
 
 /** Whether a leader would not commit with as many of the other voters as can answer without a quorum of these. */
-function needs(self: Readonly<Server>, quorum: QuorumSystem, other: QuorumSystem): boolean {
+function needs(self: Self, quorum: QuorumSystem, other: QuorumSystem): boolean {
   const voters = [...new Set([...other.voters, ...quorum.voters])].sort(
     (a, b) => Number(quorum.voters.includes(a)) - Number(quorum.voters.includes(b)),
   );
   while (voters.length > 0 && containsQuorum(quorum, voters)) voters.pop();
-  return !wouldCommit(self, voters);
+  return !wouldCommit(self as Server, voters);
 }
 
 const historyOf = (world: ZabStates, id: ProcessId): History | undefined =>

@@ -81,7 +81,9 @@ export function waitingTexts(
   const isBacked = (id: number | null) =>
     waiting.some(({ server, leader }) => leader === id && server !== id);
   const goalOf = ({ waitsFor, leader }: Waiting) =>
-    waitsFor === 'itself' ? '' : words.goals(isBacked(leader) ? leader : null)[waitsFor];
+    waitsFor === 'itself'
+      ? ''
+      : words.goals(waitsFor !== 'votes' || isBacked(leader) ? leader : null)[waitsFor];
   const told = (hasOwnTime: boolean) =>
     reasonTexts(
       waiting.flatMap(({ reasons }) => reasons.filter((one) => 'line' in one === hasOwnTime)),

@@ -25,3 +25,11 @@ export interface WrittenStory extends Partial<Record<keyof Scenario, unknown>> {
   /** `site`, `leader`, `order`, or several of them. */
   readonly forEach?: string | readonly string[];
 }
+
+/** A story whose steps include a `roll`. */
+export type Procedure = Omit<Widened<Scenario>, 'steps'> & {
+  readonly steps: readonly (
+    | PlainStory['steps'][number]
+    | ({ readonly roll: unknown } & Record<string, unknown>)
+  )[];
+};

@@ -17,6 +17,8 @@ import type { EnsembleConfig } from '../../../model/index.ts';
 import { standInsOf, standInWarnings } from './standIns.ts';
 import { withFixesNamed } from './fixes.ts';
 import type { OwnZooCfg } from '../../../model/configuration/ensembleConfig.ts';
+import type { ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
+import { writtenWarnings } from '../origin.ts';
 
 /**
  * @param fallbackName - What a story that has no name is called.
@@ -31,16 +33,17 @@ export function resolveScenario(given: PlainStory, fallbackName = 'unnamed'): Re
       ? { config: resolveEnsemble(ensemble, clients), warnings: [] }
       : resolveZooCfg(ensemble, clients);
   const standIns = standInsOf(scenario);
-  const warnings = [...known.warnings, ...standInWarnings(standIns)];
+  const ofSteps: ScenarioWarning[] = [];
   const binds = scenario.zablab > 2 || scenario.steps.some((step) => 'ownAddress' in step);
   const config = withFirstLeader(binds ? known.config : withOldFiles(known.config), ensemble.firstLeader);
-  const read = zooCfgReader(ensemble, known.config, warnings);
-  const plain = resolveAmong({ config, warnings }, scenario, fallbackName, {
+  const read = zooCfgReader(ensemble, known.config, ofSteps);
+  const plain = resolveAmong({ config, warnings: [] }, scenario, fallbackName, {
     decide: resolveDecisions,
     readRecorded: resolveRecorded,
     readZooCfg: binds ? read : (...given) => asOldFile(read(...given)),
   });
-  const resolved = standIns.length === 0 ? plain : { ...plain, standIns };
+  const warnings = [...known.warnings, ...standInWarnings(standIns), ...writtenWarnings(scenario, ofSteps)];
+  const resolved = { ...plain, warnings, ...(standIns.length > 0 && { standIns }) };
   const { fixes } = ensemble;
   if (!fixes) return withVerbsNoted(resolved);
   const { bugs, variants } = resolved.run.ensemble;

@@ -25,7 +25,7 @@ import { merged } from '../../../sim/data/merged.ts';
 import { mapped } from '../../../sim/data/mapped.ts';
 
 /** Where a story says nothing, it continues for at least this long after its last step. */
-const UNTIL_AFTER_LAST_STEP_US = 5_000_000;
+export const UNTIL_AFTER_LAST_STEP_US = 5_000_000;
 
 /** A recording ends when its clients were done. */
 export const hasOpenEnd = ({ until, recorded }: Scenario): boolean =>
@@ -181,6 +181,7 @@ function assumedIn({ ensemble: written }: Scenario, ensemble: RunDescription['en
 }
 
 const askedOf = (scenario: Scenario, all: readonly UnfoldedStep[]) => ({
+  story: scenario,
   steps: scenario.steps,
   origins: all.map(({ path, isEnd, isImplied }) => (isEnd || isImplied === true ? null : path)),
   sources: mapped(all, ({ path }) => (path[0] === 'steps' ? Number(path[1]) : -1)),

@@ -39,6 +39,9 @@ export interface UnfoldedStep {
   readonly isImplied?: true;
 }
 
+/** The step that ends a fault with `for`. The plan of a run lacks it if it comes after the end of the story. */
+export const endsOfFaults = new WeakMap<Fault, PlanStep<Expectation>>();
+
 /**
  * @returns The steps in their order, after them what ends those that last for a while; the latest of their known times; and
  *   the latest time if each wait takes as long as it may.
@@ -89,6 +92,7 @@ export function resolveSteps(
       const endMoment = later(known, forUs);
       requireInTime(latestUs(endMoment), endPath);
       const endStep = { moment: endMoment, action: { do: 'fault', fault: end } } as const;
+      endsOfFaults.set(fault, endStep);
       ends.push({ step: endStep, atUs: latestUs(endMoment), path: endPath, text: undefined, isEnd: true });
     });
     cast = afterStart(cast, step);

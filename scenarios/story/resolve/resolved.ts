@@ -26,6 +26,7 @@ import type { AuthoredSessionState } from '../authored/authoredService.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';
 import type { StandIn } from './standIns.ts';
 import type { Path, ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
+import type { Scenario } from '../authored/scenario.ts';
 
 /** An entry of the account that is known before the run. */
 export interface Objection {
@@ -60,6 +61,7 @@ export interface ResolvedScenario {
 }
 
 interface AskedSteps {
+  readonly story: Scenario;
   readonly steps: readonly AuthoredStep[];
   /** For each step of the run: where it stands in the story. Null: it starts a client, or ends a fault that lasts `for` a while. */
   readonly origins: readonly (Path | null)[];

@@ -3,6 +3,7 @@ import { differencesOf } from '../../../model/bugs/differences.ts';
 import { type NamedRelease, releaseAsked, releaseMeant } from '../../../model/nearestRelease.ts';
 import type { Path, ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
 import type { Scenario } from '../authored/scenario.ts';
+import { originOf } from '../origin.ts';
 
 export interface StandIn {
   readonly own: string;
@@ -20,7 +21,7 @@ export function standInFor(named: NamedRelease | undefined, path: Path): readonl
 export function standInsOf({ ensemble, steps }: Pick<Scenario, 'ensemble' | 'steps'>): readonly StandIn[] {
   const ofEach = (parts: unknown, path: Path): readonly StandIn[] =>
     (Array.isArray(parts) ? parts : []).flatMap((part: { readonly release?: NamedRelease }, at) =>
-      standInFor(part.release, [...path, at, 'release']),
+      standInFor(part.release, [...path, originOf(part)?.index ?? at, 'release']),
     );
   const all = [
     ...standInFor(ensemble.release, ['ensemble', 'release']),

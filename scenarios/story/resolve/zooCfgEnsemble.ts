@@ -76,8 +76,7 @@ const FRESH = { zxid: 0, currentEpoch: 0, acceptedEpoch: 0 } as const;
 export const readZooCfgOf = /* @__PURE__ */ keepingLast(readFiles);
 
 function readFiles(ensemble: AuthoredZooCfg): ReadZooCfg {
-  if ([ensemble.zooCfg].flat().some((text) => /^[^=\n#]*[./\\][^=\n]*$/.test(text.trim().slice(0, 4_096))))
-    throw new ScenarioError(['ensemble', 'zooCfg'], { id: 'error.zooCfgIsPath', params: {} });
+  for (const text of [ensemble.zooCfg].flat()) refuseName(text, ['ensemble', 'zooCfg']);
   const files = filesOf(ensemble);
   const wrong = wrongMyids(files);
   const reading = readEnsemble(
@@ -110,6 +109,12 @@ function readFiles(ensemble: AuthoredZooCfg): ReadZooCfg {
     }),
   );
   return { config: { ...reading.ensemble, servers }, warnings: [...warnings, ...ofMyids] };
+}
+
+/** @throws ScenarioError for `zooCfg: new.cfg`, which is meant as `zooCfgFile`. */
+function refuseName(text: string, path: Path): void {
+  if (/^[^=\n#]*[./\\][^=\n]*$/.test(text.trim().slice(0, 4_096)))
+    throw new ScenarioError(path, { id: 'error.zooCfgIsPath', params: {} });
 }
 
 interface WrongMyid {
@@ -152,13 +157,14 @@ function filesOf({ zooCfg, myid, release: named }: AuthoredZooCfg): readonly Ser
 }
 
 /**
- * @param warnings - Takes what is doubtful about a new file, once.
+ * @param warnings - Takes what is doubtful about a new file.
  * @returns What reads the `zoo.cfg` that a start brings.
  */
 export const zooCfgReader =
   (ensemble: AuthoredEnsemble, config: EnsembleConfig, warnings: ScenarioWarning[]): ZooCfgReader =>
   (zooCfg, server, path, release = ensemble.release) => {
     const text = typeof zooCfg === 'string' ? zooCfg : textOf(ensemble, zooCfg, path);
+    refuseName(text, path);
     const file = readZooCfg({ zooCfg: text, myid: String(server), release: releaseMeant(release) });
     const [error] = file.errors;
     if (error !== undefined) {
@@ -168,11 +174,7 @@ export const zooCfgReader =
     }
     if (typeof zooCfg === 'string') {
       for (const { line, column, ...problem } of file.warnings)
-        addWarning(warnings, {
-          path,
-          within: { line, column },
-          problem: problemOf(problem as ZooCfgWarning),
-        });
+        warnings.push({ path, within: { line, column }, problem: problemOf(problem as ZooCfgWarning) });
     }
     const {
       reconfigEnabled = false,
@@ -195,12 +197,6 @@ export const zooCfgReader =
       throw new ScenarioError(path, { id: 'error.listsStranger', params: { server: stranger.id } });
     return own;
   };
-
-/** Several servers can start with the same new file. */
-function addWarning(warnings: ScenarioWarning[], warning: ScenarioWarning): void {
-  const text = JSON.stringify(warning);
-  if (!warnings.some((other) => JSON.stringify(other) === text)) warnings.push(warning);
-}
 
 /** @returns The text with which the story begins for a server. */
 function textOf({ zooCfg, myid }: AuthoredEnsemble, server: number, path: Path): string {

@@ -32,8 +32,9 @@ export function scalarProblem(shape: ScalarShape, value: unknown): Mistake | nul
       if (typeof value === 'number') return { id: 'error.badSeed', params: { found: String(value) } };
       return typeof value === 'string' ? seedProblem(value) : wrongType(['text'], value);
     case 'word':
-      return typeof value === 'string'
-        ? wordProblem(shape.of, shape.words, value)
+      // YAML reads `release: 3.9` as a number.
+      return typeof value === 'string' || (typeof value === 'number' && shape.of === 'release')
+        ? wordProblem(shape.of, shape.words, String(value))
         : wrongType(['text'], value);
     case 'integer':
       if (Number.isInteger(value) && !Number.isSafeInteger(value))

@@ -17,15 +17,20 @@ export function checkScenario(value: unknown): Scenario {
   if (value === null || value === undefined)
     throw new ScenarioError([], { id: 'error.emptyFile', params: {} });
   checkVersion(value);
-  const { ensemble, steps, sites, forEach } = value as Keyed;
-  const needsReader =
-    (sites ?? forEach) !== undefined ||
-    isForReader(ensemble) ||
-    (Array.isArray(steps) && steps.some(isForReader));
-  if (!Array.isArray(value) && needsReader) throw new ScenarioError([], { id: 'site.unread', params: {} });
+  if (isWritten(value)) throw new ScenarioError([], { id: 'site.unread', params: {} });
   checkShape(scenarioShape, value, []);
   // The shape is the table of this type; the tests hold the two together.
   return value as Scenario;
+}
+
+/** Whether it has words that `casesOf` replaces. */
+export function isWritten(story: unknown): boolean {
+  const { ensemble, steps, sites, forEach } = (Array.isArray(story) ? {} : Object(story)) as Keyed;
+  return (
+    (sites ?? forEach) !== undefined ||
+    isForReader(ensemble) ||
+    (Array.isArray(steps) && steps.some(isForReader))
+  );
 }
 
 export const isForReader = (part: unknown): boolean =>

@@ -4,6 +4,8 @@ import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { KeyGroup, RecordShape, Shape } from './shape.ts';
 import { accepts, thingOf, thingsOf, wrongType } from './valueKind.ts';
 import { unknownWord } from '../words/wordProblem.ts';
+import { clip } from '../syntax/time.ts';
+import { suggest } from '../../text/suggest.ts';
 
 type Keyed = Readonly<Record<string, unknown>>;
 
@@ -51,13 +53,13 @@ function checkRecord(shape: RecordShape, value: Keyed, path: Path): void {
   const present = Object.keys(value).filter((key) => value[key] !== undefined);
   for (const key of present) {
     const known = Object.hasOwn(shape.keys, key) ? shape.keys[key] : shape.others;
-    if (known === undefined || known === null) throw unknownKey(key, Object.keys(shape.keys), path);
+    if (known === undefined || known === null)
+      throw notOfVerb(shape, present, key, path) ?? unknownKey(key, Object.keys(shape.keys), path);
     const needs = Object.hasOwn(shape.goesWith, key) ? shape.goesWith[key] : undefined;
     if (needs !== undefined && !needs.some((other) => present.includes(other)))
-      throw new ScenarioError(
-        [...path, key],
-        { id: 'error.strayKey', params: { key, needs } },
-        { key: true },
+      throw (
+        notOfVerb(shape, present, key, path) ??
+        new ScenarioError([...path, key], { id: 'error.strayKey', params: { key, needs } }, { key: true })
       );
     checkShape(known, value[key], [...path, key]);
   }
@@ -76,6 +78,29 @@ function checkRecord(shape: RecordShape, value: Keyed, path: Path): void {
   const missing = shape.required.find((key) => !present.includes(key));
   if (missing !== undefined)
     throw new ScenarioError(path, { id: 'error.missingKey', params: { key: missing } });
+}
+
+/** @returns For `timeout` or `for` beside `waitFor`, the error that names `atMost`. Null if the key is misspelt, or lacks its one companion. */
+function notOfVerb(
+  { oneOf, goesWith, keys }: RecordShape,
+  present: readonly string[],
+  key: string,
+  path: Path,
+) {
+  const verb = present.find((one) =>
+    oneOf.some((group) => group.role === 'verb' && group.keys.includes(one)),
+  );
+  const hasBetterHint = Object.hasOwn(goesWith, key)
+    ? (goesWith[key]?.length ?? 0) < 4
+    : suggest(key, Object.keys(keys)) !== null;
+  // Within braces, the rest of a text after a comma looks like a key.
+  if (verb === undefined || hasBetterHint || !/^\w+$/.test(key)) return null;
+  const takes = [...Object.keys(goesWith).filter((one) => goesWith[one]?.includes(verb)), 'optional'];
+  return new ScenarioError(
+    [...path, key],
+    { id: 'error.notOfVerb', params: { verb, key: clip(key), takes } },
+    { key: true },
+  );
 }
 
 function checkGroup({ role, keys }: KeyGroup, present: readonly string[], path: Path): void {

@@ -6,12 +6,11 @@ import { writtenStepShape } from '../shape/scenarioShape.ts';
 import type { Keyed } from '../shape/typed.ts';
 import { thingOf } from '../shape/valueKind.ts';
 import { SERVER_ID_MAX } from '../words/vocabulary.ts';
+import { withOrigin } from '../origin.ts';
 
 export interface Naming {
   readonly sites: ReadonlyMap<unknown, readonly number[]>;
   readonly servers: readonly number[];
-  /** Gets, for the path of each list, the index at which each of its new items was written. */
-  readonly origins?: Map<string, readonly number[]>;
 }
 
 export const THE_SITE = 'the site';
@@ -42,11 +41,10 @@ export function withIds(shape: Shape, value: unknown, path: Path, naming: Naming
     const items = value.map((item, index) => withIds(list.of, item, [...path, index], naming));
     if (list.max === 2 && value.length === 2 && value.some((end) => naming.sites.has(end)))
       return linksOf(items, naming);
-    naming.origins?.set(
-      path.join(),
-      items.flatMap((all, index) => all.map(() => index)),
-    );
-    return [items.flat()];
+    const isOfRecords = naming.sites.size > 0 && value.every((item) => thingOf(item) === 'object');
+    const marked = (all: readonly unknown[], index: number): readonly unknown[] =>
+      all.map((one) => withOrigin(one as Keyed, { index, part: value[index] as Keyed }));
+    return [isOfRecords ? items.flatMap(marked) : items.flat()];
   }
   const keyed = forms.find((form) => form.kind === 'record' || form.kind === 'byServer');
   if (keyed === undefined || thingOf(value) !== 'object') return [value];

@@ -1,6 +1,4 @@
 /** Reads a story from the text of a file: YAML, and so JSON too. Errors know their line and column. */
-import { checkScenario } from '../shape/checkScenario.ts';
-import { resolveScenario } from '../resolve/resolve.ts';
 import { isRest } from '../resolve/targets.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { type Position, ScenarioError } from '../../text/mistakes/scenarioError.ts';
@@ -15,7 +13,6 @@ import {
   type YamlDocument,
   type YamlFormat,
 } from './yaml/readYaml.ts';
-import { wrongArgument } from '../../text/mistakes/wrongArgument.ts';
 
 export interface StoryText {
   readonly scenario: Scenario;
@@ -31,19 +28,6 @@ const STORY: YamlFormat = {
   prose: ['title', 'asks', 'answer', 'text', 'source', 'en', 'zh-CN'],
   hasData: true,
 };
-
-/**
- * @param text - The contents of a story file.
- * @throws ScenarioError with its position at the first mistake.
- */
-export function readStory(text: string): StoryText {
-  if (typeof (text as unknown) !== 'string') throw wrongArgument('readStory', 'text', "'zablab: 3 …'", text);
-  return readStoryWith(text, (value) => {
-    const scenario = checkScenario(value);
-    resolveScenario(scenario);
-    return { scenario };
-  });
-}
 
 /** @param read - Checks the plain data. Its errors get their positions. */
 export function readStoryWith<Read>(text: string, read: (value: unknown) => Read) {

@@ -13,8 +13,17 @@ export function wordProblem(kind: WordKind, known: readonly string[], word: stri
 
 export const unknownWord = (kind: WordKind, known: readonly string[], word: string): Mistake => ({
   id: 'error.unknownWord',
-  params: { kind, word: clip(word), suggestion: suggest(word, known), known },
+  params: {
+    kind,
+    word: clip(word),
+    suggestion: suggest(word, known) ?? (kind === 'key' ? beginningOf(word, known) : null),
+    known,
+  },
 });
+
+/** `roll` of `rollingRestart`. Shorter keys begin too many words. */
+const beginningOf = (word: string, known: readonly string[]): string | null =>
+  known.find((key) => key.length > 3 && word.startsWith(key)) ?? null;
 
 const publishedRanges = (): readonly string[] =>
   Object.entries(publishedPatches).map(([line, [first, last]]) => `${line}.${first}–${line}.${last}`);

@@ -161,6 +161,8 @@ export const errorsInEnglish = {
       input: `this recorded input has both "${p.first}" and "${p.second}": keep one`,
     })[p.role],
   'error.someKeyOf': (p: { keys: readonly string[] }) => `this is empty: add ${alternatives(p.keys, 'en')}`,
+  'error.notOfVerb': (p: { verb: string; key: string; takes: readonly string[] }) =>
+    `a step with "${p.verb}" has no "${p.key}"; it takes ${p.takes.join(', ')}`,
   'error.strayKey': (p: { key: string; needs: readonly string[] }) =>
     `"${p.key}" can only be used with ${alternatives(
       p.needs.map((key) => `"${key}"`),

@@ -105,9 +105,11 @@ export const interventionsInEnglish = {
   'intervention.portInUse': (p: { server: number; port: number }) =>
     `clients cannot reach server ${p.server}: another process uses its port ${p.port}`,
   'intervention.unknownVerb': (p: { word: string; suggestion: string | null; known: readonly string[] }) =>
-    p.suggestion === null
-      ? `unknown verb "${p.word}" (${p.known.includes('help') ? 'help lists the verbs' : `known: ${known(p.known)}`})`
-      : `unknown verb "${p.word}"${meant(p.suggestion)}`,
+    ['roll', 'waitFor'].includes(p.word)
+      ? `"${p.word}" is a step of a story file, as in { at: 10s, ${p.word}: all }: see "Procedures" in docs/reference/stories.md`
+      : p.suggestion === null
+        ? `unknown verb "${p.word}" (${p.known.includes('help') ? 'help lists the verbs' : `known: ${known(p.known)}`})`
+        : `unknown verb "${p.word}"${meant(p.suggestion)}`,
   'intervention.expected': (p: {
     thing: InterventionThing;
     found: string | null;

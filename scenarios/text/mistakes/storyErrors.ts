@@ -9,7 +9,9 @@ const servers = (ids: readonly number[]): string =>
 export const storyErrorsInEnglish = {
   // Sites and cases
   'site.unread': () =>
-    'only commands and tests read "zooCfgFile", "roll", "sites" and "forEach", and only in a story; for the page, use zablab view FILE',
+    'this takes one story of plain steps: casesOf(story) gives those for "roll", "sites", "forEach" and "zooCfgFile"',
+  'site.noFiles': () =>
+    'files cannot be read here: open the story with zablab view FILE, or give casesOf a function that reads them',
   'site.name': () => 'the name of a site is one word that begins with a letter, and no role such as leader',
   'site.pattern': (p: { max: number }) => `a pattern may have at most ${p.max} wildcards`,
   'site.twice': (p: { server: number; other: string }) => `server ${p.server} is already in site ${p.other}`,
@@ -130,8 +132,8 @@ export const storyErrorsInEnglish = {
     `the new file gives server ${p.server} other ports, which zablab cannot simulate. Servers with the old file would not reach it`,
   'warning.otherAddress': (p: { server: number }) =>
     `the new file gives server ${p.server} another address; zablab assumes that both addresses lead to the same machine`,
-  'warning.startOrder': (p: { server: number }) =>
-    `these servers start at the same instant, and the story fails if ${p.server} starts last. Write their order, or try each with "forEach: order"`,
+  'warning.startOrder': (p: { server: number | null }) =>
+    `these servers start at the same instant, and ${p.server === null ? 'the story is too long to try other orders' : `the story fails if ${p.server} starts last`}. Write their order, or try each with "forEach: order"`,
   'warning.outOfOrder': (p: { atUs: number; aboveUs: number; hasTime: boolean }) =>
     `this step happened at ${moment(p.atUs)}, before a step above it (${moment(p.aboveUs)}). ${p.hasTime ? '"at" does not wait for other steps; "then" does' : '"after" and "when" count events from the start of the run; to wait for a server from here, use "waitFor"'}`,
   'warning.judgedEarly': (p: { atUs: number; untilUs: number }) =>

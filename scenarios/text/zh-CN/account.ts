@@ -16,6 +16,7 @@ import { propertyInChinese } from './properties.ts';
 
 const misses: Readonly<Record<Miss['why'], string>> = {
   late: '从未发生：运行在它之前就结束了',
+  unfinished: '在运行结束时尚未完成',
   noEvent: '从未发生：它等待的事件没有出现，或出现得太晚，运行已经结束（until）',
   idle: '没有找到作用对象',
   noMessage: '没有扣留任何消息：没有发送过这样的消息',
@@ -36,6 +37,7 @@ const OPTIONAL = '加上 “optional: true”（用 --do 时加上 optional 一�
 
 const remedies: Readonly<Partial<Record<Miss['why'], string>>> = {
   late: '请推迟 “until”',
+  unfinished: '请推迟 “until”',
   unanswered: '它的客户端必须在运行结束前连上一台为客户端提供服务的服务器',
   noFailure: '请在这段时间里加一次写入，看服务器如何应对（用 --do 时："时间 write leader /x=1"）',
   noWork: '请在这段时间里加一次写入',
@@ -119,6 +121,7 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
   'account.dropped': (p) =>
     `生成的 ${p.stories} 个故事中有 ${p.dropped} 个没有结论，超过五分之四；请生成能避开下面原因的故事`,
   'account.unmet': (p) => `未满足：${p.claim}${p.because === null ? '' : `；实际：${p.because}`}`,
+  'account.stops': () => '等待达到时限，操作流程停止',
   'account.stopped': (p) => `操作流程在等待“${p.claim}”时停止${p.because === null ? '' : `：${p.because}`}`,
   'account.unjudged': (p) => `未检查：${p.claim}${p.because === null ? '' : `（${p.because}）`}`,
   'account.violated': (p) =>
@@ -146,6 +149,11 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
     `种子为 ${p.seed} 的运行在故障结束前出现过循环：服务器 ${list(p.servers, 'zh-CN')} 不停地${p.message === null ? '取得角色又失去角色' : `发送 ${p.message}`}。这些运行也得到了检查`,
   'account.endlessVotes': (p) =>
     `没有领导者的投票者与没有投票权的服务器不停地互相应答（ZOOKEEPER-3534）：种子为 ${p.seed} 的运行中的服务器 ${list(p.servers, 'zh-CN')}。这些运行也得到了检查`,
+  'account.missingBug': (p) =>
+    `模型用 ${p.modelled} 代替 ${p.own}，故事在其上通过；但带上 ${p.own} 所含的 ${p.bug} 后故事失败。要查看该缺陷，请${p.release === null ? `加上 --set variants=${p.bug}` : `模拟 ${p.release} 版本`}`,
+  'account.untriedBug': (p) =>
+    `${p.own} 含有 ${p.bug}，而模拟的 ${p.modelled} 没有。带上该缺陷后故事太长或没有结论，因此不知道它在 ${p.own} 上是否通过`,
+  'account.loopAhead': () => '结束时没有领导者，服务器在不停地重试；不知道余下的步骤能否结束这种状态',
   'account.noStart': () => '没有启动任何服务器',
   'account.unusedLink': (p) =>
     `这条链路没有被使用，所以 ${p.step} 没有任何影响。在选举之外，服务器只通过法定人数端口与领导者通信。`,

@@ -9,6 +9,7 @@ const LEADERLESS = 'the ensemble has a leader';
 function titleOf(name: string): string | undefined {
   // It is judged at the end of a run, and is not in the catalogue.
   if (name === LEADERLESS) return '集群有领导者';
+  if (name === 'the procedure goes on') return '操作流程继续进行';
   return Object.hasOwn(titles, name) ? titles[name] : undefined;
 }
 

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readStory } from '../../../api/index.ts';
-import { openInput } from '../../../cli/files/storySource.ts';
+import { openInput } from '../../../cli/stories/storySource.ts';
 import { fileSetting } from '../../../cli/search/fileSetting.ts';
 import { subjectOf } from '../../../cli/search/subjects.ts';
 import { inThisThread } from '../../../search/driver.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { readStory } from '../../../api/index.ts';
 import { remarkText } from '../../../api/message.ts';
-import { openInput } from '../../../cli/files/storySource.ts';
+import { openInput } from '../../../cli/stories/storySource.ts';
 import { reportEntry } from '../../../cli/output/report/inquiry.ts';
 import { fileSetting } from '../../../cli/search/fileSetting.ts';
 import type { CampaignOptions, FuzzSetting } from '../../../cli/search/fuzzOptions.ts';

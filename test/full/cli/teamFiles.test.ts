@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { resolveScenario, runScenario, storyFromLink } from '../../../api/index.ts';
 import { assertHolds, assertInvariant, within } from '../../../cli/entries/test.ts';
-import { casesOf } from '../../../cli/files/storyCases.ts';
-import { viewTarget } from '../../../cli/files/viewTarget.ts';
+import { casesOf } from '../../../scenarios/run/written/cases.ts';
+import { viewTarget } from '../../../cli/stories/viewTarget.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
@@ -93,7 +93,7 @@ describe('the loss of each site, with each leader', () => {
       const steps = [{ at: '0s', start: 'all' }];
       const { cases } = casesOf(
         { zablab: 3, seed: String(seed), ensemble, network, steps, forEach: 'leader', until: '9s' },
-        {},
+        undefined,
       );
       const results = cases.map(({ story }) => runScenario(resolveScenario(story)));
       expect(results.map(({ leader, verdict }) => (verdict === 'passed' ? leader : verdict)).join('')).toBe(

@@ -11,7 +11,7 @@ import { profileNames } from '../../../api/index.ts';
 import { GuidedSearch } from '../../../search/guided/guidedSearch.ts';
 import { modelSpace } from '../../../search/guided/modelSpace.ts';
 import { storySpace } from '../../../search/guided/storySpace.ts';
-import { verbOf } from '../../../search/shrink/parts.ts';
+import { verbOf } from '../../../scenarios/story/parts.ts';
 import type { Drawn } from '../../../search/subject.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 import { isFull, oneIn } from '../../support/amount.ts';

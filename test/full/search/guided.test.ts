@@ -14,7 +14,7 @@ import { harmsIn } from '../../../scenarios/run/harm/monitors.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
 import { anyFaults } from '../../../search/guided/anyFaults.ts';
 import { decisionIn } from '../../../search/guided/decisions.ts';
-import { verbOf } from '../../../search/shrink/parts.ts';
+import { verbOf } from '../../../scenarios/story/parts.ts';
 import { faultRecords, faultVerbs } from '../../../scenarios/story/verbs/faults.ts';
 import { Branch, startOf } from '../../../search/guided/branch.ts';
 

@@ -1,8 +1,8 @@
 /** A search for a harm ends at a run that has it, so its report must have it, too. */
 import { expect, it } from 'vitest';
-import { readStory } from '../../../scenarios/story/syntax/readStory.ts';
 import { subjectOf } from '../../../cli/search/subjects.ts';
 import { given } from '../../support/given.ts';
+import { readStory } from '../../../scenarios/run/written/readStory.ts';
 
 // Its first violation has nothing to do with its harm, and other sessions for its writes lose that harm.
 const { scenario: story } = readStory(`zablab: 3

@@ -1,7 +1,6 @@
 /** Captions and headlines count servers as the run does, also with bugs and with differing members. */
 import { expect, it } from 'vitest';
 import { storyToLink } from '../../../api/index.ts';
-import { readStory } from '../../../scenarios/story/syntax/readStory.ts';
 import { captionOf } from '../../../viz/picture/caption/captionOf.ts';
 import { motionsIn } from '../../../viz/state/motionsShown.ts';
 import { verdictAnnouncement } from '../../../viz/tables/why/announcements.ts';
@@ -9,6 +8,7 @@ import { rowAt } from '../../../viz/trace/rows.ts';
 import { SERVER_MARK } from '../../../viz/words/serverNames.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 import { layersOf, replayOfLongRun, speeches } from '../../viz/motionFaults.ts';
+import { readStory } from '../../../scenarios/run/written/readStory.ts';
 
 const { en } = speeches;
 

@@ -13,7 +13,6 @@ import {
   storyToLink,
   writeCapsule,
 } from '../../../api/index.ts';
-import { readStory } from '../../../scenarios/story/syntax/readStory.ts';
 import { replayOfStory } from '../../../tools/generate/gallery/replays.ts';
 import { storedFailure } from '../../../tools/generate/pins/storedFailures.ts';
 import { fails } from '../../../viz/bugs/compare/difference.ts';
@@ -36,6 +35,7 @@ import { oneIn } from '../../support/amount.ts';
 import { given } from '../../support/given.ts';
 import { falseCaptions } from '../../viz/falseCaptions.ts';
 import { layersOf, replayOfLongRun, speeches, stepsOf } from '../../viz/motionFaults.ts';
+import { readStory } from '../../../scenarios/run/written/readStory.ts';
 
 interface Told {
   readonly atMs: number;

@@ -22,7 +22,7 @@ const tasks: readonly Task[] = [
   {
     title: 'Read and write story files',
     example: 'storyFile',
-    names: ['readStory', 'writeStory'],
+    names: ['readStory', 'casesOf', 'writeStory'],
   },
   {
     title: 'Change a story for one run',

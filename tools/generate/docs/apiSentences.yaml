@@ -74,7 +74,13 @@ stories: lists the built-in stories.
 storyTitles: lists the names and titles of the built-in stories that teach, without loading them.
 storyNamed: returns the built-in story with this name, or undefined. It also finds the stories about bugs.
 loadStory: loads one built-in story, or returns null if none has this name.
-readStory: reads a story from YAML or JSON text. If the text is invalid, it throws a `ScenarioError` with the line and column.
+readStory: >-
+  reads a story from YAML or JSON text. If the text is invalid, it throws a `ScenarioError` with the line and column. A `roll` or a site
+  becomes plain steps. A story with `forEach` or a `zooCfgFile` stays as it is written; give it to `casesOf`.
+casesOf: >-
+  turns a story with `roll`, `sites`, `forEach` or `zooCfgFile` into its cases, each with a `name` and a `story` of plain steps. The function
+  gets the name of each file, and returns its text, as in `casesOf(story, (name) => readFileSync(name, 'utf8'))`. Only the settings are read;
+  `zablab check` also judges the files, such as their volumes.
 writeStory: writes a story as YAML.
 writeSteps: returns the steps of a story as YAML, without indentation.
 checkScenario: returns the value as a story, or throws a `ScenarioError`.

@@ -12,7 +12,7 @@ import {
   storyNamed,
 } from '../../../api/index.ts';
 import { bugNamed } from '../../../model/index.ts';
-import { changed } from '../../../search/shrink/parts.ts';
+import { changed } from '../../../scenarios/story/parts.ts';
 import { withoutClaims } from '../../../search/shrink/shrink.ts';
 import { storyLines } from '../../../search/shrink/storyToPaste.ts';
 import { failingBugs, failureThrough, pathOfFailure, storedFailure } from './storedFailures.ts';

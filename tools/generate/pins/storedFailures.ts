@@ -8,7 +8,7 @@ import { experiment, replayed } from '../../../scenarios/run/experiment.ts';
 import { budgetOfBlame } from '../../../scenarios/run/knownBug.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { withFixed } from '../../../search/subjects/accepting.ts';
-import { withEnsemble } from '../../../search/shrink/parts.ts';
+import { withEnsemble } from '../../../scenarios/story/parts.ts';
 import { isValid } from '../../../search/shrink/removeContradictions.ts';
 import { hasBug } from '../../../model/bugs/affected.ts';
 import { releases } from '../../../model/index.ts';

@@ -32,7 +32,7 @@ export const propertiesInChinese: typeof propertiesInEnglish = {
   brokeAt: ({ time }) => `在原来的运行中，这个性质在 ${time} 被违反`,
   recorded: ({ zablab }) => `由 zablab ${zablab} 发现。这就是原来的那次运行。`,
   byMeaning: ({ zablab, percent }) =>
-    `由 zablab ${zablab} 发现。这个版本的运行过程与它不同，所以重放了当时的随机决定，其中 ${percent}% 仍然适用。这次运行不能改动。`,
+    `由 zablab ${zablab} 发现。这个版本的运行过程与它不同${percent === null ? '' : `，所以重放了当时的随机决定，其中 ${percent}% 仍然适用`}。这次运行不能改动。`,
   changedRun: ({ zablab }) => `由 zablab ${zablab} 发现，之后有改动：这是另一次运行。`,
   cutShort: ({ time }) => `显示到 ${time} 为止。`,
 };

@@ -19,8 +19,6 @@ export const chinese: Translation<typeof english> = {
   ...shellInChinese,
 
   'wrong.command': (p) => `未知的命令 “${p.word}”${meant(p.suggestion)}`,
-  'wrong.stepOfFile': (p) =>
-    `“${p.word}” 是故事文件中的步骤，例如 { at: 10s, ${p.word}: all }：见 docs/reference/stories.md 的 “Procedures”`,
   'wrong.topic': (p) => `没有与 “${p.word}” 相符的分组、故事、动词或缺陷${meant(p.suggestion)}`,
   'wrong.option': (p) => `未知的选项 “${p.option}”${meant(p.suggestion)}`,
   'wrong.optionTooEarly': (p) => `“${p.option}” 应写在命令之后：zablab ${p.command} … ${p.option}`,
@@ -41,8 +39,6 @@ export const chinese: Translation<typeof english> = {
     `${p.path}：警告：ZooKeeper 无法读取带这种字节顺序标记的文件。在服务器上请存为不带该标记的 UTF-8`,
   'zooCfg.overrides': (p) =>
     `${p.path}：警告：某一步给服务器换上带有新值的 zoo.cfg 之后，--set ${p.key} 对它就不再生效`,
-  'release.missingBug': (p) =>
-    `模型用 ${p.modelled} 代替 ${p.own}，故事在其上通过；但带上 ${p.own} 所含的 ${p.bug} 后故事失败。要查看该缺陷，请${p.release === null ? `加上 --set variants=${p.bug}` : `模拟 ${p.release} 版本`}`,
   'zooCfg.notSimulated': (p) => `${p.path}：未模拟：${p.keys}`,
   'wrong.storySetting': (p) => `--set ${p.key} 在此不适用：它用于单个故事，如 “zablab run 故事”`,
   'wrong.changedRecord': (p) => `${p.option}：${p.path} 是已记录的运行，不能改动：请给出它的故事`,

@@ -1,6 +1,7 @@
 /** What `fuzz`, `replay`, `explain` and `shrink` say, in Simplified Chinese. */
 import { alternatives, grouped, type Translation } from '../../../../api/index.ts';
 import { type fuzzInEnglish, rate } from '../fuzz.ts';
+import { propertyInChinese } from '../../../../scenarios/text/zh-CN/properties.ts';
 
 const meant = (suggestion: string | null, otherwise: string): string =>
   suggestion === null ? otherwise : `：是否想写 “${suggestion}”？`;
@@ -99,6 +100,8 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.interrupted': (p) => `完成 ${grouped(p.runs)} 次运行后被中断。到此为止：`,
   'capsule.holds': (p) =>
     `不再被违反：${p.property}${p.objection === null ? '' : `；在此之前模型自身的断言失败：${p.objection}`}`,
+  'capsule.gone': (p) =>
+    `${p.path}：警告：这个失败由 zablab ${p.by} 记录。在 ${p.own} 中故事的运行过程不同，${p.property === null ? '没有重现它' : `不再违反“${propertyInChinese(p.property)}”`}`,
   'capsule.ownChanged': (p) => `运行已经改变，而只有提出该性质的测试才能检查它：${p.property}`,
 
   'shrink.progress': (p) => `尝试 ${grouped(p.attempts)} 次 · ${p.steps} 步 · ${grouped(p.events)} 个事件`,

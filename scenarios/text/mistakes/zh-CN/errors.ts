@@ -123,6 +123,7 @@ export const errorsInChinese: Translation<typeof errorsInEnglish> = {
       input: `录制的这项输入同时有 “${p.first}” 和 “${p.second}”：只能保留一个`,
     })[p.role],
   'error.someKeyOf': (p) => `此处没有内容：请给出 ${alternatives(p.keys, 'zh-CN')}`,
+  'error.notOfVerb': (p) => `含 “${p.verb}” 的步骤没有 “${p.key}”；可用：${p.takes.join('、')}`,
   'error.strayKey': (p) => {
     const needs = alternatives(
       p.needs.map((key) => `“${key}”`),

@@ -65,9 +65,11 @@ export const interventionsInChinese: Translation<typeof interventionsInEnglish> 
   'intervention.portCount': (p) => `${p.servers} 台服务器各需一个端口，实际有 ${p.ports} 个`,
   'intervention.portInUse': (p) => `客户端无法连接服务器 ${p.server}：端口 ${p.port} 已被其他进程占用`,
   'intervention.unknownVerb': (p) =>
-    p.suggestion === null
-      ? `未知的动词 “${p.word}”（${p.known.includes('help') ? 'help 会列出所有动词' : `可用：${known(p.known)}`}）`
-      : `未知的动词 “${p.word}”：是不是想写 “${p.suggestion}”？`,
+    ['roll', 'waitFor'].includes(p.word)
+      ? `“${p.word}” 是故事文件中的步骤，例如 { at: 10s, ${p.word}: all }：见 docs/reference/stories.md 的 “Procedures”`
+      : p.suggestion === null
+        ? `未知的动词 “${p.word}”（${p.known.includes('help') ? 'help 会列出所有动词' : `可用：${known(p.known)}`}）`
+        : `未知的动词 “${p.word}”：是不是想写 “${p.suggestion}”？`,
   'intervention.expected': (p) =>
     `此处应为${things[p.thing](p.targets)}，实际${p.found === null ? '已到末尾' : `为 “${p.found}”`}；写法：${p.usage}`,
   'intervention.tooMuch': (p) =>

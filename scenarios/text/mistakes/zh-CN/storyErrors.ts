@@ -7,7 +7,8 @@ import type { storyErrorsInEnglish } from '../storyErrors.ts';
 
 export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
   'site.unread': () =>
-    '只有命令和测试会读取故事中的 “zooCfgFile”、“roll”、“sites” 和 “forEach”；要在页面中查看，请用 zablab view FILE',
+    '这里只接受一个由普通步骤组成的故事：casesOf(story) 会把 “roll”、“sites”、“forEach” 和 “zooCfgFile” 换成普通步骤',
+  'site.noFiles': () => '这里无法读取文件：请用 zablab view FILE 打开故事，或给 casesOf 一个读取文件的函数',
   'site.name': () => '站点名必须是以字母开头的一个词，且不能是 leader 等角色名',
   'site.pattern': (p) => `一个模式最多可以有 ${p.max} 个通配符`,
   'site.twice': (p) => `服务器 ${p.server} 已属于站点 ${p.other}`,
@@ -111,7 +112,7 @@ export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
     `新文件给了服务器 ${p.server} 其他端口，zablab 无法模拟。使用旧文件的服务器将连不上它`,
   'warning.otherAddress': (p) => `新文件给了服务器 ${p.server} 另一个地址；zablab 假定两个地址指向同一台机器`,
   'warning.startOrder': (p) =>
-    `这些服务器在同一瞬间启动；如果 ${p.server} 最后启动，故事就会失败。请写明启动顺序，或用 “forEach: order” 逐种尝试`,
+    `这些服务器在同一瞬间启动；${p.server === null ? '故事太长，无法尝试其他顺序' : `如果 ${p.server} 最后启动，故事就会失败`}。请写明启动顺序，或用 “forEach: order” 逐种尝试`,
   'warning.outOfOrder': (p) =>
     `该步骤发生在 ${moment(p.atUs)}，早于它上面的某个步骤（${moment(p.aboveUs)}）。${p.hasTime ? '“at” 不会等待其他步骤，“then” 才会' : '“after” 和 “when” 从运行开始时起统计事件；要从这里开始等待某台服务器，请使用 “waitFor”'}`,
   'warning.judgedEarly': (p) =>

@@ -6,8 +6,8 @@ import { beginRun, resolveScenario } from '../../../../api/index.ts';
 import { raceBehind } from '../../../../apps/conform/lockstep/otherOrders.ts';
 import { viewFields } from '../../../../apps/conform/lockstep/outcome.ts';
 import { scriptOf } from '../../../../apps/conform/lockstep/script.ts';
-import { readStory } from '../../../../scenarios/story/syntax/readStory.ts';
 import { given } from '../../../support/given.ts';
+import { readStory } from '../../../../scenarios/run/written/readStory.ts';
 
 it.each([
   ['one-batch.yaml', 1, '2.32 2.32', '2.32 2.33 2.32'],

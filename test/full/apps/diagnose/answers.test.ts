@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { withoutSecrets } from '../../../../apps/diagnose/configuration/withoutSecrets.ts';
+import { withoutSecrets } from '../../../../scenarios/story/resolve/withoutSecrets.ts';
 import { readStory, resolveScenario, runScenario } from '../../../../api/index.ts';
 import { folderWith, zablab } from '../../../cli/terminal.ts';
 

@@ -4,12 +4,15 @@ import { failureEntry } from '../../scenarios/run/account/accountOf.ts';
 import { ASSERTION, type Failure } from '../../scenarios/run/failure.ts';
 import { variantsIn } from '../../scenarios/story/resolve/fixes.ts';
 import { AssertionError } from '../../sim/index.ts';
-import type { PreparedRun } from './prepareRun.ts';
 
 export const isInjected = ({ run }: ResolvedScenario): boolean => variantsIn(run).length > 0;
 
 /** @returns The run up to the event that has thrown, and its result with that failure. @throws Any other error. */
-export function beforeAssertion(error: unknown, open: PreparedRun, { world }: ZabRun) {
+export function beforeAssertion(
+  error: unknown,
+  open: { readonly resolved: ResolvedScenario; readonly begin: () => ZabRun },
+  { world }: ZabRun,
+) {
   if (!(error instanceof AssertionError) || !isInjected(open.resolved)) throw error;
   const { eventCount: event, nowUs: atUs } = world;
   const failure: Failure = { property: ASSERTION, event, atUs, message: error.message };

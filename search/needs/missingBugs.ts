@@ -7,10 +7,11 @@ import { rulesOf } from '../../model/release.ts';
 import { verdictOf } from '../../scenarios/run/account/account.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
-import type { Objection, ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import type { Objection, ResolvedScenario, RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
-import { TRIAL_EVENTS_MAX } from '../../search/needs/neededParts.ts';
-import { tell } from '../terminal/language/message.ts';
+import { type Answer, experiment, type Replay, replayed } from '../../scenarios/run/experiment.ts';
+import { say } from '../../scenarios/text/message.ts';
+import { runScenario } from '../../scenarios/run/run.ts';
 
 type Part = { readonly release?: NamedRelease; readonly start?: unknown };
 
@@ -34,24 +35,40 @@ function withBug(ensemble: EnsembleConfig, { fix, release, variants }: (typeof b
   return { release: null, ensemble: { ...ensemble, variants: [...ensemble.variants, ...variants] } };
 }
 
+/** A story of 20,000 writes fits into one replay. */
+const BUDGET = { events: 4_000_000, ofOneReplay: 1_000_000 };
+
+/** @returns The story with an objection for each such bug that fails it, or may. */
+export function withMissingBugs(story: ResolvedScenario): ResolvedScenario {
+  if (story.objections !== undefined || story.standIns === undefined) return story;
+  return { ...story, objections: missingBugsOf(story) };
+}
+
 /** Tries each such bug that the model can add. It adds a bug to all servers, so a story with several releases is not tried. */
-export function missingBugsOf(story: ResolvedScenario, written: Scenario): readonly Objection[] {
-  if (story.standIns === undefined) return [];
-  const [named, ...others] = releasesNamedBy(written);
+function missingBugsOf(story: ResolvedScenario): readonly Objection[] {
+  const [named, ...others] = story.asked ? releasesNamedBy(story.asked.story) : [];
   const [own, modelled] = [releaseAsked(named), releaseMeant(named)];
   if (own === modelled || others.length > 0) return [];
-  const verdictIn = (ensemble: EnsembleConfig) =>
-    verdictOf(
-      judgeStory({ ...story, run: { ...story.run, ensemble } }, { eventsMax: TRIAL_EVENTS_MAX }).account,
-    );
+  const budget = { ...BUDGET };
+  const replay: Replay<RunDescription> = (run, eventsMax) => {
+    const judged = judgeStory({ ...story, run }, { eventsMax });
+    const verdict = verdictOf(judged.account);
+    return replayed(judged, verdict === 'noVerdict' ? null : verdict === 'failed');
+  };
+  const answerIn = (ensemble: EnsembleConfig): Answer =>
+    experiment(story.run, (run) => ({ ...run, ensemble }), { replay, budget });
   const missing = bugsOnlyIn(own, modelled);
-  return bugRecords.flatMap((record) => {
+  const objections = bugRecords.flatMap((record): readonly Objection[] => {
     const bug = record.name;
     const added = missing.includes(bug) ? withBug(story.run.ensemble, record) : null;
-    if (added === null || verdictIn(added.ensemble) !== 'failed') return [];
-    if (verdictIn(story.run.ensemble) !== 'passed') return [];
+    const answer = added && answerIn(added.ensemble);
+    if (added === null || answer === 'gone') return [];
+    const id = answer === 'remains' ? 'account.missingBug' : 'account.untriedBug';
     const params = { own, modelled, bug, release: added.release };
-    const text = inEachLanguage((language) => tell({ id: 'release.missingBug', params }, language));
-    return { kind: 'finding', name: bug, outcome: 'missed', text };
+    const text = inEachLanguage((language) => say({ id, params }, language));
+    return [{ kind: 'finding', name: bug, outcome: 'missed', text }];
   });
+  if (objections.length === 0) return [];
+  // A story that does not pass as it is needs no objection. Only its whole run can tell.
+  return runScenario(story).isOk ? objections : [];
 }

@@ -27,16 +27,16 @@ import {
   suggest,
   tooLarge,
 } from '../../api/index.ts';
-import { type Changes, keyAndValue, settingsOf } from './changes.ts';
+import { type Changes, keyAndValue, settingsOf } from '../files/changes.ts';
 import { fileKeyOf } from '../../model/configuration/zooCfg/index.ts';
 import { settingNamed } from '../../scenarios/story/settings.ts';
 import type { Objection } from '../../scenarios/story/resolve/resolved.ts';
-import { startOrderWarnings } from './startOrders.ts';
+import { startOrderWarnings } from '../../scenarios/run/written/startOrders.ts';
 import { tell } from '../terminal/language/message.ts';
 import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/run/readTraceStory.ts';
 import { InputError, StoryFileError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
-import { type Configuration, configurationStory, withZooCfg } from './configurationStory.ts';
+import { type Configuration, configurationStory, namedFile } from '../files/configurationStory.ts';
 import {
   type FileKind,
   type FileKinds,
@@ -45,14 +45,21 @@ import {
   looksLikePath,
   STORY_KINDS,
 } from '../../scenarios/story/syntax/fileKinds.ts';
-import { asText, type InputFile, openFile, readWith, wrongKind } from './inputFile.ts';
+import { asText, type InputFile, openFile, readWith, wrongKind } from '../files/inputFile.ts';
 import type { Naming } from '../../scenarios/story/sites/withIds.ts';
 import { readStoryWith } from '../../scenarios/story/syntax/readStory.ts';
-import type { Place } from './files.ts';
+import type { Place } from '../files/files.ts';
 import { changed } from '../../scenarios/run/upgraded.ts';
 import { changesIn } from '../../scenarios/story/link/changesIn.ts';
 import { duration } from '../../scenarios/text/format.ts';
-import { casesOf } from './storyCases.ts';
+import { casesOf } from '../../scenarios/run/written/cases.ts';
+import type { AuthoredZooCfg } from '../../scenarios/story/authored/authoredEnsemble.ts';
+import type { FileReader } from '../../scenarios/run/written/namedFiles.ts';
+import type { Keyed } from '../../scenarios/story/shape/typed.ts';
+import { BUILD, buildName, VERSION } from '../../scenarios/run/version.ts';
+import { movedData, objectionsToFiles } from '../../apps/diagnose/configuration/stepFiles.ts';
+import { replayCapsule } from '../../search/capsule/replay.ts';
+import { withPlace } from '../../apps/diagnose/configuration/notices.ts';
 
 export type Input =
   | InputFile
@@ -69,17 +76,11 @@ export interface FoundStory {
   readonly positionOf: (place: { readonly path: Path; readonly within: Position | null }) => Position | null;
   readonly warningsIn?: Configuration['warningsIn'];
   readonly configuration?: Configuration['configuration'];
-  /** Whether this part of the story is the text of a file that a step names. */
-  readonly isFromFile?: (path: Path) => boolean;
   /** Why the files that it names do not work, or may not. */
   readonly objections?: readonly Objection[];
-  /** @returns Where a part of the story is in its file, in which one step may stand for several. */
-  readonly writtenAt?: (path: Path) => Path;
   /** Of a case of a story with `forEach`. */
   readonly name?: string;
   readonly label?: LocalText;
-  /** Where a step of the file has become several: see `Case`. */
-  readonly numbers?: readonly number[] | undefined;
   readonly naming?: Naming;
   readonly capsule?: Capsule;
   readonly recorded?: RecordedPart;
@@ -126,10 +127,33 @@ export function readCases(
   folder: string,
   place: Place,
   changes: Changes = {},
-  wanted?: Parameters<typeof casesOf>[2],
+  only?: { readonly name: string } | 'first',
 ) {
-  const { story, ofSteps, file } = withZooCfg(value, folder, place, changes);
-  return { ...casesOf(story, changes, wanted, ofSteps), file };
+  const files = new Map<string, Configuration>();
+  let first: Configuration | undefined;
+  let isReplaced = false;
+  const readFiles: FileReader = (names, path, release) => {
+    const file = files.get(names.join('\n')) ?? namedFile(names, path, folder, place, release);
+    files.set(names.join('\n'), file);
+    const step = path[0] === 'steps' ? (value as { steps: Keyed[] }).steps[Number(path[1])] : undefined;
+    if (step === undefined) first = file;
+    isReplaced ||= file !== first && ['roll', 'restart', 'start'].some((verb) => step?.[verb] === 'all');
+    return file.scenario.ensemble as AuthoredZooCfg;
+  };
+  const { cases, names } = casesOf(value, readFiles, { settings: settingsOf(changes), only });
+  const all = [...files.values()];
+  if (all.length === 0) return { cases, names };
+  const moves = all.slice(1).flatMap((after, at) => movedData(all[at] as Configuration, after));
+  const later = all.filter((one) => one !== first);
+  const file = {
+    ...(first && { configuration: first.configuration }),
+    objections: objectionsToFiles(first, later, isReplaced),
+    warningsIn: (language: Language, keys?: 'all' | 'judged') => [
+      ...new Set(all.flatMap(({ warningsIn }) => warningsIn(language, keys))),
+      ...moves.map((one) => withPlace(one)[language]),
+    ],
+  };
+  return { cases, names, file };
 }
 
 /** As `storyIn`, for the cases that the input names: for all of them, for the first, or for the only one. */
@@ -144,21 +168,18 @@ export function casesIn(
   const wanted = input.case !== undefined ? { name: input.case } : which === 'all' ? undefined : 'first';
   const read = (bytes: Buffer) =>
     readStoryWith(storyText(bytes), (value) => readCases(value, dirname(shown), place, changes, wanted));
-  const { cases, names, warnings, file, positionOf } = readWith({ ...input, shown }, read, STORY_BYTES_MAX);
+  const { cases, names, file, positionOf } = readWith({ ...input, shown }, read, STORY_BYTES_MAX);
   const about = { ...file, kind, path, fallbackName: basename(shown, extname(shown)) };
   const [first, ...others] = cases.map(
-    ({ story: scenario, writtenAt, assumed, ...one }): FoundStory => ({
+    ({ story: scenario, warnings, ...one }): FoundStory => ({
       ...about,
       ...one,
       scenario,
-      writtenAt,
-      positionOf: (at) => positionOf({ ...at, path: writtenAt(at.path) }),
+      positionOf,
       warningsIn: (language) => [
-        ...[
-          ...warnings,
-          ...assumed,
-          ...startOrderWarnings(scenario).map((warning) => ({ ...warning, path: writtenAt(warning.path) })),
-        ].map((warning) => tellWarning(warning, language, shown, positionOf(warning))),
+        ...[...warnings, ...startOrderWarnings(scenario)].map((warning) =>
+          tellWarning(warning, language, shown, positionOf(warning)),
+        ),
         ...(file?.warningsIn(language) ?? []),
         ...overriddenIn(scenario, changes).map((key) =>
           tell({ id: 'zooCfg.overrides', params: { path: shown, key } }, language),
@@ -197,22 +218,13 @@ export const warningLine = (
   found: FoundStory,
   warning: ScenarioWarning,
   language: Language,
-  word: string,
-): string =>
-  tellWarning(
-    { ...warning, path: found.writtenAt?.(warning.path) ?? warning.path },
-    language,
-    word,
-    found.positionOf(warning),
-  );
+  word: string | undefined,
+): string => tellWarning(warning, language, word, found.positionOf(warning));
 
 /** `warningsIn` has the warnings about a `zoo.cfg` that was read from a file, with their places there. */
-export const isOfStory = (
-  { configuration, isFromFile }: FoundStory,
-  { path }: { readonly path: Path },
-): boolean =>
+export const isOfStory = ({ configuration }: FoundStory, { path }: { readonly path: Path }): boolean =>
   path.at(-1) === 'release' ||
-  ((configuration === undefined || path[0] !== 'ensemble') && isFromFile?.(path) !== true);
+  ((configuration === undefined || path[0] !== 'ensemble') && path.at(-1) !== 'zooCfgFile');
 
 const exists = (word: string, io: Pick<Io, 'directory'>): boolean =>
   word !== '' && existsSync(resolve(io.directory, word));
@@ -235,6 +247,7 @@ export function storyIn(input: Input, changes: Changes = {}): FoundStory {
   if (kind === 'story') return casesIn(input, changes, 'only')[0];
   if (kind === 'capsule') {
     const capsule = capsuleIn(input);
+    warnIfGone(capsule, input);
     return { ...about, scenario: capsule.story, capsule };
   }
   if (kind === 'trace') {
@@ -249,6 +262,15 @@ export function storyIn(input: Input, changes: Changes = {}): FoundStory {
   if (kind !== 'recording') throw wrongKind(shown, kind, STORY_KINDS);
   const recorded = readWith(input, (bytes) => recordedPart(bytes, input.part), RECORDED_BYTES_MAX);
   return { ...about, scenario: recorded.story, recorded };
+}
+
+/** Each report prints commands that open its capsule, and users type them again after an upgrade. */
+function warnIfGone(capsule: Capsule, { shown, place }: InputFile): void {
+  const { zablab, build, failure } = capsule;
+  if (build === BUILD || place?.warn === undefined || replayCapsule(capsule).breaks) return;
+  const builds = { by: buildName(zablab, build), own: buildName(VERSION, BUILD) };
+  const property = failure.own === true ? null : failure.property;
+  place.warn({ id: 'capsule.gone', params: { path: shown, property, ...builds } });
 }
 
 export const capsuleIn = (file: InputFile): Capsule => readWith(file, readCapsule, CAPSULE_BYTES_MAX);

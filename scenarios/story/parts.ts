@@ -2,13 +2,11 @@
  * Splits a step into its moment and its action, and puts them together. Only this file treats steps as plain
  * fields.
  */
-import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
-import type {
-  AuthoredEnsemble,
-  AuthoredServerList,
-} from '../../scenarios/story/authored/authoredEnsemble.ts';
-import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
-import { verbs } from '../../scenarios/story/verbs/all.ts';
+import type { AuthoredStep } from './authored/authoredStep.ts';
+import type { AuthoredEnsemble, AuthoredServerList } from './authored/authoredEnsemble.ts';
+import type { Scenario } from './authored/scenario.ts';
+import { verbs } from './verbs/all.ts';
+import { originOf, withOrigin } from './origin.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 export type Verb = (typeof verbs)[number];
@@ -37,7 +35,10 @@ export const momentIn = (step: AuthoredStep): Fields =>
 
 /** The verb and its arguments. */
 export const actionIn = (step: AuthoredStep): Fields =>
-  Object.fromEntries(Object.entries(step).filter(([key]) => !MOMENT_KEYS.includes(key)));
+  withOrigin(
+    Object.fromEntries(Object.entries(step).filter(([key]) => !MOMENT_KEYS.includes(key))),
+    originOf(step),
+  );
 
 /** Whether they fit each other is checked when the story is resolved. */
 export const stepOf = (moment: Fields, action: Fields): AuthoredStep =>
@@ -46,7 +47,7 @@ export const stepOf = (moment: Fields, action: Fields): AuthoredStep =>
 /** @returns The same fields with changes; undefined removes a field. */
 export function changed<Value extends object>(value: Value, changes: Fields): Value {
   const entries = Object.entries({ ...value, ...changes }).filter(([, one]) => one !== undefined);
-  return Object.fromEntries(entries) as Value;
+  return withOrigin(Object.fromEntries(entries) as Value, originOf(value));
 }
 
 export const withSteps = (story: Scenario, steps: readonly AuthoredStep[]): Scenario => ({ ...story, steps });

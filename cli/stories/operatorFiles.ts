@@ -9,11 +9,11 @@ import {
   type DataDirectory,
   withLogDirectories,
   withoutDatabase,
-} from './dataDirectory.ts';
+} from '../files/dataDirectory.ts';
 import { type FileKinds, fileKinds } from '../../scenarios/story/syntax/fileKinds.ts';
-import type { Place } from './files.ts';
-import { readError, wrongKind } from './inputFile.ts';
-import { type OpenStream, openStream, readLog, STANDARD_INPUT } from './logFile.ts';
+import type { Place } from '../files/files.ts';
+import { readError, wrongKind } from '../files/inputFile.ts';
+import { type OpenStream, openStream, readLog, STANDARD_INPUT } from '../files/logFile.ts';
 import { type Input, openInput } from './storySource.ts';
 import { joinShown } from '../terminal/oneLine.ts';
 

@@ -1,15 +1,19 @@
 /** Real servers never start at the same instant. `forEach: order` lets each of them be the last. */
-import { resolveScenario, type Scenario, type ScenarioWarning } from '../../api/index.ts';
-import { verdictOf } from '../../scenarios/run/account/account.ts';
-import { judgeStory } from '../../scenarios/run/judge.ts';
-import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
-import { castOf } from '../../scenarios/story/resolve/resolve.ts';
-import { afterStart } from '../../scenarios/story/resolve/resolveMembership.ts';
-import { serversInUse } from '../../scenarios/story/resolve/resolveWait.ts';
-import { changed, verbOf } from '../../search/shrink/parts.ts';
+import { judgeAlone } from '../judge.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import { castOf } from '../../story/resolve/resolve.ts';
+import { afterStart } from '../../story/resolve/resolveMembership.ts';
+import { serversInUse } from '../../story/resolve/resolveWait.ts';
+import { changed, verbOf } from '../../story/parts.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import type { ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
+import { writtenPath } from '../../story/origin.ts';
+import { experiment } from '../experiment.ts';
 
 /** Enough for the earlier servers to elect a leader. */
 const APART = '2s';
+/** For all orders together. */
+const EVENTS_MAX = 2_000_000;
 
 /** @returns The last step that starts several servers at once, and these servers; -1 and none, if there is no such step. */
 export function jointStartOf(story: Scenario): { readonly at: number; readonly servers: readonly number[] } {
@@ -32,9 +36,14 @@ export function withLastStart(story: Scenario, last: number): Scenario {
 export function startOrderWarnings(story: Scenario): readonly ScenarioWarning[] {
   const losesDisk = (step: AuthoredStep): boolean => 'loseDisk' in step || 'restoreDisk' in step;
   const { at, servers } = story.steps.some(losesDisk) ? jointStartOf(story) : { at: 0, servers: [] };
-  const verdict = (one: Scenario) => verdictOf(judgeStory(resolveScenario(one)).account);
-  if (!story.steps.slice(0, Math.max(at, 0)).some(losesDisk) || verdict(story) !== 'passed') return [];
-  const server = servers.find((last) => verdict(withLastStart(story, last)) === 'failed');
-  if (server === undefined) return [];
-  return [{ path: ['steps', at], within: null, problem: { id: 'warning.startOrder', params: { server } } }];
+  if (!story.steps.slice(0, Math.max(at, 0)).some(losesDisk)) return [];
+  const method = { replay: judgeAlone, budget: { events: EVENTS_MAX } };
+  if (experiment(story, (one) => one, method) === 'remains') return [];
+  const answers = servers.map((last) => experiment(story, (one) => withLastStart(one, last), method));
+  if (answers.every((answer) => answer === 'gone')) return [];
+  const problem = {
+    id: 'warning.startOrder',
+    params: { server: servers[answers.indexOf('remains')] ?? null },
+  } as const;
+  return [{ path: writtenPath(story, ['steps', at]), within: null, problem }];
 }

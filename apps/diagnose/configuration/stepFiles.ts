@@ -1,14 +1,14 @@
 /** What is wrong or unknown about the files of a story, and about the change from one to the next. */
-import { objectionsTo } from '../../apps/diagnose/configuration/judgeConfiguration.ts';
-import { accountOfNotices, type Notice, notice } from '../../apps/diagnose/configuration/notices.ts';
-import { badIn } from '../../scenarios/run/account/account.ts';
-import { portEntries } from '../../scenarios/run/account/accountOf.ts';
-import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
-import { remarkText } from '../../scenarios/run/account/remarkText.ts';
-import { inEachLanguage } from '../../scenarios/text/translated.ts';
-import type { ReadConfiguration } from '../../apps/diagnose/configuration/readConfiguration.ts';
-import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
-import type { Objection } from '../../scenarios/story/resolve/resolved.ts';
+import { objectionsTo } from './judgeConfiguration.ts';
+import { accountOfNotices, type Notice, notice } from './notices.ts';
+import { badIn } from '../../../scenarios/run/account/account.ts';
+import { portEntries } from '../../../scenarios/run/account/accountOf.ts';
+import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
+import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
+import { inEachLanguage } from '../../../scenarios/text/translated.ts';
+import type { ReadConfiguration } from './readConfiguration.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import type { Objection } from '../../../scenarios/story/resolve/resolved.ts';
 
 /** A file as it was read, and the story in which its ensemble runs alone. */
 export interface ReadFile {

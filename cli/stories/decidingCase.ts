@@ -2,31 +2,25 @@
 import { setImmediate } from 'node:timers/promises';
 import { badIn, remarkText, say } from '../../api/index.ts';
 import { missedIn } from '../../scenarios/run/account/account.ts';
-import { isQuickStart } from '../../scenarios/run/outages/firstElection.ts';
 import type { Context } from '../terminal/context.ts';
-import type { Changes } from './changes.ts';
+import type { Changes } from '../files/changes.ts';
 import { resultOfStory } from './prepareRun.ts';
 import { casesIn, type Input } from './storySource.ts';
+import { outageOf, worstCase } from '../../scenarios/run/written/worstCase.ts';
 
-const RANKS = { failed: 0, noVerdict: 1, passed: 2 } as const;
-
-/** @returns Of the cases with the worst verdict, the one with an endless or else the longest outage; and lines about it and the others. */
+/** @returns The worst case, and lines about it and the others. */
 export async function decidingCase(given: Input, changes: Changes, { language }: Context) {
   const cases = casesIn(given, changes);
   const played = [];
   for (const found of cases.filter(({ label }) => label !== undefined)) {
     await setImmediate();
-    const { verdict, account, outages, endedAtUs } = resultOfStory(found, changes);
-    const counted = isQuickStart(outages[0]) ? outages.slice(1) : outages;
-    const outageUs = Math.max(0, ...counted.map(({ fromUs, untilUs }) => (untilUs ?? endedAtUs) - fromUs));
-    const isEndless = outages.at(-1)?.untilUs === null;
-    const rank = 2 * RANKS[verdict] - Number(isEndless);
-    const remark = badIn(account)[0] ?? missedIn(account)[0];
-    played.push({ found, verdict, rank, outageUs, isEndless, remark });
+    const result = resultOfStory(found, changes);
+    played.push({ found, result, verdict: result.verdict, ...outageOf(result) });
   }
-  const [worst] = played.toSorted((a, b) => a.rank - b.rank || b.outageUs - a.outageUs);
+  const worst = worstCase(played);
   if (worst === undefined) return { input: given, found: cases[0], lines: [], cases: undefined };
-  const { found, remark, outageUs } = worst;
+  const { found, result, outageUs } = worst;
+  const remark = badIn(result.account)[0] ?? missedIn(result.account)[0];
   const endless = played.flatMap((one) => (one.isEndless ? (one.found.name ?? []) : []));
   const { name = '', label = { en: name } } = found;
   const red = played.flatMap((one) => (one.verdict === 'passed' ? [] : (one.found.name ?? [])));

@@ -17,23 +17,25 @@ import {
   type Setting,
   type ZabRun,
 } from '../../api/index.ts';
-import { EXPECTED, LEADERLESS } from '../../scenarios/run/failure.ts';
-import { endedAs, withEndOf, withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
+import { EXPECTED, LEADERLESS, STOPPED } from '../../scenarios/run/failure.ts';
+import { endedAs, withEndOf, withProcedureEnd, withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 import { hasOpenEnd } from '../../scenarios/story/resolve/resolveListed.ts';
 import { stepsAfter } from '../../scenarios/story/resolve/endEarly.ts';
 import { InputError } from '../terminal/errors.ts';
-import { type Changes, keyAndValue, settingsOf, wordsOf } from './changes.ts';
+import { type Changes, keyAndValue, settingsOf, wordsOf } from '../files/changes.ts';
 import type { FoundStory } from './storySource.ts';
 import { upgradedWith } from '../../scenarios/run/upgraded.ts';
 import { linesWithIds } from '../../scenarios/story/sites/linesWithIds.ts';
-import { missingBugsOf } from './missingBugs.ts';
+import { withMissingBugs } from '../../search/needs/missingBugs.ts';
 import { throws } from '../../sim/data/thrown.ts';
+import { AS_WRITTEN } from '../../scenarios/run/run.ts';
+import { beforeAssertion } from './assertion.ts';
 
 export interface PreparedRun {
   /** The story with the changes applied. It can be saved and run again. */
   readonly scenario: Scenario;
   readonly resolved: ResolvedScenario;
-  readonly begin: (parts?: Pick<RunParts, 'forgets' | 'properties'>) => ZabRun;
+  readonly begin: (parts?: Pick<RunParts, 'forgets' | 'stopsLoops' | 'properties'>) => ZabRun;
   /** Whether the story, as it was written, takes a change. */
   readonly accepts: (change: Setting) => boolean;
   /** The file the story was read from; null for a built-in story. */
@@ -50,7 +52,8 @@ export const prepareRun = (found: FoundStory, changes: Changes): PreparedRun =>
 export function prepareOpenRun(found: FoundStory, changes: Changes): PreparedRun {
   const closed = prepared(found, changes, withChanges(found, changes));
   if (!isOpenEnded(found, changes)) return closed;
-  return { ...closed, resolved: { ...closed.resolved, isOpenEnded: true } };
+  const resolved = withProcedureEnd({ ...closed.resolved, isOpenEnded: true });
+  return { ...closed, resolved, begin: (parts) => beginRun(resolved, parts) };
 }
 
 /** @param run - At the planned end. @returns The story with its end, to which the caller advances the run. */
@@ -88,11 +91,13 @@ function prepared(found: FoundStory, changes: Changes, { scenario, capsule }: Fo
     capsule === undefined
       ? own.begin
       : (parts?: RunParts) => beginCapsule(capsule, () => own.begin({ properties: parts?.properties ?? [] }));
-  const ofRelease = found.kind === 'story' ? missingBugsOf(own.resolved, scenario) : [];
+  // With another bug, a procedure has another end.
+  const open = found.kind === 'story' ? resolveScenario(withChanges(found, changes).scenario) : null;
+  const ofRelease = (open && withMissingBugs(open).objections) ?? [];
   const objections = [...objectionsOf(found), ...ofRelease];
   const resolved = {
     ...withClaim(own.resolved, found.capsule?.failure, capsule),
-    ...(objections.length > 0 && { objections }),
+    objections,
   };
   return { ...own, resolved, begin, accepts: (change) => isAccepted(found.scenario, change) };
 }
@@ -108,7 +113,7 @@ function withClaim(
   capsule?: Capsule,
 ): ResolvedScenario {
   // A run judges its expectations and its ensemble by itself.
-  if (failure?.own !== true || [EXPECTED, LEADERLESS].includes(failure.property)) return resolved;
+  if (failure?.own !== true || [EXPECTED, LEADERLESS, STOPPED].includes(failure.property)) return resolved;
   const { property, message, finding } = failure;
   const atUs = capsule !== undefined && replayCapsule(capsule).isExact ? failure.atUs : null;
   // The error of a program has no other name than its message.
@@ -118,11 +123,19 @@ function withClaim(
 }
 
 /** Runs a story without printing it. @throws An input error if the story or a change is wrong. */
-export function resultOfStory(found: FoundStory, changes: Changes): RunResult {
-  const { resolved, begin } = prepareRun(found, changes);
-  const run = begin({ forgets: true });
-  run.advance(resolved.run.untilUs);
-  return resultOf(resolved, run);
+export const resultOfStory = (found: FoundStory, changes: Changes): RunResult =>
+  playedStory(found, changes).result;
+
+/** A story with its changes and its end, and its one verdict. */
+export function playedStory(original: FoundStory, changes: Changes, found = withEnd(original, changes)) {
+  const ready = prepared(original, changes, found);
+  const run = ready.begin(AS_WRITTEN);
+  try {
+    run.advance(ready.resolved.run.untilUs);
+  } catch (error) {
+    return { found, prepared: ready, ...beforeAssertion(error, ready, run) };
+  }
+  return { found, prepared: ready, run, result: resultOf(ready.resolved, run) };
 }
 
 export const accountOfStory = (found: FoundStory, changes: Changes): Account =>

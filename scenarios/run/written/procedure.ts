@@ -1,23 +1,21 @@
 /** Replaces each `roll`, and each `zooCfgFile` of a step, by plain steps (docs/decisions/0074-waits-and-rolls.md). */
-import {
-  type Path,
-  playStory,
-  resolveScenario,
-  type Scenario,
-  ScenarioError,
-  type ScenarioWarning,
-} from '../../api/index.ts';
-import { isWildcard } from '../../model/configuration/zooCfg/address.ts';
-import { writableLeader } from '../../scenarios/run/outages/service.ts';
-import type { AuthoredZooCfg } from '../../scenarios/story/authored/authoredEnsemble.ts';
-import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
-import { castOf } from '../../scenarios/story/resolve/resolve.ts';
-import { serversInUse } from '../../scenarios/story/resolve/resolveWait.ts';
-import type { Cast } from '../../scenarios/story/resolve/servers.ts';
-import { checkScenario, isForReader } from '../../scenarios/story/shape/checkScenario.ts';
-import { checkShape } from '../../scenarios/story/shape/checkShape.ts';
-import { type rollOrders, writtenShape } from '../../scenarios/story/shape/scenarioShape.ts';
-import { actionIn, changed, type Fields, momentIn, stepOf } from '../../search/shrink/parts.ts';
+import { isWildcard } from '../../../model/configuration/zooCfg/address.ts';
+import { writableLeader } from '../outages/service.ts';
+import type { AuthoredZooCfg } from '../../story/authored/authoredEnsemble.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
+import { serversInUse } from '../../story/resolve/resolveWait.ts';
+import type { Cast } from '../../story/resolve/servers.ts';
+import { checkScenario, isForReader } from '../../story/shape/checkScenario.ts';
+import { checkShape } from '../../story/shape/checkShape.ts';
+import { type rollOrders, writtenShape } from '../../story/shape/scenarioShape.ts';
+import { actionIn, changed, type Fields, momentIn, stepOf } from '../../story/parts.ts';
+import { type Path, ScenarioError, type ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { applySettings, type Setting } from '../../story/settings.ts';
+import { caught } from '../../../sim/data/thrown.ts';
+import { originOf, withOrigin } from '../../story/origin.ts';
+import { playStory } from '../play.ts';
 
 type RollOrder = (typeof rollOrders)[number];
 
@@ -28,6 +26,8 @@ export interface Reading {
   readonly order?: RollOrder | undefined;
   /** @returns The story as it will be run, to see who leads. */
   readonly asRun: (story: Scenario) => Scenario;
+  /** `--servers`, which decides whom `all` means. */
+  readonly sizes: readonly Setting[];
 }
 
 interface Written extends Fields {
@@ -45,40 +45,48 @@ const APART = '5s';
 // oxlint-disable-next-line unicorn/no-thenable -- a word of the format: text, never a function
 const then = (time: unknown = '0s'): Fields => ({ then: time });
 
-/** @returns The story; for each of its steps, the index of the step that it comes from; and what zablab has assumed. */
+/** @returns The story, each step with its origin; and what zablab has assumed. */
 export function withPlainSteps(value: unknown, reading: Reading) {
   const { steps: all } = Object(value) as Fields;
   if (!Array.isArray(all) || !all.some(isForReader)) return { story: value as Scenario, warnings: [] };
   checkShape(writtenShape, value, []);
   const written = all as readonly Written[];
   const bare = checkScenario(changed(value as Scenario, { steps: [], expect: undefined, until: undefined }));
-  const settings = written.map((step, index) => reading.fileOf(index) ?? settingsIn(step));
-  const casts = settings.map((ensemble) => ensemble && castOf({ ensemble, steps: [] }));
+  const origins = written.map((part, index) => originOf(part) ?? { index, part });
+  const files = origins.map(({ index }) => reading.fileOf(index));
+  const casts = written.map((step, index) => castOfFile(files[index] ?? settingsIn(step), index));
   const lists = written.map((step, index) =>
     isForReader(step) ? (step.members ?? casts[index]?.servers) : undefined,
   );
   const base = withSpare(
-    bare,
+    applySettings(bare, reading.sizes),
     lists.flatMap((list) => list ?? []),
   );
   const cast = castOf(base);
   const steps: AuthoredStep[] = [];
-  const origins: number[] = [];
   for (const [index, step] of written.entries()) {
-    const place = { base, cast, above: steps, path: ['steps', index], file: reading.fileOf(index) };
+    const place = { base, cast, above: steps, path: ['steps', index], file: files[index] };
     const plain =
       step.roll === undefined
         ? startsOf(step, place)
         : rollOf({ ...step, ...(reading.order && { order: reading.order }) }, lists[index], place, reading);
-    steps.push(...plain);
-    origins.push(...plain.map(() => index));
+    steps.push(
+      ...plain.map((one) => withOrigin(changed(one, { optional: step['optional'] }), origins[index])),
+    );
   }
   const warnings = casts.flatMap((other, index) => (other ? addressWarnings(cast, other, index) : []));
-  return { story: { ...(value as Scenario), ensemble: base.ensemble, steps }, origins, warnings };
+  return { story: { ...(value as Scenario), ensemble: base.ensemble, steps }, warnings };
 }
 
 const settingsIn = ({ roll, zooCfg }: Written): AuthoredZooCfg | undefined =>
   roll !== undefined && typeof zooCfg === 'string' ? { zooCfg } : undefined;
+
+/** @throws ScenarioError about the step: the file of the ensemble is another. */
+function castOfFile(ensemble: AuthoredZooCfg | undefined, index: number): Cast | undefined {
+  const cast = ensemble && caught(ScenarioError, () => castOf({ ensemble, steps: [] }));
+  if (!(cast instanceof ScenarioError)) return cast;
+  throw new ScenarioError(['steps', index, 'zooCfg'], cast.problem, { within: cast.within });
+}
 
 /** A machine that only a later file lists is a spare one. */
 function withSpare(story: Scenario, listed: readonly number[]): Scenario {

@@ -6,7 +6,8 @@ import { type Property, readProperties } from '../../../model/configuration/zooC
 import { readerOf } from '../../../model/configuration/zooCfg/propertyNames.ts';
 import { isMembershipKey } from '../../../model/configuration/zooCfg/members.ts';
 import { isSettingKey, settingRows } from '../../../model/configuration/zooCfg/settings.ts';
-import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import type { Scenario } from '../authored/scenario.ts';
+import { originOf, withOrigin } from '../origin.ts';
 
 /** Of the keys whose value is any text. */
 const USED =
@@ -66,6 +67,8 @@ function keptLines(written: readonly string[], { key, keyAt, valueAt }: Property
 export function storyWithoutSecrets(story: Scenario): Scenario {
   const { ensemble, steps } = story;
   const cleaned = (text: string): string => withoutSecrets(text, 'named');
+  const inStep = <Step extends object>(step: Step): Step =>
+    'zooCfg' in step && typeof step.zooCfg === 'string' ? { ...step, zooCfg: cleaned(step.zooCfg) } : step;
   return {
     ...story,
     ensemble:
@@ -76,8 +79,9 @@ export function storyWithoutSecrets(story: Scenario): Scenario {
             zooCfg:
               typeof ensemble.zooCfg === 'string' ? cleaned(ensemble.zooCfg) : ensemble.zooCfg.map(cleaned),
           },
-    steps: steps.map((step) =>
-      'zooCfg' in step && typeof step.zooCfg === 'string' ? { ...step, zooCfg: cleaned(step.zooCfg) } : step,
-    ),
+    steps: steps.map((step) => {
+      const origin = originOf(step);
+      return withOrigin(inStep(step), origin && { ...origin, part: inStep(origin.part) });
+    }),
   };
 }

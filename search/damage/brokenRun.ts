@@ -1,28 +1,28 @@
 /**
  * Finds the failing run that a capsule, a story file or a built-in story describes, and what breaks in it.
  */
-import {
-  beginReplay,
-  beginRun,
-  breachesOf,
-  type Capsule,
-  decisionLine,
-  duration,
-  type Failure,
-  type KnownBug,
-  playStory,
-  type Replay,
-  replayCapsule,
-  type ResolvedScenario,
-  resolveScenario,
-  type Scenario,
-  type ZabRun,
-} from '../../api/index.ts';
-import { EXPECTED } from '../../scenarios/run/failure.ts';
+import { breachesOf, EXPECTED, type Failure, STOPPED } from '../../scenarios/run/failure.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
-import type { FoundStory } from './storySource.ts';
-import { STUCK } from '../../search/subject.ts';
+import { STUCK } from '../subject.ts';
 import { budgetOfBlame, knownBugWithin } from '../../scenarios/run/knownBug.ts';
+import type { Capsule } from '../capsule/capsule.ts';
+import type { KnownBug } from '../../scenarios/run/runResult.ts';
+import { beginReplay, type Replay, replayCapsule } from '../capsule/replay.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import { beginRun } from '../../scenarios/run/run.ts';
+import { decisionLine } from '../capsule/lines.ts';
+import { duration } from '../../scenarios/text/format.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+
+interface FoundStory {
+  readonly scenario: Scenario;
+  readonly fallbackName: string;
+  readonly path: string | null;
+  readonly capsule?: Capsule;
+}
 
 export interface BrokenRun {
   readonly story: Scenario;
@@ -116,10 +116,10 @@ function ofStory({ scenario: story, fallbackName, path }: FoundStory, property?:
   return { story, shrinkable: () => story, resolved, failure, begin: () => beginRun(resolved), path };
 }
 
-/** An expectation that is not met has no cause to explain. */
+/** An expectation that is not met has no cause to explain, unless it is a wait. */
 function firstIn(resolved: ResolvedScenario): Failure | null {
   const { failure } = judgeStory(resolved);
-  return failure?.property === EXPECTED ? null : failure;
+  return failure?.property === EXPECTED ? firstOf(resolved, [STOPPED]) : failure;
 }
 
 function firstOf(resolved: ResolvedScenario, properties: readonly string[]): Failure | null {

@@ -14,12 +14,12 @@ import {
 } from '../../api/index.ts';
 import { StoryFileError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
-import type { PageParameters } from './link.ts';
+import type { PageParameters } from '../files/link.ts';
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 import { isOpenFor, linesFor } from './prepareRun.ts';
-import { keyAndValue } from './changes.ts';
+import { keyAndValue } from '../files/changes.ts';
 import { ENSEMBLE_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
-import { asText, type InputFile, readWith } from './inputFile.ts';
+import { asText, type InputFile, readWith } from '../files/inputFile.ts';
 import { asStory, type FoundStory, type Input, openInput, storyIn } from './storySource.ts';
 import { upgradedWith } from '../../scenarios/run/upgraded.ts';
 import { namedAfterFile } from '../../scenarios/story/link/storyLink.ts';
@@ -72,6 +72,8 @@ export function pageParameters(
   if (found.path === null) return [['story', input.shown], ...changes, ...format, ...end];
   // A changed story is no longer the recorded run.
   if (found.capsule !== undefined && changes.length === 0) return [['run', capsuleToLink(found.capsule)]];
+  // The page judges a story only as it is written, so its end is part of it.
+  if (changes.length === 0) return [['file', storyLink(input.shown, { ...found, scenario: ended })]];
   return [['file', storyLink(input.shown, found)], ...changes, ...format, ...end];
 }
 

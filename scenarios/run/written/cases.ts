@@ -1,0 +1,218 @@
+/** Makes plain stories of one that has `roll`, `sites`, `forEach` or `zooCfgFile` (docs/decisions/0081-one-language-and-one-end.md). */
+import { storyWithoutSecrets } from '../../story/resolve/withoutSecrets.ts';
+import { containsQuorum, quorumSystemOf, weightOf } from '../../../model/index.ts';
+import { writableLeader } from '../outages/service.ts';
+import type { WrittenStory } from '../../story/authored/plainStory.ts';
+import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
+import { checkShape } from '../../story/shape/checkShape.ts';
+import { rollOrders, writtenKeys, writtenShape } from '../../story/shape/scenarioShape.ts';
+import { record } from '../../story/shape/shape.ts';
+import { isSiteName, sitesOf } from '../../story/sites/sites.ts';
+import { type Naming, THE_SITE, withIds } from '../../story/sites/withIds.ts';
+import { micros } from '../../story/syntax/latencyText.ts';
+import { inEachLanguage } from '../../text/translated.ts';
+import { changed } from '../../story/parts.ts';
+import { type Reading, withPlainSteps } from './procedure.ts';
+import { jointStartOf, withLastStart } from './startOrders.ts';
+import { stepsOf } from '../judge.ts';
+import { type FileReader, withNamedFiles } from './namedFiles.ts';
+import type { LocalText } from '../../text/language.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { ScenarioError, type ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
+import { applySettings, parseSetting, type Setting } from '../../story/settings.ts';
+import { asWritten, originOf, writtenPath, writtenWarnings } from '../../story/origin.ts';
+import { checkScenario, isWritten } from '../../story/shape/checkScenario.ts';
+import { groupBy } from '../../../sim/data/groupBy.ts';
+import { playStory } from '../play.ts';
+import { say } from '../../text/message.ts';
+import { suggest } from '../../text/suggest.ts';
+import { withListsOfSides } from '../../story/syntax/readStory.ts';
+
+/** One plain story of those that a written one stands for. */
+export interface StoryCase {
+  readonly story: Scenario;
+  /** As in `FILE#east-3`; empty without `forEach`. */
+  readonly name: string;
+  readonly label?: LocalText;
+  /** What zablab has assumed about it. */
+  readonly warnings: readonly ScenarioWarning[];
+  /** The servers of each site. */
+  readonly naming: Naming;
+}
+
+interface CaseOptions {
+  /** Changes that will be made to each case. They decide who leads, and whom `all` means. */
+  readonly settings?: readonly Setting[];
+  /** Making a case can take an election, so the others are left out. */
+  readonly only?: { readonly name: string } | 'first' | undefined;
+}
+
+/** The copies of a step are optional, but one of them must have an effect. If none has, the first is judged as the step was written. */
+function withIdleCopies(story: Scenario): Scenario {
+  const copies = story.steps.filter((step) => step.optional === true && asWritten(step).optional !== true);
+  if (copies.length === 0) return story;
+  const seen = stepsOf(story).flatMap(({ outcome, path }) => (outcome === 'seen' ? [path?.[1]] : []));
+  const firsts = [...groupBy(copies, (step) => originOf(step)?.index)].flatMap(([index, [first]]) =>
+    seen.includes(index) ? [] : first,
+  );
+  const steps = story.steps.map((step) =>
+    firsts.includes(step) ? changed(step, { optional: undefined }) : step,
+  );
+  return { ...story, steps };
+}
+
+/** @returns The story with ids for its sites and with plain steps. @throws ScenarioError about the story as it is written. */
+function plain(written: unknown, naming: Naming, reading: Reading): Omit<StoryCase, 'name'> {
+  let [latest] = withIds(writtenShape, written, [], naming);
+  try {
+    const { story, warnings } = withPlainSteps(latest, reading);
+    const assumed = writtenWarnings(latest as object, warnings);
+    latest = story;
+    resolveScenario(story);
+    return { story: storyWithoutSecrets(withIdleCopies(story)), naming, warnings: assumed };
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    let { problem } = error;
+    if (problem.id === 'error.unknownWord' && problem.params.known.includes('the rest')) {
+      const known = [...[...naming.sites.keys()].map(String), ...problem.params.known];
+      problem = {
+        ...problem,
+        params: { ...problem.params, known, suggestion: suggest(problem.params.word, known) },
+      };
+    }
+    throw new ScenarioError(writtenPath(latest, error.path), problem, {
+      key: error.atKey,
+      within: error.within,
+    });
+  }
+}
+
+/** @throws ScenarioError if another server leads first: the case would not be what its name says. */
+function ledBy(firstLeader: number, story: Scenario, settings: readonly Setting[]): Scenario {
+  // An election waits only 200 ms for a better vote, which is too short for a distant server.
+  const lasting = `${micros(story.ensemble.startup ?? '0s') + 100_000}us`;
+  const near = { at: '0s', slow: firstLeader, latency: '1ms', for: lasting, optional: true } as const;
+  const steps = story.network === undefined ? story.steps : [...story.steps, near];
+  const led = { ...story, ensemble: { ...story.ensemble, firstLeader }, steps };
+  const { run } = playStory(resolveScenario(applySettings(led, settings)), {
+    parts: { isUnchecked: true },
+    everyUs: 50_000,
+    isOver: ({ world }) => writableLeader(world.states()) !== null,
+  });
+  const found = writableLeader(run.world.states()) ?? firstLeader;
+  if (found === firstLeader) return led;
+  throw new ScenarioError(['forEach'], { id: 'site.otherLeader', params: { firstLeader, found } });
+}
+
+const noFiles: FileReader = (_names, path) => {
+  throw new ScenarioError(path, { id: 'site.noFiles', params: {} });
+};
+
+/** @returns The cases that are wanted, and the names of all. @throws ScenarioError about the story as it is written. */
+export function casesOf(
+  written: unknown,
+  readFiles: FileReader = noFiles,
+  { settings = [], only: wanted }: CaseOptions = {},
+): { readonly cases: readonly StoryCase[]; readonly names: readonly string[] } {
+  const withKey = (key: string) => settings.filter((one) => parseSetting(one).key === key);
+  const asked = withKey('release').map(parseSetting).at(-1)?.value;
+  const { story: value, ofSteps: files } = withNamedFiles(withListsOfSides(written), readFiles, asked);
+  const { sites: authored, forEach, ...rest } = { ...(value as WrittenStory) };
+  checkShape(record(writtenKeys), { sites: authored, forEach }, []);
+  const each = [forEach ?? []].flat();
+  // Other keys of the ensemble may name sites.
+  const { servers, zooCfg, myid, release, spare } = Object(rest.ensemble) as Scenario['ensemble'];
+  const bare = { zablab: 3, ensemble: { servers, zooCfg, myid, release, spare }, steps: [] };
+  const cast = authored === undefined ? null : castOf(checkScenario((servers ?? zooCfg) ? bare : rest));
+  const { sites = [], outside = [], warnings = [] } = cast === null ? {} : sitesOf(authored ?? {}, cast);
+  if (
+    each.includes('site') &&
+    (cast === null || !JSON.stringify([rest.steps, rest.network]).includes(THE_SITE))
+  )
+    throw new ScenarioError(['forEach'], { id: 'site.forEach', params: {} });
+  const hasRoll = Array.isArray(rest.steps) && rest.steps.some((step) => 'roll' in (Object(step) as object));
+  const chosen = [...sites, ['', outside] as const].filter(([, ids]) => ids.length > 0);
+  const all = (each.includes('site') ? chosen : [[null, []] as [null, number[]]]).flatMap(([site, ids]) => {
+    const named = new Map([...sites].filter(([name]) => isSiteName(name)));
+    if (site !== null) named.set(THE_SITE, ids);
+    const plainWith = (leader: number | null, order?: Reading['order']) =>
+      plain(
+        (authored ?? forEach) === undefined ? value : rest,
+        { sites: named, servers: cast?.servers ?? [] },
+        {
+          fileOf: (index) => files.get(index),
+          order,
+          sizes: withKey('servers'),
+          asRun: (story) =>
+            applySettings(
+              leader === null ? story : ledBy(leader, story, settings),
+              settings.filter((one) => parseSetting(one).key !== 'until'),
+            ),
+        },
+      );
+    const one = plainWith(null);
+    if (cast !== null && castOf(applySettings(one.story, settings)).servers.join() !== cast.servers.join())
+      throw new ScenarioError(['sites'], {
+        id: 'error.onlyOneKeyOf',
+        params: { role: 'members', first: 'sites', second: '--servers' },
+      });
+    if (each.length === 0) return [{ made: () => one, name: '', leader: null as number | null }];
+    const { ensemble } = resolveScenario(applySettings(one.story, settings)).run;
+    const quorum = quorumSystemOf(ensemble.servers.filter(({ isSpare }) => isSpare !== true));
+    const left = quorum.voters.filter((id) => !ids.includes(id));
+    const of = quorum.kind === 'majority' ? quorum.voters.length : null;
+    const params = { site: site ?? '', ids, left: containsQuorum(quorum, left) ? null : left.length, of };
+    const leaders = each.includes('leader') ? quorum.voters.filter((id) => weightOf(quorum, id) > 0) : [];
+    const orders = each.includes('order')
+      ? hasRoll
+        ? rollOrders
+        : jointStartOf(one.story).servers
+      : [undefined];
+    if (orders.length === 0) throw new ScenarioError(['forEach'], { id: 'site.noRoll', params: {} });
+    const pairs = (leaders.length > 0 ? leaders : [null]).flatMap((leader) =>
+      orders.map((order) => ({ leader, order })),
+    );
+    return pairs.map(({ leader, order }) => ({
+      // The order of a roll may depend on the leader.
+      made: () =>
+        typeof order === 'number'
+          ? { ...one, story: withLastStart(one.story, order) }
+          : hasRoll
+            ? plainWith(leader, order)
+            : one,
+      name: [
+        site === '' ? 'none' : site,
+        leader,
+        typeof order === 'number' ? `${order}-last` : (order?.replace(' ', '-') ?? null),
+      ]
+        .filter((part) => part !== null)
+        .join('-'),
+      leader,
+      label: inEachLanguage((language) =>
+        [
+          site === null ? [] : say({ id: 'site.case', params }, language),
+          leader === null ? [] : say({ id: 'site.leader', params: { leader } }, language),
+          order === undefined ? [] : say({ id: 'site.order', params: { order } }, language),
+        ]
+          .flat()
+          .join(' · '),
+      ),
+    }));
+  });
+  const cases = all
+    .filter(({ name }, index) => (wanted === 'first' ? index === 0 : name === (wanted?.name ?? name)))
+    .map(({ leader, made, ...about }) => {
+      const one = made();
+      const story = leader === null ? one.story : ledBy(leader, one.story, settings);
+      return { ...one, ...about, story, warnings: [...warnings, ...one.warnings] };
+    });
+  return { cases, names: each.length === 0 ? [] : all.map(({ name }) => name) };
+}
+
+/** @returns The story with plain steps. @throws ScenarioError if it has several cases, of which a run would judge only one. */
+export function onlyCaseOf(written: unknown): Scenario {
+  if (!isWritten(written)) return written as Scenario;
+  const { cases, names } = casesOf(written, noFiles, { only: 'first' });
+  if (names.length > 1) throw new ScenarioError(['forEach'], { id: 'site.unread', params: {} });
+  return (cases[0] as StoryCase).story;
+}

@@ -1,7 +1,7 @@
 /** The functions of the package that run a story, for callers without a type check: each refuses arguments that it would not use. */
 import type { ZabProcess } from '../model/index.ts';
 import type { Property } from '../sim/index.ts';
-import type { ResolvedScenario } from '../scenarios/story/resolve/resolved.ts';
+import type { Objection, ResolvedScenario } from '../scenarios/story/resolve/resolved.ts';
 import { propertyNames } from '../scenarios/story/words/propertyNames.ts';
 import { ASSERTION, EXPECTED, LEADERLESS, STOPPED } from '../scenarios/run/failure.ts';
 import {
@@ -36,6 +36,12 @@ import { ScenarioError } from '../scenarios/text/mistakes/scenarioError.ts';
 import { notice, ofKind, withPlace } from '../apps/diagnose/configuration/notices.ts';
 import { readConfiguration } from '../apps/diagnose/configuration/readConfiguration.ts';
 import { withMissingBugs } from '../search/needs/missingBugs.ts';
+import type { Scenario } from '../scenarios/story/authored/scenario.ts';
+import { StoryFiles } from '../apps/diagnose/configuration/stepFiles.ts';
+
+/** Why the files of a story from `casesOf` keep it from passing. A copy of the story keeps them. */
+const OBJECTIONS = Symbol.for('zablab.objections');
+type Judged = Scenario & { readonly [OBJECTIONS]?: readonly Objection[] };
 
 const isResolved: OptionRule = [
   'resolveScenario(story)',
@@ -65,7 +71,10 @@ export const partRules: OptionRules<RunParts> = {
  */
 export function resolveScenario(given: PlainStory | Procedure, fallbackName?: string): ResolvedScenario;
 export function resolveScenario(given: PlainStory | Procedure, ...rest: unknown[]): ResolvedScenario {
-  return resolving.resolveScenario(written.onlyCaseOf(given), ...(argumentsAfter(given, rest) as [string?]));
+  const story: Judged = written.onlyCaseOf(given);
+  const resolved = resolving.resolveScenario(story, ...(argumentsAfter(given, rest) as [string?]));
+  const objections = (story.breaks ?? []).length > 0 ? undefined : story[OBJECTIONS];
+  return objections === undefined ? resolved : { ...resolved, objections };
 }
 
 /**
@@ -80,14 +89,23 @@ export function casesOf(story: WrittenStory, ...rest: unknown[]): readonly writt
   const [readFile] = argumentsAfter(story, rest) as [((name: string) => unknown)?];
   if (readFile === undefined) return written.casesOf(story).cases;
   checkArgument('casesOf', 'readFile', readFile, isFunction);
-  return written.casesOf(story, (names, path) => {
-    const files = names.map((name) => ({ name, text: String(readFile(name)) }));
-    const { ensemble, notices } = readConfiguration(files, () => null);
+  const files = new StoryFiles(story, (names, path) => {
+    const configuration = readConfiguration(
+      names.map((name) => ({ name, text: String(readFile(name)) })),
+      () => null,
+    );
+    const { ensemble, notices } = configuration;
     const [unread] = ofKind(notices, 'unread');
-    if (ensemble !== null && unread === undefined) return ensemble;
+    if (ensemble !== null && unread === undefined)
+      return { configuration, scenario: { zablab: 3, ensemble, steps: [] } };
     const params = withPlace(unread ?? notices[0] ?? notice('unread', null, 'noSettings'));
     throw new ScenarioError(path, { id: 'error.inFile', params });
-  }).cases;
+  });
+  const { cases } = written.casesOf(story, files.read);
+  const objections = files.objections();
+  return objections.length === 0
+    ? cases
+    : cases.map((one) => ({ ...one, story: { ...one.story, [OBJECTIONS]: objections } }));
 }
 
 /** @returns The run at time 0: nothing has happened yet. */

@@ -17,7 +17,6 @@ import { type FoundStory, isOfStory, warningLine } from '../stories/storySource.
 import type { RunResult } from '../../scenarios/run/runResult.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
-import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import { ownBug } from './releaseText.ts';
@@ -57,7 +56,7 @@ export function printDiagnosis(
     {},
     ended.isCutShort ? 0 : undefined,
   );
-  const diagnosed = withVerdict(own, run, ended, context);
+  const diagnosed = withVerdict(own, run, context);
   for (const warning of diagnosed.resolved.warnings.filter((one) => isOfStory(found, one)))
     context.io.stderr.write(`${oneLine(warningLine(found, warning, context.language, words[0]))}\n`);
   if (options.hasWarned !== true) warnOfFormat(found.scenario, words[0], context);
@@ -99,17 +98,12 @@ export function printDiagnosis(
 }
 
 /** A story can fail without an outage or a loss, such as at a wait. "No remedy is needed" would then be false. */
-function withVerdict(
-  diagnosed: Diagnosed,
-  { account }: RunResult,
-  ended: ZabRun,
-  { language }: Context,
-): Diagnosed {
+function withVerdict(diagnosed: Diagnosed, { account }: RunResult, { language }: Context): Diagnosed {
   const { diagnosis, resolved } = diagnosed;
   const [remark] = [...badIn(account), ...missedIn(account).filter(({ topic }) => topic === 'loop')];
   if (remark === undefined || diagnosis?.hasProblem === true) return diagnosed;
   const { atUs } = remark;
-  const attempts = new Attempts(resolved, ended.isCutShort ? ended : beginRun(resolved, UNWATCHED));
+  const attempts = new Attempts(resolved, beginRun(resolved, UNWATCHED));
   const atEnd = atUs === undefined || diagnosed.violated !== null ? [] : waitingIn(attempts.play(atUs), atUs);
   return {
     ...diagnosed,

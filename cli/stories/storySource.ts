@@ -53,11 +53,8 @@ import { changed } from '../../scenarios/run/upgraded.ts';
 import { changesIn } from '../../scenarios/story/link/changesIn.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { casesOf } from '../../scenarios/run/written/cases.ts';
-import type { AuthoredZooCfg } from '../../scenarios/story/authored/authoredEnsemble.ts';
-import type { FileReader } from '../../scenarios/run/written/namedFiles.ts';
-import type { Keyed } from '../../scenarios/story/shape/typed.ts';
 import { BUILD, buildName, VERSION } from '../../scenarios/run/version.ts';
-import { movedData, objectionsToFiles } from '../../apps/diagnose/configuration/stepFiles.ts';
+import { movedData, StoryFiles } from '../../apps/diagnose/configuration/stepFiles.ts';
 import { replayCapsule } from '../../search/capsule/replay.ts';
 import { withPlace } from '../../apps/diagnose/configuration/notices.ts';
 
@@ -129,25 +126,16 @@ export function readCases(
   changes: Changes = {},
   only?: { readonly name: string } | 'first',
 ) {
-  const files = new Map<string, Configuration>();
-  let first: Configuration | undefined;
-  let isReplaced = false;
-  const readFiles: FileReader = (names, path, release) => {
-    const file = files.get(names.join('\n')) ?? namedFile(names, path, folder, place, release);
-    files.set(names.join('\n'), file);
-    const step = path[0] === 'steps' ? (value as { steps: Keyed[] }).steps[Number(path[1])] : undefined;
-    if (step === undefined) first = file;
-    isReplaced ||= file !== first && ['roll', 'restart', 'start'].some((verb) => step?.[verb] === 'all');
-    return file.scenario.ensemble as AuthoredZooCfg;
-  };
-  const { cases, names } = casesOf(value, readFiles, { settings: settingsOf(changes), only });
-  const all = [...files.values()];
+  const files = new StoryFiles(value, (names, path, release) =>
+    namedFile(names, path, folder, place, release),
+  );
+  const { cases, names } = casesOf(value, files.read, { settings: settingsOf(changes), only });
+  const { first, all } = files;
   if (all.length === 0) return { cases, names };
   const moves = all.slice(1).flatMap((after, at) => movedData(all[at] as Configuration, after));
-  const later = all.filter((one) => one !== first);
   const file = {
     ...(first && { configuration: first.configuration }),
-    objections: objectionsToFiles(first, later, isReplaced),
+    objections: files.objections(),
     warningsIn: (language: Language, keys?: 'all' | 'judged') => [
       ...new Set(all.flatMap(({ warningsIn }) => warningsIn(language, keys))),
       ...moves.map((one) => withPlace(one)[language]),

@@ -82,6 +82,9 @@ export const quietTail: Knowledge<QuietTail, ZabProcess> = {
     if (seen.kind === 'fault') {
       const fault = seen.data as Fault;
       noteSlowness(tail, fault, states);
+      // A start may take longer than the settings of its ensemble say.
+      const { startupMs = 0 } = ('argument' in fault ? Object(fault.argument) : {}) as { startupMs?: number };
+      tail.sinceUs = Math.max(tail.sinceUs, seen.atUs + startupMs * 1_000);
       if (fault.kind === 'settle') noteSettled(tail, fault.processes, states);
       // Tuned: thousands of clients may be killed or paused, which holds no message.
       if (fault.kind !== 'kill' && fault.kind !== 'pause') tail.held = tail.unresolved.concat(heldIn(states));

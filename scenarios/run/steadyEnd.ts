@@ -19,7 +19,7 @@ import { caught, throws } from '../../sim/data/thrown.ts';
 import { changed } from '../story/parts.ts';
 import { continued, takePendingSteps } from './continuation.ts';
 import { micros } from '../story/syntax/latencyText.ts';
-import { stopInLoop } from './account/loop.ts';
+import { isRetrying, stopInLoop } from './account/loop.ts';
 
 const STEP_US = 1_000_000;
 
@@ -90,6 +90,9 @@ export function endAheadOf(run: ZabRun): End {
     // The run itself reports it.
     if (throws(AssertionError, () => ahead.advance(atUs))) return { untilUs: atUs, isSteady: true };
     if (ahead.isCutShort) {
+      // The run goes on until it is stopped in that loop, too. One without a leader fails sooner.
+      if (servingServers(world.states()).length > 0 && isRetrying(ahead))
+        return { untilUs: fromUs + 2 * (atUs - fromUs), isSteady: false };
       // Very short ticks use up the events, too, but change nothing.
       const isChanging = outlineOf(world.states()) !== outline || 2 * (atUs - changedUs) < atUs - fromUs;
       if (!isChanging) break;

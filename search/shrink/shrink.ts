@@ -33,6 +33,8 @@ import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { conditionsOf } from '../../scenarios/run/account/conditions.ts';
 import { waitingIn } from '../../scenarios/run/waiting/waiting.ts';
 import { Attempts } from '../../scenarios/run/waiting/attempts.ts';
+import { chronicleOf } from '../../scenarios/run/chronicle.ts';
+import { serverAt } from '../../scenarios/run/serverFacts.ts';
 
 export interface ShrinkOptions {
   /** Maximum number of runs; 5,000 by default. */
@@ -115,11 +117,17 @@ export function shrinkStory(story: Scenario, property: string, options: Options 
   return { ...shrunk, story: ending(whole, property) };
 }
 
-/** Any wait stops in a story that starts no server. A shorter story must stop at the same wait, with the same obstacles. */
+/** Any wait stops in a story that starts no server. A shorter story must stop at the same wait, with its servers in the same plight. */
 function reasonOfStop(story: Scenario, run: ZabRun, { message, atUs }: Failure): string {
   const waiting = waitingIn(new Attempts(resolveScenario(story), run), atUs);
   const kinds = waiting.flatMap(({ reasons }) => reasons.map(({ kind }) => kind));
-  return JSON.stringify([message, conditionsOf(run)?.hasServed, [...new Set(kinds)].sort()]);
+  const servers = run.world.servers.map((id) => {
+    const config = serverAt(run.world.states(), id)?.config;
+    return config
+      ? [config.reconfigEnabled, config.quorum.voters]
+      : chronicleOf(run).exits.some(({ server }) => server === id);
+  });
+  return JSON.stringify([message, conditionsOf(run)?.hasServed, servers, [...new Set(kinds)].sort()]);
 }
 
 /** The shrinker itself. It yields each candidate, and the caller runs it: as a story, or with a program. */

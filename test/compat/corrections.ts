@@ -18,6 +18,8 @@ const corrections: readonly (readonly [RegExp, Correction])[] = [
   [/^run$/, { code: 0 }],
   // It was refused because its run passes, and now says why each leader won.
   [/^explain pair\.yaml$/, { code: 0 }],
+  // A procedure now ends soon after its last wait.
+  [/^run procedure\.yaml/, { hasOtherDigest: true }],
   // Its read waits for an event that never comes.
   [/^run everything\.yaml/, { code: 3 }],
   // Its only run with a fault ends in a connection error, so none has passed.

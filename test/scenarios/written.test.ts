@@ -85,9 +85,41 @@ it.each([
   [{ at: '1s', roll: 'all', zooCfgFile: 'new.cfg' }, /^steps\[1\].zooCfgFile: .*casesOf/],
   [{ at: '1s', waitFor: 'all', for: '30s' }, /it takes atMost/],
   [{ at: '1s', waitFor: 'all', timeout: '30s' }, /it takes atMost/],
-  [{ at: '1s', roll: 'all', release: 3.9 }, /unknown release "3.9"/],
+  [{ at: '1s', roll: 'all', release: 3.9 }, /three numbers/],
 ])('refuses %j', (step, message) => {
   expect(() => resolveScenario(storyOf([step]))).toThrow(message);
+});
+
+const cfg = (...hosts: string[]): string =>
+  `tickTime=200\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\n${hosts.map((host, at) => `server.${at + 1}=zk${at}.${host}:2888:3888\n`).join('')}`;
+const files: Record<string, string> = {
+  old: cfg('east', 'west', 'north'),
+  more: cfg('east', 'west', 'north', 'east'),
+  tls: `${cfg('east', 'west', 'north')}sslQuorum=true`,
+};
+const rolledTo = (zooCfgFile: string, ...later: object[]) =>
+  given(
+    casesOf(
+      storyOf([{ ...roll, zooCfgFile }, ...later], { ensemble: { zooCfgFile: 'old' }, sites: '*.{site}' }),
+      (name) => given(files[name]),
+    )[0],
+  ).story;
+
+it('a site has the server that a roll adds', () => {
+  expect(rolledTo('more', { then: '1s', restart: 'east' }).steps.at(-1)).toMatchObject({ restart: [1, 4] });
+});
+
+it('a change that is not simulated has no verdict', () => {
+  expect(runScenario(resolveScenario(rolledTo('tls'))).verdict).toBe('noVerdict');
+});
+
+it('the time for an election counts from the end of a slow start', () => {
+  expect(
+    played([
+      { at: '1s', kill: [1, 2] },
+      { at: '2s', start: [1, 2], startup: '8m' },
+    ]).verdict,
+  ).toBe('passed');
 });
 
 it('a run of one case does not stand for all', () => {

@@ -9,6 +9,9 @@ import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import type { ReadConfiguration } from './readConfiguration.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import type { Objection } from '../../../scenarios/story/resolve/resolved.ts';
+import type { AuthoredZooCfg } from '../../../scenarios/story/authored/authoredEnsemble.ts';
+import type { FileReader } from '../../../scenarios/run/written/namedFiles.ts';
+import type { Keyed } from '../../../scenarios/story/shape/typed.ts';
 
 /** A file as it was read, and the story in which its ensemble runs alone. */
 export interface ReadFile {
@@ -47,23 +50,41 @@ const judged = ({ scenario, configuration }: ReadFile): readonly Objection[] =>
     ),
   }));
 
-/**
- * @param first - The file of the ensemble.
- * @param later - Those of the steps, in their order.
- * @param isReplaced - A step gives all servers another file. The commit that repairs a file must be able to pass.
- */
-export function objectionsToFiles(
-  first: ReadFile | undefined,
-  later: readonly ReadFile[],
-  isReplaced: boolean,
-): readonly Objection[] {
-  const all = first === undefined ? later : [first, ...later];
-  const notices = (isReplaced ? later : all).flatMap(({ configuration }) => configuration.notices);
-  const changes = all.slice(1).flatMap((after, at) => unsimulatedChanges(all[at] as ReadFile, after));
-  const ofReading = accountOfNotices([...notices, ...changes]);
-  if (ofReading.length > 0) return ofReading;
-  // The story itself shows how the first file behaves. A later one may be in force only for its last seconds.
-  const ofRuns = later.flatMap(judged);
-  const known = ofRuns.length > 0 && first !== undefined ? judged(first) : [];
-  return ofRuns.filter(({ name }) => !known.some((old) => old.name === name));
+/** The files that a story names, each read once. */
+export class StoryFiles<File extends ReadFile> {
+  /** That of the ensemble. */
+  first: File | undefined;
+  readonly read: FileReader;
+  private readonly files = new Map<string, File>();
+  /** A step gives all servers another file. The commit that repairs a file must be able to pass. */
+  private isReplaced = false;
+
+  constructor(story: unknown, open: (...given: Parameters<FileReader>) => File) {
+    this.read = (names, path, release) => {
+      const file = this.files.get(names.join('\n')) ?? open(names, path, release);
+      this.files.set(names.join('\n'), file);
+      const step = path[0] === 'steps' ? (story as { steps: Keyed[] }).steps[Number(path[1])] : undefined;
+      if (step === undefined) this.first = file;
+      this.isReplaced ||=
+        file !== this.first && ['roll', 'restart', 'start'].some((verb) => step?.[verb] === 'all');
+      return file.scenario.ensemble as AuthoredZooCfg;
+    };
+  }
+
+  get all(): readonly File[] {
+    return [...this.files.values()];
+  }
+
+  objections(): readonly Objection[] {
+    const { first, all } = this;
+    const later = all.filter((one) => one !== first);
+    const notices = (this.isReplaced ? later : all).flatMap(({ configuration }) => configuration.notices);
+    const changes = all.slice(1).flatMap((after, at) => unsimulatedChanges(all[at] as ReadFile, after));
+    const ofReading = accountOfNotices([...notices, ...changes]);
+    if (ofReading.length > 0) return ofReading;
+    // The story itself shows how the first file behaves. A later one may be in force only for its last seconds.
+    const ofRuns = later.flatMap(judged);
+    const known = ofRuns.length > 0 && first !== undefined ? judged(first) : [];
+    return ofRuns.filter(({ name }) => !known.some((old) => old.name === name));
+  }
 }

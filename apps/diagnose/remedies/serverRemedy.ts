@@ -7,6 +7,7 @@ import type {
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import type { Change, Tried, Trials } from './trials.ts';
+import { isOfRoll } from '../../../scenarios/story/origin.ts';
 
 interface ServerChange extends Change {
   readonly kind: 'server';
@@ -22,6 +23,8 @@ export type ServerRemedy = Tried<ServerChange>;
 
 export function serverRemedy(trials: Trials): ServerRemedy | null {
   const { story, before } = trials;
+  // The plain steps of a roll would leave the new server out, and with it the restart of a leader.
+  if (story.steps.some(isOfRoll)) return null;
   const { servers } = resolveScenario(story).run.ensemble;
   const last = Math.max(...servers.map(({ id }) => id));
   const wasAlone = servers.length === 1;

@@ -290,7 +290,7 @@ async function execute(
     running,
     isWhole || !isOver ? result : { ...result, endedAtUs: result.endedAtUs - 1 },
   );
-  const isReplayed = isWhole && result.events <= REPLAYED_EVENTS_MAX;
+  const isReplayed = (isWhole || running.isCutShort) && result.events <= REPLAYED_EVENTS_MAX;
   const attempts = () => new Attempts(resolved, isReplayed ? prepared.begin(UNWATCHED) : running.fork());
   const waiting = findWaits(attempts, result, service.waits);
   narrator.end({

@@ -38,6 +38,7 @@ import { listenForInterrupt } from '../../terminal/io.ts';
 import { warnOfStory } from '../../stories/warnings.ts';
 import { isLink } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { faultLimitsOf } from '../../search/faultOptions.ts';
+import { asWritten } from '../../../scenarios/story/origin.ts';
 
 type ShrinkOptions = OptionsOf<typeof shrinkCommand>;
 
@@ -175,7 +176,7 @@ function shrunkRecord(
     context,
   );
   const done = shrinkMessage('shrink.done', {
-    before: before.steps.length,
+    before: new Set(before.steps.map(asWritten)).size,
     after,
     attempts,
     eventsBefore,

@@ -6,6 +6,8 @@ import { lastCall } from '../../../sim/replay/lastCall.ts';
 import type { ZabVocabulary } from '../../../model/index.ts';
 import { TIDY_EVENTS } from '../../../sim/run.ts';
 import { servingServers } from '../outages/service.ts';
+import type { Server } from '../../../model/server/server.ts';
+import { znodesOf } from '../../../model/server/database/tree.ts';
 
 /** Many turns of any loop. */
 const EVENTS = 2_000;
@@ -49,14 +51,23 @@ const loopEventsMax = (run: ZabRun): number => (run.isFaultDue ? 400_000 : 100_0
 /** The votes of 99 servers look like a loop, but come to an end. */
 export const eventsOfElection = (servers: number): number => 100 * servers * servers;
 
-/** Ends a run whose servers have retried without a pause for too long. Many writes are no loop, however many events they take. */
+const sizeOf = (server: Readonly<Server> | null): number =>
+  server === null ? 0 : znodesOf(server.database.tree).nodes.size;
+
+/** Whether servers change their roles or votes without a pause. Many writes are no loop, however many events they take. */
+export function isRetrying(run: ZabRun): boolean {
+  const loop = loopIn(run);
+  return loop !== null && (loop.message === null || loop.message === 'notification');
+}
+
+/** Ends a run whose servers have retried without a pause for too long. */
 export function stopInLoop(run: ZabRun): void {
   const states = run.world.states();
   const serving = servingServers(states);
   if (states.servers.every((id) => serving.includes(id) || serverAt(states, id) === null)) return;
-  const loop = loopIn(run);
-  const isRetrying = loop !== null && (loop.message === null || loop.message === 'notification');
-  run.loopEvents = isRetrying ? run.loopEvents + TIDY_EVENTS : 0;
+  const znodes = Math.max(...states.servers.map((id) => sizeOf(serverAt(states, id))));
+  // Each turn may send or load all data, so its events count for more.
+  run.loopEvents = isRetrying(run) ? run.loopEvents + TIDY_EVENTS * (1 + Math.floor(znodes / 500)) : 0;
   if (run.loopEvents > loopEventsMax(run) + eventsOfElection(states.servers.length))
     run.eventsMax = run.world.eventCount;
 }

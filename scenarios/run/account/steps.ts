@@ -45,7 +45,8 @@ export function stepEntries(
   const stepsOfUser = steps.slice(0, kept);
   function missOf({ step, index }: (typeof steps)[number]): Miss | null {
     const indices = planned.get(index) ?? [];
-    if ('waitFor' in step) return indices.some((one) => run.timesTaken(one) > 0) ? null : { why: 'late' };
+    if ('waitFor' in step)
+      return indices.some((one) => run.timesTaken(one) > 0) ? null : reader.missOf(indices);
     const miss = step.error !== undefined && reader.hasReply(indices) ? null : reader.missOf(indices);
     // A user who adds a request to a built-in story asks what becomes of it, and an error or no reply is an answer.
     const isAnswer = ['unanswered', 'refused'].includes(miss?.why ?? '');

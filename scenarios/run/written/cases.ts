@@ -27,6 +27,8 @@ import { playStory } from '../play.ts';
 import { say } from '../../text/message.ts';
 import { suggest } from '../../text/suggest.ts';
 import { withListsOfSides } from '../../story/syntax/readStory.ts';
+import type { AuthoredZooCfg } from '../../story/authored/authoredEnsemble.ts';
+import type { Cast } from '../../story/resolve/servers.ts';
 
 /** One plain story of those that a written one stands for. */
 export interface StoryCase {
@@ -104,6 +106,18 @@ function ledBy(firstLeader: number, story: Scenario, settings: readonly Setting[
   throw new ScenarioError(['forEach'], { id: 'site.otherLeader', params: { firstLeader, found } });
 }
 
+/** A site also has the servers that a later file adds. */
+function withServersOf(cast: Cast, ensemble: AuthoredZooCfg): Cast {
+  const { servers, addresses } = castOf({ ensemble, steps: [] });
+  const added = servers.filter((id) => !cast.servers.includes(id));
+  return {
+    ...cast,
+    servers: [...cast.servers, ...added],
+    spare: [...cast.spare, ...added],
+    addresses: { ...addresses, ...cast.addresses },
+  };
+}
+
 const noFiles: FileReader = (_names, path) => {
   throw new ScenarioError(path, { id: 'site.noFiles', params: {} });
 };
@@ -123,7 +137,8 @@ export function casesOf(
   // Other keys of the ensemble may name sites.
   const { servers, zooCfg, myid, release, spare } = Object(rest.ensemble) as Scenario['ensemble'];
   const bare = { zablab: 3, ensemble: { servers, zooCfg, myid, release, spare }, steps: [] };
-  const cast = authored === undefined ? null : castOf(checkScenario((servers ?? zooCfg) ? bare : rest));
+  const first = authored === undefined ? null : castOf(checkScenario((servers ?? zooCfg) ? bare : rest));
+  const cast = first && [...files.values()].reduce(withServersOf, first);
   const { sites = [], outside = [], warnings = [] } = cast === null ? {} : sitesOf(authored ?? {}, cast);
   if (
     each.includes('site') &&
@@ -151,7 +166,10 @@ export function casesOf(
         },
       );
     const one = plainWith(null);
-    if (cast !== null && castOf(applySettings(one.story, settings)).servers.join() !== cast.servers.join())
+    const members = castOf(applySettings(one.story, settings));
+    const isOther = (id: number) =>
+      !members.spare.includes(id) && members.servers.includes(id) !== first?.servers.includes(id);
+    if (first !== null && [...members.servers, ...first.servers].some(isOther))
       throw new ScenarioError(['sites'], {
         id: 'error.onlyOneKeyOf',
         params: { role: 'members', first: 'sites', second: '--servers' },

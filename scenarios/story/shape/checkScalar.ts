@@ -32,9 +32,11 @@ export function scalarProblem(shape: ScalarShape, value: unknown): Mistake | nul
       if (typeof value === 'number') return { id: 'error.badSeed', params: { found: String(value) } };
       return typeof value === 'string' ? seedProblem(value) : wrongType(['text'], value);
     case 'word':
-      // YAML reads `release: 3.9` as a number.
-      return typeof value === 'string' || (typeof value === 'number' && shape.of === 'release')
-        ? wordProblem(shape.of, shape.words, String(value))
+      // YAML reads `release: 3.10` as the number 3.1.
+      if (typeof value === 'number' && shape.of === 'release')
+        return { id: 'error.releaseAsNumber', params: {} };
+      return typeof value === 'string'
+        ? wordProblem(shape.of, shape.words, value)
         : wrongType(['text'], value);
     case 'integer':
       if (Number.isInteger(value) && !Number.isSafeInteger(value))

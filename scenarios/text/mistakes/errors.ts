@@ -127,6 +127,7 @@ export const errorsInEnglish = {
     p.suggestion === null
       ? `unknown ${kinds[p.kind]} "${p.word}" (known: ${p.kind === 'setting' ? p.known.join(', ') : known(p.known)})`
       : `unknown ${kinds[p.kind]} "${p.word}": did you mean "${p.suggestion}"?`,
+  'error.releaseAsNumber': () => 'a release has three numbers, such as 3.9.5',
   'error.unknownRelease': (p: UnknownRelease) =>
     `unknown release "${p.word}" (known: ${known(p.known)})${p.nearest === null ? '' : `; "~${p.word}" simulates the nearest one, ${p.nearest.release}`}`,
   'release.differs': (p: Differences & { own: string; modelled: string }) =>

@@ -26,6 +26,15 @@ const folder = folderWith({
     'at: 60s, kill: 4',
     'at: 64s, expect: { leader: any }',
   )}until: 70s`,
+  'open.yaml': story('servers: 3', write, 'at: 9s, fillDisk: 1', 'at: 10s, restart: 1'),
+  'exit.yaml': story(
+    'servers: 3',
+    'at: 5s, kill: 1',
+    'at: 6s, fillDisk: 1',
+    'at: 7s, write: { path: /a, value: x, through: 2 }',
+    'at: 10s, start: 1',
+    'then: 0s, waitFor: 1',
+  ),
   'roll.yaml': story('servers: 3, tickTime: 200', 'at: 1s, roll: all'),
 });
 afterAll(() => folder.remove());
@@ -38,6 +47,15 @@ it('a retry loop is named, and is no pass', async () => {
   const { code, out } = await typed('run', 'loop.yaml', '--json');
   expect([code, JSON.parse(out)]).toMatchObject([3, { events: 114_688 }]);
   expect(out).toContain('1 takes a role and loses it again');
+});
+
+it('a story without an end does not end in a retry loop, as if that were a pass', async () => {
+  const { code, out } = await typed('run', 'open.yaml');
+  expect([code, out]).toEqual([3, expect.stringContaining('the disk is full on 1')]);
+});
+
+it('a server that has exited is not shrunk to one that was killed', async () => {
+  expect((await typed('shrink', 'exit.yaml')).out).toContain('fillDisk: 1');
 });
 
 it('a long story does not pass where a short one has no verdict', async () => {

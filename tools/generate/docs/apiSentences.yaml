@@ -79,8 +79,7 @@ readStory: >-
   becomes plain steps. A story with `forEach` or a `zooCfgFile` stays as it is written; give it to `casesOf`.
 casesOf: >-
   turns a story with `roll`, `sites`, `forEach` or `zooCfgFile` into its cases, each with a `name` and a `story` of plain steps. The function
-  gets the name of each file, and returns its text, as in `casesOf(story, (name) => readFileSync(name, 'utf8'))`. Only the settings are read;
-  `zablab check` also judges the files, such as their volumes.
+  gets the name of each file, and returns its text, as in `casesOf(story, (name) => readFileSync(name, 'utf8'))`. A file that cannot work keeps each case from passing.
 writeStory: writes a story as YAML.
 writeSteps: returns the steps of a story as YAML, without indentation.
 checkScenario: returns the value as a story, or throws a `ScenarioError`.

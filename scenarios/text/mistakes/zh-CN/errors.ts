@@ -89,6 +89,7 @@ export const errorsInChinese: Translation<typeof errorsInEnglish> = {
     p.suggestion === null
       ? `未知的${kinds[p.kind]} “${p.word}”（可用：${p.kind === 'setting' ? p.known.join('、') : known(p.known)}）`
       : `未知的${kinds[p.kind]} “${p.word}”：是否想写 “${p.suggestion}”？`,
+  'error.releaseAsNumber': () => '版本号由三个数字组成，例如 3.9.5',
   'error.unknownRelease': (p) =>
     `未知的版本 “${p.word}”（可用：${known(p.known)}）${p.nearest === null ? '' : `；“~${p.word}” 会模拟最接近的 ${p.nearest.release}`}`,
   'release.differs': (p) =>

@@ -20,7 +20,7 @@ import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import { ownBug } from './releaseText.ts';
-import { playedStory } from '../stories/prepareRun.ts';
+import type { playedStory } from '../stories/prepareRun.ts';
 import { remarkText } from '../../scenarios/run/account/remarkText.ts';
 import { textIn } from '../../scenarios/text/language.ts';
 import { useOf } from '../../apps/diagnose/remedies/remedyText.ts';

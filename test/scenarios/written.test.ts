@@ -1,4 +1,5 @@
 /** The library reads and plays the stories that the commands do. */
+// oxlint-disable unicorn/no-thenable -- a word of the format: text, never a function
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';

@@ -18,7 +18,7 @@ import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { headingOf, printScreen } from '../../output/diagnosis.ts';
 import { brokenRecord } from '../../output/brokenRecord.ts';
-import { notFound, soughtBy } from '../../files/findOption.ts';
+import { notFound, soughtBy } from '../../arguments/findOption.ts';
 import { reportEntry } from '../../output/report/inquiry.ts';
 import { failureLines, layoutOf } from '../../output/report/text.ts';
 import { electionsOf } from './elections.ts';

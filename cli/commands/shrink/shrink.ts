@@ -17,7 +17,7 @@ import { wordsOf } from '../../files/changes.ts';
 import { accountOfStory, withEnd } from '../../stories/prepareRun.ts';
 import { findStory } from '../../stories/storySource.ts';
 import { FailureFolder, outWriter } from '../../search/failureFolder.ts';
-import { notFound, soughtBy } from '../../files/findOption.ts';
+import { notFound, soughtBy } from '../../arguments/findOption.ts';
 import { brokenRecord } from '../../output/brokenRecord.ts';
 import { reportEntry } from '../../output/report/inquiry.ts';
 import type { FailureRecord } from '../../output/report/record.ts';

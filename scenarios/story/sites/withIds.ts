@@ -48,15 +48,16 @@ export function withIds(shape: Shape, value: unknown, path: Path, naming: Naming
   }
   const keyed = forms.find((form) => form.kind === 'record' || form.kind === 'byServer');
   if (keyed === undefined || thingOf(value) !== 'object') return [value];
-  let copies: readonly Keyed[] = [{}];
+  let drafts: [string | number, unknown][][] = [[]];
   for (const [key, inner] of Object.entries(value as Keyed)) {
     const of = keyed.kind === 'record' ? keyed.keys[key] : keyed.of;
     const keys = (keyed.kind === 'record' ? undefined : idsOf(key, path, naming)) ?? [key];
     const all = of === undefined ? [inner] : withIds(of, inner, [...path, key], naming);
-    copies = copies.flatMap((copy) =>
-      all.map((one) => ({ ...copy, ...Object.fromEntries(keys.map((at) => [at, one])) })),
-    );
+    if (all.length !== 1) drafts = drafts.flatMap((draft) => all.map(() => [...draft]));
+    for (const [index, draft] of drafts.entries())
+      for (const at of keys) draft.push([at, all[index % all.length]]);
   }
+  const copies = drafts.map((draft): Keyed => Object.fromEntries(draft));
   if (copies.length === 1) return copies;
   return shape === writtenStepShape
     ? copies.map(asCopy)

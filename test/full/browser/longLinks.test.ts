@@ -48,7 +48,9 @@ it('a failure that says it is millions of events long is given up in time', asyn
     }, hash);
     await page.locator('.lab[aria-busy="true"]').waitFor();
     await page.locator('.lab[aria-busy="false"]').waitFor({ timeout: 600_000 });
-    expect(await page.locator('#provenance').textContent()).toMatch(/; 0 % of them still apply/);
+    expect(await page.locator('#provenance').textContent()).toMatch(
+      /This version runs the story differently/,
+    );
   });
 });
 

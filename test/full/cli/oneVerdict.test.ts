@@ -1,4 +1,5 @@
 /** A story with rolls, waits, sites and faults has one verdict, whoever plays it. */
+// oxlint-disable unicorn/no-thenable -- a word of the format: text, never a function
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -127,7 +128,7 @@ it('the library, each command and the page agree, and name only steps of the fil
     verdicts.add(result.verdict);
 
     const diagnosed = await typed('diagnose');
-    if (result.verdict === 'failed') expect(diagnosed.out).not.toContain('None needed');
+    expect(result.verdict === 'failed' && diagnosed.out.includes('None needed')).toBe(false);
     const told = [
       run.err,
       check.out,

@@ -101,7 +101,9 @@ export function casesOf(story: WrittenStory, ...rest: unknown[]): readonly writt
     const params = withPlace(unread ?? notices[0] ?? notice('unread', null, 'noSettings'));
     throw new ScenarioError(path, { id: 'error.inFile', params });
   });
-  const { cases } = written.casesOf(story, files.read);
+  const cases = written
+    .casesOf(story, files.read)
+    .cases.map((one) => ({ ...one, warnings: [...one.warnings, ...files.unsimulated.warnings] }));
   const objections = files.objections();
   return objections.length === 0
     ? cases

@@ -1,12 +1,13 @@
 /** `run` and `check` play each case of a story, and report one. */
 import { setImmediate } from 'node:timers/promises';
-import { badIn, remarkText, say } from '../../api/index.ts';
+import { badIn, type Language, remarkText, say } from '../../api/index.ts';
 import { missedIn } from '../../scenarios/run/account/account.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Changes } from '../files/changes.ts';
 import { resultOfStory } from './prepareRun.ts';
-import { casesIn, type Input } from './storySource.ts';
+import { casesIn, type FoundStory, type Input } from './storySource.ts';
 import { outageOf, worstCase } from '../../scenarios/run/written/worstCase.ts';
+import { toolOf, withoutGates } from '../../scenarios/run/written/assumedTool.ts';
 
 /** @returns The worst case, and lines about it and the others. */
 export async function decidingCase(given: Input, changes: Changes, { language }: Context) {
@@ -18,7 +19,7 @@ export async function decidingCase(given: Input, changes: Changes, { language }:
     played.push({ found, result, verdict: result.verdict, ...outageOf(result) });
   }
   const worst = worstCase(played);
-  if (worst === undefined) return { input: given, found: cases[0], lines: [], cases: undefined };
+  if (worst === undefined) return { input: given, found: cases[0], lines: [], cases: undefined, all: cases };
   const { found, result, outageUs } = worst;
   const remark = badIn(result.account)[0] ?? missedIn(result.account)[0];
   const endless = played.flatMap((one) => (one.isEndless ? (one.found.name ?? []) : []));
@@ -27,6 +28,7 @@ export async function decidingCase(given: Input, changes: Changes, { language }:
   return {
     input: 'case' in given ? given : { ...given, case: name, shown: `${given.shown}#${name}` },
     found,
+    all: cases,
     lines: [
       ...(remark === undefined ? [] : [remarkText({ ...remark, label }, language)]),
       say({ id: 'site.cases', params: { all: played.length, red, endless, name, outageUs } }, language),
@@ -39,3 +41,17 @@ export async function decidingCase(given: Input, changes: Changes, { language }:
     })),
   };
 }
+
+/** @param all - The cases of a story that has passed. @returns What its rolls assume; undefined if it has none. */
+export function assumedTool(all: readonly [FoundStory, ...FoundStory[]], changes: Changes) {
+  const { orders, gates } = toolOf(all[0].scenario);
+  if (gates.length === 0) return undefined;
+  const failsWithoutGate = (found: FoundStory): boolean =>
+    resultOfStory({ ...found, scenario: withoutGates(found.scenario) }, changes).verdict === 'failed';
+  const needsGate = gates.some((gate) => gate !== 'none') && all.some(failsWithoutGate);
+  const { order } = all[0];
+  return { orders: order === undefined ? orders : all.length > 1 ? null : [order], gates, needsGate };
+}
+
+export const toolText = (params: NonNullable<ReturnType<typeof assumedTool>>, language: Language): string =>
+  say({ id: 'site.assumed', params }, language);

@@ -54,9 +54,8 @@ import { changesIn } from '../../scenarios/story/link/changesIn.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { casesOf } from '../../scenarios/run/written/cases.ts';
 import { BUILD, buildName, VERSION } from '../../scenarios/run/version.ts';
-import { movedData, StoryFiles } from '../../apps/diagnose/configuration/stepFiles.ts';
+import { StoryFiles } from '../../apps/diagnose/configuration/stepFiles.ts';
 import { replayCapsule } from '../../search/capsule/replay.ts';
-import { withPlace } from '../../apps/diagnose/configuration/notices.ts';
 
 export type Input =
   | InputFile
@@ -78,6 +77,7 @@ export interface FoundStory {
   /** Of a case of a story with `forEach`. */
   readonly name?: string;
   readonly label?: LocalText;
+  readonly order?: string;
   readonly naming?: Naming;
   readonly capsule?: Capsule;
   readonly recorded?: RecordedPart;
@@ -132,16 +132,15 @@ export function readCases(
   const { cases, names } = casesOf(value, files.read, { settings: settingsOf(changes), only });
   const { first, all } = files;
   if (all.length === 0) return { cases, names };
-  const moves = all.slice(1).flatMap((after, at) => movedData(all[at] as Configuration, after));
+  const { warnings: noted } = files.unsimulated;
   const file = {
     ...(first && { configuration: first.configuration }),
     objections: files.objections(),
     warningsIn: (language: Language, keys?: 'all' | 'judged') => [
       ...new Set(all.flatMap(({ warningsIn }) => warningsIn(language, keys))),
-      ...moves.map((one) => withPlace(one)[language]),
     ],
   };
-  return { cases, names, file };
+  return { cases: cases.map((one) => ({ ...one, warnings: [...one.warnings, ...noted] })), names, file };
 }
 
 /** As `storyIn`, for the cases that the input names: for all of them, for the first, or for the only one. */

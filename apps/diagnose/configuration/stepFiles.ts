@@ -1,6 +1,6 @@
 /** What is wrong or unknown about the files of a story, and about the change from one to the next. */
 import { objectionsTo } from './judgeConfiguration.ts';
-import { accountOfNotices, type Notice, notice } from './notices.ts';
+import { accountOfNotices } from './notices.ts';
 import { badIn } from '../../../scenarios/run/account/account.ts';
 import { portEntries } from '../../../scenarios/run/account/accountOf.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
@@ -12,6 +12,12 @@ import type { Objection } from '../../../scenarios/story/resolve/resolved.ts';
 import type { AuthoredZooCfg } from '../../../scenarios/story/authored/authoredEnsemble.ts';
 import type { FileReader } from '../../../scenarios/run/written/namedFiles.ts';
 import type { Keyed } from '../../../scenarios/story/shape/typed.ts';
+import {
+  changedKeys,
+  FOLDER_KEYS,
+  judgeKeys,
+  type Texts,
+} from '../../../scenarios/story/resolve/changedKeys.ts';
 
 /** A file as it was read, and the story in which its ensemble runs alone. */
 export interface ReadFile {
@@ -19,24 +25,21 @@ export interface ReadFile {
   readonly configuration: ReadConfiguration;
 }
 
-/** The story passes only if the keys for TLS or SASL are as before. Whether servers with and without them form a quorum is not known. */
-function unsimulatedChanges(before: ReadFile, after: ReadFile): readonly Notice[] {
-  const ofQuorum = ({ configuration }: ReadFile) =>
-    configuration.notices.filter(({ id }) => id === 'notSimulated');
-  const only = (one: ReadFile, other: ReadFile): readonly Notice[] =>
-    ofQuorum(one).filter(({ en }) => !ofQuorum(other).some((same) => same.en === en));
-  return [...only(after, before), ...only(before, after)].map((one) => ({ ...one, kind: 'doubt' }));
-}
+/** With the keys that a story does not keep. */
+const wholeTexts = ({ configuration, scenario }: ReadFile): Texts => {
+  const texts = configuration.sources.map((lines) => lines.map(({ text }) => text).join('\n'));
+  const { myid } = scenario.ensemble as AuthoredZooCfg;
+  return myid === undefined ? { zooCfg: texts[0] ?? '' } : { zooCfg: texts, myid };
+};
 
-/** The model has one disk for each server, wherever its files put their folders. */
-export function movedData(
-  { configuration: before }: ReadFile,
-  { configuration: after }: ReadFile,
-): readonly Notice[] {
-  const isMoved = [...after.folders].some(
-    ([id, folders]) => (before.folders.get(id) ?? before.folders.get(null) ?? folders) !== folders,
-  );
-  return isMoved ? [notice('note', after.sources[0]?.[0] ?? null, 'movedData')] : [];
+/** The same path may be on another volume, and another path on the same one. */
+function changedBetween(before: ReadFile, after: ReadFile): readonly string[] {
+  const [old, next] = [before.configuration.folders, after.configuration.folders];
+  const isMoved = [...next].some(([id, folders]) => (old.get(id) ?? old.get(null) ?? folders) !== folders);
+  const keys = changedKeys(wholeTexts(before), wholeTexts(after));
+  const others = keys.filter((key) => !FOLDER_KEYS.includes(key));
+  if (!isMoved) return others;
+  return others.length < keys.length ? keys : [...keys, 'dataDir'];
 }
 
 /** @returns Why `check` would fail this file, in sentences that name it. */
@@ -58,8 +61,10 @@ export class StoryFiles<File extends ReadFile> {
   private readonly files = new Map<string, File>();
   /** A step gives all servers another file. The commit that repairs a file must be able to pass. */
   private isReplaced = false;
+  private readonly story: Scenario;
 
   constructor(story: unknown, open: (...given: Parameters<FileReader>) => File) {
+    this.story = story as Scenario;
     this.read = (names, path, release) => {
       const file = this.files.get(names.join('\n')) ?? open(names, path, release);
       this.files.set(names.join('\n'), file);
@@ -75,16 +80,27 @@ export class StoryFiles<File extends ReadFile> {
     return [...this.files.values()];
   }
 
+  /** What follows from the keys that change from file to file, and are not simulated. */
+  get unsimulated() {
+    const { first, all, story } = this;
+    const keys = all.flatMap((after, at) => {
+      const before = all[at - 1];
+      if (before !== undefined) return changedBetween(before, after);
+      return after === first ? [] : changedKeys(story.ensemble, wholeTexts(after));
+    });
+    return judgeKeys([...new Set(keys)], story);
+  }
+
   objections(): readonly Objection[] {
     const { first, all } = this;
     const later = all.filter((one) => one !== first);
     const notices = (this.isReplaced ? later : all).flatMap(({ configuration }) => configuration.notices);
-    const changes = all.slice(1).flatMap((after, at) => unsimulatedChanges(all[at] as ReadFile, after));
-    const ofReading = accountOfNotices([...notices, ...changes]);
-    if (ofReading.length > 0) return ofReading;
+    const ofReading = accountOfNotices(notices);
+    const { objections: ofKeys } = this.unsimulated;
+    if (ofReading.length > 0) return [...ofReading, ...ofKeys];
     // The story itself shows how the first file behaves. A later one may be in force only for its last seconds.
     const ofRuns = later.flatMap(judged);
     const known = ofRuns.length > 0 && first !== undefined ? judged(first) : [];
-    return ofRuns.filter(({ name }) => !known.some((old) => old.name === name));
+    return [...ofRuns.filter(({ name }) => !known.some((old) => old.name === name)), ...ofKeys];
   }
 }

@@ -202,8 +202,6 @@ export const english = {
   assumedDefaults: (p: Names) => `The defaults in the file were assumed for ${p.names.join(', ')}`,
   copiedFile: (p: Names & { ids: readonly number[] }) =>
     `Server ${p.ids.join(', ')}: a copy of a file that was passed was assumed${p.names.length === 0 ? '' : `, with other values of ${p.names.join(', ')}`}`,
-  movedData: () =>
-    'the new file has the data in other folders or on other volumes. zablab assumes that you move them there; if not, write emptyDisk or loseDisk',
   bindRetry: () => 'The builds of this image differ in electionPortBindRetry, so set it yourself',
   purgeMisspelt: () =>
     'The published start-zookeeper misspells the key for --purge_interval, so that flag has no effect',

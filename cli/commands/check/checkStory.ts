@@ -22,7 +22,7 @@ import type { Context } from '../../terminal/context.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import type { Candidate } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
-import { decidingCase } from '../../stories/decidingCase.ts';
+import { assumedTool, decidingCase, toolText } from '../../stories/decidingCase.ts';
 import { acceptedEntry, namedBugs, withFixed } from '../../../search/subjects/accepting.ts';
 import { judgedTexts } from '../../output/report/judgedRuns.ts';
 import { withCause } from './withCause.ts';
@@ -59,7 +59,7 @@ export function storyCandidate(
   return {
     about,
     run: async (isInterrupted) => {
-      const { input, found, cases, lines } = await decidingCase(find(), changes, context);
+      const { input, found, cases, all, lines } = await decidingCase(find(), changes, context);
       const open = prepareOpenRun(found, changes);
       const played = await runOnce(open, isInterrupted, !isOnlyCounted);
       const again = isRepeated && played !== null ? await runOnce(open, isInterrupted, false) : played;
@@ -130,10 +130,12 @@ export function storyCandidate(
       const release = standIns ? [`ZooKeeper ${releaseText(ensemble.release, standIns, context)}`] : [];
       const warnings = isRoutine(told) ? [] : [...told.warnings, ...doubts];
       const assumed = found.kind === 'story' ? assumedTexts(prepared.resolved.assumed) : [];
+      const roll = isRed(told) ? undefined : assumedTool(all, changes);
+      const tool = roll ? [toolText(roll, context.language)] : [];
       return {
         ...told,
         warnings,
-        summary: [summary, ...release, ...assumed].join(' · '),
+        summary: [summary, ...release, ...assumed, ...tool].join(' · '),
         story: { result: own, warnedAt: prepared.warnedAt },
       };
     },

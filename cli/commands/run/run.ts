@@ -43,13 +43,15 @@ import { type Io, listenForInterrupt } from '../../terminal/io.ts';
 import { BUILD, buildName } from '../../../scenarios/run/version.ts';
 import { pageIfValid } from '../../files/link.ts';
 import { requireTaken } from '../../arguments/values.ts';
-import { decidingCase } from '../../stories/decidingCase.ts';
+import { assumedTool, decidingCase } from '../../stories/decidingCase.ts';
 import { wrap } from '../../terminal/width.ts';
 import { Attempts, REPLAYED_EVENTS_MAX } from '../../../scenarios/run/waiting/attempts.ts';
 import { UNWATCHED } from '../../../scenarios/run/checkingOnly.ts';
 import { beforeAssertion } from '../../stories/assertion.ts';
 import { findWaits, waitingDocument } from '../../output/waiting.ts';
 import { AS_WRITTEN } from '../../../scenarios/run/run.ts';
+import { toolText } from '../../stories/decidingCase.ts';
+import { isRed } from '../../output/report/record.ts';
 
 type RunOptions = OptionsOf<typeof runCommand>;
 
@@ -72,7 +74,7 @@ export async function run(
     'story',
     (option) => new InputError({ id: 'wrong.fuzzStory', params: { option, word: typed } }),
   );
-  const { input, found, cases, lines: heading } = await decidingCase(asStory(given), options, context);
+  const { input, found, cases, all, lines: heading } = await decidingCase(asStory(given), options, context);
   const word = cases === undefined ? typed : input.shown;
   const open = prepareOpenRun(found, options);
   // Listening starts before the trace file is made: otherwise an interruption would leave a partial file.
@@ -104,13 +106,15 @@ export async function run(
       context,
     );
     const report = { command: 'run', checked: [checked] };
+    const roll = isOver && !isRed(checked) ? assumedTool(all, options) : undefined;
     if (isOver) {
       printRest(checked, main, options, lines);
+      if (roll) lines.io.stdout.write(`\n${wrap(toolText(roll, language), io.stdout.columns).join('\n')}\n`);
       if (found.recorded !== undefined && wordsOf(options).length === 0)
         warnOfDifference(found.recorded, result, lines);
       reports.write(report);
     }
-    reports.printJson(report, { ...fields, cases });
+    reports.printJson(report, { ...fields, cases, roll });
     return isOver ? exitCodeOf(checked.account) : EXIT.interrupted;
   } catch (error) {
     if (inputErrorLine(error, language) !== null) throw error;

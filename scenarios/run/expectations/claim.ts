@@ -104,8 +104,9 @@ function sentenceOf(expectation: Expectation, run: RunDescription, atUs: number)
       return { id: 'expect.sessions', params: { sessions } };
     }
     case 'serving': {
-      const { servers } = expectation;
-      return { id: 'expect.serving', params: { servers: servers === 'running' ? null : servers } };
+      const { servers, gate, stopped } = expectation;
+      const named = servers === 'running' || stopped !== undefined ? null : servers;
+      return { id: 'expect.serving', params: { servers: named, ...(gate && { gate }) } };
     }
     case 'reconfigured':
       return { id: 'expect.reconfigured', params: {} };

@@ -37,6 +37,7 @@ import { textOf } from '../../../model/znodes/wire/utf8.ts';
 import type { ExpectationMessage } from '../../text/words.ts';
 import { servingServers, writableLeader } from '../outages/service.ts';
 import { isQuickStart } from '../outages/firstElection.ts';
+import type { Gate } from '../../story/words/vocabulary.ts';
 
 /** What can be looked at when an expectation is judged. */
 export interface Instant {
@@ -106,7 +107,10 @@ export function isMet(expectation: Expectation, run: RunDescription, instant: In
     case 'session':
       return expectation.sessions.every(({ client, state }) => sessionStateOf(client, chronicle) === state);
     case 'serving':
-      return running(states).length > 0 && notServing(expectation, states).length === 0;
+      return (
+        expectation.gate === 'none' ||
+        (running(states).length > 0 && notServing(expectation, states).length === 0)
+      );
     case 'reconfigured': {
       const membership = serverAt(states, writableLeader(states) ?? -1)?.config.membership;
       return (
@@ -120,10 +124,24 @@ export function isMet(expectation: Expectation, run: RunDescription, instant: In
   }
 }
 
-export function notServing({ servers }: ExpectationOf<'serving'>, states: ZabStates): readonly ProcessId[] {
-  const serving = servingServers(states);
-  return (servers === 'running' ? running(states) : servers).filter((id) => !serving.includes(id));
+/** @returns The servers for which a wait still waits. */
+export function notServing(
+  { servers, gate, ifMembers = [], stopped = 0 }: ExpectationOf<'serving'>,
+  states: ZabStates,
+): readonly ProcessId[] {
+  const passing = gate === undefined ? servingServers(states) : passingAt(gate, states);
+  const leader = ifMembers.length === 0 ? null : serverAt(states, establishedLeader(states) ?? -1);
+  const members = ifMembers.filter((id) => leader !== null && isMember(leader.config.membership, id));
+  const meant = [...(servers === 'running' ? running(states) : servers), ...members];
+  const down = meant.filter((id) => serverAt(states, id) === null);
+  return meant.filter((id) => !passing.includes(id) && !(down.length <= stopped && down.includes(id)));
 }
+
+/** ZooKeeper binds its client port before it loads its data, and the kernel accepts for a paused process. Source: `QuorumPeerMain.runFromConfig`. */
+const passingAt = (gate: Gate, states: ZabStates): readonly ProcessId[] =>
+  running(states).filter(
+    (id) => gate !== 'srvr' || (!states.isPaused(id) && modeOf(serverAt(states, id)) !== 'looking'),
+  );
 
 const roleIn = (membership: Server['config']['membership'], id: ProcessId) =>
   isMember(membership, id) ? (isVoter(membership.quorum, id) ? 'participant' : 'observer') : null;

@@ -5,7 +5,7 @@ import { writableLeader } from '../outages/service.ts';
 import type { WrittenStory } from '../../story/authored/plainStory.ts';
 import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
 import { checkShape } from '../../story/shape/checkShape.ts';
-import { rollOrders, writtenKeys, writtenShape } from '../../story/shape/scenarioShape.ts';
+import { writtenKeys, writtenShape } from '../../story/shape/scenarioShape.ts';
 import { record } from '../../story/shape/shape.ts';
 import { isSiteName, sitesOf } from '../../story/sites/sites.ts';
 import { type Naming, THE_SITE, withIds } from '../../story/sites/withIds.ts';
@@ -29,6 +29,8 @@ import { suggest } from '../../text/suggest.ts';
 import { withListsOfSides } from '../../story/syntax/readStory.ts';
 import type { AuthoredZooCfg } from '../../story/authored/authoredEnsemble.ts';
 import type { Cast } from '../../story/resolve/servers.ts';
+import { type RollOrder, rollOrders } from '../../story/words/vocabulary.ts';
+import { caught } from '../../../sim/data/thrown.ts';
 
 /** One plain story of those that a written one stands for. */
 export interface StoryCase {
@@ -36,6 +38,8 @@ export interface StoryCase {
   /** As in `FILE#east-3`; empty without `forEach`. */
   readonly name: string;
   readonly label?: LocalText;
+  /** What `forEach` has made the order of its rolls. */
+  readonly order?: RollOrder;
   /** What zablab has assumed about it. */
   readonly warnings: readonly ScenarioWarning[];
   /** The servers of each site. */
@@ -89,6 +93,15 @@ function plain(written: unknown, naming: Naming, reading: Reading): Omit<StoryCa
   }
 }
 
+function firstLeaderOf(story: Scenario, settings: readonly Setting[]): number | null {
+  const { run } = playStory(resolveScenario(applySettings(story, settings)), {
+    parts: { isUnchecked: true },
+    everyUs: 50_000,
+    isOver: ({ world }) => writableLeader(world.states()) !== null,
+  });
+  return writableLeader(run.world.states());
+}
+
 /** @throws ScenarioError if another server leads first: the case would not be what its name says. */
 function ledBy(firstLeader: number, story: Scenario, settings: readonly Setting[]): Scenario {
   // An election waits only 200 ms for a better vote, which is too short for a distant server.
@@ -96,12 +109,7 @@ function ledBy(firstLeader: number, story: Scenario, settings: readonly Setting[
   const near = { at: '0s', slow: firstLeader, latency: '1ms', for: lasting, optional: true } as const;
   const steps = story.network === undefined ? story.steps : [...story.steps, near];
   const led = { ...story, ensemble: { ...story.ensemble, firstLeader }, steps };
-  const { run } = playStory(resolveScenario(applySettings(led, settings)), {
-    parts: { isUnchecked: true },
-    everyUs: 50_000,
-    isOver: ({ world }) => writableLeader(world.states()) !== null,
-  });
-  const found = writableLeader(run.world.states()) ?? firstLeader;
+  const found = firstLeaderOf(led, settings) ?? firstLeader;
   if (found === firstLeader) return led;
   throw new ScenarioError(['forEach'], { id: 'site.otherLeader', params: { firstLeader, found } });
 }
@@ -174,22 +182,23 @@ export function casesOf(
         id: 'error.onlyOneKeyOf',
         params: { role: 'members', first: 'sites', second: '--servers' },
       });
-    if (each.length === 0) return [{ made: () => one, name: '', leader: null as number | null }];
+    if (each.length === 0) return [{ made: () => one, name: '', site, leader: null as number | null }];
     const { ensemble } = resolveScenario(applySettings(one.story, settings)).run;
     const quorum = quorumSystemOf(ensemble.servers.filter(({ isSpare }) => isSpare !== true));
     const left = quorum.voters.filter((id) => !ids.includes(id));
     const of = quorum.kind === 'majority' ? quorum.voters.length : null;
     const params = { site: site ?? '', ids, left: containsQuorum(quorum, left) ? null : left.length, of };
-    const leaders = each.includes('leader') ? quorum.voters.filter((id) => weightOf(quorum, id) > 0) : [];
+    const electable = quorum.voters.filter((id) => weightOf(quorum, id) > 0);
+    const isOfOrders = each.includes('order') && hasRoll;
+    const others = isOfOrders && one.story.ensemble.firstLeader === undefined ? electable : [];
+    const leaders = each.includes('leader') ? electable : [null, ...others];
     const orders = each.includes('order')
       ? hasRoll
         ? rollOrders
         : jointStartOf(one.story).servers
       : [undefined];
     if (orders.length === 0) throw new ScenarioError(['forEach'], { id: 'site.noRoll', params: {} });
-    const pairs = (leaders.length > 0 ? leaders : [null]).flatMap((leader) =>
-      orders.map((order) => ({ leader, order })),
-    );
+    const pairs = leaders.flatMap((leader) => orders.map((order) => ({ leader, order })));
     return pairs.map(({ leader, order }) => ({
       // The order of a roll may depend on the leader.
       made: () =>
@@ -205,7 +214,9 @@ export function casesOf(
       ]
         .filter((part) => part !== null)
         .join('-'),
+      site,
       leader,
+      ...(typeof order === 'string' && { order }),
       label: inEachLanguage((language) =>
         [
           site === null ? [] : say({ id: 'site.case', params }, language),
@@ -217,12 +228,27 @@ export function casesOf(
       ),
     }));
   });
+  const seen = new Set<string>();
   const cases = all
     .filter(({ name }, index) => (wanted === 'first' ? index === 0 : name === (wanted?.name ?? name)))
-    .map(({ leader, made, ...about }) => {
-      const one = made();
-      const story = leader === null ? one.story : ledBy(leader, one.story, settings);
-      return { ...one, ...about, story, warnings: [...warnings, ...one.warnings] };
+    .flatMap(({ site, leader, made, ...about }): readonly StoryCase[] => {
+      const led = caught(ScenarioError, () => {
+        const one = made();
+        return { one, story: leader === null ? one.story : ledBy(leader, one.story, settings) };
+      });
+      if (led instanceof ScenarioError) {
+        // The story did not ask for this leader, and it cannot be one.
+        if (led.problem.id === 'site.otherLeader' && !each.includes('leader') && !wanted) return [];
+        throw led;
+      }
+      const { one, story } = led;
+      if ('order' in about) {
+        // Under the highest id, "by id" already takes the followers first.
+        const played = JSON.stringify([site, leader ?? firstLeaderOf(story, settings), one.story.steps]);
+        if (seen.has(played)) return [];
+        seen.add(played);
+      }
+      return [{ ...one, ...about, story, warnings: [...warnings, ...one.warnings] }];
     });
   return { cases, names: each.length === 0 ? [] : all.map(({ name }) => name) };
 }

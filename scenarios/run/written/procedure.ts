@@ -8,7 +8,7 @@ import { serversInUse } from '../../story/resolve/resolveWait.ts';
 import type { Cast } from '../../story/resolve/servers.ts';
 import { checkScenario, isForReader } from '../../story/shape/checkScenario.ts';
 import { checkShape } from '../../story/shape/checkShape.ts';
-import { type rollOrders, writtenShape } from '../../story/shape/scenarioShape.ts';
+import { writtenShape } from '../../story/shape/scenarioShape.ts';
 import { actionIn, changed, type Fields, momentIn, stepOf } from '../../story/parts.ts';
 import { type Path, ScenarioError, type ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
@@ -16,8 +16,7 @@ import { applySettings, type Setting } from '../../story/settings.ts';
 import { caught } from '../../../sim/data/thrown.ts';
 import { originOf, withOrigin } from '../../story/origin.ts';
 import { playStory } from '../play.ts';
-
-type RollOrder = (typeof rollOrders)[number];
+import type { Gate, RollOrder } from '../../story/words/vocabulary.ts';
 
 export interface Reading {
   /** By the index of its step as written: the settings of a `zooCfgFile`, with a release only if that is a new one. */
@@ -33,6 +32,7 @@ export interface Reading {
 interface Written extends Fields {
   readonly roll?: number | readonly number[] | 'all';
   readonly order?: RollOrder;
+  readonly gate?: Gate;
   readonly members?: readonly number[];
   readonly zooCfg?: string | number;
 }
@@ -167,6 +167,8 @@ const twoFiles = (path: Path): ScenarioError =>
  * From servers 1, 2 and 3 to a file with 1, 2 and 4: stops 3, starts 4, and restarts 1 and 2. A dropped server goes first, because no
  * server with the new file would follow it. An added one comes next, because the restarted ones need its vote.
  *
+ * `highest first` goes down from the highest id, but adds servers from the lowest, as a StatefulSet does.
+ *
  * @param listed - The servers of the new file; undefined if the list stays.
  */
 function rollOf(
@@ -184,8 +186,21 @@ function rollOf(
   const dropped = running.filter((id) => !staying.includes(id));
   const added = staying.filter((id) => !running.includes(id));
   const restarted = running.filter((id) => staying.includes(id));
-  const waiting = (waitFor: unknown): Fields => changed({ waitFor }, { atMost: step['atMost'] });
-  const steps = [stepOf(momentIn(step as unknown as AuthoredStep), waiting('all'))];
+  const { gate = 'serving', addFirst, waitForAdded } = step;
+  const waiting = (waitFor: unknown, asked: Gate = gate): Fields =>
+    changed({ waitFor }, { atMost: step['atMost'], gate: asked === 'serving' ? undefined : asked });
+  const isAwaited = (id: number): boolean =>
+    waitForAdded !== false || (restarted.includes(id) && (named?.includes(id) ?? true));
+  /** A tool with another gate looks at one server, and only after it has started it. */
+  function waitAfter(server: number | null, whom: readonly number[] | 'all'): Fields {
+    const inUse = serversInUse([...place.above, ...steps], place.cast);
+    const seen = gate === 'serving' ? (whom === 'all' ? inUse : whom) : inUse.filter((id) => id === server);
+    const awaited = seen.filter(isAwaited);
+    if (awaited.length === 0) return waiting(server ?? 'all', 'none');
+    return waiting(gate === 'serving' && awaited.length === seen.length ? whom : awaited);
+  }
+  const steps: AuthoredStep[] = [];
+  steps.push(stepOf(momentIn(step as unknown as AuthoredStep), waitAfter(null, 'all')));
   const renewed: number[] = [];
   function take(server: number): void {
     const change = dropped.includes(server) ? 'drop' : running.includes(server) ? 'restart' : 'add';
@@ -197,9 +212,12 @@ function rollOf(
     const isAnyLeft = renewed.length > 0 || serversInUse([...place.above, ...steps], place.cast).length > 0;
     const awaited = mayLeaveBehind ? renewed.toSorted((a, b) => a - b) : 'all';
     // The pause comes first, so that the operator looks at the servers right before the next one stops.
-    if (isAnyLeft) steps.push(stepOf(then(step['apart'] ?? APART), waiting(awaited)));
+    if (isAnyLeft) steps.push(stepOf(then(step['apart'] ?? APART), waitAfter(server, awaited)));
   }
-  const all = named ?? [...dropped, ...added, ...restarted];
+  const ordered = (ids: readonly number[]) =>
+    step.order === 'highest first' ? ids.toSorted((a, b) => b - a) : ids;
+  const changing = addFirst === true ? [...added, ...ordered(dropped)] : [...ordered(dropped), ...added];
+  const all = named === null ? [...changing, ...ordered(restarted)] : ordered(named);
   const rest = step.order === 'followers first' ? all.filter((id) => restarted.includes(id)) : [];
   for (const server of all.filter((id) => !rest.includes(id))) take(server);
   const leader = rest.length > 1 ? leaderAfter([...place.above, ...steps], place.base, asRun) : null;
@@ -211,7 +229,7 @@ function rollOf(
       ? (ensemble.reconfigEnabled ?? place.above.some((one) => 'reconfig' in one))
       : place.cast.firstEdition !== null;
   const mayKeepList = named === null && listed !== undefined && isDynamic;
-  return mayKeepList ? [...steps, stepOf(then(), waiting('reconfig'))] : steps;
+  return mayKeepList ? [...steps, stepOf(then(), waiting('reconfig', 'serving'))] : steps;
 }
 
 function stepsOf(

@@ -6,6 +6,7 @@ import type { AuthoredService } from './authoredService.ts';
 import type { AuthoredTarget, Time } from './values.ts';
 
 export type { AuthoredDiskPlace, AuthoredMessage, AuthoredTarget, AuthoredTargets } from './values.ts';
+import type { Gate } from '../words/vocabulary.ts';
 
 /** When a step happens: exactly one of these forms. */
 type AuthoredMoment =
@@ -71,6 +72,8 @@ export type AuthoredWait = {
   readonly waitFor: number | readonly number[] | 'all' | 'running' | 'reconfig';
   /** By default two minutes. */
   readonly atMost?: Time;
+  /** What it asks of these servers; by default that they serve. */
+  readonly gate?: Gate;
 };
 
 /** What a step does: exactly one verb. */

@@ -79,6 +79,8 @@ export interface Scenario {
   readonly expect?: readonly AuthoredExpectation[];
   /** Properties that this story is expected to violate. */
   readonly breaks?: readonly string[];
+  /** Keys of `zoo.cfg` that the story changes, and whose change is checked elsewhere. `ssl.*` stands for a family. */
+  readonly notSimulated?: readonly string[];
   /** When `expect` is judged; by default at `until`, and without that five seconds after the last step with a time of its own. */
   readonly expectAt?: Time;
   /** The end. By default the run continues until its servers no longer change. */

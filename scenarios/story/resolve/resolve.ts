@@ -19,6 +19,7 @@ import { withFixesNamed } from './fixes.ts';
 import type { OwnZooCfg } from '../../../model/configuration/ensembleConfig.ts';
 import type { ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
 import { writtenWarnings } from '../origin.ts';
+import { changedInSteps, judgeKeys } from './changedKeys.ts';
 
 /**
  * @param fallbackName - What a story that has no name is called.
@@ -42,8 +43,20 @@ export function resolveScenario(given: PlainStory, fallbackName = 'unnamed'): Re
     readRecorded: resolveRecorded,
     readZooCfg: binds ? read : (...given) => asOldFile(read(...given)),
   });
-  const warnings = [...known.warnings, ...standInWarnings(standIns), ...writtenWarnings(scenario, ofSteps)];
-  const resolved = { ...plain, warnings, ...(standIns.length > 0 && { standIns }) };
+  const changed = plain.run.breaks.length > 0 ? [] : changedInSteps(scenario);
+  const { objections = [], warnings: ofKeys = [] } = changed.length > 0 ? judgeKeys(changed, scenario) : {};
+  const warnings = [
+    ...known.warnings,
+    ...standInWarnings(standIns),
+    ...writtenWarnings(scenario, ofSteps),
+    ...ofKeys,
+  ];
+  const resolved = {
+    ...plain,
+    warnings,
+    ...(standIns.length > 0 && { standIns }),
+    ...(objections.length > 0 && { objections }),
+  };
   const { fixes } = ensemble;
   if (!fixes) return withVerbsNoted(resolved);
   const { bugs, variants } = resolved.run.ensemble;

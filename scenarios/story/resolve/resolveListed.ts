@@ -5,7 +5,7 @@ import type { AuthoredServerList } from '../authored/authoredEnsemble.ts';
 import type { AuthoredInput } from '../authored/authoredInput.ts';
 import { serviceForTests } from '../inputs/serviceForTests.ts';
 import { micros, toLatency } from '../syntax/latencyText.ts';
-import { membersCastOf, withMembers } from './resolveMembership.ts';
+import { membersCastOf, needsQuorumOfOne, withMembers } from './resolveMembership.ts';
 import type { GivenDecision, ResolvedScenario, RunDescription } from './resolved.ts';
 import { resolveEnsemble } from './resolveEnsemble.ts';
 import { resolveProcessSettings } from './resolveProcessSettings.ts';
@@ -172,10 +172,9 @@ function withFirstFiles(
 
 /** A story without a `zoo.cfg` gets the settings that its steps need. */
 function assumedIn({ ensemble: written }: Scenario, ensemble: RunDescription['ensemble']) {
-  const isQuorumOfOne = ensemble.servers.length === 1 && ensemble.standalone !== true;
   return {
     ...(ensemble.isDynamic === true && { reconfigEnabled: true }),
-    ...(isQuorumOfOne && written.zooCfg === undefined && { standaloneEnabled: false }),
+    ...(needsQuorumOfOne(ensemble, { ensemble: written }) && { standaloneEnabled: false }),
     ...(ensemble.extendedTypesEnabled !== written.extendedTypesEnabled && { extendedTypesEnabled: true }),
   };
 }

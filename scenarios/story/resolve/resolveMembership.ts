@@ -49,8 +49,16 @@ export function withMembers(config: EnsembleConfig, story: Story): EnsembleConfi
     servers,
     ...(Object.keys(addresses).length > 0 && { addresses }),
     ...(isDynamic && { isDynamic }),
+    ...(needsQuorumOfOne(config, story) && { standaloneEnabled: false }),
   };
 }
+
+/** A voter that is alone is a quorum only with `standaloneEnabled=false`. A `reconfig` asks for that setting. */
+export const needsQuorumOfOne = (config: EnsembleConfig, { ensemble }: Pick<Story, 'ensemble'>): boolean =>
+  ensemble.zooCfg === undefined &&
+  ensemble.standaloneEnabled === undefined &&
+  config.standalone !== true &&
+  config.servers.filter(({ role, isSpare }) => role !== 'observer' && isSpare !== true).length === 1;
 
 function spareServer(
   id: number,

@@ -6,17 +6,22 @@ import { micros } from '../syntax/latencyText.ts';
 import type { Expectation } from './resolved.ts';
 import { afterStart, reconfigRequestOf, rolesAfter } from './resolveMembership.ts';
 import { type Cast, membersNamed, requireServer } from './servers.ts';
+import { caught } from '../../../sim/data/thrown.ts';
 
 /** A server that looks for a leader may repeat its vote only once a minute. */
 const AT_MOST = '2m';
 
 /** @param first - The cast before the first step. */
 export function resolveWait(
-  { waitFor, atMost = AT_MOST }: AuthoredWait,
+  { waitFor, atMost = AT_MOST, gate = 'serving' }: AuthoredWait,
   above: readonly AuthoredStep[],
   first: Cast,
 ): Action<Expectation> {
-  const expectation = conditionOf(waitFor, above, first, ['steps', above.length, 'waitFor']);
+  const path = ['steps', above.length];
+  const condition = conditionOf(waitFor, above, first, [...path, 'waitFor']);
+  if (gate !== 'serving' && condition.kind !== 'serving')
+    throw new ScenarioError([...path, 'gate'], { id: 'error.gateOfReconfig', params: {} });
+  const expectation = gate === 'serving' ? condition : { ...condition, gate };
   return { do: 'expect', expectation, wait: { atMostUs: micros(atMost), name: above.length } };
 }
 
@@ -35,11 +40,13 @@ function conditionOf(
     if (roles === null) throw new ScenarioError(path, { id: 'error.nothingToAwait', params: { waitFor } });
     return { kind: 'reconfigured', roles: [...new Map(roles)], unless: null };
   }
-  const servers = waitFor === 'all' ? serversInUse(above, cast) : [waitFor].flat();
+  const use = waitFor === 'all' ? useOf(above, cast) : { servers: [waitFor].flat(), removed: [], stopped: 0 };
+  const { servers, removed, stopped } = use;
   if (servers.length === 0)
     throw new ScenarioError(path, { id: 'error.nothingToAwait', params: { waitFor: 'all' } });
   for (const server of servers) requireServer(server, cast, path);
-  return { kind: 'serving', servers, unless: null };
+  const ofRun = { ...(removed.length > 0 && { ifMembers: removed }), ...(stopped > 0 && { stopped }) };
+  return { kind: 'serving', servers, unless: null, ...ofRun };
 }
 
 /** @returns What each server is in the last list with which a step starts one; null if no step has a list. */
@@ -66,28 +73,49 @@ function rolesOfLastList(above: readonly AuthoredStep[], first: Cast, path: Path
  *
  * @returns The servers that these steps have started, and have neither removed nor stopped by id. After `start: all` and `kill: 3`, 1 and 2.
  */
-export function serversInUse(steps: readonly AuthoredStep[], first: Cast): readonly number[] {
+export const serversInUse = (steps: readonly AuthoredStep[], first: Cast): readonly number[] =>
+  useOf(steps, first).servers;
+
+/** @returns Those servers; the started ones that a `reconfig` is to remove; and how many a step has stopped by their role. */
+function useOf(steps: readonly AuthoredStep[], first: Cast) {
   let cast = first;
-  const inUse = new Set<number>();
+  let stopped = 0;
+  const started = new Set<number>();
+  const removed = new Set<number>();
   const idsIn = (named: unknown): readonly number[] =>
     cast.servers.filter((id) => (named === 'all' ? !cast.spare.includes(id) : [named].flat().includes(id)));
   for (const step of steps) {
-    for (const id of idsIn(startedIn(step))) inUse.add(id);
-    for (const id of idsIn(retiredIn(step, cast))) inUse.delete(id);
+    for (const id of idsIn(startedIn(step))) {
+      started.add(id);
+      removed.delete(id);
+    }
+    for (const id of idsIn(stoppedIn(step))) started.delete(id);
+    for (const [id, role] of rolesAskedIn(step, cast)) removed[role === null ? 'add' : 'delete'](id);
+    stopped += [stoppedIn(step)].flat().filter((one) => typeof one === 'string' && one !== 'all').length;
+    if (startedIn(step) === 'all') stopped = 0;
+    else if ('start' in step)
+      stopped = Math.max(0, stopped - idsIn(step.start).filter((id) => !cast.spare.includes(id)).length);
     cast = afterStart(cast, step);
   }
-  return cast.servers.filter((id) => inUse.has(id));
+  const all = cast.servers.filter((id) => started.has(id));
+  return {
+    servers: all.filter((id) => !removed.has(id)),
+    removed: all.filter((id) => removed.has(id)),
+    stopped,
+  };
 }
 
 const startedIn = (step: AuthoredStep): unknown =>
   'start' in step ? step.start : 'restart' in step ? step.restart : [];
 
-function retiredIn(step: AuthoredStep, cast: Cast): unknown {
+function stoppedIn(step: AuthoredStep): unknown {
   if ('kill' in step && step.for === undefined) return step.kill;
-  if ('powerOff' in step && step.for === undefined) return step.powerOff;
+  return 'powerOff' in step && step.for === undefined ? step.powerOff : [];
+}
+
+/** A wrong `reconfig` is refused at its own step. */
+function rolesAskedIn(step: AuthoredStep, cast: Cast): ReturnType<typeof rolesAfter> {
   if (!('reconfig' in step) || step.error !== undefined) return [];
-  const { remove, members, observers = [] } = step.reconfig;
-  const idOf = (member: number | string): number => Number(/\d+/.exec(String(member))?.[0]);
-  const staying = members && [...members, ...observers].map(idOf);
-  return staying ? cast.servers.filter((id) => !staying.includes(id)) : remove;
+  const request = caught(ScenarioError, () => reconfigRequestOf(step.reconfig, cast, []));
+  return request instanceof ScenarioError ? [] : rolesAfter(request, cast.servers);
 }

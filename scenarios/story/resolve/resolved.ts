@@ -27,6 +27,7 @@ import type { AuthoredStep } from '../authored/authoredStep.ts';
 import type { StandIn } from './standIns.ts';
 import type { Path, ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
 import type { Scenario } from '../authored/scenario.ts';
+import type { Gate } from '../words/vocabulary.ts';
 
 /** An entry of the account that is known before the run. */
 export interface Objection {
@@ -150,7 +151,15 @@ type Claimed =
       readonly sessions: readonly { readonly client: ProcessId; readonly state: AuthoredSessionState }[];
     }
   /** The conditions of waits. `roles`: what each server that a reconfiguration names is afterwards; null if it is no member. */
-  | { readonly kind: 'serving'; readonly servers: readonly ProcessId[] | 'running' }
+  | {
+      readonly kind: 'serving';
+      readonly servers: readonly ProcessId[] | 'running';
+      readonly gate?: Exclude<Gate, 'serving'>;
+      /** A step has asked to remove them. They are meant as long as the leader lists them. */
+      readonly ifMembers?: readonly ProcessId[];
+      /** So many were stopped by a word such as `leader`. Only the run shows which. */
+      readonly stopped?: number;
+    }
   | { readonly kind: 'reconfigured'; readonly roles: readonly (readonly [ProcessId, LearnerType | null])[] }
   | { readonly kind: 'reached' | 'breaks' | 'holds'; readonly properties: readonly string[] };
 

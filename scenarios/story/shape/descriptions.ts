@@ -108,7 +108,8 @@ export const descriptions: Readonly<Record<string, string>> = {
     'Simulated clients expire their own session after 4/3 of the timeout. By default from 3.9.3 on, except in format 1.',
   'ensemble.uptimeMs': 'How long the machines have run before the story begins. Session ids contain it.',
   sites: 'Names for groups of servers, by ids or patterns of host names. Or one pattern: *.{site}.example.',
-  forEach: 'site: one run for each site, which steps call "the site". leader: one for each first leader.',
+  forEach:
+    'site: one run for each site, which steps call "the site". leader: one for each first leader. order: one for each order of a roll, under each leader.',
   'ensemble.firstLeader': 'The server that has the best vote in the first election.',
   'ensemble.zooCfgFile': 'Instead of servers and settings: the path of zoo.cfg, relative to the story.',
   'ensemble.zooCfg': 'Instead of servers and settings: the text of zoo.cfg, or of each server’s own.',
@@ -140,6 +141,8 @@ export const descriptions: Readonly<Record<string, string>> = {
   'recorded.clocks': 'What the clocks of all servers were set to: microseconds since 1970.',
   expect: 'What must be true at the end.',
   bugs: 'Whether to simulate the open bugs of ZooKeeper (`as-released`), or fixes for them (`fixed`). The default is `as-released` if the story names a release, and `fixed` otherwise.',
+  notSimulated:
+    'Keys of zoo.cfg that the story changes and zablab does not simulate. Without this list, such a change has no verdict.',
   breaks: 'Properties that this story is expected to violate.',
   expectAt:
     'The time at which `expect` is checked. The default is `until`; without `until`, five seconds after the last step that has a time.',
@@ -162,10 +165,14 @@ export const descriptions: Readonly<Record<string, string>> = {
   'step.waitFor':
     'Waits until these servers serve, or until the last reconfig is committed. The `then` steps below wait with it.',
   'step.atMost': 'The time limit of a wait, after which the procedure stops; by default 2m.',
+  'step.gate':
+    'What a wait or a roll asks of a server. serving: a write through it can succeed (the default). srvr: it reports a mode. port: its client port accepts. none: nothing.',
   'step.zooCfgFile': 'The path of the zoo.cfg with which the servers start, relative to the story.',
   'step.roll':
     'Restarts these servers one at a time, and waits after each until all serve. It starts and stops the servers that zooCfgFile adds and drops.',
   'step.order': 'The order in which a roll takes the servers; by default by id.',
+  'step.addFirst': 'A roll starts the added servers before it stops the dropped ones.',
+  'step.waitForAdded': 'If false, a roll waits only for the servers that it restarts.',
   'step.emptyDisk': 'Each server of a roll returns with an empty disk.',
   'step.expect': 'What must be true at this moment.',
   'expectation.leader':

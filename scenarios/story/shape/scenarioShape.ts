@@ -19,7 +19,7 @@ import {
 import { stepShape } from './stepShape.ts';
 import { localText } from './textShape.ts';
 import { headlineNames, layerNames } from '../words/show.ts';
-import { FORMAT_VERSION, SERVER_ID_MAX, STEPS_MAX } from '../words/vocabulary.ts';
+import { FORMAT_VERSION, rollOrders, SERVER_ID_MAX, STEPS_MAX } from '../words/vocabulary.ts';
 
 const serverId = integer(0, SERVER_ID_MAX);
 
@@ -60,6 +60,7 @@ export const scenarioShape = record(
     bugs,
     expect: listOf(expectationShape, 0, 1_000),
     breaks: listOf(word('property', propertyWords), 0, 100),
+    notSimulated: listOf(text(200), 0, 200),
     expectAt: timeAboveZero,
     until: timeAboveZero,
   },
@@ -75,8 +76,6 @@ export const writtenKeys = {
   forEach: some(word('word', ['site', 'leader', 'order'])),
 };
 
-export const rollOrders = ['by id', 'followers first'] as const;
-
 const goingWith = (verb: string, keys: readonly string[]) =>
   Object.fromEntries(keys.map((key) => [key, [...(stepShape.goesWith[key] ?? []), verb]]));
 
@@ -89,12 +88,17 @@ export const writtenStepShape: RecordShape = {
     roll: either(serverId, listOf(serverId, 1, SERVER_ID_MAX), word('word', ['all'])),
     order: word('word', rollOrders),
     emptyDisk: { kind: 'boolean' },
+    addFirst: { kind: 'boolean' },
+    waitForAdded: { kind: 'boolean' },
   },
   oneOf: stepShape.oneOf.map((one) => (one.role === 'verb' ? { ...one, keys: [...one.keys, 'roll'] } : one)),
   goesWith: {
     ...stepShape.goesWith,
     ...goingWith('roll', [
       'order',
+      'gate',
+      'addFirst',
+      'waitForAdded',
       'emptyDisk',
       'for',
       'apart',

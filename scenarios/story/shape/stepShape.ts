@@ -17,6 +17,7 @@ import {
   timeAboveZero,
   word,
 } from './shape.ts';
+import { gates } from '../words/vocabulary.ts';
 
 /** No instant of a run has more. */
 const EVENTS_OF_INSTANT_MAX = 1_000_000;
@@ -56,6 +57,7 @@ const goesWith: Record<string, readonly string[]> = {
   error: answeredVerbs,
   on: acting,
   atMost: ['waitFor'],
+  gate: ['waitFor'],
 };
 const demands: Record<string, readonly string[]> = { every: ['times'] };
 
@@ -84,6 +86,7 @@ export const stepShape = record(
     expect: expectationShape,
     waitFor: either(serverId, serverIds, word('word', ['all', 'running', 'reconfig'])),
     atMost: timeAboveZero,
+    gate: word('word', gates),
     optional: { kind: 'boolean' },
     error: either(reply, listOf(reply, 1, replyWords.length)),
   },

@@ -72,3 +72,10 @@ export const SERVER_ID_MAX = 255;
 /** Characters of a `zoo.cfg`. */
 export const ZOO_CFG_MAX = 100_000;
 export const CLIENTS_MAX = 255;
+
+/** What a wait asks of a server, from the most to the least. */
+export const gates = ['serving', 'srvr', 'port', 'none'] as const;
+export type Gate = (typeof gates)[number];
+
+export const rollOrders = ['by id', 'followers first', 'highest first'] as const;
+export type RollOrder = (typeof rollOrders)[number];

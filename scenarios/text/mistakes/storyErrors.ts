@@ -2,6 +2,7 @@
 import { zxidAsPair } from '../../../model/index.ts';
 import { known } from './errors.ts';
 import { count, duration, list, moment } from '../format.ts';
+import type { Gate, RollOrder } from '../../story/words/vocabulary.ts';
 
 const servers = (ids: readonly number[]): string =>
   ids.length === 1 ? `the only server is ${ids.join('')}` : `servers are ${known(ids.map(String))}`;
@@ -29,8 +30,15 @@ export const storyErrorsInEnglish = {
   'site.case': (p: { site: string; ids: readonly number[]; left: number | null; of: number | null }) =>
     `${p.site === '' ? 'in no site' : `site ${p.site}`} (server${p.ids.length > 1 ? 's' : ''} ${list(p.ids, 'en')}${p.left === null ? '' : `; no quorum without it${p.of === null ? ' by the groups and weights' : `: ${p.left} of ${p.of} voters`}`})`,
   'site.leader': (p: { leader: number }) => `first leader ${p.leader}`,
-  'site.order': (p: { order: 'by id' | 'followers first' | number }) =>
+  'site.order': (p: { order: RollOrder | number }) =>
     typeof p.order === 'number' ? `${p.order} starts last` : `roll ${p.order}`,
+  'site.assumed': (p: { orders: readonly string[] | null; gates: readonly Gate[]; needsGate: boolean }) =>
+    `the roll assumes ${p.orders === null ? 'any order' : `order: ${p.orders.join(', ')}`} and gate: ${p.gates.join(', ')}${p.needsGate ? '; the pass depends on that health check, since the story fails with gate: none' : ''}`,
+  'error.gateOfReconfig': () => '"gate" is for a wait for servers, not for a reconfig',
+  'site.notSimulated': (p: { keys: readonly string[] }) =>
+    `the rollout changes ${list(p.keys, 'en')}, which zablab does not simulate. If you have checked that change in another way, add "notSimulated: [${p.keys.join(', ')}]" to the story`,
+  'warning.notSimulated': (p: { keys: readonly string[] }) =>
+    `the change of ${list(p.keys, 'en')} was not simulated; the verdict assumes that it works`,
   'site.noRoll': () =>
     'to run each order, a story needs a step with "roll", or one that starts several servers at once',
   'site.cases': (

@@ -139,7 +139,7 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
     (p.reason ? `：${outagesInChinese[p.reason.id](p.reason)}` : '') +
     (p.limitUs ? `；syncLimit × tickTime 为 ${duration(p.limitUs)}` : ''),
   'expect.serving': (p) =>
-    `${p.servers === null ? '所有运行中的服务器都' : `服务器 ${list(p.servers, 'zh-CN')} `}在提供服务`,
+    `${p.servers === null ? '所有运行中的服务器都' : `服务器 ${list(p.servers, 'zh-CN')} `}${{ serving: '在提供服务', srvr: '报告了模式', port: '接受连接', none: '已启动' }[p.gate ?? 'serving']}`,
   'expect.reconfigured': () => '成员变更已提交，且写入能成功',
   'found.notServing': (p) =>
     [

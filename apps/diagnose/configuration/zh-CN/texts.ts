@@ -153,8 +153,6 @@ export const chinese: Translation<typeof english> = {
   assumedDefaults: (p) => `已假定 ${p.names.join('、')} 取文件中写的默认值`,
   copiedFile: (p) =>
     `服务器 ${p.ids.join('、')}：已假定使用所传文件的副本${p.names.length === 0 ? '' : `，其中 ${p.names.join('、')} 的值有所不同`}`,
-  movedData: () =>
-    '新文件把数据放在别的目录或别的卷上。zablab 假定你会把数据搬过去；否则请写 emptyDisk 或 loseDisk',
   bindRetry: () => '该镜像的各次构建的 electionPortBindRetry 不同，请自行设置',
   purgeMisspelt: () => '公开发布的 start-zookeeper 拼错了 --purge_interval 对应的键，因此该参数不起作用',
 };

@@ -27,9 +27,17 @@ export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
   'site.order': (p) =>
     typeof p.order === 'number'
       ? `${p.order} 最后启动`
-      : p.order === 'by id'
-        ? '按 id 滚动重启'
-        : '先滚动重启跟随者',
+      : {
+          'by id': '按 id 滚动重启',
+          'followers first': '先滚动重启跟随者',
+          'highest first': '从最大的 id 开始滚动重启',
+        }[p.order],
+  'site.assumed': (p) =>
+    `滚动重启假定${p.orders === null ? '任意顺序' : ` order: ${p.orders.join(', ')}`}，gate: ${p.gates.join(', ')}${p.needsGate ? '；通过与否取决于这项健康检查：改为 gate: none 时故事会失败' : ''}`,
+  'error.gateOfReconfig': () => '“gate” 用于等待服务器，不能用于等待 reconfig',
+  'site.notSimulated': (p) =>
+    `这次变更修改了 ${list(p.keys, 'zh-CN')}，而 zablab 不模拟它。如果已用其他方式检查过这项修改，请在故事中加上 “notSimulated: [${p.keys.join(', ')}]”`,
+  'warning.notSimulated': (p) => `对 ${list(p.keys, 'zh-CN')} 的修改没有被模拟；结论假定它能正常工作`,
   'site.noRoll': () => '要逐种顺序运行，故事需要一个含 “roll” 的步骤，或一个同时启动多台服务器的步骤',
   'site.cases': (p) =>
     p.red.length === 0

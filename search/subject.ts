@@ -52,6 +52,22 @@ export interface Level {
   readonly planned: number;
   /** Where each fault is tried: after so many, a wait of the procedure has reached its time limit. */
   readonly stopped?: number;
+  /** Where each fault is tried: one for each kind of effect that was seen. */
+  readonly worst?: readonly WorstFault[];
+}
+
+export const effectKinds = ['absence', 'stop', 'outage'] as const;
+
+/** Of the faults that do no harm, the one that keeps the most servers out, stops the procedure most easily, or has the longest outage. */
+export interface WorstFault {
+  readonly kind: (typeof effectKinds)[number];
+  /** The larger, the worse. */
+  readonly size: number;
+  /** The servers that stay out. */
+  readonly servers: readonly number[];
+  /** As JSON. The fault is among the steps after the `kept` ones. */
+  readonly story: string;
+  readonly kept: number;
 }
 
 export interface Outcome {

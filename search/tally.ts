@@ -5,7 +5,14 @@ import { failureEntry, PROPERTIES_JUDGED } from '../scenarios/run/account/accoun
 import type { Failure } from '../scenarios/run/failure.ts';
 import type { HarmName } from '../scenarios/run/harm/harm.ts';
 import { mergeOverlaps, type OverlapTally, overlapsOf, type RunOverlaps } from './overlap/tally.ts';
-import type { Drawn, GuidedCounts, Level, Outcome } from './subject.ts';
+import {
+  type Drawn,
+  effectKinds,
+  type GuidedCounts,
+  type Level,
+  type Outcome,
+  type WorstFault,
+} from './subject.ts';
 import type { FuzzMessage } from './text/fuzz.ts';
 
 const sum = (of: (run: Outcome) => number) => ({ of, merge: (a: number, b: number) => a + b });
@@ -26,6 +33,8 @@ const counters = {
   cutShort: sum((run) => Number(run.isCutShort)),
   /** Runs whose procedure stopped, because a wait reached its time limit. */
   stoppedProcedures: sum((run) => Number(run.account.some(({ topic }) => topic === 'stopped'))),
+  /** Those of them in which nothing fails, and all servers serve again, if the procedure goes on without waiting. */
+  resumedProcedures: sum((run) => Number(run.account.some(({ topic }) => topic === 'resumed'))),
 };
 
 type Counter = keyof typeof counters;
@@ -207,7 +216,20 @@ const joinedLevels = (levels: Level[]): readonly Level[] =>
     levels,
     ({ faults }) => faults,
     ({ faults }) => String(faults),
-    (one, other) => ({ ...sumsOf<Exclude<keyof Level, 'stopped'>>([one, other]), faults: one.faults }),
+    ({ worst: own = [], ...one }, { worst: more = [], ...other }) => ({
+      ...sumsOf<Exclude<keyof Level, 'stopped' | 'worst'>>([one, other]),
+      faults: one.faults,
+      ...(own.length + more.length > 0 && { worst: worstOf([...own, ...more]) }),
+    }),
+  );
+
+/** @returns One of each kind, whatever their order. */
+const worstOf = (all: readonly WorstFault[]): readonly WorstFault[] =>
+  effectKinds.flatMap(
+    (kind) =>
+      all
+        .filter((one) => one.kind === kind)
+        .toSorted((a, b) => b.size - a.size || (a.story < b.story ? -1 : 1))[0] ?? [],
   );
 
 const OTHERS_MAX = 5;

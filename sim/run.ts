@@ -346,7 +346,7 @@ export class Run<State, V extends Vocabulary, Expectation> {
       }
     }
     if (met || wait === undefined) this.progress.stepHappened(index, world.nowUs);
-    else this.progress.giveUp(index, world.nowUs);
+    else this.giveUp(index);
     const found = met ? undefined : setting.describe?.(expectation, world, this);
     const doubt = met ? (setting.doubt?.(expectation, this) ?? null) : null;
     const judged = {
@@ -358,6 +358,14 @@ export class Run<State, V extends Vocabulary, Expectation> {
     const row = world.addOutsideRow('expect', -1, judged);
     this.judgements = [...this.judgements, { ...judged, atUs: world.nowUs, row }];
     return false;
+  }
+
+  /** The properties see it, although it has no row. */
+  private giveUp(index: number): void {
+    const { world } = this;
+    this.progress.giveUp(index, world.nowUs);
+    const seen = { kind: 'gaveUp', process: 0, atUs: world.nowUs, row: world.currentRow, data: null };
+    this.monitors.note(seen, world.states(), world.token, world.eventCount);
   }
 
   private noteEvent(): void {

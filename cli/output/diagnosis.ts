@@ -47,6 +47,7 @@ import type { Budget } from '../../scenarios/run/experiment.ts';
 import { wordsIn } from '../../search/damage/damageView.ts';
 import { budgetOfBlame } from '../../scenarios/run/knownBug.ts';
 import { causeLines, withRulesJoined } from './diagnosisCauses.ts';
+import { bugsOfWaits } from './waiting.ts';
 
 /** All that is said of a story, in the language of the user. */
 export interface Diagnosed {
@@ -164,10 +165,14 @@ export function diagnosedOf(
     return `${tell(line, language)}${likewise} (${unbroken(moment(line.atUs))})`;
   });
   const explain = broken === null || !isStory ? [] : [shellWords(['zablab', 'explain', ...words])];
-  const knownBug = broken && knownBugOf(broken, ofBug);
   const attempts = () => new Attempts(resolved, beginRun(resolved, UNWATCHED));
+  const waiting = tried?.hasProblem ? findWaits(attempts, tried.before, tried.before.lateServers) : NO_WAITS;
+  const knownBug =
+    (broken && knownBugOf(broken, ofBug)) ??
+    (isStory ? Object.values(bugsOfWaits(waiting, resolved))[0] : null) ??
+    null;
   return {
-    waiting: tried?.hasProblem ? findWaits(attempts, tried.before, tried.before.lateServers) : NO_WAITS,
+    waiting,
     story,
     resolved,
     diagnosis,

@@ -183,7 +183,7 @@ export function diagnosisDocument(
       unavailableMs: ms(remedy.after.outageUs),
       price: advice?.price,
     },
-    ...(violated === null ? {} : { violated, knownBug }),
+    ...(violated === null ? knownBug && { knownBug } : { violated, knownBug }),
     ...(networkNote === null ? {} : { networkNote }),
     text: said.text,
     next: advice?.command ?? null,

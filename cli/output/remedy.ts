@@ -17,7 +17,7 @@ import {
   type ZabRun,
 } from '../../api/index.ts';
 import { chronicleOf } from '../../scenarios/run/chronicle.ts';
-import { changesLists, inRounds } from '../../search/fewest/alternatives.ts';
+import { changesLists, passingRounds } from '../../search/fewest/rounds.ts';
 import type { FoundStory } from '../stories/storySource.ts';
 import type { Context } from '../terminal/context.ts';
 import { shellWords } from '../terminal/oneLine.ts';
@@ -116,8 +116,9 @@ export function adviceOf(diagnosis: Diagnosis, story: Scenario, typed: Typed, co
   const { ensemble } = resolved.run;
   const said = (message: Message): string => say(message, language);
   const declinedText = (): string | null => {
-    if (remedy !== diagnosis.remedy && inRounds(story) !== story)
-      return context.text(recordMessage('record.inRounds'));
+    const rounds = remedy === diagnosis.remedy ? null : passingRounds(story);
+    if (rounds !== null)
+      return context.text(recordMessage('record.inRounds', { isLeaderLast: rounds.isLeaderLast }));
     if (declined?.against[0] === undefined || !isPossible(declined, story)) return null;
     const option = declined.option === null ? '' : ` (${shellWords(declined.option)})`;
     const change = said(changeText(before, declined, ensemble)) + option;

@@ -1,5 +1,5 @@
 /** The row `waiting` of `run` and `diagnose`: the longest wait that has ended, and the waits at the end. */
-import type { LateServer, RunResult } from '../../api/index.ts';
+import type { KnownBug, LateServer, ResolvedScenario, RunResult } from '../../api/index.ts';
 import { tell } from '../../scenarios/run/narration/tell.ts';
 import { type Attempts, LONG_US } from '../../scenarios/run/waiting/attempts.ts';
 import { type Waiting, waitingDuring, waitingIn } from '../../scenarios/run/waiting/waiting.ts';
@@ -7,6 +7,8 @@ import { reasonTexts, waitingTexts, waitingWords } from '../../scenarios/run/wai
 import type { Context } from '../terminal/context.ts';
 import type { Block } from '../terminal/table.ts';
 import type { Advice } from './remedy.ts';
+import { bugOfAbsence } from '../../scenarios/run/bugOfAbsence.ts';
+import { returnOf } from '../../scenarios/run/failure.ts';
 
 export type Waits = Readonly<Record<'earlier' | 'atEnd', readonly Waiting[]>>;
 
@@ -86,3 +88,12 @@ export const waitingDocument = ({ earlier, atEnd }: Waits, { language }: Context
       }),
     ),
   }));
+
+/** @returns By what it prevents, the bug that keeps the first of the waiting servers out, unless a fault in force does that. */
+export function bugsOfWaits({ atEnd }: Waits, { run }: ResolvedScenario): Readonly<Record<string, KnownBug>> {
+  const isHealthy = ({ reasons }: Waiting): boolean =>
+    reasons.every(({ faults, isMended }) => faults.length === 0 || isMended);
+  const server = atEnd.find(isHealthy)?.server;
+  const bug = server === undefined ? null : bugOfAbsence(run, server);
+  return server === undefined || bug === null ? {} : { [returnOf(server)]: bug };
+}

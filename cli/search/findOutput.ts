@@ -14,6 +14,7 @@ import { guidedMessage } from './guidedTexts.ts';
 import { type Chosen, waysToOpen } from './overlap/inspectedRun.ts';
 import { type Paragraph, paragraphLines } from './overlap/overlapSummary.ts';
 import type { Summary } from './summary.ts';
+import { worstLines } from './worstFaults.ts';
 
 /** A search that has not reached its harm. */
 export interface Fruitless extends Pick<Summary, 'runs' | 'unrecoverable' | 'cutShort'> {
@@ -85,7 +86,6 @@ export function eachFaultTexts(
     all: listed.faults,
     harm,
     loops: guided?.loops ?? 0,
-    stopped: level.stopped ?? 0,
   };
   if (harmed !== undefined) return [context.text(guidedMessage('each.found', counts))];
   return [guidedMessage('each.none', counts), guidedMessage('each.varied', { ...listed, accept })].map(
@@ -103,7 +103,7 @@ export function notFoundLines(
   const { find, listed, drawOptions: options } = setting;
   const { harmed, runs, overlaps } = summary;
   const told = eachFaultTexts(setting, summary, context).flatMap((text) => wrap(text, layout.columns));
-  if (listed) return told.length === 0 ? [] : ['', ...told];
+  if (listed) return told.length === 0 ? [] : ['', ...told, ...(harmed ? [] : worstLines(summary, layout))];
   if (find === null || harmed !== undefined || runs === 0) return [];
   // The story as it is written has one, although no run with added faults has.
   if (find === 'outage' && badIn(summary.account).some(({ name }) => name === LEADERLESS)) return [];
@@ -134,7 +134,11 @@ export function besidesLines(
     command('--only', String(first.first.index)),
     ...others.flatMap(({ property, runs, first: { index } }) => {
       const params = { property: fullName(property, context), runs, first: index };
-      return wrap(`✗ ${context.text(guidedMessage('guided.other', params))}`, columns, '  ').map(paint.red);
+      const text = context.text(guidedMessage('guided.other', params));
+      // These do not fail a search of each single fault.
+      return setting.listed
+        ? wrap(`· ${text}`, columns, '  ')
+        : wrap(`✗ ${text}`, columns, '  ').map(paint.red);
     }),
   ];
 }

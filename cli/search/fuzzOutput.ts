@@ -199,8 +199,11 @@ export function summaryLines(
 const levelTexts = ({ levels = [] }: Summary, context: Context): readonly string[] =>
   levels.map((level) => context.text(guidedMessage('guided.level', level)));
 
-export const stoppedTexts = ({ stoppedProcedures: runs }: Summary, context: Context): readonly string[] =>
-  runs === 0 ? [] : [context.text({ id: 'fuzz.stoppedProcedures', params: { runs } })];
+export const stoppedTexts = (
+  { stoppedProcedures: runs, resumedProcedures: resumed }: Summary,
+  context: Context,
+): readonly string[] =>
+  runs === 0 ? [] : [context.text({ id: 'fuzz.stoppedProcedures', params: { runs, resumed } })];
 
 function verdictTexts(summary: Summary, context: Context): readonly string[] {
   const { recoverable, slowestMs, unrecoverable, cutShort, groups } = summary;

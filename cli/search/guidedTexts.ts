@@ -1,5 +1,5 @@
 /** What a search says about its guided runs, and about the harm that it aims at. */
-import { duration, grouped } from '../../api/index.ts';
+import { duration, grouped, list } from '../../api/index.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import type { GuidedCounts, Level, Listed } from '../../search/subject.ts';
 import { messagesOf } from '../terminal/language/message.ts';
@@ -20,7 +20,7 @@ const limitsText = ({ verbs, maxFaults }: FaultLimits): string =>
   `${maxFaults ? `at most ${counted(maxFaults, 'added fault')} in a run, on any number of servers` : 'added faults'}${verbs ? `: only ${verbs.join(', ')}` : ''}`;
 
 /** Of the single faults. */
-type Tried = Readonly<Record<'tried' | 'all' | 'loops' | 'stopped', number> & { harm: HarmName | null }>;
+type Tried = Readonly<Record<'tried' | 'all' | 'loops', number> & { harm: HarmName | null }>;
 
 export const english = {
   'limits.said': limitsText,
@@ -36,15 +36,18 @@ export const english = {
   'each.needsOne': () => 'only single faults can all be tried: give --max-faults 1, or a number of runs',
   'each.none': (p: Tried) =>
     [
-      `None of ${counted(p.tried, 'single fault')} ${p.harm === null ? 'did harm' : `led to ${p.harm}`}.`,
+      `None of ${counted(p.tried, 'single fault')} led to ${p.harm ?? 'a split brain, a lost write, different data or a lasting outage'}.`,
       ...(p.tried < p.all ? [`The other ${grouped(p.all - p.tried)} were not tried.`] : []),
-      ...(p.stopped > 0
-        ? [`After ${grouped(p.stopped)}, the procedure stopped, because a wait reached its time limit.`]
-        : []),
       ...(p.loops > 0
         ? [`After ${grouped(p.loops)}, the servers were in a loop, and the end is not known.`]
         : []),
     ].join(' '),
+  'each.absence': (p: { fault: string; servers: readonly number[]; bugs: readonly string[] }) =>
+    `${p.servers.length === 1 ? 'Server' : 'Servers'} ${list(p.servers, 'en')} never ${p.servers.length === 1 ? 'serves' : 'serve'} again after ${p.fault}${p.bugs.length === 0 ? '' : `: ${list(p.bugs, 'en')}`}.`,
+  'each.stop': (p: { fault: string; faults: number }) =>
+    `The procedure stops at a wait after ${counted(p.faults, 'fault')}, of which the mildest is ${p.fault}.`,
+  'each.outage': (p: { fault: string; time: string }) =>
+    `The longest outage lasts ${p.time}, after ${p.fault}.`,
   'each.found': (p: Tried) =>
     `The search ended at the first harm, after ${grouped(p.tried)} of ${counted(p.all, 'single fault')}.`,
   'each.varied': (p: Listed & { accept: readonly string[] }) =>

@@ -209,7 +209,15 @@ const CHUNK = object(
     exercised: counts,
     guided: object({ runs: count, branches: count, loops: count }),
     levels: listOf(
-      object({ faults: count, tried: count, harmed: count, planned: count }, { stopped: count }),
+      object(
+        { faults: count, tried: count, harmed: count, planned: count },
+        {
+          stopped: count,
+          worst: listOf(
+            object({ kind: text, size: is.number(), servers: listOf(count), story: text, kept: count }),
+          ),
+        },
+      ),
     ),
     account,
     places: orNull(is.byKey(place)),

@@ -26,6 +26,7 @@ import { bugTexts, mistakeTexts } from '../output/report/inquiry.ts';
 import { withoutClaims } from '../../search/shrink/shrink.ts';
 import type { Asking } from './answers/answers.ts';
 import { judgeAlone } from '../../scenarios/run/judge.ts';
+import { worstFaults } from './worstFaults.ts';
 
 /** Without `options`, the subject stays in this thread. */
 export type RunPlan = SearchPlan & Partial<Campaign> & { readonly workers?: number };
@@ -72,6 +73,7 @@ export async function runSearch(
     shrinkInThread((task) => pool.shrink({ ...task, options, drawn, property }), shrinking, STOP_TIMEOUT_MS);
   const reports: FailureReport[] = [];
   const said: Remark[] = [];
+  let worst: Pick<Summary, 'worstFaults'> = {};
   const sayIdle = (step: Remark): void => {
     said.push({
       ...step,
@@ -101,7 +103,8 @@ export async function runSearch(
         if (fault !== null && (fault.problem !== undefined || around.keepsFault !== true))
           throw errorOf(fault);
         stillIdle(summary).filter(waitsForEvent).forEach(sayIdle);
-        await around.onCounted?.(summary);
+        if (plan.listed) worst = { worstFaults: worstFaults(summary, around.origin, context) };
+        await around.onCounted?.({ ...summary, ...worst });
       },
       onShrinking(progress, group, groups) {
         if (group !== groups[reports.length]) return;
@@ -142,7 +145,7 @@ export async function runSearch(
         context,
       );
     const account = together(stillIdle(done), done.account, said);
-    const summary = { ...done, account, isInterrupted: done.isInterrupted || isInterrupted() };
+    const summary = { ...done, ...worst, account, isInterrupted: done.isInterrupted || isInterrupted() };
     return { summary, reports, evidence: evidenceOf(plan, summary, reports, context) };
   } finally {
     if (around.pool === undefined) await pool.stop();

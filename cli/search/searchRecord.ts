@@ -32,6 +32,7 @@ export function searchRecord(
   const unfinished = summary.unrecoverable.reduce((sum, one) => sum + one.runs, summary.cutShort);
   const parts = [
     ...(setting.listed ? eachFaultTexts(setting, summary, context) : [evidence.summary]),
+    ...(summary.worstFaults ?? []).flatMap(({ text, command }) => [text, command ?? []].flat().join(' ')),
     heldSummary(verdictsOf(summary), context),
     ...judgedTexts(account, context, about.shown),
     ...(areBugsOff(setting) ? [context.text(guidedMessage('guided.bugsOff'))] : []),

@@ -4,6 +4,7 @@ import type { CountedVerdict } from '../../api/index.ts';
 import type { Counted } from '../../search/driver.ts';
 import type { FailureGroup, Tally } from '../../search/tally.ts';
 import type { WorkerError } from './fuzzTask.ts';
+import type { WorstFault } from '../../search/subject.ts';
 
 export interface CampaignResult extends Tally {
   /** The runs that were read from a file of results, and their events. */
@@ -19,7 +20,7 @@ export interface CampaignResult extends Tally {
   readonly fault: WorkerError | null;
 }
 
-export type Summary = Counted<CampaignResult>;
+export type Summary = Counted<CampaignResult> & { readonly worstFaults?: readonly ToldFault[] };
 
 /** @returns The result of each property that was checked, and of each other failure. */
 export function verdictsOf({
@@ -35,4 +36,11 @@ export function verdictsOf({
     held: !violated.has(name),
     exercised: Math.max(exercised[name] ?? 0, violated.has(name) ? 1 : 0),
   }));
+}
+
+export interface ToldFault {
+  readonly kind: WorstFault['kind'];
+  readonly text: string;
+  /** Null if its story could not be saved. */
+  readonly command: string | null;
 }

@@ -1,13 +1,20 @@
 /** `run` and `check` play each case of a story, and report one. */
 import { setImmediate } from 'node:timers/promises';
-import { badIn, type Language, remarkText, say } from '../../api/index.ts';
+import { badIn, type Language, remarkText, type RunResult, say } from '../../api/index.ts';
 import { missedIn } from '../../scenarios/run/account/account.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Changes } from '../files/changes.ts';
-import { resultOfStory } from './prepareRun.ts';
+import { resultOfStory, withChanges } from './prepareRun.ts';
 import { casesIn, type FoundStory, type Input } from './storySource.ts';
 import { outageOf, worstCase } from '../../scenarios/run/written/worstCase.ts';
-import { toolOf, withoutGates } from '../../scenarios/run/written/assumedTool.ts';
+import { endsWellWithoutGates, toolOf, withoutGates } from '../../scenarios/run/written/assumedTool.ts';
+import { isStop } from '../../scenarios/run/account/remarkText.ts';
+import { byResult } from '../../scenarios/run/propertyResults.ts';
+import { isOfRoll } from '../../scenarios/story/origin.ts';
+import type { Fields } from '../../scenarios/story/parts.ts';
+import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
+import { resolveScenario } from '../../api/index.ts';
+import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 
 /** @returns The worst case, and lines about it and the others. */
 export async function decidingCase(given: Input, changes: Changes, { language }: Context) {
@@ -55,3 +62,38 @@ export function assumedTool(all: readonly [FoundStory, ...FoundStory[]], changes
 
 export const toolText = (params: NonNullable<ReturnType<typeof assumedTool>>, language: Language): string =>
   say({ id: 'site.assumed', params }, language);
+
+/** The ways in which a roll that stops can get to its end, the most careful first. */
+const OTHER_TOOLS: readonly Fields[] = [
+  { order: 'followers first' },
+  { addFirst: true },
+  { waitForAdded: false },
+];
+
+/** @param result - Of the case that is shown. @returns For a procedure that has stopped without a violation: a change with which the story passes. */
+export function wayOnText(
+  given: Input,
+  found: FoundStory,
+  result: RunResult,
+  changes: Changes,
+  language: Language,
+): string | undefined {
+  const hasStopped = badIn(result.account).some(isStop);
+  if (!hasStopped || byResult(result.properties).violated.length > 0) return undefined;
+  const passes = (all: readonly FoundStory[]): boolean =>
+    all.every((one) => resultOfStory(one, changes).verdict === 'passed');
+  const hasRoll = found.scenario.steps.some(isOfRoll);
+  const roll = hasRoll ? OTHER_TOOLS.find((keys) => passes(casesIn(given, changes, 'all', keys))) : undefined;
+  const [keys] = Object.entries(roll ?? {}).map((entry) => entry.join(': '));
+  if (keys !== undefined) return say({ id: 'site.otherTool', params: { keys } }, language);
+  const { scenario } = withChanges(found, changes);
+  const hasty = hasRoll
+    ? casesIn(given, changes, 'all', { waitForAdded: false }).filter(({ name }) => name === found.name)
+    : [];
+  const [harm] = [
+    withoutGates(scenario, () => true),
+    ...hasty.map((one) => withChanges(one, changes).scenario),
+  ].flatMap((story) => harmsOf(resolveScenario(withSteadyEnd(story))));
+  if (harm !== undefined) return say({ id: 'site.doNotGoOn', params: { harm: harm.name } }, language);
+  return endsWellWithoutGates(scenario) ? say({ id: 'site.goOn', params: {} }, language) : undefined;
+}

@@ -56,6 +56,7 @@ import { casesOf } from '../../scenarios/run/written/cases.ts';
 import { BUILD, buildName, VERSION } from '../../scenarios/run/version.ts';
 import { StoryFiles } from '../../apps/diagnose/configuration/stepFiles.ts';
 import { replayCapsule } from '../../search/capsule/replay.ts';
+import type { Fields } from '../../scenarios/story/parts.ts';
 
 export type Input =
   | InputFile
@@ -125,11 +126,12 @@ export function readCases(
   place: Place,
   changes: Changes = {},
   only?: { readonly name: string } | 'first',
+  roll?: Fields,
 ) {
   const files = new StoryFiles(value, (names, path, release) =>
     namedFile(names, path, folder, place, release),
   );
-  const { cases, names } = casesOf(value, files.read, { settings: settingsOf(changes), only });
+  const { cases, names } = casesOf(value, files.read, { settings: settingsOf(changes), only, roll });
   const { first, all } = files;
   if (all.length === 0) return { cases, names };
   const { warnings: noted } = files.unsimulated;
@@ -148,13 +150,16 @@ export function casesIn(
   input: Input,
   changes: Changes = {},
   which: 'all' | 'first' | 'only' = 'all',
+  roll?: Fields,
 ): readonly [FoundStory, ...FoundStory[]] {
   if (input.kind !== 'story') return [storyIn(input, changes)];
   const { kind, path, place = { directory: '.' } } = input;
   const shown = input.case === undefined ? input.shown : input.shown.slice(0, -input.case.length - 1);
   const wanted = input.case !== undefined ? { name: input.case } : which === 'all' ? undefined : 'first';
   const read = (bytes: Buffer) =>
-    readStoryWith(storyText(bytes), (value) => readCases(value, dirname(shown), place, changes, wanted));
+    readStoryWith(storyText(bytes), (value) =>
+      readCases(value, dirname(shown), place, changes, wanted, roll),
+    );
   const { cases, names, file, positionOf } = readWith({ ...input, shown }, read, STORY_BYTES_MAX);
   const about = { ...file, kind, path, fallbackName: basename(shown, extname(shown)) };
   const [first, ...others] = cases.map(

@@ -6,6 +6,7 @@ export const ofReleases = {
     sentence:
       "A follower that crashes after it has stored a new leader's snapshot, and before it has stored that leader's epoch, refuses to start.",
     history: { introduced: ['3.4.0'], fixed: ['3.4.6'], unfixedFrom: '3.5.0' },
+    ids: [2354],
     release: '3.4.5',
     breaks: ['a leader is established'],
   },
@@ -161,6 +162,7 @@ export const ofReleases = {
     sentence:
       'A server whose own name did not resolve at its start never looks it up again, so each attempt to bind its election port fails.',
     history: { introduced: ['3.6.0'], fixed: ['3.6.3', '3.7.0'] },
+    fix: { order: 25.5, onlyDelays: true, rules: ['ownLookup'], from: ['3.6.2'], to: '3.6.4' },
     breaks: ['a leader is established'],
   },
   'ZOOKEEPER-4728': {

@@ -67,6 +67,8 @@ export type Watched =
   | 'retransmitted'
   | 'messageHeld'
   | 'messageReleased'
+  /** A wait of the story has reached its time limit. */
+  | 'gaveUp'
   | 'fault'
   | 'command';
 

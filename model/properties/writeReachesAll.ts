@@ -1,9 +1,10 @@
 import { HELD, type ProcessId, type ProcessStates, type SeenObservation } from '../../sim/index.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import { asServer, type ZabProcess } from '../server/server.ts';
+import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
-import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
+import { DISTURBING, establishedLeader, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { equalValues } from '../../sim/data/equalValues.ts';
 
 interface Ghost {
   /** The last that any leader committed; 0 before the first. */
@@ -14,13 +15,15 @@ interface Ghost {
   lacking: readonly ProcessId[];
   /** By when they must have, in virtual microseconds. */
   deadlineUs: number;
+  /** The procedure of the story has stopped halfway. */
+  isStopped: boolean;
 }
 
 const NO_SERVERS: readonly ProcessId[] = [];
 
 /**
  * A quorum is enough for an answer; the others must come along, too. One that has promised a later epoch than its leader's refuses it, and is let in
- * by the next election only: nothing is owed to it.
+ * by the next election only: nothing is owed to it. Nor is anything owed to one whose list differs from its leader's because a procedure has stopped.
  *
  * Source: liveness of ZooKeeper under a quiet tail: a fresh write commits on all connected servers; of the specifications none checks it.
  */
@@ -34,20 +37,37 @@ export const writeReachesAll = {
   about: ['lag'],
   damage: 'The committed write {entry} has not reached all servers by {deadlineUs} (missing on: {servers})',
   check: check<Ghost, QuietTail>({
-    watches: [...DISTURBING, 'committed', 'delivered', 'learnerActive', 'leaderActive', 'epochRefused'],
-    init: () => ({ lastZxid: 0, zxid: 0, lacking: NO_SERVERS, deadlineUs: Number.POSITIVE_INFINITY }),
-    copy: ({ lastZxid, zxid, lacking, deadlineUs }) => ({
+    watches: [
+      ...DISTURBING,
+      'committed',
+      'delivered',
+      'learnerActive',
+      'leaderActive',
+      'epochRefused',
+      'gaveUp',
+    ],
+    init: () => ({
+      lastZxid: 0,
+      zxid: 0,
+      lacking: NO_SERVERS,
+      deadlineUs: Number.POSITIVE_INFINITY,
+      isStopped: false,
+    }),
+    copy: ({ lastZxid, zxid, lacking, deadlineUs, isStopped }) => ({
       lastZxid,
       zxid,
-
       lacking,
       deadlineUs,
+      isStopped,
     }),
     knows: quietTail,
     observe(ghost, seen, states, quiet) {
       const { kind, process, atUs } = seen;
       if (kind === 'committed') noteCommit(ghost, seen, states, quiet);
-      else if (kind === 'epochRefused') {
+      else if (kind === 'gaveUp') {
+        ghost.isStopped = true;
+        follow(ghost, atUs, states, quiet);
+      } else if (kind === 'epochRefused') {
         const { epoch } = seen.data as Extract<ZabObservation, { readonly kind: typeof kind }>;
         const promised = asServer(states.stateOf(process))?.acceptedEpoch ?? epoch;
         if (promised > epoch) remove(ghost, process, atUs, states, quiet);
@@ -83,12 +103,24 @@ function follow(
   ghost: Ghost,
   atUs: number,
   states: ProcessStates<ZabProcess>,
-  { calm, sinceUs, boundUs }: Readonly<QuietTail>,
+  quiet: Readonly<QuietTail>,
 ): void {
+  const { calm, sinceUs, boundUs } = quiet;
   ghost.zxid = ghost.lastZxid;
   ghost.lacking = calm?.filter((id) => !hasApplied(id, ghost.zxid, states)) ?? NO_SERVERS;
+  if (ghost.isStopped) ghost.lacking = withListOf(establishedLeader(quiet, states), ghost.lacking, states);
   ghost.deadlineUs = Math.max(atUs, sinceUs) + 2 * boundUs;
 }
+
+/** With reconfiguration on, a server must learn the list of its leader. */
+const withListOf = (
+  leader: Readonly<Server> | null,
+  ids: readonly ProcessId[],
+  states: ProcessStates<ZabProcess>,
+) =>
+  leader === null || leader.config.reconfigEnabled
+    ? ids
+    : ids.filter((id) => equalValues(asServer(states.stateOf(id))?.config.quorum, leader.config.quorum));
 
 /** Once all servers have it, perhaps something newer is owed. */
 function remove(

@@ -17,6 +17,15 @@ export const LEADERLESS = 'the ensemble has a leader';
 /** Stands in place of a property's name when a wait has reached its time limit. */
 export const STOPPED = 'the procedure goes on';
 
+/** Stands in place of a property's name when this server stays out while others serve. */
+export const returnOf = (server: number): string => `server ${server} serves again`;
+
+/** @returns The server of such a name; null for another name. */
+export function serverToReturn(name: string | undefined): number | null {
+  const [, id] = /^server (\d+) serves again$/.exec(name ?? '') ?? [];
+  return id === undefined ? null : Number(id);
+}
+
 /** The first thing that broke in a run. */
 export interface Failure {
   /** Name of a property of mood `always` or `eventually`, or `ASSERTION`. */

@@ -12,7 +12,7 @@ import { failureOf, LEADERLESS } from './failure.ts';
 import { harmNames, propertyOfHarm, ruleAgainst } from './harm/harm.ts';
 import { type Played, playStory } from './play.ts';
 import type { KnownBug } from './runResult.ts';
-import { breaksAny, likeliestLast, symptomsIn } from './symptoms.ts';
+import { breaksAny, isStall, likeliestLast, symptomsIn } from './symptoms.ts';
 import type { SafetyStep } from '../../model/safetySteps.ts';
 import { claimNamed } from '../../model/properties/all.ts';
 import {
@@ -378,8 +378,7 @@ function fixedBugBehind(run: Story, effects: Effects, budget: Budget): KnownBug 
   return fixedBug(needed(fixes, holdsWithFixes), run);
 }
 
-const isWait = (property: string): boolean =>
-  [LEADERLESS, propertyOfHarm('outage')].includes(property) || claimNamed(property)?.harm === 'stuck';
+const isWait = (property: string): boolean => isStall(property) || claimNamed(property)?.harm === 'stuck';
 
 const hasId = (name: string): boolean => name.startsWith('ZOOKEEPER-');
 

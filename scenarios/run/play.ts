@@ -4,11 +4,12 @@ import { tick } from '../../sim/tick.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { beginRun } from './run.ts';
 import type { RunParts, ZabRun } from './runWith.ts';
-import { ASSERTION, type Failure, failureOf, LEADERLESS, STOPPED } from './failure.ts';
+import { ASSERTION, type Failure, failureOf, LEADERLESS, serverToReturn, STOPPED } from './failure.ts';
 import { leaderlessAfter, leaderlessIn } from './account/leaderless.ts';
 import { type HarmName, propertyOfHarm } from './harm/harm.ts';
 import { harmMonitors } from './harm/monitors.ts';
 import { stopIn } from './account/waits.ts';
+import { stayingOut } from './outages/staysOut.ts';
 
 export interface PlayOptions {
   /**
@@ -81,6 +82,11 @@ export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: Play
     if (!(error instanceof AssertionError)) throw error;
     const { eventCount: event, nowUs: atUs } = run.world;
     return { run, failure: { property: ASSERTION, event, atUs, message: error.message }, isCutShort: false };
+  }
+  const awaited = serverToReturn(property);
+  if (property !== undefined && awaited !== null && stayingOut(run, [awaited]).length > 0) {
+    const { eventCount: event, nowUs: atUs } = run.world;
+    return { run, failure: { property, own: true, event, atUs, message: null }, isCutShort: false };
   }
   if (property !== LEADERLESS) return { run, failure: failed(), isCutShort: run.isCutShort };
   const found = leaderlessAfter(scenario.run, run, 'user', options.eventsAhead);

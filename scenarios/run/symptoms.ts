@@ -3,7 +3,7 @@ import { originOf } from '../../model/bugs/affected.ts';
 import { breaksByName } from '../../model/bugs/breaks.ts';
 import { claimNamed } from '../../model/properties/all.ts';
 import type { SafetyStep } from '../../model/safetySteps.ts';
-import { LEADERLESS } from './failure.ts';
+import { LEADERLESS, serverToReturn } from './failure.ts';
 import { propertyOfHarm } from './harm/harm.ts';
 import type { ZabRun } from './runWith.ts';
 
@@ -11,10 +11,11 @@ import type { ZabRun } from './runWith.ts';
 export const breaksOf = (bug: string): readonly string[] => breaksByName[originOf(bug)?.name ?? bug] ?? [];
 
 /** Which deadline a stuck ensemble misses first depends on its clients, so all of them count as one symptom. */
-function isStall(name: string): boolean {
+export function isStall(name: string): boolean {
   const claim = claimNamed(name);
   return (
     [LEADERLESS, propertyOfHarm('outage')].includes(name) ||
+    serverToReturn(name) !== null ||
     (claim?.mood === 'eventually' && claim.harm === 'stuck')
   );
 }

@@ -70,6 +70,9 @@ const all = drawables(
 
 export const addedVerbs: readonly string[] = [...new Set(all.map(({ verb }) => verb))];
 
+/** A search for a harm tries these last. Two bugs of full disks would otherwise be the answer for most procedures. */
+export const diskVerbs: readonly string[] = ['slowDisk', 'failDisk', 'fillDisk'];
+
 /** Those that a user can ask for. */
 export const kindsOfFaults: readonly string[] = [...addedVerbs, ...otherVerbs('clients', []), 'pauseClient'];
 

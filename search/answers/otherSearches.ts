@@ -144,7 +144,7 @@ export class OtherSearches {
   private async precaution(isOfEnsemble: boolean) {
     const tried = [];
     for (const { story, ...change } of precautionsFor(this.own, this.found.examined)) {
-      if (isOfEnsemble && ['oneByOne', 'inRounds', 'slower'].includes(change.kind)) continue;
+      if (isOfEnsemble && ['oneByOne', 'inRounds', 'leaderLast', 'slower'].includes(change.kind)) continue;
       if (shifted(this.drawn, story).some((one) => this.harmWith(story, one) === 'remains')) continue;
       const search = await this.search(story, 'precaution');
       const helps = search.found === false;

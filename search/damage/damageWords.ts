@@ -69,9 +69,11 @@ export const damageInEnglish = {
         ({ servers, voters }) =>
           `${list(servers, 'en')} ${servers.length === 1 ? 'lists' : 'list'} [${voters.join(', ')}]`,
       )
-      .join(
-        '; ',
-      )}. Add or remove one server at a time, and restart all servers with that list before the next.`,
+      .join('; ')}.`,
+  inRounds: (isLeaderLast: boolean) =>
+    ` Add or remove one server at a time, and restart all servers with that list${isLeaderLast ? ', the leader last,' : ''} before the next.`,
+  isPlanned: (properties: string) =>
+    ` If that is planned, and all clients are stopped meanwhile, add "breaks: [${properties}]" to the story.`,
   differentWeights: (sets: readonly (readonly number[])[]) =>
     `The files of the servers have different groups or weights, whose quorums need not have a server in common (${sets.map((ids) => list(ids, 'en')).join(' against ')}). Give all servers the same group and weight lines.`,
   budgetRanOut: 'Replays need more events than their limit, so a cause or a remedy may be missing here.',

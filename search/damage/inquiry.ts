@@ -148,7 +148,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const isByTheRules = mistake === null && !('guard' in retraced.values);
   const procedure =
     isWhole && isByTheRules && faults.length === 0
-      ? procedureBehind(run, worst, cures.length > 0 ? [] : needs, effects.step)
+      ? procedureBehind(scenario, worst, cures.length > 0 ? [] : needs, effects.step)
       : null;
   const damage = damageOf(scenario, failure, retraced);
   return {

@@ -18,6 +18,16 @@ import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { needNotMeet } from '../guided/abstractStates.ts';
 import { wordsIn } from './damageView.ts';
 import { type NeededSetting, neededSettings, OTHER_SEEDS } from './neededSettings.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import type { Language } from '../../scenarios/text/language.ts';
+import { passingRounds } from '../fewest/rounds.ts';
+import { judgeStory } from '../../scenarios/run/judge.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { EVENTS_MAX } from './mistake.ts';
+import { verdictOf } from '../../scenarios/run/account/account.ts';
+import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
+import { failureOf } from '../../scenarios/run/failure.ts';
 
 /**
  * @param needs - The settings with whose defaults the failure does not happen.
@@ -25,7 +35,7 @@ import { type NeededSetting, neededSettings, OTHER_SEEDS } from './neededSetting
  * @returns Null if none of them is at fault.
  */
 export function procedureBehind(
-  description: RunDescription,
+  { run: description, asked }: ResolvedScenario,
   failure: Failure,
   needs: readonly NeededSetting[],
   step: SafetyStep | null = null,
@@ -51,7 +61,13 @@ export function procedureBehind(
       servers: quorums.flatMap((one) => (one.key === key ? [one.id] : [])),
       voters: key.split(',').map(Number),
     }));
-    if (lists.length > 1) return inEachLanguage((language) => wordsIn(language).differentLists(lists));
+    if (lists.length > 1) {
+      const listed = lists.flatMap(({ voters }) => voters);
+      const advice = asked && adviceOnLists(asked.story, new Set(listed).size === listed.length);
+      return inEachLanguage(
+        (language) => wordsIn(language).differentLists(lists) + (advice?.(language) ?? ''),
+      );
+    }
     const alike = quorums.map((one) =>
       quorums.filter(({ quorum }) => equalValues(quorum, one.quorum)).map(({ id }) => id),
     );
@@ -60,6 +76,21 @@ export function procedureBehind(
   }
   const settings = causesAmong(needs, description, failure);
   return settings.length === 0 ? null : inEachLanguage((language) => wordsIn(language).settings(settings));
+}
+
+/** @param areApart - No server is in two of the lists, as after a planned move. @returns Only what makes this very story pass. */
+function adviceOnLists(story: Scenario, areApart: boolean): (language: Language) => string {
+  const rounds = passingRounds(story);
+  const whole = areApart
+    ? judgeStory(resolveScenario(story), { eventsMax: EVENTS_MAX, expected: propertyNames })
+    : null;
+  const breaks =
+    whole !== null && verdictOf(whole.account) === 'passed'
+      ? propertyNames.filter((name) => failureOf(whole.run, name) !== null)
+      : [];
+  return (language) =>
+    (rounds === null ? '' : wordsIn(language).inRounds(rounds.isLeaderLast)) +
+    (breaks.length === 0 ? '' : wordsIn(language).isPlanned(breaks.join(', ')));
 }
 
 const FAST = { kind: 'constant', us: 10 } as const;

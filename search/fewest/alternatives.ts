@@ -28,18 +28,25 @@ import { beginsFault } from '../faultLimits.ts';
 import { frameOf } from '../added/frame.ts';
 import type { Drawn } from '../subject.ts';
 import { upTo } from '../fuzz/drawParts.ts';
-import { knownUs } from '../shrink/moments.ts';
 import { isWorkload, timesOf } from './windows.ts';
+import { changesLists, passingRounds } from './rounds.ts';
 
 export interface Precaution {
-  readonly kind: 'release' | 'upgradeTo' | 'upgradeFrom' | 'setting' | 'oneByOne' | 'inRounds' | 'slower';
+  readonly kind:
+    | 'release'
+    | 'upgradeTo'
+    | 'upgradeFrom'
+    | 'setting'
+    | 'oneByOne'
+    | 'inRounds'
+    | 'leaderLast'
+    | 'slower';
   /** The release, the line of a `zoo.cfg`, or the time between steps. */
   readonly value: string;
   readonly story: Scenario;
 }
 
 const GAP_US = 30_000_000;
-const RESTART_GAP_US = 10_000_000;
 const SHIFTS_MAX = 8;
 
 /** @returns Null if the story only starts servers and makes requests. */
@@ -58,6 +65,7 @@ export function precautionsFor(own: Scenario, { needs, mistake }: Inquiry): read
   ];
   const fixedIn = mistake?.known?.fixedIn;
   const value = duration(GAP_US);
+  const rounds = passingRounds(own);
   const all: readonly Precaution[] = [
     ...(fixedIn ? withFixingRelease(own, fixedIn) : []),
     ...settings.map(({ name, usual }) => ({
@@ -66,7 +74,15 @@ export function precautionsFor(own: Scenario, { needs, mistake }: Inquiry): read
       story: applySettings(own, [`${name}=${usual}`]),
     })),
     { kind: 'oneByOne', value, story: oneByOne(own) },
-    { kind: 'inRounds', value: duration(RESTART_GAP_US), story: inRounds(own) },
+    ...(rounds === null
+      ? []
+      : [
+          {
+            kind: rounds.isLeaderLast ? 'leaderLast' : 'inRounds',
+            value: duration(rounds.gapUs),
+            story: rounds.story,
+          } as const,
+        ]),
     // A pause does not remove the moment that a bug needs.
     { kind: 'slower', value, story: mistake === null ? slower(own) : own },
   ];
@@ -145,72 +161,6 @@ function oneByOne(own: Scenario): Scenario {
     ];
     return [0, changes.length > 1 ? changes.map((reconfig) => ({ reconfig })) : [action]];
   });
-}
-
-/** @returns The servers, by id or by role, that a step starts or stops. */
-const targetsOf = (step: AuthoredStep): readonly unknown[] =>
-  ['start', 'restart', 'kill'].flatMap((verb) => actionIn(step)[verb] ?? []);
-
-/** @returns The list of servers with which a step starts a server; empty if it gives none. */
-function listIn(step: AuthoredStep | undefined): readonly number[] {
-  const { members, zooCfg } = (step ?? {}) as { members?: readonly number[]; zooCfg?: unknown };
-  return members ?? [...String(zooCfg).matchAll(/^\s*server\.(\d+)/gm)].map(([, id]) => Number(id));
-}
-
-const editsIn = ({ steps }: Scenario) => steps.filter((one) => listIn(one).length > 0 && knownUs(one) !== 0);
-
-/** Whether lists must differ while the story lasts. If all begin alike, one server that gets an odd list is a mistake, and no procedure. */
-export function changesLists(story: Scenario): boolean {
-  const beginAlike = resolveScenario(story).run.ensemble.servers.every(({ zooCfg }) => !zooCfg?.servers);
-  return new Set(editsIn(story).flatMap(targetsOf)).size > Number(beginAlike);
-}
-
-/** Each round starts or stops one server, and restarts all others with that list. 3 to 5 takes two rounds, with nine starts. */
-function roundsOf(old: readonly number[], edits: readonly AuthoredStep[]): readonly Fields[] {
-  const last = listIn(edits.at(-1));
-  let members = old;
-  return [...others(last, old), ...others(old, last)].flatMap((id) => {
-    members = last.includes(id) ? [...members, id].toSorted((a, b) => a - b) : others(members, [id]);
-    const starting = (verb: 'start' | 'restart', server: number): Fields => {
-      const own = edits.findLast((step) => targetsOf(step).includes(server));
-      const { zooCfg, release } = own ? actionIn(own) : {};
-      const fileFits = zooCfg && listIn(own).join() === members.join();
-      return changed({ [verb]: server }, { release, zooCfg, members: fileFits ? undefined : members });
-    };
-    const restarts = others(members, [id]).map((server) => starting('restart', server));
-    return [last.includes(id) ? starting('start', id) : { kill: id }, ...restarts];
-  });
-}
-
-/** @returns The same story if it has all rounds already, or if it does more to its servers meanwhile than to start and stop them. */
-export function inRounds(own: Scenario): Scenario {
-  const [{ steps }, edits] = [own, editsIn(own)];
-  const members = resolveScenario(own).run.ensemble.servers.filter(({ isSpare }) => isSpare !== true);
-  const ofEnsemble = (members[0]?.zooCfg?.servers ?? members).map(({ id }) => id);
-  const old = listIn(steps[0]).length > 0 ? listIn(steps[0]) : ofEnsemble;
-  const actions = edits.length > 0 ? roundsOf(old, edits) : [];
-  const moved: readonly unknown[] = actions.flatMap(({ start, kill }) => start ?? kill ?? []);
-  const isOfChange = (step: AuthoredStep, at: number): boolean =>
-    edits.some((one) => one === step || ('kill' in step && one === steps[at + 1])) ||
-    (knownUs(step) !== 0 && targetsOf(step).some((id) => moved.includes(id)));
-  const [from, to] = [steps.findIndex(isOfChange), steps.findLastIndex(isOfChange)];
-  const between = steps.slice(from, to).filter((one) => targetsOf(one).length === 0 && !('waitFor' in one));
-  const skipsStarts = edits.flatMap(targetsOf).length < actions.filter(({ kill }) => !kill).length;
-  if (moved.length < 2 || !skipsStarts || !between.every(isWorkload)) return own;
-  const [fromUs = 0, toUs = 0] = [from, to].map((at) => timesOf(own)[at] ?? 0);
-  const wait = steps.slice(from).find((step) => 'waitFor' in step);
-  const begin = 'then' in Object(steps[from]) ? after(RESTART_GAP_US) : { at: duration(fromUs) };
-  const rounds = actions.flatMap((action, at) => {
-    const step = stepOf(at === 0 ? begin : after(RESTART_GAP_US), action);
-    const [waitFor] = targetsOf(step);
-    return wait && !action['kill'] ? [step, changed(wait, { at: undefined, ...after(0), waitFor })] : [step];
-  });
-  const byUs = Math.max(0, fromUs + (rounds.length + 1) * RESTART_GAP_US - toUs);
-  const laterUs = (step: AuthoredStep): number => Math.max(toUs, knownUs(step) ?? 0) + byUs;
-  const later = [...between, ...steps.slice(to + 1)].map((step) =>
-    (knownUs(step) ?? 0) > fromUs ? changed(step, { at: duration(laterUs(step)) }) : step,
-  );
-  return longerBy(own, byUs, [...steps.slice(0, from), ...rounds, ...later]);
 }
 
 /** The ensemble gets time to recover before each step that disturbs a running server. */

@@ -4,7 +4,7 @@ import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
-import { drawAddedAt, endingIn } from '../added/faults.ts';
+import { diskVerbs, drawAddedAt, endingIn } from '../added/faults.ts';
 import type { Frame } from '../added/frame.ts';
 import { noteworthyIn } from '../guided/abstractStates.ts';
 import { Branch, type Point } from '../guided/branch.ts';
@@ -44,6 +44,12 @@ const STRETCH_EVENTS = 300;
 /** What a try costs besides its events. */
 const TRY_EVENTS = 20;
 
+/** The last part of each level, in which faults of disks are tried. */
+export const SHARE_OF_DISKS = 0.4;
+
+const isOfDisk = ({ state, fault }: { readonly state: State; readonly fault: NextFault }): boolean =>
+  [...state.faults, fault].some(({ verb }) => diskVerbs.includes(verb));
+
 /** @returns The items by their ranks. An item falls back by one rank each time that the number of better ones of its kind doubles. */
 function inTurns<Item extends { readonly rank: number }>(
   items: readonly Item[],
@@ -76,6 +82,7 @@ export class LevelSearch {
   private roots = 0;
   private level = 0;
   private lastEvent = 0;
+  private disksFromEvent = Infinity;
   /** For the next level. */
   private states: State[] = [];
   /** Of this level, the next one last. */
@@ -102,6 +109,10 @@ export class LevelSearch {
       return { from, branch, outage: this.outageOf(branch) };
     }
     const planned = this.tries.length === 0 || this.events >= this.lastEvent ? this.beginLevel() : 0;
+    if (this.events >= this.disksFromEvent) {
+      this.tries = [...this.tries.filter((one) => !isOfDisk(one)), ...this.tries.filter(isOfDisk)];
+      this.disksFromEvent = Infinity;
+    }
     const { state, fault } = this.tries.pop() ?? {};
     if (state === undefined || fault === undefined) return null;
     const branch = this.play(state.point, state, fault);
@@ -136,7 +147,10 @@ export class LevelSearch {
         }),
       ),
     );
-    this.tries = inTurns(all, ({ state, fault }) => state.shape + fault.verb).reverse();
+    const inOrder = inTurns(all, ({ state, fault }) => state.shape + fault.verb);
+    this.tries = [...inOrder.filter((one) => !isOfDisk(one)), ...inOrder.filter(isOfDisk)].reverse();
+    const endEvent = Math.min(this.lastEvent, LEVEL_RUNS * EVENTS_OF_RUN);
+    this.disksFromEvent = this.events + (1 - SHARE_OF_DISKS) * (endEvent - this.events);
     this.states = [];
     if (this.tries.length > 0) this.level++;
     return this.tries.length;

@@ -6,7 +6,7 @@ import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
 import { servingServers, writableLeader } from '../../scenarios/run/outages/service.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import type { AuthoredAction } from '../../scenarios/story/authored/authoredStep.ts';
-import { addedVerbs, drawAddedAt, endingIn } from '../added/faults.ts';
+import { addedVerbs, diskVerbs, drawAddedAt, endingIn } from '../added/faults.ts';
 import type { Frame } from '../added/frame.ts';
 import { lastingMsOf } from '../added/ownFaults.ts';
 import { noteworthyIn } from '../guided/abstractStates.ts';
@@ -16,6 +16,11 @@ import type { Listed } from '../subject.ts';
 import { type Look, lookAt, rolesIn } from './likeness.ts';
 import { nextFaults } from './nextFaults.ts';
 import { lastingMsFor, restUsOf, ROOTS, SECOND_US, writeAtLeaders } from './tries.ts';
+import { SERVICE_WATCHES } from '../../scenarios/run/outages/serviceWatches.ts';
+import { stayingOut } from '../../scenarios/run/outages/staysOut.ts';
+import type { ProcessId } from '../../sim/index.ts';
+import { chronicleOf } from '../../scenarios/run/chronicle.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
 
 interface Candidate {
   readonly from: Point;
@@ -33,7 +38,7 @@ export const hasFault = ({ steps }: Candidate): boolean => steps.length > 0;
 export type Reached = Map<string, Branch>;
 
 /** Gets each moment at which a fault could come. */
-type Note = (on: Branch, pace: 'busy' | 'calm', hasNewSession?: boolean) => void;
+type Note = (on: Branch, pace: 'busy' | 'calm', besides?: 'newSession' | 'snapshot') => void;
 
 /** In units of the time in which servers come to rest: over before a timeout, just after the shorter one, and after both. */
 const RESTS = [0.3, 1.1, 2.3];
@@ -54,10 +59,17 @@ const ABOUT_DATA = propertyRecords.flatMap((one) =>
 /** For each form that is wanted. A verb with fewer forms gives the same ones again. */
 const DRAWS = 6;
 
+const MAY_CHANGE_SERVICE = new Set(SERVICE_WATCHES);
+
 export class SingleFaults {
   readonly candidates: Candidate[] = [];
   /** Branches in which a wait has reached its time limit, or that have come to the same state as such a branch. */
   readonly stopped = new WeakSet<Branch>();
+  /** The longest time without writes that each branch has played. */
+  readonly outagesUs = new WeakMap<Branch, number>();
+  /** The servers that stay out after the fault of a branch, although they serve at the end of the story. */
+  readonly absent = new WeakMap<Branch, readonly ProcessId[]>();
+  private serving: readonly ProcessId[] | null = null;
   private readonly frame: Frame;
   private readonly harms: readonly HarmName[];
   private readonly choices: RandomChoices;
@@ -72,14 +84,14 @@ export class SingleFaults {
     this.restUs = restUsOf(frame);
     this.roles = rolesIn(frame);
     const known = new Set<string>();
-    const note: Note = (on, pace, hasNewSession = false) => {
+    const note: Note = (on, pace, besides) => {
       const { look, key } = this.stateOf(on);
       // A fault at rest may be new at the next step, or just noticed, or long known.
       const ahead = pace === 'calm' ? [AHEAD_US, this.restUs] : [];
       const moment = [
         pace,
         key,
-        hasNewSession,
+        besides,
         ...ahead.map((us) => on.run.isStepDue(on.run.world.nowUs + us)),
       ].join();
       if (!known.has(moment)) this.list(on.point(), look, pace);
@@ -95,21 +107,32 @@ export class SingleFaults {
     for (let root = 0; root < 2 || (root < ROOTS && root * frame.events < ROOT_EVENTS); root++) {
       const from = startOf({ ...frame.story, seed: String(this.choices.below(1_000_000)) }, beginning);
       const plain = { from, steps: [], name: '', isQuiet: root % 2 === 0 };
-      this.play(plain, new Map(), note);
+      const serving = servingServers(this.play(plain, new Map(), note).run.world.states());
+      this.serving = serving.filter((id) => this.serving?.includes(id) ?? true);
       this.candidates.push(plain);
     }
     // Neighbours often lead to the same state, from which only one of them is continued.
-    this.candidates.sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
+    const isLate = ({ steps: [first] }: Candidate): number =>
+      Number(diskVerbs.some((verb) => verb in (first ?? {})));
+    this.candidates.sort(
+      (a, b) => isLate(a) - isLate(b) || Number(a.name > b.name) - Number(a.name < b.name),
+    );
   }
 
   play(candidate: Candidate, reached: Reached, note?: Note): Branch {
     const { from, steps } = candidate;
+    let [sinceUs, outageUs] = [null as number | null, 0];
     const branch = new Branch(from, {
       isEnd: (on) => this.harmIn(on) !== undefined,
       noteworthy: (seen, on) => {
+        if (seen.some(({ kind }) => MAY_CHANGE_SERVICE.has(kind))) {
+          const { world } = on.run;
+          outageUs = Math.max(outageUs, world.nowUs - (sinceUs ?? world.nowUs));
+          sinceUs = writableLeader(world.states()) === null ? (sinceUs ?? world.nowUs) : null;
+        }
         // Each step of the story is seen as a fault.
         if (note && (noteworthyIn(seen, this.frame.ids) || seen.some(({ kind }) => kind === 'fault')))
-          note(on, 'busy');
+          note(on, 'busy', seen.some(({ kind }) => kind === 'snapshotTaken') ? 'snapshot' : undefined);
         return null;
       },
     });
@@ -120,6 +143,13 @@ export class SingleFaults {
     const alike = this.follow(branch, candidate, reached, note);
     if (alike === null && this.harms.includes('outage')) branch.play({ quietUs: 0, awaitsOwed: true });
     if (hasStopped(branch.run) || (alike && this.stopped.has(alike))) this.stopped.add(branch);
+    if (alike === null && !branch.isOver && !branch.isCutShort && hasFault(candidate)) {
+      // A procedure that has stopped leaves servers out that the rest of it would bring in.
+      const isCounted = (id: ProcessId): boolean => !hasStopped(branch.run) || hasExited(id, branch.run);
+      this.absent.set(branch, stayingOut(branch.run, (this.serving ?? []).filter(isCounted)));
+    }
+    // A fault that delays the first election, or makes an outage longer, has not begun that outage.
+    if (writableLeader(from.run.world.states()) !== null) this.outagesUs.set(branch, outageUs);
     return branch;
   }
 
@@ -147,7 +177,7 @@ export class SingleFaults {
       firstLeader ??= leader;
       // The session of the single write is at the first leader. A later leader that is cut off would propose no write.
       if (candidate.isQuiet || (leader !== null && leader !== firstLeader))
-        note(branch, 'calm', !candidate.isQuiet);
+        note(branch, 'calm', candidate.isQuiet ? undefined : 'newSession');
     }
     return null;
   }
@@ -227,6 +257,9 @@ export class SingleFaults {
       this.candidates.push({ from, steps, name: second + text + pace });
   }
 }
+
+const hasExited = (id: ProcessId, run: ZabRun): boolean =>
+  !run.world.isUp(id) && chronicleOf(run).exits.some(({ server }) => server === id);
 
 /** The added fault is over, and each server that runs serves. */
 function hasRecovered({ root, run: { world }, overUs }: Branch): boolean {

@@ -11,9 +11,10 @@ import { type Branch, HARMS, type Point } from './branch.ts';
 import { GuidedSearch, type SpaceOfRuns } from './guidedSearch.ts';
 import { LEVEL_RUNS, type Share, spanFrom } from './spans.ts';
 import { failureOfHarm } from './toHarm.ts';
-import { EVENTS_OF_RUN, LEVELS_MAX, LevelSearch } from '../fewest/levelSearch.ts';
+import { EVENTS_OF_RUN, LEVELS_MAX, LevelSearch, SHARE_OF_DISKS } from '../fewest/levelSearch.ts';
 import type { Frame } from '../added/frame.ts';
 import { drawWithin } from '../faultLimits.ts';
+import { addedVerbs, diskVerbs } from '../added/faults.ts';
 
 export interface Guide {
   readonly space: SpaceOfRuns;
@@ -64,6 +65,13 @@ export function withGuidedRuns(subject: Subject, guide: Guide): Subject {
       ? Math.min(frame.maxFaults ?? LEVELS_MAX, 1 + Math.floor((run * LEVELS_MAX) / LEVEL_RUNS))
       : null;
 
+  /** @returns In the first part of each level, the verbs that leave the disks alone. */
+  function verbsAt(run: number): readonly string[] | undefined {
+    const isEarly = ((run * LEVELS_MAX) / LEVEL_RUNS) % 1 < 1 - SHARE_OF_DISKS;
+    const verbs = (frame?.verbs ?? addedVerbs).filter((verb) => !diskVerbs.includes(verb));
+    return isEarly && verbs.length > 0 ? verbs : undefined;
+  }
+
   /** Adds a random run with as many faults. Unlike the tries of a level, it has a workload, and checks recovery and expectations. */
   function withIndependent({ guided: seed = '', ...drawn }: Drawn) {
     const [ofLevel, faults] = [playGuided(seed), faultsAt(numberIn(seed))];
@@ -89,7 +97,10 @@ export function withGuidedRuns(subject: Subject, guide: Guide): Subject {
       const run = numberIn(seed);
       const maxFaults = faultsAt(run);
       if (maxFaults !== null)
-        return { ...drawWithin({ maxFaults }, seed, (one) => subject.draw(one)), guided: seed };
+        return {
+          ...drawWithin({ maxFaults, verbs: verbsAt(run) }, seed, (one) => subject.draw(one)),
+          guided: seed,
+        };
       // The steps of a guided run are only known once it is played.
       return spanFrom(run, share).from <= run ? { ...space.plain(seed), guided: seed } : subject.draw(seed);
     },

@@ -6,10 +6,28 @@ import { hasFault, type Reached, SingleFaults } from '../fewest/singleFaults.ts'
 import { outageAtEnd } from '../fewest/tries.ts';
 import { Counts, type Failed, outcomeOfBranches } from '../guided/guidedRuns.ts';
 import { failureOfHarm } from '../guided/toHarm.ts';
-import { numberIn, type Outcome, type Subject } from '../subject.ts';
+import { numberIn, type Outcome, type Subject, type WorstFault } from '../subject.ts';
+import { hasStopped } from '../../scenarios/run/account/waits.ts';
+import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
+import { actionIn, stepOf, verbOf } from '../../scenarios/story/parts.ts';
+import { lastingMsOf } from '../added/ownFaults.ts';
+import type { Branch } from '../guided/branch.ts';
 
 /** Faults of one run spare each other's continuations. More would delay an interruption by seconds. */
 const FAULTS_OF_RUN = 200;
+
+/** Of two faults with about the same effect, the shorter one and the one of fewer servers is worse. */
+function effectsOf(fault: AuthoredStep, branch: Branch, faults: SingleFaults) {
+  const hit = [actionIn(fault)[verbOf(fault)]].flat().length;
+  const effort = lastingMsOf(fault) + 1_000 * hit;
+  const [servers, outageUs] = [faults.absent.get(branch) ?? [], faults.outagesUs.get(branch) ?? 0];
+  const all: readonly (Omit<WorstFault, 'story' | 'kept'> | false)[] = [
+    servers.length > 0 && { kind: 'absence', size: servers.length * 1e9 - effort, servers },
+    hasStopped(branch.run) && { kind: 'stop', size: -effort, servers: [] },
+    outageUs > 0 && { kind: 'outage', size: Math.floor((outageUs * (100 - hit)) / 100), servers: [] },
+  ];
+  return all.filter((one) => one !== false);
+}
 
 /** @param account - What is known without any run. */
 export function withEachFault(
@@ -25,6 +43,7 @@ export function withEachFault(
     const candidates = faults.candidates.slice(first, first + FAULTS_OF_RUN);
     const level = { faults: 1, tried: 0, harmed: 0, stopped: 0, planned: candidates.filter(hasFault).length };
     let failed: Failed | null = null;
+    const worst = new Map<WorstFault['kind'], WorstFault>();
     for (const candidate of candidates) {
       const branch = faults.play(candidate, reached);
       const seen = faults.harmIn(branch);
@@ -36,9 +55,18 @@ export function withEachFault(
       level.stopped += Number(hasFault(candidate) && faults.stopped.has(branch));
       if (failure && (harm || failed === null)) failed = { branch, failure, harm };
       if (harm) break;
+      const [fault] = candidate.steps;
+      for (const effect of fault === undefined
+        ? []
+        : effectsOf(stepOf({ at: '0s' }, { ...fault }), branch, faults))
+        if (effect.size > (worst.get(effect.kind)?.size ?? -Infinity)) {
+          const story = JSON.stringify({ ...branch.story(), until: undefined });
+          worst.set(effect.kind, { ...effect, story, kept: branch.root.kept });
+        }
     }
     level.harmed = Number(failed?.harm !== undefined && level.tried > 0);
-    return { ...outcomeOfBranches(counts, failed, runSeed, account), faults: level.tried, levels: [level] };
+    const levels = [{ ...level, ...(worst.size > 0 && { worst: [...worst.values()] }) }];
+    return { ...outcomeOfBranches(counts, failed, runSeed, account), faults: level.tried, levels };
   }
 
   return {

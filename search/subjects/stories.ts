@@ -44,6 +44,8 @@ import { namedBugs, unlessAccepted, withFixed } from './accepting.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { endEarly } from '../../scenarios/story/resolve/endEarly.ts';
 import { drawWithin, type FaultLimits } from '../faultLimits.ts';
+import { hasStopped } from '../../scenarios/run/account/waits.ts';
+import { endsWellWithoutGates } from '../../scenarios/run/written/assumedTool.ts';
 
 export const outcomeOf = (
   { run, account, failure, isCutShort }: Judged,
@@ -172,6 +174,8 @@ function accountAsWritten(own: Scenario, eventsMax: number): Account {
   return [...account, ...whole.filter(({ kind, outcome }) => kind === 'step' && outcome === 'seen')];
 }
 
+const RESUMED: Entry = { kind: 'run', name: 'resumed', topic: 'resumed', outcome: 'seen' };
+
 /** No other run makes up for it. */
 const notRecovered = (
   { seed = '1' }: Scenario,
@@ -232,7 +236,11 @@ export function storySubject(
       const delayed = isAdapted
         ? []
         : unlessAccepted(own, namedBugs(accept), (one) => withOtherDelays(one, story.seed)).filter(isNews);
-      const played = { ...judged, account: together(asWritten, delayed, judged.account) };
+      const goesOn = hasStopped(judged.run) && endsWellWithoutGates(story, frame.story.steps.length);
+      const played = {
+        ...judged,
+        account: together(asWritten, delayed, judged.account, goesOn ? [RESUMED] : []),
+      };
       const { run, failure, isCutShort } = played;
       // Endless votes have ended this run early. A replay would use up its events before the end of the story.
       if (failure?.property === LEADERLESS && failure.event >= eventsMax)

@@ -1,9 +1,9 @@
 /** A line gives the reason that the run has had, and a lost write fails the run. */
 import { describe, expect, it } from 'vitest';
 import { readIntervention, resolveScenario, type Scenario } from '../../api/index.ts';
-import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 import { zablab } from './terminal.ts';
 import { slowCase } from '../support/amount.ts';
+import { runScenario } from '../../api/index.ts';
 
 async function typed(...argv: string[]) {
   const { out, code } = await zablab(argv, { columns: 100 });
@@ -33,8 +33,9 @@ describe('a leader whose disk fails', () => {
       bugs: 'fixed',
       steps: ['0s start all', ...steps].map(readIntervention),
     } as Scenario;
-    const planned = resolveScenario(story).run.untilUs;
-    expect(resolveScenario(withSteadyEnd(story)).run.untilUs).toBe(planned + 1_000_000);
+    const { verdict, events } = runScenario(resolveScenario(story));
+    expect(verdict).toBe('noVerdict');
+    expect(events).toBeLessThan(150_000);
   });
 
   it('ends with another reason if it is standalone', async () => {

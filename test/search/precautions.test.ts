@@ -11,14 +11,10 @@ import {
 import { answerMessage } from '../../cli/search/answers/texts.ts';
 import { tell } from '../../cli/terminal/language/message.ts';
 import type { Inquiry } from '../../search/damage/inquiry.ts';
-import {
-  changesLists,
-  inRounds,
-  precautionsFor,
-  withoutProcedure,
-} from '../../search/fewest/alternatives.ts';
+import { precautionsFor, withoutProcedure } from '../../search/fewest/alternatives.ts';
 import { windowsOf } from '../../search/fewest/windows.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
+import { changesLists, inRounds } from '../../search/fewest/rounds.ts';
 
 const story = (ensemble: string, ...steps: string[]): Scenario =>
   checkScenario(
@@ -44,6 +40,10 @@ const growing = (list = 'members: [1, 2, 3, 4, 5]', ...more: string[]) =>
 const outline = ({ steps }: Scenario): string =>
   steps
     .slice(1)
+    .filter(
+      (step, at, all) =>
+        !('waitFor' in step || ('kill' in step && step.kill === Reflect.get(all[at + 1] ?? {}, 'restart'))),
+    )
     .map((step) => {
       const { start, restart, kill, members, zooCfg } = step as unknown as Record<
         string,
@@ -61,7 +61,7 @@ const precautions = (own: Scenario, fixedIn?: string) =>
 it('two servers that join by edited files get a round each', () => {
   const rounds = precautions(growing()).find(({ kind }) => kind === 'inRounds')?.story ?? growing();
   expect(outline(rounds)).toBe('4:1234 1:1234 2:1234 3:1234 5:12345 1:12345 2:12345 3:12345 4:12345');
-  expect(inRounds(rounds)).toBe(rounds);
+  expect(inRounds(rounds)).toBeNull();
 });
 
 it('the last round has the files of the user, and later steps come after it', () => {
@@ -77,7 +77,7 @@ it('a server is stopped before the others drop it', () => {
     ...[1, 2, 3].flatMap((id) => [`then: 10s, kill: ${id}`, `then: 1s, start: ${id}, members: [1, 2, 3]`]),
     'then: 10s, kill: [4, 5]',
   );
-  expect(outline(inRounds(own))).toBe('-4 1:1235 2:1235 3:1235 5:1235 -5 1:123 2:123 3:123');
+  expect(outline(inRounds(own)?.story ?? own)).toBe('-4 1:1235 2:1235 3:1235 5:1235 -5 1:123 2:123 3:123');
 });
 
 it('new hosts with a longer list are a procedure, and one odd list is none', () => {

@@ -22,7 +22,7 @@ import type { Context } from '../../terminal/context.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import type { Candidate } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
-import { assumedTool, decidingCase, toolText } from '../../stories/decidingCase.ts';
+import { assumedTool, decidingCase, toolText, wayOnText } from '../../stories/decidingCase.ts';
 import { acceptedEntry, namedBugs, withFixed } from '../../../search/subjects/accepting.ts';
 import { judgedTexts } from '../../output/report/judgedRuns.ts';
 import { withCause } from './withCause.ts';
@@ -132,8 +132,13 @@ export function storyCandidate(
       const assumed = found.kind === 'story' ? assumedTexts(prepared.resolved.assumed) : [];
       const roll = isRed(told) ? undefined : assumedTool(all, changes);
       const tool = roll ? [toolText(roll, context.language)] : [];
+      const wayOn = wayOnText(find(), found, result, changes, context.language);
+      const failures = told.failures.map((one, at) =>
+        at === 0 && wayOn ? { ...one, condition: [one.condition ?? [], wayOn].flat().join(' · ') } : one,
+      );
       return {
         ...told,
+        failures,
         warnings,
         summary: [summary, ...release, ...assumed, ...tool].join(' · '),
         story: { result: own, warnedAt: prepared.warnedAt },

@@ -66,6 +66,7 @@ import { withEnsemble } from '../../../scenarios/story/parts.ts';
 import { beginsFault } from '../../../search/faultLimits.ts';
 import { standInWarnings } from '../../../scenarios/story/resolve/standIns.ts';
 import { objectionsOf } from '../../stories/prepareRun.ts';
+import { worstLines } from '../../search/worstFaults.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 
@@ -210,6 +211,8 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   });
   const { summary } = done;
   print(repeatLines(reported, layout, context));
+  const worst = summary.harmed === undefined ? [] : worstLines(summary, layout);
+  if (worst.length > 0) print(['', ...worst]);
   const checked = searchRecord(about, { setting, warnings, positionOf }, done, context);
   for (const { sentence } of checked.warnings.slice(warnings.length)) stderr.write(`${oneLine(sentence)}\n`);
   // The run of a failure may have violated more properties in the same event.

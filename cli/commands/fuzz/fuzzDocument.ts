@@ -33,7 +33,12 @@ export function fuzzDocument(
     maxFaults: limits.maxFaults ?? null,
     ...((setting.find !== null || listed) && { found: summary.harmed !== undefined }),
     ...(listed && {
-      singleFaults: { ...listed, tried: summary.levels?.[0]?.tried ?? 0, harm: summary.harmed?.harm ?? null },
+      singleFaults: {
+        ...listed,
+        tried: summary.levels?.[0]?.tried ?? 0,
+        harm: summary.harmed?.harm ?? null,
+        worst: summary.worstFaults ?? [],
+      },
     }),
     release,
     bugs,
@@ -45,7 +50,7 @@ export function fuzzDocument(
     firstRun: first,
     ...byCounter((name) => summary[name]),
     guided: summary.guided ?? { runs: 0, branches: 0, loops: 0 },
-    ...(summary.levels && { levels: summary.levels }),
+    ...(summary.levels && { levels: summary.levels.map(({ worst: _stories, ...level }) => level) }),
     reusedRuns: summary.reused.runs,
     elapsedMs: Math.round(elapsedMs),
     ...(cpuMs === null ? {} : { cpuMs: Math.round(cpuMs), ...ratesOfCpu(summary, cpuMs) }),

@@ -48,10 +48,11 @@ import { wrap } from '../../terminal/width.ts';
 import { Attempts, REPLAYED_EVENTS_MAX } from '../../../scenarios/run/waiting/attempts.ts';
 import { UNWATCHED } from '../../../scenarios/run/checkingOnly.ts';
 import { beforeAssertion } from '../../stories/assertion.ts';
-import { findWaits, waitingDocument } from '../../output/waiting.ts';
+import { bugsOfWaits, findWaits, waitingDocument } from '../../output/waiting.ts';
 import { AS_WRITTEN } from '../../../scenarios/run/run.ts';
 import { toolText } from '../../stories/decidingCase.ts';
 import { isRed } from '../../output/report/record.ts';
+import { wayOnText } from '../../stories/decidingCase.ts';
 
 type RunOptions = OptionsOf<typeof runCommand>;
 
@@ -107,14 +108,16 @@ export async function run(
     );
     const report = { command: 'run', checked: [checked] };
     const roll = isOver && !isRed(checked) ? assumedTool(all, options) : undefined;
+    const wayOn = isOver ? wayOnText(asStory(given), found, result, options, language) : undefined;
+    const last = roll ? toolText(roll, language) : wayOn;
     if (isOver) {
       printRest(checked, main, options, lines);
-      if (roll) lines.io.stdout.write(`\n${wrap(toolText(roll, language), io.stdout.columns).join('\n')}\n`);
+      if (last) lines.io.stdout.write(`\n${wrap(last, io.stdout.columns).join('\n')}\n`);
       if (found.recorded !== undefined && wordsOf(options).length === 0)
         warnOfDifference(found.recorded, result, lines);
       reports.write(report);
     }
-    reports.printJson(report, { ...fields, cases, roll });
+    reports.printJson(report, { ...fields, cases, roll, wayOn });
     return isOver ? exitCodeOf(checked.account) : EXIT.interrupted;
   } catch (error) {
     if (inputErrorLine(error, language) !== null) throw error;
@@ -275,7 +278,12 @@ async function execute(
   // Where a loop is at the end is chance, so it says nothing that a run with the open bugs ends elsewhere.
   const isLoop = service.end?.later === null && whole.isOk;
   const withBugs = found.kind === 'capsule' || isLoop ? withKnownBugs : withOpenBugs;
-  const result = isWhole ? withBugs(resolved, whole) : whole;
+  const blamed = isWhole ? withBugs(resolved, whole) : whole;
+  const isReplayed = (isWhole || running.isCutShort) && whole.events <= REPLAYED_EVENTS_MAX;
+  const attempts = () => new Attempts(resolved, isReplayed ? prepared.begin(UNWATCHED) : running.fork());
+  const waiting = findWaits(attempts, whole, service.waits);
+  const ofWaits = isWhole && isReplayed && !blamed.knownBugs ? bugsOfWaits(waiting, resolved) : {};
+  const result = Object.keys(ofWaits).length === 0 ? blamed : { ...blamed, knownBugs: ofWaits };
   const changes = [...about.settings, ...about.seed];
   const main = isOver
     ? mainFailureOf(word, { found, prepared, changes: options, result, failure: thrown?.failure }, context)
@@ -294,9 +302,6 @@ async function execute(
     running,
     isWhole || !isOver ? result : { ...result, endedAtUs: result.endedAtUs - 1 },
   );
-  const isReplayed = (isWhole || running.isCutShort) && result.events <= REPLAYED_EVENTS_MAX;
-  const attempts = () => new Attempts(resolved, isReplayed ? prepared.begin(UNWATCHED) : running.fork());
-  const waiting = findWaits(attempts, result, service.waits);
   narrator.end({
     waiting,
     ...service,

@@ -124,8 +124,8 @@ export const english = {
     `With all other bugs fixed, this harm remains: ${p.harms.map(harmWords).join(', ')}.`,
   'record.remedy': (p: { text: string; price: readonly string[] }) =>
     `Remedy: ${p.text}.${p.price.map((one, at) => ` ${at === 0 ? 'Price: ' : ''}${one}.`).join('')}`,
-  'record.inRounds': () =>
-    'Add or remove one server in each round, and restart all servers with that list before the next round',
+  'record.inRounds': (p: { isLeaderLast: boolean }) =>
+    `Add or remove one server in each round, and restart all servers with that list${p.isLeaderLast ? ', the leader last,' : ''} before the next round`,
   'record.needs': () => 'needs',
   'record.shrink': () => 'shrink',
   'record.linkByView': (p: { characters: number }) =>

@@ -58,6 +58,7 @@ const changeText = ({ kind, value }: Change): string =>
     upgradeFrom: `ZooKeeper ${value} as the release before the upgrade`,
     setting: value,
     inRounds: `one server in each round (edit all files, then restart all servers ${value} apart)`,
+    leaderLast: `one server in each round (edit all files, then restart all servers ${value} apart, the leader last)`,
     oneByOne: `one server in each step, ${value} apart`,
     slower: `${value} to recover between the steps`,
   })[kind];

@@ -23,11 +23,14 @@ export const chinese: Translation<typeof english> = {
   'each.needsOne': () => '只有单一故障可以逐一试完：请给出 --max-faults 1，或给出运行次数',
   'each.none': (p) =>
     [
-      `${grouped(p.tried)} 个单一故障都没有造成${p.harm === null ? '危害' : harms[p.harm]}。`,
+      `${grouped(p.tried)} 个单一故障都没有造成${p.harm === null ? '脑裂、写入丢失、数据不一致或持续的中断' : harms[p.harm]}。`,
       p.tried < p.all ? `其余 ${grouped(p.all - p.tried)} 个没有尝试。` : '',
-      p.stopped > 0 ? `${grouped(p.stopped)} 个故障使操作流程因等待超时而停止。` : '',
       p.loops > 0 ? `${grouped(p.loops)} 个故障使服务器陷入循环，结局未知。` : '',
     ].join(''),
+  'each.absence': (p) =>
+    `在 ${p.fault} 之后，服务器 ${p.servers.join('、')} 再也不提供服务${p.bugs.length === 0 ? '' : `：${p.bugs.join('、')}`}。`,
+  'each.stop': (p) => `有 ${grouped(p.faults)} 个故障使操作流程停在某个等待处，其中最轻微的是 ${p.fault}。`,
+  'each.outage': (p) => `最长的中断持续 ${p.time}，发生在 ${p.fault} 之后。`,
   'each.found': (p) =>
     `搜索在第一个危害处结束，已尝试 ${grouped(p.all)} 个单一故障中的 ${grouped(p.tried)} 个。`,
   'each.varied': (p) =>

@@ -139,8 +139,8 @@ export const fuzzInEnglish = {
   'fuzz.reused': (p: { runs: number }) =>
     `${grouped(p.runs)} read from the file of results, and not run again`,
   'fuzz.undecided': (p: { runs: number }) => `${runs(p.runs)} failed before recovery was checked`,
-  'fuzz.stoppedProcedures': (p: { runs: number }) =>
-    `in ${runs(p.runs)} the procedure stopped, because a wait reached its time limit`,
+  'fuzz.stoppedProcedures': (p: { runs: number; resumed: number }) =>
+    `in ${runs(p.runs)} the procedure stopped, because a wait reached its time limit${p.resumed === 0 ? '' : `; in ${p.resumed} of them, all servers serve again if you go on with the next step all the same`}`,
   'fuzz.cutShort': (p: { runs: number }) => `${runs(p.runs)} stopped early: too many events`,
   'fuzz.probes': () => 'coverage',
   'fuzz.reached': (p: { reached: number; all: number }) =>

@@ -20,7 +20,15 @@ interface Asked {
   /** Unique within its kind, and the same in each run of a search: the name of a property, the number of a step. */
   readonly name: string;
   /** Code reads these fields, and takes no fact from a name. */
-  readonly topic?: 'accepted' | 'limits' | 'loop' | 'idleStep' | 'otherDelays' | 'failedVerb' | 'stopped';
+  readonly topic?:
+    | 'accepted'
+    | 'limits'
+    | 'loop'
+    | 'idleStep'
+    | 'otherDelays'
+    | 'failedVerb'
+    | 'stopped'
+    | 'resumed';
   /** Of `accepted`: the bugs whose fixes prevent the failures that it counts. */
   readonly bugs?: readonly string[];
   /** Of `idleStep` and `otherDelays`: the name of the step or the expectation. */

@@ -16,8 +16,10 @@ export function remarkText({ label, ...remark }: Remark, language: Language, say
   if (outcome === 'bad' && 'id' in text && text.id === 'expect.broken')
     return say({ id: 'expect.notBroken', params: text.params }, language);
   const params = { claim, because: because === undefined ? null : say(because, language) };
-  const isStop =
-    outcome === 'bad' && 'id' in text && ['expect.serving', 'expect.reconfigured'].includes(text.id);
-  if (isStop) return say({ id: 'account.stopped', params }, language);
+  if (isStop({ outcome, text })) return say({ id: 'account.stopped', params }, language);
   return say({ id: outcome === 'bad' ? 'account.unmet' : 'account.unjudged', params }, language);
 }
+
+/** Whether it says that a wait has reached its time limit. */
+export const isStop = ({ outcome, text }: Pick<Remark, 'outcome' | 'text'>): boolean =>
+  outcome === 'bad' && 'id' in text && ['expect.serving', 'expect.reconfigured'].includes(text.id);

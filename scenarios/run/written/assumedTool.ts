@@ -3,6 +3,15 @@ import type { Scenario } from '../../story/authored/scenario.ts';
 import { isOfRoll, originOf } from '../../story/origin.ts';
 import { changed, withSteps } from '../../story/parts.ts';
 import type { Gate, RollOrder } from '../../story/words/vocabulary.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import { resolveScenario } from '../../story/resolve/resolve.ts';
+import { badIn } from '../account/account.ts';
+import { hasStopped } from '../account/waits.ts';
+import { judgeStory } from '../judge.ts';
+import { servingServers } from '../outages/service.ts';
+import { stayingOut } from '../outages/staysOut.ts';
+
+const EVENTS_MAX = 100_000;
 
 interface Roll {
   readonly roll: unknown;
@@ -23,13 +32,25 @@ export function toolOf({ steps }: Scenario) {
   };
 }
 
-/** @returns The story as it is with `gate: none` in each roll. */
-export const withoutGates = (story: Scenario): Scenario =>
+/** @param isMeant - By default, the waits of its rolls. @returns The story with `gate: none` in these waits for servers. */
+export const withoutGates = (
+  story: Scenario,
+  isMeant: (step: AuthoredStep) => boolean = isOfRoll,
+): Scenario =>
   withSteps(
     story,
     story.steps.map((step) =>
-      isOfRoll(step) && 'waitFor' in step && step.waitFor !== 'reconfig'
+      isMeant(step) && 'waitFor' in step && step.waitFor !== 'reconfig'
         ? changed(step, { gate: 'none' })
         : step,
     ),
   );
+
+/** @returns Whether a procedure that has stopped ends well if it goes on without waiting: nothing fails, and all running servers serve. */
+export function endsWellWithoutGates(story: Scenario, kept = story.steps.length): boolean {
+  const going = resolveScenario(withoutGates(story, () => true));
+  const { account, run, isCutShort } = judgeStory(going, { kept, eventsMax: EVENTS_MAX });
+  if (isCutShort || badIn(account).length > 0 || hasStopped(run)) return false;
+  const running = run.world.servers.filter((id) => run.world.isUp(id));
+  return servingServers(run.world.states()).length > 0 && stayingOut(run, running).length === 0;
+}

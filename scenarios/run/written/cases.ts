@@ -11,7 +11,7 @@ import { isSiteName, sitesOf } from '../../story/sites/sites.ts';
 import { type Naming, THE_SITE, withIds } from '../../story/sites/withIds.ts';
 import { micros } from '../../story/syntax/latencyText.ts';
 import { inEachLanguage } from '../../text/translated.ts';
-import { changed } from '../../story/parts.ts';
+import { changed, type Fields } from '../../story/parts.ts';
 import { type Reading, withPlainSteps } from './procedure.ts';
 import { jointStartOf, withLastStart } from './startOrders.ts';
 import { stepsOf } from '../judge.ts';
@@ -49,6 +49,8 @@ export interface StoryCase {
 interface CaseOptions {
   /** Changes that will be made to each case. They decide who leads, and whom `all` means. */
   readonly settings?: readonly Setting[];
+  /** Keys that each roll gets, to try another tool. */
+  readonly roll?: Fields | undefined;
   /** Making a case can take an election, so the others are left out. */
   readonly only?: { readonly name: string } | 'first' | undefined;
 }
@@ -134,7 +136,7 @@ const noFiles: FileReader = (_names, path) => {
 export function casesOf(
   written: unknown,
   readFiles: FileReader = noFiles,
-  { settings = [], only: wanted }: CaseOptions = {},
+  { settings = [], only: wanted, roll }: CaseOptions = {},
 ): { readonly cases: readonly StoryCase[]; readonly names: readonly string[] } {
   const withKey = (key: string) => settings.filter((one) => parseSetting(one).key === key);
   const asked = withKey('release').map(parseSetting).at(-1)?.value;
@@ -158,13 +160,13 @@ export function casesOf(
   const all = (each.includes('site') ? chosen : [[null, []] as [null, number[]]]).flatMap(([site, ids]) => {
     const named = new Map([...sites].filter(([name]) => isSiteName(name)));
     if (site !== null) named.set(THE_SITE, ids);
-    const plainWith = (leader: number | null, order?: Reading['order']) =>
+    const plainWith = (leader: number | null, order?: RollOrder) =>
       plain(
         (authored ?? forEach) === undefined ? value : rest,
         { sites: named, servers: cast?.servers ?? [] },
         {
           fileOf: (index) => files.get(index),
-          order,
+          roll: { ...(order && { order }), ...roll },
           sizes: withKey('servers'),
           asRun: (story) =>
             applySettings(

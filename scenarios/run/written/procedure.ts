@@ -21,8 +21,8 @@ import type { Gate, RollOrder } from '../../story/words/vocabulary.ts';
 export interface Reading {
   /** By the index of its step as written: the settings of a `zooCfgFile`, with a release only if that is a new one. */
   readonly fileOf: (index: number) => AuthoredZooCfg | undefined;
-  /** Of a case of `forEach: order`. */
-  readonly order?: RollOrder | undefined;
+  /** Keys that each roll gets, such as the order of a case. */
+  readonly roll?: Fields;
   /** @returns The story as it will be run, to see who leads. */
   readonly asRun: (story: Scenario) => Scenario;
   /** `--servers`, which decides whom `all` means. */
@@ -69,7 +69,7 @@ export function withPlainSteps(value: unknown, reading: Reading) {
     const plain =
       step.roll === undefined
         ? startsOf(step, place)
-        : rollOf({ ...step, ...(reading.order && { order: reading.order }) }, lists[index], place, reading);
+        : rollOf({ ...step, ...reading.roll }, lists[index], place, reading);
     steps.push(
       ...plain.map((one) => withOrigin(changed(one, { optional: step['optional'] }), origins[index])),
     );

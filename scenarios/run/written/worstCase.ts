@@ -1,6 +1,7 @@
 /** Of the cases of a story, the one that `run`, `check` and the page show. */
 import type { RunResult } from '../runResult.ts';
 import { isQuickStart } from '../outages/firstElection.ts';
+import { byResult } from '../propertyResults.ts';
 
 const RANKS = { failed: 0, noVerdict: 1, passed: 2 } as const;
 
@@ -11,12 +12,14 @@ export function outageOf({ outages, endedAtUs }: RunResult) {
   return { outageUs, isEndless: outages.at(-1)?.untilUs === null };
 }
 
-/** @returns Of the cases with the worst verdict, the one with an endless or else the longest outage. */
+/** @returns Of the cases with the worst verdict, the one with a violation, or else with an endless or else the longest outage. */
 export function worstCase<Played extends { readonly result: RunResult }>(
   all: readonly Played[],
 ): Played | undefined {
   const rankOf = ({ result }: Played): number =>
-    2 * RANKS[result.verdict] - Number(outageOf(result).isEndless);
+    4 * RANKS[result.verdict] -
+    2 * Number(byResult(result.properties).violated.length > 0) -
+    Number(outageOf(result).isEndless);
   return all.toSorted(
     (a, b) => rankOf(a) - rankOf(b) || outageOf(b.result).outageUs - outageOf(a.result).outageUs,
   )[0];

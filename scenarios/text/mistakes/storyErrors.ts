@@ -3,6 +3,7 @@ import { zxidAsPair } from '../../../model/index.ts';
 import { known } from './errors.ts';
 import { count, duration, list, moment } from '../format.ts';
 import type { Gate, RollOrder } from '../../story/words/vocabulary.ts';
+import type { HarmName } from '../../run/harm/harm.ts';
 
 const servers = (ids: readonly number[]): string =>
   ids.length === 1 ? `the only server is ${ids.join('')}` : `servers are ${known(ids.map(String))}`;
@@ -39,6 +40,12 @@ export const storyErrorsInEnglish = {
     `the rollout changes ${list(p.keys, 'en')}, which zablab does not simulate. If you have checked that change in another way, add "notSimulated: [${p.keys.join(', ')}]" to the story`,
   'warning.notSimulated': (p: { keys: readonly string[] }) =>
     `the change of ${list(p.keys, 'en')} was not simulated; the verdict assumes that it works`,
+  'site.otherTool': (p: { keys: string }) =>
+    `The story passes if the roll has ${p.keys}. Check that your tool works that way`,
+  'site.goOn': () =>
+    'If you go on with the next step all the same, nothing fails, and all servers serve again',
+  'site.doNotGoOn': (p: { harm: HarmName }) =>
+    `Do not go on without waiting for them: ${{ 'split-brain': 'two servers would lead', 'lost-write': 'an answered write would be lost', 'different-data': 'servers would have different data', outage: 'no write could succeed any more' }[p.harm]}`,
   'site.noRoll': () =>
     'to run each order, a story needs a step with "roll", or one that starts several servers at once',
   'site.cases': (

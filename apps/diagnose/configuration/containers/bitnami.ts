@@ -15,6 +15,8 @@ const LATE =
   /^3\.[45]\S* ZOO_(?:SNAP|AUTOP|LISTEN|DATA_LOG|MAX_SESS)| ZOO_(?:CFG_|PEER_|SERVERS=.*:(?::|obs))/;
 const PORTS = ['ZOO_PORT_NUMBER', 'ZOO_PROMETHEUS_METRICS_PORT_NUMBER', 'ZOO_ADMIN_SERVER_PORT_NUMBER'];
 const USERS = ['ZOO_SERVER_USERS', 'ZOO_SERVER_PASSWORDS'];
+const QUORUM_USERS = ['ZOO_QUORUM_SERVER_USERS', 'ZOO_QUORUM_SERVER_PASSWORDS'];
+const LEARNER = ['ZOO_QUORUM_LEARNER_USER', 'ZOO_QUORUM_LEARNER_PASSWORD'];
 
 export const isYes = (value: string): boolean => /^(?:1|yes|true)$/i.test(value);
 
@@ -44,14 +46,25 @@ export function setUp(env: Map<string, Variable>, tag: string, site: Site, task:
     check(RECENT, [name], isMet, notice('failure', null, 'valueRefused', { name, allowed }));
 
   const hasAuth = isYes(value('ZOO_ENABLE_AUTH'));
-  const [users, passwords] = USERS.map((name) => value(name).match(/[^;,\s]+/g)?.length ?? 0);
+  const countIn = (name = ''): number => value(name).match(/[^;,\s]+/g)?.length ?? 0;
+  const pair = (names: readonly string[]) =>
+    check(
+      RECENT,
+      names,
+      countIn(names[0]) === countIn(names[1]),
+      notice('failure', null, 'unpaired', { names }),
+    );
   for (const name of ['ZOO_ENABLE_AUTH', 'ZOO_TLS_CLIENT_ENABLE']) allow(name, 'yes, no', true);
   if (!hasAuth) need(ANONYMOUS, 'ALLOW_ANONYMOUS_LOGIN=yes', isYes(value('ALLOW_ANONYMOUS_LOGIN')));
   if (!hasAuth) need(NEWEST, 'ALLOW_EMPTY_PASSWORD=yes', isYes(value('ALLOW_EMPTY_PASSWORD')));
   if (hasAuth) need(FIPS, 'ZOO_FIPS_MODE=no', !isYes(value('ZOO_FIPS_MODE') || 'yes'));
   // At its first start, server 1 logs in to set the rights of the root.
-  if (hasAuth && users !== 0) need({ some: /^/ }, 'ZOO_CLIENT_PASSWORD');
-  check(RECENT, USERS, users === passwords, notice('failure', null, 'unpaired', { names: USERS }));
+  if (hasAuth && countIn(USERS[0]) !== 0) need({ some: /^/ }, 'ZOO_CLIENT_PASSWORD');
+  pair(USERS);
+  if (isYes(value('ZOO_ENABLE_QUORUM_AUTH'))) {
+    for (const name of [...LEARNER, ...QUORUM_USERS]) need(RECENT, name);
+    pair(QUORUM_USERS);
+  }
   // The port for metrics counts even if they are off. Only some builds have the AdminServer on by default.
   const names = isYes(value('ZOO_ENABLE_ADMIN_SERVER') || 'yes') ? PORTS : PORTS.slice(0, 2);
   const isOfDefault = value('ZOO_ENABLE_ADMIN_SERVER') === '' && value(PORTS[0]) !== value(PORTS[1]);
@@ -68,8 +81,8 @@ export function setUp(env: Map<string, Variable>, tag: string, site: Site, task:
   if (unknown.length > 0) notices.push(notice('doubt', place, 'unknownVariables', { names: unknown }));
   if (task === 'keeps') return notices;
   // It exits if a key that it writes has no value.
-  if (isYes(value('ZOO_TLS_CLIENT_ENABLE')))
-    for (const store of ['KEY', 'TRUST']) need(RECENT, `ZOO_TLS_CLIENT_${store}STORE_FILE`);
+  for (const side of ['CLIENT', 'QUORUM'].filter((one) => isYes(value(`ZOO_TLS_${one}_ENABLE`))))
+    for (const store of ['KEY', 'TRUST']) need(RECENT, `ZOO_TLS_${side}_${store}STORE_FILE`);
   for (const name of env.keys()) if (name.startsWith('ZOO_CFG_') && value(name) === '') need(RECENT, name);
   const size = /-Xm[sx].*-Xm[sx]/.test(value('JVMFLAGS')) ? '' : value('ZOO_HEAP_SIZE') || '1024';
   if (size !== '') allow('ZOO_HEAP_SIZE', '512, 1024, …', /^\d+$/.test(size));

@@ -87,7 +87,8 @@ export const chinese: Translation<typeof english> = {
   'record.alone': (p) => `修复其他所有缺陷之后，仍有这一危害：${p.harms.map(harmWords).join('、')}。`,
   'record.remedy': (p) =>
     `办法：${p.text}。${p.price.map((one, at) => `${at === 0 ? '代价：' : ''}${one}。`).join('')}`,
-  'record.inRounds': () => '每一轮只增加或移除一台服务器，所有服务器都用该列表重启之后再开始下一轮',
+  'record.inRounds': (p) =>
+    `每一轮只增加或移除一台服务器，所有服务器都用该列表重启${p.isLeaderLast ? '（领导者最后）' : ''}之后再开始下一轮`,
   'record.needs': () => '需要',
   'record.shrink': () => '缩短',
   'record.linkByView': (p) => `view 命令会给出链接（${grouped(p.characters)} 个字符），并提供页面`,

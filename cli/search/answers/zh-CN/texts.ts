@@ -43,6 +43,7 @@ const changeText = ({ kind, value }: Change): string =>
     upgradeFrom: `改为从 ZooKeeper ${value} 开始升级`,
     setting: `设置 ${value}`,
     inRounds: `每一轮只增减一台服务器（修改所有文件，再逐台重启），间隔 ${value}`,
+    leaderLast: `每一轮只增减一台服务器（修改所有文件，再逐台重启，领导者最后），间隔 ${value}`,
     oneByOne: `每一步只涉及一台服务器、间隔 ${value}`,
     slower: `在步骤之间留出 ${value}`,
   })[kind];

@@ -88,7 +88,8 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
     `${grouped(p.runs)} 次不可恢复：${p.because}${p.first === null ? '' : `（${p.runs === 1 ? '' : '首次为'}运行 ${p.first}）`}`,
   'fuzz.reused': (p) => `${grouped(p.runs)} 次读自结果文件，未重新运行`,
   'fuzz.undecided': (p) => `${grouped(p.runs)} 次在检查恢复之前已失败`,
-  'fuzz.stoppedProcedures': (p) => `${grouped(p.runs)} 次运行中，操作流程因等待超时而停止`,
+  'fuzz.stoppedProcedures': (p) =>
+    `${grouped(p.runs)} 次运行中，操作流程因等待超时而停止${p.resumed === 0 ? '' : `；其中 ${p.resumed} 次只要照样继续下一步，所有服务器就会恢复服务`}`,
   'fuzz.cutShort': (p) => `${grouped(p.runs)} 次提前结束：事件过多`,
   'fuzz.probes': () => '覆盖率',
   'fuzz.reached': (p) =>

@@ -1,0 +1,49 @@
+/** The worst that a single fault does short of a harm: one line for each kind, with a story that plays it. */
+import { moment, resolveScenario, runScenario, type Scenario, writeStory } from '../../api/index.ts';
+import { bugOfAbsence } from '../../scenarios/run/bugOfAbsence.ts';
+import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
+import { outageOf } from '../../scenarios/run/written/worstCase.ts';
+import { stepText } from '../../search/needs/runFacts.ts';
+import type { Context } from '../terminal/context.ts';
+import { oneLine, shellWords } from '../terminal/oneLine.ts';
+import { guidedMessage } from './guidedTexts.ts';
+import type { Summary, ToldFault } from './summary.ts';
+import { fileWord } from './failureFolder.ts';
+import type { Origin } from './failureReport.ts';
+import type { Layout } from '../output/report/text.ts';
+import { wrap } from '../terminal/width.ts';
+import { beginsFault } from '../../search/faultLimits.ts';
+
+export function worstFaults(
+  { levels: [level] = [] }: Summary,
+  origin: Origin | null,
+  context: Context,
+): readonly ToldFault[] {
+  return (level?.worst ?? []).map(({ kind, servers, story: json, kept }) => {
+    const story = JSON.parse(json) as Scenario;
+    const fault = oneLine(story.steps.slice(kept).filter(beginsFault).slice(0, 1).map(stepText).join());
+    const ended = resolveScenario(withSteadyEnd(story));
+    const message =
+      kind === 'absence'
+        ? guidedMessage('each.absence', {
+            fault,
+            servers,
+            bugs: bugOfAbsence(ended.run, servers[0] ?? 0)?.names ?? [],
+          })
+        : kind === 'stop'
+          ? guidedMessage('each.stop', { fault, faults: level?.stopped ?? 1 })
+          : guidedMessage('each.outage', { fault, time: moment(outageOf(runScenario(ended)).outageUs, 1) });
+    const name = [...(origin?.words ?? []), kind].map(fileWord).join('-');
+    const path = origin?.folder.keep(name, writeStory(story), '.yaml') ?? null;
+    return { kind, text: context.text(message), command: path && shellWords(['zablab', 'run', path]) };
+  });
+}
+
+export const worstLines = (
+  { worstFaults: all = [] }: Summary,
+  { columns, paint }: Layout,
+): readonly string[] =>
+  all.flatMap(({ text, command }) => [
+    ...wrap(text, columns),
+    ...(command === null ? [] : [`  ${paint.cyan(oneLine(command))}`]),
+  ]);

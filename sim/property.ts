@@ -24,6 +24,9 @@ export interface Finding {
   readonly isHeld?: true;
 }
 
+/** A property that watches this sees each wait of the plan that reaches its time limit. */
+export const GAVE_UP = 'gaveUp';
+
 /** A property that watches this, followed by the name of a channel, a timer or a dialled port, sees each of its events before their observations. */
 export const INPUT = 'input ';
 

@@ -8,7 +8,7 @@ import { assert } from './assert.ts';
 import type { Fault } from './faults/fault.ts';
 import { Monitors } from './replay/monitors.ts';
 import { eventsBefore, type Plan, PlanProgress, type PlanStep } from './plan.ts';
-import type { Knowledge, Property, PropertyVerdict } from './property.ts';
+import { GAVE_UP, type Knowledge, type Property, type PropertyVerdict } from './property.ts';
 import type { SeenObservation } from './kernel/seenObservation.ts';
 import type { World } from './world.ts';
 import { allInForce } from './faults/inForce.ts';
@@ -364,7 +364,7 @@ export class Run<State, V extends Vocabulary, Expectation> {
   private giveUp(index: number): void {
     const { world } = this;
     this.progress.giveUp(index, world.nowUs);
-    const seen = { kind: 'gaveUp', process: 0, atUs: world.nowUs, row: world.currentRow, data: null };
+    const seen = { kind: GAVE_UP, process: 0, atUs: world.nowUs, row: world.currentRow, data: null };
     this.monitors.note(seen, world.states(), world.token, world.eventCount);
   }
 

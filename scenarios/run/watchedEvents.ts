@@ -7,7 +7,7 @@ import { ScenarioError, type ScenarioWarning } from '../text/mistakes/scenarioEr
 import { suggest } from '../text/suggest.ts';
 import { warning } from './account/account.ts';
 import { type Doubt, DOUBT, NOTES } from './ownFinding.ts';
-import { INPUT } from '../../sim/property.ts';
+import { GAVE_UP, INPUT } from '../../sim/property.ts';
 
 export const watchableEvents: readonly string[] = [...eventWords, 'fault', 'command'];
 
@@ -17,7 +17,9 @@ export function requireKnownEvents(properties: readonly Property<ZabProcess>[]):
   for (const { name, watches } of properties) {
     const word = watches.find(
       (kind) =>
-        kind !== TICK && !kind.startsWith(INPUT) && (!known.includes(kind) || eventNamed(kind) !== kind),
+        ![TICK, GAVE_UP].includes(kind) &&
+        !kind.startsWith(INPUT) &&
+        (!known.includes(kind) || eventNamed(kind) !== kind),
     );
     if (word === undefined) continue;
     const suggestion = known.includes(word) ? eventNamed(word) : suggest(word, known);

@@ -23,11 +23,14 @@ export interface Look {
 
 const WRITES_MAX = 4;
 
-const lacks = (disk: Disk<unknown>, zxid: Zxid): boolean =>
-  !isInSnapshot(disk, zxid) &&
-  ![...(disk as Disk<ZabStored>).durable.log].some(
-    (one) => typeof one === 'object' && one.type === 'stored' && one.record.zxid === zxid,
-  );
+function lacks(disk: Disk<unknown>, zxid: Zxid): boolean {
+  const { log } = (disk as Disk<ZabStored>).durable;
+  for (let index = log.length - 1; index >= 0; index--) {
+    const one = log.at(index);
+    if (typeof one === 'object' && one.type === 'stored' && one.record.zxid === zxid) return false;
+  }
+  return !isInSnapshot(disk, zxid);
+}
 
 /** Servers have the same number if they have the same settings, and the same steps name them. */
 export function rolesIn({ story }: Frame): ReadonlyMap<ProcessId, number> {

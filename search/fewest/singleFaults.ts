@@ -125,8 +125,9 @@ export class SingleFaults {
     const branch = new Branch(from, {
       isEnd: (on) => this.harmIn(on) !== undefined,
       noteworthy: (seen, on) => {
-        if (seen.some(({ kind }) => MAY_CHANGE_SERVICE.has(kind))) {
-          const { world } = on.run;
+        const { world } = on.run;
+        const isRecent = sinceUs !== null || world.nowUs < on.overUs + this.restUs;
+        if (isRecent && seen.some(({ kind }) => MAY_CHANGE_SERVICE.has(kind))) {
           outageUs = Math.max(outageUs, world.nowUs - (sinceUs ?? world.nowUs));
           sinceUs = writableLeader(world.states()) === null ? (sinceUs ?? world.nowUs) : null;
         }

@@ -70,7 +70,7 @@ it.each([
   expect(outline(cases(step)[0])).toBe(steps);
 });
 
-it('followers first restarts each leader last', () => {
+it('each order is played under each leader, and equal cases once', () => {
   const all = cases('roll: all', 'servers: 3, tickTime: 200', 'forEach: [leader, order]');
   expect(
     all.map(
@@ -82,10 +82,12 @@ it('followers first restarts each leader last', () => {
   ).toEqual([
     '1-by-id: 123',
     '1-followers-first: 231',
+    '1-highest-first: 321',
     '2-by-id: 123',
     '2-followers-first: 132',
+    '2-highest-first: 321',
     '3-by-id: 123',
-    '3-followers-first: 123',
+    '3-highest-first: 321',
   ]);
 });
 
@@ -132,13 +134,13 @@ it.each([
   ['kill: 1', 'servers: 3, release: ~3.6.1, tickTime: 200', 0, '3.6.1 is simulated as 3.6.2'],
   ['start: [2, 3], zooCfgFile: old.cfg', 'zooCfgFile: alone.cfg', 1, 'runs standalone'],
   ['roll: all, zooCfgFile: swapped.cfg', undefined, 2, 'the address of server 3'],
-  ['restart: 1, zooCfgFile: folder.cfg', undefined, 0, 'assumes that you move them there'],
-  ['restart: 1, zooCfgFile: volumes.yaml', 'zooCfgFile: old.yaml', 0, 'assumes that you move them there'],
+  ['restart: 1, zooCfgFile: folder.cfg', undefined, 3, 'the rollout changes dataDir'],
+  ['restart: 1, zooCfgFile: volumes.yaml', 'zooCfgFile: old.yaml', 3, 'the rollout changes dataDir'],
   ['restart: 1, zooCfgFile: unsynced.cfg', undefined, 1, 'LOST'],
   ['restart: 1, zooCfgFile: twice.cfg', undefined, 1, 'both use zk4'],
   ['restart: 1, zooCfgFile: tls.cfg', undefined, 3, 'sslQuorum'],
   ['restart: 1', 'zooCfgFile: tls.cfg', 0, 'sslQuorum'],
-  ['restart: all, zooCfgFile: old.yaml', 'zooCfgFile: no-log.yaml', 0, '✓'],
+  ['restart: all, zooCfgFile: old.yaml', 'zooCfgFile: no-log.yaml', 3, 'the rollout changes dataLogDir'],
   ['restart: all, zooCfgFile: no-log.yaml', 'zooCfgFile: old.yaml', 1, 'dataLogDir'],
   ['roll: all, zooCfgFile: dynamic4.cfg, atMost: 3s', 'zooCfgFile: dynamic3.cfg', 1, 'the change of members'],
   ['roll: all, zooCfgFile: dynamic3.cfg, atMost: 3s', 'zooCfgFile: dynamic3.cfg', 0, '✓'],

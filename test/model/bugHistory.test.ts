@@ -85,6 +85,7 @@ describe('the records', () => {
         'ZOOKEEPER-1506 3.4.14',
         // They look their own name up at other times.
         ...releases.slice(0, releases.indexOf('3.6.2')).map((release) => `ZOOKEEPER-4728 ${release}`),
+        ...['3.4.5', '3.4.6', '3.4.9', '3.4.14'].map((release) => `ZOOKEEPER-3991 ${release}`),
         // They load their data from disk again.
         'ZOOKEEPER-3642 3.4.5',
         'ZOOKEEPER-3642 3.4.6',

@@ -70,7 +70,8 @@ it('under added faults the stop is sound, and is counted', () => {
 
 it.each([
   ['a server that the story has stopped by id is not among all', 'kill: 3', 'all', 'passed'],
-  ['a server that is stopped by its role is', 'kill: leader', 'all', 'failed'],
+  ['nor is one that it has stopped by its role', 'kill: leader', 'all', 'passed'],
+  ['one that is down for a time is', 'kill: leader, for: 9s', 'all', 'failed'],
   ['but it is not among those that run', 'kill: leader', 'running', 'passed'],
   ['a removed server is not among all', 'reconfig: { remove: [1] }', 'all', 'passed'],
 ])('%s', (_, step, whom, verdict) => {

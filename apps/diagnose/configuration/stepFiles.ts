@@ -35,11 +35,17 @@ const wholeTexts = ({ configuration, scenario }: ReadFile): Texts => {
 /** The same path may be on another volume, and another path on the same one. */
 function changedBetween(before: ReadFile, after: ReadFile): readonly string[] {
   const [old, next] = [before.configuration.folders, after.configuration.folders];
-  const isMoved = [...next].some(([id, folders]) => (old.get(id) ?? old.get(null) ?? folders) !== folders);
+  // Each text has the place of `dataDir`, and then that of `dataLogDir`.
+  const moves = [...next].flatMap(([id, folders]) => {
+    const earlier = old.get(id) ?? old.get(null) ?? folders;
+    return earlier === folders
+      ? []
+      : earlier.split(' ')[0] === folders.split(' ')[0]
+        ? 'dataLogDir'
+        : 'dataDir';
+  });
   const keys = changedKeys(wholeTexts(before), wholeTexts(after));
-  const others = keys.filter((key) => !FOLDER_KEYS.includes(key));
-  if (!isMoved) return others;
-  return others.length < keys.length ? keys : [...keys, 'dataDir'];
+  return [...keys.filter((key) => !FOLDER_KEYS.includes(key)), ...moves];
 }
 
 /** @returns Why `check` would fail this file, in sentences that name it. */

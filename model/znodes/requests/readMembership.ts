@@ -70,11 +70,17 @@ function withGroups(membership: Membership, { groups, weights }: Members): Membe
 export const isReconfig = ({ txn }: LogRecord): boolean =>
   txn.type === 'service' && txn.body.type === 'reconfig';
 
+/** Tuned: each server reads a transaction several times, in each fork of a run. */
+const known = new WeakMap<object, Membership>();
+
 /** @returns The configuration that a `reconfig` transaction proposes. */
 export function membershipIn({ txn }: LogRecord): Membership {
   assert(txn.type === 'service' && txn.body.type === 'reconfig', 'only a reconfig has a configuration');
+  const earlier = known.get(txn.body);
+  if (earlier !== undefined) return earlier;
   const text = textOf(txn.body.data ?? '');
   const membership = readMembership(text, Number.parseInt(text.slice(text.lastIndexOf('=') + 1), 16));
   assert(typeof membership !== 'string', 'a leader proposes only what it could read');
+  known.set(txn.body, membership);
   return membership;
 }

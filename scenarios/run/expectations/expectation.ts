@@ -107,10 +107,7 @@ export function isMet(expectation: Expectation, run: RunDescription, instant: In
     case 'session':
       return expectation.sessions.every(({ client, state }) => sessionStateOf(client, chronicle) === state);
     case 'serving':
-      return (
-        expectation.gate === 'none' ||
-        (running(states).length > 0 && notServing(expectation, states).length === 0)
-      );
+      return isWaitOver(expectation, states);
     case 'reconfigured': {
       const membership = serverAt(states, writableLeader(states) ?? -1)?.config.membership;
       return (
@@ -124,18 +121,39 @@ export function isMet(expectation: Expectation, run: RunDescription, instant: In
   }
 }
 
+function isWaitOver(wait: ExpectationOf<'serving'>, states: ZabStates): boolean {
+  if (wait.gate === 'none') return true;
+  // Tuned: this is asked after each event, and most often one of the servers has not joined yet.
+  const hasNoMode = (id: ProcessId): boolean => ['looking', 'down'].includes(modeOf(serverAt(states, id)));
+  if (
+    wait.gate !== 'port' &&
+    wait.stopped === undefined &&
+    wait.servers !== 'running' &&
+    wait.servers.some(hasNoMode)
+  )
+    return false;
+  return running(states).length > 0 && notServing(wait, states).length === 0;
+}
+
 /** @returns The servers for which a wait still waits. */
 export function notServing(
   { servers, gate, ifMembers = [], stopped = 0 }: ExpectationOf<'serving'>,
   states: ZabStates,
 ): readonly ProcessId[] {
   const passing = gate === undefined ? servingServers(states) : passingAt(gate, states);
-  const leader = ifMembers.length === 0 ? null : serverAt(states, establishedLeader(states) ?? -1);
-  const members = ifMembers.filter((id) => leader !== null && isMember(leader.config.membership, id));
+  const members = ifMembers.filter(
+    (id) => establishedLeader(states) !== null && isListedByEachLeader(id, states),
+  );
   const meant = [...(servers === 'running' ? running(states) : servers), ...members];
   const down = meant.filter((id) => serverAt(states, id) === null);
   return meant.filter((id) => !passing.includes(id) && !(down.length <= stopped && down.includes(id)));
 }
+
+const isListedByEachLeader = (id: ProcessId, states: ZabStates): boolean =>
+  states.servers.every((one) => {
+    const server = serverAt(states, one);
+    return server?.role.kind !== 'leading' || isMember(server.config.membership, id);
+  });
 
 /** ZooKeeper binds its client port before it loads its data, and the kernel accepts for a paused process. Source: `QuorumPeerMain.runFromConfig`. */
 const passingAt = (gate: Gate, states: ZabStates): readonly ProcessId[] =>

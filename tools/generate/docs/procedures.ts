@@ -94,13 +94,18 @@ function rowOf(
   writeFileSync(path, report.story);
   const { kind, value = ofOne ? 'not searched' : NONE } = precaution?.change ?? {};
   const without = procedure?.foundWithout ?? null;
-  const one = `one server in each ${kind === 'inRounds' ? 'round' : 'step'}`;
+  const words: Partial<Record<Change['kind'], string>> = {
+    oneByOne: 'one server in each step',
+    inRounds: 'one server in each round',
+    leaderLast: 'one server in each round, the leader last',
+    slower: `${value} between steps`,
+  };
   return [
     harm,
     `[${faults.count}](../../${path})`,
     report.mistake?.names.join(', ') || 'none',
     without === null ? 'not searched' : without ? 'found' : 'not found',
-    kind === 'oneByOne' || kind === 'inRounds' ? one : kind === 'slower' ? `${value} between steps` : value,
+    (kind && words[kind]) ?? value,
     onRealServers(path, harm).result,
   ];
 }
@@ -114,9 +119,14 @@ const procedures = Object.entries(PROCEDURES).map(([name, title]) => {
   const isOfOne = (harm: string): boolean =>
     each.found && each.report?.harms.some((one) => one.name === harm) === true;
   const rows = harmNames.map((harm) => rowOf(name, file, harm, isOfOne(harm) ? each.report : undefined));
-  const single = each.found ? '' : `none of ${each.faults.toLocaleString('en')} single faults did harm`;
+  const single = each.found
+    ? ''
+    : `none of ${each.faults.toLocaleString('en')} single faults led to one of these harms`;
   process.stderr.write(`${title}: ${single}\n${table(head, rows)}\n`);
+  // The harms are in the order of their gravity.
+  const [harm = NONE, faults = '', , , precaution = ''] = rows.find((row) => row[1] !== NONE) ?? [];
   return {
+    summary: [`[${title}](../../${file})`, harm, faults, precaution],
     hasHarm: rows.some(([, faults]) => faults !== NONE),
     link: `[${title.charAt(0).toLowerCase()}${title.slice(1)}](../../${file})${single && ` (${single})`}`,
     section: `## ${title}\n\nThe steps are in [${name}.yaml](../../${file})${single && `; ${single}`}.\n\n${table(head, rows)}\n`,
@@ -134,7 +144,13 @@ writeFileSync(
   'docs/reference/procedures.md',
   `# Which procedures are dangerous?
 
-Each row is the result of \`zablab fuzz FILE --find HARM --runs ${RUNS}\`, on the model of ZooKeeper 3.9.5 with its [open bugs](open-bugs.md).
+${table(
+  ['procedure', 'worst harm', 'faults', 'precaution'],
+  procedures.map(({ summary }) => summary),
+)}
+
+The table has the gravest harm that was found in each procedure, and the fewest faults that it took. The sections below have all four harms.
+Each of their rows is the result of \`zablab fuzz FILE --find HARM --runs ${RUNS}\`, on the model of ZooKeeper 3.9.5 with its [open bugs](open-bugs.md).
 A search of [each single fault](fuzzing.md#each-single-fault) comes first, and a row has its story if it found that harm.
 \`npm run procedures\` writes this page. "None found" does not mean safe: a longer search, or another seed, may find more.
 

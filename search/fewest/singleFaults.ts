@@ -17,10 +17,8 @@ import { type Look, lookAt, rolesIn } from './likeness.ts';
 import { nextFaults } from './nextFaults.ts';
 import { lastingMsFor, restUsOf, ROOTS, SECOND_US, writeAtLeaders } from './tries.ts';
 import { SERVICE_WATCHES } from '../../scenarios/run/outages/serviceWatches.ts';
-import { stayingOut } from '../../scenarios/run/outages/staysOut.ts';
+import { hasExited, stayingOut } from '../../scenarios/run/outages/staysOut.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import { chronicleOf } from '../../scenarios/run/chronicle.ts';
-import type { ZabRun } from '../../scenarios/run/runWith.ts';
 
 interface Candidate {
   readonly from: Point;
@@ -258,9 +256,6 @@ export class SingleFaults {
       this.candidates.push({ from, steps, name: second + text + pace });
   }
 }
-
-const hasExited = (id: ProcessId, run: ZabRun): boolean =>
-  !run.world.isUp(id) && chronicleOf(run).exits.some(({ server }) => server === id);
 
 /** The added fault is over, and each server that runs serves. */
 function hasRecovered({ root, run: { world }, overUs }: Branch): boolean {

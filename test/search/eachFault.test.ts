@@ -84,3 +84,19 @@ it.each([
   expect(err).toContain(reason);
   expect(code).toBe(2);
 });
+
+it('names the worst faults short of a harm, and each command plays what its line says', async () => {
+  const { out } = await typed(`fuzz waits.yaml ${EACH} --faults restart --workers 1 --json`);
+  const { worst } = (
+    JSON.parse(out) as { singleFaults: { worst: Record<'kind' | 'text' | 'command', string>[] } }
+  ).singleFaults;
+  expect(worst.map(({ kind }) => kind)).toEqual(['absence', 'stop', 'outage']);
+  expect(worst[0]?.text).toMatch(/never serves? again after .*ZOOKEEPER-1653/);
+  const played = [];
+  for (const { command } of worst.slice(0, 2)) played.push((await typed(command.replace('zablab ', ''))).out);
+  expect(played).toEqual([
+    expect.stringContaining('refuses to start'),
+    expect.stringMatching(/procedure stops/),
+  ]);
+  expect(played[0]).not.toContain('all servers serve again');
+});

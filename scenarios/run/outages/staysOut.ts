@@ -5,8 +5,13 @@ import { continued } from '../continuation.ts';
 import type { ZabRun } from '../runWith.ts';
 import { endAheadOf } from '../steadyEnd.ts';
 import { servingServers } from './service.ts';
+import { chronicleOf } from '../chronicle.ts';
 
 const EVENTS_MAX = 100_000;
+
+/** Whether a server is down, and has ended itself or refused to start. */
+export const hasExited = (id: ProcessId, run: ZabRun): boolean =>
+  !run.world.isUp(id) && chronicleOf(run).exits.some(({ server }) => server === id);
 
 /** @param among - Servers that should serve. One that is down gets another start. @returns Those that stay out; none, if no server serves. */
 export function stayingOut(run: ZabRun, among: readonly ProcessId[]): readonly ProcessId[] {

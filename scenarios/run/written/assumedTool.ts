@@ -9,7 +9,7 @@ import { badIn } from '../account/account.ts';
 import { hasStopped } from '../account/waits.ts';
 import { judgeStory } from '../judge.ts';
 import { servingServers } from '../outages/service.ts';
-import { stayingOut } from '../outages/staysOut.ts';
+import { hasExited, stayingOut } from '../outages/staysOut.ts';
 
 const EVENTS_MAX = 100_000;
 
@@ -46,11 +46,11 @@ export const withoutGates = (
     ),
   );
 
-/** @returns Whether a procedure that has stopped ends well if it goes on without waiting: nothing fails, and all running servers serve. */
+/** @returns Whether a procedure that has stopped ends well if it goes on without waiting: nothing fails, and all servers serve that no step has stopped. */
 export function endsWellWithoutGates(story: Scenario, kept = story.steps.length): boolean {
   const going = resolveScenario(withoutGates(story, () => true));
   const { account, run, isCutShort } = judgeStory(going, { kept, eventsMax: EVENTS_MAX });
   if (isCutShort || badIn(account).length > 0 || hasStopped(run)) return false;
-  const running = run.world.servers.filter((id) => run.world.isUp(id));
-  return servingServers(run.world.states()).length > 0 && stayingOut(run, running).length === 0;
+  const meant = run.world.servers.filter((id) => run.world.isUp(id) || hasExited(id, run));
+  return servingServers(run.world.states()).length > 0 && stayingOut(run, meant).length === 0;
 }

@@ -1,0 +1,166 @@
+/** A roll works as the user's tool does, and has no verdict on what is not simulated. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { readStory, resolveScenario, runScenario } from '../../api/index.ts';
+import { changedKeys } from '../../scenarios/story/resolve/changedKeys.ts';
+import { passingRounds } from '../../search/fewest/rounds.ts';
+import { folderWith, zablab } from './terminal.ts';
+
+const folder = folderWith({});
+afterAll(() => folder.remove());
+
+const storyOf = (ensemble: string, steps: readonly string[], more = ''): string =>
+  `zablab: 3\nensemble: { ${ensemble} }\nsteps:\n${['at: 0s, start: all', ...steps].map((step) => `  - { ${step} }\n`).join('')}${more}\n`;
+
+async function typed(command: string, story: string) {
+  writeFileSync(join(folder.path, 's.yaml'), story);
+  const [verb = '', ...rest] = command.split(' ');
+  const { code, out, err } = await zablab([verb, 's.yaml', ...rest], {
+    directory: folder.path,
+    columns: 400,
+  });
+  return { code, text: out + err };
+}
+
+const verdictOf = (story: string) => runScenario(resolveScenario(readStory(story).scenario)).verdict;
+const LIMIT = 'expect: [{ outage: { atMost: 15s } }]';
+
+it.each([
+  ['serving', 'passed'],
+  ['srvr', 'passed'],
+  ['port', 'failed'],
+  ['none', 'failed'],
+])('servers that load their data for 30 s, with gate: %s', (gate, verdict) => {
+  expect(verdictOf(storyOf('servers: 3', [`at: 5s, roll: all, startup: 30s, gate: ${gate}`], LIMIT))).toBe(
+    verdict,
+  );
+});
+
+it.each([
+  ['startup: 30s', /assumes order: by id and gate: serving; the pass depends on that health check/],
+  ['order: highest first, gate: srvr', /assumes order: highest first and gate: srvr\n/],
+])('the pass of a roll with %s says what it assumes', async (keys, line) => {
+  const { code, text } = await typed('run', storyOf('servers: 3', [`at: 5s, roll: all, ${keys}`], LIMIT));
+  expect([code, text]).toEqual([0, expect.stringMatching(line)]);
+});
+
+it.each([
+  ['order: highest first', '-2 -1 +6 +7 -5 -4 -3'],
+  ['addFirst: true', '+6 +7 -1 -2 -3 -4 -5'],
+])('a roll with %s takes the servers in its order', (keys, order) => {
+  const { steps } = readStory(
+    storyOf('servers: 5', [`at: 5s, roll: all, members: [3, 4, 5, 6, 7], ${keys}`]),
+  ).scenario;
+  const taken = steps
+    .slice(1)
+    .flatMap((step) =>
+      'kill' in step ? `-${String(step.kill)}` : 'start' in step ? `+${String(step.start)}` : [],
+    );
+  expect(taken.join(' ')).toBe(order);
+});
+
+it('a roll that stops before a split brain says not to go on', async () => {
+  const members = 'members: [1, 2, 3, 4, 5, 6]';
+  const steps = [
+    `at: 10s, start: [4, 5, 6], ${members}, apart: 5s`,
+    `then: 30s, roll: [1, 2, 3], ${members}`,
+  ];
+  const { code, text } = await typed('run', storyOf('servers: 3, spare: [4, 5, 6], release: 3.4.14', steps));
+  expect([code, text]).toEqual([1, expect.stringContaining('Do not go on without waiting')]);
+});
+
+it.each([
+  ['is added again', ['at: 2s, reconfig: { remove: [3] }', 'then: 2s, reconfig: { add: [3] }'], 'failed'],
+  [
+    'stays a member, since its removal fails',
+    ['at: 2s, reconfig: { remove: [3], version: "1" }, optional: true'],
+    'failed',
+  ],
+  ['is removed', ['at: 2s, reconfig: { remove: [3] }'], 'passed'],
+])('a wait for all, while a server is cut off that %s', (_, steps, verdict) => {
+  const cut = ['then: 2s, partition: [[1, 2], [3]]', 'then: 20s, waitFor: all, atMost: 5s'];
+  expect(verdictOf(storyOf('servers: 3', [...steps, ...cut]))).toBe(verdict);
+});
+
+it('a lone voter can get an observer', () => {
+  expect(
+    verdictOf(
+      storyOf('servers: 1, spare: [2]', [
+        'at: 2s, reconfig: { add: [2], observers: [2] }',
+        'then: 2s, start: 2',
+      ]),
+    ),
+  ).toBe('passed');
+});
+
+it.each([
+  ['', 'multiAddress.enabled=true', ['multiAddress.enabled']],
+  ['', 'dataLogDir=/log', ['dataLogDir']],
+  ['ssl.quorum.keyStore.location=/a', 'ssl.quorum.keyStore.location=/b', ['ssl.quorum.keyStore.location']],
+  ['portUnification=true', '', ['portUnification']],
+  ['', 'keyOfNextRelease=1', ['keyOfNextRelease']],
+  ['sslQuorum=true', 'sslQuorum=True\ntickTime=1000', []],
+  ['', 'sslQuorum=false\ndataLogDir=/data/', []],
+  [
+    'autopurge.purgeInterval=1',
+    '4lw.commands.whitelist=*\nmetricsProvider.httpPort=7000\naudit.enable=true',
+    [],
+  ],
+])('from "%s" to "%s", these keys are not simulated: %j', (before, after, keys) => {
+  expect(changedKeys({ zooCfg: `dataDir=/data\n${before}` }, { zooCfg: `dataDir=/data\n${after}` })).toEqual(
+    keys,
+  );
+});
+
+it('the command and the library give such a change no verdict, until the story lists its key', async () => {
+  const file = (more = ''): string =>
+    `zooCfg: "tickTime=200\\ninitLimit=5\\nsyncLimit=2\\ndataDir=/d\\nclientPort=2181\\n${[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\\n`).join('')}${more}"`;
+  const story = storyOf(file(), [`at: 2s, roll: all, ${file('dataLogDir=/log')}`]);
+  expect(verdictOf(story)).toBe('noVerdict');
+  expect(await typed('run', story)).toEqual({ code: 3, text: expect.stringContaining('changes dataLogDir') });
+  expect(await typed('run', `${story}notSimulated: [dataLog*]`)).toEqual({
+    code: 0,
+    text: expect.stringContaining('dataLogDir was not simulated'),
+  });
+});
+
+it.each([
+  ['apart: 25s', { gapUs: 30_000_000, isLeaderLast: false }],
+  ['order: highest first', { gapUs: 10_000_000, isLeaderLast: true }],
+])('rounds are tried with the gaps and the order of a roll with %s', (keys, rounds) => {
+  const { scenario } = readStory(
+    storyOf('servers: 3', [`at: 5s, roll: all, members: [1, 2, 3, 4, 5], ${keys}`]),
+  );
+  expect(passingRounds(scenario)).toMatchObject(rounds);
+});
+
+it.each([
+  [
+    'ZOOKEEPER-1653',
+    'release: 3.9.5',
+    [
+      'at: 2s, write: { path: /x, value: 1 }',
+      'at: 5s, kill: 1',
+      'at: 6s, loseDisk: 1',
+      'at: 8s, start: 1',
+      'after: snapshotTaken by 1 with reason newLeader, kill: 1, for: 2s',
+    ],
+  ],
+  [
+    'ZOOKEEPER-3991',
+    'release: 3.6.2, electionPortBindRetry: 0',
+    ['at: 5s, kill: 2', 'at: 6s, loseName: 2, for: 8s', 'at: 7s, start: 2'],
+  ],
+])('run names %s, which keeps a healthy server out', async (bug, ensemble, steps) => {
+  const { text } = await typed('run', storyOf(`servers: 3, ${ensemble}`, steps, 'until: 60s'));
+  expect(text).toMatch(new RegExp(`known bug +${bug}`));
+});
+
+it('no bug is named for a server that is cut off', async () => {
+  const { text } = await typed(
+    'run',
+    storyOf('servers: 3, release: 3.6.2', ['at: 5s, partition: [[1], [2, 3]]'], 'until: 60s'),
+  );
+  expect(text).not.toMatch(/^known bug/m);
+});

@@ -63,14 +63,15 @@ export function assumedTool(all: readonly [FoundStory, ...FoundStory[]], changes
 export const toolText = (params: NonNullable<ReturnType<typeof assumedTool>>, language: Language): string =>
   say({ id: 'site.assumed', params }, language);
 
-/** The ways in which a roll that stops can get to its end, the most careful first. */
+/** The ways in which a roll that fails may pass, the most careful first. */
 const OTHER_TOOLS: readonly Fields[] = [
+  { gate: 'srvr' },
   { order: 'followers first' },
   { addFirst: true },
   { waitForAdded: false },
 ];
 
-/** @param result - Of the case that is shown. @returns For a procedure that has stopped without a violation: a change with which the story passes. */
+/** @param result - Of the case that is shown. @returns For a procedure that fails without a violation: what else was tried, and what came of it. */
 export function wayOnText(
   given: Input,
   found: FoundStory,
@@ -78,14 +79,20 @@ export function wayOnText(
   changes: Changes,
   language: Language,
 ): string | undefined {
-  const hasStopped = badIn(result.account).some(isStop);
-  if (!hasStopped || byResult(result.properties).violated.length > 0) return undefined;
+  const stop = badIn(result.account).find(isStop);
+  const hasRoll = found.scenario.steps.some(isOfRoll);
+  const isUnmet = badIn(result.account).some(({ kind }) => kind === 'expectation');
+  if (!isUnmet || (stop === undefined && !hasRoll) || byResult(result.properties).violated.length > 0)
+    return undefined;
+  const isOfList = stop !== undefined && 'id' in stop.text && stop.text.id === 'expect.reconfigured';
+  if (isOfList && !found.scenario.steps.some((step) => 'reconfig' in step))
+    return say({ id: 'site.needsReconfig', params: {} }, language);
   const passes = (all: readonly FoundStory[]): boolean =>
     all.every((one) => resultOfStory(one, changes).verdict === 'passed');
-  const hasRoll = found.scenario.steps.some(isOfRoll);
   const roll = hasRoll ? OTHER_TOOLS.find((keys) => passes(casesIn(given, changes, 'all', keys))) : undefined;
   const [keys] = Object.entries(roll ?? {}).map((entry) => entry.join(': '));
   if (keys !== undefined) return say({ id: 'site.otherTool', params: { keys } }, language);
+  if (stop === undefined) return undefined;
   const { scenario } = withChanges(found, changes);
   const hasty = hasRoll
     ? casesIn(given, changes, 'all', { waitForAdded: false }).filter(({ name }) => name === found.name)

@@ -48,6 +48,8 @@ export interface Frame extends Timeline {
   readonly eventsMax: number;
 }
 
+const UNCHECKED = { isUnchecked: true, stopsLoops: true } as const;
+
 const NO_TEXTS = {
   title: undefined,
   asks: undefined,
@@ -80,7 +82,7 @@ export function frameOf(given: Scenario): Frame {
   // A story may end at once, or wait for hours.
   const tailMs = Math.max(5_000, ...timeoutsMs);
   const seenMs = Math.ceil(Math.max(timedMs, slowestUs / 1_000)) + eventMs + tailMs;
-  const happened = observeRun({ ...story, until: ms(seenMs) }, '', seenMs * 1_000, { isUnchecked: true });
+  const happened = observeRun({ ...story, until: ms(seenMs) }, '', seenMs * 1_000, UNCHECKED);
   const endsMs = steps.map(
     (step, index) => (happened.steps[index]?.[0]?.atUs ?? 0) / 1_000 + lastingMsOf(step),
   );
@@ -126,7 +128,7 @@ export function frameOf(given: Scenario): Frame {
   const settled = { busyMs: endMs, core: ids };
   const memberships = new Map<string, readonly ProcessId[]>();
   const { run: plain } = playStory(resolveScenario(closed(frame, story, endMs)), {
-    parts: { isUnchecked: true },
+    parts: UNCHECKED,
     isOver(now) {
       for (const quorum of ids.flatMap((id) => serverAt(now.world.states(), id)?.config.quorum ?? [])) {
         const voters = ids.filter((id) => isVoter(quorum, id));
@@ -136,12 +138,16 @@ export function frameOf(given: Scenario): Frame {
     },
   });
   const known = [...memberships.values()].filter((voters) => voters.length > 0);
+  // The events of a loop say nothing about what the story needs.
+  const events =
+    plain.world.eventCount -
+    (plain.isCutShort ? Math.min(plain.loopEvents, plain.world.eventCount - 1_000) : 0);
   return {
     ...frame,
     memberships: known.length > 0 ? known : [ids],
     recovers: hasConverged(plain, settled),
-    events: plain.world.eventCount,
-    eventsMax: 100_000 + 10 * plain.world.eventCount,
+    events,
+    eventsMax: 100_000 + 10 * events,
   };
 }
 

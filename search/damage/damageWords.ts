@@ -74,8 +74,8 @@ export const damageInEnglish = {
     ` Add or remove one server at a time, and restart all servers with that list${isLeaderLast ? ', the leader last,' : ''} before the next.`,
   isPlanned: (properties: string) =>
     ` If that is planned, and all clients are stopped meanwhile, add "breaks: [${properties}]" to the story.`,
-  differentWeights: (sets: readonly (readonly number[])[]) =>
-    `The files of the servers have different groups or weights, whose quorums need not have a server in common (${sets.map((ids) => list(ids, 'en')).join(' against ')}). Give all servers the same group and weight lines.`,
+  differentWeights: (sets: readonly (readonly number[])[], isRollout: boolean) =>
+    `The files of the servers have different groups or weights, whose quorums need not have a server in common (${sets.map((ids) => list(ids, 'en')).join(' against ')}). ${isRollout ? 'They must differ while the new file is rolled out.' : 'Give all servers the same group and weight lines.'}`,
   budgetRanOut: 'Replays need more events than their limit, so a cause or a remedy may be missing here.',
   goesAway: (bugs: readonly string[]) =>
     `The failure goes away without ${list(bugs, 'en')}, but perhaps only because the timing changes.`,

@@ -72,7 +72,8 @@ export function procedureBehind(
       quorums.filter(({ quorum }) => equalValues(quorum, one.quorum)).map(({ id }) => id),
     );
     const sets = alike.filter(([first], at) => first === quorums[at]?.id);
-    return inEachLanguage((language) => wordsIn(language).differentWeights(sets));
+    const isRollout = asked?.steps.some((step) => 'zooCfg' in step) === true;
+    return inEachLanguage((language) => wordsIn(language).differentWeights(sets, isRollout));
   }
   const settings = causesAmong(needs, description, failure);
   return settings.length === 0 ? null : inEachLanguage((language) => wordsIn(language).settings(settings));

@@ -164,3 +164,15 @@ it('no bug is named for a server that is cut off', async () => {
   );
   expect(text).not.toMatch(/^known bug/m);
 });
+
+it.each([
+  ['servers: 3', 'startup: 30s, gate: port', 'passes if the roll has gate: srvr'],
+  [
+    'servers: 5, reconfigEnabled: true',
+    'members: [1, 2, 3, 4], atMost: 9s',
+    'Only a reconfig changes the members',
+  ],
+])('a roll of %s with %s is told what it lacks', async (ensemble, keys, line) => {
+  const { code, text } = await typed('run', storyOf(ensemble, [`at: 5s, roll: all, ${keys}`], LIMIT));
+  expect([code, text]).toEqual([1, expect.stringContaining(line)]);
+});

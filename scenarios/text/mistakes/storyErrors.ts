@@ -46,6 +46,8 @@ export const storyErrorsInEnglish = {
     'If you go on with the next step all the same, nothing fails, and all servers serve again',
   'site.doNotGoOn': (p: { harm: HarmName }) =>
     `Do not go on without waiting for them: ${{ 'split-brain': 'two servers would lead', 'lost-write': 'an answered write would be lost', 'different-data': 'servers would have different data', outage: 'no write could succeed any more' }[p.harm]}`,
+  'site.needsReconfig': () =>
+    'With reconfigEnabled=true, a restarted server takes the list of its leader, and not that of its file. Only a reconfig changes the members',
   'site.noRoll': () =>
     'to run each order, a story needs a step with "roll", or one that starts several servers at once',
   'site.cases': (

@@ -54,8 +54,8 @@ export const damageInChinese: typeof damageInEnglish = {
     `请每次只增删一台服务器，并在改下一台之前用该列表重启所有服务器${isLeaderLast ? '，领导者最后重启' : ''}。`,
   isPlanned: (property) =>
     `如果这是计划中的，而且其间所有客户端都已停止，请在故事中加上 “breaks: [${property}]”。`,
-  differentWeights: (sets) =>
-    `各服务器文件中的分组或权重不同，它们的法定人数可以没有共同的服务器（${sets.map((ids) => `服务器 ${ids.join('、')}`).join('；')} 各不相同）。请让所有服务器使用相同的 group 和 weight 行。`,
+  differentWeights: (sets, isRollout) =>
+    `各服务器文件中的分组或权重不同，它们的法定人数可以没有共同的服务器（${sets.map((ids) => `服务器 ${ids.join('、')}`).join('；')} 各不相同）。${isRollout ? '在推出新文件期间，它们必然不同。' : '请让所有服务器使用相同的 group 和 weight 行。'}`,
   budgetRanOut: '重放所需的事件数超过了上限，因此这里可能缺少某个原因或补救办法。',
   goesAway: (bugs) => `没有 ${list(bugs, 'zh-CN')} 时失败会消失，但这可能只是因为时序变了。`,
   noBug: (verbs) =>

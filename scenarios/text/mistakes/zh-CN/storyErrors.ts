@@ -42,6 +42,8 @@ export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
   'site.goOn': () => '如果照样继续下一步，不会有任何失败，所有服务器都会恢复服务',
   'site.doNotGoOn': (p) =>
     `不要不等待就继续：${{ 'split-brain': '会出现两个领导者', 'lost-write': '已应答的写入会丢失', 'different-data': '各服务器的数据会不一致', outage: '写入将再也无法成功' }[p.harm]}`,
+  'site.needsReconfig': () =>
+    '设置 reconfigEnabled=true 后，重启的服务器采用领导者的列表，而不是自己文件里的列表。只有 reconfig 才能改变成员',
   'site.noRoll': () => '要逐种顺序运行，故事需要一个含 “roll” 的步骤，或一个同时启动多台服务器的步骤',
   'site.cases': (p) =>
     p.red.length === 0

@@ -13,15 +13,20 @@ import type { Origin } from './failureReport.ts';
 import type { Layout } from '../output/report/text.ts';
 import { wrap } from '../terminal/width.ts';
 import { beginsFault } from '../../search/faultLimits.ts';
+import { changed, withSteps } from '../../scenarios/story/parts.ts';
 
 export function worstFaults(
-  { levels: [level] = [] }: Summary,
+  { levels: [level] = [], harmed }: Summary,
   origin: Origin | null,
   context: Context,
 ): readonly ToldFault[] {
-  return (level?.worst ?? []).map(({ kind, servers, story: json, kept }) => {
-    const story = JSON.parse(json) as Scenario;
-    const fault = oneLine(story.steps.slice(kept).filter(beginsFault).slice(0, 1).map(stepText).join());
+  const told = (level?.worst ?? []).filter(({ kind }) => kind !== harmed?.harm);
+  return told.map(({ kind, servers, story: json, kept }) => {
+    const found = JSON.parse(json) as Scenario;
+    const added = found.steps.slice(kept).map((step) => changed(step, { optional: true }));
+    // Below a wait, a step with "at" would look like a mistake.
+    const story = withSteps(found, [...added, ...found.steps.slice(0, kept)]);
+    const fault = oneLine(added.filter(beginsFault).slice(0, 1).map(stepText).join());
     const ended = resolveScenario(withSteadyEnd(story));
     const message =
       kind === 'absence'

@@ -91,7 +91,8 @@ export function wayOnText(
     all.every((one) => resultOfStory(one, changes).verdict === 'passed');
   const roll = hasRoll ? OTHER_TOOLS.find((keys) => passes(casesIn(given, changes, 'all', keys))) : undefined;
   const [keys] = Object.entries(roll ?? {}).map((entry) => entry.join(': '));
-  if (keys !== undefined) return say({ id: 'site.otherTool', params: { keys } }, language);
+  const replacesOrders = found.order !== undefined && roll?.['order'] !== undefined;
+  if (keys !== undefined) return say({ id: 'site.otherTool', params: { keys, replacesOrders } }, language);
   if (stop === undefined) return undefined;
   const { scenario } = withChanges(found, changes);
   const hasty = hasRoll

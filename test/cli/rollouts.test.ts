@@ -99,6 +99,12 @@ it.each([
   ['', 'dataLogDir=/log', ['dataLogDir']],
   ['ssl.quorum.keyStore.location=/a', 'ssl.quorum.keyStore.location=/b', ['ssl.quorum.keyStore.location']],
   ['portUnification=true', '', ['portUnification']],
+  [
+    '',
+    'metricsProvider.className=org.apache.zookeeper.metrics.PrometheusMetricsProvider',
+    ['metricsProvider.className'],
+  ],
+  ['', 'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider', []],
   ['', 'keyOfNextRelease=1', ['keyOfNextRelease']],
   ['sslQuorum=true', 'sslQuorum=True\ntickTime=1000', []],
   ['', 'sslQuorum=false\ndataLogDir=/data/', []],

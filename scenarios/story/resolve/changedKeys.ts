@@ -18,7 +18,14 @@ const MONITORING = /^(?:4lw|admin|jmx|jvm\.pause|messageTracker|metricsProvider|
 const SIZES =
   /^(?:autopurge\..*|preAllocSize|\w+SizeLimitInKb|max\w*ResponseCacheSize|globalOutstandingLimit|clientPortListenBacklog|clientTcpKeepAlive)$/;
 
-const isHarmless = (key: string): boolean => [LOGGING, MONITORING, SIZES].some((kind) => kind.test(key));
+/** A server does not start if it lacks a class that its file names. These come with ZooKeeper. */
+const OWN_CLASS =
+  /^org\.apache\.zookeeper\.(?:metrics\.(?:impl\.(?:Default|Null)|prometheus\.Prometheus)MetricsProvider|audit\.(?:Log4j|Slf4j)AuditLogger)$/;
+
+const isHarmless = (key: string, value: string): boolean =>
+  /class(?:Name)?$/.test(key)
+    ? OWN_CLASS.test(value)
+    : [LOGGING, MONITORING, SIZES].some((kind) => kind.test(key));
 
 /** The model has one disk for each server, wherever its file puts the folders. */
 export const FOLDER_KEYS: readonly string[] = ['dataDir', 'dataLogDir'];
@@ -39,7 +46,7 @@ function valuesIn(text: string): Values {
   for (const [key, value] of all) {
     const plain = value.replace(/^(?:true|false)$/i, (word) => word.toLowerCase()).replace(/(?<=.)\/+$/, '');
     const isDefault = isSettingKey(key) && plain === String(settingRows[key].byDefault);
-    if (isDefault || isSimulated(key) || isHarmless(key)) all.delete(key);
+    if (isDefault || isSimulated(key) || isHarmless(key, plain)) all.delete(key);
     else all.set(key, plain);
   }
   if (all.get('dataLogDir') === all.get('dataDir')) all.delete('dataLogDir');
@@ -47,12 +54,10 @@ function valuesIn(text: string): Values {
 }
 
 const byServer = ({ zooCfg = '', myid = [] }: Texts) =>
-  [zooCfg]
-    .flat()
-    .map((text, at) => ({
-      id: typeof zooCfg === 'string' ? null : Number(myid[at]),
-      values: valuesIn(text),
-    }));
+  [zooCfg].flat().map((text, at) => ({
+    id: typeof zooCfg === 'string' ? null : Number(myid[at]),
+    values: valuesIn(text),
+  }));
 
 /** @returns Such keys that a server gets with another value. A new server may have its own where the others have theirs. */
 export function changedKeys(before: Texts, after: Texts): readonly string[] {

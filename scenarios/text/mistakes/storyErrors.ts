@@ -40,8 +40,8 @@ export const storyErrorsInEnglish = {
     `the rollout changes ${list(p.keys, 'en')}, which zablab does not simulate. If you have checked that change in another way, add "notSimulated: [${p.keys.join(', ')}]" to the story`,
   'warning.notSimulated': (p: { keys: readonly string[] }) =>
     `the change of ${list(p.keys, 'en')} was not simulated; the verdict assumes that it works`,
-  'site.otherTool': (p: { keys: string }) =>
-    `The story passes if the roll has ${p.keys}. Check that your tool works that way`,
+  'site.otherTool': (p: { keys: string; replacesOrders: boolean }) =>
+    `The story passes if the roll has ${p.keys}${p.replacesOrders ? ', and forEach has leader in place of order' : ''}. Check that your tool works that way`,
   'site.goOn': () =>
     'If you go on with the next step all the same, nothing fails, and all servers serve again',
   'site.doNotGoOn': (p: { harm: HarmName }) =>

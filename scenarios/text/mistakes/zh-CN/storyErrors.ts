@@ -38,7 +38,8 @@ export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
   'site.notSimulated': (p) =>
     `这次变更修改了 ${list(p.keys, 'zh-CN')}，而 zablab 不模拟它。如果已用其他方式检查过这项修改，请在故事中加上 “notSimulated: [${p.keys.join(', ')}]”`,
   'warning.notSimulated': (p) => `对 ${list(p.keys, 'zh-CN')} 的修改没有被模拟；结论假定它能正常工作`,
-  'site.otherTool': (p) => `如果滚动重启带有 ${p.keys}，故事就能通过。请确认你的工具确实这样工作`,
+  'site.otherTool': (p) =>
+    `如果滚动重启带有 ${p.keys}${p.replacesOrders ? '，并把 forEach 中的 order 换成 leader' : ''}，故事就能通过。请确认你的工具确实这样工作`,
   'site.goOn': () => '如果照样继续下一步，不会有任何失败，所有服务器都会恢复服务',
   'site.doNotGoOn': (p) =>
     `不要不等待就继续：${{ 'split-brain': '会出现两个领导者', 'lost-write': '已应答的写入会丢失', 'different-data': '各服务器的数据会不一致', outage: '写入将再也无法成功' }[p.harm]}`,

@@ -3,7 +3,6 @@ import { clientText } from './narration/party.ts';
 import { propertyTitle, zxidAsPair } from '../../model/index.ts';
 import { dataText, duration, list, moment } from './format.ts';
 import { outagesInEnglish, type Reason } from './outages.ts';
-import type { Gate } from '../story/words/vocabulary.ts';
 
 /** A server, or all running servers. */
 export type Whose = number | 'running' | 'leader' | 'a follower' | 'the rest';
@@ -186,7 +185,7 @@ export const expectationsInEnglish = {
     (p.longestUs === 0 ? 'no outage' : `an outage of ${p.isOpen ? 'at least ' : ''}${moment(p.longestUs)}`) +
     (p.reason ? `: ${outagesInEnglish[p.reason.id](p.reason)}` : '') +
     (p.limitUs ? `; syncLimit × tickTime is ${duration(p.limitUs)}` : ''),
-  'expect.serving': (p: { servers: readonly number[] | null; gate?: Gate }) => {
+  'expect.serving': (p: { servers: readonly number[] | null; gate?: 'srvr' | 'port' | 'none' }) => {
     const verb = { serving: 'serve', srvr: 'report', port: 'accept', none: 'start' }[p.gate ?? 'serving'];
     const what = p.gate === 'srvr' ? ' a mode' : p.gate === 'port' ? ' connections' : '';
     const who = p.servers === null ? 'all running servers' : list(p.servers, 'en');

@@ -124,11 +124,10 @@ it('the command and the library give such a change no verdict, until the story l
     `zooCfg: "tickTime=200\\ninitLimit=5\\nsyncLimit=2\\ndataDir=/d\\nclientPort=2181\\n${[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\\n`).join('')}${more}"`;
   const story = storyOf(file(), [`at: 2s, roll: all, ${file('dataLogDir=/log')}`]);
   expect(verdictOf(story)).toBe('noVerdict');
-  expect(await typed('run', story)).toEqual({ code: 3, text: expect.stringContaining('changes dataLogDir') });
-  expect(await typed('run', `${story}notSimulated: [dataLog*]`)).toEqual({
-    code: 0,
-    text: expect.stringContaining('dataLogDir was not simulated'),
-  });
+  const open = await typed('run', story);
+  expect([open.code, open.text]).toEqual([3, expect.stringContaining('changes dataLogDir')]);
+  const listed = await typed('run', `${story}notSimulated: [dataLog*]`);
+  expect([listed.code, listed.text]).toEqual([0, expect.stringContaining('dataLogDir was not simulated')]);
 });
 
 it.each([

@@ -53,7 +53,7 @@ export const messageShapes: Readonly<Record<string, Shape>> = {
   'expect.outage': object({ atLeastUs: either(nothing, number()), atMostUs: either(nothing, number()) }),
   'expect.reached': object({ properties: listOf(text) }),
   'expect.running': object({ state: text }),
-  'expect.serving': object({ servers: either(listOf(number()), nothing) }, { gate: word('none', 'port', 'serving', 'srvr') }),
+  'expect.serving': object({ servers: either(listOf(number()), nothing) }, { gate: word('none', 'port', 'srvr') }),
   'expect.sessions': object({ sessions: listOf(object({ client: either(number(), text), state: word('closed', 'connected', 'disconnected', 'expired') })) }),
   'expect.states': object({ states: listOf(object({ servers: listOf(either(number(), word('a follower', 'leader', 'running', 'the rest'))), state: text })) }),
   'expect.sync': object({ learner: number(), mode: text, rule: either(nothing, text) }),

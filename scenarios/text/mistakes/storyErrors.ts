@@ -2,8 +2,6 @@
 import { zxidAsPair } from '../../../model/index.ts';
 import { known } from './errors.ts';
 import { count, duration, list, moment } from '../format.ts';
-import type { Gate, RollOrder } from '../../story/words/vocabulary.ts';
-import type { HarmName } from '../../run/harm/harm.ts';
 
 const servers = (ids: readonly number[]): string =>
   ids.length === 1 ? `the only server is ${ids.join('')}` : `servers are ${known(ids.map(String))}`;
@@ -31,9 +29,9 @@ export const storyErrorsInEnglish = {
   'site.case': (p: { site: string; ids: readonly number[]; left: number | null; of: number | null }) =>
     `${p.site === '' ? 'in no site' : `site ${p.site}`} (server${p.ids.length > 1 ? 's' : ''} ${list(p.ids, 'en')}${p.left === null ? '' : `; no quorum without it${p.of === null ? ' by the groups and weights' : `: ${p.left} of ${p.of} voters`}`})`,
   'site.leader': (p: { leader: number }) => `first leader ${p.leader}`,
-  'site.order': (p: { order: RollOrder | number }) =>
+  'site.order': (p: { order: 'by id' | 'followers first' | 'highest first' | number }) =>
     typeof p.order === 'number' ? `${p.order} starts last` : `roll ${p.order}`,
-  'site.assumed': (p: { orders: readonly string[] | null; gates: readonly Gate[]; needsGate: boolean }) =>
+  'site.assumed': (p: { orders: readonly string[] | null; gates: readonly string[]; needsGate: boolean }) =>
     `the roll assumes ${p.orders === null ? 'any order' : `order: ${p.orders.join(', ')}`} and gate: ${p.gates.join(', ')}${p.needsGate ? '; the pass depends on that health check, since the story fails with gate: none' : ''}`,
   'error.gateOfReconfig': () => '"gate" is for a wait for servers, not for a reconfig',
   'site.notSimulated': (p: { keys: readonly string[] }) =>
@@ -44,7 +42,7 @@ export const storyErrorsInEnglish = {
     `The story passes if the roll has ${p.keys}${p.replacesOrders ? ', and forEach has leader in place of order' : ''}. Check that your tool works that way`,
   'site.goOn': () =>
     'If you go on with the next step all the same, nothing fails, and all servers serve again',
-  'site.doNotGoOn': (p: { harm: HarmName }) =>
+  'site.doNotGoOn': (p: { harm: 'split-brain' | 'lost-write' | 'different-data' | 'outage' }) =>
     `Do not go on without waiting for them: ${{ 'split-brain': 'two servers would lead', 'lost-write': 'an answered write would be lost', 'different-data': 'servers would have different data', outage: 'no write could succeed any more' }[p.harm]}`,
   'site.needsReconfig': () =>
     'With reconfigEnabled=true, a restarted server takes the list of its leader, and not that of its file. Only a reconfig changes the members',

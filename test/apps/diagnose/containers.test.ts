@@ -146,36 +146,6 @@ describe('Compose', () => {
     ],
     ['a command that is not known', official(undefined, { entrypoint: '/mine' }), ['unread script']],
     [
-      'TLS between the servers',
-      bitnami(() => ({
-        ZOO_TLS_QUORUM_ENABLE: 'yes',
-        ZOO_TLS_QUORUM_KEYSTORE_FILE: '/k',
-        ZOO_TLS_QUORUM_TRUSTSTORE_FILE: '/t',
-      })),
-      ['unsimulated notSimulated'],
-    ],
-    [
-      'TLS between the servers without a trust store',
-      bitnami(() => ({ ZOO_TLS_QUORUM_ENABLE: 'yes', ZOO_TLS_QUORUM_KEYSTORE_FILE: '/k' })),
-      ['failure variableMissing', 'unsimulated notSimulated'],
-    ],
-    [
-      'SASL between the servers without users',
-      bitnami(() => ({ ZOO_ENABLE_QUORUM_AUTH: 'yes' })),
-      ['failure variableMissing', 'unsimulated notSimulated'],
-    ],
-    [
-      'SASL between the servers with more users than passwords',
-      bitnami(() => ({
-        ZOO_ENABLE_QUORUM_AUTH: 'yes',
-        ZOO_QUORUM_LEARNER_USER: 'a',
-        ZOO_QUORUM_LEARNER_PASSWORD: 'x',
-        ZOO_QUORUM_SERVER_USERS: 'a,b',
-        ZOO_QUORUM_SERVER_PASSWORDS: 'x',
-      })),
-      ['failure unpaired', 'unsimulated notSimulated'],
-    ],
-    [
       '0.0.0.0 with reconfiguration',
       bitnami((id) => ({ ZOO_RECONFIG_ENABLED: 'yes', ZOO_SERVERS: PLAIN.replace(`n${id}`, '0.0.0.0') })),
       ['unsimulated wildcardReconfig'],

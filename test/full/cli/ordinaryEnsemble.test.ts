@@ -183,11 +183,14 @@ steps:
   - { at: 0s, start: [1, 2, 3] }
   - { at: 1s, start: [4, 5] }
   - { at: 2s, restart: 1, members: [1, 2, 3, 4, 5] }`;
-  const { mistake, answers } = await inFolder({ 'grow.yaml': story }).reportOf('grow.yaml', {
+  const { reportOf, type } = inFolder({ 'grow.yaml': story });
+  const { mistake } = await reportOf('grow.yaml', {
     find: 'split-brain',
   });
   expect(mistake?.text).toMatch(/different lists of voters.*2 and 3 list \[1, 2, 3\]\.$/);
-  expect(answers).toMatchObject({ precaution: { change: { kind: 'inRounds' } } });
+  expect((await type('fuzz grow.yaml --find split-brain --workers 1')).text).toContain(
+    'one server in each round',
+  );
 });
 
 it('says that a disk was emptied, with the remedy', async () => {

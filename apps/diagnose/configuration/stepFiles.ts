@@ -35,12 +35,12 @@ const wholeTexts = ({ configuration, scenario }: ReadFile): Texts => {
 /** The same path may be on another volume, and another path on the same one. */
 function changedBetween(before: ReadFile, after: ReadFile): readonly string[] {
   const [old, next] = [before.configuration.folders, after.configuration.folders];
-  // Each text has the place of `dataDir`, and then that of `dataLogDir`.
+  // The first line is the place of `dataDir`, and the second that of `dataLogDir`.
   const moves = [...next].flatMap(([id, folders]) => {
     const earlier = old.get(id) ?? old.get(null) ?? folders;
     return earlier === folders
       ? []
-      : earlier.split(' ')[0] === folders.split(' ')[0]
+      : earlier.split('\n')[0] === folders.split('\n')[0]
         ? 'dataLogDir'
         : 'dataDir';
   });

@@ -81,7 +81,7 @@ export const foldersById = (all: readonly Omit<Stored, 'name'>[]): ReadonlyMap<n
           foldersOf(one).find((folder) => folder.key === key)?.identity ?? (line && normal(valueOf(line)))
         );
       };
-      return [one.id, `${placeOf('dataDir')} ${placeOf('dataLogDir') ?? placeOf('dataDir')}`];
+      return [one.id, `${placeOf('dataDir')}\n${placeOf('dataLogDir') ?? placeOf('dataDir')}`];
     }),
   );
 

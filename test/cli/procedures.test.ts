@@ -136,6 +136,7 @@ it.each([
   ['roll: all, zooCfgFile: swapped.cfg', undefined, 2, 'the address of server 3'],
   ['restart: 1, zooCfgFile: folder.cfg', undefined, 3, 'the rollout changes dataDir'],
   ['restart: 1, zooCfgFile: volumes.yaml', 'zooCfgFile: old.yaml', 3, 'the rollout changes dataDir'],
+  ['restart: 1, zooCfgFile: new.yaml', 'zooCfgFile: old.yaml', 0, '✓'],
   ['restart: 1, zooCfgFile: unsynced.cfg', undefined, 1, 'LOST'],
   ['restart: 1, zooCfgFile: twice.cfg', undefined, 1, 'both use zk4'],
   ['restart: 1, zooCfgFile: tls.cfg', undefined, 3, 'sslQuorum'],

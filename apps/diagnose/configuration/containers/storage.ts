@@ -77,9 +77,10 @@ export const foldersById = (all: readonly Omit<Stored, 'name'>[]): ReadonlyMap<n
     all.map((one) => {
       const placeOf = (key: string): string | undefined => {
         const line = lineWith(one.lines ?? [], key);
-        return (
-          foldersOf(one).find((folder) => folder.key === key)?.identity ?? (line && normal(valueOf(line)))
-        );
+        const { identity = null, store } = foldersOf(one).find((folder) => folder.key === key) ?? {};
+        // The next version of a Compose file has another name, and is for the same machine.
+        const isOfFile = store?.source?.startsWith(`${store.place.file}:`) === true;
+        return (isOfFile ? identity?.replace(/^.*:/, '') : identity) ?? (line && normal(valueOf(line)));
       };
       return [one.id, `${placeOf('dataDir')}\n${placeOf('dataLogDir') ?? placeOf('dataDir')}`];
     }),

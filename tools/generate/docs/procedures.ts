@@ -3,7 +3,7 @@
  * Debian's ZooKeeper. That takes about an hour, so `npm run procedures` is not part of `npm run docs`.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readCapsule, writeStory } from '../../../api/index.ts';
@@ -12,7 +12,9 @@ import { harmNames } from '../../../scenarios/run/harm/harm.ts';
 import { DEBIAN_JAR, onRealServers } from '../../confirm/onRealServers.ts';
 import { NONE, proceduresPage, RUNS, SET_ASIDE } from './proceduresPage.ts';
 
+const PAGE = 'docs/reference/procedures.md';
 const FOLDER = 'docs/examples/procedures';
+const NOT_SEARCHED = 'not searched';
 const EACH_FAULT = ['--max-faults', '1', '--runs', 'all'];
 const PROCEDURES = {
   none: 'Three servers without any procedure',
@@ -74,6 +76,25 @@ function searched(name: string, file: string, ...options: readonly string[]) {
   return { found, faults: singleFaults?.faults ?? 0, report: whole };
 }
 
+const storyPath = (name: string, harm: string): string => `${FOLDER}/found/${name}-${harm}.yaml`;
+const bugsOf = ({ mistake }: Report): string => mistake?.names.join(', ') || 'none';
+const onDebian = (path: string, harm: string): string =>
+  onRealServers(path, harm, { real: DEBIAN_JAR, release: '3.8.0' }).result;
+
+/** A search that misses a harm does not disprove it, so a stored story stays for as long as it does that harm. */
+function rowOfStored(name: string, harm: string): readonly string[] {
+  const path = storyPath(name, harm);
+  const { report } = existsSync(path) ? (zablab('run', path) as { readonly report?: Report | null }) : {};
+  if (!report?.harms.some((one) => one.name === harm)) {
+    rmSync(path, { force: true });
+    return [harm, NONE, '', '', '', ''];
+  }
+  const cells = readFileSync(PAGE, 'utf8').split(' | ');
+  const faults = cells.find((cell) => cell.endsWith(`](../../${path})`));
+  if (faults === undefined) throw new Error(`${PAGE} does not say how many faults ${path} has`);
+  return [harm, faults, bugsOf(report), NOT_SEARCHED, NOT_SEARCHED, onDebian(path, harm)];
+}
+
 /** @param ofOne - The report of the search of each single fault, if that has found this harm. It has tried no precaution. */
 function rowOf(
   name: string,
@@ -84,12 +105,12 @@ function rowOf(
   const { found, report } = ofOne
     ? { found: true, report: ofOne }
     : searched(name, file, '--find', harm, '--runs', RUNS);
-  if (!found) return [harm, NONE, '', '', '', ''];
+  if (!found) return rowOfStored(name, harm);
   if (report?.answers === undefined) throw new Error(`${file}: the report of ${harm} has no answers`);
   const { faults, procedure, precaution } = report.answers;
-  const path = `${FOLDER}/found/${name}-${harm}.yaml`;
+  const path = storyPath(name, harm);
   writeFileSync(path, report.story);
-  const { kind, value = ofOne ? 'not searched' : NONE } = precaution?.change ?? {};
+  const { kind, value = ofOne ? NOT_SEARCHED : NONE } = precaution?.change ?? {};
   const without = procedure?.foundWithout ?? null;
   const words: Partial<Record<Change['kind'], string>> = {
     oneByOne: 'one server in each step',
@@ -100,15 +121,13 @@ function rowOf(
   return [
     harm,
     `[${faults.count}](../../${path})`,
-    report.mistake?.names.join(', ') || 'none',
-    without === null ? 'not searched' : without ? 'found' : 'not found',
+    bugsOf(report),
+    without === null ? NOT_SEARCHED : without ? 'found' : 'not found',
     (kind && words[kind]) ?? value,
-    onRealServers(path, harm, { real: DEBIAN_JAR, release: '3.8.0' }).result,
+    onDebian(path, harm),
   ];
 }
 
-rmSync(`${FOLDER}/found`, { recursive: true, force: true });
-mkdirSync(`${FOLDER}/found`);
 const procedures = Object.entries(PROCEDURES).map(([name, title]) => {
   const file = `${name === 'grow-at-once' ? 'scenarios/stories/operation' : FOLDER}/${name}.yaml`;
   const each = searched(name, file, ...EACH_FAULT);
@@ -120,4 +139,4 @@ const procedures = Object.entries(PROCEDURES).map(([name, title]) => {
 });
 rmSync(out, { recursive: true });
 
-writeFileSync('docs/reference/procedures.md', proceduresPage(procedures));
+writeFileSync(PAGE, proceduresPage(procedures));

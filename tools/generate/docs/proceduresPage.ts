@@ -47,11 +47,11 @@ The first row cannot be compared with the others. ZOOKEEPER-4882 and \`deleted-l
 Only the first row counts them; the other searches have \`--accept ${SET_ASIDE}\`, to show what each procedure adds.
 
 The sections below list each of the four harms that was found, on the model of ZooKeeper 3.9.5 with its [open bugs](open-bugs.md). \`npm run procedures\` writes them: it tries [each single fault](fuzzing.md#each-single-fault),
-and then runs \`zablab fuzz FILE --find HARM --runs ${RUNS}\` for each remaining harm.
+and then runs \`zablab fuzz FILE --find HARM --runs ${RUNS}\` for each remaining harm. If that search finds nothing, a story from an earlier search stays for as long as it does the harm.
 
 - One fault can hit several servers.
 - "Without the procedure" says whether the same harm was found in an ensemble that only starts. With a precaution, the same search found no such harm with as many faults; more faults may still do it.
-- "Not searched" means that this further search was left out: it is too long, or the search of each single fault found the harm.
+- "Not searched" means that this further search was left out: it is too long, or another search found the harm.
 - The procedures [wait](stories.md#procedures) for the servers after each step, except \`grow-at-once\`. Those with new files restart the servers with another list, and use no \`reconfig\`.
 - A harm can need no bug: a new server [refuses to start](reconfiguration.md#a-member-that-refuses-to-start), or a quorum of the old list and one of the new list have no server in common.
 - The real servers were those of Debian's ZooKeeper 3.8.0, under [\`conform --real\`](../guides/real.md). No other release was tried for this page.

@@ -57,6 +57,7 @@ const zablab = (argv, input = []) =>
     env,
     input: `${input.join('\n')}\n`,
     encoding: 'utf8',
+    maxBuffer: Infinity,
   });
 
 /** Values below this depth take one line. */

@@ -68,7 +68,7 @@ commands:
   - diagnose split.yaml --json
   - measure crash.yaml --runs 1 --json
   - measure crash.yaml --runs 1 --set tickTime=200,500 --json
-  - check rollout.yaml --json
+  - check rollout.yaml --no-built-in --json
   - explain pair.yaml --json
   # Before the next line, with which a later build adds its own runs to the file.
   - report results.ndjson --strict --json

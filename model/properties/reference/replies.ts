@@ -65,7 +65,19 @@ export function judgeAuth({ scheme, auth }: AuthRequest, reply: Reply): Judgemen
 function compared(expected: Expected, { error, body }: Reply): Judgement {
   if (expected.error !== error) return { expected: expected.error, got: error };
   if (isSameBody(expected.body, body)) return 'held';
-  return { expected: JSON.stringify(expected.body), got: JSON.stringify(body) };
+  return { expected: whatDiffers(expected.body, body), got: whatDiffers(body, expected.body) };
+}
+
+const hasFields = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** The fields in which a reply differs from another, such as `stat.version 2`. */
+function whatDiffers(own: unknown, other: unknown, name = ''): string {
+  if (!hasFields(own) || !hasFields(other)) return `${name} ${JSON.stringify(own)}`.trimStart();
+  return Object.keys(own)
+    .filter((key) => !equalValues(own[key], other[key]))
+    .map((key) => whatDiffers(own[key], other[key], name === '' ? key : `${name}.${key}`))
+    .join(' and ');
 }
 
 function isSameBody(expected: ReplyBody | null, got: ReplyBody | null): boolean {

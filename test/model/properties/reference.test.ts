@@ -72,6 +72,17 @@ describe('the reference server', () => {
     });
   });
 
+  it('names only the fields in which a reply differs', () => {
+    const times = { czxid: 1, mzxid: 1, pzxid: 1, ctimeMs: 0, mtimeMs: 0 };
+    const counts = { version: 2, cversion: 0, aversion: 0, dataLength: 0, numChildren: 0 };
+    const body = { type: 'data', data: 'old', stat: { ...times, ...counts, ephemeralOwner: null } } as const;
+    const get = { type: 'getData', path: '/a', watch: false } as const;
+    expect(judgeRead(stepOf(one, 1), 's', get, { zxid: 1, error: 'OK', body }, null)).toEqual({
+      expected: 'data "" and stat.version 0',
+      got: 'data "old" and stat.version 2',
+    });
+  });
+
   it('takes back what the next leader lacks', () => {
     expect(
       takenOver(one, 0, 2 ** 32)

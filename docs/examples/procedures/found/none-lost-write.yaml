@@ -3,9 +3,9 @@ ensemble: { servers: 3 }
 bugs: as-released
 steps:
   - { at: 0s, start: all }
-  - { at: 10s, failDisk: 2, failures: 1, for: 50s }  # added
-  - { at: 20s, write: { through: 3, path: /x, value: "1" } }  # added
-  - { at: 30s, cut: [ 1, 3 ], for: 75s }  # added
-  - { at: 40s, write: { through: 3, path: /step6, value: 1 } }  # added
-  - { at: 110s, restart: 2 }  # added
-until: 115s
+  - { at: 14s, fillDisk: 1, for: 5s }  # added
+  - { at: 16s, write: { through: 3, path: /x, value: "1" } }  # added
+  - { at: 50s, partition: [ [ 3 ], [ 1, 2 ] ], for: 75s }  # added
+  - { at: 70s, write: { through: 2, path: /step6, value: 1 } }  # added
+  - { at: 130s, restart: 1 }  # added
+until: 135s

@@ -1,8 +1,8 @@
 /** Summaries and reports say only what their run bears out. Each story once got a false statement. */
 import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { pathOfFailure } from '../../tools/generate/pins/storedFailures.ts';
-import { folderWith, zablab } from '../cli/terminal.ts';
+import { pathOfFailure } from '../../../tools/generate/pins/storedFailures.ts';
+import { folderWith, zablab } from '../../cli/terminal.ts';
 
 const start = '{ at: 0s, start: all }';
 const folder = folderWith({

@@ -1,14 +1,14 @@
 /** `roll`, and the files that steps name. */
 import { afterAll, expect, it } from 'vitest';
-import { applySettings, readStory, say, writeStory } from '../../api/index.ts';
-import { casesIn, openInput } from '../../cli/stories/storySource.ts';
-import { answerFor } from '../../search/added/answer.ts';
-import { stepNumbersOf } from '../../search/subjects/cases.ts';
-import { windowsOf } from '../../search/fewest/windows.ts';
-import { folderWith, zablab } from './terminal.ts';
+import { applySettings, readStory, say, writeStory } from '../../../api/index.ts';
+import { casesIn, openInput } from '../../../cli/stories/storySource.ts';
+import { answerFor } from '../../../search/added/answer.ts';
+import { stepNumbersOf } from '../../../search/subjects/cases.ts';
+import { windowsOf } from '../../../search/fewest/windows.ts';
+import { folderWith, zablab } from '../../cli/terminal.ts';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { originOf } from '../../scenarios/story/origin.ts';
+import { originOf } from '../../../scenarios/story/origin.ts';
 
 const cfg = (...ids: number[]): string =>
   `tickTime=200\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\n${ids.map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`;

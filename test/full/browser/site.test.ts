@@ -161,7 +161,7 @@ it.each(
     const block = page.locator(`div.language-${language}`, { hasText: text }).first();
     const code = await block.locator('code').innerText();
     const file = join(scratch, 'story.yaml');
-    writeFileSync(file, language === 'text' ? code.slice(code.indexOf('  zablab: 3')) : code);
+    writeFileSync(file, language === 'text' ? (/^ {2}zablab: 3\n(?: .*\n)+/m.exec(code)?.[0] ?? '') : code);
     await block.locator('+ .player a').first().click();
     await shown(page);
     expect(await digestOn(page)).toBe(await digestOf(language === 'sh' ? 'fresh-five' : file));

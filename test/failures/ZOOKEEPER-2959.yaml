@@ -1,9 +1,10 @@
 zablab: 1
-ensemble: { servers: 3, groups: [ [ 1, 2, 3 ] ],
-  weights: { "1": 1, "2": 1, "3": 0 }, variants: [ ZOOKEEPER-2959 ] }
-network: { latency: 1ms, partitions: stall }
+ensemble: { servers: 4, observers: [ 4 ], release: 3.4.9 }
+network: { latency: 1ms }
 disk: { sync: 1ms }
+bugs: fixed
 steps:
-  - { at: 0s, start: all }
-  - { at: 1s, cut: [ 1, 2 ], for: 10s }
-until: 382s
+  - { at: 0s, start: [ 2, 1, 4, 3 ], apart: 200ms }
+  - { after: epochProposed, reset: [ 2, 1 ] }
+decisions: [ "1→2 NOTIFICATION #2: 700us" ]
+until: 900ms

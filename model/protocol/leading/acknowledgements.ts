@@ -133,11 +133,11 @@ export const counts = (self: QuorumCounter, sid: number): boolean =>
 export const votesInPending = (self: Readonly<Server>, sid: number): boolean =>
   pendingOf(self)?.quorum.voters.includes(sid) ?? false;
 
+const observersJoinEpoch = (self: Readonly<Server>): boolean =>
+  self.release.observersJoinEpoch || isOn(self.config, 'ZOOKEEPER-2959');
+
 const countsInDiscovery = (self: Readonly<Server>, sid: number): boolean =>
-  counts(self, sid) ||
-  self.release.observersJoinEpoch ||
-  isOn(self.config, 'ZOOKEEPER-2959') ||
-  (asksPendingForEpoch(self) && votesInPending(self, sid));
+  counts(self, sid) || observersJoinEpoch(self) || (asksPendingForEpoch(self) && votesInPending(self, sid));
 
 /** ZooKeeper chooses an epoch with the active configuration alone, although the pending one may be in use already: see docs/reference/open-bugs.md. */
 const asksPendingForEpoch = (self: Readonly<Server>): boolean =>
@@ -149,7 +149,7 @@ const isQuorumForEpoch = (self: Readonly<Server>, sids: readonly number[]): bool
 /** An old leader asks how many servers they are, not which; in groups, observers have no weight. */
 function isQuorumToLead(self: Readonly<Server>, sids: readonly number[]): boolean {
   const { quorum } = self.config;
-  const countsHeads = self.release.observersJoinEpoch && quorum.kind === 'majority';
+  const countsHeads = observersJoinEpoch(self) && quorum.kind === 'majority';
   return countsHeads ? 2 * sids.length > quorum.voters.length : isQuorumOf(self, sids);
 }
 
@@ -166,7 +166,6 @@ export interface QuorumCounter {
 export function isQuorumOf(self: QuorumCounter, sids: readonly number[]): boolean {
   const { quorum } = self.config;
   if (isOn(self.config, 'half-is-a-quorum')) return 2 * sids.length >= quorum.voters.length;
-  const countsAnybody = isOn(self.config, 'observers-count') || isOn(self.config, 'ZOOKEEPER-2959');
-  if (countsAnybody) return 2 * sids.length > quorum.voters.length;
+  if (isOn(self.config, 'observers-count')) return 2 * sids.length > quorum.voters.length;
   return containsQuorum(quorum, sids);
 }

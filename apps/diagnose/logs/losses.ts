@@ -84,11 +84,13 @@ function helperOf(reign: Reign, emptied: readonly Emptied[]): Helper | null {
 }
 
 function lossUnder(helper: Helper, timeline: Timeline): Statement | null {
-  const { id, own, learners, epoch, knownAt, to } = helper.reign;
+  const { id, own, learners, knownAt, to } = helper.reign;
   const candidacy =
     electionBefore(own) ??
     learners[0]?.before?.events.findLast(({ kind, leader }) => kind === 'vote' && leader === id);
   const zxid = candidacy?.zxid ?? Number.NaN;
+  // Where lines are missing, the epoch of another learner may be that of a later term of the same leader.
+  const epoch = (own ?? learners[0])?.epoch;
   const sinceAt = timeline.reigns.findLast((one) => one.knownAt < knownAt)?.from ?? timeline.fromAt;
   const members = [id, ...learners.map(({ server }) => server.id)];
   // An empty leader may be the first of a new ensemble: then only what was on a disk counts.

@@ -32,6 +32,8 @@ function truthOf(world, id) {
   const snapshots = Object.values(files).flatMap((file) => (file.tree ? zxidsOf(file.tree.history) : []));
   const applied = server ? zxidsOf(server.database.tree.history) : snapshots;
   const held = [...applied, ...zxidsOf(server?.log ?? log), ...(server ? queuedAt(server) : [])];
+  const read = server ? queuedAt({ ...server, role: { ...server.role, unread: [] } }) : [];
+  const lastSnapshot = Math.max(...Object.values(files).map(({ zxid }) => zxid ?? 0));
   const { role, proposal } = process ?? {};
   // After a TRUNC, a learner reloads its tree before it serves.
   const isReloading = server !== null && role.stage !== undefined && !isServing(server);
@@ -45,8 +47,11 @@ function truthOf(world, id) {
       Math.max(0, ...held),
       // What still waits in its socket need not count.
       Math.max(0, ...applied, ...zxidsOf(server?.log ?? log)),
+      Math.max(0, ...applied, ...zxidsOf(server?.log ?? log), ...read),
+      // Nor need an entry of its log that a later snapshot has replaced.
+      Math.max(0, ...applied, ...zxidsOf(server?.log ?? log).filter((zxid) => zxid > lastSnapshot)),
       // It may be the zxid that begins an epoch; with a bug, that of a transaction which the server lacks.
-      server?.database.lastProcessedZxid ?? Math.max(...Object.values(files).map(({ zxid }) => zxid ?? 0)),
+      server?.database.lastProcessedZxid ?? lastSnapshot,
     ],
     active: server?.config.quorum.voters,
     pending:

@@ -220,10 +220,10 @@ function afterDecision({
   };
 }
 
-/** In one event a server may apply many transactions, one row each. */
+/** In one event a server may apply many transactions, one row each. One that it applies again does not lower its zxid. */
 const applied = ({ memory, log, ...others }: Facts, zxid: Zxid): Facts => ({
   ...others,
-  memory: memory === null ? null : { ...memory, lastProcessedZxid: zxid },
+  memory: memory === null ? null : { ...memory, lastProcessedZxid: Math.max(memory.lastProcessedZxid, zxid) },
   log: { ...log, applied: withZxid(log.applied, zxid) },
 });
 

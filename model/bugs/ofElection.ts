@@ -135,7 +135,7 @@ export const ofElection = {
       'A server whose log ends with a half-written record votes with the zxid of that record, although it cannot load it.',
     history: { seenIn: '3.2.2', fixed: ['3.3.0'] },
     profile: 'disk',
-    breaks: ['history', 'history before NEWLEADER', 'contiguity'],
+    breaks: ['history', 'history before NEWLEADER', 'contiguity', 'no bad state'],
   },
   'forget-accepted-epoch': {
     title: 'the accepted epoch is not written to disk',

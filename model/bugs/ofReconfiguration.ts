@@ -21,10 +21,10 @@ export const ofReconfiguration = {
   'activated-before-commit': {
     title: 'a learner activates a configuration that is not committed',
     sentence:
-      'A server that joins a leader during a reconfiguration activates the new configuration, although it is not yet committed.',
+      'A server that joins a leader during a reconfiguration can activate the new configuration before it is committed, or keep the old one afterwards.',
     isOpen: true,
     profile: 'reconfig',
-    breaks: ['commit', 'overlap', 'configurations form a chain'],
+    breaks: ['commit', 'overlap', 'configurations form a chain', 'a learner follows its configuration'],
   },
   'old-quorum-still-needed': {
     title: 'a write waits for servers that were removed',

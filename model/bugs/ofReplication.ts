@@ -330,7 +330,7 @@ export const ofReplication = {
   'commit-queue-survives': {
     title: 'old commits are applied in the next role',
     sentence: 'Commits that are still waiting when a role ends are applied when the next role begins.',
-    breaks: ['commit', 'replay', 'integrity'],
+    breaks: ['commit', 'replay', 'integrity', 'a write is answered'],
   },
   'apply-twice': {
     title: 'transactions of the synchronisation are applied twice',

@@ -236,3 +236,44 @@ it('no bug is behind an effect that the story does not have', () => {
   const effects = { names: ['harm: lost-write'], atUs: 2_000_000 };
   expect(bugsBehind(SEEN_AFTER_THE_END, effects, budgetOfBlame())).toBeNull();
 });
+
+it.each([
+  [
+    'commit-queue-survives',
+    `ensemble: { servers: 1, tickTime: 200, maxNotificationInterval: 400, counterMax: 2, variants: [commit-queue-survives] }
+network: { latency: 10ms }
+handOver: 5ms
+steps:
+  - { at: 0s, start: 1 }
+  - { at: 500ms, write: { through: 1, path: /x, value: '1' } }
+  - { at: 540ms, write: { through: 1, path: /a, value: '1', client: 2 } }
+until: 60s`,
+  ],
+  [
+    'activated-before-commit',
+    `ensemble: { servers: 3, spare: [4] }
+network: { latency: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 0s, slowDisk: 4, latency: 100ms }
+  - { at: 1s, start: 4 }
+  - { after: syncDecided by 3 with learner 4, reconfig: { add: [4], through: 3 } }
+until: 4s`,
+  ],
+])('blames %s for a rarer effect, too', (bug, text) => {
+  const { mistake } = inquiryOf(
+    readStory(`zablab: 3\nbugs: as-released\ndisk: { sync: 1ms }\n${text}`).scenario,
+  );
+  expect(mistake?.known?.names ?? mistake?.switchedOn).toEqual([bug]);
+});
+
+it('ZOOKEEPER-2959 does not let one of two groups commit', () => {
+  const { scenario } = readStory(`zablab: 3
+ensemble: { servers: 3, groups: [[2], [1, 3]], variants: [ZOOKEEPER-2959] }
+steps:
+  - { at: 0s, start: all }
+  - { at: 2s, pause: 2, for: 1s }
+  - { at: 2.1s, write: { through: 3, path: /x, value: '1' } }
+until: 5s`);
+  expect(playStory(resolveScenario(scenario)).failure).toBeNull();
+});

@@ -85,7 +85,7 @@ it.each(parts.map((bugs) => [bugs.map(({ name }) => name).join(', '), bugs] as c
       const { story, property, toldUntilUs } = one;
       const resolved = resolveScenario(story);
       const { failure } = playStory(resolved, { property });
-      const { mistake, harms, explanation } = inquire(resolved, given(failure));
+      const { mistake, goesAwayWithout, harms, explanation } = inquire(resolved, given(failure));
       const about = `${bug.name}: ${JSON.stringify(story)}`;
       const reported = given(harms).map(({ name }) => name);
       const effectsWith = (variants: readonly string[]): readonly string[] => {
@@ -97,10 +97,15 @@ it.each(parts.map((bugs) => [bugs.map(({ name }) => name).join(', '), bugs] as c
       const on = [
         ...new Set([...(story.ensemble.variants ?? []), ...(story.bugs === 'as-released' ? openBugs : [])]),
       ];
-      const named = mistake?.known?.names ?? mistake?.switchedOn ?? [];
+      const named = mistake?.known?.names ?? mistake?.switchedOn ?? goesAwayWithout;
       const switchable = named.filter((name) => on.includes(name));
       // Without names, the release must do it by itself. A story cannot switch off a bug of its release.
-      expect(effectsWith(switchable), about).not.toEqual([]);
+      // The hidden bug is not blamed if it only sets the scene for another, such as by electing another leader.
+      const scene = named.length > 0 ? (story.ensemble.variants ?? []) : [];
+      expect(
+        [...effectsWith(switchable), ...effectsWith([...new Set([...switchable, ...scene])])],
+        about,
+      ).not.toEqual([]);
       const isSwitchable = named.length > 0 && switchable.length === named.length;
       expect(isSwitchable ? effectsWith(on.filter((name) => !named.includes(name))) : [], about).toEqual([]);
       // A kill that comes before the first start finds no server, so there is nothing to say of it.

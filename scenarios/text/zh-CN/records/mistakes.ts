@@ -87,7 +87,8 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
     '服务器启动时删除记录未完成重配置的文件（zoo.cfg.dynamic.next），于是再次重启后，它可能领导旧成员，与新成员的领导者并存。',
   'pending-blocks-joining':
     '见过一次从未提交的变更的服务器，只有在那份配置的法定人数也跟随现任领导者时，才会加入它。',
-  'activated-before-commit': '在重配置期间加入领导者的服务器启用了新配置，而它尚未被提交。',
+  'activated-before-commit':
+    '在重配置期间加入领导者的服务器可能在新配置提交之前就启用它，或在提交之后仍保留旧配置。',
   'old-quorum-still-needed':
     '重配置期间提议的写入，在变更提交后仍需要旧成员的法定人数。如果旧成员已经不在，领导者既不退位，也提交不了任何事务。',
   'config-write-may-fail': '服务器写不了某个配置文件，却当作已经写入而继续运行。',

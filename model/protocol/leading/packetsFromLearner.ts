@@ -8,7 +8,7 @@ import { assert, assertNever, type CloseReason, type ConnectionId } from '../../
 import { seesConfigurations } from '../membership/change.ts';
 import { activateAsLeader, designate } from '../membership/designate.ts';
 import { keepsFiles, storeActive } from '../membership/files.ts';
-import { pendingOf } from '../../server/roles/reconfigState.ts';
+import { pendingOf, setReconfig } from '../../server/roles/reconfigState.ts';
 import type { PacketOf, QuorumPacket, ZabMessage } from '../../server/message.ts';
 import type { Server } from '../../server/server.ts';
 import { touchAll } from '../../server/sessions/silentSessions.ts';
@@ -27,7 +27,14 @@ import {
 } from './acknowledgements.ts';
 import { processAck } from './commit.ts';
 import { startUp } from './leaderLoop.ts';
-import { beginContact, freePlace, noteAck, noteHeard } from '../../server/roles/contacts.ts';
+import {
+  answersUntilTick,
+  beginContact,
+  freePlace,
+  heardUs,
+  noteAck,
+  noteHeard,
+} from '../../server/roles/contacts.ts';
 import type { HandlerStep, LearnerHandler } from '../../server/roles/leaderRole.ts';
 import {
   dropLearner,
@@ -144,7 +151,8 @@ function readServingPacket(
   switch (packet.type) {
     case 'ack':
       if (!isOn(self.config, 'acked-proposal-times-out')) noteAck(self, handler, packet.zxid);
-      return isSuperseded(self, handler) ? undefined : processAck(self, sid, packet.zxid, out);
+      if (!isSuperseded(self, handler)) processAck(self, sid, packet.zxid, out);
+      return noteIfBlocked(self, connection);
     case 'ping':
       return packet.touched === undefined ? undefined : touchAll(self, packet.touched, out);
     case 'revalidate': {
@@ -164,6 +172,23 @@ function readServingPacket(
         zxid: 0,
         expected: null,
       });
+  }
+}
+
+/** `Leader.processAck` needs the leader's lock, which is held while the files of a `reconfig` are written. */
+function noteIfBlocked(self: Server, connection: ConnectionId): void {
+  const { waiter } = self.reconfig;
+  if (waiter?.kind !== 'propose' && waiter?.kind !== 'commit') return;
+  const { delaysReads = [] } = waiter;
+  if (!delaysReads.includes(connection))
+    setReconfig(self, { waiter: { ...waiter, delaysReads: [...delaysReads, connection] } });
+}
+
+/** The lock is free, so the next reads of these threads begin only now. */
+export function beginDelayedReads(self: Server, connections: readonly ConnectionId[]): void {
+  for (const connection of connections) {
+    const handler = findHandler(self, connection);
+    if (handler !== undefined) noteHeard(self, handler, answersUntilTick(self, handler));
   }
 }
 
@@ -330,6 +355,9 @@ function armWait(self: Server, { connection }: LearnerHandler, out: ZabOutbox): 
   out.setTimer(LEARNER_READ, self.config.initLimit * self.config.tickTime * 1_000, connection);
 }
 
+/** On a clock that drifts, a timer can fire this much early. */
+const ROUNDING_US = 10;
+
 /** Its socket has been silent, or its thread has waited, for too long. */
 export function onLearnerTimeout(self: Server, connection: ConnectionId, out: ZabOutbox): void {
   const handler = findHandler(self, connection);
@@ -337,7 +365,10 @@ export function onLearnerTimeout(self: Server, connection: ConnectionId, out: Za
   // Nobody has woken it: see `onEpochNotStored`.
   const hasEpoch = !['epoch', 'storingAcceptedEpoch'].includes(leaderRole(self).step);
   if (handler.step === 'epoch' && hasEpoch) return resume(self, connection, out);
+  if (self.reconfig.waiter?.delaysReads?.includes(connection) === true) return armRead(self, handler, out);
   const limit = timeLimit(self, handler.step === 'serving' ? 'syncLimit' : 'initLimit');
+  const leftUs = handler.step === 'serving' ? heardUs(self, handler) + limit.ms * 1_000 - self.elapsedUs : 0;
+  if (leftUs > ROUNDING_US) return out.setTimer(LEARNER_READ, leftUs, connection);
   dropLearner(self, handler, isReading(handler.step) ? 'readTimeout' : 'rendezvousTimeout', out, limit);
 }
 

@@ -2,7 +2,7 @@
 import { assertNever } from '../../../sim/index.ts';
 import { onReceived } from '../election/workerReceiver.ts';
 import { commitReconfig } from '../leading/commit.ts';
-import { establishWith } from '../leading/packetsFromLearner.ts';
+import { beginDelayedReads, establishWith } from '../leading/packetsFromLearner.ts';
 import { readAgain } from '../learning/packetsFromLeader.ts';
 import { proposeStored } from '../processors/propose.ts';
 import type { Server } from '../../server/server.ts';
@@ -10,6 +10,7 @@ import type { ZabOutbox } from '../../server/vocabulary.ts';
 import type { Waiter } from '../../server/roles/reconfigState.ts';
 
 export function afterFiles(self: Server, waiter: Waiter, out: ZabOutbox): void {
+  beginDelayedReads(self, waiter.delaysReads ?? []);
   switch (waiter.kind) {
     case 'propose':
       return proposeStored(self, waiter, out);

@@ -5,7 +5,7 @@
  * Source: `QuorumPeer.quorumVerifier`, `lastSeenQuorumVerifier`, `reconfigFlag`, `shuttingDownLE`.
  */
 import type { Envelope } from '../message.ts';
-import type { Ticket } from '../../../sim/index.ts';
+import type { ConnectionId, Ticket } from '../../../sim/index.ts';
 import type { LogRecord } from '../database/record.ts';
 import { containsQuorum } from '../../configuration/quorum.ts';
 import { withChanges } from '../../withChanges.ts';
@@ -48,8 +48,12 @@ type WaitingThread =
   /** The election receiver, with the vote that has brought the configuration. */
   | { readonly kind: 'vote'; readonly envelope: Envelope };
 
-/** `delaysHalfTick`: the leader's loop waits for the lock that the thread holds. */
-export type Waiter = WaitingThread & { readonly delaysHalfTick?: true };
+export type Waiter = WaitingThread & {
+  /** The leader's loop waits for the lock that the thread holds. */
+  readonly delaysHalfTick?: true;
+  /** The threads of these connections have read an ACK, and hold that lock or wait for it. */
+  readonly delaysReads?: readonly ConnectionId[];
+};
 
 const NONE: readonly never[] = [];
 

@@ -20,7 +20,7 @@ import { modelReplyKey } from './clients.ts';
 import { creationsIn } from './creations.ts';
 import type { Cue, CueOf, Port, Thread } from './cue.ts';
 import { type Disks, type Durable, durableOf, EMPTY, EPOCH_FILES, lastOf } from './durable.ts';
-import { type Hold, holdsIn, nextOf } from './holds.ts';
+import { type Hold, holdsIn, nextOf, queuedPastWait } from './holds.ts';
 import { modelPacketKey, modelVoteKey } from './packets.ts';
 
 /** The fields that rows of the kernel and of the protocol have, as far as they are read here. */
@@ -217,9 +217,12 @@ export class Cues {
       }
       // A real server reads a vote at once, so it gets it when the thread of the model does.
       case 'handOver': {
-        const { msg = -1, peer = 0, data } = this.queued.get(row.cause) ?? {};
-        const life = this.numbers.get(msg) ?? 0;
-        return msg < 0 ? [] : [{ do: 'receiveVote', peer, life, key: modelVoteKey(data as Notification) }];
+        const vote = this.queued.get(row.cause);
+        const later = vote && queuedPastWait(row, this.rows);
+        if (later !== undefined) this.queued.set(later.i, vote as TraceRow);
+        if (vote === undefined || later !== undefined) return [];
+        const [life, key] = [this.numbers.get(vote.msg) ?? 0, modelVoteKey(vote.data as Notification)];
+        return [{ do: 'receiveVote', peer: vote.peer, life, key }];
       }
       default:
         return [];

@@ -46,6 +46,26 @@ export function nextOf(
   return undefined;
 }
 
+/**
+ * A real election thread takes a vote at once, and would begin its wait for a better one again. That of the model may end the wait first, as
+ * after a pause.
+ *
+ * @param read - The receiver reads a vote. @returns The row that queues the vote, if nothing else happens and the wait ends before it is taken.
+ */
+export function queuedPastWait(read: TraceRow, rows: readonly TraceRow[]): TraceRow | undefined {
+  const [post, more] = [rows[read.i + 1], rows[read.i + 2]];
+  const isOnlyQueued = post?.event === read.event && post.kind === 'post' && more?.event !== read.event;
+  if (!isOnlyQueued || voteIn(post) !== voteIn(read)) return undefined;
+  const next = nextOf(
+    post,
+    rows,
+    ({ kind, cause }) => cause === post.i || kind === 'finalizeWaitExpired' || kind === 'boot',
+  );
+  return next?.kind === 'finalizeWaitExpired' ? post : undefined;
+}
+
+const voteIn = ({ data }: TraceRow): unknown => (data as { readonly notification?: unknown }).notification;
+
 /** What a thread never gets is dropped at the end of its role. */
 function endOfWait(post: TraceRow, handOver: TraceRow | undefined, rows: readonly TraceRow[]): number | null {
   if (handOver === undefined)

@@ -109,6 +109,24 @@ const cases: readonly (readonly [string, Scenario, server: number, logged: RegEx
     /LEADING/,
   ],
   ['a read of a standalone server waits for the sync of another session', readsOfStandalone, 1, /standalone/],
+  [
+    'an election ends after a pause, while a vote waits in its queue',
+    {
+      zablab: 3,
+      ensemble: { servers: 3 },
+      network: { latency: '1ms' },
+      handOver: '2ms',
+      steps: [
+        { at: '0s', start: [2, 3] },
+        { at: '100ms', start: 1 },
+        { at: '112ms', pause: 3 },
+        { at: '1s', resume: 3 },
+      ],
+      until: '2s',
+    },
+    3,
+    /LEADING/,
+  ],
 ];
 
 it.each(oneIn(2, cases))(

@@ -1,19 +1,20 @@
 zablab: 1
 title:
-  en: A leader counts a server without weight
-  zh-CN: 领导者把没有权重的服务器算了进去
+  en: A leader takes an epoch with only an observer
+  zh-CN: 领导者只凭一个观察者就取得了纪元
 asks:
-  en: 1 and 2 lose their link for ten seconds, and 3 has the weight 0. Does the ensemble recover when the link heals?
-  zh-CN: 服务器 1 和 2 之间的链路中断了十秒，而 3 的权重为 0。链路恢复后，集群能恢复吗？
+  en: 3 is elected, and loses its links to the voters 1 and 2. It still reaches the observer 4. Can 3 take an epoch?
+  zh-CN: 服务器 3 当选后，与投票者 1 和 2 的链路都中断了，但仍能连上观察者 4。3 能取得纪元吗？
 answer:
-  en: No. 2 counts 3 towards its quorum, and does not step down. 1 sees no quorum behind 2, and stays LOOKING.
-  zh-CN: 不能。2 把 3 算进法定人数，没有卸任。1 看不到支持 2 的法定人数，一直处于 LOOKING。
+  en: Yes. 3 counts the promise of 4, and takes epoch 1. No other voter knows of that, so 2 later takes epoch 1, too.
+  zh-CN: 能。3 把 4 的承诺算了进去，取得纪元 1。其他投票者都不知道这件事，所以 2 后来也取得了纪元 1。
 source: ZOOKEEPER-2959
-ensemble: { servers: 3, groups: [[1, 2, 3]], weights: { 1: 1, 2: 1, 3: 0 }, variants: [ZOOKEEPER-2959] }
-network: { latency: 1ms, partitions: stall }
+ensemble: { servers: 4, observers: [4], variants: [ZOOKEEPER-2959] }
+network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }
-  - { at: 1s, cut: [1, 2], for: 10s }
-breaks: [a leader is established]
-until: 382s
+  - { at: 100ms, cut: [1, 3] }
+  - { at: 100ms, cut: [2, 3] }
+breaks: [leadership uniqueness]
+until: 21s

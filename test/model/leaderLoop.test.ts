@@ -163,6 +163,7 @@ describe('a learner that serves', () => {
   it('is dropped after syncLimit ticks of silence on its socket', () => {
     const talk = says(establishedLeader(three), 1, { type: 'ping', zxid: 0 });
     expect(talk.waitsMs).toEqual({ learnerRead: 10_000 });
+    talk.nowMs += 10_000;
     talk.fires('learnerRead', 101);
     expect([talk.said('learnerDropped'), hasStepped(talk)]).toMatchObject([
       [{ reason: 'readTimeout' }],

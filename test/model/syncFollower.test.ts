@@ -189,6 +189,7 @@ describe('after NEWLEADER', () => {
     acks(talk, 4, makeZxid(4, 0));
     expect(queuedFor(talk, 4)).toEqual(['upToDate']);
     expect(talk.did('setTimer')).toMatchObject([{ timer: 'learnerRead', key: 104, delayUs: 10_000_000 }]);
+    talk.nowMs += 10_000;
     talk.fires('learnerRead', 104);
     expect(talk.said('learnerDropped')).toMatchObject([{ learner: 4, reason: 'readTimeout' }]);
   });

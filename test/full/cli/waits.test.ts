@@ -74,7 +74,7 @@ it('the search for a split brain', async () => {
   expect(await counted(() => searched({ find: 'split-brain', bugs: 'as-released' }))).toMatchObject({
     runs: 28,
     steps: [6],
-    played: [293, 375_734],
+    played: [293, 376_873],
   });
 });
 

@@ -153,7 +153,7 @@ function beginningOf(first: Happening, columns: Columns): number {
   return row;
 }
 
-/** @returns The end of its last event, or the later arrival of one of its messages; but a server that starts again does so in the next step. */
+/** @returns The end of its last event, or the later arrival of one of its messages; but a server that restarts does so in a step of its own. */
 function endOf(parts: readonly Happening[], last: number, columns: Columns): number {
   const arrivals = parts
     .flatMap(({ sent }) => sent.flatMap(({ send }) => [send, columns.ends[send] ?? -1]))
@@ -162,8 +162,10 @@ function endOf(parts: readonly Happening[], last: number, columns: Columns): num
     columns,
     arrivals.reduce((a, b) => Math.max(a, b), last),
   );
+  const isLaterKill = (row: number): boolean =>
+    kindAt(columns, row) === 'kill' && columns.events[row] !== columns.events[last];
   let row = last;
-  while (row < end && kindAt(columns, row + 1) !== 'start') row++;
+  while (row < end && kindAt(columns, row + 1) !== 'start' && !isLaterKill(row + 1)) row++;
   return row;
 }
 

@@ -1,7 +1,7 @@
 /** The captions of runs that nobody has written down are true, too: random faults, with and without bugs, and random actions by hand. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { drawStory, drawSwarm, resolveScenario } from '../../../api/index.ts';
+import { drawStory, drawSwarm, readStory, resolveScenario } from '../../../api/index.ts';
 import { interventionsFor, outcomeRow } from '../../../viz/state/byHand.ts';
 import type { HandAction } from '../../../viz/state/lab.ts';
 import { motionsIn } from '../../../viz/state/motionsShown.ts';
@@ -26,6 +26,18 @@ it.each(['fixed', 'as-released'] as const)('in the stories of the search, with t
     }),
     { numRuns: isFull ? 60 : 2, endOnFailure: true },
   );
+});
+
+it('a restart is not part of the step whose message is still on its way', () => {
+  const { scenario } = readStory(`zablab: 3
+ensemble: { servers: 3 }
+network: { latency: 10ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 2s, write: { through: 2, path: /x, value: '1', count: 2 } }
+  - { after: clientAnswered, wait: 1ms, restart: 1 }
+until: 4s`);
+  expect(faultsOf(replayOfLongRun(execute(resolveScenario(scenario))))).toEqual([]);
 });
 
 const server = fc.integer({ min: 1, max: 5 });

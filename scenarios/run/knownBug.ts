@@ -12,7 +12,7 @@ import { failureOf, LEADERLESS } from './failure.ts';
 import { harmNames, propertyOfHarm, ruleAgainst } from './harm/harm.ts';
 import { type Played, playStory } from './play.ts';
 import type { KnownBug } from './runResult.ts';
-import { breaksAny, isStall, likeliestLast, symptomsIn } from './symptoms.ts';
+import { breaksAny, isStall, likeliestLast, symptomsIn, violatedIn } from './symptoms.ts';
 import type { SafetyStep } from '../../model/safetySteps.ts';
 import { claimNamed } from '../../model/properties/all.ts';
 import {
@@ -146,10 +146,10 @@ export function confirmed(
   { suspects = variantsIn(whole), played }: Suspected = {},
 ): Blamed | null {
   const [run, [effect = '', ...later]] = [withGrace(whole, effects), effects.names];
-  const symptoms = symptomsIn((played ?? play(run, effect)).run, effect, effects.step);
-  const method = { replay: showing(effects), budget };
+  const failed = (played ?? play(run, effect)).run;
+  const symptoms = symptomsIn(failed, effect, effects.step);
   const staysAway = (names: readonly string[]): boolean => {
-    const fixed = withFixOf({ names }, run);
+    const [fixed, method] = [withFixOf({ names }, run), { replay: showing(effects), budget }];
     return (
       experiment(fixed, (same) => same, method) === 'gone' &&
       DELAYS_OF_BLAME.every((change) => experiment(fixed, change, method) !== 'remains')
@@ -164,8 +164,11 @@ export function confirmed(
     const alone = others(bugs, all).flatMap((name) => (breaksAny(name, some) ? [[name]] : []));
     return own.length === 0 ? alone : [[...own, ...more], ...alone];
   });
-  const names = [...new Map(tries.map((one) => [one.toSorted().join(), one])).values()].find(staysAway);
-  if (names === undefined) return null;
+  const first = [...new Map(tries.map((one) => [one.toSorted().join(), one])).values()].find(staysAway);
+  if (first === undefined) return null;
+  // For example, one bug loses a transaction, and a second brings it back on one server only.
+  const isSecond = (name: string): boolean => breaksAny(name, violatedIn(failed)) && staysAway([name]);
+  const names = [...first, ...(others(first, all).length === 0 ? others(all, first).filter(isSecond) : [])];
   const ofRelease = names.filter(
     (name) => found.fixed?.names.includes(name) === true || !suspects.includes(name),
   );

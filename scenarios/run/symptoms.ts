@@ -29,6 +29,8 @@ const violationsIn = (run: ZabRun) =>
     .verdicts()
     .flatMap(({ name, found }) => (found && claimNamed(name) ? { name, event: found.event } : []));
 
+export const violatedIn = (run: ZabRun): readonly string[] => violationsIn(run).map(({ name }) => name);
+
 /**
  * Later violations follow from the first, whichever bug has caused that. For example, each bug that loses a transaction ends with a violation
  * of "contiguity".

@@ -277,3 +277,19 @@ steps:
 until: 5s`);
   expect(playStory(resolveScenario(scenario)).failure).toBeNull();
 });
+
+it('blames both bugs if one loses a transaction, and the other brings it back on one server', () => {
+  const { scenario } = readStory(`zablab: 3
+ensemble:
+  servers: [{ id: 1, zxid: '1.2' }, { id: 2, zxid: '1.1' }, { id: 3, zxid: '1.1' }]
+  variants: [ZOOKEEPER-3911]
+bugs: as-released
+steps:
+  - { at: 0s, start: all }
+  - { after: leaderEstablished with epoch 2, powerOff: [2, 3] }
+  - { at: 400ms, settle: [2, 3] }
+  - { at: 400ms, heal: all }
+  - { at: 1s, create: { path: /a, by: 1, data: '0' } }
+until: 3.5s`);
+  expect(inquiryOf(scenario).mistake?.switchedOn).toEqual(['ZOOKEEPER-3911', 'ZOOKEEPER-1549']);
+});

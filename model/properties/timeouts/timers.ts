@@ -1,7 +1,7 @@
 /** A timer runs exactly while its server waits for something, and is as long as the settings say. Most timers never fire, so no row shows them. */
 import type { TimerView } from '../../../sim/actor.ts';
 import type { Finding, ProcessId, ProcessStates } from '../../../sim/index.ts';
-import { answersUntilTick, unacknowledgedSinceUs } from '../../server/roles/contacts.ts';
+import { answersUntilTick, heardUs, unacknowledgedSinceUs } from '../../server/roles/contacts.ts';
 import type { LeaderRole, LearnerHandler } from '../../server/roles/leaderRole.ts';
 import { LEARNER_READ } from '../../server/roles/leaderState.ts';
 import type { LearnerRole } from '../../server/roles/learnerRole.ts';
@@ -96,7 +96,7 @@ function ofLeader(server: Readonly<Server>, timers: Timers): Mistake | null {
   if (role === null) return compared(timers, QUORUM_WAIT, OFF) ?? compared(timers, 'leaderLoop', OFF);
   for (const handler of role.handlers) {
     const mistake = compared(timers, LEARNER_READ, learnerReadUs(server, handler), handler.connection);
-    if (mistake !== null) return mistake;
+    if (mistake !== null && !timers.some((one) => isRestOfRead(one, server, handler))) return mistake;
     if (!hasOwnDeadlines(server, role, handler)) return { timer: LEARNER_READ, why: 'notSet' };
   }
   const mistake = compared(timers, 'leaderLoop', halfTickUs(server, role));
@@ -110,6 +110,14 @@ function learnerReadUs(server: Readonly<Server>, { step }: LearnerHandler): numb
   if (step === 'backlog' || step === 'startup') return OFF;
   if (step === 'newLeaderQuorum' && server.release.quorumSeenAtTick) return OFF;
   return ticksUs(server, step === 'serving' ? server.config.syncLimit : server.config.initLimit);
+}
+
+/** A read that began only after the files of a `reconfig` were written gets a second timer, for the rest of its limit. */
+function isRestOfRead(one: TimerView, server: Readonly<Server>, handler: LearnerHandler): boolean {
+  if (one.timer !== LEARNER_READ || one.key !== handler.connection || one.isCancelled) return false;
+  const limitUs = learnerReadUs(server, handler);
+  const leftUs = heardUs(server, handler) + limitUs - server.elapsedUs;
+  return handler.step === 'serving' && leftUs <= one.delayUs && one.delayUs < limitUs;
 }
 
 /** A new connection has a deadline in ticks, and owes no acknowledgement. */

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { addressText } from '../../../model/configuration/zooCfg/address.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
+import { type ReservedPort, reservePort } from './reservedPort.ts';
 
 /** One for each server, or that of the first: the others then get the next ones. 0: any that is free. */
 export type PortChoice = number | readonly number[];
@@ -23,6 +24,7 @@ export class ClientPorts {
   private readonly host: string;
   private readonly ports: readonly ClientPort[];
   private opening: readonly Promise<void>[] = [];
+  private readonly reserved: ReservedPort[] = [];
 
   private readonly newListener: (server: number) => Server;
 
@@ -80,7 +82,7 @@ export class ClientPorts {
         port.address = { ...first, port: number };
         continue;
       }
-      await listen(port.listener, port.isListed ? number : 0, this.host);
+      await listen(port.listener, port.isListed && number !== 0 ? number : await this.freePort(), this.host);
       port.address = port.listener.address() as AddressInfo;
     }
     for (const { isListed, listener } of this.ports) if (!isListed && listener.listening) listener.close();
@@ -122,7 +124,14 @@ export class ClientPorts {
         port.listener.close(() => resolve());
       });
     });
+    for (const port of this.reserved) port.release();
     await Promise.all([...closed, this.untilTried()]);
+  }
+
+  private async freePort(): Promise<number> {
+    const reserved = await reservePort(this.host);
+    this.reserved.push(reserved);
+    return reserved.port;
   }
 
   private async untilTried(): Promise<void> {

@@ -34,11 +34,6 @@ const [fewCases, allCases] = isOfCi ? [{}, {}] : [{ ZABLAB_QUICK: 'yes' }, { ZAB
 /** With the cases of CI, the files of `npm test` take longer too, and share the cores with two other jobs. */
 const isQuickAndAlone = (mode: string) => mode === 'test' && !isOfCi;
 
-/** V8 has renamed this setting. */
-const optimiseLater = process.versions.node.startsWith('20.')
-  ? '--interrupt-budget=1000000'
-  : '--invocation-count-for-turbofan=20000';
-
 /** `vitest run --mode full` adds `test/full`: what takes longer, or wants more than a fresh machine has. `--mode coverage` counts lines. */
 export default defineConfig(({ mode }) => ({
   plugins: [compiledCode],
@@ -46,7 +41,7 @@ export default defineConfig(({ mode }) => ({
     globalSetup: ['test/support/environment.ts', 'test/support/build.ts'],
     execArgv: [
       // Most tests are over before the work of optimising early and inlining much pays off.
-      optimiseLater,
+      '--invocation-count-for-turbofan=20000',
       '--max-inlined-bytecode-size-cumulative=200',
       // Runs make much garbage that dies young, and each core has a worker already.
       '--min-semi-space-size=64',

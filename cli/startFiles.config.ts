@@ -31,7 +31,7 @@ const asFunction: Plugin = {
 };
 
 const outDir = here('../dist/bin');
-const build = { ssr: true, outDir, emptyOutDir: false, target: 'node20', minify: false };
+const build = { ssr: true, outDir, emptyOutDir: false, target: 'node26', minify: false };
 const PART = '[name].[hash].part.js';
 
 const parts = (): UserConfig => ({

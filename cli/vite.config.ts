@@ -28,7 +28,7 @@ const modules: UserConfig = {
     ssr: true,
     outDir: here('../dist/bin'),
     emptyOutDir: true,
-    target: 'node20',
+    target: 'node26',
     minify: false,
     rolldownOptions: {
       preserveEntrySignatures: 'strict',
@@ -58,7 +58,7 @@ const commonJs: UserConfig = {
     ssr: true,
     outDir: here('../dist/bin'),
     emptyOutDir: false,
-    target: 'node20',
+    target: 'node26',
     minify: false,
     license: { fileName: 'commonjs.licenses.md' },
     rolldownOptions: {

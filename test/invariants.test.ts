@@ -2,9 +2,10 @@
  * What ZAB promises, as properties of fast-check. Each claim holds in random stories with random faults. With a bug switched on, the same
  * stories violate it, and fast-check shrinks one to a few steps. This file uses only what the package exports: docs/reference/invariants.md describes it.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { always, anyStory, assertHolds, type Claim, type Scenario, sometimes } from 'zablab/vitest';
+import { checked } from './support/checked.ts';
 
 const isQuick = process.env['ZABLAB_QUICK'] !== undefined;
 const runs = process.env['ZABLAB_FULL'] === undefined ? (isQuick ? 15 : 40) : 400;
@@ -139,12 +140,12 @@ function violates(story: Scenario, claim: Claim): boolean {
 }
 
 describe.each(isQuick ? promises.slice(-1) : promises)('$name', ({ claim, bug, story: written }) => {
-  it(`is violated by ${bug}, in a few steps`, () => {
+  it(`is violated by ${bug}, in a few steps`, async () => {
     const holds = fc.property(
       written ? fc.constant(written) : stories(bug),
       (story) => !violates(story, claim),
     );
-    const { counterexample } = fc.check(holds, { numRuns: 400, seed: 1 });
+    const { counterexample } = await checked(holds, { numRuns: 400, seed: 1 });
     expect(counterexample?.[0].steps.length).toBeLessThanOrEqual(8);
   });
 });

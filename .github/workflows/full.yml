@@ -42,7 +42,7 @@ jobs:
     runs-on: ubuntu-latest
     # The tests with real clients are written for the packages of this release.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init
     timeout-minutes: 90
     env:
@@ -78,7 +78,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: node dist/bin/main.cjs fuzz --find ${{ matrix.harm }} --bugs fixed --seed "$SEED" --for 15m --workers 1
@@ -93,7 +93,7 @@ jobs:
     needs: seed
     runs-on: ubuntu-latest
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init
     timeout-minutes: 180
     env:

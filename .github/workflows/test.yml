@@ -1,4 +1,4 @@
-# Runs the tests on each system and each supported version of Node.
+# Runs the tests on each system.
 name: test
 
 on: [push, pull_request]
@@ -12,19 +12,18 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: [20, 22, 24]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm test
       # As root, which may make a network namespace.
-      - if: ${{ runner.os == 'Linux' && matrix.node == 20 }}
+      - if: ${{ runner.os == 'Linux' }}
         run: |
           sudo --preserve-env env "PATH=$PATH" .ci/loopback
           sudo chown --recursive "$USER" .

@@ -60,7 +60,7 @@ export function writeMutants(mutations: readonly Mutation[], folder: string): vo
       filter: (path) => !/\.(?:ts|map)$/.test(path),
     });
   const compilerOptions = {
-    target: ts.ScriptTarget.ES2023,
+    target: ts.ScriptTarget.ES2025,
     verbatimModuleSyntax: true,
     rewriteRelativeImportExtensions: true,
   };

@@ -19,11 +19,15 @@ interface Seconds {
 
 function measured(main: string, command: string, cwd: string): Seconds {
   const beganMs = performance.now();
-  const { status, output } = spawnSync(process.execPath, ['-r', './meter.cjs', main, ...command.split(' ')], {
-    cwd,
-    stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
-    encoding: 'utf8',
-  });
+  const { status, output } = spawnSync(
+    process.execPath,
+    ['-r', join(cwd, 'meter.cjs'), main, ...command.split(' ')],
+    {
+      cwd,
+      stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
+      encoding: 'utf8',
+    },
+  );
   if (status === null || ![0, 1, 3].includes(status)) throw new Error(`${command}: ${output[2]}`);
   const { user, system } = JSON.parse(output[3] ?? '') as NodeJS.CpuUsage;
   return { cpu: (user + system) / 1_000_000, clock: (performance.now() - beganMs) / 1_000 };

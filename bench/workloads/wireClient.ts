@@ -17,7 +17,7 @@ export class WireClient {
 
   private constructor(socket: Socket) {
     this.socket = socket;
-    socket.on('data', (bytes) => this.receive(bytes));
+    socket.on('data', (bytes: Buffer) => this.receive(bytes));
     socket.on('error', () => {});
     socket.on('close', () => this.onClose());
   }

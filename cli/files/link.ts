@@ -38,7 +38,7 @@ export type PageParameters = readonly [key: string, value: string][];
 
 /** Everything follows the `#`, so it is not sent to a server. */
 export const pageLink = (page: string, shown: PageParameters): string =>
-  `${page}#${new URLSearchParams(shown).toString()}`;
+  `${page}#${new URLSearchParams([...shown]).toString()}`;
 
 /** A wrong ZABLAB_PAGE costs only the link of a report. */
 export const pageIfValid = (env: Io['env']): string | null =>

@@ -71,7 +71,7 @@ async function peeked(
   rest: AsyncGenerator<Buffer, void>,
 ): Promise<{ readonly first: Buffer; readonly chunks: AsyncGenerator<Buffer, void> }> {
   const read: Buffer[] = [];
-  for (let length = 0; length < BEGINNING_BYTES; ) {
+  for (let length = 0; length < BEGINNING_BYTES;) {
     const { value } = await rest.next();
     if (value === undefined) break;
     read.push(value);

@@ -140,7 +140,7 @@ function unpacked(block: Uint8Array): Uint8Array | SnapshotDamage {
 /** The server's Snappy refuses a block whose literals and copies do not add up to its length. snappyjs cuts or pads it. */
 function lengthOfElements(elements: Uint8Array): number {
   let total = 0;
-  for (let at = 0; at < elements.length; ) {
+  for (let at = 0; at < elements.length;) {
     const tag = elements[at++] as number;
     const [kind, size] = [tag & 3, tag >> 2];
     if (kind === 0) {

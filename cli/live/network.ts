@@ -39,7 +39,7 @@ export class Network implements Surroundings {
       'connect',
       hear(() => listener.opened()),
     );
-    socket.on('data', (bytes) => {
+    socket.on('data', (bytes: Buffer) => {
       listener.received(bytes);
       this.wake();
     });

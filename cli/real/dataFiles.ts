@@ -155,7 +155,7 @@ export class DataFiles {
     const path = join(this.files, file);
     const bytes = existsSync(path) ? readFileSync(path) : Buffer.alloc(0);
     const records: Logged[] = [];
-    for (let offset = HEADER_BYTES; offset + ZXID_AT + 8 <= bytes.length; ) {
+    for (let offset = HEADER_BYTES; offset + ZXID_AT + 8 <= bytes.length;) {
       const length = bytes.readInt32BE(offset + LENGTH_AT);
       if (length <= 0 || offset + FRAME_BYTES + length > bytes.length) break;
       records.push({ file, offset, zxid: Number(bytes.readBigInt64BE(offset + ZXID_AT)) });

@@ -77,7 +77,7 @@ async function readTree(
   ask: (requests: readonly SentRequest[]) => Promise<readonly Reply[] | undefined>,
 ): Promise<Znodes | null> {
   const znodes = new Map<string, { data: string; mzxid: number } | null>();
-  for (let paths = ['/']; paths.length > 0; ) {
+  for (let paths = ['/']; paths.length > 0;) {
     const replies = await ask(
       paths.flatMap((path) =>
         (['getData', 'getChildren'] as const).map((type) => ({ type, path, watch: false })),

@@ -168,7 +168,7 @@ export class RealServer {
     const { network, signal } = this.stage;
     const limit = performance.now() + ANSWER_WITHIN_MS;
     let logBytes: number | undefined;
-    for (let calm = 0, looks = 0; this.isAwake && this.jvm !== null; ) {
+    for (let calm = 0, looks = 0; this.isAwake && this.jvm !== null;) {
       signal.throwIfAborted();
       this.jvm.resume();
       const before = network.activity;

@@ -1,4 +1,4 @@
-/** How many threads can run at once. Node 20 does not know the CPU quota of a container, so it is read from the cgroups. */
+/** How many threads can run at once. The CPU quota of a container, and of each group above it, is read from the cgroups. */
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { posix } from 'node:path';

@@ -167,7 +167,7 @@ export class ResultsFile implements ChunkStore {
   private *bytesFrom(offset: number, size: number): Generator<Buffer> {
     const descriptor = openSync(this.path, 'r');
     try {
-      for (let at = offset; ; ) {
+      for (let at = offset; ;) {
         const bytes = Buffer.allocUnsafe(size);
         const read = readSync(descriptor, bytes, 0, size, at);
         if (read === 0) return;

@@ -60,8 +60,7 @@ import type { Fields } from '../../scenarios/story/parts.ts';
 import { withPlace } from '../../apps/diagnose/configuration/notices.ts';
 
 export type Input =
-  | InputFile
-  | { readonly kind: 'builtIn'; readonly shown: string; readonly scenario: Scenario };
+  InputFile | { readonly kind: 'builtIn'; readonly shown: string; readonly scenario: Scenario };
 
 export interface FoundStory {
   readonly kind: FileKind | 'builtIn';

@@ -2,14 +2,12 @@
 
 type Setting = readonly [changed: string, original: string];
 
-const hasMaglev = Number.parseInt(process.versions.node, 10) >= 24;
-
 const inlineLess: Setting = [
   '--max-inlined-bytecode-size-cumulative=200',
   '--max-inlined-bytecode-size-cumulative=920',
 ];
 
-/** Only with Maglev, V8's cheaper compiler, which bridges the wait. */
+/** Maglev, V8's cheaper compiler, bridges the wait. */
 const optimiseLater: Setting = [
   '--invocation-count-for-turbofan=60000',
   '--invocation-count-for-turbofan=3000',
@@ -29,7 +27,7 @@ const grownYoungGeneration: Setting = ['--min-semi-space-size=16', '--min-semi-s
 
 const settings = {
   /** Half of the CPU time of a few thousand short runs would go to the compiler. */
-  shortRuns: [hasMaglev ? optimiseLater : inlineLess, smallHeap, oneScavenger, grownYoungGeneration],
+  shortRuns: [optimiseLater, smallHeap, oneScavenger, grownYoungGeneration],
   longRun: [noPretenuring, smallHeap, oneScavenger, inlineLess],
   /** While the search goes deeper, all worlds are kept. */
   exploration: [noPretenuring],

@@ -117,7 +117,7 @@ class Search {
 
   /** An observer that fits now can always come now: it changes nothing, so the rest of any order that has it later stays valid. */
   private takeObservers(): void {
-    for (let isMore = true; isMore; ) {
+    for (let isMore = true; isMore;) {
       isMore = false;
       const firstReply = this.firstReply();
       for (let chain = 0; chain < this.chains.length; chain++)

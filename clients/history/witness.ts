@@ -23,7 +23,7 @@ export function smallestWitness(
   // The last size comes twice: a write can be left out once nothing is left that read it.
   for (let round = 0, size = witness.length; round < 2; round += size === 1 ? 1 : 0) {
     size = Math.ceil(size / 2);
-    for (let from = 0; from < witness.length; ) {
+    for (let from = 0; from < witness.length;) {
       const rest = witness.filter(
         (operation, index) => index < from || index >= from + size || !isRemovable(operation, witness),
       );

@@ -40,11 +40,7 @@ import type { Connection, Surroundings } from '../host/surroundings.ts';
 export type SessionState = 'CONNECTING' | 'CONNECTED' | 'CLOSED' | 'AUTH_FAILED';
 
 export type AnnouncedState =
-  | 'SyncConnected'
-  | 'ConnectedReadOnly'
-  | 'Disconnected'
-  | 'Expired'
-  | 'AuthFailed';
+  'SyncConnected' | 'ConnectedReadOnly' | 'Disconnected' | 'Expired' | 'AuthFailed';
 
 /** What a watcher receives. */
 export type SessionEvent =

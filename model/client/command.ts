@@ -3,12 +3,7 @@ import type { Request } from '../znodes/requests/request.ts';
 import type { RelayCommand } from './relayMessages.ts';
 
 export type ClientCommand =
-  | WriteCommand
-  | ReadCommand
-  | SyncCommand
-  | CloseCommand
-  | AskCommand
-  | RelayCommand;
+  WriteCommand | ReadCommand | SyncCommand | CloseCommand | AskCommand | RelayCommand;
 
 /** Present if the client chooses its server by itself, and another when that fails. */
 interface Choosing {

@@ -6,12 +6,7 @@ import type { Zxid } from '../zxid.ts';
 
 /** What a field may hold. `server`: an id; `zxid`: as people write it; words: one of these. */
 export type ValueType =
-  | 'server'
-  | 'integer'
-  | 'zxid'
-  | 'boolean'
-  | 'text'
-  | { readonly words: readonly string[] };
+  'server' | 'integer' | 'zxid' | 'boolean' | 'text' | { readonly words: readonly string[] };
 
 /** As a `ValueType`, or null. */
 export type FieldType = ValueType | { readonly orNull: ValueType };

@@ -116,7 +116,7 @@ export function treeHas(tree: Tree, write: AnsweredWrite): boolean {
 /** @returns How many transactions of a history come before this zxid. */
 export function placeIn(history: Tree['history'], zxid: number): number {
   let place = 0;
-  for (let high = history.length; place < high; ) {
+  for (let high = history.length; place < high;) {
     const middle = (place + high) >> 1;
     if ((history.at(middle)?.zxid ?? 0) < zxid) place = middle + 1;
     else high = middle;

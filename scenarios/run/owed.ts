@@ -18,7 +18,7 @@ export function awaitOwed(run: ZabRun, untilUs: number, expected: readonly strin
   const { world } = run;
   const eventsMax = world.eventCount + EVENTS_MAX;
   try {
-    for (let delays = 0; isOwed(run) && world.nowUs < untilUs && delays <= DELAYS_MAX; ) {
+    for (let delays = 0; isOwed(run) && world.nowUs < untilUs && delays <= DELAYS_MAX;) {
       const dueUs = run.owedUntilUs;
       const atUs = Math.min(world.nowUs + EVERY_US, untilUs);
       while (run.step(atUs)) if (world.eventCount >= eventsMax) return failureOf(run, undefined, expected);

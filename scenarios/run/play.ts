@@ -61,7 +61,7 @@ export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: Play
   let breaches = 0;
   let limit = eventsMax;
   try {
-    for (let atUs = 0; atUs < untilUs && !run.isCutShort; ) {
+    for (let atUs = 0; atUs < untilUs && !run.isCutShort;) {
       atUs = Math.min(atUs + everyUs, untilUs);
       while (run.step(atUs)) {
         if (run.breachCount > breaches) {

@@ -35,7 +35,7 @@ export function positionAfterEvent(
   const plan = [...clientStarts(cast).map(({ step }) => step), ...steps];
   const run = beginRun({ run: { ...resolveScenario(story).run, steps: plan } });
   let own = 0;
-  for (let seen = 0; seen < events && run.step(us); ) {
+  for (let seen = 0; seen < events && run.step(us);) {
     if (run.world.nowUs < us) continue;
     seen++;
     if (run.world.seen.some(({ kind, data }) => kind === 'fault' && isMarked(data))) own++;

@@ -156,7 +156,7 @@ export class SingleFaults {
   private follow(branch: Branch, candidate: Candidate, reached: Reached, note?: Note): Branch | null {
     const { run, overUs } = branch;
     let firstLeader: number | null = null;
-    for (let isLast = false; !isLast; ) {
+    for (let isLast = false; !isLast;) {
       // The run says when the steps come: a fault delays those that wait for a condition.
       isLast = !run.isStepDue(Infinity) && run.world.nowUs >= overUs;
       branch.isCutShort = !this.rest(branch) && !branch.isOver;

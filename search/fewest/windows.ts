@@ -247,7 +247,7 @@ function sideOf(play: (us: number) => Answer, limitUs: number, skips = 2): Side 
   while (beyondUs <= limitUs && harmsAt(beyondUs)) [us, beyondUs] = [beyondUs, beyondUs * 10];
   const unitUs = unitOf(us);
   const whole = (some: number): number => Math.floor(some / unitUs) * unitUs;
-  for (beyondUs = Math.min(beyondUs, whole(limitUs) + unitUs); beyondUs - us > unitUs; ) {
+  for (beyondUs = Math.min(beyondUs, whole(limitUs) + unitUs); beyondUs - us > unitUs;) {
     const middleUs = whole((us + beyondUs) / 2);
     if (harmsAt(middleUs)) us = middleUs;
     else beyondUs = middleUs;

@@ -20,7 +20,7 @@ export function* dropSteps(search: Search): Trying {
 
 /** From the end: the step that undoes a fault comes after it. */
 function* dropChunks(search: Search, chunk: number): Trying {
-  for (let end = search.story.steps.length; end > search.kept; ) {
+  for (let end = search.story.steps.length; end > search.kept;) {
     const start = Math.max(search.kept, end - chunk);
     yield* search.take(without(search.story, start, end));
     end = Math.min(start, search.story.steps.length);

@@ -43,7 +43,7 @@ function* fewest(
 ): Trying<readonly string[] | null> {
   let left = lines;
   for (let chunk = Math.ceil(left.length / 2); chunk >= 1; chunk = chunk === 1 ? 0 : Math.ceil(chunk / 2))
-    for (let end = left.length, needed = 0; end > 0; ) {
+    for (let end = left.length, needed = 0; end > 0;) {
       const start = Math.max(0, end - chunk);
       const without = left.toSpliced(start, end - start);
       if (yield* isEnough(without)) left = without;

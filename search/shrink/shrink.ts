@@ -202,7 +202,7 @@ export function withoutClaims(story: Scenario): Scenario {
 
 /** Repeats all stages until nothing changes. @returns Whether that point was reached. */
 function* simplify(search: Search): Trying<boolean> {
-  for (let isFresh = false; !search.isOver; ) {
+  for (let isFresh = false; !search.isOver;) {
     const before = search.story;
     yield* simplifyOnce(search);
     if (search.story !== before) {

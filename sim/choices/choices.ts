@@ -82,7 +82,7 @@ function isReaderBlocked(world: AnyWorld, { process, name, key }: PendingEvent):
 
 /** Removes what can never happen, and lets segments find out that their link is cut: both change nothing that a process sees. */
 export function tidy(world: AnyWorld & Taking, queue: PendingList): void {
-  for (let index = 0; index < queue.events.length; ) {
+  for (let index = 0; index < queue.events.length;) {
     const event = queue.events[index] as PendingEvent;
     const isHeldUp = isSegment(event) && isUnreachable(world, event.peer, event.process);
     if (!isHeldUp && !isDead(world, event)) {

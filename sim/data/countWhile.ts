@@ -1,7 +1,7 @@
 /** A binary search. @param fits - Holds for a first part of the list, and for nothing after it. @returns The length of that part. */
 export function countWhile<T>(list: ArrayLike<T>, fits: (element: T) => boolean): number {
   let low = 0;
-  for (let high = list.length; low < high; ) {
+  for (let high = list.length; low < high;) {
     const middle = (low + high) >> 1;
     if (fits(list[middle] as T)) low = middle + 1;
     else high = middle;

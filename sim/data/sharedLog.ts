@@ -80,7 +80,7 @@ export class SharedLog<T> {
     const { shelves } = this;
     if (shelves[0]?.[0]?.length !== 0) return 0;
     let low = 0;
-    for (let high = (this.length + MASK) >> BITS; low < high; ) {
+    for (let high = (this.length + MASK) >> BITS; low < high;) {
       const middle = (low + high) >> 1;
       if (shelves[middle >> BITS]?.[middle & MASK]?.length === 0) low = middle + 1;
       else high = middle;

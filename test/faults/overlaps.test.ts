@@ -1,5 +1,5 @@
 /** Each fault hinders for exactly its own time, whichever faults begin or end meanwhile. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { beginRun, resolveScenario, runScenario, withInterventions } from '../../api/index.ts';
 import { faultRecords, faultVerbs } from '../../scenarios/story/verbs/faults.ts';
@@ -7,6 +7,7 @@ import { Run, World } from '../../sim/index.ts';
 import { prober, working } from './probe.ts';
 import { isFull, isQuick, quickly } from '../support/amount.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
+import { checked } from '../support/checked.ts';
 
 type Lines = readonly string[];
 type Span = readonly [fault: string, from: number, to: number];
@@ -115,8 +116,8 @@ describe('by experiment', () => {
       ]);
   });
 
-  it('pairs and triples hinder exactly while one of them lasts', () => {
-    fc.assert(
+  it('pairs and triples hinder exactly while one of them lasts', async () => {
+    await fc.assert(
       fc.property(anySpans, (spans) => check(spans)),
       { numRuns: isFull ? 2_000 : isQuick ? 10 : 40 },
     );
@@ -131,9 +132,9 @@ describe('by experiment', () => {
     ).toEqual(['1: election from 3', '1: quorum from 3']);
   });
 
-  it('in format 2 they do not', () => {
+  it('in format 2 they do not', async () => {
     const property = fc.property(anySpans, (spans) => check(spans, 2));
-    expect(fc.check(property, { numRuns: 200, seed: 1, endOnFailure: true }).failed).toBe(true);
+    expect((await checked(property, { numRuns: 200, seed: 1, endOnFailure: true })).failed).toBe(true);
   });
 });
 

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, assert, describe, expect, it, vi } from 'vitest';
 import { assertHolds, type EnsembleView, type HoldsOptions, ownProperty } from '../../cli/entries/test.ts';
 import { requireInvariant } from '../../cli/entries/invariants/invariant.ts';
@@ -28,6 +28,7 @@ import {
 } from '../../api/index.ts';
 import { anyFaultPlan, anyStory, breachOf } from '../../api/fastCheck.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
+import { checked } from '../support/checked.ts';
 
 const place = folderWith({});
 afterAll(() => place.remove());
@@ -125,7 +126,7 @@ describe('assertHolds', () => {
     ).toMatch(/because\n.*zablab view/s);
   });
 
-  it('saves only the story that fast-check reports, also if each error is read', () => {
+  it('saves only the story that fast-check reports, also if each error is read', async () => {
     const options = { folder: join(folder, 'drawn'), always: ({ atMs }: EnsembleView) => atMs < 1 };
     const holds = fc.property(anyFaultPlan({ ids: [1], faultsMax: 2 }), (faults) => {
       try {
@@ -134,36 +135,38 @@ describe('assertHolds', () => {
         throw new Error(String(error), { cause: error });
       }
     });
-    const { errorInstance } = fc.check(holds, { seed: 1 });
+    const { errorInstance } = await checked(holds, { seed: 1 });
     expect(String((errorInstance as Error).cause)).toContain('#run=');
     expect(readdirSync(options.folder)).toHaveLength(1);
   });
 
-  it('lets fast-check skip a story without a verdict, but not all of them', () => {
+  it('lets fast-check skip a story without a verdict, but not all of them', async () => {
     const idle = { ...withSteps(start), until: '10ms' };
     const some = fc.property(fc.constantFrom(story, idle), (one) => assertHolds(one, { always: hasAll }));
-    expect(fc.check(some, { seed: 1, numRuns: 4 })).toMatchObject({ failed: false, numRuns: 4 });
-    const all = fc.check(fc.property(fc.constant(idle), (one) => assertHolds(one, { always: hasAll })));
+    expect(await checked(some, { seed: 1, numRuns: 4 })).toMatchObject({ failed: false, numRuns: 4 });
+    const all = await checked(fc.property(fc.constant(idle), (one) => assertHolds(one, { always: hasAll })));
     expect(String(all.errorInstance)).toContain('No verdict');
   });
 
-  it('fails a property at a request that is refused without a fault, but shrinks no violation to one', () => {
+  it('fails a property at a request that is refused without a fault, but shrinks no violation to one', async () => {
     const child = { at: '2s', create: { path: '/a/b' } };
-    const errorOf = (stories: fc.Arbitrary<typeof story>, options: HoldsOptions = {}): string =>
+    const errorOf = async (stories: fc.Arbitrary<typeof story>, options: HoldsOptions = {}) =>
       String(
-        fc.check(
-          fc.property(stories, (one) => assertHolds(one, { folder, ...options })),
-          { seed: 1, numRuns: 8 },
+        (
+          await checked(
+            fc.property(stories, (one) => assertHolds(one, { folder, ...options })),
+            { seed: 1, numRuns: 8 },
+          )
         ).errorInstance,
       );
     const among = (...steps: readonly object[]) => fc.constantFrom(story, withSteps(start, ...steps));
-    expect(errorOf(among(child))).toContain('was refused with NONODE');
-    expect(errorOf(among({ ...child, optional: true }))).toBe('null');
-    expect(errorOf(among({ at: '500ms', restart: 1 }, child))).toBe('null');
+    expect(await errorOf(among(child))).toContain('was refused with NONODE');
+    expect(await errorOf(among({ ...child, optional: true }))).toBe('null');
+    expect(await errorOf(among({ at: '500ms', restart: 1 }, child))).toBe('null');
     const [whole, shorter] = [withSteps(start, create, child), withSteps(start, child)];
     const shrinking = fc.nat().map((number) => (number > 3 ? whole : shorter));
     const always = ({ servers }: EnsembleView) => servers[0]?.exists('/a/b') === false;
-    expect(errorOf(shrinking, { always })).toContain('violated at 2.0');
+    expect(await errorOf(shrinking, { always })).toContain('violated at 2.0');
   });
 
   it('"no answered write is lost" is violated if all servers have lost it', () => {

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { anyFaultPlan, anyStory, assertHolds } from '../../cli/entries/test.ts';
 import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
@@ -10,6 +10,7 @@ import { type Answer, folderWith, repository, zablab as typed } from '../cli/ter
 import { client } from '../search/execHost.ts';
 import { isFull } from '../support/amount.ts';
 import { type Sabotage, sabotages } from './sabotages.ts';
+import { checked } from '../support/checked.ts';
 
 const all = Object.entries<Sabotage>(sabotages).map(([name, sabotage], index) => ({
   name,
@@ -111,16 +112,16 @@ describe('a test runner', () => {
 describe('fast-check', () => {
   // A drawn restart would undo two of the sabotages.
   const check = (story: Scenario) =>
-    fc.check(
+    checked(
       fc.property(anyFaultPlan({ ids: [1, 2], busyMs: 3_000, kinds: ['pause', 'cut'] }), (faults) =>
         assertHolds({ ...story, steps: [...story.steps, ...faults] }, { folder: folder.path }),
       ),
       { numRuns: 5, endOnFailure: true },
     );
 
-  it.each(all)('$name', ({ spoilt, sound }) => {
-    expect(check(spoilt).failed).toBe(true);
-    expect(check(sound).failed).toBe(false);
+  it.each(all)('$name', async ({ spoilt, sound }) => {
+    expect((await check(spoilt)).failed).toBe(true);
+    expect((await check(sound)).failed).toBe(false);
   });
 });
 
@@ -162,9 +163,9 @@ describe('a generated story', () => {
       }),
   };
 
-  it('passes, and does not with any sabotage', () => {
+  it('passes, and does not with any sabotage', async () => {
     const verdictOf = (story: Scenario) => runScenario(resolveScenario(story)).verdict;
-    fc.assert(
+    await fc.assert(
       fc.property(anySound, (story) => {
         expect(verdictOf(story)).toBe('passed');
         for (const [name, spoil] of Object.entries(spoilers))

@@ -10,14 +10,13 @@ import {
   readFileSync,
   writeFileSync,
 } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../api/index.ts';
 import { folderWith, repository } from '../cli/host.ts';
 import { codeOf } from '../docs/codeOf.ts';
 import { expectExcerpt, followTutorial, withInstalledPackage } from '../docs/tutorial.ts';
-import { otherNode } from '../support/otherNode.ts';
 import { oneIn } from '../support/amount.ts';
 
 const page = readFileSync('docs/guides/install.md', 'utf8')
@@ -37,12 +36,11 @@ const env = {
   npm_config_prefix: prefix,
 };
 
-function typed(lines: string, cwd: string, node?: string): string {
-  const PATH = node === undefined ? env.PATH : `${dirname(node)}${delimiter}${env.PATH}`;
+function typed(lines: string, cwd: string): string {
   const script = lines.trim().replaceAll('\n', ' && ');
   const { status, stdout, stderr } = spawnSync(script, {
     cwd,
-    env: { ...env, PATH },
+    env,
     shell: true,
     encoding: 'utf8',
   });
@@ -150,14 +148,13 @@ describe('from a tarball', () => {
       /```cjs\n([^]*?)```/.exec(readFileSync('docs/reference/invariants.md', 'utf8')) ?? [];
     writeFileSync(join(path, 'manual.test.js'), example);
     typed('npm install --save-dev jest@30 fast-check@4', path);
-    for (const node of oneIn(2, [undefined, otherNode(24)]))
-      expect(typed('npx --no-install jest 2>&1', path, node)).toContain('7 passed');
+    expect(typed('npx --no-install jest 2>&1', path)).toContain('7 passed');
   });
 
   it('with vitest 5 and fast-check 5', () => {
     const path = projectWith('with-vitest', 'one.test.mjs', ofVitest);
     const lines = 'npm install --save-dev vitest@5 fast-check@5\nnpx --no-install vitest run';
-    expect(typed(lines, path, otherNode(24))).toContain('8 passed');
+    expect(typed(lines, path)).toContain('8 passed');
   });
 
   it('with pnpm, vitest 5 and fast-check 4', () => {
@@ -169,7 +166,7 @@ describe('from a tarball', () => {
     expectItWorks(path);
     const lines = `pnpm exec zablab check --no-built-in program.mts\npnpm add --save-dev vitest@5 fast-check@4\npnpm exec vitest run`;
     copyFileSync('test/compat/inputs/files/lock.mts', join(path, 'program.mts'));
-    expect(typed(lines, path, otherNode(24))).toContain('8 passed');
+    expect(typed(lines, path)).toContain('8 passed');
   });
 });
 

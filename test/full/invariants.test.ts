@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { anyFaultPlan, assertHolds, type EnsembleView } from '../../cli/entries/test.ts';
 import { Opener } from '../browser/opener.ts';
@@ -86,7 +86,7 @@ it.each([
   ['node', 'node:test'],
 ] as const)('a property that fails in %s prints the report, and leaves one capsule', (runner, from) => {
   const text = `import { test } from '${from}';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { anyStory, assertHolds } from 'zablab/test';
 const always = ({ servers }) => servers.every(({ epoch }) => epoch < 2);
 const holds = (story) => assertHolds(story, { always, name: 'one epoch', folder: '${runner}' });
@@ -114,7 +114,7 @@ invariant({ story: 'one-write' });`;
 
 const start = { at: '0s', start: 'all' };
 
-it('no answered write is lost, whatever is overwritten, deleted or cut off', () => {
+it('no answered write is lost, whatever is overwritten, deleted or cut off', async () => {
   const steps = [
     start,
     { at: '1s', create: { path: '/a', data: 'é' } },
@@ -134,7 +134,7 @@ it('no answered write is lost, whatever is overwritten, deleted or cut off', () 
   const holds = fc.property(anyFaultPlan({ busyMs: 6_000 }), (faults) =>
     assertHolds({ ...story, steps: [...steps, ...faults] }, { always, folder: project.path }),
   );
-  fc.assert(holds, { numRuns: 200, seed: 1 });
+  await fc.assert(holds, { numRuns: 200, seed: 1 });
 });
 
 it('the page opens at the violation of an invariant, with the values that it has read', async () => {

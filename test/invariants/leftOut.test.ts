@@ -1,5 +1,5 @@
 /** What a pass of a claim leaves out: excused time, the replies of others, other kinds of requests. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { beginRun, resolveScenario, type Scenario } from '../../api/index.ts';
 import { always, assertHolds, assertInvariant, type Claim, never, within } from '../../cli/entries/test.ts';

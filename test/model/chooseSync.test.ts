@@ -1,5 +1,5 @@
 /** How a learner is brought up to date: the decision of `LearnerHandler.syncFollower`, case by case. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   counterOf,
@@ -274,8 +274,8 @@ describe('whatever the learner has', () => {
     return [...own, ...txns(epochOf(last), counterOf(last) + 1, counterOf(last) + extra)];
   }
 
-  it('its history ends up as the leader’s', () => {
-    fc.assert(
+  it('its history ends up as the leader’s', async () => {
+    await fc.assert(
       fc.property(lengths, fc.nat(20), fc.nat(3), fc.nat(8), (counts, kept, extra, inMemory) => {
         const history = counts.flatMap((count, index) => txns(index + 1, 1, count));
         const learner = learnerOf(history, kept, extra);

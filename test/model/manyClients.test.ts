@@ -1,5 +1,5 @@
 /** The indexes that keep thousands of clients cheap give what a search of the whole list would. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { beginRun, resolveScenario, type Scenario } from '../../api/index.ts';
 import { configurationOf } from '../../model/configuration/configuration.ts';
@@ -25,9 +25,9 @@ const storyOf = (steps: readonly object[], until: string) =>
     until,
   } as Scenario);
 
-it('the longest wait is the earliest of those that last', () => {
+it('the longest wait is the earliest of those that last', async () => {
   const change = fc.tuple(fc.nat(5), fc.option(fc.nat(9), { nil: Number.POSITIVE_INFINITY }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 60, size: 'max' }), (changes) => {
       const since = Array.from({ length: 6 }, () => Number.POSITIVE_INFINITY);
       const waits: Wait<number>[] = [];
@@ -43,10 +43,10 @@ it('the longest wait is the earliest of those that last', () => {
   );
 });
 
-it('a server finds its clients in a long list, also after a fork has changed it', () => {
+it('a server finds its clients in a long list, also after a fork has changed it', async () => {
   const change = fc.tuple(fc.nat(), fc.nat(), fc.constantFrom('add', 'change', 'drop', 'fork'), fc.nat(20));
   const config = configurationOf(storyOf([], '1s').run.ensemble);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 80, size: 'max' }), (changes) => {
       const first = newServer(1, config);
       let connection = 65_536;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   containsQuorum,
@@ -72,9 +72,9 @@ describe('any quorum system', () => {
       members.map((member, index) => ({ id: index + 1, role: 'participant' as const, ...member })),
     );
 
-  it('has no two quorums without a common server', () => {
-    fc.assert(
-      fc.property(servers, fc.infiniteStream(fc.boolean()), (members, coins) => {
+  it('has no two quorums without a common server', async () => {
+    await fc.assert(
+      fc.property(servers, fc.iterator(fc.boolean(), { minLength: Infinity }), (members, coins) => {
         const system = quorumSystemOf(members);
         const side = members.filter(() => coins.next().value === true).map(({ id }) => id);
         const otherSide = members.map(({ id }) => id).filter((id) => !side.includes(id));

@@ -2,13 +2,14 @@
  * Random starts, kills, cuts, pauses, delays and clocks, on disks that need not agree with each other: nothing may break what must hold of an
  * election, and once they end a leader must be established.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type EnsembleServer, makeZxid, properties } from '../../model/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { ensemble } from './ensemble.ts';
 import { type ObservedFault, start, Story } from './worlds.ts';
 import { isQuick } from '../support/amount.ts';
+import { checked } from '../support/checked.ts';
 
 const sid = fc.integer({ min: 1, max: 5 });
 const fault: fc.Arbitrary<Fault> = fc.oneof(
@@ -84,8 +85,8 @@ const plan = fc.record({
 });
 
 describe('random faults', () => {
-  it('break nothing that must hold, and after them a leader is elected if one is owed', () => {
-    fc.assert(
+  it('break nothing that must hold, and after them a leader is elected if one is owed', async () => {
+    await fc.assert(
       fc.property(plan, (one) => {
         const config = ensemble(one.servers, { startupMs: one.startupMs });
         const story = new Story(config, [...one.starts, ...one.faults], {
@@ -98,9 +99,9 @@ describe('random faults', () => {
     );
   });
 
-  it('reach every place that a search should reach', () => {
+  it('reach every place that a search should reach', async () => {
     const reached = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(plan, (one) => {
         const config = ensemble(one.servers, { startupMs: one.startupMs });
         const story = new Story(config, [...one.starts, ...one.faults], {
@@ -115,14 +116,14 @@ describe('random faults', () => {
     expect([...reached].sort()).toEqual([...wanted].sort());
   });
 
-  it('find two leaders of one round where half is a quorum, and shrink the story to its starts and a cut or two', () => {
+  it('find two leaders of one round where half is a quorum, and shrink the story to its starts and a cut or two', async () => {
     const twoLeaders = fc.property(starts, fc.array(timedFault, { maxLength: 10 }), (starting, faults) => {
       const config = ensemble(5, { variants: ['half-is-a-quorum'] });
       expect(new Story(config, [...starting, ...faults], { watched }).until(5_000).broken).not.toContain(
         'one backed leader',
       );
     });
-    const { failed, counterexample } = fc.check(twoLeaders, { numRuns: 300, seed: 3 });
+    const { failed, counterexample } = await checked(twoLeaders, { numRuns: 300, seed: 3 });
     expect(failed).toBe(true);
     expect(counterexample?.[1].length).toBeLessThanOrEqual(2);
   });

@@ -1,5 +1,5 @@
 /** The state of a process and the digest of what travels: nothing may escape a copy or a fold. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   copyServer,
@@ -226,22 +226,30 @@ describe('fold', () => {
   const valueOf = (type: Value['type']): fc.Arbitrary<Value> =>
     (arbitraries[type] as fc.Arbitrary<object>).map((fields) => ({ ...fields, type }) as Value);
 
-  it.each(types)('lets no field of %s escape: a change of any one of them changes the digest', (type) => {
-    fc.assert(
-      fc.property(valueOf(type), valueOf(type), fc.infiniteStream(fc.nat()), (value, other, picks) => {
-        const changed = withOneFieldOf(other, value, picks);
-        const isChanged = JSON.stringify(changed) !== JSON.stringify(value);
-        expect(digestOf(changed) !== digestOf(value)).toBe(isChanged);
-      }),
-      { numRuns: 60 },
-    );
-  });
+  it.each(types)(
+    'lets no field of %s escape: a change of any one of them changes the digest',
+    async (type) => {
+      await fc.assert(
+        fc.property(
+          valueOf(type),
+          valueOf(type),
+          fc.iterator(fc.nat(), { minLength: Infinity }),
+          (value, other, picks) => {
+            const changed = withOneFieldOf(other, value, picks);
+            const isChanged = JSON.stringify(changed) !== JSON.stringify(value);
+            expect(digestOf(changed) !== digestOf(value)).toBe(isChanged);
+          },
+        ),
+        { numRuns: 60 },
+      );
+    },
+  );
 
-  it('distinguishes types, packets in a channel from packets, and numbers from all of them', () => {
-    const of = (type: Value['type']): Value => fc.sample(valueOf(type), { numRuns: 1, seed: 1 })[0] as Value;
+  it('distinguishes types, packets in a channel from packets, and numbers from all of them', async () => {
+    const values = await Promise.all(types.map((type) => fc.sample(valueOf(type), { numRuns: 1, seed: 1 })));
     const inChannel = { type: 'packet', packet: { type: 'sync' } } as const;
     const digests = [
-      ...types.map((type) => digestOf(of(type))),
+      ...values.flat().map((value) => digestOf(value)),
       digestOf(inChannel),
       digestOf(1),
       digestOf(2),
@@ -266,7 +274,7 @@ describe('fold', () => {
 });
 
 /** @returns `value` with one field, wherever it sits, as `other` has it. Records and trees are changed whole: their hashes belong to them. */
-function withOneFieldOf<T>(other: T, value: T, picks: fc.Stream<number>): T {
+function withOneFieldOf<T>(other: T, value: T, picks: Iterator<number, undefined>): T {
   if (!isPlain(value) || !isPlain(other) || 'hash' in value || typeOf(value) !== typeOf(other)) return other;
   const fields = Object.keys(value).filter((field) => field !== 'type') as (keyof T)[];
   const field = fields[(picks.next().value ?? 0) % Math.max(1, fields.length)];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareVotes, configurationOf, type Vote, variants } from '../../model/index.ts';
 import { ensemble, voteFor } from './ensemble.ts';
@@ -49,8 +49,8 @@ describe('totalOrderPredicate', () => {
     });
   });
 
-  it('is a total order: of two different votes exactly one is better, and better than better is better', () => {
-    fc.assert(
+  it('is a total order: of two different votes exactly one is better, and better than better is better', async () => {
+    await fc.assert(
       fc.property(anyVote, anyVote, anyVote, (a, b, c) => {
         const isBetter = (x: Vote, y: Vote): boolean => compareVotes(x, y, five).isBetter;
         expect(Number(isBetter(a, b)) + Number(isBetter(b, a))).toBe(

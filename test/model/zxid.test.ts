@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   counterOf,
@@ -14,8 +14,8 @@ const epoch = fc.integer({ min: 0, max: 2_097_151 });
 const counter = fc.integer({ min: 0, max: 4_294_967_295 });
 
 describe('zxid', () => {
-  it('is put together and taken apart without loss, up to the last epoch', () => {
-    fc.assert(
+  it('is put together and taken apart without loss, up to the last epoch', async () => {
+    await fc.assert(
       fc.property(epoch, counter, (e, c) => {
         const zxid = makeZxid(e, c);
         expect([epochOf(zxid), counterOf(zxid), isZxid(zxid)]).toEqual([e, c, true]);
@@ -23,8 +23,8 @@ describe('zxid', () => {
     );
   });
 
-  it('orders by epoch, then counter', () => {
-    fc.assert(
+  it('orders by epoch, then counter', async () => {
+    await fc.assert(
       fc.property(epoch, counter, epoch, counter, (e1, c1, e2, c2) => {
         expect(makeZxid(e1, c1) < makeZxid(e2, c2)).toBe(e1 < e2 || (e1 === e2 && c1 < c2));
       }),

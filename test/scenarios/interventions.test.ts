@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type AuthoredStep,
@@ -250,8 +250,8 @@ describe('an intervention as a text', () => {
     expect(writeIntervention(step)).toBe(text);
   });
 
-  it('and as a step are the same, whatever it is', () => {
-    fc.assert(
+  it('and as a step are the same, whatever it is', async () => {
+    await fc.assert(
       fc.property(anyStep.filter(isPossible), (step) => {
         expect(readIntervention(writeIntervention(step))).toEqual(step);
       }),
@@ -292,7 +292,7 @@ describe('an intervention as a text', () => {
     for (const step of steps) expect(() => writeIntervention(step)).toThrow(TypeError);
   });
 
-  it('has its moment to the microsecond', () => {
+  it('has its moment to the microsecond', async () => {
     expect([0, 1, 1_240_000, 1_240_003, 61_000_000].map((us) => momentAt(us, 0))).toEqual([
       { at: '0s' },
       { at: '0.000001s' },
@@ -301,7 +301,7 @@ describe('an intervention as a text', () => {
       { at: '61s' },
     ]);
     expect(momentAt(5, 2)).toEqual({ at: '0.000005s', behind: 2 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(3_600_000_000_000), (us) => {
         const text = writeIntervention({ ...momentAt(us, 1), kill: 1 });
         expect(readIntervention(text)).toEqual({ ...momentAt(us, 1), kill: 1 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   checkScenario,
@@ -138,8 +138,8 @@ it('a recorded expiry needs the id of a session', () => {
 });
 
 describe('a randomly changed story', () => {
-  it('is a story or gets an error line; never anything else', () => {
-    fc.assert(
+  it('is a story or gets an error line; never anything else', async () => {
+    await fc.assert(
       fc.property(mutated, (value) => {
         const error = errorOf(() => resolveScenario(checkScenario(value)));
         expect(error ?? '').not.toMatch(/undefined|NaN|\[object|\n/);
@@ -148,8 +148,8 @@ describe('a randomly changed story', () => {
     );
   });
 
-  it('gets the same error from its text as from its value, with a line and a column', () => {
-    fc.assert(
+  it('gets the same error from its text as from its value, with a line and a column', async () => {
+    await fc.assert(
       fc.property(mutated, (value) => {
         const fromText = errorOf(() => readStory(JSON.stringify(value, null, 2)));
         // A number beyond 2^53 is refused wherever it stands in a text; as a value it has lost its digits already.
@@ -162,8 +162,8 @@ describe('a randomly changed story', () => {
     );
   });
 
-  it('runs to its end if it is a story', () => {
-    fc.assert(
+  it('runs to its end if it is a story', async () => {
+    await fc.assert(
       fc.property(mutated, (value) => {
         const error = errorOf(() => resolveScenario(checkScenario(value)));
         fc.pre(error === null);

@@ -1,5 +1,5 @@
 /* oxlint-disable unicorn/no-thenable -- `then` is a word of the format: text, never a function */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { digestOf } from '../../sim/index.ts';
 import { duration, readStory, readTimeFrom, resolveScenario, type Scenario } from '../../api/index.ts';
@@ -147,8 +147,8 @@ zablab: 1
 });
 
 describe('a time as text', () => {
-  it('is read back exactly as it was written, to the microsecond', () => {
-    fc.assert(
+  it('is read back exactly as it was written, to the microsecond', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 3_600_000_000_000 }), (us) => {
         expect(readTimeFrom(duration(us), 0)).toBe(us);
       }),

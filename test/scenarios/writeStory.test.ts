@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   drawStory,
@@ -49,7 +49,7 @@ describe('a story as the text of a file', () => {
     expect(writeSteps(changed).at(-1)).toBe('- { at: 6s, behind: 0, partition: [ [ 1, 2 ], [ 3 ] ] }');
   });
 
-  it('keeps texts that YAML would read as something else', () => {
+  it('keeps texts that YAML would read as something else', async () => {
     const value = fc.oneof(
       fc.constantFrom(
         'null',
@@ -74,7 +74,7 @@ describe('a story as the text of a file', () => {
       // Control characters are refused wherever they come from; the replacement character is what bytes become that are not text.
       fc.string({ maxLength: 40, unit: 'grapheme' }).filter((text) => !/[\p{Cc}\uFFFD\p{Cs}]/u.test(text)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(value, (text) => {
         expectSameAgain({
           zablab: 1,

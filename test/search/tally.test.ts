@@ -65,7 +65,7 @@ const anyRun = fc
 const anyRuns = fc.array(anyRun, { minLength: 1, maxLength: 30, size: 'max' });
 const numRuns = isQuick ? 15 : 100;
 const anyCuts = fc.array(fc.nat(30));
-const anyOrder = fc.infiniteStream(fc.noBias(fc.nat()));
+const anyOrder = fc.iterator(fc.noBias(fc.nat()), { minLength: Infinity });
 
 async function chunksOf(runs: readonly Outcome[], cuts: readonly number[]): Promise<Chunk[]> {
   const subject = { draw: numberIn, play: (index: number) => runs[index] } as unknown as Subject;
@@ -88,7 +88,7 @@ const eventsOf = (runs: readonly Outcome[]): number => runs.reduce((sum, run) =>
 
 it('any chunks, merged in any order and grouping, give the tally of all runs', () =>
   fc.assert(
-    fc.asyncProperty(anyRuns, anyCuts, anyOrder, async (runs, cuts, order) => {
+    fc.property(anyRuns, anyCuts, anyOrder, async (runs, cuts, order) => {
       const parts = [NO_RUNS, ...(await chunksOf(runs, cuts)).map(tallyOf)];
       const atOnce = merge(...parts.toReversed());
       while (parts.length > 1) parts.push(merge(takeAny(parts, order), takeAny(parts, order)));
@@ -117,7 +117,7 @@ const reportOf = (chunks: readonly Chunk[]) => {
 
 it('a report counts repeated runs once in any order of the lines, or says that it could not', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       anyRuns,
       anyCuts,
       anyCuts,
@@ -143,7 +143,7 @@ it.each([
   ['0-5 5-10 0-3 3-8 8-10', 0],
   ['0-6 4-10', 2],
 ])('the chunks %s have 10 runs, of which %i count twice', async (ranges, countedTwice) => {
-  const runs = fc.sample(anyRun, 10);
+  const runs = await fc.sample(anyRun, { numRuns: 10 });
   const chunks: Chunk[] = [];
   for (const [from = 0, to] of ranges.split(' ').map((range) => range.split('-').map(Number)))
     chunks.push(...(await chunksOf(runs.slice(0, to), [from])).slice(-1));

@@ -1,5 +1,5 @@
 /** Any faults, in any order: every driver of a run executes the same run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   copyingSteps,
@@ -161,8 +161,8 @@ const outcome = (run: RegisterRun) => {
 };
 
 describe('any faults', () => {
-  it('make the same run headless, recorded, forked before each event, and taken up again in the middle', () => {
-    fc.assert(
+  it('make the same run headless, recorded, forked before each event, and taken up again in the middle', async () => {
+    await fc.assert(
       fc.property(story, fc.nat(), (one, place) => {
         const headless = begin(one);
         headless.advance(UNTIL_US);
@@ -182,8 +182,8 @@ describe('any faults', () => {
     );
   });
 
-  it('in a fork leave its original alone', () => {
-    fc.assert(
+  it('in a fork leave its original alone', async () => {
+    await fc.assert(
       fc.property(story, fc.array(timed, { minLength: 1, maxLength: 8 }), (one, others) => {
         const headless = begin(one);
         headless.advance(UNTIL_US);
@@ -204,8 +204,8 @@ describe('any faults', () => {
     );
   });
 
-  it('are plain data: a story that was written down and read again is the same run', () => {
-    fc.assert(
+  it('are plain data: a story that was written down and read again is the same run', async () => {
+    await fc.assert(
       fc.property(story, (one) => {
         const [run, again] = [one, JSON.parse(JSON.stringify(one)) as RegisterStory].map((each) => {
           const begun = begin(each);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Act, play, type Timed } from '../support/puppets.ts';
 
@@ -27,7 +27,7 @@ it('what is posted is handed over a little later, one by one, in order', () => {
   ]);
 });
 
-it('the order holds under any hand-over latency and with ties permuted', () => {
+it('the order holds under any hand-over latency and with ties permuted', async () => {
   const items = Array.from({ length: 60 }, (_, n) => n);
   const at = Object.fromEntries(
     items.map(
@@ -38,7 +38,7 @@ it('the order holds under any hand-over latency and with ties permuted', () => {
         ] as const,
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(500), fc.nat(), (maxUs, seed) => {
       const { texts } = play(
         { 1: { at } },
@@ -121,12 +121,12 @@ it('a paused process is handed nothing until it is resumed, and then all, in ord
   ]);
 });
 
-it('blocks, pauses and their ends in any order lose no item and change no order', () => {
+it('blocks, pauses and their ends in any order lose no item and change no order', async () => {
   const step = fc.tuple(
     fc.integer({ min: 1, max: 60 }),
     fc.constantFrom('block', 'unblock', 'post', 'pause', 'resume'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(step, { selector: ([at]) => at, maxLength: 30 }), (steps) => {
       const inTime = [...steps].sort(([a], [b]) => a - b);
       const acts = inTime.map(

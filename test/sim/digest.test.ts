@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   Digest,
@@ -32,8 +32,8 @@ describe('the digest of a run', () => {
     expect(twice[0]).toBe(twice[1]);
   });
 
-  it('changes with one bit of a payload, at any position', () => {
-    fc.assert(
+  it('changes with one bit of a payload, at any position', async () => {
+    await fc.assert(
       fc.property(
         fc.uint8Array({ minLength: 1, maxLength: 40 }),
         fc.nat(),
@@ -48,10 +48,10 @@ describe('the digest of a run', () => {
     );
   });
 
-  it('changes with one bit of any number or character within a payload', () => {
+  it('changes with one bit of any number or character within a payload', async () => {
     const withText = (text: string) => digestOfTalk({ type: 'x', deep: [{ text }] });
     const withNumber = (number: number) => digestOfTalk({ type: 'x', deep: [{ number }] });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ minLength: 1, maxLength: 20 }), fc.nat(), fc.nat(15), (text, position, bit) => {
         const at = position % text.length;
         const changed =
@@ -60,7 +60,7 @@ describe('the digest of a run', () => {
       }),
       { numRuns: 40 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(51), (low, bit) => {
         const flipped = Math.floor(low / 2 ** bit) % 2 === 0 ? low + 2 ** bit : low - 2 ** bit;
         expect(withNumber(flipped)).not.toBe(withNumber(low));
@@ -121,8 +121,8 @@ describe('the digest of a run', () => {
 });
 
 describe('the digest of a value', () => {
-  it('is independent of the order of keys', () => {
-    fc.assert(
+  it('is independent of the order of keys', async () => {
+    await fc.assert(
       fc.property(fc.dictionary(fc.string(), fc.jsonValue(), { maxKeys: 8 }), (record) => {
         const backwards = Object.fromEntries(Object.entries(record).reverse());
         expect(digestOf({ deep: [backwards] })).toBe(digestOf({ deep: [record] }));
@@ -130,7 +130,7 @@ describe('the digest of a value', () => {
     );
   });
 
-  it('distinguishes two values exactly if their JSON differs', () => {
+  it('distinguishes two values exactly if their JSON differs', async () => {
     const values = [
       null,
       false,
@@ -158,7 +158,7 @@ describe('the digest of a value', () => {
     expect(new Set(values.map(digestOf)).size).toBe(values.length);
     expect(digestOf({ a: 1, b: undefined })).toBe(digestOf({ a: 1 }));
     expect(digestOf(SharedLog.from(['a', 'b']))).toBe(digestOf(['a', 'b']));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
         const normal = (value: unknown): string =>
           JSON.stringify(value, (_key, v: unknown) => (isRecord(v) ? sorted(v) : v));
@@ -202,8 +202,8 @@ describe('the digest of a value', () => {
     expect(equalValues(new Map([[1, 2]]), new Map([[1, 3]]))).toBe(false);
   });
 
-  it('one changed word changes it with certainty: each step is a bijection in both lanes', () => {
-    fc.assert(
+  it('one changed word changes it with certainty: each step is a bijection in both lanes', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer(), { minLength: 1, maxLength: 30 }),
         fc.nat(),
@@ -232,14 +232,14 @@ describe('the hash tree', () => {
     return null;
   };
 
-  it('finds the first differing leaf, as a search from the left does', () => {
-    fc.assert(
+  it('finds the first differing leaf, as a search from the left does', async () => {
+    await fc.assert(
       fc.property(leaves, leaves, (a, b) => {
         expect(firstDifferingLeaf(hashTree(a), hashTree(b))).toBe(naive(a, b));
       }),
       { numRuns: 500 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(leaves, fc.nat(), leaves, (a, position, tail) => {
         const b = [...a.slice(0, position % (a.length + 1)), ...tail];
         expect(firstDifferingLeaf(hashTree(a), hashTree(b))).toBe(naive(a, b));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { DiskContents, Unsynced } from '../../sim/index.ts';
 import { ownSlots } from '../support/slots.ts';
@@ -307,9 +307,9 @@ describe('a disk', () => {
     expect(texts(1, 'disk')).toEqual(['disk append 1']);
   });
 
-  it('a power failure at any moment leaves at least what was durable and at most what was visible', () => {
+  it('a power failure at any moment leaves at least what was durable and at most what was visible', async () => {
     const step = fc.constantFrom('append', 'sync');
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(step, { minLength: 1, maxLength: 12 }),
         fc.integer({ min: 1, max: 20 }),

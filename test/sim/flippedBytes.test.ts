@@ -1,5 +1,5 @@
 /** Bytes that flip on a disk: what the next life can no longer read. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { DiskContents, DiskPlace } from '../../sim/index.ts';
 import { type Act, play, type Timed } from '../support/puppets.ts';
@@ -83,7 +83,7 @@ describe('a flipped byte', () => {
     expect(unreadable(after)).toEqual([[], [], []]);
   });
 
-  it('marks the same places in a disk that is synced often as in one that never was', () => {
+  it('marks the same places in a disk that is synced often as in one that never was', async () => {
     const step = fc.oneof(
       fc.constant({ do: 'append' } as const),
       fc.record({ do: fc.constant('truncate' as const), length: fc.nat(6) }),
@@ -100,7 +100,7 @@ describe('a flipped byte', () => {
         ),
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
         const contentsWith = (syncs: boolean) => {
           const acts: Record<number, Act> = {};

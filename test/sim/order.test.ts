@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Latency } from '../../sim/index.ts';
 import { type Act, dial, linkOf, listen, play, send, type Timed } from '../support/puppets.ts';
@@ -70,8 +70,8 @@ describe('order', () => {
   const read = (texts: readonly string[]): readonly number[] =>
     texts.map((text) => Number(text.split(' ')[2]));
 
-  it('is kept in each direction under any latency, ties permuted, links cut, flapping and healed, messages held, processes paused: and all is read', () => {
-    fc.assert(
+  it('is kept in each direction under any latency, ties permuted, links cut, flapping and healed, messages held, processes paused: and all is read', async () => {
+    await fc.assert(
       fc.property(
         latency,
         latency,
@@ -106,8 +106,8 @@ describe('order', () => {
     );
   });
 
-  it('has no gaps: whatever dies, gives up or is reset, what one side reads is a beginning of what the other wrote', () => {
-    fc.assert(
+  it('has no gaps: whatever dies, gives up or is reset, what one side reads is a beginning of what the other wrote', async () => {
+    await fc.assert(
       fc.property(
         latency,
         timed(fc.oneof(passing, passing, fatal), 12),

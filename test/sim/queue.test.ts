@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { EVENT, type PendingEvent } from '../../sim/kernel/event.ts';
 import { EventQueue } from '../../sim/kernel/queue.ts';
@@ -29,8 +29,8 @@ const steps = fc.array(fc.tuple(delay, fc.boolean()), { maxLength: 200, size: 'm
 
 it.each([100_000, 2 ** 31 - 5_000, 2 ** 32 - 5_000, 3_600_000_000_000])(
   'from %i µs on, events leave the queue by time and then by order; a fork has its own',
-  (startUs) => {
-    fc.assert(
+  async (startUs) => {
+    await fc.assert(
       fc.property(steps, (drawn) => {
         const queue = new EventQueue();
         let model: PendingEvent[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
 import { drawLatency, longestUs } from '../../sim/network/latency.ts';
@@ -251,7 +251,7 @@ describe('latencies', () => {
     isNear(mean(drawn), 2_000, 0.05);
   });
 
-  it('of every kind are integers, at least 0, at most what is said of them', () => {
+  it('of every kind are integers, at least 0, at most what is said of them', async () => {
     const us = fc.nat(1_000_000);
     const range = fc.tuple(us, us).map(([a, b]) => [Math.min(a, b), Math.max(a, b)] as const);
     const latency: fc.Arbitrary<Latency> = fc.oneof(
@@ -266,7 +266,7 @@ describe('latencies', () => {
       }),
       fc.record({ kind: fc.constant('heavyTailed' as const), minUs: us }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(latency, fc.string(), (one, seed) => {
         const stream = deriveStream(seed, 'x', {});
         const drawn = Array.from({ length: 20 }, () => drawLatency(one, stream));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { equalValues, SharedLog } from '../../sim/index.ts';
 import { Backlog } from '../../sim/data/backlog.ts';
@@ -64,7 +64,7 @@ class Truncate implements fc.Command<Model, Real> {
 }
 
 describe('a shared log', () => {
-  it('behaves as plain arrays do, whichever version is appended to or truncated', () => {
+  it('behaves as plain arrays do, whichever version is appended to or truncated', async () => {
     const record = fc.nat(2); // few values, so that equal records meet again
     const commands = fc.commands(
       [
@@ -76,7 +76,7 @@ describe('a shared log', () => {
       ],
       { maxCommands: 40 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(commands, (cmds) => {
         fc.modelRun(
           () => ({ model: { versions: [[]] }, real: { versions: [SharedLog.empty<number>()] } }),
@@ -136,10 +136,10 @@ describe('a shared log', () => {
 });
 
 describe('a backlog', () => {
-  it('is a queue each of whose versions stays as it was', () => {
+  it('is a queue each of whose versions stays as it was', async () => {
     /** From which version; how many are pushed, or, below zero, taken. */
     const step = fc.tuple(fc.nat(), fc.integer({ min: -90, max: 90 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const plain: (readonly number[])[] = [[]];
         const real: Backlog<number>[] = [Backlog.empty<number>()];
@@ -175,8 +175,8 @@ describe('a backlog', () => {
 });
 
 describe('equal values', () => {
-  it('are those with the same JSON', () => {
-    fc.assert(
+  it('are those with the same JSON', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
         const copy: unknown = JSON.parse(JSON.stringify(a)); // which knows no −0
         expect(equalValues(copy, JSON.parse(JSON.stringify(copy)))).toBe(true);

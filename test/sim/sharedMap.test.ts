@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { digestOf, equalValues, SharedMap } from '../../sim/index.ts';
 
@@ -52,8 +52,8 @@ function deepFreeze<T>(value: T): T {
 }
 
 describe('a shared map', () => {
-  it('behaves as plain maps do, whichever version is changed, though all of them are frozen', () => {
-    fc.assert(
+  it('behaves as plain maps do, whichever version is changed, though all of them are frozen', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 120 }), (steps) => {
         const plain: ReadonlyMap<string, number>[] = [new Map()];
         const shared = [deepFreeze(SharedMap.empty<number>())];
@@ -77,12 +77,12 @@ describe('a shared map', () => {
     );
   });
 
-  it('has one shape for what it holds: history leaves no trace', () => {
+  it('has one shape for what it holds: history leaves no trace', async () => {
     const entries = fc.uniqueArray(fc.tuple(key, fc.nat(2)), { selector: ([k]) => k, maxLength: 60 });
     const twoOrders = entries.chain((list) =>
       fc.tuple(fc.constant(list), fc.shuffledSubarray(list, { minLength: list.length })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(twoOrders, fc.array(key, { maxLength: 20 }), ([entries, others], passing) => {
         const straight = mapOf(entries);
         const visited = passing.reduce((map, k) => map.set(k, 7), mapOf(others));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { queueLength } from '../support/kernel.ts';
 import { type Act, type Cast, play, type Played, stage, type Timed } from '../support/puppets.ts';
@@ -47,13 +47,13 @@ describe('a timer', () => {
     expect(heard(1, 'timer')).toEqual(['1300 timer t 7', '1400 timer u']);
   });
 
-  it('behaves as a plain table of deadlines would, whatever is set and cancelled when', () => {
+  it('behaves as a plain table of deadlines would, whatever is set and cancelled when', async () => {
     const order = fc.record({
       atUs: fc.integer({ min: 1, max: 400 }),
       key: fc.integer({ min: 1, max: 3 }),
       delayUs: fc.option(fc.integer({ min: 1, max: 300 })),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(order, { selector: ({ atUs }) => atUs, maxLength: 25 }), (orders) => {
         const inTime = [...orders].sort((a, b) => a.atUs - b.atUs);
         const at = Object.fromEntries(

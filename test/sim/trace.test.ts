@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Recording, Run, World } from '../../sim/index.ts';
 import { beginRegister, registerStories } from '../../tools/generate/pins/registerRun.ts';
@@ -43,8 +43,8 @@ describe('the trace', () => {
     expect(others.filter(({ kind, i, msg }) => msg !== (kind === 'send' ? i : -1))).toEqual([]);
   });
 
-  it('of a window, executed again, has the same rows with the same numbers', () => {
-    fc.assert(
+  it('of a window, executed again, has the same rows with the same numbers', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: recording.eventCount }), fc.nat(300), (first, length) => {
         const last = Math.min(first + length, recording.eventCount);
         const window = recording.rows(first, last);

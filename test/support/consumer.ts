@@ -13,12 +13,16 @@ export interface Consumer {
 }
 
 /** @param files - TypeScript, by name. All of them are compiled with plain strict settings, library checks included. @param types - Also has those of Node and vitest, and checks no library. */
-export function consumerOf(files: Readonly<Record<string, string>>, types?: 'node'): Consumer {
+export function consumerOf(
+  files: Readonly<Record<string, string>>,
+  types?: 'node',
+  fastCheck: 'fast-check' | 'fast-check-4' = 'fast-check',
+): Consumer {
   const folder = mkdtempSync(join(tmpdir(), 'zablab-consumer-'));
   mkdirSync(join(folder, 'node_modules'));
   symlinkSync(resolve('.'), join(folder, 'node_modules/zablab'), 'junction');
   for (const name of [
-    'fast-check',
+    fastCheck,
     'pure-rand',
     ...(types === undefined ? [] : ['@types', 'vitest', '@vitest', 'undici-types']),
   ])
@@ -32,17 +36,24 @@ export function consumerOf(files: Readonly<Record<string, string>>, types?: 'nod
     strict: true,
     skipLibCheck: types !== undefined,
     preserveSymlinks: true,
+    ...(fastCheck === 'fast-check-4' && {
+      paths: { 'fast-check': ['./node_modules/fast-check-4/lib/fast-check.d.ts'] },
+    }),
     types: types === undefined ? [] : [types],
   };
   writeFileSync(
     join(folder, 'tsconfig.json'),
     JSON.stringify({ compilerOptions, files: Object.keys(files) }),
   );
+  // The linked package would find the fast-check of this checkout.
+  const hook = `import { registerHooks } from 'node:module';
+    registerHooks({ resolve: (name, context, next) => next(name === 'fast-check' ? '${fastCheck}' : name, context) });`;
+  const flags = ['--import', `data:text/javascript,${encodeURIComponent(hook)}`];
   const compiler = resolve('node_modules/@typescript/native/bin/tsc');
   const { stdout, stderr } = spawnSync(process.execPath, [compiler, '-p', folder], { encoding: 'utf8' });
   return {
     mistakes: stdout + stderr,
-    run: (file) => spawnSync(process.execPath, [join(folder, file)], { encoding: 'utf8' }),
+    run: (file) => spawnSync(process.execPath, [...flags, join(folder, file)], { encoding: 'utf8' }),
     remove: () => rmSync(folder, { recursive: true }),
   };
 }

@@ -1,5 +1,5 @@
 /** The state of the page after the `#`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type Address,
@@ -148,8 +148,8 @@ const addresses: fc.Arbitrary<Address> = fc
   .map((address) => ({ ...address, place: Math.min(address.place, address.branches.length) }));
 
 describe('any address', () => {
-  it('is read as it was written, whatever names and texts are in it', () => {
-    fc.assert(
+  it('is read as it was written, whatever names and texts are in it', async () => {
+    await fc.assert(
       fc.property(addresses, (address) => {
         expect(readAddress(writeAddress(address), 'other')).toEqual(address);
       }),
@@ -157,7 +157,7 @@ describe('any address', () => {
     );
   });
 
-  it('with any content is read within its limits, and does not change when it is written and read again', () => {
+  it('with any content is read within its limits, and does not change when it is written and read again', async () => {
     const key = fc.constantFrom(
       'do',
       'branch',
@@ -178,7 +178,7 @@ describe('any address', () => {
         (pairs) =>
           `#${pairs.map(([one, value]) => `${one}=${encodeURIComponent(value.replaceAll(/\p{Surrogate}/gu, ''))}`).join('&')}`,
       );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(made, hostile), (hash) => {
         const address = readAddress(hash, 'x');
         expect(readAddress(writeAddress(address), 'y')).toEqual(address);

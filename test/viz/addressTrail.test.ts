@@ -1,5 +1,5 @@
 /** What a link says of its run, so that another version can tell from where its own is another. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readAddress } from '../../viz/state/address.ts';
 import { divergenceOf, TrailBuilder } from '../../viz/trace/trail.ts';
@@ -14,8 +14,8 @@ function trailOf(events: number, differsFrom: number): string {
 }
 
 describe('the trail of a run', () => {
-  it('has at most sixteen places, and fits an address', () => {
-    fc.assert(
+  it('has at most sixteen places, and fits an address', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: 20_000 }), (events) => {
         const text = trailOf(events, Number.POSITIVE_INFINITY);
         const hash = `#digest=${'0'.repeat(16)}&trail=${text}`;
@@ -27,9 +27,9 @@ describe('the trail of a run', () => {
     );
   });
 
-  it('shows between which events two runs diverge, however long they are', () => {
+  it('shows between which events two runs diverge, however long they are', async () => {
     const events = fc.integer({ min: 64, max: 20_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(events, events, fc.integer({ min: 1, max: 25_000 }), (one, other, differs) => {
         const divergence = divergenceOf(trailOf(one, Number.POSITIVE_INFINITY), trailOf(other, differs));
         expect(divergence).not.toBeNull();

@@ -1,5 +1,5 @@
 /** Branches: what is done to a run, where, and how it is taken back. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BRANCHES_MAX, readAddress, writeAddress } from '../../viz/state/address.ts';
 import { continuationAt } from '../../viz/state/continuation.ts';
@@ -72,8 +72,8 @@ const changes: fc.Arbitrary<Change> = fc.oneof(
 );
 
 describe('a plan', () => {
-  it('has always one branch that is shown, and is read from its address as it was written', () => {
-    fc.assert(
+  it('has always one branch that is shown, and is read from its address as it was written', async () => {
+    await fc.assert(
       fc.property(fc.array(changes, { maxLength: 40 }), (all) => {
         const plan = all.reduce((before, change) => change(before), noPlan);
         expect(shownIn(plan)).toBeDefined();
@@ -85,8 +85,8 @@ describe('a plan', () => {
     );
   });
 
-  it('is taken back step by step to where it began, and forth again to where it ended', () => {
-    fc.assert(
+  it('is taken back step by step to where it began, and forth again to where it ended', async () => {
+    await fc.assert(
       fc.property(fc.array(changes, { maxLength: 20 }), (all) => {
         let undoing = nothingDone;
         let plan = noPlan;
@@ -170,8 +170,8 @@ function textAfter({ columns }: Replay, i: number, words: string): string {
 describe('what is done directly after an event', () => {
   const story = replayOfStory('fresh-five');
 
-  it('comes next, and all rows before it are those of the old run', () => {
-    fc.assert(
+  it('comes next, and all rows before it are those of the old run', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: story.lastRow }), fc.constantFrom(1, 2, 3), (i, server) => {
         const done = replayOfStory('fresh-five', {}, [textAfter(story, i, `kill ${server}`)]);
         const [row = -1] = done.summary.interventions;

@@ -1,5 +1,5 @@
 /** Cones against a search that knows nothing of frontiers. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Columns, ColumnsBuilder, causeAt, kindAt, nodeAt } from '../../viz/trace/columns.ts';
 import {
@@ -95,8 +95,8 @@ function expectChain(columns: Columns, chain: readonly number[], a: number, b: n
 }
 
 describe('cones', () => {
-  it('are what a search finds in any trace', () => {
-    fc.assert(
+  it('are what a search finds in any trace', async () => {
+    await fc.assert(
       fc.property(traces, fc.nat(), (columns, at) =>
         expectSameAsSearch(columns, at % columns.length, [...columns.nodes.keys()]),
       ),

@@ -1,5 +1,5 @@
 /** The list of events: what is typed, which rows pass, and which of them are drawn. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { families, familyTest } from '../../viz/tables/events/families.ts';
 import { type Filter, filterRows, placeIn } from '../../viz/tables/events/filterRows.ts';
@@ -72,8 +72,8 @@ describe('what is typed', () => {
     }
   });
 
-  it('of any text is a query or a mistake, never an error', () => {
-    fc.assert(
+  it('of any text is a query or a mistake, never an error', async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         const read = readQuery(text);
         expect(isMistake(read) || Array.isArray(read.words)).toBe(true);
@@ -197,8 +197,8 @@ describe('the box', () => {
     heightPx: fc.integer({ min: 100, max: 900 }),
   });
 
-  it('draws few rows, those that are seen among them, wherever it is scrolled', () => {
-    fc.assert(
+  it('draws few rows, those that are seen among them, wherever it is scrolled', async () => {
+    await fc.assert(
       fc.property(boxes, fc.double({ min: 0, max: 1, noNaN: true }), (box, share) => {
         const scrollPx = share * Math.max(0, scrollHeightPx(box) - box.heightPx);
         const { first, end, offsetPx } = drawnRows(box, scrollPx);
@@ -212,8 +212,8 @@ describe('the box', () => {
     );
   });
 
-  it('scrolls to any row so that it is seen, and not if it is seen already', () => {
-    fc.assert(
+  it('scrolls to any row so that it is seen, and not if it is seen already', async () => {
+    await fc.assert(
       fc.property(boxes, fc.nat(), fc.nat(), (box, from, to) => {
         const scrollPx = scrollFor(box, from % box.count);
         const place = to % box.count;

@@ -3,7 +3,7 @@ import { execFileSync, execSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { openFile as openInputFile } from '../../cli/files/inputFile.ts';
 import { readTrace } from '../../cli/commands/diff/readTrace.ts';
@@ -69,7 +69,7 @@ describe('the command line of a run', () => {
     expect(shellWords(words).replace("it's", '')).not.toContain("'");
   });
 
-  it.runIf(isPosix)('comes whole through a POSIX shell, whatever is in it', () => {
+  it.runIf(isPosix)('comes whole through a POSIX shell, whatever is in it', async () => {
     const text = fc.string({
       unit: fc.oneof(
         fc.constantFrom(...'\'"\\$`!*?~;&|<>()[]{}# \n\t-=é汉'.split('')),
@@ -80,7 +80,7 @@ describe('the command line of a run', () => {
     // No argument can hold a NUL, and what is not a character does not come through a pipe.
     const argument = text.map((one) => one.replaceAll(/\0|\p{Surrogate}/gu, ''));
     const words = fc.array(argument, { minLength: 1, maxLength: 40 });
-    fc.assert(
+    await fc.assert(
       fc.property(words, (all) => {
         const line = `printf '%s\\0' ${shellWords(all)}`;
         expect(execFileSync('sh', ['-c', line], { encoding: 'utf8' }).split('\0').slice(0, -1)).toEqual(all);

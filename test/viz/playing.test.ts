@@ -30,7 +30,7 @@ afterEach(() => {
 });
 
 function wait(ms: number): void {
-  for (const end = nowMs + ms; nowMs < end; ) {
+  for (const end = nowMs + ms; nowMs < end;) {
     nowMs += 100;
     const due = [...frames.values()];
     frames.clear();

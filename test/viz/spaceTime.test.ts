@@ -1,5 +1,5 @@
 /** Lifelines and messages: one page of a run, as it is drawn. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bandsOf } from '../../viz/tables/spaceTime/bandMarks.ts';
 import { focusMoveOf, eventNear, moveFocus } from '../../viz/tables/spaceTime/moves.ts';
@@ -60,8 +60,8 @@ describe.each(quickly(3, runs, 1))('the diagram of %s', (_name, played) => {
   const replay = played();
   const { columns, lastRow, summary } = replay;
 
-  it('is the same however one came to it', () => {
-    fc.assert(
+  it('is the same however one came to it', async () => {
+    await fc.assert(
       fc.property(fc.array(outlooks(lastRow), { minLength: 1, maxLength: 4 }), (visited) => {
         const seen = visited.map((outlook) => marksOf(replay, outlook));
         expect(visited.toReversed().map((outlook) => marksOf(replay, outlook))).toEqual(seen.toReversed());
@@ -70,8 +70,8 @@ describe.each(quickly(3, runs, 1))('the diagram of %s', (_name, played) => {
     );
   });
 
-  it('has each arrow between two lifelines, never back in time, and nothing that is not a number', () => {
-    fc.assert(
+  it('has each arrow between two lifelines, never back in time, and nothing that is not a number', async () => {
+    await fc.assert(
       fc.property(outlooks(lastRow), (outlook) => {
         const { isVertical } = outlook;
         const { arrows, lanes, processEvents, bands, ticks } = spaceTimeScene(replay, outlook, null);
@@ -112,8 +112,8 @@ describe.each(quickly(3, runs, 1))('the diagram of %s', (_name, played) => {
     }
   });
 
-  it('lets time run one way along the axis, between two events too', () => {
-    fc.assert(
+  it('lets time run one way along the axis, between two events too', async () => {
+    await fc.assert(
       fc.property(outlooks(lastRow), fc.nat(lastRow), (outlook, row) => {
         const { axis } = spaceTimeScene(replay, outlook, null);
         const next = Math.min(lastRow, row + 1);

@@ -1,5 +1,5 @@
 /** The time axis and its tracks. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LeadingSpan } from '../../viz/trace/overview.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
@@ -141,8 +141,8 @@ describe('the lane of leaders', () => {
       ),
     );
 
-  it('has at every row who leads there, whatever the spans', () => {
-    fc.assert(
+  it('has at every row who leads there, whatever the spans', async () => {
+    await fc.assert(
       fc.property(spans, fc.nat(140), (leading, row) => {
         const lastRow = 140;
         const there = leading.filter(({ from, to }) => from <= row && row < (to ?? lastRow + 1));

@@ -1,5 +1,5 @@
 /** The votes that the page shows are those of the model. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isSameVote, type Server } from '../../model/index.ts';
 import { beginRun, resolveScenario, serverAt, storyNamed } from '../../api/index.ts';
@@ -81,8 +81,8 @@ describe.each(quickly(5, names))('%s', (name) => {
 
   const seen = Array.from({ length: replay.lastRow + 1 }, (_, i) => viewAt(i));
 
-  it('gives the same view at a row, however one has come there', () => {
-    fc.assert(
+  it('gives the same view at a row, however one has come there', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(replay.lastRow), { minLength: 1, maxLength: 6 }), (path) => {
         for (const i of path) viewAt(i);
         expect(viewAt(path.at(-1) ?? 0)).toEqual(seen[path.at(-1) ?? 0]);

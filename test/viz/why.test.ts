@@ -1,5 +1,5 @@
 /** Why: the chain of causes, the election of a leader, synchronisation, what comes next. All of it read from the trace. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { kindAt, timeAt, weightAt } from '../../viz/trace/columns.ts';
 import { conesOf, relationTo } from '../../viz/trace/cones.ts';
@@ -29,9 +29,9 @@ const keyRow = ({ keys }: Replay, id: string, node?: number): number => {
 };
 
 describe('what led to a row', () => {
-  it('are earlier rows with a sentence, the latest first, by the causes of the trace', () => {
+  it('are earlier rows with a sentence, the latest first, by the causes of the trace', async () => {
     const { columns, lastRow } = truncated;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(lastRow), (i) => {
         const causes = narratedCauses(columns, i);
         const cones = conesOf(columns, i, { first: 0, end: i + 1 });
@@ -165,8 +165,8 @@ describe('what next', () => {
 });
 
 describe('the list of moments', () => {
-  it('has the current one and its neighbours, never more than a hundred and fifty', () => {
-    fc.assert(
+  it('has the current one and its neighbours, never more than a hundred and fifty', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 10_000 }), fc.nat(10_000), (count, at) => {
         const current = Math.min(at, count - 1);
         const { first, end } = shownMoments(count, current);

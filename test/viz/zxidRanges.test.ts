@@ -1,5 +1,5 @@
 /** Stretches of zxids are sets: what they say of each zxid is what a plain set says. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   common,
@@ -24,8 +24,8 @@ const members = (set: ZxidRanges): readonly number[] =>
 
 const sorted = (values: Iterable<number>): readonly number[] => [...new Set(values)].sort((a, b) => a - b);
 
-it('holds what was put in, however it was put in, in as few stretches as there can be', () => {
-  fc.assert(
+it('holds what was put in, however it was put in, in as few stretches as there can be', async () => {
+  await fc.assert(
     fc.property(zxids, (list) => {
       const set = zxidRangesOf(list);
       expect(isTidy(set)).toBe(true);
@@ -40,8 +40,8 @@ it('holds what was put in, however it was put in, in as few stretches as there c
   );
 });
 
-it('unites, subtracts and intersects as sets do', () => {
-  fc.assert(
+it('unites, subtracts and intersects as sets do', async () => {
+  await fc.assert(
     fc.property(zxids, zxids, (a, b) => {
       const [one, other] = [zxidRangesOf(a), zxidRangesOf(b)];
       const results = [union(one, other), without(one, other), common(one, other)];
@@ -55,8 +55,8 @@ it('unites, subtracts and intersects as sets do', () => {
   );
 });
 
-it('stays the very same set where nothing is new', () => {
-  fc.assert(
+it('stays the very same set where nothing is new', async () => {
+  await fc.assert(
     fc.property(zxids, (list) => {
       const set = zxidRangesOf(list);
       expect(union(set, set)).toBe(set);

@@ -2,8 +2,7 @@
  * Some modules compute plain data from much more: a few fields of all records, or a whole run. In a bundle, their values stand in their
  * place, so that it does not load what they were computed from.
  */
-import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { normalizePath, type Plugin } from 'vite';
 
 const COMPUTED = [
@@ -29,24 +28,11 @@ export const asData = (): Plugin => ({
   load: {
     filter: { id: COMPUTED },
     handler: async (file) =>
-      Object.entries(await exportsOf(file))
+      Object.entries((await import(pathToFileURL(file).href)) as object)
         .map(([name, value]) => `export const ${name} = ${JSON.stringify(value, onlyData(file))};`)
         .join('\n'),
   },
 });
-
-/** Not imported: Node 20 does not read TypeScript. */
-async function exportsOf(file: string): Promise<object> {
-  const { outputFiles } = await build({
-    entryPoints: [file],
-    bundle: true,
-    write: false,
-    format: 'esm',
-    logLevel: 'error',
-  });
-  const code = Buffer.from(outputFiles[0]?.contents ?? []).toString('base64');
-  return (await import(`data:text/javascript;base64,${code}`)) as object;
-}
 
 const onlyData =
   (file: string) =>

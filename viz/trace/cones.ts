@@ -95,7 +95,7 @@ export function chainBetween(columns: Columns, a: number, b: number): readonly n
   const { futureFrom, isAfter } = futureOf(columns, a, { first: a, end: b + 1 }, alone);
   if (a !== b && !isAfter(b)) return null;
   const chain = [b];
-  for (let at = b; at !== a; ) {
+  for (let at = b; at !== a;) {
     const entry = alone.has(at) ? at : (futureFrom[nodeAt(columns, at)] ?? at);
     at = at === entry ? causeAt(columns, at) : entry;
     chain.push(at);

@@ -31,7 +31,7 @@ export function paceOf(columns: Columns, kind: 'told' | 'even' = 'told'): Pace {
   const timeOf = (i: number): number => timeAt(columns, i);
   /** When row i happens, in milliseconds of playing. */
   const starts = new Float64Array(Math.max(1, columns.length));
-  for (let from = 0; from < last; ) {
+  for (let from = 0; from < last;) {
     let to = from + 1;
     while (!isEven && to < last && rest(to) === 0) to++;
     const [fromUs, toUs] = [timeOf(from), timeOf(to)];

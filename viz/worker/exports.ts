@@ -33,7 +33,7 @@ export function traceFile(
   const parts: string[] = [];
   let rows = 0;
   let characters = 0;
-  for (let continues = true; continues && characters < charactersMax; ) {
+  for (let continues = true; continues && characters < charactersMax;) {
     const trace = new Trace(world.rowCount);
     world.trace = trace;
     while (continues && trace.length < rowsAtOnce)

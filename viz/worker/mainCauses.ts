@@ -146,7 +146,7 @@ function stepsUntil(
   const addedEvents = new Set<number>();
   run.world.trace = trace;
   unlessThrown(AssertionError, () => {
-    for (let taken = 0; run.world.rowCount <= last && run.world.eventCount < EVENTS_MAX; ) {
+    for (let taken = 0; run.world.rowCount <= last && run.world.eventCount < EVENTS_MAX;) {
       if (!run.step(summary.endedAtUs)) return;
       const now = planned.reduce((sum, index) => sum + run.timesTaken(index), 0);
       if (now > taken) addedEvents.add(run.world.eventCount);

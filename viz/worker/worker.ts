@@ -87,7 +87,7 @@ async function run(question: Extract<ToWorker, { type: 'run' }>): Promise<void> 
   running = id;
   const executing = await loadRun(question);
   if (running !== id) return;
-  for (let sliceMs = performance.now(); ; ) {
+  for (let sliceMs = performance.now(); ;) {
     const next = executing.next();
     if (next.done === true) return ran(id, next.value, at);
     if (performance.now() - sliceMs < SLICE_MS) continue;
@@ -104,7 +104,7 @@ async function askWhatIf(question: Extract<ToWorker, { type: 'whatIf' }>): Promi
   const { id } = question;
   const { findAlternatives } = await import('./whatIf.ts');
   const thinking = findAlternatives(question, question);
-  for (let sliceMs = performance.now(); running === id; ) {
+  for (let sliceMs = performance.now(); running === id;) {
     const next = thinking.next();
     if (next.done === true) return say({ type: 'whatIf', id, whatIf: next.value });
     if (performance.now() - sliceMs < SLICE_MS) continue;

@@ -128,7 +128,7 @@ export class SnapshotReader {
   /** They are written depth first, so the parent of each is on the path of the one before. */
   private *nodes(): Reading {
     let before: Uint8Array | null = null;
-    for (let roots = 0; ; ) {
+    for (let roots = 0; ;) {
       const path = yield* this.string();
       if (path?.length === 1 && path[0] === SLASH) return;
       yield* this.skip(this.lengthOf(yield* this.int()));

@@ -30,7 +30,7 @@ export function scannerOf<Row extends { readonly text: string }>(
     rowsByEnd.set(last, [...(rowsByEnd.get(last) ?? []), row]);
   }
   return (text, found) => {
-    for (let end = TEXT_MIN - 1; end < text.length; ) {
+    for (let end = TEXT_MIN - 1; end < text.length;) {
       const hash = hashAt(text, end);
       const shift = shifts[hash] as number;
       if (shift === 0) {

@@ -158,7 +158,7 @@ function* longerTimeouts({ story, before }: Trials): Generator<ActionChange | nu
     return Object.fromEntries(entries) as AuthoredStep;
   };
   const timeoutMs = Math.max(...expired.map(({ grantedMs }) => grantedMs));
-  for (let betterMs = timeoutMs; betterMs < mostMs; ) {
+  for (let betterMs = timeoutMs; betterMs < mostMs;) {
     betterMs = Math.min(2 * betterMs, mostMs);
     const steps = story.steps.map((step) => withTimeout(step, duration(betterMs * 1_000)));
     yield doing({ do: 'longerTimeout', timeoutMs, betterMs }, { story: { ...story, steps }, option: null });

@@ -144,7 +144,7 @@ async function searchAll(
   const { io } = context;
   const { isInterrupted, stopListening } = listenForInterrupt(io);
   const { progress } = context;
-  for (let isOver = false; !isOver && !isInterrupted() && !isEnough(); ) {
+  for (let isOver = false; !isOver && !isInterrupted() && !isEnough();) {
     const endMs = performance.now() + SLICE_MS;
     while (!isOver && performance.now() < endMs) isOver = search.states.size >= statesMax || !search.step();
     const params = { states: search.states.size, depth: search.depth, waiting: search.waiting };

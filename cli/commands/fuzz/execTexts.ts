@@ -7,13 +7,7 @@ import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/execTexts.ts';
 
 export type FindingKind =
-  | 'wrongResult'
-  | 'hang'
-  | 'connectionError'
-  | 'twice'
-  | 'orphan'
-  | 'strayError'
-  | 'violation';
+  'wrongResult' | 'hang' | 'connectionError' | 'twice' | 'orphan' | 'strayError' | 'violation';
 
 /** Why a search says nothing about the command. */
 export type Unchecked = 'noConnection' | 'noRequest' | 'allSpared' | 'noneFired' | 'nonePassed';

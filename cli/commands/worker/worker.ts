@@ -129,7 +129,7 @@ async function runJob(
       return { worker: `${process.pid}@${hostname()}`, why: problem ?? { en: message, 'zh-CN': message } };
   }
   const chunk = pool.runChunk(task);
-  for (let missing = 0; ; ) {
+  for (let missing = 0; ;) {
     const done = await Promise.race([chunk, sleep(POLL_MS)]);
     if (done) return done;
     const wanted = await client.get(wantedKey(job.id)).catch(onError);

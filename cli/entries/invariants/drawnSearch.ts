@@ -72,8 +72,8 @@ export function searchDrawn(
   const { runs: numRuns = RUNS, seed = 1, violated = false } = options;
   // fast-check 5 has no `check`. Without plugins its `assert` is the same: it ends before it returns, and reports nothing.
   const { assert, property } = fastCheck();
-  const check: (...given: Parameters<typeof assert<[unknown]>>) => unknown =
-    (fastCheck() as Partial<typeof fc>).check ?? assert;
+  type Check = (...given: Parameters<typeof assert<[unknown]>>) => unknown;
+  const check: Check = (fastCheck() as { readonly check?: Check }).check ?? assert;
   const accept = acceptedBugs(options.accept, 'accept');
   const drawn = new DrawnStories();
   let failed: JudgedAlone | null = null;

@@ -54,7 +54,7 @@ const leftToNode = (ownImports: Set<string>): Plugin => ({
   },
 });
 
-/** @returns The files of the packages that a source passes to `resolve`. Node 20 can find only those of `require` for another file. */
+/** @returns The files of the packages that a source passes to `resolve`. Node can find only those of `require` for another file. */
 async function packagesIn(source: string, path: string, build: PluginBuild): Promise<Record<string, string>> {
   const packages: Record<string, string> = {};
   for (const [, name = ''] of source.matchAll(/\bresolve\(\s*['"`]([\w@#][^'"`\s]*)['"`]\s*\)/g)) {

@@ -148,7 +148,7 @@ export class EnsembleServer {
       host.catchUp();
       connection.end();
     });
-    socket.on('data', (bytes) => {
+    socket.on('data', (bytes: Buffer) => {
       if (socket.writableEnded) return;
       if (first !== null) {
         host.catchUp();

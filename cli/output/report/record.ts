@@ -41,14 +41,7 @@ import type { HarmAnswer } from '../../../search/answers/answers.ts';
 
 /** `search`: random runs of the model or of a story. `command`: that of `--exec`. `other`: a file that is not checked. */
 export type Subject =
-  | 'story'
-  | 'program'
-  | 'invariant'
-  | 'capsule'
-  | 'homework'
-  | 'search'
-  | 'command'
-  | 'other';
+  'story' | 'program' | 'invariant' | 'capsule' | 'homework' | 'search' | 'command' | 'other';
 
 export interface About {
   readonly subject: Subject;

@@ -14,8 +14,7 @@ import { caught } from '../../../sim/data/thrown.ts';
 
 /** `refused`: the command line could not be read, so a word after `--junit` may not be meant for it. */
 export type Ending =
-  | { readonly how: 'refused' | 'thrown'; readonly error: unknown }
-  | { readonly how: 'interrupted' };
+  { readonly how: 'refused' | 'thrown'; readonly error: unknown } | { readonly how: 'interrupted' };
 
 /** @param argv - The words after `zablab`. */
 export function reportUnfinished(

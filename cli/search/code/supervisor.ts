@@ -63,7 +63,7 @@ class CodeThread {
       resourceLimits: { maxOldGenerationSizeMb: HEAP_MB_MAX },
     });
     this.worker.on('message', (message: ThreadMessage) => this.receive(message));
-    this.worker.on('error', (error) =>
+    this.worker.on('error', (error: Error) =>
       this.end(this.atUs < 0 ? error : new Stuck(null, this.atUs, error.message)),
     );
     this.worker.on('exit', (code) => this.end(new Stuck(null, this.atUs, `exit code ${code}`)));

@@ -1,7 +1,7 @@
 /** Texts about campaigns on several machines: English. */
 
 export const queueInEnglish = {
-  'wrong.queuePackages': () => '--queue needs two packages: npm install bullmq@6 ioredis@5',
+  'wrong.queuePackages': () => '--queue needs two packages: npm install bullmq@6 ioredis@6',
   'wrong.queue': (p: { option: string }) =>
     `${p.option}: expected the address of a Redis server, such as redis://localhost:6379 or redis://:PASSWORD@HOST:PORT/DATABASE`,
   'wrong.queueTls': (p: { queue: string; why: string }) =>

@@ -47,7 +47,7 @@ class Items {
       async (zk, name, lost) => {
         // The session before may have taken its last item.
         if (lost > 0 && this.isOver) await put(zk, '/queue', name, OVER, LAST);
-        for (let last = 0; ; ) {
+        for (let last = 0; ;) {
           const item = await take(zk, '/queue', name);
           if (item === OVER) return;
           once.happens(item);

@@ -2,7 +2,7 @@
 # `docker run -i` takes verbs from standard input. A service container has no input: give it the
 # arguments `--control 8080 --control-host 0.0.0.0`. Each client that reaches this port controls the ensemble.
 # With --strict, the container exits with 1 if a property was violated, and with 3 if nothing happened.
-FROM node:22-alpine
+FROM node:26-alpine
 COPY zablab.tgz .
 RUN npm install --global ./zablab.tgz
 EXPOSE 2181 2182 2183 8080

@@ -16,7 +16,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 22, cache: npm }
+        with: { node-version: 26, cache: npm }
       - run: npm ci
       - run: >
           npx --no-install zablab check stories --no-built-in --shard ${{ matrix.part }}/4
@@ -34,7 +34,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 22, cache: npm }
+        with: { node-version: 26, cache: npm }
       - run: npm ci
       - if: hashFiles('zoo.cfg') != ''
         run: npx --no-install zablab diagnose zoo.cfg --strict && npx --no-install zablab measure zoo.cfg --strict

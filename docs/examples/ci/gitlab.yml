@@ -2,7 +2,7 @@
 # The project has installed zablab, as docs/guides/install.md describes.
 # Four machines share the files in stories/, and each searches them for five minutes.
 zookeeper:
-  image: node:22
+  image: node:26
   parallel: 4
   script:
     - npm ci
@@ -16,7 +16,7 @@ zookeeper:
 
 # These commands only inform by default. With --strict, they fail the job for a problem, or if nothing was checked.
 zookeeper-configuration:
-  image: node:22
+  image: node:26
   rules:
     - exists: [zoo.cfg]
   script:

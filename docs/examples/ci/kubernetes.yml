@@ -21,7 +21,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: fuzz
-          image: node:22
+          image: node:26
           workingDir: /results
           command:
             - sh

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { World } from 'zablab/sim';
 import { election, PROCESSES } from './election.js';
 
@@ -47,9 +47,9 @@ const check = (protocol) =>
 
 test('each term has at most one leader, and a leader is elected after the faults', () => check(election()));
 
-test('canary: a vote that is not on disk can be given twice', () => {
-  assert.throws(
-    () => check(election({ isHasty: true })),
+test('canary: a vote that is not on disk can be given twice', async () => {
+  await assert.rejects(
+    async () => check(election({ isHasty: true })),
     (error) => /two leaders/.test(error.cause?.message),
   );
 });

@@ -36,7 +36,7 @@ export function takeOut<T extends OfCaller>(list: T[], id: number): T | undefine
 /** Tuned: this is `countWhile` without its call, for each request needs it many times. */
 function placeOf(list: readonly OfCaller[], id: number): number {
   let low = 0;
-  for (let high = list.length; low < high; ) {
+  for (let high = list.length; low < high;) {
     const middle = (low + high) >> 1;
     if ((list[middle] as OfCaller).caller.id < id) low = middle + 1;
     else high = middle;

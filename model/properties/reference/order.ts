@@ -60,7 +60,7 @@ export function indexAfter(steps: Steps, zxid: number): number {
   const guess = steps.length - ((steps.last()?.zxid ?? 0) - zxid);
   if (guess > 0 && guess <= steps.length && steps.at(guess - 1)?.zxid === zxid) return guess;
   let low = 0;
-  for (let high = steps.length; low < high; ) {
+  for (let high = steps.length; low < high;) {
     const middle = (low + high) >> 1;
     if ((steps.at(middle) as Step).zxid <= zxid) low = middle + 1;
     else high = middle;

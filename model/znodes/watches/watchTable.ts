@@ -100,7 +100,7 @@ export function trigger(
 
 /** Source: `PathParentIterator`. */
 function* pathsAbove(path: string): Iterable<string> {
-  for (let above = path; above.length > 1; ) {
+  for (let above = path; above.length > 1;) {
     above = above.slice(0, above.lastIndexOf('/')) || '/';
     yield above;
   }

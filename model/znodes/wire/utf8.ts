@@ -22,7 +22,7 @@ const REPLACEMENT = '\ufffd';
 /** Reads UTF-8; what is not UTF-8 becomes the replacement character. */
 export function textOfBytes(bytes: Uint8Array): string {
   let text = '';
-  for (let index = 0; index < bytes.length; ) {
+  for (let index = 0; index < bytes.length;) {
     const length = sequenceLength(bytes, index);
     text += length === 0 ? REPLACEMENT : String.fromCodePoint(codePointAt(bytes, index, length));
     index += Math.max(length, 1);

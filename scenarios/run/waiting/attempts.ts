@@ -66,7 +66,7 @@ export class Attempts {
 
   play(untilUs: number, lastRow = Number.POSITIVE_INFINITY): this {
     const { world } = this.run;
-    for (let row = world.rowCount; row <= lastRow; ) {
+    for (let row = world.rowCount; row <= lastRow;) {
       if (world.trace === null || world.trace.length > ROWS_KEPT) world.trace = new Trace(row);
       const isOver = !this.run.step(untilUs);
       while (row < world.rowCount) this.note(world.trace.row(row++) as TraceRow);

@@ -78,11 +78,7 @@ export type AuthoredWait = {
 
 /** What a step does: exactly one verb. */
 export type AuthoredAction =
-  | AuthoredFault
-  | AuthoredRequest
-  | AuthoredService
-  | AuthoredWait
-  | { readonly expect: AuthoredExpectation };
+  AuthoredFault | AuthoredRequest | AuthoredService | AuthoredWait | { readonly expect: AuthoredExpectation };
 
 export type AuthoredStep = AuthoredMoment &
   AuthoredAction & {

@@ -11,10 +11,7 @@ export type Text = string | LocalText;
 
 /** A server by id, or by what it is when the step happens. */
 export type AuthoredTarget =
-  | number
-  | (typeof targetNames)[number]
-  | 'the rest'
-  | keyof typeof targetSpellings;
+  number | (typeof targetNames)[number] | 'the rest' | keyof typeof targetSpellings;
 
 /** In an expectation: all `running` servers, or those with a role at that time. */
 export type AuthoredGroup = 'running' | (typeof expectedRoles)[number];

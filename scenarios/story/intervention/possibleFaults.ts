@@ -8,9 +8,7 @@ export type { ServerFacts, WorldFacts } from '../verbs/preconditions.ts';
 
 /** The subject of the fault: one server, two, or the whole ensemble. */
 export type FaultSubject =
-  | { readonly server: number }
-  | { readonly link: readonly [number, number] }
-  | { readonly all: true };
+  { readonly server: number } | { readonly link: readonly [number, number] } | { readonly all: true };
 
 export interface PossibleFault {
   readonly verb: InterventionName;

@@ -2,14 +2,7 @@
 
 /** What a parser can expect at a place in JSON text. */
 export type JsonPart =
-  | 'value'
-  | 'key'
-  | 'keyOrBrace'
-  | 'colon'
-  | 'commaOrBrace'
-  | 'commaOrBracket'
-  | 'character'
-  | 'end';
+  'value' | 'key' | 'keyOrBrace' | 'colon' | 'commaOrBrace' | 'commaOrBracket' | 'character' | 'end';
 
 export const jsonParts: Readonly<Record<JsonPart, string>> = {
   value: 'a value',

@@ -1,5 +1,5 @@
 /** Recordings from unknown sources: the first mistake is reported with line and column. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readRecording, ScenarioError, tellError } from '../../../api/index.ts';
 import { emptyRaw, type RawRecording, rawOfKind } from './recordings.ts';
@@ -200,8 +200,8 @@ function mutate(target: unknown, path: readonly number[], value: unknown): void 
 describe('a recording that was mutated at random', () => {
   const recorded = JSON.stringify(rawOfKind('leader killed'));
 
-  it('is read, or refused with its place', () => {
-    fc.assert(
+  it('is read, or refused with its place', async () => {
+    await fc.assert(
       fc.property(fc.array(mutation, { minLength: 1, maxLength: 3 }), (mutations) => {
         const raw: unknown = JSON.parse(recorded);
         for (const { path, value } of mutations) mutate(raw, path, value);
@@ -210,8 +210,8 @@ describe('a recording that was mutated at random', () => {
     );
   });
 
-  it('also if it was cut or has an additional character', () => {
-    fc.assert(
+  it('also if it was cut or has an additional character', async () => {
+    await fc.assert(
       fc.property(fc.nat(recorded.length - 1), fc.string({ maxLength: 3 }), (at, more) => {
         expectReadOrRefused(recorded.slice(0, at) + more);
         expectReadOrRefused(recorded.slice(0, at) + more + recorded.slice(at));

@@ -1,5 +1,5 @@
 /** Random incidents with clients, and a check of their remedies that shares no code with the search. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { Trace } from '../../../sim/index.ts';
 import {

@@ -27,7 +27,7 @@ export class TestClient {
   constructor(address: string) {
     const [host = '', port = ''] = address.split(':');
     this.socket = connect(Number(port), host);
-    this.socket.on('data', (bytes) => {
+    this.socket.on('data', (bytes: Buffer) => {
       this.frames.push(...this.splitter.add(bytes));
       this.wake();
     });

@@ -1,5 +1,5 @@
 /** The search for an order, against one that tries every order. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changes, emptyOperation, type Operation } from '../../../clients/history/operation.ts';
 import { search } from '../../../clients/history/search.ts';
@@ -58,10 +58,10 @@ const doing = (verb: string, values = fc.constantFrom<string>('1', '2'), zxid = 
   fc.record({ verb: fc.constant(verb), effect: fc.constant(verb), value: values, zxid });
 
 describe('the search', () => {
-  it('finds an order of appends if there is one, and otherwise a witness', () => {
+  it('finds an order of appends if there is one, and otherwise a witness', async () => {
     const read = doing('read', fc.string({ unit: value, minLength: 1, maxLength: 2 }));
     const appends = historyOf(fc.oneof(doing('append', value), doing('append'), doing('write'), read));
-    fc.assert(
+    await fc.assert(
       fc.property(appends, (operations) => {
         const holds = hasOrder(operations, true);
         expect(search(operations, 'linearizable', true)).toBe(holds ? 'holds' : 'broken');
@@ -71,10 +71,10 @@ describe('the search', () => {
     );
   });
 
-  it('keeps the order of zxids, and so does the check without a search', () => {
+  it('keeps the order of zxids, and so does the check without a search', async () => {
     const zxid = fc.integer({ min: 1, max: 3 });
     const stamped = historyOf(fc.oneof(doing('write', undefined, zxid), doing('read', undefined, zxid)));
-    fc.assert(
+    await fc.assert(
       fc.property(stamped, (operations) => {
         const holds = hasOrder(operations, false);
         expect(search(operations, 'ordered', true)).toBe(holds ? 'holds' : 'broken');
@@ -96,8 +96,8 @@ describe('the search', () => {
   it.each([
     ['linearizable', true],
     ['ordered', false],
-  ] as const)('finds an order that is %s if there is one', (demand, areReadsTimed) => {
-    fc.assert(
+  ] as const)('finds an order that is %s if there is one', async (demand, areReadsTimed) => {
+    await fc.assert(
       fc.property(history, (operations) => {
         const expected = hasOrder(operations, areReadsTimed) ? 'holds' : 'broken';
         expect(search(operations, demand, true)).toBe(expected);
@@ -124,8 +124,8 @@ describe('the search', () => {
 });
 
 describe('the smallest witness', () => {
-  it('has no order either, and is part of the history', () => {
-    fc.assert(
+  it('has no order either, and is part of the history', async () => {
+    await fc.assert(
       fc.property(history, (operations) => {
         fc.pre(!hasOrder(operations, true));
         const witness = smallestWitness(operations, 'linearizable', true);

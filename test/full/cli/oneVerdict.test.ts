@@ -2,7 +2,7 @@
 // oxlint-disable unicorn/no-thenable -- a word of the format: text, never a function
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { badIn, readStory, resolveScenario, runScenario } from '../../../api/index.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
@@ -155,7 +155,7 @@ it('the library, each command and the page agree, and name only steps of the fil
       expect.objectContaining({ fromUs: result.outages.at(-1)?.fromUs, untilUs: null }),
     );
   };
-  await fc.assert(fc.asyncProperty(stories as fc.Arbitrary<{ steps: readonly object[] }>, agree), {
+  await fc.assert(fc.property(stories as fc.Arbitrary<{ steps: readonly object[] }>, agree), {
     numRuns: isFull ? 300 : 15,
     examples: examples.map((each) => [each] as [typeof each]),
     endOnFailure: true,

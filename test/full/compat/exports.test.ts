@@ -57,13 +57,18 @@ const programs = Object.fromEntries(
 );
 
 let project: Consumer;
+// The programs were written for fast-check 4.
 beforeAll(() => {
-  project = consumerOf({
-    'types.ts': types,
-    'values.ts': values,
-    ...programs,
-    'program.ts': goldenText('6ac6e70', 'program.ts.txt'),
-  });
+  project = consumerOf(
+    {
+      'types.ts': types,
+      'values.ts': values,
+      ...programs,
+      'program.ts': goldenText('6ac6e70', 'program.ts.txt'),
+    },
+    undefined,
+    'fast-check-4',
+  );
 });
 afterAll(() => project.remove());
 

@@ -1,5 +1,5 @@
 /** Names that stand in the files, commands and programs of users at an earlier commit still mean something. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type AuthoredStep,
@@ -130,11 +130,11 @@ describe.each(commits)('of %s', (commit) => {
     }
   });
 
-  it('kinds of faults that fast-check draws', () => {
+  it('kinds of faults that fast-check draws', async () => {
     const kinds = faultWords.filter((word) => names.faultWords.includes(word));
     expect(kinds).toHaveLength(names.faultWords.length);
     for (const kind of kinds) {
-      const plans = fc.sample(anyFaultPlan({ kinds: [kind] }), { numRuns: 5, seed: 1 });
+      const plans = await fc.sample(anyFaultPlan({ kinds: [kind] }), { numRuns: 5, seed: 1 });
       const steps: readonly AuthoredStep[] = plans.flat();
       expect(steps.length, kind).toBeGreaterThan(0);
       expect(steps.filter((step) => !(kind in step))).toEqual([]);

@@ -1,7 +1,7 @@
 /** A message in a file of results is checked by the shape of its parameters. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { languages, type Message, say } from '../../../api/index.ts';
 import { messageShapes } from '../../../cli/search/generated/messageShapes.ts';
@@ -27,12 +27,15 @@ function anyOf(shape: Shape): fc.Arbitrary<unknown> {
   return fc.record(Object.fromEntries(fields), { requiredKeys: [...shape.required] });
 }
 
-it.each(Object.entries(messageShapes))('%s has a whole sentence for all that fits its shape', (id, shape) => {
-  fc.assert(
-    fc.property(anyOf(shape), fc.constantFrom(...languages), (params, language) => {
-      // That sentence is about a claim which returns undefined.
-      fc.pre(Reflect.get(params as object, 'idle') !== 'noResult');
-      expect(say({ id, params } as Message, language)).not.toMatch(/NaN|undefined|Infinity|\[object /);
-    }),
-  );
-});
+it.each(Object.entries(messageShapes))(
+  '%s has a whole sentence for all that fits its shape',
+  async (id, shape) => {
+    await fc.assert(
+      fc.property(anyOf(shape), fc.constantFrom(...languages), (params, language) => {
+        // That sentence is about a claim which returns undefined.
+        fc.pre(Reflect.get(params as object, 'idle') !== 'noResult');
+        expect(say({ id, params } as Message, language)).not.toMatch(/NaN|undefined|Infinity|\[object /);
+      }),
+    );
+  },
+);

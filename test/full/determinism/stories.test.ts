@@ -1,5 +1,5 @@
 /** The digest of a story does not depend on how it is run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { copyingSteps, Recording } from '../../../sim/index.ts';
 import { isFull } from '../../support/amount.ts';
@@ -31,10 +31,10 @@ describe.each(storyRuns)('$name has its pinned digest', ({ name, untilUs, begin 
     expect(steps).toBe(run.world.eventCount);
   });
 
-  it('recorded without its trace, sought backwards and forwards, and taken up again from there', () => {
+  it('recorded without its trace, sought backwards and forwards, and taken up again from there', async () => {
     const recording = Recording.of(begin(), untilUs, { everyEvents: 64, withTrace: false });
     expect(recording.end.world.digest()).toBe(pin);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.nat(recording.eventCount), { minLength: 1, maxLength: 4 }),
         fc.boolean(),

@@ -1,7 +1,7 @@
 /** The five forms of a claim: each passes where it is true, fails where it is false, and has no verdict where nothing was judged. */
 import nodeAssert from 'node:assert/strict';
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { breachOf } from '../../../api/fastCheck.ts';
 import type { InvariantOptions } from '../../../cli/entries/invariants/options.ts';
@@ -20,6 +20,7 @@ import {
   within,
 } from '../../../cli/entries/test.ts';
 import { folderWith } from '../../cli/terminal.ts';
+import { checked } from '../../support/checked.ts';
 
 const place = folderWith({});
 afterAll(() => place.remove());
@@ -325,11 +326,13 @@ describe('in a search', () => {
 });
 
 describe('under fast-check', () => {
-  const errorOf = (stories: fc.Arbitrary<object>, options: HoldsOptions, numRuns = 6): string =>
+  const errorOf = async (stories: fc.Arbitrary<object>, options: HoldsOptions, numRuns = 6) =>
     String(
-      fc.check(
-        fc.property(stories, (one) => assertHolds(one as typeof story, { folder, ...options })),
-        { seed: 1, numRuns },
+      (
+        await checked(
+          fc.property(stories, (one) => assertHolds(one as typeof story, { folder, ...options })),
+          { seed: 1, numRuns },
+        )
       ).errorInstance,
     );
   const single = (...steps: readonly object[]) =>
@@ -338,21 +341,21 @@ describe('under fast-check', () => {
   const seldom = (rare: object, usual: object) =>
     fc.noBias(fc.nat(11)).map((number) => (number === 0 ? rare : usual));
 
-  it('some story must reach a `sometimes`', () => {
-    expect(errorOf(seldom(single(restart), single()), { claim: sometimes('kill') })).toBe('null');
-    expect(errorOf(fc.constant(single()), { claim: sometimes('kill') })).toContain('was not reached');
+  it('some story must reach a `sometimes`', async () => {
+    expect(await errorOf(seldom(single(restart), single()), { claim: sometimes('kill') })).toBe('null');
+    expect(await errorOf(fc.constant(single()), { claim: sometimes('kill') })).toContain('was not reached');
   });
 
-  it('an optional fault must happen in some story', () => {
-    expect(errorOf(fc.constant(single({ at: '9s', kill: 1, optional: true })), {})).toContain(
+  it('an optional fault must happen in some story', async () => {
+    expect(await errorOf(fc.constant(single({ at: '9s', kill: 1, optional: true })), {})).toContain(
       'none of the random faults',
     );
   });
 
   it('shows the share of stories without a verdict, and limits it', async () => {
     const late = single({ after: 'truncated', kill: 1 });
-    expect(errorOf(seldom(single(), late), {})).toMatch(/4\d of \d+ generated stories had no verdict/);
-    expect(errorOf(fc.constantFrom(single(), late), {})).toBe('null');
+    expect(await errorOf(seldom(single(), late), {})).toMatch(/4\d of \d+ generated stories had no verdict/);
+    expect(await errorOf(fc.constantFrom(single(), late), {})).toBe('null');
     await Promise.resolve();
     expect(lastNote()).toMatch(/\d of \d+ generated stories had no verdict; the first: the step/);
   });

@@ -1,5 +1,5 @@
 /** The example protocol keeps its promises, its properties see it when it does not, and its runs read like stories. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Fault, type Moment, Trace, type TraceRow, type Unsynced } from '../../../sim/index.ts';
 import type { Entry, Flaw } from '../../../tools/generate/pins/primaryBackup.ts';
@@ -123,7 +123,7 @@ describe('the register', () => {
       expect(heldIn({ seed, faults })).toMatchObject({ always: true, eventually: true });
   });
 
-  it('keeps what it acknowledged under random faults, and continues when they are over', () => {
+  it('keeps what it acknowledged under random faults, and continues when they are over', async () => {
     const target = fc.constantFrom<number | string>(1, 2, 3, 'the primary', 'a backup');
     const fault: fc.Arbitrary<Fault> = fc.oneof(
       fc.record({
@@ -172,7 +172,7 @@ describe('the register', () => {
       ...[1, 2, 3].map((process): Timed => [2.6 * S, { kind: 'resume', process }]),
       ...startAll(2.6 * S),
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(faults, fc.nat(), (random, seed) => {
         const inTime = [...random].sort(([a], [b]) => a - b);
         expect(heldIn({ seed: `s/${seed}`, faults: [...inTime, ...calm] })).toMatchObject({

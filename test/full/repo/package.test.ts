@@ -7,7 +7,7 @@ import { resolveScenario, runScenario, storyNamed } from 'zablab';
 import { World } from 'zablab/sim';
 import { zab } from 'zablab/model';
 import { stories } from 'zablab/scenarios';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { anyStory, breachOf } from 'zablab/fast-check';
 import type { InvariantOptions } from 'zablab/vitest';
 import type { EnsembleView } from 'zablab/node-test';
@@ -16,7 +16,8 @@ if (story === undefined) throw new Error('the story is gone');
 export const claim = { story, always: ({ servers }: EnsembleView) => servers.length > 0 } satisfies InvariantOptions;
 const { leader } = runScenario(resolveScenario(story));
 const four = anyStory({ servers: [4, 4], variants: ['half-is-a-quorum'] });
-const { failed } = fc.check(fc.property(four, (one) => breachOf(one) === null), { numRuns: 100, seed: 1 });
+const holds = fc.property(four, (one) => breachOf(one) === null);
+const failed = await fc.assert(holds, { numRuns: 100, seed: 1 }).then(() => false, () => true);
 console.log(JSON.stringify([leader, stories.length > 5, typeof World, typeof zab, failed]));
 `;
 

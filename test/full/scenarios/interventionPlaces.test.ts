@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   positionAfterEvent,
@@ -101,8 +101,8 @@ function expectDirectlyAfter(row: TraceRow, before: readonly TraceRow[], after: 
 }
 
 describe('an intervention', () => {
-  it('changes nothing before its moment, and happens there', () => {
-    fc.assert(
+  it('changes nothing before its moment, and happens there', async () => {
+    await fc.assert(
       fc.property(anyStory, anyPlace, anyAction, (story, part, action) => {
         const before = rowsWithout(story);
         const row = at(eventRows(story), part);
@@ -113,8 +113,8 @@ describe('an intervention', () => {
     );
   });
 
-  it('keeps its place when one before it goes that did nothing', () => {
-    fc.assert(
+  it('keeps its place when one before it goes that did nothing', async () => {
+    await fc.assert(
       fc.property(
         anyStory,
         anyPlace,
@@ -141,8 +141,8 @@ describe('an intervention', () => {
     );
   });
 
-  it('comes directly after an event of a run that has interventions, even in their instant', () => {
-    fc.assert(
+  it('comes directly after an event of a run that has interventions, even in their instant', async () => {
+    await fc.assert(
       fc.property(
         anyStory,
         anyPlace,

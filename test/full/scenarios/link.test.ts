@@ -1,6 +1,6 @@
 /** A story in a link is read back unchanged; any other text is an error of one line. */
 import { deflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyStory } from '../../../api/fastCheck.ts';
 import {
@@ -47,8 +47,8 @@ describe('a story in a link', () => {
     }
   });
 
-  it('so does any story', () => {
-    fc.assert(
+  it('so does any story', async () => {
+    await fc.assert(
       fc.property(anyStory(), (story) => {
         expect(resolveScenario(storyFromLink(storyToLink(story)))).toEqual(resolveScenario(story));
       }),
@@ -132,13 +132,13 @@ describe('an invalid link', () => {
     expect(lineOf(link, 'zh-CN')).toMatch(/\p{Script=Han}/u);
   });
 
-  it('whatever it is, is a story or gets one line', () => {
+  it('whatever it is, is a story or gets one line', async () => {
     const letters = fc.stringMatching(/^[\w-]{0,200}$/u);
     const data = fc.oneof(fc.json(), fc.string({ unit: 'binary' })).map(linkOf);
-    fc.assert(fc.property(fc.oneof(fc.string(), letters, data), expectOneLine), { numRuns: 500 });
+    await fc.assert(fc.property(fc.oneof(fc.string(), letters, data), expectOneLine), { numRuns: 500 });
   });
 
-  it('a story with letters changed, or cut off, is a story or gets one line', () => {
+  it('a story with letters changed, or cut off, is a story or gets one line', async () => {
     const links = stories.map(storyToLink);
     const broken = fc
       .tuple(fc.constantFrom(...links), fc.nat(), fc.stringMatching(/^[\w-]{0,3}$/u), fc.nat(5))
@@ -146,6 +146,6 @@ describe('an invalid link', () => {
         const at = place % link.length;
         return link.slice(0, at) + other + (over === 0 ? '' : link.slice(at + over - 1));
       });
-    fc.assert(fc.property(broken, expectOneLine), { numRuns: 500 });
+    await fc.assert(fc.property(broken, expectOneLine), { numRuns: 500 });
   });
 });

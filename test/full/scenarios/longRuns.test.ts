@@ -1,5 +1,5 @@
 /** A run that forgets old transactions is the same run, with the same verdicts. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { asServer } from '../../../model/index.ts';
 import { beginRun, resolveScenario, resultOf, type Scenario } from '../../../api/index.ts';
@@ -42,14 +42,14 @@ describe('a run that forgets', () => {
     server.map((id) => ({ failDisk: id, for: '200ms' })),
   );
 
-  it('has the same result under random faults', () => {
+  it('has the same result under random faults', async () => {
     const release = fc.constantFrom('3.4.14', '3.5.9', '3.6.4', '3.8.0', '3.9.5');
     const faults = fc.array(fc.tuple(fc.integer({ min: 35_000, max: 40_000 }), fault), {
       minLength: 1,
       maxLength: 5,
     });
     const bugs = fc.constantFrom('fixed', 'as-released');
-    fc.assert(
+    await fc.assert(
       fc.property(release, bugs, faults, fc.nat(), (name, mode, drawn, seed) => {
         const steps = [
           ...first,

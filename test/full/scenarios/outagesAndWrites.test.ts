@@ -1,5 +1,5 @@
 /** Outages, held against real writes: none is answered during an outage, and one is at any other time. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bugStories, type Outage, resolveScenario, type Scenario, stories } from '../../../api/index.ts';
 import { outagesOf } from '../../../scenarios/run/outages/outages.ts';
@@ -115,10 +115,10 @@ const trials = fc.constantFrom(...ensembles).chain(([count, ensemble]) => {
     .map(([a, b, c, kept, second]) => ({ ids, ensemble, faults: [a, b, c].slice(-kept).flat(), second }));
 });
 
-it('a write is answered exactly if there is no outage', { timeout: 600_000 }, () => {
+it('a write is answered exactly if there is no outage', { timeout: 600_000 }, async () => {
   const judged = { during: 0, outside: 0 };
   const numRuns = isFull ? 3_000 : 80;
-  fc.assert(
+  await fc.assert(
     fc.property(trials, ({ ids, ensemble, faults, second }) => {
       const steps: readonly Step[] = [{ at: '0s', start: 'all' }, ...faults];
       const story: Scenario = { zablab: 3, ensemble, steps, until: `${second + 2}s` };

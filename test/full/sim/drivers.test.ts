@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Actor, copyingSteps, digestOf, Recording, Run, World } from '../../../sim/index.ts';
 import { primaryBackup, type Server, type Words } from '../../../tools/generate/pins/primaryBackup.ts';
@@ -85,8 +85,8 @@ describe.each(all)('the drivers agree: %s', (_name, story) => {
     }
   });
 
-  it('forked at random points, and only the fork continues, or only the original, or both in turns', () => {
-    fc.assert(
+  it('forked at random points, and only the fork continues, or only the original, or both in turns', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 12 }),
         fc.nat(2),
@@ -110,10 +110,10 @@ describe.each(all)('the drivers agree: %s', (_name, story) => {
     );
   });
 
-  it('sought back and forward', () => {
+  it('sought back and forward', async () => {
     const recording = Recording.of(beginRegister(story), UNTIL_US, { everyEvents: 256 });
     const digests = digestsByEvent(story);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: recording.eventCount }), { maxLength: 6 }), (events) => {
         for (const event of events) {
           const run = recording.seek(event);
@@ -156,9 +156,9 @@ function digestsByEvent(story: RegisterStory): readonly string[] {
 }
 
 describe('a fork', () => {
-  it('never disturbs its original, whatever happens to it: both interleaved, with different faults', () => {
+  it('never disturbs its original, whatever happens to it: both interleaved, with different faults', async () => {
     const expected = outcome(headless(storyOfPower));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 2_000 }),
         fc.array(fc.nat(5), { minLength: 1, maxLength: 12 }),

@@ -1,5 +1,5 @@
 /** The captions of runs that nobody has written down are true, too: random faults, with and without bugs, and random actions by hand. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { drawStory, drawSwarm, readStory, resolveScenario } from '../../../api/index.ts';
 import { interventionsFor, outcomeRow } from '../../../viz/state/byHand.ts';
@@ -17,16 +17,19 @@ import { layersOf, replayOfLongRun, stepsOf } from '../../viz/motionFaults.ts';
 const faultsOf = (replay: Replay, layers = layersOf(replay)): readonly string[] =>
   falseCaptions(replay, stepsOf(replay, motionsIn(replay, layers, null, []), layers), layers).slice(0, 5);
 
-it.each(['fixed', 'as-released'] as const)('in the stories of the search, with the open bugs %s', (bugs) => {
-  fc.assert(
-    fc.property(fc.nat(), (number) => {
-      const seed = `captions/${number}`;
-      const story = drawStory(drawSwarm({ profile: 'all', bugs }, seed), seed);
-      expect(faultsOf(replayOfLongRun(execute(resolveScenario(story))))).toEqual([]);
-    }),
-    { numRuns: isFull ? 60 : 2, endOnFailure: true },
-  );
-});
+it.each(['fixed', 'as-released'] as const)(
+  'in the stories of the search, with the open bugs %s',
+  async (bugs) => {
+    await fc.assert(
+      fc.property(fc.nat(), (number) => {
+        const seed = `captions/${number}`;
+        const story = drawStory(drawSwarm({ profile: 'all', bugs }, seed), seed);
+        expect(faultsOf(replayOfLongRun(execute(resolveScenario(story))))).toEqual([]);
+      }),
+      { numRuns: isFull ? 60 : 2, endOnFailure: true },
+    );
+  },
+);
 
 it('a restart is not part of the step whose message is still on its way', () => {
   const { scenario } = readStory(`zablab: 3
@@ -47,8 +50,8 @@ const action: fc.Arbitrary<HandAction> = fc.oneof(
   fc.constant({ kind: 'heal' }),
 );
 
-it('after actions by hand', () => {
-  fc.assert(
+it('after actions by hand', async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.array(action, { minLength: 1, maxLength: 5 }), (seed, actions) => {
       const source = { kind: 'story', name: 'fresh-five' } as const;
       const play = (interventions: readonly string[]) =>

@@ -1,6 +1,6 @@
 /** The picture as data: however one comes to a row, it is the same, and it says what the trace says. */
 import { pairs } from 'd3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { resolveScenario, stories } from '../../../api/index.ts';
 import { laneBetween, pointOn } from '../../../viz/picture/lane.ts';
@@ -58,8 +58,8 @@ describe.each(runs)('the picture of %s', (_name, ran) => {
   const { pace, lastRow, store, columns } = replay;
   const stage = fullStage(replay);
 
-  it('is the same however one came to the row', () => {
-    fc.assert(
+  it('is the same however one came to the row', async () => {
+    await fc.assert(
       fc.property(places(lastRow), anyOptions(lastRow), (visited, options) => {
         for (const i of visited) sceneAt(stage, cursorAtRow(replay, i), options);
         const last = visited.at(-1) ?? 0;
@@ -83,8 +83,8 @@ describe.each(runs)('the picture of %s', (_name, ran) => {
     }
   });
 
-  it('has every message on its lane, between its two ends', () => {
-    fc.assert(
+  it('has every message on its lane, between its two ends', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 1, noNaN: true }), anyOptions(lastRow), (share, options) => {
         const { messages, seats } = sceneAt(stage, pace.cursorAt(share * pace.lengthMs), options);
         for (const mark of messages) {

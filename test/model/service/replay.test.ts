@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { PartRequest, WriteRequest } from '../../../model/znodes/requests/request.ts';
 import { applyTransaction } from '../../../model/znodes/tree/applyTransaction.ts';
@@ -97,8 +97,8 @@ const contents = ({ nodes, ...rest }: DataTree): unknown => {
 };
 
 describe('a replay', () => {
-  it('over any snapshot that was written while transactions continued gives the tree that they gave', () => {
-    fc.assert(
+  it('over any snapshot that was written while transactions continued gives the tree that they gave', async () => {
+    await fc.assert(
       fc.property(
         written,
         fc.nat(),

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isAllowed, withoutDigests } from '../../../model/znodes/requests/accessControl.ts';
 import { authenticate, digestId } from '../../../model/znodes/requests/authentication.ts';
@@ -198,9 +198,9 @@ describe('the container manager', () => {
 });
 
 describe('identities', () => {
-  it('come from a name and the SHA-1 of name and password', () => {
+  it('come from a name and the SHA-1 of name and password', async () => {
     expect(digestId('user1:12345')).toBe('user1:+owfoSBn/am19roBPzR1/MfCblE=');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (values) => {
         const bytes = Buffer.from(values);
         const digest = createHash('sha1').update(bytes).digest('base64');

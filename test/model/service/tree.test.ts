@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { WriteRequest } from '../../../model/znodes/requests/request.ts';
 import { type DataTree, emptyTree, znodeAt } from '../../../model/znodes/tree/dataTree.ts';
@@ -219,8 +219,8 @@ const request: fc.Arbitrary<WriteRequest> = fc.oneof(
 );
 
 describe('the tree', () => {
-  it('answers and holds what a naive model does, whatever is written', () => {
-    fc.assert(
+  it('answers and holds what a naive model does, whatever is written', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(request, fc.constantFrom('s1', 's2')), { maxLength: 60 }), (writes) => {
         const leader = new TestLeader();
         const naive = new NaiveTree();

@@ -1,5 +1,5 @@
 /** Requests and replies as ZooKeeper's clients and servers write them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Reply } from '../../../model/znodes/requests/reply.ts';
 import type { Request, SentRequest } from '../../../model/znodes/requests/request.ts';
@@ -141,9 +141,9 @@ describe('requests', () => {
     for (const request of requests) expect(readBack(request)).toEqual(request);
   });
 
-  it('reports bytes that are not a request, and nothing else', () => {
+  it('reports bytes that are not a request, and nothing else', async () => {
     const types = Object.keys(opcodes) as (keyof typeof opcodes)[];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...types), fc.uint8Array({ maxLength: 60 }), (type, bytes) => {
         expect(problemOf(() => readRequest(type, new JuteReader(bytes)))).toMatch(
           /^(?:none|MalformedFrame)$/,
@@ -214,12 +214,12 @@ describe('replies', () => {
 });
 
 describe('a connection', () => {
-  it('gives the same frames however its bytes are cut', () => {
+  it('gives the same frames however its bytes are cut', async () => {
     const requests = [1, 2, 3].map((xid) =>
       requestFrame(xid, { type: 'getACL', path: `/${'x'.repeat(xid)}` }),
     );
     const stream = new Uint8Array(Buffer.concat(requests));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(stream.length), { maxLength: 6 }), (cuts) => {
         const splitter = new FrameSplitter(1_000);
         const places = [0, ...cuts.toSorted((a, b) => a - b), stream.length];

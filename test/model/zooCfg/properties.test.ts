@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Property, readProperties } from '../../../model/configuration/zooCfg/properties.ts';
 import { isQuick } from '../../support/amount.ts';
@@ -131,7 +131,7 @@ describe('a file of properties', () => {
     ]);
   });
 
-  it('reads back whatever is written in it, however it is written', () => {
+  it('reads back whatever is written in it, however it is written', async () => {
     const entry = fc.record({
       key: fc.string({ unit: 'binary', maxLength: 8 }).filter((key) => key !== ''),
       value: fc.string({ unit: 'binary', maxLength: 8 }),
@@ -141,7 +141,7 @@ describe('a file of properties', () => {
       folded: fc.nat(20),
     });
     const list = fc.uniqueArray(entry, { selector: ({ key }) => key, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(list, (entries) => {
         const text = entries
           .map(({ key, value, before, separator, after, folded }) => {

@@ -60,7 +60,7 @@ export function replay(scenario, untilUs) {
   const trace = (run.world.trace = new Trace());
   const states = () => Object.fromEntries(run.world.servers.map((id) => [id, stateOf(run.world, id)]));
   const rows = [];
-  for (let before = states(); run.step(untilUs); ) {
+  for (let before = states(); run.step(untilUs);) {
     const after = states();
     while (rows.length < trace.length) rows.push({ ...trace.row(rows.length), before, after });
     before = after;

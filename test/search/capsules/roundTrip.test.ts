@@ -1,6 +1,6 @@
 /** Writing and reading, packing and unpacking do not change a capsule. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   at,
@@ -144,16 +144,16 @@ const anyCapsule = fc
   .map((parts): Capsule => ({ ...(dozenCapsule as Capsule), ...parts }));
 
 describe('any capsule', () => {
-  it('is read as it was written', () => {
-    fc.assert(
+  it('is read as it was written', async () => {
+    await fc.assert(
       fc.property(anyCapsule, (capsule) => {
         expect(readCapsule(writeCapsule(capsule))).toEqual(JSON.parse(JSON.stringify(capsule)));
       }),
     );
   });
 
-  it('is unchanged by a link, except for the hash tree', () => {
-    fc.assert(
+  it('is unchanged by a link, except for the hash tree', async () => {
+    await fc.assert(
       fc.property(anyCapsule, (capsule) => {
         const { leaves: _leaves, ...kept } = capsule;
         expect(capsuleFromLink(capsuleToLink(capsule))).toMatchObject(

@@ -2,8 +2,7 @@
 import type { NodeLine } from '../../trace/inspection.ts';
 
 export type TreeStep =
-  | { readonly type: 'toggle'; readonly key: string }
-  | { readonly type: 'goTo'; readonly index: number };
+  { readonly type: 'toggle'; readonly key: string } | { readonly type: 'goTo'; readonly index: number };
 
 /**
  * @param lines - Those that are loaded.

@@ -32,7 +32,7 @@ export function sequence(from: number, to: number): readonly string[] {
 
 export function expand(word: string, scope: Scope, mode: 'split' | 'whole' | 'quoted' = 'whole'): string {
   let text = '';
-  for (let at = 0; at < word.length; ) {
+  for (let at = 0; at < word.length;) {
     const name = word[at] === '$' ? /^\$(?:[A-Za-z_]\w*|[\d@*?#$!])/.exec(word.slice(at))?.[0] : undefined;
     const isPlain = mode === 'quoted' && word[at] === "'";
     const end = name === undefined ? (isPlain ? at + 1 : endOfPart(word, at)) : at + name.length;

@@ -3,7 +3,7 @@ import type { Translation } from '../../../../api/index.ts';
 import type { queueInEnglish } from '../queue.ts';
 
 export const queueInChinese: Translation<typeof queueInEnglish> = {
-  'wrong.queuePackages': () => '--queue 需要两个软件包：npm install bullmq@6 ioredis@5',
+  'wrong.queuePackages': () => '--queue 需要两个软件包：npm install bullmq@6 ioredis@6',
   'wrong.queue': (p) =>
     `${p.option}：应为 Redis 服务器的地址，例如 redis://localhost:6379 或 redis://:密码@主机:端口/数据库`,
   'wrong.queueTls': (p) =>

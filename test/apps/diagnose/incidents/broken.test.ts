@@ -1,6 +1,6 @@
 /** Real servers of 3.8.0 that were broken in many ways: the answer from their whole logs, and from what is left when lines are removed. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { reportOf } from '../../../../apps/diagnose/logs/report.ts';
 import { isFull, isQuick, quickly } from '../../../support/amount.ts';
@@ -97,11 +97,11 @@ describe.each([
   // The clocks of that one differ by hours, so its times are not those of its truth.
   ['incidents', namesIn('incidents').filter((name) => name !== 'partial-partition')],
 ])('with lines removed from the logs in %s', (folder, names) => {
-  it('the answer may become "not known", and never wrong', () => {
+  it('the answer may become "not known", and never wrong', async () => {
     const anyCase = fc
       .constantFrom(...names)
       .chain((name) => fc.tuple(fc.constant(name), anyRemainder(logsOf(name, folder))));
-    fc.assert(
+    await fc.assert(
       fc.property(anyCase, ([name, left]: [string, () => Logs]) => {
         expect(untruthsIn(left(), logsOf(name, folder), truthIn(folder, name))).toEqual([]);
       }),

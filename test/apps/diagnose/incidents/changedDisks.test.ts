@@ -1,7 +1,7 @@
 /** Recorded ensembles with random changes: `diagnose` answers or refuses, and calls nothing safe that it has doubts about. */
 import { cpSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { releases } from '../../../../model/index.ts';
 import { zablab } from '../../../cli/terminal.ts';
@@ -73,7 +73,7 @@ it('changed directories get an answer, or one line and exit 2', async () => {
   const directory = join(root, 'copy');
   const codes = new Set<number>();
   await fc.assert(
-    fc.asyncProperty(fc.noBias(changes), async ({ recorded, release, damaged, entries }) => {
+    fc.property(fc.noBias(changes), async ({ recorded, release, damaged, entries }) => {
       rmSync(directory, { recursive: true, force: true });
       for (const server of SERVERS)
         cpSync(join(root, recorded, server), join(directory, server), { recursive: true });

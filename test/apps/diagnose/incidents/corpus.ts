@@ -9,7 +9,7 @@ const BLOCK = 512;
 function filesOf(tar: Buffer): ReadonlyMap<string, Buffer> {
   const found = new Map<string, Buffer>();
   const field = (at: number, length: number) => tar.toString('latin1', at, at + length).split('\0')[0] ?? '';
-  for (let at = 0; field(at, 100) !== ''; ) {
+  for (let at = 0; field(at, 100) !== '';) {
     const size = Number.parseInt(field(at + 124, 12), 8);
     if (field(at + 156, 1) === '0') found.set(field(at + 2, 98), tar.subarray(at + BLOCK, at + BLOCK + size));
     at += BLOCK + Math.ceil(size / BLOCK) * BLOCK;

@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { flipped, int, log, record, records, snapshot, zxid } from './madeDisks.ts';
 
 /** The folders `version-2` of a server. They may be the same. */

@@ -1,7 +1,7 @@
 /** The recorded data directories against real starts from them, and the same directories with damage. */
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { lengthOf } from '../../../../apps/diagnose/disks/histories.ts';
 import { SnapshotReader } from '../../../../apps/diagnose/disks/snapshot.ts';
@@ -149,8 +149,8 @@ describe('the readers', () => {
     return reader.end();
   }
 
-  it('keep of a log that is cut anywhere the records before the cut', () => {
-    fc.assert(
+  it('keep of a log that is cut anywhere the records before the cut', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 16, max: 800 }), size, (end, pieceBytes) => {
         const read = inPieces(new TransactionLogReader(rules), log.subarray(0, end), pieceBytes);
         expect(read).toEqual(inPieces(new TransactionLogReader(rules), log.subarray(0, end), end));
@@ -160,12 +160,12 @@ describe('the readers', () => {
     );
   });
 
-  it('notice any changed byte in a record, or in a snapshot up to its first checksum', () => {
+  it('notice any changed byte in a record, or in a snapshot up to its first checksum', async () => {
     // The string after that checksum, the digest and its seal.
     const checked = snapshot.length - 5 - 20 - 13;
     const changed = (bytes: Buffer, at: number, bits: number) =>
       bytes.map((byte, index) => (index === at ? byte ^ bits : byte));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 16, max: 580 }),
         fc.integer({ min: 1, max: 255 }),
@@ -183,8 +183,8 @@ describe('the readers', () => {
     );
   });
 
-  it('find nothing in random bytes', () => {
-    fc.assert(
+  it('find nothing in random bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300, size: 'max' }), size, (bytes, pieceBytes) => {
         expect(
           inPieces(new TransactionLogReader(rules), Buffer.concat([log.subarray(0, 16), bytes]), pieceBytes)

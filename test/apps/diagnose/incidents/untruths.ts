@@ -1,5 +1,5 @@
 /** Removes lines from recorded logs, and finds what the report then says that did not happen. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { logTopics } from '../../../../apps/diagnose/logs/conclusion.ts';
 import { shownMs } from '../../../../apps/diagnose/logs/outages.ts';
 import { reportOf } from '../../../../apps/diagnose/logs/report.ts';

@@ -1,5 +1,5 @@
 /** No remedy loses what the original run kept, and its figures are those of the changed run. Checked with runs of their own. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type AuthoredStep,
@@ -15,8 +15,8 @@ import {
 } from '../../../../api/index.ts';
 import { anyIncident, expectNoHarm } from '../../../apps/diagnose/incidents.ts';
 
-it('holds for random incidents', () => {
-  const remedies = fc.sample(anyIncident, { numRuns: 12, seed: 1 }).filter(expectNoHarm);
+it('holds for random incidents', async () => {
+  const remedies = (await fc.sample(anyIncident, { numRuns: 12, seed: 1 })).filter(expectNoHarm);
   expect(remedies.length).toBeGreaterThan(2);
 });
 

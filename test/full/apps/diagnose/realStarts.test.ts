@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { repository, zablab } from '../../../cli/terminal.ts';
 import { namesIn, unpacked } from '../../../apps/diagnose/incidents/corpus.ts';
@@ -78,7 +78,7 @@ it('a damaged server starts if diagnose says so, and with that last zxid', async
   const [copy, configuration] = [join(root, 'copy'), join(root, 'zoo.cfg')];
   const seen = { started: 0, refused: 0, uncertain: 0 };
   await fc.assert(
-    fc.asyncProperty(fc.noBias(fc.constantFrom(...recorded)), damage, async (name, changes) => {
+    fc.property(fc.noBias(fc.constantFrom(...recorded)), damage, async (name, changes) => {
       rmSync(copy, { recursive: true, force: true });
       cpSync(join(root, name), copy, { recursive: true });
       const databases = databasesOf(copy);

@@ -2,7 +2,7 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { deriveStory } from '../../../../../apps/diagnose/logs/deriveStory.ts';
 import { LogReader, type ReadLog } from '../../../../../apps/diagnose/logs/logReader.ts';
@@ -222,13 +222,13 @@ describe('a few lines of one server', () => {
 describe('the reader', () => {
   const text = textOf('incidents/leader-paused/compose.log');
 
-  it('does not depend on where its pieces end', () => {
+  it('does not depend on where its pieces end', async () => {
     const eventsOf = ({ streams, lines }: ReadLog) => [
       lines,
       streams.map(({ events }) => events.map(({ kind, line, reason }) => `${kind} ${line} ${reason}`)),
     ];
     const whole = eventsOf(read(text));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 7, max: 9_000 }), (size) => {
         const reader = new LogReader('zk.log');
         for (let at = 0; at < text.length; at += size) reader.read(text.slice(at, at + size));
@@ -238,12 +238,12 @@ describe('the reader', () => {
     );
   });
 
-  it('answers for any mixture of whole and damaged lines', () => {
+  it('answers for any mixture of whole and damaged lines', async () => {
     const lines = text.split('\n').filter((line) => messages.some((row) => line.includes(row.text)));
     const anyLine = fc
       .tuple(fc.constantFrom(...lines), fc.nat(600), fc.string())
       .map(([line, end, junk]) => line.slice(0, end) + junk);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyLine, { maxLength: 60, size: 'max' }), (mixed) => {
         const timeline = timelineFrom([['zk.log', mixed.join('\n')]]);
         for (const { sources } of reportOf(timeline).leaders)
@@ -253,8 +253,8 @@ describe('the reader', () => {
     );
   });
 
-  it('reads the times that it writes', () => {
-    fc.assert(
+  it('reads the times that it writes', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 4e12 }), (at) => {
         expect([isoTime(at), timeIn(isoTime(at))]).toEqual([new Date(at).toISOString(), at]);
       }),

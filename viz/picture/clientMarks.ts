@@ -31,8 +31,10 @@ export interface ClientMark extends Point {
   readonly link: { readonly path: string; readonly state: 'dialled' | 'open' | 'cut' } | null;
 }
 
-/** @returns What a read has found, or why a request was refused: the same in every language. */
-function resultOf({ last }: ClientView): string {
+/** @returns What a read has found, why a request was refused, or that the session has expired. */
+export function resultOf(client: ClientView, words: PictureWords): string {
+  if (outcomeOf(client) === 'expired') return words.sessionExpired;
+  const { last } = client;
   if (last === null) return '';
   const { outcome, operation } = last;
   return outcome.kind === 'answered' && operation?.type === 'get'
@@ -83,10 +85,7 @@ export function clientMarks(
           ? name
           : (typeof client.label === 'string' && fitted(name, width)) || clientSign(client.label),
       padlock: layers.has('locks') ? padlock : null,
-      result: fitted(
-        outcome === 'expired' ? words.sessionExpired : resultOf(client),
-        Math.min(width - AROUND, right - x - AROUND / 2),
-      ),
+      result: fitted(resultOf(client, words), Math.min(width - AROUND, right - x - AROUND / 2)),
       x,
       y,
       radius,

@@ -10,6 +10,7 @@ import { ballotCastBy, lookOf, type ServerView, standingOf } from '../trace/serv
 import { tallyOf } from '../trace/tally.ts';
 import type { Words } from '../words/words.ts';
 import { outcomeOf } from '../trace/outcome.ts';
+import { resultOf } from './clientMarks.ts';
 
 /** @returns By the numbers of the processes. */
 export function processNames({ state, replay, i }: Shown, words: Words): ReadonlyMap<ProcessId, string> {
@@ -66,6 +67,7 @@ const clientName = ({ client, holds, believes, watches }: ClientService, words: 
     server: client.link?.server ?? null,
     standing: clientStanding(client),
     outcome: outcomeOf(client),
+    result: resultOf(client, words.rooms.cluster),
     holds,
     believes,
     watches,

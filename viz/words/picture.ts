@@ -118,12 +118,14 @@ export const clusterInEnglish = {
     server: number | null;
     standing: ClientStanding;
     outcome: ClientOutcome;
+    result: string;
     holds: readonly string[];
     believes: readonly string[];
     watches: readonly string[];
   }): string =>
     [
       clientText(p.client, 'Client'),
+      p.result === '' ? null : p.result,
       clientStandings[p.standing](p.server),
       outcomes[p.outcome],
       ...p.holds.map((path) => `holds ${path}`),

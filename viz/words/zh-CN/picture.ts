@@ -93,9 +93,10 @@ export const clusterInChinese: typeof clusterInEnglish = {
     ]
       .filter((part) => part !== null)
       .join('，'),
-  clientName: ({ client, server, standing, outcome, holds, believes, watches }) =>
+  clientName: ({ client, server, standing, outcome, result, holds, believes, watches }) =>
     [
       clientText(client, '客户端'),
+      result === '' ? null : result,
       clientStandings[standing](server),
       outcomes[outcome],
       ...holds.map((path) => `持有 ${path}`),

@@ -10,15 +10,15 @@ import { passingLatency, passingWorld } from './workloads/passing.ts';
 import { yardstick } from './yardstick.ts';
 
 /**
- * How many events of a bare heap loop take as long as one of each, as this program printed it on an AMD EPYC with Node 20. Write new
+ * How many events of a bare heap loop take as long as one of each, as this program printed it on an AMD EPYC with Node 26. Write new
  * values here when a change is meant to move them.
  */
 const RECORDED = {
-  kernel: 3.1,
+  kernel: 3.8,
   broadcast: 25,
-  idle: 87,
-  leaderReplaced: 5_400,
-  randomRuns: 150_000,
+  idle: 105,
+  leaderReplaced: 7_000,
+  randomRuns: 176_000,
 };
 
 type Name = keyof typeof RECORDED;

@@ -1,0 +1,2 @@
+export const story = 'pair.yaml';
+export const always = ({ servers }) => servers.every((server) => !server.exists('/a'));

@@ -3,6 +3,7 @@ import type { TextsOf } from '../../scenarios/text/catalogue.ts';
 import { translated } from '../../scenarios/text/translated.ts';
 import type { Context } from '../terminal/context.ts';
 import type { FileKinds } from '../../scenarios/story/syntax/fileKinds.ts';
+import type { OutputKind } from '../files/outputKinds.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 
 /** What is typed, and what it means. A list of pairs, if the first column is translated too. */
@@ -32,6 +33,8 @@ export interface Rules {
   readonly inputs?: readonly ('model' | 'clients' | 'story' | 'program' | 'command')[];
   /** `run`: each command that repeats a run has it. `search`: it selects or judges the runs. */
   readonly determines?: 'run' | 'search';
+  /** It names an output file, which may exist only if it is empty or of one of these kinds. */
+  readonly writes?: readonly OutputKind[];
   /** It works for saved commands, and is not in the help. */
   readonly isUnlisted?: true;
 }

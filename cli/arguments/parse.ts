@@ -34,7 +34,8 @@ export function parse(
       options[key] = true;
     } else {
       const value = attached ?? rest.shift();
-      if (value === undefined)
+      // In `--trace --json`, the name of the file is missing.
+      if (value === undefined || (option.writes !== undefined && attached === undefined && isOption(value)))
         throw new InputError({
           id: 'wrong.optionWithoutValue',
           params: { option: name, example: option.example },

@@ -63,6 +63,7 @@ export const liveOptions = {
     'FILE',
     'night.ndjson',
     'record what clients send in this file, which zablab run, view and explain can replay',
+    { writes: ['recording'] },
   ),
 };
 
@@ -73,9 +74,13 @@ export const strict = flag('for CI: exit with 1 if a failure was found, and with
 
 /** Of every command that checks something. `Reports` writes them. */
 export const reportOptions = {
-  junit: valued('FILE', 'report.xml', 'write a JUnit report; its durations are virtual time'),
-  sarif: valued('FILE', 'report.sarif', 'write a SARIF report, for example for GitHub code scanning'),
-  summary: valued('FILE', 'summary.md', 'write a summary in Markdown'),
+  junit: valued('FILE', 'report.xml', 'write a JUnit report; its durations are virtual time', {
+    writes: ['junit'],
+  }),
+  sarif: valued('FILE', 'report.sarif', 'write a SARIF report, for example for GitHub code scanning', {
+    writes: ['sarif'],
+  }),
+  summary: valued('FILE', 'summary.md', 'write a summary in Markdown', { writes: ['summary'] }),
   json,
 };
 

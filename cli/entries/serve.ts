@@ -27,6 +27,7 @@ import { standInsOf, standInWarnings } from '../../scenarios/story/resolve/stand
 import { settingsIn } from '../../scenarios/story/settings.ts';
 import { wrongArgument } from '../../scenarios/text/mistakes/wrongArgument.ts';
 import { openOutput } from '../files/files.ts';
+import { requireNoOtherContent } from '../files/outputKinds.ts';
 import { answerVerb, unfired } from '../live/serve/answerVerb.ts';
 import { EnsembleServer, type ServerNews } from '../live/serve/ensembleServer.ts';
 import { Recorder } from '../live/serve/recorder.ts';
@@ -196,10 +197,13 @@ function report(news: ServerNews, { unasserted }: Checks): void {
 }
 
 /** The ensemble keeps running: a full disk must not end the tests. */
-const recorderOf = (path: string): Recorder =>
-  new Recorder(openOutput(path, 'record', { directory: process.cwd() }, 'append'), (why) =>
+function recorderOf(path: string): Recorder {
+  const directory = process.cwd();
+  requireNoOtherContent(path, 'record', ['recording'], directory);
+  return new Recorder(openOutput(path, 'record', { directory }, 'append'), (why) =>
     process.emitWarning(`${path} is no longer being recorded: ${why}`),
   );
+}
 
 function storyOf({ set = {}, stopped = [], ...options }: ServeOptions): Scenario {
   const settings = settingsIn<string>(set);

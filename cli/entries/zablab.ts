@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type Language, suggest } from '../../api/index.ts';
-import type { Command } from '../arguments/declaration.ts';
+import { type Command, optionName, type Options, type Values } from '../arguments/declaration.ts';
 import { isOption, misplacedOption, parse } from '../arguments/parse.ts';
 import { commands } from '../commands/commandTable.ts';
 import { type Context, contextOf, languageFor, ownVersion, unwrittenLine } from '../terminal/context.ts';
@@ -80,7 +80,6 @@ async function perform(command: Command, argv: readonly string[], context: Conte
   let how: 'refused' | 'thrown' = 'refused';
   try {
     const { words, options } = parse(argv.toSpliced(argv.indexOf(command.name), 1), command, commands);
-    how = 'thrown';
     // An output must not replace an argument, however the command reads it.
     for (const word of words.filter(
       (one) => command.argument?.takes !== undefined && existsSync(resolve(context.io.directory, one)),
@@ -92,6 +91,8 @@ async function perform(command: Command, argv: readonly string[], context: Conte
       );
     // Refuses a wrong option, whether or not the action reads it.
     valuesOf(command.options, options);
+    await protectFiles(command, options, context.io.directory);
+    how = 'thrown';
     const action = await command.load();
     let code: number;
     try {
@@ -107,6 +108,16 @@ async function perform(command: Command, argv: readonly string[], context: Conte
   } catch (error) {
     await leaveReports({ how, error });
     throw error;
+  }
+}
+
+/** @throws InputError if an option names an output file that holds something else. */
+async function protectFiles(command: Command, typed: Values<Options>, directory: string): Promise<void> {
+  for (const [key, { writes }] of Object.entries(command.options)) {
+    const path = typed[key];
+    if (writes === undefined || typeof path !== 'string') continue;
+    const { requireNoOtherContent } = await import('../files/outputKinds.ts');
+    requireNoOtherContent(path, optionName(key), writes, directory);
   }
 }
 

@@ -146,7 +146,7 @@ export function* chunksOf(path: string, shown: string): Generator<Buffer, void> 
 }
 
 /** @returns The content, cut after `bytesMax + 1` bytes. */
-function joined(chunks: Iterable<Buffer>, shown: string, bytesMax: number): Buffer {
+export function joined(chunks: Iterable<Buffer>, shown: string, bytesMax: number): Buffer {
   const all: Buffer[] = [];
   let length = 0;
   for (const chunk of chunks) {

@@ -1,9 +1,10 @@
 /** The folder in which a campaign saves its capsules. It is created with the first one. */
 import { accessSync, constants, statSync } from 'node:fs';
-import { dirname, extname, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { type Scenario, writeStory } from '../../api/index.ts';
 import { InputError, systemCode } from '../terminal/errors.ts';
 import { keepOutput, openOutput, type Place, writeOutput } from '../files/files.ts';
+import { markedJson, markedYaml } from '../files/outputKinds.ts';
 import { joinShown } from '../terminal/oneLine.ts';
 import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 
@@ -92,12 +93,13 @@ export function outWriter(
   return (content) => writeOutput(out, option, content, { ...place, usedFiles: [] });
 }
 
-/** As `outWriter`, for a story in the format that the name of the file says. */
+/** As `outWriter`, for a story. */
 export function storyWriter(out: string, io: Place): (story: Scenario) => boolean {
   const write = outWriter(out, io);
-  const extension = extname(out).toLowerCase();
-  if (!['.yaml', '.yml', '.json'].includes(extension))
-    throw new InputError({ id: 'wrong.outStory', params: { path: out } });
-  return (story) =>
-    write(extension === '.json' ? `${JSON.stringify(story, null, 2)}\n` : writeStory(withShownNames(story)));
+  if (!/\.(?:ya?ml|json)$/i.test(out)) throw new InputError({ id: 'wrong.outStory', params: { path: out } });
+  return (story) => write(storyText(story, out));
 }
+
+/** @returns The story for `--out`, in the format that the name of the file says. */
+export const storyText = (story: Scenario, out: string): string =>
+  /\.json$/i.test(out) ? markedJson(story) : markedYaml(writeStory(withShownNames(story)));

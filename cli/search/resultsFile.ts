@@ -5,7 +5,6 @@ import { relative, resolve } from 'node:path';
 import { type Path, type Position, writeSteps } from '../../api/index.ts';
 import { openOutput, type OutputFile, type Place } from '../files/files.ts';
 import { type Context, ownVersion } from '../terminal/context.ts';
-import { InputError } from '../terminal/errors.ts';
 import { BUILD } from '../../scenarios/run/version.ts';
 import type { ChunkStore, StoredChunk, TimedChunk } from './campaign.ts';
 import { damageIn, type FailureReport } from './failureReport.ts';
@@ -19,8 +18,6 @@ export const CHUNK_RUNS = 100;
 
 /** For campaigns with a queue, which should always be able to continue. */
 export const DEFAULT_RESULTS = 'zablab-results.ndjson';
-
-const BEGINNING = '{"type":"campaign"';
 
 /** No chunk has more runs. */
 const RUNS_MAX = 1_023;
@@ -46,7 +43,7 @@ export class ResultsFile implements ChunkStore {
   /** Written before the first result, so that a campaign that cannot start leaves the file as it was. */
   private heading: string;
 
-  /** @throws InputError if the file cannot be written, or holds something else. */
+  /** @throws InputError if the file cannot be written. */
   constructor(shown: string, searched: Searched, place: Place) {
     const { build } = this;
     const { drawOptions, options, plan, objections = [] } = searched;
@@ -134,19 +131,13 @@ export class ResultsFile implements ChunkStore {
 
   private index(): void {
     const ofOtherBuilds = new Set<string>();
-    let hasResults = false;
     for (const { line, offset } of readResults(this.bytesFrom(0, 1_048_576), this.shown)) {
-      hasResults ||= line !== null;
       if (line?.type === 'campaign' && line.build !== this.build) ofOtherBuilds.add(line.campaign);
       if (line?.type !== 'chunk') continue;
       if (ofOtherBuilds.has(line.campaign)) this.runsOfOtherBuilds += line.runs;
       if (line.campaign === this.campaign && line.runs > 0 && line.runs <= RUNS_MAX)
         this.offsets.set(keyOf(line.from, line.runs), offset);
     }
-    const [first = Buffer.alloc(0)] = this.bytesFrom(0, BEGINNING.length);
-    // Its first line may be incomplete.
-    if (!hasResults && !BEGINNING.startsWith(first.toString().trim()))
-      throw new InputError({ id: 'wrong.noResults', params: { path: this.shown } });
     // The process may have been killed while it wrote a line.
     const [last = '\n'] = this.bytesFrom(Math.max(0, statSync(this.path).size - 1), 1);
     if (last.toString() !== '\n') this.heading = `\n${this.heading}`;

@@ -120,6 +120,7 @@ export const searchOptions = {
     'FILE',
     'results.ndjson',
     'append the results to this file, for "zablab report". If the file already has results, the search resumes after them. A search with --exec does not resume, but starts from the beginning',
+    { writes: ['results'] },
   ),
   detail: flag('list each property, and how many times it was checked', NOT_OF_EXEC),
   exec: valued(

@@ -41,11 +41,20 @@ it.each([
   (canLink ? symlinkSync : linkSync)(join(directory, 's.yaml'), join(directory, 'link.yaml'));
   linkSync(join(directory, 's.yaml'), join(directory, 'hard.yaml'));
   const { code, err } = await typed(line);
-  expect(err).toMatch(
-    /^zablab: --\w+ \S+: this file is an input of the command, and would be overwritten\n$/,
-  );
+  expect(err).toMatch(/^zablab: (--\w+) \S+: this file holds something that \1 did not write, .*\n$/);
   expect(code).toBe(2);
   for (const [name, text] of Object.entries(files)) expect(read(name)).toBe(text);
+});
+
+it('an earlier output is not replaced while it is an input', async () => {
+  const { read, typed } = place();
+  await typed('run p.mjs --record r.ndjson');
+  const recording = read('r.ndjson');
+  expect(await typed('run p.mjs --story r.ndjson --record r.ndjson')).toMatchObject({
+    code: 2,
+    err: 'zablab: --record r.ndjson: this file is an input of the command, and would be overwritten\n',
+  });
+  expect(read('r.ndjson')).toBe(recording);
 });
 
 it('two options cannot name one file, and nothing is left behind', async () => {

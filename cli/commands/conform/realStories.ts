@@ -212,8 +212,8 @@ async function* playAll(
 /** An earlier run of the same story stays. @returns The new folder, as it is shown. */
 function keep(folder: string, out: string, name: string, directory: string): string {
   let shown = joinShown(out, name);
-  for (let number = 2; existsSync(resolve(directory, shown)); number++)
-    shown = joinShown(out, `${name}-${number}`);
+  const isTaken = (): boolean => ['', '.part'].some((end) => existsSync(resolve(directory, shown + end)));
+  for (let number = 2; isTaken(); number++) shown = joinShown(out, `${name}-${number}`);
   const path = resolve(directory, shown);
   try {
     cpSync(folder, `${path}.part`, { recursive: true });

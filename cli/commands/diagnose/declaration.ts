@@ -19,6 +19,7 @@ export const diagnoseCommand = {
       'FILE',
       'story.yaml',
       'write a story (.yaml, .json): your story with the remedy applied, or a story reconstructed from the logs or data directories',
+      { writes: ['story'] },
     ),
     strict,
     json,

@@ -29,7 +29,9 @@ export const exploreCommand = {
     states: valued('N', '5000000', 'stop after this many states (default: 1000000)', {
       read: integer(1, 100_000_000),
     }),
-    save: valued('FILE', 'search.bin', 'save the progress in this file; if the file exists, resume from it'),
+    save: valued('FILE', 'search.bin', 'save the progress in this file; if the file exists, resume from it', {
+      writes: ['search'],
+    }),
     out: valued('FOLDER', 'failures', 'folder for failures (default: zablab-failures)'),
     detail: flag('list each property, and how many times it was checked'),
     json,

@@ -1,6 +1,6 @@
 /** A search through every order in a file, to continue with later. */
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import type { Exploration, SavedSearch } from '../../../api/index.ts';
@@ -41,7 +41,8 @@ export class SearchFile {
     const { directory } = io;
     this.shown = shown;
     this.write = outWriter(shown, io, '--save');
-    this.existing = existsSync(resolve(directory, shown)) ? openFile(shown, ['search'], { directory }) : null;
+    const size = statSync(resolve(directory, shown), { throwIfNoEntry: false })?.size ?? 0;
+    this.existing = size > 0 ? openFile(shown, ['search'], { directory }) : null;
   }
 
   holds({ identity }: Exploration): boolean {

@@ -5,19 +5,16 @@ import { resolve } from 'node:path';
 import type { Language } from '../../../api/index.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import { openOutput, type OutputFile } from '../../files/files.ts';
-import { openFile } from '../../files/inputFile.ts';
 import type { Judged } from '../../output/report/record.ts';
 import { BUILD } from '../../../scenarios/run/version.ts';
 import {
   type KnownFailure,
   placeField,
   placesOf,
-  readResults,
   type ResultLine,
   RESULTS_VERSION,
 } from '../../search/resultLines.ts';
 import { contextOf, ownVersion } from '../../terminal/context.ts';
-import { InputError } from '../../terminal/errors.ts';
 import type { Io } from '../../terminal/io.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { entryText } from './execDocuments.ts';
@@ -40,7 +37,6 @@ export class ExecResults {
     const { directory } = io;
     const stats = statOf(resolve(directory, shown));
     const isUsed = stats?.isFile() === true && stats.size > 0;
-    if (isUsed) requireResults(shown, directory);
     this.file = openOutput(shown, '--results', io, 'append');
     // The last line may be incomplete.
     if (isUsed) this.file.write('\n');
@@ -121,9 +117,3 @@ export class ExecResults {
 
 /** `openOutput` reports a path that cannot be used. */
 const statOf = (path: string) => ifPossible(() => statSync(path));
-
-function requireResults(shown: string, directory: string): void {
-  for (const { line } of readResults(openFile(shown, ['results'], { directory }).chunks(), shown))
-    if (line !== null) return;
-  throw new InputError({ id: 'wrong.noResults', params: { path: shown } });
-}

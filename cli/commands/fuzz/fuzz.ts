@@ -1,7 +1,5 @@
 /** `zablab fuzz`: runs many random stories, and reports each failure as a short story. */
 import { accountOfNotices } from '../../../apps/diagnose/configuration/notices.ts';
-import { existsSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
 import {
   badIn,
   describeSwarm,
@@ -13,7 +11,7 @@ import {
   tellWarning,
 } from '../../../api/index.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
-import { openFile } from '../../files/inputFile.ts';
+import { requireNoOtherContent } from '../../files/outputKinds.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
 import { errorOf, Interruption } from '../../search/fuzzTask.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
@@ -264,7 +262,7 @@ async function openPool(
 ): Promise<{ readonly pool: WorkerPool; readonly results: ResultsFile | null }> {
   const { directory } = context.io;
   const shown = typed ?? (queue === null ? null : DEFAULT_RESULTS);
-  if (shown !== null && isFile(resolve(directory, shown))) openFile(shown, ['results'], { directory });
+  if (shown === DEFAULT_RESULTS) requireNoOtherContent(shown, '--results', ['results'], directory);
   const results = shown === null ? null : new ResultsFile(shown, { ...setting, positionOf }, context.io);
   const pool =
     queue === null
@@ -278,8 +276,6 @@ async function openPool(
   results?.begin();
   return { pool, results };
 }
-
-const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
 /** Says at once when a property is violated, and when a failure has led to a harm. */
 function progressOf(setting: FuzzSetting, context: Context): Omit<Surroundings, 'origin'> {

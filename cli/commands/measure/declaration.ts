@@ -36,8 +36,11 @@ export const measureCommand = {
       'FILE',
       'outages.svg',
       'plot the outages in an SVG file; with --set, the settings side by side',
+      { writes: ['picture'] },
     ),
-    out: valued('FILE', 'story.yaml', 'write the run with the longest outage as a story'),
+    out: valued('FILE', 'story.yaml', 'write the run with the longest outage as a story', {
+      writes: ['story'],
+    }),
     strict,
     json,
   },

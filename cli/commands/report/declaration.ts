@@ -16,6 +16,7 @@ export const reportCommand = {
       'FILE',
       'report.html',
       'the HTML file to write (default: zablab-report.html); it is self-contained and has no scripts',
+      { writes: ['report'] },
     ),
     strict: flag(
       'for CI: exit with 0 only if the searches passed, all planned runs are present, and all come from the same build of zablab',

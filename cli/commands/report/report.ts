@@ -1,5 +1,4 @@
 /** `zablab report`: merges results of campaigns into one HTML file. */
-import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { OptionsOf } from '../../arguments/declaration.ts';
@@ -7,6 +6,7 @@ import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { keepOutput, openOutput } from '../../files/files.ts';
 import { type InputFile, openFile } from '../../files/inputFile.ts';
+import { holdsOutput, REPORT_MARK } from '../../files/outputKinds.ts';
 import { listNotes } from '../../output/report/markdown.ts';
 import { placedText, problemsOf } from '../../output/report/problems.ts';
 import { Reports } from '../../output/report/reports.ts';
@@ -26,9 +26,6 @@ import { listenForInterrupt } from '../../terminal/io.ts';
 import { limitTexts } from '../../output/report/judgedRuns.ts';
 
 const DEFAULT_OUT = 'zablab-report.html';
-/** Ends each page. A file of the default name is replaced only if it is an earlier page. */
-const MARK = '<!-- written by zablab report -->\n';
-const PAGE_BYTES_MAX = 100_000_000;
 /** Between two of so many lines, an interruption is noticed. */
 const LINES_IN_SLICE = 10_000;
 
@@ -40,7 +37,7 @@ export async function report(
 ): Promise<number> {
   const { io } = context;
   const { out, strict = false } = options;
-  const isReplaced = out !== undefined || isEarlierPage(resolve(io.directory, DEFAULT_OUT));
+  const isReplaced = out !== undefined || holdsOutput(resolve(io.directory, DEFAULT_OUT), ['report']);
   const { isInterrupted } = listenForInterrupt(io);
   const file = isReplaced ? openOutput(out ?? DEFAULT_OUT, '--out', io) : null;
   const reports = new Reports(options, [], context);
@@ -48,7 +45,7 @@ export async function report(
   const results = await merged(inputs, isInterrupted);
   if (results === null) return EXIT.interrupted;
   const checked = resultsRecord(files, results, context);
-  const page = campaignReport(results, context, checked) + MARK;
+  const page = campaignReport(results, context, checked) + REPORT_MARK;
   const named = file?.finish(page) === true ? (out ?? DEFAULT_OUT) : null;
   const path = file === null ? keepOutput(DEFAULT_OUT, page, io) : named;
   const { runs, found, violated, coverage, damaged } = results;
@@ -94,11 +91,6 @@ export async function report(
     complete: isComplete,
   });
   return strict ? exitCodeOf(checked.account) : isComplete ? EXIT.ok : EXIT.incomplete;
-}
-
-function isEarlierPage(path: string): boolean {
-  const stats = existsSync(path) ? statSync(path) : null;
-  return stats?.isFile() === true && stats.size < PAGE_BYTES_MAX && readFileSync(path, 'utf8').endsWith(MARK);
 }
 
 /** @returns Null if it was interrupted. @throws InputError about a file that contains no results. */

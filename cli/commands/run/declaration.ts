@@ -41,7 +41,7 @@ export const runCommand = {
       'FILE',
       'night.ndjson',
       'client programs only: save a recording, which zablab view, run and explain can replay',
-      { inputs: ['program'] },
+      { writes: ['recording'], inputs: ['program'] },
     ),
     long: flag('print all main decisions of the servers, even if the output is longer than a screen', {
       inputs: ['story'],
@@ -53,12 +53,13 @@ export const runCommand = {
       'FILE',
       'run.ndjson',
       'write every event to this file, one JSON object per line; the first line describes the run',
-      { inputs: ['story'] },
+      { writes: ['trace'], inputs: ['story'] },
     ),
     history: valued(
       'FILE',
       'clients.ndjson',
       'save the requests of clients and their replies, for zablab check-history',
+      { writes: ['history'] },
     ),
     fuzz: valued('N', '1000', 'client programs only: run the program up to N times with random faults', {
       inputs: ['program'],

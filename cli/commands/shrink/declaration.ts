@@ -17,7 +17,9 @@ export const shrinkCommand = {
     find: findOrProperty,
     ...faultOptions,
     maxFaults: { ...faultOptions.maxFaults, text: 'add no fault once N steps of the story begin a fault' },
-    out: valued('FILE', 'story.yaml', 'output file: a capsule (.zsim) or a story (.yaml, .json)'),
+    out: valued('FILE', 'story.yaml', 'output file: a capsule (.zsim) or a story (.yaml, .json)', {
+      writes: ['capsule', 'story'],
+    }),
     strict,
     json,
   },

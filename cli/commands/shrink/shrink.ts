@@ -7,7 +7,6 @@ import {
   type Scenario,
   type Shrunk,
   writeCapsule,
-  writeStory,
 } from '../../../api/index.ts';
 import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { type BrokenRun, brokenRunOf } from '../../../search/damage/brokenRun.ts';
@@ -16,7 +15,7 @@ import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/
 import { wordsOf } from '../../files/changes.ts';
 import { accountOfStory, withEnd } from '../../stories/prepareRun.ts';
 import { findStory } from '../../stories/storySource.ts';
-import { FailureFolder, outWriter } from '../../search/failureFolder.ts';
+import { FailureFolder, outWriter, storyText } from '../../search/failureFolder.ts';
 import { notFound, soughtBy } from '../../arguments/findOption.ts';
 import { brokenRecord } from '../../output/brokenRecord.ts';
 import { reportEntry } from '../../output/report/inquiry.ts';
@@ -32,7 +31,6 @@ import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { informed } from '../../output/strict.ts';
 import type { shrinkCommand } from './declaration.ts';
 import { shrinkMessage } from './texts.ts';
-import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 import { shrinkInThread } from '../../search/shrinking.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
 import { warnOfStory } from '../../stories/warnings.ts';
@@ -129,16 +127,15 @@ function targetOf(
     const file = isLink(word) ? 'link' : word;
     const folder = new FailureFolder(undefined, io, { byDefault: path === null ? '.' : dirname(file) });
     const name = `${basename(file, extname(file)).replace(/\.short$/, '')}.short`;
-    return (story) => folder.keep(name, textOf(story, property, '.zsim'));
+    return (story) => folder.keep(name, capsuleText(story, property));
   }
   const write = outWriter(out, io);
   if (!KNOWN.test(out)) throw new InputError(shrinkMessage('wrong.outKind', { path: out }));
-  return (story) => (write(textOf(story, property, extname(out).toLowerCase())) ? out : null);
+  const isCapsule = /\.zsim$/i.test(out);
+  return (story) => (write(isCapsule ? capsuleText(story, property) : storyText(story, out)) ? out : null);
 }
 
-function textOf(story: Scenario, property: string, extension: string): string {
-  if (extension === '.json') return `${JSON.stringify(story, null, 2)}\n`;
-  if (extension === '.yaml' || extension === '.yml') return writeStory(withShownNames(story));
+function capsuleText(story: Scenario, property: string): string {
   const capsule = capsuleOf(story, { property });
   if (capsule === null) throw new Error('what was shrunk breaks no more');
   return writeCapsule(capsule);

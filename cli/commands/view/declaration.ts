@@ -30,7 +30,7 @@ export const viewCommand = {
       'FILE.html',
       'run.html',
       'start no web server; write the page and the run into this one file',
-      { excludes: ['port', 'page'] },
+      { writes: ['page'], excludes: ['port', 'page'] },
     ),
     strict,
     json,

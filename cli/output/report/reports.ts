@@ -10,7 +10,7 @@ import type { Report } from './record.ts';
 import { sarifReport } from './sarif.ts';
 
 export const formats = { junit: junitReport, sarif: sarifReport, summary: markdownReport } as const;
-export type Format = keyof typeof formats;
+type Format = keyof typeof formats;
 export const formatNames = Object.keys(formats) as readonly Format[];
 
 type ReportOptions = { readonly [Name in Format]?: string } & {
@@ -65,15 +65,21 @@ export class Reports {
   }
 }
 
-export function writeForGitHub(report: Report, context: Context): void {
-  const { env, stderr, directory, unwritten } = context.io;
+/** Prints the annotations of GitHub Actions. */
+export function annotate(report: Report, context: Context): void {
+  const { env, stderr } = context.io;
   if (!isOnGitHub(env)) return;
   context.reported.add('github');
   // The runner reads both outputs; standard output may be a JSON document.
   for (const line of annotations(report, context))
     stderr.write(`${sealed('::')}${line.slice('::'.length)}\n`);
+}
+
+export function writeForGitHub(report: Report, context: Context): void {
+  const { env, directory, unwritten } = context.io;
+  annotate(report, context);
   const path = env['GITHUB_STEP_SUMMARY'] ?? '';
-  if (path === '') return;
+  if (path === '' || !isOnGitHub(env)) return;
   writeOutput(
     path,
     'GITHUB_STEP_SUMMARY',

@@ -1,18 +1,24 @@
 /** The reports of a command that ends without a record. Otherwise CI would read those of an earlier run. */
-import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { writeOutput } from '../../files/files.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
-import { InputError, inputErrorLine, InternalError, StoryFileError } from '../../terminal/errors.ts';
+import {
+  InputError,
+  inputErrorLine,
+  inputErrorText,
+  InternalError,
+  StoryFileError,
+} from '../../terminal/errors.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { withoutPassword, withoutPasswords } from '../../terminal/passwords.ts';
 import { jsonFields } from './json.ts';
-import { type About, type Checked, INTERRUPTED, judged } from './record.ts';
-import { type Format, formatNames, formats, writeForGitHub } from './reports.ts';
+import { type About, type Checked, INTERRUPTED, judged, type Report } from './record.ts';
+import { annotate, formatNames, formats, writeForGitHub } from './reports.ts';
 import { recordMessage } from './texts.ts';
 import { caught } from '../../../sim/data/thrown.ts';
 
-/** `refused`: the command line could not be read, so a word after `--junit` may not be meant for it. */
+/** `refused`: before the command began, so a word after `--junit` may not be meant for it. */
 export type Ending =
   { readonly how: 'refused' | 'thrown'; readonly error: unknown } | { readonly how: 'interrupted' };
 
@@ -23,20 +29,33 @@ export function reportUnfinished(
   ending: Ending,
   context: Context,
 ): void {
-  const { io, reported } = context;
+  const { reported } = context;
   const typed = argv.slice(0, argv.includes('--') ? argv.indexOf('--') : argv.length);
   const report = { command, checked: [recordOf(argv, ending, context)] };
-  const mayCreate = ending.how === 'thrown' && !isAboutOutput(ending.error);
-  // Only inputs are in the way: each output of the command has been closed.
-  const place = { ...io, usedFiles: (io.usedFiles ?? []).filter(({ option }) => option === null) };
-  for (const format of formatNames.filter((one) => !reported.has(one)))
-    for (const path of valuesOf(`--${format}`, typed))
-      if (isReport(resolve(io.directory, path), format) ?? mayCreate)
-        unlessRefused(() => writeOutput(path, `--${format}`, formats[format](report, context, {}), place));
-  if (ending.how === 'interrupted') return;
-  if (!reported.has('github')) writeForGitHub(report, context);
+  if (ending.how === 'interrupted') return writeFiles(report, typed, 'existing', context);
+  // A refused command line writes no file.
+  if (ending.how === 'refused' || isAboutOption(ending.error, typed)) annotate(report, context);
+  else {
+    writeFiles(report, typed, 'all', context);
+    if (!reported.has('github')) writeForGitHub(report, context);
+  }
   if (typed.includes('--json') && !reported.has('json'))
     printJson(jsonFields(report.checked, context), context);
+}
+
+function writeFiles(
+  report: Report,
+  typed: readonly string[],
+  which: 'all' | 'existing',
+  context: Context,
+): void {
+  const { io, reported } = context;
+  // Only inputs are in the way: each output of the command has been closed.
+  const place = { ...io, usedFiles: (io.usedFiles ?? []).filter(({ option }) => option === null) };
+  for (const format of formatNames.filter((name) => !reported.has(name)))
+    for (const path of valuesOf(`--${format}`, typed))
+      if (which === 'all' || existsSync(resolve(io.directory, path)))
+        unlessRefused(() => writeOutput(path, `--${format}`, formats[format](report, context, {}), place));
 }
 
 function recordOf(argv: readonly string[], ending: Ending, context: Context): Checked {
@@ -69,8 +88,11 @@ function recordOf(argv: readonly string[], ending: Ending, context: Context): Ch
   };
 }
 
-const isAboutOutput = (error: unknown): boolean =>
-  error instanceof InputError && 'id' in error.problem && error.problem.id === 'wrong.usedFile';
+/** Some options are checked only when the story is known, such as `--set` and `--do`. Their refusal names them. */
+function isAboutOption(error: unknown, typed: readonly string[]): boolean {
+  const named = inputErrorText(error, 'en')?.match(/--[a-z-]+/g) ?? [];
+  return named.some((option) => typed.some((word) => word.split('=')[0] === option));
+}
 
 const valuesOf = (option: string, typed: readonly string[]): readonly string[] =>
   typed.flatMap((word, at) =>
@@ -80,35 +102,6 @@ const valuesOf = (option: string, typed: readonly string[]): readonly string[] =
         ? [word.slice(option.length + 1)]
         : [],
   );
-
-const SIGNS: Readonly<Record<Format, { readonly name: RegExp; readonly beginning: RegExp }>> = {
-  junit: { name: /\.xml$/i, beginning: /<testsuites\b/ },
-  sarif: { name: /\.sarif(?:\.json)?$/i, beginning: /"\$schema": "[^"]*sarif/ },
-  summary: { name: /\.md$/i, beginning: /^### zablab / },
-};
-const BEGINNING_BYTES = 200;
-
-/** A command that stops early does not know all its inputs, so it replaces only what is a report. @returns Null if there is no file. */
-function isReport(path: string, format: Format): boolean | null {
-  try {
-    const stats = statSync(path, { throwIfNoEntry: false });
-    if (stats === undefined) return null;
-    if (!stats.isFile()) return false;
-    const { name, beginning } = SIGNS[format];
-    return stats.size === 0 || name.test(path) || beginning.test(beginningOf(path));
-  } catch {
-    return false;
-  }
-}
-
-function beginningOf(path: string): string {
-  const [descriptor, bytes] = [openSync(path, 'r'), Buffer.alloc(BEGINNING_BYTES)];
-  try {
-    return bytes.toString('utf8', 0, readSync(descriptor, bytes));
-  } finally {
-    closeSync(descriptor);
-  }
-}
 
 /** The command prints its first error, and no second one. */
 const unlessRefused = (write: () => unknown): unknown => caught(InputError, write);

@@ -1,0 +1,80 @@
+/**
+ * Decides whether an output may replace a file, or append to it. A forgotten value (`--trace my.yaml`) or a pattern of the shell
+ * (`--junit *.yaml`) names a file of the user, so only an empty file or an earlier output of the same kind is given up.
+ */
+import { hash } from 'node:crypto';
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { kindByContent } from '../../scenarios/story/syntax/fileKinds.ts';
+import { ifPossible } from '../../sim/data/thrown.ts';
+import { InputError } from '../terminal/errors.ts';
+import { asText, chunksOf, joined } from './inputFile.ts';
+
+/** Ends the page of `zablab report`. */
+export const REPORT_MARK = '<!-- written by zablab report -->\n';
+
+const RESULTS_BEGINNING = '{"type":"campaign"';
+
+/** Stories and pages are far smaller, and the other kinds are told by their beginning. */
+const BYTES_READ = 16_000_000;
+
+/** People write and edit stories, too, so a written one ends with a hash of its text. */
+export const markedYaml = (text: string): string =>
+  `${text}# written by zablab: ${hash('sha256', text).slice(0, 8)}\n`;
+
+/** JSON has no comments, so a written story is known by its layout and its empty last line. */
+export const markedJson = (story: unknown): string => `${JSON.stringify(story, null, 2)}\n\n`;
+
+const isWrittenStory = (text: string): boolean =>
+  text === markedYaml(text.slice(0, text.lastIndexOf('# '))) ||
+  (kindByContent(text) === 'story' && text === ifPossible(() => markedJson(JSON.parse(text))));
+
+const matches = (pattern: RegExp) => (text: string) => pattern.test(text);
+
+/** What only zablab writes into each kind of output. The JUnit report of another tool is a file of the user. */
+const signs = {
+  story: isWrittenStory,
+  capsule: matches(/^\{\s*"capsule": ?\d+,\s*"zablab":/),
+  trace: matches(/^\{"version":.*"digest":"\w+",.*"trace":\d+,/),
+  history: matches(/^\{"history":\d+,"(?:zablab|story)":/),
+  recording: matches(/^\{"recording":\d+,"zablab":/),
+  // The first line may be damaged, or be all that a killed process has left.
+  results: (text) => /^\{"type":"\w+","campaign":"/m.test(text) || RESULTS_BEGINNING.startsWith(text.trim()),
+  search: (text) => kindByContent(text) === 'search',
+  junit: matches(/^<\?xml [^>]*>\s*<testsuites name="zablab"/),
+  sarif: matches(/^\{\s*"\$schema": "[^"]*sarif[^]*?"driver": \{\s*"name": "zablab"/),
+  summary: matches(/^### zablab [a-z]+\n\n[✅❌❓]/u),
+  page: matches(/^<!doctype html>[^]*?<meta name="zablab-address"/),
+  report: (text) => text.endsWith(REPORT_MARK),
+  picture: matches(/^<svg xmlns="[^"]*" viewBox="[^"]*" role="img" color="#333">\n<style>/),
+} satisfies Record<string, (text: string) => boolean>;
+
+export type OutputKind = keyof typeof signs;
+
+/** @returns False also for a file that cannot be read. */
+export function holdsOutput(path: string, kinds: readonly OutputKind[]): boolean {
+  const bytes = ifPossible(() =>
+    statSync(path).isFile() ? joined(chunksOf(path, path), path, BYTES_READ) : null,
+  );
+  if (bytes === null) return false;
+  // Git on Windows changes the line ends of an output that was committed.
+  const text = asText(bytes).replaceAll('\r\n', '\n');
+  return kinds.some((kind) => signs[kind](text));
+}
+
+/**
+ * @param shown - The output, as typed.
+ * @param kinds - What the option writes.
+ * @throws InputError if the file holds something else. `openOutput` refuses folders and devices.
+ */
+export function requireNoOtherContent(
+  shown: string,
+  option: string,
+  kinds: readonly OutputKind[],
+  directory: string,
+): void {
+  const path = resolve(directory, shown);
+  const stats = ifPossible(() => statSync(path));
+  if (stats?.isFile() !== true || stats.size === 0 || holdsOutput(path, kinds)) return;
+  throw new InputError({ id: 'wrong.otherContent', params: { option, path: shown } });
+}

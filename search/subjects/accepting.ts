@@ -1,5 +1,5 @@
 /** A failure is accepted if its run passes with the accepted bugs fixed (docs/decisions/0065-accepted-bugs.md). */
-import { type Account, badIn, type Entry, warning } from '../../scenarios/run/account/account.ts';
+import { type Account, badIn, type Entry } from '../../scenarios/run/account/account.ts';
 import { experiment } from '../../scenarios/run/experiment.ts';
 import { budgetOfBlame, bugsBehind, graceEndUs, knownBugWithin } from '../../scenarios/run/knownBug.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
@@ -51,6 +51,14 @@ export function unlessAccepted(
 /** A fix changes the timing, and so may prevent another failure by chance. Other delays bring that back. */
 export const OTHER_SEEDS = ['a', 'b'];
 
+/** A failure that may have another cause than the accepted bugs leaves the search without a verdict. */
+const UNDECIDED: Entry = {
+  kind: 'run',
+  name: 'undecided failure',
+  outcome: 'missed',
+  text: { id: 'account.acceptedInDoubt', params: {} },
+};
+
 const passes = ({ failure, isCutShort }: Outcome): boolean => failure === null && !isCutShort;
 
 /** @returns The same runs. One that fails is replaced by the run with the fixes, in which no accepted bug can be blamed. */
@@ -88,7 +96,8 @@ export function accepting<Some extends Pick<Subject, 'play'>>(
       experiment(run.story, (story) => withFixed(story, fixes), { replay, budget, seeds });
     // The seed of a program is part of the command that repeats it.
     const seeds = first.requests === 0 ? OTHER_SEEDS : [];
-    if ((await answerWith(bugs, seeds)) === 'remains') return outcomes.at(-1) ?? first;
+    const answer = await answerWith(bugs, seeds);
+    if (answer === 'remains') return outcomes.at(-1) ?? first;
     const isOfAll = bugs.includes('all');
     let behind = isOfAll ? (knownIn(first, run) ?? bugs) : bugs;
     const { run: described } = resolveScenario(run.story);
@@ -102,9 +111,7 @@ export function accepting<Some extends Pick<Subject, 'play'>>(
       if (isOpen && (await answerWith([bug], isOfAll ? seeds : [])) === 'gone') behind = [bug];
     }
     const [fixed = first] = outcomes;
-    const doubt = budget.hasRunOut
-      ? [warning('accepted', { id: 'account.acceptedInDoubt', params: {} })]
-      : [];
+    const doubt = answer === 'unknown' ? [UNDECIDED] : [];
     const entry = acceptedEntry(behind);
     const ofClaim = failure?.finding === undefined ? [] : [violatingClaim(entry)];
     return { ...fixed, account: [...fixed.account, entry, ...ofClaim, ...doubt] };

@@ -12,6 +12,7 @@ import { inputShape } from '../../scenarios/story/shape/inputShape.ts';
 import { scenarioShape } from '../../scenarios/story/shape/scenarioShape.ts';
 import { integer, record, text } from '../../scenarios/story/shape/shape.ts';
 import { type RunEnd, RECORDED_VERSION } from '../../scenarios/story/inputs/liveInput.ts';
+import { withoutOldPasswords } from '../../scenarios/story/inputs/oldPasswords.ts';
 
 interface RecordedHeader {
   readonly recording: 1 | 2 | typeof RECORDED_VERSION;
@@ -66,7 +67,8 @@ export function readRecorded(content: string, part?: number): RecordedPart {
   const { zablab, build, startedAt } = header;
   const story = { ...header.story, recorded, until: `${untilUs}us` };
   requireResolvable(story, (index) => ({ text: own[index] ?? '', line: first + 2 + index }));
-  return { zablab, ...(build !== undefined && { build }), startedAt, story, part: wanted, parts, end };
+  const about = { zablab, ...(build !== undefined && { build }), startedAt };
+  return { ...about, story: withoutOldPasswords(story), part: wanted, parts, end };
 }
 
 /** @throws ScenarioError with its position if an input does not fit the story. */

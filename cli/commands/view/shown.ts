@@ -6,7 +6,6 @@ import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { settingsOf, wordsOf } from '../../files/changes.ts';
 import { knownSettingsIn } from '../../files/configurationStory.ts';
 import type { PageParameters } from '../../files/link.ts';
-import { warnOfPasswords } from '../../files/oldPasswords.ts';
 import { openAll } from '../../stories/operatorFiles.ts';
 import { asStory, openInput, storyIn } from '../../stories/storySource.ts';
 import { pageParameters } from '../../stories/viewTarget.ts';
@@ -52,11 +51,8 @@ export async function shownFor(
     if (input.kind === 'trace')
       for (const line of storyIn(input).warningsIn?.(context.language) ?? [])
         context.io.stderr.write(`${oneLine(line)}\n`);
-    if (STORY_KINDS.some((kind) => kind === input.kind)) {
-      const found = storyIn(input);
-      warnOfPasswords(found.scenario, input.shown, context);
-      warnOfStory(withChanges(found, options).scenario, input.shown, context);
-    }
+    if (STORY_KINDS.some((kind) => kind === input.kind))
+      warnOfStory(withChanges(storyIn(input), options).scenario, input.shown, context);
     return parameters;
   }
   const [option] = wordsOf(options);

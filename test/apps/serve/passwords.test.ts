@@ -149,7 +149,7 @@ it('the files of a program that fails have no password', async () => {
   expect([out, sent, ...readdirSync(join(folder.path, 'out')).map(textOf)].join()).not.toContain(SECRET);
 });
 
-it('a recording of format 2 replays with its password, and its link and trace come with a warning', async () => {
+it('a recording of format 2 replays with the same identity, and neither its link nor its trace has the password', async () => {
   const recorder = new RunRecorder();
   const story = { ...servingStory({ servers: 1 }), recording: 2 } as const;
   recorder.begin(story);
@@ -166,9 +166,12 @@ it('a recording of format 2 replays with its password, and its link and trace co
     ensemble.summary(),
   ];
   writeFileSync(join(folder.path, 'old.ndjson'), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
-  const { out, err } = await type('run old.ndjson --json --trace old-trace.ndjson');
-  expect(JSON.parse(out)).toMatchObject({ digest: ensemble.summary().digest });
-  expect(readFileSync(join(folder.path, 'old-trace.ndjson'), 'utf8')).toContain(ANN);
-  expect(err).toContain('old.ndjson was recorded with the passwords');
-  expect((await type('view old.ndjson')).err).toContain('old.ndjson was recorded with the passwords');
+  const { out } = await type('run old.ndjson --json --trace old-trace.ndjson');
+  expect(JSON.parse(out)).toMatchObject({ events: ensemble.summary().events });
+  const trace = readFileSync(join(folder.path, 'old-trace.ndjson'), 'utf8');
+  const { scenario } = JSON.parse(trace.slice(0, trace.indexOf('\n'))) as { scenario: Scenario };
+  expect(trace).toContain(ANN);
+  expect(trace + sentIn(scenario)).not.toContain(SECRET);
+  const link = await type('view old.ndjson');
+  expect(sentIn(storyFromLink(link.out.trim().split('#file=')[1] ?? ''))).toBe(sentIn(scenario));
 });

@@ -6,7 +6,7 @@ import type { PartResult, ReplyBody } from '../../model/znodes/requests/reply.ts
 import type { TransactionBody } from '../../model/znodes/tree/transaction.ts';
 import { textOf } from '../../model/znodes/wire/utf8.ts';
 import type { SeenObservation } from '../../sim/index.ts';
-import { refusingOthers } from './misspeltFields.ts';
+import { refusingOthers } from './unknownFields.ts';
 
 /** A change of one znode whose client was told that it succeeded. The changes of a `multi` have the same zxid. */
 export interface AnsweredWrite {

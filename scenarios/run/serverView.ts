@@ -4,7 +4,7 @@ import type { Tree } from '../../model/server/database/tree.ts';
 import { pathMistake } from '../../model/znodes/requests/path.ts';
 import { wrongArgument } from '../text/mistakes/wrongArgument.ts';
 import { type AnsweredWrite, changes, type Client, placeIn, treeHas } from './answeredWrites.ts';
-import { refusingOthers } from './misspeltFields.ts';
+import { guardedList, refusingOthers } from './unknownFields.ts';
 import { modeOf, serverAt, type ZabStates } from './serverFacts.ts';
 import { FIELDS, Looks, type OfPath, type Question, type Write } from './looks.ts';
 import {
@@ -115,7 +115,7 @@ export class ServerView {
 
   /** The ids of the voters in its own list, ascending. While it is down, those that it had last. */
   get voters(): readonly number[] {
-    return this.#quorumFor({ ask: 'voters' }).voters.toSorted((a, b) => a - b);
+    return this.#listOf(this.#quorumFor({ ask: 'voters' }).voters.toSorted((a, b) => a - b));
   }
 
   /** Its transactions in order, committed or not, with those that are only in its newest snapshot. Also while it is down. */
@@ -161,7 +161,8 @@ export class ServerView {
   /** @returns The sorted names of the children of a znode; null if it does not exist. */
   children(path: string): readonly string[] | null {
     const tree = this.#treeFor('children', path);
-    return (tree && znodesOf(tree).nodes.get(path)?.children.keys().toSorted()) ?? null;
+    const node = tree && znodesOf(tree).nodes.get(path);
+    return node ? this.#listOf(node.children.keys().toSorted()) : null;
   }
 
   /** @returns How often the data of a znode has been set; null if it does not exist. */
@@ -194,6 +195,11 @@ export class ServerView {
       methods.set(name, 'called');
       return method.call(view, value);
     };
+  }
+
+  /** As `exists`, but it does not count as a look of the claim. @internal */
+  static hasZnode(view: ServerView, path: string): boolean {
+    return view.#tree !== null && znodesOf(view.#tree).nodes.get(path) !== undefined;
   }
 
   /** Whether the server is still as this view shows it. @param readsDisk - Also if it is down. @internal */
@@ -232,6 +238,10 @@ export class ServerView {
       ranges.push([old.history.lastZxid, now.history.lastZxid]);
     }
     return ranges;
+  }
+
+  #listOf<Item>(items: readonly Item[]): readonly Item[] {
+    return this.#looks.isPlain ? items : guardedList(items);
   }
 
   #electionFor(question: Question): Details['election'] {

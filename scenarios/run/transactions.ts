@@ -3,7 +3,7 @@ import type { LogRecord } from '../../model/index.ts';
 import { isSameRecord } from '../../model/properties/chain.ts';
 import { textOf } from '../../model/znodes/wire/utf8.ts';
 import { counterOf, epochOf, zxidAsPair } from '../../model/zxid.ts';
-import { refusingOthers } from './misspeltFields.ts';
+import { refusingOthers } from './unknownFields.ts';
 
 export interface TransactionView {
   /** A higher number is later. */

@@ -4,7 +4,7 @@ import { boolean, listOf, number, object, text, word } from '../../../scenarios/
 
 // biome-ignore format: one line for each message
 export const messageShapes: Readonly<Record<string, Shape>> = {
-  'account.absent': object({ path: text }),
+  'account.absent': object({ path: text }, { name: text }),
   'account.allRefused': object({ error: text, first: text }),
   'account.asWritten': object({ sentence: text }),
   'account.asleep': object({ error: either(nothing, text), request: either(nothing, text) }),

@@ -6,7 +6,7 @@ import type { Fault } from '../../../sim/index.ts';
 import { stepsOfFaults } from '../../story/resolve/verbsOfFaults.ts';
 import { serverAt, type ZabStates } from '../serverFacts.ts';
 import { verbOf } from '../narration/faultText.ts';
-import { refusingOthers } from '../misspeltFields.ts';
+import { refusingOthers } from '../unknownFields.ts';
 
 /** A fault that is in force. */
 export interface FaultView {

@@ -3,7 +3,7 @@
  * a field that it lacks, and a callback that cannot say what it has found.
  */
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
-import { refuse } from '../misspeltFields.ts';
+import { refuse } from '../unknownFields.ts';
 import { requireNoPromise } from '../refusingAsync.ts';
 
 export interface ListSource<Item> {

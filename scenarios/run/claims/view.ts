@@ -1,7 +1,7 @@
 /** The argument of a claim. It notes what the claim looks at, and computes nothing else. */
 import type { WriteView } from '../answeredWrites.ts';
 import type { ClaimView } from '../ensembleView.ts';
-import { refuse, refusingOthers } from '../misspeltFields.ts';
+import { refuse, refusingOthers } from '../unknownFields.ts';
 import { type Commit, type CommittedTransaction, committedView } from '../transactions.ts';
 import type { Looks } from '../looks.ts';
 import type { ServerView } from '../serverView.ts';

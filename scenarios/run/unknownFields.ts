@@ -35,6 +35,16 @@ export const refusingOthers = (known: readonly string[]): object =>
     },
   );
 
+const OF_LIST: ProxyHandler<readonly unknown[]> = {
+  get(list, key): unknown {
+    if (typeof key === 'string' && !(key in list)) refuse(key, ['length']);
+    return Reflect.get(list, key);
+  },
+};
+
+export const guardedList = <Item>(items: readonly Item[]): readonly Item[] =>
+  new Proxy<readonly Item[]>(items, OF_LIST);
+
 const isPlain = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 

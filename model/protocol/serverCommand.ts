@@ -14,7 +14,8 @@ export function onServerCommand(self: Server, command: ServerCommand, out: ZabOu
     case 'stallLog':
       return onStall(self, command, out);
     case 'lag':
-      self.lagUs = command.us;
+      // The end of a lag leaves the lag that the ensemble has without any fault.
+      self.lagUs = command.us || self.config.process.followerLagMs * 1_000;
       return catchUp(self, out);
     case 'change':
       if (isServing(self) && (self.role.kind === 'leading' || self.role.kind === 'standalone'))

@@ -6,7 +6,7 @@ import { equalValues } from '../data/equalValues.ts';
 import { merged } from '../data/merged.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 import { drawBelow } from '../randomness/random.ts';
-import { type Fault, hindranceOf, isEnd, type Target } from './fault.ts';
+import { type Fault, hindranceOf, isEnd, type Target, type TimedFault } from './fault.ts';
 import { isIdle } from './idleFaults.ts';
 import {
   type Field,
@@ -31,19 +31,21 @@ const namedBy = (fault: Fault): readonly Target[] =>
 const numbersIn = (fault: Fault): readonly ProcessId[] =>
   namedBy(fault).filter((target) => typeof target === 'number');
 
+type Duration = TimedFault['$for'];
+
 /**
  * @returns The fault with numbers in the place of its words; a word that fits no process stays. Where several processes fit, one is drawn.
  * Words of one fault stand for different processes, if there are enough.
  */
-export function resolveTargets(world: AnyWorld, asked: Fault): readonly Fault[] {
-  const named = withWords(world, asked);
+export function resolveTargets(world: AnyWorld, asked: Fault, duration: Duration): readonly Fault[] {
+  const named = withWords(world, asked, duration);
   if (hindranceOf(named) !== 'nothing' && !isEnd(named) && !targetsIn(named).some(isRest))
     noteHit(world, named);
   if (!hasUnresolved(named)) return [named];
-  return withGroups(world, withGroups(world, [named], isRest), isOthers);
+  return withGroups(world, withGroups(world, [named], isRest, duration), isOthers, duration);
 }
 
-function withWords(world: AnyWorld, fault: Fault): Fault {
+function withWords(world: AnyWorld, fault: Fault, duration: Duration): Fault {
   let fields: Fields = fault;
   for (const field of fieldsOf(fault)) {
     const targets = fields[field];
@@ -54,7 +56,7 @@ function withWords(world: AnyWorld, fault: Fault): Fault {
       if (typeof inner === 'object') return inner.map(resolve);
       if (typeof inner === 'number' || GROUP.test(inner)) return inner;
       const [word = ''] = inner.split('/');
-      const [id] = once(world, inner, () => resolveWord(world, fault, field, word, taken));
+      const [id] = once(world, inner, duration, () => resolveWord(world, fault, field, word, taken));
       return id ?? word;
     };
     fields[field] = resolve(targets);
@@ -62,11 +64,20 @@ function withWords(world: AnyWorld, fault: Fault): Fault {
   return fields as Fault;
 }
 
-/** A target with a name is resolved only once. */
-function once(world: AnyWorld, target: string, find: () => readonly ProcessId[]): readonly ProcessId[] {
+/** A target with a name is resolved only once. Where faults combine, that is once for each repetition of a fault and its end. */
+function once(
+  world: AnyWorld,
+  target: string,
+  duration: Duration,
+  find: () => readonly ProcessId[],
+): readonly ProcessId[] {
   if (!target.includes('/')) return find();
-  const found = world.hits.byName[target] ?? find();
-  world.hits = { ...world.hits, byName: { ...world.hits.byName, [target]: found } };
+  const turn = world.setting.combinesFaults ? duration : undefined;
+  const earlier = world.hits.byName[target] ?? [];
+  const known = typeof turn === 'number' ? undefined : earlier[0];
+  const found = known ?? find();
+  const open = turn === 'over' ? earlier.slice(1) : known === undefined ? [...earlier, found] : earlier;
+  world.hits = { ...world.hits, byName: { ...world.hits.byName, [target]: open } };
   return found;
 }
 
@@ -137,13 +148,13 @@ function hitBy(fault: Fault): readonly Target[] {
     .flat();
 }
 
-function membersOf(world: AnyWorld, fault: Fault, group: string): readonly ProcessId[] {
+function membersOf(world: AnyWorld, fault: Fault, group: string, duration: Duration): readonly ProcessId[] {
   const all = (GROUP.exec(group)?.[2] ?? '').split(',').map(Number);
   if (isOthers(group)) {
     const named = namedBy(fault).filter((target) => !isOthers(target));
     return hasWord(named) ? [] : all.filter((id) => !named.includes(id));
   }
-  return once(world, group, () => {
+  return once(world, group, duration, () => {
     const hit = world.hits.faults.toJSON().flatMap(hitBy);
     const spared = all.filter((id) => !hit.includes(id));
     const isSome = spared.length > 0 && spared.length < all.length;
@@ -151,11 +162,16 @@ function membersOf(world: AnyWorld, fault: Fault, group: string): readonly Proce
   });
 }
 
-function withGroups(world: AnyWorld, faults: readonly Fault[], isGroup: typeof isRest): readonly Fault[] {
+function withGroups(
+  world: AnyWorld,
+  faults: readonly Fault[],
+  isGroup: typeof isRest,
+  duration: Duration,
+): readonly Fault[] {
   return faults.flatMap((fault) => {
     const group = targetsIn(fault).find(isGroup);
     if (typeof group !== 'string') return [fault];
-    const members = membersOf(world, fault, group);
+    const members = membersOf(world, fault, group, duration);
     const fields: Fields = fault;
     const has = (targets: Targets = []): boolean =>
       typeof targets === 'object' ? targets.some((one) => has(one)) : targets === group;

@@ -1,4 +1,5 @@
 /** When the servers of a story start, as far as the story itself determines it. */
+import type { TimedFault } from '../../../sim/faults/fault.ts';
 import type { Fault, ProcessId } from '../../../sim/index.ts';
 import type { RunDescription } from '../../story/resolve/resolved.ts';
 
@@ -42,7 +43,8 @@ export function startTimes(run: Pick<RunDescription, 'steps' | 'ensemble'>): Sta
     if (fault.kind === 'command' || isOfClient(fault, run)) continue;
     if (fault.kind !== 'start') disturbedUs = Math.min(disturbedUs, atUs ?? 0);
     else if (atUs === null || typeof fault.process !== 'number') isComplete = false;
-    else starts.push({ server: fault.process, atUs });
+    // The end of a fault is never the first start of a server.
+    else if ((fault as TimedFault).$for !== 'over') starts.push({ server: fault.process, atUs });
     // A server that takes its own time to start is not like the others.
     if (fault.kind === 'start' && fault.argument !== undefined)
       disturbedUs = Math.min(disturbedUs, atUs ?? 0);

@@ -316,7 +316,7 @@ export const faultsInEnglish = {
   }) =>
     p.sinceUs === null
       ? `The fault "${p.fault}" begins; stronger and still in force: ${list(p.lasting, 'en')}`
-      : `The fault "${p.fault}" from ${duration(p.sinceUs)} ends; still in force: ${list(p.lasting, 'en')}`,
+      : `The fault "${p.fault}" from ${duration(p.sinceUs)} ends; ${p.lasting.length === 0 ? 'the server stays down, since it did not run before either' : `still in force: ${list(p.lasting, 'en')}`}`,
   'line.linkChanged': (p: { from: Party; to: Party; isCut: boolean }) =>
     `The link from ${who(p.from)} to ${who(p.to)} ${p.isCut ? 'is cut' : 'heals'}`,
 };

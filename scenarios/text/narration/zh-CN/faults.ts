@@ -237,6 +237,6 @@ export const faultsInChinese: Translation<typeof faultsInEnglish> = {
   'line.overlap': (p) =>
     p.sinceUs === null
       ? `故障“${p.fault}”开始；更强的故障仍在持续：${p.lasting.join('、')}`
-      : `始于 ${duration(p.sinceUs)} 的故障“${p.fault}”结束；仍在持续：${p.lasting.join('、')}`,
+      : `始于 ${duration(p.sinceUs)} 的故障“${p.fault}”结束；${p.lasting.length === 0 ? '该服务器此前就没有运行，因此不会启动' : `仍在持续：${p.lasting.join('、')}`}`,
   'line.linkChanged': (p) => `${server(p.from)} 到${amid(p.to)}的链路${p.isCut ? '中断' : '恢复'}`,
 };

@@ -198,10 +198,12 @@ function onHandOver(
 function onTimer(self: Server, { timer, key }: InputOf<ZabVocabulary, 'timer'>, out: ZabOutbox): void {
   switch (timer) {
     case 'listening':
+      self.isLoading = false;
       return openPorts(self, out);
     case BIND_RETRY:
       return onBindRetry(self, out);
     case 'startup':
+      self.isLoading = false;
       return self.config.isStandalone ? startStandalone(self, out) : lookForLeader(self, out);
     case 'poll':
       return onPollTimeout(self, out);

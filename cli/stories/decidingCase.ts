@@ -7,7 +7,12 @@ import type { Changes } from '../files/changes.ts';
 import { resultOfStory, withChanges } from './prepareRun.ts';
 import { casesIn, type FoundStory, type Input } from './storySource.ts';
 import { outageOf, worstCase } from '../../scenarios/run/written/worstCase.ts';
-import { endsWellWithoutGates, toolOf, withoutGates } from '../../scenarios/run/written/assumedTool.ts';
+import {
+  endsWellWithoutGates,
+  toolOf,
+  withoutGates,
+  withoutProbes,
+} from '../../scenarios/run/written/assumedTool.ts';
 import { isStop } from '../../scenarios/run/account/remarkText.ts';
 import { byResult } from '../../scenarios/run/propertyResults.ts';
 import { isOfRoll } from '../../scenarios/story/origin.ts';
@@ -51,13 +56,14 @@ export async function decidingCase(given: Input, changes: Changes, { language }:
 
 /** @param all - The cases of a story that has passed. @returns What its rolls assume; undefined if it has none. */
 export function assumedTool(all: readonly [FoundStory, ...FoundStory[]], changes: Changes) {
-  const { orders, gates } = toolOf(all[0].scenario);
+  const tool = toolOf(all[0].scenario);
+  const { orders, gates } = tool;
   if (gates.length === 0) return undefined;
   const failsWithoutGate = (found: FoundStory): boolean =>
-    resultOfStory({ ...found, scenario: withoutGates(found.scenario) }, changes).verdict === 'failed';
+    resultOfStory({ ...found, scenario: withoutProbes(found.scenario) }, changes).verdict === 'failed';
   const needsGate = gates.some((gate) => gate !== 'none') && all.some(failsWithoutGate);
   const { order } = all[0];
-  return { orders: order === undefined ? orders : all.length > 1 ? null : [order], gates, needsGate };
+  return { ...tool, orders: order === undefined ? orders : all.length > 1 ? null : [order], needsGate };
 }
 
 export const toolText = (params: NonNullable<ReturnType<typeof assumedTool>>, language: Language): string =>
@@ -66,6 +72,7 @@ export const toolText = (params: NonNullable<ReturnType<typeof assumedTool>>, la
 /** The ways in which a roll that fails may pass, the most careful first. */
 const OTHER_TOOLS: readonly Fields[] = [
   { gate: 'srvr' },
+  { waitForAll: true },
   { order: 'followers first' },
   { addFirst: true },
   { waitForAdded: false },
@@ -98,10 +105,9 @@ export function wayOnText(
   const hasty = hasRoll
     ? casesIn(given, changes, 'all', { waitForAdded: false }).filter(({ name }) => name === found.name)
     : [];
-  const [harm] = [
-    withoutGates(scenario, () => true),
-    ...hasty.map((one) => withChanges(one, changes).scenario),
-  ].flatMap((story) => harmsOf(resolveScenario(withSteadyEnd(story))));
+  const [harm] = [withoutGates(scenario), ...hasty.map((one) => withChanges(one, changes).scenario)].flatMap(
+    (story) => harmsOf(resolveScenario(withSteadyEnd(story))),
+  );
   if (harm !== undefined) return say({ id: 'site.doNotGoOn', params: { harm: harm.name } }, language);
   return endsWellWithoutGates(scenario) ? say({ id: 'site.goOn', params: {} }, language) : undefined;
 }

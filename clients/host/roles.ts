@@ -1,20 +1,10 @@
 /** What the servers of a live ensemble are to its clients. */
-import { isInError } from '../../model/server/serving.ts';
+import { servingMode } from '../../model/server/portAnswers.ts';
 import { isServing, type Server } from '../../model/index.ts';
 
-const modes = {
-  looking: 'looking',
-  following: 'follower',
-  leading: 'leader',
-  observing: 'observer',
-  standalone: 'standalone',
-} as const;
-
 /** @param server - Null: it is down. */
-export function modeOf(server: Readonly<Server> | null): string {
-  if (server === null) return 'down';
-  return isServing(server) && !isInError(server) ? modes[server.role.kind] : 'looking';
-}
+export const modeOf = (server: Readonly<Server> | null): string =>
+  server === null ? 'down' : servingMode(server);
 
 export const leaderAmong = (running: readonly Readonly<Server>[]): Readonly<Server> | undefined =>
   running

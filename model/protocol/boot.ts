@@ -73,6 +73,7 @@ export function boot(self: Server, input: BootInput, member: EnsembleServer, out
   const vote = { leader: self.id, zxid: votedZxid(self), peerEpoch: self.currentEpoch };
   self.currentVote = { vote, round: -1 };
   out.block('main');
+  self.isLoading = startupMs > 0;
   if (self.config.isStandalone) {
     if (startupMs > 0) out.setTimer('startup', startupMs * 1_000);
     else startStandalone(self, out);

@@ -237,6 +237,8 @@ export interface Server {
   elapsedUs: number;
   /** When it last began to look for a leader, by `processTimeUs`. */
   lookingSinceUs: number;
+  /** It reads its data: until the end of its startup time, or until it opens its ports if that is set apart. */
+  isLoading: boolean;
 }
 
 /** One explicit literal: a spread in a chain of copies is ten times slower on today's engines. A test checks that no key is lost. */
@@ -279,6 +281,7 @@ export const copyServer = (server: Server): Server => ({
   clockUs: server.clockUs,
   elapsedUs: server.elapsedUs,
   lookingSinceUs: server.lookingSinceUs,
+  isLoading: server.isLoading,
 });
 
 export function newServer(id: number, config: Configuration): Server {
@@ -321,6 +324,7 @@ export function newServer(id: number, config: Configuration): Server {
     clockUs: 0,
     elapsedUs: 0,
     lookingSinceUs: 0,
+    isLoading: true,
   };
 }
 

@@ -1,8 +1,7 @@
 /** What an outsider learns of a server: its mode, its phase, its epochs, and how far its memory and its log have come. */
-import { isInError } from '../../model/server/serving.ts';
+import { servingMode } from '../../model/server/portAnswers.ts';
 import {
   asServer,
-  isServing,
   type Phase,
   type Server,
   type ZabProcess,
@@ -18,23 +17,9 @@ export type ZabStates = ProcessStates<ZabProcess>;
 export const serverAt = (states: ZabStates, id: ProcessId): Readonly<Server> | null =>
   asServer(states.stateOf(id));
 
-/** @returns What `srvr` prints as the mode; `looking` of a server that does not serve (`This ZooKeeper instance is not currently serving requests`). */
-export function modeOf(server: Readonly<Server> | null): AuthoredMode {
-  if (server === null) return 'down';
-  if (!isServing(server) || isInError(server)) return 'looking';
-  switch (server.role.kind) {
-    case 'leading':
-      return 'leader';
-    case 'following':
-      return 'follower';
-    case 'observing':
-      return 'observer';
-    case 'standalone':
-      return 'standalone';
-    case 'looking':
-      return 'looking';
-  }
-}
+/** @returns The role in which a server serves; `looking` if it does not serve. For what `srvr` prints, see `reportedMode`. */
+export const modeOf = (server: Readonly<Server> | null): AuthoredMode =>
+  server === null ? 'down' : servingMode(server);
 
 /** @returns Where the server is in the protocol. Source: `QuorumPeer.ZabState`. */
 export function phaseOf({ role }: Readonly<Server>): Phase {

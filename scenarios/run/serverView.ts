@@ -72,7 +72,7 @@ export class ServerView {
     for (const [name, field] of ownFields) Object.defineProperty(this, name, field);
   }
 
-  /** `leader`, `follower`, `observer` or `standalone`, as `srvr` prints it; `looking` without a leader; or `down`. */
+  /** `leader`, `follower`, `observer` or `standalone` while it serves; `looking` without a leader; or `down`. */
   get mode(): ReturnType<typeof modeOf> {
     this.#note(MODE);
     return this.#mode;

@@ -1,4 +1,5 @@
 /** The expectations of a story as sentences: English. */
+import type { Gate, ProbeFailure } from '../story/words/vocabulary.ts';
 import { clientText } from './narration/party.ts';
 import { propertyTitle, zxidAsPair } from '../../model/index.ts';
 import { dataText, duration, list, moment } from './format.ts';
@@ -116,6 +117,31 @@ const quoted = (names: readonly string[]): string =>
     'en',
   );
 
+const passing = {
+  serving: ['serve', ''],
+  srvr: ['report', ' a mode'],
+  ruok: ['answer', ' ruok'],
+  port: ['accept', ' connections'],
+} as const;
+
+/** Servers that fail a probe for the same reason. */
+type Probed = {
+  readonly why: ProbeFailure;
+  readonly servers: readonly number[];
+};
+
+function probed({ why, servers }: Probed): string {
+  const [are, answer] = servers.length === 1 ? ['is', 'answers'] : ['are', 'answer'];
+  const notServing = `${answer} "not currently serving requests"`;
+  const texts = {
+    paused: `${are} paused`,
+    loading: `${are} still loading data`,
+    notServing,
+    leaderServes: `${notServing}, as a leader with leaderServes=no always does`,
+  };
+  return `${list(servers, 'en')} ${texts[why]}`;
+}
+
 export const expectationsInEnglish = {
   'expect.leader': (p: { leader: number }) => `${p.leader} leads`,
   'expect.noLeader': () => 'no server leads',
@@ -185,17 +211,18 @@ export const expectationsInEnglish = {
     (p.longestUs === 0 ? 'no outage' : `an outage of ${p.isOpen ? 'at least ' : ''}${moment(p.longestUs)}`) +
     (p.reason ? `: ${outagesInEnglish[p.reason.id](p.reason)}` : '') +
     (p.limitUs ? `; syncLimit × tickTime is ${duration(p.limitUs)}` : ''),
-  'expect.serving': (p: { servers: readonly number[] | null; gate?: 'srvr' | 'port' | 'none' }) => {
-    const verb = { serving: 'serve', srvr: 'report', port: 'accept', none: 'start' }[p.gate ?? 'serving'];
-    const what = p.gate === 'srvr' ? ' a mode' : p.gate === 'port' ? ' connections' : '';
+  'expect.serving': (p: { servers: readonly number[] | null; gate?: Exclude<Gate, 'serving'> }) => {
+    if (p.gate === 'none') return 'no health check is made';
+    const [verb, what] = passing[p.gate ?? 'serving'];
     const who = p.servers === null ? 'all running servers' : list(p.servers, 'en');
     return `${who} ${verb}${p.servers?.length === 1 ? 's' : ''}${what}`;
   },
   'expect.reconfigured': () => 'the change of members is committed, and writes can succeed',
-  'found.notServing': (p: { down: readonly number[]; idle: readonly number[] }) =>
+  'found.notServing': (p: { down: readonly number[]; idle: readonly number[]; probed?: readonly Probed[] }) =>
     [
       p.down.length === 0 ? [] : `${list(p.down, 'en')} ${p.down.length === 1 ? 'is' : 'are'} down`,
       p.idle.length === 0 ? [] : `no write can succeed through ${list(p.idle, 'en')}`,
+      p.probed?.map(probed) ?? [],
     ]
       .flat()
       .join(', and '),

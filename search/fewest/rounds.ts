@@ -48,9 +48,12 @@ function toolOf(own: Scenario, edits: readonly AuthoredStep[], old: readonly num
   const stop = last && steps.slice(0, steps.indexOf(last)).findLast((step) => targetsOf(step).length > 0);
   const downUs = stop && 'kill' in stop ? Math.min(timeOf(last) - timeOf(stop), gapUs / 2) : 0;
   const wait = steps.findLast((step) => 'waitFor' in step && step.waitFor !== 'reconfig');
-  const { gate = wait ? 'serving' : 'none', atMost } = wait ? actionIn(wait) : {};
+  const { gate = wait ? 'serving' : 'none', atMost, waitFor } = wait ? actionIn(wait) : {};
   const keys = {
     gate,
+    waitForAll:
+      (gate !== 'serving' && gate !== 'none' && (waitFor === 'all' || [waitFor].flat().length > 1)) ||
+      undefined,
     atMost,
     for: duration(Math.max(downUs, MS_US)),
     apart: duration(gapUs - Math.max(downUs, MS_US)),

@@ -29,6 +29,7 @@ const LIMIT = 'expect: [{ outage: { atMost: 15s } }]';
 it.each([
   ['serving', 'passed'],
   ['srvr', 'passed'],
+  ['ruok', 'passed'],
   ['port', 'failed'],
   ['none', 'failed'],
 ])('servers that load their data for 30 s, with gate: %s', (gate, verdict) => {
@@ -43,6 +44,47 @@ it.each([
 ])('the pass of a roll with %s says what it assumes', async (keys, line) => {
   const { code, text } = await typed('run', storyOf('servers: 3', [`at: 5s, roll: all, ${keys}`], LIMIT));
   expect([code, text]).toEqual([0, expect.stringMatching(line)]);
+});
+
+it.each([
+  [
+    'leaderServes: false',
+    'srvr',
+    '3 answers "not currently serving requests", as a leader with leaderServes=no',
+  ],
+  ['startup: 60s', 'ruok', '1, 2 and 3 are still loading data'],
+])('with %s, a wait with gate: %s says what the port answers', async (setting, gate, found) => {
+  const wait = `at: 5s, waitFor: all, gate: ${gate}, atMost: 30s`;
+  const { code, text } = await typed('run', storyOf(`servers: 3, release: 3.8.0, ${setting}`, [wait]));
+  expect([code, text.replaceAll(/\s+/g, ' ')]).toEqual([1, expect.stringContaining(`found: ${found}`)]);
+  expect(text).not.toContain('no write can succeed through');
+});
+
+it('a roll that does not look at the servers does not say that they start', async () => {
+  const { text } = await typed('run --long', storyOf('servers: 3', ['at: 5s, roll: all, gate: port']));
+  expect(text).toMatch(/5\.000 s +The procedure goes on: no health check is made/);
+});
+
+const DOWN_FOR_A_MINUTE = 'at: 5s, kill: 1, for: 60s';
+const STATEFUL_SET = 'at: 10s, roll: all, order: highest first, for: 20s';
+
+it.each([
+  ['gate: srvr', 1, 'passes if the roll has waitForAll: true'],
+  ['gate: srvr, waitForAll: true', 0, 'gate: srvr for all servers\n'],
+  ['gate: none, waitForAll: true', 0, 'gate: none for all servers\n'],
+])('while a server is down, a roll with %s exits with %i', async (keys, exit, line) => {
+  const story = storyOf('servers: 3, release: 3.9.5', [DOWN_FOR_A_MINUTE, `${STATEFUL_SET}, ${keys}`], LIMIT);
+  const { code, text } = await typed('run', story);
+  expect([code, text]).toEqual([exit, expect.stringContaining(line)]);
+});
+
+it.each([
+  ['has stopped for good', 'at: 5s, kill: 1', 'failed'],
+  ['has stopped by its role', 'at: 5s, kill: a follower', 'failed'],
+  ['has dropped from the list', 'at: 5s, roll: all, members: [1, 2, 3, 4]', 'passed'],
+])('a roll that waits for all, after a step %s a server', (_what, step, verdict) => {
+  const roll = 'then: 5s, roll: all, gate: ruok, waitForAll: true, atMost: 20s';
+  expect(verdictOf(storyOf('servers: 5, spare: [6]', [step, roll]))).toBe(verdict);
 });
 
 it.each([

@@ -35,9 +35,9 @@ import {
 import { JOIN_US, startTimes } from './startTimes.ts';
 import { textOf } from '../../../model/znodes/wire/utf8.ts';
 import type { ExpectationMessage } from '../../text/words.ts';
-import { servingServers, writableLeader } from '../outages/service.ts';
+import { writableLeader } from '../outages/service.ts';
 import { isQuickStart } from '../outages/firstElection.ts';
-import type { Gate } from '../../story/words/vocabulary.ts';
+import { passingServers } from './gates.ts';
 
 /** What can be looked at when an expectation is judged. */
 export interface Instant {
@@ -126,7 +126,7 @@ function isWaitOver(wait: ExpectationOf<'serving'>, states: ZabStates): boolean 
   // Tuned: this is asked after each event, and most often one of the servers has not joined yet.
   const hasNoMode = (id: ProcessId): boolean => ['looking', 'down'].includes(modeOf(serverAt(states, id)));
   if (
-    wait.gate !== 'port' &&
+    wait.gate === undefined &&
     wait.stopped === undefined &&
     wait.servers !== 'running' &&
     wait.servers.some(hasNoMode)
@@ -140,7 +140,7 @@ export function notServing(
   { servers, gate, ifMembers = [], stopped = 0 }: ExpectationOf<'serving'>,
   states: ZabStates,
 ): readonly ProcessId[] {
-  const passing = gate === undefined ? servingServers(states) : passingAt(gate, states);
+  const passing = passingServers(gate ?? 'serving', states);
   const members = ifMembers.filter(
     (id) => establishedLeader(states) !== null && isListedByEachLeader(id, states),
   );
@@ -154,12 +154,6 @@ const isListedByEachLeader = (id: ProcessId, states: ZabStates): boolean =>
     const server = serverAt(states, one);
     return server?.role.kind !== 'leading' || isMember(server.config.membership, id);
   });
-
-/** ZooKeeper binds its client port before it loads its data, and the kernel accepts for a paused process. Source: `QuorumPeerMain.runFromConfig`. */
-const passingAt = (gate: Gate, states: ZabStates): readonly ProcessId[] =>
-  running(states).filter(
-    (id) => gate !== 'srvr' || (!states.isPaused(id) && modeOf(serverAt(states, id)) !== 'looking'),
-  );
 
 const roleIn = (membership: Server['config']['membership'], id: ProcessId) =>
   isMember(membership, id) ? (isVoter(membership.quorum, id) ? 'participant' : 'observer') : null;

@@ -2,6 +2,7 @@
 import { electedLeader, readTree, serverMode, znodesOf } from '../../../model/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import { type Instant, longestOutageUs, notServing, serversMeant, sessionStateOf } from './expectation.ts';
+import { probeFailure } from './gates.ts';
 import type { Expectation, ExpectationOf, RunDescription, Whose } from '../../story/resolve/resolved.ts';
 import type { ExpectationMessage } from '../../text/words.ts';
 import { clientLabel } from '../narration/processes.ts';
@@ -64,14 +65,8 @@ export function foundInstead(
       });
       return sessions.length === 0 ? null : { id: 'expect.sessions', params: { sessions } };
     }
-    case 'serving': {
-      const missing = notServing(expectation, states);
-      const down = missing.filter((id) => serverAt(states, id) === null);
-      const idle = missing.filter((id) => !down.includes(id));
-      return missing.length === 0
-        ? statesOf(all, states)
-        : { id: 'found.notServing', params: { down, idle } };
-    }
+    case 'serving':
+      return awaitedServers(expectation, states) ?? statesOf(all, states);
     case 'reconfigured': {
       const voters = serverAt(states, writableLeader(states) ?? -1)?.config.quorum.voters;
       return voters === undefined ? statesOf(all, states) : { id: 'found.voters', params: { voters } };
@@ -81,6 +76,20 @@ export function foundInstead(
     case 'holds':
       return propertiesOf(expectation, instant);
   }
+}
+
+/** @returns What keeps each server from passing the gate of a wait; null if the wait lacks no server. */
+function awaitedServers(wait: ExpectationOf<'serving'>, states: ZabStates): ExpectationMessage | null {
+  const { gate } = wait;
+  const missing = notServing(wait, states);
+  if (missing.length === 0) return null;
+  const down = missing.filter((id) => serverAt(states, id) === null);
+  const running = missing.filter((id) => !down.includes(id));
+  if (gate === undefined) return { id: 'found.notServing', params: { down, idle: running } };
+  const probed = byValue(running, (id) => probeFailure(gate, id, states)).flatMap(
+    ({ value: why, servers }) => (why === null ? [] : { why, servers }),
+  );
+  return { id: 'found.notServing', params: { down, idle: [], probed } };
 }
 
 /** The servers that an expectation names, each once. */

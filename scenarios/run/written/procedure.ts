@@ -4,7 +4,7 @@ import { writableLeader } from '../outages/service.ts';
 import type { AuthoredZooCfg } from '../../story/authored/authoredEnsemble.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
-import { serversInUse } from '../../story/resolve/resolveWait.ts';
+import { absentMembers, serversInUse } from '../../story/resolve/resolveWait.ts';
 import type { Cast } from '../../story/resolve/servers.ts';
 import { checkScenario, isForReader } from '../../story/shape/checkScenario.ts';
 import { checkShape } from '../../story/shape/checkShape.ts';
@@ -16,7 +16,8 @@ import { applySettings, type Setting } from '../../story/settings.ts';
 import { caught } from '../../../sim/data/thrown.ts';
 import { originOf, withOrigin } from '../../story/origin.ts';
 import { playStory } from '../play.ts';
-import type { Gate, RollOrder } from '../../story/words/vocabulary.ts';
+import type { RollOrder } from '../../story/words/vocabulary.ts';
+import { type RollGate, waiting, waitOfRoll } from './rollWaits.ts';
 
 export interface Reading {
   /** By the index of its step as written: the settings of a `zooCfgFile`, with a release only if that is a new one. */
@@ -29,10 +30,9 @@ export interface Reading {
   readonly sizes: readonly Setting[];
 }
 
-interface Written extends Fields {
+interface Written extends Fields, RollGate {
   readonly roll?: number | readonly number[] | 'all';
   readonly order?: RollOrder;
-  readonly gate?: Gate;
   readonly members?: readonly number[];
   readonly zooCfg?: string | number;
 }
@@ -186,19 +186,15 @@ function rollOf(
   const dropped = running.filter((id) => !staying.includes(id));
   const added = staying.filter((id) => !running.includes(id));
   const restarted = running.filter((id) => staying.includes(id));
-  const { gate = 'serving', addFirst, waitForAdded } = step;
-  const waiting = (waitFor: unknown, asked: Gate = gate): Fields =>
-    changed({ waitFor }, { atMost: step['atMost'], gate: asked === 'serving' ? undefined : asked });
-  const isAwaited = (id: number): boolean =>
-    waitForAdded !== false || (restarted.includes(id) && (named?.includes(id) ?? true));
-  /** A tool with another gate looks at one server, and only after it has started it. */
-  function waitAfter(server: number | null, whom: readonly number[] | 'all'): Fields {
-    const inUse = serversInUse([...place.above, ...steps], place.cast);
-    const seen = gate === 'serving' ? (whom === 'all' ? inUse : whom) : inUse.filter((id) => id === server);
-    const awaited = seen.filter(isAwaited);
-    if (awaited.length === 0) return waiting(server ?? 'all', 'none');
-    return waiting(gate === 'serving' && awaited.length === seen.length ? whom : awaited);
-  }
+  const known = {
+    kept: step.waitForAll === true ? running : restarted.filter((id) => named?.includes(id) ?? true),
+    absent:
+      listed === undefined && step.waitForAll === true
+        ? absentMembers(place.above, place.cast).filter((id) => !added.includes(id))
+        : [],
+  };
+  const waitAfter = (server: number | null, whom: readonly number[] | 'all'): Fields =>
+    waitOfRoll(step, server, { ...known, whom, inUse: serversInUse([...place.above, ...steps], place.cast) });
   const steps: AuthoredStep[] = [];
   steps.push(stepOf(momentIn(step as unknown as AuthoredStep), waitAfter(null, 'all')));
   const renewed: number[] = [];
@@ -216,7 +212,8 @@ function rollOf(
   }
   const ordered = (ids: readonly number[]) =>
     step.order === 'highest first' ? ids.toSorted((a, b) => b - a) : ids;
-  const changing = addFirst === true ? [...added, ...ordered(dropped)] : [...ordered(dropped), ...added];
+  const changing =
+    step['addFirst'] === true ? [...added, ...ordered(dropped)] : [...ordered(dropped), ...added];
   const all = named === null ? [...changing, ...ordered(restarted)] : ordered(named);
   const rest = step.order === 'followers first' ? all.filter((id) => restarted.includes(id)) : [];
   for (const server of all.filter((id) => !rest.includes(id))) take(server);
@@ -229,7 +226,7 @@ function rollOf(
       ? (ensemble.reconfigEnabled ?? place.above.some((one) => 'reconfig' in one))
       : place.cast.firstEdition !== null;
   const mayKeepList = named === null && listed !== undefined && isDynamic;
-  return mayKeepList ? [...steps, stepOf(then(), waiting('reconfig', 'serving'))] : steps;
+  return mayKeepList ? [...steps, stepOf(then(), waiting(step, 'reconfig', 'serving'))] : steps;
 }
 
 function stepsOf(

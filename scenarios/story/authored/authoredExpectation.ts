@@ -7,7 +7,7 @@ import type { AuthoredGroup, Text, Time } from './values.ts';
 /** The state of a server as ZooKeeper names it; `down` for one that does not run. */
 export type AuthoredState = 'LOOKING' | 'FOLLOWING' | 'LEADING' | 'OBSERVING' | 'down';
 
-/** What `srvr` of a server prints as its mode; `looking` while it does not serve, `down` if it does not run. */
+/** The role in which a server serves; `looking` while it does not serve, `down` if it does not run. */
 export type AuthoredMode = 'leader' | 'follower' | 'observer' | 'standalone' | 'looking' | 'down';
 
 /** A value by server id, or of a group of servers. */

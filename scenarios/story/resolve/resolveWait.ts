@@ -76,6 +76,17 @@ function rolesOfLastList(above: readonly AuthoredStep[], first: Cast, path: Path
 export const serversInUse = (steps: readonly AuthoredStep[], first: Cast): readonly number[] =>
   useOf(steps, first).servers;
 
+/** @returns The members that these steps have stopped for good, or have never started. No list and no `reconfig` has dropped them. */
+export function absentMembers(steps: readonly AuthoredStep[], first: Cast): readonly number[] {
+  const roles = new Map([
+    ...first.spare.map((id) => [id, null] as const),
+    ...(rolesOfLastList(steps, first, []) ?? []),
+    ...steps.flatMap((step) => rolesAskedIn(step, first)),
+  ]);
+  const inUse = serversInUse(steps, first);
+  return first.servers.filter((id) => roles.get(id) !== null && !inUse.includes(id));
+}
+
 /** @returns Those servers; the started ones that a `reconfig` is to remove; and how many a step has stopped by their role. */
 function useOf(steps: readonly AuthoredStep[], first: Cast) {
   let cast = first;

@@ -33,7 +33,7 @@ export const stateIs = (state: ByServer<AuthoredState>, wording: Wording = {}): 
   state,
   ...wording,
 });
-/** What `srvr` prints. */
+/** The role in which a server serves. */
 export const modeIs = (mode: ByServer<AuthoredMode>, wording: Wording = {}): AuthoredExpectation => ({
   mode,
   ...wording,

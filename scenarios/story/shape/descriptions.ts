@@ -166,13 +166,14 @@ export const descriptions: Readonly<Record<string, string>> = {
     'Waits until these servers serve, or until the last reconfig is committed. The `then` steps below wait with it.',
   'step.atMost': 'The time limit of a wait, after which the procedure stops; by default 2m.',
   'step.gate':
-    'What a wait or a roll asks of a server. serving: a write through it can succeed (the default). srvr: it reports a mode. port: its client port accepts. none: nothing.',
+    'What a wait or a roll asks of a server. serving: a write through it can succeed (the default). srvr: it reports a mode. ruok: it answers imok. port: its client port accepts. none: nothing.',
   'step.zooCfgFile': 'The path of the zoo.cfg with which the servers start, relative to the story.',
   'step.roll':
     'Restarts these servers one at a time, and waits after each until all serve. It starts and stops the servers that zooCfgFile adds and drops.',
   'step.order': 'The order in which a roll takes the servers; by default by id.',
   'step.addFirst': 'A roll starts the added servers before it stops the dropped ones.',
   'step.waitForAdded': 'If false, a roll waits only for the servers that it restarts.',
+  'step.waitForAll': 'A roll takes a server only while all servers pass its gate, as a StatefulSet does.',
   'step.emptyDisk': 'Each server of a roll returns with an empty disk.',
   'step.expect': 'What must be true at this moment.',
   'expectation.leader':
@@ -182,7 +183,7 @@ export const descriptions: Readonly<Record<string, string>> = {
   'expectation.established':
     'An id, none or any: whose leadership a quorum has accepted, so that it broadcasts.',
   'expectation.mode':
-    'What srvr prints, by server id or of all running servers; looking while it does not serve.',
+    'The role in which a server serves, by id or of all running servers; looking while it does not serve.',
   'expectation.value': 'What a server, or each that runs, has in memory at a path; null: nothing.',
   'expectation.zxid': 'Last transaction in memory, by server id or of all running servers.',
   'expectation.epoch': 'The current epoch, or { current, accepted }.',

@@ -90,6 +90,7 @@ export const writtenStepShape: RecordShape = {
     emptyDisk: { kind: 'boolean' },
     addFirst: { kind: 'boolean' },
     waitForAdded: { kind: 'boolean' },
+    waitForAll: { kind: 'boolean' },
   },
   oneOf: stepShape.oneOf.map((one) => (one.role === 'verb' ? { ...one, keys: [...one.keys, 'roll'] } : one)),
   goesWith: {
@@ -99,6 +100,7 @@ export const writtenStepShape: RecordShape = {
       'gate',
       'addFirst',
       'waitForAdded',
+      'waitForAll',
       'emptyDisk',
       'for',
       'apart',

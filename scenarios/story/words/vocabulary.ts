@@ -74,8 +74,11 @@ export const ZOO_CFG_MAX = 100_000;
 export const CLIENTS_MAX = 255;
 
 /** What a wait asks of a server, from the most to the least. */
-export const gates = ['serving', 'srvr', 'port', 'none'] as const;
+export const gates = ['serving', 'srvr', 'ruok', 'port', 'none'] as const;
 export type Gate = (typeof gates)[number];
+
+/** Why a server that runs does not pass `srvr` or `ruok`. */
+export type ProbeFailure = 'paused' | 'loading' | 'notServing' | 'leaderServes';
 
 export const rollOrders = ['by id', 'followers first', 'highest first'] as const;
 export type RollOrder = (typeof rollOrders)[number];

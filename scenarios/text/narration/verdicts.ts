@@ -4,7 +4,7 @@ import { sayFrom } from '../catalogue.ts';
 import { expectationsInEnglish } from '../expectations.ts';
 import { list } from '../format.ts';
 import type { Expected } from '../words.ts';
-import { NAMES_MAX } from './words.ts';
+import { hasNoGate, NAMES_MAX } from './words.ts';
 
 const said = (expected: Expected): string =>
   sayFrom({ language: 'en', sentences: expectationsInEnglish }, expected);
@@ -12,7 +12,8 @@ const said = (expected: Expected): string =>
 export const verdictsInEnglish = {
   'line.asExpected': (p: { text: Expected }) => `As expected: ${said(p.text)}`,
   'line.notAsExpected': (p: { text: Expected }) => `Expected, but not true: ${said(p.text)}`,
-  'line.waited': (p: { text: Expected }) => `The wait is over: ${said(p.text)}`,
+  'line.waited': (p: { text: Expected }) =>
+    `${hasNoGate(p.text) ? 'The procedure goes on' : 'The wait is over'}: ${said(p.text)}`,
   'line.stopped': (p: { text: Expected }) =>
     `The procedure stops: its time is over, and it is not true that ${said(p.text)}`,
   'line.notJudged': (p: { text: Expected; why: Expected }) =>

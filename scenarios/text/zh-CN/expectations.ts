@@ -76,6 +76,13 @@ function log({ servers: whose, endsAt, holds, lacks }: LogOf): string {
 const quoted = (names: readonly string[]): string =>
   names.map((name) => `“${propertyInChinese(name)}”`).join('、');
 
+const probeFailures = {
+  paused: '已暂停',
+  loading: '仍在加载数据',
+  notServing: '的应答是“not currently serving requests”',
+  leaderServes: '的应答是“not currently serving requests”；设置了 leaderServes=no 的领导者总是如此',
+};
+
 export const expectationsInChinese: Translation<typeof expectationsInEnglish> = {
   'expect.leader': (p) => `服务器 ${p.leader} 是领导者`,
   'expect.noLeader': () => '没有领导者',
@@ -139,12 +146,15 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
     (p.reason ? `：${outagesInChinese[p.reason.id](p.reason)}` : '') +
     (p.limitUs ? `；syncLimit × tickTime 为 ${duration(p.limitUs)}` : ''),
   'expect.serving': (p) =>
-    `${p.servers === null ? '所有运行中的服务器都' : `服务器 ${list(p.servers, 'zh-CN')} `}${{ serving: '在提供服务', srvr: '报告了模式', port: '接受连接', none: '已启动' }[p.gate ?? 'serving']}`,
+    p.gate === 'none'
+      ? '不做健康检查'
+      : `${p.servers === null ? '所有运行中的服务器都' : `服务器 ${list(p.servers, 'zh-CN')} `}${{ serving: '在提供服务', srvr: '报告了模式', ruok: '应答了 ruok', port: '接受连接' }[p.gate ?? 'serving']}`,
   'expect.reconfigured': () => '成员变更已提交，且写入能成功',
   'found.notServing': (p) =>
     [
       p.down.length === 0 ? [] : `服务器 ${list(p.down, 'zh-CN')} 没有运行`,
       p.idle.length === 0 ? [] : `通过服务器 ${list(p.idle, 'zh-CN')} 的写入无法成功`,
+      p.probed?.map(({ why, servers }) => `服务器 ${list(servers, 'zh-CN')} ${probeFailures[why]}`) ?? [],
     ]
       .flat()
       .join('，'),

@@ -57,7 +57,7 @@ establishedIs: expects which leader a quorum has accepted.
 leaderIs: expects which server is elected.
 followersAre: expects which servers follow the leader.
 logIs: expects how a log ends, or what it holds and lacks.
-modeIs: expects the mode that `srvr` prints.
+modeIs: expects the role in which a server serves.
 stateIs: expects the states of servers.
 outageIs: expects how long the longest outage has lasted.
 syncIs: expects how a learner was last synchronised.
@@ -173,7 +173,7 @@ OwnPropertyDefinition: names the events that a property watches, the state that 
 EventKind: is the name of an event.
 ZabStates: gives the state of each server and client at one instant.
 establishedLeader: returns the leader that a quorum has accepted, or null. Of several it returns that of the highest epoch.
-modeOf: returns the mode that `srvr` prints, or `looking` for a server that does not serve.
+modeOf: returns the role in which a server serves, or `looking` if it does not serve.
 serverAt: returns a server, or null if it is down.
 LossReason: is the reason why a session was lost.
 LostSession: is a session that was lost, with its reason.

@@ -2,6 +2,7 @@
 import type { OwnZooCfg } from '../../../../model/configuration/configuration.ts';
 import { bytesOf } from '../../../../model/znodes/wire/utf8.ts';
 import type { SeenObservation } from '../../../../sim/index.ts';
+import { reportedMode } from '../../../../model/server/portAnswers.ts';
 import { answerWord } from '../../../serve/fourLetterWords/answer.ts';
 import type { FourLetterWord } from '../../../serve/fourLetterWords/words.ts';
 import { Host } from '../../../../clients/host/host.ts';
@@ -130,10 +131,9 @@ export class Operator {
     const { ensemble } = this.host;
     const state = ensemble.serverAt(id);
     if (state === null) return '';
-    const mode = state.service.isReadOnly ? 'read-only' : ensemble.modeOf(id);
     return answerWord(word, {
       state,
-      mode,
+      mode: reportedMode(state),
       traffic: ensemble.traffic,
       port: { port: 0, connections: [], environment: {} },
     });

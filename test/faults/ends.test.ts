@@ -95,6 +95,15 @@ it('each repetition of a fault finds its own server, and ends there', () => {
   ]);
 });
 
+it.each(['[[3]]', '[[3], [the rest]]'])(
+  'a spare server that starts during the partition %s is no bridge',
+  (sides) => {
+    const steps = [ALL, `at: 2s, partition: ${sides}, for: 10s`, 'at: 4s, start: 4'];
+    const world = worldAt(5, storyOf(steps, 'servers: 3, spare: [4]'));
+    expect([world.isLinked(4, 1), world.isLinked(4, 3)]).toEqual([true, false]);
+  },
+);
+
 it('`run` says why a server stays down after an added step', async () => {
   const { out } = await zablab(
     ['run', '--do', '0s start 1,2', '--do', '5s powerOff all for 2s', '--servers', '3', '--long'],

@@ -23,6 +23,7 @@ import { TIME_US_MAX } from '../syntax/time.ts';
 import { STEPS_MAX, ZNODES_MAX } from '../words/vocabulary.ts';
 import type { Fields } from '../intervention/parts.ts';
 import { afterWait, waitIn } from '../../../sim/plan.ts';
+import { isRest } from './targets.ts';
 import { resolveWait } from './resolveWait.ts';
 
 export interface UnfoldedStep {
@@ -69,7 +70,7 @@ export function resolveSteps(
     const actions =
       'waitFor' in step
         ? [resolveWait(step, steps.slice(0, index), first)]
-        : actionsOf(step, steps, cast, path);
+        : actionsOf(step, steps, withLateSpares(index, steps, cast), path);
     actions.forEach((action, position) => {
       const moment = nthMoment(momentOf(step, cast, path), position, apartUs);
       const known = withoutThen(moment, previous);
@@ -109,6 +110,16 @@ export function resolveSteps(
   requireHeldNames(unfolded);
   const all = [...keepingArguments(unfolded), ...ends];
   return { steps: all, lastUs: all.reduce((last, { atUs }) => Math.max(last, atUs ?? 0), 0), slowestUs };
+}
+
+/** A partition that cuts some servers off from all others also cuts them off from a spare server that may start while it lasts. */
+function withLateSpares(index: number, steps: readonly AuthoredStep[], cast: Cast): Cast {
+  const step = steps[index];
+  if (step === undefined || !('partition' in step) || cast.spare.length === 0) return cast;
+  if (step.partition.length > 1 && !step.partition.flat().some(isRest)) return cast;
+  const endUs = 'at' in step && step.for !== undefined ? micros(step.at) + micros(step.for) : Infinity;
+  const meanwhile = steps.slice(index).filter((other) => !('at' in other) || micros(other.at) < endUs);
+  return meanwhile.reduce(afterStart, cast);
 }
 
 /** What is expected at the end of a story, as steps of their own. */

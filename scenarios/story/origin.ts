@@ -11,6 +11,8 @@ const ORIGIN = Symbol.for('zablab.origin');
 export interface Origin {
   readonly index: number;
   readonly part: object;
+  /** The servers to which the file of this step gives another host. */
+  readonly moved?: readonly number[];
 }
 
 export const originOf = (part: unknown): Origin | undefined =>

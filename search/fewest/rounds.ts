@@ -126,7 +126,7 @@ export function inRounds(own: Scenario, isLeaderLast = false): Rounds | null {
   const later = [...between, ...steps.slice(to + 1)].map((step) =>
     (knownUs(step) ?? 0) > fromUs ? changed(step, { at: duration(laterUs(step)) }) : step,
   );
-  const rolled = made.story.steps.slice(from).map((step) => withOwnFile(step, edits));
+  const rolled = made.steps.slice(from).map((step) => withOwnFile(step, edits));
   const until = own.until && duration(micros(own.until) + byUs);
   return {
     story: changed(own, { steps: [...steps.slice(0, from), ...rolled, ...later], until }),

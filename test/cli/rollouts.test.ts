@@ -65,6 +65,31 @@ it('a roll that does not look at the servers does not say that they start', asyn
   expect(text).toMatch(/5\.000 s +The procedure goes on: no health check is made/);
 });
 
+const fileWith = (more: string, third = 'c'): string =>
+  JSON.stringify(
+    `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\n${['a', 'b', third].map((host, at) => `server.${at + 1}=${host}:2888:3888\n`).join('')}${more}`,
+  );
+
+it.each([
+  ['4lw.commands.whitelist=srvr, ruok', '3.9.5', 'passed'],
+  ['4lw.commands.whitelist=*', '3.9.5', 'passed'],
+  ['4lw.commands.whitelist=srvr, mntr', '3.9.5', 'failed'],
+  ['', '3.9.5', 'failed'],
+  ['', '3.4.14', 'passed'],
+])('a wait for ruok, after a restart with "%s" on %s, has %s', (line, release, verdict) => {
+  const ensemble = `zooCfg: ${fileWith('4lw.commands.whitelist=ruok')}, release: ${release}`;
+  const steps = [`at: 5s, restart: 1, zooCfg: ${fileWith(line)}`, 'then: 0s, waitFor: all, gate: ruok'];
+  expect(verdictOf(storyOf(ensemble, steps))).toBe(verdict);
+});
+
+it.each([
+  ['', 'noVerdict'],
+  ['notSimulated: [server.3]', 'passed'],
+])('a roll that gives a server another host, with "%s": %s', (more, verdict) => {
+  const roll = `at: 5s, roll: all, zooCfg: ${fileWith('', 'new')}`;
+  expect(verdictOf(storyOf(`zooCfg: ${fileWith('')}`, [roll], more))).toBe(verdict);
+});
+
 const DOWN_FOR_A_MINUTE = 'at: 5s, kill: 1, for: 60s';
 const STATEFUL_SET = 'at: 10s, roll: all, order: highest first, for: 20s';
 

@@ -20,7 +20,7 @@ import type { LocalText } from '../../text/language.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { ScenarioError, type ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
 import { applySettings, parseSetting, type Setting } from '../../story/settings.ts';
-import { asWritten, originOf, writtenPath, writtenWarnings } from '../../story/origin.ts';
+import { asWritten, originOf, writtenPath } from '../../story/origin.ts';
 import { checkScenario, isWritten } from '../../story/shape/checkScenario.ts';
 import { groupBy } from '../../../sim/data/groupBy.ts';
 import { playStory } from '../play.ts';
@@ -70,14 +70,13 @@ function withIdleCopies(story: Scenario): Scenario {
 }
 
 /** @returns The story with ids for its sites and with plain steps. @throws ScenarioError about the story as it is written. */
-function plain(written: unknown, naming: Naming, reading: Reading): Omit<StoryCase, 'name'> {
+function plain(written: unknown, naming: Naming, reading: Reading): Omit<StoryCase, 'name' | 'warnings'> {
   let [latest] = withIds(writtenShape, written, [], naming);
   try {
-    const { story, warnings } = withPlainSteps(latest, reading);
-    const assumed = writtenWarnings(latest as object, warnings);
+    const story = withPlainSteps(latest, reading);
     latest = story;
     resolveScenario(story);
-    return { story: storyWithoutSecrets(withIdleCopies(story)), naming, warnings: assumed };
+    return { story: storyWithoutSecrets(withIdleCopies(story)), naming };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     let { problem } = error;
@@ -250,7 +249,7 @@ export function casesOf(
         if (seen.has(played)) return [];
         seen.add(played);
       }
-      return [{ ...one, ...about, story, warnings: [...warnings, ...one.warnings] }];
+      return [{ ...one, ...about, story, warnings }];
     });
   return { cases, names: each.length === 0 ? [] : all.map(({ name }) => name) };
 }

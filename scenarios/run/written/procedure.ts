@@ -1,5 +1,5 @@
 /** Replaces each `roll`, and each `zooCfgFile` of a step, by plain steps (docs/decisions/0074-waits-and-rolls.md). */
-import { isWildcard } from '../../../model/configuration/zooCfg/address.ts';
+import { isLoopback, isWildcard } from '../../../model/configuration/zooCfg/address.ts';
 import { writableLeader } from '../outages/service.ts';
 import type { AuthoredZooCfg } from '../../story/authored/authoredEnsemble.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
@@ -10,7 +10,7 @@ import { checkScenario, isForReader } from '../../story/shape/checkScenario.ts';
 import { checkShape } from '../../story/shape/checkShape.ts';
 import { writtenShape } from '../../story/shape/scenarioShape.ts';
 import { actionIn, changed, type Fields, momentIn, stepOf } from '../../story/parts.ts';
-import { type Path, ScenarioError, type ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
+import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { applySettings, type Setting } from '../../story/settings.ts';
 import { caught } from '../../../sim/data/thrown.ts';
@@ -45,10 +45,10 @@ const APART = '5s';
 // oxlint-disable-next-line unicorn/no-thenable -- a word of the format: text, never a function
 const then = (time: unknown = '0s'): Fields => ({ then: time });
 
-/** @returns The story, each step with its origin; and what zablab has assumed. */
-export function withPlainSteps(value: unknown, reading: Reading) {
+/** @returns The story, each step with its origin. */
+export function withPlainSteps(value: unknown, reading: Reading): Scenario {
   const { steps: all } = Object(value) as Fields;
-  if (!Array.isArray(all) || !all.some(isForReader)) return { story: value as Scenario, warnings: [] };
+  if (!Array.isArray(all) || !all.some(isForReader)) return value as Scenario;
   checkShape(writtenShape, value, []);
   const written = all as readonly Written[];
   const bare = checkScenario(changed(value as Scenario, { steps: [], expect: undefined, until: undefined }));
@@ -70,12 +70,11 @@ export function withPlainSteps(value: unknown, reading: Reading) {
       step.roll === undefined
         ? startsOf(step, place)
         : rollOf({ ...step, ...reading.roll }, lists[index], place, reading);
-    steps.push(
-      ...plain.map((one) => withOrigin(changed(one, { optional: step['optional'] }), origins[index])),
-    );
+    const moved = casts[index] ? movedServers(cast, casts[index], index) : [];
+    const origin = origins[index] && { ...origins[index], ...(moved.length > 0 && { moved }) };
+    steps.push(...plain.map((one) => withOrigin(changed(one, { optional: step['optional'] }), origin)));
   }
-  const warnings = casts.flatMap((other, index) => (other ? addressWarnings(cast, other, index) : []));
-  return { story: { ...(value as Scenario), ensemble: base.ensemble, steps }, warnings };
+  return { ...(value as Scenario), ensemble: base.ensemble, steps };
 }
 
 const settingsIn = ({ roll, zooCfg }: Written): AuthoredZooCfg | undefined =>
@@ -96,19 +95,27 @@ function withSpare(story: Scenario, listed: readonly number[]): Scenario {
   return added.length === 0 ? story : { ...story, ensemble: { ...story.ensemble, spare } };
 }
 
-/** The model reaches a server by its id. A file that calls its own host 0.0.0.0 moves nothing. @throws ScenarioError for other ports, or another server's address. */
-function addressWarnings(before: Cast, after: Cast, index: number): readonly ScenarioWarning[] {
+/**
+ * A file that calls its own host 0.0.0.0 or localhost moves nothing.
+ *
+ * @returns The servers that get another host. @throws ScenarioError for other ports, or another server's address.
+ */
+function movedServers(before: Cast, after: Cast, index: number): readonly number[] {
   const addressOf = ({ addresses }: Cast, id: number) =>
     addresses[id]?.addresses.find(({ host }) => !isWildcard(host));
-  return after.servers.flatMap((server): readonly ScenarioWarning[] => {
+  const isOwnName = (cast: Cast, server: number): boolean => {
+    const local = cast.servers.filter((id) => isLoopback(addressOf(cast, id)?.host ?? ''));
+    return local.includes(server) && local.length < cast.servers.length;
+  };
+  return after.servers.filter((server) => {
     const [old, next] = [addressOf(before, server), addressOf(after, server)];
-    if (old === undefined || next === undefined || JSON.stringify(old) === JSON.stringify(next)) return [];
+    if (old === undefined || next === undefined || JSON.stringify(old) === JSON.stringify(next)) return false;
     const [path, params] = [['steps', index], { server }];
     if (old.host === next.host) throw new ScenarioError(path, { id: 'error.otherPorts', params });
     const other = before.servers.find((id) => JSON.stringify(addressOf(before, id)) === JSON.stringify(next));
     if (other !== undefined)
       throw new ScenarioError(path, { id: 'error.otherServersHost', params: { server, other } });
-    return [{ path, within: null, problem: { id: 'warning.otherAddress', params } }];
+    return !isOwnName(before, server) && !isOwnName(after, server);
   });
 }
 

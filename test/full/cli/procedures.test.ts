@@ -120,8 +120,8 @@ it.each([
   [
     'restart: 1, zooCfgFile: moved.cfg',
     undefined,
-    0,
-    's.yaml:5:5: warning: steps[1]: the new file gives server 3 another address',
+    3,
+    'the rollout changes server.3, which zablab does not simulate',
   ],
   ['kill: 1, for: 1s', 'zooCfgFile: few.yaml', 1, 'never a quorum'],
   ['restart: 1, zooCfgFile: few.yaml', 'zooCfgFile: old.yaml', 1, 'never a quorum'],

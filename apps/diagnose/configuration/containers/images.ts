@@ -31,6 +31,7 @@ const ZOO = {
   ZOO_SYNC_LIMIT: 'syncLimit',
   ZOO_DATA_LOG_DIR: 'dataLogDir',
   ZOO_MAX_CLIENT_CNXNS: 'maxClientCnxns',
+  ZOO_4LW_COMMANDS_WHITELIST: '4lw.commands.whitelist',
 };
 
 const official: Image = {
@@ -50,7 +51,7 @@ const official: Image = {
     ZOO_ADMINSERVER_ENABLED: 'admin.enableServer',
   },
   defaults: { tickTime: '2000', initLimit: '5', syncLimit: '2', dataDir: '/data', dataLogDir: '/datalog' },
-  others: /^ZOO_(?:CFG_EXTRA|4LW_COMMANDS_WHITELIST|CONF_DIR|PORT)$/,
+  others: /^ZOO_(?:CFG_EXTRA|CONF_DIR|PORT)$/,
 };
 
 const bitnami: Image = {
@@ -83,7 +84,7 @@ const bitnami: Image = {
     maxSessionTimeout: '40000',
   },
   others:
-    /^ZOO_(?:CFG_(?!EXTRA$)\w+|(?:TLS|QUORUM|ADMIN_SERVER)_\w+|ENABLE_(?:AUTH|ADMIN_SERVER|PROMETHEUS_METRICS)|PROMETHEUS_METRICS_PORT_NUMBER|(?:CLIENT|SERVER)_(?:USER|PASSWORD)S?|4LW_COMMANDS_WHITELIST|MAX_CNXNS|LOG_LEVEL|PRE_ALLOC_SIZE|HC_TIMEOUT|FIPS_MODE|HEAP_SIZE)$/,
+    /^ZOO_(?:CFG_(?!EXTRA$)\w+|(?:TLS|QUORUM|ADMIN_SERVER)_\w+|ENABLE_(?:AUTH|ADMIN_SERVER|PROMETHEUS_METRICS)|PROMETHEUS_METRICS_PORT_NUMBER|(?:CLIENT|SERVER)_(?:USER|PASSWORD)S?|MAX_CNXNS|LOG_LEVEL|PRE_ALLOC_SIZE|HC_TIMEOUT|FIPS_MODE|HEAP_SIZE)$/,
 };
 
 const confluent: Image = {

@@ -31,7 +31,7 @@ import { type Changes, keyAndValue, settingsOf } from '../files/changes.ts';
 import { fileKeyOf } from '../../model/configuration/zooCfg/index.ts';
 import { settingNamed } from '../../scenarios/story/settings.ts';
 import type { Objection } from '../../scenarios/story/resolve/resolved.ts';
-import { startOrderWarnings } from '../../scenarios/run/written/startOrders.ts';
+import { startOrderObjections } from '../../scenarios/run/written/startOrders.ts';
 import { tell } from '../terminal/language/message.ts';
 import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/run/readTraceStory.ts';
 import { InputError, StoryFileError } from '../terminal/errors.ts';
@@ -172,10 +172,9 @@ export function casesIn(
       ...one,
       scenario,
       positionOf,
+      objections: [...(file?.objections ?? []), ...startOrderObjections(scenario)],
       warningsIn: (language) => [
-        ...[...warnings, ...startOrderWarnings(scenario)].map((warning) =>
-          tellWarning(warning, language, shown, positionOf(warning)),
-        ),
+        ...warnings.map((warning) => tellWarning(warning, language, shown, positionOf(warning))),
         ...(file?.warningsIn(language) ?? []),
         ...overriddenIn(scenario, changes).map((key) =>
           tell({ id: 'zooCfg.overrides', params: { path: shown, key } }, language),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Scenario } from '../../api/index.ts';
+import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
 import { upgraded } from '../../scenarios/run/upgraded.ts';
 import { played, resultOf, storyOf } from './ownAddress.ts';
 
@@ -58,6 +58,16 @@ it('a run names the limit of the model that it enters', () => {
     played({ release: '3.8.0', quorumListenOnAllIPs: true }, '0s ownAddress 1 loopback').warnings,
   ).toEqual(['warning.loopbackNamed']);
   expect(played({}, '1s restart 1 myid 2').warnings).toEqual(['warning.myidAtOnce']);
+});
+
+it('a run in which real servers may end worse has no verdict, unless the story accepts the model', () => {
+  const story = storyOf({ release: '3.4.14' }, '1s restart 1 myid 2');
+  const stories = [story, { ...story, notSimulated: ['binding'] }, storyOf({}, '1s restart 1 myid 2')];
+  expect(stories.map((each) => runScenario(resolveScenario(each)).verdict)).toEqual([
+    'noVerdict',
+    'passed',
+    'passed',
+  ]);
 });
 
 function withFiles(zablab: 2 | 3, own: string, more: readonly string[] = []): Scenario {

@@ -46,10 +46,14 @@ it('a step that waits for the next leader happens, and so does its effect', () =
   ]);
 });
 
-it('final expectations are judged 5 s after the last step, with a warning if the end differs', () => {
+it('final expectations are judged 5 s after the last step, and do not pass if the end differs', () => {
   const early = played(story([cutOff], { expect: [{ leader: 3 }] }));
-  expect([early.verdict, early.expectations[0]?.atUs]).toEqual(['passed', 10e6]);
-  expect(early.warnings.map(({ problem }) => problem.id)).toEqual(['warning.judgedEarly']);
+  expect([early.verdict, early.expectations[0]?.atUs]).toEqual(['noVerdict', 10e6]);
+  const chosen = played(story([cutOff], { expect: [{ leader: 3 }], expectAt: '9s' }));
+  expect([chosen.verdict, chosen.warnings.map(({ problem }) => problem.id)]).toEqual([
+    'passed',
+    ['warning.judgedEarly'],
+  ]);
   expect(played(story([cutOff], { expect: [{ state: { 1: 'FOLLOWING' } }] })).warnings).toEqual([]);
   const late = played(story([cutOff], { expect: [{ leader: 2 }], expectAt: '16s' }));
   expect([late.verdict, late.warnings]).toEqual(['passed', []]);

@@ -6,8 +6,9 @@ import { afterStart } from '../../story/resolve/resolveMembership.ts';
 import { serversInUse } from '../../story/resolve/resolveWait.ts';
 import { changed, verbOf } from '../../story/parts.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
-import type { ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
-import { writtenPath } from '../../story/origin.ts';
+import type { Objection } from '../../story/resolve/resolved.ts';
+import { say } from '../../text/message.ts';
+import { inEachLanguage } from '../../text/translated.ts';
 import { experiment } from '../experiment.ts';
 
 /** Enough for the earlier servers to elect a leader. */
@@ -32,8 +33,8 @@ export function withLastStart(story: Scenario, last: number): Scenario {
   return { ...story, steps: story.steps.with(at, changed(step, inOrder)) };
 }
 
-/** After a restore onto one disk of three, the two empty servers are a quorum. @returns A warning if a story passes only in some orders. */
-export function startOrderWarnings(story: Scenario): readonly ScenarioWarning[] {
+/** After a restore onto one disk of three, the two empty servers are a quorum. A story that passes only in some orders has no verdict. */
+export function startOrderObjections(story: Scenario): readonly Objection[] {
   const losesDisk = (step: AuthoredStep): boolean => 'loseDisk' in step || 'restoreDisk' in step;
   const { at, servers } = story.steps.some(losesDisk) ? jointStartOf(story) : { at: 0, servers: [] };
   if (!story.steps.slice(0, Math.max(at, 0)).some(losesDisk)) return [];
@@ -45,5 +46,6 @@ export function startOrderWarnings(story: Scenario): readonly ScenarioWarning[] 
     id: 'warning.startOrder',
     params: { server: servers[answers.indexOf('remains')] ?? null },
   } as const;
-  return [{ path: writtenPath(story, ['steps', at]), within: null, problem }];
+  const text = inEachLanguage((language) => say(problem, language));
+  return [{ kind: 'finding', name: 'startOrder', outcome: 'missed', text }];
 }

@@ -220,7 +220,10 @@ it('a restore onto one disk depends on the order of the starts', async () => {
       `${later.map((one) => `  - { ${one} }\n`).join('')}until: 8s\n${more}`,
     );
   const together = await zablab(['run', restoring()], io);
-  expect([together.code, together.err]).toEqual([0, expect.stringContaining('fails if 1 starts last')]);
+  expect([together.code, together.out.replaceAll(/\s+/g, ' ')]).toEqual([
+    3,
+    expect.stringContaining('fails if 1 starts last'),
+  ]);
   const { out } = await zablab(['run', restoring('forEach: order'), '--json'], io);
   expect((JSON.parse(out) as { cases: unknown }).cases).toMatchObject([
     { name: '1-last', verdict: 'failed' },

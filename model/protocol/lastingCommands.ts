@@ -14,4 +14,6 @@ export const lastingCommands: LastingCommands<ZabVocabulary['command']> = {
     if (command.do !== 'disturb') return lasting.at(-1) ?? command;
     return { ...command, keeps: lasting.filter((one) => one.do === 'disturb') };
   },
+  // Clients that share a trigger tell each other of each request that counts, before the next of them sends one.
+  isUrgent: (command) => command.do === 'disturb' && command.fault.kind === 'counted',
 };

@@ -17,6 +17,8 @@ import {
   isFailing,
   changeNothing,
 } from '../disk/diskWork.ts';
+import type { Fault } from '../faults/fault.ts';
+import { orderOf } from './commandOrder.ts';
 import { EVENT, type PendingEvent } from './event.ts';
 import { keepAlive } from '../network/keepAlive.ts';
 import { drawLatency, isConstant } from '../network/latency.ts';
@@ -166,7 +168,7 @@ function applyOtherEffect(world: AnyWorld, process: Process, kind: OtherEffect, 
 function cause(world: AnyWorld, process: Process, fault: unknown, delayUs: number): void {
   world.queue.push({
     atUs: world.nowUs + delayUs,
-    order: world.takeOrder(),
+    order: orderOf(world, fault as Fault),
     kind: EVENT.caused,
     process: process.id,
     peer: 0,

@@ -337,3 +337,26 @@ it.each([
 ])('the session id %s is %s', (text, id) => {
   expect(readSession(text)).toBe(id);
 });
+
+it.each([
+  ['1st', '/a'],
+  ['2nd', '/b'],
+  ['3rd', '/c'],
+])('the %s create of clients that send in the same instant is that of %s', (nth, path) => {
+  const clients = [
+    ['alice', '/a'],
+    ['bob', '/b'],
+    ['carol', '/c'],
+  ] as const;
+  const told = narrated({
+    zablab: 3,
+    ensemble: { servers: 3 },
+    steps: [
+      { at: '0s', start: 'all' },
+      ...clients.map(([by]) => ({ at: '1s', exists: { path: '/', by } })),
+      { at: '2s', on: `${nth} create`, loseRequest: 'any' },
+      ...clients.map(([by, own]) => ({ at: '3s', create: { path: own, by } })),
+    ],
+  });
+  expect([...told.matchAll(/"create (\S+)" of \w+ is lost/g)].map(([, lost]) => lost)).toEqual([path]);
+});

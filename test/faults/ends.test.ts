@@ -24,7 +24,7 @@ const runningAt = (second: number, story: ReturnType<typeof storyOf>) => {
 
 const ALL = 'at: 0s, start: all';
 const TWO = 'at: 0s, start: [1, 2]';
-/** A wrong `myid` makes a server exit, and its next start corrects that. */
+/** A wrong `myid` makes a server exit. */
 const exitAt = (time: string): string => `at: ${time}, restart: 3, myid: 9`;
 
 it.each([1, 2, 3])('in format %i, a power failure gives no quorum by a server that never ran', (format) => {

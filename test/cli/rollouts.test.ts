@@ -83,6 +83,18 @@ it.each([
 });
 
 it.each([
+  ['srvr,ruok', 0],
+  ['srvr', 1],
+])('a roll with gate: ruok, whose file has the whitelist %s, exits with %i', async (words, exit) => {
+  writeFileSync(
+    join(folder.path, 'words.cfg'),
+    JSON.parse(fileWith(`4lw.commands.whitelist=${words}`)) as string,
+  );
+  const story = storyOf('zooCfgFile: words.cfg', ['at: 5s, roll: all, gate: ruok']);
+  expect((await typed('run', story)).code).toBe(exit);
+});
+
+it.each([
   ['', 'noVerdict'],
   ['notSimulated: [server.3]', 'passed'],
 ])('a roll that gives a server another host, with "%s": %s', (more, verdict) => {

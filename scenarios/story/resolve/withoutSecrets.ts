@@ -11,7 +11,7 @@ import { originOf, withOrigin } from '../origin.ts';
 
 /** Of the keys whose value is any text. */
 const USED =
-  /^(?:version|extendedTypesEnabled|ssl\.authProvider|dynamicConfigFile|oraclePath|\w+PortAddress)$/;
+  /^(?:version|extendedTypesEnabled|ssl\.authProvider|dynamicConfigFile|oraclePath|4lw\.commands\.whitelist|\w+PortAddress)$/;
 
 const isUsed = (key: string): boolean =>
   isMembershipKey(key) ||

@@ -1,15 +1,9 @@
 /** Configuration files as a story: the ensemble starts, and the machine of its leader is lost for a minute. */
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
-import { type NamedRelease, releaseMeant } from '../../model/nearestRelease.ts';
-import { rulesOf } from '../../model/release.ts';
-import {
-  distinct,
-  type Notice,
-  notice,
-  ofKind,
-  withPlace,
-} from '../../apps/diagnose/configuration/notices.ts';
+import { ensemblesAmong } from '../../apps/diagnose/configuration/ensembles.ts';
+import { LOST_LEADER } from '../../apps/diagnose/configuration/judgeConfiguration.ts';
+import { type Notice, notice, ofKind, withPlace } from '../../apps/diagnose/configuration/notices.ts';
 import { type ErrorId, surfaceOf } from '../../model/configuration/zooCfg/index.ts';
 import {
   type ReadConfiguration,
@@ -76,12 +70,7 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
     name: 'zoo-cfg',
     title: inEachLanguage((language) => tell({ id: 'zooCfg.title', params: {} }, language)),
     ensemble,
-    steps: [
-      { at: '0s', start: 'all' },
-      { at: '30s', powerOff: 'leader' },
-      { at: '90s', start: 'all' },
-    ],
-    until: '150s',
+    ...LOST_LEADER,
   };
   const placeOf = ({
     path,
@@ -100,15 +89,14 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
   };
   try {
     const release = settingsOf(changes).filter((setting) => keyAndValue(setting)[0] === 'release');
-    const { warnings, run } = resolveScenario(applySettings({ ...scenario, ensemble: named }, release));
-    const all = withOldList(configuration, run.ensemble.release);
+    const { warnings } = resolveScenario(applySettings({ ...scenario, ensemble: named }, release));
     const ignored = [
       ...new Set(
         warnings.flatMap(({ problem }) => (problem.id === 'zooCfg.keyIgnored' ? [problem.params.key] : [])),
       ),
     ];
     // Containers with networks of their own cannot take each other's ports.
-    const areApart = all.some(({ id }) => id === 'sharedAddress' || id === 'ownContainer');
+    const areApart = notices.some(({ id }) => id === 'sharedAddress' || id === 'ownContainer');
     const needless = [...SAID_OTHERWISE, ...(areApart ? ['zooCfg.addressTwice'] : [])];
     const warningsIn = (language: Language, wanted?: 'all' | 'judged' | 'none'): readonly string[] => {
       const others = warnings.filter(({ problem }) => !needless.includes(problem.id));
@@ -118,7 +106,9 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
         tellWarning({ path: [], problem: warning.problem, within: null }, language, ...placeOf(warning)),
       );
       const open =
-        wanted === 'judged' ? [] : ofKind(all, 'failure', 'loss', 'unread', 'doubt', 'unsimulated');
+        wanted === 'judged'
+          ? []
+          : notices.filter(({ kind, id }) => kind !== 'note' || id.startsWith('assumed'));
       return [
         ...open.map((one) => withPlace(one)[language]),
         ...new Set(lines),
@@ -128,7 +118,7 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
         ...(keys === '' || wanted === 'none' ? [] : [together]),
       ];
     };
-    return { scenario, configuration: { ...configuration, notices: all }, warningsIn };
+    return { scenario, configuration, warningsIn };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     if (error.path[0] !== 'ensemble') throw error;
@@ -181,14 +171,6 @@ function refusalOf(
   return new NoEnsembleError([notice('failure', line, 'invalid', { why }), ...notices], shown);
 }
 
-/** The model takes a client port in the list of each release. */
-function withOldList({ sources, notices }: ReadConfiguration, release: NamedRelease): readonly Notice[] {
-  const withPort = sources.flat().find((line) => /^server\..*;/.test(line.text));
-  return withPort === undefined || rulesOf(releaseMeant(release)).knowsReconfig
-    ? notices
-    : distinct([...notices, notice('failure', withPort, 'portInOldList')]);
-}
-
 /** Java reads the bytes of a byte order mark as letters. Before a comment they do no harm. */
 function isUnreadableForJava({ path }: InputFile): boolean {
   if (!/\.(?:cfg|properties)$/.test(path) || statSync(path, { throwIfNoEntry: false })?.isFile() !== true)
@@ -210,7 +192,7 @@ export function knownSettingsIn(files: readonly InputFile[]): KnownSettings {
   return { tickTime, initLimit, syncLimit, ...members, mistakes };
 }
 
-function read(files: readonly InputFile[]): ReadConfiguration {
+function textsOf(files: readonly InputFile[]): readonly [readonly TextFile[], Beside] {
   const textOf = (bytes: Uint8Array): string => {
     if (bytes.length > STORY_BYTES_MAX) throw tooLarge(bytes.length);
     return asText(bytes);
@@ -230,11 +212,20 @@ function read(files: readonly InputFile[]): ReadConfiguration {
       return null; // The reader says which file to pass.
     }
   };
+  return [files.map((file) => ({ name: file.shown, text: readWith(file, textOf, STORY_BYTES_MAX) })), beside];
+}
+
+/** @returns The files of each ensemble among these. */
+export function ensemblesOfFiles(files: readonly InputFile[]): readonly (readonly InputFile[])[] {
+  const [texts, beside] = textsOf(files);
+  return ensemblesAmong(texts, beside).map((group) =>
+    group.flatMap((text) => files[texts.indexOf(text)] ?? []),
+  );
+}
+
+function read(files: readonly InputFile[]): ReadConfiguration {
   try {
-    return readConfiguration(
-      files.map((file) => ({ name: file.shown, text: readWith(file, textOf, STORY_BYTES_MAX) })),
-      beside,
-    );
+    return readConfiguration(...textsOf(files));
   } catch (error) {
     if (!(error instanceof ConfigurationError)) throw error;
     const { place, texts } = error;

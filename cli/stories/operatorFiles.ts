@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { ReadLog } from '../../apps/diagnose/logs/logReader.ts';
+import { isReadBeside } from '../../apps/diagnose/configuration/besideFiles.ts';
 import { STORY_BYTES_MAX } from '../../api/index.ts';
 import { InputError } from '../terminal/errors.ts';
 import {
@@ -12,7 +13,9 @@ import {
 } from '../files/dataDirectory.ts';
 import { type FileKinds, fileKinds } from '../../scenarios/story/syntax/fileKinds.ts';
 import type { Place } from '../files/files.ts';
-import { readError, wrongKind } from '../files/inputFile.ts';
+import { configurationStory } from '../files/configurationStory.ts';
+import { ifPossible } from '../../sim/data/thrown.ts';
+import { type InputFile, openFile, readError, wrongKind } from '../files/inputFile.ts';
 import { type OpenStream, openStream, readLog, STANDARD_INPUT } from '../files/logFile.ts';
 import { type Input, openInput } from './storySource.ts';
 import { joinShown } from '../terminal/oneLine.ts';
@@ -31,7 +34,9 @@ export async function openAll(
 ): Promise<OperatorFiles> {
   const found = { logs: [] as ReadLog[], directories: [] as DataDirectory[], others: [] as Input[] };
   const empty: OpenStream[] = [];
-  for (const word of words) {
+  // As after `conf/*`. Such a file is read with its zoo.cfg.
+  const own = words.filter((word) => !isReadBeside(word) || !existsSync(resolve(place.directory, word)));
+  for (const word of own.length > 0 ? own : words) {
     const path = resolve(place.directory, word);
     const stats = word !== STANDARD_INPUT && word !== '' && existsSync(path) ? statSync(path) : null;
     if (stats?.isDirectory() === true) {
@@ -54,8 +59,25 @@ export async function openAll(
   }
   // A log that has just been rotated is empty. Without another one it is refused.
   if (found.logs.length === 0 && empty[0] !== undefined) await readLog(empty[0]);
-  return { ...found, directories: withLogDirectories(found.directories) };
+  const directories = withLogDirectories(found.directories);
+  const files =
+    found.others.length === 0 && takes.includes('configuration') ? zooCfgsIn(directories, place) : [];
+  if (files.length === 0) return { ...found, directories };
+  // Where no server has stored anything, only the configuration can be judged.
+  if (directories.every(({ databases }) => databases.length === 0))
+    return { ...found, directories: [], others: files };
+  // A file that was not asked for must not keep the data from being judged.
+  const isUsable = ifPossible(() => configurationStory(files)) !== null;
+  return { ...found, directories, others: isUsable ? files : [] };
 }
+
+const zooCfgsIn = (directories: readonly DataDirectory[], place: Place): readonly InputFile[] =>
+  directories.flatMap(({ shown, root }) =>
+    ['zoo.cfg', 'conf/zoo.cfg']
+      .filter((name) => existsSync(resolve(root, name)))
+      .slice(0, 1)
+      .map((name) => openFile(joinShown(shown, name), ['configuration'], place)),
+  );
 
 function isLog({ kind, shown, beginning }: OpenStream): boolean {
   if (/^zk_\w+\s|^Zookeeper version: /.test(beginning))

@@ -57,10 +57,12 @@ import { BUILD, buildName, VERSION } from '../../scenarios/run/version.ts';
 import { StoryFiles } from '../../apps/diagnose/configuration/stepFiles.ts';
 import { replayCapsule } from '../../search/capsule/replay.ts';
 import type { Fields } from '../../scenarios/story/parts.ts';
-import { withPlace } from '../../apps/diagnose/configuration/notices.ts';
 
 export type Input =
-  InputFile | { readonly kind: 'builtIn'; readonly shown: string; readonly scenario: Scenario };
+  | (InputFile & {
+      /** Of a configuration: the other files of its ensemble. */ readonly companions?: readonly InputFile[];
+    })
+  | { readonly kind: 'builtIn'; readonly shown: string; readonly scenario: Scenario };
 
 export interface FoundStory {
   readonly kind: FileKind | 'builtIn';
@@ -85,6 +87,12 @@ export interface FoundStory {
   readonly capsule?: Capsule;
   readonly recorded?: RecordedPart;
 }
+
+/** @param word - Names the input. @returns The command that shows what `check` has found in it. */
+export const commandOf = (input: Input, word: string, options: readonly string[] = []): readonly string[] =>
+  input.kind === 'configuration'
+    ? ['diagnose', word, ...(input.companions ?? []).map(({ shown }) => shown), ...options]
+    : ['run', word, ...options];
 
 /** As `openFile`, but the word may also name a built-in story. */
 export function openInput(word: string, takes: FileKinds, io: Pick<Io, 'directory'>): Input {
@@ -130,8 +138,10 @@ export function readCases(
   only?: { readonly name: string } | 'first',
   roll?: Fields,
 ) {
-  const files = new StoryFiles(value, (names, path, release) =>
-    namedFile(names, path, folder, place, release),
+  const files = new StoryFiles(
+    value,
+    (names, path, release) => namedFile(names, path, folder, place, release),
+    settingsOf(changes),
   );
   const { cases, names } = casesOf(value, files.read, { settings: settingsOf(changes), only, roll });
   const { first, all } = files;
@@ -143,7 +153,6 @@ export function readCases(
     repairs: () => files.repairs(),
     warningsIn: (language: Language) => [
       ...new Set(all.flatMap(({ warningsIn }) => warningsIn(language, all.length > 1 ? 'none' : undefined))),
-      ...files.newRisks.map((one) => withPlace(one)[language]),
     ],
   };
   return { cases: cases.map((one) => ({ ...one, warnings: [...one.warnings, ...noted] })), names, file };
@@ -238,7 +247,8 @@ export function storyIn(input: Input, changes: Changes = {}): FoundStory {
     positionOf: () => null,
   };
   if (kind === 'builtIn') return { ...about, scenario: input.scenario };
-  if (kind === 'configuration') return { ...about, ...configurationStory([input], changes) };
+  if (kind === 'configuration')
+    return { ...about, ...configurationStory([input, ...(input.companions ?? [])], changes) };
   if (kind === 'story') return casesIn(input, changes, 'only')[0];
   if (kind === 'capsule') {
     const capsule = capsuleIn(input);

@@ -86,6 +86,7 @@ const places = {
   seed: ['seed'],
   expectAt: ['expectAt'],
   until: ['until'],
+  notSimulated: ['notSimulated'],
 } as const satisfies Readonly<Record<string, Path>>;
 
 export type SettingKey = keyof typeof places;
@@ -131,7 +132,7 @@ export function settingNamed(word: string): SettingKey | null {
 
 /** @returns Whether a comma in its value separates the items of one list. */
 export const isListSetting = (word: string): boolean =>
-  ['variants', 'fixes', 'spare', 'groups'].includes(settingNamed(word) ?? '');
+  ['variants', 'fixes', 'spare', 'groups', 'notSimulated'].includes(settingNamed(word) ?? '');
 
 /** What can be set, in the words of `--set`. */
 export const settingKeys: readonly string[] = [
@@ -249,7 +250,7 @@ const idsIn = (text: string): readonly unknown[] =>
 function plainValue(scenario: Scenario, key: SettingKey, value: string, path: Path): unknown {
   if (key === 'snapshotSizeFactor') return /^-?\d{1,9}(\.\d{1,9})?$/.test(value) ? Number(value) : value;
   if (isFlag(key)) return yes.includes(value) ? true : no.includes(value) ? false : value;
-  if (key === 'variants' || key === 'fixes')
+  if (key === 'variants' || key === 'fixes' || key === 'notSimulated')
     return value === '' ? [] : value.split(',').map((name) => name.trim());
   if (key === 'spare') return idsIn(value);
   if (key === 'groups') return value.split('|').map(idsIn);

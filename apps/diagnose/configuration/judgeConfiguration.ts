@@ -1,5 +1,17 @@
-/** What each command that judges a configuration adds to its own runs. Risks are advice, and are not in the account. */
-import type { Account, Entry, Remark } from '../../../scenarios/run/account/account.ts';
+/** The verdict on a `zoo.cfg` or a manifest, for each command and each story that reads one. Risks are advice, and are not in the account. */
+import {
+  type Account,
+  badIn,
+  type Entry,
+  missedIn,
+  type Remark,
+  together,
+} from '../../../scenarios/run/account/account.ts';
+import { runScenario } from '../../../scenarios/run/run.ts';
+import { isListedIn } from '../../../scenarios/story/resolve/changedKeys.ts';
+import { say } from '../../../scenarios/text/message.ts';
+import { inEachLanguage } from '../../../scenarios/text/translated.ts';
+import { withMissingBugs } from '../../../search/needs/missingBugs.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
@@ -7,34 +19,116 @@ import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { type FaultOutcome, type FaultTrial, tryCommonFaults } from '../remedies/commonFaults.ts';
 import type { Measured } from '../remedies/measure.ts';
 import { addressWarnings } from '../remedies/wrongAddresses.ts';
-import { accountOfNotices, type Notice, notice } from './notices.ts';
+import { accountOfNotices, distinct, type Notice, notice, ofKind, withPlace } from './notices.ts';
+import { neededIn, quorumOf } from './quorums.ts';
+import type { ReadConfiguration } from './readConfiguration.ts';
+import { releaseNotices } from './releaseNotices.ts';
+import { keyOf, type SourcedLine, valueOf } from './sourced.ts';
 
 /** The lost machine of the common faults is back after a minute. A shorter outage has ended without it. */
 const REPLACED_US = 59_000_000;
 
+/** The ensemble starts, and the machine of its leader is lost for a minute. */
+export const LOST_LEADER = {
+  steps: [
+    { at: '0s', start: 'all' },
+    { at: '30s', powerOff: 'leader' },
+    { at: '90s', start: 'all' },
+  ],
+  until: '150s',
+} as const satisfies Partial<Scenario>;
+
 export interface JudgedConfiguration extends Pick<FaultTrial, 'outcomes'> {
   readonly account: Account;
+  /** With those that depend on the release. What the user has listed under `notSimulated` is a note. */
+  readonly notices: readonly Notice[];
+  /** False if the servers cannot start, or may be others than those that were read. */
+  readonly isRun: boolean;
+}
+
+export type ReadFiles = Pick<ReadConfiguration, 'notices'> & Partial<Pick<ReadConfiguration, 'sources'>>;
+
+/**
+ * @param story - Has the ensemble of the files, with the changes of the user. Null if the files give none.
+ * @param faults - `ofStory`: the story has faults of its own, and asks only whether the files start the ensemble that it runs.
+ */
+export function judgeConfiguration(
+  story: Scenario | null,
+  { notices: ofReading, sources = [] }: ReadFiles = { notices: [] },
+  faults: 'common' | 'ofStory' = 'common',
+): JudgedConfiguration {
+  const isListed = (subject: string): boolean => isListedIn(story?.notSimulated, subject);
+  const found = distinct([
+    ...ofReading,
+    ...releaseNotices(sources, story?.ensemble.release),
+    ...sources.flatMap(neededNotices),
+  ]).filter(({ kind }) => kind !== 'hazard' || faults === 'common');
+  const open = ofKind(found, 'doubt', 'unsimulated');
+  const notices = found.map(
+    (one): Notice => (open.includes(one) && one.subjects.every(isListed) ? { ...one, kind: 'note' } : one),
+  );
+  const isRun = story !== null && faults === 'common' && ofKind(notices, 'failure', 'unread').length === 0;
+  const { account: ofRuns = [], outcomes = [] } = isRun ? runsOf(story, sources.flat()) : {};
+  const account = together(accountOfNotices(notices), ofRuns);
+  const ways = badIn(account).length > 0 ? [] : waysToVerdict(notices, open);
+  return {
+    account: [...account, ...accountOfNotices(ways)],
+    notices: [...notices, ...ways],
+    outcomes,
+    isRun,
+  };
+}
+
+/** That one or two voters need each of them is a risk. Whoever runs more of them expects to survive a loss. */
+function neededNotices(lines: ReadConfiguration['sources'][number]): readonly Notice[] {
+  const system = quorumOf(lines);
+  const [ids, voters] = [neededIn(system), system.voters.length];
+  const line = lines.find((one) => /^(?:group|weight)\./.test(keyOf(one))) ?? null;
+  return voters < 3 || ids.length === 0 ? [] : [notice('hazard', line, 'neededServers', { ids, voters })];
+}
+
+/** @param open - With those that are listed already, since `--set` replaces the list. */
+function waysToVerdict(notices: readonly Notice[], open: readonly Notice[]): readonly Notice[] {
+  if (ofKind(notices, 'unread').length > 0) return [notice('way', null, 'passRunningFile')];
+  const names = [...new Set(open.flatMap(({ subjects }) => subjects))];
+  const isOpen = ofKind(notices, 'doubt', 'unsimulated').length > 0;
+  return isOpen ? [notice('way', null, 'listNotSimulated', { names })] : [];
 }
 
 /** Runs the ensemble of a story without a fault, and with each common one. */
-export function judgeConfiguration(story: Scenario, notices: readonly Notice[] = []): JudgedConfiguration {
+function runsOf(
+  story: Scenario,
+  lines: readonly SourcedLine[],
+): Pick<JudgedConfiguration, 'account' | 'outcomes'> {
+  const { zablab, ensemble, network, disk, bugs, seed } = story;
+  const surroundings = { ...(network && { network }), ...(disk && { disk }), ...(bugs && { bugs }) };
+  const lost = { zablab, ensemble, ...surroundings, ...(seed !== undefined && { seed }), ...LOST_LEADER };
   const trial = tryCommonFaults(story);
   const { calm, outcomes, isAlone } = trial;
   const { names, fixedInReleases: fixed = [] } = trial.knownBug() ?? {};
   const ofBug = names === undefined ? [] : [notice('failure', null, 'knownBug', { names, fixed })];
   const account = [
-    ...accountOfNotices([...notices, ...ofBug]),
+    ...runScenario(withMissingBugs(resolveScenario(lost))).account,
+    ...accountOfNotices(ofBug),
     ...(calm === null ? [] : startEntries(story, calm)),
     ...failoverEntries(trial),
     ...outcomes.flatMap((outcome): Account => {
       if (!outcome.losesWrites) return violationsIn(outcome);
-      const { properties: _properties, ...params } = outcome;
-      const text = { id: 'found.fault', params: { ...params, isAlone } } as const;
-      return [{ kind: 'finding', name: outcome.fault, outcome: 'bad', text }];
+      return [lossEntry(outcome, isAlone, lines)];
     }),
     durabilityEntry(outcomes),
   ];
   return { account, outcomes };
+}
+
+/** The line that loses the writes may be in a file that the user has not named, such as `java.env`. */
+function lossEntry(outcome: FaultOutcome, isAlone: boolean, lines: readonly SourcedLine[]): Entry {
+  const { properties: _properties, ...params } = outcome;
+  const loss = { id: 'found.fault', params: { ...params, isAlone } } as const;
+  const line = lines.find((one) => keyOf(one) === 'forceSync' && valueOf(one) === 'no');
+  const cause = line && withPlace(notice('risk', line, 'forceSync'));
+  const text = cause ? inEachLanguage((language) => `${say(loss, language)} · ${cause[language]}`) : loss;
+  return { kind: 'finding', name: outcome.fault, outcome: 'bad', text };
 }
 
 /** @returns The outage at the end of a run, by its cause; null if there is none. */
@@ -100,5 +194,11 @@ function durabilityEntry(outcomes: readonly FaultOutcome[]): Entry {
 }
 
 /** @returns What keeps a configuration from a pass. A search or a measurement needs evidence of its own besides. */
-export const objectionsTo = (story: Scenario, notices: readonly Notice[] = []): Account =>
-  judgeConfiguration(story, notices).account.filter(({ outcome }) => outcome !== 'seen');
+export function objectionsTo(...given: Parameters<typeof judgeConfiguration>): readonly Remark[] {
+  const { account } = judgeConfiguration(...given);
+  // What a run of the search sees under the same name must not make up for it.
+  const missed = missedIn(account)
+    .filter((remark) => account.includes(remark))
+    .map((remark): Remark => ({ ...remark, kind: 'finding', name: `configuration: ${remark.name}` }));
+  return [...badIn(account), ...missed];
+}

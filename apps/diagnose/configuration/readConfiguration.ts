@@ -6,7 +6,9 @@ import { readerOf } from '../../../model/configuration/zooCfg/propertyNames.ts';
 import { isSettingKey, settingRows } from '../../../model/configuration/zooCfg/settings.ts';
 import type { AuthoredZooCfg } from '../../../scenarios/story/authored/authoredEnsemble.ts';
 import { portNotices } from './ports.ts';
-import { listNotices, noticesOf } from './risks.ts';
+import { myidNotices, withFilesBeside } from './besideFiles.ts';
+import { listNotices } from './quorums.ts';
+import { noticesOf } from './risks.ts';
 import { isManifest, readManifests } from './containers/manifests.ts';
 import { foldersById, placeOfData, storageNotices } from './containers/storage.ts';
 import { distinct, type Notice, notice, ofKind } from './notices.ts';
@@ -18,6 +20,7 @@ import {
   isMember,
   refuseLongList,
   refuseOversize,
+  fileOf,
   keyOf,
   linesOf,
   lineWith,
@@ -69,8 +72,9 @@ export function readConfiguration(files: readonly TextFile[], beside: Beside): R
     .filter((file) => !manifests.includes(file))
     .map((file) => ({ file, lines: linesOf(file) }));
   const lists = plain.map(({ lines }) => lines).filter(isDynamic);
-  const own = plain.flatMap(({ file, lines }) =>
-    isDynamic(lines) ? [] : { lines, id: idBeside(file, beside) },
+  const own = withFilesBeside(
+    plain.flatMap(({ file, lines }) => (isDynamic(lines) ? [] : file)),
+    beside,
   );
   const listed = own.map((one, at) =>
     lists.length > 0 ? withMembers(one, lists[at] ?? lists[0], beside) : one,
@@ -100,6 +104,8 @@ export function readConfiguration(files: readonly TextFile[], beside: Beside): R
   const ofSettings = isRead
     ? [
         ...whole.flatMap(noticesOf),
+        ...myidNotices(own.flatMap(({ myid }, at) => (whole[at] ? { ...whole[at], myid } : []))),
+        ...own.flatMap((file) => file.notices),
         ...listNotices(whole),
         ...(deployment?.stores === undefined ? copyNotices(each, whole) : []),
         ...storageNotices(whole.map((one) => ({ ...one, name: '', stores: [] }))),
@@ -187,11 +193,6 @@ function sampleFor(members: readonly SourcedLine[]): Settings {
   return { lines: [...SAMPLE, ...port].map((text) => made(text, place)), id: null };
 }
 
-function idBeside({ name }: TextFile, beside: Beside): number | null {
-  const text = (beside(name, 'myid') ?? beside(name, 'data/myid'))?.text.trim() ?? '';
-  return /^\d{1,9}$/.test(text) ? Number(text) : null;
-}
-
 /**
  * The path of a dynamic file may be that of another machine: then the file is looked for beside `zoo.cfg`.
  *
@@ -245,10 +246,10 @@ function placeholdersIn(lines: readonly SourcedLine[]): readonly Notice[] {
 const WILDCARD = /^(?:0\.0\.0\.0|\[::\])(?=:)/;
 
 /** A file says whose it is by `0.0.0.0` in one line, or by the number in its name or folder. */
-function ownerOf({ lines, id }: Settings): number | null {
+export function ownerOf({ lines, id }: Settings): number | null {
   const wildcards = lines.filter((line) => serverOf(line) !== null && WILDCARD.test(valueOf(line)));
   if (id !== null || wildcards.length === 1) return id ?? serverOf(wildcards[0] as SourcedLine);
-  const named = Number(/(\d+)\D*$/.exec(lines[0]?.file ?? '')?.[1]);
+  const named = Number(/(\d+)\D*$/.exec(fileOf(lines))?.[1]);
   return idsIn(lines).includes(named) ? named : null;
 }
 

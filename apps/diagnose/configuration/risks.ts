@@ -20,11 +20,10 @@ import {
   type Texts,
   valueIn,
   valueOf,
-  votersIn,
 } from './sourced.ts';
 import { configurationText } from './texts.ts';
 
-export interface Risk extends Omit<Notice, 'kind'> {
+export interface Risk extends Omit<Notice, 'kind' | 'subjects'> {
   /** It needs no fault and takes months: the ensemble is sound all the same. */
   readonly isSlow?: true;
   /** It follows from what the files do not say. */
@@ -75,32 +74,17 @@ export function noticesOf({ lines, id }: Settings): readonly Notice[] {
       ? outside.map((line) => notice('unsimulated', line, 'notSimulated', { key: keyOf(line) }))
       : []),
     ...(wildcard !== undefined && servers.length > 1
-      ? [notice('unsimulated', wildcard, 'wildcardReconfig')]
+      ? [notice('unsimulated', wildcard, 'wildcardReconfig', { key: 'reconfigEnabled' })]
       : []),
     ...commented.map((line) => notice('risk', line, 'comment', { key: keyOf(line) })),
     ...(secure !== undefined && !valueIn(lines, 'serverCnxnFactory').includes('Netty')
-      ? [notice('unsimulated', secure, 'secureWithoutNetty')]
+      ? [notice('unsimulated', secure, 'secureWithoutNetty', { key: 'secureClientPort' })]
       : []),
     ...(local !== undefined && servers.some((line) => !isLoopback(hostOf(line)))
       ? [notice('risk', local, 'localClients')]
       : []),
     ...misspelt.slice(0, 1).map(({ line }) => notice('risk', line, 'misspelt', { keys: misspelt })),
   ];
-}
-
-/** @returns The first file that counts other voters than the first one with a list, whether or not a run suffers from it. */
-export function listNotices(all: readonly Settings[]): readonly Notice[] {
-  const lists = all.map(({ lines, id }) => {
-    const place = lines.find((line) => serverOf(line) !== null) ?? lines.at(-1) ?? { file: '', line: 1 };
-    return { id, place, name: place.file, voters: votersIn(lines) };
-  });
-  const one = lists.find(({ voters }) => voters.length > 0);
-  const other = lists.find(({ voters }) => voters.join() !== one?.voters.join());
-  if (one === undefined || other === undefined) return [];
-  const { id, name, place, voters } = other;
-  return voters.length === 0 && id !== null && one.voters.includes(id)
-    ? [notice('failure', place, 'runsAlone', { name, id })]
-    : [notice('risk', place, 'listsDiffer', { lists: [one, other] })];
 }
 
 /** @returns The key of ZooKeeper that a line has missed by a letter or two, by its case, or by a `zookeeper.` before it. */
@@ -131,7 +115,7 @@ export function risksOf(
   if (ofKind(notices, 'unread').length > 0) return [];
   const hasDoubt = ofKind(notices, 'doubt').length > 0;
   const all: readonly Risk[] = [
-    ...ofKind(notices, 'loss', 'risk'),
+    ...ofKind(notices, 'loss', 'hazard', 'risk'),
     ...texts.flatMap((text, index) => risksIn(text, sources[index] ?? [], release)),
   ];
   return all
@@ -142,11 +126,14 @@ export function risksOf(
 }
 
 function risksIn(zooCfg: string, lines: readonly SourcedLine[], release: Release): readonly Risk[] {
-  const { settings, servers, isHierarchical } = readZooCfg({ zooCfg, release });
+  const { settings, servers, isHierarchical, groups, weights } = readZooCfg({ zooCfg, release });
   const { tickTimeMs, initLimitTicks, syncLimitTicks } = settings;
   const voters = servers.filter(({ role }) => role === 'participant');
   const hosts = voters.map(({ addresses }) => addresses[0]?.host ?? '');
   const isQuorum = voters.length > 1;
+  const counting = groups.filter((group) =>
+    group.servers.some((id) => weights.find(({ server }) => server === id)?.weight !== 0),
+  );
   const temporary = (['dataDir', 'dataLogDir'] as const).find(
     (key) => endOnHost(settings[key] ?? '') === 'cleaning',
   );
@@ -167,6 +154,7 @@ function risksIn(zooCfg: string, lines: readonly SourcedLine[], release: Release
     settings.forceSync === 0 && risk('forceSync', 'forceSync', configurationText('forceSync')),
     !isQuorum && risk('oneServer', '', configurationText('oneServer')),
     voters.length === 2 && !isHierarchical && risk('twoServers', '', configurationText('twoServers')),
+    counting.length === 2 && risk('twoGroups', '', configurationText('twoGroups')),
     isQuorum &&
       hosts.every((host) => isLoopback(host) || isSameHost(host, hosts[0] ?? '')) &&
       risk('oneMachine', '', configurationText('oneMachine')),

@@ -61,6 +61,10 @@ export const made = (text: string, { file, line }: Place): SourcedLine => ({
   indent: null,
 });
 
+/** @returns The name of a `zoo.cfg`. The properties of Java come before its own lines. */
+export const fileOf = (lines: readonly SourcedLine[]): string =>
+  (lines.find(({ indent }) => indent !== null) ?? lines[0])?.file ?? '';
+
 const ENTRY = /^\s*([^\s=:#!][^\s=:]*)\s*[=:]?(.*)/;
 
 export const keyOf = ({ text }: SourcedLine): string => ENTRY.exec(text)?.[1] ?? '';

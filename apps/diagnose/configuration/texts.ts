@@ -5,6 +5,7 @@ import { list } from '../../../scenarios/text/format.ts';
 import { filesInEnglish } from '../../../scenarios/text/mistakes/files.ts';
 import { withHiddenNamed } from '../../../scenarios/text/hiddenCharacters.ts';
 import { inEachLanguage, sayInEach } from '../../../scenarios/text/translated.ts';
+import type { KindName } from '../../../scenarios/story/resolve/keyValues.ts';
 import { chinese } from './zh-CN/texts.ts';
 
 /** What fills in a template. */
@@ -29,6 +30,42 @@ const syntax = {
     'Confluent\'s image makes a server of each part of ZOOKEEPER_SERVERS between semicolons. Write "zk1:2888:3888;zk2:2888:3888;…"',
 };
 
+const takes: Readonly<Record<KindName, string>> = {
+  text: 'It takes any text',
+  flag: 'It takes true or false',
+  count: 'It takes a positive integer of an ordinary size',
+  size: 'It takes an integer that is not negative',
+  port: 'It takes a port, from 0 to 65535',
+  share: 'It takes a number from 0 to 1',
+  words: 'It takes "*", or four-letter words between commas',
+  class: 'It takes the full name of a class, and this release comes with no such class',
+  outside: 'Its effect depends on what zablab does not simulate',
+};
+
+export type Value = { key: string; release: string; kind: KindName; hasComment: boolean };
+type Deadlock = { probe: string; workload: string; pod: string };
+export type ListOfFile = { id: number | null; name: string; voters: readonly number[] };
+
+const valueAdvice = (p: Value): string =>
+  p.hasComment
+    ? 'The text after "#" is part of the value: give the comment a line of its own'
+    : takes[p.kind];
+const ownerOf = ({ id, name }: ListOfFile): string => (id === null ? name : `server ${id}`);
+
+function listsDiffer(p: { lists: readonly ListOfFile[]; quorums: readonly (readonly number[])[] }): string {
+  const [first = '', second = ''] = p.lists.map(ownerOf);
+  const [own, other] = p.quorums.map((ids) => `{${ids.join(', ')}}`);
+  const split = `${own} is a quorum for ${first}, and ${other} for ${second}, so a partition can cause a split brain`;
+  if (new Set(p.lists.map(({ voters }) => voters.join())).size === 1)
+    return `The groups or weights differ: ${other ? split : `${own} is a quorum for ${first}, but not for ${second}`}. Give all servers the same group and weight lines`;
+  const voters = p.lists.map(
+    (file) =>
+      `${ownerOf(file)} has ${file.voters.length === 0 ? 'no voters' : `the voters ${file.voters.join(', ')}`}`,
+  );
+  return `The lists of servers differ: ${voters.join('; ')}. ${other ? `${split}. ` : ''}Give all servers the same list`;
+}
+
+type Key = { readonly key: string };
 type Names = { readonly names: readonly string[] };
 type Folder = { readonly key: string; readonly path: string };
 type Listed = { readonly host: string; readonly id: number; readonly name: string };
@@ -38,6 +75,8 @@ export const english = {
   oneServer: () =>
     'One server: while it is down there is no service, and with its disk all data are lost. Run three servers',
   twoServers: () => 'Two servers: the loss of either stops the service. Run three servers',
+  twoGroups: () =>
+    'Two groups: a quorum needs both, so the loss of either stops the service. Add a third group',
   oneMachine: () => 'All servers are on one machine, and fail together with it',
   temporaryData: (p: { key: string }) =>
     `${p.key} is a temporary directory: a reboot or a cleaning job deletes the data. Move it`,
@@ -82,12 +121,11 @@ export const english = {
     `admin.serverPort is ${p.port}, which the server already uses: the AdminServer does not start. Give it another port`,
   eachAlone: (p: { count: number }) =>
     `These ${p.count} containers do not list each other: each runs alone, with data of its own. Only the first was checked`,
-  listsDiffer: (p: { lists: readonly { id: number | null; name: string; voters: readonly number[] }[] }) =>
-    `The lists of servers differ: ${p.lists.map(({ id, name, voters }) => `${id === null ? name : `server ${id}`} has ${voters.length === 0 ? 'no voters' : `the voters ${voters.join(', ')}`}`).join('; ')}. Give all servers the same list`,
+  listsDiffer,
   heapOverLimit: (p: { heap: string }) =>
     `The heap of ${p.heap} may grow beyond the memory of its container, which is then killed. Set a smaller heap, or raise the limit`,
   javaNotJudged: (p: Names) =>
-    `Not checked: ${p.names.join(', ')}. Java does not start with an option that it does not know`,
+    `zablab cannot tell whether a server works with the Java options ${p.names.join(', ')}`,
   notKept: (p: Folder & Names) =>
     `${p.key} (${p.path}) of ${list(p.names, 'en')} has no named volume or folder of the host: its files survive a restart, but not "compose down". Mount one at that very path, and likewise for each folder of data`,
   publishedInVain: (p: { name: string; port: number }) =>
@@ -124,6 +162,15 @@ export const english = {
   needsOrdinal: () => 'start-zookeeper exits unless the host name ends in a number. Use a StatefulSet',
   noClientPort: (p: { isListed: boolean }) =>
     `there is no client port, so no client can connect. ${p.isListed ? 'Add ";2181" to each entry of the list of servers, or set clientPort' : 'Set clientPort'}`,
+  neededServers: (p: { ids: readonly number[]; voters: number }) =>
+    `the loss of ${p.ids.length === 1 ? 'server' : 'any one of the servers'} ${p.ids.join(', ')} stops all writes, although there are ${p.voters} voters: no quorum is left without it. Change the weights or groups`,
+  valueNotTaken: (p: Value) =>
+    `ZooKeeper ${p.release} serves no client with this value of ${p.key}. ${valueAdvice(p)}`,
+  orderedDeadlock: (p: Deadlock) =>
+    `deadlock in the StatefulSet ${p.workload}: with OrderedReady, the second pod is created only when ${p.pod} is ready, but its ${p.probe} waits for a quorum. Set podManagementPolicy: Parallel, or probe with ruok`,
+  unreadyDeadlock: (p: Deadlock & { service: string }) =>
+    `deadlock in ${p.workload}: the Service ${p.service} leads only to pods that are ready, but their ${p.probe} waits for a quorum. Set publishNotReadyAddresses: true in the Service, or probe with ruok`,
+  myidNotANumber: () => 'the server does not start: the first line of myid must be a number, without spaces',
   noId: () => 'nothing writes a number to the file myid, so the server does not start',
   sameId: (p: Names & { id: number; variable: string | null }) =>
     `${list(p.names, 'en')} have the same id, ${p.id}. ${p.variable === null ? 'Give each its own' : `That is the default of this image: set ${p.variable} for each`}`,
@@ -157,6 +204,18 @@ export const english = {
     `${list(p.names, 'en')} publish the same port of the host, ${p.port}, so only one of them starts. Give each its own`,
 
   // What is not known
+  valueOpen: (p: Value) =>
+    `zablab cannot tell whether ZooKeeper ${p.release} works with this value of ${p.key}. ${valueAdvice(p)}`,
+  javaScript: (p: Key) => `zablab cannot tell which options ${p.key} gives to Java from this line on`,
+  myidTemplate: (p: Key) => `${p.key} is a template, so the id of this server is not known`,
+  quorumsNotCompared: (_: Key) =>
+    'the files have too many different weights for zablab to compare their quorums',
+  oldRelease: (p: Key & { image: string }) => `${p.image} is older than all releases that zablab models`,
+  kustomized: () => 'Kustomize changes these manifests: pass the output of "kubectl kustomize"',
+  listNotSimulated: (p: Names) =>
+    `To get a verdict, check that in another way, and add "--set notSimulated=${p.names.join(',')}", or in a story "notSimulated: [${p.names.map((name) => (/^[\w.]+$/.test(name) ? name : `'${name}'`)).join(', ')}]"`,
+  passRunningFile: () =>
+    'To get a verdict, pass the zoo.cfg of a running server together with these files; in a story, list them all under zooCfgFile',
   placeNotShown: (p: Folder) =>
     `these files do not show where ${p.key} (${p.path}) is kept. Write its whole path, and the source of its volume`,
   someBuilds: (p: { why: Required<LocalText> }) => `with some builds of this image, ${p.why.en}`,
@@ -194,15 +253,17 @@ export const english = {
     `only the first ensemble was checked: pass ${list(p.names, 'en')} in another file`,
   notSimulated: (p: { key: string }) =>
     `with ${p.key} a quorum depends on files that zablab does not check. The logs of all servers show whether it forms`,
-  secureWithoutNetty: () =>
+  secureWithoutNetty: (_: Key) =>
     'with secureClientPort a server starts only if it uses Netty. Add serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory, unless Java gets that with -D',
-  wildcardReconfig: () =>
+  wildcardReconfig: (_: Key) =>
     'with reconfigEnabled the servers adopt one list, and 0.0.0.0 in it leads each of them to itself. zablab does not simulate that: list host names, and set quorumListenOnAllIPs=true',
 
   // Notes
   containers: (p: { count: number }) => `These files start ${p.count} containers of ZooKeeper`,
   assumedServers: (p: { ids: readonly number[] }) =>
     `No container here is server ${p.ids.join(', ')}: the same settings on other machines were assumed`,
+  assumedService: (p: { service: string }) =>
+    `No Service is here: a headless Service ${p.service} was assumed`,
   assumedDefaults: (p: Names) => `The defaults in the file were assumed for ${p.names.join(', ')}`,
   copiedFile: (p: Names & { ids: readonly number[] }) =>
     `Server ${p.ids.join(', ')}: a copy of a file that was passed was assumed${p.names.length === 0 ? '' : `, with other values of ${p.names.join(', ')}`}`,

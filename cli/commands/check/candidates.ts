@@ -219,7 +219,7 @@ async function storySearch(
   const about = { subject: 'search', shown: file.shown, folder: file.folder } as const;
   let isValid = false;
   try {
-    const [found] = casesIn(file.open(), {}, 'first');
+    const [found] = casesIn(file.open(), { set: search.set ?? [], release: search.release }, 'first');
     const { recorded, breaks = [] } = found.scenario;
     isValid = true;
     const skipped = (why: 'check.isRecorded' | 'check.breaksAnyway' | 'check.redAnyway') =>

@@ -1,6 +1,9 @@
 /** Runs a story, and makes its record. */
 import {
+  badIn,
+  missedIn,
   type Remark,
+  remarkText,
   resultOf,
   type RunResult,
   together,
@@ -15,8 +18,9 @@ import {
 import { idleSteps, waitsForEvent } from '../../../search/subjects/idleSteps.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type PreparedRun, prepareOpenRun, withEndOfRun } from '../../stories/prepareRun.ts';
-import type { Input } from '../../stories/storySource.ts';
-import { type About, isRed, isRoutine, runRemark } from '../../output/report/record.ts';
+import { commandOf, type Input } from '../../stories/storySource.ts';
+import { NoEnsembleError } from '../../files/configurationStory.ts';
+import { type About, isRed, judged as recordOf, isRoutine, runRemark } from '../../output/report/record.ts';
 import { mainFailureOf, storyRecord } from '../../output/storyRecord.ts';
 import type { Context } from '../../terminal/context.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
@@ -59,8 +63,15 @@ export function storyCandidate(
   return {
     about,
     run: async (isInterrupted) => {
-      const { input, found, cases, all, lines } = await decidingCase(find(), changes, context);
+      const given = find();
+      const deciding = await decidingCase(given, changes, context).catch(noEnsemble);
+      if (deciding instanceof NoEnsembleError)
+        return withoutRun(about, given, judgeConfiguration(null, deciding), context);
+      const { input, found, cases, all, lines } = deciding;
       const open = prepareOpenRun(found, changes);
+      const judged =
+        found.kind === 'configuration' ? judgeConfiguration(open.scenario, found.configuration) : null;
+      if (judged?.isRun === false) return withoutRun(about, given, judged, context);
       const played = await runOnce(open, isInterrupted, !isOnlyCounted);
       const again = isRepeated && played !== null ? await runOnce(open, isInterrupted, false) : played;
       if (played === null || again === null) return null;
@@ -82,10 +93,6 @@ export function storyCandidate(
         again.result.digest === result.digest
           ? []
           : [runRemark('bad', 'repeatable', checkMessage('check.differs', { digests }))];
-      const judged =
-        found.kind === 'configuration'
-          ? judgeConfiguration(prepared.scenario, found.configuration?.notices)
-          : null;
       const own = judged === null ? result : withConfiguration(result, judged);
       const idle = isSearched
         ? idleSteps(prepared.scenario, own.account).filter((one) => !waitsForEvent(one))
@@ -141,6 +148,22 @@ export function storyCandidate(
       };
     },
   };
+}
+
+function noEnsemble(error: unknown): NoEnsembleError {
+  if (error instanceof NoEnsembleError) return error;
+  throw error;
+}
+
+/** For files that cannot start, or whose servers are not known. */
+function withoutRun(about: About, input: Input, { account }: JudgedConfiguration, context: Context) {
+  const [remark] = [...badIn(account), ...missedIn(account)];
+  const summary = remark === undefined ? '' : remarkText(remark, context.language);
+  return recordOf(
+    about,
+    { account, summary, command: commandOf(input, about.shown, about.changes) },
+    context,
+  );
 }
 
 /** A `zoo.cfg` has no requests or faults of its own. The cases of the runs that judge it count, too. */

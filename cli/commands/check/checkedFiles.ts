@@ -10,12 +10,15 @@ import {
   kindByContent,
   kindByName,
 } from '../../../scenarios/story/syntax/fileKinds.ts';
-import { type InputFile, openFile, reading } from '../../files/inputFile.ts';
+import { type InputFile, openFile, reading, readWith } from '../../files/inputFile.ts';
 import { fileOfStory } from '../../files/storyFolder.ts';
 import { looksLikeInvariant, outlineOf } from '../../live/programs/bundle.ts';
 import { InputError, inputErrorLine } from '../../terminal/errors.ts';
 import type { Io } from '../../terminal/io.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
+import { isReadBeside } from '../../../apps/diagnose/configuration/besideFiles.ts';
+import { ensemblesOfFiles } from '../../files/configurationStory.ts';
+import { STORY_BYTES_MAX } from '../../../scenarios/story/syntax/storyFile.ts';
 import { checkCommand } from './declaration.ts';
 import { checkMessage } from './texts.ts';
 
@@ -82,6 +85,7 @@ export async function filesOf(
   };
   const found = words.flatMap((word): readonly (CheckedFile | SkippedFile)[] => {
     const own = { shown: word, path: resolve(io.directory, word), folder: word };
+    if (isReadBeside(word) && existsSync(own.path)) return [{ ...own, why: checkMessage('skip.beside') }];
     if (!isFolder(own.path)) return [excluded(own) ?? opened(own, io)];
     const files = filesBelow({ ...own, shown: word.replace(/[/\\]+$/, '') }, excluded, io);
     if (files.length === 0) throw new InputError(checkMessage('wrong.nothingToCheck', { folder: word }));
@@ -97,7 +101,33 @@ export async function filesOf(
       .filter((file) => isNamed(file) || !named.has(file.path))
       .map((file) => [file.shown.includes('#') ? file.shown : file.path, file]),
   );
-  return await withoutOtherScripts([...once.values()]);
+  return await withoutOtherScripts(byEnsemble([...once.values()]));
+}
+
+/** The files of one ensemble get one verdict, under the name of the first. */
+function byEnsemble(files: readonly (CheckedFile | SkippedFile)[]): readonly (CheckedFile | SkippedFile)[] {
+  const inputs = new Map(files.map((file) => [file, configurationIn(file)]));
+  const configurations = [...inputs.values()].filter((input) => input !== null);
+  const ensembles = configurations.length > 1 ? ensemblesOfFiles(configurations) : [];
+  return [...inputs].map(([file, input]) => {
+    const [first, ...companions] = ensembles.find((group) => input !== null && group.includes(input)) ?? [];
+    if (first === undefined) return file;
+    if (first === input) return { ...file, open: () => ({ ...first, companions }) };
+    const { shown, path, folder } = file;
+    return { shown, path, folder, why: checkMessage('skip.readWith', { file: first.shown }) };
+  });
+}
+
+/** @returns Null for another kind of file, and for one whose error is reported in its turn. */
+function configurationIn(file: CheckedFile | SkippedFile): InputFile | null {
+  try {
+    const input = 'subject' in file && file.subject === 'story' ? file.open() : null;
+    if (input?.kind !== 'configuration') return null;
+    return readWith(input, ({ length }) => length, STORY_BYTES_MAX) > STORY_BYTES_MAX ? null : input;
+  } catch (error) {
+    if (inputErrorLine(error, 'en') === null) throw error;
+    return null;
+  }
 }
 
 const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
@@ -158,6 +188,7 @@ function filesBelow(
 function fileInFolder(file: Listed, io: Io): CheckedFile | SkippedFile {
   const name = basename(file.path);
   if (OF_TOOLS.test(name)) return { ...file, why: checkMessage('skip.ofTool') };
+  if (isReadBeside(name)) return { ...file, why: checkMessage('skip.beside') };
   const kind = kindByName(name, takes);
   const isList = kind === 'story' && contentKindOf(file, io) === 'accepted';
   if (kind === undefined || isList || (kind === 'configuration' && !/^zoo\.cfg$/i.test(name))) {

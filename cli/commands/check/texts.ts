@@ -30,6 +30,8 @@ export const english = {
   'skip.unknown': () => 'not a file that zablab reads',
   'skip.otherKind': (p: { kind: FileKind; command: string }) =>
     `${fileKindsInEnglish[p.kind]}: use "${p.command}"`,
+  'skip.beside': () => 'it is read with the zoo.cfg beside it',
+  'skip.readWith': (p: { file: string }) => `it is checked together with ${p.file}`,
   'skip.imported': (p: { importer: string }) => `${p.importer} imports it`,
   'skip.test': () => 'a test of a test runner',
   'skip.noExport': () => 'a script without a default export',

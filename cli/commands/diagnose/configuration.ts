@@ -1,7 +1,9 @@
 /** `zablab diagnose zoo.cfg`: whether a configuration is sound, what it survives, and its risks. */
-import { judgeConfiguration } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 import {
-  accountOfNotices,
+  type JudgedConfiguration,
+  judgeConfiguration,
+} from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
+import {
   type Notice,
   type NoticeKind,
   ofKind,
@@ -18,7 +20,6 @@ import {
   missedIn,
   type Scenario,
   remarkText,
-  runScenario,
   say,
   together,
 } from '../../../api/index.ts';
@@ -51,6 +52,10 @@ const isUnusual = ({ outageUs, lateServers, endedAtUs }: Measured, problem: stri
   problem === 'outage'
     ? outageUs > ORDINARY_FAILOVER_US
     : problem !== 'late' || lateServers.some(({ untilUs }) => untilUs === endedAtUs);
+
+/** The report shows notices under their own headings. */
+const isOfNotice = ({ name }: Account[number], notices: readonly Notice[]): boolean =>
+  notices.some(({ id }) => name.startsWith(`${id} `));
 
 /** Without the losses, which the lines of the faults show. */
 const failuresIn = (
@@ -92,13 +97,17 @@ export function diagnoseConfiguration(
 ): Pick<Remedied, 'accountOf'> & { readonly remedied: Scenario | null } {
   const names = files.map(({ shown }) => shown);
   const read = opened(files, options);
-  const { notices } = read instanceof NoEnsembleError ? read : read.configuration;
-  const judged = read instanceof NoEnsembleError ? null : judgedOf(read, names, options, context);
-  if (options.json === true) printJson(documentOf(notices, judged, context), context);
-  else printScreen(screenOf(names, notices, judged, context), context);
+  const found = read instanceof NoEnsembleError ? null : foundIn(read, options);
+  const verdict = judgeConfiguration(
+    found?.scenario ?? null,
+    read instanceof NoEnsembleError ? read : read.configuration,
+  );
+  const judged = found && judgedOf(found, verdict, names, options, context);
+  if (options.json === true) printJson(documentOf(verdict, judged, context), context);
+  else printScreen(screenOf(names, verdict, judged, context), context);
   return {
     remedied: judged && (judged.run.diagnosis?.remedy?.story ?? judged.run.story),
-    accountOf: () => together(accountOfNotices(notices, 'unsimulated'), judged?.account ?? []),
+    accountOf: () => judged?.account ?? verdict.account,
   };
 }
 
@@ -111,41 +120,39 @@ function opened(files: readonly InputFile[], options: Options): Configuration | 
   }
 }
 
+const foundIn = (read: Configuration, options: Options) => ({
+  ...withChanges(
+    { kind: 'configuration', fallbackName: '', path: null, positionOf: () => null, ...read },
+    options,
+  ),
+  configuration: read.configuration,
+  warningsIn: read.warningsIn,
+});
+
 /** @returns Null if no run would say anything about these files. */
 function judgedOf(
-  read: Configuration,
+  found: ReturnType<typeof foundIn>,
+  { account: ofFiles, notices, outcomes, isRun }: JudgedConfiguration,
   names: readonly string[],
   options: Options,
   context: Context,
 ): Judged | null {
-  const { notices } = read.configuration;
-  const found = withChanges(
-    { kind: 'configuration', fallbackName: '', path: null, positionOf: () => null, ...read },
-    options,
-  );
+  const configuration = { ...found.configuration, notices };
   const isUnread = ofKind(notices, 'unread').length > 0;
   if (isUnread && options.out === undefined) return null;
-  for (const line of read.warningsIn(context.language, 'judged'))
+  for (const line of found.warningsIn(context.language, 'judged'))
     context.io.stderr.write(`${oneLine(line)}\n`);
-  const isBroken = isUnread || ofKind(notices, 'failure').length > 0;
   const hasOwnFaults = (options.do ?? []).length > 0;
   const isOfLists = (problem: string) => problem === 'late' && notices.some(({ id }) => id === 'listsDiffer');
   const run = diagnosedOf([...names, ...wordsOf(options)], found, context, {
     matters: (problem, measured) =>
-      !isBroken && (hasOwnFaults || isOfLists(problem) || isUnusual(measured, problem)),
+      isRun && (hasOwnFaults || isOfLists(problem) || isUnusual(measured, problem)),
   });
   const { release } = run.resolved.run.ensemble;
-  const { account: ofFaults, outcomes } = isBroken
-    ? { account: [], outcomes: [] }
-    : judgeConfiguration(found.scenario);
   // Faults of `--do` make it a story, whose outages count.
-  const own = isBroken
-    ? []
-    : hasOwnFaults
-      ? accountOfDiagnosis(run, context)
-      : runScenario(run.resolved).account;
-  const account = together(own, ofFaults);
-  const named = options.release ?? read.configuration.release;
+  const account = together(isRun && hasOwnFaults ? accountOfDiagnosis(run, context) : [], ofFiles);
+  const failed = badIn(account).filter((remark) => !isOfNotice(remark, notices));
+  const named = options.release ?? configuration.release;
   const hasDoubt = ofKind(notices, 'doubt').length > 0;
   const isShown =
     !badIn(account).some(({ name }) => name === 'ports') &&
@@ -153,23 +160,25 @@ function judgedOf(
   return {
     run,
     account,
-    failures: failuresIn(hasOwnFaults ? ofFaults : account, outcomes, context),
+    failures: failuresIn(
+      ofFiles.filter((entry) => !isOfNotice(entry, notices)),
+      outcomes,
+      context,
+    ),
     outcomes: isShown ? outcomes : [],
-    hasProblem:
-      run.diagnosis?.hasProblem !== false && (!hasDoubt || hasOwnFaults || badIn(account).length > 0),
+    hasProblem: run.diagnosis?.hasProblem !== false && (!hasDoubt || hasOwnFaults || failed.length > 0),
     hasOwnFaults,
-    dataPlace: read.configuration.dataPlace,
-    risks: risksOf(read.configuration, [found.scenario.ensemble.zooCfg ?? []].flat(), release),
+    dataPlace: configuration.dataPlace,
+    risks: risksOf(configuration, [found.scenario.ensemble.zooCfg ?? []].flat(), release),
     notes: [
-      ...notesOn(read.configuration, named).map((note) => context.text(note)),
+      ...notesOn(configuration, named).map((note) => context.text(note)),
       ...standInWarnings(run.resolved.standIns).map(({ problem }) => say(problem, context.language)),
     ],
   };
 }
 
 /** A failure is certain whatever is not known; a risk may be the lesser part of it. */
-function answerOf(notices: readonly Notice[], judged: Judged | null): 'healthy' | 'problem' | 'unknown' {
-  const account = together(accountOfNotices(notices, 'unsimulated'), judged?.account ?? []);
+function answerOf(account: Account, judged: Judged | null): 'healthy' | 'problem' | 'unknown' {
   if (badIn(account).length > 0) return 'problem';
   if (judged === null || judged.run.diagnosis === null || missedIn(account).length > 0) return 'unknown';
   return judged.hasProblem || judged.risks.some(({ isSlow }) => isSlow !== true) ? 'problem' : 'healthy';
@@ -193,14 +202,17 @@ const WITHOUT_RUN = {
 };
 
 /** What is said of the files, in the language of the user. The names are those of the JSON. */
-function saidOf(notices: readonly Notice[], judged: Judged | null, context: Context) {
+function saidOf({ notices, account: ofFiles }: JudgedConfiguration, judged: Judged | null, context: Context) {
   const { language } = context;
-  const { run, risks = [], account = [] } = judged ?? {};
+  const { run, risks = [], account = ofFiles } = judged ?? {};
   const textsOf = (...kinds: readonly NoticeKind[]): readonly string[] =>
     ofKind(notices, ...kinds).map((one) => placed(one, context));
-  const answer = answerOf(notices, judged);
-  const failures = [...new Set([...textsOf('failure'), ...(judged?.failures ?? [])])];
-  const missed = answer === 'unknown' && account.length > 0 ? missedIn(account) : [];
+  const answer = answerOf(account, judged);
+  const failures = [...new Set([...textsOf('failure', 'hazard'), ...(judged?.failures ?? [])])];
+  const missed =
+    answer === 'unknown' && account.length > 0
+      ? missedIn(account).filter((remark) => !isOfNotice(remark, notices))
+      : [];
   const fetch = message(needsFiles(notices) ? 'configuration.fetch' : 'configuration.fetchLogs');
   const verdict =
     answer === 'unknown'
@@ -208,7 +220,6 @@ function saidOf(notices: readonly Notice[], judged: Judged | null, context: Cont
       : message('configuration.verdict', {
           isSound: answer === 'healthy',
           risks: failures.length + ofKind(notices, 'loss').length > 0 ? 0 : risks.length,
-          isJavaOpen: notices.some(({ id }) => id === 'javaNotJudged'),
         });
   const ensemble = run?.resolved.run.ensemble;
   return {
@@ -250,16 +261,18 @@ function faultOf(one: FaultOutcome, { run, risks, dataPlace }: Judged, { languag
   return { ...row, text };
 }
 
-const placed = (one: Omit<Notice, 'kind'>, { language }: Context): string =>
+const placed = (one: Omit<Notice, 'kind' | 'subjects'>, { language }: Context): string =>
   oneLine(withPlace(one)[language]);
+const waysIn = ({ notices }: JudgedConfiguration, context: Context): readonly string[] =>
+  ofKind(notices, 'way').map((way) => placed(way, context));
 const needsFiles = (notices: readonly Notice[]): boolean => ofKind(notices, 'unread', 'doubt').length > 0;
 
 function documentOf(
-  notices: readonly Notice[],
+  verdict: JudgedConfiguration,
   judged: Judged | null,
   context: Context,
 ): Readonly<Record<string, unknown>> {
-  const said = saidOf(notices, judged, context);
+  const said = saidOf(verdict, judged, context);
   const shown = judged !== null && (judged.hasProblem || said.faults.length > 0) ? judged.run : null;
   return {
     ...(shown === null
@@ -270,6 +283,7 @@ function documentOf(
     advice: [
       ...(judged?.hasProblem === true ? [judged.run.text] : []),
       ...said.risks.map(({ text }) => text),
+      ...waysIn(verdict, context),
     ],
     ...said,
   };
@@ -277,11 +291,11 @@ function documentOf(
 
 function screenOf(
   names: readonly string[],
-  notices: readonly Notice[],
+  ofFiles: JudgedConfiguration,
   judged: Judged | null,
   context: Context,
 ): Screen {
-  const { verdict, failures, unknown, fetch, faults, notes } = saidOf(notices, judged, context);
+  const { verdict, failures, unknown, fetch, faults, notes } = saidOf(ofFiles, judged, context);
   const ensemble = judged?.run.resolved.run.ensemble;
   const standIns = judged?.run.resolved.standIns ?? [];
   const troubled = judged?.hasProblem === true ? judged.run : null;
@@ -293,9 +307,10 @@ function screenOf(
     [context.text(message('configuration.failures')), failures],
     [context.text(message('configuration.unknown')), unknown],
     [context.text(message('configuration.fetchLabel')), fetch],
+    [context.text(message('label.advice')), waysIn(ofFiles, context)],
     [
       context.text(message('configuration.risks')),
-      (judged?.risks ?? []).map((risk) => placed(risk, context)),
+      (judged?.risks ?? []).map((risk) => placed(risk, context)).filter((text) => !failures.includes(text)),
     ],
     [context.text(message('configuration.faults')), faults.map(({ text }) => text)],
     [context.text(message('configuration.tradeOffLabel')), tradeOff],
@@ -307,7 +322,9 @@ function screenOf(
     [context.text(message('label.note')), notes],
   ];
   const about =
-    ensemble === undefined || needsFiles(notices) ? [] : [ensembleText(ensemble, context, { standIns })];
+    ensemble === undefined || needsFiles(ofFiles.notices)
+      ? []
+      : [ensembleText(ensemble, context, { standIns })];
   const heading = [oneLine(names.join(', ')), ...about].join(' · ');
   return { title: verdict, heading, blocks, commands: troubled?.commands ?? [] };
 }

@@ -262,7 +262,7 @@ function idsOf(directories: readonly DataDirectory[], listed: EnsembleConfig | n
     const other = directories[ids.indexOf(id)]?.shown ?? '';
     if (ids.indexOf(id) !== index)
       throw new InputError(message('disks.sameMyid', { name: shown, other, id }));
-    if (listed !== null && listed.servers.length > 1 && !listed.servers.some((server) => server.id === id))
+    if (listed !== null && listed.standalone !== true && !listed.servers.some((server) => server.id === id))
       throw new InputError(message('disks.notListed', { name: shown, id }));
   });
   if (Math.max(ids.length, listed?.servers.length ?? 0) > VOTERS_MAX)

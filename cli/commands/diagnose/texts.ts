@@ -46,9 +46,9 @@ export const english = {
     `--out ${p.path}: these logs are not enough for a story: pass the logs of all servers, with an election in them`,
   'wrong.optionFor': (p: { option: string; input: string }) =>
     `${p.option} changes a story or a configuration, and does not apply to ${p.input}`,
-  'configuration.verdict': (p: { isSound: boolean; risks: number; isJavaOpen: boolean }) =>
+  'configuration.verdict': (p: { isSound: boolean; risks: number }) =>
     p.isSound
-      ? `This configuration is sound${p.isJavaOpen ? ' if Java accepts its options' : ''}${p.risks === 0 ? '' : ', but its disks will fill'}`
+      ? `This configuration is sound${p.risks === 0 ? '' : ', but its disks will fill'}`
       : p.risks === 0
         ? 'This configuration does not work as it should'
         : `This configuration has ${count(p.risks, 'risk')}`,

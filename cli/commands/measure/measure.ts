@@ -120,7 +120,7 @@ export async function measure(
     // The measured runs are not checked, which would take half as long again.
     ...(options.strict === true ? measurements.flatMap(({ samples }) => samples.flatMap(accountsOf)) : []),
     ...(options.strict === true && found?.kind === 'configuration'
-      ? ensembles.map((one) => objectionsTo(storyOf(one.base), found.configuration?.notices))
+      ? ensembles.map((one) => objectionsTo(storyOf(one.base), found.configuration))
       : []),
   );
   const isOk = verdictOf(account) === 'passed';

@@ -8,7 +8,13 @@ import type { ProgramResult } from '../../live/programs/programResult.ts';
 import { programStory, savedStory, untilOf } from '../../live/programs/programStory.ts';
 import type { Calling } from '../../../scenarios/run/claims/calls.ts';
 import { stated } from '../../../scenarios/run/claims/stated.ts';
-import { addedTo, type GivenStory, storiesOf, storyOf } from '../../search/code/invariant.ts';
+import {
+  addedTo,
+  type GivenStory,
+  objectionsToFiles,
+  storiesOf,
+  storyOf,
+} from '../../search/code/invariant.ts';
 import { ownProgramSubject, type PlayOwn } from '../../search/code/ownCode.ts';
 import type { Context } from '../../terminal/context.ts';
 import { type TestTarget, claimOfInvariant, claimOfProgram } from './canary.ts';
@@ -19,7 +25,6 @@ import type { ScenarioWarning } from '../../../scenarios/text/mistakes/scenarioE
 import { overCases } from '../../../search/subjects/cases.ts';
 import { acceptedBugs } from '../../search/acceptOption.ts';
 import { accepting } from '../../../search/subjects/accepting.ts';
-import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 import { tellingLimits } from '../../search/faultOptions.ts';
 
 /** What the search is doing, for the report of an endless loop. */
@@ -71,10 +76,11 @@ export const watching =
   };
 
 function ofStory(invariant: OfClaims, { name, running }: Setting, { io }: Context): Search {
-  const { story, cases, warnings, isConfiguration } = storiesOf(invariant.story, { directory: io.directory });
+  const stories = storiesOf(invariant.story, { directory: io.directory });
+  const { story, cases, warnings } = stories;
   const claimsIn = (one: typeof story) => stated(name, invariant, one, watching(running)).properties;
   const { runs = RUNS } = invariant;
-  const objections = isConfiguration && !invariant.violated ? objectionsTo(story) : [];
+  const objections = invariant.violated ? [] : objectionsToFiles(stories, story);
   const added = { ...addedTo(invariant), objections, ...(runs === 1 && { faults: false }) };
   const subject = overCases({ story, cases }, (one) => new InvariantSubject(one, claimsIn(one), added));
   // A command counts its runs from 0, and a test from 1. Both do the same runs.

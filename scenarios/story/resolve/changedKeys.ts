@@ -3,29 +3,15 @@ import { isMembershipKey } from '../../../model/configuration/zooCfg/members.ts'
 import { readProperties } from '../../../model/configuration/zooCfg/properties.ts';
 import { readerOf } from '../../../model/configuration/zooCfg/propertyNames.ts';
 import { isSettingKey, settingRows } from '../../../model/configuration/zooCfg/settings.ts';
+import { releaseAsked } from '../../../model/nearestRelease.ts';
 import { say } from '../../text/message.ts';
 import type { ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
 import { inEachLanguage } from '../../text/translated.ts';
 import type { AuthoredZooCfg } from '../authored/authoredEnsemble.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { asWritten } from '../origin.ts';
+import { isLocalKey, judgeValue } from './keyValues.ts';
 import type { Objection } from './resolved.ts';
-
-const LOGGING =
-  /^(?:zookeeper\.)?(?:log(?:4j|back)?\.|root\.logger|console\.|trace|audit\.|fsync\.warningthresholdms|leader\.ackLoggingFrequency)/;
-const MONITORING = /^(?:4lw|admin|jmx|jvm\.pause|messageTracker|metricsProvider|pathStats)\./;
-/** How many files there are and how large, and how much waits in memory. */
-const SIZES =
-  /^(?:autopurge\..*|preAllocSize|\w+SizeLimitInKb|max\w*ResponseCacheSize|globalOutstandingLimit|clientPortListenBacklog|clientTcpKeepAlive)$/;
-
-/** A server does not start if it lacks a class that its file names. These come with ZooKeeper. */
-const OWN_CLASS =
-  /^org\.apache\.zookeeper\.(?:metrics\.(?:impl\.(?:Default|Null)|prometheus\.Prometheus)MetricsProvider|audit\.(?:Log4j|Slf4j)AuditLogger|server\.(?:NIO|Netty)ServerCnxnFactory)$/;
-
-const isHarmless = (key: string, value: string): boolean =>
-  /(?:class|className|Factory)$/.test(key)
-    ? OWN_CLASS.test(value)
-    : [LOGGING, MONITORING, SIZES].some((kind) => kind.test(key));
 
 /** The model has one disk for each server, wherever its file puts the folders. */
 export const FOLDER_KEYS: readonly string[] = ['dataDir', 'dataLogDir'];
@@ -38,25 +24,26 @@ function isSimulated(key: string): boolean {
 }
 
 type Values = ReadonlyMap<string, string>;
-export type Texts = Partial<Pick<AuthoredZooCfg, 'zooCfg' | 'myid'>>;
+export type Texts = Partial<Pick<AuthoredZooCfg, 'zooCfg' | 'myid' | 'release'>>;
 
 /** `sslQuorum=False` says as much as no line, and `dataDir=/data/` as `dataDir=/data`. */
-function valuesIn(text: string): Values {
-  const all = new Map(readProperties(text).list.map(({ key, value }) => [key.trim(), value.trim()]));
-  for (const [key, value] of all) {
+function valuesIn(text: string, release: string): Values {
+  const written = new Map(readProperties(text).list.map(({ key, value }) => [key.trim(), value.trim()]));
+  const all = new Map<string, string>();
+  for (const [key, value] of written) {
     const plain = value.replace(/^(?:true|false)$/i, (word) => word.toLowerCase()).replace(/(?<=.)\/+$/, '');
     const isDefault = isSettingKey(key) && plain === String(settingRows[key].byDefault);
-    if (isDefault || isSimulated(key) || isHarmless(key, plain)) all.delete(key);
-    else all.set(key, plain);
+    const isHarmless = isLocalKey(key) && judgeValue(key, written, release) === 'accepted';
+    if (!isDefault && !isSimulated(key) && !isHarmless) all.set(key, plain);
   }
   if (all.get('dataLogDir') === all.get('dataDir')) all.delete('dataLogDir');
   return all;
 }
 
-const byServer = ({ zooCfg = '', myid = [] }: Texts) =>
+const byServer = ({ zooCfg = '', myid = [], release }: Texts) =>
   [zooCfg].flat().map((text, at) => ({
     id: typeof zooCfg === 'string' ? null : Number(myid[at]),
-    values: valuesIn(text),
+    values: valuesIn(text, releaseAsked(release)),
   }));
 
 /** @returns Such keys that a server gets with another value. A new server may have its own where the others have theirs. */
@@ -66,6 +53,8 @@ export function changedKeys(before: Texts, after: Texts): readonly string[] {
     const own = old.filter((one) => one.id === id || id === null);
     const others = (own.length > 0 ? own : old).map((one) => one.values);
     const isChanged = (key: string): boolean => {
+      // The key has a harmless value, or none.
+      if (isLocalKey(key) && !values.has(key)) return false;
       const earlier = new Set(others.map((one) => one.get(key)));
       return own.length > 0 || earlier.size === 1 ? earlier.size > 1 || !earlier.has(values.get(key)) : false;
     };
@@ -77,26 +66,33 @@ export function changedKeys(before: Texts, after: Texts): readonly string[] {
 
 /** @returns Those of the texts in its steps. Files are compared where they are read, since a story keeps only a part of them. */
 export function changedInSteps({ ensemble, steps }: Scenario): readonly string[] {
+  let current: Texts = ensemble;
   const keys = steps.flatMap((step) => {
-    if (!('zooCfg' in step) || typeof step.zooCfg !== 'string' || 'zooCfgFile' in asWritten(step)) return [];
+    const { zooCfg, release = current.release } = step as Pick<Texts, 'release'> & { zooCfg?: unknown };
+    if (typeof zooCfg !== 'string' && release === current.release) return [];
     const server = 'start' in step ? step.start : 'restart' in step ? step.restart : null;
-    return changedKeys(
-      ensemble,
+    const own =
       typeof server === 'number'
-        ? { zooCfg: [step.zooCfg], myid: [String(server)] }
-        : { zooCfg: step.zooCfg },
-    );
+        ? { zooCfg: [String(zooCfg)], myid: [String(server)] }
+        : { zooCfg: String(zooCfg) };
+    // Another release may refuse a value that stays as it is.
+    current = { ...(typeof zooCfg === 'string' ? own : current), ...(release && { release }) };
+    return 'zooCfgFile' in asWritten(step) ? [] : changedKeys(ensemble, current);
   });
   return [...new Set(keys)];
 }
 
+export const isListedIn = (notSimulated: Scenario['notSimulated'], key: string): boolean =>
+  (notSimulated ?? []).some((name) =>
+    name.endsWith('*') ? key.startsWith(name.slice(0, -1)) : name === key,
+  );
+
 /** @returns Why the story has no verdict, and a note about the keys that it lists under `notSimulated`. */
 export function judgeKeys(
   changed: readonly string[],
-  { notSimulated = [], steps }: Pick<Scenario, 'notSimulated' | 'steps'>,
+  { notSimulated, steps }: Pick<Scenario, 'notSimulated' | 'steps'>,
 ) {
-  const isListed = (key: string): boolean =>
-    notSimulated.some((one) => (one.endsWith('*') ? key.startsWith(one.slice(0, -1)) : one === key));
+  const isListed = (key: string): boolean => isListedIn(notSimulated, key);
   // Such a story says what becomes of the data.
   const losesData = steps.some((step) => 'loseDisk' in step || Reflect.get(step, 'emptyDisk') === true);
   const open = changed.filter((key) => !(losesData && FOLDER_KEYS.includes(key)));

@@ -7,6 +7,7 @@ import { readerOf } from '../../../model/configuration/zooCfg/propertyNames.ts';
 import { isMembershipKey } from '../../../model/configuration/zooCfg/members.ts';
 import { isSettingKey, settingRows } from '../../../model/configuration/zooCfg/settings.ts';
 import type { Scenario } from '../authored/scenario.ts';
+import { isPublicValue, kindOfKey } from './keyValues.ts';
 import { originOf, withOrigin } from '../origin.ts';
 
 /** Of the keys whose value is any text. */
@@ -23,18 +24,19 @@ const isUsed = (key: string): boolean =>
 const COMMENT = /(?<=.)(#|\s\/\/).*/;
 const isContinued = (line: string): boolean => /(?<!\\)(?:\\\\)*\\$/.test(line);
 
-/** @param otherKeys - `named`: they stay without their values, for the warnings about them. */
+/** @param otherKeys - `named`: they stay for the warnings about them, with a value only if that cannot be a secret. */
 export function withoutSecrets(text: string, otherKeys: 'named' | 'dropped'): string {
   const written = text.split(/\r\n?|\n/);
   const lines = written.map(() => '');
   const { list, overridden, malformed } = readProperties(text);
   for (const property of [...list, ...overridden]) {
     const { key, keyAt } = property;
+    const value = property.value.trim();
     const first = keyAt.line - 1;
     if (isUsed(key.trim()))
       keptLines(written, property).forEach((line, index) => (lines[first + index] = line));
     else if (otherKeys === 'named' && isName(property, written[first] ?? ''))
-      lines[first] = `${' '.repeat(keyAt.column - 1)}${key}=`;
+      lines[first] = `${' '.repeat(keyAt.column - 1)}${key}=${isPublicValue(key, value) ? value : ''}`;
     // The parser asks whether the provider of TLS clients is named.
     else if (/^authProvider\.\w+$/.test(key) && list.some((one) => one.key === 'ssl.authProvider'))
       lines[first] = `${key}=`;
@@ -48,6 +50,7 @@ const isName = ({ key, value, keyAt }: Property, line: string): boolean =>
   /^[\w.-]+$/.test(key) &&
   (isSettingKey(key) ||
     readerOf(key) !== 'none' ||
+    (kindOfKey(key) ?? 'text') !== 'text' ||
     (/[^=]/.test(value) && /^\s*[=:]/.test(line.slice(keyAt.column - 1 + key.length))));
 
 function keptLines(written: readonly string[], { key, keyAt, valueAt }: Property): readonly string[] {

@@ -44,7 +44,7 @@ it('the commit that repairs forceSync=no passes, and one that keeps it does not'
     story,
     line,
   );
-  expect([kept.code, kept.out]).toEqual([1, expect.stringContaining('Set forceSync to yes')]);
+  expect([kept.code, kept.out]).toEqual([1, expect.stringMatching(/are LOST · forceSync=no.*zoo.cfg:9/)]);
 });
 
 const withPorts = (port: number): string => cfg(THREE).replaceAll(':3888', `:3888;${port}`);
@@ -54,7 +54,7 @@ it.each([
   [3, /changes admin.serverPort.*the AdminServer does not start/s, cfg(THREE, 'admin.serverPort=2181')],
   [3, /changes clientPortAddress/, cfg(THREE, 'clientPortAddress=10.0.0.1')],
   [3, /changes server.1,/, cfg(THREE).replace('zk1', '0.0.0.0')],
-  [3, /changes serverCnxnFactory/, cfg(THREE, NETTY.replace('Netty', 'Nety'))],
+  [1, /serves no client with this value of serverCnxnFactory/, cfg(THREE, NETTY.replace('Netty', 'Nety'))],
   [2, /2181.*2182/, withPorts(2182)],
   [0, /2 passed\n$/, `${withPorts(2181)}clientPortAddress=0.0.0.0\nadmin.serverPort=8081\n${NETTY}`],
   [0, /^(?!.*did not recover).*2 passed\n$/s, cfg(THREE, 'leaderServes=no')],

@@ -1,5 +1,5 @@
 /** Starts a container in thought: its command, the entry point of its image, and the files that ZooKeeper then reads. */
-import { readerOf } from '../../../../model/configuration/zooCfg/propertyNames.ts';
+import { JAVA_SCRIPTS, withJavaScripts } from '../javaScripts.ts';
 import { type Notice, notice, ofKind } from '../notices.ts';
 import { NotUnderstood } from '../shell/parse.ts';
 import { type Lines, type Machine, Shell } from '../shell/shell.ts';
@@ -17,7 +17,7 @@ import {
   valueOf,
 } from '../sourced.ts';
 import { hideValuesInFiles, setUp } from './bitnami.ts';
-import { lastOfEach, writtenBy, writtenByFlags } from './entryPoints.ts';
+import { writtenBy, writtenByFlags } from './entryPoints.ts';
 import {
   type Image,
   imageLike,
@@ -29,7 +29,7 @@ import {
   presetOf,
   releaseOfImage,
 } from './images.ts';
-import { javaNotices } from './java.ts';
+import { javaLines, javaNotices, withPlaceholders } from './java.ts';
 import type { Field } from './yamlFields.ts';
 
 export interface Volume {
@@ -135,13 +135,12 @@ class Running implements Machine {
     return folder === undefined ? (this.image?.file ?? '') : `${folder}/zoo.cfg`;
   }
 
-  /** The lines that `zkEnv.sh` runs before it starts Java. */
-  get scripts(): Lines {
-    return ['java.env', 'zookeeper-env.sh']
-      .map((name) => this.find((this.file ?? '').replace(/[^/]*$/, name)))
-      .flatMap((found) => (typeof found === 'string' ? [] : (found ?? [])))
-      .filter(({ text }) => /^\s*[^\s#]/.test(text));
-  }
+  /** @returns A file in the folder of `zoo.cfg`. A script that is mounted by its name is there, even if it was not passed. */
+  readonly beside = (name: string): Lines | null => {
+    const path = (this.file ?? '').replace(/[^/]*$/, name);
+    const isMounted = JAVA_SCRIPTS.includes(name) && this.mounts.some(({ at }) => at === path);
+    return typeof this.find(path) === 'string' && !isMounted ? null : this.read(path);
+  };
 
   readonly launch = ([path = '', ...words]: readonly string[], place: Place): readonly string[] | null => {
     const name = path.replace(/^.*\//, '');
@@ -233,7 +232,8 @@ export function start(container: Container & { readonly memory: Field }): Starte
   refuseLongList(file ?? []);
   // The command may replace all that is not known of an image.
   const isUnderstood = isKnownImage || machine.hasFlags || (file !== null && !machine.hasEntered);
-  const lines = file && [...javaLines(machine, file), ...file];
+  const scripts = withJavaScripts(machine.env, machine.beside);
+  const lines = file && [...javaLines(machine.image, scripts.env, file), ...file];
   const unknown = [...container.env].filter(
     ([name]) =>
       !used.has(name) &&
@@ -254,8 +254,10 @@ export function start(container: Container & { readonly memory: Field }): Starte
   ];
   const isSure = ofKind(unread, 'unread').length === 0;
   return {
-    lines: lines?.some(isOpen) === false ? lines.map(withoutUnknown) : null,
-    options: isSure ? (lines ?? []).filter(({ isDefault }) => isDefault !== true) : javaLines(machine, []),
+    lines: lines?.some(isOpen) === false ? lines.map(withPlaceholders) : null,
+    options: isSure
+      ? (lines ?? []).filter(({ isDefault }) => isDefault !== true)
+      : javaLines(machine.image, scripts.env, []),
     file: machine.file,
     id,
     unsetId: machine.unsetId,
@@ -264,7 +266,7 @@ export function start(container: Container & { readonly memory: Field }): Starte
       ...(isSure ? unread : ofKind(unread, 'unread')),
       ...(isSure ? machine.notices : []),
       ...variableNotices(isKnownImage && machine.hasEntered ? machine.image : undefined, unknown),
-      ...(ofScript.length > 0 ? [] : javaNotices(image, machine.env, memory, machine.scripts[0])),
+      ...(ofScript.length > 0 ? [] : [...scripts.notices, ...javaNotices(image, scripts.env, memory)]),
     ],
   };
 }
@@ -280,10 +282,6 @@ function withDynamicFile(machine: Running, lines: Lines): Lines {
 /** A value that is not known does not matter if it is not simulated. */
 const isOpen = ({ text }: Lines[number]): boolean =>
   !isKnown(text) && !/^(?:ssl\.|metricsProvider\.|admin\.|4lw\.)[\w.]*=/.test(text);
-const withoutUnknown = (line: Lines[number]): Lines[number] => ({
-  ...line,
-  text: line.text.replaceAll(UNKNOWN, ''),
-});
 
 function unknownValues({ env, image, hasEntered }: Running, lines: Lines): readonly Notice[] {
   const line = lines.find(isOpen);
@@ -310,23 +308,6 @@ function unreadMounts({ file, image }: Running, container: Container): readonly 
   return mounts
     .filter(({ at }) => at.startsWith('/etc/confluent/docker') || (!isOwnStart && isIgnored(at)))
     .map(({ at }) => notice('unread', place, 'mountNotRead', { path: at, file }));
-}
-
-/** Keys of the file override properties of the Java process, and the parser's own keys are no such properties. */
-function javaLines(machine: Running, file: Lines): Lines {
-  const options = [
-    ...javaOptionsOf(machine.image)
-      .flatMap((name) => machine.env.get(name) ?? [])
-      .map((one) => made(one.value, one)),
-    ...machine.scripts,
-  ];
-  const lines = options.flatMap((option) =>
-    [...option.text.matchAll(/-Dzookeeper\.([\w.]+=[^\s"']+)/g)].map(([, entry = '']) => made(entry, option)),
-  );
-  return lastOfEach(lines).filter(
-    (line) =>
-      ['model', 'zooKeeper'].includes(readerOf(keyOf(line))) && lineWith(file, keyOf(line)) === undefined,
-  );
 }
 
 /** @param image - If its entry point is known, and has run. */

@@ -188,7 +188,7 @@ function podOf(field: Field, pod: Pod): Found {
     notices,
     noticesWith: (lines) => [
       ...nameNotices(pod, lines),
-      ...keyNotices(field, pod, { ...started, lines, stores }, peersOf(pod)),
+      ...keyNotices(field, pod, { ...started, lines, stores }),
     ],
     stores,
     image: container.image,
@@ -223,7 +223,9 @@ function nameNotices(pod: Pod, lines: Found['lines']): readonly Notice[] {
   const [short, name = ''] = pod.host.split('.');
   const host = listedHosts(lines).find((one) => one.split('.')[1] === name && one.split('.')[0] === short);
   const service = peersOf(pod);
-  if (host === undefined || documentsOfKind(pod.documents, 'Service').length === 0) return [];
+  if (host === undefined) return [];
+  if (documentsOfKind(pod.documents, 'Service').length === 0)
+    return [notice('note', pod.workload.place, 'assumedService', { service: name })];
   const selector = service?.at('spec', 'selector');
   const names = { service: name, workload: nameOf(pod.workload) };
   if (service && selector && selector.entries.length > 0 && !selects(service, pod))

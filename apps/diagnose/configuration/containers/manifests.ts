@@ -18,7 +18,7 @@ import { refuseTemplatedYaml } from '../templates.ts';
 import { configurationText } from '../texts.ts';
 import { ofCompose } from './compose.ts';
 import { lastOfEach, writtenBy } from './entryPoints.ts';
-import { imageLike, releaseOfImage } from './images.ts';
+import { imageLike, imageNamed, releaseOfImage } from './images.ts';
 import { ofKubernetes } from './kubernetes.ts';
 import { ensembleAmong, type Found, type Member } from './members.ts';
 import { isOfOperator, writtenByOperator } from './operator.ts';
@@ -97,7 +97,12 @@ export function readManifests(
     const mixed = other === undefined ? [] : [notice('unsimulated', other.place, 'otherRelease', other)];
     return {
       ...read,
-      notices: [...read.notices, ...mixed],
+      notices: [
+        ...read.notices,
+        ...mixed,
+        ...found.flatMap(oldImageNotices),
+        ...patchNotices(documents, beside),
+      ],
       dynamic,
       stores: 'containers',
       release,
@@ -135,6 +140,25 @@ export function readManifests(
     place,
     isValues ? configurationText('helmValues') : configurationText('noSettings'),
   );
+}
+
+/** No modelled release is like one before 3.4. */
+const oldImageNotices = ({ image, place }: Found): readonly Notice[] =>
+  imageNamed(image)?.family === 'official' && /:3\.[0-3](?!\d)[^/]*$/.test(image)
+    ? [notice('unsimulated', place, 'oldRelease', { image, key: 'image' })]
+    : [];
+
+/** What Kustomize does to a manifest besides listing and labelling it. */
+const PATCHING =
+  /^(?:patches\w*|replicas|images|replacements|components|transformers|configMapGenerator|name(?:Prefix|Suffix))\s*:/m;
+
+function patchNotices(documents: readonly Field[], beside: Beside): readonly Notice[] {
+  const names = new Set(documents.map(({ place }) => place.file));
+  return [...names].flatMap((name) => {
+    const file = beside(name, 'kustomization.yaml') ?? beside(name, 'kustomization.yml');
+    const isPatched = file?.text.includes(name.replace(/^.*[\\/]/, '')) === true && PATCHING.test(file.text);
+    return isPatched ? [notice('unsimulated', { file: file.name, line: 1 }, 'kustomized')] : [];
+  });
 }
 
 /** A `zoo.cfg` shows what the image has made of its settings, and neither Java's options nor what a script does. */

@@ -1,8 +1,8 @@
 /** What a pod has besides its settings: volumes, probes and other keys. */
 import { type Notice, notice } from '../notices.ts';
 import type { Started } from './container.ts';
-import { imageNamed, releaseOfImage } from './images.ts';
 import { always, isEnoughMemory, type KeyRules, listedHosts, otherKeys } from './otherKeys.ts';
+import { asksService, deadlockNotices, passesAlone, startsUnready } from './probes.ts';
 import { endOnHost, rootStore, type Store, writesOnlyToMounts } from './storage.ts';
 import type { Field } from './yamlFields.ts';
 
@@ -63,48 +63,23 @@ const OF_POD = always(`containers volumes hostname subdomain securityContext ser
 const OF_CONTAINER = always(`name image imagePullPolicy command args env envFrom ports terminationMessagePath
   terminationMessagePolicy stdin tty resizePolicy workingDir`);
 
-/** @returns Whether a probe passes on a server that is still without a quorum. */
-function passesAlone(probe: Field, container: Field, { lines }: Started): boolean {
-  const settings = (lines ?? []).map(({ text }) => text).join('\n');
-  const asked = JSON.stringify([probe.at('exec').value, probe.at('httpGet', 'path').value]);
-  const port = probe.at('tcpSocket', 'port').text;
-  if (port !== '') {
-    const named = container.at('ports').items.find((one) => one.at('name').text === port);
-    const number = named?.at('containerPort').text ?? port;
-    // Only a leader listens on the port for followers.
-    return [...settings.matchAll(/(?:[cC]lientPort\s*=\s*|;(?:\S*:)?|:\d+:)(\d+)/g)].some(
-      ([, one]) => one === number,
-    );
-  }
-  const image = container.at('image').text;
-  const refusesRuok =
-    imageNamed(image)?.family === 'official' &&
-    releaseOfImage(image)?.startsWith('3.4') !== true &&
-    !/4lw.commands.whitelist/i.test(settings + JSON.stringify(container.value)) &&
-    !container.at('envFrom').isThere;
-  return (
-    /commands\/ruok|zookeeper-ready|zkOk\.sh|healthcheck\.sh|nc -z/.test(asked) ||
-    (asked.includes('ruok') && !refusesRuok)
-  );
-}
-
-/** @param peers - The Service that gives the pods their names, if it is here. */
 export function keyNotices(
   container: Field,
-  pod: Specified,
+  pod: Specified & { readonly documents: readonly Field[]; readonly name: string; readonly index: number },
   started: Started & { readonly stores: readonly Store[] },
-  peers: Field | undefined,
 ): readonly Notice[] {
   const { workload, spec } = pod;
   const hosts = listedHosts(started.lines);
-  const isProbe = (probe: Field): boolean => passesAlone(probe, container, started);
-  const asksStatus = (probe: Field): boolean =>
-    /zkServer\.sh\W+status|\b(?:srvr|mntr|stat)\b/.test(JSON.stringify(probe.value));
-  const isLiveness = (probe: Field): boolean => isProbe(probe) || (hosts.length < 2 && asksStatus(probe));
-  const startsUnready =
-    peers?.at('spec', 'publishNotReadyAddresses').value === true &&
-    (workload.at('kind').text !== 'StatefulSet' ||
-      workload.at('spec', 'podManagementPolicy').text === 'Parallel');
+  const probed = { ...pod, container, lines: started.lines ?? [] };
+  const isFirst = pod.index === Number(workload.at('spec', 'ordinals', 'start').text);
+  const deadlocks = isFirst ? deadlockNotices(probed, { name: pod.name, id: started.id }) : [];
+  const isLiveness = (probe: Field): boolean => passesAlone(probe, probed);
+  // The first pod answers for the order in which all of them start.
+  const isReadiness = (probe: Field): boolean =>
+    !isFirst ||
+    deadlocks.length > 0 ||
+    isLiveness(probe) ||
+    (startsUnready(probed) && asksService(probe, probed));
   const isSingle = Number(workload.at('spec', 'replicas').text) < 2;
   const rules: KeyRules = {
     ...OF_POD,
@@ -130,10 +105,10 @@ export function keyNotices(
     lifecycle: (one) => !one.at('postStart').isThere,
     securityContext: (one) => one.at('readOnlyRootFilesystem').value !== true || writesOnlyToMounts(started),
     livenessProbe: isLiveness,
-    startupProbe: isLiveness,
-    readinessProbe: (probe) => isLiveness(probe) || (startsUnready && asksStatus(probe)),
+    startupProbe: isReadiness,
+    readinessProbe: isReadiness,
   };
-  return otherKeys([...spec.entries, ...container.entries], rules);
+  return [...deadlocks, ...otherKeys([...spec.entries, ...container.entries], rules)];
 }
 
 /** @returns What keeps Kubernetes from starting the pod. */

@@ -2,7 +2,7 @@ import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 import { shortBugText } from '../../../../scenarios/text/bugs.ts';
 import { list } from '../../../../scenarios/text/format.ts';
 import { filesInChinese } from '../../../../scenarios/text/mistakes/zh-CN/files.ts';
-import type { english } from '../texts.ts';
+import type { english, ListOfFile, Value } from '../texts.ts';
 
 const rendered = {
   helm: '“helm template” 的输出',
@@ -23,10 +23,40 @@ const syntax = {
     'Confluent 镜像把 ZOOKEEPER_SERVERS 中分号之间的每一段当作一台服务器。请写成 “zk1:2888:3888;zk2:2888:3888;…”',
 };
 
+const takes: Readonly<Record<Value['kind'], string>> = {
+  text: '它接受任意文本',
+  flag: '它只接受 true 或 false',
+  count: '它只接受大小正常的正整数',
+  size: '它只接受非负整数',
+  port: '它只接受 0 到 65535 的端口',
+  share: '它只接受 0 到 1 的数',
+  words: '它只接受 “*”，或用逗号分隔的四字命令',
+  class: '它需要类的全名，而该版本不带这个类',
+  outside: '其效果取决于 zablab 不模拟的内容',
+};
+
+const valueAdvice = (p: Value): string =>
+  p.hasComment ? '“#” 之后的文字是值的一部分：请把注释单独写成一行' : takes[p.kind];
+const ownerOf = ({ id, name }: ListOfFile): string => (id === null ? name : `服务器 ${id}`);
+
+function listsDiffer(p: Parameters<typeof english.listsDiffer>[0]): string {
+  const [first = '', second = ''] = p.lists.map(ownerOf);
+  const [own, other] = p.quorums.map((ids) => `{${ids.join(', ')}}`);
+  const split = `${first} 认为 ${own} 构成法定人数，${second} 认为 ${other} 构成法定人数，因此一次分区就可能造成脑裂`;
+  if (new Set(p.lists.map(({ voters }) => voters.join())).size === 1)
+    return `分组或权重不一致：${other ? split : `${first} 认为 ${own} 构成法定人数，${second} 则不然`}。请给所有服务器相同的 group 和 weight 行`;
+  const voters = p.lists.map(
+    (file) =>
+      `${ownerOf(file)} ${file.voters.length === 0 ? '没有列出投票服务器' : `的投票服务器是 ${file.voters.join('、')}`}`,
+  );
+  return `服务器列表不一致：${voters.join('；')}。${other ? `${split}。` : ''}请给所有服务器相同的列表`;
+}
+
 export const chinese: Translation<typeof english> = {
   forceSync: () => 'forceSync=no：断电可能丢失已应答的写入。请删除这一行',
   oneServer: () => '只有一台服务器：它停机期间没有服务，磁盘损坏则数据全部丢失。请运行三台服务器',
   twoServers: () => '只有两台服务器：失去任何一台都会停止服务。请运行三台服务器',
+  twoGroups: () => '只有两个组：法定人数需要两个组都在，失去任何一个都会停止服务。请增加第三个组',
   oneMachine: () => '所有服务器都在同一台机器上，会随它一起失效',
   temporaryData: (p) => `${p.key} 是临时目录：重启或清理任务会删除数据。请换一个目录`,
   longInitLimit: (p) =>
@@ -63,10 +93,9 @@ export const chinese: Translation<typeof english> = {
   cutOff: (p) => `一个跟随者被隔离：没有中断。它察觉前仍留住客户端，超时不超过约 ${p.limit} 的会话可能过期`,
   adminPort: (p) => `admin.serverPort 为 ${p.port}，服务器已占用该端口：AdminServer 无法启动。请换一个端口`,
   eachAlone: (p) => `这 ${p.count} 个容器没有互相列出：各自单机运行，数据互不相通。只判断了第一个`,
-  listsDiffer: (p) =>
-    `服务器列表不一致：${p.lists.map(({ id, name, voters }) => `${id === null ? name : `服务器 ${id}`} ${voters.length === 0 ? '没有列出投票者' : `列出的投票者是 ${voters.join('、')}`}`).join('；')}。请给所有服务器同样的列表`,
+  listsDiffer,
   heapOverLimit: (p) => `堆（${p.heap}）可能超出容器的内存，届时容器会被杀死。请调小堆，或提高内存限制`,
-  javaNotJudged: (p) => `未判断：${p.names.join('、')}。遇到不认识的选项，Java 无法启动`,
+  javaNotJudged: (p) => `zablab 无法判断服务器能否在 Java 选项 ${p.names.join('、')} 下工作`,
   notKept: (p) =>
     `${p.names.join('、')} 的 ${p.key}（${p.path}）没有具名卷或主机目录：其中的文件在重启后仍在，但执行 “compose down” 后会丢失。请挂载到这个路径本身，每个数据目录都是如此`,
   publishedInVain: (p) => `${p.name} 发布了端口 ${p.port}，但并未监听该端口。冒号后的数字应为其客户端端口`,
@@ -94,6 +123,14 @@ export const chinese: Translation<typeof english> = {
   needsOrdinal: () => '主机名不以数字结尾时 start-zookeeper 会退出。请使用 StatefulSet',
   noClientPort: (p) =>
     `没有客户端端口，客户端无法连接。${p.isListed ? '请在服务器列表的每一项后加上 “;2181”，或设置 clientPort' : '请设置 clientPort'}`,
+  neededServers: (p) =>
+    `虽然有 ${p.voters} 台投票服务器，但失去服务器 ${p.ids.join('、')}${p.ids.length === 1 ? ' ' : ' 中的任何一台'}就会停止所有写入：没有它就无法形成法定人数。请修改权重或分组`,
+  valueNotTaken: (p) => `${p.key} 取这个值时，ZooKeeper ${p.release} 无法为任何客户端服务。${valueAdvice(p)}`,
+  orderedDeadlock: (p) =>
+    `StatefulSet ${p.workload} 会死锁：使用 OrderedReady 时，${p.pod} 就绪后才会创建第二个 Pod，而它的 ${p.probe} 在等待法定人数。请设置 podManagementPolicy: Parallel，或改用 ruok 探测`,
+  unreadyDeadlock: (p) =>
+    `${p.workload} 会死锁：Service ${p.service} 只指向已就绪的 Pod，而它们的 ${p.probe} 在等待法定人数。请在 Service 中设置 publishNotReadyAddresses: true，或改用 ruok 探测`,
+  myidNotANumber: () => '服务器无法启动：myid 的第一行必须是数字，且不能有空格',
   noId: () => '没有任何步骤向 myid 文件写入数字，服务器无法启动',
   sameId: (p) =>
     `${p.names.join('、')} 的编号都是 ${p.id}。${p.variable === null ? '请给每个设置不同的编号' : `这是该镜像的默认值：请为每个设置 ${p.variable}`}`,
@@ -120,6 +157,16 @@ export const chinese: Translation<typeof english> = {
   publishedTwice: (p) =>
     `${p.names.join('、')} 发布了主机的同一个端口 ${p.port}，只有一个能启动。请给每个不同的端口`,
 
+  valueOpen: (p) => `zablab 无法判断 ${p.key} 取这个值时 ZooKeeper ${p.release} 能否工作。${valueAdvice(p)}`,
+  javaScript: (p) => `从这一行起，zablab 无法判断 ${p.key} 给 Java 传了哪些选项`,
+  myidTemplate: (p) => `${p.key} 是模板，因此不知道这台服务器的编号`,
+  quorumsNotCompared: () => '这些文件中不同的权重太多，zablab 无法比较它们的法定人数',
+  oldRelease: (p) => `${p.image} 比 zablab 建模的所有版本都旧`,
+  kustomized: () => 'Kustomize 会修改这些清单：请传入 “kubectl kustomize” 的输出',
+  listNotSimulated: (p) =>
+    `要得到结论，请用其他方式检查这些内容，再加上 “--set notSimulated=${p.names.join(',')}”，或在故事中加上 “notSimulated: [${p.names.map((name) => (/^[\w.]+$/.test(name) ? name : `'${name}'`)).join(', ')}]”`,
+  passRunningFile: () =>
+    '要得到结论，请把运行中服务器的 zoo.cfg 与这些文件一起传入；在故事中，请把它们都列在 zooCfgFile 下',
   placeNotShown: (p) => `这些文件没有表明 ${p.key}（${p.path}）保存在哪里。请写出完整路径和卷的来源`,
   someBuilds: (p) => `对于该镜像的某些构建，${p.why['zh-CN']}`,
   otherRelease: (p) => `${p.image} 的版本可能与第一台服务器不同，而所有服务器都按第一台的版本模拟`,
@@ -154,6 +201,7 @@ export const chinese: Translation<typeof english> = {
 
   containers: (p) => `这些文件启动 ${p.count} 个 ZooKeeper 容器`,
   assumedServers: (p) => `这里没有哪个容器是服务器 ${p.ids.join('、')}：已假定其他机器上的设置相同`,
+  assumedService: (p) => `这里没有 Service：已假定存在 headless Service ${p.service}`,
   assumedDefaults: (p) => `已假定 ${p.names.join('、')} 取文件中写的默认值`,
   copiedFile: (p) =>
     `服务器 ${p.ids.join('、')}：已假定使用所传文件的副本${p.names.length === 0 ? '' : `，其中 ${p.names.join('、')} 的值有所不同`}`,

@@ -39,7 +39,7 @@ export const chinese: Translation<typeof english> = {
   'wrong.optionFor': (p) => `${p.option} 用于修改故事或配置，不适用于 ${p.input}`,
   'configuration.verdict': (p) =>
     p.isSound
-      ? `${p.isJavaOpen ? '只要 Java 接受其选项，' : ''}这份配置是稳妥的${p.risks === 0 ? '' : '，但磁盘终将写满'}`
+      ? `这份配置是稳妥的${p.risks === 0 ? '' : '，但磁盘终将写满'}`
       : p.risks === 0
         ? '这份配置不能正常工作'
         : `这份配置有 ${p.risks} 项风险`,

@@ -83,7 +83,7 @@ it.each([
   ['check variable.yaml --no-built-in', 3],
   ['fuzz variable.yaml --runs 2 --workers 1', 3],
   ['measure variable.yaml --runs 1 --strict', 3],
-  ['check image.yaml', 2],
+  ['check image.yaml', 3],
   ['diagnose image.yaml', 0],
   ['fuzz space.cfg --release 3.4.14 --runs 2 --workers 1', 0],
   ['fuzz space.cfg --release 3.4.14 --exec true --runs 1', 3],

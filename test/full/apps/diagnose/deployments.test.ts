@@ -92,8 +92,8 @@ it.each<Case>([
     ['failure heapOrder'],
   ],
   ['the default heap above the limit', each({ mem_limit: '256m' }), ['risk heapOverLimit']],
-  ['an option that is not checked', withJava('-XX:+UseConcMarkSweepGC'), ['note javaNotJudged']],
-  ['a size that Java does not read', withJava('-Xmx2gb'), ['note javaNotJudged']],
+  ['an option that is not checked', withJava('-XX:+UseConcMarkSweepGC'), ['unsimulated javaNotJudged']],
+  ['a size that Java does not read', withJava('-Xmx2gb'), ['unsimulated javaNotJudged']],
   ['a heap without a unit', withJava('-Xmx1024'), ['failure heapTooSmall']],
   ['a first heap above the largest', withJava('-Xms2g -Xmx1g'), ['failure heapOrder']],
   ['a heap above the limit', withJava('-Xmx4g', { mem_limit: '256m' }), ['risk heapOverLimit']],
@@ -243,7 +243,11 @@ it.each<Case>([
   ['a selector of other pods', pods({}, {}, { selector: { app: 'other' } }), ['failure notSelected']],
   ['a Service with an address', pods({}, {}, { clusterIP: undefined }), ['unsimulated noHeadlessService']],
   ["the node's DNS", pods({}, { dnsPolicy: 'Default' }), OPEN],
-  ['a probe that needs a quorum', pods(probe('zkServer.sh status')), OPEN],
+  [
+    'a probe that needs a quorum',
+    pods(probe('zkServer.sh status')),
+    ['failure orderedDeadlock', 'failure unreadyDeadlock'],
+  ],
   ['a probe that the server refuses', pods(probe('echo ruok | nc localhost 2181')), OPEN],
   ['a key that is not known', pods({}, { activeDeadlineSeconds: 60 }), OPEN],
 ])('Kubernetes: %s', expectFound);
@@ -329,8 +333,8 @@ it('check fails a log on no volume, and names it', async () => {
 const CUT_OFF = 'so their sessions of up to about 10s can expire';
 
 it.each([
-  ['java.yaml', 'is sound if Java accepts its options'],
-  ['java.yaml', 'Not checked: -XX:+Old, -javaagent. Java'],
+  ['java.yaml', 'It is not known whether this configuration is sound'],
+  ['java.yaml', 'the Java options -XX:+Old, -javaagent (java.yaml:1)'],
   ['user.yaml', 'not checked, since not all of the manifest is understood'],
   ['variable.yaml', 'on a disk that lasts, which these files do not show'],
   ['three.cfg', CUT_OFF],

@@ -108,7 +108,7 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
       const open =
         wanted === 'judged'
           ? []
-          : notices.filter(({ kind, id }) => kind !== 'note' || id.startsWith('assumed'));
+          : notices.filter(({ kind, id }) => kind !== 'note' || /^assumed|^unknown/.test(id));
       return [
         ...open.map((one) => withPlace(one)[language]),
         ...new Set(lines),

@@ -40,8 +40,8 @@ interface Read {
 export function noticesOf({ lines, id }: Settings): readonly Notice[] {
   const servers = lines.filter((line) => serverOf(line) !== null);
   const isOn = (key: string): boolean => /^true$/i.test(valueIn(lines, key));
-  const hasPort =
-    lines.some((line) => /^(?:clientPort|secureClientPort)$/.test(keyOf(line))) ||
+  const hasPlainPort =
+    lineWith(lines, 'clientPort') !== undefined ||
     servers.some(
       (line) => (id === serverOf(line) || !idsIn(lines).includes(id ?? -1)) && line.text.includes(';'),
     );
@@ -67,7 +67,7 @@ export function noticesOf({ lines, id }: Settings): readonly Notice[] {
     return meant === null || lineWith(lines, meant) !== undefined ? [] : { line, key: keyOf(line), meant };
   });
   return [
-    ...(hasPort
+    ...(hasPlainPort || secure !== undefined
       ? []
       : [notice('failure', servers[0] ?? null, 'noClientPort', { isListed: servers.length > 0 })]),
     ...(servers.length > 1
@@ -79,6 +79,9 @@ export function noticesOf({ lines, id }: Settings): readonly Notice[] {
     ...commented.map((line) => notice('risk', line, 'comment', { key: keyOf(line) })),
     ...(secure !== undefined && !valueIn(lines, 'serverCnxnFactory').includes('Netty')
       ? [notice('unsimulated', secure, 'secureWithoutNetty', { key: 'secureClientPort' })]
+      : []),
+    ...(secure !== undefined && !hasPlainPort
+      ? [notice('unsimulated', secure, 'secureOnly', { key: 'secureClientPort' })]
       : []),
     ...(local !== undefined && servers.some((line) => !isLoopback(hostOf(line)))
       ? [notice('risk', local, 'localClients')]

@@ -253,6 +253,8 @@ export const english = {
     `only the first ensemble was checked: pass ${list(p.names, 'en')} in another file`,
   notSimulated: (p: { key: string }) =>
     `with ${p.key} a quorum depends on files that zablab does not check. The logs of all servers show whether it forms`,
+  secureOnly: (p: Key) =>
+    `${p.key} is the only port for clients, so each of them depends on key stores that zablab does not check`,
   secureWithoutNetty: (_: Key) =>
     'with secureClientPort a server starts only if it uses Netty. Add serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory, unless Java gets that with -D',
   wildcardReconfig: (_: Key) =>

@@ -110,6 +110,12 @@ it.each([
   expect(judgeValue(key, new Map(Object.entries({ ...ON, [key]: value })), release)).toBe(verdict);
 });
 
+it('a server whose only client port needs TLS is not known to serve', () => {
+  const text = cfg(`serverCnxnFactory=${OWN}.server.NettyServerCnxnFactory\nsecureClientPort=2281`);
+  expect(found({ 'zoo.cfg': text })).toEqual([]);
+  expect(found({ 'zoo.cfg': text.replace('clientPort=2181', '') })).toEqual(['unsimulated secureOnly']);
+});
+
 it('each property that the model does not follow has a kind of value', () => {
   expect(propertyNames.filter((key) => readerOf(key) !== 'model' && kindOfKey(key) === undefined)).toEqual(
     [],

@@ -194,6 +194,7 @@ export const chinese: Translation<typeof english> = {
   otherEnsemble: (p) => `只判断了第一个集群：请把 ${p.names.join('、')} 放在另一个文件中传入`,
   notSimulated: (p) =>
     `设置 ${p.key} 后，能否形成法定人数取决于 zablab 不检查的文件。所有服务器的日志可以说明这一点`,
+  secureOnly: (p) => `${p.key} 是唯一的客户端端口，因此每个客户端都依赖 zablab 不检查的密钥库`,
   secureWithoutNetty: () =>
     '设置 secureClientPort 后，服务器只有使用 Netty 才能启动。除非已用 -D 传给 Java，否则请添加 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory',
   wildcardReconfig: () =>

@@ -14,7 +14,7 @@ import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type Changes, settingsOf, wordsOf } from '../files/changes.ts';
 import { pageLink } from '../files/link.ts';
 import type { PreparedRun } from '../stories/prepareRun.ts';
-import { type FoundStory, type Input, isOfStory, warningLine } from '../stories/storySource.ts';
+import { commandOf, type FoundStory, type Input, isOfStory, warningLine } from '../stories/storySource.ts';
 import { pageParameters } from '../stories/viewTarget.ts';
 import type { Context } from '../terminal/context.ts';
 import { StoryFileError } from '../terminal/errors.ts';
@@ -125,7 +125,7 @@ export function storyRecord(about: About, run: StoryRun, context: Context): Judg
           .map((verdict) => resultText(verdict, context)),
       ].join('\n'),
       endedAtUs,
-      command: [run.input.kind === 'configuration' ? 'diagnose' : 'run', word, ...wordsOf(changes)],
+      command: commandOf(run.input, word, wordsOf(changes)),
     },
     context,
   );

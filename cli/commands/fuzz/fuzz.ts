@@ -1,5 +1,4 @@
 /** `zablab fuzz`: runs many random stories, and reports each failure as a short story. */
-import { accountOfNotices } from '../../../apps/diagnose/configuration/notices.ts';
 import {
   badIn,
   describeSwarm,
@@ -63,7 +62,6 @@ import { listenForInterrupt } from '../../terminal/io.ts';
 import { withEnsemble } from '../../../scenarios/story/parts.ts';
 import { beginsFault } from '../../../search/faultLimits.ts';
 import { standInWarnings } from '../../../scenarios/story/resolve/standIns.ts';
-import { objectionsOf } from '../../stories/prepareRun.ts';
 import { worstLines } from '../../search/worstFaults.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
@@ -97,15 +95,8 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
     })),
   ];
   const positionOf = (path: Path) => story?.positionOf({ path, within: null }) ?? null;
-  const unread =
-    story?.kind === 'configuration'
-      ? accountOfNotices(story.configuration?.notices ?? [])
-      : story === null
-        ? []
-        : objectionsOf(story);
   return {
-    setting:
-      unread.length === 0 ? setting : { ...setting, objections: [...unread, ...(setting.objections ?? [])] },
+    setting,
     queue,
     subject,
     about,

@@ -31,10 +31,9 @@ import {
 import type { Calling } from '../../../scenarios/run/claims/calls.ts';
 import { requiredClaims, stated } from '../../../scenarios/run/claims/stated.ts';
 import { type Exports, invariantIn, otherExport } from './exported.ts';
-import { addedTo, invariantRules, storiesOf, withoutCode } from './invariant.ts';
+import { addedTo, invariantRules, objectionsToFiles, storiesOf, withoutCode } from './invariant.ts';
 import { captureOutput, noteState } from './threadState.ts';
 import { overCases } from '../../../search/subjects/cases.ts';
-import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 
 const { bundle, pulse } = workerData as { readonly bundle: Bundle; readonly pulse: Float64Array };
 const { shown: path } = bundle;
@@ -185,7 +184,7 @@ async function newInvariant({ changes, added }: InvariantRun): Promise<Subject> 
     throw new InputError({ id: 'wrong.otherCode', params: { path } });
   return overCases(about, (own) => {
     const story = applySettings(own, settingsOf(changes));
-    const objections = about.isConfiguration ? objectionsTo(story) : [];
+    const objections = objectionsToFiles(about, story);
     return new InvariantSubject(story, stated(path, claim, story, supervised).properties, {
       ...added,
       objections,

@@ -9,6 +9,7 @@ import { Judge } from '../../../clients/host/judge.ts';
 import { withSpare } from '../../../apps/serve/members.ts';
 import type { InputRecorder } from '../../../scenarios/story/inputs/liveInput.ts';
 import { listServers } from '../../../scenarios/story/resolve/listServers.ts';
+import { readsClientPort, reportedMode } from '../../../model/server/portAnswers.ts';
 import { ClientPorts } from './clientPorts.ts';
 import { realClock } from './realClock.ts';
 import { RequestGate } from './requestGate.ts';
@@ -171,12 +172,16 @@ export class EnsembleServer {
     const answer = (): void => {
       if (host.isOpen(connection)) socket.end(isTls ? TLS_REFUSAL : this.replyTo(word, server));
     };
-    if (!host.isPaused(server)) answer();
+    const isSilent = (): boolean => {
+      const state = host.ensemble.serverAt(server);
+      return host.isPaused(server) || (state !== null && !readsClientPort(state));
+    };
+    if (!isSilent()) answer();
     else {
       // `echo ruok | nc` closes its side at once, and still waits for the reply.
       socket.allowHalfOpen = true;
       socket.removeAllListeners('data');
-      void host.until(() => !host.isPaused(server) || socket.destroyed).then(answer);
+      void host.until(() => !isSilent() || socket.destroyed).then(answer);
     }
     return true;
   }
@@ -190,7 +195,7 @@ export class EnsembleServer {
       .map(([socket, client]) => ({ ...client, address: `/${socket.remoteAddress}:${socket.remotePort}` }));
     return answerWord(word, {
       state,
-      mode: state.service.isReadOnly ? 'read-only' : ensemble.modeOf(server),
+      mode: reportedMode(state),
       traffic: ensemble.traffic,
       port: { port: this.ports.portOf(server), connections, environment: environment() },
     });

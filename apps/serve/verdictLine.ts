@@ -6,7 +6,7 @@ import type { Host } from '../../clients/host/host.ts';
 /** What has happened by now is judged first. */
 export function accountSinceReset(host: Host): Account {
   host.settle();
-  return host.judge?.ofRun(host.ensemble) ?? [];
+  return host.judge?.withExpectations(host.ensemble) ?? [];
 }
 
 /** @returns `passed`, `failed: …` or `no verdict: …`. */

@@ -3,7 +3,6 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { JUDGED_TRANSACTIONS_MAX } from '../../clients/host/judge.ts';
 import { atLeast, atMost, type Row, row } from '../row.ts';
 import { SCALE, scaled } from '../scale.ts';
 import {
@@ -25,8 +24,6 @@ const CLIENTS = 50;
 const WORK = scaled(10_000);
 /** How many of the starts go on to that work and the rates. */
 const WORKING = scaled(3);
-/** The writes that are timed end before `serve` would stop judging the properties. */
-const WRITES_LEFT = JUDGED_TRANSACTIONS_MAX - WORK - 10 * CLIENTS;
 
 type Start = (port: number) => Server;
 
@@ -150,10 +147,10 @@ async function ratesWith(address: string, count: number): Promise<readonly (read
     ),
   );
   const who = count === 1 ? 'one client' : `${count} clients`;
-  const reads = await rateOf(clients, Number.POSITIVE_INFINITY, (client, n) =>
+  const reads = await rateOf(clients, (client, n) =>
     client.ask({ type: 'getData', path: path(n), watch: false }),
   );
-  const writes = await rateOf(clients, WRITES_LEFT * (count === 1 ? 0.1 : 0.9), (client, n) =>
+  const writes = await rateOf(clients, (client, n) =>
     client.ask({ type: 'setData', path: path(n), data: 'y', version: -1 }),
   );
   for (const client of clients) client.close();
@@ -165,7 +162,6 @@ async function ratesWith(address: string, count: number): Promise<readonly (read
 
 async function rateOf(
   clients: readonly WireClient[],
-  countMax: number,
   ask: (client: WireClient, n: number) => Promise<void>,
 ): Promise<number> {
   const beganMs = performance.now();
@@ -173,7 +169,7 @@ async function rateOf(
   let count = 0;
   await Promise.all(
     clients.map(async (client, n) => {
-      for (; performance.now() < endMs && count < countMax; count++) await ask(client, n);
+      for (; performance.now() < endMs; count++) await ask(client, n);
     }),
   );
   return (1_000 * count) / (performance.now() - beganMs);

@@ -9,7 +9,6 @@ import {
   applySettings,
   badIn,
   type Remark,
-  remarkText,
   type Scenario,
   ScenarioError,
   tellWarning,
@@ -18,6 +17,7 @@ import {
   type Verdict,
   verdictOf,
 } from '../../api/index.ts';
+import { accessIn } from '../../clients/host/clientAccess.ts';
 import { whyUnjudged } from '../../clients/host/judge.ts';
 import { resultOfVerb } from '../../apps/serve/doVerb.ts';
 import { accountSinceReset, verdictLine } from '../../apps/serve/verdictLine.ts';
@@ -36,7 +36,6 @@ import { ignoredSettings, isNotSimulated } from '../live/ignoredSettings.ts';
 import { serveRules } from '../live/serve/libraryOptions.ts';
 import { judgeMessage } from '../live/verdictTexts.ts';
 import { tell } from '../terminal/language/message.ts';
-import { oneLine } from '../terminal/oneLine.ts';
 
 export interface ServeOptions extends EnsembleOptions {
   /** One for each server, or that of the first: the others then get the next ones. By default any that are free. */
@@ -49,13 +48,16 @@ export interface ServeOptions extends EnsembleOptions {
   readonly host?: string;
   /** A file from which `zablab run`, `view` and `explain` repeat this run. */
   readonly record?: string;
-  /** `close` rejects unless the verdict is `passed`, as `zablab serve --strict` exits. */
+  /**
+   * True: `close` rejects unless the verdict is `passed`, as `zablab serve --strict` exits. False: it never rejects. By default it rejects
+   * after a violation that the test has not asked about.
+   */
   readonly strict?: boolean;
 }
 
 /** What `serve` gives its ensemble. */
 interface Checks {
-  readonly isStrict: boolean;
+  readonly isStrict: boolean | undefined;
   /** The violations for which `assertHolds` has not thrown yet. */
   readonly unasserted: Remark[];
 }
@@ -64,6 +66,8 @@ interface Checks {
 export class Ensemble {
   private readonly server: EnsembleServer;
   private readonly checks: Checks;
+  /** The test was told of a violation, and it is up to the test whether that fails it. */
+  private hasToldFailure = false;
 
   /** Use `serve`. */
   constructor(server: EnsembleServer, checks: Checks = { isStrict: false, unasserted: [] }) {
@@ -144,14 +148,17 @@ export class Ensemble {
 
   /** Of all that has happened since the start, across resets. */
   get verdict(): Verdict {
-    return verdictOf(this.server.account);
+    const verdict = verdictOf(this.server.account);
+    this.hasToldFailure ||= verdict === 'failed';
+    return verdict;
   }
 
-  /** @throws Error if a property was violated since the last reset, or before it and since the last call; or if none could be judged. */
+  /** @throws Error if a property was violated since the last reset, or before it and since the last call; if none could be judged; or if a verb or trigger had no effect. */
   assertHolds(): void {
     const { server, checks } = this;
     const account = server.isClosed ? server.account : accountSinceReset(server.host);
     const bad = badIn(together(account, checks.unasserted.splice(0)));
+    this.hasToldFailure ||= bad.length > 0;
     const remarks = [...bad, ...whyUnjudged(server.account, account)];
     if (remarks.length > 0) throw new Error(verdictLine(remarks));
   }
@@ -162,18 +169,20 @@ export class Ensemble {
     if (this.server.isClosed) throw new Error('the ensemble is closed');
     const { isOk, text } = answerVerb(line, this.server.host);
     if (!isOk) throw new Error(text);
+    this.hasToldFailure ||= text.startsWith('ok failed');
     // The port of a server that starts opens before anything else in this process happens.
     this.server.untilOpen().catch((error: Error) => process.emitWarning(error.message));
     return text;
   }
 
-  /** Warns of what has failed. @throws Error with the option `strict`, unless the verdict is `passed`. */
+  /** Warns of what has failed. @throws Error as the option `strict` says. */
   async close(): Promise<void> {
     if (this.server.isClosed) return;
     await this.server.close();
     const { account } = this.server;
     const verdict = verdictOf(account);
-    if (this.checks.isStrict && verdict !== 'passed') throw new Error(verdictLine(account));
+    const rejects = this.checks.isStrict ?? (verdict === 'failed' && !this.hasToldFailure);
+    if (rejects && verdict !== 'passed') throw new Error(verdictLine(account));
     if (verdict === 'failed') process.emitWarning(verdictLine(account));
   }
 
@@ -192,7 +201,6 @@ function report(news: ServerNews, { unasserted }: Checks): void {
     unasserted.push(news.remark);
   // Node itself labels each line as a warning.
   if (news.kind === 'violated') process.emitWarning(tell(judgeMessage(news), 'en'));
-  if (news.kind === 'unjudged') process.emitWarning(oneLine(remarkText(news.remark, 'en')));
   if (news.kind === 'unfired') process.emitWarning(tellError(unfired(news.trigger), 'en'));
 }
 
@@ -218,13 +226,14 @@ function storyOf({ set = {}, stopped = [], ...options }: ServeOptions): Scenario
 /** @returns An ensemble that is ready for its first client. @throws Error where an option is wrong, or a port cannot be used. */
 export async function serve(options: ServeOptions = {}): Promise<Ensemble> {
   checkOptions('serve', options, serveRules);
-  const checks: Checks = { isStrict: options.strict === true, unasserted: [] };
+  const checks: Checks = { isStrict: options.strict, unasserted: [] };
   const onNews = (news: ServerNews): void => report(news, checks);
   const { port = 0, host = '127.0.0.1', record } = options;
   const recording = record === undefined ? {} : { recorder: recorderOf(record) };
   try {
+    const access = accessIn('', settingsIn<string>(options.set ?? {}));
     return new Ensemble(
-      await EnsembleServer.start(storyOf(options), { port, host, onNews, ...recording }),
+      await EnsembleServer.start(storyOf(options), { port, host, onNews, ...access, ...recording }),
       checks,
     );
   } catch (error) {

@@ -5,6 +5,7 @@ import { readerOf } from '../../model/configuration/zooCfg/propertyNames.ts';
 import { isSettingKey } from '../../model/configuration/zooCfg/settings.ts';
 import { say, type Scenario } from '../../api/index.ts';
 import { settingNamed } from '../../scenarios/story/settings.ts';
+import { WHITELIST } from '../../clients/host/clientAccess.ts';
 import { keyAndValue } from '../files/changes.ts';
 import type { Context } from '../terminal/context.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
@@ -21,7 +22,10 @@ export function isNotSimulated(setting: string): boolean {
 
 /** @param settings - As they were given; `story` has those that are simulated. */
 export function ignoredSettings(settings: readonly string[], story: Scenario): readonly CliMessage[] {
-  const keys = settings.filter(isNotSimulated).map((setting) => keyAndValue(setting)[0]);
+  const keys = settings
+    .filter(isNotSimulated)
+    .map((setting) => keyAndValue(setting)[0])
+    .filter((key) => !key.endsWith(WHITELIST));
   const release = releaseMeant(story.ensemble.release);
   const { localSessions, hardQuotas, unknown } = serviceRulesOf(release);
   const named = settings.flatMap((setting) => settingNamed(keyAndValue(setting)[0]) ?? []);
@@ -42,17 +46,12 @@ export function ignoredSettings(settings: readonly string[], story: Scenario): r
   ];
 }
 
-/** @returns The warning about what a story says and a live ensemble replaces, or judges only with `--strict`. */
-export function ignoredInStory(story: Scenario, { strict = false }): readonly CliMessage[] {
-  const judges = story.expect !== undefined || story.steps.some((step) => 'expect' in step);
-  return [
-    ...ignored(
-      (['network', 'disk'] as const).filter((key) => story[key] !== undefined),
-      'latencies',
-    ),
-    ...ignored(judges && !strict ? ['expect'] : [], 'notStrict'),
-  ];
-}
+/** @returns The warning about what a story says and a live ensemble replaces. */
+export const ignoredInStory = (story: Scenario): readonly CliMessage[] =>
+  ignored(
+    (['network', 'disk'] as const).filter((key) => story[key] !== undefined),
+    'latencies',
+  );
 
 const ignored = (keys: readonly string[], why: Ignored): readonly CliMessage[] =>
   keys.length === 0 ? [] : [liveMessage('live.ignored', { keys, why })];

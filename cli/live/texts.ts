@@ -6,7 +6,6 @@ const reasons = {
   notSimulated: 'not simulated',
   standalone: 'a standalone server has no leader',
   latencies: 'a live ensemble takes its latencies from --set only',
-  notStrict: 'only --strict checks it',
 };
 
 /** Why a setting is ignored: one of the reasons, or the release that does not have it. */

@@ -7,7 +7,6 @@ import { chinese } from './zh-CN/verdictTexts.ts';
 
 export const english = {
   'verdict.violated': (p: { text: string }) => `✗ ${p.text}`,
-  'verdict.unjudged': (p: { text: string }) => `warning: ${p.text}`,
   'verdict.failed': (p: { text: string }) => `failed: ${p.text}`,
   'verdict.noVerdict': (p: { text: string }) => `no verdict: ${p.text}`,
 };

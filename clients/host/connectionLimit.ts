@@ -1,4 +1,4 @@
-/** `maxClientCnxns` for connections from outside. Without that setting each is accepted, as tests with many clients in one process need. */
+/** `maxClientCnxns` for connections from outside. Without that setting or a `zoo.cfg`, each is accepted, as tests with many clients in one process need. */
 import { CONNECTIONS_BY_DEFAULT, isOneTooMany } from '../../model/server/sessions/limits.ts';
 
 export type ConnectionNews =

@@ -301,10 +301,11 @@ export class Host implements Surroundings {
     const scenario = hostedStory(this.scenario, this.uptimeMs);
     const dateMs = this.clock?.dateMs() ?? BEGINS_MS;
     recorder?.begin(scenario, dateMs);
+    const { zooCfg, superDigest = this.options.superDigest } = this.scenario.ensemble;
     const ensemble = new LiveEnsemble(
       scenario,
       recorder !== null || hasDigest ? (input, place) => recorder?.add(input, place) : null,
-      { ...this.options, ...this.judge?.begin(scenario) },
+      { ...this.options, ...this.judge?.begin(scenario), ...(zooCfg !== undefined && { superDigest }) },
     );
     ensemble.awaitService();
     ensemble.give({ kind: 'clocks', us: dateMs * 1_000 });

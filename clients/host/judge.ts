@@ -1,6 +1,7 @@
 /** Judges the runs of a host while they go on, and keeps the account of all of them: each `reset` begins another. */
 import { isUnder, operationOf, pathsOf } from '../../model/client/faults/requestPattern.ts';
 import { properties as builtIn, type RelayObservation, type ZabProcess } from '../../model/index.ts';
+import { TRANSACTIONS_KEPT } from '../../model/properties/recentPast.ts';
 import type { Property, SeenObservation } from '../../sim/index.ts';
 import {
   type Account,
@@ -21,28 +22,27 @@ import type { LiveOptions } from './liveTypes.ts';
 import { MissedVerbs } from './missedVerbs.ts';
 import { onlyEnds } from './onlyEnds.ts';
 
-/** The properties need the whole history. Without them an ensemble keeps this many transactions, too. */
-export const JUDGED_TRANSACTIONS_MAX = 30_000;
-
-export type JudgeNews =
-  /** A property is violated now. */
-  | { readonly kind: 'violated'; readonly remark: Remark }
-  /** The run has become too long for the properties. */
-  | { readonly kind: 'unjudged'; readonly remark: Remark };
+/** A property is violated now. */
+export interface JudgeNews {
+  readonly kind: 'violated';
+  readonly remark: Remark;
+}
 
 export interface JudgeOptions {
-  readonly transactionsMax?: number;
+  readonly transactionsKept?: number;
   /** Gives what else watches the run that begins. */
   readonly watchers?: () => readonly Property<ZabProcess>[];
   /** A live ensemble does not judge the expectations of its story. This does, given the story with the inputs of a run that has ended. */
   readonly expectationsIn?: (story: Scenario, ensemble: LiveEnsemble) => Account;
+  /** After this many transactions, the inputs for `expectationsIn` are dropped. By default as many as are kept. */
+  readonly replayedMax?: number;
   readonly onRunEnd?: (account: Account, ensemble: LiveEnsemble) => void;
 }
 
 /** What is known of the run that goes on. */
 interface Current {
   readonly story: Scenario;
-  /** Null: they are not needed. */
+  /** For the replay that judges the expectations of the story. Null: there is none. */
   inputs: AuthoredInput[] | null;
   transactions: number;
   /** How many violations were looked at, and the names of those that were reported. */
@@ -54,8 +54,8 @@ interface Current {
   readonly verbs: MissedVerbs;
   /** Null: none has succeeded or was refused. */
   requests: Entry | null;
-  /** The account at the moment from which nothing was judged. */
-  frozen: Account | null;
+  /** The run has become too long for that replay. */
+  isTooLong: boolean;
 }
 
 const claims = builtIn.filter(({ mood }) => mood !== 'sometimes');
@@ -63,31 +63,36 @@ const REQUESTS = { kind: 'run', name: 'requests' } as const;
 /** The name of the entry that says whether a client has made a request, or a verb has changed something. */
 export const USE = 'use';
 
+const FORGOTTEN = 'forgotten';
 const LENGTH = 'length';
+
+export const hasExpectations = ({ expect, steps }: Scenario): boolean =>
+  expect !== undefined || steps.some((step) => 'expect' in step);
 
 export class Judge {
   private readonly options: JudgeOptions;
+  private readonly transactionsKept: number;
   private breaks: readonly string[] | undefined;
   private ended: Account = [];
   private current: Current | null = null;
 
   constructor(options: JudgeOptions = {}) {
     this.options = options;
+    this.transactionsKept = options.transactionsKept ?? TRANSACTIONS_KEPT;
   }
 
-  /** Of the run that goes on, while it is judged. */
+  /** Of the run that goes on. */
   get verbs(): MissedVerbs | null {
-    return this.current?.frozen === null ? this.current.verbs : null;
+    return this.current?.verbs ?? null;
   }
 
   /** @returns What watches the run. */
   begin(story: Scenario): LiveOptions {
     const { watchers, expectationsIn } = this.options;
     this.breaks ??= story.breaks === undefined ? [] : resolveScenario({ ...story, recorded: [] }).run.breaks;
-    const expects = story.expect !== undefined || story.steps.some((step) => 'expect' in step);
     this.current = {
       story,
-      inputs: expects && expectationsIn !== undefined ? [] : null,
+      inputs: hasExpectations(story) && expectationsIn !== undefined ? [] : null,
       transactions: 0,
       breaches: 0,
       reported: new Set(),
@@ -96,10 +101,11 @@ export class Judge {
       hasTriggers: false,
       verbs: new MissedVerbs(),
       requests: null,
-      frozen: null,
+      isTooLong: false,
     };
     return {
       properties: [...claims, ...(watchers?.() ?? [])],
+      transactionsKept: this.transactionsKept,
       onSeen: (seen) => this.note(seen),
       onGiven: (input, place, faults) => this.noteInput(input, place, faults),
     };
@@ -117,53 +123,55 @@ export class Judge {
   private note({ kind, data }: SeenObservation): void {
     const { current } = this;
     if (current === null) return;
-    if (kind === 'proposed') current.transactions++;
+    if (kind === 'proposed') this.noteTransaction(current);
     else if (kind === 'start') current.isUsed ||= current.hasVerbs;
     else if (kind === 'relayed' && current.requests?.outcome !== 'seen')
       noteReply(current, data as Extract<RelayObservation, { readonly kind: 'relayed' }>);
   }
 
+  private noteTransaction(current: Current): void {
+    if (
+      current.inputs === null ||
+      ++current.transactions <= (this.options.replayedMax ?? this.transactionsKept)
+    )
+      return;
+    current.inputs = null;
+    current.isTooLong = true;
+  }
+
   /** Cheap while there is nothing new. */
   look(ensemble: LiveEnsemble): readonly JudgeNews[] {
     const { current } = this;
-    if (current === null || current.frozen !== null) return NO_NEWS;
-    const { transactionsMax = JUDGED_TRANSACTIONS_MAX } = this.options;
-    const isFull = current.transactions > transactionsMax;
-    if (ensemble.breachCount === current.breaches && !isFull) return NO_NEWS;
+    if (current === null || ensemble.breachCount === current.breaches) return NO_NEWS;
     current.breaches = ensemble.breachCount;
     const account = this.ofRun(ensemble);
     const fresh = badIn(account).filter(
       ({ kind, name }) => kind === 'property' && !current.reported.has(name),
     );
     for (const { name } of fresh) current.reported.add(name);
-    const news = fresh.map((remark) => ({ kind: 'violated', remark }) as const);
-    if (!isFull) return news;
-    const remark: Remark = {
-      kind: 'run',
-      name: LENGTH,
-      outcome: 'missed',
-      text: { id: 'live.tooLong', params: { transactionsMax } },
-    };
-    current.frozen = [...account.filter(({ outcome }) => outcome !== 'missed'), remark];
-    current.inputs = null;
-    ensemble.stopChecking();
-    return [...news, { kind: 'unjudged', remark }];
+    return fresh.map((remark) => ({ kind: 'violated', remark }));
   }
 
   endRun(ensemble: LiveEnsemble): void {
+    if (this.current === null) return;
+    const account = this.withExpectations(ensemble);
+    this.options.onRunEnd?.(account, ensemble);
+    this.ended = together(this.ended, account);
+    this.current = null;
+  }
+
+  /** @returns As `ofRun`, with the expectations of the story, for which the run is replayed. */
+  withExpectations(ensemble: LiveEnsemble): Account {
     const { current, options } = this;
-    if (current === null) return;
+    if (current === null) return [];
     const { story, inputs, isUsed } = current;
     const expected =
       inputs === null ? [] : (options.expectationsIn?.({ ...story, recorded: inputs }, ensemble) ?? []);
     // A fixture resets the ensemble before its first test, too. What was expected of that test cannot have happened yet.
-    const account = together(
+    return together(
       this.ofRun(ensemble),
       expected.filter(({ outcome }) => isUsed || outcome !== 'bad'),
     );
-    options.onRunEnd?.(account, ensemble);
-    this.ended = together(this.ended, account);
-    this.current = null;
   }
 
   /** @returns The account of all runs, as far as they have come. */
@@ -175,10 +183,12 @@ export class Judge {
   ofRun(ensemble: LiveEnsemble): Account {
     const { current } = this;
     if (current === null) return [];
-    const { isUsed, hasTriggers, requests, frozen } = current;
+    const { isUsed, hasTriggers, requests } = current;
     const use = { kind: 'run', name: USE } as const;
     return [
-      ...(frozen ?? [...ensemble.accountOf({ verbs: current.verbs.given }), ...this.breachEntries(ensemble)]),
+      ...reliable(ensemble.accountOf({ verbs: current.verbs.given }), ensemble),
+      ...this.breachEntries(ensemble),
+      ...this.forgottenEntries(current, ensemble),
       isUsed
         ? { ...use, outcome: 'seen' }
         : { ...use, outcome: 'missed', text: { id: 'live.unused', params: {} } },
@@ -186,6 +196,22 @@ export class Judge {
       ...current.verbs.account,
       ...(hasTriggers ? ensemble.armedTriggers.map(unfiredEntry) : []),
     ];
+  }
+
+  /** What the user has asked for, and would need more of the past than is kept. */
+  private forgottenEntries({ isTooLong }: Current, { past }: LiveEnsemble): Account {
+    const about = { kind: 'run', outcome: 'missed' } as const;
+    const params = { transactionsMax: this.transactionsKept };
+    const server = past?.overreached ?? null;
+    const entries: Entry[] = [];
+    if (isTooLong) entries.push({ ...about, name: LENGTH, text: { id: 'live.tooLong', params } });
+    if (server !== null)
+      entries.push({
+        ...about,
+        name: FORGOTTEN,
+        text: { id: 'live.forgotten', params: { ...params, server } },
+      });
+    return entries;
   }
 
   /** A property of `breaks` may be violated in a later run, so one that holds is not bad. */
@@ -208,14 +234,34 @@ export class Judge {
 /**
  * A test may stop all servers or leave them unused, and the properties still hold.
  *
- * @returns Why they have not been judged: no server has ever run, or the run since the last reset is too long.
+ * @returns Why there is no verdict apart from that: what was asked for since the last reset and has not happened, or that no server has ever run.
  */
 export function whyUnjudged(all: Account, sinceReset: Account): readonly Remark[] {
   const isJudged = all.some(({ kind }) => kind === 'property');
   return [
-    ...missedIn(all).filter(({ text }) => !isJudged && 'id' in text && text.id === 'account.noStart'),
-    ...missedIn(sinceReset).filter(({ kind, name }) => kind === 'run' && name === LENGTH),
+    ...missedIn(all).filter((remark) => !isJudged && isNoStart(remark)),
+    ...missedIn(sinceReset).filter((remark) => remark.kind === 'step' || isUnchecked(remark)),
   ];
+}
+
+const isNoStart = ({ text }: Remark): boolean => 'id' in text && text.id === 'account.noStart';
+
+const isUnchecked = ({ kind, name }: Entry): boolean =>
+  kind === 'expectation' || (kind === 'run' && (name === FORGOTTEN || name === LENGTH));
+
+/** @returns What counts without `--strict`: what has failed or could not be checked, and not what a user left undone. */
+export const failedOrUnchecked = (account: Account): readonly Remark[] => [
+  ...badIn(account),
+  ...missedIn(account).filter(isUnchecked),
+];
+
+/** Leaves out the violations that zablab itself may have caused, by freeing files. */
+function reliable(account: Account, { past, verdicts }: LiveEnsemble): Account {
+  const fromUs = past?.unreliableFromUs ?? Number.POSITIVE_INFINITY;
+  const doubtful = verdicts.filter(({ found }) => found !== null && found.atUs >= fromUs);
+  return account.filter(
+    (entry) => entry.kind !== 'property' || !doubtful.some(({ name }) => name === entry.name),
+  );
 }
 
 const NO_NEWS: readonly JudgeNews[] = [];

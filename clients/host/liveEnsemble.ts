@@ -5,7 +5,6 @@
 import { watchFaults } from '../../sim/faults/touches.ts';
 import { faultsIn } from '../../scenarios/run/faultCount.ts';
 import {
-  forgetOld,
   isServing,
   type RelayObservation,
   requestFrame,
@@ -20,6 +19,7 @@ import {
 } from '../../model/index.ts';
 import { type Configuration, configurationOf } from '../../model/configuration/configuration.ts';
 import { expiriesAfter, noExpiries } from '../../model/client/outcomes/expiries.ts';
+import { RecentPast } from '../../model/properties/recentPast.ts';
 import { type DiskContents, type Fault, type PropertyVerdict, Run } from '../../sim/index.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { castOf, resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
@@ -34,7 +34,7 @@ import { createWorld } from '../../scenarios/run/runWith.ts';
 import { InputFaults, type LiveFault } from '../../scenarios/story/inputs/inputFaults.ts';
 import { LaterFaults } from '../../scenarios/story/inputs/laterFaults.ts';
 import type { InputPlace, LiveInput, RunEnd } from '../../scenarios/story/inputs/liveInput.ts';
-import { serviceForTests } from '../../scenarios/story/inputs/serviceForTests.ts';
+import { connectionsMaxOf, serviceOf } from '../../scenarios/story/inputs/serviceForTests.ts';
 import { armedTriggers } from '../../scenarios/run/unfired.ts';
 import type { ZabStates } from '../../scenarios/run/serverFacts.ts';
 import type { ClientDisturbed } from '../../model/server/sessions/observation.ts';
@@ -69,8 +69,8 @@ export class LiveEnsemble {
   private readonly onInput: NonNullable<LiveOptions['onGiven']>;
   private readonly onSeen: LiveOptions['onSeen'];
   private readonly later = new LaterFaults();
-  /** Properties read the whole log, so nothing may be forgotten. */
-  private isChecked: boolean;
+  /** Null: nothing is forgotten. */
+  readonly past: RecentPast<Expectation> | null;
   private expiries = noExpiries;
   private received: Received[] = [];
   private news: News[] = [];
@@ -84,29 +84,30 @@ export class LiveEnsemble {
   constructor(
     scenario: Scenario,
     onInput: InputListener | null = null,
-    { properties = [], service, onSeen, onGiven }: LiveOptions = {},
+    { properties = [], service, onSeen, onGiven, transactionsKept, superDigest }: LiveOptions = {},
   ) {
     this.resolved = resolveScenario({ ...scenario, recorded: [] });
     const { run } = this.resolved;
     this.expected = breachesOf(run);
     this.allServers = run.ensemble.servers.map(({ id }) => id);
     this.servers = run.ensemble.servers.flatMap(({ id, isSpare }) => (isSpare === true ? [] : [id]));
-    this.inputs = new InputFaults(castOf(scenario), scenario);
+    this.inputs = new InputFaults(castOf(scenario), scenario, superDigest);
     this.onInput = (input, place, faults) => {
       onInput?.(input, place);
       onGiven?.(input, place, faults);
     };
     this.onSeen = onSeen;
-    this.isChecked = properties.length > 0;
-    const ensemble = { ...run.ensemble, service: { ...serviceForTests, ...service } };
+    const ensemble = { ...run.ensemble, service: { ...serviceOf(scenario.ensemble), ...service } };
     this.config = configurationOf(ensemble);
     const options = { protocol: zab, isIncomparable: onInput === null };
     this.run = Run.begin(watchFaults(createWorld({ ...run, ensemble }, options)), {
       plan: run.steps,
       inputs: run.inputs ?? [],
-      properties: this.isChecked ? [conditionsProperty, effectsProperty, ...properties] : [],
+      properties: properties.length > 0 ? [conditionsProperty, effectsProperty, ...properties] : [],
       judge: () => true,
     });
+    const forgets = transactionsKept !== undefined || properties.length === 0;
+    this.past = forgets ? new RecentPast(this.run, this.allServers, transactionsKept) : null;
   }
 
   get nowUs(): number {
@@ -138,12 +139,6 @@ export class LiveEnsemble {
 
   get breachCount(): number {
     return this.run.breachCount;
-  }
-
-  /** From now on nothing is judged, and old transactions are forgotten. */
-  stopChecking(): void {
-    this.isChecked = false;
-    this.run.stopWatching();
   }
 
   get events(): number {
@@ -219,7 +214,7 @@ export class LiveEnsemble {
 
   /** @returns `maxClientCnxns` of a server; null if it is not set. */
   connectionsMaxOf(server: number): number | null {
-    return (this.serverAt(server)?.config ?? this.config).maxClientCnxns;
+    return connectionsMaxOf(this.serverAt(server)?.config ?? this.config);
   }
 
   /** Whether its story has clients of its own. */
@@ -360,6 +355,7 @@ export class LiveEnsemble {
     for (const seen of this.run.world.seen) {
       const { kind, process, data } = seen;
       this.onSeen?.(seen);
+      this.past?.note(seen);
       this.expiries = expiriesAfter(this.expiries, seen);
       for (const { session, silentMs, isForced } of this.expiries.ended)
         if (!isForced) this.news.push({ kind: 'expired', session, silentMs });
@@ -381,9 +377,6 @@ export class LiveEnsemble {
           kind: 'disturbed',
           client: client === 0 ? null : this.clientNumber(client),
         });
-      } else if (kind === 'snapshotTaken' && !this.isChecked) {
-        const server = this.serverAt(process);
-        if (server !== null) forgetOld(server);
       } else if (kind === 'phaseChanged') this.noteLeader();
       else if (kind === 'start' && this.isUnusedSpare(process))
         this.servers = [...this.servers, process].sort((a, b) => a - b);

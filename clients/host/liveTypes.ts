@@ -26,8 +26,12 @@ export type News =
   | RefusalNews;
 
 export interface LiveOptions {
-  /** None by default: they remember all that happened, and an ensemble may serve for days. */
+  /** None by default. */
   readonly properties?: readonly Property<ZabProcess>[];
+  /** Older ones are freed. Without it, an ensemble with properties keeps all: those of a user may read any. */
+  readonly transactionsKept?: number;
+  /** The digest for which `SUPERUSER_OF_FILE` stands. */
+  readonly superDigest?: string | undefined;
   /** A recording does not keep these. */
   readonly service?: Partial<ServiceOptions>;
   /** As the listener of a recording, but the run needs no digest for it. A verb comes with its faults. */

@@ -10,6 +10,9 @@ import type { LiveFault } from '../../scenarios/story/inputs/inputFaults.ts';
 
 const FAILED = 'live.verbFailed';
 
+const isChange = ({ fault }: LiveFault): boolean =>
+  fault.kind === 'command' && (fault.command as { readonly do?: string }).do === 'change';
+
 export class MissedVerbs {
   readonly given: GivenVerb[] = [];
   private readonly missed = new Map<string, Remark>();
@@ -34,6 +37,8 @@ export class MissedVerbs {
   }
 
   addGiven(text: string, given: readonly LiveFault[]): void {
+    // A change of the tree is answered with its result, and a test may make millions.
+    if (given.length > 0 && given.every(isChange)) return;
     this.given.push({ text, faults: given.flatMap(({ fault, afterUs }) => (afterUs === 0 ? [fault] : [])) });
   }
 

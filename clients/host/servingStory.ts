@@ -2,8 +2,9 @@
 import type { NamedRelease } from '../../model/nearestRelease.ts';
 import { RECORDED_VERSION } from '../../scenarios/story/inputs/liveInput.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { withAccessOfFile } from './clientAccess.ts';
 
-/** What is older than the last snapshots is forgotten: a server that is used for days keeps about 10 MB of transactions. */
+/** A server needs its log from its last snapshots on, so frequent snapshots keep its memory small. */
 const SNAP_COUNT = 10_000;
 
 export interface EnsembleOptions {
@@ -40,6 +41,6 @@ export const fastSurroundings = {
  */
 export const hostedStory = (story: Scenario, uptimeMs: number): Scenario => ({
   ...story,
-  ensemble: uptimeMs === 0 ? story.ensemble : { ...story.ensemble, uptimeMs },
+  ensemble: { ...withAccessOfFile(story.ensemble), ...(uptimeMs !== 0 && { uptimeMs }) },
   recording: RECORDED_VERSION,
 });

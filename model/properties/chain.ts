@@ -43,6 +43,16 @@ export function keptFrom({ history }: History, chain: Chain): number {
   return start === 0 ? 0 : start + 1;
 }
 
+/** Whether a history ends where the chain is forgotten, as that of a server which was down for long. Its hash is compared once it has caught up. */
+export const isOutOfReach = ({ history }: History, chain: Chain): boolean =>
+  chain.start > 0 && history.length <= chain.start;
+
+/** Whether a list has forgotten what it had at a zxid, or just before it. */
+export const isForgotten = <T>(list: SharedLog<T>, zxid: Zxid, zxidOf: (element: T) => Zxid): boolean =>
+  list.start > 0 && countUpTo(list, zxid - 1, zxidOf) <= list.start;
+
+export const isForgottenLink = (chain: Chain, zxid: Zxid): boolean => isForgotten(chain, zxid, zxidOfLink);
+
 /** @returns The chain with what `history` has after it; the chain must be a beginning of it. */
 export function linkedAll(chain: Chain, { history }: History, row: number): Chain {
   let longer = chain;
@@ -58,6 +68,7 @@ export const isSameRecord = (a: LogRecord, b: LogRecord): boolean =>
 export function beginsWith(tree: History, chain: Chain, length: number): boolean {
   const { history, historyHash } = tree;
   if (history.length < length) return false;
+  if (isOutOfReach(tree, chain)) return true;
   const from = Math.max(length, keptFrom(tree, chain));
   let hash = hashAt(chain, from);
   for (let index = from; index < history.length; index++)
@@ -73,7 +84,8 @@ export const areComparable = (history: History, chain: Chain): boolean =>
 export function commonLength(history: History, chain: Chain): number {
   const { history: records } = history;
   let common = Math.min(chain.length, records.length);
-  while (common > 0 && !isSameAt(records, chain, common - 1)) common--;
+  const kept = keptFrom(history, chain);
+  while (common > kept && !isSameAt(records, chain, common - 1)) common--;
   if (beginsWith(history, chain, common)) return common;
   return firstDifference(history, chain);
 }

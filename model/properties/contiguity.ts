@@ -66,6 +66,6 @@ function hole(
   if (database === undefined) return null;
   const { tree, lastProcessedZxid } = database;
   const claimed = linksUpTo(sequences.longest, lastProcessedZxid);
-  if (tree.history.length >= claimed) return null;
+  if (tree.history.length >= claimed || claimed <= sequences.longest.start) return null;
   return { server, lastProcessedZxid, claimed, has: tree.history.length };
 }

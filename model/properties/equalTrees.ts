@@ -2,7 +2,7 @@ import { HELD, SharedLog } from '../../sim/index.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
 import type { Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
-import { countUpTo, forgetUpTo } from './chain.ts';
+import { countUpTo, forgetUpTo, isForgotten } from './chain.ts';
 import { check, type PropertyRecord } from './record.ts';
 
 /** What the first server to apply a transaction came to, with the row that says so. */
@@ -51,6 +51,7 @@ export const equalTrees = {
         return first.hash === hash
           ? HELD
           : { rows: [first.row, row], values: { server: process, other: first.server, zxid } };
+      if (isForgotten(trees, zxid, zxidOfTree)) return null;
       const later = trees.toArray(place);
       ghost.trees = trees.truncate(place).append({ zxid, hash, row, server: process });
       for (const tree of later) ghost.trees = ghost.trees.append(tree);

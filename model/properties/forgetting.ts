@@ -22,17 +22,23 @@ const KEPT_MIN = 500;
 
 const NO_SNAPSHOT: Snapshot = { type: 'snapshot', zxid: 0, tree: emptyTree() };
 
-/** A server, its disk, and the snapshot that it would start from if all that is not settled were lost. */
-interface Member {
+/** A server, its disk, and the oldest snapshot that it may still start from. */
+interface Files {
   readonly server: Readonly<Server>;
   readonly disk: Disk<unknown>;
+  readonly base: Pick<Snapshot, 'zxid'>;
+}
+
+/** The base is what the server would start from if all that is not settled were lost. */
+interface Member extends Files {
   readonly base: Snapshot;
 }
 
 const lastOf = ({ history }: Tree): Zxid => history.last()?.zxid ?? 0;
 const zxidOfStored = ({ record }: StoredRecord): Zxid => record.zxid;
 const logOn = ({ durable }: Disk<unknown>) => durable.log as SharedLog<StoredRecord>;
-const snapshotsOn = ({ durable }: Disk<unknown>) => listsOf(durable.files).values as readonly Snapshot[];
+export const snapshotsOn = ({ durable }: Disk<unknown>) =>
+  listsOf(durable.files).values as readonly Snapshot[];
 
 /** @returns A function that frees memory of one run, whenever it is called. It does nothing while a server is down, or after a violation. */
 export function forgetting<Expectation>(
@@ -101,7 +107,7 @@ function baseAgrees({ server, base }: Member): boolean {
   return isSameHash(hash, historyHash);
 }
 
-function forgetBefore({ server: { log, database }, disk, base }: Member, zxid: Zxid): void {
+export function forgetBefore({ server: { log, database }, disk, base }: Files, zxid: Zxid): void {
   const first = firstNeeded(log, zxid);
   for (const one of [log, disk.contents.log, disk.durable.log]) one.forget(first - 1);
   database.committedLog.records.forget(database.committedLog.start);

@@ -10,7 +10,9 @@ import {
   firstDifference,
   forgetLinks,
   indexInChain,
+  isOutOfReach,
   isSameRecord,
+  keptFrom,
   linked,
   linksUpTo,
   rebased,
@@ -25,6 +27,8 @@ interface EpochHistory {
   readonly epoch: number;
   readonly chain: Chain;
   readonly older: EpochHistory | undefined;
+  /** The chain is that of the epoch before. */
+  readonly isUnknown?: true;
 }
 
 /** The epoch that a server works in, and how much of its history the server has logged. */
@@ -113,15 +117,19 @@ function beginEpoch(
 ): void {
   const tree = asServer(states.stateOf(leader))?.database.tree;
   if (tree === undefined) return;
-  const chain = rebased(ghost.newest?.chain ?? emptyChain(), tree, row);
-  ghost.newest = { leader, epoch, chain, older: ghost.newest };
+  const before = ghost.newest?.chain ?? emptyChain();
+  const overlaps = !isOutOfReach(tree, before) && keptFrom(tree, before) <= before.length;
+  const chain = overlaps ? rebased(before, tree, row) : before;
+  // No chain can be made for a leader that has lost more than the checks remember. The properties of loss judge that leader.
+  const isKnown = overlaps && (keptFrom(tree, chain) === 0 || areComparable(tree, chain));
+  ghost.newest = { leader, epoch, chain, older: ghost.newest, ...(!isKnown && { isUnknown: true }) };
 }
 
 function historyOf(ghost: Ghost, leader: number, epoch: number): EpochHistory | undefined {
   let history = ghost.newest;
   while (history !== undefined && (history.leader !== leader || history.epoch !== epoch))
     history = history.older;
-  return history;
+  return history?.isUnknown === true ? undefined : history;
 }
 
 function extend(
@@ -139,8 +147,7 @@ function extend(
 /** The one that grows is the newest, or near it. */
 function replaced(newest: EpochHistory | undefined, one: EpochHistory, other: EpochHistory): EpochHistory {
   if (newest === undefined || newest === one) return other;
-  const { leader, epoch, chain, older } = newest;
-  return { leader, epoch, chain, older: replaced(older, one, other) };
+  return { ...newest, older: replaced(newest.older, one, other) };
 }
 
 /** Its memory is a beginning of the leader's history, and what its log has beyond that continues there. */
@@ -165,7 +172,7 @@ function accept(
   let logged = tree.history.length;
   for (const record of loggedBeyond(state)) {
     const known = chain.at(logged);
-    if (known === undefined || !isSameRecord(known.record, record))
+    if (logged >= chain.start && (known === undefined || !isSameRecord(known.record, record)))
       return {
         rows: [row],
         values: { server, leader, epoch, where: 'log', zxid: record.zxid, expected: known?.record.zxid },
@@ -200,7 +207,7 @@ function append(ghost: Ghost, server: number, record: LogRecord, row: number): F
   const chain = historyOf(ghost, leader, epoch)?.chain;
   const known = chain?.at(logged);
   if (chain === undefined) return null;
-  if (known !== undefined && isSameRecord(known.record, record)) {
+  if (logged < chain.start || (known !== undefined && isSameRecord(known.record, record))) {
     setFor(ghost.places, server, { leader, epoch, logged: logged + 1 });
     return server === leader ? null : HELD;
   }

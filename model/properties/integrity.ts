@@ -3,7 +3,7 @@ import type { LogRecord } from '../server/database/record.ts';
 import { epochOf } from '../zxid.ts';
 import { indexOfRecord } from './chain.ts';
 import { type Course, course } from './course.ts';
-import { PROPOSING, type Proposals, proposerOf, wasBefore } from './proposals.ts';
+import { isProposalForgotten, PROPOSING, type Proposals, proposerOf, wasBefore } from './proposals.ts';
 import { SERVING, treeOf } from './sequences.ts';
 import { type PropertyRecord, statelessCheck } from './record.ts';
 
@@ -39,5 +39,5 @@ export const integrity = {
 function wrongOrigin(proposals: Proposals, record: LogRecord): 'never proposed' | 'of another epoch' | null {
   const proposer = proposerOf(proposals, record);
   if (proposer !== null) return proposer.primary.epoch === epochOf(record.zxid) ? null : 'of another epoch';
-  return wasBefore(proposals, record) ? null : 'never proposed';
+  return wasBefore(proposals, record) || isProposalForgotten(proposals, record) ? null : 'never proposed';
 }

@@ -3,7 +3,15 @@ import type { LogRecord } from '../server/database/record.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import type { ZabProcess } from '../server/server.ts';
 import { epochOf, makeZxid } from '../zxid.ts';
-import { beginsWith, type Chain, firstLacked, indexOfRecord, isSameRecord, linksUpTo } from './chain.ts';
+import {
+  beginsWith,
+  type Chain,
+  firstLacked,
+  forgetRecords,
+  indexOfRecord,
+  isSameRecord,
+  linksUpTo,
+} from './chain.ts';
 import { type Course, course } from './course.ts';
 import { SERVING, treeOf } from './sequences.ts';
 import { check, type PropertyRecord } from './record.ts';
@@ -36,6 +44,9 @@ export const primaryIntegrity = {
     watches: [...SERVING, 'proposed'],
     init: () => ({ newest: undefined }),
     copy: ({ newest }) => ({ newest }),
+    forget({ newest }, zxid) {
+      for (let one = newest; one !== undefined; one = one.older) forgetRecords(one.history, zxid);
+    },
     knows: course,
     observe(ghost, seen, states, { delivered, sequences }) {
       if (seen.kind === 'proposed') return begins(ghost, sequences.longest, seen, states);

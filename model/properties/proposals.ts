@@ -4,7 +4,7 @@ import type { LogRecord } from '../server/database/record.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { epochOf } from '../zxid.ts';
-import { countUpTo, indexOfRecord } from './chain.ts';
+import { countUpTo, indexOfRecord, isForgotten } from './chain.ts';
 import { treeOf } from './sequences.ts';
 
 /** One server as leader of one epoch: the primary of the paper. A list, the newest first. */
@@ -85,6 +85,14 @@ export function proposerOf(
     if (index >= 0) return { primary, index };
   }
   return null;
+}
+
+/** @returns Whether it is no longer known what a leader has proposed at this zxid. */
+export function isProposalForgotten({ newest }: Proposals, { zxid }: LogRecord): boolean {
+  for (let primary = newest; primary !== undefined; primary = primary.older)
+    if (primary.epoch === epochOf(zxid) && isForgotten(primary.proposed, zxid, (record) => record.zxid))
+      return true;
+  return false;
 }
 
 /** @returns Whether this very transaction was on some disk before the run. */

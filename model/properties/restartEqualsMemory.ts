@@ -4,7 +4,7 @@ import type { LogRecord } from '../server/database/record.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { counterOf, type Zxid } from '../zxid.ts';
-import { type Chain, commonLength, indexInChain, isSameRecord } from './chain.ts';
+import { type Chain, commonLength, indexInChain, isForgottenLink, isSameRecord, keptFrom } from './chain.ts';
 import { COMMITTING } from './committed.ts';
 import { isNext } from './contiguity.ts';
 import { type Course, course } from './course.ts';
@@ -187,6 +187,7 @@ function wrong(
   last: LogRecord | undefined,
 ) {
   if (last !== undefined && record.zxid <= last.zxid) return null; // Logged again, as some releases do.
+  if (isForgottenLink(committed, record.zxid)) return null;
   const index = indexInChain(committed, record);
   const expected = committed.at((index < 0 ? committed.length : index) - 1)?.record;
   const isSame = last === expected || (last && expected && isSameRecord(last, expected));
@@ -202,7 +203,8 @@ function wrong(
 /** Of what is not committed yet: a leader proposes densely, and begins where what is committed ends. */
 function mayFollow(committed: Chain, record: LogRecord, last: LogRecord | undefined): boolean {
   if (!isNext(last, record)) return false;
-  return last === undefined || record.zxid === last.zxid + 1 || indexInChain(committed, last) >= 0;
+  if (last === undefined || record.zxid === last.zxid + 1) return true;
+  return indexInChain(committed, last) >= 0 || isForgottenLink(committed, last.zxid);
 }
 
 /** Then nothing committed may be missing between it and what comes before. */
@@ -227,7 +229,9 @@ function lookAtRestart(
   const found = history.last()?.zxid ?? 0;
   if (found < acked) return { rows: [ackedRow, row], values: { server, acked, found } };
   if (known === undefined) return null; // What was there before the run is the story's affair.
-  for (let index = commonLength(tree, course.committed.committed); index < history.length; index++) {
+  const { committed } = course.committed;
+  const first = Math.max(commonLength(tree, committed), keptFrom(tree, committed));
+  for (let index = first; index < history.length; index++) {
     const values = wrong(course, history.at(index) as LogRecord, history.at(index - 1));
     if (values !== null) return { rows: [row], values: { server, ...values } };
   }

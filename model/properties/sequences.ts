@@ -137,7 +137,8 @@ function deliver(
   if (at > place.length) return begin(ghost, server, row, states);
   const { last } = place;
   const isLate = last !== undefined && record.zxid <= last.zxid;
-  const known = isLate ? undefined : ghost.longest.at(at);
+  // A server that lags by more than the checks remember is taken to agree.
+  const known = isLate ? undefined : at < ghost.longest.start ? { record } : ghost.longest.at(at);
   const agrees = place.agrees && (known === undefined || isSameRecord(known.record, record));
   if (!isLate) {
     if (agrees && known === undefined) ghost.longest = linked(ghost.longest, record, row);

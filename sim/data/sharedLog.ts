@@ -11,10 +11,14 @@ import { equalValues } from './equalValues.ts';
 const BITS = 6;
 const MASK = (1 << BITS) - 1;
 
+/** What stands in the place of forgotten records. Both are full, so nothing is ever added to them. */
+const NO_CHUNK = /* @__PURE__ */ Array.from({ length: 1 << BITS }) as never[];
+const NO_SHELF = /* @__PURE__ */ Array.from({ length: 1 << BITS }, () => NO_CHUNK);
+
 export class SharedLog<T> {
   readonly length: number;
   /** Shelves of 64 chunks of 64 records; a version owns the first `length` records and may find more after them. */
-  private readonly shelves: T[][][];
+  private shelves: T[][][];
 
   private constructor(shelves: T[][][], length: number) {
     this.shelves = shelves;
@@ -78,24 +82,27 @@ export class SharedLog<T> {
   /** Index of the first record that is not forgotten. */
   get start(): number {
     const { shelves } = this;
-    if (shelves[0]?.[0]?.length !== 0) return 0;
+    if (shelves[0]?.[0] !== NO_CHUNK) return 0;
     let low = 0;
     for (let high = (this.length + MASK) >> BITS; low < high;) {
       const middle = (low + high) >> 1;
-      if (shelves[middle >> BITS]?.[middle & MASK]?.length === 0) low = middle + 1;
+      if (shelves[middle >> BITS]?.[middle & MASK] === NO_CHUNK) low = middle + 1;
       else high = middle;
     }
     return Math.min(low << BITS, this.length);
   }
 
-  /** Frees the memory of records that nothing will read again, in all versions: `at` finds nothing there. Up to 63 of them stay. */
+  /**
+   * Lets go of records that nothing will read again: `at` finds nothing there, in this version and in those that are made of it. Other
+   * versions stay whole, such as the one on the disk of a server that is down. Up to 63 of the records stay, and so does the last.
+   */
   forget(before: number): void {
-    const { shelves } = this;
-    for (let index = (Math.min(before, this.length) >> BITS) - 1; index >= 0; index--) {
-      const shelf = shelves[index >> BITS];
-      if (shelf === undefined || shelf[index & MASK]?.length === 0) return;
-      shelf[index & MASK] = [];
-    }
+    const chunks = Math.min(before, this.length - 1) >> BITS;
+    if (chunks <= this.start >> BITS) return;
+    const whole = chunks >> BITS;
+    const shelves = this.shelves.slice(0, ((this.length - 1) >> (2 * BITS)) + 1).fill(NO_SHELF, 0, whole);
+    shelves[whole] = (shelves[whole] ?? []).slice().fill(NO_CHUNK, 0, chunks & MASK);
+    this.shelves = shelves;
   }
 
   *[Symbol.iterator](): Iterator<T> {

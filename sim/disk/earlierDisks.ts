@@ -32,6 +32,16 @@ export function rememberDisk(process: Owner, nowUs: number): void {
     process.earlierDisks = { untilUs: stepOf(nowUs), disk: process.disk, before };
 }
 
+export function forgetDisks(process: Owner, beforeUs: number): void {
+  const kept: EarlierDisk[] = [];
+  for (let one = process.earlierDisks; one !== null && one.untilUs >= beforeUs; one = one.before)
+    kept.push(one);
+  process.earlierDisks = kept.reduceRight<EarlierDisk | null>(
+    (before, { untilUs, disk }) => ({ untilUs, disk, before }),
+    null,
+  );
+}
+
 export interface DiskAsOf {
   readonly asOfUs: number;
   readonly contents: DiskContents<unknown>;

@@ -9,6 +9,9 @@ import { servingStory } from '../../clients/host/servingStory.ts';
 import { connectRequestFrame, NEW_SESSION, requestFrame } from '../../model/index.ts';
 import { readRecorded, resolveScenario, runScenario } from '../../api/index.ts';
 import { LiveEnsemble } from '../../clients/host/liveEnsemble.ts';
+import { Host } from '../../clients/host/host.ts';
+import { Judge } from '../../clients/host/judge.ts';
+import { doVerb } from '../../apps/serve/doVerb.ts';
 import { anyone } from '../apps/serve/testClient.ts';
 
 it('continues as if it had forgotten nothing, also where servers come back late', () => {
@@ -21,7 +24,9 @@ it('continues as if it had forgotten nothing, also where servers come back late'
   const story = { ...serving, ensemble: { servers: 3, snapCount: 10 } };
   recorder.begin(story, 0);
   recorder.keep();
-  const ensemble = new LiveEnsemble(story, (input, place) => recorder.add(input, place));
+  const ensemble = new LiveEnsemble(story, (input, place) => recorder.add(input, place), {
+    transactionsKept: 20,
+  });
   ensemble.awaitService();
   const give = (bytes: Uint8Array): void => {
     ensemble.give({ kind: 'bytes', connection: 1, server: 1, bytes });
@@ -54,4 +59,27 @@ it('continues as if it had forgotten nothing, also where servers come back late'
   const { digest, events } = runScenario(resolveScenario(recorded));
   expect({ digest, events }).toEqual({ digest: end?.digest, events: end?.events });
   rmSync(folder, { recursive: true });
+});
+
+/** How many objects can be reached from one. */
+function objectsIn(root: object): number {
+  const found = new Set([root]);
+  for (const object of found)
+    for (const value of object instanceof Map ? object.values() : Object.values(object))
+      if (typeof value === 'object' && value !== null) found.add(value as object);
+  return found.size;
+}
+
+it('does not grow with the number of writes, also while a server is down', () => {
+  const story = { ...servingStory({}), ensemble: { servers: 3, snapCount: 200 } };
+  const host = new Host(story, { judge: new Judge({ transactionsKept: 200 }) }).start();
+  for (const verb of ['kill 1', 'create /a']) doVerb(verb, host);
+  const objectsAfter = (writes: number): number => {
+    for (let count = 0; count < writes; count++) doVerb(count % 50 === 0 ? 'tick 100ms' : 'set /a=1', host);
+    return objectsIn(host);
+  };
+  // The first transactions stay for the server that is down, and the reference server keeps up to 4,000 states.
+  const before = objectsAfter(4_500);
+  expect(objectsAfter(4_080) - before).toBeLessThan(4_000);
+  expect(doVerb('verdict', host)).toBe('ok passed');
 });

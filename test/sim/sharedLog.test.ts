@@ -214,6 +214,16 @@ it('forgets what no one will read again, and continues', () => {
   ]);
 });
 
+it('leaves other versions whole when one forgets', () => {
+  const long = SharedLog.from(Array.from({ length: 9_000 }, (_, n) => n));
+  const short = long.truncate(100);
+  long.forget(9_000);
+  expect([long.start, long.at(8_959), long.last()]).toEqual([8_960, undefined, 8_999]);
+  expect([short.start, short.at(0), short.append(-1).toArray(99)]).toEqual([0, 0, [99, -1]]);
+  expect(long.truncate(0).append(-1).toArray(0)).toEqual([-1]);
+  expect(long.at(0)).toBeUndefined();
+});
+
 it('a backlog removes its own element, although another version has pushed an equal one in its place', () => {
   const shared = Backlog.from([{ xid: 1 }]);
   shared.push({ xid: 2 });

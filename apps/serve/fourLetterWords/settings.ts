@@ -1,6 +1,7 @@
 /** `conf`, `envi` and `dirs`. Source: `ConfCommand`, `QuorumZooKeeperServer.dumpConf`, `EnviCommand`, `DirsCommand`. */
 import { lineOf, membershipText, type Server } from '../../../model/index.ts';
 import { usualAddresses } from '../../../model/configuration/membership.ts';
+import { connectionsMaxOf } from '../../../scenarios/story/inputs/serviceForTests.ts';
 import type { ServerInfo } from './serverInfo.ts';
 import { versionOf } from './version.ts';
 import { minorOf } from './words.ts';
@@ -20,7 +21,7 @@ export function conf({ state, port }: ServerInfo): string {
     dataLogDir: DIRECTORY,
     ...(minor >= 5 ? { dataLogSize: 0 } : {}),
     tickTime,
-    maxClientCnxns: config.maxClientCnxns ?? 0,
+    maxClientCnxns: connectionsMaxOf(config) ?? 0,
     minSessionTimeout: config.minSessionTimeout ?? 2 * tickTime,
     maxSessionTimeout: config.maxSessionTimeout ?? 20 * tickTime,
     ...(minor >= 6 ? { clientPortListenBacklog: -1 } : {}),

@@ -1,5 +1,6 @@
 /** The four-letter words that a release knows. Source: `FourLetterCommands`. */
-import type { Release } from '../../../model/index.ts';
+import type { Release, Server } from '../../../model/index.ts';
+import { followsFile } from '../../../scenarios/story/inputs/serviceForTests.ts';
 
 export const fourLetterWords = [
   'ruok',
@@ -33,3 +34,25 @@ export const isFourLetterWord = (word: string, release: Release): word is FourLe
   const known = fourLetterWords.find((one) => one === word);
   return known !== undefined && (since[known] ?? 0) <= minorOf(release);
 };
+
+/** The first release of the 3.4 line that has a whitelist is 3.4.10. */
+const WHITELIST_PATCH = 10;
+
+/**
+ * @param whitelist - The value of `4lw.commands.whitelist`, if it is set. Without it and without a `zoo.cfg`, each word is answered.
+ * @returns What a server says to a word that it does not execute; null if it executes it.
+ */
+export function refusalOfWord(
+  word: FourLetterWord,
+  { config, release: { name } }: Readonly<Server>,
+  whitelist: string | undefined,
+): string | null {
+  const isOld = minorOf(name) === 4;
+  if (isOld && Number(name.split('.')[2]) < WHITELIST_PATCH) return null;
+  const listed = whitelist?.split(',').map((entry) => entry.trim());
+  const isOnByDefault = !followsFile(config) || (isOld && word !== 'wchc' && word !== 'wchp');
+  const isListed = listed === undefined ? isOnByDefault : listed.includes('*') || listed.includes(word);
+  // `zkServer.sh status` needs the first, and a client in read-only mode the second.
+  const isNeeded = word === 'srvr' || (word === 'isro' && config.process.readOnlyMode);
+  return isListed || isNeeded ? null : `${word} is not executed because it is not in the whitelist.\n`;
+}

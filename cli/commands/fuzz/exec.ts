@@ -37,7 +37,7 @@ export async function fuzzExec(
   const { io } = context;
   const setting = await execSetting(command, word, typed, context);
   const folder = new FailureFolder(typed.out, io);
-  const runner = new CommandRunner(command, setting.story, setting.origin, io);
+  const runner = new CommandRunner(command, setting.story, setting.origin, io, setting.access);
   const output = new ExecOutput(setting, forLines(context, typed));
   const searching = new Searching(setting, runner, output);
   const reports = new Reports(typed, [], context);

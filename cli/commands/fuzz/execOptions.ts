@@ -10,12 +10,13 @@ import {
   suggest,
   withInterventions,
 } from '../../../api/index.ts';
+import type { ClientAccess } from '../../../clients/host/clientAccess.ts';
 import type { AcceptedEntry } from '../../../search/exec/accepted.ts';
 import type { SiteLimits } from '../../../search/exec/sites.ts';
 import { type FaultKind, faultKinds, faultMeant, shownFault } from '../../../search/exec/sweep.ts';
 import { readUnder } from '../../../scenarios/story/syntax/triggerText.ts';
 import { looksLikePath } from '../../../scenarios/story/syntax/fileKinds.ts';
-import { placedLiveStory } from '../../live/liveStory.ts';
+import { liveStory } from '../../live/liveStory.ts';
 import type { Origin } from '../../search/exec/commandRunner.ts';
 import { limitsOf } from '../../search/fuzzOptions.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -34,6 +35,7 @@ export type FuzzOptions = OptionsOf<typeof fuzzCommand>;
 export interface ExecSetting {
   readonly command: string;
   readonly story: Scenario;
+  readonly access: ClientAccess;
   /** As typed; null without one. */
   readonly file: string | null;
   readonly positionOf: (path: Path) => Position | null;
@@ -82,7 +84,7 @@ export async function execSetting(
   const { workers = 1, timeout: timeoutMs = null, client: clients = [] } = valuesOf(searchOptions, typed);
   const { seed, runs, forMs } = limitsOf(others);
   const { do: _lines, ...changes } = typed;
-  const { scenario: story, positionOf } = await placedLiveStory(word, { ...changes, strict: true }, context);
+  const { scenario: story, positionOf, access } = await liveStory(word, changes, context);
   if (story.recorded !== undefined)
     throw new InputError({ id: 'wrong.fuzzRecording', params: { path: word ?? '' } });
   const namedKinds = typed.faults === undefined ? null : kindsOf(typed.faults);
@@ -95,6 +97,7 @@ export async function execSetting(
   return {
     command,
     story,
+    access,
     file: word ?? null,
     positionOf,
     seed,

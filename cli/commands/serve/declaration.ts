@@ -29,9 +29,7 @@ export const serveCommand = {
       'interface for the port of --control, for use in a container; anyone who reaches that port controls the ensemble',
       { needs: 'control' },
     ),
-    strict: flag(
-      'exit with 1 if a property was violated, and with 3 if nothing happened or a step never took effect',
-    ),
+    strict: flag('also exit with 3 if nothing happened or a step never took effect'),
     json: { ...json, text: 'print one JSON object per line' },
   },
   examples: {
@@ -65,8 +63,8 @@ export const serveCommand = {
   ],
   exitCodes: {
     0: 'ended by quit, the end of the input, or a signal',
-    1: 'with --strict: a property was violated, or an expectation not met',
+    1: 'a property was violated, or an expectation not met',
     2: 'invalid input, or a port is in use',
-    3: 'with --strict: nothing happened, a step never took effect, or a trigger never fired',
+    3: 'something could not be checked; with --strict, also if nothing happened or a step never took effect',
   },
 } as const satisfies Declaration;

@@ -27,21 +27,16 @@ export function newsPrinter(format: 'text' | 'json', context: Context): (news: S
 function fieldsOf(news: ServerNews, { language }: Context): object {
   if (!('remark' in news)) return news;
   const { kind, remark } = news;
-  return { kind, ...(kind === 'violated' && { property: remark.name }), text: remarkText(remark, language) };
+  return { kind, property: remark.name, text: remarkText(remark, language) };
 }
 
-/** Repeats what was violated, which a long output may have hidden. With `--strict` it also names what never happened. */
-export function printEnd(
-  account: Account,
-  { json, strict }: { readonly json?: boolean; readonly strict?: boolean },
-  context: Context,
-): void {
-  const [bad, missed] = [badIn(account), strict === true ? missedIn(account) : []];
-  if (bad.length === 0 && strict !== true) return;
+/** Repeats what was violated, which a long output may have hidden. It also names what was not checked. */
+export function printEnd(account: Account, { json }: { readonly json?: boolean }, context: Context): void {
+  const [bad, missed] = [badIn(account), missedIn(account)];
   const [failed, unchecked] = [bad, missed].map((remarks) =>
     remarks.map((one) => remarkText(one, context.language)),
   );
-  const messages = [...failedMessages(account), ...(strict === true ? missedMessages(account) : [])];
+  const messages = [...failedMessages(account), ...missedMessages(account)];
   const lines =
     json === true
       ? [JSON.stringify({ kind: 'verdict', verdict: verdictOf(account), failed, missed: unchecked })]
@@ -67,7 +62,6 @@ function messageOf(news: ServerNews): CliMessage {
     case 'unfired':
       return inEachLanguage((language) => unfiredLine(news.trigger, language));
     case 'violated':
-    case 'unjudged':
       return judgeMessage(news);
     case 'limit':
     case 'readOnlyRefused':

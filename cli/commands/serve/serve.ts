@@ -3,11 +3,11 @@ import type { Server as HttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Readable } from 'node:stream';
 import { ScenarioError } from '../../../api/index.ts';
-import { Judge } from '../../../clients/host/judge.ts';
+import { failedOrUnchecked } from '../../../clients/host/judge.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError, systemCode } from '../../terminal/errors.ts';
-import { liveStory, printWarning, recorderOf } from '../../live/liveStory.ts';
+import { judgeOf, liveStory, printWarning, recorderOf } from '../../live/liveStory.ts';
 import type { PortChoice } from '../../live/serve/clientPorts.ts';
 import { withStopped } from '../../live/serve/stopped.ts';
 import { abandonUnread, newsPrinter, printEnd } from './news.ts';
@@ -24,7 +24,7 @@ const DEFAULT_PORT = 2181;
 const HOST_ERRORS: readonly string[] = ['ENOTFOUND', 'EADDRNOTAVAIL', 'EAI_AGAIN'];
 const LOOPBACK = /^(?:127\.|::1$|localhost$)/;
 
-/** @returns The exit code: without `--strict` 0, also after Ctrl-C, the normal way to end it. */
+/** @returns The exit code. Ctrl-C is the normal way to end it, and does not change that code. */
 export async function serve(
   [file]: readonly string[],
   options: ServeCommandOptions,
@@ -39,19 +39,21 @@ export async function serve(
   const controlHost = hostOf('--control-host', options.controlHost);
   if (file !== undefined && options.story !== undefined) throw conflict(file, '--story');
   const warnings: string[] = [];
-  const asked = await liveStory(file ?? options.story, options, context, (line) => warnings.push(line));
+  const { scenario: asked, access } = await liveStory(file ?? options.story, options, context, (line) =>
+    warnings.push(line),
+  );
   const story = withStopped(asked, stopped, '--stopped');
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
   const recording = recorder === null ? {} : { recorder };
   // Standard output has the answers and nothing else, so that a test can read it line by line.
   const onNews = newsPrinter(options.json === true ? 'json' : 'text', context);
-  const judge = new Judge(
-    options.strict === true ? await import('../../../clients/host/expectationsIn.ts') : {},
-  );
+  const judge = await judgeOf(story);
   const server = await listening(
     '--port',
     port,
-    EnsembleServer.start(story, { port, host, onNews, judge, ...recording }).catch(hostError('--host', host)),
+    EnsembleServer.start(story, { port, host, onNews, judge, ...access, ...recording }).catch(
+      hostError('--host', host),
+    ),
   );
   const answer = answerFor(server, language);
   let control: HttpServer | null = null;
@@ -81,10 +83,10 @@ export async function serve(
     control?.closeAllConnections();
     await server.close();
   }
-  const { account } = server;
-  printEnd(account, options, context);
+  const account = options.strict === true ? server.account : failedOrUnchecked(server.account);
+  if (account.length > 0) printEnd(account, options, context);
   abandonUnread(context);
-  return options.strict === true ? exitCodeOf(account) : EXIT.ok;
+  return account.length === 0 ? EXIT.ok : exitCodeOf(account);
 }
 
 /** `2181`, or `2181,2191,2201`. */

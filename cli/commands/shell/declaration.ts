@@ -14,9 +14,7 @@ export const shellCommand = {
       'connect to these real servers instead of simulated ones; PATH is a chroot',
       { excludes: [...Object.keys(liveOptions), 'strict'] },
     ),
-    strict: flag(
-      'exit with 1 if a property was violated, and with 3 if nothing happened or a step never took effect',
-    ),
+    strict: flag('also exit with 3 if nothing happened or a step never took effect'),
   },
   examples: {
     'zablab shell': 'start three simulated servers; "help" lists the commands',
@@ -26,8 +24,8 @@ export const shellCommand = {
   },
   exitCodes: {
     0: 'every command of the script succeeded; an interactive shell also exits with 0',
-    1: 'a command of the script failed (the other commands still ran), or, with --strict, a property was violated',
+    1: 'a command of the script failed (the other commands still ran), or a property was violated',
     2: 'invalid options, or could not connect to any server',
-    3: 'with --strict: nothing happened, a step never took effect, or a trigger never fired',
+    3: 'something could not be checked; with --strict, also if nothing happened or a step never took effect',
   },
 } as const satisfies Declaration;

@@ -2,14 +2,14 @@
 import type { Readable } from 'node:stream';
 import type { ResolvedScenario } from '../../../api/index.ts';
 import { Host } from '../../../clients/host/host.ts';
-import { Judge } from '../../../clients/host/judge.ts';
+import { failedOrUnchecked } from '../../../clients/host/judge.ts';
 import { withSpare } from '../../../apps/serve/members.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { openBugsFixedTexts, releaseText } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
-import { liveStory, printWarning, recorderOf } from '../../live/liveStory.ts';
+import { judgeOf, liveStory, printWarning, recorderOf } from '../../live/liveStory.ts';
 import { unfiredLine } from '../../live/serve/answerVerb.ts';
 import { refusalMessage } from '../../live/refusalText.ts';
 import { failedMessages, judgeMessage, missedMessages } from '../../live/verdictTexts.ts';
@@ -63,12 +63,13 @@ export async function shell(
     await commandLine.clients.close();
     place.simulation?.end();
   }
-  const account = place.simulation?.judge?.ofAll(place.simulation.ensemble);
-  if (account === undefined) return code;
-  const isStrict = options.strict === true;
-  for (const message of [...failedMessages(account), ...(isStrict ? missedMessages(account) : [])])
+  const all = place.simulation?.judge?.ofAll(place.simulation.ensemble);
+  if (all === undefined) return code;
+  const account = options.strict === true ? all : failedOrUnchecked(all);
+  if (account.length === 0) return code;
+  for (const message of [...failedMessages(account), ...missedMessages(account)])
     context.io.stderr.write(`${context.text(message)}\n`);
-  return isStrict && code === EXIT.ok ? exitCodeOf(account) : code;
+  return code === EXIT.ok ? exitCodeOf(account) : code;
 }
 
 async function placeOf(
@@ -87,13 +88,18 @@ async function placeOf(
     };
   }
   const warnings: string[] = [];
-  const story = await liveStory(options.story, options, context, (line) => warnings.push(line));
+  const { scenario: story, access } = await liveStory(options.story, options, context, (line) =>
+    warnings.push(line),
+  );
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
   for (const line of warnings) printWarning(line, context);
-  const judge = new Judge(
-    options.strict === true ? await import('../../../clients/host/expectationsIn.ts') : {},
-  );
-  const simulation = new Host(withSpare(story), { clock: isForPerson ? realClock : null, recorder, judge });
+  const judge = await judgeOf(story);
+  const simulation = new Host(withSpare(story), {
+    clock: isForPerson ? realClock : null,
+    recorder,
+    judge,
+    ...access,
+  });
   simulation.onNews = (news) => {
     if ('remark' in news) context.io.stderr.write(`${context.text(judgeMessage(news))}\n`);
     if (news.kind === 'unfired') context.io.stderr.write(`${unfiredLine(news.trigger, context.language)}\n`);

@@ -3,7 +3,8 @@ import type { Socket } from 'node:net';
 import { lineOf } from '../../../model/index.ts';
 import type { Account, Scenario } from '../../../api/index.ts';
 import { answerWord } from '../../../apps/serve/fourLetterWords/answer.ts';
-import { isFourLetterWord } from '../../../apps/serve/fourLetterWords/words.ts';
+import { isFourLetterWord, refusalOfWord } from '../../../apps/serve/fourLetterWords/words.ts';
+import type { ClientAccess } from '../../../clients/host/clientAccess.ts';
 import { Host, type HostNews } from '../../../clients/host/host.ts';
 import { Judge } from '../../../clients/host/judge.ts';
 import { withSpare } from '../../../apps/serve/members.ts';
@@ -23,7 +24,7 @@ const TLS_REFUSAL = Uint8Array.of(21, TLS_MAJOR_VERSION, 1, 0, 2, 2, 40);
 
 export type ServerNews = Exclude<HostNews, { readonly kind: 'process' }>;
 
-export interface EnsembleServerOptions {
+export interface EnsembleServerOptions extends ClientAccess {
   /** By default one that judges the built-in properties. */
   readonly judge?: Judge;
   /** One for each server, or that of the first. 0: any that is free. */
@@ -46,16 +47,18 @@ export class EnsembleServer {
   isClosed = false;
   readonly host: Host;
   private readonly ports: ClientPorts;
+  private readonly whitelist: string | undefined;
   private readonly clients = new Map<Socket, Client>();
 
-  private constructor(host: Host, ports: ClientPorts) {
+  private constructor(host: Host, ports: ClientPorts, whitelist: string | undefined) {
+    this.whitelist = whitelist;
     this.host = host;
     this.ports = ports;
   }
 
   /** @throws ScenarioError about the story; or the error of the system where a port cannot be used. */
   static async start(scenario: Scenario, options: EnsembleServerOptions): Promise<EnsembleServer> {
-    const { port, recorder = null, onNews, judge = new Judge() } = options;
+    const { port, recorder = null, onNews, judge = new Judge(), superDigest, whitelist } = options;
     const story = withSpare(scenario);
     const members = listServers(story.ensemble)
       .map(({ id }) => id)
@@ -71,13 +74,13 @@ export class EnsembleServer {
     try {
       await ports.open(port);
       const ensemble = { ...story.ensemble, clientAddresses: ports.addresses };
-      host = new Host({ ...story, ensemble }, { clock: realClock, recorder, judge });
+      host = new Host({ ...story, ensemble }, { clock: realClock, recorder, judge, superDigest });
     } catch (error) {
       await ports.close();
       recorder?.close();
       throw error;
     }
-    const server = new EnsembleServer(host, ports);
+    const server = new EnsembleServer(host, ports, whitelist);
     accept = (socket, id) => server.accept(socket, id);
     host.onReconfigured = () => queueMicrotask(() => server.updatePorts());
     // Ports follow afterwards: a server may end and start many times within one `tick`.
@@ -190,6 +193,8 @@ export class EnsembleServer {
     const { ensemble } = this.host;
     const state = ensemble.serverAt(server);
     if (state === null || !isFourLetterWord(word, state.release.name)) return '';
+    const refusal = refusalOfWord(word, state, this.whitelist);
+    if (refusal !== null) return refusal;
     const connections = [...this.clients]
       .filter(([socket, client]) => client.server === server && !socket.writableEnded)
       .map(([socket, client]) => ({ ...client, address: `/${socket.remoteAddress}:${socket.remotePort}` }));

@@ -5,7 +5,6 @@ const reasons = {
   notSimulated: '未模拟',
   standalone: '单机服务器没有领导者',
   latencies: '运行中的集群只从 --set 获取延迟',
-  notStrict: '只有 --strict 会检查它',
 };
 
 export const chinese: Translation<typeof english> = {

@@ -3,7 +3,6 @@ import type { english } from '../verdictTexts.ts';
 
 export const chinese: Translation<typeof english> = {
   'verdict.violated': (p) => `✗ ${p.text}`,
-  'verdict.unjudged': (p) => `警告：${p.text}`,
   'verdict.failed': (p) => `失败：${p.text}`,
   'verdict.noVerdict': (p) => `没有结论：${p.text}`,
 };

@@ -3,6 +3,9 @@ import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AuthoredStep } from '../../../api/index.ts';
 import { kindOfStep, msOf } from '../../../search/exec/sweep.ts';
+import { verdictLine } from '../../../apps/serve/verdictLine.ts';
+import type { Entry } from '../../../scenarios/run/account/account.ts';
+import type { VerbAnswer } from '../../live/serve/answerVerb.ts';
 import { answerFor } from '../../live/serve/attend.ts';
 import { openControlPort } from '../../live/serve/controlPort.ts';
 import type { EnsembleServer } from '../../live/serve/ensembleServer.ts';
@@ -36,13 +39,27 @@ export async function openControl(
     );
   const port = await openControlPort(0, async (line, query) => {
     const verb = line.trim();
+    if (verb === 'verdict' && !server.isClosed) return verdictOfTest(server, steps);
     if (verb === 'reset') recorder.nextTest = query.get('test') || null;
     // A test may rely on its verbs: only its clients are disturbed.
-    else if (verb !== 'verdict') while (!server.isClosed && areServersAway()) await sleep(POLL_MS);
+    else while (!server.isClosed && areServersAway()) await sleep(POLL_MS);
     return await answer(line);
   });
   return {
     address: `http://127.0.0.1:${(port.address() as AddressInfo).port}/`,
     close: () => port.close().closeAllConnections(),
   };
+}
+
+/**
+ * The search answers for its faults and for the story: a fault may miss one test, or keep it from doing what it meant to do. A test
+ * without faults answers for its own verbs and requests.
+ */
+function verdictOfTest({ host }: EnsembleServer, faults: readonly AuthoredStep[]): VerbAnswer {
+  host.settle();
+  const isOfTest = ({ kind, path }: Entry): boolean =>
+    faults.length === 0 && path === undefined && kind !== 'expectation';
+  const account = host.judge?.ofRun(host.ensemble) ?? [];
+  const kept = account.filter((entry) => entry.outcome !== 'missed' || isOfTest(entry));
+  return { isOk: true, text: `ok ${verdictLine(kept)}` };
 }

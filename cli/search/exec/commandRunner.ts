@@ -3,6 +3,7 @@ import { performance } from 'node:perf_hooks';
 import { negotiatedTimeout } from '../../../model/server/sessions/connecting.ts';
 import { withSpare } from '../../../apps/serve/members.ts';
 import type { AuthoredStep, Scenario } from '../../../api/index.ts';
+import type { ClientAccess } from '../../../clients/host/clientAccess.ts';
 import { Host } from '../../../clients/host/host.ts';
 import { openSessions } from '../../../clients/host/sessionList.ts';
 import { downMsOf, outageMsOf, type Stage, stopsAllClients } from '../../../search/exec/sweep.ts';
@@ -38,6 +39,7 @@ export class CommandRunner {
   /** The most that a run without faults has had. */
   private parts = 1;
   private readonly origin: Origin;
+  private readonly access: ClientAccess;
   private readonly command: string;
   private readonly io: Pick<Io, 'env' | 'directory'>;
   private readonly lastServer: number;
@@ -45,7 +47,14 @@ export class CommandRunner {
   private isStopped = false;
 
   /** @throws ScenarioError about the story. */
-  constructor(command: string, story: Scenario, origin: Origin, io: Pick<Io, 'env' | 'directory'>) {
+  constructor(
+    command: string,
+    story: Scenario,
+    origin: Origin,
+    io: Pick<Io, 'env' | 'directory'>,
+    access: ClientAccess,
+  ) {
+    this.access = access;
     this.command = command;
     this.origin = origin;
     this.io = io;
@@ -91,7 +100,7 @@ export class CommandRunner {
       kept: this.story.steps.length,
       judgesExpectations,
     });
-    const options = { port: 0, host: '127.0.0.1', recorder, judge: recorder.judge };
+    const options = { port: 0, host: '127.0.0.1', recorder, judge: recorder.judge, ...this.access };
     const server = await EnsembleServer.start(this.storyWith(steps), options);
     let control: Control | undefined;
     let ended;

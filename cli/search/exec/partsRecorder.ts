@@ -32,7 +32,7 @@ export class PartsRecorder implements InputRecorder {
     this.setting = setting;
     this.log = new RequestLog(setting.lastServer);
     this.judge = new Judge({
-      transactionsMax: Number.POSITIVE_INFINITY,
+      replayedMax: Number.POSITIVE_INFINITY,
       watchers: () => [this.log.watcher],
       onRunEnd: (account, ensemble) => this.keepPart(account, ensemble),
       ...(setting.judgesExpectations && { expectationsIn }),

@@ -1,7 +1,7 @@
 # An ensemble for tests. Build it in a folder with the tarball of docs/guides/install.md.
 # `docker run -i` takes verbs from standard input. A service container has no input: give it the
 # arguments `--control 8080 --control-host 0.0.0.0`. Each client that reaches this port controls the ensemble.
-# With --strict, the container exits with 1 if a property was violated, and with 3 if nothing happened.
+# The container exits with 1 if a property was violated; with --strict, it exits with 3 if nothing happened.
 FROM node:26-alpine
 COPY zablab.tgz .
 RUN npm install --global ./zablab.tgz

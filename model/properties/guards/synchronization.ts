@@ -3,6 +3,7 @@ import { effectsIn } from '../../../sim/replay/lastCall.ts';
 import type { QuorumPacket } from '../../server/message.ts';
 import type { LeaderRole, LearnerHandler } from '../../server/roles/leaderRole.ts';
 import { counterOf, epochOf, type Zxid } from '../../zxid.ts';
+import { isForgotten } from '../chain.ts';
 import { pendingAt } from '../reference/quorums.ts';
 import type { Broken, Checked, Guards, Of, ZabCall } from './guard.ts';
 import { newestSnapshot } from '../../server/database/database.ts';
@@ -95,7 +96,9 @@ function judgeSync(
 ): Broken {
   const { sid: peer, peerZxid, learnerType } = handler;
   const [first] = packets;
-  const { shared, later } = committedAround(first?.type === 'snap' ? first.zxid : peerZxid, server, role);
+  const from = first?.type === 'snap' ? first.zxid : peerZxid;
+  if (isForgotten(server.database.tree.history, from, ({ zxid }) => zxid)) return null;
+  const { shared, later } = committedAround(from, server, role);
   const isPromoted = learnerType === 'observer' && pendingAt(server)?.quorum.voters.includes(peer) === true;
   const { lastProcessedZxid } = server.database;
   const isRightMode =

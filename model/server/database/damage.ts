@@ -7,6 +7,7 @@
 import type { Server } from '../server.ts';
 import type { Zxid } from '../../zxid.ts';
 import { fileWith, missesParent, newestSnapshot, type Snapshot, snapshotFile } from './database.ts';
+import { hasTree } from './forget.ts';
 
 type Files = Pick<Server, 'log' | 'damage'>;
 
@@ -25,7 +26,9 @@ export const failsReplay = (self: Files, zxid: Zxid): boolean =>
 const readable = ({ snapshots, damage }: Pick<Server, 'snapshots' | 'damage'>): readonly Snapshot[] =>
   damage === null
     ? snapshots
-    : snapshots.filter(({ zxid }) => !damage.unreadableFiles.includes(snapshotFile(zxid)));
+    : snapshots.filter(
+        (snapshot) => hasTree(snapshot) && !damage.unreadableFiles.includes(snapshotFile(snapshot.zxid)),
+      );
 
 /** @returns Why a server cannot load its database now; null if it can. */
 function obstacleToLoad(self: Readonly<Server>): 'noValidSnapshot' | 'logCorrupt' | 'parentMissing' | null {

@@ -189,7 +189,8 @@ export const firstBeyond = (log: SharedLog<StoredRecord>, zxid: Zxid): number =>
 export function firstAtLeast(log: SharedLog<StoredRecord>, zxid: Zxid): number {
   let index = log.length;
   let first = log.length;
-  while (index > 0) {
+  const { start } = log;
+  while (index > start) {
     index--;
     const { record, opensFile, repeats } = log.at(index) as StoredRecord;
     if (record.zxid >= zxid) first = index;

@@ -7,6 +7,7 @@ import { isOn } from '../../bugs/variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { byZxid, newestSnapshot, type Snapshot, snapshotFile } from './database.ts';
 import { takeRandom } from '../random.ts';
+import { hasTree } from './forget.ts';
 import { isOutdated, writtenMeanwhile } from './fuzzySnapshot.ts';
 import { withZnodes, znodesOf } from './tree.ts';
 
@@ -72,6 +73,7 @@ export function readSnapshots({ files, unreadableFiles }: DiskContents<ZabStored
     else if (
       typeof value === 'object' &&
       value.type === 'snapshot' &&
+      hasTree(value) &&
       !unreadableFiles.includes(names[place] as string)
     )
       others.push(value);

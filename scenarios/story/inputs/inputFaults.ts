@@ -31,8 +31,15 @@ export class InputFaults {
 
   private readonly frameBytesMax: number;
   private readonly credentials: Credentials;
+  private readonly superDigest: string | undefined;
 
-  constructor(cast: Cast, { ensemble, recording = 1 }: Pick<Scenario, 'ensemble' | 'recording'>) {
+  /** @param superDigest - The digest for which `SUPERUSER_OF_FILE` stands. */
+  constructor(
+    cast: Cast,
+    { ensemble, recording = 1 }: Pick<Scenario, 'ensemble' | 'recording'>,
+    superDigest?: string,
+  ) {
+    this.superDigest = superDigest;
     this.cast = { ...cast, isServing: true };
     this.frameBytesMax = ensemble.juteMaxBuffer ?? FRAME_BYTES_MAX;
     this.verbs = recording === 1 ? null : 0;
@@ -45,7 +52,7 @@ export class InputFaults {
    */
   admit(input: LiveInput): LiveInput | null {
     if (input.kind !== 'bytes' || this.credentials === 'passwords') return input;
-    const bytes = this.wireOf(input.connection).admit(input.bytes);
+    const bytes = this.wireOf(input.connection).admit(input.bytes, this.superDigest);
     return bytes.length === 0 ? null : { ...input, bytes };
   }
 

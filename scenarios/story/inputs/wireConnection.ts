@@ -55,11 +55,11 @@ export class WireConnection {
    * @returns The frames that these bytes complete, without passwords. Only they may be kept, and passed to `receive`.
    * @throws MalformedFrame where the connection must end.
    */
-  admit(bytes: Uint8Array): Uint8Array {
+  admit(bytes: Uint8Array, superDigest?: string): Uint8Array {
     const wasBetween = this.outside.pending === 0;
     const given = this.outside.cut(bytes);
     const frames = given.map((frame, at) => {
-      if (this.asked !== null || at > 0) return withoutPasswords(frame);
+      if (this.asked !== null || at > 0) return withoutPasswords(frame, superDigest);
       // A client may send its password in place of a handshake.
       readConnectRequest(frame);
       return frame;

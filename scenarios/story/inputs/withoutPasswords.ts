@@ -6,6 +6,7 @@ import { JuteReader, MalformedFrame, readRequest, requestFrame, typeOfOpcode } f
 import { digestId } from '../../../model/znodes/requests/authentication.ts';
 import type { AuthRequest, Request } from '../../../model/znodes/requests/request.ts';
 import { bytesOf } from '../../../model/znodes/wire/utf8.ts';
+import { SUPERUSER_OF_FILE } from './serviceForTests.ts';
 
 /** Of the default superuser. They are no secret, and are kept so that programs that reconfigure keep their digests. */
 const PUBLIC_CREDENTIALS = 'super:test';
@@ -14,16 +15,17 @@ const LENGTH_BYTES = 4;
 
 /**
  * @param frame - A request without its length. @returns The same, or another that gets the same reply.
+ * @param superDigest - Credentials with this digest become `SUPERUSER_OF_FILE`.
  * @throws MalformedFrame where the connection must end.
  */
-export function withoutPasswords(frame: Uint8Array): Uint8Array {
+export function withoutPasswords(frame: Uint8Array, superDigest?: string): Uint8Array {
   const from = new JuteReader(frame);
   const xid = from.int();
   const type = typeOfOpcode(from.int());
   const written = (request: Parameters<typeof requestFrame>[1]): Uint8Array =>
     requestFrame(xid, request).subarray(LENGTH_BYTES);
   if (type === 'sasl') return written({ type });
-  if (type === 'auth') return written(digested(readRequest(type, from) as AuthRequest));
+  if (type === 'auth') return written(digested(readRequest(type, from) as AuthRequest, superDigest));
   if (!WITH_ACL.some((one) => one === type) || type === undefined) return frame;
   try {
     const request = readRequest(type, from);
@@ -48,7 +50,9 @@ export function hasPassword(request: Request): boolean {
 export const markedAsDigested = (request: AuthRequest): AuthRequest =>
   request.auth === PUBLIC_CREDENTIALS ? request : { ...request, isDigested: true };
 
-function digested({ type, scheme, auth }: AuthRequest): AuthRequest {
+function digested({ type, scheme, auth }: AuthRequest, superDigest: string | undefined): AuthRequest {
+  if (scheme === 'digest' && auth !== null && digestId(auth) === superDigest)
+    return { type, scheme, auth: SUPERUSER_OF_FILE };
   if (auth === null || auth === PUBLIC_CREDENTIALS) return { type, scheme, auth };
   return { type, scheme, auth: scheme === 'digest' ? bytesOf(digestId(auth)) : '' };
 }

@@ -4,11 +4,6 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { serve, type ServeCommandOptions } from '../../../cli/commands/serve/serve.ts';
 import { serve as serveHere } from '../../../cli/entries/serve.ts';
 import { contextOf } from '../../../cli/terminal/context.ts';
-import { doVerb } from '../../../apps/serve/doVerb.ts';
-import { Host } from '../../../clients/host/host.ts';
-import { Judge, whyUnjudged } from '../../../clients/host/judge.ts';
-import { servingStory } from '../../../clients/host/servingStory.ts';
-import { accountSinceReset } from '../../../apps/serve/verdictLine.ts';
 import { folderWith } from '../../cli/terminal.ts';
 import { typed } from './shell/typed.ts';
 import { anyone, TestClient } from './testClient.ts';
@@ -38,11 +33,23 @@ async function served(verbs: readonly string[], options: ServeCommandOptions, st
   return { code, ...written };
 }
 
-it('serve reports a violation at once and at its end, also after a reset, and keeps its exit code', async () => {
+it('serve reports a violation at once and at its end, also after a reset, and exits with 1', async () => {
   const { code, out, err } = await served(['create /a', 'verdict', 'reset', 'verdict'], { set: BUG });
-  expect(code).toBe(0);
+  expect(code).toBe(1);
   expect(out).toMatch(new RegExp(`ok failed: ${VIOLATED}\nok reset\nok no verdict: nothing happened`));
   expect(err).toBe(`✗ ${VIOLATED}\nfailed: ${VIOLATED}\n`);
+});
+
+it.each([
+  [0, '', ['status', 'kill 9', 'on delete: loseReply'], undefined],
+  [0, 'ok passed', ['create /a', 'verdict'], `${STORY}expect: [{ leader: 3 }]\n`],
+  [1, 'ok failed: ', ['kill 3', 'tick 5s', 'verdict'], `${STORY}expect: [{ leader: 3 }]\n`],
+  [3, '', ['create /a'], `${STORY}  - { at: 20s, kill: 1 }\nexpect: [{ state: { 1: down } }]\n`],
+])('without --strict, serve exits with %i: %s %j', async (code, text, verbs, story) => {
+  expect(await served(verbs, {}, story)).toMatchObject({
+    code,
+    out: expect.stringContaining(text) as string,
+  });
 });
 
 describe('serve --strict', () => {
@@ -95,9 +102,9 @@ describe('serve --strict', () => {
   });
 });
 
-it('the shell reports a violation, and fails for it with --strict', async () => {
+it('the shell reports a violation, and fails for it', async () => {
   const text = expect.stringMatching(`✗ ${VIOLATED}\n[^]*failed: ${VIOLATED}`) as string;
-  expect(await typed(['create /a'], { set: BUG })).toEqual({ code: 0, text });
+  expect(await typed(['create /a'], { set: BUG })).toEqual({ code: 1, text });
   expect(await typed(['create /a'], { set: BUG, strict: true })).toEqual({ code: 1, text });
   expect(await typed(['create /a', 'verdict'], { strict: true })).toEqual({
     code: 0,
@@ -154,6 +161,28 @@ describe('the library', () => {
     await expect(ensemble.close()).rejects.toThrow(VIOLATED);
   });
 
+  it('rejects at its end after a violation that the test has not asked about', async () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    const violated = async (options = {}) => {
+      const ensemble = await serveHere({ set: BUG, ...options });
+      ensemble.do('create /a');
+      return ensemble;
+    };
+    await expect((await violated()).close()).rejects.toThrow(VIOLATED);
+    await (await violated({ strict: false })).close();
+    const asked = await violated();
+    expect(asked.verdict).toBe('failed');
+    await asked.close();
+  });
+
+  it('lets a test fail if its trigger has not fired', async () => {
+    const ensemble = await serveHere();
+    onTestFinished(() => ensemble.close());
+    ensemble.do('on delete: loseReply');
+    expect(() => ensemble.assertHolds()).toThrow('never fired');
+  });
+
   it('lets a test fail if no server has run, but not if it has stopped them', async () => {
     const ensemble = await serveHere({ stopped: 'all' });
     onTestFinished(() => ensemble.close());
@@ -188,19 +217,4 @@ describe('the library', () => {
   ])('refuses %j', async (options, params) => {
     await expect(serveHere(options as never)).rejects.toMatchObject({ problem: { params } });
   });
-});
-
-it('a run that is too long for the properties says so, and forgets old transactions again', () => {
-  const disk = { append: '1us', sync: '5us', save: '1us' };
-  const story = { ...servingStory({}), disk, ensemble: { servers: 3, snapCount: 4 } };
-  const host = new Host(story, { judge: new Judge({ transactionsMax: 5 }) }).start();
-  const kinds: string[] = [];
-  host.onNews = ({ kind }) => kinds.push(kind);
-  for (let n = 0; n < 100; n++) doVerb(`create /${n}`, host);
-  expect(kinds).toEqual(['unjudged']);
-  expect(doVerb('verdict', host)).toContain('no verdict: the properties were checked only for the first 5');
-  expect(whyUnjudged([], accountSinceReset(host))).toMatchObject([{ text: { id: 'live.tooLong' } }]);
-  expect(host.ensemble.serverAt(1)?.log.at(0)).toBeUndefined();
-  for (const verb of ['reset', 'create /a']) doVerb(verb, host);
-  expect(doVerb('verdict', host)).toBe('ok passed');
 });

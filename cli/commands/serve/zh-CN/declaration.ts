@@ -12,7 +12,7 @@ export const serveHelp: Help<typeof serveCommand> = {
     host: '监听的接口（默认：127.0.0.1，仅限本机）',
     control: '在 127.0.0.1 的此端口以 HTTP POST 接收命令',
     controlHost: '改用此接口作为该端口的接口，用于容器；能访问它就能控制集群',
-    strict: '有性质被违反时以 1 退出；什么都没有发生或有步骤从未发生时以 3 退出',
+    strict: '什么都没有发生或有步骤从未发生时，也以 3 退出',
     json: '每行输出一个 JSON 对象',
   },
   examples: {
@@ -43,8 +43,8 @@ export const serveHelp: Help<typeof serveCommand> = {
   ],
   exitCodes: {
     0: '由 quit、输入结束或信号结束',
-    1: '配合 --strict：有性质被违反，或有预期未满足',
+    1: '有性质被违反，或有预期未满足',
     2: '输入有误，或端口被占用',
-    3: '配合 --strict：什么都没有发生，或有步骤、触发器从未发生',
+    3: '有内容无法检查；配合 --strict 时还包括什么都没有发生，或有步骤、触发器从未发生',
   },
 };

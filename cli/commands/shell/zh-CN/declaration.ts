@@ -8,7 +8,7 @@ export const shellHelp: Help<typeof shellCommand> = {
   options: {
     ...liveOptions,
     connect: '真实服务器；PATH 成为根节点',
-    strict: '有性质被违反时以 1 退出；什么都没有发生或有步骤从未发生时以 3 退出',
+    strict: '什么都没有发生或有步骤从未发生时，也以 3 退出',
   },
   examples: {
     'zablab shell': '三台模拟服务器；“help” 列出命令',
@@ -18,8 +18,8 @@ export const shellHelp: Help<typeof shellCommand> = {
   },
   exitCodes: {
     0: '所有命令都成功，或命令是逐条输入的',
-    1: '脚本中有命令失败，其余命令照常运行；配合 --strict 时还包括有性质被违反',
+    1: '脚本中有命令失败，其余命令照常运行；或有性质被违反',
     2: '选项有误，或没有服务器接受连接',
-    3: '配合 --strict：什么都没有发生，或有步骤、触发器从未发生',
+    3: '有内容无法检查；配合 --strict 时还包括什么都没有发生，或有步骤、触发器从未发生',
   },
 };

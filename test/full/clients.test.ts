@@ -100,6 +100,18 @@ describe.each(fixtures)('the fixture for $name', ({ name, packages, commands, pr
     expect(output).toContain('zablab: failed: "proposals are synced before their ACK" is violated');
   });
 
+  it('fails a test that has no verdict', () => {
+    const story =
+      'zablab: 3\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }, { at: 9h, pause: 1 }]\n';
+    writeFileSync(join(folder, 'late.yaml'), story);
+    const late = join(folder, 'late');
+    const script = `#!/bin/sh\nexec "${process.execPath}" "${binary}" serve --port 0 "${join(folder, 'late.yaml')}"\n`;
+    writeFileSync(late, script, { mode: 0o755 });
+    const { status, output } = run(commands.at(-1) ?? [], { ZABLAB: late });
+    expect(status).not.toBe(0);
+    expect(output).toMatch(/zablab: no verdict: .*never happened/);
+  });
+
   it('resets the ensemble of fuzz --exec, and sends it verbs', () => {
     const command = (commands.at(-1) ?? []).map((word) => `'${word}'`).join(' ');
     const { status, output } = run([

@@ -72,6 +72,8 @@ export interface PropertyDefinition<Ghost, State, Known = null, Also = null> {
   ): Finding | null;
   /** Of `eventually`: the virtual time by which something owed must have come true; Infinity while nothing is owed. */
   deadlineUs?(ghost: Ghost): number;
+  /** Of `eventually`: whether a fault keeps it from expecting anything at this moment. Only a property with this can be undecided. */
+  isOff?(ghost: Ghost, known: Readonly<Known>, also: Readonly<Also>): boolean;
   /** Of `eventually`: what shows that this time has passed; by default, only the time. */
   overdue?(ghost: Ghost): Finding;
   /** Frees what it knows of the time before a position that the protocol defines, in all copies of the ghost: see `Run.forget`. */
@@ -96,6 +98,7 @@ export interface Property<State> {
     also?: unknown,
   ): Finding | null;
   deadlineUs(ghost: unknown): number;
+  isOff?(ghost: unknown, known: unknown, also: unknown): boolean;
   overdue?(ghost: unknown): Finding;
   forget?(ghost: unknown, before: number): void;
 }
@@ -128,6 +131,8 @@ export interface PropertyVerdict {
   readonly held: boolean;
   /** How many cases it has judged, a violation included. 0: the run says nothing about it. */
   readonly exercised: number;
+  /** It has held so far. `excused`: a fault has turned it off. `waiting`: a deadline is still to come. */
+  readonly undecided?: 'excused' | 'waiting';
   /** What decided it, if something did, and when. */
   readonly found: { readonly finding: Finding; readonly event: number; readonly atUs: number } | null;
 }

@@ -71,10 +71,11 @@ export const english = {
   'end.early': (p: { at: string }) => `the run ends at ${p.at}, before the servers have settled`,
   'end.restless': (p: { at: string }) => `the servers still keep changing at ${p.at}, where the run ends`,
   'checks.label': () => 'checks',
-  'checks.counts': (p: { met: number; held: number; reached: number }) =>
+  'checks.counts': (p: { met: number; held: number; undecided: number; reached: number }) =>
     [
       ...(p.met === 0 ? [] : [`${count(p.met, 'expectation')} met`]),
       `${count(p.held, 'property', 'properties')} held`,
+      ...(p.undecided === 0 ? [] : [`${p.undecided} undecided`]),
       ...(p.reached === 0 ? [] : [`${count(p.reached, 'coverage goal')} reached`]),
     ].join(', '),
   'next.long': (p: { lines: number }) => `shows ${count(p.lines, 'more decision')}`,

@@ -56,10 +56,12 @@ export const english = {
   'run.events': () => 'events',
   'run.broken': (p: { sentence: string }) => `violated. The property requires: ${p.sentence}`,
   'run.brokenAsExpected': () => 'violated, as this story expects',
-  'run.held': (p: { held: number; notExercised: number }) =>
-    `${p.held} held${p.notExercised === 0 ? '' : `, ${p.notExercised} had nothing to check`}`,
+  'run.held': (p: { held: number; notExercised: number; undecided: number }) =>
+    `${p.held} held${p.undecided === 0 ? '' : `, ${p.undecided} undecided`}${p.notExercised === 0 ? '' : `, ${p.notExercised} had nothing to check`}`,
   'result.violated': () => 'violated',
   'result.held': (p: { cases: number }) => `held in ${grouped(p.cases)} ${p.cases === 1 ? 'case' : 'cases'}`,
+  'result.excused': () => 'undecided, since faults at the end leave nothing to expect',
+  'result.waiting': () => 'undecided, since the run ends before its deadline',
   'result.notExercised': () => 'nothing to check',
   'run.reached': (p: { names: string }) => `reached: ${p.names}`,
   'run.notReached': (p: { names: string }) => `not reached in this run: ${p.names}`,

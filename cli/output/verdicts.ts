@@ -59,6 +59,7 @@ export function countsText(
   const counts = {
     met: expectations.filter(({ met, unjudged }) => met && unjudged === null).length,
     held: byResult(properties).held.length,
+    undecided: undecidedCount(properties),
     reached: properties.filter(({ mood, held }) => mood === 'sometimes' && held).length,
   };
   return `${isOk ? paint.green(YES) : NEUTRAL} ${context.text(answerMessage('checks.counts', counts))}`;
@@ -100,7 +101,7 @@ export function heldTexts(
   const summary = `${held.length === 0 ? NEUTRAL : paint.green(YES)} ${heldSummary(verdicts, context)}`;
   if (!isDetailed) return [summary];
   const lines = [...held, ...notExercised].map((verdict) => {
-    const mark = verdict.exercised === 0 ? NEUTRAL : paint.green(YES);
+    const mark = held.includes(verdict) ? paint.green(YES) : NEUTRAL;
     return `${mark} ${resultText(verdict, context)}`;
   });
   return [summary, ...lines];
@@ -109,12 +110,17 @@ export function heldTexts(
 /** @returns "14 held, 23 not exercised". */
 export function heldSummary(verdicts: readonly CountedVerdict[], context: Context): string {
   const { held, notExercised } = byResult(verdicts);
-  return context.text(runMessage('run.held', { held: held.length, notExercised: notExercised.length }));
+  const undecided = undecidedCount(notExercised);
+  const counts = { held: held.length, notExercised: notExercised.length - undecided, undecided };
+  return context.text(runMessage('run.held', counts));
 }
+
+const undecidedCount = (verdicts: readonly CountedVerdict[]): number =>
+  verdicts.filter(({ undecided }) => undecided !== undefined).length;
 
 /** @returns The name of a property and its result: "integrity: held in 3 cases". */
 export function resultText(verdict: CountedVerdict, context: Context): string {
-  const kind = propertyResult(verdict);
+  const kind = verdict.undecided ?? propertyResult(verdict);
   const result =
     kind === 'held' ? runMessage('result.held', { cases: verdict.exercised }) : runMessage(`result.${kind}`);
   return fullName(verdict.name, context) + because(context.text(result), context);

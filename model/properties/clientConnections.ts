@@ -23,13 +23,16 @@ import type { Request } from '../znodes/requests/request.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { check, type PropertyRecord } from './record.ts';
 
+/** A client outside can take over the session of any other. */
+const OUTSIDE = 'outside';
+
 interface Ghost {
   /** How often each server has begun to serve: 1, or 2 for more. */
   readonly roles: ByProcess<number>;
   /** Sessions that have had another connection, and processes of stories that have sent a request that ends one. */
   excused: SharedMap<true>;
-  /** A fault has hit the connections of clients, or a size limit one of them. Nothing is said about lost connections from then on. */
-  isDisturbed: boolean;
+  /** The clients and servers whose connections a fault or a size limit has hit, and `OUTSIDE` once a client outside has come. */
+  disturbed: SharedMap<true>;
 }
 
 /**
@@ -63,8 +66,8 @@ export const connectionsEndForAReason = {
       'fault',
       'linkCut',
     ],
-    init: () => ({ roles: [], excused: SharedMap.empty(), isDisturbed: false }),
-    copy: ({ roles, excused, isDisturbed }) => ({ roles: roles.slice(), excused, isDisturbed }),
+    init: () => ({ roles: [], excused: SharedMap.empty(), disturbed: SharedMap.empty() }),
+    copy: ({ roles, excused, disturbed }) => ({ roles: roles.slice(), excused, disturbed }),
     knows: requests,
     observe(ghost, seen, states, view) {
       const { kind, process, data } = seen;
@@ -94,16 +97,16 @@ export const connectionsEndForAReason = {
             ? null
             : judgeLoss(ghost, (data as Of<'clientFails'>).server, null, seen, states);
         case 'fault':
-          if (!ghost.isDisturbed) noteFault(ghost, data as Fault, states);
+          noteFault(ghost, data as Fault, states);
           return null;
         case 'linkCut': {
           const { from, to } = data as { readonly from: ProcessId; readonly to: ProcessId };
-          ghost.isDisturbed ||= isClient(from, states) || isClient(to, states);
+          for (const id of [from, to]) if (isClient(id, states)) noteDisturbed(ghost, id);
           return null;
         }
         default: {
           const { size, max } = data as Of<'limitExceeded'>;
-          ghost.isDisturbed = true;
+          noteDisturbed(ghost, process);
           return size > max ? null : { rows: [seen.row], values: { server: process, why: 'closed' } };
         }
       }
@@ -175,15 +178,20 @@ function noteFault(ghost: Ghost, fault: Fault, states: ProcessStates<ZabProcess>
     const command = fault.command as ClientCommand;
     if (command.do === 'ask' && command.requests.some(({ type }) => CLOSING.includes(type)))
       ghost.excused = ghost.excused.set(String(fault.process), true);
-    ghost.isDisturbed ||= command.do === 'relay' || disturbanceIn(fault) !== null;
+    if (command.do === 'relay') noteDisturbed(ghost, OUTSIDE);
+    else if (disturbanceIn(fault) !== null) noteDisturbed(ghost, fault.process);
     return;
   }
-  if (fault.kind === 'move') ghost.isDisturbed = true;
+  if (fault.kind === 'move') noteDisturbed(ghost, fault.process);
   // Cuts have rows of their own.
   else if (['messages', 'connections', 'speed'].includes(hindranceOf(fault)) || 'port' in fault)
-    ghost.isDisturbed ||= targetsIn(fault).some(
-      (target) => typeof target === 'number' && isClient(target, states),
-    );
+    for (const target of targetsIn(fault))
+      if (typeof target === 'number' && isClient(target, states)) noteDisturbed(ghost, target);
+}
+
+function noteDisturbed(ghost: Ghost, who: ProcessId | string): void {
+  if (ghost.disturbed.get(String(who)) === undefined)
+    ghost.disturbed = ghost.disturbed.set(String(who), true);
 }
 
 function onSessionChanged(
@@ -202,13 +210,14 @@ function onSessionChanged(
 
 /** @param session - Null for `write` and `read` steps. */
 function judgeLoss(
-  { isDisturbed, roles }: Ghost,
+  { disturbed, roles }: Ghost,
   id: ProcessId,
   session: string | null,
   { process, row }: SeenObservation,
   states: ProcessStates<ZabProcess>,
 ): Finding | null {
   const server = asServer(states.stateOf(id));
+  const isDisturbed = [OUTSIDE, id, process].some((who) => disturbed.get(String(who)) === true);
   if (isDisturbed || server === null) return null;
   // A role ends with all its connections, and a client can learn that much later.
   if (!isServing(server) || roles[id] !== 1 || server.syncProcessor.isBroken) return HELD;

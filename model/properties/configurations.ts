@@ -3,7 +3,7 @@
  *
  * Source: Shraer, Reed, Malkhi and Junqueira, "Dynamic Reconfiguration of Primary/Backup Clusters"; `QuorumPeer.processReconfig`.
  */
-import { type DiskFault, HELD, type Knowledge } from '../../sim/index.ts';
+import { type DiskFault, HELD, type Knowledge, type ProcessId, type ProcessStates } from '../../sim/index.ts';
 import { isSetBack } from '../../sim/faults/fault.ts';
 import { keepsFiles } from '../protocol/membership/files.ts';
 import { hasSameMembers, type Membership } from '../configuration/membership.ts';
@@ -11,7 +11,9 @@ import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import { counterOf, type Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
-import { DISTURBING, isDisturbance, type QuietTail, quietTail, recoveryBoundMs } from './quietTail.ts';
+import { countsAsVoter } from './calmServers.ts';
+import { bearableUs, isFast, stretchOf, worksWithin } from './hindrances.ts';
+import { changesQuiet, OF_QUIET, type QuietTail, quietTail, recoveryBoundMs } from './quietTail.ts';
 import { isQuorum, pendingAt } from './reference/quorums.ts';
 import { check, type PropertyRecord, statelessCheck } from './record.ts';
 
@@ -293,8 +295,32 @@ export const noCommitAfterHandOver = {
 } as const satisfies PropertyRecord;
 
 interface Deadline {
+  sinceUs: number;
   deadlineUs: number;
   leader: number;
+  /** A change is pending, and a fault may be the reason. */
+  isExcused: boolean;
+}
+
+/** A voter that is slow can leave and come back between two ticks of its leader, without end. One that is gone cannot. */
+function isChangeHindered(
+  leader: Readonly<Server>,
+  { calm }: Readonly<QuietTail>,
+  states: ProcessStates<ZabProcess>,
+): boolean {
+  const { id, config } = leader;
+  if (calm?.includes(id) === true) return false;
+  const isSlow = (voter: ProcessId): boolean =>
+    !worksWithin(bearableUs(config), voter, states) ||
+    (voter !== id && !(isFast(id, voter, config, states) && isFast(voter, id, config, states)));
+  const isThere = (voter: ProcessId): boolean =>
+    states.stateOf(voter) !== null && states.isLinked(id, voter) && states.isLinked(voter, id);
+  return (
+    states.isPaused(id) ||
+    states.servers.some(
+      (voter) => (voter === id || (countsAsVoter(leader, voter) && isThere(voter))) && isSlow(voter),
+    )
+  );
 }
 
 /** Unlike the other properties of liveness, it does not need a quorum: a leader without one must step down (ZOOKEEPER-1699). */
@@ -306,25 +332,36 @@ export const changeEnds = {
   harm: 'stuck',
   damage: 'Leader {leader} still leads with a pending configuration at {deadlineUs}',
   check: check<Deadline, QuietTail>({
-    watches: [...DISTURBING, 'steppedDown'],
-    init: () => ({ deadlineUs: Number.POSITIVE_INFINITY, leader: 0 }),
-    copy: ({ deadlineUs, leader }) => ({ deadlineUs, leader }),
+    watches: OF_QUIET,
+    init: () => ({ sinceUs: 0, deadlineUs: Number.POSITIVE_INFINITY, leader: 0, isExcused: false }),
+    copy: ({ sinceUs, deadlineUs, leader, isExcused }) => ({ sinceUs, deadlineUs, leader, isExcused }),
     knows: quietTail,
-    observe(ghost, seen, states, { slow, held, sinceUs }) {
+    observe(ghost, seen, states, quiet) {
       const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
-      if (seen.kind === 'fault' && !isDisturbance(seen)) return null;
+      if (seen.kind !== 'steppedDown' && !changesQuiet(seen, quiet)) return null;
+      const before = wasOwed ? ghost.leader : null;
       ghost.deadlineUs = Number.POSITIVE_INFINITY;
+      ghost.isExcused = false;
       for (const id of states.servers) {
         const server = asServer(states.stateOf(id));
         if (server?.role.kind !== 'leading' || server.role.step !== 'broadcast' || pendingAt(server) === null)
           continue;
-        if (!keepsFiles(server) || states.isPaused(id) || slow.length + held.length > 0) continue;
-        ghost.deadlineUs = Math.max(sinceUs, seen.atUs) + recoveryBoundMs(server.config) * 1_000;
+        if (!keepsFiles(server)) continue;
+        if (isChangeHindered(server, quiet, states)) {
+          ghost.isExcused = true;
+          continue;
+        }
+        const isCalm = quiet.calm?.includes(id) === true;
+        if (id !== before) ghost.sinceUs = isCalm ? seen.atUs : quiet.sinceUs;
+        const boundUs =
+          recoveryBoundMs(server.config) * 1_000 * Math.max(quiet.stretch, stretchOf(id, states));
+        ghost.deadlineUs = Math.max(ghost.sinceUs, quiet.quorumSinceUs) + Math.ceil(boundUs);
         ghost.leader = id;
       }
       return wasOwed && (seen.kind === 'configurationActivated' || seen.kind === 'steppedDown') ? HELD : null;
     },
     deadlineUs: ({ deadlineUs }) => deadlineUs,
+    isOff: ({ isExcused }) => isExcused,
     overdue: ({ leader, deadlineUs }) => ({ rows: [], values: { leader, deadlineUs } }),
   }),
 } as const satisfies PropertyRecord;

@@ -43,7 +43,7 @@ export function unfoundedExcuse(
 ): Finding | null {
   if (causes.excusable.includes(process)) return null;
   const server = asServer(states.stateOf(process));
-  if (kind === 'diskFault' && diskHindranceOf(data as DiskFault) !== 'data') return null;
+  if (kind === 'diskFault' && !hasLostData(data as DiskFault)) return null;
   if (kind === 'diskFault' || (kind === 'recovered' && server !== null && isAnyOn(server.config))) {
     causes.excusable = [...causes.excusable, process].sort((a, b) => a - b);
     return null;
@@ -66,6 +66,9 @@ export function unfoundedExcuse(
   const what = { steppedDown: 'givesUp', learnerDropped: 'drops', leaderLost: 'excuse' }[kind];
   return { rows: [row], values: { server: process, guard: 'excuse', what: what ?? kind, peer } };
 }
+
+/** A disk that ignores syncs loses nothing until the power fails, which has a row `revert`. */
+const hasLostData = (fault: DiskFault): boolean => diskHindranceOf(fault) === 'data' && fault.kind !== 'lie';
 
 function mayRefuse(
   { synchronizing }: Causes,

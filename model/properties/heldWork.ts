@@ -3,6 +3,7 @@ import type { Finding, ProcessStates, SeenObservation } from '../../sim/index.ts
 import { requestOf } from '../client/outcomes/replies.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import { isInError, isServing } from '../server/serving.ts';
+import { isNear } from './nearClients.ts';
 import type { QuietTail } from './quietTail.ts';
 
 /** The oldest proposal of a leader, or the oldest request that waits at a server. */
@@ -33,9 +34,10 @@ function oldestAt({ role, pipeline }: Readonly<Server>): Work['key'] | undefined
 export function workAt(
   before: readonly Work[],
   { process, atUs }: SeenObservation,
-  { calm }: Readonly<QuietTail>,
+  quiet: Readonly<QuietTail>,
   states: ProcessStates<ZabProcess>,
 ): readonly Work[] {
+  const { calm } = quiet;
   if (calm?.includes(process) !== true) return before;
   let all = NO_WORK;
   for (const id of calm) {
@@ -43,10 +45,19 @@ export function workAt(
     const key = server === null ? undefined : oldestAt(server);
     if (server === null || key === undefined || !isServing(server) || isInError(server)) continue;
     const known = before.find((one) => one.server === id && one.key === key);
-    all = [...all, { server: id, key, sinceUs: known?.sinceUs ?? atUs, isHeld: known !== undefined }];
+    const sinceUs = known?.sinceUs ?? Math.max(atUs, owedSinceUs(key, quiet));
+    all = [...all, { server: id, key, sinceUs, isHeld: known !== undefined }];
   }
   return all;
 }
+
+/** A proposal depends only on the quorum of its leader. */
+const owedSinceUs = (key: Work['key'], quiet: Readonly<QuietTail>): number =>
+  typeof key === 'number' ? quiet.quorumSinceUs : quiet.calmSinceUs;
+
+/** @returns The work that no disturbance has hit since it began. */
+export const undisturbed = (all: readonly Work[], quiet: Readonly<QuietTail>): readonly Work[] =>
+  all.length === 0 ? all : all.filter(({ key, sinceUs }) => sinceUs > owedSinceUs(key, quiet));
 
 export const longestHeld = (all: readonly Work[]): Work | undefined =>
   all.length === 0 ? undefined : all.filter(({ isHeld }) => isHeld).sort((a, b) => a.sinceUs - b.sinceUs)[0];
@@ -66,16 +77,12 @@ export interface Opening {
 /** @param seen - A row `command`. @returns Null unless its client has just begun to connect to a calm server. */
 export function openingIn(
   { process, atUs, data }: SeenObservation,
-  { calm }: Readonly<QuietTail>,
+  quiet: Readonly<QuietTail>,
   states: ProcessStates<ZabProcess>,
 ): Opening | null {
   const client = states.stateOf(process);
   if (client?.kind !== 'client' || client.isConnected || client.faults !== null) return null;
   const { command, server = null } = client.task ?? {};
   if (command !== (data as { readonly command: unknown }).command || server === null) return null;
-  const isClear =
-    states.isLinked(process, server) &&
-    states.isLinked(server, process) &&
-    !states.isHindered(process, server);
-  return isClear && calm?.includes(server) === true ? { client: process, server, sinceUs: atUs } : null;
+  return isNear({ process, server }, quiet, states) ? { client: process, server, sinceUs: atUs } : null;
 }

@@ -1,9 +1,18 @@
 import { HELD, type ProcessStates } from '../../sim/index.ts';
 import { isStandalone, type ZabProcess } from '../server/server.ts';
-import { DISTURBING, establishedLeader, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
+import {
+  changesQuiet,
+  establishedLeader,
+  OF_QUIET,
+  owesNothing,
+  type QuietTail,
+  quietTail,
+} from './quietTail.ts';
 import { check, type PropertyRecord } from './record.ts';
 
 interface Ghost {
+  /** Since when the state is missing. */
+  sinceUs: number;
   deadlineUs: number;
   servers: QuietTail['calm'];
 }
@@ -13,11 +22,12 @@ export const dueWhenCalm = (
   isReached: (quiet: Readonly<QuietTail>, states: ProcessStates<ZabProcess>) => boolean,
 ) =>
   check<Ghost, QuietTail>({
-    watches: [...DISTURBING, 'stateChanged', 'leaderActive', 'learnerActive', 'steppedDown', 'leaderLost'],
-    init: () => ({ deadlineUs: Number.POSITIVE_INFINITY, servers: null }),
-    copy: ({ deadlineUs, servers }) => ({ deadlineUs, servers }),
+    watches: OF_QUIET,
+    init: () => ({ sinceUs: 0, deadlineUs: Number.POSITIVE_INFINITY, servers: null }),
+    copy: ({ sinceUs, deadlineUs, servers }) => ({ sinceUs, deadlineUs, servers }),
     knows: quietTail,
     observe(ghost, seen, states, quiet) {
+      if (seen.kind === 'connectionEstablished' && !changesQuiet(seen, quiet)) return null;
       const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
       if (quiet.calm === null || isStandalone(states.stateOf(quiet.calm[0] ?? 0))) {
         ghost.deadlineUs = Number.POSITIVE_INFINITY;
@@ -28,11 +38,15 @@ export const dueWhenCalm = (
         return wasOwed ? HELD : null;
       }
       ghost.servers = quiet.calm;
-      if (!wasOwed || isDisturbance(seen))
-        ghost.deadlineUs = Math.max(seen.atUs, quiet.sinceUs) + quiet.boundUs;
+      // Time that has passed on a slower clock is not counted again by a faster one.
+      const beforeUs = wasOwed ? ghost.deadlineUs : 0;
+      if (!wasOwed) ghost.sinceUs = seen.atUs;
+      const sinceUs = Math.max(ghost.sinceUs, quiet.quorumSinceUs);
+      ghost.deadlineUs = Math.max(beforeUs, sinceUs + Math.ceil(quiet.boundUs * quiet.stretch));
       return null;
     },
     deadlineUs: ({ deadlineUs }) => deadlineUs,
+    isOff: (_, quiet) => owesNothing(quiet),
     overdue: ({ servers, deadlineUs }) => ({ rows: [], values: { servers, deadlineUs } }),
   });
 

@@ -5,14 +5,12 @@
  * Source: "Sessions" of ZooKeeper's Programmer's Guide.
  */
 import {
-  type Fault,
   HELD,
   type ProcessId,
   type ProcessStates,
   type SeenObservation,
   SharedMap,
 } from '../../sim/index.ts';
-import { disturbanceIn } from '../client/faults/clientFault.ts';
 import {
   type Caller,
   ofSession,
@@ -22,8 +20,9 @@ import {
 } from '../client/outcomes/requests.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
+import { lossPpmOf, stretchOf } from './hindrances.ts';
 import { isNear } from './nearClients.ts';
-import { type QuietTail, quietTail } from './quietTail.ts';
+import { isSteady, type QuietTail, quietTail } from './quietTail.ts';
 import { check, type PropertyRecord } from './record.ts';
 
 /** Since when a client has sent something at least every half timeout, and when it last did. The pings of stories are no rows. */
@@ -37,14 +36,8 @@ interface Activity {
 interface Ghost {
   /** Those that are connected. */
   clients: SharedMap<Activity>;
-  /** Processes whose timeouts are not those of the others. */
-  wrongClocks: readonly ProcessId[];
-  /** When packets of a client may last have been lost or held. Its connection can stall long after that. */
-  stalledUs: number;
-  isHeld: boolean;
 }
 
-const TRUE_RATE_PPM = 1_000_000;
 /** A ping and its report cross two links, each within this part of the timeout. */
 const PART_OF_TIMEOUT = 20;
 
@@ -56,25 +49,14 @@ export const liveSessionsStay = {
   harm: 'clients',
   damage: 'Server {server} ends the session of client {client}, which is still connected',
   check: check<Ghost, Requests, QuietTail>({
-    watches: [
-      'sessionChanged',
-      'relayed',
-      'relayClosed',
-      'command',
-      'sessionExpired',
-      'clockChange',
-      'fault',
-      'linkCut',
-    ],
-    init: () => ({ clients: SharedMap.empty(), wrongClocks: [], stalledUs: -1, isHeld: false }),
+    watches: ['sessionChanged', 'relayed', 'relayClosed', 'command', 'sessionExpired'],
+    init: () => ({ clients: SharedMap.empty() }),
     copy: (ghost) => ({ ...ghost }),
     knows: requests,
     alsoKnows: quietTail,
     observe(ghost, seen, states, view, quiet) {
       const { kind, process, atUs, row, data } = seen;
-      if (kind === 'clockChange' || kind === 'fault' || kind === 'linkCut')
-        noteFault(ghost, seen, quiet, states);
-      else if (kind !== 'sessionExpired') for (const event of view.latest) noteActivity(ghost, event, atUs);
+      if (kind !== 'sessionExpired') for (const event of view.latest) noteActivity(ghost, event, atUs);
       else {
         const expiry = data as Extract<SessionObservation, { readonly kind: 'sessionExpired' }>;
         if ('isForced' in expiry) return null;
@@ -111,34 +93,9 @@ function noteActivity(ghost: Ghost, event: RequestEvent, atUs: number): void {
   }
 }
 
-function noteFault(
-  ghost: Ghost,
-  { kind, process, atUs, data }: SeenObservation,
-  { held }: Readonly<QuietTail>,
-  states: ProcessStates<ZabProcess>,
-): void {
-  if (kind === 'clockChange') {
-    const { ratePpm = TRUE_RATE_PPM, jumpUs } = data as {
-      readonly ratePpm?: number;
-      readonly jumpUs?: number;
-    };
-    const mindsJump = jumpUs !== 0 && asServer(states.stateOf(process))?.release.waitsByWallClock === true;
-    if ((ratePpm !== TRUE_RATE_PPM || mindsJump) && !ghost.wrongClocks.includes(process))
-      ghost.wrongClocks = [...ghost.wrongClocks, process];
-  } else if (kind === 'linkCut') {
-    const { from, to } = data as { readonly from: ProcessId; readonly to: ProcessId };
-    if (states.stateOf(from)?.kind === 'client' || states.stateOf(to)?.kind === 'client')
-      ghost.stalledUs = atUs;
-  } else {
-    const isRejoined = disturbanceIn(data as Fault)?.fault.kind === 'rejoin';
-    if (isRejoined || ghost.isHeld || held.length > 0) ghost.stalledUs = atUs;
-    ghost.isHeld = held.length > 0;
-  }
-}
-
 /** @returns Whether the server that expires a session in this row must have heard of its client within the timeout. */
 function isHeard(
-  { clients, wrongClocks, stalledUs }: Ghost,
+  { clients }: Ghost,
   caller: Caller,
   { process: leader, atUs }: SeenObservation,
   quiet: Readonly<QuietTail>,
@@ -147,11 +104,12 @@ function isHeard(
   const { id, client, process, connectedUs } = caller;
   const activity = clients.get(String(client));
   const server = asServer(states.stateOf(caller.server));
-  if (activity?.caller !== id || server === null || connectedUs === null || connectedUs <= stalledUs)
-    return false;
+  if (activity?.caller !== id || server === null || connectedUs === null) return false;
   if (!isNear(caller, quiet, states) || !reportsTo(server, leader) || quiet.calm?.includes(leader) !== true)
     return false;
-  if ([process, server.id, leader].some((one) => wrongClocks.includes(one))) return false;
+  if (stretchOf(process, states) !== 1 || lossPpmOf(process, server.id, states) > 0) return false;
+  if ([server.id, leader].some((one) => !isSteady(one, atUs, quiet) || quiet.held.includes(one)))
+    return false;
   const { tickTime, syncLimit } = (asServer(states.stateOf(leader)) ?? server).config;
   const timeoutUs = activity.timeoutMs * 1_000;
   const latencyUs = Math.max(

@@ -1,25 +1,25 @@
-/** Clients to which something is owed once faults have ended. */
+/** Clients to which something is owed at this moment. */
 import type { ProcessStates } from '../../sim/index.ts';
+import { isObstructed, worldOf } from '../../sim/network/obstructions.ts';
 import type { Caller } from '../client/outcomes/requests.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
+import { hasFault, isFast, STRETCH_MAX, stretchOf } from './hindrances.ts';
 import type { QuietTail } from './quietTail.ts';
-import { bearableUs } from './slowServers.ts';
 
-/** @returns Whether a client runs, and has a fast link in both directions to a server that is left to itself. */
+/** @returns Whether a client runs, is not isolated, and has a fast link in both directions to a calm server. */
 export function isNear(
-  { process, server }: Caller,
-  { calm, slow, held }: Readonly<QuietTail>,
+  { process, server }: Pick<Caller, 'process' | 'server'>,
+  { calm }: Readonly<QuietTail>,
   states: ProcessStates<ZabProcess>,
 ): boolean {
-  if (calm?.includes(server) !== true || states.stateOf(process) === null || states.isPaused(process))
-    return false;
-  if (slow.includes(process) || held.includes(process)) return false;
-  const client = states.stateOf(process);
-  if (client?.kind === 'client' && (client.faults?.isolations.length ?? 0) > 0) return false;
-  const limitUs = bearableUs(asServer(states.stateOf(server)));
+  const config = calm?.includes(server) === true ? asServer(states.stateOf(server))?.config : undefined;
+  if (config === undefined || states.stateOf(process) === null || states.isPaused(process)) return false;
   return (
-    states.isLinked(process, server) &&
-    states.isLinked(server, process) &&
-    Math.max(states.latencyBoundUs(process, server), states.latencyBoundUs(server, process)) <= limitUs
+    !hasFault('command', process, states) &&
+    stretchOf(process, states) <= STRETCH_MAX &&
+    isFast(process, server, config, states) &&
+    isFast(server, process, config, states) &&
+    !states.isHindered(process, server) &&
+    !isObstructed(worldOf(states), process, server)
   );
 }

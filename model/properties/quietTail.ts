@@ -1,213 +1,263 @@
 /**
- * When faults have ended: since when, which servers are left to themselves, and how long they may take.
- *
- * Owed is something only to servers that all see each other, are seen by no other server, and are fast enough: ZooKeeper promises nothing
- * where some see each other and others do not, for one of them may call the rest to elections without end.
+ * Which servers owe progress, since when, and how long they may take. A fault excuses a wait only while the fault, or work that it has
+ * delayed, lasts, and only if it hits those that the wait depends on.
  */
 import type { Fault, Knowledge, ProcessId, ProcessStates, SeenObservation, Target } from '../../sim/index.ts';
-import { targetsIn } from '../../sim/faults/targets.ts';
-import { disturbanceIn, type StallCommand } from '../client/faults/clientFault.ts';
-import type { Configuration } from '../configuration/configuration.ts';
-import { isStoppedByDamage } from '../server/database/damage.ts';
-import { asServer, type Server, type ZabProcess } from '../server/server.ts';
-import { isJointQuorum, isQuorum } from './reference/quorums.ts';
-import { bearableUs, slowedBy } from './slowServers.ts';
-import { isLag } from '../server/vocabulary.ts';
 import { equalValues } from '../../sim/data/equalValues.ts';
 import { mapped } from '../../sim/data/mapped.ts';
-import { allInForce } from '../../sim/faults/inForce.ts';
-import { hasBadAddress } from '../server/binding.ts';
+import { faultsOf } from '../../sim/faults/inForce.ts';
+import { underWayUntilUs } from '../../sim/faults/settle.ts';
+import { isObstructed, worldOf } from '../../sim/network/obstructions.ts';
+import type { Configuration } from '../configuration/configuration.ts';
+import { asServer, type Server, type ZabProcess } from '../server/server.ts';
+import { calmServers, countsAsVoter, isEstablished } from './calmServers.ts';
+import {
+  changesPace,
+  DISTURBING,
+  isDisturbance,
+  namedIn,
+  onlyClientIn,
+  REGROUPING,
+  strikes,
+} from './disturbances.ts';
+import { bearableUs, harmlessUs, hasFault, lagUsOf, stretchOf, worksWithin } from './hindrances.ts';
+import { isJointQuorum, isQuorum } from './reference/quorums.ts';
 
-/** What disturbs: faults, links that flap, processes that end themselves or stop voting; and starts, for whom to count on is known once they have read their disks; and other quorums. */
-export const DISTURBING = [
-  'fault',
-  'linkCut',
-  'linkHeal',
-  'retransmitted',
-  'exit',
-  'logUnreadable',
-  'recovered',
-  'configurationSeen',
-  'configurationActivated',
-] as const;
+type States = ProcessStates<ZabProcess>;
 
+/** The rows with which the quiet tail can change. */
+export const OF_QUIET = [...DISTURBING, ...REGROUPING] as const;
+
+/** Times are in microseconds. Each `since` is in the future while work that a fault has delayed is under way. */
 export interface QuietTail {
-  /** Time of the last disturbance, in microseconds; where that settled the servers, when the last of what was slow before has come. */
+  /** The last disturbance of any process. */
   sinceUs: number;
-  /** Servers that have ever been slow, and were not settled since: what they do, or did then, may take longer than the bound knows. */
-  slow: readonly ProcessId[];
-  /** Servers whose names have ever failed to resolve, and were not settled since: others remember a failed lookup. */
-  unresolved: readonly ProcessId[];
-  /** Those, and the processes whose messages a fault in force holds or loses. */
-  held: readonly ProcessId[];
-  /** The servers that are left to themselves and have a quorum; null: nothing is owed to anybody. */
+  /** The last one that has hit a calm server or a client. */
+  calmSinceUs: number;
+  /** The last one that has hit the leader, or servers that a quorum needs. */
+  quorumSinceUs: number;
+  /** When the last slow start ends. */
+  startedUs: number;
+  /** The servers that owe progress: see `calmServers`. Null: nothing is owed to anybody. */
   calm: readonly ProcessId[] | null;
-  /** How long they may take until a leader is established, in microseconds. */
+  isWhole: boolean;
+  /** How long they may take until a leader is established, by their own clocks. */
   boundUs: number;
+  /** How many times longer that is by the slowest of their clocks. */
+  stretch: number;
+  /** How late one of them may apply a commit. */
+  lagUs: number;
+  /** Servers that cannot keep single timeouts at this moment, although they may be calm. */
+  slow: readonly ProcessId[];
+  /** Likewise, processes whose messages a fault holds or loses. */
+  held: readonly ProcessId[];
+  /** Servers that wait by the wall clock, and until when its jumps can change their waits. */
+  jumps: readonly { readonly server: ProcessId; readonly untilUs: number }[];
+  /** The last row that was a disturbance, or has changed the calm servers. */
+  changedRow: number;
   /** Number of the event of the last disturbance. */
   disturbedIn: number;
   /** The client that it concerns, if it has changed nothing for any other process. */
   onlyClient: ProcessId | null;
 }
 
-/** With each disturbance the quiet begins again. */
+const NONE: readonly never[] = [];
+
 export const quietTail: Knowledge<QuietTail, ZabProcess> = {
-  watches: DISTURBING,
+  watches: OF_QUIET,
   init: () => ({
     sinceUs: 0,
-    slow: [],
-    unresolved: [],
-    held: [],
+    calmSinceUs: 0,
+    quorumSinceUs: 0,
+    startedUs: 0,
     calm: null,
+    isWhole: false,
     boundUs: 0,
+    stretch: 1,
+    lagUs: 0,
+    slow: NONE,
+    held: NONE,
+    jumps: NONE,
+    changedRow: -1,
     disturbedIn: -1,
     onlyClient: null,
   }),
-  copy: ({ sinceUs, slow, unresolved, held, calm, boundUs, disturbedIn, onlyClient }) => ({
-    sinceUs,
-    slow,
-    unresolved,
-    held,
-    calm,
-    boundUs,
-    disturbedIn,
-    onlyClient,
-  }),
+  copy: (tail) => ({ ...tail }),
   note(tail, seen, states, event) {
-    if (!isDisturbance(seen)) return;
-    tail.onlyClient = onlyClientIn(seen, states);
-    // A partition has a row for each link. All rows of an event are seen after it, so the first is enough.
-    if (event === tail.disturbedIn && seen.kind !== 'fault') return;
-    tail.disturbedIn = event ?? -1;
-    if (seen.kind === 'fault') {
-      const fault = seen.data as Fault;
-      noteSlowness(tail, fault, states);
-      // A start may take longer than the settings of its ensemble say.
-      const { startupMs = 0 } = ('argument' in fault ? Object(fault.argument) : {}) as { startupMs?: number };
-      tail.sinceUs = Math.max(tail.sinceUs, seen.atUs + startupMs * 1_000);
-      if (fault.kind === 'settle') noteSettled(tail, fault.processes, states);
-      // Tuned: thousands of clients may be killed or paused, which holds no message.
-      if (fault.kind !== 'kill' && fault.kind !== 'pause') tail.held = tail.unresolved.concat(heldIn(states));
-    }
-    tail.sinceUs = Math.max(tail.sinceUs, seen.atUs);
-    const calm = calmServers(tail, states);
-    const before = tail.calm;
-    tail.calm = calm === null ? null : mapped(calm, ({ id }) => id);
-    if (!equalValues(before, tail.calm)) tail.onlyClient = null;
-    tail.boundUs = (calm ?? []).reduce(
-      (us, { config }) => Math.max(us, (recoveryBoundMs(config) + config.process.followerLagMs) * 1_000),
-      0,
-    );
+    if (isDisturbance(seen)) noteDisturbance(tail, seen, states, event);
+    else if (seen.kind !== 'fault' && mayRegroup(tail, seen.kind)) noteRegrouping(tail, seen, states);
   },
 };
 
-/** A fault of several links has a row for each of them, too. */
-function onlyClientIn(
-  { kind, data }: SeenObservation,
-  { servers }: ProcessStates<ZabProcess>,
-): ProcessId | null {
-  const { from, to } = data as { readonly from?: Target; readonly to?: Target };
-  const named = kind === 'fault' ? targetsIn(data as Fault) : [from, to];
-  const clients = named.filter((id) => typeof id !== 'number' || !servers.includes(id));
-  const [client] = clients;
-  return clients.length === 1 && named.length <= 2 && typeof client === 'number' ? client : null;
-}
+/** @returns Whether this row is a disturbance, or has changed the calm servers. */
+export const changesQuiet = ({ row }: SeenObservation, { changedRow }: Readonly<QuietTail>): boolean =>
+  row === changedRow;
 
-/** A request of a client is not a fault. */
-export const isDisturbance = ({ kind, data }: SeenObservation): boolean =>
-  kind === 'fault'
-    ? (data as Fault).kind !== 'command' || isAgainstClient(data as Fault) || isLag(data as Fault)
-    : DISTURBING.some((disturbing) => disturbing === kind);
+export const owesNothing = ({ calm }: Readonly<QuietTail>): boolean => calm === null;
 
-function isAgainstClient(fault: Fault): boolean {
-  const kind = disturbanceIn(fault)?.fault.kind;
-  const command = fault.kind === 'command' ? (fault.command as Partial<StallCommand> | null) : null;
-  return kind === 'isolate' || kind === 'rejoin' || command?.do === 'stallLog';
-}
+/** @returns Whether each timeout of a server takes as long as its settings say, and no fault holds up its work. */
+export const isSteady = (id: ProcessId, atUs: number, { slow, jumps }: Readonly<QuietTail>): boolean =>
+  !slow.includes(id) && !jumps.some(({ server, untilUs }) => server === id && atUs <= untilUs);
 
-function noteSlowness(ghost: QuietTail, fault: Fault, states: ProcessStates<ZabProcess>): void {
-  const slowed = slowedBy(fault, states);
-  if (slowed.length > 0) ghost.slow = [...new Set([...ghost.slow, ...slowed])];
-  if (fault.kind === 'name' && typeof fault.process === 'number' && !ghost.unresolved.includes(fault.process))
-    ghost.unresolved = [...ghost.unresolved, fault.process];
-}
-
-/** What `heal` does not end. What was forgotten or moved can take minutes until a server notices. */
-const OF_MESSAGES = ['hold', 'loss', 'forget', 'move'] as const;
-
-const heldIn = (states: ProcessStates<ZabProcess>): readonly ProcessId[] =>
-  allInForce(states, OF_MESSAGES).flatMap(({ on }) =>
-    on.kind === 'move' ? on.process : [on.process, on.peer],
+function noteDisturbance(tail: QuietTail, seen: SeenObservation, states: States, event?: number): void {
+  const named = namedIn(seen);
+  const before = tail.calm;
+  const fault = seen.kind === 'fault' ? (seen.data as Fault) : null;
+  // A partition has a row for each link. All rows of an event are seen after it, so the first is enough.
+  if (fault !== null || event !== tail.disturbedIn) regroup(tail, states);
+  tail.disturbedIn = event ?? -1;
+  tail.changedRow = seen.row;
+  tail.onlyClient = before === tail.calm ? onlyClientIn(named, states) : null;
+  tail.sinceUs = Math.max(tail.sinceUs, seen.atUs);
+  if (fault !== null) noteDelays(tail, fault, seen.atUs, states);
+  const isDelayed = fault !== null && changesPace(fault) && hasDelayedWork(tail, seen.atUs, states);
+  const isOfLink = seen.kind !== 'fault' && named.length === 2;
+  // Without calm servers, nothing else shows that a link has changed.
+  const isStruck = strikes(seen) || (isOfLink && (before === null || tail.onlyClient !== null));
+  renew(
+    tail,
+    before,
+    isDelayed || isStruck ? hitAmong(named, fault, before, states) : NONE,
+    seen.atUs,
+    states,
   );
-
-function noteSettled(ghost: QuietTail, settled: readonly Target[], states: ProcessStates<ZabProcess>): void {
-  ghost.slow = ghost.slow.filter((id) => !settled.includes(id));
-  ghost.unresolved = ghost.unresolved.filter((id) => !settled.includes(id));
-  ghost.sinceUs = states.underWayUntilUs();
 }
 
-type Group = readonly Readonly<Server>[];
+/** Tuned: servers that nothing hinders stay calm until the next disturbance, and a new connection can only replace one that was stuck. */
+const mayRegroup = ({ isWhole, held }: QuietTail, kind: string): boolean =>
+  held.length > 0 || (!isWhole && kind !== 'connectionEstablished');
 
-function calmServers({ slow, held }: QuietTail, states: ProcessStates<ZabProcess>): Group | null {
-  const left: Readonly<Server>[] = [];
+function noteRegrouping(tail: QuietTail, { row, atUs }: SeenObservation, states: States): void {
+  const { calm, held, isWhole } = tail;
+  regroup(tail, states);
+  if (calm === tail.calm && isWhole === tail.isWhole && held.length === tail.held.length) return;
+  tail.sinceUs = Math.max(tail.sinceUs, atUs);
+  tail.changedRow = row;
+  tail.onlyClient = null;
+  renew(tail, calm, NONE, atUs, states);
+}
+
+/** `calm` stays the same list unless its servers change. */
+function regroup(tail: QuietTail, states: States): void {
+  const calm = calmServers(states);
+  const ids = calm === null ? null : mapped(calm.servers, ({ id }) => id);
+  if (!equalValues(ids, tail.calm)) tail.calm = ids;
+  tail.isWhole = calm?.isWhole ?? false;
+  tail.boundUs = 0;
+  tail.stretch = 1;
+  tail.lagUs = 0;
+  for (const server of calm?.servers ?? NONE) {
+    tail.boundUs = Math.max(tail.boundUs, recoveryBoundMs(server.config) * 1_000);
+    tail.stretch = Math.max(tail.stretch, stretchOf(server.id, states));
+    tail.lagUs = Math.max(tail.lagUs, lagUsOf(server, states));
+  }
+  tail.slow = states.servers.filter((id) => isSlow(id, states));
+  tail.held = heldIn(states);
+}
+
+function isSlow(id: ProcessId, states: States): boolean {
+  const server = asServer(states.stateOf(id));
+  return (
+    server !== null && (stretchOf(id, states) !== 1 || !worksWithin(harmlessUs(server.config), id, states))
+  );
+}
+
+function heldIn(states: States): readonly ProcessId[] {
+  const world = worldOf(states);
+  const held = new Set<ProcessId>();
+  const addIfObstructed = (from: ProcessId, to: ProcessId): void => {
+    if (states.stateOf(from) !== null && isObstructed(world, from, to)) held.add(from).add(to);
+  };
   for (const id of states.servers) {
-    const server = asServer(states.stateOf(id));
-    if (server !== null && !states.isPaused(id) && !isStoppedByDamage(server)) left.push(server);
-  }
-  const isSlow = ({ id, binding }: Readonly<Server>): boolean =>
-    slow.includes(id) || held.includes(id) || hasBadAddress(binding);
-  while (left.length > 0) {
-    const group = takeReachable(left, states);
-    if (!group.some(isSlow) && hasQuorum(group) && areAllNear(group, states)) return group;
-  }
-  return null;
-}
-
-/** A server whose `zoo.cfg` has a wrong address for another is as good as cut off from it. */
-function areAllNear(group: Group, states: ProcessStates<ZabProcess>): boolean {
-  return group.every((server) => {
-    const { id: from, config } = server;
-    const limitUs = bearableUs(server);
-    const isNear = (to: ProcessId): boolean =>
-      states.isLinked(from, to) &&
-      !states.isHindered(from, to) &&
-      states.latencyBoundUs(from, to) <= limitUs &&
-      !config.misaddressed.includes(to) &&
-      !config.wrongQuorumPorts.includes(to);
-    return group.every(({ id }) => id === from || isNear(id));
-  });
-}
-
-/**
- * Removes the first server from the list, and all that can be reached from it, over others too, in whatever direction.
- *
- * @returns These, in the order of their sids.
- */
-function takeReachable(left: Readonly<Server>[], states: ProcessStates<ZabProcess>): Group {
-  const { id: first } = left[0] as Server;
-  if (left.every(({ id }) => id === first || states.isLinked(first, id))) return left.splice(0);
-  const group = left.splice(0, 1);
-  for (const { id } of group) {
-    let kept = 0;
-    for (const other of left) {
-      if (states.isLinked(id, other.id) || states.isLinked(other.id, id)) group.push(other);
-      else left[kept++] = other;
+    for (const { on } of faultsOf(world, id)) {
+      if (on.kind === 'loss') held.add(id).add(on.peer);
+      else if (on.kind === 'name' || on.kind === 'address') held.add(id);
+      else if (on.kind === 'hold' || on.kind === 'forget') addIfObstructed(id, on.peer);
     }
-    if (kept < left.length) left.length = kept;
+    if (hasFault('move', id, states)) for (const peer of states.servers) addIfObstructed(id, peer);
+    for (const { peer } of world.processes[id]?.lookups ?? NONE) addIfObstructed(id, peer);
   }
-  return group.sort((a, b) => a.id - b.id);
+  return held.size === 0 ? NONE : [...held];
 }
 
-/**
- * Each of them must have a quorum, by its own active and pending configuration. A server that does not trust its empty database has no vote that
- * counts.
- */
-function hasQuorum(servers: Group): boolean {
-  const trusted = mapped(
-    servers.filter(({ isUntrusted }) => !isUntrusted),
-    ({ id }) => id,
+function noteDelays(tail: QuietTail, fault: Fault, atUs: number, states: States): void {
+  // A start may take longer than the settings of its ensemble say.
+  const { startupMs = 0 } = ('argument' in fault ? Object(fault.argument) : {}) as { startupMs?: number };
+  if (startupMs > 0) tail.startedUs = Math.max(tail.startedUs, atUs + startupMs * 1_000);
+  const doneUs = fault.kind === 'settle' || changesPace(fault) ? states.underWayUntilUs() : atUs;
+  tail.sinceUs = Math.max(tail.sinceUs, tail.startedUs, doneUs);
+  if (fault.kind === 'clock' && typeof fault.process === 'number')
+    noteJump(tail, asServer(states.stateOf(fault.process)), fault.jumpUs ?? 0, atUs);
+}
+
+/** A jump changes only the waits that are under way, and only in old releases. One backwards makes them longer. */
+function noteJump(tail: QuietTail, server: Readonly<Server> | null, jumpUs: number, atUs: number): void {
+  if (jumpUs === 0 || server?.release.waitsByWallClock !== true) return;
+  const { id, config } = server;
+  const { tickTime, initLimit, maxSessionTimeout } = config;
+  const waitUs = (Math.max(initLimit * tickTime, maxSessionTimeout ?? 20 * tickTime) + tickTime) * 1_000;
+  const earlierUs = tail.jumps.find((jump) => jump.server === id)?.untilUs ?? 0;
+  const untilUs = Math.max(earlierUs, atUs + waitUs) + Math.max(0, -jumpUs);
+  tail.jumps = [...tail.jumps.filter((jump) => jump.server !== id), { server: id, untilUs }];
+}
+
+function hasDelayedWork({ calm, sinceUs }: QuietTail, atUs: number, states: States): boolean {
+  const server = asServer(states.stateOf(calm?.[0] ?? -1));
+  return sinceUs > atUs + (server === null ? 0 : bearableUs(server.config));
+}
+
+/** @returns The calm servers and the clients among those named. A link counts only if both of its ends do. */
+function hitAmong(
+  named: readonly Target[],
+  fault: Fault | null,
+  calm: QuietTail['calm'],
+  states: States,
+): readonly Target[] {
+  const isOfProcess = named.length === 1 || (fault !== null && 'process' in fault);
+  const counts = (id: Target): boolean =>
+    typeof id !== 'number' ||
+    !states.servers.includes(id) ||
+    (calm === null ? isOfProcess || states.stateOf(id) !== null : calm.includes(id));
+  const hit = named.filter(counts);
+  if (!isOfProcess && hit.length < 2) return NONE;
+  const clients = hit.filter((id) => typeof id === 'number' && !states.servers.includes(id));
+  return clients.length > 0 && hit.length <= 2 ? clients : hit;
+}
+
+/** Restarts the waits that depend on those that were hit, or on servers that have become calm or ceased to be. */
+function renew(
+  tail: QuietTail,
+  before: QuietTail['calm'],
+  hit: readonly Target[],
+  atUs: number,
+  states: States,
+): void {
+  const { calm } = tail;
+  if (calm === before && hit.length === 0) return;
+  const changed = states.servers.filter(
+    (id) => hit.includes(id) || (calm?.includes(id) ?? false) !== (before?.includes(id) ?? false),
   );
-  return servers.every((server) => isJointQuorum(server, trusted));
+  const doneUs = delayedUntilUs(tail, atUs, states);
+  tail.calmSinceUs = doneUs;
+  if (changed.length > 0 && (calm === null || before === null || !isSpared(calm, changed, states)))
+    tail.quorumSinceUs = doneUs;
+}
+
+/** @returns When the work is done that faults have delayed at the calm servers, between them, and between them and clients. */
+function delayedUntilUs({ calm, sinceUs, startedUs }: QuietTail, atUs: number, states: States): number {
+  if (calm === null || sinceUs <= atUs || calm.length === states.servers.length) return sinceUs;
+  const others = states.servers.filter((id) => !calm.includes(id));
+  return Math.max(startedUs, underWayUntilUs(worldOf(states), others));
+}
+
+/** @returns Whether the calm servers can do their work without those that have changed. */
+function isSpared(calm: readonly ProcessId[], changed: readonly ProcessId[], states: States): boolean {
+  const rest = calm.filter((id) => !changed.includes(id));
+  const servers = rest.flatMap((id) => asServer(states.stateOf(id)) ?? []);
+  return (
+    servers.some((server) => isEstablished(server) && isJointQuorum(server, rest)) ||
+    (servers.length > 0 && !servers.some((server) => changed.some((id) => countsAsVoter(server, id))))
+  );
 }
 
 /**

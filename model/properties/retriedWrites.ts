@@ -3,6 +3,7 @@ import type { Finding, ProcessStates, SeenObservation } from '../../sim/index.ts
 import type { ClientCommand } from '../client/command.ts';
 import { servesClients } from '../server/serving.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
+import { isNear } from './nearClients.ts';
 import { establishedLeader, type QuietTail } from './quietTail.ts';
 
 /** The writes that a client was given since its last reply, the last fault and the last change of a role. */
@@ -27,20 +28,20 @@ export function withRetry(
     command.do !== 'write' ||
     command.session !== 'own' ||
     client?.kind !== 'client' ||
-    atUs < quiet.sinceUs
+    atUs < quiet.calmSinceUs
   )
     return all;
   const server =
     quiet.calm?.includes(client.server) === true ? asServer(states.stateOf(client.server)) : null;
-  const isLinked = states.isLinked(process, client.server) && states.isLinked(client.server, process);
+  const isReached = isNear({ process, server: client.server }, quiet, states);
   const others = all.filter((one) => one.client !== process);
-  if (server === null || !servesClients(server) || !isLinked) return others;
+  if (server === null || !servesClients(server) || !isReached) return others;
   if (server.role.kind !== 'standalone' && establishedLeader(quiet, states) === null) return others;
   const before = all.find((one) => one.client === process);
   // A client may still wait on a connection that a fault has broken.
   if (before === undefined)
     return client.queue.length > 0 ? all : [...all, { client: process, sinceUs: atUs, count: 1 }];
-  if (before.count >= TRIES_MIN && atUs - before.sinceUs > quiet.boundUs)
+  if (before.count >= TRIES_MIN && atUs - before.sinceUs > quiet.boundUs * quiet.stretch)
     return { rows: [row], values: { client: process, server: client.server, sinceUs: before.sinceUs } };
   return [...others, { ...before, count: before.count + 1 }];
 }

@@ -8,8 +8,16 @@ import { mapped } from '../../sim/data/mapped.ts';
 import type { ClientCommand } from '../client/command.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
+import { hasFault } from './hindrances.ts';
 import { type Predictions, predictions } from './predictions.ts';
-import { DISTURBING, establishedLeader, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
+import {
+  changesQuiet,
+  establishedLeader,
+  OF_QUIET,
+  owesNothing,
+  type QuietTail,
+  quietTail,
+} from './quietTail.ts';
 import { stepAt } from './reference/order.ts';
 import { check, type PropertyRecord } from './record.ts';
 import { longestWait, noteWait, type Wait } from './waitingSince.ts';
@@ -42,7 +50,7 @@ export const silentSessionsEnd = {
   harm: 'clients',
   damage: 'The session of a silent client is still open at {deadlineUs}',
   check: check<Ghost, Predictions, QuietTail>({
-    watches: [...DISTURBING, 'phaseChanged', 'treeChanged', 'sessionChanged', 'command'],
+    watches: [...OF_QUIET, 'phaseChanged', 'treeChanged', 'sessionChanged', 'command'],
     init: () => ({
       sessions: SharedMap.empty(),
       silent: [],
@@ -68,23 +76,24 @@ export const silentSessionsEnd = {
       if (kind === 'treeChanged')
         noteSession(ghost, (data as { readonly session: string }).session, known, atUs);
       else if (kind === 'phaseChanged') {
-        ghost.changedUs = atUs;
+        if (quiet.calm?.includes(process) !== false) ghost.changedUs = atUs;
         const open = stepAt(known.steps, known.committedZxid)?.state.sessions;
         if (before.size > 0 || (open?.size ?? 0) > 0)
           for (const session of [...before.keys(), ...(open?.keys() ?? [])])
             noteSession(ghost, session, known, atUs);
       } else if (before.size === 0) return null;
       else if (kind === 'command' || kind === 'sessionChanged') noteClient(ghost, seen, known);
-      else if (isDisturbance(seen))
+      else if (changesQuiet(seen, quiet))
         for (const session of quiet.onlyClient === null ? ghost.held : [ghost.held[quiet.onlyClient]])
           mayBeSilent(ghost, session);
-      if (ghost.sessions === before && kind !== 'phaseChanged' && !isDisturbance(seen)) return null;
+      if (ghost.sessions === before && kind !== 'phaseChanged' && !changesQuiet(seen, quiet)) return null;
       if (kind === 'sessionChanged' && connectsOtherThan(first, known)) return null;
       setDeadline(ghost, known, quiet, states);
       const hasEnded = first !== null && !known.isBroken && ghost.sessions.get(first) === undefined;
       return hasEnded ? HELD : null;
     },
     deadlineUs: ({ deadlineUs }) => deadlineUs,
+    isOff: (_ghost, _known, quiet) => owesNothing(quiet),
   }),
 } as const satisfies PropertyRecord;
 
@@ -153,6 +162,9 @@ function setDeadline(
   const leader = ghost.sessions.size === 0 || known.isBroken ? null : leaderOf(known, quiet, states);
   if (leader === null) return;
   const { tickTime, initLimit, syncLimit } = leader.config;
+  // All sessions may end at once, and wait for a slow disk.
+  const slowed = quiet.calm?.filter((id) => hasFault('slow', id, states)) ?? [];
+  const queueUs = Math.max(0, ...slowed.map((id) => states.workBoundUs(id, ghost.sessions.size)));
   for (const { timeoutMs, waits } of ghost.silent) {
     const longest = longestWait(waits, (session) => {
       const open = ghost.sessions.get(session);
@@ -162,7 +174,10 @@ function setDeadline(
     });
     if (longest === undefined) continue;
     const waitMs = 2 * timeoutMs + (initLimit + syncLimit + 1) * tickTime;
-    const deadlineUs = Math.max(longest.sinceUs, quiet.sinceUs, ghost.changedUs) + waitMs * 1_000;
+    const deadlineUs =
+      Math.max(longest.sinceUs, quiet.calmSinceUs, ghost.changedUs) +
+      Math.ceil(waitMs * 1_000 * quiet.stretch) +
+      queueUs;
     if (deadlineUs >= ghost.deadlineUs) continue;
     ghost.first = longest.who;
     ghost.deadlineUs = deadlineUs;

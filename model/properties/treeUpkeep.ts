@@ -173,7 +173,7 @@ function judgeCandidates(
   quiet: Readonly<QuietTail>,
 ): Finding | null {
   const { id, role, config, clockUs } = leader;
-  if (role.kind !== 'leading' || quiet.calm?.includes(id) !== true) return null;
+  if (role.kind !== 'leading' || quiet.calm?.includes(id) !== true || quiet.slow.includes(id)) return null;
   const { txn } = (data as { readonly record: LogRecord }).record;
   const deleted = txn.type === 'service' && txn.body.type === 'deleteContainer' ? txn.body.path : null;
   // What the last check has found may wait for other deletions, and for the files of a `reconfig`.

@@ -4,28 +4,24 @@ import { type Caller, OF_SESSIONS } from '../client/outcomes/requests.ts';
 import type { ZabProcess } from '../server/server.ts';
 import { isNear } from './nearClients.ts';
 import { type Predictions, predictions } from './predictions.ts';
-import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
+import { changesQuiet, OF_QUIET, owesNothing, type QuietTail, quietTail } from './quietTail.ts';
 import { check, type PropertyRecord } from './record.ts';
 import { longestWait, noteWait, type Wait } from './waitingSince.ts';
 import type { Watching } from './watchers.ts';
 
-/** A client outside may keep a connection on which a past fault still delays packets. That of a story gives it up. */
-function canReceive(caller: Caller, quiet: Readonly<QuietTail>, states: ProcessStates<ZabProcess>): boolean {
-  const { id, connectedUs } = caller;
-  return connectedUs !== null && (id < 0 || connectedUs > quiet.sinceUs) && isNear(caller, quiet, states);
-}
+const canReceive = (caller: Caller, quiet: Readonly<QuietTail>, states: ProcessStates<ZabProcess>): boolean =>
+  caller.connectedUs !== null && isNear(caller, quiet, states);
 
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** A client's isolation ends with a command to it. */
 function mayReceiveAgain(
   watching: readonly Watching[],
   seen: SeenObservation,
-  { onlyClient }: Readonly<QuietTail>,
+  quiet: Readonly<QuietTail>,
 ): readonly Watching[] {
-  if (isDisturbance(seen)) return onlyClient === null ? watching : ofProcess(watching, onlyClient);
-  const { command } = seen.data as { readonly command?: { readonly do?: string } };
-  return seen.kind === 'command' && command?.do === 'disturb' ? ofProcess(watching, seen.process) : [];
+  const { onlyClient } = quiet;
+  if (!changesQuiet(seen, quiet)) return [];
+  return onlyClient === null ? watching : ofProcess(watching, onlyClient);
 }
 
 /** Also for a client that sends nothing but pings. `events match the reference` notices a missing event only at the next reply. */
@@ -41,7 +37,7 @@ export const watchFires = {
     Predictions,
     QuietTail
   >({
-    watches: [...DISTURBING, ...OF_SESSIONS, 'command', 'relayClosed', 'delivered', 'phaseChanged'],
+    watches: [...OF_QUIET, ...OF_SESSIONS, 'command', 'relayClosed', 'delivered', 'phaseChanged'],
     init: () => ({ deadlineUs: NEVER, waits: [], caller: undefined }),
     copy: ({ deadlineUs, waits, caller }) => ({ deadlineUs, waits: waits.slice(), caller }),
     knows: predictions,
@@ -61,11 +57,14 @@ export const watchFires = {
           : NEVER;
       });
       ghost.deadlineUs =
-        owed === undefined ? NEVER : Math.max(owed.sinceUs, quiet.sinceUs) + 2 * quiet.boundUs;
+        owed === undefined
+          ? NEVER
+          : Math.max(owed.sinceUs, quiet.calmSinceUs) + 2 * (quiet.boundUs + quiet.lagUs);
       if (owed !== undefined) ghost.caller = ofCaller(watching, owed.who)?.caller;
       return wasOwed && isReceived ? HELD : null;
     },
     deadlineUs: ({ deadlineUs }) => deadlineUs,
+    isOff: (_ghost, _known, quiet) => owesNothing(quiet),
     overdue: ({ caller, deadlineUs }) => ({
       rows: [],
       values: { client: caller?.client, server: caller?.server, deadlineUs },

@@ -1,4 +1,4 @@
-import { HELD, type ProcessStates, SharedMap } from '../../sim/index.ts';
+import { HELD, type ProcessStates, type SeenObservation, SharedMap } from '../../sim/index.ts';
 import { ofCaller, ofProcess } from '../client/outcomes/byCaller.ts';
 import {
   type Caller,
@@ -8,8 +8,11 @@ import {
   type Requests,
   requests,
 } from '../client/outcomes/requests.ts';
-import { asServer, type ZabProcess } from '../server/server.ts';
-import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
+import type { ZabProcess } from '../server/server.ts';
+import { REGROUPING } from './disturbances.ts';
+import { hasFault } from './hindrances.ts';
+import { isNear } from './nearClients.ts';
+import { changesQuiet, OF_QUIET, owesNothing, type QuietTail, quietTail } from './quietTail.ts';
 import { type Retries, withRetry } from './retriedWrites.ts';
 import { check, type PropertyRecord, type Watched } from './record.ts';
 import { longestWait, noteWait, type Wait } from './waitingSince.ts';
@@ -19,6 +22,7 @@ import {
   NO_WORK,
   type Opening,
   openingIn,
+  undisturbed,
   valuesOfHeld,
   type Work,
   workAt,
@@ -74,12 +78,7 @@ export const writeAnswered = {
     }`,
   about: ['answers'],
   check: check<Ghost, QuietTail, Requests>({
-    watches: [
-      ...DISTURBING,
-      ...(requests.watches as readonly Watched[]),
-      'stateChanged',
-      HALF_TICK as Watched,
-    ],
+    watches: [...OF_QUIET, ...(requests.watches as readonly Watched[]), HALF_TICK as Watched],
     init: () => ({
       oldestUs: Number.POSITIVE_INFINITY,
       oldest: 0,
@@ -112,14 +111,11 @@ export const writeAnswered = {
     alsoKnows: requests,
     observe(ghost, seen, states, quiet, { queues, latest }) {
       if (seen.kind === HALF_TICK) return noteWork(ghost, workAt(ghost.work, seen, quiet, states));
-      if (seen.kind === 'stateChanged' || isDisturbance(seen)) {
-        ghost.retries = [];
-        ghost.opening = null;
-        noteWork(ghost, NO_WORK);
-      }
+      if (seen.kind === 'stateChanged') noteNewRole(ghost, seen.process, quiet);
+      if (changesQuiet(seen, quiet)) return noteQuiet(ghost, seen, quiet, queues, states);
+      if (OF_SERVERS.has(seen.kind)) return null;
       if (seen.kind === 'command') ghost.opening ??= openingIn(seen, quiet, states);
       else if (seen.process === ghost.opening?.client) ghost.opening = null;
-      if (seen.kind === 'stateChanged') return null;
       if (seen.kind === 'clientAnswered' && ghost.retries.length > 0)
         ghost.retries = ghost.retries.filter(({ client }) => client !== seen.process);
       if (seen.kind === 'command') {
@@ -133,36 +129,30 @@ export const writeAnswered = {
         for (const { caller, waiting } of queues)
           if (caller.server === seen.process && waiting.length > 0)
             ghost.stranded = including(ghost.stranded, caller.id);
-      if (isDisturbance(seen)) {
-        ghost.sinceUs = quiet.sinceUs;
-        ghost.boundUs = 2 * quiet.boundUs;
-        if (quiet.onlyClient === null) ghost.excused = SharedMap.empty();
-        for (const { caller } of quiet.onlyClient === null ? queues : ofProcess(queues, quiet.onlyClient)) {
-          ghost.excused = (isOwed(quiet, caller, states) ? excluding : including)(ghost.excused, caller.id);
+      for (const event of latest) {
+        const { kind, caller } = event;
+        isAnswered ||= answersOwed(ghost, event);
+        // Behind a slow disk a long queue takes long, so each request waits only from the answer before it.
+        if (kind === 'answered' && caller.id === ghost.oldest && hasSlowDisk(quiet, states))
+          ghost.sinceUs = Math.max(ghost.sinceUs, seen.atUs);
+        if (kind === 'lost') ghost.stranded = excluding(ghost.stranded, caller.id);
+        if (kind === 'session' || (event.kind === 'asked' && isAwaited(event.pending.request)))
+          ghost.excused = (isNear(caller, quiet, states) ? excluding : including)(ghost.excused, caller.id);
+        if (
+          event.kind === 'session' ||
+          (event.kind !== 'notified' && (kind === 'lost' || isAwaited(event.pending.request)))
+        )
           noteWait(ghost.waits, caller.id, owedSinceUs(ghost, queues, caller.id));
-        }
-        hasChanged = true;
-      } else if (seen.kind !== 'fault')
-        for (const event of latest) {
-          const { kind, caller } = event;
-          isAnswered ||= answersOwed(ghost, event);
-          if (kind === 'lost') ghost.stranded = excluding(ghost.stranded, caller.id);
-          if (kind === 'session' || (event.kind === 'asked' && isAwaited(event.pending.request)))
-            ghost.excused = (isOwed(quiet, caller, states) ? excluding : including)(ghost.excused, caller.id);
-          if (
-            event.kind === 'session' ||
-            (event.kind !== 'notified' && (kind === 'lost' || isAwaited(event.pending.request)))
-          )
-            noteWait(ghost.waits, caller.id, owedSinceUs(ghost, queues, caller.id));
-          hasChanged ||= changesOldest(ghost, event);
-        }
+        hasChanged ||= changesOldest(ghost, event);
+      }
       if (hasChanged) findOldest(ghost, queues);
       return isAnswered ? HELD : null;
     },
     deadlineUs,
+    isOff: (_, quiet) => owesNothing(quiet),
     overdue(ghost) {
       const { caller, oldestUs, heldUs, work, opening } = ghost;
-      const held = heldUs < oldestUs ? longestHeld(work) : undefined;
+      const held = heldUs < askedUs(ghost) ? longestHeld(work) : undefined;
       const ofRequest = { client: caller?.client, server: caller?.server, sinceUs: oldestUs };
       const ofClient = opening !== null && opening.sinceUs < oldestUs ? opening : ofRequest;
       return {
@@ -173,8 +163,47 @@ export const writeAnswered = {
   }),
 } as const satisfies PropertyRecord;
 
-function deadlineUs({ oldestUs, heldUs, opening, sinceUs, boundUs }: Ghost): number {
-  return Math.max(Math.min(oldestUs, heldUs, opening?.sinceUs ?? oldestUs), sinceUs) + boundUs;
+const OF_SERVERS: ReadonlySet<string> = new Set<Watched>(['fault', ...REGROUPING]);
+
+const askedUs = ({ oldestUs, opening, sinceUs }: Ghost): number =>
+  Math.max(Math.min(oldestUs, opening?.sinceUs ?? oldestUs), sinceUs);
+
+function deadlineUs(ghost: Ghost): number {
+  return Math.min(askedUs(ghost), ghost.heldUs) + ghost.boundUs;
+}
+
+const hasSlowDisk = ({ calm }: Readonly<QuietTail>, states: ProcessStates<ZabProcess>): boolean =>
+  calm?.some((id) => hasFault('slow', id, states)) === true;
+
+function noteNewRole(ghost: Ghost, server: number, { calm }: Readonly<QuietTail>): void {
+  if (calm?.includes(server) === true) [ghost.retries, ghost.opening] = [[], null];
+  if (ghost.work.length > 0)
+    noteWork(
+      ghost,
+      ghost.work.filter((work) => work.server !== server),
+    );
+}
+
+function noteQuiet(
+  ghost: Ghost,
+  { atUs }: SeenObservation,
+  quiet: Readonly<QuietTail>,
+  queues: readonly Queue[],
+  states: ProcessStates<ZabProcess>,
+): null {
+  const { calmSinceUs, onlyClient } = quiet;
+  if (calmSinceUs >= atUs || onlyClient !== null) [ghost.retries, ghost.opening] = [[], null];
+  noteWork(ghost, undisturbed(ghost.work, quiet));
+  ghost.sinceUs = Math.max(calmSinceUs, Math.min(ghost.sinceUs, atUs));
+  // Twice the bound also covers the slowest clock of a calm server.
+  ghost.boundUs = 2 * quiet.boundUs;
+  if (onlyClient === null) ghost.excused = SharedMap.empty();
+  for (const { caller } of onlyClient === null ? queues : ofProcess(queues, onlyClient)) {
+    ghost.excused = (isNear(caller, quiet, states) ? excluding : including)(ghost.excused, caller.id);
+    noteWait(ghost.waits, caller.id, owedSinceUs(ghost, queues, caller.id));
+  }
+  findOldest(ghost, queues);
+  return null;
 }
 
 function noteWork(ghost: Ghost, work: readonly Work[]): null {
@@ -216,14 +245,4 @@ function oldestRequestUs({ caller: { connectedUs }, waiting }: Queue): number {
     if (isAwaited(request)) return Math.max(atUs, connectedUs);
   }
   return Number.POSITIVE_INFINITY;
-}
-
-function isOwed(
-  { calm }: Readonly<QuietTail>,
-  { process: client, server }: Caller,
-  states: ProcessStates<ZabProcess>,
-): boolean {
-  if (calm === null || !calm.includes(server) || states.isPaused(client)) return false;
-  if (states.stateOf(client) === null || asServer(states.stateOf(server)) === null) return false;
-  return states.isLinked(client, server) && states.isLinked(server, client);
 }

@@ -2,7 +2,14 @@ import { HELD, type ProcessId, type ProcessStates, type SeenObservation } from '
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
-import { DISTURBING, establishedLeader, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
+import {
+  changesQuiet,
+  establishedLeader,
+  OF_QUIET,
+  owesNothing,
+  type QuietTail,
+  quietTail,
+} from './quietTail.ts';
 import { check, type PropertyRecord } from './record.ts';
 import { equalValues } from '../../sim/data/equalValues.ts';
 
@@ -15,6 +22,8 @@ interface Ghost {
   lacking: readonly ProcessId[];
   /** By when they must have, in virtual microseconds. */
   deadlineUs: number;
+  /** The lag that this deadline allows for. */
+  lagUs: number;
   /** The procedure of the story has stopped halfway. */
   isStopped: boolean;
 }
@@ -37,32 +46,27 @@ export const writeReachesAll = {
   about: ['lag'],
   damage: 'The committed write {entry} has not reached all servers by {deadlineUs} (missing on: {servers})',
   check: check<Ghost, QuietTail>({
-    watches: [
-      ...DISTURBING,
-      'committed',
-      'delivered',
-      'learnerActive',
-      'leaderActive',
-      'epochRefused',
-      'gaveUp',
-    ],
+    watches: [...OF_QUIET, 'committed', 'delivered', 'epochRefused', 'gaveUp'],
     init: () => ({
       lastZxid: 0,
       zxid: 0,
       lacking: NO_SERVERS,
       deadlineUs: Number.POSITIVE_INFINITY,
+      lagUs: 0,
       isStopped: false,
     }),
-    copy: ({ lastZxid, zxid, lacking, deadlineUs, isStopped }) => ({
+    copy: ({ lastZxid, zxid, lacking, deadlineUs, lagUs, isStopped }) => ({
       lastZxid,
       zxid,
       lacking,
       deadlineUs,
+      lagUs,
       isStopped,
     }),
     knows: quietTail,
     observe(ghost, seen, states, quiet) {
       const { kind, process, atUs } = seen;
+      if (changesQuiet(seen, quiet)) noteQuiet(ghost, atUs, states, quiet);
       if (kind === 'committed') noteCommit(ghost, seen, states, quiet);
       else if (kind === 'gaveUp') {
         ghost.isStopped = true;
@@ -76,10 +80,11 @@ export const writeReachesAll = {
         const isLast = ghost.lacking.length === 1 && ghost.lacking[0] === process;
         remove(ghost, process, atUs, states, quiet);
         return isLast ? HELD : null;
-      } else if (isDisturbance(seen)) follow(ghost, atUs, states, quiet);
+      }
       return null;
     },
     deadlineUs: ({ lacking, deadlineUs }) => (lacking.length === 0 ? Number.POSITIVE_INFINITY : deadlineUs),
+    isOff: (_, quiet) => owesNothing(quiet),
     overdue: ({ lacking, zxid, deadlineUs }) => ({
       rows: [],
       values: { servers: lacking, zxid, deadlineUs },
@@ -98,6 +103,17 @@ function noteCommit(
   if (ghost.lacking.length === 0) follow(ghost, atUs, states, quiet);
 }
 
+/** A disturbance that has hit no calm server leaves the deadline as it is. */
+function noteQuiet(
+  ghost: Ghost,
+  atUs: number,
+  states: ProcessStates<ZabProcess>,
+  quiet: Readonly<QuietTail>,
+): void {
+  const isHit = quiet.calmSinceUs >= atUs && quiet.onlyClient === null;
+  if (isHit || quiet.lagUs > ghost.lagUs) follow(ghost, atUs, states, quiet);
+}
+
 /** From now on the last transaction is followed, until all servers have it. */
 function follow(
   ghost: Ghost,
@@ -105,11 +121,12 @@ function follow(
   states: ProcessStates<ZabProcess>,
   quiet: Readonly<QuietTail>,
 ): void {
-  const { calm, sinceUs, boundUs } = quiet;
+  const { calm, calmSinceUs, boundUs, lagUs } = quiet;
   ghost.zxid = ghost.lastZxid;
   ghost.lacking = calm?.filter((id) => !hasApplied(id, ghost.zxid, states)) ?? NO_SERVERS;
   if (ghost.isStopped) ghost.lacking = withListOf(establishedLeader(quiet, states), ghost.lacking, states);
-  ghost.deadlineUs = Math.max(atUs, sinceUs) + 2 * boundUs;
+  ghost.deadlineUs = Math.max(atUs, calmSinceUs) + 2 * (boundUs + lagUs);
+  ghost.lagUs = lagUs;
 }
 
 /** With reconfiguration on, a server must learn the list of its leader. */

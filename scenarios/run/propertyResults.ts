@@ -1,16 +1,17 @@
-/** The three results of a property that must hold: violated, held in some cases, or not exercised. */
+/** The three results of a property that must hold: violated, held in some cases, or not exercised. One that is undecided has not held. */
 import type { PropertyVerdict } from '../../sim/index.ts';
 
 /** What became of a property in one run, or in many. */
-export type CountedVerdict = Pick<PropertyVerdict, 'name' | 'mood' | 'held' | 'exercised'>;
+export type CountedVerdict = Pick<PropertyVerdict, 'name' | 'mood' | 'held' | 'exercised' | 'undecided'>;
 
 export type PropertyResult = 'violated' | 'held' | 'notExercised';
 
 export const propertyResult = ({
   held,
   exercised,
-}: Pick<CountedVerdict, 'held' | 'exercised'>): PropertyResult =>
-  held ? (exercised > 0 ? 'held' : 'notExercised') : 'violated';
+  undecided,
+}: Pick<CountedVerdict, 'held' | 'exercised' | 'undecided'>): PropertyResult =>
+  held ? (exercised > 0 && undecided === undefined ? 'held' : 'notExercised') : 'violated';
 
 /** @returns The properties of each result, in their order. Those of the mood `sometimes` have none. */
 export function byResult<Verdict extends CountedVerdict>(

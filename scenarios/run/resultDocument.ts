@@ -133,9 +133,16 @@ export function resultDocument(
       ...(found === null ? {} : { found: say(found, language) }),
       ...(unjudged === null ? {} : { unjudged: say(unjudged, language) }),
     })),
-    properties: properties.map(({ name, mood, held, exercised }) => {
+    properties: properties.map(({ name, mood, held, exercised, undecided }) => {
       const knownBug = result.knownBugs?.[name];
-      return { name, mood, held, exercised, ...(knownBug === undefined ? {} : { knownBug }) };
+      return {
+        name,
+        mood,
+        held,
+        exercised,
+        ...(undecided && { undecided }),
+        ...(knownBug === undefined ? {} : { knownBug }),
+      };
     }),
     warnings: result.warnings.map((warning, index) => ({
       text: tellWarning(warning, language),

@@ -101,8 +101,16 @@ const UNDER_WAY: readonly number[] = [
   EVENT.post,
 ];
 
-/** @returns When the last of what is on its way to processes now arrives, in virtual microseconds; now, if nothing is. */
-export function underWayUntilUs({ queue, nowUs }: AnyWorld): number {
-  const last = queue.inOrder().findLast(({ kind }) => UNDER_WAY.includes(kind));
+/**
+ * @param leftOut - What these processes send or receive does not count.
+ * @returns When the last of what is on its way to processes now arrives, in virtual microseconds; now, if nothing is.
+ */
+export function underWayUntilUs({ queue, nowUs }: AnyWorld, leftOut: readonly ProcessId[] = []): number {
+  const last = queue
+    .inOrder()
+    .findLast(
+      ({ kind, process, peer }) =>
+        UNDER_WAY.includes(kind) && !leftOut.includes(process) && (peer === 0 || !leftOut.includes(peer)),
+    );
   return last?.atUs ?? nowUs;
 }

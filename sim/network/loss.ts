@@ -26,6 +26,18 @@ export function retransmissionUs(world: AnyWorld, { from, lossPpm }: Link, kind:
   return lateUs;
 }
 
+/** @returns The share of the segments that arrive at least this much later, because they were lost again and again. */
+export function shareLaterThan(lateUs: number, lossPpm: number): number {
+  let share = lossPpm / 1_000_000;
+  for (
+    let waitedUs = DATA_WAIT_US;
+    waitedUs < lateUs;
+    waitedUs += Math.min(waitedUs + DATA_WAIT_US, WAIT_MAX_US)
+  )
+    share *= lossPpm / 1_000_000;
+  return share;
+}
+
 /** On a local network Linux waits 200 ms more than the round trip, rounded up to its ticks: `ss -i` shows 204 to 208 ms. */
 const MEASURED_DATA_WAIT_US = 208_000;
 

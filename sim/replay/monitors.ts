@@ -175,10 +175,23 @@ export class Monitors<State> {
   }
 
   verdicts(): readonly PropertyVerdict[] {
-    return this.watched.properties.map(({ name, mood }, index) => {
-      const { found, cases: exercised } = this.monitors[index] as Monitor;
-      return { name, mood, held: mood === 'sometimes' ? found !== null : found === null, exercised, found };
+    return this.watched.properties.map((property, index) => {
+      const { name, mood } = property;
+      const { ghost, found, cases: exercised } = this.monitors[index] as Monitor;
+      const held = mood === 'sometimes' ? found !== null : found === null;
+      const undecided = held && exercised > 0 ? this.whyUndecided(property, ghost) : undefined;
+      return undecided === undefined
+        ? { name, mood, held, exercised, found }
+        : { name, mood, held, exercised, found, undecided };
     });
+  }
+
+  private whyUndecided(property: Property<State>, ghost: unknown): PropertyVerdict['undecided'] {
+    if (property.isOff === undefined) return undefined;
+    if (property.deadlineUs(ghost) < Number.POSITIVE_INFINITY) return 'waiting';
+    const { knows, alsoKnows } = property;
+    const isOff = property.isOff(ghost, knows && this.knownOf(knows), alsoKnows && this.knownOf(alsoKnows));
+    return isOff ? 'excused' : undefined;
   }
 
   /** Adds to `totals`, by index of property, the cases that were judged since this was forked from `before`. */

@@ -24,8 +24,15 @@ export const propertiesInEnglish = {
     eventually: 'must become true by a deadline',
     sometimes: 'states that some runs should reach; missing one is not a violation',
   },
-  summary: (p: { held: number; notExercised: number; broken: number; reached: number; places: number }) =>
-    `Properties in this run: ${p.held} held, ${p.notExercised} had nothing to check, ${p.broken} violated. ${p.reached} of ${p.places} coverage goals reached.`,
+  summary: (p: {
+    held: number;
+    undecided: number;
+    notExercised: number;
+    broken: number;
+    reached: number;
+    places: number;
+  }) =>
+    `Properties in this run: ${p.held} held, ${p.undecided === 0 ? '' : `${p.undecided} undecided, `}${p.notExercised} had nothing to check, ${p.broken} violated. ${p.reached} of ${p.places} coverage goals reached.`,
   jumpToBreach: 'Go to the violation',
   jumpTo: (p: { time: string }) => `Go to ${p.time}`,
   withValues: (p: { sentence: string; values: string }) => `${p.sentence.replace(/\.$/, '')} (${p.values}).`,

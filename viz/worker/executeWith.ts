@@ -133,11 +133,12 @@ function summaryOf(
     overview: overview.read(),
     occurrences: occurrences.read(),
     outages: result.outages,
-    properties: result.properties.map(({ name, mood, held, exercised, found }) => ({
+    properties: result.properties.map(({ name, mood, held, exercised, undecided, found }) => ({
       name,
       mood,
       held,
       exercised,
+      ...(undecided && { undecided }),
       foundAtUs: found?.atUs ?? null,
       rows: found?.finding.rows ?? [],
     })),

@@ -331,13 +331,17 @@ function totalTexts(done: readonly CheckResult[], context: Context): readonly st
   const own = ran.filter(({ folder }) => folder !== null);
   const stories = own.length > 0 ? own : ran;
   const totals = new Map<string, CountedVerdict>();
-  for (const { name, mood, held, exercised } of stories.flatMap(propertiesOf)) {
-    const before = totals.get(name) ?? { held: true, exercised: 0 };
-    totals.set(name, { name, mood, held: held && before.held, exercised: exercised + before.exercised });
+  for (const { name, mood, held, exercised, undecided } of stories.flatMap(propertiesOf)) {
+    const before = totals.get(name) ?? { name, mood, held: true, exercised: 0 };
+    const total = { name, mood, held: held && before.held, exercised: exercised + before.exercised };
+    const why = total.held ? (undecided ?? before.undecided) : undefined;
+    totals.set(name, { ...total, ...(why && { undecided: why }) });
   }
   if (totals.size === 0) return [];
   const all = [...totals.values()];
-  const idle = byResult(all).notExercised.map(({ name }) => say(propertyName(name), context.language));
+  const idle = byResult(all)
+    .notExercised.filter(({ exercised }) => exercised === 0)
+    .map(({ name }) => say(propertyName(name), context.language));
   const names = list(idle, context.language);
   return [
     context.text(

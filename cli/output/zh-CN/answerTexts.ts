@@ -60,6 +60,7 @@ export const chinese: Translation<typeof english> = {
     [
       ...(p.met === 0 ? [] : [`${grouped(p.met)} 项预期满足`]),
       `${p.held} 项性质成立`,
+      ...(p.undecided === 0 ? [] : [`${p.undecided} 项未定`]),
       ...(p.reached === 0 ? [] : [`达到 ${p.reached} 个覆盖目标`]),
     ].join('，'),
   'next.long': (p) => `另外 ${grouped(p.lines)} 个决定`,

@@ -45,9 +45,11 @@ export const chinese: Translation<typeof english> = {
   'run.broken': (p) => `被违反。该性质要求：${p.sentence}`,
   'run.brokenAsExpected': () => '被违反，正如本故事所预期',
   'run.held': (p) =>
-    `${p.held} 项成立${p.notExercised === 0 ? '' : `，${p.notExercised} 项没有可检查的内容`}`,
+    `${p.held} 项成立${p.undecided === 0 ? '' : `，${p.undecided} 项未定`}${p.notExercised === 0 ? '' : `，${p.notExercised} 项没有可检查的内容`}`,
   'result.violated': () => '被违反',
   'result.held': (p) => `检查 ${grouped(p.cases)} 次，均成立`,
+  'result.excused': () => '未定，因为结束时的故障使其无法检查',
+  'result.waiting': () => '未定，因为运行在其期限之前结束',
   'result.notExercised': () => '没有可检查的内容',
   'run.reached': (p) => `出现过：${p.names}`,
   'run.notReached': (p) => `本次运行未出现：${p.names}`,

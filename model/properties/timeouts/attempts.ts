@@ -48,12 +48,12 @@ export function onAttemptFailed({ restless, cleanUs, lookedUs }: Attempts, scene
     cleanUs === NEVER ||
     server === null ||
     !restless.includes(process) ||
+    !quiet.isWhole ||
     quiet.calm?.includes(process) !== true
   )
     return null;
   // The answers that an observer gets may name the leader before.
-  if (Math.max(quiet.sinceUs, scene.flowsUs) > cleanUs || !server.config.quorum.voters.includes(process))
-    return null;
+  if (quiet.sinceUs > cleanUs || !server.config.quorum.voters.includes(process)) return null;
   const isPlain = (id: ProcessId): boolean => {
     const other = asServer(states.stateOf(id));
     if (other === null || !hasPlainRules(other) || other.release.name !== server.release.name) return false;

@@ -8,7 +8,17 @@ import { asServer, type Server } from '../../server/server.ts';
 import type { Zxid } from '../../zxid.ts';
 import { type ByProcess, setFor } from '../byProcess.ts';
 import { isJointQuorum, pendingAt } from '../reference/quorums.ts';
-import { allowedUs, areClear, blame, NEVER, pingPauseUs, type Scene, steadyServer, ticksUs } from './pace.ts';
+import {
+  allowedUs,
+  areClear,
+  blame,
+  NEVER,
+  pingPauseUs,
+  type Scene,
+  stallIn,
+  steadyServer,
+  ticksUs,
+} from './pace.ts';
 
 interface Line {
   readonly leader: ProcessId;
@@ -119,7 +129,7 @@ function looked(line: Line, mayBeSlower: boolean, scene: Scene): Line {
     return clearUs === NEVER ? line : changed(line, { clearUs: NEVER });
   if (clearUs === NEVER)
     return changed(line, {
-      clearUs: Math.max(seen.atUs, quiet.sinceUs, scene.flowsUs),
+      clearUs: Math.max(seen.atUs, quiet.sinceUs),
       allowedUs: allowedUs(leader, learner, scene),
     });
   return mayBeSlower ? changed(line, { allowedUs: mostAllowedUs(line, scene) }) : line;
@@ -279,7 +289,9 @@ export function onDisturbance(known: Connections, fault: Fault['kind'] | null, s
   const lines: Line[] = [];
   for (const line of known.lines) {
     const now =
-      fault === 'command' ? changed(line, { clearUs: NEVER }) : looked(line, fault === 'delay', scene);
+      stallIn(scene.seen)?.isOver === false
+        ? changed(line, { clearUs: NEVER })
+        : looked(line, fault === 'delay', scene);
     if (now.clearUs === NEVER && line.clearUs < NEVER) beginSilences(known, line, scene);
     const isThere = connectionOf(asServer(states.stateOf(line.learner))) === line.connection;
     const leads = asServer(states.stateOf(line.leader))?.role.kind === 'leading';

@@ -1,18 +1,15 @@
 /** How long servers may need when nothing holds them up, and what a timeout can be blamed for. */
 import type { Finding, ProcessId, ProcessStates, SeenObservation } from '../../../sim/index.ts';
+import type { StallCommand } from '../../client/faults/clientFault.ts';
 import { asServer, type Server, type ZabProcess } from '../../server/server.ts';
-import type { QuietTail } from '../quietTail.ts';
+import { isSteady, type QuietTail } from '../quietTail.ts';
 
 /** What a rule looks at. */
 export interface Scene {
   readonly seen: SeenObservation;
   readonly states: ProcessStates<ZabProcess>;
   readonly quiet: Readonly<QuietTail>;
-  /** Servers whose timeouts have ever run at another speed than those of the others. */
-  readonly wrongClocks: readonly ProcessId[];
   readonly hasBlockedPorts: boolean;
-  /** When the last packet arrives that was sent before a loss or a delay ended. */
-  readonly flowsUs: number;
 }
 
 export const NEVER = Number.POSITIVE_INFINITY;
@@ -31,9 +28,9 @@ export const blame = ({ seen }: Scene, why: Blame, server: ProcessId, sinceUs: n
 export const ticksUs = ({ config }: Readonly<Server>, ticks: number): number =>
   ticks * config.tickTime * 1_000;
 
-/** @returns A server that runs, and whose clock and disk no fault has slowed; otherwise null. */
-export function steadyServer(id: ProcessId, { states, quiet, wrongClocks }: Scene): Readonly<Server> | null {
-  if (states.isPaused(id) || quiet.slow.includes(id) || wrongClocks.includes(id)) return null;
+/** @returns A server that runs, and whose clock and disk no fault slows; otherwise null. */
+export function steadyServer(id: ProcessId, { seen, states, quiet }: Scene): Readonly<Server> | null {
+  if (states.isPaused(id) || !isSteady(id, seen.atUs, quiet)) return null;
   return asServer(states.stateOf(id));
 }
 
@@ -41,13 +38,22 @@ export function steadyServer(id: ProcessId, { states, quiet, wrongClocks }: Scen
 const STEPS = 12;
 const STEPS_WITH_FILES = 30;
 
+/** @returns The command of this row, if it stalls a log writer or ends that. It reaches its server after the row. */
+export function stallIn({ kind, data }: SeenObservation): StallCommand | null {
+  const { command } = (kind === 'fault' ? data : {}) as { readonly command?: { readonly do?: string } };
+  return command?.do === 'stallLog' ? (command as StallCommand) : null;
+}
+
+const isStalled = ({ syncProcessor: { stalls } }: Readonly<Server>, { seen }: Scene): boolean =>
+  stalls.some((name) => name !== stallIn(seen)?.name);
+
 /** @returns Whether two servers are steady and linked, and no fault holds up their messages or their logs. */
 export function areClear(one: ProcessId, other: ProcessId, scene: Scene): boolean {
   const { states, quiet } = scene;
   const a = steadyServer(one, scene);
   const b = steadyServer(other, scene);
   if (a === null || b === null || !states.isLinked(one, other) || !states.isLinked(other, one)) return false;
-  if (a.syncProcessor.stalls.length + b.syncProcessor.stalls.length > 0) return false;
+  if (isStalled(a, scene) || isStalled(b, scene)) return false;
   if (scene.hasBlockedPorts && states.isHindered(one, other)) return false;
   return quiet.held.length === 0 || !(quiet.held.includes(one) || quiet.held.includes(other));
 }

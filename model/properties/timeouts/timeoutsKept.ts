@@ -1,9 +1,9 @@
-import type { Fault, Finding, ProcessId, ProcessStates, SeenObservation } from '../../../sim/index.ts';
-import { TRUE_RATE_PPM } from '../../../sim/faults/fault.ts';
+import type { DiskFault, Fault, Finding, ProcessStates, SeenObservation } from '../../../sim/index.ts';
 import type { ClientCommand } from '../../client/command.ts';
 import type { ZabObservation } from '../../server/observation.ts';
 import { asServer, type ZabProcess } from '../../server/server.ts';
-import { DISTURBING, isDisturbance, type QuietTail, quietTail } from '../quietTail.ts';
+import { DISTURBING, isDisturbance } from '../disturbances.ts';
+import { isSteady, type QuietTail, quietTail } from '../quietTail.ts';
 import { check, type PropertyRecord, type Watched } from '../record.ts';
 import {
   type Connections,
@@ -38,9 +38,7 @@ import {
 } from './waits.ts';
 
 interface Ghost extends Connections, Waits, Attempts {
-  wrongClocks: readonly ProcessId[];
   hasBlockedPorts: boolean;
-  flowsUs: number;
   /** The number of the event of the last disturbance. */
   lookedIn: number;
 }
@@ -85,6 +83,7 @@ export const timeoutsKept = {
     watches: [
       ...DISTURBING,
       'clockChange',
+      'diskFault',
       'stateChanged',
       'roundStart',
       'connectionEstablished',
@@ -122,9 +121,7 @@ export const timeoutsKept = {
       resends: NONE,
       changedUs: 0,
       hasOwnSettings: false,
-      wrongClocks: NONE,
       hasBlockedPorts: false,
-      flowsUs: 0,
       askedMs: NONE,
       lookedIn: -1,
       restless: NONE,
@@ -141,7 +138,7 @@ export const timeoutsKept = {
     observe(ghost, seen, states, quiet) {
       const { kind, atUs } = seen;
       if (kind === 'fault') {
-        noteFault(ghost, seen.data as Fault, states);
+        noteFault(ghost, seen.data as Fault);
         if (!isDisturbance(seen)) return null;
       }
       const late = mayBeOverdue(ghost, atUs) ? overdue(ghost, sceneOf(ghost, seen, states, quiet)) : null;
@@ -156,27 +153,27 @@ export const timeoutsKept = {
       if (kind !== 'proposed') return judge(ghost, sceneOf(ghost, seen, states, quiet));
       if (seen.process !== ghost.proposer) return null;
       ghost.proposedZxid = (seen.data as Of<'proposed'>).record.zxid;
-      ghost.proposedUs = atUs;
+      ghost.proposedUs = atUs >= quiet.sinceUs && isSteady(seen.process, atUs, quiet) ? atUs : NEVER;
       return null;
     },
+    isOff: (_, { calm, slow, held }) => calm?.every((id) => slow.includes(id) || held.includes(id)) === true,
   }),
 } as const satisfies PropertyRecord;
 
-function noteFault(ghost: Ghost, fault: Fault, states: ProcessStates<ZabProcess>): void {
+function noteFault(ghost: Ghost, fault: Fault): void {
   if (fault.kind === 'command') {
     const command = fault.command as ClientCommand;
     if (command.do === 'ask' && !ghost.askedMs.includes(command.timeoutMs))
       ghost.askedMs = [...ghost.askedMs, command.timeoutMs];
-  } else if (fault.kind === 'loss' || fault.kind === 'delay') ghost.flowsUs = states.underWayUntilUs();
-  else if ('port' in fault) ghost.hasBlockedPorts = true;
+  } else if ('port' in fault) ghost.hasBlockedPorts = true;
 }
 
 const sceneOf = (
-  { wrongClocks, hasBlockedPorts, flowsUs }: Ghost,
+  { hasBlockedPorts }: Ghost,
   seen: SeenObservation,
   states: ProcessStates<ZabProcess>,
   quiet: Readonly<QuietTail>,
-): Scene => ({ seen, states, quiet, wrongClocks, hasBlockedPorts, flowsUs });
+): Scene => ({ seen, states, quiet, hasBlockedPorts });
 
 function judge(ghost: Ghost, scene: Scene): Finding | null {
   const finding = judgeWait(ghost, scene);
@@ -273,7 +270,8 @@ function note(ghost: Ghost, scene: Scene): void {
     case 'epochAccepted':
       return onEpochAccepted(ghost, data as Of<typeof kind>, scene);
     case 'clockChange':
-      return noteClock(ghost, scene);
+    case 'diskFault':
+      return noteNewPace(ghost, scene);
     default:
       return noteDisturbance(ghost, scene);
   }
@@ -309,14 +307,13 @@ function noteDisturbance(ghost: Ghost, scene: Scene): void {
   onDisturbance(ghost, seen.kind === 'fault' ? (seen.data as Fault).kind : null, scene);
 }
 
-/** A jump of the wall clock changes the timeouts only of old releases. */
-function noteClock(ghost: Ghost, scene: Scene): void {
-  const { process, data } = scene.seen;
-  const { ratePpm = TRUE_RATE_PPM } = data as { readonly ratePpm?: number };
-  const mindsJump = asServer(scene.states.stateOf(process))?.release.waitsByWallClock === true;
-  if (ghost.wrongClocks.includes(process) || (ratePpm === TRUE_RATE_PPM && !mindsJump)) return;
-  ghost.wrongClocks = [...ghost.wrongClocks, process];
-  const now = { ...scene, wrongClocks: ghost.wrongClocks };
-  forgetUnsteady(ghost, now);
-  onDisturbance(ghost, null, now);
+/** The waits that are under way when a clock or a disk changes its speed have no one length. Later ones do. */
+function noteNewPace(ghost: Ghost, scene: Scene): void {
+  const { quiet, seen } = scene;
+  if (seen.kind === 'diskFault' && (seen.data as DiskFault).kind !== 'slow') return;
+  if (ghost.lastWaitsUs[seen.process] !== undefined) ghost.lastWaitsUs[seen.process] = -NEVER;
+  const unsteady = { ...scene, quiet: { ...quiet, slow: [...quiet.slow, seen.process] } };
+  forgetUnsteady(ghost, unsteady);
+  onDisturbance(ghost, null, unsteady);
+  onDisturbance(ghost, null, scene);
 }

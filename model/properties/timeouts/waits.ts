@@ -111,14 +111,14 @@ export function onBackOff(known: Waits, scene: Scene): Finding | null {
   const { seen, states, quiet } = scene;
   const { process } = seen;
   const server = asServer(states.stateOf(process));
-  if (server === null || quiet.calm === null || !isPlainElection(server, scene)) return null;
+  if (server === null || !quiet.isWhole || !isPlainElection(server, scene)) return null;
   const { voters } = server.config.quorum;
   if (voters.some((id) => waitsForNonVoter(asServer(states.stateOf(id)), voters))) {
     [known.resends, known.changedUs] = [[], seen.atUs];
     return null;
   }
   const mostUs = Math.max(...voters.map((id) => (id === process ? 0 : allowedUs(id, process, scene))));
-  const sinceUs = Math.max(known.changedUs, quiet.sinceUs, scene.flowsUs);
+  const sinceUs = Math.max(known.changedUs, quiet.sinceUs);
   const pollUs = server.config.minNotificationInterval * 1_000;
   if (seen.atUs - sinceUs < mostUs || mostUs > pollUs) return null;
   const resends = [...known.resends, process];

@@ -1,5 +1,5 @@
 /** What has been done to the servers of a run, and whether they have ever served. It watches as a property does, and claims nothing. */
-import { usualUsMax } from '../../../model/properties/slowServers.ts';
+import { usualUsMax } from '../../../model/properties/hindrances.ts';
 import { isStandalone, type ZabProcess } from '../../../model/server/server.ts';
 import {
   type DiskFault,
@@ -10,11 +10,15 @@ import {
   type Property,
   property,
 } from '../../../sim/index.ts';
-import { diskHindranceOf, TRUE_RATE_PPM } from '../../../sim/faults/fault.ts';
+import { diskHindranceOf, type Thing, TRUE_RATE_PPM } from '../../../sim/faults/fault.ts';
 import { CONDITIONS } from '../chronicle.ts';
 import { allInForce } from '../../../sim/faults/inForce.ts';
+import { isObstructed, worldOf } from '../../../sim/network/obstructions.ts';
 
-interface Slowing {
+export interface Slowing {
+  readonly on: Thing;
+  /** Of a loss: the packets in a million that it takes. */
+  readonly lossPpm: number | null;
   /** The longest usual delay; null if it has no bound. */
   readonly us: number | null;
   /** It has happened once, and nothing ends it: it has left dead connections or addresses, which servers may notice. */
@@ -128,10 +132,29 @@ export function refusesData(id: ProcessId, states: ProcessStates<ZabProcess>): b
 const slowingIn = (states: ProcessStates<ZabProcess>, settledRow: number): readonly Slowing[] =>
   allInForce(states, SLOWING)
     .filter(({ by }) => by.row > settledRow)
-    .map(({ on: { kind }, value }) => ({
-      us: kind === 'delay' || kind === 'slow' ? usualUsMax(value as Latency) : null,
-      isPast: kind === 'forget' || kind === 'move',
+    .map(({ on, value }) => ({
+      on,
+      lossPpm: on.kind === 'loss' ? (value as number) : null,
+      us: on.kind === 'delay' || on.kind === 'slow' ? usualUsMax(value as Latency) : null,
+      isPast: on.kind === 'forget' || on.kind === 'move',
     }));
+
+/** @returns The slowings that these servers can still feel. A held message or a dead connection is gone once its connection is closed. */
+export function slowingsOf(
+  ids: readonly ProcessId[],
+  { slowing }: Conditions,
+  states: ProcessStates<ZabProcess>,
+): readonly Slowing[] {
+  const counts = (id: ProcessId): boolean => ids.includes(id) || !states.servers.includes(id);
+  const isBetween = (a: ProcessId, b: ProcessId): boolean =>
+    isObstructed(worldOf(states), a, b) || isObstructed(worldOf(states), b, a);
+  return slowing.filter(({ on: { kind, process, peer } }) => {
+    if (!counts(process)) return false;
+    if (kind === 'move') return ids.some((id) => id !== process && isBetween(id, process));
+    if (kind === 'hold' || kind === 'forget') return counts(peer) && isBetween(process, peer);
+    return kind === 'delay' || kind === 'loss' ? counts(peer) : true;
+  });
+}
 
 const SLOWING = ['delay', 'slow', 'loss', 'hold', 'hang', 'name', 'address', 'forget', 'move'] as const;
 

@@ -4,6 +4,9 @@
  * before its deadline.
  */
 import { containsQuorum, isVoter, recoveryBoundMs, type Server } from '../../../model/index.ts';
+import { namedIn } from '../../../model/properties/disturbances.ts';
+import { votersAmong } from '../../../model/properties/calmServers.ts';
+import { harmlessUs, isBearableLoss, STRETCH_MAX, stretchOf } from '../../../model/properties/hindrances.ts';
 import { configFilesOn } from '../../../model/protocol/membership/files.ts';
 import { isStoppedByDamage } from '../../../model/server/database/damage.ts';
 import { hasBothQuorums, pendingOf } from '../../../model/server/roles/reconfigState.ts';
@@ -16,7 +19,7 @@ import { type Failure, LEADERLESS } from '../failure.ts';
 import type { ZabRun } from '../runWith.ts';
 import { establishedLeader, serverAt, type ZabStates } from '../serverFacts.ts';
 import { askedVoters } from './askedMembers.ts';
-import { type Conditions, conditionsOf, refusesData } from './conditions.ts';
+import { type Conditions, conditionsOf, refusesData, type Slowing, slowingsOf } from './conditions.ts';
 import type { Fault } from '../../../sim/faults/fault.ts';
 import type { SeenObservation } from '../../../sim/kernel/seenObservation.ts';
 import { continued } from '../continuation.ts';
@@ -26,9 +29,6 @@ import { say } from '../../text/message.ts';
 
 /** Servers that need more events for an election are in a loop. */
 const EVENTS_MAX = 200_000;
-
-/** A fault that delays a message or a disk by at most this part of the shortest timeout does not hinder an election. */
-const PART_OF_TIMEOUT = 100;
 
 /** TCP gives up a dead connection after a quarter of an hour, and only then does a server dial again. */
 export const DEAD_CONNECTION_US = 20 * 60_000_000;
@@ -42,18 +42,29 @@ function unhinderedIn(description: RunDescription, run: ZabRun, of: 'user' | 'mo
   const ids = ensemble.servers.map(({ id }) => id);
   const known = conditionsOf(run);
   const states = run.world.states();
-  if (known === undefined || hasLeader(ids, states) || isSlowed(known, ensemble)) return null;
+  if (known === undefined || hasLeader(ids, states)) return null;
   const started = ids.filter((id) => known.started.includes(id));
   const sides = sidesOf(awakeOf(started, known, run), states);
   const able = sides.find((side) => hasQuorum(side, ensemble, run, of === 'model' ? 'trusted' : 'all'));
   const meant = able === undefined && of === 'user' ? meantQuorum(description, run, sides, known) : undefined;
   const group = able ?? meant?.side;
-  if (group === undefined || group.some((id) => known.wrongClocks.includes(id) || refusesData(id, states)))
+  if (group === undefined) return null;
+  const running = serversOf(group, states);
+  const voters = votersAmong(running);
+  const needed = group.filter((id) => running.every((server) => server.id !== id || voters.includes(server)));
+  const slowings = slowingsOf(needed, known, states);
+  if (
+    isSlowed(slowings, ensemble) ||
+    needed.some((id) => hasFarWrongClock(id, states) || refusesData(id, states))
+  )
     return null;
-  const mayWait = known.slowing.some(({ isPast }) => isPast);
+  const mayWait = slowings.some(({ isPast }) => isPast);
   if (of === 'model' && (mayWait || group.some((id) => known.damaged.includes(id)))) return null;
   return { known, started, meant, group, mayWait };
 }
+
+const hasFarWrongClock = (id: ProcessId, states: ZabStates): boolean =>
+  Math.max(stretchOf(id, states), 1 / stretchOf(id, states)) > STRETCH_MAX;
 
 /** @returns Null unless the ensemble is known to stay without a leader. */
 export function staysLeaderless(description: RunDescription, ended: ZabRun): Leaderless | null {
@@ -88,9 +99,14 @@ export function leaderlessAfter(
   const states = run.world.states();
   const running = serversOf(group, states);
   const noticedUs = states.underWayUntilUs() + (mayWait ? DEAD_CONNECTION_US : 0);
-  const untilUs = noticedUs + Math.max(0, ...running.map(({ config }) => recoveryBoundMs(config))) * 1_000;
+  const boundsMs = running.map(
+    ({ id, config }) => recoveryBoundMs(config) * Math.max(1, stretchOf(id, states)),
+  );
+  const untilUs = noticedUs + Math.ceil(Math.max(0, ...boundsMs) * 1_000);
+  const awake = awakeOf(started, known, run);
   ahead.stopWatching();
-  while (ahead.step(untilUs)) if (world.seen.some(isNewFault) || hasLeader(ids, world.states())) return null;
+  while (ahead.step(untilUs))
+    if (world.seen.some((seen) => isNewFault(seen, awake)) || hasLeader(ids, world.states())) return null;
   const watchedUntilUs = world.nextUs > untilUs ? untilUs : world.nowUs;
   if (mayWait && watchedUntilUs < noticedUs) return null;
   const exited = group.filter((id) => !world.isUp(id));
@@ -125,9 +141,11 @@ export function leaderlessAfter(
   };
 }
 
-/** A link that flaps, or the fault of a step that has waited for an event. */
-const isNewFault = ({ kind, data }: SeenObservation): boolean =>
-  kind === 'linkCut' || (kind === 'fault' && (data as Fault).kind !== 'command');
+/** A link between these servers that flaps, or the fault of a step that has waited for an event. */
+function isNewFault(seen: SeenObservation, group: readonly ProcessId[]): boolean {
+  if (seen.kind === 'linkCut') return namedIn(seen).every((id) => group.some((member) => member === id));
+  return seen.kind === 'fault' && (seen.data as Fault).kind !== 'command';
+}
 
 /** @returns Servers that would be a quorum if the `reconfig` steps of the story had taken effect. The story has stopped the others all the same. */
 function meantQuorum(
@@ -154,13 +172,12 @@ function meantQuorum(
   return undefined;
 }
 
-function isSlowed(
-  { slowing }: Conditions,
-  { cnxTimeout, tickTime, syncLimit }: Pick<Server['config'], 'cnxTimeout' | 'tickTime' | 'syncLimit'>,
-) {
-  const harmlessUs = (Math.min(cnxTimeout, tickTime * syncLimit) * 1_000) / PART_OF_TIMEOUT;
-  return slowing.some(({ us, isPast }) => !isPast && (us === null || us > harmlessUs));
-}
+const isSlowed = (slowings: readonly Slowing[], timeouts: Parameters<typeof harmlessUs>[0]): boolean =>
+  slowings.some(({ us, lossPpm, isPast }) =>
+    lossPpm === null
+      ? !isPast && (us === null || us > harmlessUs(timeouts))
+      : !isBearableLoss(lossPpm, timeouts),
+  );
 
 /** Whether some servers that run are a quorum, all reach each other, and no fault slows them. Then ZooKeeper must make progress. */
 export function hasUnhinderedQuorum(
@@ -169,17 +186,17 @@ export function hasUnhinderedQuorum(
   states: ZabStates,
 ): boolean {
   const awake = ids.filter((id) => serverAt(states, id) !== null && !states.isPaused(id));
-  const isFit =
-    (side: readonly ProcessId[]) =>
-    (server: Readonly<Server>): boolean =>
+  return sidesOf(awake, states).some((side) => {
+    const slowings = slowingsOf(side, known, states);
+    const isFit = (server: Readonly<Server>): boolean =>
       (isStandalone(server) || hasBothQuorums(server, side)) &&
-      !isSlowed(known, server.config) &&
+      !isSlowed(slowings, server.config) &&
       !known.wrongClocks.includes(server.id) &&
       !refusesData(server.id, states);
-  const hasDeadConnections = known.slowing.some(({ isPast }) => isPast);
-  return (
-    !hasDeadConnections && sidesOf(awake, states).some((side) => serversOf(side, states).every(isFit(side)))
-  );
+    // A claim can have a short limit, which a single lost packet exceeds.
+    const losesPackets = slowings.some(({ isPast, lossPpm }) => isPast || lossPpm !== null);
+    return !losesPackets && serversOf(side, states).every(isFit);
+  });
 }
 
 /** @returns Those that no fault has stopped or paused. A disk that refuses data stops its server, too. */
@@ -196,7 +213,7 @@ export function isHinderedByFault({ ensemble }: RunDescription, run: ZabRun): bo
   const started = ensemble.servers.flatMap(({ id }) => (known.started.includes(id) ? [id] : []));
   const awake = awakeOf(started, known, run);
   return (
-    isSlowed(known, ensemble) ||
+    isSlowed(slowingsOf(awake, known, run.world.states()), ensemble) ||
     started.some((id) => run.world.isPaused(id)) ||
     !hasQuorum(awake, ensemble, run, 'all') ||
     !sidesOf(awake, run.world.states()).some((side) => side.length === awake.length)

@@ -8,6 +8,7 @@ import type { Fault } from '../../../sim/index.ts';
 import { txn, Watch } from './watch.ts';
 
 const healed: Fault = { kind: 'heal', between: 'all' };
+const reset: Fault = { kind: 'reset', between: [1, 3] };
 /** With the settings of `ensemble`: three longest polls, and twice four waits of initLimit, a dial and syncLimit. */
 const BOUND_MS = 3 * 60_000 + 2 * (4 * 20_000 + 5_000 + 10_000);
 
@@ -42,17 +43,19 @@ describe('a leader is established', () => {
     expect(watch.deadlineMs).toBe(60_000 + BOUND_MS);
   });
 
-  it('is not expected if a server is slow, a message is held, or a disk does not work', () => {
+  it('is not expected if a server is slow, many packets are lost, or a disk does not work', () => {
     const owed = (...faults: readonly Fault[]): boolean => {
       const watch = new Watch(leaderEstablished);
       for (const fault of [...faults, healed]) watch.kernel(0, 'fault', fault);
       return watch.deadlineMs < Number.POSITIVE_INFINITY;
     };
-    const hold: Fault = { kind: 'hold', from: 1, to: 2, name: 'it' };
+    const loss = (lossPpm: number): Fault => ({ kind: 'loss', from: 1, to: 2, ways: 'both', lossPpm });
     expect(owed()).toBe(true);
-    expect(owed({ kind: 'clock', process: 1, ratePpm: 900_000 })).toBe(false);
-    expect(owed(hold)).toBe(false);
-    expect(owed(hold, { kind: 'release', name: 'it' })).toBe(true);
+    expect(owed({ kind: 'clock', process: 1, ratePpm: 400_000 })).toBe(false);
+    expect(owed({ kind: 'clock', process: 1, ratePpm: 900_000 })).toBe(true);
+    expect(owed(loss(160_000))).toBe(false);
+    expect(owed(loss(150_000))).toBe(true);
+    expect(owed(loss(160_000), loss(0))).toBe(true);
     expect(owed({ kind: 'disk', process: 1, disk: { kind: 'fill' } })).toBe(false);
     expect(owed({ kind: 'disk', process: 1, disk: { kind: 'fail', operations: ['sync'], times: 1 } })).toBe(
       true,
@@ -97,7 +100,7 @@ describe('a write is answered', () => {
   it('or in time after the last disturbance; or the client knows that it never will be', () => {
     const watch = begun();
     watch.nowMs = 10_000;
-    watch.kernel(0, 'fault', healed);
+    watch.kernel(0, 'fault', reset);
     expect(watch.deadlineMs).toBe(10_000 + 2 * BOUND_MS);
     watch.tell(2, { kind: 'clientFails', server: 3, reason: 'connectionLoss' });
     expect(watch.deadlineMs).toBe(Number.POSITIVE_INFINITY);
@@ -134,6 +137,8 @@ describe('a write reaches everybody', () => {
     const watch = begun();
     watch.nowMs = 20_000;
     watch.kernel(0, 'fault', healed);
+    expect(watch.deadlineMs).toBe(7_000 + 2 * BOUND_MS);
+    watch.kernel(0, 'fault', reset);
     expect(watch.deadlineMs).toBe(20_000 + 2 * BOUND_MS);
   });
 

@@ -25,5 +25,6 @@ it('follows each change of a flapping link, also of two in the same instant', ()
   for (const other of [2, 3])
     run.inject({ kind: 'flap', between: [1, other], downUs: 10, upUs: 10, times: 1 });
   run.advance(1_000_015);
-  expect([...new Set(found)]).toEqual(['1000000 none', '1000000 2,3', '1000010 none', '1000010 1,2,3']);
+  // Leader 3 needs no link between its followers. Server 1 is back once its link to the leader is.
+  expect([...new Set(found)]).toEqual(['1000000 1,2,3', '1000000 2,3', '1000010 2,3', '1000010 1,2,3']);
 });

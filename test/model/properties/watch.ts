@@ -32,8 +32,8 @@ import {
 } from '../../../sim/index.ts';
 import { emptyDisk } from '../../../sim/disk/disk.ts';
 import { ensemble } from '../ensemble.ts';
+import { worldOf } from '../../../sim/network/obstructions.ts';
 import { HEALTHY } from '../../../sim/disk/diskCondition.ts';
-import { allInForce } from '../../../sim/faults/inForce.ts';
 
 /** The transaction `epoch.counter`; the value distinguishes two with the same zxid. */
 export const txn = (epoch: number, counter: number, value = 'v'): LogRecord =>
@@ -104,7 +104,8 @@ export class Watch {
   }
 
   private faults(): object {
-    return { inForce: [allInForce(this.world)] };
+    const { inForce, network, processes, queue } = worldOf(this.world);
+    return { inForce, network, processes, queue, nowUs: this.nowMs * 1_000 };
   }
 
   get deadlineMs(): number {

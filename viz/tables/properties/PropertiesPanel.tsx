@@ -26,6 +26,7 @@ function Groups({ lab, shown }: OfShown): JSX.Element {
   const outcomes = useMemo(() => placed(summary, columns), [summary, columns]);
   const groups = propertyGroups(outcomes, { i, isOver: i >= lastRow, isCutShort: summary.isCutShort });
   const { held, notExercised, violated } = byResult(outcomes);
+  const undecided = notExercised.filter((outcome) => outcome.undecided !== undefined).length;
   const places = outcomes.filter(({ mood }) => mood === 'sometimes');
   const reached = places.filter((place) => place.held).length;
   return (
@@ -33,7 +34,8 @@ function Groups({ lab, shown }: OfShown): JSX.Element {
       <p>
         {own.summary({
           held: held.length,
-          notExercised: notExercised.length,
+          undecided,
+          notExercised: notExercised.length - undecided,
           broken: violated.length,
           reached,
           places: places.length,

@@ -67,7 +67,7 @@ export interface At {
 }
 
 function itemOf(
-  { name, mood, held, exercised, foundAtUs, row }: PlacedOutcome,
+  { name, mood, held, exercised, undecided, foundAtUs, row }: PlacedOutcome,
   { i, isOver, isCutShort }: At,
 ): PropertyItem {
   const isPast = row !== null && row <= i;
@@ -83,7 +83,8 @@ function itemOf(
     return { ...item, now: 'notExercised', ever: 'notExercised' };
   const isBroken = !held && foundAtUs !== null;
   // A run that was cut short does not show what would have become true later.
-  const ever = isBroken ? 'broken' : mood === 'eventually' && (isCutShort || !held) ? 'pending' : 'holds';
+  const isOpen = mood === 'eventually' && (isCutShort || !held || undecided !== undefined);
+  const ever = isBroken ? 'broken' : isOpen ? 'pending' : 'holds';
   if (isBroken && isPast) return { ...item, now: 'broken', ever };
   return { ...item, now: mood === 'eventually' && !isOver ? 'pending' : isBroken ? 'holds' : ever, ever };
 }

@@ -20,8 +20,8 @@ export const propertiesInChinese: typeof propertiesInEnglish = {
     eventually: '必须在期限内成立',
     sometimes: '一些运行应当达到的状态；没有达到不算违反',
   },
-  summary: ({ held, notExercised, broken, reached, places }) =>
-    `这次运行中 ${held} 个性质成立，${notExercised} 个无可检查，${broken} 个被违反；${places} 个覆盖目标中达到了 ${reached} 个。`,
+  summary: ({ held, undecided, notExercised, broken, reached, places }) =>
+    `这次运行中 ${held} 个性质成立，${undecided === 0 ? '' : `${undecided} 个未定，`}${notExercised} 个无可检查，${broken} 个被违反；${places} 个覆盖目标中达到了 ${reached} 个。`,
   jumpToBreach: '跳到被违反的时刻',
   jumpTo: ({ time }) => `跳到 ${time}`,
   withValues: ({ sentence, values }) => `${sentence.replace(/。$/, '')}（${values}）。`,

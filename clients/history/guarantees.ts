@@ -18,6 +18,7 @@ export type Guarantee = (typeof guarantees)[number];
 /** Why operations contradict a guarantee. */
 export type Reason =
   | 'noOrder'
+  | 'noMoment'
   | 'liveOwner'
   | 'noChild'
   | 'zxidsAgainstTime'
@@ -33,7 +34,22 @@ export type Reason =
   | 'staleBeyondBound'
   | 'staleAfterSync';
 
-/** `none`: the history contains nothing that could break it. */
+/** Why a guarantee is not checked. */
+export type Gap =
+  | 'tooManyOrders'
+  | 'oldZnodeGone'
+  | 'outlivedSession'
+  | 'silentOwner'
+  | 'unexplainedEnd'
+  | 'overwrittenWrite'
+  | 'listWithoutNames'
+  | 'noTimes'
+  | 'otherViolation';
+
+/**
+ * `unknown`: the replies may show a violation, and the checker cannot tell. `none`: no reply shows one, but the history does not record all
+ * that could break the guarantee.
+ */
 export type HistoryVerdict = SearchAnswer | 'none';
 
 export interface Finding {
@@ -42,6 +58,21 @@ export interface Finding {
   /** Whether ZooKeeper promises it, or the format expects it. */
   readonly isExpected: boolean;
   readonly reason: Reason | null;
-  /** The fewest operations that were found to contradict it, in the order of their requests. */
+  /** Why the verdict is `unknown` or `none`; null if it is neither, or if the guarantee applies to no operation. */
+  readonly gap: Gap | null;
+  /** The fewest operations that were found to contradict it, or an example of the gap, in the order of their requests. */
   readonly witness: readonly Operation[];
 }
+
+/** What one check has to say about a guarantee that does not simply hold. */
+export type Objection = Omit<Finding, 'isExpected'>;
+
+export const notChecked = (
+  guarantee: Guarantee,
+  verdict: 'unknown' | 'none',
+  gap: Gap,
+  witness: readonly Operation[] = [],
+): Objection => ({ guarantee, verdict, reason: null, gap, witness });
+
+/** The six that ZooKeeper promises. */
+export const promises: readonly Guarantee[] = guarantees.slice(0, guarantees.indexOf('reads after sync'));

@@ -2,7 +2,7 @@
  * zablab's own format of histories: one JSON object a line, each an operation with its reply. A first line that begins with `{"history":`
  * describes the rest.
  */
-import { type ErrorCode, errorCodes } from '../../model/index.ts';
+import { errorCodes } from '../../model/index.ts';
 import { parentOf } from '../../model/znodes/tree/dataTree.ts';
 import { parsed } from '../../scenarios/story/syntax/json.ts';
 import { checkShape } from '../../scenarios/story/shape/checkShape.ts';
@@ -19,7 +19,8 @@ import {
 } from '../../scenarios/story/shape/shape.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { readZxid } from '../../scenarios/story/syntax/zxidText.ts';
-import { type History, type Operation, STALE_MS } from './operation.ts';
+import { type History, type Operation, SEQUENCE, STALE_MS } from './operation.ts';
+import { Sessions } from './sessions.ts';
 import { factOf } from './treeRules.ts';
 import { amongZnodes, besideZnodes } from './writeSteps.ts';
 
@@ -141,7 +142,7 @@ interface Entry {
 /** @param entries - The JSON text of each. @throws ScenarioError with its position at the first mistake. */
 export function readOwnHistory(entries: Iterable<Entry>): History & { readonly hasHeader: boolean } {
   let header: WrittenHeader | undefined;
-  const sessions = new SessionNames();
+  const sessions = new Sessions();
   const operations: Operation[] = [];
   let last = 0;
   for (const entry of entries)
@@ -160,7 +161,7 @@ export function readOwnHistory(entries: Iterable<Entry>): History & { readonly h
   // Before format 3, the history of a story did not say which znodes vanish in which way.
   const tied = format < 3 && story !== undefined ? operations : withEphemerals(operations);
   return {
-    ...historyOf(format === 1 ? besideZnodes(tied) : amongZnodes(tied), staleMs),
+    ...historyOf(format === 1 ? besideZnodes(tied) : amongZnodes(tied), staleMs, sessions),
     hasHeader: header !== undefined,
   };
 }
@@ -202,39 +203,29 @@ function forShape(written: unknown, whole = written): unknown {
 /** @returns The history of operations that need no check, because zablab has just written them. */
 export function historyFrom(written: readonly WrittenOperation[], staleMs = STALE_MS): History {
   const operations: Operation[] = [];
-  const sessions = new SessionNames();
+  const sessions = new Sessions();
   for (const [index, one] of written.entries())
     for (const part of operationsOf(one, index + 1, sessions)) operations.push(part);
-  return historyOf(amongZnodes(operations), staleMs);
+  return historyOf(amongZnodes(operations), staleMs, sessions);
 }
 
-/** One string for each session: the checks look it up several times for each operation. */
-class SessionNames {
-  private readonly last = new Map<
-    string | number,
-    { readonly session: string | number; readonly name: string }
-  >();
-
-  of({ client, session }: WrittenOperation): string {
-    if (session === undefined) return String(client);
-    const known = this.last.get(client);
-    if (known?.session === session) return known.name;
-    const name = [client, session].join('/');
-    this.last.set(client, { session, name });
-    return name;
-  }
-}
-
-function historyOf(operations: readonly Operation[], staleMs: number): History {
+function historyOf(operations: readonly Operation[], staleMs: number, sessions: Sessions): History {
   const named = withPossibleNames(operations);
   named.sort((a, b) => a.from - b.from);
-  return { operations: named, hasTimes: true, mayHaveBegun: true, readsAreLinearizable: false, staleMs };
+  return {
+    operations: named,
+    hasTimes: true,
+    mayHaveBegun: true,
+    readsAreLinearizable: false,
+    staleMs,
+    sessionEnds: sessions.ends(),
+  };
 }
 
 /** A sequential create without a reply may have made any znode whose name begins like it. */
 function withPossibleNames(operations: readonly Operation[]): Operation[] {
   if (!operations.some(isNameless)) return [...operations];
-  const keys = [...new Set(operations.filter((operation) => !isNameless(operation)).map(({ key }) => key))];
+  const keys = freeKeysIn(operations.filter((operation) => !isNameless(operation)));
   return operations.flatMap((operation) => {
     if (!isNameless(operation)) return [operation];
     const prefix = operation.key.slice(0, -SEQUENCE.length);
@@ -245,11 +236,20 @@ function withPossibleNames(operations: readonly Operation[]): Operation[] {
   });
 }
 
-/** Ends the key of a znode whose number is not known. */
-const SEQUENCE = '\n#';
+/** A parent gives each sequence number once, unless the parent itself is created again. */
+function freeKeysIn(operations: readonly Operation[]): readonly string[] {
+  const [created, removed] = [new Set<string>(), new Set<string>()];
+  for (const { key, effect, outcome, vanishes } of operations) {
+    if (effect === 'create' && outcome === 'ok') created.add(key);
+    if (effect === 'delete' || vanishes) removed.add(key);
+  }
+  const keys = [...new Set(operations.map(({ key }) => key))];
+  return keys.filter((key) => !created.has(key) || removed.has(parentOf(key)));
+}
+
 const isNameless = ({ key }: Operation): boolean => key.endsWith(SEQUENCE);
 
-function operationsOf(written: WrittenOperation, line: number, sessions: SessionNames): readonly Operation[] {
+function operationsOf(written: WrittenOperation, line: number, sessions: Sessions): readonly Operation[] {
   const { from, op, parts = [], result = 'OK' } = written;
   const to = written.to ?? Infinity;
   const extra =
@@ -264,15 +264,16 @@ function operationsOf(written: WrittenOperation, line: number, sessions: Session
   const isLost = to === Infinity || unknownResults.includes(result);
   const outcome = isLost ? 'lost' : result === 'OK' ? 'ok' : 'failed';
   const isMulti = op === 'multi';
+  const session = sessions.note(written, isLost ? Infinity : to);
   const own = (isMulti ? parts : [written]).map((part): Operation => {
     const { value = null, ifVersion = -1, version = -1, ephemeral, vanishes = false } = part;
     const key = keyOf(part, isLost);
     const isRefusedRead = outcome === 'failed' && READS.includes(part.op);
     // An error of a multi is that of one part, and names none.
-    const ofError = isMulti || key === '' ? 'none' : effectOfError(part.op, result as ErrorCode);
+    const ofError = isMulti || key === '' ? 'none' : effectOfError(part.op, result);
     return {
       line,
-      session: sessions.of(written),
+      session,
       verb: part.op,
       key,
       effect: outcome === 'failed' ? ofError : effectOf(part.op),
@@ -308,7 +309,7 @@ function keyOf({ op, path, sequential }: WrittenPart, isLost: boolean): string {
   return sequential === true && isLost ? path + SEQUENCE : path;
 }
 
-function effectOf(verb: Verb): Operation['effect'] {
+export function effectOf(verb: string): Operation['effect'] {
   switch (verb) {
     case 'create':
     case 'set':
@@ -327,7 +328,7 @@ function effectOf(verb: Verb): Operation['effect'] {
   }
 }
 
-function effectOfError(verb: Verb, result: ErrorCode): Operation['effect'] {
+export function effectOfError(verb: string, result: string): Operation['effect'] {
   switch (result) {
     case 'NONODE':
       // Of a create, it is the parent that is missing.

@@ -71,6 +71,14 @@ export interface History {
   readonly readsAreLinearizable: boolean;
   /** How old the data of a read may be, in milliseconds. */
   readonly staleMs: number;
+  /** The sessions whose end the history shows. */
+  readonly sessionEnds?: ReadonlyMap<string, SessionEnd>;
+}
+
+export interface SessionEnd {
+  readonly at: number;
+  /** `expired`: its client got `SESSIONEXPIRED`. `replaced`: its client got a reply in a later session, so this one will time out. */
+  readonly how: 'expired' | 'replaced';
 }
 
 /** (`syncLimit` 5 + 1) × `tickTime` 2 s: after that, a server without its leader has closed its connections. */
@@ -108,3 +116,6 @@ export const byRequest = (a: Operation, b: Operation): number => a.from - b.from
 
 /** The verb of the write that gives a register its initial value. It belongs to no session. */
 export const INITIAL = 'initial value';
+
+/** Ends the key of a znode whose number is not known. */
+export const SEQUENCE = '\n#';

@@ -21,7 +21,7 @@ export type Demand = 'linearizable' | 'ordered';
 export type SearchAnswer = 'holds' | 'broken' | 'unknown';
 
 /** Places kept; then the search gives up. Each takes four bytes per chain. */
-const PLACES_MAX = 1_000_000;
+export const PLACES_MAX = 1_000_000;
 const INTEGERS_MAX = 50_000_000;
 
 interface Branch {

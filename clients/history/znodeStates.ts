@@ -53,6 +53,15 @@ export class ZnodeStates {
       : this.stateId(ANYTHING, ANY_VERSION, ANY_OWNER);
   }
 
+  get absent(): number {
+    return this.stateId(ABSENT, ANY_VERSION);
+  }
+
+  /** @returns The state, once the znode is known to exist. */
+  existing(state: number): number {
+    return this.valueOfState[state] === ANYTHING ? this.stateId(NOT_SHOWN, ANY_VERSION) : state;
+  }
+
   /** Whether appending to the value can give what a read showed. */
   leadsTo(state: number, read: number): boolean {
     const value = this.valueOfState[state] as number;

@@ -7,7 +7,7 @@ import {
   type HistoryReport,
   readHistory,
 } from '../../../api/index.ts';
-import { INITIAL } from '../../../clients/history/operation.ts';
+import { INITIAL, SEQUENCE } from '../../../clients/history/operation.ts';
 import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { finding } from '../../output/strict.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
@@ -39,7 +39,7 @@ export function checkHistoryFile([file]: Words, options: CheckHistoryOptions, co
     ...(statesMax !== null && { statesMax }),
   });
   print(file, report, json, context);
-  if (json) printJson(documentOf(report), context);
+  if (json) printJson(documentOf(report, context), context);
   return exitCodeOf([
     finding('guarantees', !report.isOk ? 'bad' : report.isDecided ? 'seen' : 'missed', file),
   ]);
@@ -52,13 +52,22 @@ function print(file: string, report: HistoryReport, isJson: boolean, context: Co
   const counts = context.text(checkHistoryMessage('history.heading', { operations, sessions, keys }));
   output.write(`${paint.bold(`${oneLine(basename(file))} · ${counts}`)}\n`);
   const rows = findings.map((finding) => {
-    const { guarantee, verdict, isExpected, reason } = finding;
+    const { guarantee, verdict, isExpected } = finding;
     const label = context.text(checkHistoryMessage('history.guarantee', { guarantee }));
-    const text = context.text(checkHistoryMessage('history.verdict', { verdict, isExpected, reason }));
+    const text = verdictText(finding, context);
     const isWrong = verdict === 'broken' && isExpected;
     return [label, [isWrong ? paint.red(text) : text, ...witnessLines(finding, context)]] as const;
   });
   for (const line of table(rows, output.columns, paint)) output.write(`${line}\n`);
+}
+
+function verdictText({ verdict, isExpected, reason, gap }: Finding, context: Context): string {
+  if (verdict === 'holds') return context.text(checkHistoryMessage('history.holds'));
+  return context.text(
+    reason === null
+      ? checkHistoryMessage('history.notChecked', { gap })
+      : checkHistoryMessage('history.broken', { isExpected, reason }),
+  );
 }
 
 function witnessLines({ witness }: Finding, context: Context): readonly string[] {
@@ -77,7 +86,7 @@ function lineOf(operation: HistoryOperation, context: Context): string {
     context.text(checkHistoryMessage('history.session', { session })),
     [
       verb,
-      key,
+      key.replace(SEQUENCE, ''),
       ...(expected === null ? [] : [JSON.stringify(expected)]),
       ...(value === null ? (effect === 'absent' ? ['–'] : []) : [clipped(JSON.stringify(value))]),
       ...(operation.children === undefined ? [] : [clipped(JSON.stringify(operation.children))]),
@@ -95,21 +104,26 @@ const VALUE_SHOWN = 60;
 const clipped = (value: string): string =>
   value.length <= VALUE_SHOWN ? value : `${value.slice(0, 10)}…${value.slice(10 - VALUE_SHOWN)}`;
 
-const documentOf = ({ isOk, isDecided, operations, sessions, keys, findings }: HistoryReport): object => ({
+const documentOf = (
+  { isOk, isDecided, operations, sessions, keys, findings }: HistoryReport,
+  context: Context,
+): object => ({
   ok: isOk && isDecided,
   operations,
   sessions,
   keys,
-  guarantees: findings.map(({ guarantee, verdict, isExpected, reason, witness }) => ({
-    name: guarantee,
-    verdict,
-    expected: isExpected,
-    reason,
-    witness: witness.map(({ line, session, verb, key, value, outcome, from, to, zxid }) => ({
+  guarantees: findings.map((found) => ({
+    name: found.guarantee,
+    verdict: found.verdict,
+    expected: found.isExpected,
+    reason: found.reason,
+    gap: found.gap,
+    text: verdictText(found, context),
+    witness: found.witness.map(({ line, session, verb, key, value, outcome, from, to, zxid }) => ({
       line,
       client: session,
       op: verb,
-      path: key,
+      path: key.replace(SEQUENCE, ''),
       value,
       outcome,
       from,

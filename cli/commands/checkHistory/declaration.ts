@@ -35,7 +35,7 @@ export const checkHistoryCommand = {
     states: valued(
       'N',
       '5000000',
-      'give up on a key after searching this many states for a valid order of its operations (default: 1000000)',
+      'give up after searching this many states for a valid order of the operations (default: 1000000)',
       { read: integer(1, STATES_MAX) },
     ),
     json: { ...json, text: 'print one JSON document: {ok, operations, sessions, keys, guarantees}' },
@@ -57,8 +57,8 @@ export const checkHistoryCommand = {
     },
   ],
   exitCodes: {
-    0: 'nothing contradicts the guarantees',
+    0: 'one order of the writes explains every reply',
     1: 'a guarantee is violated; the output has the fewest operations that show the violation',
-    3: 'no verdict: the operations have too many possible orders to try, or the file has no operations',
+    3: 'no verdict: a reply may be wrong, the orders are too many to try, or the file has no operations',
   },
 } as const satisfies Declaration;

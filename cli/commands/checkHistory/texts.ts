@@ -1,10 +1,13 @@
 /** Texts that only `zablab check-history` prints. */
-import { count, type Guarantee, type HistoryVerdict, type Reason } from '../../../api/index.ts';
+import { count, type Guarantee, type Reason } from '../../../api/index.ts';
+import type { Gap } from '../../../clients/history/guarantees.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
 
 const reasons: Readonly<Record<Reason, string>> = {
   noOrder: 'no order of these operations explains their results',
+  noMoment:
+    'a list shows children that the znode never had together, at any moment that the client could see',
   liveOwner: 'an ephemeral znode was gone while its session was alive, as with two owners of one lock',
   noChild: 'a delete was refused with NOTEMPTY, although the znode had no child',
   zxidsAgainstTime: 'the second write began after the first was answered, but has a lower zxid',
@@ -21,20 +24,29 @@ const reasons: Readonly<Record<Reason, string>> = {
   staleAfterSync: 'a client read old data after a sync',
 };
 
-const verdicts: Readonly<Record<HistoryVerdict, string>> = {
-  holds: 'holds',
-  broken: 'violated',
-  unknown: 'unknown: too many possible orders to try them all',
-  none: 'not checked: no operation that it applies to',
+const gaps: Readonly<Record<Gap, string>> = {
+  tooManyOrders: 'too many possible orders to try them all; raise --states, or record zxids',
+  oldZnodeGone:
+    'a znode from before the history disappeared without a delete; it was lost, unless it was ephemeral',
+  outlivedSession: 'an ephemeral znode still existed long after its client had lost or left the session',
+  silentOwner: 'an ephemeral znode may have outlived its session, which had long been silent',
+  unexplainedEnd: 'an ephemeral znode vanished, and the history does not show that its session had ended',
+  overwrittenWrite:
+    'a write was overwritten before any read or version showed it, so its loss would not show',
+  listWithoutNames: 'a list of children is recorded without its names',
+  noTimes: 'the history has no times',
+  otherViolation: 'the check ends at a violation',
 };
 
 export const english = {
   'history.heading': (p: { operations: number; sessions: number; keys: number }) =>
     `${count(p.operations, 'operation')}, ${count(p.sessions, 'session')}, ${count(p.keys, 'key')}`,
   'history.guarantee': (p: { guarantee: Guarantee }): string => p.guarantee,
-  'history.verdict': (p: { verdict: HistoryVerdict; isExpected: boolean; reason: Reason | null }) =>
-    `${p.verdict === 'broken' && !p.isExpected ? 'not always fresh, which ZooKeeper does not promise' : verdicts[p.verdict]}` +
-    (p.reason === null ? '' : `: ${reasons[p.reason]}`),
+  'history.holds': () => 'holds',
+  'history.broken': (p: { isExpected: boolean; reason: Reason }) =>
+    `${p.isExpected ? 'violated' : 'not always fresh, which ZooKeeper does not promise'}: ${reasons[p.reason]}`,
+  'history.notChecked': (p: { gap: Gap | null }) =>
+    `not checked: ${p.gap === null ? 'no operation that it applies to' : gaps[p.gap]}`,
   'history.line': (p: { line: number }) => `line ${p.line}`,
   'history.session': (p: { session: string }) => `client ${p.session}`,
   'history.lost': () => 'no reply',

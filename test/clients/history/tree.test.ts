@@ -179,15 +179,16 @@ it.each([
 });
 
 it('a verdict of unknown is not a decision', () => {
-  const writes = Array.from({ length: 24 }, (_, at) => ({
-    client: at,
-    op: 'set',
-    path: '/x',
-    value: `${at % 12}`,
-    from: 0,
-    to: 1,
-  }));
-  const last = { client: 'z', op: 'delete', path: '/x', from: 2, to: 3, result: 'NONODE' };
-  const history = readHistory([...writes, last].map((one) => JSON.stringify(one)).join('\n'));
-  expect(checkHistory(history, { statesMax: 100 })).toMatchObject({ isOk: true, isDecided: false });
+  // Each write has a reader, and the last write cannot have the version that it reports.
+  const operations = Array.from({ length: 8 }, (_, client) => [
+    { client, op: 'set', path: '/x', value: `${client}`, from: 2, to: 3 },
+    { client, op: 'get', path: '/x', value: `${client}`, from: 4, to: 5 },
+  ]).flat();
+  const first = { client: 'z', op: 'create', path: '/x', from: 0, to: 1 };
+  const last = { client: 'z', op: 'set', path: '/x', version: 8, from: 6, to: 7 };
+  const history = readHistory([first, ...operations, last].map((one) => JSON.stringify(one)).join('\n'));
+  const report = checkHistory(history, { statesMax: 100 });
+  expect(report).toMatchObject({ isOk: true, isDecided: false });
+  expect(report.findings.filter(({ verdict }) => verdict === 'holds')).toEqual([]);
+  expect(checkHistory(history)).toMatchObject({ isOk: false });
 });

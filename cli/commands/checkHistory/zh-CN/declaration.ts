@@ -9,7 +9,7 @@ export const checkHistoryHelp: Help<typeof checkHistoryCommand> = {
     initial: '仅用于 Jepsen：每个寄存器的初始值（默认：没有；Jepsen 的 ZooKeeper 测试中为 0）',
     failedCas:
       '仅用于 Jepsen：失败的 :cas 说明什么（默认：EDN 中为 nothing，同 Knossos；日志中为 mismatch，同 Porcupine）',
-    states: '搜索一个键时的最大状态数（默认：1000000）',
+    states: '搜索有效顺序时的最大状态数（默认：1000000）',
     json: '输出一个 JSON 文档：{ok, operations, sessions, keys, guarantees}',
   },
   examples: {
@@ -29,8 +29,8 @@ export const checkHistoryHelp: Help<typeof checkHistoryCommand> = {
     },
   ],
   exitCodes: {
-    0: '没有与保证相矛盾之处',
+    0: '写入的某一个顺序能解释每个应答',
     1: '有保证被违反：输出能说明这一点的最少操作',
-    3: '没有结论：可能的顺序太多，或没有任何操作',
+    3: '没有结论：某个应答可能有误，可能的顺序太多，或没有任何操作',
   },
 };

@@ -1,8 +1,10 @@
 /** zablab's own programs as a subject: a recipe or random requests, and the check of what their clients saw. */
 import { checkHistory } from '../../clients/history/checkHistory.ts';
+import type { Finding } from '../../clients/history/guarantees.ts';
 import type { Main, Played, ProgramEnd, ProgramRunOptions } from '../../clients/program/programRun.ts';
 import { workload } from '../../clients/program/workload.ts';
 import { trials } from '../../clients/recipes/trials/all.ts';
+import type { Entry } from '../../scenarios/run/account/account.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { applySettings } from '../../scenarios/story/settings.ts';
@@ -68,15 +70,34 @@ export const clientsSubject = (options: ClientsOptions, playMain: PlayMain): Sub
         ...playing,
         kept: 0,
       });
-      const message = played.broken === null ? judge(played, program) : null;
-      return { ...played, requests: played.history.length, message, recorded: recorder?.run ?? null };
+      // The check of histories does not know the rare requests; the reference server does.
+      const isChecked = played.broken === null && !(program in rarePrograms);
+      const findings = isChecked
+        ? checkHistory(played.history.history()).findings.filter(({ isExpected }) => isExpected)
+        : [];
+      const message = played.broken === null ? judge(played.end, findings, program) : null;
+      const account = findings.some(({ verdict }) => verdict === 'unknown')
+        ? [...played.account, UNDECIDED]
+        : played.account;
+      return {
+        ...played,
+        account,
+        requests: played.history.length,
+        message,
+        recorded: recorder?.run ?? null,
+      };
     },
   });
 
-function judge({ history, end }: Played<ProgramEnd>, program: string): string | null {
-  // The check of histories does not know these requests; the reference server does.
-  const findings = program in rarePrograms ? [] : checkHistory(history.history()).findings;
-  const finding = findings.find(({ verdict, isExpected }) => verdict === 'broken' && isExpected);
+const UNDECIDED: Entry = {
+  kind: 'finding',
+  name: 'client history',
+  outcome: 'missed',
+  text: { id: 'account.historyUndecided', params: {} },
+};
+
+function judge(end: ProgramEnd, findings: readonly Finding[], program: string): string | null {
+  const finding = findings.find(({ verdict }) => verdict === 'broken');
   if (finding !== undefined) return GUARANTEE + finding.guarantee;
   if (end.type === 'finished') return null;
   return `${program}: ${end.type === 'failed' ? String(end.error) : end.type}`;

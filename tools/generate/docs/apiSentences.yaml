@@ -286,7 +286,7 @@ HistoryOperation: is one request of a client history, with its reply.
 HistoryOptions: holds the options of `checkHistory`.
 HistoryRecorder: makes a client history from the entries of a trace.
 HistoryReport: holds a finding for each guarantee.
-HistoryVerdict: is the verdict on a guarantee. It is `none` if nothing in the history could violate it.
+HistoryVerdict: is the verdict on a guarantee. It is `none` or `unknown` if the guarantee is not checked.
 Finding in guarantees.ts: is the verdict on one guarantee, with the operations that show it.
 Guarantee: is a promise of ZooKeeper to its clients.
 Conformity: says under which seed the model agrees with a captured case, or where it differs.

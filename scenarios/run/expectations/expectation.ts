@@ -300,8 +300,8 @@ export function nothingToJudge(expectation: Expectation, instant: Instant): Expe
   if (expectation.kind === 'holds') {
     const properties = instant
       .verdicts()
-      .flatMap(({ name, exercised }) =>
-        exercised === 0 && expectation.properties.includes(name) ? [name] : [],
+      .flatMap(({ name, exercised, undecided }) =>
+        (exercised === 0 || undecided === 'excused') && expectation.properties.includes(name) ? [name] : [],
       );
     return properties.length === 0 ? null : { id: 'unjudged.notExercised', params: { properties } };
   }

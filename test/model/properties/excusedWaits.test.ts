@@ -192,3 +192,30 @@ until: 120s
     expect(properties.find(({ name }) => name === ANSWERED)?.undecided).toBe('waiting');
   });
 });
+
+describe('a run has no verdict', () => {
+  it.each(['400s pause 3 for 1s', '300s cut 3-4 for 2s; 600s pause 4 for 2s'])(
+    'if %s moves the deadline of a hang past its end',
+    (lines) => {
+      const { verdict, account } = resultOf(HUNG_LEADER, lines);
+      expect(verdict).toBe('noVerdict');
+      expect(account).toContainEqual(expect.objectContaining({ name: 'overdue' }));
+    },
+  );
+
+  it('if it ends early in a hang, and not if it ends in the middle of a write', () => {
+    expect(resultOf({ ...HUNG_LEADER, until: '10s' }, '0s slowDisk all 5ms').verdict).toBe('noVerdict');
+    const sound = { ...HUNG_LEADER, ensemble: { servers: 3, spare: [4, 5] }, until: '4100ms' };
+    const { verdict, properties } = resultOf(
+      sound,
+      '3s slowDisk all 200ms; 4s write 3 /a=3 session kept client 2 optional',
+    );
+    expect(properties.find(({ name }) => name === ANSWERED)?.undecided).toBe('waiting');
+    expect(verdict).toBe('passed');
+  });
+
+  it('if it expects a property to hold that a fault turns off', () => {
+    const story = { ...HUNG_LEADER, expect: [{ holds: [ANSWERED] }] };
+    expect(resultOf(story, '3s pause 3').verdict).toBe('noVerdict');
+  });
+});

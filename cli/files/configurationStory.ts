@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { ensemblesAmong } from '../../apps/diagnose/configuration/ensembles.ts';
-import { LOST_LEADER } from '../../apps/diagnose/configuration/judgeConfiguration.ts';
+import { LOST_LEADER } from '../../apps/diagnose/configuration/lostLeader.ts';
 import { type Notice, notice, ofKind, withPlace } from '../../apps/diagnose/configuration/notices.ts';
 import { type ErrorId, surfaceOf } from '../../model/configuration/zooCfg/index.ts';
 import {

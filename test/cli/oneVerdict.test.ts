@@ -27,7 +27,7 @@ function commandsOn(files: Files) {
 
 const rollout = (next: string, release = '3.9.5', more = ''): string =>
   `zablab: 3\nensemble: { zooCfgFile: old.cfg, release: ${release} }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, roll: all, ${next} }\n${more}`;
-const answer = (code: number, text: string) => ({ code, text: expect.stringContaining(text) });
+const answer = (code: number, text: string) => ({ code, text: expect.stringContaining(text) as unknown });
 
 const LOG4J = 'audit.enable=true\naudit.impl.class=org.apache.zookeeper.audit.Log4jAuditLogger';
 const PROMETHEUS =

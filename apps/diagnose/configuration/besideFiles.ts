@@ -19,7 +19,7 @@ import { PLACEHOLDER } from './templates.ts';
 export const isReadBeside = (name: string): boolean =>
   ['myid', ...JAVA_SCRIPTS].includes(name.replace(/^.*[\\/]/, ''));
 
-export interface OwnFile extends Settings {
+interface OwnFile extends Settings {
   readonly myid: TextFile | null;
   readonly notices: readonly Notice[];
 }

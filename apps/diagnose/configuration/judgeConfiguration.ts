@@ -20,6 +20,7 @@ import { type FaultOutcome, type FaultTrial, tryCommonFaults } from '../remedies
 import type { Measured } from '../remedies/measure.ts';
 import { addressWarnings } from '../remedies/wrongAddresses.ts';
 import { accountOfNotices, distinct, type Notice, notice, ofKind, withPlace } from './notices.ts';
+import { LOST_LEADER } from './lostLeader.ts';
 import { neededIn, quorumOf } from './quorums.ts';
 import type { ReadConfiguration } from './readConfiguration.ts';
 import { releaseNotices } from './releaseNotices.ts';
@@ -27,16 +28,6 @@ import { keyOf, type SourcedLine, valueOf } from './sourced.ts';
 
 /** The lost machine of the common faults is back after a minute. A shorter outage has ended without it. */
 const REPLACED_US = 59_000_000;
-
-/** The ensemble starts, and the machine of its leader is lost for a minute. */
-export const LOST_LEADER = {
-  steps: [
-    { at: '0s', start: 'all' },
-    { at: '30s', powerOff: 'leader' },
-    { at: '90s', start: 'all' },
-  ],
-  until: '150s',
-} as const satisfies Partial<Scenario>;
 
 export interface JudgedConfiguration extends Pick<FaultTrial, 'outcomes'> {
   readonly account: Account;

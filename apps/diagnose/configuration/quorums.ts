@@ -85,7 +85,7 @@ function differenceOf(list: List, other: List): readonly Notice[] {
     return [notice('hazard', other.place, 'listsDiffer', { lists, quorums: [apart, restOf(apart)] })];
   const own = quorumBeyond(list.system, other.system, (ids) => containsQuorum(other.system, ids));
   if (apart === 'unknown' || own === 'unknown')
-    return [notice('unsimulated', other.place, 'quorumsNotCompared', { key: 'weight' })];
+    return [notice('unsimulated', other.place, 'quorumsNotCompared')];
   if (own === 'none' && list.voters.join() === other.voters.join()) return [];
   return [notice('risk', other.place, 'listsDiffer', { lists, quorums: own === 'none' ? [] : [own] })];
 }

@@ -208,9 +208,8 @@ export const english = {
     `zablab cannot tell whether ZooKeeper ${p.release} works with this value of ${p.key}. ${valueAdvice(p)}`,
   javaScript: (p: Key) => `zablab cannot tell which options ${p.key} gives to Java from this line on`,
   myidTemplate: (p: Key) => `${p.key} is a template, so the id of this server is not known`,
-  quorumsNotCompared: (_: Key) =>
-    'the files have too many different weights for zablab to compare their quorums',
-  oldRelease: (p: Key & { image: string }) => `${p.image} is older than all releases that zablab models`,
+  quorumsNotCompared: () => 'the files have too many different weights for zablab to compare their quorums',
+  oldRelease: (p: { image: string }) => `${p.image} is older than all releases that zablab models`,
   kustomized: () => 'Kustomize changes these manifests: pass the output of "kubectl kustomize"',
   listNotSimulated: (p: Names) =>
     `To get a verdict, check that in another way, and add "--set notSimulated=${p.names.join(',')}", or in a story "notSimulated: [${p.names.map((name) => (/^[\w.]+$/.test(name) ? name : `'${name}'`)).join(', ')}]"`,
@@ -255,10 +254,10 @@ export const english = {
     `with ${p.key} a quorum depends on files that zablab does not check. The logs of all servers show whether it forms`,
   secureOnly: (p: Key) =>
     `${p.key} is the only port for clients, so each of them depends on key stores that zablab does not check`,
-  secureWithoutNetty: (_: Key) =>
-    'with secureClientPort a server starts only if it uses Netty. Add serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory, unless Java gets that with -D',
-  wildcardReconfig: (_: Key) =>
-    'with reconfigEnabled the servers adopt one list, and 0.0.0.0 in it leads each of them to itself. zablab does not simulate that: list host names, and set quorumListenOnAllIPs=true',
+  secureWithoutNetty: (p: Key) =>
+    `with ${p.key} a server starts only if it uses Netty. Add serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory, unless Java gets that with -D`,
+  wildcardReconfig: (p: Key) =>
+    `with ${p.key} the servers adopt one list, and 0.0.0.0 in it leads each of them to itself. zablab does not simulate that: list host names, and set quorumListenOnAllIPs=true`,
 
   // Notes
   containers: (p: { count: number }) => `These files start ${p.count} containers of ZooKeeper`,

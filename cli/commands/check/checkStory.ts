@@ -1,11 +1,13 @@
 /** Runs a story, and makes its record. */
 import {
+  type Account,
   badIn,
   missedIn,
   type Remark,
   remarkText,
   resultOf,
   type RunResult,
+  type Scenario,
   together,
   verdictOf,
   withKnownBugs,
@@ -20,11 +22,18 @@ import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type PreparedRun, prepareOpenRun, withEndOfRun } from '../../stories/prepareRun.ts';
 import { commandOf, type Input } from '../../stories/storySource.ts';
 import { NoEnsembleError } from '../../files/configurationStory.ts';
-import { type About, isRed, judged as recordOf, isRoutine, runRemark } from '../../output/report/record.ts';
+import {
+  type About,
+  type FailureRecord,
+  isRed,
+  judged as recordOf,
+  isRoutine,
+  runRemark,
+} from '../../output/report/record.ts';
 import { mainFailureOf, storyRecord } from '../../output/storyRecord.ts';
 import type { Context } from '../../terminal/context.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
-import type { Candidate } from './checkResult.ts';
+import type { Candidate, CheckResult } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
 import { assumedTool, decidingCase, toolText, wayOnText } from '../../stories/decidingCase.ts';
 import { acceptedEntry, namedBugs, withFixed } from '../../../search/subjects/accepting.ts';
@@ -83,24 +92,11 @@ export function storyCandidate(
         ];
         const options = { isRepeated, isSearched, page, changes: { ...changes, set } };
         const fixed = await storyCandidate(file, find, options, context).run(isInterrupted);
-        if (fixed?.kind !== 'judged' || isRed(fixed)) return fixed;
-        const accepted = [acceptedEntry(accept)];
-        const summary = [fixed.summary, ...judgedTexts(accepted, context)].join(' · ');
-        return { ...fixed, account: [...fixed.account, ...accepted], summary };
+        return withAccepted(fixed, accept, context);
       }
-      const digests = [result.digest, again.result.digest];
-      const differs: readonly Remark[] =
-        again.result.digest === result.digest
-          ? []
-          : [runRemark('bad', 'repeatable', checkMessage('check.differs', { digests }))];
       const own = judged === null ? result : withConfiguration(result, judged);
-      const idle = isSearched
-        ? idleSteps(prepared.scenario, own.account).filter((one) => !waitsForEvent(one))
-        : [];
-      const whole = {
-        ...own,
-        account: [...(idle.length > 0 ? together(idle, own.account) : own.account), ...differs],
-      };
+      const account = isSearched ? withIdleSteps(prepared.scenario, own.account) : own.account;
+      const whole = { ...own, account: [...account, ...differenceOf(result, again.result)] };
       const main =
         result.verdict === 'failed'
           ? mainFailureOf(cases ? input.shown : file.shown, { ...played, found, changes }, context)
@@ -126,22 +122,16 @@ export function storyCandidate(
             )
           : record;
       // The owner of a job cannot act on a warning about a built-in story that passes.
-      const doubt = context.text(
-        runMessage('run.bugsUnknown', { mode: prepared.resolved.run.ensemble.bugs ?? 'fixed' }),
-      );
-      const doubts = result.budgetRanOut ? [{ sentence: `${about.shown}: ${doubt}` }] : [];
+      const doubts = result.budgetRanOut ? [bugDoubt(about, prepared, context)] : [];
       const release = isRoutine(told) && isOnlyCounted ? [] : [testedText(prepared.scenario, context)];
       const warnings = isRoutine(told) ? [] : [...told.warnings, ...doubts];
       const assumed = found.kind === 'story' ? assumedTexts(prepared.resolved.assumed) : [];
       const roll = isRed(told) ? undefined : assumedTool(all, changes);
       const tool = roll ? [toolText(roll, context.language)] : [];
       const wayOn = wayOnText(find(), found, result, changes, context.language);
-      const failures = told.failures.map((one, at) =>
-        at === 0 && wayOn ? { ...one, condition: [one.condition ?? [], wayOn].flat().join(' · ') } : one,
-      );
       return {
         ...told,
-        failures,
+        failures: withCondition(told.failures, wayOn),
         warnings,
         summary: [summary, ...release, ...assumed, ...tool].join(' · '),
         story: { result: own, warnedAt: prepared.warnedAt },
@@ -149,6 +139,40 @@ export function storyCandidate(
     },
   };
 }
+
+/** @param fixed - The result with these bugs fixed. */
+function withAccepted(
+  fixed: CheckResult | null,
+  accept: readonly string[],
+  context: Context,
+): CheckResult | null {
+  if (fixed?.kind !== 'judged' || isRed(fixed)) return fixed;
+  const accepted = [acceptedEntry(accept)];
+  const summary = [fixed.summary, ...judgedTexts(accepted, context)].join(' · ');
+  return { ...fixed, account: [...fixed.account, ...accepted], summary };
+}
+
+function withIdleSteps(scenario: Scenario, account: Account): Account {
+  const idle = idleSteps(scenario, account).filter((step) => !waitsForEvent(step));
+  return idle.length > 0 ? together(idle, account) : account;
+}
+
+function bugDoubt({ shown }: About, { resolved }: PreparedRun, context: Context) {
+  const doubt = runMessage('run.bugsUnknown', { mode: resolved.run.ensemble.bugs ?? 'fixed' });
+  return { sentence: `${shown}: ${context.text(doubt)}` };
+}
+
+const withCondition = (failures: readonly FailureRecord[], condition: string | undefined) =>
+  failures.map((failure, at) =>
+    at === 0 && condition
+      ? { ...failure, condition: [failure.condition ?? [], condition].flat().join(' · ') }
+      : failure,
+  );
+
+const differenceOf = ({ digest }: RunResult, again: RunResult): readonly Remark[] =>
+  again.digest === digest
+    ? []
+    : [runRemark('bad', 'repeatable', checkMessage('check.differs', { digests: [digest, again.digest] }))];
 
 function noEnsemble(error: unknown): NoEnsembleError {
   if (error instanceof NoEnsembleError) return error;

@@ -7,7 +7,7 @@ import { decodeInteger, parseDecimal, parseDouble } from '../../../model/configu
 import { readerOf } from '../../../model/configuration/zooCfg/propertyNames.ts';
 
 /** `refused`: the release cannot use it. `open`: zablab cannot tell what follows from it. */
-export type ValueVerdict = 'accepted' | 'refused' | 'open';
+type ValueVerdict = 'accepted' | 'refused' | 'open';
 
 /** The kinds that a message can describe. `outside`: the value depends on files or machines. */
 export type KindName = 'text' | 'flag' | 'count' | 'size' | 'port' | 'share' | 'words' | 'class' | 'outside';

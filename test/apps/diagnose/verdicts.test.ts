@@ -39,7 +39,7 @@ it.each([
   expect(found({ 'zk1.cfg': cfg(one, 5), 'zk2.cfg': cfg(other, 5) })).toEqual(notices);
 });
 
-it('two lists differ, and can split, exactly when a trial of all sets of servers says so', () => {
+it('two lists differ, and can split, exactly when a trial of all sets of servers says so', async () => {
   const ids = [1, 2, 3, 4, 5];
   const sets = Array.from({ length: 32 }, (_, bits) => ids.filter((id) => (bits >> (id - 1)) & 1));
   const member = fc.record({ group: fc.constantFrom(1, 1, 1, 2, 3), weight: fc.integer({ min: 1, max: 3 }) });
@@ -53,7 +53,7 @@ it('two lists differ, and can split, exactly when a trial of all sets of servers
   });
   const accepts = (text: string, set: readonly number[]) =>
     containsQuorum(quorumOf(linesOf({ name: '', text })), set);
-  fc.assert(
+  await fc.assert(
     fc.property(file, file, (one, other) => {
       const splits = sets.some(
         (set) =>

@@ -92,20 +92,12 @@ export function readManifests(
   }
   if (found.length > 0) {
     const read = given.length > 0 ? withSettings(found, given) : ofContainers(found, statics);
-    const release = releaseOfImage(found[0]?.image ?? '');
-    const other = found.find(({ image }) => releaseOfImage(image) !== release);
-    const mixed = other === undefined ? [] : [notice('unsimulated', other.place, 'otherRelease', other)];
     return {
       ...read,
-      notices: [
-        ...read.notices,
-        ...mixed,
-        ...found.flatMap(oldImageNotices),
-        ...patchNotices(documents, beside),
-      ],
+      notices: [...read.notices, ...imageNotices(found), ...patchNotices(documents, beside)],
       dynamic,
       stores: 'containers',
-      release,
+      release: releaseOfImage(found[0]?.image ?? ''),
       folders: foldersById(found),
     };
   }
@@ -142,11 +134,20 @@ export function readManifests(
   );
 }
 
-/** No modelled release is like one before 3.4. */
-const oldImageNotices = ({ image, place }: Found): readonly Notice[] =>
-  imageNamed(image)?.family === 'official' && /:3\.[0-3](?!\d)[^/]*$/.test(image)
-    ? [notice('unsimulated', place, 'oldRelease', { image, key: 'image' })]
-    : [];
+/** All servers are simulated with one release, and no modelled release is like one before 3.4. */
+function imageNotices(found: readonly Found[]): readonly Notice[] {
+  const release = releaseOfImage(found[0]?.image ?? '');
+  const other = found.find(({ image }) => releaseOfImage(image) !== release);
+  const old = found.find(
+    ({ image }) => imageNamed(image)?.family === 'official' && /:3\.[0-3](?!\d)[^/]*$/.test(image),
+  );
+  return [
+    ...(other === undefined
+      ? []
+      : [notice('unsimulated', other.place, 'otherRelease', { image: other.image })]),
+    ...(old === undefined ? [] : [notice('unsimulated', old.place, 'oldRelease', { image: old.image })]),
+  ];
+}
 
 /** What Kustomize does to a manifest besides listing and labelling it. */
 const PATCHING =

@@ -1,16 +1,16 @@
 /** What a `zoo.cfg` allows clients, where the model of a story does not read it. */
 import { readProperties } from '../../model/configuration/zooCfg/properties.ts';
+import { WHITELIST } from '../../model/server/portAnswers.ts';
 import type { AuthoredEnsemble } from '../../scenarios/story/authored/authoredEnsemble.ts';
 import { SUPERUSER_OF_FILE } from '../../scenarios/story/inputs/serviceForTests.ts';
 
-export const WHITELIST = '4lw.commands.whitelist';
 const SUPER_DIGEST = 'DigestAuthenticationProvider.superDigest';
 const EXTENDED_TYPES = 'extendedTypesEnabled';
 
 /** A host follows these keys, although a run does not. */
 export const ACCESS_KEYS: readonly string[] = [WHITELIST, SUPER_DIGEST, EXTENDED_TYPES];
 
-/** A story does not keep these values, so a host is given them beside it. */
+/** A story keeps no secret, and has no setting for the whitelist, so a host is given these beside it. */
 export interface ClientAccess {
   readonly superDigest?: string | undefined;
   /** The four-letter words, as they are written. */

@@ -1,5 +1,6 @@
 /** The four-letter words that a release knows. Source: `FourLetterCommands`. */
 import type { Release, Server } from '../../../model/index.ts';
+import { isWhitelisted } from '../../../model/server/portAnswers.ts';
 import { followsFile } from '../../../scenarios/story/inputs/serviceForTests.ts';
 
 export const fourLetterWords = [
@@ -35,9 +36,6 @@ export const isFourLetterWord = (word: string, release: Release): word is FourLe
   return known !== undefined && (since[known] ?? 0) <= minorOf(release);
 };
 
-/** The first release of the 3.4 line that has a whitelist is 3.4.10. */
-const WHITELIST_PATCH = 10;
-
 /**
  * @param whitelist - The value of `4lw.commands.whitelist`, if it is set. Without it and without a `zoo.cfg`, each word is answered.
  * @returns What a server says to a word that it does not execute; null if it executes it.
@@ -47,12 +45,8 @@ export function refusalOfWord(
   { config, release: { name } }: Readonly<Server>,
   whitelist: string | undefined,
 ): string | null {
-  const isOld = minorOf(name) === 4;
-  if (isOld && Number(name.split('.')[2]) < WHITELIST_PATCH) return null;
-  const listed = whitelist?.split(',').map((entry) => entry.trim());
-  const isOnByDefault = !followsFile(config) || (isOld && word !== 'wchc' && word !== 'wchp');
-  const isListed = listed === undefined ? isOnByDefault : listed.includes('*') || listed.includes(word);
-  // `zkServer.sh status` needs the first, and a client in read-only mode the second.
-  const isNeeded = word === 'srvr' || (word === 'isro' && config.process.readOnlyMode);
+  const isListed = (whitelist === undefined && !followsFile(config)) || isWhitelisted(word, name, whitelist);
+  // A client in read-only mode asks each server whether it accepts writes.
+  const isNeeded = word === 'isro' && config.process.readOnlyMode;
   return isListed || isNeeded ? null : `${word} is not executed because it is not in the whitelist.\n`;
 }

@@ -18,6 +18,8 @@ const ofTest = (test: string | undefined, messages: readonly string[]): Errors =
 const OF_CONNECTION =
   /Connection_?Loss|Session_?(?:Expired|Moved)|ConnectionClosedError|RetryFailedError|(?:connection loss|session expired)$|zk: (?:connection closed|could not connect|session (?:has been expired|moved))/i;
 const ASSERTION = /^[\w.$]*Assertion\w*\b|^assert\b/;
+
+export const isAssertion = (message: string): boolean => ASSERTION.test(message);
 /** Other errors of kazoo and Node's client. */
 const OF_LIBRARY = /^kazoo\.\w+\.|^[A-Z_]+: Exception|^Exception \{/;
 /** It says only that a child process has failed. */

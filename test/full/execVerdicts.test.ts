@@ -94,10 +94,11 @@ it('a failure after an expiry counts with --strict, unless it is accepted', asyn
   expect(await found(client('registers'), ...options, '--accept', 'known.yaml')).toMatchObject({ code: 0 });
 });
 
-it('warns of an error that does not reach the exit code', async () => {
+it('fails for an assertion that does not reach the exit code', async () => {
   expect(await laboratory().found(client('swallows'), ...LOSE)).toMatchObject({
-    code: 0,
-    warnings: [{ kind: 'strayError', message: 'AssertionError: 2 jobs' }, { kind: 'twice' }],
+    code: 1,
+    failures: [{ message: 'AssertionError: 2 jobs' }],
+    warnings: [{ kind: 'twice' }],
   });
 });
 

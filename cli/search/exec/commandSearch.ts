@@ -165,8 +165,9 @@ export class CommandSearch {
       for (const outcome of hitIn(run).map(outcomeOf))
         if (outcome === null) owed.clear();
         else owed.delete(outcome);
-      if (run.exit !== 0) owed.clear();
-      if (left === 1 || run.exit !== 0 || owed.size + unfired.length === 0) {
+      const hasFailed = endingsOf(run, this.setting).length > 0;
+      if (hasFailed) owed.clear();
+      if (left === 1 || hasFailed || owed.size + unfired.length === 0) {
         this.findings.addMisses(unfired, happenedIn(run), [...owed.keys()]);
         return await this.count(run);
       }

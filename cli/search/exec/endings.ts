@@ -6,7 +6,7 @@ import {
   type ResultKind,
   type Signature,
 } from '../../../search/exec/accepted.ts';
-import { errorsIn, generalised, strayErrorsIn } from '../../../search/exec/errorMessage.ts';
+import { errorsIn, generalised, isAssertion, strayErrorsIn } from '../../../search/exec/errorMessage.ts';
 import { kindOfStep } from '../../../search/exec/sweep.ts';
 import { failureName } from '../../../search/programs/programSubject.ts';
 import { type CommandRun, type Happened, happenedIn, kindsIn, partOf } from './commandRun.ts';
@@ -42,7 +42,6 @@ const HANG = { kind: 'hang', message: '', test: null } as const;
 
 /** @returns One for each test that has failed; nothing if the command has passed. */
 export function endingsOf(run: CommandRun, judging: Judging): readonly Ending[] {
-  if (run.exit === 0) return [];
   const { clean, minds } = judging;
   const loss = LOSSES.find((kind) => kindsIn(run).includes(kind));
   const weightOf = (kind: ResultKind): Weight => {
@@ -53,7 +52,7 @@ export function endingsOf(run: CommandRun, judging: Judging): readonly Ending[] 
   const errors =
     run.exit === null
       ? [HANG]
-      : errorsIn(run.output, clean[0]?.output ?? '').map(
+      : (run.exit === 0 ? strayAssertionsOf(run, judging) : errorsIn(run.output, clean[0]?.output ?? '')).map(
           ({ isOfConnection, ...error }) =>
             ({ ...error, kind: isOfConnection ? 'connectionError' : 'wrongResult' }) as const,
         );
@@ -81,13 +80,25 @@ export interface StrayError {
   readonly message: string;
 }
 
-export function strayErrorsOf(run: CommandRun, judging: Judging): readonly StrayError[] {
-  if (run.exit !== 0 || happenedIn(run).length === 0) return [];
-  const usual = judging.clean.map(({ output }) => output);
-  return strayErrorsIn(run.output, usual)
-    .filter(({ isOfConnection }) => !(isOfConnection && mayLoseConnection(run, judging)))
+const strayOf = (run: CommandRun, { clean }: Judging) =>
+  run.exit !== 0 || happenedIn(run).length === 0
+    ? []
+    : strayErrorsIn(
+        run.output,
+        clean.map(({ output }) => output),
+      );
+
+/** An assertion in a thread or a callback has failed, whether or not the exit code shows it. Other errors may be handled ones that a library logs. */
+const strayAssertionsOf = (run: CommandRun, judging: Judging) =>
+  strayOf(run, judging).filter(({ message }) => isAssertion(message));
+
+export const strayErrorsOf = (run: CommandRun, judging: Judging): readonly StrayError[] =>
+  strayOf(run, judging)
+    .filter(
+      ({ message, isOfConnection }) =>
+        !isAssertion(message) && !(isOfConnection && mayLoseConnection(run, judging)),
+    )
     .map(({ message }) => ({ kind: 'strayError', message }));
-}
 
 /** A hang has no message, so its last fault tells it from others. Most faults are a lost connection to the client. */
 function placeOf({ step, fired }: Happened): string {

@@ -184,9 +184,13 @@ export class Judge {
     const { current } = this;
     if (current === null) return [];
     const { isUsed, hasTriggers, requests } = current;
+    // A test of what a client does in an outage stops all servers, and has no `expect` to say that it means to.
+    const isMeant = (entry: Entry): boolean => current.hasVerbs && hasText(entry, 'account.allDown');
     const use = { kind: 'run', name: USE } as const;
     return [
-      ...reliable(ensemble.accountOf({ verbs: current.verbs.given }), ensemble),
+      ...reliable(ensemble.accountOf({ verbs: current.verbs.given }), ensemble).filter(
+        (entry) => !isMeant(entry),
+      ),
       ...this.breachEntries(ensemble),
       ...this.forgottenEntries(current, ensemble),
       isUsed
@@ -239,12 +243,13 @@ export class Judge {
 export function whyUnjudged(all: Account, sinceReset: Account): readonly Remark[] {
   const isJudged = all.some(({ kind }) => kind === 'property');
   return [
-    ...missedIn(all).filter((remark) => !isJudged && isNoStart(remark)),
+    ...missedIn(all).filter((remark) => !isJudged && hasText(remark, 'account.noStart')),
     ...missedIn(sinceReset).filter((remark) => remark.kind === 'step' || isUnchecked(remark)),
   ];
 }
 
-const isNoStart = ({ text }: Remark): boolean => 'id' in text && text.id === 'account.noStart';
+const hasText = ({ text }: Entry, id: string): boolean =>
+  text !== undefined && 'id' in text && text.id === id;
 
 const isUnchecked = ({ kind, name }: Entry): boolean =>
   kind === 'expectation' || (kind === 'run' && (name === FORGOTTEN || name === LENGTH));

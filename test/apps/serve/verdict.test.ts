@@ -73,6 +73,7 @@ describe('serve --strict', () => {
     [0, '', ['lag 1 1s'], {}, undefined],
     [0, '', ['start all'], { stopped: 'all' }, undefined],
     [0, '', ['create /a'], {}, undefined],
+    [0, '', ['create /a', 'kill all'], {}, undefined],
     [0, '', ['reset', 'create /a', 'reset'], {}, undefined],
     [1, VIOLATED, ['create /a', 'reset'], { set: BUG }, undefined],
     [3, 'nothing happened', ['status'], {}, undefined],

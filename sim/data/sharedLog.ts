@@ -12,7 +12,7 @@ const BITS = 6;
 const MASK = (1 << BITS) - 1;
 
 /** What stands in the place of forgotten records. Both are full, so nothing is ever added to them. */
-const NO_CHUNK = /* @__PURE__ */ Array.from({ length: 1 << BITS }) as never[];
+const NO_CHUNK = /* @__PURE__ */ Array.from<never>({ length: 1 << BITS });
 const NO_SHELF = /* @__PURE__ */ Array.from({ length: 1 << BITS }, () => NO_CHUNK);
 
 export class SharedLog<T> {

@@ -15,6 +15,7 @@ import {
   type SourcedLine,
   type TextFile,
 } from '../../apps/diagnose/configuration/sourced.ts';
+import { ACCESS_KEYS } from '../../clients/host/clientAccess.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { tell } from '../terminal/language/message.ts';
 import type { KnownSettings } from '../../apps/diagnose/logs/timeline.ts';
@@ -35,7 +36,7 @@ import { say } from '../../scenarios/text/message.ts';
 import { tellWarning } from '../../scenarios/text/mistakes/tellError.ts';
 
 export interface Configuration extends ReadFile {
-  /** @returns What is doubtful about the files, one line each. @param keys - `all`: also those that `diagnose` judges; `judged`: without the notices, which it prints itself; `none`: of a rollout, in which only changed keys matter. */
+  /** @returns What is doubtful about the files, one line each. @param keys - `all`: of a live ensemble, which follows more settings and judges none; `judged`: without the notices, which it prints itself; `none`: of a rollout, in which only changed keys matter. */
   readonly warningsIn: (language: Language, keys?: 'all' | 'judged' | 'none') => readonly string[];
 }
 
@@ -100,7 +101,9 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
     const needless = [...SAID_OTHERWISE, ...(areApart ? ['zooCfg.addressTwice'] : [])];
     const warningsIn = (language: Language, wanted?: 'all' | 'judged' | 'none'): readonly string[] => {
       const others = warnings.filter(({ problem }) => !needless.includes(problem.id));
-      const keys = ignored.filter((key) => wanted === 'all' || !JUDGED.test(key)).join(', ');
+      const keys = ignored
+        .filter((key) => (wanted === 'all' ? !ACCESS_KEYS.includes(key) : !JUDGED.test(key)))
+        .join(', ');
       const together = tell({ id: 'zooCfg.notSimulated', params: { path: shown, keys } }, language);
       const lines = others.map((warning) =>
         tellWarning({ path: [], problem: warning.problem, within: null }, language, ...placeOf(warning)),
@@ -110,7 +113,9 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
           ? []
           : notices.filter(({ kind, id }) => kind !== 'note' || /^assumed|^unknown/.test(id));
       return [
-        ...open.map((one) => withPlace(one)[language]),
+        ...open
+          .filter(({ served }) => wanted !== 'all' || served === undefined)
+          .map((one) => withPlace(one)[language]),
         ...new Set(lines),
         ...files
           .filter(isUnreadableForJava)

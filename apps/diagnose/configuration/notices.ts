@@ -1,4 +1,5 @@
 /** What reading a configuration finds, before anything is simulated. */
+import type { AuthoredZooCfg } from '../../../scenarios/story/authored/authoredEnsemble.ts';
 import type { Objection } from '../../../scenarios/story/resolve/resolved.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import type { Place, Texts } from './sourced.ts';
@@ -23,7 +24,14 @@ export interface Notice extends Texts {
   readonly place: Place | null;
   /** The keys, variables or options that it is about, as `notSimulated` lists them. */
   readonly subjects: readonly string[];
+  /** Of a note on options of Java that a run leaves out: what they set for an ensemble that serves clients. */
+  readonly served?: JavaSettings;
 }
+
+export type JavaSettings = Pick<
+  AuthoredZooCfg,
+  'readOnlyMode' | 'juteMaxBuffer' | 'containerCheckIntervalMs'
+>;
 
 type English = typeof english;
 

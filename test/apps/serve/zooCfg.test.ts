@@ -32,8 +32,9 @@ DigestAuthenticationProvider.superDigest=${SECRET}
 const storyWith = (ensemble: object): string =>
   JSON.stringify({ zablab: 3, ensemble, steps: [{ at: '0s', start: 'all' }] });
 
-async function read(file: string, zooCfg: string, set: readonly string[] = []) {
+async function read(file: string, zooCfg: string, set: readonly string[] = [], others = {}) {
   const folder = folderWith({
+    ...others,
     'zoo.cfg': zooCfg,
     'inline.yaml': storyWith({ zooCfg }),
     'named.yaml': storyWith({ zooCfgFile: 'zoo.cfg' }),
@@ -123,6 +124,26 @@ it.each([
   [['release=3.4.6'], ['imok', 'rw', '\n']],
 ])('answers four-letter words with --set %j', async (set, answers) => {
   expect(await answersTo(['ruok', 'isro', 'wchc'], 'zoo.cfg', PLAIN, set)).toEqual(answers);
+});
+
+const FLAGS = `-Dreadonlymode.enabled=true -Dzookeeper.extendedTypesEnabled=true -Dzookeeper.DigestAuthenticationProvider.superDigest=${SECRET}`;
+const ZOO_SERVERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888;2181`).join(' ');
+const service = (id: number): string => `  zk${id}:
+    image: zookeeper:3.9.5
+    environment: { ZOO_MY_ID: ${id}, ZOO_SERVERS: "${ZOO_SERVERS}", ZOO_4LW_COMMANDS_WHITELIST: ruok, JVMFLAGS: "${FLAGS}" }
+`;
+
+it.each(['zoo.cfg', 'named.yaml', 'compose.yaml'])('follows the system properties of %s', async (file) => {
+  const others = {
+    'java.env': `SERVER_JVMFLAGS="${FLAGS} -Dzookeeper.4lw.commands.whitelist=ruok"\n`,
+    'compose.yaml': `services:\n${[1, 2, 3].map(service).join('')}`,
+  };
+  const { scenario, access, warnings } = await read(file, PLAIN, [], others);
+  const host = new Host(scenario, access).start();
+  expect(allowedBy(host)).toEqual({ connections: 60, ttl: 'OK', superusers: ['root:x'], reconfig: false });
+  expect(statusWithoutQuorum(host)).toContain('1 read-only');
+  expect(access.whitelist).toBe('ruok');
+  expect(warnings.join()).not.toMatch(/readonlymode|extendedTypes|superDigest|whitelist/);
 });
 
 it('replays a stored recording with the defaults that it was made with', async () => {

@@ -1,9 +1,9 @@
 /** The options that Java gets: the properties of ZooKeeper among them, whether Java starts with them, and whether a container holds the heap. */
 import { decodeInteger } from '../../../../model/configuration/zooCfg/javaText.ts';
 import { readerOf } from '../../../../model/configuration/zooCfg/propertyNames.ts';
-import { type Notice, notice } from '../notices.ts';
+import { type JavaSettings, type Notice, notice } from '../notices.ts';
 import { isKnown, UNKNOWN } from '../shell/words.ts';
-import { type Environment, keyOf, lineWith, made, type SourcedLine } from '../sourced.ts';
+import { type Environment, keyOf, lineWith, made, type Place, type SourcedLine } from '../sourced.ts';
 import { lastOfEach } from './entryPoints.ts';
 import { type Image, imageNamed, javaOptionsOf, releaseOfImage } from './images.ts';
 import { bytesOf } from './otherKeys.ts';
@@ -82,6 +82,29 @@ function isAccepted(word: string, words: readonly string[]): boolean {
   return word === '' || (ACCEPTED.test(word) && !isOneOfTwo);
 }
 
+const SERVED = ['-Dreadonlymode.enabled', '-Djute.maxbuffer', '-Dznode.container.checkIntervalMs'] as const;
+
+/** Of the properties that no key of a `zoo.cfg` can set. */
+function droppedNotices(words: readonly string[], place: Place | null): readonly Notice[] {
+  const dropped = words.flatMap((word) => /^-D(?:jute|readonlymode|znode)\.[\w.]+/.exec(word)?.[0] ?? []);
+  const [readOnly = '', buffer = '', interval = ''] = SERVED.map((name) =>
+    words.findLast((word) => word.startsWith(`${name}=`))?.slice(name.length + 1),
+  );
+  const [juteMaxBuffer, containerCheckIntervalMs] = [decodeInteger(buffer), decodeInteger(interval)];
+  const served: JavaSettings = {
+    ...(readOnly.toLowerCase() === 'true' && { readOnlyMode: true }),
+    ...(juteMaxBuffer !== null && { juteMaxBuffer }),
+    ...(containerCheckIntervalMs !== null && { containerCheckIntervalMs }),
+  };
+  const isServed = (name: string): boolean => SERVED.some((known) => known === name);
+  const noteOn = (names: readonly string[]): readonly Notice[] =>
+    names.length === 0 ? [] : [notice('note', place, 'unknownVariables', { names })];
+  return [
+    ...noteOn(dropped.filter(isServed)).map((note) => ({ ...note, served })),
+    ...noteOn(dropped.filter((name) => !isServed(name))),
+  ];
+}
+
 /** @param image - Null outside a container. @param limit - Of its memory. */
 export function javaNotices(image: string | null, env: Environment, limit: Field | null): readonly Notice[] {
   const [names, added] = [javaOptionsOf(imageNamed(image ?? '')), defaultsOf(image, env)];
@@ -99,13 +122,12 @@ export function javaNotices(image: string | null, env: Environment, limit: Field
   const open = options
     .filter(({ word }) => !isAccepted(word, words))
     .map(({ word, variable }) => NAME.exec(word)?.[0] ?? variable);
-  const dropped = words.flatMap((word) => /^-D(?:jute|readonlymode|znode)\.[\w.]+/.exec(word)?.[0] ?? []);
   const heap = most || first;
   return [
     ...(limit && room > 0 && bytesOf(heap) > room
       ? [notice('risk', limit.place, 'heapOverLimit', { heap })]
       : []),
-    ...(dropped.length > 0 ? [notice('note', place, 'unknownVariables', { names: dropped })] : []),
+    ...droppedNotices(words, place),
     ...(open.length > 0
       ? [notice('unsimulated', place, 'javaNotJudged', { names: [...new Set(open)] })]
       : []),

@@ -30,8 +30,8 @@ import { Search, type SearchOptions } from './search.ts';
 /** Raise it when states get other hashes: a search that was saved with the old ones cannot be resumed. */
 const HASHES_VERSION = 3;
 
-/** Sessions count pings and keep times, so no state comes again, and a search without a limit would never end. */
-const SESSIONS_WITHIN_US = 10_000_000;
+/** `syncLimit` × `tickTime` with ZooKeeper's defaults. */
+const SILENCE_MIN_US = 10_000_000;
 
 /** The host of a killed server refuses connections, so nothing piles up. Latencies play no part in a search. */
 const keepsWaiting = (fault: Fault): boolean =>
@@ -49,6 +49,8 @@ export class Exploration {
   readonly withinUs: number | null;
   /** Whether a fault can leave servers waiting for ever. Each of their retries is a new state, so only `withinUs` ends the search. */
   readonly hasEndlessFault: boolean;
+  /** After so long, servers have noticed a silent peer. The default limits of time grow with it. */
+  readonly silenceUs: number;
   readonly search: Search;
   /** How many faults, repairs and requests of the story had not happened by its end. The search drops them. */
   readonly stepsDropped: number;
@@ -79,7 +81,10 @@ export class Exploration {
       bound.powerFailures > 0 ||
       allInForce(root.world.states()).some(({ fault }) => keepsWaiting(fault));
     const hasSessions = story.steps.some(isService) || story.recorded !== undefined;
-    this.withinUs = options.withinUs ?? (hasSessions ? SESSIONS_WITHIN_US : null);
+    const { syncLimit, tickTime } = this.resolved.run.ensemble;
+    this.silenceUs = Math.max(SILENCE_MIN_US, syncLimit * tickTime * 1_000);
+    // Sessions count pings and keep times, so no state comes again, and a search without a limit would never end.
+    this.withinUs = options.withinUs ?? (hasSessions ? this.silenceUs : null);
     this.search = new Search(root, {
       ...options,
       withinUs: this.withinUs,

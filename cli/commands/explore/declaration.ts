@@ -24,7 +24,7 @@ export const exploreCommand = {
     within: valued(
       'TIME',
       '10s',
-      'explore at most this much virtual time (default: 10s for stories with znodes; 20s with a partition, a power failure or another fault that keeps servers waiting; otherwise no limit)',
+      'explore at most this much virtual time (default: 10s for stories with znodes; 20s with a partition, a power failure or another fault that keeps servers waiting; otherwise no limit; more if syncLimit × tickTime is above 10s)',
     ),
     states: valued('N', '5000000', 'stop after this many states (default: 1000000)', {
       read: integer(1, 100_000_000),

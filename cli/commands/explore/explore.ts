@@ -40,8 +40,6 @@ import { warnOfStory } from '../../stories/warnings.ts';
 type ExploreOptions = OptionsOf<typeof exploreCommand>;
 
 const DEFAULT_BOUND = 'writes=1';
-/** Twice the default of syncLimit: time to notice a fault, and to elect another leader. */
-const FAULTS_WITHIN_US = 20_000_000;
 const STATES = 1_000_000;
 /** Each state that waits in a search by levels keeps its world, of about 20 kB. */
 const WAITING_MAX = 50_000;
@@ -59,16 +57,20 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
   const saved = options.save === undefined ? null : new SearchFile(options.save, io);
   await tuneEngine('exploration');
   // Into the depth is fastest. If that finds something, a search by levels finds the shortest way there.
-  const deep = depthFirst(story, bound, withinOf(options.within), saved);
-  saved?.resume(deep);
-  const isInterrupted = await searchAll(deep, statesMax, context).catch((error: unknown) => {
-    throw saved === null ? error : saved.blame(error);
-  });
+  const begun = depthFirst(story, bound, withinOf(options.within), saved);
+  saved?.resume(begun);
   const otherBuilds = saved?.otherBuilds ?? [];
   if (otherBuilds.length > 0)
     io.stderr.write(
       `${oneLine(context.text(exploreMessage('explore.otherBuild', { path: options.save ?? '', builds: otherBuilds })))}\n`,
     );
+  const { deep, isInterrupted } = await searchedByThisBuild(
+    begun,
+    saved,
+    statesMax,
+    context,
+    () => new Exploration(story, bound, { waitingMax: 0, withinUs: begun.withinUs }),
+  );
   if (deep.search.found === null) saved?.save(deep);
   const exploration =
     deep.search.found === null ? deep : await shortest(deep, story, bound, statesMax, context);
@@ -103,7 +105,10 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
   return isInterrupted && explored.found === null ? EXIT.interrupted : exitCodeOf(account);
 }
 
-/** A search that would never end gets a time limit, unless it continues one that was saved without a limit. */
+/**
+ * A search that would never end gets a time limit, unless it continues one that was saved without a limit. The servers then have time to
+ * notice a fault, and to elect another leader.
+ */
 function depthFirst(
   story: Scenario,
   bound: Bound,
@@ -112,7 +117,26 @@ function depthFirst(
 ): Exploration {
   const asked = new Exploration(story, bound, { waitingMax: 0, withinUs });
   if (asked.withinUs !== null || !asked.hasEndlessFault || saved?.holds(asked) === true) return asked;
-  return new Exploration(story, bound, { waitingMax: 0, withinUs: FAULTS_WITHIN_US });
+  return new Exploration(story, bound, { waitingMax: 0, withinUs: 2 * asked.silenceUs });
+}
+
+/** States that another build has checked are no evidence for this one. If such a search finds nothing, this build repeats all of it. */
+async function searchedByThisBuild(
+  begun: Exploration,
+  saved: SearchFile | null,
+  statesMax: number,
+  context: Context,
+  anew: () => Exploration,
+): Promise<{ readonly deep: Exploration; readonly isInterrupted: boolean }> {
+  const isInterrupted = await searchAll(begun, statesMax, context).catch((error: unknown) => {
+    throw saved === null ? error : saved.blame(error);
+  });
+  const { found, waiting } = begun.search;
+  if (saved === null || saved.otherBuilds.length === 0 || found !== null || waiting > 0)
+    return { deep: begun, isInterrupted };
+  saved.otherBuilds = [];
+  const deep = anew();
+  return { deep, isInterrupted: await searchAll(deep, statesMax, context) };
 }
 
 const verdictFields = (account: Account, { language }: Context): object => ({

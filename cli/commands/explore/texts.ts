@@ -43,7 +43,7 @@ export const english = {
   'explore.damagedSearch': (p: { path: string }) =>
     `--save ${p.path}: the saved search is damaged; delete the file to search from the beginning`,
   'explore.otherBuild': (p: { path: string; builds: readonly (string | null)[] }) =>
-    `warning: another build of the model (${p.builds.map((build) => build ?? 'not recorded').join(', ')}) has searched the states in ${p.path}, and they are not checked again; name a new file to search with this build alone`,
+    `warning: another build of the model (${p.builds.map((build) => build ?? 'not recorded').join(', ')}) has searched the states in ${p.path}; if the rest has no violation, this build searches all states again`,
 };
 
 export const exploreMessage = messagesOf(english, chinese);

@@ -11,7 +11,7 @@ export const exploreHelp: Help<typeof exploreCommand> = {
       '最多发生什么，可在任何时刻（默认：writes=1）。故障适合在两台服务器上搜索；三台时，一次崩溃就有数百万个状态',
     until: '故事在此结束，搜索由此开始',
     within:
-      '虚拟时间的上限（默认：使用 znode 的故事为 10s；有分区、断电或其他让服务器一直等待的故障时为 20s；其余不限）',
+      '虚拟时间的上限（默认：使用 znode 的故事为 10s；有分区、断电或其他让服务器一直等待的故障时为 20s；其余不限；syncLimit × tickTime 超过 10s 时相应加长）',
     states: '到这么多个状态为止（默认：1000000）',
     save: '继续此文件中的搜索，结束时保存到其中',
     out: '保存所发现内容的文件夹（默认：zablab-failures）',

@@ -33,5 +33,5 @@ export const chinese: Translation<typeof english> = {
   'explore.otherSearch': (p) => `--save ${p.path}：文件中没有使用此故事、界限和 zablab 版本的搜索`,
   'explore.damagedSearch': (p) => `--save ${p.path}：保存的搜索已损坏；请删除该文件，从头开始搜索`,
   'explore.otherBuild': (p) =>
-    `警告：${p.path} 中的状态由模型的另一个构建（${p.builds.map((build) => build ?? '未记录').join('、')}）搜索，不会再次检查；若只用当前构建搜索，请指定新文件`,
+    `警告：${p.path} 中的状态由模型的另一个构建（${p.builds.map((build) => build ?? '未记录').join('、')}）搜索；如果其余状态没有违反，当前构建会重新搜索所有状态`,
 };

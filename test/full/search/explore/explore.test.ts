@@ -1,7 +1,9 @@
 /** Searches through every order, small enough to count. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { deserialize, serialize } from 'node:v8';
 import { describe, expect, it, vi } from 'vitest';
 import { Exploration, playStory, resolveScenario, type Scenario } from '../../../../api/index.ts';
 import type { Bound } from '../../../../api/index.ts';
@@ -247,6 +249,29 @@ describe('zablab explore', () => {
     const codes = [await again('5'), await again('10'), await again('1000')].map(({ code }) => code);
     rmSync(folder, { recursive: true });
     expect(codes).toEqual([3, 3, 0]);
+  });
+
+  it('does not take the word of another build for a pass', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'zablab-explore-'));
+    const path = join(folder, 'search');
+    const again = (states: string) =>
+      zablab(['explore', 'one-write', ...UNDER_WAY, '--save', 'search', '--states', states], {
+        directory: folder,
+      });
+    expect((await again('1000')).code).toBe(0);
+    const bytes = serialize({ ...(deserialize(readFileSync(path)) as object), builds: ['other'] });
+    writeFileSync(path, Buffer.concat([bytes, Buffer.from('sha256:'), hash('sha256', bytes, 'buffer')]));
+    const results = [await again('5'), await again('1000')];
+    rmSync(folder, { recursive: true });
+    expect(results).toMatchObject([
+      { code: 3, err: expect.stringContaining('another build') as string },
+      { code: 0, err: '' },
+    ]);
+  });
+
+  it('gives servers with long ticks the time to notice a fault', async () => {
+    const line = 'explore one-write --bound partitions=1 --set syncLimit=30 --states 1 --json';
+    expect(JSON.parse((await zablab(line.split(' '))).out)).toMatchObject({ withinUs: 120_000_000 });
   });
 
   it('limits the time where sessions would never repeat a state, and says so', async () => {

@@ -48,7 +48,11 @@ export const DOUBT = Symbol('doubt');
 export const NOTES = Symbol('notes');
 
 export interface Noting {
-  [NOTES]: { readonly warnings: () => Account; readonly wait?: Wait; readonly hidden?: Entry };
+  [NOTES]: {
+    readonly entriesOf: (name: string, ghost: unknown) => Account;
+    readonly wait?: Wait;
+    readonly hidden?: Entry;
+  };
 }
 
 export const doubtIn = (ghost: unknown): Doubt | null =>

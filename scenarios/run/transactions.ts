@@ -1,6 +1,7 @@
 /** Transactions as a claim gets them: in the log of a server, and in the list of those that are committed. */
 import type { LogRecord } from '../../model/index.ts';
 import { isSameRecord } from '../../model/properties/chain.ts';
+import type { TransactionBody } from '../../model/znodes/tree/transaction.ts';
 import { textOf } from '../../model/znodes/wire/utf8.ts';
 import { counterOf, epochOf, zxidAsPair } from '../../model/zxid.ts';
 import { refusingOthers } from './unknownFields.ts';
@@ -42,9 +43,13 @@ export interface CommittedTransaction extends TransactionView {
   readonly inEpoch: number;
 }
 
+/** The transaction of an event. Beside the fields of a log, it has those that a trace shows. */
+export interface EventTransaction extends TransactionView, Omit<LogRecord, 'type'> {}
+
 const FIELDS = ['zxid', 'epoch', 'counter', 'type', 'path', 'data'];
 const LOGGED = Object.create(refusingOthers([...FIELDS, 'synced'])) as object;
 const COMMITTED = Object.create(refusingOthers([...FIELDS, 'by', 'inEpoch'])) as object;
+const OF_EVENT = Object.create(refusingOthers(FIELDS)) as object;
 
 const records = new WeakMap<object, LogRecord>();
 
@@ -78,6 +83,16 @@ export function loggedView(record: LogRecord, synced: boolean): LoggedTransactio
   views.set(record, view);
   return view as LoggedTransaction;
 }
+
+/** @param txn - That of the record, with its guard. */
+export const eventTransactionOf = (record: LogRecord, txn: unknown): EventTransaction =>
+  viewOf(record, { __proto__: OF_EVENT, ...record, txn }) as EventTransaction;
+
+const pathsIn = (body: TransactionBody | LogRecord['txn']): readonly string[] =>
+  body.type === 'multi' ? body.bodies.flatMap(pathsIn) : 'path' in body ? [body.path] : [];
+
+export const pathsWrittenBy = ({ txn }: LogRecord): readonly string[] =>
+  pathsIn(txn.type === 'service' ? txn.body : txn);
 
 export interface Commit {
   readonly record: LogRecord;

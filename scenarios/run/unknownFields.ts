@@ -1,11 +1,10 @@
 /** Tests run without a type check, and a comparison with the `undefined` of a field that does not exist may hold in each run. */
-import type { SeenObservation } from '../../sim/index.ts';
-import { optionalFieldsOf } from '../story/words/events.ts';
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';
 import { suggest } from '../text/suggest.ts';
 
-/** The language itself asks each object for these. */
-const PROBED = ['then', 'toJSON'];
+/** The language itself asks each object for `then` and `toJSON`. */
+export const isFieldName = (key: string): boolean =>
+  /^[a-z]\w*$/i.test(key) && key !== 'then' && key !== 'toJSON';
 
 /** Assertions and printers probe objects for many fields. They are in packages, or in Node. */
 function isReadByLibrary(): boolean {
@@ -14,17 +13,27 @@ function isReadByLibrary(): boolean {
   return /[\\/]node_modules[\\/]|[( ]node:/.test(reader);
 }
 
+/** @param known - The fields of the object; or the kind of a value that has none, such as `number`. */
+export const unknownField = (key: string, known: readonly string[] | string): ScenarioError =>
+  new ScenarioError(
+    [],
+    typeof known === 'string'
+      ? { id: 'option.fieldOfPlain', params: { key, kind: known } }
+      : { id: 'option.unknownField', params: { key, suggestion: suggest(key, known), known } },
+  );
+
+/** The last error of `refuse`, which the code of the user may have caught. */
+let refusal: ScenarioError | null = null;
+
 /** Call it from the trap of a proxy. @throws ScenarioError if code of the user reads the field. */
-export function refuse(key: string, known: readonly string[]): void {
-  if (!/^[a-z]\w*$/i.test(key) || PROBED.includes(key) || isReadByLibrary()) return;
-  throw new ScenarioError([], {
-    id: 'option.unknownField',
-    params: { key, suggestion: suggest(key, known), known },
-  });
+export function refuse(key: string, known: readonly string[] | string): void {
+  if (!isFieldName(key) || isReadByLibrary()) return;
+  refusal = unknownField(key, known);
+  throw refusal;
 }
 
 /** @returns A prototype whose objects refuse each field that they lack. */
-export const refusingOthers = (known: readonly string[]): object =>
+export const refusingOthers = (known: readonly string[] | string): object =>
   new Proxy(
     {},
     {
@@ -45,62 +54,22 @@ const OF_LIST: ProxyHandler<readonly unknown[]> = {
 export const guardedList = <Item>(items: readonly Item[]): readonly Item[] =>
   new Proxy<readonly Item[]>(items, OF_LIST);
 
-const isPlain = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
-
-const guardedParts = new WeakMap<object, object>();
+const OF_NUMBER = refusingOthers('number');
 
 /**
- * @param known - The fields that it may lack. Null for a part of an event. Its fields differ with its type, as those of a transaction do, so it refuses only a word that is
- *   nearly one of them.
+ * Calls code of the user, in which `zxid.epoch` and `leader.id` are errors. A number cannot be wrapped and still be compared with `===`, so the
+ * guard stands behind the prototype of all numbers until the call returns. Texts get no such guard, because V8 would then slow down each list in
+ * the process for good; `claims/source` finds their fields.
  */
-function guarded(data: object, known: readonly string[] | null, isDeep: boolean): object {
-  return new Proxy(
-    { ...data },
-    {
-      get(copy, key): unknown {
-        const value: unknown = Reflect.get(copy, key);
-        if (typeof key === 'string' && !(key in copy)) {
-          const own = Object.keys(copy);
-          const isLacking = known === null ? isNear(key, own) : !known.includes(key);
-          if (isLacking) refuse(key, [...own, ...(known ?? [])]);
-        }
-        if (!isDeep || !isPlain(value)) return value;
-        if (!guardedParts.has(value)) guardedParts.set(value, guarded(value, null, true));
-        return guardedParts.get(value);
-      },
-    },
-  );
+export function withGuardedNumbers<Result>(code: () => Result): Result {
+  const before = Reflect.getPrototypeOf(Number.prototype);
+  Reflect.setPrototypeOf(Number.prototype, OF_NUMBER);
+  refusal = null;
+  try {
+    const result = code();
+    if ((refusal as ScenarioError | null) !== null) throw refusal;
+    return result;
+  } finally {
+    Reflect.setPrototypeOf(Number.prototype, before);
+  }
 }
-
-/** `path` and `parts`, or `zxid` and `cxid`, are fields of different types. */
-const isNear = (key: string, own: readonly string[]): boolean =>
-  suggest(key, own) !== null &&
-  !/^(?:\w?xid|pa(?:th|rt)s?|bod(?:y|ies)|results?|stat|state|data|type)$/.test(key);
-
-const EVENT_FIELDS = ['kind', 'by', 'process', 'atMs', 'atUs', 'row', 'data'];
-
-/**
- * @param kinds - All that are watched.
- * @param guard - How much of its data refuses the fields that it lacks.
- */
-export function eventFor<Seen extends SeenObservation>(
-  seen: Seen,
-  kinds: readonly string[],
-  guard: 'none' | 'fields' | 'deep',
-): Seen & { atMs: number } {
-  const declared = kinds.map(optionalFieldsOf);
-  const { data } = seen;
-  // Of several kinds, a field of one may rightly be missing in another.
-  const known = declared.length > 1 ? null : (declared[0] ?? null);
-  const isGuarded = guard !== 'none' && typeof data === 'object' && data !== null;
-  const event = {
-    ...seen,
-    atMs: seen.atUs / 1_000,
-    data: isGuarded ? guarded(data, known, guard === 'deep') : data,
-  };
-  return Object.setPrototypeOf(event, 'by' in seen ? OF_CLAIM : OF_PROPERTY) as typeof event;
-}
-
-const OF_CLAIM = refusingOthers(EVENT_FIELDS);
-const OF_PROPERTY = refusingOthers(EVENT_FIELDS.filter((name) => name !== 'by'));

@@ -1,12 +1,13 @@
 /** The events that a property of a user watches: they must exist, and should occur. */
 import type { ZabProcess } from '../../model/index.ts';
-import { type Property, property } from '../../sim/index.ts';
+import { type Property, property, type SeenObservation } from '../../sim/index.ts';
 import { TICK } from '../../sim/tick.ts';
 import { eventNamed, eventWords, plainNameOf } from '../story/words/events.ts';
 import { ScenarioError, type ScenarioWarning } from '../text/mistakes/scenarioError.ts';
 import { suggest } from '../text/suggest.ts';
 import { warning } from './account/account.ts';
 import { type Doubt, DOUBT, NOTES } from './ownFinding.ts';
+import type { ZabStates } from './serverFacts.ts';
 import { GAVE_UP, INPUT } from '../../sim/property.ts';
 
 export const watchableEvents: readonly string[] = [...eventWords, 'fault', 'command'];
@@ -28,6 +29,14 @@ export function requireKnownEvents(properties: readonly Property<ZabProcess>[]):
   }
 }
 
+/** A property whose events come from rows of other kinds has this key. It watches more kinds than its user has named. */
+export const DERIVED = Symbol.for('zablab.derived');
+
+export interface Derived {
+  readonly kinds: readonly string[];
+  readonly eventsIn: (row: SeenObservation, states: ZabStates, known: unknown) => readonly string[];
+}
+
 /**
  * A property holds in every run that lacks its events, which proves nothing.
  *
@@ -42,9 +51,11 @@ export function withUnseen(
   readonly unseen: ReadonlySet<string>;
 } {
   const { name, mood, watches, knows, alsoKnows = null, countsCases = false } = own;
+  const derived = Reflect.get(own, DERIVED) as Derived | undefined;
+  const kinds = (derived?.kinds ?? watches).filter((kind) => kind !== TICK);
   // A property of the mood `sometimes` reports by itself that it was not reached.
-  const unseen = new Set(mood === 'sometimes' ? [] : watches.filter((kind) => kind !== TICK));
-  const events = watches.filter((kind) => kind !== TICK).map(plainNameOf);
+  const unseen = new Set(mood === 'sometimes' ? [] : kinds);
+  const events = kinds.map(plainNameOf);
   const doubtOf = (ghost: unknown, hasSeen: boolean): Doubt | undefined => {
     if (mood === 'sometimes') return sometimes === 'demanded' ? { idle: 'notReached', events } : undefined;
     const dueUs = mood === 'eventually' ? own.deadlineUs(ghost) : Number.POSITIVE_INFINITY;
@@ -75,15 +86,16 @@ export function withUnseen(
       return {
         own: ghost,
         [DOUBT]: doubtOf(ghost, false),
-        ...(sometimes === 'demanded' && { [NOTES]: { warnings } }),
+        ...(sometimes === 'demanded' && { [NOTES]: { entriesOf: warnings } }),
       };
     },
     copy: (ghost) => ({ ...ghost, own: own.copy(ghost.own) }),
     deadlineUs: (ghost) => own.deadlineUs(ghost.own),
     observe(ghost, seen, states, shared, also) {
-      unseen.delete(seen.kind);
+      const come = derived?.eventsIn(seen, states, shared) ?? [seen.kind];
+      for (const kind of come) unseen.delete(kind);
       const finding = own.observe(ghost.own, seen, states, shared, also);
-      ghost[DOUBT] = doubtOf(ghost.own, true);
+      if (come.length > 0) ghost[DOUBT] = doubtOf(ghost.own, true);
       return finding;
     },
   });

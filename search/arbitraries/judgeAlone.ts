@@ -28,11 +28,13 @@ export interface JudgedAlone extends Pick<Played, 'run' | 'isCutShort'> {
   readonly isRefused: boolean;
 }
 
+/** Whether it is enough that another story reaches it. */
 export const isUnreached = (entry: Entry): boolean =>
   entry.outcome === 'missed' &&
-  'id' in entry.text &&
-  entry.text.id === 'account.idleInvariant' &&
-  entry.text.params.idle === 'notReached';
+  (entry.topic === 'paths' ||
+    ('id' in entry.text &&
+      entry.text.id === 'account.idleInvariant' &&
+      entry.text.params.idle === 'notReached'));
 
 const isFault = (step: AuthoredStep): boolean =>
   !isRequest(step) && !isService(step) && !('expect' in step) && !('start' in step);
@@ -72,6 +74,8 @@ export function judgeAlone(story: Scenario, properties: readonly Property<ZabPro
     return { ...judged, added };
   const plain = judge({ ...story, steps });
   // What only the faults have brought about has happened, too.
-  const claims = judged.account.filter(({ kind, outcome }) => kind === 'invariant' && outcome === 'seen');
+  const claims = judged.account.filter(
+    ({ kind, outcome, topic }) => (kind === 'invariant' && outcome === 'seen') || topic === 'paths',
+  );
   return { ...plain, account: together(plain.account, claims), added };
 }

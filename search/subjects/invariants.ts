@@ -45,6 +45,7 @@ const EVENTS_OF_REPLAY = 200_000;
 /** Also the notes that come with a claim, which decide no verdict. */
 const isOfClaim = (entry: Entry): boolean =>
   entry.kind === 'invariant' ||
+  entry.topic === 'paths' ||
   isWarning(entry) ||
   (entry.kind === 'run' && (entry.outcome === 'seen' || entry.isOptional === true));
 

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import * as fc from 'fast-check';
-import { afterAll, assert, describe, expect, it, vi } from 'vitest';
+import { afterAll, assert, describe, expect, it } from 'vitest';
 import { assertHolds, type EnsembleView, type HoldsOptions, ownProperty } from '../../cli/entries/test.ts';
 import { requireInvariant } from '../../cli/entries/invariants/invariant.ts';
 import type { InvariantOptions } from '../../cli/entries/invariants/options.ts';
@@ -184,18 +184,11 @@ describe('assertHolds', () => {
     expect(textOf(alone, { always: hasAll })).toBe('passed');
   });
 
-  it('warns of a path that no server ever has and no step names', () => {
-    const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-    const always = ({ servers }: EnsembleView) =>
-      ['/a', '/zookeeper', '/aa'].every((path) => servers[0]?.read(path) !== 'y');
-    const text = textOf(story, { always });
-    const lines = write.mock.calls.map(([line]) => line);
-    write.mockRestore();
-    expect([text, ...lines]).toEqual([
-      'passed',
-      expect.stringContaining('no server ever had the znode /aa,'),
-      expect.stringContaining('1 run; ZooKeeper 3.9.5, open bugs switched off'),
-    ]);
+  it('has no verdict if no server ever has one of the paths that it reads', () => {
+    const reading = (...paths: readonly string[]) =>
+      textOf(story, { always: ({ servers }) => paths.every((path) => servers[0]?.read(path) !== 'y') });
+    expect(reading('/aa', '/b')).toMatch(/^No verdict[^]*\/aa/);
+    expect(reading('/aa', '/zookeeper')).toBe('passed');
   });
 
   it('names a capsule in any script, within the limit of file systems', () => {

@@ -148,10 +148,7 @@ describe('requests', () => {
 describe('in a test', () => {
   const notes = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const story = storyOf([kill([2, 3])]);
-  const claims = {
-    back: limit('all'),
-    typo: never(({ servers }) => servers.some((one) => one.exists('/lokc'))),
-  };
+  const claims = { back: limit('all') };
 
   it.each<() => unknown>([
     () => assertHolds(story, { claims }),
@@ -162,10 +159,10 @@ describe('in a test', () => {
         { numRuns: 1 },
       ),
     () => assertInvariant('test', { story, claims, runs: 2, faults: false }),
-  ])('each runner prints the warnings and the wait: %#', async (run) => {
+  ])('each runner prints the warning and the wait: %#', async (run) => {
     notes.mockClear();
     await run();
-    for (const text of ['/lokc', 'steps of the story excused', '5.000 s of it excused'])
+    for (const text of ['steps of the story excused', '5.000 s of it excused'])
       expect(notes.mock.calls.filter(([line]) => String(line).includes(text))).toHaveLength(1);
   });
 

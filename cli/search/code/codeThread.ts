@@ -34,6 +34,10 @@ import { type Exports, invariantIn, otherExport } from './exported.ts';
 import { addedTo, invariantRules, objectionsToFiles, storiesOf, withoutCode } from './invariant.ts';
 import { captureOutput, noteState } from './threadState.ts';
 import { overCases } from '../../../search/subjects/cases.ts';
+import { readClosuresWith } from '../../../scenarios/run/claims/source/closures.ts';
+import { closureInNode } from './closures.ts';
+
+readClosuresWith(closureInNode);
 
 const { bundle, pulse } = workerData as { readonly bundle: Bundle; readonly pulse: Float64Array };
 const { shown: path } = bundle;

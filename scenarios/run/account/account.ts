@@ -24,6 +24,7 @@ interface Asked {
     | 'accepted'
     | 'limits'
     | 'loop'
+    | 'paths'
     | 'idleStep'
     | 'otherDelays'
     | 'failedVerb'

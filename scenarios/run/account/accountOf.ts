@@ -144,7 +144,8 @@ export function propertyEntries(run: ZabRun, expected: readonly string[]): reado
       const params = { name, idle: doubt?.idle ?? null, ...(doubt?.events && { events: doubt.events }) };
       entries.push({ ...about, outcome: 'missed', text: { id: 'account.idleInvariant', params } });
     }
-    if (notes) entries.push(...notes.warnings(), ...(notes.hidden ? [notes.hidden] : []));
+    if (notes)
+      entries.push(...notes.entriesOf(name, run.ghostOf(name)), ...(notes.hidden ? [notes.hidden] : []));
   }
   return isAnyJudged ? [PROPERTIES_JUDGED, ...entries] : entries;
 }

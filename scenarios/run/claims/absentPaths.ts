@@ -1,42 +1,66 @@
-/** A claim about a misspelt path, such as `read('/confg') !== 'off'`, holds in each run. */
-import { type Account, warning } from '../account/account.ts';
+/** A claim about a misspelt path, such as `read('/confg') !== 'off'`, holds in each run. So one of the paths that it reads must be real. */
 import type { Scenario } from '../../story/authored/scenario.ts';
+import type { Entry } from '../account/account.ts';
 import type { Question } from '../looks.ts';
-import type { ServerView } from '../serverView.ts';
+import { ServerView } from '../serverView.ts';
+import { pathsWrittenBy } from '../transactions.ts';
+import type { State } from './view.ts';
 
-/** An invariant may compute its paths. */
-const [ABSENT_MAX, LISTED_MAX] = [3, 20];
+/** In one run: the paths that a claim has read and not found; or that it has read a real one. */
+export type PathsRead = readonly string[] | 'real';
 
-export class AbsentPaths {
-  /** Those that were asked for, that no server has had when they were, and that the story does not name. */
-  private readonly absent = new Set<string>();
-  /** Those that accounts have: a path that one run has found is not misspelt. */
-  private readonly listed = new Set<string>();
-  private readonly known = new Set<string>();
-  private readonly story: string;
+/** A claim may compute its paths. */
+const ABSENT_MAX = 100;
 
-  constructor(story: Scenario) {
-    this.story = JSON.stringify(story);
-  }
-
-  warnings(): Account {
-    for (const path of this.absent) this.listed.add(path);
-    return [...this.listed].map((path) =>
-      warning(path, this.absent.has(path) && { id: 'account.absent', params: { path } }),
+/** @returns The paths that the steps try to write. That such a znode never exists is worth a claim, as after a `multi` that fails. */
+export function pathsMeantBy({ steps }: Scenario): ReadonlySet<string> {
+  const pathsIn = (value: unknown): readonly string[] =>
+    Object.entries<unknown>(typeof value === 'object' && value !== null ? { ...value } : {}).flatMap(
+      ([verb, asked]) => {
+        const { path = asked, sequential = false } = (asked ?? {}) as {
+          path?: unknown;
+          sequential?: boolean;
+        };
+        if (verb === 'multi' || verb === 'parts' || /^\d+$/.test(verb)) return pathsIn(asked);
+        // A sequential znode has a number after that path.
+        return /^(?:write|create|set)$/.test(verb) && typeof path === 'string' && !sequential ? [path] : [];
+      },
     );
-  }
+  return new Set(pathsIn(steps));
+}
 
-  /** Asks the servers, so call it once their looks have been judged. */
-  note(questions: readonly Question[], servers: readonly ServerView[]): void {
-    for (const question of questions.filter((one) => 'path' in one)) {
-      if (this.known.has(question.path)) continue;
-      const { path } = question;
-      const isNamed = !this.absent.has(path) && this.story.includes(JSON.stringify(path));
-      if (isNamed || servers.some((server) => server.exists(path))) {
-        this.known.add(path);
-        this.absent.delete(path);
-        if (this.listed.size < LISTED_MAX) this.listed.add(path);
-      } else if (this.absent.size < ABSENT_MAX) this.absent.add(path);
-    }
+export function withQuestions(
+  before: PathsRead,
+  questions: readonly Question[],
+  { servers }: State,
+  meant: ReadonlySet<string>,
+): PathsRead {
+  if (before === 'real') return before;
+  let absent = before;
+  for (const question of questions) {
+    if (!('path' in question)) continue;
+    const { path } = question;
+    if (meant.has(path) || servers.some((server) => ServerView.hasZnode(server, path))) return 'real';
+    if (absent.length < ABSENT_MAX && !absent.includes(path)) absent = [...absent, path];
   }
+  return absent;
+}
+
+/**
+ * A run in which the claim has read no path gets no entry, so that it cannot make up for the other runs of its search.
+ *
+ * @param state - The last one. A znode may have come and gone while the claim did not ask for it.
+ */
+export function pathEntries(name: string, read: PathsRead, { servers, committed }: State): readonly Entry[] {
+  const about = { kind: 'run', name: `paths of ${name}`, topic: 'paths' } as const;
+  if (read === 'real') return [{ ...about, outcome: 'seen' }];
+  const [path] = read;
+  if (path === undefined) return [];
+  const hasExisted =
+    servers.some((server) => read.some((absent) => ServerView.hasZnode(server, absent))) ||
+    committed
+      .toArray(0)
+      .some(({ record }) => pathsWrittenBy(record).some((written) => read.includes(written)));
+  const text = { id: 'account.absent', params: { name, path } } as const;
+  return [hasExisted ? { ...about, outcome: 'seen' } : { ...about, outcome: 'missed', text }];
 }

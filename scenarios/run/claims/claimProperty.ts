@@ -7,12 +7,19 @@ import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { ZabStates } from '../serverFacts.ts';
 import { Calls, type Ghost, type Moment, onlyBooleans, rowsOf, type Setting } from './calls.ts';
 import type { Claim } from './forms.ts';
-import { OF_REQUESTS } from './requestEvents.ts';
+import { eventsNamed, OF_REQUESTS } from './requestEvents.ts';
+import { requireNoSlip } from './source/requireNoSlip.ts';
 import { WATCHING } from './watch.ts';
 import { withinProperty } from './within.ts';
 
+function requireSoundSource({ event, events = event === null ? [] : [event], test, options }: Claim): void {
+  if (test !== null) requireNoSlip(test, events.length === 0 ? ['view'] : [events, 'view']);
+  if (options?.key !== undefined) requireNoSlip(options.key, [[...options.after, ...events]]);
+}
+
 export function claimProperty(name: string, claim: Claim, setting: Setting): Property<ZabProcess> {
   const { form, event: word, test } = claim;
+  setting.calling(() => requireSoundSource(claim));
   const calls = new Calls(test ?? (() => true), setting, onlyBooleans(form));
   if (form === 'within') return withinProperty(name, claim, calls);
   const { events = word === null ? [] : [word] } = claim;
@@ -51,9 +58,7 @@ export function claimProperty(name: string, claim: Claim, setting: Setting): Pro
     ghost.watch.note(seen, states, known);
     const now = (): Moment => ({ state: ghost.watch.refresh(states, known), atUs: seen.atUs });
     if (!isLastTick(seen)) {
-      const moments = calls
-        .eventsIn(ghost, seen, events, states, known)
-        .map((event) => ({ ...now(), event }));
+      const moments = eventsNamed(events, seen, ghost, states, known).map((event) => ({ ...now(), event }));
       return judgeAll(ghost, moments, seen);
     }
     const canCome = (one: string): boolean =>

@@ -6,7 +6,7 @@ import type { Fault } from '../../../sim/index.ts';
 import { stepsOfFaults } from '../../story/resolve/verbsOfFaults.ts';
 import { serverAt, type ZabStates } from '../serverFacts.ts';
 import { verbOf } from '../narration/faultText.ts';
-import { refusingOthers } from '../unknownFields.ts';
+import { guardedList, refusingOthers } from '../unknownFields.ts';
 
 /** A fault that is in force. */
 export interface FaultView {
@@ -80,8 +80,12 @@ export function faultViewsOf(
   }
   return faults.length === before.length && before.every((one, at) => isSame(one, faults[at]))
     ? before
-    : faults.map((one) => ({ __proto__: FAULT, ...one }));
+    : faults.map((one) => ({ __proto__: FAULT, ...one, servers: guardedList(one.servers) }));
 }
+
+/** A proxy cannot be cloned. */
+export const clonableFault = (fault: FaultView): FaultView =>
+  Object.assign(Object.create(FAULT) as object, fault, { servers: [...fault.servers] });
 
 const isSame = (one: FaultView, other?: FaultView): boolean =>
   one.kind === other?.kind && one.sinceMs === other.sinceMs && one.servers.join() === other.servers.join();

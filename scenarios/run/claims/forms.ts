@@ -7,7 +7,7 @@ import { checkArgument, checkOptions, isFunction, isListOf, isObject, isOneOf } 
 import type { EventKind, WatchedEvent } from '../ownProperty.ts';
 import { requireNoPromise } from '../refusingAsync.ts';
 import { watchableEvents } from '../watchedEvents.ts';
-import { mayAssert } from './silence.ts';
+import { ASSERTIONS } from './source/requireNoSlip.ts';
 import { ifPossible } from '../../../sim/data/thrown.ts';
 
 /** An event, as a claim gets it. */
@@ -142,12 +142,12 @@ export function asserting<Test extends (...seen: never[]) => boolean = OfState<M
 ): Test;
 export function asserting(assertions: (...seen: unknown[]) => unknown): (...seen: unknown[]) => boolean {
   checkArgument('asserting', 'assertions', assertions, isFunction);
-  if (!mayAssert(assertions)) throw new ScenarioError([], { id: 'option.noAssertion', params: {} });
-  return (...seen) => {
+  const test = (...seen: unknown[]): boolean => {
     const result = assertions(...seen);
     requireNoPromise('asserting', result);
     // Some libraries return their assertion.
     if (result === undefined || (typeof result === 'object' && !Array.isArray(result))) return true;
     throw new ScenarioError([], { id: 'option.assertedResult', params: { found: described(result) } });
   };
+  return Object.assign(test, { [ASSERTIONS]: assertions });
 }

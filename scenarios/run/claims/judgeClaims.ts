@@ -57,7 +57,7 @@ export function judgeClaims(
       // A claim may be due again by then.
       const isPaid = casesOf(run, name) > casesOf(judged.run, name);
       const paid = isPaid ? [{ kind: 'invariant', name, outcome: 'seen' } as const] : [];
-      account = [...account.filter(isNot(name)), ...together(propertyEntries(run, []), paid)];
+      account = together(account.filter(isNot(name)), propertyEntries(run, []), paid);
       if (isPaid || played.isCutShort) break;
     }
   }

@@ -10,7 +10,8 @@ import { isCopied } from '../ownProperty.ts';
 import { requireNoPromise } from '../refusingAsync.ts';
 import { serverAt } from '../serverFacts.ts';
 import { Calls, type Ghost, rowsOf, type Setting } from './calls.ts';
-import { failsAloud } from './silence.ts';
+import { saysFails } from './silence.ts';
+import { requireNoSlip } from './source/requireNoSlip.ts';
 import { WATCHING } from './watch.ts';
 import type { Looks } from '../looks.ts';
 import { ServerView } from '../serverView.ts';
@@ -18,7 +19,7 @@ import { ServerView } from '../serverView.ts';
 export type Always<Memory = Record<string, unknown>> = (ensemble: EnsembleView<Memory>) => unknown;
 
 export function alwaysProperty(name: string, always: Always<object>, setting: Setting): Property<ZabProcess> {
-  const isSilenceEvidence = failsAloud(always);
+  const isSilenceEvidence = setting.calling(() => requireNoSlip(always, ['view'])) || saysFails(always);
   const seen = { nothing: false, item: false };
   let last: unknown;
   const calls: Calls = new Calls(always, setting, (result, view) => {

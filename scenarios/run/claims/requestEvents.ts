@@ -2,19 +2,51 @@
 import { operationOf } from '../../../model/client/client.ts';
 import type { OwnCommand } from '../../../model/client/clientState.ts';
 import { type ClientRequest, isHousekeeping } from '../../../model/client/outcomes/replies.ts';
-import type { Pending, RequestEvent } from '../../../model/client/outcomes/requests.ts';
+import type { Pending, RequestEvent, Requests } from '../../../model/client/outcomes/requests.ts';
 import { bytesOf, textOf } from '../../../model/znodes/wire/utf8.ts';
 import type { SeenObservation } from '../../../sim/index.ts';
+import { eventNamed } from '../../story/words/events.ts';
 import type { ZabStates } from '../serverFacts.ts';
 
 export const OF_REQUESTS = ['clientAsks', 'clientAnswered', 'clientFails', 'requestAnswered', 'requestLost'];
 
 export type Occurrence = SeenObservation & { readonly pending?: Pending };
 
+export interface Asking {
+  /** Each client that was asked for anything, with its current `write` or `read` step. */
+  tasks: Readonly<Record<number, OwnCommand | undefined>>;
+}
+
+/** Processes of clients begin and end, too. */
+const OF_PROCESSES = new Set(['start', 'boot', 'kill', 'pause', 'resume']);
+
+/** Call it once for each observation. @returns The events with these names that it stands for. */
+export function eventsNamed(
+  words: readonly string[],
+  seen: SeenObservation,
+  asking: Asking,
+  states: ZabStates,
+  known: Readonly<Requests> | null,
+) {
+  const { kind, process, row, data } = seen;
+  const isOfServer = states.servers.includes(process);
+  let all: readonly Occurrence[] = [seen];
+  if (!isOfServer && row >= 0 && row === known?.row && words.some((word) => OF_REQUESTS.includes(word))) {
+    all = requestEvents(seen, known.latest, states, asking.tasks[process]);
+    const [client, { command }] = [states.stateOf(process), (data ?? {}) as { command?: OwnCommand }];
+    const task = (client?.kind === 'client' ? client.task?.command : undefined) ?? command;
+    if (task && task !== asking.tasks[process]) asking.tasks = { ...asking.tasks, [process]: task };
+  }
+  if (!isOfServer && OF_PROCESSES.has(kind)) all = all.slice(1);
+  return words.flatMap((word) =>
+    all.flatMap((one) => (one.kind === eventNamed(word) ? { seen: one, word } : [])),
+  );
+}
+
 const numbers = new WeakMap<Pending, number>();
 
 /** @param task - What the client was doing before this row. @returns The events that the row stands for, itself included. */
-export function requestEvents(
+function requestEvents(
   seen: SeenObservation,
   latest: readonly RequestEvent[],
   states: ZabStates,

@@ -6,7 +6,7 @@ import { type Commit, type CommittedTransaction, committedView } from '../transa
 import type { Looks } from '../looks.ts';
 import type { ServerView } from '../serverView.ts';
 import type { SharedLog } from '../../../sim/data/sharedLog.ts';
-import type { FaultView } from './faultViews.ts';
+import { clonableFault, type FaultView } from './faultViews.ts';
 import { watchedMemory } from './memory.ts';
 
 /** Replaced whenever anything in it changes. */
@@ -89,7 +89,9 @@ class View<Memory> implements ClaimView<Memory> {
   get faults(): readonly FaultView[] {
     const { looks, state } = this.#source;
     looks.others.faults = state.faults;
-    return looks.listOf({ copy: () => [...state.faults] });
+    return looks.listOf({
+      copy: () => (looks.isPlain ? state.faults.map(clonableFault) : [...state.faults]),
+    });
   }
 
   get writable(): boolean {

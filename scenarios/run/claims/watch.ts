@@ -88,6 +88,11 @@ export class Watch {
     });
   }
 
+  /** With all commits, also those that the claim has not followed. */
+  get lastState(): State {
+    return { ...this.state, committed: this.commits.list };
+  }
+
   get lastWrite(): WriteView | undefined {
     return this.writes.at(-1);
   }

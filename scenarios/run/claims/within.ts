@@ -2,6 +2,7 @@
 import type { Pending, Requests } from '../../../model/client/outcomes/requests.ts';
 import type { ZabProcess } from '../../../model/index.ts';
 import { HELD, type Property, property } from '../../../sim/index.ts';
+import { isLastTick } from '../../../sim/tick.ts';
 import { moment } from '../../text/format.ts';
 import { say } from '../../text/message.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
@@ -10,9 +11,10 @@ import { inEachLanguage } from '../../text/translated.ts';
 import { longer, warning } from '../account/account.ts';
 import { outageText } from '../outages/outageText.ts';
 import { DOUBT, NOTES, type Violation } from '../ownFinding.ts';
+import { withGuardedNumbers } from '../unknownFields.ts';
 import { type Calls, type Ghost, type Moment, rowsOf } from './calls.ts';
 import type { Claim, ClaimEvent } from './forms.ts';
-import { type Occurrence, OF_REQUESTS, unsentRequest } from './requestEvents.ts';
+import { eventsNamed, type Occurrence, OF_REQUESTS, unsentRequest } from './requestEvents.ts';
 import { beginsFault, Stopwatch } from './stopwatch.ts';
 import { WATCHING } from './watch.ts';
 
@@ -55,7 +57,8 @@ function rulesOf(name: string, claim: Claim, calls: Calls) {
   const keyOf = ({ seen, word }: NonNullable<Moment['event']>): unknown =>
     key &&
     calls.setting.calling(() => {
-      const value: unknown = key(calls.eventOf(seen, word) as ClaimEvent);
+      const event = calls.eventOf(seen, word) as ClaimEvent;
+      const value: unknown = withGuardedNumbers(() => key(event));
       if (value === null || typeof value === 'string' || Number.isFinite(value)) return value;
       throw wrongArgument('within', 'key(event)', "'text' | 1 | null", value);
     });
@@ -150,7 +153,7 @@ export function withinProperty(name: string, claim: Claim, calls: Calls): Proper
       if (calls.momentsAt(ghost, seen, states, known).length > 0 && next.length === 0)
         ghost.isTrue = ask(ghost, atUs, calls);
       if (ghost.isTrue && !ghost.wasEverTrue) noteFirstTruth(ghost, atUs);
-      const events = calls.eventsIn(ghost, seen, words, states, known);
+      const events = eventsNamed(words, seen, ghost, states, known);
       const ends = events.filter(({ word }) => next.includes(word)).map(keyOf);
       if (oldest) measure(ghost, oldest, atUs);
       let hasCounted = oldest && pay(ghost, atUs, ends, known.row === seen.row ? known.latest : []);
@@ -170,6 +173,7 @@ export function withinProperty(name: string, claim: Claim, calls: Calls): Proper
       if (!isStrict && last && (isRare || isFirst)) stopwatch.excuseAll(seen, states);
       const idle = last && stopwatch.fromUs < Infinity ? 'owed' : 'excused';
       if (last ?? oldest) ghost[DOUBT] = { idle, ...(last && { isOpen: true, dueUs: dueUs(ghost, last) }) };
+      if (isLastTick(seen)) calls.end(ghost);
       return hasCounted ? HELD : null;
     },
     overdue: (ghost) => overdue(ghost, dueUs(ghost, ghost.debts[0]), claim, calls),
@@ -204,6 +208,5 @@ function ask(ghost: Timed, atUs: number, calls: Calls): boolean {
   const answer = calls.ask(ghost, { state, atUs });
   if (typeof answer === 'string')
     throw new ScenarioError([], { id: 'option.claimThrows', params: { form: 'within', message: answer } });
-  calls.setting.paths.note(calls.looks.questions, state.servers);
   return answer;
 }

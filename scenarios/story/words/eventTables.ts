@@ -18,15 +18,6 @@ const tableOf = (records: Readonly<Record<string, MessageRecord>>): Readonly<Rec
   Object.fromEntries(Object.entries(records).map(([name, record]) => [name, entryOf(record)]));
 
 export const eventTable = tableOf(eventRecords);
-/** By the kind of event: the fields that only code reads, and that may be absent. */
-export const optionalFields: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
-  Object.entries(eventRecords).map(([kind, { fields }]) => [
-    kind,
-    Object.entries(fields).flatMap(([name, field]) =>
-      'isOptional' in field && field.isOptional ? [name] : [],
-    ),
-  ]),
-);
 export const messageTable = tableOf(messageRecords);
 
 export const syncModes: readonly string[] = recovery.syncModes;

@@ -1,6 +1,6 @@
 /** What a step may wait for: the observations of the model and what the kernel does, each with the fields that `when` can ask about. */
 import type { FieldTable } from '../shape/fields.ts';
-import { eventTable, optionalFields } from './eventTables.ts';
+import { eventTable } from './eventTables.ts';
 
 export const eventKinds: readonly string[] = Object.keys(eventTable);
 
@@ -24,9 +24,5 @@ export const isSeenByNobody = (kind: string): boolean => eventTable[kind]?.seenB
 
 /** @returns Whether clients see it: then `by` numbers clients. */
 export const isSeenByClients = (word: string): boolean => eventTable[eventNamed(word)]?.seenBy === 'client';
-
-/** @returns The fields that an event of this kind may lack; null if they depend on its data, as those of a fault do. */
-export const optionalFieldsOf = (kind: string): readonly string[] | null =>
-  kind === 'diskFault' ? null : (optionalFields[kind] ?? null);
 
 export const plainNameOf = (kind: string): string => eventTable[kind]?.plainName ?? kind;

@@ -149,7 +149,13 @@ describe('in one story', () => {
     ['has no assertion', () => always(asserting(({ servers }) => servers.length))],
     [
       'returned false',
-      () => always(asserting(({ servers }) => servers.every(({ id }) => id === story.steps.length))),
+      () =>
+        always(
+          asserting(({ servers }) => {
+            expect(servers).toHaveLength(3);
+            return servers.length === 0;
+          }),
+        ),
     ],
     ['unknown field "alive"', () => never(({ servers }) => loose(servers[0])['alive'] === 1)],
     ['unknown field "history"', () => never((view) => loose(view)['history'] === 1)],

@@ -1,6 +1,7 @@
-/** Writes `scenarios/scenario.schema.json` from the table of shapes, and the shapes of messages; tests say when that is due. */
+/** Writes `scenarios/scenario.schema.json` from the table of shapes, the shapes of messages and the types of claims; tests say when that is due. */
 import { writeFileSync } from 'node:fs';
 import { jsonSchema } from '../../../api/index.ts';
+import { claimTypesSource } from './claimTypes.ts';
 import { messageShapesSource } from './messageShapes.ts';
 
 writeFileSync(
@@ -11,3 +12,4 @@ writeFileSync(
   new URL('../../../cli/search/generated/messageShapes.ts', import.meta.url),
   messageShapesSource,
 );
+writeFileSync(new URL('../../../scenarios/run/claims/types/table.ts', import.meta.url), claimTypesSource);

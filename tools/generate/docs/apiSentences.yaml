@@ -168,7 +168,7 @@ byResult: groups properties by their result.
 Outages: holds the outages of a run, and the times with several leaders.
 OutageCause: is the reason for an outage.
 outageText: returns the message about the cause of an outage.
-ownProperty: defines a property for `runScenario`, `beginRun` and `breachOf`. It is deprecated, because it [can miss what a claim finds](invariants.md#deprecated-forms).
+ownProperty: defines a property for `runScenario`, `beginRun` and `breachOf`. It is [deprecated](invariants.md#deprecated-forms).
 OwnPropertyDefinition: names the events that a property watches, the state that it keeps, and how it checks them.
 EventKind: is the name of an event.
 ZabStates: gives the state of each server and client at one instant.

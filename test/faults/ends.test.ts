@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { beginRun, readStory, resolveScenario, runScenario } from '../../api/index.ts';
 import { asServer } from '../../model/index.ts';
+import { kernelOf } from '../../scenarios/run/waiting/obstacles.ts';
 import { zablab } from '../cli/terminal.ts';
 
 function storyOf(steps: readonly string[], ensemble = 'servers: 3', format = 3, more = 'until: 40s') {
@@ -56,7 +57,7 @@ it.each(['kill', 'powerOff'])('%s with `for` starts only the servers that it has
     const story = storyOf([...steps, fault], 'servers: 3, spare: [4]');
     const run = beginRun(story);
     run.advance(8_000_000);
-    const lives = () => [3, 4].map((id) => run.world.processes[id]?.incarnation);
+    const lives = () => [3, 4].map((id) => kernelOf(run.world).processes[id]?.incarnation);
     const livesBefore = lives();
     run.advance(12_000_000);
     expect([run.world.isUp(1), run.world.isUp(2), lives()], name).toEqual([true, true, livesBefore]);

@@ -1,4 +1,5 @@
-import type { Editable, Server, SyncProcessor } from '../server.ts';
+import type { Editable, Server } from '../server.ts';
+import type { SyncProcessor } from './logWriter.ts';
 
 /**
  * Gives the server a copy of the state of its log writer, to assign to. Tuned: see `roles/leaderState.ts`.

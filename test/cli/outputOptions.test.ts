@@ -43,7 +43,7 @@ const lines: Readonly<Record<string, string>> = {
 
 const fileOptions = commands.flatMap(({ name, options }) =>
   Object.entries(options).flatMap(([key, option]) =>
-    option.value?.startsWith('FILE') === true && key !== 'story'
+    option.kind !== 'flag' && option.value.startsWith('FILE') && key !== 'story'
       ? [{ name, option: optionName(key), example: `old-${option.example}`, writes: option.writes ?? [] }]
       : [],
   ),

@@ -46,6 +46,6 @@ export function overdueEntries(description: RunDescription, ended: ZabRun): read
   });
   const failure = isBroken ? null : failureOf(ahead);
   if (failure === null || AWAITED.every(({ name }) => name !== failure.property)) return [];
-  const text = { id: 'account.overdue', params: { name: failure.property, atUs: failure.atUs } } as const;
+  const text = { id: 'account.stuckAtEnd', params: { name: failure.property, atUs: failure.atUs } } as const;
   return [{ kind: 'run', name: 'overdue', outcome: 'missed', text, atUs: ended.world.nowUs }];
 }

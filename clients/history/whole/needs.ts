@@ -5,8 +5,8 @@
 import { changes, type Operation } from '../operation.ts';
 import { PARENT } from '../writeSteps.ts';
 import { Chain } from './chain.ts';
-import type { Part, Step } from './steps.ts';
-import type { Tree, Znode } from './tree.ts';
+import type { Part, Step, Znode } from './step.ts';
+import type { Tree } from './tree.ts';
 
 interface Need {
   /** In the order of their replies. */

@@ -2,8 +2,8 @@
  * Which of the steps without a reply are worth trying. One that has nothing to do with the next answered steps can as well come after them,
  * or never. Without this, the search would try each lost write and the end of each session at every place.
  */
-import type { Step } from './steps.ts';
-import type { Tree, Znode } from './tree.ts';
+import type { Step, Znode } from './step.ts';
+import type { Tree } from './tree.ts';
 
 export class OptionalSteps {
   private readonly tree: Tree;

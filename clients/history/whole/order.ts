@@ -2,7 +2,8 @@
 import { changes } from '../operation.ts';
 import { Chain, type Link } from './chain.ts';
 import { Needs } from './needs.ts';
-import type { Session, Step, Steps } from './steps.ts';
+import type { Session, Step } from './step.ts';
+import type { Steps } from './steps.ts';
 import { toggle, type Tree } from './tree.ts';
 
 interface Taken {

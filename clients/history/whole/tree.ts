@@ -1,25 +1,12 @@
 /** All znodes as one sequential object: what each step does to them, and the way back. */
-import { parentOf } from '../../../model/znodes/tree/dataTree.ts';
+import { parentOf, pathsDownTo } from '../../../model/znodes/tree/dataTree.ts';
 import { changes, type Operation, SEQUENCE } from '../operation.ts';
 import { PARENT } from '../writeSteps.ts';
 import { IMPOSSIBLE, ZnodeStates } from '../znodeStates.ts';
-import type { Part, Step } from './steps.ts';
-
-export interface Znode {
-  readonly id: number;
-  readonly key: string;
-  readonly parent: Znode | null;
-  /** Those that exist, or may have existed from the start. */
-  readonly children: Set<Znode>;
-  state: number;
-  /** The step that makes it vanish; null: it stays until it is deleted. */
-  end: Step | null;
-  /** The last write to it; null: there was none. */
-  writer: Part | null;
-}
+import type { Part, Step, Znode } from './step.ts';
 
 /** A znode, and how it was before a step changed it. */
-export type Change = Pick<Znode, 'state' | 'end' | 'writer'> & { readonly znode: Znode };
+type Change = Pick<Znode, 'state' | 'end' | 'writer'> & { readonly znode: Znode };
 
 export interface Setting {
   /** False for registers, whose keys have no parents. */
@@ -160,16 +147,24 @@ export class Tree {
     return this.observe(znode, index);
   }
 
-  /** One part has the error, after the parts before it. Nothing of it stays. */
+  /**
+   * One part has the error, after the parts before it. Nothing of it stays. A failed multi does not record which of its creates were
+   * sequential, so a create may seem to clash, and a later part about its path can have any result.
+   */
   private failsAsMulti(parts: readonly Part[]): boolean {
     const mark = this.changes.length;
+    const created = new Set<string>();
     let hasFailed = parts.length === 0;
     for (const part of parts) {
+      const { verb, key } = part.operation;
       const before = this.changes.length;
-      hasFailed = canHaveError(part.operation) && this.fails(part, part.index + 1);
+      const isUncertain = pathsDownTo(key.startsWith('/') ? key : '').some(
+        (path) => created.has(path) || created.has(path.replace(/\d{10}$/, '')),
+      );
+      hasFailed = isUncertain || (canHaveError(part.operation) && this.fails(part, part.index + 1));
       this.undo(before);
-      // A failed multi does not record which of its creates were sequential, so these may seem to clash.
-      if (hasFailed || (!this.succeeds(part) && part.operation.verb !== 'create')) break;
+      if (hasFailed || (!this.succeeds(part) && verb !== 'create')) break;
+      if (verb === 'create') created.add(key);
     }
     this.undo(mark);
     return hasFailed;
@@ -253,10 +248,11 @@ export class Tree {
 
 const isEphemeral = ({ end }: Znode): boolean => end !== null && end.session !== null;
 
-function canHaveError({ verb, result, ifVersion }: Operation): boolean {
+function canHaveError({ verb, result }: Operation): boolean {
   if (result === 'NODEEXISTS') return verb === 'create';
   if (result === 'NOTEMPTY') return verb === 'delete';
-  return result !== 'BADVERSION' || ifVersion >= 0;
+  // A version below −1 is refused, and is not recorded.
+  return result !== 'BADVERSION' || verb !== 'create';
 }
 
 /** Adds three numbers to the hash of a set, or removes them again. */

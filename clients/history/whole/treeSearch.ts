@@ -4,7 +4,8 @@ import { Visited } from '../visited.ts';
 import { OptionalSteps } from './optionalSteps.ts';
 import { isChange, Order, type Vanished } from './order.ts';
 import type { Request } from './requests.ts';
-import { type Demand, type Step, Steps } from './steps.ts';
+import type { Step } from './step.ts';
+import { type Demand, Steps } from './steps.ts';
 import { type Setting, Tree } from './tree.ts';
 
 export interface Question {

@@ -128,7 +128,13 @@ export function withWrongReply(
 ): readonly WrittenOperation[] {
   const choices = new RandomChoices(seed, 'wrong reply');
   const lists = operations.filter(({ children }) => children !== undefined);
-  const writes = operations.slice(1).filter((operation) => !isRead(operation) && operation.to !== undefined);
+  // A multi that fails after a `create` has more explanations than the oracle knows: the `create` may have been sequential.
+  const writes = operations
+    .slice(1)
+    .filter(
+      (operation) =>
+        !isRead(operation) && operation.to !== undefined && operation.parts?.[0]?.op !== 'create',
+    );
   const candidates = lists.length > 0 && choices.chance(80) ? lists : writes;
   if (candidates.length === 0) return operations;
   const wrong = choices.pick(candidates);

@@ -91,7 +91,7 @@ async function perform(command: Command, argv: readonly string[], context: Conte
       );
     // Refuses a wrong option, whether or not the action reads it.
     valuesOf(command.options, options);
-    await protectFiles(command, options, context.io.directory);
+    await protectFiles(command, options, context.io);
     how = 'thrown';
     const action = await command.load();
     let code: number;
@@ -111,11 +111,15 @@ async function perform(command: Command, argv: readonly string[], context: Conte
   }
 }
 
-/** @throws InputError if an option names an output file that holds something else. */
-async function protectFiles(command: Command, typed: Values<Options>, directory: string): Promise<void> {
+/** @throws InputError if an option names an output file that is an argument, or holds something else. */
+async function protectFiles(command: Command, typed: Values<Options>, io: Io): Promise<void> {
   for (const [key, { writes }] of Object.entries(command.options)) {
     const path = typed[key];
     if (writes === undefined || typeof path !== 'string') continue;
+    const { directory, usedFiles = [] } = io;
+    const { useFile } = await import('../files/files.ts');
+    // The command notes its outputs when it opens them.
+    useFile(path, optionName(key), { directory, usedFiles: [...usedFiles] });
     const { requireNoOtherContent } = await import('../files/outputKinds.ts');
     requireNoOtherContent(path, optionName(key), writes, directory);
   }

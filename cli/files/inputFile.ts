@@ -115,7 +115,7 @@ export const asText = (bytes: Uint8Array): string => new TextDecoder().decode(by
 const isUtf16 = (bytes: Buffer): boolean => encodingOf(bytes) !== 'utf-8';
 
 /** @returns Null for a plain file, which is read when it is needed. A pipe can be read only once, so that is done here. */
-function convertedContent(path: string, shown: string): Buffer | null {
+export function convertedContent(path: string, shown: string): Buffer | null {
   const stats = existsSync(path) ? statSync(path) : null;
   if (stats?.isFile() === true) {
     const [first] = chunksOf(path, shown);

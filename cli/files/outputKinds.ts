@@ -8,7 +8,7 @@ import { resolve } from 'node:path';
 import { kindByContent } from '../../scenarios/story/syntax/fileKinds.ts';
 import { ifPossible } from '../../sim/data/thrown.ts';
 import { InputError } from '../terminal/errors.ts';
-import { asText, chunksOf, joined } from './inputFile.ts';
+import { asText, chunksOf, convertedContent, joined } from './inputFile.ts';
 
 /** Ends the page of `zablab report`. */
 export const REPORT_MARK = '<!-- written by zablab report -->\n';
@@ -53,9 +53,12 @@ export type OutputKind = keyof typeof signs;
 
 /** @returns False also for a file that cannot be read. */
 export function holdsOutput(path: string, kinds: readonly OutputKind[]): boolean {
-  const bytes = ifPossible(() =>
-    statSync(path).isFile() ? joined(chunksOf(path, path), path, BYTES_READ) : null,
-  );
+  const bytes = ifPossible(() => {
+    if (!statSync(path).isFile()) return null;
+    // Results are appended, which would damage a packed file.
+    const unpacked = kinds.includes('results') ? null : convertedContent(path, path);
+    return joined(unpacked === null ? chunksOf(path, path) : [unpacked], path, BYTES_READ);
+  });
   if (bytes === null) return false;
   // Git on Windows changes the line ends of an output that was committed.
   const text = asText(bytes).replaceAll('\r\n', '\n');

@@ -41,7 +41,10 @@ it.each([
   (canLink ? symlinkSync : linkSync)(join(directory, 's.yaml'), join(directory, 'link.yaml'));
   linkSync(join(directory, 's.yaml'), join(directory, 'hard.yaml'));
   const { code, err } = await typed(line);
-  expect(err).toMatch(/^zablab: (--\w+) \S+: this file holds something that \1 did not write, .*\n$/);
+  const why = line.includes('--story')
+    ? 'holds something that --record did not write'
+    : 'is an input of the command';
+  expect(err).toMatch(new RegExp(`^zablab: --\\w+ \\S+: this file ${why}, .*\n$`));
   expect(code).toBe(2);
   for (const [name, text] of Object.entries(files)) expect(read(name)).toBe(text);
 });

@@ -51,7 +51,7 @@ it.each(['run sound.yaml', 'run throws.mjs', 'fuzz sound.yaml'])(
   async (line) => {
     const { code, out, err } = await type(`${line} --junit early.xml --sarif ${line.split(' ')[1]}`);
     expect({ code, out }).toEqual({ code: 2, out: '' });
-    expect(err).toContain('--sarif did not write');
+    expect(err).toContain('is an input of the command');
     expect(existsSync(join(path, 'early.xml'))).toBe(false);
   },
 );

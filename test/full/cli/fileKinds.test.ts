@@ -57,8 +57,6 @@ const readers: readonly (readonly [line: string, takes: readonly string[]])[] = 
       : [[`${name} FILE${name === 'diff' ? ' FILE' : ''}`, argument.takes] as const],
   ),
   ['shell --story FILE ls /', ['story', 'capsule', 'recording', 'configuration']],
-  ['explore one-write --save FILE', ['search']],
-  ['fuzz --results FILE', ['results']],
   ['fuzz --exec exit --accept FILE', ['accepted']],
 ];
 

@@ -35,6 +35,7 @@ export function calmServers(states: States): Calm | null {
   while (left.length > 0) {
     const group = takeReachable(left, states);
     if (canElect(group, states)) return { servers: group, isWhole: true };
+    if (group.length === 1 && !isEstablished(group[0] as Server)) continue;
     const electing = withoutHinderedNonVoters(group, states);
     if (electing !== null) return { servers: electing, isWhole: false };
     for (const server of group) led ??= withItsLearners(server, group, states);

@@ -104,7 +104,7 @@ function noteDisturbance(tail: QuietTail, seen: SeenObservation, states: States,
   const before = tail.calm;
   const fault = seen.kind === 'fault' ? (seen.data as Fault) : null;
   // A partition has a row for each link. All rows of an event are seen after it, so the first is enough.
-  if (fault !== null || event !== tail.disturbedIn) regroup(tail, states);
+  if (event !== tail.disturbedIn) regroup(tail, states);
   tail.disturbedIn = event ?? -1;
   tail.changedRow = seen.row;
   tail.onlyClient = before === tail.calm ? onlyClientIn(named, states) : null;
@@ -123,9 +123,12 @@ function noteDisturbance(tail: QuietTail, seen: SeenObservation, states: States,
   );
 }
 
-/** Tuned: servers that nothing hinders stay calm until the next disturbance, and a new connection can only replace one that was stuck. */
-const mayRegroup = ({ isWhole, held }: QuietTail, kind: string): boolean =>
-  held.length > 0 || (!isWhole && kind !== 'connectionEstablished');
+/** Tuned: only servers that begin to serve can make a leader calm, and a new connection can only replace one that was stuck. */
+function mayRegroup({ calm, isWhole, held }: QuietTail, kind: string): boolean {
+  if (kind === 'connectionEstablished') return !isWhole && held.length > 0;
+  if (isWhole || calm === null) return held.length > 0 || (!isWhole && kind.endsWith('Active'));
+  return true;
+}
 
 function noteRegrouping(tail: QuietTail, { row, atUs }: SeenObservation, states: States): void {
   const { calm, held, isWhole } = tail;
@@ -151,9 +154,18 @@ function regroup(tail: QuietTail, states: States): void {
     tail.stretch = Math.max(tail.stretch, stretchOf(server.id, states));
     tail.lagUs = Math.max(tail.lagUs, lagUsOf(server, states));
   }
-  tail.slow = states.servers.filter((id) => isSlow(id, states));
-  tail.held = heldIn(states);
+  const isAnyHindered = states.servers.some((id) => isMarked(id, states));
+  tail.slow = isAnyHindered ? states.servers.filter((id) => isSlow(id, states)) : NONE;
+  tail.held = isAnyHindered ? heldIn(states) : NONE;
 }
+
+/** Tuned: most faults only stop processes and cut links. */
+const isMarked = (id: ProcessId, states: States): boolean =>
+  faultsOf(worldOf(states), id).some(
+    ({ on: { kind } }) => kind !== 'cut' && kind !== 'down' && kind !== 'pause',
+  ) ||
+  (worldOf(states).processes[id]?.lookups.some(({ peer }) => isObstructed(worldOf(states), id, peer)) ??
+    false);
 
 function isSlow(id: ProcessId, states: States): boolean {
   const server = asServer(states.stateOf(id));

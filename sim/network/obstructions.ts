@@ -1,5 +1,6 @@
 /** What faults have left between two processes. Unlike the faults themselves, it ends when the processes close a connection or look up a name. */
 import type { ConnectionId, ProcessId, ProcessStates } from '../actor.ts';
+import { faultsOf } from '../faults/inForce.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 import type { Connection } from './connectionState.ts';
 import { isAddressKnown } from './names.ts';
@@ -20,6 +21,14 @@ export function isObstructed(world: AnyWorld, from: ProcessId, to: ProcessId): b
   const dialling = world.processes[from];
   if (dialling !== undefined && dialling.lookups.length > 0 && !isAddressKnown(world, dialling, to))
     return true;
-  const hasFaults = (world.inForce[from]?.length ?? 0) + (world.inForce[to]?.length ?? 0) > 0;
-  return hasFaults && world.network.openBetween(from, to).some(isStuck);
+  return (
+    (mayStick(world, from, to) || mayStick(world, to, from)) &&
+    world.network.openBetween(from, to).some(isStuck)
+  );
 }
+
+/** Tuned: the faults are found faster than the connections. */
+const mayStick = (world: AnyWorld, id: ProcessId, peer: ProcessId): boolean =>
+  faultsOf(world, id).some(
+    ({ on }) => on.kind === 'move' || (on.peer === peer && (on.kind === 'hold' || on.kind === 'forget')),
+  );

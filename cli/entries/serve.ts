@@ -17,7 +17,7 @@ import {
   type Verdict,
   verdictOf,
 } from '../../api/index.ts';
-import { accessIn } from '../../clients/host/clientAccess.ts';
+import { accessIn } from '../../scenarios/story/inputs/clientAccess.ts';
 import { whyUnjudged } from '../../clients/host/judge.ts';
 import { resultOfVerb } from '../../apps/serve/doVerb.ts';
 import { accountSinceReset, verdictLine } from '../../apps/serve/verdictLine.ts';

@@ -15,7 +15,7 @@ import {
   type SourcedLine,
   type TextFile,
 } from '../../apps/diagnose/configuration/sourced.ts';
-import { ACCESS_KEYS } from '../../clients/host/clientAccess.ts';
+import { ACCESS_KEYS } from '../../scenarios/story/inputs/clientAccess.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { tell } from '../terminal/language/message.ts';
 import type { KnownSettings } from '../../apps/diagnose/logs/timeline.ts';

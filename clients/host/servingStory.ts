@@ -2,7 +2,7 @@
 import type { NamedRelease } from '../../model/nearestRelease.ts';
 import { RECORDED_VERSION } from '../../scenarios/story/inputs/liveInput.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
-import { withAccessOfFile } from './clientAccess.ts';
+import { withAccessOfFile } from '../../scenarios/story/inputs/clientAccess.ts';
 
 /** A server needs its log from its last snapshots on, so frequent snapshots keep its memory small. */
 const SNAP_COUNT = 10_000;

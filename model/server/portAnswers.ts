@@ -35,6 +35,9 @@ export function reportedMode(server: Readonly<Server>) {
 export const readsClientPort = ({ isLoading, config }: Readonly<Server>): boolean =>
   !isLoading || config.isStandalone;
 
+/** Why a server that runs does not pass `srvr` or `ruok`. */
+export type ProbeFailure = 'paused' | 'loading' | 'notServing' | 'leaderServes';
+
 export const WHITELIST = '4lw.commands.whitelist';
 
 /**

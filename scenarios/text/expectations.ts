@@ -1,5 +1,5 @@
 /** The expectations of a story as sentences: English. */
-import type { Gate, ProbeFailure } from '../story/words/vocabulary.ts';
+import type { ProbeFailure } from '../../model/server/portAnswers.ts';
 import { clientText } from './narration/party.ts';
 import { propertyTitle, zxidAsPair } from '../../model/index.ts';
 import { dataText, duration, list, moment } from './format.ts';
@@ -211,7 +211,7 @@ export const expectationsInEnglish = {
     (p.longestUs === 0 ? 'no outage' : `an outage of ${p.isOpen ? 'at least ' : ''}${moment(p.longestUs)}`) +
     (p.reason ? `: ${outagesInEnglish[p.reason.id](p.reason)}` : '') +
     (p.limitUs ? `; syncLimit × tickTime is ${duration(p.limitUs)}` : ''),
-  'expect.serving': (p: { servers: readonly number[] | null; gate?: Exclude<Gate, 'serving'> }) => {
+  'expect.serving': (p: { servers: readonly number[] | null; gate?: 'srvr' | 'ruok' | 'port' | 'none' }) => {
     if (p.gate === 'none') return 'no health check is made';
     const [verb, what] = passing[p.gate ?? 'serving'];
     const who = p.servers === null ? 'all running servers' : list(p.servers, 'en');

@@ -223,6 +223,12 @@ describe('a path that never exists', () => {
     expect(() => assertHolds(stories, { claim: inEpoch2('/confg'), runs: 6 })).toThrow('/confg');
   });
 
+  it('is pointed out if the claim also reads a real one', () => {
+    const claim = written(ofServer("s.read('/config') === 'off' || s.read('/confg') === 'off'"));
+    assertHolds(story, { claim });
+    expect(process.stderr.write).toHaveBeenCalledWith(expect.stringContaining('had the znode /confg'));
+  });
+
   it('one story that has the path is enough', () => {
     assertHolds(stories, { claim: written(ofServer("s.read('/config') === 'off'")), runs: 6 });
   });

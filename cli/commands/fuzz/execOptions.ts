@@ -10,7 +10,7 @@ import {
   suggest,
   withInterventions,
 } from '../../../api/index.ts';
-import type { ClientAccess } from '../../../clients/host/clientAccess.ts';
+import type { ClientAccess } from '../../../scenarios/story/inputs/clientAccess.ts';
 import type { AcceptedEntry } from '../../../search/exec/accepted.ts';
 import type { SiteLimits } from '../../../search/exec/sites.ts';
 import { type FaultKind, faultKinds, faultMeant, shownFault } from '../../../search/exec/sweep.ts';

@@ -4,7 +4,7 @@ import { lineOf } from '../../../model/index.ts';
 import type { Account, Scenario } from '../../../api/index.ts';
 import { answerWord } from '../../../apps/serve/fourLetterWords/answer.ts';
 import { isFourLetterWord, refusalOfWord } from '../../../apps/serve/fourLetterWords/words.ts';
-import type { ClientAccess } from '../../../clients/host/clientAccess.ts';
+import type { ClientAccess } from '../../../scenarios/story/inputs/clientAccess.ts';
 import { Host, type HostNews } from '../../../clients/host/host.ts';
 import { Judge } from '../../../clients/host/judge.ts';
 import { withSpare } from '../../../apps/serve/members.ts';

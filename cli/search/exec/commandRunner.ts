@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks';
 import { negotiatedTimeout } from '../../../model/server/sessions/connecting.ts';
 import { withSpare } from '../../../apps/serve/members.ts';
 import type { AuthoredStep, Scenario } from '../../../api/index.ts';
-import type { ClientAccess } from '../../../clients/host/clientAccess.ts';
+import type { ClientAccess } from '../../../scenarios/story/inputs/clientAccess.ts';
 import { Host } from '../../../clients/host/host.ts';
 import { openSessions } from '../../../clients/host/sessionList.ts';
 import { downMsOf, outageMsOf, type Stage, stopsAllClients } from '../../../search/exec/sweep.ts';

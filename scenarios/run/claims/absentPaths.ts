@@ -1,16 +1,16 @@
 /** A claim about a misspelt path, such as `read('/confg') !== 'off'`, holds in each run. So one of the paths that it reads must be real. */
 import type { Scenario } from '../../story/authored/scenario.ts';
-import type { Entry } from '../account/account.ts';
+import { type Entry, warning } from '../account/account.ts';
 import type { Question } from '../looks.ts';
 import { ServerView } from '../serverView.ts';
 import { pathsWrittenBy } from '../transactions.ts';
 import type { State } from './view.ts';
 
-/** In one run: the paths that a claim has read and not found; or that it has read a real one. */
-export type PathsRead = readonly string[] | 'real';
+/** In one run: whether each path that a claim has read was real. It is replaced, not changed. */
+export type PathsRead = ReadonlyMap<string, boolean>;
 
 /** A claim may compute its paths. */
-const ABSENT_MAX = 100;
+const PATHS_MAX = 100;
 
 /** @returns The paths that the steps try to write. That such a znode never exists is worth a claim, as after a `multi` that fails. */
 export function pathsMeantBy({ steps }: Scenario): ReadonlySet<string> {
@@ -35,15 +35,16 @@ export function withQuestions(
   { servers }: State,
   meant: ReadonlySet<string>,
 ): PathsRead {
-  if (before === 'real') return before;
-  let absent = before;
+  let read = before;
   for (const question of questions) {
-    if (!('path' in question)) continue;
+    if (!('path' in question) || read.get(question.path) === true) continue;
     const { path } = question;
-    if (meant.has(path) || servers.some((server) => ServerView.hasZnode(server, path))) return 'real';
-    if (absent.length < ABSENT_MAX && !absent.includes(path)) absent = [...absent, path];
+    const isFull = read.size >= PATHS_MAX;
+    if (isFull && read.values().some(Boolean)) break;
+    const isReal = meant.has(path) || servers.some((server) => ServerView.hasZnode(server, path));
+    if (isReal || !(isFull || read.has(path))) read = new Map(read).set(path, isReal);
   }
-  return absent;
+  return read;
 }
 
 /**
@@ -52,15 +53,27 @@ export function withQuestions(
  * @param state - The last one. A znode may have come and gone while the claim did not ask for it.
  */
 export function pathEntries(name: string, read: PathsRead, { servers, committed }: State): readonly Entry[] {
+  if (read.size === 0) return [];
+  const absent = new Set(
+    read
+      .keys()
+      .filter(
+        (path) => read.get(path) !== true && !servers.some((server) => ServerView.hasZnode(server, path)),
+      ),
+  );
+  if (absent.size > 0)
+    for (const { record } of committed.toArray(0))
+      for (const path of pathsWrittenBy(record)) absent.delete(path);
   const about = { kind: 'run', name: `paths of ${name}`, topic: 'paths' } as const;
-  if (read === 'real') return [{ ...about, outcome: 'seen' }];
-  const [path] = read;
-  if (path === undefined) return [];
-  const hasExisted =
-    servers.some((server) => read.some((absent) => ServerView.hasZnode(server, absent))) ||
-    committed
-      .toArray(0)
-      .some(({ record }) => pathsWrittenBy(record).some((written) => read.includes(written)));
-  const text = { id: 'account.absent', params: { name, path } } as const;
-  return [hasExisted ? { ...about, outcome: 'seen' } : { ...about, outcome: 'missed', text }];
+  const [first] = absent;
+  if (first !== undefined && absent.size === read.size)
+    return [{ ...about, outcome: 'missed', text: { id: 'account.absent', params: { name, path: first } } }];
+  // A claim may rightly say that one of its znodes never exists.
+  const ofEachPath = read.keys().map(
+    (path): Entry => ({
+      ...warning(path, absent.has(path) && { id: 'account.absent', params: { path } }),
+      topic: 'paths',
+    }),
+  );
+  return [{ ...about, outcome: 'seen' }, ...ofEachPath];
 }

@@ -1,7 +1,12 @@
 /** Which servers pass the gate of a wait, and why the others do not. */
-import { readsClientPort, reportedMode, servingMode } from '../../../model/server/portAnswers.ts';
+import {
+  type ProbeFailure,
+  readsClientPort,
+  reportedMode,
+  servingMode,
+} from '../../../model/server/portAnswers.ts';
 import type { ProcessId } from '../../../sim/index.ts';
-import type { Gate, ProbeFailure } from '../../story/words/vocabulary.ts';
+import type { Gate } from '../../story/words/vocabulary.ts';
 import { servingServers, writableLeader } from '../outages/service.ts';
 import { serverAt, type ZabStates } from '../serverFacts.ts';
 

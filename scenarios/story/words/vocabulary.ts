@@ -77,8 +77,5 @@ export const CLIENTS_MAX = 255;
 export const gates = ['serving', 'srvr', 'ruok', 'port', 'none'] as const;
 export type Gate = (typeof gates)[number];
 
-/** Why a server that runs does not pass `srvr` or `ruok`. */
-export type ProbeFailure = 'paused' | 'loading' | 'notServing' | 'leaderServes';
-
 export const rollOrders = ['by id', 'followers first', 'highest first'] as const;
 export type RollOrder = (typeof rollOrders)[number];

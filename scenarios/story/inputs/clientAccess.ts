@@ -1,8 +1,8 @@
 /** What a `zoo.cfg` allows clients, where the model of a story does not read it. */
-import { readProperties } from '../../model/configuration/zooCfg/properties.ts';
-import { WHITELIST } from '../../model/server/portAnswers.ts';
-import type { AuthoredEnsemble } from '../../scenarios/story/authored/authoredEnsemble.ts';
-import { SUPERUSER_OF_FILE } from '../../scenarios/story/inputs/serviceForTests.ts';
+import { readProperties } from '../../../model/configuration/zooCfg/properties.ts';
+import { WHITELIST } from '../../../model/server/portAnswers.ts';
+import type { AuthoredEnsemble } from '../authored/authoredEnsemble.ts';
+import { SUPERUSER_OF_FILE } from './serviceForTests.ts';
 
 const SUPER_DIGEST = 'DigestAuthenticationProvider.superDigest';
 const EXTENDED_TYPES = 'extendedTypesEnabled';

@@ -17,7 +17,7 @@ import { isJointQuorum, pendingAt } from './reference/quorums.ts';
 type States = ProcessStates<ZabProcess>;
 type Group = readonly Readonly<Server>[];
 
-export interface Calm {
+interface Calm {
   /** In the order of their sids. */
   readonly servers: Group;
   /** They could elect a leader, and no other server reaches them. */

@@ -1,8 +1,4 @@
 /** What a whole run shows to be doubtful. If a pass would rest on it, the run has no verdict; otherwise it is a warning. */
-import type { Scenario } from '../story/authored/scenario.ts';
-import { castOf } from '../story/resolve/resolve.ts';
-import { resolveSteps } from '../story/resolve/resolveSteps.ts';
-import { UNTIL_AFTER_LAST_STEP_US } from '../story/resolve/resolveListed.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import type { ScenarioWarning } from '../text/mistakes/scenarioError.ts';
 import type { Entry } from './account/account.ts';
@@ -35,10 +31,6 @@ function bindingOf({ run: description, asked }: ResolvedScenario, run: ZabRun): 
   return { warnings, entries: isOpen ? [{ kind: 'finding', name: BINDING, outcome: 'missed', text }] : [] };
 }
 
-/** A link or a capsule writes this time out, and keeps its verdict. */
-const defaultTimeUs = (story: Scenario): number =>
-  resolveSteps(story.steps, castOf(story)).slowestUs + UNTIL_AFTER_LAST_STEP_US;
-
 /** The final expectations are judged at `expectAt`, and the run goes on. The default time must not decide a pass. */
 function judgedEarly({ run: description, asked }: ResolvedScenario, run: ZabRun): Unknowns {
   const { expectAtUs, untilUs } = description;
@@ -49,7 +41,7 @@ function judgedEarly({ run: description, asked }: ResolvedScenario, run: ZabRun)
   );
   const problem = { id: 'warning.judgedEarly', params: { atUs: expectAtUs, untilUs } } as const;
   const path = ['expect'];
-  if (asked !== undefined && changed.some(({ met }) => met) && expectAtUs === defaultTimeUs(asked.story))
+  if (changed.some(({ met }) => met) && expectAtUs === asked?.usualEndUs)
     return {
       warnings: [],
       entries: [{ kind: 'finding', name: 'expectAt', outcome: 'missed', text: problem, path }],

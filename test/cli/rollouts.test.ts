@@ -260,3 +260,21 @@ it.each([
   const { code, text } = await typed('run', storyOf(ensemble, [`at: 5s, roll: all, ${keys}`], LIMIT));
   expect([code, text]).toEqual([1, expect.stringContaining(line)]);
 });
+
+it.each([
+  ['zk1', '', 'passed'],
+  ['other', '', 'noVerdict'],
+  ['other', 'notSimulated: [server.1]', 'passed'],
+])('a reconfig that gives server 1 the host %s, with "%s": %s', (host, more, verdict) => {
+  const servers = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888;2181`);
+  const lines = [
+    'tickTime=200',
+    'initLimit=10',
+    'syncLimit=5',
+    'dataDir=/d',
+    'reconfigEnabled=true',
+    ...servers,
+  ];
+  const step = `at: 2s, reconfig: { add: ['server.1=${host}:2888:3888;2182'] }`;
+  expect(verdictOf(storyOf(`zooCfg: ${JSON.stringify(lines.join('\n'))}`, [step], more))).toBe(verdict);
+});

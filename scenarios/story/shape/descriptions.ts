@@ -99,9 +99,9 @@ export const descriptions: Readonly<Record<string, string>> = {
   'ensemble.readOnlyMode':
     'A server without a leader serves reads, and simulated clients accept it. From 3.7 on it needs localSessionsEnabled.',
   'ensemble.superDigest':
-    'The superuser as user:digest. serve and programs have super with the password test by default.',
+    'The superuser as user:digest. Without a zoo.cfg, serve and programs have super with the password test.',
   'ensemble.extendedTypesEnabled':
-    'Whether TTL znodes can be created. By default they can in serve, in programs, and if a step does.',
+    'Whether TTL znodes can be created. By default they can if a step does, and in serve and programs without a zoo.cfg.',
   'ensemble.followerLag':
     'Followers and observers apply each commit this late, unless one of their clients waits for a write or a sync.',
   'ensemble.clientExpiry':

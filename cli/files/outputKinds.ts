@@ -10,7 +10,7 @@ import { ifPossible } from '../../sim/data/thrown.ts';
 import { InputError } from '../terminal/errors.ts';
 import { asText, chunksOf, convertedContent, joined } from './inputFile.ts';
 
-/** Ends the page of `zablab report`. */
+/** Stands at the end of the page of `zablab report`. */
 export const REPORT_MARK = '<!-- written by zablab report -->\n';
 
 const RESULTS_BEGINNING = '{"type":"campaign"';
@@ -18,16 +18,36 @@ const RESULTS_BEGINNING = '{"type":"campaign"';
 /** Stories and pages are far smaller, and the other kinds are told by their beginning. */
 const BYTES_READ = 16_000_000;
 
-/** People write and edit stories, too, so a written one ends with a hash of its text. */
-export const markedYaml = (text: string): string =>
-  `${text}# written by zablab: ${hash('sha256', text).slice(0, 8)}\n`;
+const COMMENTS = { yaml: ['#', ''], markup: ['<!--', ' -->'] } as const;
+const MARK = /^(?:#|<!--) written by zablab: [\da-f]{8}\b/m;
+
+/** People edit an output, or merge it with others. So one that can have a comment ends with a hash of its text. */
+export function marked(text: string, syntax: keyof typeof COMMENTS): string {
+  const [open, close] = COMMENTS[syntax];
+  return `${text}${open} written by zablab: ${hash('sha256', text.replaceAll('\r\n', '\n')).slice(0, 8)}${close}\n`;
+}
+
+const isUnchanged = (text: string): boolean => {
+  const body = text.slice(0, text.lastIndexOf('\n', text.length - 2) + 1);
+  return text === marked(body, 'yaml') || text === marked(body, 'markup');
+};
 
 /** JSON has no comments, so a written story is known by its layout and its empty last line. */
 export const markedJson = (story: unknown): string => `${JSON.stringify(story, null, 2)}\n\n`;
 
+/** People write stories, too, so zablab takes only a marked one for its own. */
 const isWrittenStory = (text: string): boolean =>
-  text === markedYaml(text.slice(0, text.lastIndexOf('# '))) ||
-  (kindByContent(text) === 'story' && text === ifPossible(() => markedJson(JSON.parse(text))));
+  kindByContent(text) === 'story' &&
+  (MARK.test(text) || text === ifPossible(() => markedJson(JSON.parse(text))));
+
+function isOwnSarif(text: string): boolean {
+  const tools = ifPossible(() =>
+    (JSON.parse(text) as { runs: { tool: { driver: { name: string } } }[] }).runs.map(
+      ({ tool }) => tool.driver.name,
+    ),
+  );
+  return tools?.join() === 'zablab';
+}
 
 const matches = (pattern: RegExp) => (text: string) => pattern.test(text);
 
@@ -42,10 +62,10 @@ const signs = {
   results: (text) => /^\{"type":"\w+","campaign":"/m.test(text) || RESULTS_BEGINNING.startsWith(text.trim()),
   search: (text) => kindByContent(text) === 'search',
   junit: matches(/^<\?xml [^>]*>\s*<testsuites name="zablab"/),
-  sarif: matches(/^\{\s*"\$schema": "[^"]*sarif[^]*?"driver": \{\s*"name": "zablab"/),
+  sarif: isOwnSarif,
   summary: matches(/^### zablab [a-z]+\n\n[✅❌❓]/u),
   page: matches(/^<!doctype html>[^]*?<meta name="zablab-address"/),
-  report: (text) => text.endsWith(REPORT_MARK),
+  report: (text) => text.includes(REPORT_MARK),
   picture: matches(/^<svg xmlns="[^"]*" viewBox="[^"]*" role="img" color="#333">\n<style>/),
 } satisfies Record<string, (text: string) => boolean>;
 
@@ -62,7 +82,7 @@ export function holdsOutput(path: string, kinds: readonly OutputKind[]): boolean
   if (bytes === null) return false;
   // Git on Windows changes the line ends of an output that was committed.
   const text = asText(bytes).replaceAll('\r\n', '\n');
-  return kinds.some((kind) => signs[kind](text));
+  return (!MARK.test(text) || isUnchanged(text)) && kinds.some((kind) => signs[kind](text));
 }
 
 /**

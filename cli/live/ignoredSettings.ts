@@ -5,7 +5,7 @@ import { readerOf } from '../../model/configuration/zooCfg/propertyNames.ts';
 import { isSettingKey } from '../../model/configuration/zooCfg/settings.ts';
 import { say, type Scenario } from '../../api/index.ts';
 import { settingNamed } from '../../scenarios/story/settings.ts';
-import { WHITELIST } from '../../model/server/portAnswers.ts';
+import { WHITELIST } from '../../model/server/whitelist.ts';
 import { keyAndValue } from '../files/changes.ts';
 import type { Context } from '../terminal/context.ts';
 import type { CliMessage } from '../terminal/language/message.ts';

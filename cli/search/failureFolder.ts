@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { type Scenario, writeStory } from '../../api/index.ts';
 import { InputError, systemCode } from '../terminal/errors.ts';
 import { keepOutput, openOutput, type Place, writeOutput } from '../files/files.ts';
-import { markedJson, markedYaml } from '../files/outputKinds.ts';
+import { marked, markedJson } from '../files/outputKinds.ts';
 import { joinShown } from '../terminal/oneLine.ts';
 import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 
@@ -102,4 +102,4 @@ export function storyWriter(out: string, io: Place): (story: Scenario) => boolea
 
 /** @returns The story for `--out`, in the format that the name of the file says. */
 export const storyText = (story: Scenario, out: string): string =>
-  /\.json$/i.test(out) ? markedJson(story) : markedYaml(writeStory(withShownNames(story)));
+  /\.json$/i.test(out) ? markedJson(story) : marked(writeStory(withShownNames(story)), 'yaml');

@@ -1,13 +1,13 @@
 /** Each option of the command table that writes a file keeps what the user has there, and replaces its own output. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { optionName } from '../../cli/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { serve } from '../../cli/entries/serve.ts';
-import { holdsOutput, markedYaml } from '../../cli/files/outputKinds.ts';
-import { quickly, slowCase } from '../support/amount.ts';
+import { holdsOutput, marked } from '../../cli/files/outputKinds.ts';
+import { quickly } from '../support/amount.ts';
 import { builtProgram, answerOf } from './host.ts';
 import { folderWith, repository, smallStory, zablab } from './terminal.ts';
 
@@ -49,10 +49,17 @@ const fileOptions = commands.flatMap(({ name, options }) =>
   ),
 );
 
+const argvOf = ({ name, option, example }: (typeof fileOptions)[number]): string[] => [
+  name,
+  option,
+  example,
+  ...(lines[`${name} ${option}`] ?? lines[name] ?? '').split(' '),
+];
+
 const usersFiles = {
   story: smallStory,
   'story in JSON': `${JSON.stringify({ zablab: 3, ensemble: { servers: 3 }, steps: [] }, null, 2)}\n`,
-  'written story that was edited': markedYaml(smallStory).replace('5s', '6s'),
+  'written story that was edited': marked(smallStory, 'yaml').replace('5s', '6s'),
   'zoo.cfg': 'tickTime=2000\n',
   README: '# My project\n\n### zablab check\n',
   'report of pytest': '<?xml version="1.0"?>\n<testsuites name="pytest tests"></testsuites>\n',
@@ -74,8 +81,8 @@ function place() {
 }
 
 describe.each(fileOptions)('$name $option', (output) => {
-  const { name, option, example, writes } = output;
-  const argv = [name, option, example, ...(lines[`${name} ${option}`] ?? lines[name] ?? '').split(' ')];
+  const { option, example } = output;
+  const argv = argvOf(output);
 
   it('keeps each other file, names it, and does no work', async () => {
     const { directory, contents } = place();
@@ -102,23 +109,40 @@ describe.each(fileOptions)('$name $option', (output) => {
       }
     },
   );
+});
 
-  // These do their work, so `npm test` has a third of them.
-  const written = quickly(3, fileOptions).includes(output) ? it : slowCase;
-  written(
-    'replaces an empty file, and then its own output, which no other option takes for its own',
-    async () => {
-      const { directory } = place();
-      const path = join(directory, example);
-      writeFileSync(path, '');
-      await answerOf(await builtProgram(), argv, { directory, interrupts: name === 'serve' });
-      expect(holdsOutput(path, writes)).toBe(true);
-      const otherKinds = fileOptions
-        .flatMap((other) => other.writes)
-        .filter((kind) => !writes.includes(kind));
-      expect(holdsOutput(path, otherKinds)).toBe(false);
-    },
-  );
+// These do their work, so `npm test` has a third of them.
+it.each(quickly(3, fileOptions))(
+  '$name $option replaces an empty file, and then only its own, unchanged output',
+  async (output) => {
+    const { name, example, writes } = output;
+    const { directory } = place();
+    const path = join(directory, example);
+    writeFileSync(path, '');
+    await answerOf(await builtProgram(), argvOf(output), { directory, interrupts: name === 'serve' });
+    expect(holdsOutput(path, writes)).toBe(true);
+    const otherKinds = fileOptions.flatMap((other) => other.writes).filter((kind) => !writes.includes(kind));
+    expect(holdsOutput(path, otherKinds)).toBe(false);
+    // The other kinds are data that people do not edit.
+    const isEdited = /\.(?:yaml|xml|sarif|md|html|svg)$/.test(example);
+    appendFileSync(path, 'my notes\n');
+    expect(holdsOutput(path, writes)).toBe(!isEdited);
+  },
+);
+
+it('a report that was merged with that of another tool is kept', async () => {
+  const { directory } = place();
+  const run = () => zablab(['run', 's.yaml', '--junit', 'j.xml', '--sarif', 's.sarif'], { directory });
+  for (const [name, end, other] of [
+    ['j.xml', '</testsuites>', '<testsuite name="pytest"/>'],
+    ['s.sarif', /(?=\]\s*\}\s*$)/, ', { "tool": { "driver": { "name": "lint" } } }'],
+  ] as const) {
+    expect([(await run()).code, (await run()).code]).toEqual([0, 0]);
+    const path = join(directory, name);
+    writeFileSync(path, readFileSync(path, 'utf8').replace(end, `${other}$&`));
+    expect((await run()).err).toContain(`${name}: this file holds something`);
+    rmSync(path);
+  }
 });
 
 it('--out replaces its own story in JSON', async () => {

@@ -34,6 +34,7 @@ import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { settingsOf } from '../../files/changes.ts';
 import { configurationStory } from '../../files/configurationStory.ts';
 import { openOutput } from '../../files/files.ts';
+import { marked } from '../../files/outputKinds.ts';
 import { type FoundStory, openInput, storyIn } from '../../stories/storySource.ts';
 import {
   measureLines,
@@ -75,8 +76,7 @@ export async function measure(
   const picture = options.picture === undefined ? null : openOutput(options.picture, '--picture', context.io);
   const measurements = await runAll(ensembles, runs, context);
   if (measurements === null) return EXIT.interrupted;
-  picture?.write(measuredPicture(measurements, context));
-  picture?.finish();
+  picture?.finish(marked(measuredPicture(measurements, context), 'markup'));
   write?.(longestOf(measurements).story);
   const tooLong = measurements.flatMap(({ change, samples }) =>
     situations.flatMap((situation) => {

@@ -6,7 +6,7 @@ import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { keepOutput, openOutput } from '../../files/files.ts';
 import { type InputFile, openFile } from '../../files/inputFile.ts';
-import { holdsOutput, REPORT_MARK } from '../../files/outputKinds.ts';
+import { holdsOutput, marked, REPORT_MARK } from '../../files/outputKinds.ts';
 import { listNotes } from '../../output/report/markdown.ts';
 import { placedText, problemsOf } from '../../output/report/problems.ts';
 import { Reports } from '../../output/report/reports.ts';
@@ -45,7 +45,7 @@ export async function report(
   const results = await merged(inputs, isInterrupted);
   if (results === null) return EXIT.interrupted;
   const checked = resultsRecord(files, results, context);
-  const page = campaignReport(results, context, checked) + REPORT_MARK;
+  const page = marked(campaignReport(results, context, checked) + REPORT_MARK, 'markup');
   const named = file?.finish(page) === true ? (out ?? DEFAULT_OUT) : null;
   const path = file === null ? keepOutput(DEFAULT_OUT, page, io) : named;
   const { runs, found, violated, coverage, damaged } = results;

@@ -17,6 +17,7 @@ import { viewMessage } from './texts.ts';
 import { existsSync, readFileSync } from 'node:fs';
 import { articleFile, withAddress } from '../../../scenarios/story/link/pageFile.ts';
 import { type Place, writeOutput } from '../../files/files.ts';
+import { marked } from '../../files/outputKinds.ts';
 import { valuesOf } from '../../arguments/values.ts';
 
 export type ViewOptions = OptionsOf<typeof viewCommand>;
@@ -180,6 +181,6 @@ const ONE_FILE = 'zablab.html';
 function exportPage(folder: string, file: string, place: Place, shown: PageParameters): number | null {
   const built = join(folder, ONE_FILE);
   if (!existsSync(built)) throw new InputError(viewMessage('wrong.noPage', { folder }));
-  const page = Buffer.from(withAddress(readFileSync(built, 'utf8'), pageLink('', shown)));
+  const page = Buffer.from(marked(withAddress(readFileSync(built, 'utf8'), pageLink('', shown)), 'markup'));
   return writeOutput(file, '--export', page, place) ? page.length : null;
 }

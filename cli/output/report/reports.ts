@@ -1,5 +1,6 @@
 /** Writes the record in each format that a command was asked for. */
 import { openOutput, type OutputFile, useFile, writeOutput } from '../../files/files.ts';
+import { marked } from '../../files/outputKinds.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { sealed } from '../../terminal/guard.ts';
 import { annotations, isOnGitHub } from './github.ts';
@@ -9,7 +10,13 @@ import { markdownReport } from './markdown.ts';
 import type { Report } from './record.ts';
 import { sarifReport } from './sarif.ts';
 
-export const formats = { junit: junitReport, sarif: sarifReport, summary: markdownReport } as const;
+type Writer = (report: Report, context: Context, options: { readonly detail?: boolean }) => string;
+
+export const formats = {
+  junit: (report, context, options) => marked(junitReport(report, context, options), 'markup'),
+  sarif: sarifReport,
+  summary: (report, context) => marked(`${markdownReport(report, context)}\n`, 'markup'),
+} as const satisfies Record<string, Writer>;
 type Format = keyof typeof formats;
 export const formatNames = Object.keys(formats) as readonly Format[];
 

@@ -16,7 +16,7 @@ const { always, assertHolds, assertInvariant, never } = zablab;
 const place = folderWith({});
 afterAll(() => place.remove());
 const folder = place.path;
-vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
 
 const story = {
   zablab: 3,
@@ -203,11 +203,27 @@ it('sound claims pass', () => {
   expect(textOf({ claims })).toBe('passed');
 });
 
+it.each([
+  ["never(({ servers }) => servers.filter((s) => s.mode === 'follower') > 1)", 'list'],
+  ['never(({ servers }) => 3 === servers[0].log)', 'list'],
+  [ofServer("s.children('/')?.includes('/config') === true"), '"/config"'],
+])('a comparison that can never be true is an error: %s', (source, text) => {
+  expect(textOf({ claim: written(source) })).toContain(text);
+});
+
+it.each([
+  "always(({ answered }) => answered.every((w) => w.path !== '/config' || w.data === 'v1'))",
+  "never(({ committed }) => committed.some((t) => t.path === '/none'))",
+])('a comparison with a path of the story is sound: %s', (source) => {
+  expect(() => assertHolds(story, { claim: written(source) })).not.toThrow();
+});
+
 describe('a path that never exists', () => {
   it.each([
     ofServer("s.read('/confg') === 'off'"),
     ofServer("s.mode === 'leader' && s.exists('/n-')"),
     ofServer("s.exists('/none')"),
+    "always(({ answered }) => answered.filter((w) => w.path === '/confg').every((w) => w.data === 'v2'))",
     "sometimes(({ servers }) => servers[0].mode === 'follower' && servers[0].children('/confg') === null)",
     "within('1s', 'kill', ({ servers }) => servers[0].version('/confg') === null)",
     "never('applied', (_, { servers }) => servers[0].owner('/confg') === 1)",
@@ -226,7 +242,7 @@ describe('a path that never exists', () => {
   it('is pointed out if the claim also reads a real one', () => {
     const claim = written(ofServer("s.read('/config') === 'off' || s.read('/confg') === 'off'"));
     assertHolds(story, { claim });
-    expect(process.stderr.write).toHaveBeenCalledWith(expect.stringContaining('had the znode /confg'));
+    expect(printed).toHaveBeenCalledWith(expect.stringContaining('had the znode /confg'));
   });
 
   it('one story that has the path is enough', () => {

@@ -12,8 +12,14 @@ export type PathsRead = ReadonlyMap<string, boolean>;
 /** A claim may compute its paths. */
 const PATHS_MAX = 100;
 
-/** @returns The paths that the steps try to write. That such a znode never exists is worth a claim, as after a `multi` that fails. */
-export function pathsMeantBy({ steps }: Scenario): ReadonlySet<string> {
+export interface PathsOfSteps {
+  /** That such a znode never exists is worth a claim, as after a `multi` that fails. */
+  readonly written: ReadonlySet<string>;
+  /** Also those of reads and watches, which events can have without such a znode. */
+  readonly named: ReadonlySet<string>;
+}
+
+export function pathsMeantBy({ steps }: Scenario): PathsOfSteps {
   const pathsIn = (value: unknown): readonly string[] =>
     Object.entries<unknown>(typeof value === 'object' && value !== null ? { ...value } : {}).flatMap(
       ([verb, asked]) => {
@@ -26,8 +32,13 @@ export function pathsMeantBy({ steps }: Scenario): ReadonlySet<string> {
         return /^(?:write|create|set)$/.test(verb) && typeof path === 'string' && !sequential ? [path] : [];
       },
     );
-  return new Set(pathsIn(steps));
+  return { written: new Set(pathsIn(steps)), named: new Set(textsIn(steps)) };
 }
+
+const textsIn = (value: unknown): readonly string[] =>
+  typeof value === 'string'
+    ? [value]
+    : Object.values<unknown>(Object(value) as Record<string, unknown>).flatMap(textsIn);
 
 export function withQuestions(
   before: PathsRead,

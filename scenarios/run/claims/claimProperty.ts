@@ -8,19 +8,28 @@ import type { ZabStates } from '../serverFacts.ts';
 import { Calls, type Ghost, type Moment, onlyBooleans, rowsOf, type Setting } from './calls.ts';
 import type { Claim } from './forms.ts';
 import { eventsNamed, OF_REQUESTS } from './requestEvents.ts';
-import { requireNoSlip } from './source/requireNoSlip.ts';
+import { pathsComparedBy, requireNoSlip } from './source/requireNoSlip.ts';
 import { WATCHING } from './watch.ts';
 import { withinProperty } from './within.ts';
 
-function requireSoundSource({ event, events = event === null ? [] : [event], test, options }: Claim): void {
-  if (test !== null) requireNoSlip(test, events.length === 0 ? ['view'] : [events, 'view']);
+/** @returns The paths that the claim names in comparisons. */
+function readSource({
+  event,
+  events = event === null ? [] : [event],
+  test,
+  options,
+}: Claim): ReadonlySet<string> {
   if (options?.key !== undefined) requireNoSlip(options.key, [[...options.after, ...events]]);
+  if (test === null) return new Set();
+  const parameters = events.length === 0 ? (['view'] as const) : ([events, 'view'] as const);
+  requireNoSlip(test, parameters);
+  return pathsComparedBy(test, parameters);
 }
 
 export function claimProperty(name: string, claim: Claim, setting: Setting): Property<ZabProcess> {
   const { form, event: word, test } = claim;
-  setting.calling(() => requireSoundSource(claim));
-  const calls = new Calls(test ?? (() => true), setting, onlyBooleans(form));
+  const compared = setting.calling(() => readSource(claim));
+  const calls = new Calls(test ?? (() => true), setting, onlyBooleans(form), compared);
   if (form === 'within') return withinProperty(name, claim, calls);
   const { events = word === null ? [] : [word] } = claim;
 

@@ -7,7 +7,7 @@ import type { ScenarioError } from '../../../text/mistakes/scenarioError.ts';
 import { resultsOf } from '../types/types.ts';
 import { closureOf, type Code } from './closures.ts';
 import { assign, inside, variableOf } from './scopes.ts';
-import { placeOf, slipInComparison, slipInField, slipInMethod } from './slips.ts';
+import { pathCompared, placeOf, slipInComparison, slipInField, slipInMethod } from './slips.ts';
 import { childrenOf, isEmptyLiteral, lastOf, mayJump, syntaxOf } from './syntax.ts';
 import {
   anyOf,
@@ -43,6 +43,8 @@ export class Reading {
   mayAssert = false;
   /** The first statement that computes true or false, and does nothing with it. */
   dropped: string | null = null;
+  /** Those with which it compares the path of a write, a transaction or an event. */
+  readonly paths = new Set<string>();
   readonly result: Value;
   /** What is being read depends on a constant or on the type of a value, so it may be meant for other arguments. */
   private mayBeUnused = false;
@@ -197,6 +199,8 @@ export class Reading {
     if (node.operator === 'instanceof') return testOfType(left);
     if (!/^(?:[=!]==?|[<>]=?)$/.test(node.operator)) return UNKNOWN;
     this.note(slipInComparison(left, node.operator, right, placeOf(node, scope)));
+    const path = /^[=!]/.test(node.operator) && !this.mayBeUnused ? pathCompared(left, right) : null;
+    if (path !== null) this.paths.add(path);
     return left.is === 'constant' && right.is === 'constant' ? SETTLED : BOOLEAN;
   }
 

@@ -26,6 +26,10 @@ function readingOf(code: Code, parameters: readonly Parameter[]): Reading {
   return reading;
 }
 
+/** @returns The paths that the function names in comparisons. */
+export const pathsComparedBy = (code: Code, parameters: readonly Parameter[]): ReadonlySet<string> =>
+  readingOf((Reflect.get(code, ASSERTIONS) as Code | undefined) ?? code, parameters).paths;
+
 /** @returns Whether the function may assert. @throws ScenarioError about a slip in it, or in one of its helpers. */
 export function requireNoSlip(code: Code, parameters: readonly Parameter[]): boolean {
   const assertions = Reflect.get(code, ASSERTIONS) as Code | undefined;

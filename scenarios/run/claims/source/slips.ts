@@ -43,6 +43,8 @@ export function slipInField(object: Value, key: string): Slip {
 
 /** @param operator - Such as `===` or `<`. */
 export function slipInComparison(left: Value, operator: string, right: Value, place: Place): Slip {
+  if (isList(left) && isNumber(right)) return otherKind(['list'], 'number', place);
+  if (isNumber(left) && isList(right)) return otherKind(['list'], 'number', place);
   if (left.is !== 'given')
     return right.is === 'given' ? slipInComparison(right, operator, left, place) : null;
   const kinds = kindsOf(left.types);
@@ -53,6 +55,22 @@ export function slipInComparison(left: Value, operator: string, right: Value, pl
   return others.length === 0 || others.some((kind) => kinds.includes(kind) || kind === 'function')
     ? null
     : otherKind(kinds, others.join(' | '), place);
+}
+
+/** As in `servers.filter(isFollower) > 1`, where `.length` is missing. */
+const isList = (value: Value): boolean =>
+  value.is === 'list' || (value.is === 'given' && itemOf(value) !== null);
+
+const isNumber = (value: Value): boolean =>
+  value.is === 'constant'
+    ? typeof value.value === 'number'
+    : value.is === 'given' && kindsOf(value.types).join() === 'number';
+
+/** @returns The path that a comparison looks for, as in `write.path === '/app'`. */
+export function pathCompared(left: Value, right: Value): string | null {
+  const [field, other] = left.is === 'given' ? [left, right] : [right, left];
+  const isPath = field.is === 'given' && field.name === 'path';
+  return isPath && other.is === 'constant' && typeof other.value === 'string' ? other.value : null;
 }
 
 const isPrimitive = (value: unknown): value is string | number | boolean | bigint =>
@@ -76,6 +94,8 @@ function slipWithConstant(field: Given, operator: string, value: unknown, place:
     });
   if (field.name === 'path' && /^[^/]/.test(text) && isStrict(operator))
     return otherKind(["'/a'", "'/a/b'", '…'], described(value), place);
+  if (field.name === 'children' && kinds.includes('string') && text.includes('/') && isStrict(operator))
+    return otherKind(["'a'", "'b'", '…'], described(value), place);
   const words = canBe(field.types, 'string') ? [] : wordsOf(field.types);
   if (typeof value === 'string' && words.length > 0)
     return /^[<>]/.test(operator) || words.includes(value) ? null : otherWord(value, words, place);

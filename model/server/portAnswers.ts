@@ -1,5 +1,4 @@
 /** What the client port of a running server answers to a probe. The gates of stories and the four-letter words both ask here. */
-import { isEarlier } from '../bugs/affected.ts';
 import type { Server } from './server.ts';
 import { isInError, isServing, servesClients } from './serving.ts';
 
@@ -37,16 +36,3 @@ export const readsClientPort = ({ isLoading, config }: Readonly<Server>): boolea
 
 /** Why a server that runs does not pass `srvr` or `ruok`. */
 export type ProbeFailure = 'paused' | 'loading' | 'notServing' | 'leaderServes';
-
-export const WHITELIST = '4lw.commands.whitelist';
-
-/**
- * @param whitelist - The value of that setting, if there is one. `srvr` needs no entry.
- *
- * Source: `FourLetterCommands.isEnabled`; in 3.4, `ServerCnxn.isEnabled`.
- */
-export function isWhitelisted(word: string, release: string, whitelist: string | undefined): boolean {
-  if (word === 'srvr' || isEarlier(release, '3.4.10')) return true;
-  if (whitelist === undefined) return isEarlier(release, '3.5.0') && word !== 'wchc' && word !== 'wchp';
-  return whitelist.split(',').some((entry) => [word, '*'].includes(entry.trim()));
-}

@@ -278,3 +278,14 @@ it.each([
   const step = `at: 2s, reconfig: { add: ['server.1=${host}:2888:3888;2182'] }`;
   expect(verdictOf(storyOf(`zooCfg: ${JSON.stringify(lines.join('\n'))}`, [step], more))).toBe(verdict);
 });
+
+it('a roll that allows ruok cannot wait for all servers to answer it', async () => {
+  writeFileSync(join(folder.path, 'before.cfg'), JSON.parse(fileWith('')) as string);
+  writeFileSync(
+    join(folder.path, 'after.cfg'),
+    JSON.parse(fileWith('4lw.commands.whitelist=ruok')) as string,
+  );
+  const roll = 'at: 5s, roll: all, gate: ruok, waitForAll: true, zooCfgFile: after.cfg';
+  const { code, text } = await typed('check --no-built-in', storyOf('zooCfgFile: before.cfg', [roll]));
+  expect([code, text]).toEqual([1, expect.stringContaining('its old zoo.cfg does not allow that word')]);
+});

@@ -168,6 +168,8 @@ export const english = {
     `ZooKeeper ${p.release} serves no client with this value of ${p.key}. ${valueAdvice(p)}`,
   orderedDeadlock: (p: Deadlock) =>
     `deadlock in the StatefulSet ${p.workload}: with OrderedReady, the second pod is created only when ${p.pod} is ready, but its ${p.probe} waits for a quorum. Set podManagementPolicy: Parallel, or probe with ruok`,
+  refusedProbe: (p: { probe: string }) =>
+    `the ${p.probe} never passes: it waits for imok, but the server refuses ruok. Add ruok to ZOO_4LW_COMMANDS_WHITELIST, or to 4lw.commands.whitelist`,
   unreadyDeadlock: (p: Deadlock & { service: string }) =>
     `deadlock in ${p.workload}: the Service ${p.service} leads only to pods that are ready, but their ${p.probe} waits for a quorum. Set publishNotReadyAddresses: true in the Service, or probe with ruok`,
   myidNotANumber: () => 'the server does not start: the first line of myid must be a number, without spaces',

@@ -1,6 +1,6 @@
 /** The four-letter words that a release knows. Source: `FourLetterCommands`. */
 import type { Release, Server } from '../../../model/index.ts';
-import { isWhitelisted } from '../../../model/server/portAnswers.ts';
+import { isWhitelisted } from '../../../model/server/whitelist.ts';
 import { followsFile } from '../../../scenarios/story/inputs/serviceForTests.ts';
 
 export const fourLetterWords = [

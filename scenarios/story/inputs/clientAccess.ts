@@ -1,6 +1,6 @@
 /** What a `zoo.cfg` allows clients, where the model of a story does not read it. */
 import { readProperties } from '../../../model/configuration/zooCfg/properties.ts';
-import { WHITELIST } from '../../../model/server/portAnswers.ts';
+import { WHITELIST } from '../../../model/server/whitelist.ts';
 import type { AuthoredEnsemble } from '../authored/authoredEnsemble.ts';
 import { SUPERUSER_OF_FILE } from './serviceForTests.ts';
 

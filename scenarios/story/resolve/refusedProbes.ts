@@ -1,7 +1,7 @@
 /** The model has no whitelist of four-letter words, so a wait for `ruok` is compared with the files that its servers have by then. */
 import { readProperties } from '../../../model/configuration/zooCfg/properties.ts';
 import { releaseAsked } from '../../../model/nearestRelease.ts';
-import { isWhitelisted, WHITELIST } from '../../../model/server/portAnswers.ts';
+import { isWhitelisted, WHITELIST } from '../../../model/server/whitelist.ts';
 import { say } from '../../text/message.ts';
 import { inEachLanguage } from '../../text/translated.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';
@@ -45,7 +45,8 @@ export function refusedProbes(story: Scenario, cast: Cast): readonly Objection[]
     for (const server of servers) {
       const allows = allowsRuok(server, above, story, cast);
       if (allows === true) continue;
-      const params = { server, isKnown: allows === false };
+      const isAddedLater = allowsRuok(server, story.steps, story, cast) === true;
+      const params = { server, isKnown: allows === false, isAddedLater };
       const text = inEachLanguage((language) => say({ id: 'site.ruokRefused', params }, language));
       return [{ kind: 'finding', name: 'ruok', outcome: params.isKnown ? 'bad' : 'missed', text }];
     }

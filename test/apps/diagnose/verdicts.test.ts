@@ -187,6 +187,14 @@ it.each([
   expect(found({ 'zk.yaml': text })).toEqual(notices);
 });
 
+it.each([
+  ['ruok, mntr', []],
+  ['mntr', ['failure refusedProbe']],
+])('a probe that waits for imok, with the whitelist %s', (whitelist, notices) => {
+  const pods = statefulSet({ probe: asking('echo ruok | nc localhost 2181 | grep imok') });
+  expect(found({ 'zk.yaml': pods.replace('ruok, mntr', whitelist) })).toEqual(notices);
+});
+
 it('a release before 3.4, and a patch of Kustomize, are not known', () => {
   expect(found({ 'zk.yaml': statefulSet({ probe: '', image: 'zookeeper:3.3.6' }) })).toContain(
     'unsimulated oldRelease',

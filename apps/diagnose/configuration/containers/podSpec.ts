@@ -2,7 +2,7 @@
 import { type Notice, notice } from '../notices.ts';
 import type { Started } from './container.ts';
 import { always, isEnoughMemory, type KeyRules, listedHosts, otherKeys } from './otherKeys.ts';
-import { asksService, deadlockNotices, passesAlone, startsUnready } from './probes.ts';
+import { asksService, deadlockNotices, passesAlone, refusedProbeNotices, startsUnready } from './probes.ts';
 import { endOnHost, rootStore, type Store, writesOnlyToMounts } from './storage.ts';
 import type { Field } from './yamlFields.ts';
 
@@ -72,7 +72,9 @@ export function keyNotices(
   const hosts = listedHosts(started.lines);
   const probed = { ...pod, container, lines: started.lines ?? [] };
   const isFirst = pod.index === Number(workload.at('spec', 'ordinals', 'start').text);
-  const deadlocks = isFirst ? deadlockNotices(probed, { name: pod.name, id: started.id }) : [];
+  const deadlocks = isFirst
+    ? [...deadlockNotices(probed, { name: pod.name, id: started.id }), ...refusedProbeNotices(probed)]
+    : [];
   const isLiveness = (probe: Field): boolean => passesAlone(probe, probed);
   // The first pod answers for the order in which all of them start.
   const isReadiness = (probe: Field): boolean =>

@@ -63,8 +63,7 @@ const isOfSeveral = ({ lines }: Probed): boolean => listedHosts(lines).length > 
 
 /** Whether a probe passes on a server that is still without a quorum. */
 export function passesAlone(probe: Field, pod: Probed): boolean {
-  const { container, lines } = pod;
-  const settings = lines.map(({ text }) => text).join('\n');
+  const settings = pod.lines.map(({ text }) => text).join('\n');
   const port = portOf(probe, pod);
   if (port !== '')
     return [...settings.matchAll(/(?:[cC]lientPort\s*=\s*|;(?:\S*:)?|:\d+:)(\d+)/g)].some(
@@ -72,18 +71,32 @@ export function passesAlone(probe: Field, pod: Probed): boolean {
     );
   const command = commandOf(probe, pod);
   if (ASKS_SERVICE.test(command)) return !isOfSeveral(pod) && asksService(probe, pod);
+  return (
+    /commands\/ruok|zookeeper-ready|zkOk\.sh|healthcheck\.sh|nc -z/.test(command) ||
+    (command.includes('ruok') && !refusesRuok(pod))
+  );
+}
+
+/** Other images have a whitelist of their own. */
+function refusesRuok({ container, lines }: Probed): boolean {
   const image = container.at('image').text;
-  const allowed = /4lw.commands.whitelist\s*=(.*)/.exec(settings)?.[1];
-  const refusesRuok =
+  const allowed = /4lw.commands.whitelist\s*=(.*)/.exec(lines.map(({ text }) => text).join('\n'))?.[1];
+  return (
     imageNamed(image)?.family === 'official' &&
     releaseOfImage(image)?.startsWith('3.4') !== true &&
     !/ruok|\*/.test(allowed ?? '') &&
-    !container.at('envFrom').isThere;
-  return (
-    /commands\/ruok|zookeeper-ready|zkOk\.sh|healthcheck\.sh|nc -z/.test(command) ||
-    (command.includes('ruok') && !refusesRuok)
+    !container.at('envFrom').isThere
   );
 }
+
+/** @returns A failure for each probe that waits for `imok` from a server that refuses `ruok`. */
+export const refusedProbeNotices = (pod: Probed): readonly Notice[] =>
+  [...READINESS_PROBES, 'livenessProbe'].flatMap((probe) => {
+    const field = pod.container.at(probe);
+    const command = commandOf(field, pod);
+    const needsAnswer = /(?<!commands\/)\bruok\b[^]*\bimok\b/.test(command) && !MAY_FORGIVE.test(command);
+    return needsAnswer && refusesRuok(pod) ? notice('failure', field.place, 'refusedProbe', { probe }) : [];
+  });
 
 const isOrdered = (workload: Field): boolean =>
   workload.at('kind').text === 'StatefulSet' &&

@@ -128,6 +128,8 @@ export const chinese: Translation<typeof english> = {
   valueNotTaken: (p) => `${p.key} 取这个值时，ZooKeeper ${p.release} 无法为任何客户端服务。${valueAdvice(p)}`,
   orderedDeadlock: (p) =>
     `StatefulSet ${p.workload} 会死锁：使用 OrderedReady 时，${p.pod} 就绪后才会创建第二个 Pod，而它的 ${p.probe} 在等待法定人数。请设置 podManagementPolicy: Parallel，或改用 ruok 探测`,
+  refusedProbe: (p) =>
+    `${p.probe} 永远不会通过：它在等待 imok，而服务器拒绝执行 ruok。请把 ruok 加入 ZOO_4LW_COMMANDS_WHITELIST 或 4lw.commands.whitelist`,
   unreadyDeadlock: (p) =>
     `${p.workload} 会死锁：Service ${p.service} 只指向已就绪的 Pod，而它们的 ${p.probe} 在等待法定人数。请在 Service 中设置 publishNotReadyAddresses: true，或改用 ruok 探测`,
   myidNotANumber: () => '服务器无法启动：myid 的第一行必须是数字，且不能有空格',

@@ -39,8 +39,8 @@ ${table(head, rows('always'))}
 
 ## Liveness properties
 
-zablab checks a liveness property only if the run continues long enough after its last fault for the deadline to pass.
-"Timeouts are kept" is the exception: it is [checked whenever a wait ends](#timeouts).
+A fault [excuses a wait](../internals/properties.md#what-excuses-a-wait) only while the fault, or work that it delayed, lasts, and only if it can explain the wait.
+The deadline begins after that. A property that is still excused or waiting at the end counts as *undecided*, not as held (\`undecided\` in JSON).
 
 ${table(head, rows('eventually'))}
 

@@ -87,6 +87,29 @@ export const propertyMethodsPage = `# Inside the properties
 [Properties](../reference/properties.md) says what each property requires. This page says how the harder ones are checked, and what those checks leave out.
 The code is in \`model/properties/\`.
 
+## What excuses a wait
+
+The liveness properties share one rule (\`quietTail.ts\`). It reads the faults in force and the state of the network, so it remembers no fault that has
+ended. The servers that owe progress are called *calm*. They are found in one of two ways (\`calmServers.ts\`):
+
+| calm servers | what they owe | a fault excuses them while |
+|---|---|---|
+| A quorum in which all voters reach each other, and no other voter reaches them. Observers and spare servers belong to it unless a fault hinders them. | everything, also an election | a voter is hindered as below; its disk is slower than a hundredth of the shortest timeout; it has a blocked port, a held message, a dead connection, or a wrong name or address |
+| Otherwise, an established leader with the learners that serve and are not hindered. | everything, until that leader steps down | the leader is hindered, or those learners are no quorum |
+
+These faults hinder a server, or its link to another:
+
+- a pause, a thread that hangs, and a disk that is full or fails until it is repaired
+- a disk operation or a message that takes more than a tenth of the shortest timeout
+- a loss of packets that makes more than one message in 10,000 late by that timeout (15 % with the default settings)
+- a clock that runs at less than half speed
+
+Milder faults excuse nothing. A slow clock stretches the deadlines, and \`lag\` postpones only those of "a write reaches every server" and
+"a watch fires". Behind a slow disk, the deadline of a request begins with the answer before it.
+
+A deadline begins again when a fault hits what the wait depends on, and not before the messages and disk operations that the fault has delayed
+are done. A leader's proposal depends only on its quorum, so a fault of a client or of another server does not postpone it.
+
 ## Timeouts
 
 The property "timeouts are kept" checks the length of each wait of a server when that wait ends, even while later faults are still to
@@ -123,7 +146,8 @@ ${table(
   ],
 )}
 
-"Timeouts are kept" does not check a server that has a slow disk, a wrong clock, or messages that a story holds back.
+"Timeouts are kept" leaves out a server while a thread of it hangs, its clock has a wrong rate, its disk refuses data or is slower than a
+hundredth of the shortest timeout, or its messages are held or lost.
 
 If a server follows a candidate that does not become leader, the server may wait for a whole timeout before it votes again. Real ZooKeeper does the same.
 The property "a leader is established" limits how long such elections may take in total.
@@ -255,4 +279,22 @@ Searches, client programs and the web page never discard transactions. A story a
 
 In code, \`beginRun(scenario, { forgets: true })\` starts a run that discards old transactions. Do not add faults to such a run. If you fork such a run and then
 advance the original, do not continue the fork: it may need transactions that the original has discarded.
+
+## What a live ensemble keeps
+
+\`serve\`, the shell and \`fuzz --exec\` cannot wait until a transaction is settled: a server may stay down, and any fault may still come. They keep the
+last 30,000 transactions, whatever the servers have (\`model/properties/recentPast.ts\`).
+
+| data | how much is kept |
+|---|---|
+| transactions in the checks | the last 30,000. The length and the hash of the history stand for the others, so a leader that lacks any of them is found |
+| the log and the snapshots of a server that runs | what it needs to start from its last two snapshots, or from a disk that it had during those transactions |
+| the disk of a server that is down | all of it: \`SharedLog.forget\` leaves other versions of a list whole |
+| earlier disks, for \`restoreDisk\` | those of the last 30,000 transactions, and those of the last 30 s while a disk ignores syncs |
+| writes that are not synced, with \`forceSync=no\` | those of the last 30 s of virtual time |
+
+A server that returns with an older history is taken to agree with the others until it has caught up. Its hash is compared then.
+
+A fault can need files that are freed, and the run then cannot pass. \`restoreDisk\` brings back the oldest disk that is kept; a loss that follows is still
+reported, because the older backup would lack those writes too. If no snapshot that is kept can be read, later violations are not reported.
 `;

@@ -45,7 +45,13 @@ export interface Knowledge<Known, State> {
   /** @param event - Number of the event, which a run always passes. All observations of one event come with the same states. */
   note(known: Known, seen: SeenObservation, states: ProcessStates<State>, event?: number): void;
   /** As that of a property. */
-  forget?(known: Known, before: number): void;
+  forget?(known: Known, before: number, gone?: readonly Party[]): void;
+}
+
+/** Someone outside the world who has talked to its processes, such as a client with its session. */
+export interface Party {
+  readonly id: number;
+  readonly name: string;
 }
 
 export interface PropertyDefinition<Ghost, State, Known = null, Also = null> {
@@ -77,7 +83,7 @@ export interface PropertyDefinition<Ghost, State, Known = null, Also = null> {
   /** Of `eventually`: what shows that this time has passed; by default, only the time. */
   overdue?(ghost: Ghost): Finding;
   /** Frees what it knows of the time before a position that the protocol defines, in all copies of the ghost: see `Run.forget`. */
-  forget?(ghost: Ghost, before: number): void;
+  forget?(ghost: Ghost, before: number, gone?: readonly Party[]): void;
 }
 
 /** A property whose ghost only it understands. */
@@ -100,7 +106,7 @@ export interface Property<State> {
   deadlineUs(ghost: unknown): number;
   isOff?(ghost: unknown, known: unknown, also: unknown): boolean;
   overdue?(ghost: unknown): Finding;
-  forget?(ghost: unknown, before: number): void;
+  forget?(ghost: unknown, before: number, gone?: readonly Party[]): void;
 }
 
 /** Hides the type of the ghost, so that properties of different ghosts fit in one list. */

@@ -20,6 +20,9 @@ export const noOlderState = {
     watches: OF_SESSIONS,
     init: () => ({ answers: [] }),
     copy: ({ answers }) => ({ answers: answers.slice() }),
+    forget({ answers }, _before, gone = []) {
+      for (const { id } of gone) setFor(answers, id, undefined);
+    },
     knows: requests,
     observe({ answers }, { row }, _states, { latest }) {
       let isJudged = false;

@@ -172,6 +172,9 @@ export const eventFirst = {
     watches: [...OF_SESSIONS, 'command'],
     init: () => ({ clients: [], hidesZnodes: false }),
     copy: ({ clients, hidesZnodes }) => ({ clients: clients.slice(), hidesZnodes }),
+    forget({ clients }, _before, gone = []) {
+      for (const { id } of gone) setFor(clients, id, undefined);
+    },
     knows: requests,
     observe(ghost, { row }, _states, { latest }) {
       let result: Finding | null = null;

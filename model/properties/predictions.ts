@@ -54,6 +54,7 @@ import {
   advanceAll,
   advanceAt,
   forget,
+  forgetUnwatched,
   keep,
   listUnder,
   putWatching,
@@ -98,6 +99,11 @@ export const predictions: Knowledge<Predictions, ZabProcess> = {
     due: known.due.slice(),
     latest: { ...known.latest },
   }),
+  forget(known, before, gone = []) {
+    requests.forget?.(known.view, before, gone);
+    for (const { name } of gone) known.moved = known.moved.delete(name);
+    forgetUnwatched(known);
+  },
   note(known, seen, states) {
     const { latest, view } = known;
     latest.reply = null;

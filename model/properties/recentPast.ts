@@ -9,6 +9,8 @@ import { WRITE_BACK_US } from '../../sim/disk/disk.ts';
 import { listsOf } from '../../sim/disk/entries.ts';
 import { allInForce } from '../../sim/faults/inForce.ts';
 import type { DiskFault, ProcessId, Run, SeenObservation } from '../../sim/index.ts';
+import { requests } from '../client/outcomes/requests.ts';
+import type { LogRecord } from '../server/database/record.ts';
 import type { Snapshot } from '../server/database/database.ts';
 import { hasTree } from '../server/database/forget.ts';
 import { readSnapshots } from '../server/database/snapshots.ts';
@@ -28,6 +30,8 @@ interface Mark {
   readonly zxid: Zxid;
   /** The newest durable snapshot of each server. */
   readonly snapshots: ReadonlyMap<ProcessId, Zxid>;
+  /** The sessions that have ended since the mark before. */
+  readonly ended: ReadonlySet<string>;
 }
 
 export class RecentPast<Expectation> {
@@ -40,6 +44,7 @@ export class RecentPast<Expectation> {
   private readonly partLength: number;
   /** The oldest first. */
   private marks: Mark[] = [];
+  private ended = new Set<string>();
   private forgottenUntilUs = 0;
 
   constructor(
@@ -55,7 +60,12 @@ export class RecentPast<Expectation> {
   /** Takes each observation, after its event. */
   note({ kind, process, data }: SeenObservation): void {
     if (kind === 'proposed') this.noteProposal(process);
+    else if (kind === 'delivered') this.noteApplied((data as { readonly record: LogRecord }).record);
     else if (kind === 'diskFault' && this.forgottenUntilUs > 0) this.noteFault(process, data as DiskFault);
+  }
+
+  private noteApplied({ txn }: LogRecord): void {
+    if (txn.type === 'service' && txn.body.type === 'closeSession') this.ended.add(txn.session);
   }
 
   private noteProposal(leader: ProcessId): void {
@@ -69,22 +79,30 @@ export class RecentPast<Expectation> {
     const newestOf = (id: ProcessId): Zxid =>
       snapshotsOn(world.diskOf(id)).reduce((newest, { zxid }) => Math.max(newest, zxid), 0);
     const snapshots = new Map(this.servers.map((id) => [id, newestOf(id)]));
-    this.marks.push({ us: world.nowUs, length: history.length, zxid: history.last()?.zxid ?? 0, snapshots });
+    const zxid = history.last()?.zxid ?? 0;
+    this.marks.push({ us: world.nowUs, length: history.length, zxid, snapshots, ended: this.ended });
+    this.ended = new Set();
     // A power failure takes a disk that lies about its syncs back by this time.
     const isLying = allInForce(world, ['lie']).length > 0;
     const latestUs = world.nowUs - (isLying ? WRITE_BACK_US : 0);
     const index = this.marks.slice(0, -PARTS).findLastIndex(({ us }) => us <= latestUs);
     const oldest = this.marks[index];
     if (oldest === undefined) return;
+    const sessions = this.marks.slice(0, index).flatMap(({ ended }) => [...ended]);
     this.marks = this.marks.slice(index);
-    this.forgetBefore(oldest);
+    this.forgetBefore(oldest, sessions);
   }
 
-  private forgetBefore({ us, zxid }: Mark): void {
+  private forgetBefore({ us, zxid }: Mark, sessions: readonly string[]): void {
     const { world } = this.run;
     this.forgottenUntilUs = us;
     world.forgetEarlierDisks(us);
-    this.run.forget(zxid);
+    const clients = this.run.knownOf(requests)?.clients;
+    const gone = sessions.flatMap((name) => {
+      const id = clients?.get(name);
+      return id === undefined ? [] : { id, name };
+    });
+    this.run.forget(zxid, gone);
     for (const id of this.servers) {
       const server = asServer(world.stateOf(id));
       if (server === null) continue;

@@ -87,14 +87,27 @@ export function advanceAt(
     const ids = known.byPath.get(path);
     if (ids === undefined) continue;
     const left = ids.filter((id) => {
-      const one = ofCaller(known.watching, id);
-      if (one === undefined || one.watcher === null) return false;
-      const isListed =
-        path === ANY_PATH ? isUnsettled(one.watcher) : kindsAt(one.watcher.watches, path) !== 0;
-      if (isListed) advance(known, one, before, atUs);
-      return isListed;
+      const watching = listedAt(known, path, id);
+      if (watching !== undefined) advance(known, watching, before, atUs);
+      return watching !== undefined;
     });
     if (left.length < ids.length)
       known.byPath = left.length === 0 ? known.byPath.delete(path) : known.byPath.replace(path, left);
   }
+}
+
+/** @returns The caller, if a change of this path still concerns it. */
+function listedAt(known: Watchers, path: string, id: number): Watching | undefined {
+  const watching = ofCaller(known.watching, id);
+  if (watching === undefined || watching.watcher === null) return undefined;
+  const { watcher } = watching;
+  return (path === ANY_PATH ? isUnsettled(watcher) : kindsAt(watcher.watches, path) !== 0)
+    ? watching
+    : undefined;
+}
+
+/** A path that never changes again, such as that of a released lock, would stay listed for good. */
+export function forgetUnwatched(known: Watchers): void {
+  for (const [path, ids] of known.byPath)
+    if (ids.every((id) => listedAt(known, path, id) === undefined)) known.byPath = known.byPath.delete(path);
 }

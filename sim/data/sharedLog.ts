@@ -98,11 +98,14 @@ export class SharedLog<T> {
    */
   forget(before: number): void {
     const chunks = Math.min(before, this.length - 1) >> BITS;
-    if (chunks <= this.start >> BITS) return;
-    const whole = chunks >> BITS;
-    const shelves = this.shelves.slice(0, ((this.length - 1) >> (2 * BITS)) + 1).fill(NO_SHELF, 0, whole);
-    shelves[whole] = (shelves[whole] ?? []).slice().fill(NO_CHUNK, 0, chunks & MASK);
+    // A short version would keep all that later ones have appended to its list of shelves.
+    const shelves = this.shelves.slice(0, ((this.length - 1) >> (2 * BITS)) + 1);
+    const isFreed = chunks <= this.start >> BITS;
     this.shelves = shelves;
+    if (isFreed) return;
+    const whole = chunks >> BITS;
+    shelves.fill(NO_SHELF, 0, whole);
+    shelves[whole] = (shelves[whole] ?? []).slice().fill(NO_CHUNK, 0, chunks & MASK);
   }
 
   *[Symbol.iterator](): Iterator<T> {

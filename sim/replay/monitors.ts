@@ -4,7 +4,7 @@
  * Tuned: each kind of observation has a linked list of its watchers. Following a link checks no bounds.
  */
 import type { ProcessStates, Vocabulary } from '../actor.ts';
-import { INPUT, type Knowledge, type Property, type PropertyVerdict } from '../property.ts';
+import { INPUT, type Knowledge, type Party, type Property, type PropertyVerdict } from '../property.ts';
 import type { SeenObservation } from '../kernel/seenObservation.ts';
 import { mapped } from '../data/mapped.ts';
 import type { World } from '../world.ts';
@@ -164,10 +164,11 @@ export class Monitors<State> {
     this.updateDeadlines([...timed.keys()]);
   }
 
-  forget(before: number): void {
+  forget(before: number, gone: readonly Party[]): void {
     const { properties, knowledge } = this.watched;
-    for (const [index, { ghost }] of this.monitors.entries()) properties[index]?.forget?.(ghost, before);
-    for (const [index, { known }] of this.learnt.entries()) knowledge[index]?.forget?.(known, before);
+    for (const [index, { ghost }] of this.monitors.entries())
+      properties[index]?.forget?.(ghost, before, gone);
+    for (const [index, { known }] of this.learnt.entries()) knowledge[index]?.forget?.(known, before, gone);
   }
 
   knownOf<Known>(knowledge: Knowledge<Known, State>): Readonly<Known> | undefined {

@@ -1,4 +1,4 @@
-/** A thousand clients at a time, twice ten thousand sessions, and half of the clients killed in the middle of a packet. */
+/** A thousand clients at a time, over thirty thousand sessions, and half of the clients killed in the middle of a packet. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -9,9 +9,10 @@ import { serve } from '../../cli/entries/serve.ts';
 import { anyone, TestClient } from '../apps/serve/testClient.ts';
 
 const CLIENTS = 1_000;
-const WAVES = 10;
-/** The newest transactions of three servers. */
-const BYTES_MAX = 20_000_000;
+/** Each has 3,000 transactions. The memory grows until the kept ones have been replaced once. */
+const [FILLING_WAVES, WAVES] = [26, 6];
+/** The transactions that three servers and the checks keep. */
+const BYTES_MAX = 80_000_000;
 /** From then on, each snapshot frees what has come since the one before. */
 const SNAPSHOT_BYTES_MAX = 5_000_000;
 const BEGUN_PACKET = new Uint8Array([0, 0, 0, 50, 1, 2]);
@@ -73,9 +74,8 @@ it('nothing of clients that have gone stays', async () => {
   await wave();
   await wave();
   const warm = heapBytes();
-  // With the last of these the properties end, and free what they remember.
-  for (let n = 2; n <= WAVES; n++) await wave();
-  expect(ensemble.do('verdict')).toContain('no verdict: the properties were checked only');
+  for (let n = 0; n < FILLING_WAVES; n++) await wave();
+  expect(ensemble.do('verdict')).toBe('ok passed');
   const full = heapBytes();
   expect(full - warm).toBeLessThan(BYTES_MAX);
   for (let n = 0; n < WAVES; n++) await wave();
@@ -87,7 +87,7 @@ it('nothing of clients that have gone stays', async () => {
   ensemble.tick('10h');
   expect(heapBytes() - idle).toBeLessThan(1_000_000);
   await ensemble.close();
-  expect(sockets.opened).toBeGreaterThan(2 * 2 * WAVES * CLIENTS);
+  expect(sockets.opened).toBeGreaterThan(2 * (FILLING_WAVES + WAVES) * CLIENTS);
   await expect.poll(() => sockets.open).toBe(0);
   await expect(ask(addresses[0] ?? '')).rejects.toThrow('ECONNREFUSED');
 });

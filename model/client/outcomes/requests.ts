@@ -117,6 +117,9 @@ export const requests: Knowledge<Requests, ZabProcess> = {
     latest,
   }),
   note: noteRequests,
+  forget(view, _before, gone = []) {
+    for (const { name } of gone) view.clients = view.clients.delete(name);
+  },
 };
 
 export function noteRequests(view: Requests, row: SeenObservation): void {

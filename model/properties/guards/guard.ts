@@ -52,7 +52,7 @@ export function withGuards(own: Definition, guards: Guards<unknown>): Definition
     watches,
     init: (): Ghost => ({ own: own.init(), known: [] }),
     copy: (ghost: Ghost): Ghost => ({ own: own.copy(ghost.own), known: ghost.known.slice() }),
-    forget: (ghost: Ghost, before) => own.forget?.(ghost.own, before),
+    forget: (ghost: Ghost, before, gone) => own.forget?.(ghost.own, before, gone),
     observe(ghost: Ghost, seen, states, known, also) {
       const reader = readers.get(seen.kind);
       const finding = reader?.isOwn === true ? observe(ghost.own, seen, states, known, also) : null;

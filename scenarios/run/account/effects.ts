@@ -54,6 +54,8 @@ interface Effects {
 type Command = ClientCommand | DisturbCommand | { readonly do: 'expire'; readonly session: string };
 
 const NONE: Effect = { times: 0, error: null };
+/** Shared by all clients, of which a live ensemble may have millions. */
+const ONCE: Effect = { ...NONE, times: 1 };
 
 export const keys = {
   reply: (process: ProcessId, request: ClientRequest): string =>
@@ -266,7 +268,8 @@ function limitOf(effects: Effects, process: ProcessId): string | null {
 
 function noteClient(effects: Effects, client: ProcessId): void {
   if (effects.counts.get(keys.client(client)) !== undefined) return;
-  for (const name of [client, 'any'] as const) count(effects, keys.client(name));
+  effects.counts = effects.counts.replace(keys.client(client), ONCE);
+  count(effects, keys.client('any'));
 }
 
 /** @returns The error with which a request was refused; null if it was not. That a znode is missing answers a read, unless no watch is set then. */

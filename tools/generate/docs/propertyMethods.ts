@@ -288,6 +288,7 @@ last 30,000 transactions, whatever the servers have (\`model/properties/recentPa
 | data | how much is kept |
 |---|---|
 | transactions in the checks | the last 30,000. The length and the hash of the history stand for the others, so a leader that lacks any of them is found |
+| what the checks know of a client | until its session has been over for that many transactions |
 | the log and the snapshots of a server that runs | what it needs to start from its last two snapshots, or from a disk that it had during those transactions |
 | the disk of a server that is down | all of it: \`SharedLog.forget\` leaves other versions of a list whole |
 | earlier disks, for \`restoreDisk\` | those of the last 30,000 transactions, and those of the last 30 s while a disk ignores syncs |

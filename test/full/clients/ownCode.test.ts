@@ -84,7 +84,7 @@ it.each([
     /^! even without added faults[^]*\n1 run, none failed; no fault happened in any run\n\nNo verdict: .*\n\? .*kill: 1/,
   ],
   ['idle.mjs --fuzz 1', 3, /none of the random faults happened/],
-  ['all.ts --history helper.ts', 2, /this file is an input/],
+  ['all.ts --history helper.ts', 2, /--history did not write/],
 ])('%s', async (line, expected, text) => {
   const { code, out, err } = await run(line);
   expect(out + err).toMatch(text);

@@ -289,3 +289,11 @@ it('a roll that allows ruok cannot wait for all servers to answer it', async () 
   const { code, text } = await typed('check --no-built-in', storyOf('zooCfgFile: before.cfg', [roll]));
   expect([code, text]).toEqual([1, expect.stringContaining('its old zoo.cfg does not allow that word')]);
 });
+
+it.each([
+  ['clientPort=2181', 'clientPort=2182', ['clientPort']],
+  ['server.1=a:1:2;2181', 'server.1=a:1:2;0.0.0.0:2182', ['clientPort']],
+  ['clientPort=2181\nserver.1=a:1:2', 'server.1=a:1:2;2181', []],
+])('a rollout from %j to %j changes %j', (before, after, keys) => {
+  expect(changedKeys({ zooCfg: before }, { zooCfg: after })).toEqual(keys);
+});

@@ -30,27 +30,60 @@ const isOfKubernetes = ({ text }: TextFile): boolean => /^[\s{"-]*apiVersion"?\s
 const isAccessory = (file: TextFile): boolean =>
   isOfKubernetes(file) && !/\bcontainers"?\s*:|\bkind"?\s*:\s*"?(?:Zoo[kK]eeper|Kafka)|\{\{/.test(file.text);
 
-/** Files of different servers that list one of them at the same address. Two versions of one file have the same owner, or none. */
+interface ServerFile {
+  readonly file: TextFile;
+  readonly owner: number | null;
+  readonly listed: number;
+  /** The servers that it lists, each with its address. */
+  readonly lines: readonly string[];
+}
+
+function serverFileOf(file: TextFile, beside: Beside): ServerFile {
+  const [settings = { lines: [], id: null }] = withFilesBeside([file], beside);
+  const listed = (tried([file], beside)?.sources[0] ?? []).filter((line) => serverOf(line) !== null);
+  const lines = listed
+    .filter(({ text }) => !text.includes('=0.0.0.0'))
+    .map(({ text }) => text.replaceAll(/\s/g, '').replace(/(:\d+:\d+).*/, '$1'));
+  return { file, owner: ownerOf(settings), listed: listed.length, lines };
+}
+
+const listSameServer = (a: ServerFile, b: ServerFile): boolean =>
+  a.lines.some((line) => b.lines.includes(line));
+
+/** Whether the paths differ in one name only, as `zk1/conf/zoo.cfg` and `zk2/conf/zoo.cfg` do, and not in that of the file. */
+function areNeighbours(a: ServerFile, b: ServerFile): boolean {
+  const [own = [], other = []] = [a, b].map(({ file }) => file.name.split(/[\\/]/));
+  const differing = own.filter((name, at) => name !== other[at]);
+  return own.length === other.length && own.at(-1) === other.at(-1) && differing.length === 1;
+}
+
+/**
+ * Two files with the same owner are usually two versions of one file. But if their folders stand beside those of other
+ * servers, or are as many as the servers, a `myid` was copied.
+ */
+function hasCopiedId(a: ServerFile, b: ServerFile, all: readonly ServerFile[]): boolean {
+  const row = all.filter(
+    (other) => areNeighbours(a, other) && areNeighbours(b, other) && listSameServer(a, other),
+  );
+  return areNeighbours(a, b) && (row.some(({ owner }) => owner !== a.owner) || row.length + 2 === a.listed);
+}
+
+/** Files of different servers that list one of them at the same address. A file without an owner stands alone. */
 function byServers(files: Files, beside: Beside): readonly Files[] {
-  const groups: { files: TextFile[]; owners: (number | null)[]; lines: Set<string> }[] = [];
-  for (const file of files) {
-    const [settings = { lines: [], id: null }] = withFilesBeside([file], beside);
-    const listed = tried([file], beside)?.sources[0] ?? [];
-    const owner = ownerOf(settings);
-    const lines = listed
-      .filter((line) => serverOf(line) !== null && !line.text.includes('=0.0.0.0'))
-      .map(({ text }) => text.replaceAll(/\s/g, '').replace(/(:\d+:\d+).*/, '$1'));
+  const all = files.map((file) => serverFileOf(file, beside));
+  const groups: ServerFile[][] = [];
+  for (const own of all) {
+    const isOfOtherServer = (other: ServerFile): boolean =>
+      own.owner !== null &&
+      other.owner !== null &&
+      (other.owner !== own.owner || hasCopiedId(own, other, all));
     const group = groups.findLast(
-      (other) =>
-        owner !== null &&
-        !other.owners.some((id) => id === null || id === owner) &&
-        lines.some((line) => other.lines.has(line)),
+      (others) => others.every(isOfOtherServer) && others.some((other) => listSameServer(own, other)),
     );
-    if (group === undefined) groups.push({ files: [file], owners: [owner], lines: new Set(lines) });
-    group?.files.push(file);
-    group?.owners.push(owner);
+    if (group === undefined) groups.push([own]);
+    else group.push(own);
   }
-  return groups.map((group) => group.files);
+  return groups.map((group) => group.map(({ file }) => file));
 }
 
 /**

@@ -26,6 +26,16 @@ function isSimulated(key: string): boolean {
 type Values = ReadonlyMap<string, string>;
 export type Texts = Partial<Pick<AuthoredZooCfg, 'zooCfg' | 'myid' | 'release'>>;
 
+/** The clients and probes of a story find a server by its id, so they would not notice that its port has moved. */
+function clientPortIn(written: Values): string | undefined {
+  const ofLines = new Set(
+    written
+      .entries()
+      .flatMap(([key, line]) => (key.startsWith('server.') ? (/;.*?(\d+)$/.exec(line)?.slice(1) ?? []) : [])),
+  );
+  return written.get('clientPort') ?? (ofLines.size === 1 ? [...ofLines][0] : undefined);
+}
+
 /** `sslQuorum=False` says as much as no line, and `dataDir=/data/` as `dataDir=/data`. */
 function valuesIn(text: string, release: string): Values {
   const written = new Map(readProperties(text).list.map(({ key, value }) => [key.trim(), value.trim()]));
@@ -36,6 +46,8 @@ function valuesIn(text: string, release: string): Values {
     const isHarmless = isLocalKey(key) && judgeValue(key, written, release) === 'accepted';
     if (!isDefault && !isSimulated(key) && !isHarmless) all.set(key, plain);
   }
+  const port = clientPortIn(written);
+  if (port !== undefined) all.set('clientPort', port);
   if (all.get('dataLogDir') === all.get('dataDir')) all.delete('dataLogDir');
   return all;
 }
@@ -56,6 +68,7 @@ export function changedKeys(before: Texts, after: Texts): readonly string[] {
       // The key has a harmless value, or none.
       if (isLocalKey(key) && !values.has(key)) return false;
       const earlier = new Set(others.map((one) => one.get(key)));
+      if (key === 'clientPort' && (!values.has(key) || earlier.has(undefined))) return false;
       return own.length > 0 || earlier.size === 1 ? earlier.size > 1 || !earlier.has(values.get(key)) : false;
     };
     return [values, ...others].flatMap((one) => [...one.keys()].filter(isChanged));

@@ -203,6 +203,18 @@ it('a release before 3.4, and a patch of Kustomize, are not known', () => {
   expect(found({ 'zk.yaml': statefulSet({ probe: '' }) }, beside)).toEqual(['unsimulated kustomized']);
 });
 
+it.each([
+  [{ zk1: 1, zk2: 2, zk3: 2 }, 1],
+  [{ zk1: 1, zk2: 1, zk3: 1 }, 1],
+  [{ old: 1, new: 1 }, 2],
+  [{ 'old/a': 1, 'old/b': 2, 'old/c': 3, 'new/a': 1, 'new/b': 2, 'new/c': 3 }, 2],
+])('the folders and ids %j are %i ensembles', (ids: Record<string, number>, count) => {
+  const files = Object.keys(ids).map((folder) => ({ name: `${folder}/zoo.cfg`, text: cfg() }));
+  const beside: Beside = (file, name) =>
+    name === 'myid' ? { name, text: `${ids[file.replace('/zoo.cfg', '')]}\n` } : null;
+  expect(ensemblesAmong(files, beside)).toHaveLength(count);
+});
+
 it('files belong together only if they are of different servers of one ensemble', () => {
   const other = cfg().replaceAll('example', 'test');
   const files = {

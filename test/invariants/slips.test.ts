@@ -204,10 +204,14 @@ it('sound claims pass', () => {
 });
 
 it.each([
-  ["never(({ servers }) => servers.filter((s) => s.mode === 'follower') > 1)", 'list'],
-  ['never(({ servers }) => 3 === servers[0].log)', 'list'],
-  [ofServer("s.children('/')?.includes('/config') === true"), '"/config"'],
-])('a comparison that can never be true is an error: %s', (source, text) => {
+  ["never(({ servers }) => servers.filter((s) => s.mode === 'follower') > 1)", 'add .length'],
+  ['never(({ servers }) => 3 === servers[0].log)', 'add .length'],
+  [ofServer("s.children('/')?.includes('/config') === true"), 'not paths'],
+  [
+    'always(({ servers }) => servers.every((s) => s.epoch > 0 && s.log.filter((t) => t.epoch > 9)))',
+    'even if it is empty',
+  ],
+])('a condition that is the same in each run is an error: %s', (source, text) => {
   expect(textOf({ claim: written(source) })).toContain(text);
 });
 

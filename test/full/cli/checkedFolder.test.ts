@@ -85,7 +85,7 @@ it.each([
   const before = readFileSync(join(folder.path, input), 'utf8');
   expect(await check(`${module} --junit ${input}`)).toMatchObject({
     code: 2,
-    err: expect.stringContaining('is an input') as string,
+    err: expect.stringContaining('--junit did not write') as string,
   });
   expect(readFileSync(join(folder.path, input), 'utf8')).toBe(before);
 });

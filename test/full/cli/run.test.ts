@@ -317,7 +317,7 @@ describe('zablab run --trace', () => {
   });
 
   it('replaces a file only when the new one is complete, and follows symbolic links', async () => {
-    writeFileSync(join(folder.path, 'target.ndjson'), 'old');
+    writeFileSync(join(folder.path, 'target.ndjson'), '');
     const name = canLink ? 'link.ndjson' : 'target.ndjson';
     if (canLink) symlinkSync('target.ndjson', join(folder.path, name));
     await zablab(['run', 'small.yaml', '--trace', 'target.ndjson'], { ...here, interrupts: true });

@@ -7,7 +7,14 @@ import type { ScenarioError } from '../../../text/mistakes/scenarioError.ts';
 import { resultsOf } from '../types/types.ts';
 import { closureOf, type Code } from './closures.ts';
 import { assign, inside, variableOf } from './scopes.ts';
-import { pathCompared, placeOf, slipInComparison, slipInField, slipInMethod } from './slips.ts';
+import {
+  pathCompared,
+  placeOf,
+  slipInCallback,
+  slipInComparison,
+  slipInField,
+  slipInMethod,
+} from './slips.ts';
 import { childrenOf, isEmptyLiteral, lastOf, mayJump, syntaxOf } from './syntax.ts';
 import {
   anyOf,
@@ -173,8 +180,11 @@ export class Reading {
     this.note(slipInMethod(receiver, name, values, placeOf(node, scope)));
     const [item, [first = UNKNOWN]] = [itemOf(receiver), values];
     if (item !== null) {
-      const callBack = (...items: Value[]) =>
-        isCallable(first) ? this.call(first, items) : this.callUnknown(name);
+      const callBack = (...items: Value[]) => {
+        const result = isCallable(first) ? this.call(first, items) : this.callUnknown(name);
+        this.note(slipInCallback(name, result, placeOf(node, scope)));
+        return result;
+      };
       return resultOfListMethod(name, item, callBack);
     }
     if (isCallable(first) && !name.startsWith('reduce'))
@@ -215,6 +225,7 @@ export class Reading {
     const first = operator === '??' ? this.read(left, scope) : this.readCondition(left, scope);
     const second = this.read(right, scope);
     if (first.is === 'constant' && second.is === 'constant') return SETTLED;
+    if (operator === '&&' && second.is === 'list') return second;
     return isEmptyLiteral(right) && operator !== '&&' && first.is !== 'constant'
       ? first
       : either(first, second);

@@ -43,8 +43,8 @@ export function slipInField(object: Value, key: string): Slip {
 
 /** @param operator - Such as `===` or `<`. */
 export function slipInComparison(left: Value, operator: string, right: Value, place: Place): Slip {
-  if (isList(left) && isNumber(right)) return otherKind(['list'], 'number', place);
-  if (isNumber(left) && isList(right)) return otherKind(['list'], 'number', place);
+  if ((isList(left) && isNumber(right)) || (isNumber(left) && isList(right)))
+    return slipAt('option.listAsNumber', place);
   if (left.is !== 'given')
     return right.is === 'given' ? slipInComparison(right, operator, left, place) : null;
   const kinds = kindsOf(left.types);
@@ -78,6 +78,17 @@ const isPrimitive = (value: unknown): value is string | number | boolean | bigin
 
 const isStrict = (operator: string): boolean => operator === '===' || operator === '!==';
 
+const slipAt = (
+  id: 'option.listAsNumber' | 'option.listAsCondition' | 'option.childAsPath',
+  { code }: Place,
+): Slip => new ScenarioError([], { id, params: { code } });
+
+/** @param result - What the callback of a method of a list returns, as in `every((server) => server.log.filter(…))`. */
+export const slipInCallback = (method: string, result: Value, place: Place): Slip =>
+  result.is === 'list' && /^(?:every|some|filter|find\w*)$/.test(method)
+    ? slipAt('option.listAsCondition', place)
+    : null;
+
 const otherKind = (kinds: readonly string[], found: string, { code }: Place): Slip =>
   new ScenarioError([], { id: 'option.otherKind', params: { code, kinds: kinds.join(' | '), found } });
 
@@ -95,7 +106,7 @@ function slipWithConstant(field: Given, operator: string, value: unknown, place:
   if (field.name === 'path' && /^[^/]/.test(text) && isStrict(operator))
     return otherKind(["'/a'", "'/a/b'", '…'], described(value), place);
   if (field.name === 'children' && kinds.includes('string') && text.includes('/') && isStrict(operator))
-    return otherKind(["'a'", "'b'", '…'], described(value), place);
+    return slipAt('option.childAsPath', place);
   const words = canBe(field.types, 'string') ? [] : wordsOf(field.types);
   if (typeof value === 'string' && words.length > 0)
     return /^[<>]/.test(operator) || words.includes(value) ? null : otherWord(value, words, place);

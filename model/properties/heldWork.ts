@@ -86,3 +86,9 @@ export function openingIn(
   if (command !== (data as { readonly command: unknown }).command || server === null) return null;
   return isNear({ process, server }, quiet, states) ? { client: process, server, sinceUs: atUs } : null;
 }
+
+/** No row says that an `open` step has got its session, so the state of its client is read. */
+export function isStillOpening({ client }: Opening, states: ProcessStates<ZabProcess>): boolean {
+  const state = states.stateOf(client);
+  return state?.kind === 'client' && state.task !== null;
+}

@@ -18,6 +18,7 @@ import { check, type PropertyRecord, type Watched } from './record.ts';
 import { longestWait, noteWait, type Wait } from './waitingSince.ts';
 import {
   isAwaited,
+  isStillOpening,
   longestHeld,
   NO_WORK,
   type Opening,
@@ -110,6 +111,7 @@ export const writeAnswered = {
     knows: quietTail,
     alsoKnows: requests,
     observe(ghost, seen, states, quiet, { queues, latest }) {
+      if (ghost.opening !== null && !isStillOpening(ghost.opening, states)) ghost.opening = null;
       if (seen.kind === HALF_TICK) return noteWork(ghost, workAt(ghost.work, seen, quiet, states));
       if (seen.kind === 'stateChanged') noteNewRole(ghost, seen.process, quiet);
       if (changesQuiet(seen, quiet)) return noteQuiet(ghost, seen, quiet, queues, states);

@@ -140,7 +140,7 @@ it.each([
   ['restart: 1, zooCfgFile: unsynced.cfg', undefined, 1, 'LOST'],
   ['restart: 1, zooCfgFile: twice.cfg', undefined, 1, 'both use zk4'],
   ['restart: 1, zooCfgFile: tls.cfg', undefined, 3, 'sslQuorum'],
-  ['restart: 1', 'zooCfgFile: tls.cfg', 0, 'sslQuorum'],
+  ['restart: 1', 'zooCfgFile: tls.cfg', 3, 'sslQuorum'],
   ['restart: all, zooCfgFile: old.yaml', 'zooCfgFile: no-log.yaml', 3, 'the rollout changes dataLogDir'],
   ['restart: all, zooCfgFile: no-log.yaml', 'zooCfgFile: old.yaml', 1, 'dataLogDir'],
   ['roll: all, zooCfgFile: dynamic4.cfg, atMost: 3s', 'zooCfgFile: dynamic3.cfg', 1, 'the change of members'],

@@ -72,9 +72,9 @@ it('a failing run, which says what it is doing', async () => {
 // Its first runs are guided. They draw from a list of their own, which a new kind of fault does not change.
 it('the search for a split brain', async () => {
   expect(await counted(() => searched({ find: 'split-brain', bugs: 'as-released' }))).toMatchObject({
-    runs: 28,
+    runs: 21,
     steps: [6],
-    played: [293, 376_873],
+    played: [290, 397_649],
   });
 });
 

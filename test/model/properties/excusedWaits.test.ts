@@ -219,3 +219,9 @@ describe('a run has no verdict', () => {
     expect(resultOf(story, '3s pause 3').verdict).toBe('noVerdict');
   });
 });
+
+it('a session that is opened and then left idle is no unanswered request', () => {
+  const text =
+    'zablab: 3\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }, { at: 2s, open: {} }]\nuntil: 800s';
+  expect(runScenario(resolveScenario(readStory(text).scenario)).verdict).toBe('passed');
+});

@@ -80,7 +80,9 @@ describe('zablab measure', () => {
     expect(measurements.map(({ change }) => change)).toEqual([null, 'syncLimit=2']);
     expect(lost.map((ms) => Math.floor(ms / 1_000))).toEqual([4, 2]);
     const picture = readFileSync(join(folder.path, 'both.svg'), 'utf8');
-    expect(picture).toMatch(/^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg"[^]*>syncLimit=2<[^]*<\/svg>\n$/);
+    expect(picture).toMatch(
+      /^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg"[^]*>syncLimit=2<[^]*<\/svg>\n<!-- .* -->\n$/,
+    );
   });
 
   it('measures a server that runs alone', async () => {

@@ -51,13 +51,16 @@ function isOwnSarif(text: string): boolean {
 
 const matches = (pattern: RegExp) => (text: string) => pattern.test(text);
 
+/** A file with one JSON object in each line, to which nobody has added a note. */
+const linesAfter = (header: RegExp) => (text: string) => header.test(text) && !/\n[^{\n]/.test(text);
+
 /** What only zablab writes into each kind of output. The JUnit report of another tool is a file of the user. */
 const signs = {
   story: isWrittenStory,
   capsule: matches(/^\{\s*"capsule": ?\d+,\s*"zablab":/),
-  trace: matches(/^\{"version":.*"digest":"\w+",.*"trace":\d+,/),
-  history: matches(/^\{"history":\d+,"(?:zablab|story)":/),
-  recording: matches(/^\{"recording":\d+,"zablab":/),
+  trace: linesAfter(/^\{"version":.*"digest":"\w+",.*"trace":\d+,/),
+  history: linesAfter(/^\{"history":\d+,"(?:zablab|story)":/),
+  recording: linesAfter(/^\{"recording":\d+,"zablab":/),
   // The first line may be damaged, or be all that a killed process has left.
   results: (text) => /^\{"type":"\w+","campaign":"/m.test(text) || RESULTS_BEGINNING.startsWith(text.trim()),
   search: (text) => kindByContent(text) === 'search',

@@ -123,10 +123,9 @@ it.each(quickly(3, fileOptions))(
     expect(holdsOutput(path, writes)).toBe(true);
     const otherKinds = fileOptions.flatMap((other) => other.writes).filter((kind) => !writes.includes(kind));
     expect(holdsOutput(path, otherKinds)).toBe(false);
-    // The other kinds are data that people do not edit.
-    const isEdited = /\.(?:yaml|xml|sarif|md|html|svg)$/.test(example);
     appendFileSync(path, 'my notes\n');
-    expect(holdsOutput(path, writes)).toBe(!isEdited);
+    // Results are only appended to, and a saved search has a checksum of its own.
+    expect(holdsOutput(path, writes)).toBe(writes.includes('results') || writes.includes('search'));
   },
 );
 

@@ -84,7 +84,8 @@ export const writeReachesAll = {
       return null;
     },
     deadlineUs: ({ lacking, deadlineUs }) => (lacking.length === 0 ? Number.POSITIVE_INFINITY : deadlineUs),
-    isOff: (_, quiet) => owesNothing(quiet),
+    // Nothing is owed to a server whose thread hangs, so it may lack writes that the others have.
+    isOff: (_, quiet) => owesNothing(quiet) || quiet.slow.some((id) => quiet.calm?.includes(id) === false),
     overdue: ({ lacking, zxid, deadlineUs }) => ({
       rows: [],
       values: { servers: lacking, zxid, deadlineUs },

@@ -225,3 +225,12 @@ it('a session that is opened and then left idle is no unanswered request', () =>
     'zablab: 3\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }, { at: 2s, open: {} }]\nuntil: 800s';
   expect(runScenario(resolveScenario(readStory(text).scenario)).verdict).toBe('passed');
 });
+
+it('a write that a hung follower lacks has not reached every server', () => {
+  const steps =
+    '[{ at: 0s, start: all }, { at: 2s, hang: 2, thread: commit }, { at: 3s, write: { through: 3, path: /a, value: x } }]';
+  const { scenario } = readStory(`zablab: 3\nensemble: { servers: 3 }\nsteps: ${steps}`);
+  expect(runScenario(resolveScenario(scenario)).properties).toContainEqual(
+    expect.objectContaining({ name: 'a write reaches everybody', undecided: 'excused' }),
+  );
+});

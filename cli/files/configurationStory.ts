@@ -212,7 +212,9 @@ function textsOf(files: readonly InputFile[]): readonly [readonly TextFile[], Be
       paths.set(name, found);
       files[0]?.place?.usedFiles?.push({ path: found, shown: name, option: null });
       const bytes = readFileSync(found);
-      return { name, text: new TextDecoder(encodingOf(bytes)).decode(bytes) };
+      // A server reads the byte order mark of a myid as a part of the number.
+      const decoder = new TextDecoder(encodingOf(bytes), { ignoreBOM: path.endsWith('myid') });
+      return { name, text: decoder.decode(bytes) };
     } catch {
       return null; // The reader says which file to pass.
     }

@@ -297,3 +297,16 @@ it.each([
 ])('a rollout from %j to %j changes %j', (before, after, keys) => {
   expect(changedKeys({ zooCfg: before }, { zooCfg: after })).toEqual(keys);
 });
+
+it.each([
+  ['1\r\n', 0, '✓'],
+  ['\uFEFF1\r\n', 1, 'byte order mark'],
+])('a myid that is saved as %j exits with %i', async (myid, exit, text) => {
+  const server = folderWith({ 'zoo.cfg': JSON.parse(fileWith('')) as string, myid });
+  const { code, out } = await zablab(['check', 'zoo.cfg', '--no-built-in'], {
+    directory: server.path,
+    columns: 400,
+  });
+  server.remove();
+  expect([code, out]).toEqual([exit, expect.stringContaining(text)]);
+});

@@ -172,7 +172,8 @@ export const english = {
     `the ${p.probe} never passes: it waits for imok, but the server refuses ruok. Add ruok to ZOO_4LW_COMMANDS_WHITELIST, or to 4lw.commands.whitelist`,
   unreadyDeadlock: (p: Deadlock & { service: string }) =>
     `deadlock in ${p.workload}: the Service ${p.service} leads only to pods that are ready, but their ${p.probe} waits for a quorum. Set publishNotReadyAddresses: true in the Service, or probe with ruok`,
-  myidNotANumber: () => 'the server does not start: the first line of myid must be a number, without spaces',
+  myidNotANumber: () =>
+    'the server does not start: the first line of myid must be a number, without spaces or a byte order mark',
   noId: () => 'nothing writes a number to the file myid, so the server does not start',
   sameId: (p: Names & { id: number; variable: string | null }) =>
     `${list(p.names, 'en')} have the same id, ${p.id}. ${p.variable === null ? 'Give each its own' : `That is the default of this image: set ${p.variable} for each`}`,

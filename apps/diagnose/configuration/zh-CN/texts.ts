@@ -132,7 +132,7 @@ export const chinese: Translation<typeof english> = {
     `${p.probe} 永远不会通过：它在等待 imok，而服务器拒绝执行 ruok。请把 ruok 加入 ZOO_4LW_COMMANDS_WHITELIST 或 4lw.commands.whitelist`,
   unreadyDeadlock: (p) =>
     `${p.workload} 会死锁：Service ${p.service} 只指向已就绪的 Pod，而它们的 ${p.probe} 在等待法定人数。请在 Service 中设置 publishNotReadyAddresses: true，或改用 ruok 探测`,
-  myidNotANumber: () => '服务器无法启动：myid 的第一行必须是数字，且不能有空格',
+  myidNotANumber: () => '服务器无法启动：myid 的第一行必须是数字，且不能有空格或字节顺序标记（BOM）',
   noId: () => '没有任何步骤向 myid 文件写入数字，服务器无法启动',
   sameId: (p) =>
     `${p.names.join('、')} 的编号都是 ${p.id}。${p.variable === null ? '请给每个设置不同的编号' : `这是该镜像的默认值：请为每个设置 ${p.variable}`}`,

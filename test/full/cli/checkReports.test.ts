@@ -65,7 +65,7 @@ describe('reports', () => {
     const markdown = fileOf('r.md');
     expect(markdown).toContain(`: not met: ${text}; found: 3 leads\`\`\n`);
     expect(markdown).toContain('  - `zablab run ./throws.mjs --seed 1`\n');
-    expect(fileOf('summary.md')).toBe(`before\n${markdown}`);
+    expect(fileOf('summary.md')).toBe(`before\n${markdown.replace(/\n<!-- .* -->\n$/, '')}`);
   });
 
   it('SARIF: no arguments and no links in messages, and addresses are encoded', () => {

@@ -92,7 +92,7 @@ function cutShortEntries(scenario: ResolvedScenario, run: ZabRun, isOptional: bo
 }
 
 /** The model lets two servers listen on one port. Real ones cannot. */
-export const portEntries = ({ warnings }: ResolvedScenario): readonly Entry[] =>
+const portEntries = ({ warnings }: ResolvedScenario): readonly Entry[] =>
   warnings
     .filter(({ problem }) => problem.id === 'zooCfg.addressTwice')
     .slice(0, 1)

@@ -4,7 +4,8 @@ import { sayFrom } from '../catalogue.ts';
 import { expectationsInEnglish } from '../expectations.ts';
 import { list } from '../format.ts';
 import type { Expected } from '../words.ts';
-import { hasNoGate, NAMES_MAX } from './words.ts';
+import { hasNoGate } from './noGate.ts';
+import { NAMES_MAX } from './words.ts';
 
 const said = (expected: Expected): string =>
   sayFrom({ language: 'en', sentences: expectationsInEnglish }, expected);

@@ -7,7 +7,6 @@ import {
   zxidAsPair,
 } from '../../../model/index.ts';
 import type { Target } from '../../../sim/index.ts';
-import type { Expected } from '../words.ts';
 import { duration, list } from '../format.ts';
 import type { Language } from '../language.ts';
 
@@ -182,10 +181,6 @@ export const operationText = (operation: Operation): string =>
 
 /** More properties than these are counted, not named. */
 export const NAMES_MAX = 5;
-
-/** Whether this is a wait with `gate: none`, which looks at no server. */
-export const hasNoGate = (expected: Expected): boolean =>
-  'id' in expected && expected.id === 'expect.serving' && expected.params.gate === 'none';
 
 const ZXIDS_MAX = 3;
 

@@ -62,7 +62,7 @@ const CHECKS_AND_FORMAT = [
 const CHINESE = /zh-CN/;
 /** What sentences of both languages are made with, and the catalogue itself. */
 const SHARED =
-  /\/(catalogue|format|hiddenCharacters|language|suggest|values|zooCfgWords|narration\/(words|reconfigWords))\.ts$/;
+  /\/(catalogue|format|hiddenCharacters|language|suggest|values|zooCfgWords|narration\/(words|noGate|reconfigWords))\.ts$/;
 
 describe('what a bundler takes from scenarios', () => {
   it('for a run of a built-in story with its narration: no catalogue, and no code that handles failures', async () => {

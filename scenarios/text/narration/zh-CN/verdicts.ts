@@ -5,7 +5,8 @@ import { list } from '../../format.ts';
 import { propertyInChinese } from '../../zh-CN/properties.ts';
 import type { Expected } from '../../words.ts';
 import type { verdictsInEnglish } from '../verdicts.ts';
-import { hasNoGate, NAMES_MAX } from '../words.ts';
+import { hasNoGate } from '../noGate.ts';
+import { NAMES_MAX } from '../words.ts';
 
 const said = (expected: Expected): string =>
   sayFrom({ language: 'zh-CN', sentences: expectationsInChinese }, expected);

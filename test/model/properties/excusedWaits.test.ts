@@ -222,7 +222,7 @@ describe('a run has no verdict', () => {
 
 it('a session that is opened and then left idle is no unanswered request', () => {
   const text =
-    'zablab: 3\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }, { at: 2s, open: {} }]\nuntil: 800s';
+    'zablab: 3\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }, { at: 2s, open: { through: 2 } }]\nuntil: 800s';
   expect(runScenario(resolveScenario(readStory(text).scenario)).verdict).toBe('passed');
 });
 

@@ -50,7 +50,7 @@ export default defineConfig(({ mode }) => ({
     ],
     include: ['test/**/*.test.ts'],
     exclude: mode === 'full' ? configDefaults.exclude : [...configDefaults.exclude, 'test/full/**'],
-    setupFiles: ['test/support/propertySeed.ts', 'test/support/cpuTime.ts'],
+    setupFiles: ['test/support/propertySeed.ts', 'test/support/cpuTime.ts', 'test/support/errorMessages.ts'],
     env:
       mode === 'full'
         ? { ...allCases, ...seedOr(randomInt(2 ** 31)) }

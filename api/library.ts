@@ -1,17 +1,10 @@
 /** The functions of the package that search and analyse, for callers without a type check: each refuses arguments that it would not use. */
 import { bugModes } from '../model/index.ts';
-import * as histories from '../clients/history/checkHistory.ts';
-import * as diagnosing from '../apps/diagnose/remedies/diagnose.ts';
-import type { DiagnoseOptions, Diagnosis } from '../apps/diagnose/remedies/diagnose.ts';
-import type { RegisterOptions } from '../clients/history/jepsen.ts';
-import * as reading from '../clients/history/readHistory.ts';
-import type { History } from '../clients/history/operation.ts';
 import type { Failure } from '../scenarios/run/failure.ts';
 import { isChecked, partRules, playRules } from './runs.ts';
 import {
   areProperties,
   areVariants,
-  argumentsAfter,
   checkArgument,
   checkOptions,
   isBoolean,
@@ -38,11 +31,9 @@ import * as capsules from '../search/capsule/capsule.ts';
 import * as replays from '../search/capsule/replay.ts';
 import type { Replay, ReplayOptions } from '../search/capsule/replay.ts';
 import * as cases from '../search/fuzz/fuzzCase.ts';
-import * as swarms from '../search/fuzz/swarm.ts';
-import type { FuzzOptions, Swarm } from '../search/fuzz/swarm.ts';
+import type { FuzzOptions } from '../search/fuzz/swarm.ts';
 import { profileNames, searchNames } from '../search/fuzz/swarmSettings.ts';
 import * as shrinking from '../search/shrink/shrink.ts';
-import type { HistoryOptions, HistoryReport } from '../clients/history/checkHistory.ts';
 import type { PlayOptions } from '../scenarios/run/play.ts';
 import type { Capsule } from '../search/capsule/capsule.ts';
 import type { CaseOptions, FuzzCase } from '../search/fuzz/fuzzCase.ts';
@@ -114,55 +105,6 @@ export function fuzzCase(options: FuzzOptions, seed: string, limits: CaseOptions
   checkArgument('fuzzCase', 'seed', seed, isText);
   checkOptions('fuzzCase', limits, caseRules);
   return cases.fuzzCase(options, seed, limits);
-}
-
-const historyRules: OptionRules<HistoryOptions> = { readsAreLinearizable: isBoolean, statesMax: isLimit(0) };
-
-/** Checks whether a history keeps the guarantees of ZooKeeper. */
-export function checkHistory(history: History, options?: OrIndex<HistoryOptions>): HistoryReport;
-export function checkHistory(history: History, ...rest: unknown[]): HistoryReport {
-  checkArgument('checkHistory', 'history', history, ['readHistory(text)', isObject[1]]);
-  const options = optionsAfter('checkHistory', history, rest, historyRules);
-  return histories.checkHistory(history, options);
-}
-
-const registerRules: OptionRules<RegisterOptions> = {
-  initial: isText,
-  failedCas: isOneOf(['nothing', 'mismatch']),
-};
-
-/** @throws ScenarioError with its position at the first mistake, or if the format has no use for an option. */
-export function readHistory(content: string, options?: OrIndex<RegisterOptions>): History;
-export function readHistory(content: string, ...rest: unknown[]): History {
-  checkArgument('readHistory', 'content', content, ["'text'", (value) => typeof value === 'string']);
-  const options = optionsAfter('readHistory', content, rest, registerRules);
-  return reading.readHistory(content, options);
-}
-
-/** @returns The configuration of the run with this seed: the same for the same options. */
-export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
-  checkOptions('drawSwarm', options, fuzzRules, ['profile']);
-  checkArgument('drawSwarm', 'seed', seed, isText);
-  return swarms.drawSwarm(options, seed);
-}
-
-const diagnoseRules: OptionRules<DiagnoseOptions> = {
-  isQuick: isBoolean,
-  hasBug: isBoolean,
-  matters: isFunction,
-};
-
-/** @returns Null if the run alone has too many events. */
-export function diagnose(
-  story: PlainStory,
-  eventsMax?: number,
-  options?: OrIndex<DiagnoseOptions>,
-): Diagnosis | null;
-export function diagnose(story: PlainStory, ...rest: unknown[]): Diagnosis | null {
-  const [eventsMax, options = {}] = argumentsAfter(story, rest) as [number?, DiagnoseOptions?];
-  if (eventsMax !== undefined) checkArgument('diagnose', 'eventsMax', eventsMax, isLimit(0));
-  checkOptions('diagnose', options, diagnoseRules);
-  return diagnosing.diagnose(story, eventsMax, options);
 }
 
 export function replayCapsule(capsule: Capsule, options?: OrIndex<ReplayOptions>): Replay;

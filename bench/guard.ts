@@ -3,7 +3,8 @@
  * and neighbours differ, so a row that is much slower is a reason to run `npm run bench`, and no proof.
  */
 import pc from 'picocolors';
-import { fuzzCase, seedOfCase } from '../api/index.ts';
+import { fuzzCase } from '../api/library.ts';
+import { seedOfCase } from '../search/fuzz/fuzzCase.ts';
 import { measureInTurns, type Subject } from './measure.ts';
 import { busyRun, ensembleRun, leadingProcess } from './workloads/ensemble.ts';
 import { passingLatency, passingWorld } from './workloads/passing.ts';

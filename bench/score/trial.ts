@@ -1,6 +1,7 @@
 /** Searches for one bug, or for a split brain, from one seed, in a process of the pool. */
 import { fixesAfter, releaseMeant, rulesOfFixes } from '../../model/index.ts';
-import { playStory, resolveScenario, seedOfCase } from '../../api/index.ts';
+import { playStory, resolveScenario } from '../../api/runs.ts';
+import { seedOfCase } from '../../search/fuzz/fuzzCase.ts';
 import { optionsOfBug } from '../../search/fuzz/swarm.ts';
 import type { Drawn, Subject } from '../../search/subject.ts';
 import { scaled } from '../scale.ts';

@@ -2,7 +2,8 @@
  * What the operations of many clients cost, with all that is checked. An operation is seven events of the kernel, which limit it; recording what
  * clients see and checking it adds another half.
  */
-import { checkHistory, HistoryRecorder } from '../../api/index.ts';
+import { checkHistory } from '../../clients/history/checkHistory.ts';
+import { HistoryRecorder } from '../../clients/history/recordHistory.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { Trace } from '../../sim/index.ts';
 import { cpuSeconds } from '../measure.ts';

@@ -1,12 +1,8 @@
 /** The real protocol: fresh worlds of five servers, built, started and stepped until one leads with a quorum behind it. */
 import { electedLeader } from '../../model/index.ts';
-import {
-  beginRun,
-  type ResolvedScenario,
-  resolveScenario,
-  runScenario,
-  storyNamed,
-} from '../../api/index.ts';
+import { beginRun, resolveScenario, runScenario } from '../../api/runs.ts';
+import { storyNamed } from '../../scenarios/story/builtIn/stories.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { cpuSeconds } from '../measure.ts';
 import { type Row, row } from '../row.ts';
 import { scaled } from '../scale.ts';

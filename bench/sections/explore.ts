@@ -1,6 +1,9 @@
 /** Searches through every order, from the moment at which a follower of three servers starts again. */
 import { setFlagsFromString } from 'node:v8';
-import { type Bound, Exploration, type Scenario, storyNamed } from '../../api/index.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { storyNamed } from '../../scenarios/story/builtIn/stories.ts';
+import type { Bound } from '../../search/explore/bound.ts';
+import { Exploration } from '../../search/explore/explore.ts';
 import { measureInTurns, type Subject } from '../measure.ts';
 import { atLeast, type Row, row } from '../row.ts';
 import { scaled } from '../scale.ts';

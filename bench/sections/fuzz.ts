@@ -1,7 +1,8 @@
 /** Campaigns: how many random runs a core does, what a second one adds, whether memory stays flat, and how long a failure takes to shrink. */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { type FuzzCase, fuzzCase, seedOfCase, shrinkStory } from '../../api/index.ts';
+import { fuzzCase, shrinkStory } from '../../api/library.ts';
+import { type FuzzCase, seedOfCase } from '../../search/fuzz/fuzzCase.ts';
 import { SHRINK_ATTEMPTS_MAX } from '../../search/subject.ts';
 import { cpuSeconds, keptBytes } from '../measure.ts';
 import { atLeast, atMost, type Row, row } from '../row.ts';

@@ -1,5 +1,5 @@
 /** How long it takes to check a history of clients. */
-import { checkHistory } from '../../api/index.ts';
+import { checkHistory } from '../../clients/history/checkHistory.ts';
 import { cpuSeconds } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
 import { scaled } from '../scale.ts';

@@ -1,5 +1,6 @@
 /** What a story costs at ten times its size, and what a long one keeps. */
-import { beginRun, resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
+import { beginRun, resolveScenario, runScenario } from '../../api/runs.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { keptBytes, measureInTurns, ratios, type Subject } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
 import { scaled } from '../scale.ts';

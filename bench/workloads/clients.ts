@@ -1,6 +1,7 @@
 /** Fifty clients of five servers: nine reads for each write. */
 import { beginRun } from '../../scenarios/run/run.ts';
-import { resolveScenario, type Scenario } from '../../api/index.ts';
+import { resolveScenario } from '../../api/runs.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { ServiceRequest } from '../../model/index.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 

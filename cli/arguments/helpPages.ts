@@ -1,5 +1,6 @@
 /** Help pages, made from the declarations of the commands. */
-import { alternatives, type Language } from '../../api/index.ts';
+import { alternatives } from '../../scenarios/text/format.ts';
+import type { Language } from '../../scenarios/text/language.ts';
 import { translated } from '../../scenarios/text/translated.ts';
 import { fileKindsInEnglish } from '../../scenarios/text/mistakes/files.ts';
 import { fileKindsInChinese } from '../../scenarios/text/mistakes/zh-CN/files.ts';

@@ -1,5 +1,5 @@
 /** Reads a command line as the declaration of its command describes it. */
-import { suggest } from '../../api/index.ts';
+import { suggest } from '../../scenarios/text/suggest.ts';
 import { InputError } from '../terminal/errors.ts';
 import { type Declaration, optionName, type Options, type Values } from './declaration.ts';
 import { ensembleOptions, globalOptions } from './sharedOptions.ts';

@@ -1,5 +1,5 @@
 /** What follows from the declaration of an option: its value, its refusals, and its place in printed commands. */
-import { suggest } from '../../api/index.ts';
+import { suggest } from '../../scenarios/text/suggest.ts';
 import { readTime } from '../../scenarios/story/syntax/time.ts';
 import { numberOf } from '../files/changes.ts';
 import { InputError } from '../terminal/errors.ts';

@@ -1,5 +1,6 @@
 /** `zablab help VERB`: a verb of `--do`, with an example that has just been played. */
-import { bugStories, type Language, stories } from '../../api/index.ts';
+import { bugStories, stories } from '../../scenarios/story/builtIn/stories.ts';
+import type { Language } from '../../scenarios/text/language.ts';
 import { verdictOf } from '../../scenarios/run/account/account.ts';
 import { USUAL_TIME } from '../../scenarios/story/intervention/corrections.ts';
 import type { InterventionVerb } from '../../scenarios/story/intervention/verbs.ts';

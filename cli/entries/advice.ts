@@ -2,7 +2,7 @@
  * The command line that ends a refusal. Each mistake gives some other command lines, and the first one is taken that the parser and
  * the story accept. If none is, a command that lists what can be typed.
  */
-import { ScenarioError } from '../../api/index.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { correctionsOf, verbMeant } from '../../scenarios/story/intervention/corrections.ts';
 import { labelOf } from '../../scenarios/story/intervention/words.ts';
 import { prepareOpenRun } from '../stories/prepareRun.ts';

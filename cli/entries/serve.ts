@@ -6,17 +6,15 @@
  *     ensemble.kill(3);
  */
 import {
-  applySettings,
   badIn,
   type Remark,
-  type Scenario,
-  ScenarioError,
-  tellWarning,
-  tellError,
   together,
   type Verdict,
   verdictOf,
-} from '../../api/index.ts';
+} from '../../scenarios/run/account/account.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { tellError, tellWarning } from '../../scenarios/text/mistakes/tellError.ts';
 import { accessIn } from '../../scenarios/story/inputs/clientAccess.ts';
 import { whyUnjudged } from '../../clients/host/judge.ts';
 import { resultOfVerb } from '../../apps/serve/doVerb.ts';
@@ -24,7 +22,7 @@ import { accountSinceReset, verdictLine } from '../../apps/serve/verdictLine.ts'
 import { type EnsembleOptions, servingStory } from '../../clients/host/servingStory.ts';
 import { checkOptions } from '../../scenarios/run/options.ts';
 import { standInsOf, standInWarnings } from '../../scenarios/story/resolve/standIns.ts';
-import { settingsIn } from '../../scenarios/story/settings.ts';
+import { applySettings, settingsIn } from '../../scenarios/story/settings.ts';
 import { wrongArgument } from '../../scenarios/text/mistakes/wrongArgument.ts';
 import { openOutput } from '../files/files.ts';
 import { requireNoOtherContent } from '../files/outputKinds.ts';

@@ -1,7 +1,8 @@
 /** The command line program: from its arguments to an exit code. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type Language, suggest } from '../../api/index.ts';
+import type { Language } from '../../scenarios/text/language.ts';
+import { suggest } from '../../scenarios/text/suggest.ts';
 import { type Command, optionName, type Options, type Values } from '../arguments/declaration.ts';
 import { isOption, misplacedOption, parse } from '../arguments/parse.ts';
 import { commands } from '../commands/commandTable.ts';

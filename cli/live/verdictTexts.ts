@@ -1,5 +1,6 @@
 /** What `serve` and the shell say about the properties. */
-import { type Account, badIn, missedIn, type Remark, remarkText } from '../../api/index.ts';
+import { remarkText } from '../../api/message.ts';
+import { type Account, badIn, missedIn, type Remark } from '../../scenarios/run/account/account.ts';
 import type { JudgeNews } from '../../clients/host/judge.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import { oneLine } from '../terminal/oneLine.ts';

@@ -1,5 +1,8 @@
 /** The first rows of the summary of a run: who leads and why, and what became of the writes. */
-import { byResult, list, type RunResult, type ZabRun } from '../../api/index.ts';
+import { byResult } from '../../scenarios/run/propertyResults.ts';
+import type { RunResult } from '../../scenarios/run/runResult.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import { list } from '../../scenarios/text/format.ts';
 import type { Requests } from '../../model/client/outcomes/requests.ts';
 import { isQuorumOf, isVoter, zxidAsPair } from '../../model/index.ts';
 import { hasPendingQuorum, pendingOf } from '../../model/server/roles/reconfigState.ts';

@@ -1,6 +1,6 @@
 /** The record of the failure of one story or capsule, for the commands that open it. */
 import { type Asked, inquire, isBuiltIn } from '../../search/damage/inquiry.ts';
-import { type Failure, moment } from '../../api/index.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { failureEntry } from '../../scenarios/run/account/accountOf.ts';
 import type { BrokenRun } from '../../search/damage/brokenRun.ts';
 import type { Context } from '../terminal/context.ts';
@@ -10,7 +10,7 @@ import { fullName } from './propertyText.ts';
 import { inquiryPart } from './report/inquiry.ts';
 import type { FailureRecord } from './report/record.ts';
 import { recordMessage } from './report/texts.ts';
-import { STOPPED } from '../../scenarios/run/failure.ts';
+import { type Failure, STOPPED } from '../../scenarios/run/failure.ts';
 import { say } from '../../scenarios/text/message.ts';
 
 interface Opened extends Asked {

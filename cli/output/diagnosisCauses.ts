@@ -1,5 +1,7 @@
 /** The lines of a run that `diagnose` names as causes. */
-import type { Diagnosis, Line, Scenario } from '../../api/index.ts';
+import type { Diagnosis } from '../../apps/diagnose/remedies/diagnose.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { budgetOfCauses, causesWithin } from '../../apps/diagnose/remedies/findCause.ts';
 
 /** The rules of a firewall before one port share a line. */

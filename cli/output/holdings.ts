@@ -1,5 +1,5 @@
 /** The last lines of an explanation: who owns which ephemeral znode, and who watches what. */
-import { count, moment } from '../../api/index.ts';
+import { count, moment } from '../../scenarios/text/format.ts';
 import type { Holder, Holdings, Watched } from '../../search/explain/holdings.ts';
 import type { Context } from '../terminal/context.ts';
 import { messagesOf } from '../terminal/language/message.ts';

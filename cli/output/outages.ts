@@ -1,5 +1,10 @@
 /** The outages of a run: when no write could succeed, and why; when single servers did not serve; and when several called themselves leader. */
-import { moment, type LateServer, type Outage, outageText, type RunResult, say } from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import type { LateServer } from '../../scenarios/run/outages/lateServers.ts';
+import { outageText } from '../../scenarios/run/outages/outageText.ts';
+import type { Outage } from '../../scenarios/run/outages/outages.ts';
+import type { RunResult } from '../../scenarios/run/runResult.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { isQuickStart } from '../../scenarios/run/outages/firstElection.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Block } from '../terminal/table.ts';

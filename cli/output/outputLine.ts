@@ -1,5 +1,7 @@
 /** Prints one line of the narration: its time, and its sentence, wrapped. */
-import { type Line, moment, tell } from '../../api/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
+import { tell } from '../../scenarios/run/narration/tell.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import type { Context } from '../terminal/context.ts';
 import { type Paint, paintServer } from '../terminal/paint.ts';
 import { padStart, wrap } from '../terminal/width.ts';

@@ -1,5 +1,6 @@
 /** The name of a property in the terminal. */
-import { propertyName, say } from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import { propertyName } from '../../scenarios/text/property.ts';
 import type { Context } from '../terminal/context.ts';
 
 /** In another language than English, followed by the English title, which stories accept. */

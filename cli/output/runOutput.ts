@@ -1,17 +1,13 @@
 /** Prints a run: the story's heading, then its decisions, then the summary. */
 import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
 import { victoriesOf } from '../../search/explain/victories.ts';
-import {
-  beginNarration,
-  type Line,
-  narrate,
-  type Narration,
-  type RunResult,
-  say,
-  tell,
-  textIn,
-  type ZabRun,
-} from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
+import { beginNarration, narrate, type Narration } from '../../scenarios/run/narration/narrate.ts';
+import { tell } from '../../scenarios/run/narration/tell.ts';
+import type { RunResult } from '../../scenarios/run/runResult.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import { textIn } from '../../scenarios/text/language.ts';
 import type { TraceRow } from '../../sim/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Output } from '../terminal/io.ts';

@@ -1,5 +1,5 @@
 /** Texts that only `zablab run` prints. */
-import { grouped, list } from '../../api/index.ts';
+import { grouped, list } from '../../scenarios/text/format.ts';
 import { messagesOf } from '../terminal/language/message.ts';
 import { chinese } from './zh-CN/runTexts.ts';
 

@@ -1,10 +1,9 @@
 /** What is said about stale reads. */
 import { CONFIG_PATH } from '../../model/configuration/membership.ts';
-import { count, list, moment } from '../../api/index.ts';
 import { memberIdsIn, type NewerWrite, type StaleRead } from '../../scenarios/run/staleReads.ts';
 import type { TwoHolders } from '../../scenarios/run/twoHolders.ts';
 import { clientText } from '../../scenarios/text/narration/party.ts';
-import { dataText } from '../../scenarios/text/format.ts';
+import { count, dataText, list, moment } from '../../scenarios/text/format.ts';
 import { messagesOf } from '../terminal/language/message.ts';
 import { unbroken } from '../terminal/width.ts';
 import { chinese } from './zh-CN/staleReadTexts.ts';

@@ -1,7 +1,9 @@
 /** The stale reads of a run, and its znodes with two holders, in its summary and in its document. */
 import { type ClientCommand, zxidAsHex } from '../../model/index.ts';
 import type { Requests } from '../../model/client/outcomes/requests.ts';
-import { byResult, type ResolvedScenario, type RunResult } from '../../api/index.ts';
+import { byResult } from '../../scenarios/run/propertyResults.ts';
+import type { RunResult } from '../../scenarios/run/runResult.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { clientLabel } from '../../scenarios/run/narration/processes.ts';
 import { type StaleRead, StaleReads } from '../../scenarios/run/staleReads.ts';
 import { Holders, type Party, type TwoHolders } from '../../scenarios/run/twoHolders.ts';

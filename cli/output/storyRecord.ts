@@ -1,16 +1,11 @@
 /** The record of one run of a story, for `run` and `check`. */
 import { EVENTS_MAX } from '../../search/damage/mistake.ts';
-import {
-  badIn,
-  breachesOf,
-  byResult,
-  type CountedVerdict,
-  type Failure,
-  moment,
-  remarkText,
-  type RunResult,
-} from '../../api/index.ts';
-import { LEADERLESS } from '../../scenarios/run/failure.ts';
+import { remarkText } from '../../api/message.ts';
+import { badIn } from '../../scenarios/run/account/account.ts';
+import { byResult, type CountedVerdict } from '../../scenarios/run/propertyResults.ts';
+import type { RunResult } from '../../scenarios/run/runResult.ts';
+import { moment } from '../../scenarios/text/format.ts';
+import { breachesOf, type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type Changes, settingsOf, wordsOf } from '../files/changes.ts';
 import { pageLink } from '../files/link.ts';
 import type { PreparedRun } from '../stories/prepareRun.ts';

@@ -1,5 +1,6 @@
 /** The exit code of a command that only informs: 0, unless `--strict` asks for the verdict of its account. */
-import { type Account, badIn, type Entry, missedIn, remarkText, verdictOf } from '../../api/index.ts';
+import { remarkText } from '../../api/message.ts';
+import { type Account, badIn, type Entry, missedIn, verdictOf } from '../../scenarios/run/account/account.ts';
 import type { Context } from '../terminal/context.ts';
 import { EXIT, exitCodeOf } from '../terminal/errors.ts';
 import { oneLine } from '../terminal/oneLine.ts';

@@ -1,12 +1,8 @@
 /** Suggests three commands that each change one thing. */
-import {
-  bugStories,
-  duration,
-  type Expectation,
-  type ResolvedScenario,
-  type Setting,
-  stories,
-} from '../../api/index.ts';
+import { bugStories, stories } from '../../scenarios/story/builtIn/stories.ts';
+import type { Expectation, ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import type { Setting } from '../../scenarios/story/settings.ts';
+import { duration } from '../../scenarios/text/format.ts';
 import { bugsLeftOutOf } from '../../model/bugs/differences.ts';
 import { isPublished } from '../../model/nearestRelease.ts';
 import { DEFAULT_RELEASE } from '../../model/release.ts';

@@ -1,17 +1,11 @@
 /** The result of each expectation and property, one line each. */
-import {
-  byResult,
-  type CountedVerdict,
-  type ExpectationResult,
-  list,
-  moment,
-  propertyName,
-  propertyResult,
-  propertySentence,
-  type Remark,
-  type RunResult,
-  say,
-} from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import type { Remark } from '../../scenarios/run/account/account.ts';
+import type { ExpectationResult } from '../../scenarios/run/expectations/expectationResult.ts';
+import { byResult, type CountedVerdict, propertyResult } from '../../scenarios/run/propertyResults.ts';
+import type { RunResult } from '../../scenarios/run/runResult.ts';
+import { list, moment } from '../../scenarios/text/format.ts';
+import { propertyName, propertySentence } from '../../scenarios/text/property.ts';
 import { equalValues, type PropertyVerdict } from '../../sim/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Paint } from '../terminal/paint.ts';

@@ -1,5 +1,7 @@
 /** The row `waiting` of `run` and `diagnose`: the longest wait that has ended, and the waits at the end. */
-import type { KnownBug, LateServer, ResolvedScenario, RunResult } from '../../api/index.ts';
+import type { LateServer } from '../../scenarios/run/outages/lateServers.ts';
+import type { KnownBug, RunResult } from '../../scenarios/run/runResult.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { tell } from '../../scenarios/run/narration/tell.ts';
 import { type Attempts, LONG_US } from '../../scenarios/run/waiting/attempts.ts';
 import { type Waiting, waitingDuring, waitingIn } from '../../scenarios/run/waiting/waiting.ts';

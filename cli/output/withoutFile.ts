@@ -1,5 +1,6 @@
 /** A user who changes a built-in story asks what happens, and has no file to edit. */
-import type { ResolvedScenario, RunResult } from '../../api/index.ts';
+import type { RunResult } from '../../scenarios/run/runResult.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { type Entry, verdictOf, warning } from '../../scenarios/run/account/account.ts';
 import { writeIntervention } from '../../scenarios/story/intervention/writeIntervention.ts';
 

@@ -1,7 +1,8 @@
 /** The folder in which a campaign saves its capsules. It is created with the first one. */
 import { accessSync, constants, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { type Scenario, writeStory } from '../../api/index.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { writeStory } from '../../scenarios/story/syntax/writeStory.ts';
 import { InputError, systemCode } from '../terminal/errors.ts';
 import { keepOutput, openOutput, type Place, writeOutput } from '../files/files.ts';
 import { marked, markedJson } from '../files/outputKinds.ts';

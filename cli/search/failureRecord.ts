@@ -1,8 +1,9 @@
 /** Makes the record of a failure that a search has found. */
 import { fixesAfter, releaseMeant } from '../../model/index.ts';
-import { type Failure, type Scenario, writeSteps } from '../../api/index.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { writeSteps } from '../../scenarios/story/syntax/writeStory.ts';
 import { isBuiltIn } from '../../search/damage/inquiry.ts';
-import { isLate, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { type Failure, isLate, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { GUARANTEE } from '../../search/programs/builtIn.ts';
 import { STUCK } from '../../search/subject.ts';
 import { locationOf } from '../live/programs/places.ts';

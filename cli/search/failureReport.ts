@@ -1,20 +1,17 @@
 /** Saves a failure that a search has found, and completes its record with the files, the commands and the link. */
 import { basename, extname } from 'node:path';
 import { bugNamed } from '../../model/bugs/lookup.ts';
-import {
-  type Capsule,
-  capsuleToLink,
-  list,
-  resolveScenario,
-  say,
-  type Language,
-  writeCapsule,
-  writeStory,
-} from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import { resolveScenario } from '../../api/runs.ts';
+import { writeStory } from '../../scenarios/story/syntax/writeStory.ts';
+import { list } from '../../scenarios/text/format.ts';
+import type { Language } from '../../scenarios/text/language.ts';
+import { capsuleToLink } from '../../search/capsule/link.ts';
+import { writeCapsule } from '../../search/capsule/write.ts';
 import { fixOf } from '../../search/damage/fix.ts';
 import { isBuiltIn } from '../../search/damage/inquiry.ts';
 import { answerFor } from '../../search/added/answer.ts';
-import { capsuleOf, capsuleOfOwn } from '../../search/capsule/capsule.ts';
+import { type Capsule, capsuleOf, capsuleOfOwn } from '../../search/capsule/capsule.ts';
 import type { Exhibit } from '../../search/subject.ts';
 import { wordsOf } from '../files/changes.ts';
 import { pageLink } from '../files/link.ts';

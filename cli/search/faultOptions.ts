@@ -1,5 +1,6 @@
 /** `--faults` and `--max-faults`: their values, and what a search says about them. */
-import { propertyName, say } from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import { propertyName } from '../../scenarios/text/property.ts';
 import { claimNamed } from '../../model/properties/all.ts';
 import { type Account, badIn, type Entry, warning } from '../../scenarios/run/account/account.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';

@@ -1,5 +1,7 @@
 /** What `fuzz --find` prints besides the report of its harm. */
-import { badIn, say, seedOfCase } from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import { badIn } from '../../scenarios/run/account/account.ts';
+import { seedOfCase } from '../../search/fuzz/fuzzCase.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { isRequest, isService } from '../../scenarios/story/resolve/clients.ts';

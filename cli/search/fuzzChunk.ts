@@ -1,5 +1,5 @@
 /** The tasks of one thread: a chunk of a campaign's runs, or a failure to shrink. */
-import type { Shrunk } from '../../api/index.ts';
+import type { Shrunk } from '../../search/shrink/shrink.ts';
 import { probeNames } from '../../search/tally.ts';
 import { fuzzLoop } from '../../search/fuzzLoop.ts';
 import type { Subject } from '../../search/subject.ts';

@@ -8,18 +8,13 @@ import {
   type NamedRelease,
   releaseNamed,
 } from '../../model/index.ts';
-import {
-  type Account,
-  drawStory,
-  drawSwarm,
-  type FuzzOptions,
-  type ProfileName,
-  type Scenario,
-  ScenarioError,
-  unknownRelease,
-} from '../../api/index.ts';
+import type { Account } from '../../scenarios/run/account/account.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { unknownRelease } from '../../scenarios/story/words/wordProblem.ts';
+import { drawStory } from '../../search/fuzz/drawStory.ts';
+import type { ProfileName } from '../../search/fuzz/swarmSettings.ts';
 import { type StandIn, standInFor } from '../../scenarios/story/resolve/standIns.ts';
-import { optionsOfBug } from '../../search/fuzz/swarm.ts';
+import { drawSwarm, type FuzzOptions, optionsOfBug } from '../../search/fuzz/swarm.ts';
 import { InputError } from '../terminal/errors.ts';
 import { defaultWorkers } from './pool.ts';
 import { type Changes, forGeneratedStory, keyAndValue, numberOf } from '../files/changes.ts';
@@ -31,7 +26,7 @@ import { conflict, oneOf, type ReadValues, requireTaken, valuesOf, wordsFor } fr
 import { storyOptions } from '../arguments/sharedOptions.ts';
 import { RUNS_MAX, searchOptions } from './searchOptions.ts';
 import type { SearchPlan } from '../../search/driver.ts';
-import type { ScenarioWarning } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { ScenarioError, type ScenarioWarning } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { acceptedBugs } from './acceptOption.ts';
 import type { Listed } from '../../search/subject.ts';
 import { guidedMessage } from './guidedTexts.ts';

@@ -1,6 +1,8 @@
 /** Prints a campaign: its options and its summary. */
 import { DEFAULT_RELEASE } from '../../model/index.ts';
-import { moment, propertyName, say } from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import { moment } from '../../scenarios/text/format.ts';
+import { propertyName } from '../../scenarios/text/property.ts';
 import { hasExpectations } from '../../search/subjects/expectations.ts';
 import type { Context } from '../terminal/context.ts';
 import { areBugsOff, possibleProbes } from './searchedBugs.ts';

@@ -1,7 +1,7 @@
 /**
  * Shows the progress of a campaign: one changing line in a terminal, otherwise a new line from time to time.
  */
-import { moment } from '../../api/index.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import type { Context } from '../terminal/context.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { probeNames } from '../../search/tally.ts';

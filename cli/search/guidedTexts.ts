@@ -1,5 +1,5 @@
 /** What a search says about its guided runs, and about the harm that it aims at. */
-import { duration, grouped, list } from '../../api/index.ts';
+import { duration, grouped, list } from '../../scenarios/text/format.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import type { GuidedCounts, Level, Listed } from '../../search/subject.ts';
 import { messagesOf } from '../terminal/language/message.ts';

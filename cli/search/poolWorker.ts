@@ -1,5 +1,5 @@
 /** The entry of the pool's threads: one function for each kind of task. */
-import type { Shrunk } from '../../api/index.ts';
+import type { Shrunk } from '../../search/shrink/shrink.ts';
 import { ofStories } from '../../search/subjects/stories.ts';
 import { runChunk as runOf, shrinkFailure } from './fuzzChunk.ts';
 import type { ChunkResult, ChunkTask, ShrinkTask } from './fuzzTask.ts';

@@ -2,12 +2,13 @@
 import type { Damage } from '../../search/damage/damage.ts';
 import { type BugBehind, damageInEnglish } from '../../search/damage/damageWords.ts';
 import { approximations, obstacles } from '../../search/damage/realWords.ts';
-import type { Account, Entry, Language, Path, Position, Remark } from '../../api/index.ts';
+import type { Account, Entry, Remark } from '../../scenarios/run/account/account.ts';
+import type { Path, Position } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { say } from '../../api/message.ts';
 import { english } from '../../api/sentences.ts';
 import { harmNames } from '../../scenarios/run/harm/harm.ts';
 import * as is from '../../scenarios/story/shape/typed.ts';
-import { languages } from '../../scenarios/text/language.ts';
+import { type Language, languages } from '../../scenarios/text/language.ts';
 import { safetySteps } from '../../model/safetySteps.ts';
 import { isAddress } from '../files/link.ts';
 import { type Cause, CAUSE_ROLES, type InquiryRecord, type Note } from '../output/report/record.ts';

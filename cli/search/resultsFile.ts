@@ -2,7 +2,8 @@
 import { createHash } from 'node:crypto';
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { type Path, type Position, writeSteps } from '../../api/index.ts';
+import { writeSteps } from '../../scenarios/story/syntax/writeStory.ts';
+import type { Path, Position } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { openOutput, type OutputFile, type Place } from '../files/files.ts';
 import { type Context, ownVersion } from '../terminal/context.ts';
 import { BUILD } from '../../scenarios/run/version.ts';

@@ -1,6 +1,7 @@
 /** The options of `zablab fuzz`. The subject of a search gets each one that determines the run, under its key. */
 import { type Bug, bugNamed, bugNames, DEFAULT_RELEASE } from '../../model/index.ts';
-import { profileNames, searchNames, suggest } from '../../api/index.ts';
+import { suggest } from '../../scenarios/text/suggest.ts';
+import { profileNames, searchNames } from '../../search/fuzz/swarmSettings.ts';
 import { flag, repeated, valued } from '../arguments/declaration.ts';
 import {
   accept,

@@ -1,5 +1,5 @@
 /** The record of a campaign, and of a run of a program. */
-import { together } from '../../api/index.ts';
+import { together } from '../../scenarios/run/account/account.ts';
 import { endText, type ProgramResult } from '../live/programs/programResult.ts';
 import {
   type About,

@@ -1,12 +1,10 @@
 /** The remedy for a failure that a search has found, if the procedure or a setting of the story is at fault. */
-import {
-  diagnose,
-  type LocalText,
-  remedyText,
-  resolveScenario,
-  say,
-  type Scenario,
-} from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import { resolveScenario } from '../../api/runs.ts';
+import { diagnose } from '../../apps/diagnose/remedies/diagnose.ts';
+import { remedyText } from '../../apps/diagnose/remedies/remedyText.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import type { LocalText } from '../../scenarios/text/language.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { withoutClaims } from '../../search/shrink/shrink.ts';
 import { isPossible } from '../output/remedy.ts';

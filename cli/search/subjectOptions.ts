@@ -1,5 +1,5 @@
 /** What a campaign searches, as plain data for threads and queues. */
-import type { Scenario } from '../../api/index.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { ProfileOptions } from '../../search/defaultSubject.ts';
 import type { ClientsOptions } from '../../search/programs/builtIn.ts';
 import type { StoryOptions } from '../../search/subjects/stories.ts';

@@ -1,7 +1,8 @@
 /** Makes the subject of a campaign from its options. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { breachesOf, resolveScenario } from '../../api/index.ts';
+import { resolveScenario } from '../../api/runs.ts';
+import { breachesOf } from '../../scenarios/run/failure.ts';
 import { needsBug } from '../../scenarios/run/knownBug.ts';
 import { withOverlaps } from '../../search/overlap/withOverlaps.ts';
 import { profileSubject } from '../../search/defaultSubject.ts';

@@ -1,6 +1,6 @@
 /** What a campaign gives besides the tally of its runs. */
 import { properties } from '../../model/index.ts';
-import type { CountedVerdict } from '../../api/index.ts';
+import type { CountedVerdict } from '../../scenarios/run/propertyResults.ts';
 import type { Counted } from '../../search/driver.ts';
 import type { FailureGroup, Tally } from '../../search/tally.ts';
 import type { WorkerError } from './fuzzTask.ts';

@@ -1,5 +1,8 @@
 /** The worst that a single fault does short of a harm: one line for each kind, with a story that plays it. */
-import { moment, resolveScenario, runScenario, type Scenario, writeStory } from '../../api/index.ts';
+import { resolveScenario, runScenario } from '../../api/runs.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { writeStory } from '../../scenarios/story/syntax/writeStory.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { bugOfAbsence } from '../../scenarios/run/bugOfAbsence.ts';
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 import { outageOf } from '../../scenarios/run/written/worstCase.ts';

@@ -1,5 +1,8 @@
 /** An assertion of the model that fails under a bug is a failure of the story. Without a bug, it is an error of zablab. */
-import { type ResolvedScenario, resultOf, type RunResult, type ZabRun } from '../../api/index.ts';
+import { resultOf } from '../../scenarios/run/run.ts';
+import type { RunResult } from '../../scenarios/run/runResult.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { failureEntry } from '../../scenarios/run/account/accountOf.ts';
 import { ASSERTION, type Failure } from '../../scenarios/run/failure.ts';
 import { variantsIn } from '../../scenarios/story/resolve/fixes.ts';

@@ -1,7 +1,10 @@
 /** `run` and `check` play each case of a story, and report one. */
 import { setImmediate } from 'node:timers/promises';
-import { badIn, type Language, remarkText, type RunResult, say } from '../../api/index.ts';
-import { missedIn } from '../../scenarios/run/account/account.ts';
+import { remarkText, say } from '../../api/message.ts';
+import { resolveScenario } from '../../api/runs.ts';
+import type { RunResult } from '../../scenarios/run/runResult.ts';
+import type { Language } from '../../scenarios/text/language.ts';
+import { badIn, missedIn } from '../../scenarios/run/account/account.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Changes } from '../files/changes.ts';
 import { resultOfStory, withChanges } from './prepareRun.ts';
@@ -18,7 +21,6 @@ import { byResult } from '../../scenarios/run/propertyResults.ts';
 import { isOfRoll } from '../../scenarios/story/origin.ts';
 import type { Fields } from '../../scenarios/story/parts.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
-import { resolveScenario } from '../../api/index.ts';
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 
 /** @returns The worst case, and lines about it and the others. */

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { ReadLog } from '../../apps/diagnose/logs/logReader.ts';
 import { isReadBeside } from '../../apps/diagnose/configuration/besideFiles.ts';
-import { STORY_BYTES_MAX } from '../../api/index.ts';
+import { STORY_BYTES_MAX } from '../../scenarios/story/syntax/storyFile.ts';
 import { InputError } from '../terminal/errors.ts';
 import {
   dataDirectoriesIn,

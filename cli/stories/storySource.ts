@@ -1,35 +1,27 @@
 /** Finds the story that a word on the command line names: a built-in one, or the one in a file. */
 import { existsSync } from 'node:fs';
 import { basename, dirname, extname, resolve } from 'node:path';
+import { resolveScenario } from '../../api/runs.ts';
+import { readRecorded, type RecordedPart } from '../../clients/host/readRecorded.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { bugStories, stories, storyNamed } from '../../scenarios/story/builtIn/stories.ts';
+import { RECORDED_BYTES_MAX } from '../../scenarios/story/inputs/liveInput.ts';
+import { storyFromLink } from '../../scenarios/story/link/storyLink.ts';
+import { notText, STORY_BYTES_MAX, tooLarge } from '../../scenarios/story/syntax/storyFile.ts';
+import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import {
-  bugStories,
-  type Capsule,
-  CAPSULE_BYTES_MAX,
-  notText,
   type Path,
   type Position,
-  readCapsule,
-  readRecorded,
-  resolveScenario,
-  tellWarning,
-  type LocalText,
-  RECORDED_BYTES_MAX,
-  type RecordedPart,
-  type Scenario,
   ScenarioError,
-  applySettings,
   type ScenarioWarning,
-  type Language,
-  STORY_BYTES_MAX,
-  stories,
-  storyFromLink,
-  storyNamed,
-  suggest,
-  tooLarge,
-} from '../../api/index.ts';
+} from '../../scenarios/text/mistakes/scenarioError.ts';
+import { tellWarning } from '../../scenarios/text/mistakes/tellError.ts';
+import { suggest } from '../../scenarios/text/suggest.ts';
+import type { Capsule } from '../../search/capsule/capsule.ts';
+import { CAPSULE_BYTES_MAX, readCapsule } from '../../search/capsule/read.ts';
 import { type Changes, keyAndValue, settingsOf } from '../files/changes.ts';
 import { fileKeyOf } from '../../model/configuration/zooCfg/index.ts';
-import { settingNamed } from '../../scenarios/story/settings.ts';
+import { applySettings, settingNamed } from '../../scenarios/story/settings.ts';
 import type { Objection } from '../../scenarios/story/resolve/resolved.ts';
 import { startOrderObjections } from '../../scenarios/run/written/startOrders.ts';
 import { tell } from '../terminal/language/message.ts';

@@ -1,6 +1,6 @@
 /** What every command gets: the host process, the language, and the texts in it. */
 import { createRequire } from 'node:module';
-import { type Language, languageOf, languages } from '../../api/index.ts';
+import { type Language, languageOf, languages } from '../../scenarios/text/language.ts';
 import { InputError } from './errors.ts';
 import { guarded } from './guard.ts';
 import type { Io, Output } from './io.ts';

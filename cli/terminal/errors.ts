@@ -1,8 +1,9 @@
 /** Errors, their exit codes, and the line that is printed for each. */
 import { type Account, verdictOf } from '../../scenarios/run/account/account.ts';
-import { type Language, ScenarioError, tellError } from '../../api/index.ts';
+import type { Language } from '../../scenarios/text/language.ts';
+import { tellError } from '../../scenarios/text/mistakes/tellError.ts';
 import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
-import { describeErrors } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { describeErrors, ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';
 import { type CliMessage, tell } from './language/message.ts';
 import { isError } from '../../sim/data/thrown.ts';

@@ -1,5 +1,5 @@
 /** Times of many runs as a picture of one line. Its scale is logarithmic, because outages last from a fifth of a second to minutes. */
-import { duration } from '../../api/index.ts';
+import { duration } from '../../scenarios/text/format.ts';
 
 const BARS = '▁▂▃▄▅▆▇█';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { AxeResults } from 'axe-core';
 import type { Frame, Page } from 'playwright-core';
-import { capsuleToLink } from '../../api/index.ts';
+import { capsuleToLink } from '../../search/capsule/link.ts';
 import { capsuleNamed } from '../search/capsules/capsules.ts';
 import type { Combination } from '../support/pairwise.ts';
 import { follow } from './opener.ts';

@@ -1,5 +1,6 @@
 /** What the page should show, computed without it: the run of an address in Node, with all of its windows. */
-import { applyChanges, resolveScenario, runScenario, storyNamed } from '../../api/index.ts';
+import { resolveScenario, runScenario, storyNamed } from '../../api/index.ts';
+import { applyChanges } from '../../scenarios/story/intervention/applyChanges.ts';
 import { readAddress } from '../../viz/state/address.ts';
 import type { RunRequest } from '../../viz/trace/protocol.ts';
 import { lastRowOfEvent } from '../../viz/trace/instants.ts';

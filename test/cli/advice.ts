@@ -1,6 +1,6 @@
 /** Command lines that are refused, and the commands that the program prints. */
 import { expect } from 'vitest';
-import { bugStories, stories } from '../../api/index.ts';
+import { bugStories, stories } from '../../scenarios/story/builtIn/stories.ts';
 import { bugRecords } from '../../model/bugs/lookup.ts';
 import { interventionVerbs } from '../../scenarios/story/intervention/verbs.ts';
 import { verbRecords } from '../../scenarios/story/verbs/all.ts';

@@ -2,13 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import {
-  interventionVerbs,
-  resolveScenario,
-  runScenario,
-  storyNamed,
-  withInterventions,
-} from '../../api/index.ts';
+import { resolveScenario, runScenario, storyNamed, withInterventions } from '../../api/index.ts';
+import { interventionVerbs } from '../../scenarios/story/intervention/verbs.ts';
 import { folderWith, smallStory, zablab } from './terminal.ts';
 
 const folder = folderWith({ 'small.yaml': smallStory });

@@ -1,6 +1,7 @@
 /** Added steps follow format 3. A story whose faults cut each other short keeps its run, and each command warns. */
 import { afterAll, expect, it } from 'vitest';
-import { bugStories, readStory, stories } from '../../api/index.ts';
+import { readStory } from '../../api/index.ts';
+import { bugStories, stories } from '../../scenarios/story/builtIn/stories.ts';
 import { findCauses } from '../../apps/diagnose/remedies/findCause.ts';
 import { measure } from '../../apps/diagnose/remedies/measure.ts';
 import { formatWarnings, upgradedWith } from '../../scenarios/run/upgraded.ts';

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { accountOfAll, type Evidence, judged, runRemark } from '../../cli/output/report/record.ts';
 import { recordText } from '../../cli/output/report/text.ts';
 import { contextOf } from '../../cli/terminal/context.ts';
-import { verdictOf } from '../../api/index.ts';
+import { verdictOf } from '../../scenarios/run/account/account.ts';
 import { folderForFormats } from './formats.ts';
 
 const { path, fileOf, type, inEachFormat, expectUnfired } = folderForFormats();

@@ -1,6 +1,7 @@
 /* oxlint-disable unicorn/no-thenable -- `then` is a word of the format: text, never a function */
 import { describe, expect, it } from 'vitest';
-import { checkScenario, jsonSchema } from '../../api/index.ts';
+import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
+import { jsonSchema } from '../../scenarios/story/shape/jsonSchema.ts';
 import { casesOf } from '../../scenarios/run/written/cases.ts';
 import { linesWithIds } from '../../scenarios/story/sites/linesWithIds.ts';
 import { isValid } from '../scenarios/schemaValidator.ts';

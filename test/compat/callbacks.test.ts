@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
-import { beginRun, readCapsule, readHistory, resolveScenario, runScenario, type Scenario } from 'zablab';
+import { beginRun, readCapsule, resolveScenario, runScenario, type Scenario } from 'zablab';
 import { exportsOf } from '../../tools/generate/docs/exported.ts';
 import { goldenText } from './golden.ts';
 
@@ -38,18 +38,8 @@ const story: Scenario = {
 };
 const scenario = resolveScenario(story);
 const textOf = (file: string): string => goldenText('0fdc2829', `files/${file}`);
-const history = textOf('history.ndjson');
 /** Each function takes one of these. */
-const samples = [
-  scenario,
-  story,
-  history,
-  readHistory(history),
-  readCapsule(textOf('split.zsim')),
-  beginRun(scenario),
-  [1],
-  1,
-];
+const samples = [scenario, story, history, readCapsule(textOf('split.zsim')), beginRun(scenario), [1], 1];
 
 /** The second parameter of these has always been a number, a word, servers or one more of a list. The index is their argument. */
 const TAKE_THE_INDEX = [

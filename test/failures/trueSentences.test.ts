@@ -1,6 +1,7 @@
 /** Reads the English narration of each stored failure, and holds its claims against the simulated world, with none of the narration's predicates. */
 import { expect, it } from 'vitest';
-import { beginNarration, beginRun, narrate, resolveScenario, type Scenario, tell } from '../../api/index.ts';
+import { beginRun, resolveScenario, type Scenario, tell } from '../../api/index.ts';
+import { beginNarration, narrate } from '../../scenarios/run/narration/narrate.ts';
 import { containsQuorum } from '../../model/configuration/quorum.ts';
 import { serverAt, type ZabStates } from '../../scenarios/run/serverFacts.ts';
 import { throws } from '../../sim/data/thrown.ts';

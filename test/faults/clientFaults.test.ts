@@ -2,16 +2,16 @@
 import { describe, expect, it } from 'vitest';
 import { ZooKeeper } from '../../clients/session/zooKeeper.ts';
 import {
-  applyChanges,
+  beginRun,
   narrateAll,
   resolveScenario,
   runScenario,
+  type Scenario,
   tell,
   tellError,
-  tellWarning,
-  beginRun,
-  type Scenario,
 } from '../../api/index.ts';
+import { applyChanges } from '../../scenarios/story/intervention/applyChanges.ts';
+import { tellWarning } from '../../scenarios/text/mistakes/tellError.ts';
 import { doVerb } from '../../apps/serve/doVerb.ts';
 import { Host } from '../../clients/host/host.ts';
 import { servingStory } from '../../clients/host/servingStory.ts';

@@ -9,23 +9,23 @@ import { requireInvariant } from '../../cli/entries/invariants/invariant.ts';
 import type { InvariantOptions } from '../../cli/entries/invariants/options.ts';
 import {
   applySettings,
-  diagnose,
-  possibleFaults,
-  readIntervention,
-  readStory,
-  writeIntervention,
-  writeStory,
-  drawSwarm,
   Exploration,
   fuzzCase,
-  readHistory,
-  replayCapsule,
-  withInterventions,
   playStory,
+  readIntervention,
+  readStory,
+  replayCapsule,
   resolveScenario,
   runScenario,
   shrinkStory,
+  withInterventions,
+  writeIntervention,
+  writeStory,
 } from '../../api/index.ts';
+import { diagnose } from '../../apps/diagnose/remedies/diagnose.ts';
+import { readHistory } from '../../clients/history/readHistory.ts';
+import { possibleFaults } from '../../scenarios/story/intervention/possibleFaults.ts';
+import { drawSwarm } from '../../search/fuzz/swarm.ts';
 import { anyFaultPlan, anyStory, breachOf } from '../../api/fastCheck.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 import { checked } from '../support/checked.ts';

@@ -65,11 +65,11 @@ const innocent: Readonly<Record<string, string>> = {
   'search/four.ts': "export { four } from '../scenarios/four.ts';\n",
   'apps/serve/eight.ts':
     "import { four } from '../../clients/host/four.ts';\n\nexport const eight = 2 * four;\n",
-  'api/index.ts':
+  'api/runs.ts':
     "export { eight } from '../apps/serve/eight.ts';\nexport { four } from '../search/four.ts';\n",
-  'cli/main.ts': "import { four } from '../api/index.ts';\n\nconsole.log(four, Date.now());\n",
+  'cli/main.ts': "import { four } from '../api/runs.ts';\n\nconsole.log(four, Date.now());\n",
   'bench/main.ts': "import { four } from '../model/index.ts';\n\nconsole.log(four, performance.now());\n",
-  'site/build.ts': "import { four } from '../api/index.ts';\n\nconsole.log(four);\n",
+  'site/build.ts': "import { four } from '../api/runs.ts';\n\nconsole.log(four);\n",
   'viz/index.html': '<!doctype html><script type="module" src="./app/main.tsx"></script>\n',
   'viz/app/main.tsx':
     "const worker = new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module' });\n" +
@@ -83,7 +83,7 @@ const innocent: Readonly<Record<string, string>> = {
     'export const articleHtml = (language: string, parts: object): string => language + JSON.stringify(parts);\n',
   'viz/worker/firstRun.ts': 'export const firstRun = 4;\n',
   'viz/worker/worker.ts':
-    "import { four } from '../../api/index.ts';\nimport { firstRun } from './firstRun.ts';\n\nself.onmessage = () => {\n  self.postMessage(four + firstRun);\n};\n",
+    "import { four } from '../../api/runs.ts';\nimport { firstRun } from './firstRun.ts';\n\nself.onmessage = () => {\n  self.postMessage(four + firstRun);\n};\n",
   'test/four.test.ts':
     "import { expect, it } from 'vitest';\nimport { four } from '../model/index.ts';\n\n" +
     "it('is four', () => {\n  expect(four).toBe(4);\n});\n",
@@ -112,7 +112,9 @@ const planted: readonly (readonly [Check, path: string, text: string, because: s
         `${core} imports only`,
       ] as const,
   ),
-  ['imports', 'apps/serve/planted.ts', "export * from '../../api/index.ts';\n", 'apps imports only'],
+  ['imports', 'apps/serve/planted.ts', "export * from '../../api/runs.ts';\n", 'apps imports only'],
+  ['imports', 'api/index.ts', "export * from '../viz/app/main.tsx';\n", 'api imports only'],
+  ['imports', 'cli/output/planted.ts', "export * from '../../api/index.ts';\n", 'a list of public names'],
   ['imports', 'apps/misc/planted.ts', "export * from '../serve/eight.ts';\n", 'is a layer'],
   ['imports', 'cli/plantedAcross.ts', "export * from '../viz/app/main.tsx';\n", 'cli imports only'],
   ['imports', 'viz/plantedAcross.ts', "export * from '../cli/main.ts';\n", 'viz imports only'],

@@ -13,7 +13,7 @@ import {
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { VERSION } from '../../api/index.ts';
+import { VERSION } from '../../scenarios/run/version.ts';
 import { folderWith, repository } from '../cli/host.ts';
 import { codeOf } from '../docs/codeOf.ts';
 import { expectExcerpt, followTutorial, withInstalledPackage } from '../docs/tutorial.ts';

@@ -1,4 +1,5 @@
-import { moment, narrateAll, resolveScenario, runScenario, type Scenario, tell } from '../../api/index.ts';
+import { narrateAll, resolveScenario, runScenario, type Scenario, tell } from '../../api/index.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { Trace } from '../../sim/index.ts';
 
 /** @returns The key lines of a run, each with its time, and the properties that it has violated. */

@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { asServer, counterOf, makeZxid } from '../../model/index.ts';
 import { applyToTree, emptyTree } from '../../model/server/database/tree.ts';
-import { beginRun, failureOf, readStory, resolveScenario } from '../../api/index.ts';
+import { beginRun, readStory, resolveScenario } from '../../api/index.ts';
+import { failureOf } from '../../scenarios/run/failure.ts';
 import { ensemble, participants } from './ensemble.ts';
 import { txns } from './packets.ts';
 import { acksEpoch, awaitingSync, leaderSays, registers, waitingLeader } from './roles.ts';

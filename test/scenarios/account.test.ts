@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Entry, readStory, resolveScenario, runScenario, together, verdictOf } from '../../api/index.ts';
+import { readStory, resolveScenario, runScenario } from '../../api/index.ts';
+import { type Entry, together, verdictOf } from '../../scenarios/run/account/account.ts';
 import { said, SESSION, storyOf } from './accounts.ts';
 import { quickly } from '../support/amount.ts';
 

@@ -1,6 +1,8 @@
 /** Short stories, and their verdicts as one line. */
 import { expect } from 'vitest';
-import { badIn, missedIn, readStory, remarkText, resolveScenario, runScenario } from '../../api/index.ts';
+import { readStory, resolveScenario, runScenario } from '../../api/index.ts';
+import { remarkText } from '../../api/message.ts';
+import { badIn, missedIn } from '../../scenarios/run/account/account.ts';
 
 /** @param steps - Those after the start of three servers. */
 export const storyOf = (steps: string, rest = 'until: 8s') =>

@@ -1,15 +1,8 @@
 /** The answers of the stories are true: what they claim is in the run. */
 import { describe, expect, it } from 'vitest';
-import {
-  bugStories,
-  moment,
-  narrateAll,
-  resolveScenario,
-  runScenario,
-  stories,
-  storyNamed,
-  tell,
-} from '../../api/index.ts';
+import { narrateAll, resolveScenario, runScenario, storyNamed, tell } from '../../api/index.ts';
+import { bugStories, stories } from '../../scenarios/story/builtIn/stories.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { Trace } from '../../sim/index.ts';
 import { given } from '../support/given.ts';
 import { quickly } from '../support/amount.ts';

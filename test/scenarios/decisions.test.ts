@@ -2,14 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import {
-  beginRun,
-  readStory,
-  resolveScenario,
-  type Scenario,
-  stories,
-  type ZabRun,
-} from '../../api/index.ts';
+import { beginRun, readStory, resolveScenario, type Scenario, type ZabRun } from '../../api/index.ts';
+import { stories } from '../../scenarios/story/builtIn/stories.ts';
 import { channels, decisionText, readDecision } from '../../scenarios/story/syntax/decisionText.ts';
 import { errorOf, withLine } from './errorOf.ts';
 

@@ -1,13 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import {
-  badIn,
-  explainFailure,
-  readStory,
-  remarkText,
-  resolveScenario,
-  runScenario,
-  verdictOf,
-} from '../../api/index.ts';
+import { explainFailure, readStory, resolveScenario, runScenario } from '../../api/index.ts';
+import { remarkText } from '../../api/message.ts';
+import { badIn, verdictOf } from '../../scenarios/run/account/account.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
 import { storySubject } from '../../search/subjects/stories.ts';
 import { given } from '../support/given.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ZabObservation } from '../../model/index.ts';
-import { say } from '../../api/index.ts';
+import { say } from '../../api/message.ts';
 import { clientProcess } from '../../scenarios/story/resolve/servers.ts';
 import { breachesInEnglish } from '../../scenarios/text/narration/breaches.ts';
 import { membershipInEnglish } from '../../scenarios/text/narration/membership.ts';

@@ -6,9 +6,9 @@ import {
   resolveScenario,
   type RunResult,
   runScenario,
-  say,
   type Scenario,
 } from '../../api/index.ts';
+import { say } from '../../api/message.ts';
 import { errorOf, withLine } from './errorOf.ts';
 
 /**

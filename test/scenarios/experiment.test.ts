@@ -1,6 +1,7 @@
 /** The answers of an experiment, and that no replay runs without a budget. */
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { resolveScenario, runScenario, type Scenario, withOpenBugs } from '../../api/index.ts';
+import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
+import { withOpenBugs } from '../../scenarios/run/openBugs.ts';
 import {
   type Budget,
   experiment,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { firstQuorum, resolveScenario, type Scenario } from '../../api/index.ts';
+import { resolveScenario, type Scenario } from '../../api/index.ts';
+import { firstQuorum } from '../../scenarios/run/expectations/firstQuorum.ts';
 
 /** @param starts - When each server starts, by id from 1; null: never. */
 function outcome(starts: readonly (string | null)[], part: Partial<Scenario> = {}) {

@@ -4,11 +4,11 @@ import {
   applySettings,
   readStory,
   resolveScenario,
-  runScenario,
-  safetyRemedy,
   type RunResult,
+  runScenario,
   type Scenario,
 } from '../../api/index.ts';
+import { safetyRemedy } from '../../apps/diagnose/remedies/safetyRemedy.ts';
 
 const storyOf = (story: object): Scenario =>
   readStory(JSON.stringify({ zablab: 1, until: '20s', ...story })).scenario;

@@ -1,6 +1,7 @@
 /** Disks that lose a part, go back or lie, and threads that hang: what the servers then do, and what a run says of it. */
 import { describe, expect, it } from 'vitest';
-import { beginRun, knownBugBehind, readIntervention, resolveScenario, runScenario } from '../../api/index.ts';
+import { beginRun, readIntervention, resolveScenario, runScenario } from '../../api/index.ts';
+import { knownBugBehind } from '../../scenarios/run/knownBug.ts';
 import { asServer } from '../../model/index.ts';
 import { missedIn } from '../../scenarios/run/account/account.ts';
 import { Trace } from '../../sim/index.ts';

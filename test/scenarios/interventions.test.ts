@@ -2,15 +2,15 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type AuthoredStep,
-  interventionVerbs,
   type Language,
-  momentAt,
   readIntervention,
   ScenarioError,
   tellError,
   withInterventions,
   writeIntervention,
 } from '../../api/index.ts';
+import { momentAt } from '../../scenarios/story/intervention/moments.ts';
+import { interventionVerbs } from '../../scenarios/story/intervention/verbs.ts';
 import { messageTypes } from '../../scenarios/story/words/messages.ts';
 import { verbs } from '../../scenarios/story/verbs/all.ts';
 import { targetNames } from '../../model/index.ts';

@@ -1,6 +1,7 @@
 /** The sentences of searches and remedies are in the folders of their parts, and are one catalogue for users. */
 import { expect, it } from 'vitest';
-import { type Message, type Remark, remarkText, say } from '../../api/index.ts';
+import { type Message, remarkText, say } from '../../api/message.ts';
+import type { Remark } from '../../scenarios/run/account/account.ts';
 
 it.each<readonly [Message, string]>([
   [{ id: 'fuzz.unexplained', params: {} }, 'unknown reason'],

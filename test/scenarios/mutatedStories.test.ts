@@ -1,15 +1,15 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  checkScenario,
   readStory,
   resolveScenario,
   runScenario,
   type Scenario,
   ScenarioError,
-  stories,
   tellError,
 } from '../../api/index.ts';
+import { stories } from '../../scenarios/story/builtIn/stories.ts';
+import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
 import type { WriteCommand } from '../../model/index.ts';
 import { withListsOfSides } from '../../scenarios/story/syntax/readStory.ts';
 import type { Action } from '../../sim/index.ts';

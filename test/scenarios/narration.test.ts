@@ -1,20 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import {
-  beginNarration,
-  copyNarration,
   type Language,
   type Line,
-  narrate,
   narrateAll,
-  narrateEnding,
   resolveScenario,
   runScenario,
   type Scenario,
-  stories,
   storyNamed,
   tell,
 } from '../../api/index.ts';
-import { moment } from '../../api/index.ts';
+import { narrateEnding } from '../../scenarios/run/narration/ending.ts';
+import { beginNarration, copyNarration, narrate } from '../../scenarios/run/narration/narrate.ts';
+import { stories } from '../../scenarios/story/builtIn/stories.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { Trace } from '../../sim/index.ts';
 import { everyFault } from './everyFault.ts';
 import { quickly } from '../support/amount.ts';

@@ -1,13 +1,8 @@
 /** Outages: when no write could succeed, and why. */
 import { describe, expect, it } from 'vitest';
-import {
-  outageText,
-  resolveScenario,
-  type RunResult,
-  runScenario,
-  say,
-  type Scenario,
-} from '../../api/index.ts';
+import { resolveScenario, type RunResult, runScenario, type Scenario } from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import { outageText } from '../../scenarios/run/outages/outageText.ts';
 import { always, assertHolds } from '../../cli/entries/test.ts';
 import { Trace } from '../../sim/index.ts';
 

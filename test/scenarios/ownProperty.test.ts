@@ -1,7 +1,8 @@
 /** Properties of a user: checked like the built-in ones, with typed events that must exist. */
 import { describe, expect, it } from 'vitest';
 import { breachOf } from '../../api/fastCheck.ts';
-import { beginRun, ownProperty, resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
+import { beginRun, resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
+import { ownProperty } from '../../scenarios/run/ownProperty.ts';
 
 const story: Scenario = {
   zablab: 1,

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import {
   type AuthoredStep,
   beginRun,
-  checkScenario,
   readStory,
   resolveScenario,
   runScenario,
   type Scenario,
 } from '../../api/index.ts';
+import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
 import { withoutThens } from '../../search/shrink/moments.ts';
 import { Trace, type TraceRow } from '../../sim/index.ts';
 import { errorOf, good, withLine } from './errorOf.ts';

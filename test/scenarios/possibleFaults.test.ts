@@ -1,15 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { beginRun, resolveScenario, type Scenario, withInterventions } from '../../api/index.ts';
+import { say } from '../../api/message.ts';
 import {
-  beginRun,
-  interventionVerbs,
   possibleFaults,
-  resolveScenario,
-  type Scenario,
-  say,
   type ServerFacts,
-  withInterventions,
   type WorldFacts,
-} from '../../api/index.ts';
+} from '../../scenarios/story/intervention/possibleFaults.ts';
+import { interventionVerbs } from '../../scenarios/story/intervention/verbs.ts';
 import { interventionReasonsInEnglish } from '../../scenarios/text/mistakes/interventionReasons.ts';
 import { Trace } from '../../sim/index.ts';
 

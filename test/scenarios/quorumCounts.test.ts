@@ -1,6 +1,7 @@
 /** Each count in a sentence agrees with what the server decided, also while the members change. */
 import { expect, it } from 'vitest';
-import { bugStories, resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
+import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
+import { bugStories } from '../../scenarios/story/builtIn/stories.ts';
 import { narrateAll } from '../../scenarios/run/narration/narrate.ts';
 import { tell } from '../../scenarios/run/narration/tell.ts';
 import { drawCase } from '../../search/fuzz/fuzzCase.ts';

@@ -2,7 +2,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { digestOf } from '../../sim/index.ts';
-import { duration, readStory, readTimeFrom, resolveScenario, type Scenario } from '../../api/index.ts';
+import { readStory, resolveScenario, type Scenario } from '../../api/index.ts';
+import { readTimeFrom } from '../../scenarios/story/syntax/time.ts';
+import { duration } from '../../scenarios/text/format.ts';
 import { good, withLine } from './errorOf.ts';
 
 const resolved = (text: string) => resolveScenario(readStory(text).scenario);

@@ -1,7 +1,10 @@
 /* oxlint-disable unicorn/no-thenable -- `then` is a word of the format: text, never a function */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { checkScenario, jsonSchema, type Scenario, stories } from '../../api/index.ts';
+import type { Scenario } from '../../api/index.ts';
+import { stories } from '../../scenarios/story/builtIn/stories.ts';
+import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
+import { jsonSchema } from '../../scenarios/story/shape/jsonSchema.ts';
 import { isValid } from './schemaValidator.ts';
 
 const file = new URL('../../scenarios/scenario.schema.json', import.meta.url);

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import {
   at,
   type AuthoredStep,
-  checkScenario,
   cut,
   cutOneWay,
   delay,
@@ -28,6 +27,7 @@ import {
   stateIs,
   thenAfter,
 } from '../../api/index.ts';
+import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
 
 const steps: readonly AuthoredStep[] = [
   at('0s', start('all', '1s')),

@@ -8,11 +8,11 @@ import {
   type Scenario,
   ScenarioError,
   type Setting,
-  settingKeys,
   storyNamed,
   tellError,
   thenAfter,
 } from '../../api/index.ts';
+import { settingKeys } from '../../scenarios/story/settings.ts';
 import { zxidAsPair } from '../../model/index.ts';
 import { Trace } from '../../sim/index.ts';
 import { good, withLine } from './errorOf.ts';

@@ -2,22 +2,19 @@ import { describe, expect, it } from 'vitest';
 import { makeZxid } from '../../model/index.ts';
 import {
   applySettings,
-  badIn,
-  checkScenario,
-  missedIn,
-  loadStory,
   readStory,
   resolveScenario,
   type RunResult,
   runScenario,
-  say,
   type Scenario,
   type Story,
-  stories,
   storyNamed,
-  storyTitles,
-  verdictOf,
 } from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import { badIn, missedIn, verdictOf } from '../../scenarios/run/account/account.ts';
+import { loadStory, storyTitles } from '../../scenarios/story/builtIn/load.ts';
+import { stories } from '../../scenarios/story/builtIn/stories.ts';
+import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
 import { isFull, quickly } from '../support/amount.ts';
 
 const run = (story: Scenario, ...settings: readonly string[]): RunResult =>

@@ -1,13 +1,7 @@
 /** The step `waitFor`, and the warning about the order of steps. */
 import { expect, it } from 'vitest';
-import {
-  beginReplay,
-  capsuleOf,
-  playStory,
-  readStory,
-  resolveScenario,
-  runScenario,
-} from '../../api/index.ts';
+import { capsuleOf, playStory, readStory, resolveScenario, runScenario } from '../../api/index.ts';
+import { beginReplay } from '../../search/capsule/replay.ts';
 import { badIn, missedIn } from '../../scenarios/run/account/account.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';

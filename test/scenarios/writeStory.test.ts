@@ -1,18 +1,18 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  drawStory,
-  drawSwarm,
-  profileNames,
   readStory,
   resolveScenario,
   type Scenario,
-  stories,
   storyNamed,
   withInterventions,
-  writeSteps,
   writeStory,
 } from '../../api/index.ts';
+import { stories } from '../../scenarios/story/builtIn/stories.ts';
+import { writeSteps } from '../../scenarios/story/syntax/writeStory.ts';
+import { drawStory } from '../../search/fuzz/drawStory.ts';
+import { drawSwarm } from '../../search/fuzz/swarm.ts';
+import { profileNames } from '../../search/fuzz/swarmSettings.ts';
 import { everyKey } from './everyKey.ts';
 import { isQuick } from '../support/amount.ts';
 

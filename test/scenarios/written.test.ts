@@ -3,17 +3,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
-import {
-  casesOf,
-  missedIn,
-  readStory,
-  remarkText,
-  resolveScenario,
-  runScenario,
-  storyFromLink,
-  storyToLink,
-  tellWarning,
-} from '../../api/index.ts';
+import { casesOf, readStory, resolveScenario, runScenario } from '../../api/index.ts';
+import { remarkText } from '../../api/message.ts';
+import { missedIn } from '../../scenarios/run/account/account.ts';
+import { storyFromLink, storyToLink } from '../../scenarios/story/link/storyLink.ts';
+import { tellWarning } from '../../scenarios/text/mistakes/tellError.ts';
 import { withPendingSteps } from '../../scenarios/run/steadyEnd.ts';
 import { shrinkStory } from '../../search/shrink/shrink.ts';
 import { repository } from '../cli/host.ts';

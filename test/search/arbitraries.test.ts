@@ -5,7 +5,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyFaultPlan, anyStory, breachOf, faultWords } from '../../api/fastCheck.ts';
-import { checkScenario, resolveScenario } from '../../api/index.ts';
+import { resolveScenario } from '../../api/index.ts';
+import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
 import { checked } from '../support/checked.ts';
 
 describe('anyStory', () => {

@@ -1,7 +1,8 @@
 /** Runs that end when nothing is left to find. */
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { fuzzCase, type FuzzCase, type ProfileName, seedOfCase } from '../../api/index.ts';
+import { fuzzCase, type FuzzCase, seedOfCase } from '../../api/index.ts';
+import type { ProfileName } from '../../search/fuzz/swarmSettings.ts';
 import { isQuick } from '../support/amount.ts';
 import { storedCase } from './storedCases.ts';
 

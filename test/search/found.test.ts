@@ -1,13 +1,7 @@
 /** Failures that campaigns found, each as a story of a few steps, with its reason and its result today. */
 import { describe, expect, it } from 'vitest';
-import {
-  beginRun,
-  failureOf,
-  playStory,
-  resolveScenario,
-  type Scenario,
-  thenAfter,
-} from '../../api/index.ts';
+import { beginRun, playStory, resolveScenario, type Scenario, thenAfter } from '../../api/index.ts';
+import { failureOf } from '../../scenarios/run/failure.ts';
 import type { ZabObservation } from '../../model/index.ts';
 import { Trace } from '../../sim/index.ts';
 

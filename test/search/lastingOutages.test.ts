@@ -1,7 +1,8 @@
 /** A fault that is over does not excuse an ensemble without a leader, and the reason that is given is the real one. */
 import { describe, expect, it } from 'vitest';
-import { badIn, remarkText, resolveScenario, runScenario, say, type Scenario } from '../../api/index.ts';
-import { missedIn } from '../../scenarios/run/account/account.ts';
+import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
+import { remarkText, say } from '../../api/message.ts';
+import { badIn, missedIn } from '../../scenarios/run/account/account.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';

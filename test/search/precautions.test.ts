@@ -1,13 +1,9 @@
 /** The stories that are searched as precautions, and the answers about outages and windows that need no search. */
 import { expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
-import {
-  checkScenario,
-  resolveScenario,
-  runScenario,
-  type Scenario,
-  withKnownBugs,
-} from '../../api/index.ts';
+import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
+import { withKnownBugs } from '../../scenarios/run/openBugs.ts';
+import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
 import { answerMessage } from '../../cli/search/answers/texts.ts';
 import { tell } from '../../cli/terminal/language/message.ts';
 import type { Inquiry } from '../../search/damage/inquiry.ts';

@@ -1,16 +1,9 @@
 /** How runs end that do not recover, or still owe something when their servers agree. */
 import { describe, expect, it } from 'vitest';
-import {
-  badIn,
-  drawSwarm,
-  playStory,
-  remarkText,
-  resolveScenario,
-  type Scenario,
-  together,
-  verdictOf,
-} from '../../api/index.ts';
-import { missedIn } from '../../scenarios/run/account/account.ts';
+import { playStory, resolveScenario, type Scenario } from '../../api/index.ts';
+import { remarkText } from '../../api/message.ts';
+import { drawSwarm } from '../../search/fuzz/swarm.ts';
+import { badIn, missedIn, together, verdictOf } from '../../scenarios/run/account/account.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
 import { withLiveCore } from '../../search/fuzz/liveCore.ts';

@@ -1,6 +1,8 @@
 /** The ways to draw faults. */
 import { describe, expect, it } from 'vitest';
-import { drawStory, drawSwarm, fuzzCase, seedOfCase } from '../../api/index.ts';
+import { fuzzCase, seedOfCase } from '../../api/index.ts';
+import { drawStory } from '../../search/fuzz/drawStory.ts';
+import { drawSwarm } from '../../search/fuzz/swarm.ts';
 
 const seedsUpTo = (length: number) => Array.from({ length }, (_, index) => seedOfCase('searches', index));
 const SEEDS = seedsUpTo(5);

@@ -1,14 +1,10 @@
 /** Configurations of runs: drawn from a seed, fixed, described. */
 import { describe, expect, it } from 'vitest';
-import {
-  describeSwarm,
-  drawSwarm,
-  type ProfileName,
-  profileNames,
-  say,
-  seedOfCase,
-  type Swarm,
-} from '../../api/index.ts';
+import { seedOfCase } from '../../api/index.ts';
+import { say } from '../../api/message.ts';
+import { describeSwarm } from '../../search/fuzz/describeSwarm.ts';
+import { drawSwarm, type Swarm } from '../../search/fuzz/swarm.ts';
+import { type ProfileName, profileNames } from '../../search/fuzz/swarmSettings.ts';
 
 const swarmsOf = (profile: ProfileName, count: number): readonly Swarm[] =>
   Array.from({ length: count }, (_, index) => drawSwarm({ profile }, seedOfCase('swarms', index)));

@@ -1,5 +1,7 @@
 /** Draws a story whose faults never end, and replays it with only the faults that `diagnose` names. */
-import { applyChanges, findCauses, resolveScenario, type Scenario, beginRun } from '../../api/index.ts';
+import { beginRun, resolveScenario, type Scenario } from '../../api/index.ts';
+import { findCauses } from '../../apps/diagnose/remedies/findCause.ts';
+import { applyChanges } from '../../scenarios/story/intervention/applyChanges.ts';
 import { measure } from '../../apps/diagnose/remedies/measure.ts';
 import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
 import { troubleIn } from '../../scenarios/run/narration/faultRow.ts';

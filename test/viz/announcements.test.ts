@@ -1,6 +1,7 @@
 /** What a screen reader hears: the sentences of the terminal, with their times. */
 import { describe, expect, it } from 'vitest';
-import { moment, tell } from '../../api/index.ts';
+import { tell } from '../../api/index.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import type { Shown } from '../../viz/state/lab.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { rowAt } from '../../viz/trace/rows.ts';

@@ -1,7 +1,8 @@
 /** The article: what its text says about each figure happens in that figure's run. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { readStory, storyToLink } from '../../api/index.ts';
+import { readStory } from '../../api/index.ts';
+import { storyToLink } from '../../scenarios/story/link/storyLink.ts';
 import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
 import { clockResults } from '../../viz/experiment/clockResults.ts';
 import { articles, cellsOf, sectionNamed } from '../../viz/learn/article/article.ts';

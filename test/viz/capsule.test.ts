@@ -1,16 +1,9 @@
 /** What the page shows of a failure in `#run=`, and what it says of it. */
 import { describe, expect, it } from 'vitest';
-import {
-  ASSERTION,
-  beginRun,
-  capsuleToLink,
-  propertyName,
-  propertySentence,
-  type Scenario,
-  ScenarioError,
-  resolveScenario,
-  tell,
-} from '../../api/index.ts';
+import { beginRun, resolveScenario, type Scenario, ScenarioError, tell } from '../../api/index.ts';
+import { ASSERTION } from '../../scenarios/run/failure.ts';
+import { propertyName, propertySentence } from '../../scenarios/text/property.ts';
+import { capsuleToLink } from '../../search/capsule/link.ts';
 import { capsuleOfOwn } from '../../search/capsule/capsule.ts';
 import { zab } from '../../model/index.ts';
 import { assert } from '../../sim/index.ts';

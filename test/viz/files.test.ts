@@ -8,16 +8,16 @@ import { describe, expect, it } from 'vitest';
 import { openFile as openInputFile } from '../../cli/files/inputFile.ts';
 import { readTrace } from '../../cli/commands/diff/readTrace.ts';
 import {
-  CAPSULE_BYTES_MAX,
   readStory,
   resolveScenario,
+  type Scenario,
   ScenarioError,
-  STORY_BYTES_MAX,
   storyNamed,
-  storyToLink,
   writeCapsule,
 } from '../../api/index.ts';
-import type { Scenario } from '../../api/index.ts';
+import { storyToLink } from '../../scenarios/story/link/storyLink.ts';
+import { STORY_BYTES_MAX } from '../../scenarios/story/syntax/storyFile.ts';
+import { CAPSULE_BYTES_MAX } from '../../search/capsule/read.ts';
 import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';
 import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
 import type { OpenedRun, RunRequest } from '../../viz/trace/protocol.ts';

@@ -1,6 +1,7 @@
 /** The picture and the headline while the members change. */
 import { describe, expect, it } from 'vitest';
-import { type Scenario, storyToLink } from '../../api/index.ts';
+import type { Scenario } from '../../api/index.ts';
+import { storyToLink } from '../../scenarios/story/link/storyLink.ts';
 import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 import { loadSpeech } from '../../viz/words/speech.ts';
 import { plain, stageOf, stillAt } from '../../viz/picture/scene.ts';

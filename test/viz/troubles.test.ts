@@ -1,7 +1,7 @@
 /** Whatever goes wrong in a run is in the picture, above the scrubber, or both. */
 import { describe, expect, it } from 'vitest';
 import type { ZabMessage } from '../../model/index.ts';
-import type { MessageId } from '../../api/index.ts';
+import type { MessageId } from '../../api/message.ts';
 import { kindAt, timeAt } from '../../viz/trace/columns.ts';
 import { type Flight, progressOf } from '../../viz/trace/flights.ts';
 import { momentOf } from '../../viz/trace/moments.ts';

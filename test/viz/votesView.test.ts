@@ -2,7 +2,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isSameVote, type Server } from '../../model/index.ts';
-import { beginRun, resolveScenario, serverAt, storyNamed } from '../../api/index.ts';
+import { beginRun, resolveScenario, storyNamed } from '../../api/index.ts';
+import { serverAt } from '../../scenarios/run/serverFacts.ts';
 import { Trace } from '../../sim/index.ts';
 import { known, rowAt } from '../../viz/trace/rows.ts';
 import { votesView } from '../../viz/tables/votes/votesView.ts';

@@ -118,6 +118,12 @@ const forbidden: IForbiddenRuleType[] = [
   ...layered,
   ...layeredModel,
   {
+    name: 'only the entries of the package import a list of public names',
+    severity: 'error',
+    from: { path: '^(cli|viz)/', pathNot: '^cli/entries/' },
+    to: { path: '^api/(index|sim|model|fastCheck)\\.ts$' },
+  },
+  {
     name: 'a command imports no other command',
     severity: 'error',
     from: { path: '^cli/commands/([^/]+)/' },

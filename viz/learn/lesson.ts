@@ -1,5 +1,5 @@
 /** A lesson: one or more runs, and the events at which it stops to explain and ask something. Plain data. */
-import type { Line } from '../../api/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
 import type { LayerName } from '../../scenarios/story/words/show.ts';
 import type { TextsOf } from '../../scenarios/text/catalogue.ts';
 import type { ProcessId } from '../../sim/index.ts';

@@ -1,5 +1,5 @@
 /** The motions of a run in the detail that its picture can show. */
-import type { Line } from '../../api/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
 import { adoptionIn, type Finding, type Happening, ofKind } from '../trace/happening.ts';
 import { type Motion, motionsOf } from '../trace/motions.ts';
 import type { Cause, Explained } from '../trace/protocol.ts';

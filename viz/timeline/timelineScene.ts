@@ -2,7 +2,7 @@
  * A run along its time axis, in pixels: who led and when no write could succeed, what was wrong with the network, a track for each server and each
  * session. However long the run, a track has at most one bar for each column of pixels.
  */
-import type { Outage } from '../../api/index.ts';
+import type { Outage } from '../../scenarios/run/outages/outages.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { clientSign } from '../trace/clientText.ts';
 import { timeAt } from '../trace/columns.ts';

@@ -1,5 +1,6 @@
 /** The events of a run that get a caption, with the messages that bring them about. `motions.ts` makes steps of them. */
-import type { Line, LocalText } from '../../api/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
+import type { LocalText } from '../../scenarios/text/language.ts';
 import type { Vote } from '../../model/server/vote.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Operation } from './clientView.ts';

@@ -1,6 +1,6 @@
 /** Who leads with the votes of a quorum, as the model says. */
 import type { ProcessId } from '../../sim/index.ts';
-import type { Outage } from '../../api/index.ts';
+import type { Outage } from '../../scenarios/run/outages/outages.ts';
 import { type Columns, timeAt } from './columns.ts';
 import type { LeadingSpan, Overview } from './overview.ts';
 

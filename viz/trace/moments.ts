@@ -1,5 +1,5 @@
 /** The kind of moment that a line describes. The timeline has a sign for each. */
-import type { Line } from '../../api/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
 import { troubleIn } from '../../scenarios/run/narration/faultRow.ts';
 
 type MomentKind =

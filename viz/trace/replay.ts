@@ -1,5 +1,5 @@
 /** A run that can be shown at any of its rows. */
-import type { Line } from '../../api/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
 import type { RanRun, RunSummary } from './protocol.ts';
 import { type Columns, timeAt } from './columns.ts';
 import { type Flight, flightOf } from './flights.ts';

@@ -1,5 +1,5 @@
 /** The trace on the page: the columns of all rows, and the loaded windows. */
-import type { Line } from '../../api/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
 import type { TraceRow } from '../../sim/index.ts';
 import type { ClusterState } from './clusterState.ts';
 import { type Columns, rowFrom } from './columns.ts';

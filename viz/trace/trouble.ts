@@ -1,5 +1,5 @@
 /** What has gone wrong in a run, if anything has. Such a run opens there. */
-import type { Line } from '../../api/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
 import type { RunSummary } from './protocol.ts';
 
 export interface Trouble {

@@ -2,7 +2,7 @@
  * A stretch of the trace with all that it says: rows, lines, and the state before it. A run of a million events is kept as numbers and snapshots;
  * its windows are computed again on request.
  */
-import type { Line } from '../../api/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
 import type { ClusterState } from './clusterState.ts';
 import type { FactsFrom } from './serverView.ts';
 

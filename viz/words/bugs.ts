@@ -1,5 +1,5 @@
 /** Words about failures and their bugs: English. */
-import type { LossReason } from '../../api/index.ts';
+import type { LossReason } from '../../search/explain/lostSessions.ts';
 import { zxidAsPair } from '../../model/zxid.ts';
 import { list, moment } from '../../scenarios/text/format.ts';
 import type { Cause, Counted } from '../trace/protocol.ts';

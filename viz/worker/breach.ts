@@ -1,18 +1,11 @@
 /** What broke in a run: which property, and where. */
-import {
-  ASSERTION,
-  breachesOf,
-  type Failure,
-  failureOf,
-  type Line,
-  propertyName,
-  propertySentence,
-  type ResolvedScenario,
-  type ZabRun,
-} from '../../api/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import { propertyName, propertySentence } from '../../scenarios/text/property.ts';
 import { accountOf } from '../../scenarios/run/account/accountOf.ts';
 import { leaderlessIn } from '../../scenarios/run/account/leaderless.ts';
-import { LEADERLESS } from '../../scenarios/run/failure.ts';
+import { ASSERTION, breachesOf, type Failure, failureOf, LEADERLESS } from '../../scenarios/run/failure.ts';
 import type { AssertionError } from '../../sim/index.ts';
 import type { Breach } from '../trace/protocol.ts';
 import type { Columns } from '../trace/columns.ts';

@@ -1,11 +1,7 @@
 /** Runs a built-in story as it was written, without the code for changes, files and links. */
-import {
-  loadStory,
-  resolveListed,
-  type Story,
-  storyTitles,
-  type UndecidedScenario,
-} from '../../api/index.ts';
+import { loadStory, storyTitles } from '../../scenarios/story/builtIn/load.ts';
+import type { Story } from '../../scenarios/story/builtIn/story.ts';
+import { resolveListed, type UndecidedScenario } from '../../scenarios/story/resolve/resolveListed.ts';
 import { executing } from './execute.ts';
 import type { ExecutedRun, Progress } from './executeWith.ts';
 

@@ -1,13 +1,9 @@
 /** Runs the failure that a link holds: as it was found, by its meaning where the code has changed since, or with changes. */
-import {
-  beginReplay,
-  type Capsule,
-  propertyName,
-  propertySentence,
-  type ResolvedScenario,
-  type Scenario,
-} from '../../api/index.ts';
-import { replayCapsule } from '../../search/capsule/replay.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import { propertyName, propertySentence } from '../../scenarios/text/property.ts';
+import type { Capsule } from '../../search/capsule/capsule.ts';
+import { beginReplay, replayCapsule } from '../../search/capsule/replay.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import type { CapsuleFacts, Fidelity, RunSummary } from '../trace/protocol.ts';

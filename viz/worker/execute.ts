@@ -1,5 +1,5 @@
 /** Executes a run that checks the built-in properties. */
-import type { ResolvedScenario } from '../../api/index.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import { breachOf } from './breach.ts';
 import { type About, type ExecutedRun, executingWith, finish, type Progress } from './executeWith.ts';

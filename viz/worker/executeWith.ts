@@ -1,7 +1,10 @@
 /** Executes a run and keeps what the page shows of it. The caller begins it, with the properties that it checks. */
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { quorumSystemOf } from '../../model/index.ts';
-import { narrateEnding, type ResolvedScenario, VERSION, type ZabRun } from '../../api/index.ts';
+import { narrateEnding } from '../../scenarios/run/narration/ending.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import { VERSION } from '../../scenarios/run/version.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { clientLabel } from '../../scenarios/run/narration/processes.ts';
 import { factsOf, type RunFacts } from '../../scenarios/run/runResult.ts';
 import type { PropertyVerdict } from '../../sim/index.ts';

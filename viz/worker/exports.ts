@@ -1,5 +1,5 @@
 /** What can be taken home: the story of a run as a file, and its trace. */
-import { VERSION, type ZabRun } from '../../api/index.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { writeStory } from '../../scenarios/story/syntax/writeStory.ts';
 import { AssertionError, Trace, TRACE_VERSION } from '../../sim/index.ts';
 import type { RunRequest, TraceExport } from '../trace/protocol.ts';
@@ -7,7 +7,7 @@ import { rowAt } from '../trace/rows.ts';
 import type { ExecutedRun } from './executeWith.ts';
 import { changed } from '../../scenarios/run/upgraded.ts';
 import { storyOfSource } from './runStory.ts';
-import { BUILD } from '../../scenarios/run/version.ts';
+import { BUILD, VERSION } from '../../scenarios/run/version.ts';
 import { unlessThrown } from '../../sim/data/thrown.ts';
 
 /** @returns A story file, with the changes and interventions of the run in it. */

@@ -1,5 +1,5 @@
 /** Reads from the model, after each event, what servers know: the page copies it, and works nothing out. */
-import type { ZabRun } from '../../api/index.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { asServer, epochOf, type Server, type ZabProcess } from '../../model/index.ts';
 import { canCommit } from '../../scenarios/run/outages/service.ts';
 import { equalValues, type ProcessId, type ProcessStates } from '../../sim/index.ts';

@@ -1,6 +1,6 @@
 /** Watches a whole run for the events that get a caption, finds the messages that belong to each, and counts what its caption needs at its row. */
 import { isHousekeeping } from '../../model/client/outcomes/replies.ts';
-import type { Line } from '../../api/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
 import { ONLY_WITH_ALL, rankOf } from '../../scenarios/run/narration/routine.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Operation } from '../trace/clientView.ts';

@@ -1,5 +1,8 @@
 /** Opened stories and failures that are too large for a link. They are kept under a number until the page is closed. */
-import { type Capsule, capsuleFromLink, type Scenario, storyFromLink } from '../../api/index.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { storyFromLink } from '../../scenarios/story/link/storyLink.ts';
+import type { Capsule } from '../../search/capsule/capsule.ts';
+import { capsuleFromLink } from '../../search/capsule/link.ts';
 import { memoryLink } from '../trace/memoryLink.ts';
 
 /** A failure is replayed at one go, some times over: a longer one would keep everything else waiting. Those that are found are a hundred times shorter. */

@@ -1,6 +1,7 @@
 /** Where the interventions of a run have their rows. */
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
-import { readIntervention, type Scenario } from '../../api/index.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { readIntervention } from '../../scenarios/story/intervention/readIntervention.ts';
 import type { Columns } from '../trace/columns.ts';
 import { firstRowAt } from '../trace/instants.ts';
 

@@ -1,14 +1,9 @@
 /** Reads a story, capsule, recording, trace or link that the user opens, with the checks of the command line. */
-import {
-  CAPSULE_BYTES_MAX,
-  capsuleToLink,
-  notText,
-  readCapsule,
-  type Scenario,
-  ScenarioError,
-  STORY_BYTES_MAX,
-  storyToLink,
-} from '../../api/index.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { notText, STORY_BYTES_MAX } from '../../scenarios/story/syntax/storyFile.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { capsuleToLink } from '../../search/capsule/link.ts';
+import { CAPSULE_BYTES_MAX, readCapsule } from '../../search/capsule/read.ts';
 import { readRecorded } from '../../clients/host/readRecorded.ts';
 import { commandFor, type FileKind, PAGE_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
@@ -18,7 +13,7 @@ import { LINK_CHARACTERS_MAX } from '../trace/memoryLink.ts';
 import { beginningOf } from './fileStream.ts';
 import { rememberCapsule, rememberStory } from './imports.ts';
 import { unlessThrown } from '../../sim/data/thrown.ts';
-import { namedAfterFile } from '../../scenarios/story/link/storyLink.ts';
+import { namedAfterFile, storyToLink } from '../../scenarios/story/link/storyLink.ts';
 import { readStoryWith } from '../../scenarios/story/syntax/readStory.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { isWritten } from '../../scenarios/story/shape/checkScenario.ts';

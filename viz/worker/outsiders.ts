@@ -1,7 +1,7 @@
 /** Real clients of a recording share one process, the relay. The page shows each of their sessions as a client of its own. */
 import type { RelayCommand } from '../../model/client/relayMessages.ts';
 import { noteRequests, requests } from '../../model/client/outcomes/requests.ts';
-import type { ResolvedScenario } from '../../api/index.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import { type ProcessId, Trace, type TraceRow } from '../../sim/index.ts';
 import { seenIn } from '../../sim/trace.ts';

@@ -3,15 +3,15 @@
  * any window can be read again.
  */
 import { electedLeader } from '../../model/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
 import {
   beginNarration,
   copyNarration,
-  type Line,
   narrate,
   type Narration,
-  type ResolvedScenario,
-  type ZabRun,
-} from '../../api/index.ts';
+} from '../../scenarios/run/narration/narrate.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { SERVICE_WATCHES } from '../../scenarios/run/outages/serviceWatches.ts';
 import { AssertionError, isOutside, type ProcessId, Trace, type TraceRow } from '../../sim/index.ts';
 import { afterRow, withFacts } from '../trace/afterRow.ts';

@@ -2,7 +2,8 @@
  * A run, recorded for the page: all its rows in numbers, and a fork at the beginning of each window, so that any window can be read
  * again, backwards too.
  */
-import type { Line, ZabRun } from '../../api/index.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { AssertionError } from '../../sim/index.ts';
 import { type Columns, ColumnsBuilder } from '../trace/columns.ts';
 import type { Stop } from '../trace/flights.ts';

@@ -1,5 +1,5 @@
 /** A run as it was after any of its rows, for questions that go beyond what the page is sent. */
-import type { ZabRun } from '../../api/index.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { AssertionError } from '../../sim/index.ts';
 
 /** Where the run was forked. */

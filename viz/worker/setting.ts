@@ -1,6 +1,8 @@
 /** What a story sets up: its servers before the run, and what its picture shows. */
 import { asServer } from '../../model/index.ts';
-import { type ResolvedScenario, startTimes, type ZabRun } from '../../api/index.ts';
+import { startTimes } from '../../scenarios/run/expectations/startTimes.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { posedOf } from '../../scenarios/story/impossibleDisks.ts';
 import { layerNames, type LayerName } from '../../scenarios/story/words/show.ts';
 import type { Member, RunSummary } from '../trace/protocol.ts';

@@ -1,4 +1,5 @@
-import { alternatives, type Translation } from '../../../api/index.ts';
+import type { Translation } from '../../../scenarios/text/catalogue.ts';
+import { alternatives } from '../../../scenarios/text/format.ts';
 import { harmsInChinese } from '../../../search/damage/zh-CN/harmWords.ts';
 import { harmNames } from '../../../scenarios/run/harm/harm.ts';
 import type { english } from '../findOption.ts';

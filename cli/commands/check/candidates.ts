@@ -1,5 +1,6 @@
 /** Lists what `zablab check` checks: built-in stories, the files of its paths, and random runs. */
-import { applySettings, stories } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
+import { applySettings } from '../../../scenarios/story/settings.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { checkCommand } from './declaration.ts';
 import type { Context } from '../../terminal/context.ts';

@@ -3,16 +3,11 @@
  * reports whether each came out as expected.
  */
 import { setImmediate } from 'node:timers/promises';
-import {
-  byResult,
-  type CountedVerdict,
-  list,
-  moment,
-  propertyName,
-  type Remark,
-  remarkText,
-  say,
-} from '../../../api/index.ts';
+import { remarkText, say } from '../../../api/message.ts';
+import type { Remark } from '../../../scenarios/run/account/account.ts';
+import { byResult, type CountedVerdict } from '../../../scenarios/run/propertyResults.ts';
+import { list, moment } from '../../../scenarios/text/format.ts';
+import { propertyName } from '../../../scenarios/text/property.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { selection } from './candidates.ts';
 import type { Candidate, CheckResult } from './checkResult.ts';

@@ -1,5 +1,6 @@
 /** The fields that only the document of `check --json` has. */
-import { type KnownBug, resultDocument, type ResultDocument } from '../../../api/index.ts';
+import { resultDocument, type ResultDocument } from '../../../scenarios/run/resultDocument.ts';
+import type { KnownBug } from '../../../scenarios/run/runResult.ts';
 import type { Context } from '../../terminal/context.ts';
 import { errorsOf } from '../../output/report/problems.ts';
 import { countOf, isRed, type Subject } from '../../output/report/record.ts';

@@ -1,5 +1,7 @@
 /** Checks a module. A client program runs twice with each of its seeds, an invariant once with its story; then both with random faults. */
-import { applySettings, moment, tellWarning } from '../../../api/index.ts';
+import { applySettings } from '../../../scenarios/story/settings.ts';
+import { moment } from '../../../scenarios/text/format.ts';
+import { tellWarning } from '../../../scenarios/text/mistakes/tellError.ts';
 import { type Account, together, verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Subject } from '../../../search/subject.ts';
 import { type Changes, settingsOf, wordsOf } from '../../files/changes.ts';

@@ -1,5 +1,6 @@
 /** What `zablab check` checks, and what it keeps besides the record. */
-import type { KnownBug, Position, RunResult } from '../../../api/index.ts';
+import type { KnownBug, RunResult } from '../../../scenarios/run/runResult.ts';
+import type { Position } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import type { About, Checked } from '../../output/report/record.ts';
 
 export type CheckResult = Checked & {

@@ -1,18 +1,16 @@
 /** Runs a story, and makes its record. */
+import { remarkText } from '../../../api/message.ts';
 import {
   type Account,
   badIn,
   missedIn,
   type Remark,
-  remarkText,
-  resultOf,
-  type RunResult,
-  type Scenario,
   together,
   verdictOf,
-  withKnownBugs,
-  withOpenBugs,
-} from '../../../api/index.ts';
+} from '../../../scenarios/run/account/account.ts';
+import { withKnownBugs, withOpenBugs } from '../../../scenarios/run/openBugs.ts';
+import type { RunResult } from '../../../scenarios/run/runResult.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import {
   type JudgedConfiguration,
   judgeConfiguration,
@@ -43,7 +41,7 @@ import { runMessage } from '../../output/runTexts.ts';
 import type { Failure } from '../../../scenarios/run/failure.ts';
 import { beforeAssertion } from '../../stories/assertion.ts';
 import { assumedTexts, testedText } from '../../output/releaseText.ts';
-import { AS_WRITTEN } from '../../../scenarios/run/run.ts';
+import { AS_WRITTEN, resultOf } from '../../../scenarios/run/run.ts';
 import { isProcedure } from '../../../scenarios/run/steadyEnd.ts';
 
 interface StoryOptions {

@@ -1,5 +1,5 @@
 /** Texts that only `zablab check` prints. */
-import { count, grouped } from '../../../api/index.ts';
+import { count, grouped } from '../../../scenarios/text/format.ts';
 import { type FileKind, fileKindsInEnglish } from '../../../scenarios/text/mistakes/files.ts';
 import type { HandIn } from '../../../scenarios/story/link/handIn.ts';
 import { messagesOf } from '../../terminal/language/message.ts';

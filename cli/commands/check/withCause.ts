@@ -1,5 +1,5 @@
 /** Adds to the first failure of a story what it needs, and the bugs to accept. */
-import type { Scenario } from '../../../api/index.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { bugTexts } from '../../output/report/inquiry.ts';
 import type { Judged } from '../../output/report/record.ts';
 import { judgeAlone } from '../../../scenarios/run/judge.ts';

@@ -1,13 +1,9 @@
 /** `zablab check-history`: checks a history of clients against the guarantees of ZooKeeper. */
 import { basename } from 'node:path';
-import {
-  checkHistory,
-  type Finding,
-  type HistoryOperation,
-  type HistoryReport,
-  readHistory,
-} from '../../../api/index.ts';
-import { INITIAL, SEQUENCE } from '../../../clients/history/operation.ts';
+import { checkHistory, type HistoryReport } from '../../../clients/history/checkHistory.ts';
+import type { Finding } from '../../../clients/history/guarantees.ts';
+import { readHistory } from '../../../clients/history/readHistory.ts';
+import { INITIAL, type Operation as HistoryOperation, SEQUENCE } from '../../../clients/history/operation.ts';
 import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { finding } from '../../output/strict.ts';
 import { type Context, printJson } from '../../terminal/context.ts';

@@ -1,6 +1,6 @@
 /** Texts that only `zablab check-history` prints. */
-import { count, type Guarantee, type Reason } from '../../../api/index.ts';
-import type { Gap } from '../../../clients/history/guarantees.ts';
+import { count } from '../../../scenarios/text/format.ts';
+import type { Gap, Guarantee, Reason } from '../../../clients/history/guarantees.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
 

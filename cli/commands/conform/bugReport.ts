@@ -1,6 +1,7 @@
 /** The page that `--out` writes beside the logs, for a reader who does not have zablab. */
 import { inHex } from '../../../apps/conform/lockstep/packets.ts';
-import { moment, say } from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
+import { moment } from '../../../scenarios/text/format.ts';
 import { zxidAsHex } from '../../../model/index.ts';
 import { withZxidsAs } from '../../../scenarios/text/narration/words.ts';
 import type { ZooKeeper } from '../../real/installation.ts';

@@ -5,7 +5,9 @@ import { zxid } from '../../../scenarios/text/narration/words.ts';
 import type { Wait } from '../../../apps/conform/lockstep/races.ts';
 import type { Obstacle } from '../../../scenarios/run/real/obstacles.ts';
 import { realInEnglish } from '../../../search/damage/realWords.ts';
-import { count, duration, list, moment, propertyName, say } from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
+import { count, duration, list, moment } from '../../../scenarios/text/format.ts';
+import { propertyName } from '../../../scenarios/text/property.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/realTexts.ts';
 

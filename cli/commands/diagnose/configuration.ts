@@ -14,15 +14,9 @@ import { isOfLostData, type Risk, risksOf } from '../../../apps/diagnose/configu
 import { configurationText } from '../../../apps/diagnose/configuration/texts.ts';
 import type { FaultOutcome } from '../../../apps/diagnose/remedies/commonFaults.ts';
 import type { Measured } from '../../../apps/diagnose/remedies/measure.ts';
-import {
-  type Account,
-  badIn,
-  missedIn,
-  type Scenario,
-  remarkText,
-  say,
-  together,
-} from '../../../api/index.ts';
+import { remarkText, say } from '../../../api/message.ts';
+import { type Account, badIn, missedIn, together } from '../../../scenarios/run/account/account.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { standInWarnings } from '../../../scenarios/story/resolve/standIns.ts';
 import { roughly } from '../../../scenarios/text/commonFaults.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';

@@ -1,5 +1,6 @@
 /** `zablab diagnose`: what went wrong, why, and what to do; from a story, configuration files, logs or data directories. */
-import { type Account, resolveScenario } from '../../../api/index.ts';
+import { resolveScenario } from '../../../api/runs.ts';
+import type { Account } from '../../../scenarios/run/account/account.ts';
 import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';

@@ -13,7 +13,8 @@ import {
   startsOf,
   type StoppedEnsemble,
 } from '../../../apps/diagnose/disks/starts.ts';
-import { type Account, applySettings, verdictOf } from '../../../api/index.ts';
+import { type Account, verdictOf } from '../../../scenarios/run/account/account.ts';
+import { applySettings } from '../../../scenarios/story/settings.ts';
 import { readDataDirectory } from '../../files/databaseFiles.ts';
 import type { DataDirectory } from '../../files/dataDirectory.ts';
 import { printScreen } from '../../output/diagnosis.ts';

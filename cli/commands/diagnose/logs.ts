@@ -7,7 +7,8 @@ import { type LogReport, reportOf } from '../../../apps/diagnose/logs/report.ts'
 import type { Statement } from '../../../apps/diagnose/logs/statement.ts';
 import { isoTime } from '../../../apps/diagnose/logs/time.ts';
 import { type KnownSettings, type Timeline, timelineOf } from '../../../apps/diagnose/logs/timeline.ts';
-import type { Account, Scenario } from '../../../api/index.ts';
+import type { Account } from '../../../scenarios/run/account/account.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { printScreen } from '../../output/diagnosis.ts';
 import { findAdvice } from '../../output/remedy.ts';
 import { finding } from '../../output/strict.ts';

@@ -3,13 +3,10 @@
  * again.
  */
 import { comparableRow } from '../../../scenarios/run/comparableRow.ts';
-import {
-  checkScenario,
-  type Expectation,
-  type ResolvedScenario,
-  ScenarioError,
-  type ZabRun,
-} from '../../../api/index.ts';
+import type { ZabRun } from '../../../scenarios/run/runWith.ts';
+import type { Expectation, ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
+import { checkScenario } from '../../../scenarios/story/shape/checkScenario.ts';
+import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import type { ZabProcess, ZabVocabulary } from '../../../model/index.ts';
 import { Recording, type TraceRow } from '../../../sim/index.ts';
 import { diffCommand } from './declaration.ts';

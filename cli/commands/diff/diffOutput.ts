@@ -1,7 +1,9 @@
 /**
  * The output of `zablab diff`: the two runs, the first event that differs, and the fields that differ after
  */
-import { beginNarration, moment, narrate, tell } from '../../../api/index.ts';
+import { beginNarration, narrate } from '../../../scenarios/run/narration/narrate.ts';
+import { tell } from '../../../scenarios/run/narration/tell.ts';
+import { moment } from '../../../scenarios/text/format.ts';
 import type { FieldDifference, RunDifference, TraceRow } from '../../../sim/index.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';

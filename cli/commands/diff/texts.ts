@@ -1,5 +1,5 @@
 /** Texts that only `zablab diff` prints. */
-import { count, grouped } from '../../../api/index.ts';
+import { count, grouped } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
 

@@ -1,5 +1,5 @@
 /** Why each leader of a run won its election, as rows of a table and as JSON. */
-import { moment } from '../../../api/index.ts';
+import { moment } from '../../../scenarios/text/format.ts';
 import { UNWATCHED } from '../../../scenarios/run/checkingOnly.ts';
 import { victoriesOf } from '../../../search/explain/victories.ts';
 import type { PreparedRun } from '../../stories/prepareRun.ts';

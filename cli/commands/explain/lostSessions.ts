@@ -1,5 +1,6 @@
 /** Prints why clients of a recorded run lost their sessions. */
-import { type LossReason, type LostSession, moment } from '../../../api/index.ts';
+import { moment } from '../../../scenarios/text/format.ts';
+import type { LossReason, LostSession } from '../../../search/explain/lostSessions.ts';
 import type { Context } from '../../terminal/context.ts';
 import { outputLines } from '../../output/outputLine.ts';
 import type { Paint } from '../../terminal/paint.ts';

@@ -1,5 +1,5 @@
 /** Texts that only `zablab explain` prints. */
-import { duration } from '../../../api/index.ts';
+import { duration } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
 

@@ -1,22 +1,15 @@
 /** `zablab explore`: every order of what can happen from the end of a story on, within a bound. */
 import { setImmediate } from 'node:timers/promises';
-import {
-  type Account,
-  badIn,
-  type Bound,
-  boundNames,
-  capsuleOf,
-  Exploration,
-  EXPLORED_MAX,
-  knownBugBehind,
-  missedIn,
-  remarkText,
-  resolveScenario,
-  type Scenario,
-  ScenarioError,
-  verdictOf,
-  writeCapsule,
-} from '../../../api/index.ts';
+import { capsuleOf } from '../../../api/library.ts';
+import { remarkText } from '../../../api/message.ts';
+import { resolveScenario } from '../../../api/runs.ts';
+import { type Account, badIn, missedIn, verdictOf } from '../../../scenarios/run/account/account.ts';
+import { knownBugBehind } from '../../../scenarios/run/knownBug.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
+import { writeCapsule } from '../../../search/capsule/write.ts';
+import { type Bound, BOUND_MAX as EXPLORED_MAX, boundNames } from '../../../search/explore/bound.ts';
+import { Exploration } from '../../../search/explore/explore.ts';
 import { storyToPaste } from '../../../search/shrink/storyToPaste.ts';
 import { tuneEngine } from '../../terminal/engineSettings.ts';
 import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';

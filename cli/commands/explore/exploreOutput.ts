@@ -1,18 +1,17 @@
 /** What `zablab explore` prints. */
+import { remarkText } from '../../../api/message.ts';
 import {
   type Account,
   badIn,
   missedIn,
   type Remark,
-  remarkText,
   verdictOf,
-  type Bound,
-  boundNames,
-  type CountedVerdict,
-  duration,
-  type Found,
-  type KnownBug,
-} from '../../../api/index.ts';
+} from '../../../scenarios/run/account/account.ts';
+import type { CountedVerdict } from '../../../scenarios/run/propertyResults.ts';
+import type { KnownBug } from '../../../scenarios/run/runResult.ts';
+import { duration } from '../../../scenarios/text/format.ts';
+import { type Bound, boundNames } from '../../../search/explore/bound.ts';
+import type { Found } from '../../../search/explore/search.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { commandLines } from '../../output/report/text.ts';

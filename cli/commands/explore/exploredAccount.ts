@@ -1,5 +1,7 @@
 /** The account of a search through every order: that of the story up to its beginning, and what the search has seen. */
-import { type Account, type Entry, resolveScenario, type Scenario } from '../../../api/index.ts';
+import { resolveScenario } from '../../../api/runs.ts';
+import type { Account, Entry } from '../../../scenarios/run/account/account.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { failureEntry, PROPERTIES_JUDGED } from '../../../scenarios/run/account/accountOf.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { type Miss, WAITING } from '../../../scenarios/text/account.ts';

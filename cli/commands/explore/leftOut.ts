@@ -1,17 +1,13 @@
 /** What a search through every order has not tried or not checked, even if it is complete. */
 import { properties } from '../../../model/index.ts';
-import {
-  type Bound,
-  boundNames,
-  byResult,
-  duration,
-  type Exploration,
-  list,
-  propertyName,
-  resolveScenario,
-  say,
-  type Scenario,
-} from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
+import { resolveScenario } from '../../../api/runs.ts';
+import { byResult } from '../../../scenarios/run/propertyResults.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { duration, list } from '../../../scenarios/text/format.ts';
+import { propertyName } from '../../../scenarios/text/property.ts';
+import { type Bound, boundNames } from '../../../search/explore/bound.ts';
+import type { Exploration } from '../../../search/explore/explore.ts';
 import { WRITTEN_PATH } from '../../../search/explore/moves.ts';
 import { endEarly } from '../../../scenarios/story/resolve/endEarly.ts';
 import type { Context } from '../../terminal/context.ts';

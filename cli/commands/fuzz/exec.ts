@@ -1,6 +1,6 @@
 /** `zablab fuzz --exec`: runs a command of the user with each single fault at each of its requests. */
 import { performance } from 'node:perf_hooks';
-import { badIn } from '../../../api/index.ts';
+import { badIn } from '../../../scenarios/run/account/account.ts';
 import { distinct, type Site, sitesOf } from '../../../search/exec/sites.ts';
 import { drawCombination, type FaultKind, kindOfStep, singleFaults } from '../../../search/exec/sweep.ts';
 import { listNotes } from '../../output/report/markdown.ts';

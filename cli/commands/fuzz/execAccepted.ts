@@ -1,6 +1,7 @@
 /** Reads the file of `--accept`. */
 import { operations } from '../../../model/client/faults/clientFault.ts';
-import { type Path, ScenarioError, suggest } from '../../../api/index.ts';
+import { type Path, ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
+import { suggest } from '../../../scenarios/text/suggest.ts';
 import {
   ACCEPTED_VERSION,
   type AcceptedEntry,

@@ -1,5 +1,5 @@
 /** Texts about the file of `--accept`. */
-import { count } from '../../../api/index.ts';
+import { count } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/execAcceptedTexts.ts';
 

@@ -1,6 +1,7 @@
 /** The account of `fuzz --exec`: what was asked of the command and of the servers, and what happened to it in any run. */
 import { isUnder, pathsOf } from '../../../model/client/faults/requestPattern.ts';
-import { type Account, type Entry, type Remark, resolveScenario, together } from '../../../api/index.ts';
+import { resolveScenario } from '../../../api/runs.ts';
+import { type Account, type Entry, type Remark, together } from '../../../scenarios/run/account/account.ts';
 import { USE } from '../../../clients/host/judge.ts';
 import { INTERRUPTED } from '../../output/report/record.ts';
 import { clientsIn, type CommandRun, requestsIn } from '../../search/exec/commandRun.ts';

@@ -1,6 +1,7 @@
 /** What `fuzz --exec` has found as the record that all reports are written from, and the fields of its own in JSON. */
 import { withHiddenNamed } from '../../../scenarios/text/hiddenCharacters.ts';
-import { type Account, resolveScenario } from '../../../api/index.ts';
+import { resolveScenario } from '../../../api/runs.ts';
+import type { Account } from '../../../scenarios/run/account/account.ts';
 import { holdingsBlocks } from '../../output/holdings.ts';
 import { type FailureRecord, type Judged, judged, type Note } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';

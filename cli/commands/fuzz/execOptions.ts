@@ -1,15 +1,12 @@
 /** Checks the options of `zablab fuzz --exec`. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import {
-  type AuthoredStep,
-  type Path,
-  type Position,
-  readIntervention,
-  type Scenario,
-  suggest,
-  withInterventions,
-} from '../../../api/index.ts';
+import { withInterventions } from '../../../api/library.ts';
+import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { readIntervention } from '../../../scenarios/story/intervention/readIntervention.ts';
+import type { Path, Position } from '../../../scenarios/text/mistakes/scenarioError.ts';
+import { suggest } from '../../../scenarios/text/suggest.ts';
 import type { ClientAccess } from '../../../scenarios/story/inputs/clientAccess.ts';
 import type { AcceptedEntry } from '../../../search/exec/accepted.ts';
 import type { SiteLimits } from '../../../search/exec/sites.ts';

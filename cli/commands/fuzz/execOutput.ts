@@ -1,5 +1,5 @@
 /** The lines that `fuzz --exec` prints. */
-import { resolveScenario } from '../../../api/index.ts';
+import { resolveScenario } from '../../../api/runs.ts';
 import { errorsIn } from '../../../search/exec/errorMessage.ts';
 import type { Judged } from '../../output/report/record.ts';
 import { failureLines, type Layout, layoutOf, missedLines } from '../../output/report/text.ts';

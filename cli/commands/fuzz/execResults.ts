@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Language } from '../../../api/index.ts';
+import type { Language } from '../../../scenarios/text/language.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import { openOutput, type OutputFile } from '../../files/files.ts';
 import type { Judged } from '../../output/report/record.ts';

@@ -1,8 +1,7 @@
 /** Texts of `zablab fuzz --exec`. */
-import { count } from '../../../api/index.ts';
 import type { WriteOutcome } from '../../../scenarios/run/requestLog.ts';
 import { type FaultKind, shownFault } from '../../../search/exec/sweep.ts';
-import { ordinal } from '../../../scenarios/text/format.ts';
+import { count, ordinal } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/execTexts.ts';
 

@@ -1,14 +1,12 @@
 /** `zablab fuzz`: runs many random stories, and reports each failure as a short story. */
-import {
-  badIn,
-  describeSwarm,
-  type Language,
-  type Path,
-  resolveScenario,
-  say,
-  seedOfCase,
-  tellWarning,
-} from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
+import { resolveScenario } from '../../../api/runs.ts';
+import { badIn } from '../../../scenarios/run/account/account.ts';
+import type { Language } from '../../../scenarios/text/language.ts';
+import type { Path } from '../../../scenarios/text/mistakes/scenarioError.ts';
+import { tellWarning } from '../../../scenarios/text/mistakes/tellError.ts';
+import { describeSwarm } from '../../../search/fuzz/describeSwarm.ts';
+import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { requireNoOtherContent } from '../../files/outputKinds.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';

@@ -1,6 +1,8 @@
 /** The fields that only the document of `fuzz --json` has. */
 import type { FaultLimits } from '../../../search/faultLimits.ts';
-import { type Language, say, seedOfCase } from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
+import type { Language } from '../../../scenarios/text/language.ts';
+import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
 import { explanationEntry } from '../../output/report/json.ts';
 import type { FailureReport } from '../../search/failureReport.ts';
 import { byCounter, probeNames } from '../../../search/tally.ts';

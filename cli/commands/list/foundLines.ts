@@ -1,5 +1,6 @@
 /** What `zablab list WORDS` prints: the best matches on one screen, and commands to try. */
-import { type Story, textIn } from '../../../api/index.ts';
+import type { Story } from '../../../scenarios/story/builtIn/story.ts';
+import { textIn } from '../../../scenarios/text/language.ts';
 import type { Context } from '../../terminal/context.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { padEnd, widthOf, wrap } from '../../terminal/width.ts';

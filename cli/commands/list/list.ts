@@ -1,5 +1,8 @@
 /** `zablab list`: prints the built-in stories, or those that match some words. */
-import { bugStories, stories, type Story, type StoryGroup, suggest, textIn } from '../../../api/index.ts';
+import { bugStories, stories } from '../../../scenarios/story/builtIn/stories.ts';
+import type { Story, StoryGroup } from '../../../scenarios/story/builtIn/story.ts';
+import { textIn } from '../../../scenarios/text/language.ts';
+import { suggest } from '../../../scenarios/text/suggest.ts';
 import { fixText, issueText } from '../../../scenarios/text/bugs.ts';
 import { groupBy } from '../../../sim/data/groupBy.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';

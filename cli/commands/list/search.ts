@@ -1,5 +1,6 @@
 /** Finds the stories, verbs and bugs that some words are about, in the texts of both languages. */
-import { bugStories, stories, type Story } from '../../../api/index.ts';
+import { bugStories, stories } from '../../../scenarios/story/builtIn/stories.ts';
+import type { Story } from '../../../scenarios/story/builtIn/story.ts';
 import { originOf } from '../../../model/bugs/affected.ts';
 import { bugsLeftOutOf } from '../../../model/bugs/differences.ts';
 import { origins } from '../../../model/bugs/histories.ts';

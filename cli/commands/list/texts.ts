@@ -1,5 +1,5 @@
 /** Texts that only `zablab list` prints. */
-import type { Language } from '../../../api/index.ts';
+import type { Language } from '../../../scenarios/text/language.ts';
 import { originOf } from '../../../model/bugs/affected.ts';
 import { type UnmodelledBug, unmodelledBugs } from '../../../model/bugs/unmodelled.ts';
 import { fixedHistoryText, fixText, mistakeOf } from '../../../scenarios/text/bugs.ts';

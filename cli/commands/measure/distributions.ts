@@ -2,7 +2,7 @@
  * Times of many runs as a picture: one band for each kind of outage. The first setting is drawn above the line of a band and the second
  * below it, so that both can be compared. The scale is logarithmic.
  */
-import { duration } from '../../../api/index.ts';
+import { duration } from '../../../scenarios/text/format.ts';
 import { columnOf, countsOf, scaleOf } from '../../terminal/histogram.ts';
 import { element, escapeMarkup, label } from '../../output/svg.ts';
 

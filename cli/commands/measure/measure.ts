@@ -1,20 +1,18 @@
 /** `zablab measure`: how long an ensemble takes no writes after each kind of fault, with one setting or beside another. */
 import { setImmediate } from 'node:timers/promises';
+import { resolveScenario } from '../../../api/runs.ts';
+import { distributionOf } from '../../../apps/diagnose/measure/distribution.ts';
 import {
-  applySettings,
-  distributionOf,
-  duration,
   type MeasuredEnsemble,
-  moment,
   type OutageSample,
-  readTimeFrom,
-  resolveScenario,
   type Sampled,
   sampleOutages,
-  type Scenario,
-  type Situation,
-  situations,
-} from '../../../api/index.ts';
+} from '../../../apps/diagnose/measure/sampleOutages.ts';
+import { type Situation, situations } from '../../../apps/diagnose/measure/situations.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { applySettings } from '../../../scenarios/story/settings.ts';
+import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
+import { duration, moment } from '../../../scenarios/text/format.ts';
 import {
   type Account,
   badIn,

@@ -1,12 +1,9 @@
 /** The outages of many runs as a table, each row with a picture of its times. */
-import {
-  distributionOf,
-  moment,
-  type ResolvedScenario,
-  type Sampled,
-  type Situation,
-  situations,
-} from '../../../api/index.ts';
+import { distributionOf } from '../../../apps/diagnose/measure/distribution.ts';
+import type { Sampled } from '../../../apps/diagnose/measure/sampleOutages.ts';
+import { type Situation, situations } from '../../../apps/diagnose/measure/situations.ts';
+import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
+import { moment } from '../../../scenarios/text/format.ts';
 import { ensembleText } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
 import { axis, histogram, scaleOf } from '../../terminal/histogram.ts';

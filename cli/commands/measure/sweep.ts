@@ -1,6 +1,12 @@
 /** The rows of `measure --set`: each value of a setting, with each value of the other settings. */
-import { applySettings, type MeasuredEnsemble, type Scenario } from '../../../api/index.ts';
-import { isListSetting, parseSetting, settingNamed } from '../../../scenarios/story/settings.ts';
+import type { MeasuredEnsemble } from '../../../apps/diagnose/measure/sampleOutages.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import {
+  applySettings,
+  isListSetting,
+  parseSetting,
+  settingNamed,
+} from '../../../scenarios/story/settings.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { measureMessage } from './texts.ts';
 import { ifPossible } from '../../../sim/data/thrown.ts';

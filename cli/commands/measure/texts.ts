@@ -1,5 +1,5 @@
 /** Texts that only `zablab measure` prints. */
-import { count } from '../../../api/index.ts';
+import { count } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
 

@@ -1,16 +1,12 @@
 /** `zablab replay`: runs a recorded failure again. */
 import { existsSync } from 'node:fs';
 import { basename, extname, resolve } from 'node:path';
-import {
-  type Capsule,
-  decisionLine,
-  duration,
-  type KnownBug,
-  moment,
-  type RecordedDecision,
-  type Replay,
-  replayCapsule,
-} from '../../../api/index.ts';
+import { replayCapsule } from '../../../api/library.ts';
+import type { KnownBug } from '../../../scenarios/run/runResult.ts';
+import { duration, moment } from '../../../scenarios/text/format.ts';
+import type { Capsule, RecordedDecision } from '../../../search/capsule/capsule.ts';
+import { decisionLine } from '../../../search/capsule/lines.ts';
+import type { Replay } from '../../../search/capsule/replay.ts';
 import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { EXIT, inputErrorLine, InternalError } from '../../terminal/errors.ts';

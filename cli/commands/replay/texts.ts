@@ -1,5 +1,5 @@
 /** Texts that only `zablab replay` prints. */
-import { grouped } from '../../../api/index.ts';
+import { grouped } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
 

@@ -1,6 +1,7 @@
 /** The results of campaigns as one HTML file: what was found, how much is left to find, and how fast it went. */
 import { argumentTexts } from '../../output/report/argument.ts';
-import { grouped, moment, say } from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
+import { grouped, moment } from '../../../scenarios/text/format.ts';
 import { bugText, EVIDENCE_CSS, evidenceView } from '../../../search/damage/damageView.ts';
 import type { StoredDamage } from '../../search/resultLines.ts';
 import type { Context } from '../../terminal/context.ts';

@@ -1,5 +1,5 @@
 /** What the results of one or several machines say together. */
-import { type Account, badIn, missedIn, together } from '../../../api/index.ts';
+import { type Account, badIn, missedIn, together } from '../../../scenarios/run/account/account.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { harmNames } from '../../../scenarios/run/harm/harm.ts';
 import type { OverlapTally } from '../../../search/overlap/tally.ts';

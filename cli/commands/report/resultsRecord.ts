@@ -1,5 +1,5 @@
 /** The record of the results of campaigns. */
-import { badIn, type Remark } from '../../../api/index.ts';
+import { badIn, type Remark } from '../../../scenarios/run/account/account.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { type FailureRecord, type Judged, judged, runRemark } from '../../output/report/record.ts';
 import { recordMessage } from '../../output/report/texts.ts';

@@ -1,5 +1,5 @@
 /** Texts that only `zablab report` prints. */
-import { count, grouped, list } from '../../../api/index.ts';
+import { count, grouped, list } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import type { Coverage } from './coverage.ts';
 import { chinese } from './zh-CN/texts.ts';

@@ -1,5 +1,7 @@
 /** What a long run has harmed. The search for its bug runs the story many times, so `run` says this first. */
-import { breachesOf, type ResolvedScenario, type RunResult } from '../../../api/index.ts';
+import { breachesOf } from '../../../scenarios/run/failure.ts';
+import type { RunResult } from '../../../scenarios/run/runResult.ts';
+import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
 import { byResult } from '../../../scenarios/run/propertyResults.ts';
 import { allHarmsOf, harmText } from '../../../search/damage/inquiry.ts';
 import { EVENTS_MAX } from '../../../search/damage/mistake.ts';

@@ -1,6 +1,8 @@
 /** Which servers of a run did not serve, and whether the run has ended too early to say for how long. */
-import { duration, type LateServer, type RunResult, type ZabRun } from '../../../api/index.ts';
-import { waitsOf } from '../../../scenarios/run/outages/lateServers.ts';
+import type { RunResult } from '../../../scenarios/run/runResult.ts';
+import type { ZabRun } from '../../../scenarios/run/runWith.ts';
+import { duration } from '../../../scenarios/text/format.ts';
+import { type LateServer, waitsOf } from '../../../scenarios/run/outages/lateServers.ts';
 import { outagesOf } from '../../../scenarios/run/outages/outages.ts';
 import { endAheadOf } from '../../../scenarios/run/steadyEnd.ts';
 import { type Changes, keyAndValue, wordsOf } from '../../files/changes.ts';

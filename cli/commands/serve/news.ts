@@ -1,5 +1,6 @@
 /** What `serve` reports on standard error. A test often leaves that unread, which must neither fill the memory nor keep the process alive. */
-import { type Account, badIn, missedIn, remarkText, say, verdictOf } from '../../../api/index.ts';
+import { remarkText, say } from '../../../api/message.ts';
+import { type Account, badIn, missedIn, verdictOf } from '../../../scenarios/run/account/account.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import { unfiredLine } from '../../live/serve/answerVerb.ts';
 import type { ServerNews } from '../../live/serve/ensembleServer.ts';

@@ -2,7 +2,7 @@
 import type { Server as HttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Readable } from 'node:stream';
-import { ScenarioError } from '../../../api/index.ts';
+import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { failedOrUnchecked } from '../../../clients/host/judge.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';

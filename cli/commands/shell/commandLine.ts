@@ -1,5 +1,6 @@
 /** One line after the other: zkCli's commands, and beside them the verbs of the laboratory. */
-import { ScenarioError, suggest } from '../../../api/index.ts';
+import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
+import { suggest } from '../../../scenarios/text/suggest.ts';
 import {
   formsIn,
   namesOf,

@@ -1,6 +1,6 @@
 /** `zablab shell`: the commands of zkCli, to simulated servers or to real ones. */
 import type { Readable } from 'node:stream';
-import type { ResolvedScenario } from '../../../api/index.ts';
+import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
 import { Host } from '../../../clients/host/host.ts';
 import { failedOrUnchecked } from '../../../clients/host/judge.ts';
 import { withSpare } from '../../../apps/serve/members.ts';

@@ -1,13 +1,10 @@
 /** `zablab shrink`: makes a failing story as short as possible. */
 import { basename, dirname, extname } from 'node:path';
-import {
-  capsuleOf,
-  beginRun,
-  resolveScenario,
-  type Scenario,
-  type Shrunk,
-  writeCapsule,
-} from '../../../api/index.ts';
+import { capsuleOf } from '../../../api/library.ts';
+import { beginRun, resolveScenario } from '../../../api/runs.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { writeCapsule } from '../../../search/capsule/write.ts';
+import type { Shrunk } from '../../../search/shrink/shrink.ts';
 import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { type BrokenRun, brokenRunOf } from '../../../search/damage/brokenRun.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';

@@ -1,5 +1,5 @@
 /** Which failure a test is looking for. */
-import { playStory, resolveScenario } from '../../../api/index.ts';
+import { playStory, resolveScenario } from '../../../api/runs.ts';
 import { badIn } from '../../../scenarios/run/account/account.ts';
 import type { EnsembleView } from '../../../scenarios/run/ensembleView.ts';
 import { EXPECTED, type Failure } from '../../../scenarios/run/failure.ts';

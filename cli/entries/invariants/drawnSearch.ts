@@ -1,7 +1,9 @@
 /** A search whose stories fast-check draws and shrinks. */
 import { createHash } from 'node:crypto';
 import type * as fc from 'fast-check';
-import { playStory, resolveScenario, type Scenario, tellWarning } from '../../../api/index.ts';
+import { playStory, resolveScenario } from '../../../api/runs.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { tellWarning } from '../../../scenarios/text/mistakes/tellError.ts';
 import { type Account, verdictOf } from '../../../scenarios/run/account/account.ts';
 import { stated } from '../../../scenarios/run/claims/stated.ts';
 import type { Calling } from '../../../scenarios/run/claims/calls.ts';

@@ -1,5 +1,7 @@
 /** An invariant as a test: it passes if the account of its search does, and otherwise reports the shortest failing run. */
-import { resolveScenario, tellWarning, writeSteps } from '../../../api/index.ts';
+import { resolveScenario } from '../../../api/runs.ts';
+import { writeSteps } from '../../../scenarios/story/syntax/writeStory.ts';
+import { tellWarning } from '../../../scenarios/text/mistakes/tellError.ts';
 import { type Account, type Entry, together, verdictOf } from '../../../scenarios/run/account/account.ts';
 import { ADDED_MISSED } from '../../../scenarios/run/account/steps.ts';
 import { isLate } from '../../../scenarios/run/failure.ts';

@@ -1,5 +1,8 @@
 /** What a test prints when it has not passed: the record of the commands, with the files that it saves. */
-import { capsuleToLink, moment, remarkText, writeCapsule } from '../../../api/index.ts';
+import { remarkText } from '../../../api/message.ts';
+import { moment } from '../../../scenarios/text/format.ts';
+import { capsuleToLink } from '../../../search/capsule/link.ts';
+import { writeCapsule } from '../../../search/capsule/write.ts';
 import type { Account } from '../../../scenarios/run/account/account.ts';
 import { warningTexts } from '../../../scenarios/run/account/remarkText.ts';
 import { type Failure, isOwn } from '../../../scenarios/run/failure.ts';

@@ -1,5 +1,5 @@
 /** The subject of the search of a test: an invariant over a story, or a program. */
-import type { Scenario } from '../../../api/index.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { type Drawn, numberIn, type Subject } from '../../../search/subject.ts';
 import { InvariantSubject } from '../../../search/subjects/invariants.ts';
 import { placesInFile } from '../../live/programs/places.ts';

@@ -1,6 +1,6 @@
 /** Runs a program in Node. */
 import { setImmediate } from 'node:timers';
-import type { Scenario } from '../../../api/index.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import {
   type Main,
   type Played,

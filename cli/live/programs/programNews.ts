@@ -1,5 +1,6 @@
 /** Prints what a program says, and what happens to its clients and servers. */
-import { moment, say } from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
+import { moment } from '../../../scenarios/text/format.ts';
 import { unfiredLine } from '../serve/answerVerb.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { ProgramNews } from '../../../clients/program/programClient.ts';

@@ -1,5 +1,7 @@
 /** How a run of a user's program ended, as plain data and as text. */
-import { type Language, moment, type Remark } from '../../../api/index.ts';
+import type { Remark } from '../../../scenarios/run/account/account.ts';
+import { moment } from '../../../scenarios/text/format.ts';
+import type { Language } from '../../../scenarios/text/language.ts';
 import type { JudgedRun } from '../../../search/programs/programSubject.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import { tell } from '../../terminal/language/message.ts';

@@ -1,6 +1,7 @@
 /** Verbs with their answers, errors included. */
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
-import { type Language, tellError, tellWarning } from '../../../api/index.ts';
+import type { Language } from '../../../scenarios/text/language.ts';
+import { tellError, tellWarning } from '../../../scenarios/text/mistakes/tellError.ts';
 import type { Host } from '../../../clients/host/host.ts';
 import { correctionAtPrompt } from '../../../scenarios/story/intervention/corrections.ts';
 import { withAdvice } from '../../terminal/errors.ts';

@@ -2,7 +2,7 @@
 import { fstatSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
-import type { Language } from '../../../api/index.ts';
+import type { Language } from '../../../scenarios/text/language.ts';
 import type { Io } from '../../terminal/io.ts';
 import { type VerbAnswer, verbErrorText } from './answerVerb.ts';
 import type { EnsembleServer } from './ensembleServer.ts';

@@ -1,7 +1,8 @@
 /** The TCP transport of a host: one port for each simulated server, for real clients and four-letter words. */
 import type { Socket } from 'node:net';
 import { lineOf } from '../../../model/index.ts';
-import type { Account, Scenario } from '../../../api/index.ts';
+import type { Account } from '../../../scenarios/run/account/account.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { answerWord } from '../../../apps/serve/fourLetterWords/answer.ts';
 import { isFourLetterWord, refusalOfWord } from '../../../apps/serve/fourLetterWords/words.ts';
 import type { ClientAccess } from '../../../scenarios/story/inputs/clientAccess.ts';

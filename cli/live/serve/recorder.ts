@@ -2,7 +2,7 @@
  * Writes what clients and tests do to a file, from which the run can be repeated. Each line is written before its input takes effect, so that
  * after a crash the recording contains the input that caused it.
  */
-import type { Scenario } from '../../../api/index.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import {
   authoredInput,
   type InputPlace,

@@ -1,5 +1,6 @@
 /** Servers that begin stopped. Their ports are chosen, and closed until `start`. */
-import { applySettings, type Scenario } from '../../../api/index.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { applySettings } from '../../../scenarios/story/settings.ts';
 import { listServers } from '../../../scenarios/story/resolve/listServers.ts';
 import { requireServer } from '../../../scenarios/story/resolve/servers.ts';
 

@@ -1,6 +1,6 @@
 /** The causes of a failure, as the terminal prints them. */
 import { listCauses, type ToldCause } from '../../../search/damage/causes.ts';
-import { moment } from '../../../api/index.ts';
+import { moment } from '../../../scenarios/text/format.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { unbroken } from '../../terminal/width.ts';

@@ -1,6 +1,9 @@
 /** The record as JSON: the fields that the documents of all commands that check have in common. */
 import { acceptedIn, judgedRunsOf } from './judgedRuns.ts';
-import { type Language, moment, remarkText, say, tell } from '../../../api/index.ts';
+import { remarkText, say } from '../../../api/message.ts';
+import { tell } from '../../../scenarios/run/narration/tell.ts';
+import { moment } from '../../../scenarios/text/format.ts';
+import type { Language } from '../../../scenarios/text/language.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
 import { reportEntry } from './inquiry.ts';

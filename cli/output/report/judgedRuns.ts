@@ -1,5 +1,5 @@
 /** In how many runs of a search each claim and each expectation of the user was judged. */
-import { say } from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
 import { type Account, type Entry, isOwnClaim } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
 import { recordMessage } from './texts.ts';

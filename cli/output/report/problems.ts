@@ -1,6 +1,6 @@
 /** The record as a list of errors and warnings, as most formats want it. */
 import { relative, resolve, sep } from 'node:path';
-import type { Position } from '../../../api/index.ts';
+import type { Position } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { LINK_CHARACTERS_MAX } from '../../files/link.ts';
 import type { Context } from '../../terminal/context.ts';
 import { shellWords } from '../../terminal/oneLine.ts';

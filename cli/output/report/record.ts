@@ -20,7 +20,11 @@
 import type { Step } from '../../../search/argument/step.ts';
 import type { Inquiry } from '../../../search/damage/inquiry.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
-import type { Explanation, KnownBug, LocalText, Path, Position, Scenario } from '../../../api/index.ts';
+import type { KnownBug } from '../../../scenarios/run/runResult.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import type { LocalText } from '../../../scenarios/text/language.ts';
+import type { Path, Position } from '../../../scenarios/text/mistakes/scenarioError.ts';
+import type { Explanation } from '../../../search/explain/explain.ts';
 import {
   type Account,
   badIn,

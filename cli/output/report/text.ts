@@ -23,9 +23,9 @@ import {
 import { linkOf, placeOf } from './problems.ts';
 import { type About, type FailureRecord, type Judged, WAYS } from './record.ts';
 import { recordMessage } from './texts.ts';
-import { badIn, list } from '../../../api/index.ts';
+import { badIn } from '../../../scenarios/run/account/account.ts';
 import { LOCAL_PAGE } from '../../files/link.ts';
-import { moment } from '../../../scenarios/text/format.ts';
+import { list, moment } from '../../../scenarios/text/format.ts';
 import { hasBug, releasesFixing } from '../../../model/bugs/affected.ts';
 import { DEFAULT_RELEASE } from '../../../model/release.ts';
 import { shortBugText } from '../../../scenarios/text/bugs.ts';

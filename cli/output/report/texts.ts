@@ -1,6 +1,6 @@
 /** Texts of the reports. */
 import { LAST_CHECKED } from '../../../model/bugs/affected.ts';
-import { count, grouped, moment } from '../../../api/index.ts';
+import { count, grouped, moment } from '../../../scenarios/text/format.ts';
 import type { Wait } from '../../../scenarios/run/account/account.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import { messagesOf } from '../../terminal/language/message.ts';

@@ -1,4 +1,5 @@
-import { grouped, type Translation } from '../../../api/index.ts';
+import type { Translation } from '../../../scenarios/text/catalogue.ts';
+import { grouped } from '../../../scenarios/text/format.ts';
 import { zxidAsPair } from '../../../model/index.ts';
 import type { Beaten, Election } from '../../../scenarios/run/narration/elections.ts';
 import { inBoth, measure, names } from '../../../scenarios/text/narration/zh-CN/phrases.ts';

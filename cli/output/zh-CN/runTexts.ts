@@ -1,4 +1,5 @@
-import { grouped, list, type Translation } from '../../../api/index.ts';
+import type { Translation } from '../../../scenarios/text/catalogue.ts';
+import { grouped, list } from '../../../scenarios/text/format.ts';
 import type { english } from '../runTexts.ts';
 
 export const chinese: Translation<typeof english> = {

@@ -1,7 +1,7 @@
 import { CONFIG_PATH } from '../../../model/configuration/membership.ts';
-import { list, moment, type Translation } from '../../../api/index.ts';
+import type { Translation } from '../../../scenarios/text/catalogue.ts';
 import { memberIdsIn, type NewerWrite, type StaleRead } from '../../../scenarios/run/staleReads.ts';
-import { dataText } from '../../../scenarios/text/format.ts';
+import { dataText, list, moment } from '../../../scenarios/text/format.ts';
 import { unbroken } from '../../terminal/width.ts';
 import type { english } from '../staleReadTexts.ts';
 

@@ -1,6 +1,8 @@
 /** A module of the user, a client program or an invariant, as the rest of zablab uses it. All its code runs in supervised threads. */
 import { createHash } from 'node:crypto';
-import { applySettings, type Failure, type Scenario, type Shrunk } from '../../../api/index.ts';
+import type { Failure } from '../../../scenarios/run/failure.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { applySettings } from '../../../scenarios/story/settings.ts';
 import { splitStory } from '../../../clients/program/clientPauses.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { seedOfAllKinds } from '../../../search/programs/drawFaults.ts';
@@ -17,7 +19,7 @@ import { programStory, untilOf } from '../../live/programs/programStory.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { Description, InvariantRun, Printed } from './codeTask.ts';
 import { Stuck, Supervisor } from './supervisor.ts';
-import type { ShrinkOptions } from '../../../search/shrink/shrink.ts';
+import type { ShrinkOptions, Shrunk } from '../../../search/shrink/shrink.ts';
 import { shrinkInThread } from '../shrinking.ts';
 import { overCases } from '../../../search/subjects/cases.ts';
 import { accepting } from '../../../search/subjects/accepting.ts';

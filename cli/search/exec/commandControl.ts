@@ -1,7 +1,7 @@
 /** The address at which the fixtures of a command send their verbs. */
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { AuthoredStep } from '../../../api/index.ts';
+import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import { kindOfStep, msOf } from '../../../search/exec/sweep.ts';
 import { verdictLine } from '../../../apps/serve/verdictLine.ts';
 import type { Entry } from '../../../scenarios/run/account/account.ts';

@@ -1,5 +1,7 @@
 /** One run of a command, and the faults that happened in it. */
-import type { Account, AuthoredStep, Failure } from '../../../api/index.ts';
+import type { Account } from '../../../scenarios/run/account/account.ts';
+import type { Failure } from '../../../scenarios/run/failure.ts';
+import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import type { LoggedFault, LoggedRequest, RequestLog } from '../../../scenarios/run/requestLog.ts';
 import { type FaultKind, kindOfStep } from '../../../search/exec/sweep.ts';
 import type { RecordedRun } from '../../../search/programs/runRecorder.ts';

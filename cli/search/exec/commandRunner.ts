@@ -2,7 +2,8 @@
 import { performance } from 'node:perf_hooks';
 import { negotiatedTimeout } from '../../../model/server/sessions/connecting.ts';
 import { withSpare } from '../../../apps/serve/members.ts';
-import type { AuthoredStep, Scenario } from '../../../api/index.ts';
+import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import type { ClientAccess } from '../../../scenarios/story/inputs/clientAccess.ts';
 import { Host } from '../../../clients/host/host.ts';
 import { openSessions } from '../../../clients/host/sessionList.ts';

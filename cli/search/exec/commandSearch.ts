@@ -1,5 +1,6 @@
 /** A command as the subject of a search (docs/decisions/0035-commands-as-subjects.md). */
-import { type AuthoredStep, writeIntervention } from '../../../api/index.ts';
+import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
+import { writeIntervention } from '../../../scenarios/story/intervention/writeIntervention.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
 import { outcomeOf } from '../../../scenarios/run/requestLog.ts';
 import { controlsOf, type SingleFault } from '../../../search/exec/sweep.ts';

@@ -1,5 +1,6 @@
 /** How a run of a command has failed, and whether that counts. */
-import { type AuthoredStep, writeIntervention } from '../../../api/index.ts';
+import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
+import { writeIntervention } from '../../../scenarios/story/intervention/writeIntervention.ts';
 import {
   type AcceptedEntry,
   LOSSES,

@@ -1,5 +1,6 @@
 /** Groups the runs of a command that end alike, and keeps what the servers did in all of them. */
-import { type Account, type AuthoredStep, badIn, type Remark, together } from '../../../api/index.ts';
+import { type Account, badIn, type Remark, together } from '../../../scenarios/run/account/account.ts';
+import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import type { WriteOutcome } from '../../../scenarios/run/requestLog.ts';
 import { type AcceptedEntry, accepts, resultKinds, type Signature } from '../../../search/exec/accepted.ts';
 import { generalised } from '../../../search/exec/errorMessage.ts';

@@ -1,5 +1,6 @@
 /** Keeps what happens in each part of a run of a command. */
-import type { Account, AuthoredStep } from '../../../api/index.ts';
+import type { Account } from '../../../scenarios/run/account/account.ts';
+import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import { expectationsIn } from '../../../clients/host/expectationsIn.ts';
 import { Judge } from '../../../clients/host/judge.ts';
 import type { LiveEnsemble } from '../../../clients/host/liveEnsemble.ts';

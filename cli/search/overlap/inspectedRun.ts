@@ -1,16 +1,12 @@
 /** `--only` in a search for split brain: the overlaps of that run, and what clients saw meanwhile, narrated. */
-import {
-  beginNarration,
-  beginRun,
-  narrate,
-  type ResolvedScenario,
-  resolveScenario,
-  type Scenario,
-  ScenarioError,
-  seedOfCase,
-  storyToLink,
-  writeStory,
-} from '../../../api/index.ts';
+import { beginRun, resolveScenario } from '../../../api/runs.ts';
+import { beginNarration, narrate } from '../../../scenarios/run/narration/narrate.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { storyToLink } from '../../../scenarios/story/link/storyLink.ts';
+import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
+import { writeStory } from '../../../scenarios/story/syntax/writeStory.ts';
+import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
+import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
 import { clientLabel } from '../../../scenarios/run/narration/processes.ts';
 import { type Leaders, lengthOf } from '../../../search/overlap/leaders.ts';
 import type { Sighting } from '../../../search/overlap/sightings.ts';

@@ -1,5 +1,5 @@
 /** What a search says about split brain, and about leaders that overlap. */
-import { grouped, list, moment } from '../../../api/index.ts';
+import { grouped, list, moment } from '../../../scenarios/text/format.ts';
 import type { OverlapKind, SightingKind } from '../../../search/overlap/facts.ts';
 import { clientText } from '../../../scenarios/text/narration/party.ts';
 import { messagesOf } from '../../terminal/language/message.ts';

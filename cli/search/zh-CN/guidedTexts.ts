@@ -1,4 +1,5 @@
-import { duration, grouped, type Translation } from '../../../api/index.ts';
+import type { Translation } from '../../../scenarios/text/catalogue.ts';
+import { duration, grouped } from '../../../scenarios/text/format.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import type { english } from '../guidedTexts.ts';
 

@@ -1,5 +1,5 @@
 /** Texts of `fuzz`, `replay`, `explain` and `shrink`: English. */
-import { alternatives, count, grouped, list } from '../../../api/index.ts';
+import { alternatives, count, grouped, list } from '../../../scenarios/text/format.ts';
 import { propertyTitle } from '../../../model/properties/titles.ts';
 
 const meant = (suggestion: string | null, otherwise: string): string =>

@@ -1,5 +1,5 @@
 /** Texts about invariants in the tests of a team: English. */
-import { count } from '../../../api/index.ts';
+import { count } from '../../../scenarios/text/format.ts';
 
 /** `expected`: null for the claim of the test. */
 type Expected = { readonly runs: number; readonly expected: string | null };

@@ -1,6 +1,6 @@
 /** Messages of the command line: plain data until they are printed. */
-import type { Language, MessageOf, Translation } from '../../../api/index.ts';
-import type { Sentences } from '../../../scenarios/text/catalogue.ts';
+import type { Language } from '../../../scenarios/text/language.ts';
+import type { MessageOf, Sentences, Translation } from '../../../scenarios/text/catalogue.ts';
 import { sayInEach } from '../../../scenarios/text/translated.ts';
 import { chinese } from './zh-CN/all.ts';
 import { english } from './all.ts';

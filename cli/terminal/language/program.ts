@@ -1,5 +1,5 @@
 /** Texts about programs that `zablab run` runs: English. */
-import { count, grouped } from '../../../api/index.ts';
+import { count, grouped } from '../../../scenarios/text/format.ts';
 
 type SessionState = 'Disconnected' | 'SyncConnected' | 'ConnectedReadOnly' | 'Expired' | 'AuthFailed';
 

@@ -1,7 +1,8 @@
 /** Recordings from unknown sources: the first mistake is reported with line and column. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readRecording, ScenarioError, tellError } from '../../../api/index.ts';
+import { ScenarioError, tellError } from '../../../api/index.ts';
+import { readRecording } from '../../../apps/conform/recordings/readRecording.ts';
 import { emptyRaw, type RawRecording, rawOfKind } from './recordings.ts';
 
 /** @returns The mistake, or null. Other errors are thrown. */

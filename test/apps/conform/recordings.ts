@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { readRecording, type Recording } from '../../../api/index.ts';
+import { readRecording } from '../../../apps/conform/recordings/readRecording.ts';
+import type { Recording } from '../../../apps/conform/recordings/recording.ts';
 
 const electionsFile = join(import.meta.dirname, 'elections.ndjson.gz');
 

@@ -2,14 +2,9 @@
 import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { Trace } from '../../../sim/index.ts';
-import {
-  type AuthoredStep,
-  diagnose,
-  remedyText,
-  resolveScenario,
-  runScenario,
-  type Scenario,
-} from '../../../api/index.ts';
+import { type AuthoredStep, resolveScenario, runScenario, type Scenario } from '../../../api/index.ts';
+import { diagnose } from '../../../apps/diagnose/remedies/diagnose.ts';
+import { remedyText } from '../../../apps/diagnose/remedies/remedyText.ts';
 
 const server = fc.integer({ min: 1, max: 3 });
 const seconds = (min: number, max: number) => fc.integer({ min, max }).map((value) => `${value}s`);

@@ -1,12 +1,7 @@
 /** A leader whose voter has changed its mind: how long it waits for a quorum that does not come. */
 import { expect, it } from 'vitest';
-import {
-  type AuthoredServerList,
-  type RunResult,
-  resolveScenario,
-  runScenario,
-  type Scenario,
-} from '../../../api/index.ts';
+import { resolveScenario, type RunResult, runScenario, type Scenario } from '../../../api/index.ts';
+import type { AuthoredServerList } from '../../../scenarios/story/authored/authoredEnsemble.ts';
 
 /** 1, 2 and 3 elect 3; then 2 hears of 4 and votes for it, so 3 never has a quorum of followers. */
 const story = {

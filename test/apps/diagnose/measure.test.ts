@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { axis, histogram, scaleOf } from '../../../cli/terminal/histogram.ts';
-import { distributionOf } from '../../../api/index.ts';
+import { distributionOf } from '../../../apps/diagnose/measure/distribution.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
 interface Document {

@@ -4,13 +4,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { connectRequestFrame, requestFrame } from '../../../model/index.ts';
-import {
-  readRecorded,
-  resolveScenario,
-  runScenario,
-  type Scenario,
-  storyFromLink,
-} from '../../../api/index.ts';
+import { resolveScenario, runScenario, type Scenario } from '../../../api/index.ts';
+import { readRecorded } from '../../../clients/host/readRecorded.ts';
+import { storyFromLink } from '../../../scenarios/story/link/storyLink.ts';
 import { Host } from '../../../clients/host/host.ts';
 import { LiveEnsemble } from '../../../clients/host/liveEnsemble.ts';
 import { servingStory } from '../../../clients/host/servingStory.ts';

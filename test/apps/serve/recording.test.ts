@@ -6,14 +6,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../../cli/entries/serve.ts';
 import { openOutput } from '../../../cli/files/files.ts';
 import { Recorder } from '../../../cli/live/serve/recorder.ts';
-import {
-  lostSessions,
-  readRecorded,
-  resolveScenario,
-  runScenario,
-  ScenarioError,
-  tellError,
-} from '../../../api/index.ts';
+import { resolveScenario, runScenario, ScenarioError, tellError } from '../../../api/index.ts';
+import { readRecorded } from '../../../clients/host/readRecorded.ts';
+import { lostSessions } from '../../../search/explain/lostSessions.ts';
 import { anyone, TestClient } from './testClient.ts';
 import { withFullDisk } from '../../support/system.ts';
 

@@ -1,7 +1,7 @@
 /** What the order of all writes implies for reads, and what a history leaves open. */
 import { expect, it } from 'vitest';
 import { readHistory } from '../../../clients/history/readHistory.ts';
-import { checkHistory } from '../../../api/index.ts';
+import { checkHistory } from '../../../clients/history/checkHistory.ts';
 
 /** Each operation begins after the one before it. */
 function brokenBy(...operations: readonly object[]) {

@@ -1,5 +1,5 @@
 /** Tries every order of a few operations on a register. Slow and simple, to compare the search with. */
-import type { HistoryOperation } from '../../../api/index.ts';
+import type { Operation as HistoryOperation } from '../../../clients/history/operation.ts';
 
 export function hasOrder(operations: readonly HistoryOperation[], areReadsTimed: boolean): boolean {
   const follow = (value: string | null, left: readonly HistoryOperation[]): boolean =>

@@ -1,6 +1,7 @@
 /** Histories that are wrong on purpose: each breaks one guarantee. */
 import { describe, expect, it } from 'vitest';
-import { checkHistory, type HistoryReport, readHistory } from '../../../api/index.ts';
+import { checkHistory, type HistoryReport } from '../../../clients/history/checkHistory.ts';
+import { readHistory } from '../../../clients/history/readHistory.ts';
 
 const check = (text: string): HistoryReport => checkHistory(readHistory(text));
 

@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { checkHistory, readHistory } from '../../../api/index.ts';
+import { checkHistory } from '../../../clients/history/checkHistory.ts';
+import { readHistory } from '../../../clients/history/readHistory.ts';
 import { textOf } from './drawHistory.ts';
 
 interface Asked {

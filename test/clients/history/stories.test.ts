@@ -1,13 +1,10 @@
 /** What the clients of the built-in stories see is what ZooKeeper promises. */
 import { describe, expect, it } from 'vitest';
-import {
-  beginRun,
-  checkHistory,
-  HistoryRecorder,
-  readHistory,
-  resolveScenario,
-  stories,
-} from '../../../api/index.ts';
+import { beginRun, resolveScenario } from '../../../api/index.ts';
+import { checkHistory } from '../../../clients/history/checkHistory.ts';
+import { readHistory } from '../../../clients/history/readHistory.ts';
+import { HistoryRecorder } from '../../../clients/history/recordHistory.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { Trace } from '../../../sim/index.ts';
 
 const withClients = stories

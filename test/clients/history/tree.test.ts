@@ -1,6 +1,7 @@
 /** Ephemeral znodes, parents and lists of children in histories, and the formats of other checkers. */
 import { describe, expect, it } from 'vitest';
-import { checkHistory, readHistory } from '../../../api/index.ts';
+import { checkHistory } from '../../../clients/history/checkHistory.ts';
+import { readHistory } from '../../../clients/history/readHistory.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
 /** `a create /lock`, each after the reply to the one before. */

@@ -1,6 +1,7 @@
 /** One order of all requests, on all keys; and what the checker says where it cannot tell. */
 import { describe, expect, it } from 'vitest';
-import { checkHistory, type HistoryReport, readHistory } from '../../../api/index.ts';
+import { checkHistory, type HistoryReport } from '../../../clients/history/checkHistory.ts';
+import { readHistory } from '../../../clients/history/readHistory.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 import { quickly } from '../../support/amount.ts';
 import { soundHistory, textOf, withWrongReply } from './drawHistory.ts';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { subjectOf } from '../../../cli/search/subjects.ts';
 import { trials } from '../../../clients/recipes/trials/all.ts';
-import { applyChanges } from '../../../api/index.ts';
+import { applyChanges } from '../../../scenarios/story/intervention/applyChanges.ts';
 import { drawFaults } from '../../../search/programs/drawFaults.ts';
 import { ordinal } from '../../../scenarios/text/format.ts';
 import { isFull, quickly } from '../../support/amount.ts';

@@ -1,7 +1,7 @@
 /** The page is accessible: axe finds nothing in any combination of layout, run, theme, language and window. */
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
-import { capsuleToLink } from '../../../api/index.ts';
+import { capsuleToLink } from '../../../search/capsule/link.ts';
 import { accessDimensions, prepare, violationsHere, violationsOn } from '../../browser/access.ts';
 import { follow, Opener, shown } from '../../browser/opener.ts';
 import { capsuleNamed } from '../../search/capsules/capsules.ts';

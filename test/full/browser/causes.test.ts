@@ -4,14 +4,14 @@ import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import {
   capsuleOf,
-  capsuleToLink,
   playStory,
   readCapsule,
   readStory,
   resolveScenario,
-  storyToLink,
   writeCapsule,
 } from '../../../api/index.ts';
+import { storyToLink } from '../../../scenarios/story/link/storyLink.ts';
+import { capsuleToLink } from '../../../search/capsule/link.ts';
 import { prepare, violationsHere } from '../../browser/access.ts';
 import { captionOn, captionSays, follow, Opener, press, rowOn, shown } from '../../browser/opener.ts';
 

@@ -1,15 +1,9 @@
 /** The page fits: no window scrolls sideways, nothing is too small to be hit, nothing that has the focus is hidden. */
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
-import {
-  beginRun,
-  languages,
-  moment,
-  narrateAll,
-  resolveScenario,
-  storyNamed,
-  tell,
-} from '../../../api/index.ts';
+import { beginRun, narrateAll, resolveScenario, storyNamed, tell } from '../../../api/index.ts';
+import { moment } from '../../../scenarios/text/format.ts';
+import { languages } from '../../../scenarios/text/language.ts';
 import { Trace } from '../../../sim/index.ts';
 import { tabs } from '../../../viz/state/address.ts';
 import { oneIn } from '../../support/amount.ts';

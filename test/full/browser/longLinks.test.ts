@@ -1,6 +1,7 @@
 /** Links, at length: every failure that is kept opens at its harm, and a run of a thousand hours has an end. */
 import { beforeAll, expect, it } from 'vitest';
-import { capsuleToLink, storyToLink } from '../../../api/index.ts';
+import { storyToLink } from '../../../scenarios/story/link/storyLink.ts';
+import { capsuleToLink } from '../../../search/capsule/link.ts';
 import { packed } from '../../../scenarios/story/link/packed.ts';
 import { english } from '../../../tools/generate/gallery/allWords.ts';
 import { explainBreach } from '../../../viz/worker/explanation.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { capsuleToLink } from '../../../api/index.ts';
+import { capsuleToLink } from '../../../search/capsule/link.ts';
 import { launchBrowser } from '../../../bench/browser/launch.ts';
 import { type Served, serve } from '../../../bench/browser/serve.ts';
 import { deadLinksIn } from '../../../site/deadLinks.ts';

@@ -7,11 +7,11 @@ import {
   beginRun,
   resolveScenario,
   type RunResult,
-  resultOf,
   type ServerResult,
   type Story,
-  stories,
 } from '../../../api/index.ts';
+import { resultOf } from '../../../scenarios/run/run.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { Trace } from '../../../sim/index.ts';
 import { oneIn } from '../../support/amount.ts';
 import { digestOn, follow, goTo, headline, leaderOn, Opener } from '../../browser/opener.ts';

@@ -1,6 +1,6 @@
 /** Each command that the program suggests is typed, and must not be refused. */
 import { expect, it } from 'vitest';
-import { stories } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { interventionVerbs } from '../../../scenarios/story/intervention/verbs.ts';
 import { adviceFor, commandsPrintedBy, expectToWork, mistakes } from '../../cli/advice.ts';
 import { oneIn } from '../../support/amount.ts';

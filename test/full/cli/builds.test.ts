@@ -3,7 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { capsuleFromLink, capsuleToLink, readCapsule } from '../../../api/index.ts';
+import { readCapsule } from '../../../api/index.ts';
+import { capsuleFromLink, capsuleToLink } from '../../../search/capsule/link.ts';
 import { BUILD, VERSION } from '../../../scenarios/run/version.ts';
 import { folderWith, repository, smallStory, zablab } from '../../cli/terminal.ts';
 

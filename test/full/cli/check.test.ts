@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFil
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../../scenarios/run/version.ts';
-import { stories } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { type Answer, folderWith, smallStory, zablab } from '../../cli/terminal.ts';
 
 const folder = folderWith({ 'package.txt': 'no story' });

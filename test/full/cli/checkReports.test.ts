@@ -3,7 +3,7 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { partOf } from '../../../cli/search/shard.ts';
-import { stories } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { type Answer, folderWith, smallStory, zablab } from '../../cli/terminal.ts';
 
 const text = '##[error] `a` ::error::b [c](d) {0} <i>e</i> 50%';

@@ -1,6 +1,7 @@
 /** Each cure of `zablab list no leader`, tried on the story that it names. */
 import { expect, it } from 'vitest';
-import { bugStories, resolveScenario, runScenario, type Story, stories } from '../../../api/index.ts';
+import { resolveScenario, runScenario, type Story } from '../../../api/index.ts';
+import { bugStories, stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { english } from '../../../cli/commands/list/texts.ts';
 import { applyChanges } from '../../../scenarios/story/intervention/applyChanges.ts';
 

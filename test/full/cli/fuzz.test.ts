@@ -7,7 +7,9 @@ import { VERSION } from '../../../scenarios/run/version.ts';
 import { FailureFolder } from '../../../cli/search/failureFolder.ts';
 import { widthOf } from '../../../cli/terminal/width.ts';
 import { bugNames, properties } from '../../../model/index.ts';
-import { capsuleFromLink, readCapsule, readStory, replayCapsule, stories } from '../../../api/index.ts';
+import { readCapsule, readStory, replayCapsule } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
+import { capsuleFromLink } from '../../../search/capsule/link.ts';
 import { isFull } from '../../support/amount.ts';
 import { type Answer, folderWith, smallStory, zablab } from '../../cli/terminal.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bugStories, stories } from '../../../api/index.ts';
+import { bugStories, stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { keywords } from '../../../cli/commands/list/keywords.ts';
 import { zablab } from '../../cli/terminal.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stories } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { zablab } from '../../cli/terminal.ts';
 
 it.each(['en', 'zh-CN'])('nine teaching stories of ten fit on 40 lines of 80 columns (%s)', async (lang) => {

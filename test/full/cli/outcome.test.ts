@@ -1,6 +1,6 @@
 /** The summary that `zablab run` prints: leader, expectations, properties, suggestions. */
 import { afterAll, describe, expect, it } from 'vitest';
-import { stories } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { oneIn } from '../../support/amount.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { build } from 'esbuild';
 import { beforeAll, expect, it } from 'vitest';
-import { bugStories, stories } from '../../../api/index.ts';
+import { bugStories, stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { repository } from '../../cli/host.ts';
 
 let paths: readonly string[] = [];

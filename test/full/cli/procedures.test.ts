@@ -1,6 +1,7 @@
 /** `roll`, and the files that steps name. */
 import { afterAll, expect, it } from 'vitest';
-import { applySettings, readStory, say, writeStory } from '../../../api/index.ts';
+import { applySettings, readStory, writeStory } from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
 import { casesIn, openInput } from '../../../cli/stories/storySource.ts';
 import { answerFor } from '../../../search/added/answer.ts';
 import { stepNumbersOf } from '../../../search/subjects/cases.ts';

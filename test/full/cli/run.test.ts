@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../../scenarios/run/version.ts';
 import { widthOf } from '../../../cli/terminal/width.ts';
-import { stories } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { oneIn } from '../../support/amount.ts';
 import { folderWith, smallStory, zablab } from '../../cli/terminal.ts';
 import { canLink } from '../../support/system.ts';

@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { commands } from '../../../cli/commands/commandTable.ts';
 import { fuzzSetting } from '../../../cli/search/fuzzOptions.ts';
-import { drawStory, drawSwarm, type FuzzOptions, stories } from '../../../api/index.ts';
+import type { FuzzOptions } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
+import { drawStory } from '../../../search/fuzz/drawStory.ts';
+import { drawSwarm } from '../../../search/fuzz/swarm.ts';
 import { folderWith, smallStory } from '../../cli/terminal.ts';
 import { zablab } from './withCode.ts';
 

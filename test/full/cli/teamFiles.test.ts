@@ -2,7 +2,8 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { resolveScenario, runScenario, storyFromLink } from '../../../api/index.ts';
+import { resolveScenario, runScenario } from '../../../api/index.ts';
+import { storyFromLink } from '../../../scenarios/story/link/storyLink.ts';
 import { assertHolds, assertInvariant, within } from '../../../cli/entries/test.ts';
 import { casesOf } from '../../../scenarios/run/written/cases.ts';
 import { viewTarget } from '../../../cli/stories/viewTarget.ts';

@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { byResult, type ResultDocument } from '../../../api/index.ts';
+import type { ResultDocument } from '../../../api/index.ts';
+import { byResult } from '../../../scenarios/run/propertyResults.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
 const noQuorum = `zablab: 1

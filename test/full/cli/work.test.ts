@@ -1,6 +1,7 @@
 /** Counts of work that do not depend on the machine. If one rises, a command has become slower. */
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
-import { fuzzCase, resolveScenario, runScenario, storyNamed, withOpenBugs } from '../../../api/index.ts';
+import { fuzzCase, resolveScenario, runScenario, storyNamed } from '../../../api/index.ts';
+import { withOpenBugs } from '../../../scenarios/run/openBugs.ts';
 import { World } from '../../../sim/index.ts';
 import { isFull } from '../../support/amount.ts';
 import { given } from '../../support/given.ts';

@@ -4,9 +4,6 @@ import { describe, expect, it } from 'vitest';
 import {
   type AuthoredStep,
   applySettings,
-  drawSwarm,
-  languageOf,
-  profileNames,
   readStory,
   resolveScenario,
   resultDocument,
@@ -15,6 +12,9 @@ import {
   storyNamed,
   withInterventions,
 } from 'zablab';
+import { languageOf } from '../../../scenarios/text/language.ts';
+import { drawSwarm } from '../../../search/fuzz/swarm.ts';
+import { profileNames } from '../../../search/fuzz/swarmSettings.ts';
 import { anyFaultPlan, faultWords } from 'zablab/fast-check';
 import { zablab } from '../../cli/terminal.ts';
 import { commits, goldenJson } from '../../compat/golden.ts';

@@ -11,13 +11,9 @@ import type { InvariantOptions } from '../../../cli/entries/invariants/options.t
 import type { ProgramClient } from '../../../clients/program/programClient.ts';
 import type { ProgramZooKeeper } from '../../../clients/program/programZooKeeper.ts';
 import { acquireLock } from '../../../clients/recipes/index.ts';
-import {
-  capsuleFromLink,
-  ownProperty,
-  readCapsule,
-  replayCapsule,
-  type Scenario,
-} from '../../../api/index.ts';
+import { readCapsule, replayCapsule, type Scenario } from '../../../api/index.ts';
+import { ownProperty } from '../../../scenarios/run/ownProperty.ts';
+import { capsuleFromLink } from '../../../search/capsule/link.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
 const place = folderWith({});

@@ -1,7 +1,8 @@
 /** The table of types, to which claims in JavaScript are held, says the truth. A wrong row would refuse a sound claim. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { beginRun, resolveScenario, stories } from '../../../api/index.ts';
+import { beginRun, resolveScenario } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { always } from '../../../scenarios/run/claims/forms.ts';
 import { stated } from '../../../scenarios/run/claims/stated.ts';
 import * as table from '../../../scenarios/run/claims/types/types.ts';

@@ -10,8 +10,8 @@ import {
   runScenario,
   type Scenario,
   storyNamed,
-  withOpenBugs,
 } from '../../../api/index.ts';
+import { withOpenBugs } from '../../../scenarios/run/openBugs.ts';
 
 const folder = join(import.meta.dirname, '../../releases');
 

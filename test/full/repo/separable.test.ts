@@ -8,11 +8,13 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 const ENTRY = `${root}__entry.ts`;
 
 /**
- * @param from - A file, from the root of the repository.
+ * @param namesByFile - The exports to bundle, by their file, from the root of the repository.
  * @returns The files of which the bundle of these names holds code, from the root of the repository; what is loaded later is left out.
  */
-async function filesFor(names: readonly string[], from = 'api/index.ts'): Promise<readonly string[]> {
-  const code = `export { ${names.join(', ')} } from './${from}';`;
+async function filesFor(namesByFile: Record<string, string[]>): Promise<readonly string[]> {
+  const code = Object.entries(namesByFile)
+    .map(([file, names]) => `export { ${names.join(', ')} } from './${file}';`)
+    .join('\n');
   const built = await build({
     root,
     configFile: false,
@@ -66,16 +68,15 @@ const SHARED =
 
 describe('what a bundler takes from scenarios', () => {
   it('for a run of a built-in story with its narration: no catalogue, and no code that handles failures', async () => {
-    const files = await filesFor([
-      'loadStory',
-      'resolveListed',
-      'beginRun',
-      'beginNarration',
-      'narrate',
-      'resultOf',
-      'narrateEnding',
-      'ScenarioError',
-    ]);
+    const files = await filesFor({
+      'scenarios/story/builtIn/load.ts': ['loadStory'],
+      'scenarios/story/resolve/resolveListed.ts': ['resolveListed'],
+      'api/runs.ts': ['beginRun'],
+      'scenarios/run/narration/narrate.ts': ['beginNarration', 'narrate'],
+      'scenarios/run/run.ts': ['resultOf'],
+      'scenarios/run/narration/ending.ts': ['narrateEnding'],
+      'scenarios/text/mistakes/scenarioError.ts': ['ScenarioError'],
+    });
     expect(files).toContain('model/zab.ts');
     const others = within(
       files,
@@ -96,18 +97,15 @@ describe('what a bundler takes from scenarios', () => {
   });
 
   it('for telling, before a language is known: no sentence', async () => {
-    const files = await filesFor([
-      'sayIfHere',
-      'loadFirstTelling',
-      'loadTelling',
-      'loadMistakes',
-      'tellErrorFrom',
-      'propertyName',
-      'textIn',
-      'moment',
-      'list',
-      'storyTitles',
-    ]);
+    const files = await filesFor({
+      'scenarios/text/catalogue.ts': ['sayIfHere'],
+      'scenarios/text/load.ts': ['loadFirstTelling', 'loadTelling', 'loadMistakes'],
+      'scenarios/text/mistakes/tellErrorFrom.ts': ['tellErrorFrom'],
+      'scenarios/text/property.ts': ['propertyName'],
+      'scenarios/text/language.ts': ['textIn'],
+      'scenarios/text/format.ts': ['moment', 'list'],
+      'scenarios/story/builtIn/load.ts': ['storyTitles'],
+    });
     expect(files.toSorted()).toEqual([
       'scenarios/story/builtIn/generated/contents.ts',
       'scenarios/story/builtIn/load.ts',
@@ -126,7 +124,7 @@ describe('what a bundler takes from scenarios', () => {
     ['firstInEnglish', 'scenarios/text/first.ts'],
     ['firstInChinese', 'scenarios/text/zh-CN/first.ts'],
   ])('for %s: not what properties say, and nothing of faults', async (name, from) => {
-    const files = await filesFor([name], from);
+    const files = await filesFor({ [from]: [name] });
     expect(files.length).toBeGreaterThan(5);
     expect(
       within(
@@ -140,7 +138,7 @@ describe('what a bundler takes from scenarios', () => {
     ['englishTelling', 'scenarios/text/telling.ts'],
     ['englishMistakes', 'scenarios/text/mistakes/all.ts'],
   ])('for %s: no Chinese, and no property', async (name, from) => {
-    const files = await filesFor([name], from);
+    const files = await filesFor({ [from]: [name] });
     expect(files.length).toBeGreaterThan(5);
     expect(within(files, CHINESE)).toEqual([]);
     expect(within(files, ...CHECKS_AND_FORMAT)).toEqual([]);
@@ -150,7 +148,7 @@ describe('what a bundler takes from scenarios', () => {
     ['chineseTelling', 'scenarios/text/zh-CN/telling.ts'],
     ['chineseMistakes', 'scenarios/text/mistakes/zh-CN/all.ts'],
   ])('for %s: no English, and no property', async (name, from) => {
-    const files = await filesFor([name], from);
+    const files = await filesFor({ [from]: [name] });
     expect(files.length).toBeGreaterThan(5);
     const english = within(files, /^scenarios\/text\//).filter(
       (file) => !CHINESE.test(file) && !SHARED.test(file),

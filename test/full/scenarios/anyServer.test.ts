@@ -1,13 +1,8 @@
 /** In format 3, a request that names no server finds one that serves. */
 import { describe, expect, it } from 'vitest';
-import {
-  badIn,
-  missedIn,
-  remarkText,
-  resolveScenario,
-  runScenario,
-  type Scenario,
-} from '../../../api/index.ts';
+import { resolveScenario, runScenario, type Scenario } from '../../../api/index.ts';
+import { remarkText } from '../../../api/message.ts';
+import { badIn, missedIn } from '../../../scenarios/run/account/account.ts';
 
 function played(zablab: number, steps: readonly object[], ensemble = {}) {
   const story = {

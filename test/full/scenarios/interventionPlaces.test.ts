@@ -1,21 +1,21 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  positionAfterEvent,
   beginRun,
-  checkScenario,
   eventsOfInstant,
   holdOfMessage,
-  momentAt,
+  positionAfterEvent,
   resolveScenario,
   runScenario,
-  ScenarioError,
   type Scenario,
+  ScenarioError,
   storyNamed,
   tellError,
   withInterventions,
   writeIntervention,
 } from '../../../api/index.ts';
+import { momentAt } from '../../../scenarios/story/intervention/moments.ts';
+import { checkScenario } from '../../../scenarios/story/shape/checkScenario.ts';
 import { Trace, type TraceRow } from '../../../sim/index.ts';
 
 function rowsOf(story: Scenario): readonly TraceRow[] {

@@ -1,28 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { properties } from '../../../model/index.ts';
-import {
-  duration,
-  grouped,
-  type Line,
-  languageOf,
-  list,
-  loadFirstTelling,
-  loadTelling,
-  moment,
-  narrateAll,
-  narrateEnding,
-  ordinal,
-  propertyName,
-  propertySentence,
-  resolveScenario,
-  runScenario,
-  say,
-  sayFrom,
-  sayIfHere,
-  stories,
-  tell,
-  type Telling,
-} from '../../../api/index.ts';
+import { type Line, narrateAll, resolveScenario, runScenario, tell } from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
+import { narrateEnding } from '../../../scenarios/run/narration/ending.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
+import { sayFrom, sayIfHere } from '../../../scenarios/text/catalogue.ts';
+import { duration, grouped, list, moment, ordinal } from '../../../scenarios/text/format.ts';
+import { languageOf } from '../../../scenarios/text/language.ts';
+import { loadFirstTelling, loadTelling } from '../../../scenarios/text/load.ts';
+import { propertyName, propertySentence } from '../../../scenarios/text/property.ts';
+import type { Telling } from '../../../scenarios/text/tellingTypes.ts';
 import { chinese } from '../../../api/zh-CN/sentences.ts';
 import { english } from '../../../api/sentences.ts';
 import { laterInEnglish } from '../../../scenarios/text/telling.ts';

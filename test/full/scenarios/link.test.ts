@@ -3,15 +3,9 @@ import { deflateRawSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyStory } from '../../../api/fastCheck.ts';
-import {
-  resolveScenario,
-  type Scenario,
-  ScenarioError,
-  stories,
-  storyFromLink,
-  storyToLink,
-  tellError,
-} from '../../../api/index.ts';
+import { resolveScenario, type Scenario, ScenarioError, tellError } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
+import { storyFromLink, storyToLink } from '../../../scenarios/story/link/storyLink.ts';
 import { everyFault } from '../../scenarios/everyFault.ts';
 import { everyKey } from '../../scenarios/everyKey.ts';
 

@@ -2,7 +2,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { asServer } from '../../../model/index.ts';
-import { beginRun, resolveScenario, resultOf, type Scenario } from '../../../api/index.ts';
+import { beginRun, resolveScenario, type Scenario } from '../../../api/index.ts';
+import { resultOf } from '../../../scenarios/run/run.ts';
 import { isFull } from '../../support/amount.ts';
 
 function played(story: object, forgets: boolean) {

@@ -1,7 +1,8 @@
 /** Outages, held against real writes: none is answered during an outage, and one is at any other time. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { bugStories, type Outage, resolveScenario, type Scenario, stories } from '../../../api/index.ts';
+import { type Outage, resolveScenario, type Scenario } from '../../../api/index.ts';
+import { bugStories, stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { outagesOf } from '../../../scenarios/run/outages/outages.ts';
 import { beginRun } from '../../../scenarios/run/run.ts';
 import { drawCase } from '../../../search/fuzz/fuzzCase.ts';

@@ -2,15 +2,15 @@
 import { describe, expect, it } from 'vitest';
 import {
   beginRun,
-  languages,
   narrateAll,
   readIntervention,
   resolveScenario,
   runScenario,
-  say,
   type Scenario,
   writeIntervention,
 } from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
+import { languages } from '../../../scenarios/text/language.ts';
 import { verbsBehind } from '../../../scenarios/run/knownBug.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';

@@ -1,6 +1,7 @@
 /** What a search adds to a story of the user leaves that story as it was meant. */
 import { expect, it } from 'vitest';
-import { say, type Scenario } from '../../../api/index.ts';
+import type { Scenario } from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
 import { answerFor } from '../../../search/added/answer.ts';
 import { modelSubject, storySubject } from '../../../search/subjects/stories.ts';
 import { beginRun } from '../../../scenarios/run/run.ts';

@@ -2,7 +2,8 @@
  * Runs of every profile: nothing breaks, interesting states are reached, and each run ends with a verdict.
  */
 import { describe, expect, it } from 'vitest';
-import { type FuzzCase, fuzzCase, type ProfileName, seedOfCase } from '../../../api/index.ts';
+import { type FuzzCase, fuzzCase, seedOfCase } from '../../../api/index.ts';
+import type { ProfileName } from '../../../search/fuzz/swarmSettings.ts';
 import { drawCase } from '../../../search/fuzz/fuzzCase.ts';
 import { oneIn, isFull } from '../../support/amount.ts';
 

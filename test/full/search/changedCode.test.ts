@@ -4,18 +4,17 @@
  */
 import { describe, expect, it } from 'vitest';
 import {
-  ASSERTION,
-  beginReplay,
   type Capsule,
   capsuleOf,
-  decisionLine,
-  failureOf,
   playStory,
   type Replay,
   replayCapsule,
   type ReplayOptions,
   resolveScenario,
 } from '../../../api/index.ts';
+import { ASSERTION, failureOf } from '../../../scenarios/run/failure.ts';
+import { decisionLine } from '../../../search/capsule/lines.ts';
+import { beginReplay } from '../../../search/capsule/replay.ts';
 import {
   capsuleNamed,
   failing,

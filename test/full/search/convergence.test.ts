@@ -1,14 +1,8 @@
 /** Verdicts on second acts: which servers recover, and why others do not. */
 import { describe, expect, it } from 'vitest';
-import {
-  type AuthoredStep,
-  beginRun,
-  type Convergence,
-  resolveScenario,
-  type Scenario,
-  say,
-} from '../../../api/index.ts';
-import { convergenceOf, hasConverged } from '../../../search/fuzz/convergence.ts';
+import { type AuthoredStep, beginRun, resolveScenario, type Scenario } from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
+import { type Convergence, convergenceOf, hasConverged } from '../../../search/fuzz/convergence.ts';
 
 const BUSY_MS = 5_000;
 const all = [1, 2, 3];

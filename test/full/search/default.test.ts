@@ -7,15 +7,9 @@ import { fuzzSetting } from '../../../cli/search/fuzzOptions.ts';
 import { newStop } from '../../../cli/search/fuzzTask.ts';
 import { subjectOf } from '../../../cli/search/subjects.ts';
 import { properties } from '../../../model/index.ts';
-import {
-  drawStory,
-  drawSwarm,
-  fuzzCase,
-  playStory,
-  readStory,
-  resolveScenario,
-  type Scenario,
-} from '../../../api/index.ts';
+import { fuzzCase, playStory, readStory, resolveScenario, type Scenario } from '../../../api/index.ts';
+import { drawStory } from '../../../search/fuzz/drawStory.ts';
+import { drawSwarm } from '../../../search/fuzz/swarm.ts';
 import { spanFrom } from '../../../search/guided/spans.ts';
 import { isFull, oneIn } from '../../support/amount.ts';
 import { asServer, type Server } from '../../../model/index.ts';

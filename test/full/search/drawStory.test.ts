@@ -1,19 +1,11 @@
 /** Drawn stories: each is valid, and has no faults in its second act. */
 import { describe, expect, it } from 'vitest';
 import type { ClientCommand } from '../../../model/index.ts';
-import {
-  checkScenario,
-  drawStory,
-  drawSwarm,
-  type ProfileName,
-  profileNames,
-  type ResolvedScenario,
-  resolveScenario,
-  type Scenario,
-  seedOfCase,
-  type Swarm,
-} from '../../../api/index.ts';
-import { searchNames } from '../../../search/fuzz/swarmSettings.ts';
+import { type ResolvedScenario, resolveScenario, type Scenario, seedOfCase } from '../../../api/index.ts';
+import { checkScenario } from '../../../scenarios/story/shape/checkScenario.ts';
+import { drawStory } from '../../../search/fuzz/drawStory.ts';
+import { drawSwarm, type Swarm } from '../../../search/fuzz/swarm.ts';
+import { type ProfileName, profileNames, searchNames } from '../../../search/fuzz/swarmSettings.ts';
 
 interface Drawn {
   readonly swarm: Swarm;

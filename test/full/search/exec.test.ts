@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readRecorded } from '../../../api/index.ts';
+import { readRecorded } from '../../../clients/host/readRecorded.ts';
 import { errorsIn } from '../../../search/exec/errorMessage.ts';
 import { sitesOf } from '../../../search/exec/sites.ts';
 import { client, laboratory, node } from '../../search/execHost.ts';

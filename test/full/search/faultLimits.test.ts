@@ -7,7 +7,7 @@ import { castOf, resolveScenario } from '../../../scenarios/story/resolve/resolv
 import { faultVerbs } from '../../../scenarios/story/verbs/faults.ts';
 import { frameOf } from '../../../search/added/frame.ts';
 import type { FaultLimits } from '../../../search/faultLimits.ts';
-import { profileNames } from '../../../api/index.ts';
+import { profileNames } from '../../../search/fuzz/swarmSettings.ts';
 import { GuidedSearch } from '../../../search/guided/guidedSearch.ts';
 import { modelSpace } from '../../../search/guided/modelSpace.ts';
 import { storySpace } from '../../../search/guided/storySpace.ts';

@@ -1,14 +1,8 @@
 /** The four harms, and the way to them from a violated rule. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import {
-  bugStories,
-  playStory,
-  readStory,
-  resolveScenario,
-  type Scenario,
-  type Shrunk,
-} from '../../../api/index.ts';
+import { playStory, readStory, resolveScenario, type Scenario, type Shrunk } from '../../../api/index.ts';
+import { bugStories } from '../../../scenarios/story/builtIn/stories.ts';
 import { harmWordsIn } from '../../../search/damage/inquiry.ts';
 import { harmsOf } from '../../../scenarios/run/harm/harmsOf.ts';
 import { ofStories } from '../../../search/subjects/stories.ts';

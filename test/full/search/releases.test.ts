@@ -11,7 +11,6 @@ import { describe, expect, it } from 'vitest';
 import type { Release } from '../../../model/index.ts';
 import {
   fuzzCase,
-  knownBugBehind,
   playStory,
   readStory,
   resolveScenario,
@@ -19,6 +18,7 @@ import {
   type Scenario,
   storyNamed as builtIn,
 } from '../../../api/index.ts';
+import { knownBugBehind } from '../../../scenarios/run/knownBug.ts';
 import { convergenceOf } from '../../../search/fuzz/convergence.ts';
 import { given } from '../../support/given.ts';
 

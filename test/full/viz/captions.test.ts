@@ -1,7 +1,9 @@
 /** The captions of runs that nobody has written down are true, too: random faults, with and without bugs, and random actions by hand. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { drawStory, drawSwarm, readStory, resolveScenario } from '../../../api/index.ts';
+import { readStory, resolveScenario } from '../../../api/index.ts';
+import { drawStory } from '../../../search/fuzz/drawStory.ts';
+import { drawSwarm } from '../../../search/fuzz/swarm.ts';
 import { interventionsFor, outcomeRow } from '../../../viz/state/byHand.ts';
 import type { HandAction } from '../../../viz/state/lab.ts';
 import { motionsIn } from '../../../viz/state/motionsShown.ts';

@@ -1,6 +1,6 @@
 /** Captions and headlines count servers as the run does, also with bugs and with differing members. */
 import { expect, it } from 'vitest';
-import { storyToLink } from '../../../api/index.ts';
+import { storyToLink } from '../../../scenarios/story/link/storyLink.ts';
 import { captionOf } from '../../../viz/picture/caption/captionOf.ts';
 import { motionsIn } from '../../../viz/state/motionsShown.ts';
 import { verdictAnnouncement } from '../../../viz/tables/why/announcements.ts';

@@ -2,17 +2,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import {
-  bugStories,
-  capsuleOf,
-  capsuleToLink,
-  moment,
-  playStory,
-  resolveScenario,
-  stories,
-  storyToLink,
-  writeCapsule,
-} from '../../../api/index.ts';
+import { capsuleOf, playStory, resolveScenario, writeCapsule } from '../../../api/index.ts';
+import { bugStories, stories } from '../../../scenarios/story/builtIn/stories.ts';
+import { storyToLink } from '../../../scenarios/story/link/storyLink.ts';
+import { moment } from '../../../scenarios/text/format.ts';
+import { capsuleToLink } from '../../../search/capsule/link.ts';
 import { replayOfStory } from '../../../tools/generate/gallery/replays.ts';
 import { storedFailure } from '../../../tools/generate/pins/storedFailures.ts';
 import { fails } from '../../../viz/bugs/compare/difference.ts';

@@ -1,7 +1,9 @@
 /** What the page keeps of the logs is what the servers have: of every story, on disk and in memory. */
 import { describe, expect, it } from 'vitest';
 import { lastLoggedZxid, type Zxid } from '../../../model/index.ts';
-import { beginRun, resolveScenario, serverAt, stories, type ZabStates } from '../../../api/index.ts';
+import { beginRun, resolveScenario, type ZabStates } from '../../../api/index.ts';
+import { serverAt } from '../../../scenarios/run/serverFacts.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { type SharedLog, Trace } from '../../../sim/index.ts';
 import type { LogFacts } from '../../../viz/trace/serverView.ts';
 import {

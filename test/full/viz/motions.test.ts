@@ -1,6 +1,6 @@
 /** The frames of all motions of the built-in stories agree with their captions, and a marked cell really differs. */
 import { describe, expect, it } from 'vitest';
-import { bugStories, stories } from '../../../api/index.ts';
+import { bugStories, stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { replayOfRun, replayOfStory } from '../../../tools/generate/gallery/replays.ts';
 import { isHeld } from '../../../viz/trace/entries.ts';
 import { logGridOf, suspectsAt } from '../../../viz/trace/logGrid.ts';

@@ -1,6 +1,7 @@
 /** What the page gets of a run is the trace of the run: whole, in windows, and however often a window is read. */
 import { describe, expect, it } from 'vitest';
-import { beginRun, narrateAll, resolveScenario, stories, storyNamed } from '../../../api/index.ts';
+import { beginRun, narrateAll, resolveScenario, storyNamed } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { Trace } from '../../../sim/index.ts';
 import { buffersOf, ColumnsBuilder, rowFrom } from '../../../viz/trace/columns.ts';
 import { replayOf } from '../../../viz/trace/replay.ts';

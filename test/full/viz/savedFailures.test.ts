@@ -1,13 +1,8 @@
 /** The causes of a saved failure reach its harm, and name what the terminal names. */
 import { expect, it } from 'vitest';
-import {
-  capsuleOf,
-  capsuleToLink,
-  moment,
-  playStory,
-  readStory,
-  resolveScenario,
-} from '../../../api/index.ts';
+import { capsuleOf, playStory, readStory, resolveScenario } from '../../../api/index.ts';
+import { moment } from '../../../scenarios/text/format.ts';
+import { capsuleToLink } from '../../../search/capsule/link.ts';
 import { pathOfFailure } from '../../../tools/generate/pins/storedFailures.ts';
 import { explainBreach } from '../../../viz/worker/explanation.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';

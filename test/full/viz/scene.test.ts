@@ -2,7 +2,8 @@
 import { pairs } from 'd3';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { resolveScenario, stories } from '../../../api/index.ts';
+import { resolveScenario } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { laneBetween, pointOn } from '../../../viz/picture/lane.ts';
 import { distanceBetween, type Point, seatIn } from '../../../viz/picture/ring.ts';
 import { plain, type SceneOptions } from '../../../viz/picture/scene.ts';

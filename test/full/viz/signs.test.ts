@@ -1,7 +1,8 @@
 /** The player of each stored failure: its list, and the signs of each of its steps against the simulated state. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { readStory, storyToLink } from '../../../api/index.ts';
+import { readStory } from '../../../api/index.ts';
+import { storyToLink } from '../../../scenarios/story/link/storyLink.ts';
 import { countedUntil, inBoth } from '../../../viz/picture/quorumMarks.ts';
 import { endOfMotion, motionsIn } from '../../../viz/state/motionsShown.ts';
 import { causesOfTrouble, explainBreach } from '../../../viz/worker/explanation.ts';

@@ -1,15 +1,9 @@
 /** The page's state is the model's: of every story, after every event. */
 import { describe, expect, it } from 'vitest';
 import type { Client } from '../../../model/index.ts';
-import {
-  beginRun,
-  modeOf,
-  phaseOf,
-  resolveScenario,
-  serverAt,
-  stories,
-  type ZabStates,
-} from '../../../api/index.ts';
+import { beginRun, resolveScenario, type ZabStates } from '../../../api/index.ts';
+import { modeOf, phaseOf, serverAt } from '../../../scenarios/run/serverFacts.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { equalValues, Trace } from '../../../sim/index.ts';
 import { factsOf } from '../../../viz/worker/factReader.ts';
 import { clientStanding, type ClientView } from '../../../viz/trace/clientView.ts';

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { subjectOf } from '../../../viz/picture/subject.ts';
 import { clusterInEnglish } from '../../../viz/words/picture.ts';
-import { stories } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import type { Replay } from '../../../viz/trace/replay.ts';
 import { known, rowAt } from '../../../viz/trace/rows.ts';
 import { timeAt } from '../../../viz/trace/columns.ts';

@@ -1,15 +1,9 @@
 /** A property counts only the cases that it had to judge. */
 import { describe, expect, it } from 'vitest';
 import { properties } from '../../../model/index.ts';
-import {
-  beginRun,
-  ownProperty,
-  resolveScenario,
-  resultDocument,
-  runScenario,
-  type Scenario,
-  stories,
-} from '../../../api/index.ts';
+import { beginRun, resolveScenario, resultDocument, runScenario, type Scenario } from '../../../api/index.ts';
+import { ownProperty } from '../../../scenarios/run/ownProperty.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { HELD, type PropertyVerdict } from '../../../sim/index.ts';
 
 const claims = properties.filter(({ mood }) => mood !== 'sometimes');

@@ -1,7 +1,6 @@
 /** A fault excuses a wait only while it lasts, and only if it can explain that wait. */
 import { describe, expect, it } from 'vitest';
 import {
-  byResult,
   readStory,
   resolveScenario,
   runScenario,
@@ -9,6 +8,7 @@ import {
   storyNamed,
   withInterventions,
 } from '../../../api/index.ts';
+import { byResult } from '../../../scenarios/run/propertyResults.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { faultRecords, faultVerbs } from '../../../scenarios/story/verbs/faults.ts';
 import { quickly } from '../../support/amount.ts';

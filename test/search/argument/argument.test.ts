@@ -8,9 +8,9 @@ import {
   readStory,
   resolveScenario,
   type Scenario,
-  stories,
   storyNamed,
 } from '../../../api/index.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { safetySteps } from '../../../model/safetySteps.ts';
 import { harmsOf } from '../../../scenarios/run/harm/harmsOf.ts';
 import { argumentOf } from '../../../search/argument/argument.ts';

@@ -1,5 +1,6 @@
 /** A replay with the state of each server around each row, and questions about it. It uses no code of `search/argument`. */
-import { beginRun, moment } from '../../../api/index.ts';
+import { beginRun } from '../../../api/index.ts';
+import { moment } from '../../../scenarios/text/format.ts';
 import { asServer, zxidAsPair as pair } from '../../../model/index.ts';
 import { Trace } from '../../../sim/index.ts';
 

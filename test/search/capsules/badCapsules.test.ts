@@ -1,15 +1,9 @@
 /** An invalid capsule gives one line with the place and what was expected. */
 import { strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import {
-  capsuleFromLink,
-  capsuleToLink,
-  CAPSULE_BYTES_MAX,
-  type Language,
-  readCapsule,
-  ScenarioError,
-  tellError,
-} from '../../../api/index.ts';
+import { type Language, readCapsule, ScenarioError, tellError } from '../../../api/index.ts';
+import { capsuleFromLink, capsuleToLink } from '../../../search/capsule/link.ts';
+import { CAPSULE_BYTES_MAX } from '../../../search/capsule/read.ts';
 import { capsuleNamed, textOf } from './capsules.ts';
 
 function lineOf(read: () => unknown, language: Language = 'en'): string {

@@ -1,7 +1,6 @@
 /** Each capsule of this folder breaks again, although the code has changed since. */
 import { describe, expect, it } from 'vitest';
 import {
-  beginReplay,
   playStory,
   readCapsule,
   replayCapsule,
@@ -9,6 +8,7 @@ import {
   type Scenario,
   writeCapsule,
 } from '../../../api/index.ts';
+import { beginReplay } from '../../../search/capsule/replay.ts';
 import { capsuleNamed, capsuleNames, textOf } from './capsules.ts';
 
 it('there are capsules to replay', () => {

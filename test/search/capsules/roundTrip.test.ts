@@ -5,22 +5,21 @@ import { describe, expect, it } from 'vitest';
 import {
   at,
   type Capsule,
-  capsuleFromLink,
   capsuleOf,
-  capsuleToLink,
-  decisionsOf,
+  healAll,
   kill,
   partition,
-  healAll,
   readCapsule,
   replayCapsule,
   resolveScenario,
   type Scenario,
   start,
-  VERSION,
   write,
   writeCapsule,
 } from '../../../api/index.ts';
+import { VERSION } from '../../../scenarios/run/version.ts';
+import { decisionsOf } from '../../../search/capsule/capsule.ts';
+import { capsuleFromLink, capsuleToLink } from '../../../search/capsule/link.ts';
 
 /** A typical shrunk story: a dozen steps, constant latencies, a few decisions. */
 const dozen: Scenario = {

@@ -1,12 +1,7 @@
 /** Stories that break a property, with the failure. */
-import {
-  breachesOf,
-  type Failure,
-  playStory,
-  type ResolvedScenario,
-  resolveScenario,
-  stories,
-} from '../../../api/index.ts';
+import { type Failure, playStory, type ResolvedScenario, resolveScenario } from '../../../api/index.ts';
+import { breachesOf } from '../../../scenarios/run/failure.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 
 export interface Broken {
   readonly name: string;

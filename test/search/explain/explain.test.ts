@@ -7,18 +7,18 @@ import { isDisturbance, isFromOutside } from '../../../search/explain/disturbanc
 import { traceToBreach } from '../../../search/explain/traceToBreach.ts';
 import { missingEventRows } from '../../../search/explain/missingEvent.ts';
 import {
-  ASSERTION,
   explainFailure,
   type Explanation,
   type Language,
   type Line,
   narrateAll,
-  propertyName,
   readCapsule,
   resolveScenario,
-  say,
   tell,
 } from '../../../api/index.ts';
+import { say } from '../../../api/message.ts';
+import { ASSERTION } from '../../../scenarios/run/failure.ts';
+import { propertyName } from '../../../scenarios/text/property.ts';
 import type { TraceRow } from '../../../sim/index.ts';
 import { type Broken, brokenBy, brokenStories } from './broken.ts';
 import { quickly } from '../../support/amount.ts';

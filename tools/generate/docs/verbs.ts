@@ -1,5 +1,5 @@
 /** `docs/reference/verbs.md`, from the records of the verbs. */
-import { readIntervention } from '../../../api/index.ts';
+import { readIntervention } from '../../../scenarios/story/intervention/readIntervention.ts';
 import { propertyTitle } from '../../../model/index.ts';
 import { writeYaml } from '../../../scenarios/story/syntax/yaml/writeYaml.ts';
 import { verbNames, verbRecords } from '../../../scenarios/story/verbs/all.ts';

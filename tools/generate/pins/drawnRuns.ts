@@ -1,5 +1,7 @@
 /** Runs of campaigns as pinned runs: what is drawn from a seed, the story and its latencies, is the same everywhere. */
-import { type FuzzCase, fuzzCase, type ProfileName, seedOfCase } from '../../../api/index.ts';
+import { fuzzCase } from '../../../api/library.ts';
+import { type FuzzCase, seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
+import type { ProfileName } from '../../../search/fuzz/swarmSettings.ts';
 
 export interface DrawnRun {
   readonly name: string;

@@ -3,14 +3,11 @@
  * built-in story, or else searches. With names of bugs after `--`, it searches for new stories of those.
  */
 import { writeFileSync } from 'node:fs';
-import {
-  fuzzCase,
-  readStory,
-  type Scenario,
-  seedOfCase,
-  shrinkStory,
-  storyNamed,
-} from '../../../api/index.ts';
+import { fuzzCase, shrinkStory } from '../../../api/library.ts';
+import { readStory } from '../../../scenarios/run/written/readStory.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { storyNamed } from '../../../scenarios/story/builtIn/stories.ts';
+import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
 import { bugNamed } from '../../../model/index.ts';
 import { changed } from '../../../scenarios/story/parts.ts';
 import { withoutClaims } from '../../../search/shrink/shrink.ts';

@@ -1,7 +1,10 @@
 /** One small story for each bug, which fails with the bug and not with its fix. Tests of reports start from these instead of searching. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Failure, readStory, resolveScenario, type Scenario } from '../../../api/index.ts';
+import { resolveScenario } from '../../../api/runs.ts';
+import type { Failure } from '../../../scenarios/run/failure.ts';
+import { readStory } from '../../../scenarios/run/written/readStory.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { bugRecords } from '../../../model/bugs/lookup.ts';
 import { variantRecords } from '../../../model/bugs/all.ts';
 import { experiment, replayed } from '../../../scenarios/run/experiment.ts';

@@ -1,5 +1,7 @@
 /** The built-in stories as pinned runs: each with the seed it comes with and with another one. */
-import { beginRun, resolveScenario, stories, type ZabRun } from '../../../api/index.ts';
+import { beginRun, resolveScenario } from '../../../api/runs.ts';
+import type { ZabRun } from '../../../scenarios/run/runWith.ts';
+import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 
 export interface StoryRun {
   readonly name: string;

@@ -7,14 +7,10 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { bugNamed } from '../../../model/index.ts';
-import {
-  type FuzzCase,
-  fuzzCase,
-  seedOfCase,
-  shrinkStory,
-  type Shrunk,
-  writeStory,
-} from '../../../api/index.ts';
+import { fuzzCase, shrinkStory } from '../../../api/library.ts';
+import { writeStory } from '../../../scenarios/story/syntax/writeStory.ts';
+import { type FuzzCase, seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
+import type { Shrunk } from '../../../search/shrink/shrink.ts';
 
 const VARIANTS = [
   'ZOOKEEPER-2845',

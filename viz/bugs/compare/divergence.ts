@@ -1,5 +1,5 @@
 /** Where two runs part, and what happens after that in one of them alone. */
-import type { Line } from '../../../api/index.ts';
+import type { Line } from '../../../scenarios/run/narration/line.ts';
 import { type Columns, kindAt, timeAt } from '../../trace/columns.ts';
 import { firstRowAt } from '../../trace/instants.ts';
 import type { Replay } from '../../trace/replay.ts';

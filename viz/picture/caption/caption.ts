@@ -1,5 +1,5 @@
 /** What a motion says and draws. It is made of the events of that motion alone: nothing here can read the state of the ensemble. */
-import type { Line } from '../../../api/index.ts';
+import type { Line } from '../../../scenarios/run/narration/line.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import { colourOf } from '../../look/palette.ts';
 import type { Happening, Sent } from '../../trace/happening.ts';

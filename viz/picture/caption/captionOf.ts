@@ -1,5 +1,5 @@
 /** The caption of any motion: the sentence that the terminal has for its line, unless the page has a shorter one. */
-import type { Line } from '../../../api/index.ts';
+import type { Line } from '../../../scenarios/run/narration/line.ts';
 import { zxidAsPair } from '../../../model/zxid.ts';
 import { shortened, withoutZeros } from '../../../scenarios/run/logEntry.ts';
 import { subjectOf } from '../../../scenarios/run/narration/routine.ts';

@@ -1,5 +1,5 @@
 /** The captions of elections and synchronisations, which are shorter than the lines of the terminal and name several servers at once. */
-import type { Line } from '../../../api/index.ts';
+import type { Line } from '../../../scenarios/run/narration/line.ts';
 import { counterOf, zxidAsPair } from '../../../model/zxid.ts';
 import { duration } from '../../../scenarios/text/format.ts';
 import { type Adoption, adoptionIn, type Happening } from '../../trace/happening.ts';

@@ -1,5 +1,5 @@
 /** The captions of a request and of the hops of a write. */
-import type { Line } from '../../../api/index.ts';
+import type { Line } from '../../../scenarios/run/narration/line.ts';
 import { shortened, withoutZeros, writing } from '../../../scenarios/run/logEntry.ts';
 import { textOf } from '../../../model/znodes/wire/utf8.ts';
 import type { Operation } from '../../trace/clientView.ts';

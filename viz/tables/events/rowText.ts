@@ -1,5 +1,5 @@
 /** The text of a row in the list: its sentence, or its kind with the most important value. */
-import type { Line } from '../../../api/index.ts';
+import type { Line } from '../../../scenarios/run/narration/line.ts';
 import { duration } from '../../../scenarios/text/format.ts';
 import type { TraceRow } from '../../../sim/index.ts';
 import type { TraceStore } from '../../trace/traceStore.ts';

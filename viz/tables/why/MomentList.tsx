@@ -1,7 +1,7 @@
 /** Key moments as buttons that move the cursor. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Line } from '../../../api/index.ts';
+import type { Line } from '../../../scenarios/run/narration/line.ts';
 import { moment } from '../../../scenarios/text/format.ts';
 import type { Lab } from '../../state/lab.ts';
 import { momentOf } from '../../trace/moments.ts';

@@ -1,5 +1,5 @@
 /** The text of a key moment in the list, and which moments are in the list. */
-import type { Line } from '../../../api/index.ts';
+import type { Line } from '../../../scenarios/run/narration/line.ts';
 import { propertyLabel } from '../../words/propertyLabel.ts';
 import type { Speech } from '../../words/speech.ts';
 

@@ -1,6 +1,6 @@
 /** What the trace says about a row: its sentence, its causes, the rule that decided, and what comes next. */
 import type { SyncRule, Zxid } from '../../../model/index.ts';
-import type { Line } from '../../../api/index.ts';
+import type { Line } from '../../../scenarios/run/narration/line.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import { causeAt, type Columns, isOutsideAt, kindAt } from '../../trace/columns.ts';
 import type { Replay } from '../../trace/replay.ts';

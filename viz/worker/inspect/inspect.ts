@@ -1,7 +1,8 @@
 /** Answers the panel Data: what the trees of all servers, the sessions and the watches are after a row of the run. */
 import { asServer, type Tree } from '../../../model/index.ts';
 import { emptyTree } from '../../../model/server/database/tree.ts';
-import { establishedLeader, type ZabRun } from '../../../api/index.ts';
+import type { ZabRun } from '../../../scenarios/run/runWith.ts';
+import { establishedLeader } from '../../../scenarios/run/serverFacts.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Inspection, InspectionAsked, PickedNode } from '../../trace/inspection.ts';
 import { type TreeDifference, treeDifferenceOf } from './treeDifference.ts';

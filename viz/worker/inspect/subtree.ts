@@ -1,6 +1,6 @@
 /** A znode and all below it on one server, for the commands of the console that walk the tree. */
 import { asServer, znodesOf } from '../../../model/index.ts';
-import type { ZabRun } from '../../../api/index.ts';
+import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import type { Subtree } from '../../trace/inspection.ts';
 
 /** @returns Parents before their children; empty if there is no such znode; null if the server is down. */

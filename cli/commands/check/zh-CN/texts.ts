@@ -1,4 +1,5 @@
-import { grouped, type Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import { grouped } from '../../../../scenarios/text/format.ts';
 import { fileKindsInChinese } from '../../../../scenarios/text/mistakes/zh-CN/files.ts';
 import type { Answer, english } from '../texts.ts';
 

@@ -1,5 +1,5 @@
-import type { Guarantee, Reason, Translation } from '../../../../api/index.ts';
-import type { Gap } from '../../../../clients/history/guarantees.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import type { Gap, Guarantee, Reason } from '../../../../clients/history/guarantees.ts';
 import type { english } from '../texts.ts';
 
 const guarantees: Readonly<Record<Guarantee, string>> = {

@@ -2,7 +2,10 @@ import type { RealHarm } from '../../../../apps/conform/lockstep/harms.ts';
 import type { Compared, Help, PlayedDifference } from '../../../../apps/conform/lockstep/outcome.ts';
 import { zxid } from '../../../../scenarios/text/narration/words.ts';
 import { realInChinese } from '../../../../search/damage/zh-CN/realWords.ts';
-import { duration, list, moment, propertyName, say, type Translation } from '../../../../api/index.ts';
+import { say } from '../../../../api/message.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import { duration, list, moment } from '../../../../scenarios/text/format.ts';
+import { propertyName } from '../../../../scenarios/text/property.ts';
 import type { english } from '../realTexts.ts';
 
 const helps: Readonly<Record<Help['kind'], string>> = {

@@ -1,7 +1,7 @@
 import { hex } from '../../../../apps/diagnose/disks/findings.ts';
 import type { ServerDisk } from '../../../../apps/diagnose/disks/serverDisk.ts';
 import { list } from '../../../../scenarios/text/format.ts';
-import type { Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 import type { english } from '../diskTexts.ts';
 
 const labels = {

@@ -1,5 +1,5 @@
 import { duration, grouped, list } from '../../../../scenarios/text/format.ts';
-import type { Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 import type { english } from '../texts.ts';
 
 const topics = {

@@ -1,4 +1,5 @@
-import { duration, type Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import { duration } from '../../../../scenarios/text/format.ts';
 import type { english } from '../texts.ts';
 
 const timeout = (ms: number): string => duration(ms * 1_000);

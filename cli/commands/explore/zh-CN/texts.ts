@@ -1,4 +1,5 @@
-import { grouped, type Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import { grouped } from '../../../../scenarios/text/format.ts';
 import type { english } from '../texts.ts';
 
 export const chinese: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 import type { AcceptedMistake, english } from '../execAcceptedTexts.ts';
 
 function mistakeInChinese(p: AcceptedMistake): string {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 import type { english, FaultParams } from '../execTexts.ts';
 import { shownFault } from '../../../../search/exec/sweep.ts';
 

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 import type { english } from '../texts.ts';
 
 export const chinese: Translation<typeof english> = {

@@ -1,5 +1,6 @@
 import { harmsInChinese } from '../../../../search/damage/zh-CN/harmWords.ts';
-import { grouped, type Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import { grouped } from '../../../../scenarios/text/format.ts';
 import type { english } from '../texts.ts';
 
 export const chinese: Translation<typeof english> = {

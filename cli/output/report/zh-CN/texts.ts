@@ -1,4 +1,5 @@
-import { grouped, moment, type Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import { grouped, moment } from '../../../../scenarios/text/format.ts';
 import { LAST_CHECKED } from '../../../../model/bugs/affected.ts';
 import { harmsInChinese } from '../../../../search/damage/zh-CN/harmWords.ts';
 import type { HarmName } from '../../../../scenarios/run/harm/harm.ts';

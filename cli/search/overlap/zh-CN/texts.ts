@@ -1,4 +1,5 @@
-import { grouped, list, moment, type Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import { grouped, list, moment } from '../../../../scenarios/text/format.ts';
 import type { OverlapKind, SightingKind } from '../../../../search/overlap/facts.ts';
 import { unbroken } from '../../../terminal/width.ts';
 import type { english } from '../texts.ts';

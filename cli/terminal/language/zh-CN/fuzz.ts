@@ -1,5 +1,6 @@
 /** What `fuzz`, `replay`, `explain` and `shrink` say, in Simplified Chinese. */
-import { alternatives, grouped, type Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
+import { alternatives, grouped } from '../../../../scenarios/text/format.ts';
 import { type fuzzInEnglish, rate } from '../fuzz.ts';
 import { propertyInChinese } from '../../../../scenarios/text/zh-CN/properties.ts';
 

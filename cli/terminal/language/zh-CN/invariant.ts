@@ -1,5 +1,5 @@
 /** Texts about invariants in the tests of a team: Simplified Chinese. */
-import type { Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 import type { invariantInEnglish } from '../invariant.ts';
 
 const expectation = (expected: string | null): string =>

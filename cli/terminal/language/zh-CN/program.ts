@@ -1,5 +1,5 @@
 /** Texts about programs that `zablab run` runs: Simplified Chinese. */
-import { type Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 import type { programInEnglish } from '../program.ts';
 
 const sessionStates = {

@@ -1,5 +1,5 @@
 /** Texts about campaigns on several machines: Simplified Chinese. */
-import type { Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 import type { queueInEnglish } from '../queue.ts';
 
 export const queueInChinese: Translation<typeof queueInEnglish> = {

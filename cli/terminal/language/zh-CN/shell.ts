@@ -1,5 +1,5 @@
 /** Texts of `zablab shell`: Simplified Chinese. */
-import type { Translation } from '../../../../api/index.ts';
+import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 import type { shellInEnglish } from '../shell.ts';
 import type { CommandName } from '../../../../scenarios/story/intervention/zkCli/syntax.ts';
 

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { conformityOf } from '../../../../api/index.ts';
+import { conformityOf } from '../../../../apps/conform/recordings/conform.ts';
 import {
   electionLines,
   rawOf,

@@ -2,7 +2,9 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { objectionsTo } from '../../../../apps/diagnose/configuration/judgeConfiguration.ts';
 import { readConfiguration } from '../../../../apps/diagnose/configuration/readConfiguration.ts';
-import { badIn, remarkText, resolveScenario } from '../../../../api/index.ts';
+import { resolveScenario } from '../../../../api/index.ts';
+import { remarkText } from '../../../../api/message.ts';
+import { badIn } from '../../../../scenarios/run/account/account.ts';
 import { folderWith, zablab } from '../../../cli/terminal.ts';
 
 const limits =

@@ -3,16 +3,15 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type AuthoredStep,
-  diagnose,
-  type Diagnosis,
-  findCause,
-  remedyText,
   resolveScenario,
   runScenario,
-  say,
   type Scenario,
   tell,
 } from '../../../../api/index.ts';
+import { say } from '../../../../api/message.ts';
+import { diagnose, type Diagnosis } from '../../../../apps/diagnose/remedies/diagnose.ts';
+import { findCause } from '../../../../apps/diagnose/remedies/findCause.ts';
+import { remedyText } from '../../../../apps/diagnose/remedies/remedyText.ts';
 import { anyIncident, expectNoHarm } from '../../../apps/diagnose/incidents.ts';
 
 it('holds for random incidents', async () => {

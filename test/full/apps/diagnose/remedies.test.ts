@@ -5,20 +5,18 @@ import { measure } from '../../../../apps/diagnose/remedies/measure.ts';
 import {
   type AuthoredEnsemble,
   type AuthoredStep,
-  diagnose,
-  type Diagnosis,
-  findCause,
-  findCauses,
   readStory,
-  remedyText,
   resolveScenario,
   runScenario,
-  say,
   type Scenario,
-  stories,
   tell,
-  wrongAddresses,
 } from '../../../../api/index.ts';
+import { say } from '../../../../api/message.ts';
+import { diagnose, type Diagnosis } from '../../../../apps/diagnose/remedies/diagnose.ts';
+import { findCause, findCauses } from '../../../../apps/diagnose/remedies/findCause.ts';
+import { remedyText } from '../../../../apps/diagnose/remedies/remedyText.ts';
+import { wrongAddresses } from '../../../../apps/diagnose/remedies/wrongAddresses.ts';
+import { stories } from '../../../../scenarios/story/builtIn/stories.ts';
 
 const incident = (ensemble: AuthoredEnsemble, steps: readonly AuthoredStep[], until: string): Scenario => ({
   zablab: 1,

@@ -5,7 +5,6 @@ import { type Release, type VariantName, variantNames } from '../../../../model/
 import { propertyRecords } from '../../../../model/properties/all.ts';
 import {
   applySettings,
-  bugStories,
   fuzzCase,
   type FuzzOptions,
   resolveScenario,
@@ -13,6 +12,7 @@ import {
   type Scenario,
   seedOfCase,
 } from '../../../../api/index.ts';
+import { bugStories } from '../../../../scenarios/story/builtIn/stories.ts';
 import { directedElections, missedIn } from '../../../model/properties/directedElections.ts';
 import { directedLeaders } from '../../../model/properties/directedLeaders.ts';
 import { directedPromises } from '../../../model/properties/directedPromises.ts';

@@ -4,7 +4,8 @@
  */
 import { expect, it, onTestFinished } from 'vitest';
 import { scriptOf } from '../../../../../apps/conform/lockstep/script.ts';
-import { applyChanges, beginRun, resolveScenario, writeStory } from '../../../../../api/index.ts';
+import { beginRun, resolveScenario, writeStory } from '../../../../../api/index.ts';
+import { applyChanges } from '../../../../../scenarios/story/intervention/applyChanges.ts';
 import { endEarly } from '../../../../../scenarios/story/resolve/endEarly.ts';
 import { fuzzCase, seedOfCase } from '../../../../../search/fuzz/fuzzCase.ts';
 import { folderWith } from '../../../../cli/terminal.ts';

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { stories } from '../../../../../api/index.ts';
+import { stories } from '../../../../../scenarios/story/builtIn/stories.ts';
 import { repository } from '../../../../cli/terminal.ts';
 import { isFull } from '../../../../support/amount.ts';
 import { played } from './played.ts';

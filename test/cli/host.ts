@@ -102,7 +102,7 @@ export function zablabProcess(argv: readonly string[], env: NodeJS.ProcessEnv = 
 }
 
 export const repository = resolve(import.meta.dirname, '../..');
-export const binary = join(repository, 'dist/bin/main.js');
+export const binary = join(repository, 'dist/bin/main.cjs');
 
 /**
  * @returns The built command, to run in this process. Its threads load JavaScript, which takes a tenth of the

@@ -127,7 +127,7 @@ const isChecked = (value: unknown): boolean => {
 };
 
 describe('the JSON Schema', () => {
-  it('in the repository is the one that the table of shapes gives (npx tsx tools/generate/source/writeSchema.ts writes it)', () => {
+  it('in the repository is the one that the table of shapes gives (node tools/generate/source/writeSchema.ts writes it)', () => {
     expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual(JSON.parse(JSON.stringify(schema)));
   });
 

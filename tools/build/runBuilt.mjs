@@ -1,4 +1,4 @@
-// Builds what has changed, then runs a built file as if it had been typed: `node runBuilt.mjs dist/bin/main.js view`.
+// Builds what has changed, then runs a built file as if it had been typed: `node runBuilt.mjs dist/bin/main.cjs view`.
 // In this process, so that Ctrl-C reaches no other process.
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';

@@ -22,7 +22,7 @@ let served: Served;
 let browser: Browser;
 
 beforeAll(async () => {
-  await node('--import', 'tsx', 'site/build.ts');
+  await node('site/build.ts');
   // So the site is in the sub-folder `site/dist/`.
   [served, browser] = await Promise.all([serve('.'), launchBrowser()]);
 }, 900_000);

@@ -3,7 +3,7 @@
  * `<!-- prints: zablab run fresh-five -->`, for a part `<!-- prints from 2.0 s to 2.2 s: zablab run fresh-five -->`
  * or `<!-- prints its summary: zablab run -->`. `<!-- prints without blame, view: zablab fuzz grow-at-once -->` puts `…` in place of
  * the rows that begin with these words.
- * `npx tsx tools/generate/docs/shownOutput.ts` writes all of these blocks again.
+ * `node tools/generate/docs/shownOutput.ts` writes all of these blocks again.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -28,7 +28,7 @@ function outputOf(command: string): string {
   const words = [...command.matchAll(/"(.*?)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
   // A search saves its failure in the working folder.
   const cwd = mkdtempSync(join(tmpdir(), 'zablab-shown-'));
-  const run = spawnSync(process.execPath, [resolve('dist/bin/main.js'), ...words], {
+  const run = spawnSync(process.execPath, [resolve('dist/bin/main.cjs'), ...words], {
     encoding: 'utf8',
     env,
     cwd,

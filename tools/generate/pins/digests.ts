@@ -3,7 +3,7 @@
  * Node, in a worker thread and in a browser, so it uses nothing of any of them.
  *
  * To pin more runs, add an entry to `groups` and a file of runs beside this one.
- * To see what would be pinned now: `npx tsx tools/generate/pins/pin.ts`; a digest that changes is an entry of the changelog.
+ * To see what would be pinned now: `node tools/generate/pins/pin.ts`; a digest that changes is an entry of the changelog.
  */
 import { beginRegister, registerStories, registerUntilUs } from './registerRun.ts';
 import { drawnRuns } from './drawnRuns.ts';

@@ -121,7 +121,6 @@ export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, ...rest: unkno
 const runRules: OptionRules<RunOptions> = {
   trace: isObject,
   onProgress: isFunction,
-  properties: areProperties,
 };
 
 /** Runs a story from its beginning to its end. */

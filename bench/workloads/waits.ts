@@ -23,11 +23,11 @@ until: 15s
 
 export const files: Readonly<Record<string, string>> = {
   'failing.yaml': failingStory(scaled(6_000)),
-  // In the form that older builds understand, too.
-  'durable.mjs': `export default {
+  'durable.mjs': `import { always } from 'zablab/test';
+export default {
   story: 'one-write',
-  always: ({ servers, answered }) =>
-    answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))),
+  claim: always(({ servers, answered }) =>
+    answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write)))),
 };
 `,
 };

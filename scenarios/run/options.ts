@@ -52,12 +52,12 @@ export const isRelease: OptionRule = [
 ];
 export const areVariants = isListOf(isOneOf(variantNames));
 
-export const isProperty = (value: unknown): value is Property<ZabProcess> => {
+const isProperty = (value: unknown): value is Property<ZabProcess> => {
   const { observe, init, watches } = (value ?? {}) as Partial<Property<ZabProcess>>;
   return typeof observe === 'function' && typeof init === 'function' && Array.isArray(watches);
 };
 
-export const areProperties = isListOf(['ownProperty({ … })', isProperty]);
+export const areProperties = isListOf(['{ name, watches, init, observe }', isProperty]);
 
 /**
  * Options, in whose place `map` and its kin may pass an index or an array. The compiler lets a value pass for options if it has one

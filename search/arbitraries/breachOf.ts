@@ -1,11 +1,9 @@
 import { remarkText } from '../../scenarios/run/account/remarkText.ts';
 import { missedIn } from '../../scenarios/run/account/account.ts';
 import { claimRules, type Claims, requiredClaims, stated } from '../../scenarios/run/claims/stated.ts';
-import { withUnseen } from '../../scenarios/run/watchedEvents.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
-import { areProperties, argumentsAfter, checkOptions, type OrIndex } from '../../scenarios/run/options.ts';
+import { argumentsAfter, checkOptions, type OrIndex } from '../../scenarios/run/options.ts';
 import { playStory } from '../../scenarios/run/play.ts';
-import type { RunParts } from '../../scenarios/run/runWith.ts';
 import type { PlainStory } from '../../scenarios/story/authored/plainStory.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
@@ -13,14 +11,13 @@ import { hasExpectations } from '../subjects/expectations.ts';
 import { isInProperty, requireVerdict } from './drawnStories.ts';
 import { judgeAlone } from './judgeAlone.ts';
 
-type BreachOptions<Memory = Record<string, unknown>> = Pick<RunParts, 'properties'> &
-  Omit<Claims<Memory>, 'always'>;
+type BreachOptions<Memory = Record<string, unknown>> = Claims<Memory>;
 
 /**
  * Returns the first thing that goes wrong in a story: a violated property, also one that it lists in `breaks`; an expectation that is not met; or
  * an ensemble that stays without a leader.
  *
- * @param options - `claim`, `claims` and `properties` are checked besides the built-in ones.
+ * @param options - `claim` and `claims` are checked besides the built-in properties.
  * @returns Null if the story passes.
  * @throws ScenarioError if the story is wrong. Error if there is no verdict; fast-check then draws another story, unless a request
  *   is refused without a fault.
@@ -31,18 +28,9 @@ export function breachOf<Memory = Record<string, unknown>>(
 ): Failure | null;
 export function breachOf(story: PlainStory, ...rest: unknown[]): Failure | null {
   const [options = {}] = argumentsAfter(story, rest) as [BreachOptions?];
-  const { claim, claims, memory } = claimRules;
-  checkOptions(
-    'breachOf',
-    options,
-    { properties: areProperties, claim, claims, memory },
-    requiredClaims(options, false),
-  );
+  checkOptions('breachOf', options, claimRules, requiredClaims(options, false));
   const checked = checkScenario(story);
-  const properties = [
-    ...(options.properties ?? []).map((one) => withUnseen(one).watched),
-    ...stated('claim', options, checked, undefined, isInProperty() ? 'drawn' : 'written').properties,
-  ];
+  const { properties } = stated('claim', options, checked, undefined, isInProperty() ? 'drawn' : 'written');
   const first = hasExpectations(checked)
     ? playStory(resolveScenario(checked), { parts: { properties } }).failure
     : null;

@@ -4,7 +4,15 @@ import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import * as fc from 'fast-check';
 import { afterAll, assert, describe, expect, it } from 'vitest';
-import { assertHolds, type EnsembleView, type HoldsOptions, ownProperty } from '../../cli/entries/test.ts';
+import {
+  always,
+  assertHolds,
+  asserting,
+  type Claim,
+  type EnsembleView,
+  type HoldsOptions,
+  never,
+} from '../../cli/entries/test.ts';
 import { requireInvariant } from '../../cli/entries/invariants/invariant.ts';
 import type { InvariantOptions } from '../../cli/entries/invariants/options.ts';
 import {
@@ -22,10 +30,7 @@ import {
   writeIntervention,
   writeStory,
 } from '../../api/index.ts';
-import { diagnose } from '../../apps/diagnose/remedies/diagnose.ts';
-import { readHistory } from '../../clients/history/readHistory.ts';
 import { possibleFaults } from '../../scenarios/story/intervention/possibleFaults.ts';
-import { drawSwarm } from '../../search/fuzz/swarm.ts';
 import { anyFaultPlan, anyStory, breachOf } from '../../api/fastCheck.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 import { checked } from '../support/checked.ts';
@@ -48,86 +53,85 @@ function textOf(one: Parameters<typeof assertHolds>[0], options: HoldsOptions = 
   }
 }
 
-const hasAll = ({ servers, answered }: EnsembleView): boolean =>
-  answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))) &&
-  answered.every((write) => servers.some((server) => /down|looking/.test(server.mode) || server.has(write)));
+const hasAll = always(
+  ({ servers, answered }) =>
+    answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))) &&
+    answered.every((write) =>
+      servers.some((server) => /down|looking/.test(server.mode) || server.has(write)),
+    ),
+);
 
 describe('assertHolds', () => {
   const down = withSteps(start, { at: '1s', kill: 1, for: '1500ms' });
-  const whileDown = ({ atMs, servers }: EnsembleView) => atMs !== 2_000 || servers[0]?.read('/a') === null;
+  const whileDown = always(({ atMs, servers }) => atMs !== 2_000 || servers[0]?.read('/a') === null);
+  const unchecked = (test: (ensemble: EnsembleView) => unknown): Claim => always(test as never);
 
-  it.each<[string, typeof story, HoldsOptions['always']]>([
+  it.each<[string, typeof story, Claim]>([
     ['passed', story, hasAll],
-    ['passed', story, () => true],
-    ['passed', story, ({ atMs, servers }) => atMs < 3_000 || servers[0]?.read('/a')],
+    ['passed', story, always(({ atMs, servers }) => atMs < 3_000 || servers[0]?.read('/a') === 'x')],
     ['passed', withSteps(start, { at: '900ms', kill: 1, optional: true }, create), hasAll],
     ['passed', withSteps(start, create, { at: '9s', kill: 1, optional: true }), hasAll],
     ['no write had been answered', withSteps(start), hasAll],
     ['each server that it looked at was down', down, whileDown],
-    ['it never read a value', story, ({ atMs, answered }) => atMs < 9_000 || answered.length > 0],
-    ['was refused with NONODE', withSteps(start, { at: '1s', set: { path: '/b', data: '' } }), () => true],
-    ['found "it is lost", which could never fail', story, ({ atMs }) => atMs < 2_000 || 'it is lost'],
-    ['which could never fail', story, ({ atMs }) => atMs < 2_000 || new Error('it is lost')],
-    ['which could never fail', story, ({ servers }) => servers.filter(({ mode }) => mode !== 'down')],
-    ['read: expected', story, ({ servers }) => servers[0]?.read('a') === null],
-    ['did you mean "mode"', story, ({ servers }) => Reflect.get(servers[0] ?? {}, 'mdoe') !== 'leader'],
-  ])('%s: %#', (text, one, always) => {
-    expect(textOf(one, always === undefined ? {} : { always })).toContain(text);
+    ['it never read a value', story, always(() => true)],
+    ['it never read a value', story, always(({ atMs, answered }) => atMs < 9_000 || answered.length > 0)],
+    ['was refused with NONODE', withSteps(start, { at: '1s', set: { path: '/b', data: '' } }), hasAll],
+    [
+      'expected true or false, found "it is lost"',
+      story,
+      unchecked(({ atMs }) => atMs < 2_000 || 'it is lost'),
+    ],
+    ['expected true or false', story, unchecked(({ atMs }) => atMs < 2_000 || new Error('it is lost'))],
+    [
+      'expected true or false',
+      story,
+      unchecked(({ servers }) => servers.filter(({ mode }) => mode !== 'down')),
+    ],
+    ['read: expected', story, always(({ servers }) => servers[0]?.read('a') === null)],
+    [
+      'did you mean "mode"',
+      story,
+      always(({ servers }) => Reflect.get(servers[0] ?? {}, 'mdoe') !== 'leader'),
+    ],
+  ])('%s: %#', (text, one, claim) => {
+    expect(textOf(one, { claim })).toContain(text);
   });
 
   it('judges expectations and built-in properties, except those in `breaks`', () => {
     expect(textOf({ ...story, expect: [{ epoch: { 1: 7 } }] })).toMatch(/^✗ violated at 3.000 s .*not met/);
     expect(breachOf({ ...story, expect: [{ epoch: { 1: 7 } }] })?.message).toContain('not met');
     const buggy = { ...story, ensemble: { servers: 3, variants: ['ack-before-sync'] } };
-    expect(textOf(buggy, { always: hasAll })).toContain('the built-in property "proposals are synced');
+    expect(textOf(buggy, { claim: hasAll })).toContain('the built-in property "proposals are synced');
     const breaks = runScenario(resolveScenario(buggy)).properties.flatMap(({ name, mood, held }) =>
       held || mood === 'sometimes' ? [] : name,
     );
-    expect(textOf({ ...buggy, breaks }, { always: hasAll })).toBe('passed');
+    expect(textOf({ ...buggy, breaks }, { claim: hasAll })).toBe('passed');
   });
 
   it('gives each run its own memory, in which a server stays as it was', () => {
     const memory: Record<string, unknown> = { calls: [] };
-    const always = ({ servers: [server], memory: own }: EnsembleView): void => {
-      const first = (own['first'] ??= server) as typeof server;
-      if (server?.exists('/a') === true && first?.exists('/a') === false) throw new Error('it has changed');
-    };
-    expect(textOf(story, { always, memory })).toContain('it has changed');
+    const claim = always(
+      asserting(({ servers: [server], memory: own }) => {
+        const first = (own['first'] ??= server) as typeof server;
+        if (server?.exists('/a') === true && first?.exists('/a') === false) throw new Error('it has changed');
+      }),
+    );
+    expect(textOf(story, { claim, memory })).toContain('it has changed');
     expect(memory).toEqual({ calls: [] });
   });
 
-  it('reports the values of an own property, and what it throws', () => {
-    const watching = (observe: () => never | object | boolean) => ({
-      always: ownProperty({ name: 'total order', watches: ['applied'], observe }),
-    });
-    expect(
-      textOf(
-        story,
-        watching(() => true),
-      ),
-    ).toBe('passed');
-    expect(
-      textOf(
-        story,
-        watching(() => false),
-      ),
-    ).toContain('(seed 1): total order (always)');
-    expect(
-      textOf(
-        story,
-        watching(() => ({ values: { seen: [1, 2] } })),
-      ),
-    ).toContain('seen [1,2]');
-    expect(
-      textOf(
-        story,
-        watching(() => expect.fail('because')),
-      ),
-    ).toMatch(/because\n.*zablab view/s);
+  it('reports what a claim about an event remembers and throws, also under the name of a built-in property', () => {
+    const named = (claim: Claim) => textOf(story, { claim, name: 'total order' });
+    expect(named(always('applied', () => true))).toBe('passed');
+    expect(named(never('applied'))).toContain('(seed 1): total order (always)');
+    expect(named(never('applied', (_, { memory }) => (memory['seen'] = [1, 2]).length > 0))).toContain(
+      '"seen":[1,2]',
+    );
+    expect(named(always('applied', () => expect.fail('because')))).toMatch(/because\n.*zablab view/s);
   });
 
   it('saves only the story that fast-check reports, also if each error is read', async () => {
-    const options = { folder: join(folder, 'drawn'), always: ({ atMs }: EnsembleView) => atMs < 1 };
+    const options = { folder: join(folder, 'drawn'), claim: always(({ atMs }) => atMs < 1) };
     const holds = fc.property(anyFaultPlan({ ids: [1], faultsMax: 2 }), (faults) => {
       try {
         assertHolds(withSteps(start, ...faults), options);
@@ -142,9 +146,9 @@ describe('assertHolds', () => {
 
   it('lets fast-check skip a story without a verdict, but not all of them', async () => {
     const idle = { ...withSteps(start), until: '10ms' };
-    const some = fc.property(fc.constantFrom(story, idle), (one) => assertHolds(one, { always: hasAll }));
+    const some = fc.property(fc.constantFrom(story, idle), (one) => assertHolds(one, { claim: hasAll }));
     expect(await checked(some, { seed: 1, numRuns: 4 })).toMatchObject({ failed: false, numRuns: 4 });
-    const all = await checked(fc.property(fc.constant(idle), (one) => assertHolds(one, { always: hasAll })));
+    const all = await checked(fc.property(fc.constant(idle), (one) => assertHolds(one, { claim: hasAll })));
     expect(String(all.errorInstance)).toContain('No verdict');
   });
 
@@ -165,8 +169,8 @@ describe('assertHolds', () => {
     expect(await errorOf(among({ at: '500ms', restart: 1 }, child))).toBe('null');
     const [whole, shorter] = [withSteps(start, create, child), withSteps(start, child)];
     const shrinking = fc.nat().map((number) => (number > 3 ? whole : shorter));
-    const always = ({ servers }: EnsembleView) => servers[0]?.exists('/a/b') === false;
-    expect(await errorOf(shrinking, { always })).toContain('violated at 2.0');
+    const claim = always(({ servers }) => servers[0]?.exists('/a/b') === false);
+    expect(await errorOf(shrinking, { claim })).toContain('violated at 2.0');
   });
 
   it('"no answered write is lost" is violated if all servers have lost it', () => {
@@ -176,25 +180,27 @@ describe('assertHolds', () => {
       { at: '2200ms', start: 'all' },
     ];
     const three = { ...withSteps(start, create, ...lost), ensemble: { servers: 3 }, until: '4s' };
-    expect(textOf(three, { always: hasAll, name: 'kept' })).toMatch(/has\(1\.2 create \/a "x"\) false/);
+    expect(textOf(three, { claim: hasAll, name: 'kept' })).toMatch(/has\(1\.2 create \/a "x"\) false/);
     const alone = {
       ...withSteps(start, create, { at: '2s', powerOff: 1, for: '100ms' }),
       ensemble: { servers: 1, standalone: true },
     };
-    expect(textOf(alone, { always: hasAll })).toBe('passed');
+    expect(textOf(alone, { claim: hasAll })).toBe('passed');
   });
 
   it('has no verdict if no server ever has one of the paths that it reads', () => {
     const reading = (...paths: readonly string[]) =>
-      textOf(story, { always: ({ servers }) => paths.every((path) => servers[0]?.read(path) !== 'y') });
+      textOf(story, {
+        claim: always(({ servers }) => paths.every((path) => servers[0]?.read(path) !== 'y')),
+      });
     expect(reading('/aa', '/b')).toMatch(/^No verdict[^]*\/aa/);
     expect(reading('/aa', '/zookeeper')).toBe('passed');
   });
 
   it('names a capsule in any script, within the limit of file systems', () => {
-    const always = ({ atMs }: EnsembleView) => atMs < 1;
-    expect(textOf(story, { always, name: '../没有 写入' })).toContain(join(folder, '没有-写入.zsim'));
-    expect(textOf(story, { always, name: '长'.repeat(100) })).toContain(
+    const claim = always(({ atMs }) => atMs < 1);
+    expect(textOf(story, { claim, name: '../没有 写入' })).toContain(join(folder, '没有-写入.zsim'));
+    expect(textOf(story, { claim, name: '长'.repeat(100) })).toContain(
       join(folder, `${'长'.repeat(66)}.zsim`),
     );
   });
@@ -202,12 +208,13 @@ describe('assertHolds', () => {
 
 describe('slips in an invariant', () => {
   const check = ({ epoch }: EnsembleView['servers'][number]): void => assert.isAtLeast(epoch, 0);
-  const UNDEFINED = 'only returned undefined';
+  const UNDEFINED = 'is a return missing?';
   /** As a user without a linter writes them. */
   const written = (source: string) =>
-    (runInThisContext(`(assert, check) => ${source}`) as (...helpers: unknown[]) => () => unknown)(
+    (runInThisContext(`(assert, check, asserting) => ${source}`) as (...helpers: unknown[]) => () => boolean)(
       assert,
       check,
+      asserting,
     );
 
   it.each([
@@ -223,46 +230,46 @@ describe('slips in an invariant', () => {
       UNDEFINED,
       '({ servers }) => { const all = new Set(servers.map((s) => s.epoch)); all.size === 1; /* return */ }',
     ],
-    ['passed', '({ servers }) => (servers[0].epoch > 9 ? 0 : undefined)'],
-    ['passed', '({ servers }) => servers[0].epoch > 9 ? !1 : void 0'],
-    ['passed', "({ servers }) => servers.find((s) => s.exists('/a'))?.read('/a')"],
-    ['passed', '({ servers }) => { [assert].forEach((a) => a.exists(servers[0].mode)); }'],
+    [UNDEFINED, '({ servers }) => (servers[0].epoch > 9 ? 0 : undefined)'],
+    [UNDEFINED, "({ servers }) => servers.find((s) => s.exists('/a'))?.read('/a')"],
+    ['passed', 'asserting(({ servers }) => { [assert].forEach((a) => a.exists(servers[0].mode)); })'],
     [
       'every: expected a function that is not async',
       "({ servers }) => servers.every(async (s) => s.exists('/b'))",
     ],
     [
       'not async',
-      "({ servers }) => servers.filter((s) => s.epoch > 0).forEach(async (s) => assert.ok(s.exists('/b')))",
+      "asserting(({ servers }) => servers.filter((s) => s.epoch > 0).forEach(async (s) => assert.ok(s.exists('/b'))))",
     ],
     ['not async', '({ answered }) => answered.every((w) => Promise.resolve(w.zxid < 0))'],
-    ['passed', "({ answered }) => answered.reverse().pop()?.path !== '/b'"],
+    ['passed', "({ answered }) => answered.reverse().pop()?.data !== 'y'"],
     [
       'passed',
-      '({ servers }) => assert.deepEqual(structuredClone(servers).map((s) => s.id), servers.map((s) => s.id))',
+      'asserting(({ servers }) => assert.deepEqual(structuredClone(servers).map((s) => s.id), servers.map((s) => s.id)))',
     ],
-    ['it never read a value', '() => {}'],
+    [UNDEFINED, '() => {}'],
     ['unknown field "value"', "({ answered }) => answered.every((w) => w.value !== 'x')"],
     ['did you mean "path"', "({ answered }) => answered.every((w) => w.pth !== '/a')"],
-    ['passed', '({ servers }) => servers.forEach(check)'],
-    ['passed', '({ servers }) => { servers.forEach((s) => assert.exists(s.mode)); }'],
-    ['passed', '({ servers }) => { if (servers[0].epoch > 9) return false; }'],
-    ['passed', '({ servers }) => (servers[0].epoch > 9 ? false : undefined)'],
-    ['passed', "({ servers }) => servers.find((s) => s.exists('/a'))?.exists('/')"],
-    ['passed', '({ answered }) => answered.forEach((w) => assert.deepEqual(w, structuredClone(w)))'],
+    ['passed', 'asserting(({ servers }) => servers.forEach(check))'],
+    ['passed', 'asserting(({ servers }) => { servers.forEach((s) => assert.exists(s.mode)); })'],
+    [UNDEFINED, '({ servers }) => { if (servers[0].epoch > 9) return false; }'],
+    [
+      'passed',
+      'asserting(({ answered }) => answered.forEach((w) => assert.deepEqual(w, structuredClone(w))))',
+    ],
     ['read("/a") "x"', "({ servers }) => servers.every(({ read }) => read('/a') === null)"],
     ['violated at 0.', "({ servers }) => ({ ...servers[0] }).mode !== 'leader'"],
     ['violated at 0.', "({ servers }) => !JSON.stringify(servers).includes('leader')"],
   ])('%s: %s', (text, source) => {
-    expect(textOf(story, { always: written(source) })).toContain(text);
+    expect(textOf(story, { claim: always(written(source)) })).toContain(text);
   });
 
   it('in its arguments', () => {
-    expect(textOf(story, { always: undefined as never })).toContain('always: expected');
-    expect(() => void Reflect.apply(assertHolds, null, [story, {}, { always: hasAll }])).toThrow(
+    expect(textOf(story, { claim: undefined as never })).toContain('claim: expected');
+    expect(() => void Reflect.apply(assertHolds, null, [story, {}, { claim: hasAll }])).toThrow(
       'two arguments',
     );
-    const holding = (one: object) => textOf(story, { always: hasAll, memory: { all: new Map([[1, one]]) } });
+    const holding = (one: object) => textOf(story, { claim: hasAll, memory: { all: new Map([[1, one]]) } });
     expect(
       holding(
         new (class Tally {
@@ -281,15 +288,18 @@ describe('slips in an invariant', () => {
   });
 
   it('in the field of an event', () => {
-    const observing = (observe: (ghost: unknown, event: { data: object }) => boolean) =>
-      textOf(story, { always: ownProperty({ name: 'a', watches: ['leaderEstablished'], observe }) });
-    expect(observing((_, { data }) => Reflect.get(data, 'epok') !== 1)).toContain('unknown field "epok"');
-    expect(observing((_, { data }) => Reflect.get(data, 'epoch') === 1)).toBe('passed');
+    const observing = (test: (event: { data: object }) => boolean) =>
+      textOf(story, { claim: always('leaderEstablished', test) });
+    expect(observing(({ data }) => Reflect.get(data, 'epok') !== 1)).toContain('unknown field "epok"');
+    expect(observing(({ data }) => Reflect.get(data, 'epoch') === 1)).toBe('passed');
   });
 
   it.each<[string, InvariantOptions]>([
-    ['before any server has served', { story, always: ({ servers }) => servers[0]?.read('/a') === 'x' }],
-    ['digits', { story, always: ({ atMs }) => atMs < 2_000 || atMs.toFixed(-1) === '' }],
+    [
+      'before any server has served',
+      { story, claim: always(({ servers }) => servers[0]?.read('/a') === 'x') },
+    ],
+    ['digits', { story, claim: always(({ atMs }) => atMs < 2_000 || atMs.toFixed(-1) === '') }],
     [
       'the test itself is wrong',
       { program: async (client) => (await (await client.connect()).create('/a')).repeat(-1) },
@@ -300,8 +310,9 @@ describe('slips in an invariant', () => {
   });
 
   it('a module with named exports is checked, and `run` names the commands for it', async () => {
-    const module = `export const story = ${JSON.stringify(story)};
-export const always = ({ servers }) => servers[0].read('/a') === null;`;
+    const module = `import { always } from 'zablab/test';
+export const story = ${JSON.stringify(story)};
+export const claim = always(({ servers }) => servers[0].read('/a') === null);`;
     const modules = folderWith({ 'named.mjs': module, 'typo.mjs': module.replace('read', 'raed') });
     const checked = await zablab(['check', '.', '--no-built-in'], { directory: modules.path });
     const run = await zablab(['run', 'named.mjs'], { directory: modules.path });
@@ -316,8 +327,8 @@ export const always = ({ servers }) => servers[0].read('/a') === null;`;
 
 it('the capsule of an invariant is explained up to its violation, and `run` names it', async () => {
   const restarts = { every: '1s', from: '2500ms', times: 5, restart: 1 };
-  const always = ({ atMs, servers }: EnsembleView) => atMs < 2_000 || servers[0]?.read('/a') === null;
-  textOf({ ...withSteps(start, create, restarts), until: '9s' }, { always, name: 'gone' });
+  const claim = always(({ atMs, servers }) => atMs < 2_000 || servers[0]?.read('/a') === null);
+  textOf({ ...withSteps(start, create, restarts), until: '9s' }, { claim, name: 'gone' });
   const here = { directory: folder };
   const { out } = await zablab(['explain', 'gone.zsim'], here);
   expect(out).toMatch(
@@ -337,15 +348,9 @@ it.each<[string, (wrong: never) => unknown, unknown]>([
   ['"no-trunk" is not known: did you mean "no-trunc"?', anyStory, { variants: ['no-trunk'] }],
   ['anyFaultPlan: kinds: "crash" is not known', anyFaultPlan, { kinds: ['crash'] }],
   ['ring cannot be generated for 2 servers', anyFaultPlan, { ids: [1, 2], kinds: ['ring'] }],
-  ['did you mean "properties"', (wrong) => breachOf(story, wrong), { propertes: [] }],
+  ['did you mean "claims"', (wrong) => breachOf(story, wrong), { clames: {} }],
   ['await assertInvariant(', (wrong) => assertHolds(story, wrong), { runs: 5 }],
   ['assertHolds: unknown option "rounds"', (wrong) => assertHolds(story, wrong), { rounds: 5 }],
-  ['ownProperty: observe: expected', ownProperty, { name: 'a', watches: ['applied'] }],
-  [
-    'ownProperty: deadlineUs',
-    ownProperty,
-    { name: 'a', mood: 'eventually', watches: ['kill'], observe() {} },
-  ],
   ['runScenario: scenario: expected resolveScenario(story)', runScenario, story],
   [
     'playStory: property: "total odrer"',
@@ -357,9 +362,6 @@ it.each<[string, (wrong: never) => unknown, unknown]>([
     (wrong) => fuzzCase(wrong, '1'),
     { profile: 'all', servers: 0 },
   ],
-  ['isQuik', (wrong) => diagnose(story, undefined, wrong), { isQuik: true }],
-  ['drawSwarm: servers', (wrong) => drawSwarm(wrong, '1'), { profile: 'all', servers: 0 }],
-  ['readHistory: failedCas', (wrong) => readHistory('', wrong), { failedCas: 'never' }],
   ['replayCapsule: capsule', (wrong) => replayCapsule(wrong), 'a.zsim'],
   ['withInterventions: interventions', (wrong) => withInterventions(story, wrong), '1s kill 1'],
   ['unknown option "faults"', (wrong) => assertHolds(anyStory(), wrong), { faults: false }],

@@ -40,8 +40,10 @@ const files = {
     'zablab: 1\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, kill: leader }\nuntil: 8s\n',
   'slow.mjs':
     'export default async (client) => { await (await client.connect()).sleep(3000); throw new Error("no"); };',
-  'holds.mjs': 'export default { story: "sound.yaml", always: ({ atMs }) => atMs >= 0 };',
-  'invariant.mjs': 'export default { story: "sound.yaml", always: ({ atMs }) => atMs < 7000 };',
+  'holds.mjs':
+    'import { always } from "zablab/test"; export default { story: "sound.yaml", claim: always(({ servers }) => servers.every(({ epoch }) => epoch >= 0)) };',
+  'invariant.mjs':
+    'import { always } from "zablab/test"; export default { story: "sound.yaml", claim: always(({ atMs }) => atMs < 7000) };',
   'registers.edn': edn(
     '0, :type :invoke, :f :read',
     '0, :type :ok, :f :read, :value nil',

@@ -26,8 +26,10 @@ const twins = all.flatMap(({ index, spoilt, sound }) => [
 const ALWAYS = '({ servers }) => servers.every(({ epoch }) => epoch < 1000)';
 const testFile = (entry: string): string =>
   [
-    `import { invariant } from 'zablab/${entry}';`,
-    ...twins.map(([name]) => `invariant('${name}', { story: '${name}.json', runs: 3, always: ${ALWAYS} });`),
+    `import { always, invariant } from 'zablab/${entry}';`,
+    ...twins.map(
+      ([name]) => `invariant('${name}', { story: '${name}.json', runs: 3, claim: always(${ALWAYS}) });`,
+    ),
   ].join('\n');
 
 const folder = folderWith({

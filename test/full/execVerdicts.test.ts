@@ -110,7 +110,8 @@ it('names a fault that needs more servers', async () => {
 it('check refuses a module with a story or with several invariants, unless a test imports it', async () => {
   const story = "{ zablab: 2, ensemble: { servers: 1 }, steps: [{ at: '0s', start: 'all' }] }";
   const { zablab } = laboratory({
-    'list.mjs': "export default [{ story: 'one-write', always: () => false }];",
+    'list.mjs':
+      "import { always } from 'zablab/test'; export default [{ story: 'one-write', claim: always(() => false) }];",
     'story.mjs': `export default ${story};`,
     'used.mjs': `export default ${story};`,
     'used.test.mjs': "import 'node:test';\nimport story from './used.mjs';\nconsole.log(story);",

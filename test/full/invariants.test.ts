@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join, resolve } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
-import { anyFaultPlan, assertHolds, type EnsembleView } from '../../cli/entries/test.ts';
+import { always, anyFaultPlan, assertHolds } from '../../cli/entries/test.ts';
 import { Opener } from '../browser/opener.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 import { manual } from '../docs/manual.ts';
@@ -59,7 +59,7 @@ describe('the examples of the manual', () => {
   });
 
   it('all compile in strict TypeScript', () => {
-    const isGenerated = (page: string): boolean => /\/(?:api|exports)\.md$/.test(page);
+    const isGenerated = (page: string): boolean => page.endsWith('/api.md');
     const pages = ['README.md', ...manual].filter((page) => !isGenerated(page));
     const files = pages.flatMap((page) => {
       const all = blocksOf(page);
@@ -87,9 +87,9 @@ it.each([
 ] as const)('a property that fails in %s prints the report, and leaves one capsule', (runner, from) => {
   const text = `import { test } from '${from}';
 import * as fc from 'fast-check';
-import { anyStory, assertHolds } from 'zablab/test';
-const always = ({ servers }) => servers.every(({ epoch }) => epoch < 2);
-const holds = (story) => assertHolds(story, { always, name: 'one epoch', folder: '${runner}' });
+import { always, anyStory, assertHolds } from 'zablab/test';
+const claim = always(({ servers }) => servers.every(({ epoch }) => epoch < 2));
+const holds = (story) => assertHolds(story, { claim, name: 'one epoch', folder: '${runner}' });
 test('one epoch', () => fc.assert(fc.property(anyStory({ servers: [3, 3] }), holds), { seed: 1 }));`;
   const { status, output } = runTests(runner, `${runner}.test.js`, text);
   expect(output).toMatch(/Shrunk [1-9]\d* time/);
@@ -100,9 +100,9 @@ test('one epoch', () => fc.assert(fc.property(anyStory({ servers: [3, 3] }), hol
   expect(status).toBe(1);
 });
 
-it('a mistake in `ownProperty` is a sentence', () => {
-  const text = `import { ownProperty } from 'zablab/test';
-ownProperty({ name: 'a', watches: ['aplied'], observe: () => true });`;
+it('a mistake in a claim is a sentence', () => {
+  const text = `import { always } from 'zablab/test';
+always('aplied', () => true);`;
   expect(runTests('node', 'own.test.js', text).output).toContain('did you mean "applied"');
 });
 
@@ -125,14 +125,16 @@ it('no answered write is lost, whatever is overwritten, deleted or cut off', asy
     { at: '3500ms', closeSession: { by: 2 } },
     { at: '4s', write: { path: '/a', value: 'ü', client: 3 } },
   ];
-  const always = ({ servers, answered }: EnsembleView): boolean =>
-    answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))) &&
-    answered.every((write) =>
-      servers.some((server) => /down|looking/.test(server.mode) || server.has(write)),
-    );
+  const claim = always(
+    ({ servers, answered }) =>
+      answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))) &&
+      answered.every((write) =>
+        servers.some((server) => /down|looking/.test(server.mode) || server.has(write)),
+      ),
+  );
   const story = { zablab: 2, ensemble: { servers: 3, tickTime: 500 }, until: '8s' };
   const holds = fc.property(anyFaultPlan({ busyMs: 6_000 }), (faults) =>
-    assertHolds({ ...story, steps: [...steps, ...faults] }, { always, folder: project.path }),
+    assertHolds({ ...story, steps: [...steps, ...faults] }, { claim, folder: project.path }),
   );
   await fc.assert(holds, { numRuns: 200, seed: 1 });
 });
@@ -144,10 +146,10 @@ it('the page opens at the violation of an invariant, with the values that it has
     steps: [start, { at: '1s', create: { path: '/a', data: '<b>' } }],
     until: '20s',
   };
-  const always = ({ servers }: EnsembleView): boolean => servers[0]?.read('/a') === null;
+  const claim = always(({ servers }) => servers[0]?.read('/a') === null);
   let link = '';
   try {
-    assertHolds(story, { always, name: 'no /a', folder: project.path });
+    assertHolds(story, { claim, name: 'no /a', folder: project.path });
   } catch (error) {
     link = /#run=\S+/.exec(String(error))?.[0] ?? '';
   }
@@ -164,7 +166,7 @@ it('a story in a plain const has the type that each function takes', () => {
   const consumer = consumerOf({
     'plain.ts': `import * as z from 'zablab';
 import { breachOf } from 'zablab/fast-check';
-import { anyFaultPlan, assertHolds, ownProperty } from 'zablab/test';
+import { always, anyFaultPlan, assertHolds } from 'zablab/test';
 import { invariant } from 'zablab/node-test';
 const story = {
   zablab: 2,
@@ -181,15 +183,13 @@ const story = {
   expect: [{ leader: 'none' }],
 };
 export const all = () => [
-  z.resolveScenario(story), z.writeStory(story), z.writeSteps(story), z.storyToLink(story), z.applySettings(story, []),
-  z.withInterventions(story, []), z.applyChanges(story, [], []), z.shrinkStory(story, ''), z.capsuleOf(story, { property: '' }),
-  z.lostSessions(story), z.diagnose(story), z.droppedPacketsNote(story, 1), z.safetyRemedy(story, [], 1),
-  z.findCause(story, 0 as never), z.findCauses(story, 0 as never), z.positionAfterEvent(story, [], { us: 0, events: 0 }),
+  z.resolveScenario(story), z.writeStory(story), z.applySettings(story, []), z.withInterventions(story, []),
+  z.shrinkStory(story, ''), z.capsuleOf(story, { property: '' }), z.positionAfterEvent(story, [], { us: 0, events: 0 }),
   new z.Exploration(story, 0 as never), breachOf(story), assertHolds('story.yaml'),
   anyFaultPlan().map((faults) => assertHolds({ ...story, steps: [...story.steps, ...faults] })),
-  assertHolds(story, { memory: { calls: 0 }, always: ({ memory }) => memory.calls++ < 9 }),
-  invariant('a', { story, memory: new Set<number>(), always: ({ memory, atMs }) => memory.add(atMs).size < 9 }),
-  invariant('b', { story, always: ownProperty({ name: 'b', watches: ['applied'], observe: (_, { data }) => data.zxid > 0 }) }),
+  assertHolds(story, { memory: { calls: 0 }, claim: always<{ calls: number }>(({ memory }) => memory.calls++ < 9) }),
+  invariant('a', { story, memory: new Set<number>(), claim: always<Set<number>>(({ memory, atMs }) => memory.add(atMs).size < 9) }),
+  invariant('b', { story, claim: always('applied', ({ data }) => data.zxid > 0) }),
 ];
 // @ts-expect-error -- it has no steps
 export const wrong = () => assertHolds({ zablab: 2, ensemble: { servers: 3 } });

@@ -15,7 +15,8 @@ const folder = folderWith({
   'instant.mjs': program('for (;;) await new Promise(setImmediate);'),
   'polls.mjs': program('while (!(await zk.exists("/never")));'),
   'loads.mjs': `\n\nfor (;;);\n${program('')}`,
-  'invariant.mjs': 'export default {\n  story: "story.yaml",\n  always: () => { for (;;); },\n};',
+  'invariant.mjs':
+    'import { always } from "zablab/test";\nexport default { story: "story.yaml",\n  claim: always(() => { for (;;); }),\n};',
   'story.yaml': smallStory,
   'fails.mjs': program('throw new Error("no");'),
 });
@@ -52,17 +53,17 @@ it.concurrent('check continues with the next file', async () => {
   expect(code).toBe(1);
 });
 
-it.concurrent.each(['program: () => { for (;;); }', 'story: "one-write", always: () => { for (;;); }'])(
-  'in a test, %s ends its process',
-  async (options) => {
-    const entry = pathToFileURL('dist/bin/nodeTest.js').href;
-    const file = join(mkdtempSync(join(folder.path, 'test-')), 'loop.test.mjs');
-    writeFileSync(file, `import { invariant } from '${entry}';\ninvariant('loop', { ${options} });\n`);
-    const { code, err } = await node(file);
-    expect(err).toMatch(/loop\.test\.mjs:2:\d+: "loop" is in an endless loop that never waits \(seed 1\)/);
-    expect(code).toBe(1);
-  },
-);
+it.concurrent.each([
+  'program: () => { for (;;); }',
+  'story: "one-write", claim: always(() => { for (;;); })',
+])('in a test, %s ends its process', async (options) => {
+  const entry = pathToFileURL('dist/bin/nodeTest.js').href;
+  const file = join(mkdtempSync(join(folder.path, 'test-')), 'loop.test.mjs');
+  writeFileSync(file, `import { always, invariant } from '${entry}';\ninvariant('loop', { ${options} });\n`);
+  const { code, err } = await node(file);
+  expect(err).toMatch(/loop\.test\.mjs:2:\d+: "loop" is in an endless loop that never waits \(seed 1\)/);
+  expect(code).toBe(1);
+});
 
 it('the first line of a function is not taken for its loop', () => {
   expect(placeOfLoop(['1:16', '12:3', 'lib.ts:40:1', '1:16'])).toBe('12:3');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { readCapsule, replayCapsule, type Scenario } from '../../api/index.ts';
 import { requireInvariant } from '../../cli/entries/invariants/invariant.ts';
-import type { EnsembleView } from '../../scenarios/run/ensembleView.ts';
+import { always } from '../../cli/entries/test.ts';
 import { folderWith } from '../cli/host.ts';
 
 const folder = folderWith({});
@@ -29,7 +29,7 @@ const lacking = (path: string) =>
       runs: 1,
       faults: false,
       folder: folder.path,
-      always: ({ servers }: EnsembleView) => servers.every((one) => one.read(path) !== 'on'),
+      claim: always(({ servers }) => servers.every((one) => one.read(path) !== 'on')),
     },
     import.meta.filename,
   );

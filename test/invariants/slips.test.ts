@@ -6,7 +6,6 @@ import { runInNewContext, runInThisContext } from 'node:vm';
 import * as fc from 'fast-check';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { breachOf } from '../../api/fastCheck.ts';
-import { beginRun, resolveScenario, runScenario } from '../../api/index.ts';
 import * as zablab from '../../cli/entries/test.ts';
 import { answerOf, builtProgram, folderWith } from '../cli/host.ts';
 import { slowCase } from '../support/amount.ts';
@@ -37,7 +36,7 @@ const story = {
 };
 
 const HELPERS = `
-  const { always, never, atEnd, sometimes, within, asserting, ownProperty } = zablab;
+  const { always, never, atEnd, sometimes, within, asserting } = zablab;
   const LEADER = 'Leader', SERVING = ['leader', 'Follower'], ANY = 'any', modes = { leads: 'LEADING' };
   const leads = (s) => s.mode === 'Leader';
   const pairs = (all, f) => all.every((a) => all.every((b) => f(a, b)));
@@ -267,29 +266,17 @@ describe('a result that is dropped', () => {
       '{ claim: always(asserting(({ servers }) => { expect(servers.every(early)).toBeTruthy; })) }',
     ],
     ['is dropped', '{ claim: always(({ servers }) => { servers.forEach(early); return true; }) }'],
-    ['only returned undefined', '{ always: ({ servers }) => { servers.every(early); } }'],
-    [
-      'neither true nor false',
-      "{ always: ownProperty({ name: 'p', watches: ['leaderEstablished'], observe(_, { data }) { early(data); } }) }",
-    ],
+    ['is a return missing?', '{ claim: always(({ servers }) => { servers.every(early); }) }'],
+    ['is a return missing?', "{ claim: always('leaderEstablished', ({ data }) => { early(data); }) }"],
   ])('does not pass: %s in %s', (text, source) => {
     expect(textOf(written(source))).toContain(text);
   });
 });
 
-it('`ownProperty` sees the reply to a `create` step', () => {
-  const properties = [
-    zablab.ownProperty({
-      name: 'no create',
-      watches: ['clientAnswered'],
-      observe: (_, { data: { operation } }) => operation.type !== 'service',
-    }),
-  ];
-  const resolved = resolveScenario({ ...story, steps: story.steps.filter((step) => !('write' in step)) });
-  const run = beginRun(resolved, { properties });
-  run.advance(resolved.run.untilUs);
-  const { verdict, warnings } = runScenario(resolved, { properties });
-  expect([run.breachCount, verdict, warnings]).toEqual([1, 'failed', []]);
+it('a claim about `clientAnswered` sees the reply to a `create` step', () => {
+  const claim = always('clientAnswered', ({ data: { operation } }) => operation.type !== 'service');
+  const creating = { ...story, steps: story.steps.filter((step) => !('write' in step)) };
+  expect(breachOf(creating, { claim })?.property).toBe('claim');
 });
 
 describe.each([

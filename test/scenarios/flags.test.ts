@@ -8,7 +8,7 @@ import {
   runScenario,
   type Scenario,
 } from '../../api/index.ts';
-import { safetyRemedy } from '../../apps/diagnose/remedies/safetyRemedy.ts';
+import { diagnose } from '../../apps/diagnose/remedies/diagnose.ts';
 
 const storyOf = (story: object): Scenario =>
   readStory(JSON.stringify({ zablab: 1, until: '20s', ...story })).scenario;
@@ -81,7 +81,11 @@ describe('db.autocreate=false', () => {
     };
     expect(broken(run(story))).toContain('nothing answered is lost');
     expect(broken(run(story, 'db.autocreate=false'))).toEqual([]);
-    expect(safetyRemedy(storyOf(story), ['nothing answered is lost'], 10_000)).toMatchObject({
+    const diagnosis = diagnose(storyOf(story), 40_000, {
+      isQuick: true,
+      matters: (problem) => problem === 'safety',
+    });
+    expect(diagnosis?.remedy ?? diagnosis?.declined).toMatchObject({
       key: 'dbAutocreate',
       better: false,
     });

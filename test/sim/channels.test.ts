@@ -154,10 +154,3 @@ it('blocks, pauses and their ends in any order lose no item and change no order'
     { numRuns: 200 },
   );
 });
-
-it('hold and release, the old names of block and resume, do the same', () => {
-  const { heard } = play({
-    1: { at: { 1_000: both(post('a'), (out) => out.hold('work')), 2_000: (out) => out.release('work') } },
-  });
-  expect(heard(1, 'post')).toEqual(['2001 post work a']);
-});

@@ -59,7 +59,7 @@ export const znodeCommands = {
     const [path = '', version] = typed.arguments;
     const wanted = versionOf(typed, version);
     if (version !== undefined)
-      complain("'delete path [version]' has been deprecated. Please use 'delete [-v version] path' instead.");
+      complain("'delete path [version]' is an old form. Please use 'delete [-v version] path' instead.");
     await zooKeeper.delete(path, wanted);
   },
   deleteall: async (typed, { zooKeeper }) => {
@@ -76,12 +76,12 @@ export const znodeCommands = {
     print(String(await zooKeeper.countBelow(path))),
 } satisfies Partial<Commands>;
 
-/** A second argument used to ask for a watch. */
+/** In the zkCli of 3.4, a second argument asks for a watch. */
 function asksForWatch(typed: Typed, { complain }: Shell): boolean {
   const { command, arguments: words } = typed;
   if (words.length < 2) return typed.has('w');
   const today = command === 'get' ? 'get [-s] [-w] path' : `${command} [-w] path`;
-  complain(`'${command} path [watch]' has been deprecated. Please use '${today}' instead.`);
+  complain(`'${command} path [watch]' is an old form. Please use '${today}' instead.`);
   return true;
 }
 

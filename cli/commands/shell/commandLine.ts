@@ -136,7 +136,7 @@ export class CommandLine implements Shell {
     const [first = ''] = words;
     const today = oldNames.get(first);
     if (today !== undefined)
-      this.complain(`The command '${first}' has been deprecated. Please use '${today.join(' ')}' instead.`);
+      this.complain(`'${first}' is an old name. Please use '${today.join(' ')}' instead.`);
     const command = commandNamed(first);
     if (command !== null) return await commands[command](readTyped(command, words), this);
     const result = resultOfVerb(line, this.hostFor(first, line));

@@ -5,7 +5,7 @@ import { type Finding, HELD, type Property, property, type SeenObservation } fro
 import { isLastTick } from '../../../sim/tick.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { ZabStates } from '../serverFacts.ts';
-import { Calls, type Ghost, type Moment, onlyBooleans, rowsOf, type Setting } from './calls.ts';
+import { Calls, type Ghost, type Moment, rowsOf, type Setting } from './calls.ts';
 import type { Claim } from './forms.ts';
 import { eventsNamed, OF_REQUESTS } from './requestEvents.ts';
 import { pathsComparedBy, requireNoSlip } from './source/requireNoSlip.ts';
@@ -29,7 +29,7 @@ function readSource({
 export function claimProperty(name: string, claim: Claim, setting: Setting): Property<ZabProcess> {
   const { form, event: word, test } = claim;
   const compared = setting.calling(() => readSource(claim));
-  const calls = new Calls(test ?? (() => true), setting, onlyBooleans(form), compared);
+  const calls = new Calls(test ?? (() => true), setting, form, compared);
   if (form === 'within') return withinProperty(name, claim, calls);
   const { events = word === null ? [] : [word] } = claim;
 

@@ -89,9 +89,7 @@ function clonableObject(object: object, types: Types): object {
   return { __proto__: prototype, ...Object.fromEntries(fields) };
 }
 
-const EVENT_FIELDS = ['kind', 'process', 'atMs', 'atUs', 'row', 'data'];
-const OF_CLAIM = refusingOthers([...EVENT_FIELDS, 'by']);
-const OF_PROPERTY = refusingOthers(EVENT_FIELDS);
+const OF_EVENT = refusingOthers(['kind', 'process', 'atMs', 'atUs', 'row', 'data', 'by']);
 
 /** @param seen - Its `kind` is the word by which the user has asked for it. */
 export function eventFor<Seen extends SeenObservation>(seen: Seen, form: Form): Seen & { atMs: number } {
@@ -100,5 +98,5 @@ export function eventFor<Seen extends SeenObservation>(seen: Seen, form: Form): 
   typesOfData.set(seen.kind, types);
   const data = form === 'lazy' ? lazyObject(fields, types) : clonableObject(fields, types);
   const event = { ...seen, atMs: seen.atUs / 1_000, data };
-  return Object.setPrototypeOf(event, 'by' in seen ? OF_CLAIM : OF_PROPERTY) as typeof event;
+  return Object.setPrototypeOf(event, OF_EVENT) as typeof event;
 }

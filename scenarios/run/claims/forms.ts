@@ -4,7 +4,7 @@ import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { described, wrongArgument } from '../../text/mistakes/wrongArgument.ts';
 import type { ClaimView } from '../ensembleView.ts';
 import { checkArgument, checkOptions, isFunction, isListOf, isObject, isOneOf } from '../options.ts';
-import type { EventKind, WatchedEvent } from '../ownProperty.ts';
+import type { EventKind, WatchedEvent } from './eventTypes.ts';
 import { requireNoPromise } from '../refusingAsync.ts';
 import { watchableEvents } from '../watchedEvents.ts';
 import { ASSERTIONS } from './source/requireNoSlip.ts';

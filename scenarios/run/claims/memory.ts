@@ -7,6 +7,26 @@ import { messageOf } from '../violation.ts';
 declare const structuredClone: <Value>(value: Value) => Value;
 export const cloned = <Value>(value: Value): Value => structuredClone(value);
 
+const EMPTY = [{}, [], new Map(), new Set()];
+let prototypes: readonly unknown[] | undefined;
+
+/** In jest, `structuredClone` gives its results other prototypes than those of the test. */
+function isCopied(value: object): boolean {
+  prototypes ??= [...EMPTY, ...structuredClone(EMPTY)].map((one): unknown => Object.getPrototypeOf(one));
+  return prototypes.includes(Object.getPrototypeOf(value));
+}
+
+/** For a fork of a run. Servers and writes never change, so the copy shares them. */
+export function copyOf(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || !isCopied(value)) return value;
+  if (Array.isArray(value)) return value.map(copyOf);
+  const kind: unknown = Reflect.get(value, Symbol.toStringTag);
+  if (kind === 'Set') return new Set(value as Set<unknown>);
+  if (kind === 'Map')
+    return new Map([...(value as Map<unknown, unknown>)].map(([key, one]) => [key, copyOf(one)]));
+  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, copyOf(one)]));
+}
+
 /** A report cuts off a memory with more keys than this. */
 const KEYS_SHOWN = 3;
 

@@ -26,12 +26,12 @@ export function eventsNamed(
   seen: SeenObservation,
   asking: Asking,
   states: ZabStates,
-  known: Readonly<Requests> | null,
+  known: Readonly<Requests>,
 ) {
   const { kind, process, row, data } = seen;
   const isOfServer = states.servers.includes(process);
   let all: readonly Occurrence[] = [seen];
-  if (!isOfServer && row >= 0 && row === known?.row && words.some((word) => OF_REQUESTS.includes(word))) {
+  if (!isOfServer && row >= 0 && row === known.row && words.some((word) => OF_REQUESTS.includes(word))) {
     all = requestEvents(seen, known.latest, states, asking.tasks[process]);
     const [client, { command }] = [states.stateOf(process), (data ?? {}) as { command?: OwnCommand }];
     const task = (client?.kind === 'client' ? client.task?.command : undefined) ?? command;

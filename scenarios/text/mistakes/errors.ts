@@ -213,8 +213,6 @@ export const errorsInEnglish = {
     `"${p.found}" is not a zxid: write 0x300000007, or epoch.counter as "3.7"`,
   'error.badZxids': (p: { found: string }) =>
     `"${p.found}" is not a range of transactions: write the first and the last zxid of one epoch, as in "1.1-1.5"; counters begin at 1`,
-  'error.neverSeen': (p: { kind: string }) =>
-    `the event ${p.kind} never occurred, so nothing about it was checked`,
   'error.badZnode': (p: { found: string }) =>
     `"${p.found}" is not the path of a znode: write /x or /x/y (no name is empty, "." or "..", or has a control character or an emoji)`,
   'error.writeTooDeep': (p: { max: number }) =>

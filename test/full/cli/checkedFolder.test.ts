@@ -14,7 +14,8 @@ const folder = folderWith({
   'lock.test.ts':
     'import help from "./helper.js";\nasync function main(zk: unknown) { help(zk); }\nexport default main;',
   'helper.ts': 'export default function help(_: unknown): void {\n  throw new Error("must fail");\n}',
-  'invariant.mjs': 'export default { story: "ok.yaml", always: ({ atMs }) => atMs < 3000 };',
+  'invariant.mjs':
+    'import { always } from "zablab/test"; export default { story: "ok.yaml", claim: always(({ atMs }) => atMs < 3000) };',
   'deploy.mjs': '// export default\nthrow new Error("must not run");',
   'runner.test.mjs': 'import { test } from "node:test";\ntest("x", () => {});',
   'ok.yaml': smallStory,
@@ -70,7 +71,8 @@ it('a program or an invariant is checked although another one imports it', async
     'b.mjs': 'export default async function (c) { await c.connect(); }',
     'c.ts': 'const main = async (lab: Client) => work(lab);\nexport default main;',
     'd.cjs': 'async function main(c) { await c.connect(); }\nmodule.exports = main;',
-    'e.mjs': 'export default { story: "x.yaml", always: () => false };',
+    'e.mjs':
+      'import { always } from "zablab/test"; export default { story: "x.yaml", claim: always(() => false) };',
     'f.mjs': 'export default async function (client, path) { await client.connect(); }',
   });
   const files = await filesOf(['.'], [], { directory: own.path } as never);

@@ -35,10 +35,10 @@ const folder = folderWith({
     console.log('printed in each run');
     for (let i = 0; i < 10; i++) await zk.create('/' + i).catch(() => zk.sleep(3000).then(() => zk.create('/' + i)));
   }`,
-  'typo.mjs': `export default { story: 'one.yaml', always: ({ servers }) => servers.foo.bar };`,
-  'five.mjs': `export default { story: 'one.yaml', always: 5 };`,
+  'typo.mjs': `import { always } from 'zablab/test'; export default { story: 'one.yaml', claim: always(({ servers }) => servers.foo.bar) };`,
+  'five.mjs': `export default { story: 'one.yaml', claim: 5 };`,
   'file.mjs': 'export default async function (client) { await require("node:fs/promises").stat("."); }',
-  'epoch.mjs': `export default { story: 'one.yaml', always: ({ servers }) => servers.every(({ epoch }) => epoch < 2) };`,
+  'epoch.mjs': `import { always } from 'zablab/test'; export default { story: 'one.yaml', claim: always(({ servers }) => servers.every(({ epoch }) => epoch < 2)) };`,
 });
 afterAll(() => folder.remove());
 
@@ -67,7 +67,7 @@ async function firstFailing(file: string, set: readonly string[] = []): Promise<
 it('the results of an invariant are not used again after its story has changed', async () => {
   writeFileSync(
     join(folder.path, 'three.mjs'),
-    `export default { story: 'size.yaml', always: ({ servers }) => servers.map(({ epoch }) => epoch).length === 3 };`,
+    `import { always } from 'zablab/test'; export default { story: 'size.yaml', claim: always(({ servers }) => servers.map(({ epoch }) => epoch).length === 3) };`,
   );
   const codeWith = async (story: string) => {
     writeFileSync(join(folder.path, 'size.yaml'), story);
@@ -96,7 +96,7 @@ describe('a story', () => {
       ['one.yaml --profile disk', 'one.yaml and --profile cannot be combined'],
       ['one.yaml --set until=5s', 'until'],
       ['zoo.cfg --servers 5', 'zoo.cfg and --servers cannot be combined'],
-      ['five.mjs', 'always: expected (ensemble) =>'],
+      ['five.mjs', 'claim: expected always(…)'],
       ['run.ndjson', 'found a recorded run'],
       ['--profile all --search phases', '--profile all and --search cannot be combined'],
     ] as const) {

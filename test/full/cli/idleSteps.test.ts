@@ -17,7 +17,7 @@ const folder = folderWith({
   'named.yaml': story(3, ...replace(', through: 1')),
   'waits.yaml': story(3, '{ after: 2nd leaderEstablished, write: { path: /a, value: 1 } }'),
   'vain.yaml': story(3, '{ after: 99th leaderEstablished, write: { path: /a, value: 1 } }'),
-  'claim.mjs': `export default { story: 'old.yaml', always: ({ servers }) => servers.every(({ epoch }) => epoch < 99) };`,
+  'claim.mjs': `import { always } from 'zablab/test'; export default { story: 'old.yaml', claim: always(({ servers }) => servers.every(({ epoch }) => epoch < 99)) };`,
   'program.mjs': `export default async function (client) { await (await client.connect()).exists('/').catch(() => {}); await client.sleep(30000); }`,
 });
 afterAll(() => folder.remove());

@@ -24,7 +24,7 @@ const files = {
     for (let n = 0; n < 20; n++)
       await zk.create('/n' + n).then(() => zk.sleep(500), () => { throw new Error('at ' + client.now()); });
   };`,
-  'claim.mjs': `export default { story: 'alone.yaml', always: ({ atMs, servers }) => atMs < 1000 || servers.every(({ mode }) => mode !== 'down') };`,
+  'claim.mjs': `import { always } from 'zablab/test'; export default { story: 'alone.yaml', claim: always(({ atMs, servers }) => atMs < 1000 || servers.every(({ mode }) => mode !== 'down')) };`,
 };
 
 const BUG = { bug: 'ack-before-sync', runs: '1' };

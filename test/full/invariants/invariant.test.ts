@@ -12,7 +12,7 @@ import type { ProgramClient } from '../../../clients/program/programClient.ts';
 import type { ProgramZooKeeper } from '../../../clients/program/programZooKeeper.ts';
 import { acquireLock } from '../../../clients/recipes/index.ts';
 import { readCapsule, replayCapsule, type Scenario } from '../../../api/index.ts';
-import { ownProperty } from '../../../scenarios/run/ownProperty.ts';
+import { always, never } from '../../../cli/entries/test.ts';
 import { capsuleFromLink } from '../../../search/capsule/link.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
@@ -30,6 +30,8 @@ const story: Scenario = {
   until: '10s',
 };
 
+const noObserver = always(({ servers }) => servers[0]?.mode !== 'observer');
+
 /** @returns What the test runner prints. */
 const failureOf = async (name: string, options: InvariantOptions): Promise<string> =>
   await requireInvariant(name, { ...options, folder }, import.meta.filename).then(
@@ -42,24 +44,26 @@ describe('an invariant over a story', () => {
     ({ servers }: EnsembleView) => servers.find((one) => one.read('/config') !== null),
     ({ servers }: EnsembleView) => servers.map(({ mode }) => mode === 'observer'),
     () => () => false,
-  ])('does not pass with a result that could never fail: %#', async (always) => {
-    expect(await failureOf('result', { story, runs: 1, always })).toContain('expected true or false');
+  ])('does not pass with a result that could never fail: %#', async (test) => {
+    expect(await failureOf('result', { story, runs: 1, claim: always(test as never) })).toContain(
+      'expected true or false',
+    );
   });
 
   it('does not pass if it is async, has no runs, or has a typo where a violation is expected', async () => {
     const later = (() => Promise.resolve(false)) as never;
-    expect(await failureOf('async', { story, runs: 1, always: later })).toContain('not async');
-    expect(await failureOf('no runs', { story, runs: Number.NaN, always: () => false })).toContain(
+    expect(await failureOf('async', { story, runs: 1, claim: always(later) })).toContain('not async');
+    expect(await failureOf('no runs', { story, runs: Number.NaN, claim: always(() => false) })).toContain(
       'found NaN',
     );
     const typo = (({ server }: { server: number[] }) => server.length === 1) as never;
-    expect(await failureOf('canary', { story, runs: 1, violated: true, always: typo })).toContain(
+    expect(await failureOf('canary', { story, runs: 1, violated: true, claim: always(typo) })).toContain(
       'did you mean "servers"',
     );
   });
 
   it('has no verdict if its only run is the one without faults', async () => {
-    const once = { story, runs: 1, always: () => true };
+    const once = { story, runs: 1, claim: noObserver };
     expect(await failureOf('once', once)).toContain('no fault was added');
     expect(await failureOf('once', { ...once, faults: false })).toBe('held');
   });
@@ -69,15 +73,16 @@ describe('an invariant over a story', () => {
       await failureOf('one server', {
         story,
         runs: 2,
-        always: ({ servers }) => servers[0]?.mode !== 'observer',
+        claim: noObserver,
       }),
     ).toBe('held');
   });
 
   it('is reported with the shortest run, and saved as a capsule with a link', async () => {
-    const always = ({ servers }: EnsembleView): boolean =>
-      servers.every((server) => server.epoch < 2 || server.mode !== 'leader');
-    const text = await failureOf('one epoch', { story, always });
+    const claim = always(({ servers }) =>
+      servers.every((server) => server.epoch < 2 || server.mode !== 'leader'),
+    );
+    const text = await failureOf('one epoch', { story, claim });
     expect(text).toMatch(
       /^✗ violated at .* in run \d+ of 100 \(seed 1\/\d+\)\n {2}.*The failure goes away .*\n(?:shrunk .*\n)?(?:.*\n)+? {2}zablab: 3\n.*\n.*partitions: stall.*\n {2}steps:\n {4}- \{ at: 0s, start: .*\n.*# added\n/,
     );
@@ -104,19 +109,13 @@ describe('an invariant over a story', () => {
     expect(out).toContain('the run has changed, and only the test that states');
   });
 
-  it('can be an own property, and an assertion that throws', async () => {
-    const always = ownProperty({
-      name: 'nothing is applied',
-      watches: ['delivered'],
-      init: () => null,
-      copy: () => null,
-      observe: (_ghost, { row }) => ({ rows: [row], values: {} }),
-    });
-    expect(await failureOf('own', { story, always })).toMatch(
+  it('can be about an event, and an assertion that throws', async () => {
+    const claim = never('applied');
+    expect(await failureOf('own', { story, claim })).toMatch(
       /^✗ violated at 2\.\d+ s in run 1 of 100 \(seed 1\)/,
     );
     const throws = (): never => expect.fail('because');
-    expect(await failureOf('throws', { story, always: throws })).toMatch(/in run 1 of .*: because\n/);
+    expect(await failureOf('throws', { story, claim: always(throws) })).toMatch(/in run 1 of .*: because\n/);
   });
 });
 
@@ -132,29 +131,29 @@ describe('each of these tests fails', () => {
   it.each([
     [
       'a znode is read',
-      { ...few, always: ({ servers }: EnsembleView) => servers[0]?.read('/config') !== 'bad' },
+      { ...few, claim: always(({ servers }) => servers[0]?.read('/config') !== 'bad') },
       'violated at 2.0',
     ],
     [
       'time passes without events',
-      { ...few, always: ({ atMs }: EnsembleView) => atMs < 5_000 },
+      { ...few, claim: always(({ atMs }) => atMs < 5_000) },
       'violated at 5.000 s',
     ],
     [
       'the run ends',
-      { ...few, story: { ...created, until: '9500ms' }, always: ({ atMs }: EnsembleView) => atMs < 9_400 },
-      'violated at 9.5',
+      { ...few, story: { ...created, until: '9500ms' }, claim: always(({ atMs }) => atMs < 9_400) },
+      'violated at 9.400 s',
     ],
-    ['null', { ...few, always: () => null }, 'violated'],
-    ['0', { ...few, always: () => 0 }, 'violated'],
-    ['always beside program', { ...few, always: () => true, program: () => {} }, 'cannot be combined'],
-    ['a misspelt option', { ...few, violate: true, always: () => true }, 'did you mean "violated"'],
+    ['null', { ...few, claim: always(() => null as never) }, 'expected true or false'],
+    ['0', { ...few, claim: always(() => 0 as never) }, 'expected true or false'],
+    ['a claim beside a program', { ...few, claim: noObserver, program: () => {} }, 'cannot be combined'],
+    ['a misspelt option', { ...few, violate: true, claim: noObserver }, 'did you mean "violated"'],
     [
       'an option of the wrong type',
-      { ...few, faults: 'no', always: () => true },
+      { ...few, faults: 'no', claim: noObserver },
       'faults: expected true | false',
     ],
-    ['neither always nor program', few, 'claim: expected'],
+    ['neither a claim nor a program', few, 'claim: expected'],
     [
       'a canary with a typo',
       { runs: 2, violated: true, program: (client: never) => (client as () => void)() },
@@ -162,7 +161,7 @@ describe('each of these tests fails', () => {
     ],
     [
       'an expectation',
-      { ...few, story: { ...created, expect: [{ epoch: { 1: 7 } }] }, always: () => true },
+      { ...few, story: { ...created, expect: [{ epoch: { 1: 7 } }] }, claim: noObserver },
       'not met',
     ],
     [
@@ -182,8 +181,8 @@ describe('each of these tests fails', () => {
   });
 
   it('and keeps the steps of its story', async () => {
-    const always = ({ atMs, servers }: EnsembleView): boolean => atMs < 5_000 || servers[0]?.mode !== 'down';
-    expect(await failureOf('premise', { story: created, always })).toContain('create: { path: /config');
+    const claim = always(({ atMs, servers }) => atMs < 5_000 || servers[0]?.mode !== 'down');
+    expect(await failureOf('premise', { story: created, claim })).toContain('create: { path: /config');
   });
 });
 
@@ -197,7 +196,6 @@ describe('a canary', () => {
       { at: '1s', create: { path: '/no/parent' } },
     ],
   };
-  const never = ({ servers }: EnsembleView): boolean => servers[0]?.mode !== 'observer';
   it.each<[string, InvariantOptions]>([
     ["write `violated: 'NONODE'`", { violated: true, program: setUp }],
     ['only other failures', { violated: true, program: () => expect.fail('before any request') }],
@@ -205,10 +203,10 @@ describe('a canary', () => {
     ['expected the failure "/NODEEXISTS/"', { violated: /NODEEXISTS/, program: setUp }],
     [
       "write `violated: 'proposals are synced before their ACK'`",
-      { violated: true, story: buggy, always: never },
+      { violated: true, story: buggy, claim: noObserver },
     ],
-    ['held', { violated: 'acknowledged is synced', story: buggy, always: never }],
-    ['refused with NONODE', { violated: true, story: refused, always: ({ atMs }) => atMs < 2_000 }],
+    ['held', { violated: 'acknowledged is synced', story: buggy, claim: noObserver }],
+    ['refused with NONODE', { violated: true, story: refused, claim: always(({ atMs }) => atMs < 2_000) }],
   ])('%s: %#', async (text, options) => {
     const printed = await failureOf('canary', { ...options, runs: 1 });
     expect(text === 'held' ? printed : printed.match(text)?.[0]).toBe(text);

@@ -6,7 +6,7 @@ import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { always } from '../../../scenarios/run/claims/forms.ts';
 import { stated } from '../../../scenarios/run/claims/stated.ts';
 import * as table from '../../../scenarios/run/claims/types/types.ts';
-import type { EventKind } from '../../../scenarios/run/ownProperty.ts';
+import type { EventKind } from '../../../scenarios/run/claims/eventTypes.ts';
 import { watchableEvents } from '../../../scenarios/run/watchedEvents.ts';
 import { claimTypesSource } from '../../../tools/generate/source/claimTypes.ts';
 import { oneIn } from '../../support/amount.ts';

@@ -5,20 +5,21 @@ import { consumerOf } from '../../support/consumer.ts';
 const consumer = `
 import { resolveScenario, runScenario, storyNamed } from 'zablab';
 import { World } from 'zablab/sim';
-import { zab } from 'zablab/model';
-import { stories } from 'zablab/scenarios';
+import { hasBug } from 'zablab/model';
+import { readStory } from 'zablab/scenarios';
 import * as fc from 'fast-check';
 import { anyStory, breachOf } from 'zablab/fast-check';
+import { always } from 'zablab/test';
 import type { InvariantOptions } from 'zablab/vitest';
 import type { EnsembleView } from 'zablab/node-test';
 const story = storyNamed('fresh-five');
 if (story === undefined) throw new Error('the story is gone');
-export const claim = { story, always: ({ servers }: EnsembleView) => servers.length > 0 } satisfies InvariantOptions;
+export const options = { story, claim: always(({ servers }: EnsembleView) => servers.length > 0) } satisfies InvariantOptions;
 const { leader } = runScenario(resolveScenario(story));
 const four = anyStory({ servers: [4, 4], variants: ['half-is-a-quorum'] });
 const holds = fc.property(four, (one) => breachOf(one) === null);
 const failed = await fc.assert(holds, { numRuns: 100, seed: 1 }).then(() => false, () => true);
-console.log(JSON.stringify([leader, stories.length > 5, typeof World, typeof zab, failed]));
+console.log(JSON.stringify([leader, typeof readStory, typeof World, hasBug('ZOOKEEPER-2872', '3.6.3'), failed]));
 `;
 
 const required = `
@@ -56,8 +57,7 @@ const results: lab.RunResult[] = scenarios.map(lab.runScenario);
 const played: lab.Played[] = scenarios.flatMap(lab.playStory);
 const runs: lab.ZabRun[] = scenarios.map(lab.beginRun);
 const replays: lab.Replay[] = capsules.map(lab.replayCapsule);
-const reports: lab.HistoryReport[] = [''].map(lab.readHistory).map(lab.checkHistory);
-const diagnoses: (lab.Diagnosis | null)[] = stories.filter(breachOf).map(lab.diagnose);
+const broken: lab.Scenario[] = stories.filter(breachOf);
 stories.forEach(assertHolds);
 const wrapped: typeof assertHolds = (story, options) => assertHolds(story, { ...options, name: 'own' });
 // @ts-expect-error
@@ -74,28 +74,10 @@ it('its entries compile under plain strict settings, library checks included, ru
   });
   try {
     expect(project.mistakes).toBe('');
-    expect(JSON.parse(project.run('use.js').stdout)).toEqual([3, true, 'function', 'function', true]);
+    expect(JSON.parse(project.run('use.js').stdout)).toEqual([3, 'function', 'function', true, true]);
     expect(project.run('required.cjs').stdout).toMatch(/^fresh-five function\n.*did you mean "name"/);
     expect(project.run('shared.js').stdout).toBe('true true true true true true\n');
   } finally {
     project.remove();
   }
-});
-
-it('a finding of `ownProperty` needs no rows in TypeScript', () => {
-  const project = consumerOf({
-    'example.ts': `import { ownProperty } from 'zablab/vitest';
-export const one = ownProperty({
-  name: 'a',
-  watches: ['leaderEstablished'],
-  init: () => new Map(),
-  observe(leaders, { process, data: { epoch } }) {
-    if (leaders.has(epoch)) return { values: { epoch, leaders: [leaders.get(epoch), process] } };
-    leaders.set(epoch, process);
-    return true;
-  },
-});`,
-  });
-  project.remove();
-  expect(project.mistakes).toBe('');
 });

@@ -39,7 +39,7 @@ const rolling: Scenario = {
 const old = storyOf({ release: '3.8.4' });
 const folder = folderWith({
   'old.json': JSON.stringify(old),
-  'keeps.mjs': `export default { story: 'one-write', always: ({ servers, memory }) => (memory.log = servers[0].log).length < 2 };`,
+  'keeps.mjs': `import { always } from 'zablab/test'; export default { story: 'one-write', claim: always(({ servers, memory }) => (memory.log = servers[0].log).length < 2) };`,
 });
 afterAll(() => folder.remove());
 

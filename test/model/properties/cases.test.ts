@@ -2,9 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { properties } from '../../../model/index.ts';
 import { beginRun, resolveScenario, resultDocument, runScenario, type Scenario } from '../../../api/index.ts';
-import { ownProperty } from '../../../scenarios/run/ownProperty.ts';
+import { always } from '../../../scenarios/run/claims/forms.ts';
+import { stated } from '../../../scenarios/run/claims/stated.ts';
 import { stories } from '../../../scenarios/story/builtIn/stories.ts';
-import { HELD, type PropertyVerdict } from '../../../sim/index.ts';
+import type { PropertyVerdict } from '../../../sim/index.ts';
 
 const claims = properties.filter(({ mood }) => mood !== 'sometimes');
 
@@ -108,30 +109,12 @@ describe('cases', () => {
   });
 });
 
-it("a user's property counts the cases that it names, or each event if it never says that one holds", () => {
-  const own = (name: string, options: { readonly countsCases?: boolean }) =>
-    ownProperty({
-      name,
-      ...options,
-      watches: ['start'],
-      init: () => null,
-      copy: () => null,
-      observe: (_ghost, { process }) => (process === 1 ? HELD : null),
-    });
-  const silent = ownProperty({
-    name: 'silent',
-    watches: ['start'],
-    observe: (_ghost, { process }) => (process > 3 ? false : null),
-  });
-  const result = runScenario(resolveScenario(storyOf(start)), {
-    properties: [
-      own('events', {}),
-      own('cases', { countsCases: true }),
-      own('all', { countsCases: false }),
-      silent,
-    ],
-  });
-  expect(counts(result.properties)).toMatchObject({ events: 1, cases: 1, all: 3, silent: 3 });
+it('a claim about an event counts each such event as a case', () => {
+  const story = storyOf(start);
+  const own = stated('few', { claim: always('start', ({ process }) => process <= 3) }, story);
+  const run = beginRun(resolveScenario(story), own);
+  run.advance(1_000_000);
+  expect(counts(run.verdicts())).toMatchObject({ few: 3 });
 });
 
 it('`holds` is met by a property that has had no case so far, and leaves the run without a verdict', () => {

@@ -5,7 +5,7 @@ import ts from 'typescript';
 const file = fileURLToPath(new URL('../../../scenarios/run/claims/roots.ts', import.meta.url));
 const ROOTS = `
 import type { ClaimView } from '../ensembleView.ts';
-import type { EventKind } from '../ownProperty.ts';
+import type { EventKind } from './eventTypes.ts';
 import type { ClaimEvent } from './forms.ts';
 declare const view: ClaimView<unknown>, word: EventKind, events: { [Kind in EventKind]: ClaimEvent<Kind> };
 `;

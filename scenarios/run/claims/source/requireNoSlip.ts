@@ -3,10 +3,10 @@ import { ScenarioError } from '../../../text/mistakes/scenarioError.ts';
 import { typesOfEvents, typesOfView } from '../types/types.ts';
 import type { Code } from './closures.ts';
 import { Reading } from './reading.ts';
-import { given, UNKNOWN } from './values.ts';
+import { given } from './values.ts';
 
-/** What a function gets: the view, one of these events, or something of its own. */
-type Parameter = 'view' | readonly string[] | 'own';
+/** What a function gets: the view, or one of these events. */
+type Parameter = 'view' | readonly string[];
 
 /** What `asserting` returns has the function of the user under this key. The package has several bundles. */
 export const ASSERTIONS = Symbol.for('zablab.assertions');
@@ -16,9 +16,7 @@ const readings = new WeakMap<Code, Map<string, Reading>>();
 
 function readingOf(code: Code, parameters: readonly Parameter[]): Reading {
   const values = () =>
-    parameters.map((parameter) =>
-      parameter === 'own' ? UNKNOWN : given(parameter === 'view' ? typesOfView() : typesOfEvents(parameter)),
-    );
+    parameters.map((parameter) => given(parameter === 'view' ? typesOfView() : typesOfEvents(parameter)));
   const byParameters = readings.get(code) ?? new Map<string, Reading>();
   const key = JSON.stringify(parameters);
   const reading = byParameters.get(key) ?? new Reading(code, values());
@@ -30,8 +28,8 @@ function readingOf(code: Code, parameters: readonly Parameter[]): Reading {
 export const pathsComparedBy = (code: Code, parameters: readonly Parameter[]): ReadonlySet<string> =>
   readingOf((Reflect.get(code, ASSERTIONS) as Code | undefined) ?? code, parameters).paths;
 
-/** @returns Whether the function may assert. @throws ScenarioError about a slip in it, or in one of its helpers. */
-export function requireNoSlip(code: Code, parameters: readonly Parameter[]): boolean {
+/** @throws ScenarioError about a slip in the function, or in one of its helpers. */
+export function requireNoSlip(code: Code, parameters: readonly Parameter[]): void {
   const assertions = Reflect.get(code, ASSERTIONS) as Code | undefined;
   const { slip, mayAssert, dropped, result } = readingOf(assertions ?? code, parameters);
   if (slip !== null) throw new ScenarioError([], slip.problem);
@@ -40,5 +38,4 @@ export function requireNoSlip(code: Code, parameters: readonly Parameter[]): boo
   const isConstant = result.is === 'constant' && typeof result.value === 'boolean';
   if (dropped !== null && isConstant && !mayAssert)
     throw new ScenarioError([], { id: 'option.droppedResult', params: { code: dropped } });
-  return mayAssert;
 }

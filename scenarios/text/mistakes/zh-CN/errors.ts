@@ -170,7 +170,6 @@ export const errorsInChinese: Translation<typeof errorsInEnglish> = {
   'error.badZxid': (p) => `“${p.found}” 不是 zxid：请写 0x300000007，或 epoch.counter 形式的 "3.7"`,
   'error.badZxids': (p) =>
     `“${p.found}” 不是事务的范围：请写同一纪元中的首尾两个 zxid，如 "1.1-1.5"；计数从 1 开始`,
-  'error.neverSeen': (p) => `事件 ${p.kind} 从未发生，因此没有对它做任何检查`,
   'error.badZnode': (p) =>
     `“${p.found}” 不是 znode 的路径：请写 /x 或 /x/y（名称不能为空、“.” 或 “..”，也不能含控制字符或表情符号）`,
   'error.writeTooDeep': (p) => `write 的路径最多 ${p.max} 层：更深的 znode 请用 create`,

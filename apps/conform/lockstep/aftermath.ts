@@ -3,7 +3,7 @@ import type { HarmName, HarmSeen } from '../../../scenarios/run/harm/harm.ts';
 import { harmsOf } from '../../../scenarios/run/harm/harmsOf.ts';
 import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
-import { recorderView } from '../recordings/recorderView.ts';
+import { recorderView } from './recorderView.ts';
 import { lastOf } from './durable.ts';
 import { continued } from '../../../scenarios/run/continuation.ts';
 

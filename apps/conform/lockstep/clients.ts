@@ -13,7 +13,7 @@ import { JuteReader } from '../../../model/znodes/wire/juteReader.ts';
 import { xids } from '../../../model/znodes/wire/opcode.ts';
 import { readReply } from '../../../model/znodes/wire/replyFrame.ts';
 import { bytesOf, textOf } from '../../../model/znodes/wire/utf8.ts';
-import { comparable, replyFieldsOf } from '../recordings/service/replyFields.ts';
+import { comparable, replyFieldsOf } from './replyFields.ts';
 import { pair } from './packets.ts';
 
 /** The sessions of `write` and `read` never expire. Servers must allow this. */

@@ -1,5 +1,5 @@
 /** What playing a story on real servers has shown. Plain data. */
-import type { Difference } from '../recordings/difference.ts';
+import type { Difference } from './difference.ts';
 import type { RealHarm } from './harms.ts';
 import { pair } from './packets.ts';
 import type { Script, ServerView, Znodes } from './script.ts';

@@ -8,7 +8,7 @@ import { narrateAll } from '../../../scenarios/run/narration/narrate.ts';
 import { EVENTS_MAX, type Obstacle, obstaclesIn } from '../../../scenarios/run/real/obstacles.ts';
 import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
-import { type RecorderView, recorderView, type ZabWorld } from '../recordings/recorderView.ts';
+import { type RecorderView, recorderView, type ZabWorld } from './recorderView.ts';
 import { type Aftermath, aftermathOf } from './aftermath.ts';
 import type { Cue } from './cue.ts';
 import { Cues, logOf } from './cues.ts';

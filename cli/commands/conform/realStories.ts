@@ -47,11 +47,13 @@ interface Wanted extends Pick<Played, 'about' | 'command'> {
 /** @returns The exit code. */
 export async function conformStories(
   words: readonly string[],
-  options: Options,
+  typed: OptionsOf<typeof conformCommand>,
   context: Context,
 ): Promise<number> {
   const { io } = context;
   const stories = words.map((word) => ({ word, found: storyIn(openInput(word, STORY_KINDS, io)) }));
+  if (typed.real === undefined) throw new InputError(playMessage('real.missing'));
+  const options = { ...typed, real: typed.real };
   const zooKeeper = findZooKeeper(options.real, options.java ?? [], io);
   const wanted = stories.map(({ word, found }): Wanted => {
     const subject = found.kind === 'capsule' ? 'capsule' : 'story';

@@ -155,9 +155,7 @@ export const english = {
     `the model has no release of the line of ZooKeeper ${p.release}: choose one with --release`,
   'real.cannotWrite': (p: { path: string; code: string }) =>
     `${p.path}: this folder cannot be written (${p.code})`,
-  'real.onlyWith': (p: { option: string }) => `${p.option} needs --real`,
-  'real.oneRecording': (p: { argument: string | undefined }) =>
-    `${p.argument === undefined ? '' : `unexpected argument "${p.argument}": `}conform takes one capture, or stories with --real PATH`,
+  'real.missing': () => 'conform runs stories on real servers: add --real PATH, as in --real /usr/share/java/zookeeper.jar',
 };
 
 export const playMessage = messagesOf(english, chinese);

@@ -26,7 +26,7 @@ export const filesInEnglish = {
     `expected ${alternatives(
       p.takes.map((kind) => fileKindsInEnglish[kind]),
       'en',
-    )}, found ${fileKindsInEnglish[p.kind]}: use "${p.command}"`,
+    )}, found ${fileKindsInEnglish[p.kind]}: use "${p.command}"${p.kind === 'realRecording' ? " in a clone of zablab's repository" : ''}`,
   'file.unknownKind': ({ takes }: { takes: readonly FileKind[] }) =>
     `this kind of file is not known. The command takes ${alternatives(
       takes.map((kind) => fileKindsInEnglish[kind]),

@@ -213,8 +213,11 @@ it("the proxy takes a dial only of a server's port for other servers", async () 
 });
 
 it.each([
-  ['conform one-write', 'stories with --real PATH'],
-  ['conform a.ndjson --out folder', '--out needs --real'],
+  ['conform', 'missing story'],
+  ['conform one-write', 'add --real PATH'],
+  ['conform one-write --out folder', 'add --real PATH'],
+  ['conform test/tools/captures/paths.ndjson.gz', 'use "npm run captures -- test/tools/captures/paths.ndjson.gz" in a clone'],
+  ['conform test/tools/captures/paths.ndjson.gz --real .', 'use "npm run captures -- '],
   ['conform no-such-story --real .', 'no-such-story'],
 ])('"%s" is refused', async (line, why) => {
   expect(await zablab(line.split(' '))).toMatchObject({

@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { resolveScenario, runScenario } from '../../../api/index.ts';
-import { RawConnection } from '../../../apps/conform/recordings/service/rawConnection.ts';
+import { RawConnection } from '../../../tools/captures/service/rawConnection.ts';
 import { doVerb } from '../../../apps/serve/doVerb.ts';
 import { liveStory } from '../../../cli/live/liveStory.ts';
 import { EnsembleServer } from '../../../cli/live/serve/ensembleServer.ts';

@@ -73,7 +73,7 @@ function historyOf(steps: readonly Captured[]): readonly object[] {
 }
 
 it('the replies of a real server are explained, with and without their zxids', () => {
-  const lines = gunzipSync(readFileSync(new URL('../../apps/conform/tree.ndjson.gz', import.meta.url)))
+  const lines = gunzipSync(readFileSync(new URL('../../tools/captures/tree.ndjson.gz', import.meta.url)))
     .toString()
     .trim()
     .split('\n');

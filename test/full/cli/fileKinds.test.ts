@@ -11,6 +11,7 @@ import { englishMistakes } from '../../../scenarios/text/mistakes/all.ts';
 import { tellErrorFrom } from '../../../scenarios/text/mistakes/tellErrorFrom.ts';
 import { openFiles } from '../../../viz/worker/openFiles.ts';
 import { folderWith, repository, zablab } from '../../cli/terminal.ts';
+import { captures } from '../../tools/captures/terminal.ts';
 
 const folder = folderWith({});
 afterAll(() => folder.remove());
@@ -34,7 +35,7 @@ const samples: Readonly<Record<FileKind, readonly [content: Buffer, line: string
   trace: [golden('pair.ndjson.gz'), 'diff FILE FILE'],
   program: [golden('members.mjs'), 'run FILE'],
   recording: [golden('shell.ndjson'), 'run FILE'],
-  realRecording: [golden('answers.ndjson.gz'), 'conform FILE'],
+  realRecording: [golden('answers.ndjson.gz'), 'captures FILE'],
   history: [golden('history.ndjson'), 'check-history FILE'],
   results: [golden('results.ndjson'), 'report FILE'],
   homework: [Buffer.from('Ada: https://example.org/#homework=1\n'), 'check FILE'],
@@ -45,10 +46,9 @@ const samples: Readonly<Record<FileKind, readonly [content: Buffer, line: string
 
 function answer(line: string, name: string, content: Uint8Array | string) {
   writeFileSync(join(folder.path, name), content);
-  return zablab(line.replaceAll('FILE', name).split(' '), {
-    directory: folder.path,
-    env: { ZABLAB_PAGE: PAGE },
-  });
+  const words = line.replaceAll('FILE', name).split(' ');
+  const terminal = { directory: folder.path, env: { ZABLAB_PAGE: PAGE } };
+  return words[0] === 'captures' ? captures(words.slice(1), terminal) : zablab(words, terminal);
 }
 
 const readers: readonly (readonly [line: string, takes: readonly string[]])[] = [
@@ -68,7 +68,7 @@ describe.each(Object.entries(samples))('a file of the kind %s', (kind, [content,
     for (const [other] of readers.filter(([, takes]) => !takes.includes(kind))) {
       const { code, err } = await answer(other, 'a.yaml', content);
       expect(err, other).toMatch(
-        new RegExp(`^zablab: a.yaml: expected .*: use "zablab ${line.split(' ')[0]} .*"\n$`),
+        new RegExp(`^zablab: a.yaml: expected .*: use "(?:zablab|npm run) ${line.split(' ')[0]} .*"[^"\n]*\n$`),
       );
       expect(code, other).toBe(2);
     }

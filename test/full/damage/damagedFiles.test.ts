@@ -10,17 +10,18 @@ import type { FileKind } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { folderWith, repository } from '../../cli/terminal.ts';
 import { isFull } from '../../support/amount.ts';
 import { seed } from '../../support/propertySeed.ts';
+import { captures } from '../../tools/captures/terminal.ts';
 import { zablab } from '../cli/withCode.ts';
 import { damaged, type Form } from './mutations.ts';
 
 const CASES = Number(process.env['ZABLAB_DAMAGED'] ?? (isFull ? 150 : 10));
 const PAGE = 'http://127.0.0.1:4173/';
 const folder = folderWith({});
-const type = (line: string) =>
-  zablab(line.split(' '), {
-    directory: folder.path,
-    env: { ZABLAB_PAGE: PAGE, ZABLAB_DEBUG: '1' },
-  });
+function type(line: string) {
+  const words = line.split(' ');
+  const terminal = { directory: folder.path, env: { ZABLAB_PAGE: PAGE, ZABLAB_DEBUG: '1' } };
+  return words[0] === 'captures' ? captures(words.slice(1), terminal) : zablab(words, terminal);
+}
 const inFolder = (name: string): string => join(folder.path, name);
 
 beforeAll(() => {
@@ -123,8 +124,8 @@ const samples: Readonly<Record<FileKind, readonly Sample[]>> = {
     sample('lines', writtenBy('shell --record FILE addauth digest ann:secret'), 'run FILE'),
   ],
   realRecording: [
-    sample('lines', stored('answers.ndjson.gz'), 'conform FILE'),
-    slow(sample('lines', stored('recorded.ndjson'), 'conform FILE')),
+    sample('lines', stored('answers.ndjson.gz'), 'captures FILE'),
+    slow(sample('lines', stored('recorded.ndjson'), 'captures FILE')),
   ],
   history: [
     sample('lines', stored('history-2.ndjson'), 'check-history FILE'),

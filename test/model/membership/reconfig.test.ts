@@ -1,4 +1,4 @@
-/** Reconfiguration as stories and programs see it. `test/apps/conform/operations.test.ts` compares its rules with real servers. */
+/** Reconfiguration as stories and programs see it. `test/tools/captures/operations.test.ts` compares its rules with real servers. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { applySettings, readStory, resolveScenario, runScenario } from '../../../api/index.ts';

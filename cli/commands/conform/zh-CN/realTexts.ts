@@ -136,7 +136,5 @@ export const chinese: Translation<typeof english> = {
     `${p.stories} 个故事：${p.agreeing} 个一致（${p.helped} 个经过协助），${p.differing} 个不同，${p.unplayed} 个没有结论`,
   'real.unknownRelease': (p) => `模型没有 ZooKeeper ${p.release} 这一系列的版本：请用 --release 选择一个`,
   'real.cannotWrite': (p) => `${p.path}：无法写入此文件夹（${p.code}）`,
-  'real.onlyWith': (p) => `${p.option} 需要与 --real 一起使用`,
-  'real.oneRecording': (p) =>
-    `${p.argument === undefined ? '' : `“${p.argument}” 是多余的：`}conform 只接受一个捕获文件，或与 --real PATH 一起接受多个故事`,
+  'real.missing': () => 'conform 在真实服务器上运行故事：请加上 --real PATH，如 --real /usr/share/java/zookeeper.jar',
 };

@@ -25,7 +25,7 @@ export const filesInChinese: Translation<typeof filesInEnglish> = {
     `应为${alternatives(
       p.takes.map((kind) => fileKindsInChinese[kind]),
       'zh-CN',
-    )}，实为${fileKindsInChinese[p.kind]}：请使用 “${p.command}”`,
+    )}，实为${fileKindsInChinese[p.kind]}：请${p.kind === 'realRecording' ? '在 zablab 的代码仓库中' : ''}使用 “${p.command}”`,
   'file.unknownKind': ({ takes }) =>
     `无法识别这种文件。该命令接受${alternatives(
       takes.map((kind) => fileKindsInChinese[kind]),

@@ -59,5 +59,9 @@ export const commands: readonly Command[] = [
   commandOf(exploreCommand, exploreHelp, async () => (await import('./explore/explore.ts')).explore),
   commandOf(reportCommand, reportHelp, async () => (await import('./report/report.ts')).report),
   commandOf(workerCommand, workerHelp, async () => (await import('./worker/worker.ts')).worker),
-  commandOf(conformCommand, conformHelp, async () => (await import('./conform/realStories.ts')).conformStories),
+  commandOf(
+    conformCommand,
+    conformHelp,
+    async () => (await import('./conform/realStories.ts')).conformStories,
+  ),
 ];

@@ -51,7 +51,9 @@ function answer(argv: readonly string[], context: Context): number {
       throw error;
     }
   }
-  const codes = captures.map(([file, capture]) => summarize(file, capture, { json: 'json' in options }, context));
+  const codes = captures.map(([file, capture]) =>
+    summarize(file, capture, { json: 'json' in options }, context),
+  );
   return [EXIT.broken, EXIT.incomplete].find((code) => codes.includes(code)) ?? EXIT.ok;
 }
 

@@ -26,7 +26,10 @@ export function settingsOf(
     if (known === undefined) continue;
     const value = known[1].read(text);
     if (value === null)
-      throw new CaptureMistake([...path, index], captureMessage('capture.badProperty', { name, found: text.slice(0, 40) }));
+      throw new CaptureMistake(
+        [...path, index],
+        captureMessage('capture.badProperty', { name, found: text.slice(0, 40) }),
+      );
     settings[known[0]] = value;
   }
   return settings;

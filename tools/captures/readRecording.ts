@@ -116,7 +116,10 @@ function requireSessions(actions: readonly RecordedAction[]): void {
     else if (action.do === 'write' || action.do === 'write-no-answer') found++;
   }
   if (found > SESSIONS_MAX)
-    throw new CaptureMistake(['actions'], captureMessage('capture.tooManySessions', { found, max: SESSIONS_MAX }));
+    throw new CaptureMistake(
+      ['actions'],
+      captureMessage('capture.tooManySessions', { found, max: SESSIONS_MAX }),
+    );
 }
 
 function actionOf(

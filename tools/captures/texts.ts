@@ -27,7 +27,8 @@ export const english = {
     `these requests open ${p.found} sessions: expected at most ${p.max}`,
   'capture.badProperty': (p: { name: string; found: string }) =>
     `"${p.found}" is not a value of ${p.name}: expected a number that ZooKeeper accepts`,
-  'capture.missing': () => 'missing capture: give files, as in "npm run captures -- test/tools/captures/tree.ndjson.gz"',
+  'capture.missing': () =>
+    'missing capture: give files, as in "npm run captures -- test/tools/captures/tree.ndjson.gz"',
   'capture.help': () => `npm run captures -- FILE… [--json] [--lang en|zh-CN]
 
 Compares the model with captures: files of what real servers did, with one JSON object per line, gzipped or not.

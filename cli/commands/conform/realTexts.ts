@@ -155,7 +155,8 @@ export const english = {
     `the model has no release of the line of ZooKeeper ${p.release}: choose one with --release`,
   'real.cannotWrite': (p: { path: string; code: string }) =>
     `${p.path}: this folder cannot be written (${p.code})`,
-  'real.missing': () => 'conform runs stories on real servers: add --real PATH, as in --real /usr/share/java/zookeeper.jar',
+  'real.missing': () =>
+    'conform runs stories on real servers: add --real PATH, as in --real /usr/share/java/zookeeper.jar',
 };
 
 export const playMessage = messagesOf(english, chinese);

@@ -216,7 +216,10 @@ it.each([
   ['conform', 'missing story'],
   ['conform one-write', 'add --real PATH'],
   ['conform one-write --out folder', 'add --real PATH'],
-  ['conform test/tools/captures/paths.ndjson.gz', 'use "npm run captures -- test/tools/captures/paths.ndjson.gz" in a clone'],
+  [
+    'conform test/tools/captures/paths.ndjson.gz',
+    'use "npm run captures -- test/tools/captures/paths.ndjson.gz" in a clone',
+  ],
   ['conform test/tools/captures/paths.ndjson.gz --real .', 'use "npm run captures -- '],
   ['conform no-such-story --real .', 'no-such-story'],
 ])('"%s" is refused', async (line, why) => {

@@ -68,7 +68,9 @@ describe.each(Object.entries(samples))('a file of the kind %s', (kind, [content,
     for (const [other] of readers.filter(([, takes]) => !takes.includes(kind))) {
       const { code, err } = await answer(other, 'a.yaml', content);
       expect(err, other).toMatch(
-        new RegExp(`^zablab: a.yaml: expected .*: use "(?:zablab|npm run) ${line.split(' ')[0]} .*"[^"\n]*\n$`),
+        new RegExp(
+          `^zablab: a.yaml: expected .*: use "(?:zablab|npm run) ${line.split(' ')[0]} .*"[^"\n]*\n$`,
+        ),
       );
       expect(code, other).toBe(2);
     }

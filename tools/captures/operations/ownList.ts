@@ -10,8 +10,7 @@ export type OwnList = Required<Pick<OwnZooCfg, 'servers' | 'addresses'>>;
 /** @throws ScenarioError if ZooKeeper could not read them. */
 export function ownListOf(lines: readonly string[], path: Path): OwnList {
   const membership = readMembership(lines.join('\n'), 0);
-  if (typeof membership === 'string')
-    throw new CaptureMistake(path, captureMessage('capture.badMembers'));
+  if (typeof membership === 'string') throw new CaptureMistake(path, captureMessage('capture.badMembers'));
   const { servers, quorum } = membership;
   const groups = quorum.kind === 'hierarchical' ? quorum.groups : [];
   const placeOf = (id: number) =>

@@ -1,11 +1,5 @@
 /** A simulated server as the recorder saw a real one: by four-letter words, and in its files. */
-import {
-  membershipText,
-  type Server,
-  type ZabStored,
-  type Zxid,
-  zxidAsHex,
-} from '../../../model/index.ts';
+import { membershipText, type Server, type ZabStored, type Zxid, zxidAsHex } from '../../../model/index.ts';
 import type { OwnZooCfg } from '../../../model/configuration/configuration.ts';
 import { configFilesOn, dynamicFileName } from '../../../model/protocol/membership/files.ts';
 import { type DiskContents, equalValues } from '../../../sim/index.ts';

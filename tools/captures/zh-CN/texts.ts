@@ -18,7 +18,8 @@ export const chinese: Translation<typeof english> = {
   'capture.badPath': (p) => `“${p.found}” 不是节点路径：应为斜杠加名称，如 /a0`,
   'capture.tooManySessions': (p) => `这些写入和查询共打开 ${p.found} 个会话：最多为 ${p.max} 个`,
   'capture.badProperty': (p) => `“${p.found}” 不能作为 ${p.name} 的值：应为 ZooKeeper 接受的数字`,
-  'capture.missing': () => '缺少捕获文件：请给出文件，如 “npm run captures -- test/tools/captures/tree.ndjson.gz”',
+  'capture.missing': () =>
+    '缺少捕获文件：请给出文件，如 “npm run captures -- test/tools/captures/tree.ndjson.gz”',
   'capture.help': () => `npm run captures -- FILE… [--json] [--lang en|zh-CN]
 
 把模型与捕获文件比较。捕获文件记下真实服务器的行为，每行一个 JSON 对象，可用 gzip 压缩。

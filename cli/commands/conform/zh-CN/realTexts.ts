@@ -136,5 +136,6 @@ export const chinese: Translation<typeof english> = {
     `${p.stories} 个故事：${p.agreeing} 个一致（${p.helped} 个经过协助），${p.differing} 个不同，${p.unplayed} 个没有结论`,
   'real.unknownRelease': (p) => `模型没有 ZooKeeper ${p.release} 这一系列的版本：请用 --release 选择一个`,
   'real.cannotWrite': (p) => `${p.path}：无法写入此文件夹（${p.code}）`,
-  'real.missing': () => 'conform 在真实服务器上运行故事：请加上 --real PATH，如 --real /usr/share/java/zookeeper.jar',
+  'real.missing': () =>
+    'conform 在真实服务器上运行故事：请加上 --real PATH，如 --real /usr/share/java/zookeeper.jar',
 };

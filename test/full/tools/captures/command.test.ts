@@ -177,7 +177,10 @@ describe('the help', () => {
     const { code, out } = await zablab(['help', 'conform', '--lang', lang]);
     expect(code).toBe(0);
     for (const typed of ['--json', '--lang', 'zablab conform one-write --real']) expect(out).toContain(typed);
-    expect(await conform('--help', '--lang', lang)).toMatchObject({ code: 0, out: expect.stringContaining('FILE… [--json]') as unknown });
+    expect(await conform('--help', '--lang', lang)).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('FILE… [--json]') as unknown,
+    });
   });
 
   it('the recordings of the project have this form', () => {

@@ -137,10 +137,10 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   'check-history': { history: 'stale.ndjson | overlaps.ndjson', registers: 'registers.edn | overlaps.edn' },
   conform: {
-    realRecording: 'recorded.ndjson',
-    // Without `--real` each option is refused. test/full/apps/conform/real has their effects.
+    // Without `--real` the command is refused. test/full/apps/conform/real has their effects.
     story: 'half.yaml',
     capsule: 'ephemeral.zsim',
+    recording: 'program.ndjson',
   },
   list: { none: '' },
   diff: {

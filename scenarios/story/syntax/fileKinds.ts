@@ -5,20 +5,20 @@ import { toRecognise } from './codeFence.ts';
 
 /** `command` takes such a file. `extension` decides only for a file whose content is not recognised. */
 export const fileKinds = {
-  story: { command: 'run FILE', extension: /\.(?:ya?ml|json)$/i },
-  configuration: { command: 'diagnose FILE', extension: /\.cfg(?:\.[\w-]+)?$/i },
-  log: { command: 'diagnose FILE', extension: /\.(?:log|out)\b/ },
-  capsule: { command: 'replay FILE', extension: /\.zsim$/i },
-  trace: { command: 'diff FILE STORY', extension: /\.(?:ndjson|jsonl)$/i },
-  program: { command: 'run FILE', extension: /\.[cm]?[jt]s$/i },
-  recording: { command: 'run FILE', extension: null },
-  realRecording: { command: 'conform FILE', extension: null },
-  history: { command: 'check-history FILE', extension: null },
-  results: { command: 'report FILE', extension: null },
-  search: { command: 'explore STORY --save FILE', extension: null },
-  accepted: { command: 'fuzz --exec COMMAND --accept FILE', extension: null },
-  homework: { command: 'check FILE', extension: null },
-  link: { command: 'view FILE', extension: null },
+  story: { command: 'zablab run FILE', extension: /\.(?:ya?ml|json)$/i },
+  configuration: { command: 'zablab diagnose FILE', extension: /\.cfg(?:\.[\w-]+)?$/i },
+  log: { command: 'zablab diagnose FILE', extension: /\.(?:log|out)\b/ },
+  capsule: { command: 'zablab replay FILE', extension: /\.zsim$/i },
+  trace: { command: 'zablab diff FILE STORY', extension: /\.(?:ndjson|jsonl)$/i },
+  program: { command: 'zablab run FILE', extension: /\.[cm]?[jt]s$/i },
+  recording: { command: 'zablab run FILE', extension: null },
+  realRecording: { command: 'npm run captures -- FILE', extension: null },
+  history: { command: 'zablab check-history FILE', extension: null },
+  results: { command: 'zablab report FILE', extension: null },
+  search: { command: 'zablab explore STORY --save FILE', extension: null },
+  accepted: { command: 'zablab fuzz --exec COMMAND --accept FILE', extension: null },
+  homework: { command: 'zablab check FILE', extension: null },
+  link: { command: 'zablab view FILE', extension: null },
 } as const satisfies Record<FileKind, object>;
 
 export type { FileKind };
@@ -35,7 +35,7 @@ export const ENSEMBLE_KINDS = [...STORY_KINDS, 'configuration'] as const;
 export const PAGE_KINDS = [...STORY_KINDS, 'trace', 'link', 'log'] as const;
 
 export const commandFor = (kind: FileKind, word: string): string =>
-  `zablab ${fileKinds[kind].command.replace('FILE', () => shellWords([word]))}`;
+  fileKinds[kind].command.replace('FILE', () => shellWords([word]));
 
 export const kindByName = (name: string, among: FileKinds): FileKind | undefined =>
   among.find((kind) => fileKinds[kind].extension?.test(name));
